@@ -1,6 +1,8 @@
 #include "sim/core/event_queue.h"
 
 #include <algorithm>
+#include <bit>
+#include <numeric>
 
 namespace ordain {
 
@@ -62,7 +64,33 @@ void EventQueue::refill(uint64_t end) {
     limit_ = end_of(index);
   }
   refilled_ = true;
-  std::sort(bottom_.begin(), bottom_.end(), [](const Entry& a, const Entry& b) { return b < a; });
+  if (bottom_.size() > kNearTheEnd) presort();
+  for (size_t next = 1; next < bottom_.size(); ++next) {
+    const Entry entry = bottom_[next];
+    size_t at = next;
+    for (; at > 0 && bottom_[at - 1] < entry; --at) bottom_[at] = bottom_[at - 1];
+    bottom_[at] = entry;
+  }
+}
+
+// Comparisons of moments are branches that nobody predicts. A counting sort of the bottom by their
+// leading bits leaves few to the insertion sort behind it; it also turns each class round, and so
+// entries of one moment into their order.
+void EventQueue::presort() {
+  uint64_t earliest = ~uint64_t{0}, latest = 0;
+  for (const Entry& entry : bottom_) {
+    earliest = std::min(earliest, entry.time);
+    latest = std::max(latest, entry.time);
+  }
+  static_assert(kSortAtMost <= UINT8_MAX);
+  std::array<uint8_t, 256> end{};  // by class
+  const auto shift = std::bit_width((latest - earliest) / end.size());
+  const auto class_of = [&](const Entry& entry) { return (latest - entry.time) >> shift; };
+  for (const Entry& entry : bottom_) ++end[class_of(entry)];
+  std::partial_sum(end.begin(), end.end(), end.begin());
+  std::array<Entry, kSortAtMost> sorted;
+  for (const Entry& entry : bottom_) sorted[--end[class_of(entry)]] = entry;
+  std::copy_n(sorted.begin(), bottom_.size(), bottom_.begin());
 }
 
 // Makes the bucket's earliest moment the new reference: it must be popped next, for nothing earlier

@@ -80,8 +80,8 @@ class EventQueue {
   void clear();
 
  private:
-  static constexpr size_t kSortAtMost = 128;
-  static constexpr size_t kSpillAbove = 256;
+  static constexpr size_t kSortAtMost = 224;
+  static constexpr size_t kSpillAbove = 352;
 
   // requires time > last_: the index of the highest bit in which they differ
   int bucket_of(uint64_t time) const { return 63 - __builtin_clzll(time ^ last_); }
@@ -105,6 +105,7 @@ class EventQueue {
 
   void push_near(Entry entry);
   void refill(uint64_t end);
+  void presort();
   void redistribute(int index, uint64_t earliest);
   void spill();
 

@@ -71,7 +71,8 @@ void World::prefetch() {
   stage(3, [&](const Pending& event) {
     if (!event.node.valid()) return;
     population_.prefetch_state(event.node);
-    prefetch_line(timers_[event.node.value].slots().data());
+    const std::vector<TimerSlot>& timers = timers_[event.node.value].slots();
+    if (!timers.empty()) prefetch_line(timers.data());  // null would cost a walk of the page tables
   });
 }
 
