@@ -18,9 +18,13 @@ void Worker::start_reduce(const Assignment& order, Ctx& ctx) {
 void Worker::want_pieces(uint64_t number, ReduceAttempt& attempt, Ctx& ctx) {
   if (attempt.shuffled) return;
   attempt.wanted.clear();
+  auto held = attempt.pieces.begin();
   for (uint32_t map = 0; map < located.holders.size(); ++map) {
-    const NodeId holder = located.holders[map];
-    if (holder.valid() && attempt.pieces.count(map) == 0) attempt.wanted[holder].push_back(map);
+    if (held != attempt.pieces.end() && held->first == map) {
+      ++held;
+    } else if (located.holders[map].valid()) {
+      attempt.wanted[located.holders[map]].push_back(map);
+    }
   }
   fetching.drop_if([&](const auto& key) {
     return key.first == number && attempt.wanted.count(key.second) == 0;

@@ -28,7 +28,8 @@ Maglev::Maglev(const std::vector<MaglevOrder>& orders, uint32_t size) : table_(s
   for (uint32_t filled = 0; filled < size; ++filled) {
     const size_t turn = filled % orders.size();
     uint64_t& entry = next[turn];
-    while (table_[entry] != kFree) entry = (entry + orders[turn].skip) % size;
+    const uint64_t skip = orders[turn].skip % size;
+    while (table_[entry] != kFree) entry = entry + skip < size ? entry + skip : entry + skip - size;
     table_[entry] = orders[turn].node;
   }
 }

@@ -33,6 +33,7 @@ Ring::Ring(const std::vector<RingMember>& members, uint64_t salt) {
 std::vector<uint32_t> Ring::walk(uint64_t position, size_t count) const {
   std::vector<uint32_t> out;
   if (size() == 0) return out;
+  out.reserve(std::min<size_t>(count, size()));
   size_t at = successor(position);
   for (size_t seen = 0; seen < size() && out.size() < count; ++seen) {
     if (std::find(out.begin(), out.end(), nodes_[at]) == out.end()) out.push_back(nodes_[at]);

@@ -29,6 +29,7 @@ std::vector<Server::Target> Server::targets(uint64_t key, Ctx& ctx) const {
   const Config& config = ctx.config();
   const std::vector<NodeId> list = topology.preference_list(placement::position_of(key));
   std::vector<Target> out;
+  out.reserve(config.n);
   std::vector<NodeId> away;  // owners that are not healthy
   size_t stood_in_for = 0;   // of them
   for (size_t i = 0; i < list.size() && out.size() < config.n; ++i) {

@@ -2,7 +2,8 @@
 
 namespace ordain::ring_store {
 
-Topology::Topology(const NodeBits& members, const Config& config, NodeId self) {
+Topology::Topology(const NodeBits& members, const Config& config, NodeId self)
+    : members_(members.count()) {
   std::vector<placement::RingMember> tokens;
   members.for_each([&](NodeId node) {
     const uint32_t from_itself = (node.value - self.value) % NodeBits::kMost;
@@ -18,9 +19,8 @@ Topology::Topology(const NodeBits& members, const Config& config, NodeId self) {
 }
 
 std::vector<NodeId> Topology::preference_list(uint64_t position) const {
-  std::vector<NodeId> out;
-  for (const uint32_t node : ring_.walk(position, NodeBits::kMost)) out.emplace_back(node);
-  return out;
+  const std::vector<uint32_t> met = ring_.walk(position, members_);
+  return {met.begin(), met.end()};
 }
 
 std::vector<Range> Topology::shared(NodeId one, NodeId other) const {

@@ -39,6 +39,7 @@ class Topology {
   void write_json(JsonWriter& out) const { out.unsigned_integer(ring_.size()); }
 
  private:
+  uint32_t members_;  // a walk that has met so many need not go round
   placement::Ring ring_;
   std::vector<NodeBits> owners_;  // by token
 };

@@ -13,7 +13,7 @@ void Causality::on_operation(const OpRecord& record) {
   const OpEvent& op = record.op;
   if (op.function != Function::put) return;
   if (op.phase == OpPhase::invoke) {
-    Clock& clock = seen_[{record.client, op.key}];
+    Clock& clock = seen_[record.client][op.key];
     const uint64_t count = clock.counts[writer(record.client)] = writes_.size() + 1;
     writes_[op.value] = {op.key, writer(record.client), count, clock};
   }
@@ -26,12 +26,12 @@ void Causality::on_operation(const OpRecord& record) {
 
 void Causality::found(NodeId client, uint64_t key, int64_t value) {
   const auto write = writes_.find(value);
-  if (write != writes_.end()) seen_[{client, key}].merge(write->second.clock);
+  if (write != writes_.end()) seen_[client][key].merge(write->second.clock);
 }
 
 void Causality::restarted(NodeId client) {
   ++lives_[client];
-  seen_.erase(seen_.lower_bound({client, 0}), seen_.upper_bound({client, ~uint64_t{0}}));
+  seen_[client].clear();
 }
 
 bool Causality::was_written(uint64_t key, int64_t value) const {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "protocols/sharding/ring/siblings.h"
+#include "sim/check/by_node.h"
 #include "sim/core/operation.h"
 
 namespace ordain::ring_store {
@@ -34,8 +35,8 @@ class Causality {
   };
   Writer writer(NodeId client) const;
 
-  std::map<int64_t, Write> writes_;                    // by value
-  std::map<std::pair<NodeId, uint64_t>, Clock> seen_;  // by client and key
+  std::map<int64_t, Write> writes_;         // by value
+  ByNode<std::map<uint64_t, Clock>> seen_;  // by key
   std::map<NodeId, uint64_t> lives_;
   std::map<uint64_t, std::vector<int64_t>> acknowledged_;  // by key
 };
