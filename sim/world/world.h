@@ -129,6 +129,9 @@ class World {
   void resume(NodeId node);
   // Repairs `core` for good and cuts everybody else off for good; no fault strikes any more.
   void heal(const std::vector<NodeId>& core);
+  // The action as it would strike now: everything that was left to the moment is named.
+  Action drawn(const Action& action, StrikeId id, NodeId reporter = kNoNode) const;
+  ClusterView view(uint16_t group, NodeId reporter = kNoNode) const;
 
   // --- what there is to see
   Time now() const { return now_; }
@@ -245,13 +248,11 @@ class World {
   std::vector<NodeId> resolve(const Target& target, StrikeId id, NodeId reporter,
                               uint64_t set = kFirstSet) const;
   void undo(uint32_t slot);
-  Action drawn(const Action& action, StrikeId id, NodeId reporter) const;
   struct Striking;
   void end_slowness(NodeId node);
   void set_slowness(NodeId node, Duration service_time, Ratio speed);
   void schedule_strikes(const std::vector<Strike>& strikes);
   void release_held();
-  ClusterView view(uint16_t group, NodeId reporter = kNoNode) const;
   Clock& clock(NodeId node);
   void note(std::string kind) { ++fault_counts_[std::move(kind)]; }
 

@@ -216,7 +216,6 @@ void World::strike(uint32_t slot) {
   }
 }
 
-// The action as it strikes: everything that was left to the moment is named.
 Action World::drawn(const Action& action, StrikeId id, NodeId reporter) const {
   Action out = action;
   if (Target* target = out.target()) *target = {TargetKind::nodes, resolve(*target, id, reporter)};

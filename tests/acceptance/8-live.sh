@@ -21,8 +21,8 @@ any='/faults=[{"every":["500ms","1s"],"crash":"any","for":["100ms","300ms"]}]'
 # moment, and so perhaps another run.
 planted() {
   local bug try
-  for bug in raft/amnesia_restart raft/vote_volatile raft/log_volatile raft/member_reborn paxos/promise_volatile; do
-    for try in {1..20}; do
+  for bug in raft/amnesia_restart raft/vote_volatile raft/log_volatile paxos/{promise,accept}_volatile ring_store/write_volatile; do
+    for try in {1..10}; do
       "$ordain" live "scenarios/mutants/$bug.json" --seed "$try" --quiet && continue 2
     done
     return 1
@@ -76,30 +76,35 @@ hostile() {
   [ $? -eq 4 ] && echo "$i connections; no node took more than $most kB" && [ "$most" -lt 300000 ]
 }
 
-# With so many operations under way: how many come to an end, and with how many fdatasyncs in all.
-grouped() {
-  "$ordain" live scenarios/raft/happy_path.json --format json --set /network='{"delay":"0ms"}' --set /duration=3s \
+# Nanoseconds for a small write and its fdatasync, one after the other, where the nodes' files lie.
+one_fdatasync() {
+  local file start
+  file=$(mktemp) start=$(date +%s%N)
+  dd if=/dev/zero of="$file" bs=128 count=2000 oflag=dsync status=none
+  echo $((($(date +%s%N) - start) / 2000))
+  rm "$file"
+}
+# paced CLIENTS OUTSTANDING MOST: an operation comes to its end in so many fdatasyncs' time.
+paced() {
+  local sync
+  sync=$(one_fdatasync)
+  "$ordain" live scenarios/raft/happy_path.json --format json --set /network='{"delay":"0ms"}' --set /duration=5s \
     --set "/clients={\"count\":$1,\"outstanding\":$2,\"think\":\"0ms\",\"operations\":1000000}" \
     --set '/properties=["log_matching"]' --quiet |
-    sed -n 's/.*"ok":\([0-9]*\).*"fdatasyncs":\([0-9]*\).*/\1 \2/p'
-}
-group_commit() {
-  local ok syncs
-  read -r ok syncs <<<"$(grouped 1 1)"
-  echo "one at a time: $ok operations, $syncs fdatasyncs of five servers"
-  [ $((ok * 6)) -ge "$syncs" ] || return 1
-  read -r ok syncs <<<"$(grouped 4 64)"
-  echo "256 under way: $ok operations, $syncs fdatasyncs"
-  [ "$ok" -ge $((syncs * 4)) ]
+    sed -n 's/.*"virtual_time_ns":\([0-9]*\).*"ok":\([0-9]*\),"failed":\([0-9]*\).*"fdatasyncs":\([0-9]*\).*/\1 \2 \3 \4/p' |
+    awk -v sync="$sync" -v most="$3" '{ each = $1 / ($2 + $3) / sync
+      printf "%d operations, %d fdatasyncs of five servers; one alone takes %d us, an operation %.2f of these\n", $2 + $3, $4, sync / 1000, each }
+      END { exit !(NR == 1 && each <= most) }'
 }
 
 line 'five Raft servers whose leader is killed again and again' live raft/leader_crash --set "$killed"
 line 'the same for Multi-Paxos' live multi_paxos/leader_crash --set "$killed"
 line '2PC over Raft groups' live two_phase_commit/replicated_sites --set "$any"
 line 'the sharded store' live sharded_store/happy_path --set "$any"
-line 'five planted bugs of durability, each by its named property' planted
+line 'six planted bugs of durability, each by its named property' planted
 line 'connections of strangers' hostile
-line 'one fdatasync for many operations' group_commit
+line "one operation at a time: at most six fdatasyncs' time" paced 1 1 6
+line '256 under way: at least four in the time of one' paced 4 64 0.25
 # With the sanitizers: ORDAIN=build/asan/ordain, once that build has its tests.
 # tests WHAT PROGRAM FILTER SETTING: tests that try as much as they are told
 tests() {

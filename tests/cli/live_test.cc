@@ -72,6 +72,15 @@ TEST(Live, IsStruckByHandAndEndsWithItsInput) {
   EXPECT_NE(read_text(folder.path("told.ndjson")).find("\"kind\":\"crash\""), std::string::npos);
 }
 
+TEST(Live, AHandMeansTheGroupThatItNames) {
+  const std::string script = "(sleep 4; echo crash all of site2; sleep 1) | " + ordain_program() +
+                             " live scenarios/two_phase_commit/replicated_sites.json --by-hand " +
+                             "--set /faults=[] --set /duration=60s --format json";
+  const Finished run = run_process({"/bin/sh", "-c", script}, {{}, source_dir()});
+  EXPECT_NE(run.err.find("site2.n1 crashes"), std::string::npos) << run.err;
+  EXPECT_EQ(run.err.find("site1.n1 crashes"), std::string::npos) << run.err;
+}
+
 // A crash that nobody ordered, as of a node that reads what is not its own.
 TEST(Live, ANodeThatEndsByItselfIsAnError) {
   const std::string script = ordain_program() +

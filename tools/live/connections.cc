@@ -1,12 +1,12 @@
 #include "tools/live/connections.h"
 
-#include <array>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/read.hpp>
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/asio/write.hpp>
 #include <random>
+#include <vector>
 
 #include "tools/live/frame.h"
 #include "tools/live/turn.h"
@@ -120,7 +120,7 @@ awaitable<void> Listener::accept() {
 
 // Strangers get little time and few places: whoever knows the secret needs neither.
 awaitable<NodeId> Listener::recognise_caller(tcp::socket& socket) {
-  if (strangers_.size() >= kMostStrangers) close(*strangers_.begin()->second);
+  if (strangers_.size() >= kMostStrangers) close(*strangers_.extract(strangers_.begin()).mapped());
   const uint64_t number = ++accepted_;
   strangers_[number] = &socket;
   asio::steady_timer patience(socket.get_executor(), kPatience);
@@ -144,7 +144,7 @@ awaitable<void> Listener::serve(tcp::socket socket) {
   if (!from.valid()) co_return;
   if (tcp::socket* earlier = std::exchange(known_[from], &socket)) close(*earlier);
   FrameReader frames;
-  std::array<char, 65'536> piece;
+  std::vector<char> piece(65'536);  // not in the coroutine's frame, which strangers get, too
   for (bool understood = true; understood;) {
     error_code error;
     const size_t size =

@@ -183,7 +183,6 @@ void Stage::on(NodeId node, const Told& told) {
   event.channel = told.channel;
   event.node = node;
   event.fact = {type->second, told.words};
-  striker_.hear(node, event.fact);
   (*mailboxes_)[node.value].push_back({told.channel, event.fact});
   judge_.hear(std::move(event));
 }

@@ -15,7 +15,6 @@ class Striker {
  public:
   explicit Striker(World& world) : world_(world) {}  // the director's
 
-  void hear(NodeId node, const Fact& fact);  // of who leads
   // What is to be seen of it beside the world's own events, for whoever judges: a partition, a
   // healing. Throws InputError for what cannot be done by hand.
   std::vector<TraceEvent> strike(const FaultRule& fault, Time now);
@@ -24,12 +23,9 @@ class Striker {
   Network links() const;  // as they are
 
  private:
-  ClusterView view() const;
-  TraceEvent cut(const faults::Partition& action, StrikeId id, Time now);
+  TraceEvent cut(const faults::Partition& drawn, PartitionShape shape, StrikeId id, Time now);
 
   World& world_;
-  NodeId leader_;
-  uint64_t term_ = 0;
   uint32_t strikes_ = 0;
   std::vector<Cut> cuts_;
   std::set<uint64_t> healed_;  // of the world's, by their ids
