@@ -7,7 +7,7 @@ namespace ordain::kv {
 void MoneyConserved::on_operation(const OpRecord& record, Report& report) {
   if (record.op.phase != OpPhase::ok || check::is_transfer(record.op)) return;
   int64_t sum = 0;
-  for (const TransactionPart& part : record.op.transaction.as<Transaction>())
+  for (const TransactionPart& part : record.op.body.as<Transaction>())
     sum += part.has_value ? part.value : kOpening;
   const int64_t expected = kOpening * accounts_;
   if (sum == expected) return;

@@ -18,7 +18,7 @@ OpEvent event_of(const Command& command, OpPhase phase) {
   event.key = command.key;
   event.value = command.value;
   event.new_value = command.new_value;
-  event.transaction = command.body;
+  event.body = command.body;
   return event;
 }
 
@@ -181,7 +181,7 @@ void Client::complete(uint64_t lane, OpPhase phase, const Result& result, Ctx& c
   if (phase == OpPhase::ok) {
     if (answers_with_value(event.function)) event.value = result.value;
     event.has_value = result.has_value;
-    if (event.function == Function::txn) event.transaction = result.body;
+    if (event.function == Function::txn) event.body = result.body;
   }
   ctx.operation(event);
   Hold hold = lanes[lane].hold;

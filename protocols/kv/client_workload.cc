@@ -145,8 +145,8 @@ void Client::learn(const OpEvent& event, Hold& hold, Ctx& ctx) {
   const auto& config = ctx.config();
   const bool ok = event.phase == OpPhase::ok;
   if (config.service == Service::accounts) return;
-  if (ok && event.function == Function::txn && event.transaction.is<Transaction>()) {
-    for (const TransactionPart& part : event.transaction.as<Transaction>()) {
+  if (ok && event.function == Function::txn && event.body.is<Transaction>()) {
+    for (const TransactionPart& part : event.body.as<Transaction>()) {
       if (part.has_value) seen[part.key] = part.value;
     }
     return;

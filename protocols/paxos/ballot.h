@@ -30,6 +30,7 @@ struct Ballot {
   }
   friend constexpr bool operator==(const Ballot& a, const Ballot& b) { return (a <=> b) == 0; }
   BOOST_DESCRIBE_CLASS(Ballot, (), (round, node), (), ())
+  static constexpr std::string_view kFactParts[] = {"round", "proposer"};
 };
 
 inline constexpr Ballot kNoBallot{};

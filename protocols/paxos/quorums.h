@@ -32,6 +32,9 @@ struct Quorums {
 };
 
 constexpr uint32_t majority_of(uint32_t acceptors) { return acceptors / 2 + 1; }
+inline bool holds_majority(const NodeBits& members, const Voters& voters) {
+  return (members & voters).count() >= majority_of(members.count());
+}
 
 // What a configuration leaves open (0) is filled in: one phase's quorum as the smallest that meets
 // the other's, both as majorities.

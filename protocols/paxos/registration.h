@@ -1,6 +1,8 @@
 // What the registrations of the Paxos family share, and all of its single-decree protocols at once.
 #pragma once
 
+#include <algorithm>
+
 #include "protocols/paxos/client_config.h"
 #include "protocols/paxos/properties/probes.h"
 #include "protocols/paxos/properties/setting.h"
@@ -10,6 +12,36 @@ namespace ordain::paxos {
 
 // paxos, fast_paxos, cas_paxos
 void register_protocols(Registry& registry);
+
+// A table that begins with the fields of a ProposerConfig.
+template <class Config>
+Table<Config> proposer_table(std::string_view name, Duration least_back_off = microseconds(1)) {
+  const std::string none = least_back_off.ns == 0 ? "; 0s: none" : "";
+  return Table<Config>(name)
+      .field("q1", &Config::q1,
+             "acceptors in a quorum of phase 1; 0: the fewest that fit q2, or a majority")
+      .field("q2", &Config::q2,
+             "acceptors in a quorum of phase 2; 0: the fewest that fit q1, or a majority")
+      .range("back_off", &Config::back_off_low, &Config::back_off_high,
+             "a proposer's wait after a refusal; the longest doubles with each" + none)
+      .at_least(least_back_off)
+      .field("retransmit", &Config::retransmit, "how often a phase asks again for its quorum")
+      .at_least(milliseconds(1));
+}
+
+template <class Config>
+Config config_of(const ClusterPlan& plan) {
+  Config config = plan.config_as<Config>();
+  config.servers = plan.servers;
+  return config;
+}
+
+// The core of a cluster in which every server has every role.
+template <class Config>
+uint32_t larger_quorum(const ClusterPlan& plan) {
+  const Quorums quorums = config_of<Config>(plan).quorums();
+  return std::max(quorums.q1, quorums.q2);
+}
 
 // The workload of clients that propose values.
 std::vector<WorkloadEntry> propose_workloads();

@@ -12,7 +12,7 @@ std::string number(Value value) { return std::to_string(value); }
 
 std::string tell_promised(const Promised& fact) {
   const Vote vote = vote_of(fact);
-  const std::string promise = std::string("promises ballot ") + name_of(ballot_of(fact));
+  const std::string promise = std::string("promises ballot ") + name_of(fact.ballot);
   if (!vote.ballot.valid()) return promise;
   return promise + ", and reports its vote for " + number(vote.value) + " in ballot " +
          name_of(vote.ballot);
@@ -21,30 +21,28 @@ std::string tell_promised(const Promised& fact) {
 std::string tell_refused(const Refused& fact) {
   const std::string what =
       fact.step == Step::prepare ? "refuses to prepare ballot " : "refuses the proposal of ballot ";
-  return what + name_of(ballot_of(fact)) + ": it has promised " +
-         name_of(Ballot{fact.promised_round, fact.promised_proposer});
+  return what + name_of(fact.ballot) + ": it has promised " + name_of(fact.promised);
 }
 
 std::string tell_proposed(const Proposed& fact) {
   const std::string promises =
       std::string("has the promises of ") + names_of(fact.voters) + " and ";
-  const std::string ballot = std::string(" in ballot ") + name_of(ballot_of(fact));
+  const std::string ballot = std::string(" in ballot ") + name_of(fact.ballot);
   if (fact.value == kNoValue)
     return promises + "lets the acceptors take any client's value" + ballot;
   const std::string proposes = promises + "proposes " + number(fact.value) + ballot;
-  if (fact.bound_round == 0) return proposes;
-  return proposes + ", as that may have been chosen in " +
-         name_of(Ballot{fact.bound_round, fact.bound_proposer});
+  if (!fact.bound.valid()) return proposes;
+  return proposes + ", as that may have been chosen in " + name_of(fact.bound);
 }
 
 std::string tell_learned(const Learned& fact) {
-  if (fact.round == 0) return std::string("is told that ") + number(fact.value) + " is chosen";
+  if (!fact.ballot.valid()) return std::string("is told that ") + number(fact.value) + " is chosen";
   return std::string("learns that ") + number(fact.value) + " is chosen: " + names_of(fact.voters) +
-         " accepted it in ballot " + name_of(ballot_of(fact));
+         " accepted it in ballot " + name_of(fact.ballot);
 }
 
 std::string tell_recovered(const Recovered& fact) {
-  const Ballot promised{fact.promised_round, fact.promised_proposer};
+  const Ballot promised = fact.promised;
   if (!promised.valid()) return "recovers from its disk, which holds no promise";
   const Vote vote = vote_of(fact);
   const std::string text = std::string("recovers from its disk: promised ") + name_of(promised);
@@ -57,15 +55,15 @@ std::string tell_recovered(const Recovered& fact) {
 std::string tell(const FactEvent& event) {
   return told(
       event.fact, tell_promised, tell_refused, tell_proposed, tell_learned, tell_recovered,
-      [](const BallotBegun& fact) { return "begins ballot " + name_of(ballot_of(fact)); },
+      [](const BallotBegun& fact) { return "begins ballot " + name_of(fact.ballot); },
       [](const Accepted& fact) {
         return "accepts " + number(fact.value) + (fact.fast ? " from its client" : "") +
-               " in ballot " + name_of(ballot_of(fact));
+               " in ballot " + name_of(fact.ballot);
       },
       [](const BackedOff& fact) { return "backs off for " + format_duration(fact.wait); },
       [](const Collided& fact) {
         return "sees that " + std::to_string(fact.values) + " values collide in ballot " +
-               name_of(Ballot{fact.round, fact.proposer});
+               name_of(fact.ballot);
       },
       [](const Halted&) { return "cannot read what it had promised, and stops for good"; });
 }

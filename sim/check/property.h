@@ -45,6 +45,8 @@ class Report {
                 std::string_view signature = "");
   void violated(std::string_view property, std::string reason, uint64_t event, Time time,
                 NodeId node, std::string_view signature = "");
+  // Says of the violation that was just kept where it is: "k3".
+  void locate(const std::string& where) { violations_.back().reason.insert(0, where + ": "); }
   void probe(std::string_view name) { ++probes_[std::string(name)]; }
   // The property can no longer tell whether it holds: without a violation the run is undecided,
   // unless it can after all once it has seen everything.

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/check/import/edn.h"
+
 namespace ordain::check {
 namespace {
 
@@ -9,8 +11,8 @@ Value pair(int64_t a, int64_t b) { return Value::vector({a, b}); }
 
 Value parts_of(const OpEvent& op, bool with_reads) {
   std::vector<Value> parts;
-  if (!op.transaction.is<Transaction>()) return Value::vector({});
-  for (const TransactionPart& part : op.transaction.as<Transaction>()) {
+  if (!op.body.is<Transaction>()) return Value::vector({});
+  for (const TransactionPart& part : op.body.as<Transaction>()) {
     const bool writes = part.kind == PartKind::write;
     const bool known = writes || (with_reads && part.has_value);
     parts.push_back(
@@ -18,6 +20,14 @@ Value parts_of(const OpEvent& op, bool with_reads) {
                        known ? Value(part.value) : Value()}));
   }
   return Value::vector(std::move(parts));
+}
+
+// [:Add {"amount" 7}]
+Value described(const Payload& body) {
+  if (!body) return {};
+  const std::string fields = "[" + to_json(body) + "]";
+  FormReader reader(fields, std::string(body.name()), FormReader::Dialect::Json);
+  return Value::vector({Value::keyword(body.name()), reader.next()->value});
 }
 
 }  // namespace
@@ -32,6 +42,8 @@ Value argument_of(const OpEvent& op) {
   switch (op.function) {
     case Function::txn:
       return parts_of(op, false);
+    case Function::call:
+      return described(op.body);
     case Function::cas:
       return pair(op.value, op.new_value);
     case Function::acquire:
@@ -67,13 +79,13 @@ OpEvent as_transaction(const OpEvent& op) {
   }
   out.function = Function::txn;
   out.key = 0;
-  out.transaction = Payload::make(parts);
+  out.body = Payload::make(parts);
   return out;
 }
 
 bool is_transfer(const OpEvent& op) {
-  if (!op.transaction.is<Transaction>()) return false;
-  const auto& parts = op.transaction.as<Transaction>();
+  if (!op.body.is<Transaction>()) return false;
+  const auto& parts = op.body.as<Transaction>();
   return std::any_of(parts.begin(), parts.end(),
                      [](const TransactionPart& part) { return part.kind == PartKind::add; });
 }
@@ -81,7 +93,7 @@ bool is_transfer(const OpEvent& op) {
 BankOperation as_bank(const OpEvent& op) {
   const bool moves = is_transfer(op);
   std::vector<Value> fields;
-  for (const TransactionPart& part : op.transaction.as<Transaction>()) {
+  for (const TransactionPart& part : op.body.as<Transaction>()) {
     const auto account = static_cast<int64_t>(part.key);
     if (!moves) {
       fields.insert(fields.end(), {account, part.has_value ? part.value : kOpening});

@@ -66,6 +66,12 @@ class Durable {
     return !record.rotten && record.value.is<M>() ? &record.value.as<M>() : nullptr;
   }
 
+  // Whether the area has a single record that cannot be read as an M.
+  template <class M, class Area>
+  bool has_lost(Area area_name) const {
+    return area(static_cast<uint8_t>(area_name)).single.value && find<M>(area_name) == nullptr;
+  }
+
   // Hands the records of an area's log to `take` in their order, as far as they can be read and are
   // of these types (none: of any).
   template <class... M, class Area, class Take>

@@ -3,6 +3,11 @@
 // A protocol declares its facts as small described structs; a Fact is one of them type-erased into
 // words, so that recording one does not allocate. Invariants subscribe to facts, faults are
 // triggered by them, and stories are told from them; none of those reads a node's state.
+//
+// A field is a word: a number, an enumerator, a node, a set of nodes, a time. Or it is a struct of
+// such that names them in `kFactParts`, and is then so many fields to whoever reads or waits for
+// the fact: `Ballot promised` is promised_round and promised_proposer; `Ballot ballot`, named like
+// its type, round and proposer.
 #pragma once
 
 #include <array>
@@ -64,6 +69,10 @@ struct SnakeName {
   std::array<char, 48> text{};
   size_t size = 0;
   constexpr std::string_view view() const { return {text.data(), size}; }
+  constexpr SnakeName& append(std::string_view more) {
+    for (char c : more) text[size++] = c;
+    return *this;
+  }
 };
 
 constexpr SnakeName snake_case(std::string_view pascal) {
@@ -79,18 +88,64 @@ constexpr SnakeName snake_case(std::string_view pascal) {
 template <class F>
 inline constexpr SnakeName kFactName = snake_case(type_name<F>());
 
+template <class T>
+concept HasParts = requires {
+  T::kFactParts;
+};
+
+template <HasParts T, class Field>
+inline constexpr auto kPartNames = [] {
+  std::array<SnakeName, kFieldCount<T>> out{};
+  for (size_t i = 0; i < out.size(); ++i) {
+    if (kFactName<T>.view() != Field::name) out[i].append(Field::name).append("_");
+    out[i].append(T::kFactParts[i]);
+  }
+  return out;
+}();
+
+template <class T>
+inline constexpr size_t kWordsOf = 1;
+template <HasParts T>
+inline constexpr size_t kWordsOf<T> = kFieldCount<T>;
+
+template <class T>
+inline constexpr bool kCounts = std::is_integral_v<T> && !std::is_same_v<T, bool>;
+template <HasParts T>
+inline constexpr bool kCounts<T> = kCounts<FieldType<T, boost::mp11::mp_first<FieldsOf<T>>>>;
+
+template <class T, class Field>
+constexpr void add_field(FactType& to) {
+  if (to.fields == 0) to.counts = kCounts<T>;
+  if constexpr (HasParts<T>) {
+    for (const SnakeName& part : kPartNames<T, Field>) to.field_names[to.fields++] = part.view();
+  } else {
+    to.field_names[to.fields++] = Field::name;
+  }
+}
+
+struct WriteWords {
+  JsonWriter& out;
+  const std::string_view* name;
+  void operator()(std::string_view, const auto& field) { out.field(*name++, field); }
+  void operator()(std::string_view, const HasParts auto& field) { for_each_field(field, *this); }
+};
+
 template <class F>
 void write_fact(JsonWriter& out, const Fact& fact) {
-  ordain::write_json(out, fact.as<F>());
+  const F fields = fact.as<F>();
+  out.begin_object();
+  for_each_field(fields, WriteWords{out, fact.type->field_names.data()});
+  out.end_object();
 }
 
 template <class F, template <class...> class List, class... Field>
 constexpr FactType describe_fact(List<Field...>) {
-  static_assert(sizeof...(Field) <= kFactWords, "a fact has at most six fields");
-  using First = boost::mp11::mp_first<boost::mp11::mp_list<FieldType<F, Field>..., void>>;
-  const bool counts = std::is_integral_v<First> && !std::is_same_v<First, bool>;
+  static_assert((0 + ... + kWordsOf<FieldType<F, Field>>) <= kFactWords,
+                "a fact has at most six fields");
   const std::string_view name = kFactName<F>.view();
-  return {name, name_tag(name), sizeof...(Field), {Field::name...}, &write_fact<F>, counts};
+  FactType out{name, name_tag(name), 0, {}, &write_fact<F>, false};
+  (add_field<FieldType<F, Field>, Field>(out), ...);
+  return out;
 }
 
 template <class T>
@@ -122,10 +177,12 @@ void from_word(uint64_t word, T& value) {
 struct ToWords {
   uint64_t* next;
   void operator()(std::string_view, const auto& field) { *next++ = to_word(field); }
+  void operator()(std::string_view, const HasParts auto& field) { for_each_field(field, *this); }
 };
 struct FromWords {
   const uint64_t* next;
   void operator()(std::string_view, auto& field) { from_word(*next++, field); }
+  void operator()(std::string_view, HasParts auto& field) { for_each_field(field, *this); }
 };
 
 }  // namespace detail

@@ -12,6 +12,8 @@
 
 namespace ordain {
 
+// Those of the checkers' models, which fit into words; and `call`, for any operation of one's own:
+// it carries a described struct, and needs no line here.
 BOOST_DEFINE_FIXED_ENUM_CLASS(Function, uint8_t, none, read, write, cas, get, put, append, erase,
                               add, acquire, release, enqueue, dequeue, push, pop, txn, open_session,
                               keep_alive, call)
@@ -28,12 +30,20 @@ struct OpEvent {
   int64_t value = 0;       // written, expected (cas), read, or an acquired or released lock's token
   int64_t new_value = 0;   // cas: what to write; write: the token of the lock that guards it, or 0
   bool has_value = false;  // a read's result: false is nil
-  Payload transaction;     // txn: a Transaction, with what it read once it is ok
-  bool asked = true;       // false: it failed before anybody was asked, and has observed nothing
+  Payload body;       // txn: a Transaction, with what it read once ok; call: argument, then result
+  bool asked = true;  // false: it failed before anybody was asked, and has observed nothing
 };
 BOOST_DESCRIBE_STRUCT(OpEvent, (),
-                      (phase, function, number, key, value, new_value, has_value, transaction,
-                       asked))
+                      (phase, function, number, key, value, new_value, has_value, body, asked))
+
+// ctx.operation(own_operation(OpPhase::invoke, 1, Add{7})); later OpPhase::ok with its result.
+template <class Body>
+OpEvent own_operation(OpPhase phase, uint64_t number, Body body) {
+  return {.phase = phase,
+          .function = Function::call,
+          .number = number,
+          .body = Payload::make(std::move(body))};
+}
 
 struct OpRecord {
   OpEvent op;

@@ -26,7 +26,7 @@ void Trace::operation(Time time, NodeId node, const OpEvent& op) {
   digest_.append(std::array<uint64_t, 3>{static_cast<uint64_t>(op.value),
                                          static_cast<uint64_t>(op.new_value),
                                          uint64_t{op.has_value} | uint64_t{!op.asked} << 1});
-  if (op.transaction) digest_.append(std::array<uint64_t, 1>{op.transaction.hash()});
+  if (op.body) digest_.append(std::array<uint64_t, 1>{op.body.hash()});
   if (recording_) {
     keep(time, EventKind::operation, 0, 0, node, kNoNode, op.number, op.key, nullptr, nullptr, &op);
   }

@@ -112,9 +112,10 @@ class Table : public AnyTable {
   // A fresh struct is a copy of this one.
   Table(Text name, const C& defaults) : AnyTable(name, {&copy, &destroy}, &defaults) {}
 
-  template <class T>
-  Table& field(Text key, T C::*member, Text about) {
-    add(key, kMemberCodec<T>, {offset(member)}, about);
+  // A member of the struct, or of one that it derives from.
+  template <class T, class Of>
+  Table& field(Text key, T Of::*member, Text about) {
+    add(key, kMemberCodec<T>, {offset<T>(member)}, about);
     return *this;
   }
   // One that was made by hand.
@@ -123,9 +124,9 @@ class Table : public AnyTable {
     return *this;
   }
   // Two members, spelled as one range: ["150ms", "300ms"], or one value for both ends.
-  template <class T>
-  Table& range(Text key, T C::*low, T C::*high, Text about) {
-    add(key, kRangeCodec<T>, {offset(low), offset(high)}, about);
+  template <class T, class Of>
+  Table& range(Text key, T Of::*low, T Of::*high, Text about) {
+    add(key, kRangeCodec<T>, {offset<T>(low), offset<T>(high)}, about);
     return *this;
   }
   // A member spelled as W, a struct with the one field `value` and a codec of its own.

@@ -139,8 +139,8 @@ void HistoryWriter::write(size_t number, JsonWriter& out) const {
   out.field("key", std::to_string(op.key));
   out.key("value");
   const bool reads = op.function == Function::read || op.function == Function::get;
-  if (op.transaction) {
-    write_json(out, op.transaction);
+  if (op.body) {
+    write_json(out, op.body);
   } else {
     reads && !op.has_value ? out.null() : out.integer(op.value);
   }

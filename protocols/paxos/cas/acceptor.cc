@@ -13,7 +13,7 @@ void Server::handle(const Prepare& request, NodeId from, Ctx& ctx) {
     slot.promised = request.ballot;
     save(request.key, ctx);
   }
-  ctx.fact(Promised{request.key, request.ballot.round, request.ballot.node});
+  ctx.fact(Promised{request.key, request.ballot});
   ctx.send(from, Promise{request.key, request.ballot, slot.accepted, slot.state});
 }
 
@@ -30,9 +30,9 @@ void Server::handle(const Accept& request, NodeId from, Ctx& ctx) {
     slot.accepted = request.ballot;
     slot.state = request.state;
     save(request.key, ctx);
-    ctx.fact(Accepted{request.key, request.ballot.round, request.ballot.node, slot.state.hash()});
+    ctx.fact(Accepted{request.key, request.ballot, slot.state.hash()});
     if (request.next.valid()) {
-      ctx.fact(Promised{request.key, request.next.round, request.next.node});
+      ctx.fact(Promised{request.key, request.next});
     }
   }
   ctx.send(from, Acceptance{request.key, request.ballot});
@@ -40,7 +40,7 @@ void Server::handle(const Accept& request, NodeId from, Ctx& ctx) {
 
 void Server::refuse(uint64_t key, const Ballot& ballot, NodeId from, Ctx& ctx) {
   const Ballot promised = slots[key].promised;
-  ctx.fact(Refused{key, ballot.round, ballot.node, promised.round, promised.node});
+  ctx.fact(Refused{key, ballot, promised});
   ctx.send(from, Nack{key, ballot, promised});
 }
 

@@ -1,5 +1,4 @@
-// What a CASPaxos server reports of itself. Facts about what is on disk come out once it is
-// durable. A ballot is two fields, its round and its proposer; round 0 is none.
+// What a CASPaxos server reports of itself. What is on disk comes out once it is durable.
 #pragma once
 
 #include <cstdint>
@@ -11,49 +10,42 @@
 
 namespace ordain::cas_paxos {
 
+using paxos::Ballot;
+
 struct Promised {
   uint64_t key = 0;
-  uint64_t round = 0;
-  NodeId proposer;
-  BOOST_DESCRIBE_CLASS(Promised, (), (key, round, proposer), (), ())
+  Ballot ballot;
+  BOOST_DESCRIBE_CLASS(Promised, (), (key, ballot), (), ())
 };
 struct Refused {
   uint64_t key = 0;
-  uint64_t round = 0;
-  NodeId proposer;
-  uint64_t promised_round = 0;
-  NodeId promised_proposer;
-  BOOST_DESCRIBE_CLASS(Refused, (), (key, round, proposer, promised_round, promised_proposer), (),
-                       ())
+  Ballot ballot;
+  Ballot promised;
+  BOOST_DESCRIBE_CLASS(Refused, (), (key, ballot, promised), (), ())
 };
 // A proposer has changed the state that was accepted in the base ballot, and asks for the new one
 // to be accepted.
 struct Proposed {
   uint64_t key = 0;
-  uint64_t round = 0;
-  NodeId proposer;
-  uint64_t base_round = 0;
-  NodeId base_proposer;
+  Ballot ballot;
+  Ballot base;
   uint64_t state_hash = 0;
-  BOOST_DESCRIBE_CLASS(Proposed, (), (key, round, proposer, base_round, base_proposer, state_hash),
-                       (), ())
+  BOOST_DESCRIBE_CLASS(Proposed, (), (key, ballot, base, state_hash), (), ())
 };
 struct Accepted {
   uint64_t key = 0;
-  uint64_t round = 0;
-  NodeId proposer;
+  Ballot ballot;
   uint64_t state_hash = 0;
-  BOOST_DESCRIBE_CLASS(Accepted, (), (key, round, proposer, state_hash), (), ())
+  BOOST_DESCRIBE_CLASS(Accepted, (), (key, ballot, state_hash), (), ())
 };
 // A proposer knows that a quorum has accepted its state: `changes` operations are answered.
 struct Changed {
   uint64_t key = 0;
-  uint64_t round = 0;
-  NodeId proposer;
+  Ballot ballot;
   NodeBits voters;
   uint64_t changes = 0;
   bool one_round_trip = false;  // phase 1 had come with the change before
-  BOOST_DESCRIBE_CLASS(Changed, (), (key, round, proposer, voters, changes, one_round_trip), (), ())
+  BOOST_DESCRIBE_CLASS(Changed, (), (key, ballot, voters, changes, one_round_trip), (), ())
 };
 struct BackedOff {
   uint64_t key = 0;
@@ -65,15 +57,10 @@ struct BackedOff {
 // After a crash, for each register: what the disk had kept.
 struct Recovered {
   uint64_t key = 0;
-  uint64_t promised_round = 0;
-  NodeId promised_proposer;
-  uint64_t accepted_round = 0;
-  NodeId accepted_proposer;
+  Ballot promised;
+  Ballot accepted;
   uint64_t state_hash = 0;
-  BOOST_DESCRIBE_CLASS(Recovered, (),
-                       (key, promised_round, promised_proposer, accepted_round, accepted_proposer,
-                        state_hash),
-                       (), ())
+  BOOST_DESCRIBE_CLASS(Recovered, (), (key, promised, accepted, state_hash), (), ())
 };
 // The disk lost what the server may have promised to keep: it takes no further part.
 struct Halted {

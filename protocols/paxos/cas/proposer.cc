@@ -5,11 +5,6 @@
 #include "protocols/paxos/cas/server.h"
 
 namespace ordain::cas_paxos {
-namespace {
-
-constexpr uint32_t kMostDoublings = 5;
-
-}  // namespace
 
 // A ballot that nobody has seen: on disk before anybody does.
 Ballot Server::new_ballot(Ctx& ctx) {
@@ -19,7 +14,6 @@ Ballot Server::new_ballot(Ctx& ctx) {
 }
 
 void Server::begin(uint64_t key, Ctx& ctx) {
-  const auto& config = ctx.config();
   Change& change = changes[key];
   change.acceptances = {};
   change.skipped_prepare = change.ready.valid();
@@ -33,8 +27,18 @@ void Server::begin(uint64_t key, Ctx& ctx) {
   change.promises = {};
   change.base = {};
   change.state = {};
-  ctx.send_to_all(Prepare{key, change.ballot});
-  ctx.set_timer(Timer::retransmit, config.retransmit, key);
+  ask(key, ctx);
+}
+
+// The phase's request, again and again until a quorum has answered or somebody refuses.
+void Server::ask(uint64_t key, Ctx& ctx) {
+  const Change& change = changes[key];
+  if (change.phase == Phase::prepare) {
+    ctx.send_to_all(Prepare{key, change.ballot});
+  } else {
+    ctx.send_to_all(Accept{key, change.ballot, change.state, change.ready});
+  }
+  ctx.set_timer(Timer::retransmit, ctx.config().retransmit, key);
 }
 
 // The current state is that of the highest ballot among a quorum's promises, or empty if none of
@@ -70,15 +74,8 @@ void Server::propose(uint64_t key, Ctx& ctx) {
   change.state = Payload::make(std::move(next));
   change.phase = Phase::accept;
   change.ready = config.one_round_trip ? new_ballot(ctx) : Ballot{};
-  ctx.fact(Proposed{key, change.ballot.round, change.ballot.node, change.base.round,
-                    change.base.node, change.state.hash()});
-  send_accept(key, ctx);
-}
-
-void Server::send_accept(uint64_t key, Ctx& ctx) {
-  const Change& change = changes[key];
-  ctx.send_to_all(Accept{key, change.ballot, change.state, change.ready});
-  ctx.set_timer(Timer::retransmit, ctx.config().retransmit, key);
+  ctx.fact(Proposed{key, change.ballot, change.base, change.state.hash()});
+  ask(key, ctx);
 }
 
 // With a quorum of acceptances the change has happened, and its clients are answered.
@@ -93,8 +90,8 @@ void Server::handle(const Acceptance& acceptance, NodeId from, Ctx& ctx) {
 
 void Server::finish(uint64_t key, Ctx& ctx) {
   Change& change = changes[key];
-  ctx.fact(Changed{key, change.ballot.round, change.ballot.node, change.acceptances,
-                   change.under_way.size(), change.skipped_prepare});
+  ctx.fact(Changed{key, change.ballot, change.acceptances, change.under_way.size(),
+                   change.skipped_prepare});
   for (size_t i = 0; i < change.under_way.size(); ++i) {
     const kv::Command& command = change.under_way[i];
     ctx.send(command.client, kv::Reply{command.sequence, change.results[i], self});
@@ -114,23 +111,13 @@ void Server::handle(const Nack& nack, NodeId, Ctx& ctx) {
   Change& change = changes[nack.key];
   const bool busy = change.phase == Phase::prepare || change.phase == Phase::accept;
   if (!busy || nack.ballot != change.ballot || nack.promised <= change.ballot) return;
-  const uint32_t doublings = std::min(change.refusals, kMostDoublings);
-  const Duration high{config.back_off_high.ns << doublings};
+  const Duration high = config.longest_back_off(change.refusals++);
   const Duration wait = ctx.pick(Pick::back_off, config.back_off_low, high);
-  ++change.refusals;
   change.phase = Phase::backing_off;
   change.ready = config.broken(Mutant::stale_cache) ? new_ballot(ctx) : Ballot{};
   ctx.fact(BackedOff{nack.key, change.ballot.round, wait});
   ctx.cancel_timer(Timer::retransmit, nack.key);
   ctx.set_timer(Timer::back_off, wait, nack.key);
-}
-
-void Server::retransmit(uint64_t key, Ctx& ctx) {
-  const Change& change = changes[key];
-  if (change.phase == Phase::accept) return send_accept(key, ctx);
-  if (change.phase != Phase::prepare) return;
-  ctx.send_to_all(Prepare{key, change.ballot});
-  ctx.set_timer(Timer::retransmit, ctx.config().retransmit, key);
 }
 
 }  // namespace ordain::cas_paxos

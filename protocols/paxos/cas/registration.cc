@@ -1,11 +1,10 @@
 #include "protocols/kv/registration.h"
 
-#include <algorithm>
-
 #include "protocols/kv/client.h"
 #include "protocols/paxos/cas/properties.h"
 #include "protocols/paxos/cas/server.h"
 #include "protocols/paxos/registration.h"
+#include "sim/check/per_key.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
@@ -15,41 +14,43 @@ namespace ordain::cas_paxos {
 namespace {
 
 std::shared_ptr<const AnyTable> config_table() {
-  return Table<Config>("cas_paxos")
-      .field("q1", &Config::q1,
-             "servers in a quorum of phase 1; 0: the fewest that fit q2, or a majority")
-      .field("q2", &Config::q2,
-             "servers in a quorum of phase 2; 0: the fewest that fit q1, or a majority")
+  return paxos::proposer_table<Config>("cas_paxos")
       .field("one_round_trip", &Config::one_round_trip,
              "whether a change brings phase 1 of its proposer's next one with it")
-      .range("back_off", &Config::back_off_low, &Config::back_off_high,
-             "a proposer's wait after a conflict; the longest doubles with each")
-      .at_least(microseconds(1))
-      .field("retransmit", &Config::retransmit, "how often a phase asks again for its quorum")
-      .at_least(milliseconds(1))
       .share();
 }
 
-Config config_of(const ClusterPlan& plan) {
-  Config config = plan.config_as<Config>();
-  config.servers = plan.servers;
-  return config;
-}
-
 std::vector<Problem> check_config(const ClusterPlan& plan) {
-  const Config config = config_of(plan);
+  const Config config = paxos::config_of<Config>(plan);
   return paxos::quorum_problems(config.quorums(), false, config.q1 != 0 ? "/q1" : "/q2");
 }
 
-paxos::Quorums quorums_of(const ClusterPlan& plan) { return config_of(plan).quorums(); }
+paxos::Quorums quorums_of(const ClusterPlan& plan) {
+  return paxos::config_of<Config>(plan).quorums();
+}
 
-uint32_t core(const ClusterPlan& plan) {
-  const paxos::Quorums quorums = quorums_of(plan);
-  return std::max(quorums.q1, quorums.q2);
+const std::vector<MutantInfo<Mutant, Config>>& mutants() {
+  static const std::vector<MutantInfo<Mutant, Config>> table = {
+      {Mutant::first_state, "cp.first_state",
+       "a proposer changes the state that the first promise reports, not the newest one",
+       "changes_latest", "CASPaxos: the highest ballot's state is the current one",
+       "two proposers, and acceptors that miss a change", &needs_clients_of_two},
+      {Mutant::local_read, "cp.local_read",
+       "a read is answered from the server's own slot, without a ballot", "linearizable",
+       "CASPaxos: a read is the identity change", "a server that misses a change",
+       &needs_clients_of_two},
+      {Mutant::no_sessions, "cp.no_sessions", "an operation that comes again is executed again",
+       "linearizable", "Ongaro's thesis, Figure 6.2", "lost replies", &needs_clients_of_two},
+      {Mutant::stale_cache, "cp.stale_cache",
+       "after a refusal a proposer goes on from the state that it knows, without phase 1",
+       "changes_latest", "CASPaxos: the cache holds only while nobody else prepares",
+       "two proposers", &needs_clients_of_two},
+  };
+  return table;
 }
 
 std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
-  Config config = config_of(plan);
+  Config config = paxos::config_of<Config>(plan);
   config.mutants = planted_mutants(mutants(), plan);
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Server>(std::move(config), plan.servers, out);
@@ -62,8 +63,9 @@ bool several(const Fact& fact) { return fact.as<Changed>().changes > 1; }
 
 std::vector<PropertyEntry> property_entries() {
   std::vector<PropertyEntry> out;
-  add_properties(property_rows<paxos::Quorums, PromiseMonotonic, AcceptBelowPromise,
-                               OneStatePerBallot, ChangesLatest, ChangedImpliesChosen>(),
+  add_properties(property_rows<paxos::Quorums, PerKey<Promises::Monotonic>,
+                               PerKey<Promises::NothingAcceptedBelow>, PerKey<OneStatePerBallot>,
+                               PerKey<ChangesLatest>, PerKey<ChangedImpliesChosen>>(),
                  quorums_of, out);
   for (PropertyEntry& shared : kv::properties()) out.push_back(std::move(shared));
   add_probes({{"register_changed", "a change was accepted by a quorum", &kFactType<Changed>},
@@ -93,7 +95,7 @@ void register_protocol(Registry& registry) {
   cas.facts =
       fact_types<Promised, Refused, Proposed, Accepted, Changed, BackedOff, Recovered, Halted>();
   cas.max_servers = paxos::kMaxAcceptors;
-  cas.core = core;
+  cas.core = paxos::larger_quorum<Config>;
   cas.build = build;
   cas.check_config = check_config;
   cas.tell = tell;

@@ -4,14 +4,12 @@
 
 namespace ordain::cas_paxos {
 
-Server::Server(const Config&, NodeId id) : self(id) {}
-
 Server Server::recover(const Config& config, NodeId id, const Durable& disk) {
   Server server(config, id);
   server.recovered = true;
   const auto* round = disk.find<RoundRecord>(Area::round);
   if (round != nullptr) server.round = round->round;
-  server.halted = round == nullptr && disk.area(static_cast<uint8_t>(Area::round)).single.value;
+  server.halted = disk.has_lost<RoundRecord>(Area::round);
   const LogEnd end = disk.read_log<SlotRecord>(Area::slots, [&](const Payload& record) {
     server.slots[record.as<SlotRecord>().key] = record.as<SlotRecord>().slot;
   });
@@ -29,14 +27,12 @@ void Server::on_start(Ctx& ctx) {
   if (torn > 0) ctx.truncate_from(Area::slots, last_record + 1);
   if (!recovered) return;
   for (const auto& [key, slot] : slots) {
-    ctx.fact(Recovered{key, slot.promised.round, slot.promised.node, slot.accepted.round,
-                       slot.accepted.node, slot.state.hash()});
+    ctx.fact(Recovered{key, slot.promised, slot.accepted, slot.state.hash()});
   }
 }
 
 void Server::on_timer(Timer timer, uint64_t key, Ctx& ctx) {
-  if (halted) return;
-  timer == Timer::retransmit ? retransmit(key, ctx) : begin(key, ctx);
+  timer == Timer::retransmit ? ask(key, ctx) : begin(key, ctx);
 }
 
 // Any server takes any operation. One that comes again while it waits or is under way is answered

@@ -69,7 +69,7 @@ struct Server {
                         halt),
                        (), ())
 
-  Server(const Config& config, NodeId id);
+  Server(const Config&, NodeId id) : self(id) {}
   static Server recover(const Config& config, NodeId id, const Durable& disk);
 
   void on_start(Ctx& ctx);
@@ -93,13 +93,12 @@ struct Server {
   // proposer.cc
   Ballot new_ballot(Ctx& ctx);
   void begin(uint64_t key, Ctx& ctx);
+  void ask(uint64_t key, Ctx& ctx);
   void handle(const Promise& promise, NodeId acceptor, Ctx& ctx);
   void propose(uint64_t key, Ctx& ctx);
-  void send_accept(uint64_t key, Ctx& ctx);
   void handle(const Acceptance& acceptance, NodeId acceptor, Ctx& ctx);
   void finish(uint64_t key, Ctx& ctx);
   void handle(const Nack& nack, NodeId acceptor, Ctx& ctx);
-  void retransmit(uint64_t key, Ctx& ctx);
 };
 
 }  // namespace ordain::cas_paxos

@@ -6,20 +6,16 @@
 namespace ordain::cas_paxos {
 namespace {
 
-using paxos::Ballot;
-
 std::string tell_changed(const Changed& fact) {
-  return "has changed k" + std::to_string(fact.key) + " in ballot " +
-         name_of(Ballot{fact.round, fact.proposer}) +
+  return "has changed k" + std::to_string(fact.key) + " in ballot " + name_of(fact.ballot) +
          (fact.one_round_trip ? ", in one round trip: " : ": ") + names_of(fact.voters) +
          " accepted, " + std::to_string(fact.changes) +
          (fact.changes == 1 ? " operation" : " operations");
 }
 
 std::string tell_refused(const Refused& fact) {
-  return "refuses ballot " + name_of(Ballot{fact.round, fact.proposer}) + " of k" +
-         std::to_string(fact.key) + ": it has promised " +
-         name_of(Ballot{fact.promised_round, fact.promised_proposer});
+  return "refuses ballot " + name_of(fact.ballot) + " of k" + std::to_string(fact.key) +
+         ": it has promised " + name_of(fact.promised);
 }
 
 }  // namespace

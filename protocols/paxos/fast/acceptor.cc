@@ -36,7 +36,7 @@ void Server::handle(const Accept& request, NodeId from, Ctx& ctx) {
   acceptor.promised = request.ballot;
   acceptor.vote = {request.ballot, request.value, false};
   save_acceptor(ctx);
-  ctx.fact(paxos::Accepted{request.ballot.round, request.ballot.node, request.value, false});
+  ctx.fact(paxos::Accepted{request.ballot, request.value, false});
   ctx.send_to_all(Acceptance{acceptor.vote});
 }
 
@@ -56,14 +56,14 @@ void Server::take_clients_value(Ctx& ctx) {
   acceptor.vote = {ballot, value, true};
   if (!config.broken(Mutant::recovery_unpromised)) acceptor.promised = recovery_of(ballot);
   save_acceptor(ctx);
-  ctx.fact(paxos::Accepted{ballot.round, ballot.node, value, true});
+  ctx.fact(paxos::Accepted{ballot, value, true});
   if (acceptor.promised > ballot) report_promise(acceptor.promised, ctx);
   ctx.send_to_all(Acceptance{acceptor.vote});
 }
 
 void Server::refuse(const Ballot& ballot, paxos::Step step, NodeId from, Ctx& ctx) {
   const Ballot& promised = acceptor.promised;
-  ctx.fact(paxos::Refused{ballot.round, ballot.node, promised.round, promised.node, step});
+  ctx.fact(paxos::Refused{ballot, promised, step});
   ctx.send(from, Nack{ballot, promised});
 }
 
@@ -79,8 +79,7 @@ void Server::save_acceptor(Ctx& ctx) {
 
 void Server::report_promise(const Ballot& ballot, Ctx& ctx) {
   const Vote& vote = acceptor.vote;
-  ctx.fact(
-      paxos::Promised{ballot.round, ballot.node, vote.ballot.round, vote.ballot.node, vote.value});
+  ctx.fact(paxos::Promised{ballot, vote.ballot, vote.value});
 }
 
 }  // namespace ordain::fast_paxos

@@ -6,8 +6,6 @@
 namespace ordain::fast_paxos {
 namespace {
 
-constexpr uint32_t kMostDoublings = 5;
-
 Voters voters_of(const std::vector<Answer>& answers) {
   Voters out;
   for (const Answer& answer : answers) out.add(answer.acceptor);
@@ -31,7 +29,7 @@ void Server::begin_ballot(Ctx& ctx) {
   coordinator.answers.clear();
   coordinator.value = kNoValue;
   ctx.put(Area::proposer, paxos::ProposerRecord{coordinator.round});
-  ctx.fact(paxos::BallotBegun{round, self});
+  ctx.fact(paxos::BallotBegun{{round, self}});
   ctx.send_to_all(Prepare{coordinator.ballot});
   ctx.set_timer(Timer::progress, config.retransmit);
 }
@@ -60,8 +58,8 @@ void Server::propose(const Picked& picked, Ctx& ctx) {
   coordinator.value = own ? requests.front().value : picked.value;
   const bool any = coordinator.value == kNoValue;
   coordinator.phase = any ? Phase::fast : Phase::accept;
-  ctx.fact(paxos::Proposed{ballot.round, ballot.node, coordinator.value,
-                           voters_of(coordinator.answers), picked.bound.round, picked.bound.node});
+  ctx.fact(
+      paxos::Proposed{ballot, coordinator.value, voters_of(coordinator.answers), picked.bound});
   if (any) coordinator.answers.clear();  // from now on: votes of this ballot
   ctx.send_to_all(Accept{ballot, coordinator.value, any});
   ctx.set_timer(Timer::progress, any ? config.patience : config.retransmit);
@@ -86,7 +84,7 @@ void Server::watch_fast_ballot(const Vote& vote, NodeId from, Ctx& ctx) {
   }
   const auto silent = quorums.acceptors - static_cast<uint32_t>(coordinator.answers.size());
   if (most + silent >= quorums.fast) return;  // some value may still make it
-  ctx.fact(paxos::Collided{vote.ballot.round, vote.ballot.node, picked.values});
+  ctx.fact(paxos::Collided{vote.ballot, picked.values});
   coordinator.ballot = recovery_of(coordinator.ballot);
   propose(picked, ctx);
 }
@@ -101,12 +99,10 @@ void Server::handle(const Nack& nack, NodeId, Ctx& ctx) {
 
 void Server::back_off(Ctx& ctx) {
   const auto& config = ctx.config();
-  const uint32_t doublings = std::min(coordinator.refusals, kMostDoublings);
-  const Duration high{config.back_off_high.ns << doublings};
+  const Duration high = config.longest_back_off(coordinator.refusals++);
   const Duration wait = ctx.pick(Pick::back_off, config.back_off_low, high);
-  ++coordinator.refusals;
   coordinator.phase = Phase::backing_off;
-  ctx.fact(paxos::BackedOff{coordinator.ballot.round, coordinator.ballot.node, wait});
+  ctx.fact(paxos::BackedOff{coordinator.ballot, wait});
   ctx.set_timer(Timer::progress, wait);
 }
 

@@ -1,7 +1,5 @@
 #include "protocols/paxos/registration.h"
 
-#include <algorithm>
-
 #include "protocols/paxos/client.h"
 #include "protocols/paxos/facts.h"
 #include "protocols/paxos/fast/server.h"
@@ -15,11 +13,7 @@ namespace ordain::fast_paxos {
 namespace {
 
 std::shared_ptr<const AnyTable> config_table() {
-  return Table<Config>("fast_paxos")
-      .field("q1", &Config::q1,
-             "acceptors in a quorum of phase 1; 0: the fewest that fit q2, or a majority")
-      .field("q2", &Config::q2,
-             "acceptors in a quorum of a classic phase 2; 0: the fewest that fit q1, or a majority")
+  return paxos::proposer_table<Config>("fast_paxos")
       .field("fast_quorum", &Config::fast_quorum,
              "acceptors in a quorum of a fast ballot; 0: the fewest that fit q1")
       .field("fast", &Config::fast, "whether a free ballot is opened to the clients")
@@ -33,24 +27,13 @@ std::shared_ptr<const AnyTable> config_table() {
       .at_least(milliseconds(1))
       .field("patience", &Config::patience, "how long a fast ballot may take before a classic one")
       .at_least(milliseconds(1))
-      .range("back_off", &Config::back_off_low, &Config::back_off_high,
-             "a coordinator's wait after a refusal; the longest doubles with each")
-      .at_least(microseconds(1))
-      .field("retransmit", &Config::retransmit, "how often a phase asks again for its quorum")
-      .at_least(milliseconds(1))
       .field("query", &Config::query, "how often a learner asks until it has learnt")
       .at_least(milliseconds(1))
       .share();
 }
 
-Config config_of(const ClusterPlan& plan) {
-  Config config = plan.config_as<Config>();
-  config.servers = plan.servers;
-  return config;
-}
-
 std::vector<Problem> check_config(const ClusterPlan& plan) {
-  const Config config = config_of(plan);
+  const Config config = paxos::config_of<Config>(plan);
   const paxos::Quorums quorums = config.quorums();
   const char* key = !quorums.intersect() ? (config.q1 != 0 ? "/q1" : "/q2") : "/fast_quorum";
   std::vector<Problem> out = paxos::quorum_problems(quorums, config.teaching, key);
@@ -61,13 +44,8 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
   return out;
 }
 
-uint32_t core(const ClusterPlan& plan) {
-  const paxos::Quorums quorums = config_of(plan).quorums();
-  return std::max(quorums.q1, quorums.q2);
-}
-
 std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
-  Config config = config_of(plan);
+  Config config = paxos::config_of<Config>(plan);
   config.mutants = planted_mutants(mutants(), plan);
   paxos::ClientConfig clients = paxos::client_config(plan);
   clients.asked = plan.servers;
@@ -79,7 +57,8 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
 }
 
 paxos::Setting setting_of(const ClusterPlan& plan) {
-  return {plan.servers, plan.clients, plan.operations, plan.servers, config_of(plan).quorums()};
+  return {plan.servers, plan.clients, plan.operations, plan.servers,
+          paxos::config_of<Config>(plan).quorums()};
 }
 
 }  // namespace
@@ -99,7 +78,7 @@ void register_protocol(Registry& registry) {
                           paxos::Accepted, paxos::Collided, paxos::Learned, paxos::BackedOff,
                           paxos::Recovered, paxos::Halted>();
   fast.max_servers = paxos::kMaxAcceptors;
-  fast.core = core;
+  fast.core = paxos::larger_quorum<Config>;
   fast.build = build;
   fast.check_config = check_config;
   fast.tell = paxos::tell;

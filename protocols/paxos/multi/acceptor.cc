@@ -13,12 +13,12 @@ void Server::on(const Prepare& request, NodeId from, Ctx& ctx) {
   if (request.ballot < promised) return ctx.send(from, Nack{promised});
   if (request.ballot > promised) {
     if (lease_forbids(from, ctx)) {
-      return ctx.fact(PromiseWithheld{request.ballot.round, from, leading.node});
+      return ctx.fact(PromiseWithheld{{request.ballot.round, from}, leading.node});
     }
     if (role != Role::follower) preempt(request.ballot, ctx);
     promised = request.ballot;
     save_acceptor(ctx);
-    ctx.fact(Promised{promised.round, promised.node});
+    ctx.fact(Promised{promised});
   }
   ctx.send(from, promise_for(request.ballot, request.slot));
   if (from != self) restart_election_timer(ctx);
@@ -75,7 +75,7 @@ void Server::accept(const Payload& pvalue, Ctx& ctx) {
 
 void Server::report_accepted(const Payload& pvalue, Ctx& ctx) const {
   const auto& pv = pvalue.as<PValue>();
-  ctx.fact(Accepted{pv.slot, pv.ballot.round, pv.ballot.node, pv.value.hash()});
+  ctx.fact(Accepted{pv.slot, pv.ballot, pv.value.hash()});
 }
 
 void Server::save_acceptor(Ctx& ctx) {

@@ -99,7 +99,7 @@ void Server::send_accept(Payloads pvalues, Ctx& ctx) {
   const auto& first = pvalues.front().as<PValue>();
   for (const Payload& pvalue : pvalues) {
     const auto& pv = pvalue.as<PValue>();
-    ctx.fact(Proposed{pv.slot, ballot.round, self, pv.value.hash()});
+    ctx.fact(Proposed{pv.slot, {ballot.round, self}, pv.value.hash()});
   }
   for (const Payload& pvalue : pvalues) accept(pvalue, ctx);
   const Acceptance own{ballot, first.slot, pvalues.size(), lives};
@@ -126,7 +126,7 @@ void Server::on(const Acceptance& acceptance, NodeId from, Ctx& ctx) {
     if (commander.chosen || !is_quorum(commander.accepted, slot)) continue;
     commander.chosen = progress = true;
     const auto& pv = log.at(slot).as<PValue>();
-    ctx.fact(Chosen{slot, ballot.round, self, pv.value.hash(), commander.accepted});
+    ctx.fact(Chosen{slot, {ballot.round, self}, pv.value.hash(), commander.accepted});
     if (slot != slot_out && ctx.config().broken(Mutant::exec_with_hole)) {
       execute(slot, ctx);
     }

@@ -7,14 +7,6 @@
 #include "protocols/paxos/multi/server.h"
 
 namespace ordain::multi_paxos {
-namespace {
-
-bool holds_majority(const Configuration& configuration, const Voters& voters) {
-  const NodeBits& members = configuration.members;
-  return (members & voters).count() >= paxos::majority_of(members.count());
-}
-
-}  // namespace
 
 const Configuration& Server::configuration_of(uint64_t slot) const {
   auto at = configurations.size() - 1;
@@ -23,14 +15,15 @@ const Configuration& Server::configuration_of(uint64_t slot) const {
 }
 
 bool Server::is_quorum(const Voters& voters, uint64_t slot) const {
-  return holds_majority(configuration_of(slot), voters);
+  return paxos::holds_majority(configuration_of(slot).members, voters);
 }
 
 // A quorum of each configuration that decides on a slot from here on, as far as is known.
 bool Server::is_quorum_from(const Voters& voters, uint64_t slot) const {
   const auto* first = &configuration_of(slot);
-  return std::all_of(first, configurations.data() + configurations.size(),
-                     [&](const Configuration& c) { return holds_majority(c, voters); });
+  return std::all_of(
+      first, configurations.data() + configurations.size(),
+      [&](const Configuration& c) { return paxos::holds_majority(c.members, voters); });
 }
 
 bool Server::is_member(uint64_t slot) const {

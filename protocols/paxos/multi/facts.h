@@ -1,13 +1,16 @@
 // What a server reports of itself. Facts about what is on disk follow the write in the handler's
-// effects, so that they come out once it is durable, like the messages that promise it. A ballot is
-// two fields, `round` and `proposer`; a value is the hash of its payload.
+// effects, so that they come out once it is durable, like the messages that promise it. A value is
+// the hash of its payload.
 #pragma once
 
 #include <cstdint>
 
+#include "protocols/paxos/ballot.h"
 #include "sim/base/node_bits.h"
 
 namespace ordain::multi_paxos {
+
+using paxos::Ballot;
 
 BOOST_DEFINE_FIXED_ENUM_CLASS(Loss, uint8_t, empty_disk, unreadable_disk)
 
@@ -19,25 +22,22 @@ struct ScoutSpawned {
   BOOST_DESCRIBE_CLASS(ScoutSpawned, (), (round, slot), (), ())
 };
 struct Promised {
-  uint64_t round = 0;
-  NodeId proposer;
-  BOOST_DESCRIBE_CLASS(Promised, (), (round, proposer), (), ())
+  Ballot ballot;
+  BOOST_DESCRIBE_CLASS(Promised, (), (ballot), (), ())
 };
 // No promise while another leader holds this acceptor's lease.
 struct PromiseWithheld {
-  uint64_t round = 0;
-  NodeId proposer;
+  Ballot ballot;
   NodeId holder;
-  BOOST_DESCRIBE_CLASS(PromiseWithheld, (), (round, proposer, holder), (), ())
+  BOOST_DESCRIBE_CLASS(PromiseWithheld, (), (ballot, holder), (), ())
 };
 // A quorum has adopted the ballot. Of the slots from `slot` on, `reported` may have been decided.
 struct Elected {
-  uint64_t round = 0;
-  NodeId proposer;
+  Ballot ballot;
   uint64_t slot = 0;
   uint64_t reported = 0;
   NodeBits voters;
-  BOOST_DESCRIBE_CLASS(Elected, (), (round, proposer, slot, reported, voters), (), ())
+  BOOST_DESCRIBE_CLASS(Elected, (), (ballot, slot, reported, voters), (), ())
 };
 // A scout or leader of `round` met the higher ballot (by_round, by).
 struct Preempted {
@@ -51,10 +51,9 @@ struct Preempted {
 // --- phase 2
 struct Proposed {
   uint64_t slot = 0;
-  uint64_t round = 0;
-  NodeId proposer;
+  Ballot ballot;
   uint64_t value = 0;
-  BOOST_DESCRIBE_CLASS(Proposed, (), (slot, round, proposer, value), (), ())
+  BOOST_DESCRIBE_CLASS(Proposed, (), (slot, ballot, value), (), ())
 };
 // No promise reported a value for the slot: a no-op goes there.
 struct GapFilled {
@@ -64,19 +63,17 @@ struct GapFilled {
 };
 struct Accepted {
   uint64_t slot = 0;
-  uint64_t round = 0;
-  NodeId proposer;
+  Ballot ballot;
   uint64_t value = 0;
-  BOOST_DESCRIBE_CLASS(Accepted, (), (slot, round, proposer, value), (), ())
+  BOOST_DESCRIBE_CLASS(Accepted, (), (slot, ballot, value), (), ())
 };
 // A leader has counted a quorum of acceptances.
 struct Chosen {
   uint64_t slot = 0;
-  uint64_t round = 0;
-  NodeId proposer;
+  Ballot ballot;
   uint64_t value = 0;
   NodeBits voters;
-  BOOST_DESCRIBE_CLASS(Chosen, (), (slot, round, proposer, value, voters), (), ())
+  BOOST_DESCRIBE_CLASS(Chosen, (), (slot, ballot, value, voters), (), ())
 };
 
 // --- replicas
@@ -109,20 +106,18 @@ struct SnapshotInstalled {
 // very moment, whatever its disk still writes.
 struct ReadServed {
   uint64_t slot = 0;
-  uint64_t round = 0;
-  NodeId proposer;
+  Ballot ballot;
   NodeId client;
   uint64_t sequence = 0;
-  BOOST_DESCRIBE_CLASS(ReadServed, (), (slot, round, proposer, client, sequence), (), ())
+  BOOST_DESCRIBE_CLASS(ReadServed, (), (slot, ballot, client, sequence), (), ())
 };
 // A quorum has confirmed that the leader was one when the read came, and it has been answered.
 struct ReadConfirmed {
   uint64_t slot = 0;
-  uint64_t round = 0;
-  NodeId proposer;
+  Ballot ballot;
   NodeId client;
   uint64_t sequence = 0;
-  BOOST_DESCRIBE_CLASS(ReadConfirmed, (), (slot, round, proposer, client, sequence), (), ())
+  BOOST_DESCRIBE_CLASS(ReadConfirmed, (), (slot, ballot, client, sequence), (), ())
 };
 // A replica that does not lead answered a read from its own state.
 struct ReadByReplica {
@@ -132,9 +127,8 @@ struct ReadByReplica {
   BOOST_DESCRIBE_CLASS(ReadByReplica, (), (slot, client, sequence), (), ())
 };
 struct LeaseAcquired {
-  uint64_t round = 0;
-  NodeId proposer;
-  BOOST_DESCRIBE_CLASS(LeaseAcquired, (), (round, proposer), (), ())
+  Ballot ballot;
+  BOOST_DESCRIBE_CLASS(LeaseAcquired, (), (ballot), (), ())
 };
 
 // --- configurations: decided in `slot`, in force `inflight` slots later
@@ -154,13 +148,12 @@ struct Retired {
 // What the disk had kept: a snapshot of the slots up to `snapshot`, and pvalues of slots from
 // `first` to `last` (0: none). `cut` torn records at the journal's end are gone.
 struct Recovered {
-  uint64_t round = 0;
-  NodeId proposer;
+  Ballot ballot;
   uint64_t snapshot = 0;
   uint64_t first = 0;
   uint64_t last = 0;
   uint64_t cut = 0;
-  BOOST_DESCRIBE_CLASS(Recovered, (), (round, proposer, snapshot, first, last, cut), (), ())
+  BOOST_DESCRIBE_CLASS(Recovered, (), (ballot, snapshot, first, last, cut), (), ())
 };
 // The server may have forgotten what it promised: it does not vote until it has rejoined.
 struct DiskLost {
@@ -168,11 +161,10 @@ struct DiskLost {
   BOOST_DESCRIBE_CLASS(DiskLost, (), (loss), (), ())
 };
 struct Rejoined {
-  uint64_t round = 0;
-  NodeId proposer;
+  Ballot ballot;
   uint64_t slot = 0;  // executed up to here
   uint64_t life = 0;
-  BOOST_DESCRIBE_CLASS(Rejoined, (), (round, proposer, slot, life), (), ())
+  BOOST_DESCRIBE_CLASS(Rejoined, (), (ballot, slot, life), (), ())
 };
 
 }  // namespace ordain::multi_paxos

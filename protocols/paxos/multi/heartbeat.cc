@@ -69,7 +69,7 @@ void Server::on(const HeartbeatReply& reply, NodeId from, Ctx& ctx) {
   if (!reads.empty()) confirm_reads(ctx);
   if (lease_held || !lease_holds(ctx)) return;
   lease_held = true;
-  ctx.fact(LeaseAcquired{ballot.round, self});
+  ctx.fact(LeaseAcquired{{ballot.round, self}});
 }
 
 void Server::give_lease(NodeId to, Ctx& ctx) {
@@ -106,7 +106,7 @@ void Server::confirm_reads(Ctx& ctx) {
   while (!reads.empty()) {
     const UnconfirmedRead read = reads.front();
     if (!quorum_of_pulses([&](const Pulse& p) { return p.round >= read.round; })) return;
-    ctx.fact(ReadConfirmed{read.slot, ballot.round, self, read.client, read.sequence});
+    ctx.fact(ReadConfirmed{read.slot, {ballot.round, self}, read.client, read.sequence});
     reply_to_client(read.client, read.sequence, read.result, ctx);
     reads.pop_front();
   }

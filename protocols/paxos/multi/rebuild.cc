@@ -50,8 +50,7 @@ bool holds_reported_quorums(const Voters& told, const std::map<uint64_t, Payload
   return std::all_of(reported.lower_bound(from), reported.end(), [&](const auto& slot) {
     const Payload& value = slot.second.template as<PValue>().value;
     if (!value.is<Reconfiguration>()) return true;
-    const NodeBits& members = value.as<Reconfiguration>().members;
-    return (members & told).count() >= paxos::majority_of(members.count());
+    return paxos::holds_majority(value.as<Reconfiguration>().members, told);
   });
 }
 
@@ -132,7 +131,7 @@ void Server::rejoin(Ctx& ctx) {
   lost = false;
   save_acceptor(ctx);  // last: until then it is still lost
   ctx.cancel_timer(Timer::rebuild);
-  ctx.fact(Rejoined{promised.round, promised.node, slot_out - 1, rebuilding.life});
+  ctx.fact(Rejoined{promised, slot_out - 1, rebuilding.life});
   rebuilding = {};
 }
 

@@ -23,7 +23,7 @@ void Server::spawn_scout(Ctx& ctx) {
   promised = ballot;
   save_acceptor(ctx);
   ctx.fact(ScoutSpawned{ballot.round, slot_out});
-  ctx.fact(Promised{ballot.round, self});
+  ctx.fact(Promised{{ballot.round, self}});
   ctx.send(self, promise_for(ballot, slot_out));
   ask_for_promises(ctx);
   ctx.set_timer(Timer::heartbeat, ctx.config().heartbeat);
@@ -72,7 +72,7 @@ void Server::become_leader(Ctx& ctx) {
   pulses.assign(ctx.servers(), Pulse{});
   lease_held = false;
   expect_readers(ctx);
-  ctx.fact(Elected{ballot.round, self, slot_out, reported.size(), adopted});
+  ctx.fact(Elected{{ballot.round, self}, slot_out, reported.size(), adopted});
   ctx.cancel_timer(Timer::election);
   send_heartbeats(ctx);
   ctx.set_timer(Timer::heartbeat, ctx.config().heartbeat);

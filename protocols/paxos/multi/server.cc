@@ -82,7 +82,7 @@ void Server::on_start(Ctx& ctx) {
     ask_for_memory(ctx);
   } else if (recovered) {
     if (torn > 0) ctx.truncate_from(Area::journal, next_record);
-    ctx.fact(Recovered{promised.round, promised.node, log.base(), log.first(), log.last(), torn});
+    ctx.fact(Recovered{promised, log.base(), log.first(), log.last(), torn});
   }
   if (!lost && !promised.valid()) save_acceptor(ctx);
   for (uint64_t i = 0; i < config.reconfigure.size(); ++i) {

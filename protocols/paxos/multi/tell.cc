@@ -11,13 +11,11 @@ namespace {
 
 std::string number(uint64_t value) { return std::to_string(value); }
 
-std::string ballot(uint64_t round, NodeId proposer) {
-  return std::string("ballot ") + paxos::name_of(paxos::Ballot{round, proposer});
-}
+std::string ballot(const Ballot& which) { return "ballot " + name_of(which); }
 
 std::string tell_elected(const Elected& fact) {
-  std::string text = std::string("leads in ") + ballot(fact.round, fact.proposer) +
-                     " with the promises of " + names_of(fact.voters);
+  std::string text = std::string("leads in ") + ballot(fact.ballot) + " with the promises of " +
+                     names_of(fact.voters);
   if (fact.reported == 0) return text + ": from slot " + number(fact.slot) + " on it is free";
   return text + ", which report " + number(fact.reported) +
          (fact.reported == 1 ? " value" : " values") + " from slot " + number(fact.slot) +
@@ -27,8 +25,8 @@ std::string tell_elected(const Elected& fact) {
 
 std::string tell_recovered(const Recovered& fact) {
   std::string text = "recovers from its disk: ";
-  text += fact.round == 0 ? std::string("no promise yet")
-                          : std::string("a promise of ") + ballot(fact.round, fact.proposer);
+  text += !fact.ballot.valid() ? std::string("no promise yet")
+                               : std::string("a promise of ") + ballot(fact.ballot);
   if (fact.snapshot > 0) text += ", a snapshot up to slot " + number(fact.snapshot);
   if (fact.last > fact.snapshot) text += ", accepted values up to slot " + number(fact.last);
   if (fact.cut > 0) text += "; a torn record at its journal's end is cut off";
@@ -48,18 +46,18 @@ std::string tell(const FactEvent& event) {
   const Fact& fact = event.fact;
   if (fact.is<ScoutSpawned>()) {
     return "hears from no leader and asks all to promise " +
-           ballot(fact.as<ScoutSpawned>().round, event.node);
+           ballot({fact.as<ScoutSpawned>().round, event.node});
   }
   if (fact.is<Preempted>()) {
     const auto preempted = fact.as<Preempted>();
     if (!preempted.led) return "";
-    return "meets " + ballot(preempted.by_round, preempted.by) + " and stops leading in " +
-           ballot(preempted.round, event.node);
+    return "meets " + ballot({preempted.by_round, preempted.by}) + " and stops leading in " +
+           ballot({preempted.round, event.node});
   }
   return told(
       fact, tell_elected, tell_recovered, tell_lost,
       [](const PromiseWithheld& withheld) {
-        return "promises " + name_of(withheld.proposer) + " nothing: " +
+        return "promises " + name_of(withheld.ballot.node) + " nothing: " +
                (withheld.holder.valid() ? name_of(withheld.holder) + " has its lease"
                                         : std::string("somebody may still have its lease"));
       },

@@ -1,42 +1,6 @@
 #include "protocols/paxos/properties/acceptors.h"
 
-#include <algorithm>
-
 namespace ordain::paxos {
-
-Ballot PromiseLedger::raise(const Ballot& ballot, NodeId acceptor) {
-  Ballot& promised = promised_[acceptor];
-  const Ballot before = promised;
-  promised = std::max(before, ballot);
-  return before;
-}
-
-void PromiseMonotonic::on(const Promised& promise, const FactEvent& at, Report& report) {
-  const Ballot before = promised.note(promise, at.node);
-  if (ballot_of(promise) >= before) return;
-  report.violated(name(),
-                  name_of(at.node) + " promised " + name_of(ballot_of(promise)) +
-                      " after it had promised " + name_of(before),
-                  at, "promised");
-}
-
-void PromiseMonotonic::on(const Recovered& kept, const FactEvent& at, Report& report) {
-  const Ballot before = promised.note(kept, at.node);
-  if (promise_of(kept) >= before) return;
-  report.violated(name(),
-                  name_of(at.node) + " recovered with its promise at " + name_of(promise_of(kept)) +
-                      " after it had promised " + name_of(before),
-                  at, "recovered");
-}
-
-void AcceptBelowPromise::on(const Accepted& vote, const FactEvent& at, Report& report) {
-  const Ballot before = promised.note(vote, at.node);
-  if (ballot_of(vote) >= before) return;
-  report.violated(name(),
-                  name_of(at.node) + " accepted " + std::to_string(vote.value) + " in ballot " +
-                      name_of(ballot_of(vote)) + " after it had promised " + name_of(before),
-                  at);
-}
 
 void VoteMonotonic::compare(const Ballot& now, const FactEvent& at, Report& report) {
   Ballot& before = voted[at.node];
@@ -63,7 +27,7 @@ void OneVotePerBallot::compare(const Vote& now, const FactEvent& at, Report& rep
 }
 
 void PromiseDurable::on(const Proposed& proposed, const FactEvent& at, Report& report) {
-  const Ballot ballot = ballot_of(proposed);
+  const Ballot ballot = proposed.ballot;
   const Voters& voters = proposed.voters;
   for (NodeId acceptor(0); acceptor.value < kMaxAcceptors; ++acceptor.value) {
     if (!voters.has(acceptor) || promised.of(acceptor) >= ballot) continue;

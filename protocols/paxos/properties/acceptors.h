@@ -2,52 +2,13 @@
 #pragma once
 
 #include "protocols/paxos/facts.h"
+#include "protocols/paxos/properties/promises.h"
 #include "protocols/paxos/quorums.h"
-#include "sim/check/by_node.h"
-#include "sim/check/hears.h"
 
 namespace ordain::paxos {
 
-// The facts that tell of a promise on an acceptor's disk: who accepts in a ballot has promised it.
-inline Ballot promise_of(const Promised& f) { return ballot_of(f); }
-inline Ballot promise_of(const Accepted& f) { return ballot_of(f); }
-inline Ballot promise_of(const Recovered& f) { return {f.promised_round, f.promised_proposer}; }
-
-// The highest ballot that each acceptor has promised, on its disk, as far as is known.
-class PromiseLedger {
- public:
-  const Ballot& of(NodeId acceptor) { return promised_[acceptor]; }
-  // Raises it by a fact that tells of a promise; what it was before.
-  Ballot note(const auto& fact, NodeId acceptor) { return raise(promise_of(fact), acceptor); }
-  void encode(Encoder& out) const { ordain::encode(out, promised_); }
-
- private:
-  Ballot raise(const Ballot& ballot, NodeId acceptor);
-
-  ByNode<Ballot> promised_;
-};
-
-struct PromiseMonotonic : Hears<PromiseMonotonic, Promised, Accepted, Recovered> {
-  static constexpr PropertyText kText{
-      "promise_monotonic",
-      "an acceptor promises nothing below what it has promised, crashes or not (2.2, 2.5)"};
-  void on(const Promised& promise, const FactEvent& at, Report& report);
-  void on(const Accepted& vote, const FactEvent& at, Report&) { promised.note(vote, at.node); }
-  void on(const Recovered& kept, const FactEvent& at, Report& report);
-
-  PromiseLedger promised;
-  BOOST_DESCRIBE_CLASS(PromiseMonotonic, (), (promised), (), ())
-};
-
-struct AcceptBelowPromise : Hears<AcceptBelowPromise, Promised, Accepted, Recovered> {
-  static constexpr PropertyText kText{
-      "accept_below_promise", "an acceptor accepts nothing below what it has promised (P1a)"};
-  void on(const Accepted& vote, const FactEvent& at, Report& report);
-  void on(const auto& told, const FactEvent& at, Report&) { promised.note(told, at.node); }
-
-  PromiseLedger promised;
-  BOOST_DESCRIBE_CLASS(AcceptBelowPromise, (), (promised), (), ())
-};
+using PromiseMonotonic = Promises<Promised, Accepted, Recovered>::Monotonic;
+using AcceptBelowPromise = Promises<Promised, Accepted, Recovered>::NothingAcceptedBelow;
 
 struct VoteMonotonic : Hears<VoteMonotonic, Accepted, Recovered> {
   static constexpr PropertyText kText{

@@ -67,7 +67,7 @@ void ChosenStaysChosen::compare(std::string_view signature, const FactEvent& at,
 }
 
 void QuorumIntersection::on(const Proposed& proposed, const FactEvent& at, Report& report) {
-  begun_.push_back({ballot_of(proposed), proposed.voters});
+  begun_.push_back({proposed.ballot, proposed.voters});
   for (const Chosen& chosen : ledger_.chosen()) compare(begun_.back(), chosen, at, report);
 }
 

@@ -18,7 +18,7 @@ class DecidedInCore : public Hears<DecidedInCore, Accepted, Recovered, Learned> 
   explicit DecidedInCore(const Setting& setting) : learners_(setting.learners) {}
   void on(const Accepted&, const FactEvent& at, Report&) { servers_[at.node].voted = true; }
   void on(const Recovered& kept, const FactEvent& at, Report&) {
-    servers_[at.node].voted = kept.voted_round != 0;
+    servers_[at.node].voted = kept.voted.valid();
   }
   void on(const Learned&, const FactEvent& at, Report&) { servers_[at.node].learned = true; }
   void on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, Report&) override;

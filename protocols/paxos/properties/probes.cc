@@ -3,11 +3,11 @@
 namespace ordain::paxos {
 namespace {
 
-bool bound(const Fact& fact) { return fact.as<Proposed>().bound_round != 0; }
+bool bound(const Fact& fact) { return fact.as<Proposed>().bound.valid(); }
 bool at_prepare(const Fact& fact) { return fact.as<Refused>().step == Step::prepare; }
 bool at_accept(const Fact& fact) { return fact.as<Refused>().step == Step::accept; }
 bool fast(const Fact& fact) { return fact.as<Accepted>().fast; }
-bool with_vote(const Fact& fact) { return fact.as<Recovered>().voted_round != 0; }
+bool with_vote(const Fact& fact) { return fact.as<Recovered>().voted.valid(); }
 
 }  // namespace
 

@@ -17,7 +17,7 @@ void OneValuePerBallot::compare(const Ballot& ballot, Value value, const FactEve
 }
 
 void SafeAt::on(const Proposed& proposed, const FactEvent& at, Report& report) {
-  const Ballot ballot = ballot_of(proposed);
+  const Ballot ballot = proposed.ballot;
   const Voters& voters = proposed.voters;
   Ballot highest;
   std::map<Value, uint32_t> counts;  // of the votes in the highest ballot below

@@ -12,10 +12,10 @@ namespace ordain::paxos {
 struct OneValuePerBallot : Hears<OneValuePerBallot, Proposed, Accepted> {
   static constexpr PropertyText kText{"one_value_per_ballot", "a ballot proposes one value (2.2)"};
   void on(const Proposed& proposed, const FactEvent& at, Report& report) {
-    compare(ballot_of(proposed), proposed.value, at, report);
+    compare(proposed.ballot, proposed.value, at, report);
   }
   void on(const Accepted& vote, const FactEvent& at, Report& report) {
-    if (!vote.fast) compare(ballot_of(vote), vote.value, at, report);  // else a client's value
+    if (!vote.fast) compare(vote.ballot, vote.value, at, report);  // else a client's value
   }
   void compare(const Ballot& ballot, Value value, const FactEvent& at, Report& report);
 
@@ -38,7 +38,7 @@ class SafeAt : public Hears<SafeAt, Promised, Proposed> {
       "a proposal has the value of the highest vote among its promises, if there is one (P2c)"};
   explicit SafeAt(const Setting& setting) : quorums_(setting.quorums) {}
   void on(const Promised& promised, const FactEvent& at, Report&) {
-    promises_[ballot_of(promised)][at.node] = vote_of(promised);
+    promises_[promised.ballot][at.node] = vote_of(promised);
   }
   void on(const Proposed& proposed, const FactEvent& at, Report& report);
   bool encode(Encoder& out) const override;
@@ -58,7 +58,7 @@ class QuorumDistinct : public Hears<QuorumDistinct, Proposed, Learned> {
     count(proposed.voters, quorums_.q1, "promises", at, report);
   }
   void on(const Learned& learned, const FactEvent& at, Report& report) {
-    if (learned.round == 0) return;  // told by another learner
+    if (!learned.ballot.valid()) return;  // told by another learner
     count(learned.voters, quorums_.q2, "acceptances", at, report);
   }
   bool encode(Encoder&) const override { return true; }  // it remembers nothing

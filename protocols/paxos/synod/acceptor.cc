@@ -20,8 +20,7 @@ void Server::handle(const Prepare& request, NodeId from, Ctx& ctx) {
     save_acceptor(ctx);
   }
   const Vote& vote = acceptor.vote;
-  ctx.fact(Promised{request.ballot.round, request.ballot.node, vote.ballot.round, vote.ballot.node,
-                    vote.value});
+  ctx.fact(Promised{request.ballot, vote.ballot, vote.value});
   ctx.send(from, Promise{request.ballot, vote});
   if (raises) outbid(request.ballot, ctx);
 }
@@ -45,7 +44,7 @@ void Server::handle(const Accept& request, NodeId from, Ctx& ctx) {
     acceptor.promised = std::max(acceptor.promised, request.ballot);
   }
   save_acceptor(ctx);
-  ctx.fact(Accepted{request.ballot.round, request.ballot.node, request.value, false});
+  ctx.fact(Accepted{request.ballot, request.value, false});
   tell_learners(ctx);
 }
 
@@ -53,7 +52,7 @@ void Server::handle(const Accept& request, NodeId from, Ctx& ctx) {
 // request with a higher number, then it should probably inform the proposer" (2.2).
 void Server::refuse(const Ballot& ballot, Step step, NodeId from, Ctx& ctx) {
   const Ballot& promised = acceptor.promised;
-  ctx.fact(Refused{ballot.round, ballot.node, promised.round, promised.node, step});
+  ctx.fact(Refused{ballot, promised, step});
   ctx.send(from, Nack{ballot, promised});
 }
 

@@ -16,7 +16,7 @@ void Server::handle(const Acceptance& acceptance, NodeId from, Ctx& ctx) {
   const auto voters = learner.count(vote, from, config.counting());
   if (!voters) return;
   if (news) {
-    ctx.fact(Learned{vote.value, vote.ballot.round, vote.ballot.node, *voters});
+    ctx.fact(Learned{vote.value, vote.ballot, *voters});
     ctx.cancel_timer(Timer::query);
   }
   rest(ctx);

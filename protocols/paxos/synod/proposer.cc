@@ -4,11 +4,6 @@
 #include "protocols/paxos/synod/server.h"
 
 namespace ordain::paxos {
-namespace {
-
-constexpr uint32_t kMostDoublings = 5;
-
-}  // namespace
 
 // Phase 1a: "A proposer selects a proposal number n and sends a prepare request with number n to a
 // majority of acceptors", here to all, in case some are down. The number is on disk before anybody
@@ -21,7 +16,7 @@ void Server::begin_ballot(Ctx& ctx) {
   proposer.promises.clear();
   proposer.value = kNoValue;
   ctx.put(Area::proposer, ProposerRecord{proposer.round});
-  ctx.fact(BallotBegun{proposer.ballot.round, proposer.ballot.node});
+  ctx.fact(BallotBegun{proposer.ballot});
   send_to_acceptors(Prepare{proposer.ballot}, config, ctx);
   ctx.cancel_timer(Timer::back_off);
   ctx.set_timer(Timer::retransmit, config.retransmit);
@@ -68,8 +63,7 @@ void Server::propose(Ctx& ctx) {
   proposer.phase = ProposerPhase::accept;
   Voters voters;
   for (const Proposer::Answer& answer : proposer.promises) voters.add(answer.acceptor);
-  ctx.fact(Proposed{proposer.ballot.round, proposer.ballot.node, proposer.value, voters,
-                    binding.ballot.round, binding.ballot.node});
+  ctx.fact(Proposed{proposer.ballot, proposer.value, voters, binding.ballot});
   send_to_acceptors(Accept{proposer.ballot, proposer.value, false}, config, ctx);
   ctx.set_timer(Timer::retransmit, config.retransmit);
 }
@@ -94,12 +88,10 @@ void Server::back_off(Ctx& ctx) {
   const auto& config = ctx.config();
   ctx.cancel_timer(Timer::retransmit);
   if (config.back_off_high.ns == 0 || config.broken(Mutant::no_backoff)) return begin_ballot(ctx);
-  const uint32_t doublings = std::min(proposer.refusals, kMostDoublings);
-  const Duration high{config.back_off_high.ns << doublings};
+  const Duration high = config.longest_back_off(proposer.refusals++);
   const Duration wait = ctx.pick(Pick::back_off, config.back_off_low, high);
-  ++proposer.refusals;
   proposer.phase = ProposerPhase::backing_off;
-  ctx.fact(BackedOff{proposer.ballot.round, proposer.ballot.node, wait});
+  ctx.fact(BackedOff{proposer.ballot, wait});
   ctx.set_timer(Timer::back_off, wait);
 }
 

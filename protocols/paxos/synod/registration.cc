@@ -13,15 +13,11 @@ namespace ordain::paxos::synod {
 namespace {
 
 std::shared_ptr<const AnyTable> config_table() {
-  return Table<Config>("paxos")
+  return proposer_table<Config>("paxos", Duration{})
       .field("proposers", &Config::proposers, "the first so many servers propose; 0: all do")
       .field("acceptors", &Config::acceptors, "the last so many servers accept; 0: all do")
       .field("learners", &Config::learners,
              "the first so many servers learn, proposers among them; 0: all do")
-      .field("q1", &Config::q1,
-             "acceptors in a quorum of phase 1; 0: the fewest that fit q2, or a majority")
-      .field("q2", &Config::q2,
-             "acceptors in a quorum of phase 2; 0: the fewest that fit q1, or a majority")
       .field("teaching", &Config::teaching,
              "whether quorums that need not intersect are taken, to watch what comes of it")
       .field("distinguished", &Config::distinguished,
@@ -29,11 +25,6 @@ std::shared_ptr<const AnyTable> config_table() {
       .field("alive", &Config::alive, "how often a server shows that it is there")
       .at_least(milliseconds(1))
       .field("suspect", &Config::suspect, "silence after which a server is held for dead")
-      .at_least(milliseconds(1))
-      .range("back_off", &Config::back_off_low, &Config::back_off_high,
-             "a proposer's wait after a refusal; the longest doubles with each; 0s: none")
-      .at_least(Duration{})
-      .field("retransmit", &Config::retransmit, "how often a phase asks again for its quorum")
       .at_least(milliseconds(1))
       .field("query", &Config::query,
              "how often a learner asks for acceptances until it has learnt (2.3)")
@@ -43,14 +34,8 @@ std::shared_ptr<const AnyTable> config_table() {
       .share();
 }
 
-Config config_of(const ClusterPlan& plan) {
-  Config config = plan.config_as<Config>();
-  config.servers = plan.servers;
-  return config;
-}
-
 std::vector<Problem> check_config(const ClusterPlan& plan) {
-  const Config config = config_of(plan);
+  const Config config = config_of<Config>(plan);
   std::vector<Problem> out;
   const auto at_most_all = [&](const char* key, uint32_t count) {
     if (count <= plan.servers) return;
@@ -74,14 +59,14 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
 
 // A core that can decide: a quorum of each phase, and a proposer.
 uint32_t core(const ClusterPlan& plan) {
-  const Config config = config_of(plan);
+  const Config config = config_of<Config>(plan);
   const Quorums quorums = config.quorums();
   const uint32_t spare_acceptors = quorums.acceptors - std::max(quorums.q1, quorums.q2);
   return plan.servers - std::min(spare_acceptors, config.proposer_count() - 1);
 }
 
 std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
-  Config config = config_of(plan);
+  Config config = config_of<Config>(plan);
   config.mutants = planted_mutants(mutants(), plan);
   ClientConfig clients = client_config(plan);
   clients.asked = config.proposer_count();
@@ -92,7 +77,7 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
 }
 
 Setting setting_of(const ClusterPlan& plan) {
-  const Config config = config_of(plan);
+  const Config config = config_of<Config>(plan);
   return {plan.servers, plan.clients, plan.operations, config.learner_count(), config.quorums()};
 }
 

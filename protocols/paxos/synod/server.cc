@@ -13,14 +13,10 @@ Server Server::recover(const Config& config, NodeId id, const Durable& disk) {
   server.recovered = true;
   const auto* acceptor = disk.find<AcceptorRecord>(Area::acceptor);
   const auto* proposer = disk.find<ProposerRecord>(Area::proposer);
-  const auto wrote = [&](Area area) {
-    return static_cast<bool>(disk.area(static_cast<uint8_t>(area)).single.value);
-  };
   if (acceptor != nullptr) server.acceptor = {acceptor->promised, acceptor->vote};
   if (proposer != nullptr) server.proposer.round = proposer->round;
-  const bool acceptor_lost = acceptor == nullptr && wrote(Area::acceptor);
-  const bool proposer_lost = proposer == nullptr && wrote(Area::proposer);
-  server.halted = acceptor_lost || proposer_lost;
+  const bool acceptor_lost = disk.has_lost<AcceptorRecord>(Area::acceptor);
+  server.halted = acceptor_lost || disk.has_lost<ProposerRecord>(Area::proposer);
   server.halt.record = acceptor_lost ? Unreadable::acceptor : Unreadable::proposer;
   return server;
 }
@@ -30,8 +26,7 @@ void Server::on_start(Ctx& ctx) {
   if (halted) return ctx.fact(halt);
   const Vote& vote = acceptor.vote;
   if (recovered) {
-    ctx.fact(Recovered{acceptor.promised.round, acceptor.promised.node, vote.ballot.round,
-                       vote.ballot.node, vote.value, vote.fast});
+    ctx.fact(Recovered{acceptor.promised, vote.ballot, vote.value, vote.fast});
   }
   if (config.learns(self)) ctx.set_timer(Timer::query, config.query);
   if (!config.distinguished || !config.proposes(self)) return;

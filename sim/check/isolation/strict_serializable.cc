@@ -25,7 +25,7 @@ Outcome outcome_of(OpPhase phase) {
 // What it has read counts only where the client was told.
 void add_parts(const OpEvent& op, Transactions& out) {
   const OpEvent transaction = as_transaction(op);
-  for (const TransactionPart& part : transaction.transaction.as<ordain::Transaction>()) {
+  for (const TransactionPart& part : transaction.body.as<ordain::Transaction>()) {
     const auto key = static_cast<int64_t>(part.key);
     if (part.kind == PartKind::write) out.add(Micro::Write, key, part.value);
     if (part.kind != PartKind::write && op.phase == OpPhase::ok)

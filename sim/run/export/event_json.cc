@@ -129,7 +129,12 @@ void EventWriter::operation(const OpEvent& op) {
   read && !op.has_value ? out_.null() : out_.integer(op.value);
   if (op.function == Function::cas) out_.field("new_value", op.new_value);
   if (op.function == Function::write && op.new_value != 0) out_.field("token", op.new_value);
-  if (op.transaction) out_.field("transaction", op.transaction);
+  if (op.function == Function::call) {
+    out_.field("body", op.body.name());
+    out_.field("fields", op.body);
+  } else if (op.body) {
+    out_.field("transaction", op.body);
+  }
 }
 
 }  // namespace

@@ -134,6 +134,13 @@ std::string payload_text(const TraceEvent& event, const Names& names, size_t lim
 namespace {
 
 // " k1: nil, k2 = 7": what it reads, then what it writes.
+std::string call_text(const Payload& body) {
+  constexpr size_t kLongest = 60;
+  if (!body) return "";
+  const std::string fields = brief(to_json(body), kLongest);
+  return " " + std::string(body.name()) + (fields.empty() ? "" : ": " + fields);
+}
+
 std::string transaction_text(const Payload& transaction) {
   if (!transaction.is<Transaction>()) return "";
   std::string out;
@@ -186,7 +193,9 @@ std::string operation_text(const OpEvent& op) {
     case Function::erase:
       return name + key;
     case Function::txn:
-      return name + transaction_text(op.transaction);
+      return name + transaction_text(op.body);
+    case Function::call:
+      return name + call_text(op.body);
     default:
       return name + key + " = " + value;
   }

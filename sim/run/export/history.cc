@@ -93,7 +93,8 @@ void for_each_line(const std::vector<OpRecord>& history, const Groups& nodes, co
   for (const OpRecord& record : history) {
     Processes& own = processes.at({record.group, record.client});
     const bool invokes = record.op.phase == OpPhase::invoke;
-    const OpEvent op = transactions ? check::as_transaction(record.op) : record.op;
+    const bool called = record.op.function == Function::call;
+    const OpEvent op = transactions && !called ? check::as_transaction(record.op) : record.op;
     HistoryLine line{index++,
                      own.of(record.op),
                      invokes ? own.client() : "",
@@ -101,8 +102,8 @@ void for_each_line(const std::vector<OpRecord>& history, const Groups& nodes, co
                      op,
                      enum_name(op.function),
                      {},
-                     !transactions};
-    if (bank) {
+                     !transactions && !called};
+    if (bank && !called) {
       check::BankOperation said = check::as_bank(op);
       line.function = said.function;
       line.value = std::move(said.value);
@@ -135,6 +136,7 @@ void write_edn(const HistoryLine& line, std::string& out) {
 
 void write_value(JsonWriter& out, const check::Value& value) {
   if (value.is_nil()) return out.null();
+  if (value.kind() == check::Value::Kind::Bool) return out.boolean(value.is_true());
   if (value.is_int()) return out.integer(value.number());
   if (value.is_text()) return out.string(value.text());
   if (value.is_map()) {

@@ -30,7 +30,7 @@ struct Story {
     op.phase = phase;
     op.function = Function::txn;
     op.number = number;
-    op.transaction = Payload::make(transaction);
+    op.body = Payload::make(transaction);
     property.on_operation({op, client, Time{static_cast<int64_t>(event)}, event}, report);
     ++event;
   }

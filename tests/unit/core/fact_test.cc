@@ -31,6 +31,28 @@ struct Won {
 };
 BOOST_DESCRIBE_STRUCT(Won, (), (leader, voters))
 
+struct Stamp {
+  uint64_t count = 0;
+  NodeId node;
+  BOOST_DESCRIBE_CLASS(Stamp, (), (count, node), (), ())
+  static constexpr std::string_view kFactParts[] = {"count", "writer"};
+};
+struct Overwritten {
+  Stamp stamp;
+  bool lost = false;
+  Stamp older;
+  BOOST_DESCRIBE_CLASS(Overwritten, (), (stamp, lost, older), (), ())
+};
+
+TEST(Fact, AFieldWithPartsIsSoManyFields) {
+  const Fact fact = Fact::of(Overwritten{{7, NodeId(1)}, true, {5, NodeId(2)}});
+  EXPECT_EQ(to_json(fact),
+            R"({"count":7,"writer":1,"lost":true,"older_count":5,"older_writer":2})");
+  EXPECT_EQ(fact.type->fields, 5u);
+  EXPECT_TRUE(fact.type->counts);
+  EXPECT_EQ(fact.as<Overwritten>().older.node, NodeId(2));
+}
+
 TEST(Fact, ComesBackAsItWentIn) {
   const TermAdvanced in{9, NodeId(3), Side::right, -5, milliseconds(-7), true};
   const Fact fact = Fact::of(in);
@@ -87,7 +109,7 @@ TEST(Operation, JsonNamesPhaseAndFunction) {
   const OpEvent op{OpPhase::ok, Function::read, 3, 7, -2, 0, true, {}};
   EXPECT_EQ(to_json(op),
             R"({"phase":"ok","function":"read","number":3,"key":7,"value":-2,"new_value":0,)"
-            R"("has_value":true,"transaction":null,"asked":true})");
+            R"("has_value":true,"body":null,"asked":true})");
 }
 
 }  // namespace

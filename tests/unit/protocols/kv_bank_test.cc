@@ -94,7 +94,7 @@ OpRecord audit(const std::vector<int64_t>& balances) {
   OpEvent op;
   op.phase = OpPhase::ok;
   op.function = Function::txn;
-  op.transaction = Payload::make(parts);
+  op.body = Payload::make(parts);
   return {op, kClient, Time{}, 0};
 }
 

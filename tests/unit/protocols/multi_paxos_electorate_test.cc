@@ -40,7 +40,7 @@ TEST(MultiPaxosElectorate, AServerThatLostItsDiskHasNoVoteUntilItHasRejoined) {
   told.fact(n3, DiskLost{});
   EXPECT_FALSE(told.electorate.can_decide({n1, n2, n3}));
   EXPECT_TRUE(told.electorate.can_decide({n1, n2, n3, n4}));
-  told.fact(n3, Rejoined{1, n1, 0, 1});
+  told.fact(n3, Rejoined{{1, n1}, 0, 1});
   EXPECT_TRUE(told.electorate.can_decide({n1, n2, n3}));
 }
 

@@ -37,16 +37,16 @@ struct Told {
 // Votes of these acceptors for a value, in slot 1 and ballot 1.n1.
 template <class P>
 Told<P>& votes(Told<P>& told, const std::vector<NodeId>& acceptors, uint64_t value = 7) {
-  for (NodeId acceptor : acceptors) told.fact(acceptor, Accepted{1, 1, n1, value});
+  for (NodeId acceptor : acceptors) told.fact(acceptor, Accepted{1, {1, n1}, value});
   return told;
 }
 
 TEST(MultiPaxosAgreement, TwoValuesWithAQuorumEachBreakIt) {
   Told<Agreement> told;
   votes(told, {n1, n2, n3});
-  told.fact(n3, Accepted{1, 2, n4, 8}).fact(n4, Accepted{1, 2, n4, 8});
+  told.fact(n3, Accepted{1, {2, n4}, 8}).fact(n4, Accepted{1, {2, n4}, 8});
   EXPECT_FALSE(told.broken());
-  told.fact(n5, Accepted{1, 2, n4, 8});
+  told.fact(n5, Accepted{1, {2, n4}, 8});
   EXPECT_EQ(told.reason(),
             "two values are chosen in slot 1: one in ballot 1.n1, another in ballot 2.n4");
 }
@@ -54,37 +54,37 @@ TEST(MultiPaxosAgreement, TwoValuesWithAQuorumEachBreakIt) {
 TEST(MultiPaxosAgreement, TheSameValueInTwoBallotsOtherSlotsAndMinoritiesDoNot) {
   Told<Agreement> told;
   votes(told, {n1, n2, n3});
-  for (NodeId n : {n2, n3, n4}) told.fact(n, Accepted{1, 2, n4, 7});
-  for (NodeId n : {n2, n3, n4}) told.fact(n, Accepted{2, 2, n4, 9});
-  told.fact(n1, Accepted{1, 3, n1, 8}).fact(n2, Accepted{1, 3, n1, 8});
+  for (NodeId n : {n2, n3, n4}) told.fact(n, Accepted{1, {2, n4}, 7});
+  for (NodeId n : {n2, n3, n4}) told.fact(n, Accepted{2, {2, n4}, 9});
+  told.fact(n1, Accepted{1, {3, n1}, 8}).fact(n2, Accepted{1, {3, n1}, 8});
   EXPECT_FALSE(told.broken());
 }
 
 TEST(MultiPaxosAgreement, ALeadersChoiceCountsThoughAVoteWasLostSince) {
   Told<Agreement> told;
   votes(told, {n1, n2});
-  told.fact(n1, DiskLost{}).fact(n1, Chosen{1, 1, n1, 7, {0b111}});
-  for (NodeId n : {n3, n4, n5}) told.fact(n, Accepted{1, 2, n4, 8});
+  told.fact(n1, DiskLost{}).fact(n1, Chosen{1, {1, n1}, 7, {0b111}});
+  for (NodeId n : {n3, n4, n5}) told.fact(n, Accepted{1, {2, n4}, 8});
   EXPECT_TRUE(told.broken());
 }
 
 TEST(MultiPaxosAgreement, AVoteThatWasLostWithItsDiskMakesNoQuorumWithLaterOnes) {
   Told<Agreement> told;
-  votes(told, {n1, n2}).fact(n1, DiskLost{}).fact(n3, Accepted{1, 1, n1, 7});
-  for (NodeId n : {n1, n4, n5}) told.fact(n, Accepted{1, 2, n4, 8});
+  votes(told, {n1, n2}).fact(n1, DiskLost{}).fact(n3, Accepted{1, {1, n1}, 7});
+  for (NodeId n : {n1, n4, n5}) told.fact(n, Accepted{1, {2, n4}, 8});
   EXPECT_FALSE(told.broken());
 }
 
 TEST(MultiPaxosLearnedImpliesChosen, ALeaderThatCountsAMinorityBreaksIt) {
   Told<LearnedImpliesChosen> told;
-  votes(told, {n1, n2}).fact(n1, Chosen{1, 1, n1, 7, {0b11}});
+  votes(told, {n1, n2}).fact(n1, Chosen{1, {1, n1}, 7, {0b11}});
   EXPECT_EQ(told.reason(),
             "n1 takes its value for chosen in slot 1 in ballot 1.n1, which no quorum has accepted");
 }
 
 TEST(MultiPaxosLearnedImpliesChosen, VotesOfDifferentBallotsDoNotAddUp) {
   Told<LearnedImpliesChosen> told;
-  votes(told, {n1, n2}).fact(n3, Accepted{1, 2, n2, 7}).fact(n1, Chosen{1, 1, n1, 7, {0b111}});
+  votes(told, {n1, n2}).fact(n3, Accepted{1, {2, n2}, 7}).fact(n1, Chosen{1, {1, n1}, 7, {0b111}});
   EXPECT_TRUE(told.broken());
 }
 
@@ -98,13 +98,13 @@ TEST(MultiPaxosLearnedImpliesChosen, AReplicaThatExecutesSomethingElseOrTooEarly
 
 TEST(MultiPaxosLearnedImpliesChosen, AQuorumAndWhatFollowsFromItDoNot) {
   Told<LearnedImpliesChosen> told;
-  votes(told, {n1, n2, n3}).fact(n1, Chosen{1, 1, n1, 7, {0b111}});
+  votes(told, {n1, n2, n3}).fact(n1, Chosen{1, {1, n1}, 7, {0b111}});
   EXPECT_FALSE(told.fact(n4, Applied{1, 7, 0, c1, 1}).broken());
 }
 
 TEST(MultiPaxosSafeAt, ProposingAnotherValueAboveTheBallotOfAChosenOneBreaksIt) {
   Told<SafeAt> told;
-  votes(told, {n1, n2, n3}).fact(n4, Proposed{1, 2, n4, 8});
+  votes(told, {n1, n2, n3}).fact(n4, Proposed{1, {2, n4}, 8});
   EXPECT_EQ(
       told.reason(),
       "n4 proposes another value in slot 1 in ballot 2.n4 than the one chosen in ballot 1.n1");
@@ -112,42 +112,44 @@ TEST(MultiPaxosSafeAt, ProposingAnotherValueAboveTheBallotOfAChosenOneBreaksIt) 
 
 TEST(MultiPaxosSafeAt, TheSameValueALowerBallotOrAValueNotYetChosenDoNot) {
   Told<SafeAt> told;
-  votes(told, {n1, n2}).fact(n4, Proposed{1, 2, n4, 8});
-  votes(told, {n3}).fact(n4, Proposed{1, 3, n4, 7}).fact(n2, Proposed{1, 0, n2, 9});
+  votes(told, {n1, n2}).fact(n4, Proposed{1, {2, n4}, 8});
+  votes(told, {n3}).fact(n4, Proposed{1, {3, n4}, 7}).fact(n2, Proposed{1, {0, n2}, 9});
   EXPECT_FALSE(told.broken());
 }
 
 TEST(MultiPaxosOneValuePerBallot, TwoValuesInOneBallotAndSlotBreakIt) {
   Told<OneValuePerBallot> told;
-  told.fact(n1, Proposed{1, 1, n1, 7}).fact(n2, Accepted{1, 1, n1, 7});
-  told.fact(n1, Proposed{2, 1, n1, 8}).fact(n4, Proposed{1, 2, n4, 9});
+  told.fact(n1, Proposed{1, {1, n1}, 7}).fact(n2, Accepted{1, {1, n1}, 7});
+  told.fact(n1, Proposed{2, {1, n1}, 8}).fact(n4, Proposed{1, {2, n4}, 9});
   EXPECT_FALSE(told.broken());
-  EXPECT_TRUE(told.fact(n3, Accepted{1, 2, n4, 7}).broken());
+  EXPECT_TRUE(told.fact(n3, Accepted{1, {2, n4}, 7}).broken());
 }
 
 TEST(MultiPaxosPromiseMonotonic, AFallingPromiseOrAnAcceptanceBelowItBreaksIt) {
   Told<PromiseMonotonic> promise, accept, restart;
-  EXPECT_TRUE(promise.fact(n1, Promised{3, n2}).fact(n1, Promised{2, n3}).broken());
-  accept.fact(n1, Promised{3, n2}).fact(n1, Accepted{1, 3, n1, 7});
+  EXPECT_TRUE(promise.fact(n1, Promised{{3, n2}}).fact(n1, Promised{{2, n3}}).broken());
+  accept.fact(n1, Promised{{3, n2}}).fact(n1, Accepted{1, {3, n1}, 7});
   EXPECT_EQ(accept.reason(), "n1 accepted in ballot 3.n1 after it had promised ballot 3.n2");
-  restart.fact(n1, Accepted{1, 3, n2, 7}).fact(n1, Recovered{2, n2, 0, 1, 1, 0});
+  restart.fact(n1, Accepted{1, {3, n2}, 7}).fact(n1, Recovered{{2, n2}, 0, 1, 1, 0});
   EXPECT_TRUE(restart.broken());
 }
 
 TEST(MultiPaxosPromiseMonotonic, ARisingOneOthersAndALostDiskDoNot) {
   Told<PromiseMonotonic> told;
-  told.fact(n1, Promised{3, n2}).fact(n1, Accepted{1, 3, n2, 7}).fact(n2, Promised{1, n1});
-  told.fact(n1, Recovered{4, n2, 0, 1, 1, 0}).fact(n1, DiskLost{}).fact(n1, Rejoined{2, n2, 0, 1});
+  told.fact(n1, Promised{{3, n2}}).fact(n1, Accepted{1, {3, n2}, 7}).fact(n2, Promised{{1, n1}});
+  told.fact(n1, Recovered{{4, n2}, 0, 1, 1, 0})
+      .fact(n1, DiskLost{})
+      .fact(n1, Rejoined{{2, n2}, 0, 1});
   EXPECT_FALSE(told.broken());
-  EXPECT_TRUE(told.fact(n1, Promised{1, n2}).broken());
+  EXPECT_TRUE(told.fact(n1, Promised{{1, n2}}).broken());
 }
 
 TEST(MultiPaxosQuorumIntersection, AChoiceWithoutAQuorumOfTheConfigurationInForceBreaksIt) {
   Told<QuorumIntersection> told;
   told.fact(n1, Reconfigured{1, 10, {0b11}}).fact(n2, Reconfigured{1, 10, {0b11}});
-  told.fact(n1, Chosen{13, 1, n1, 7, {0b111}}).fact(n1, Chosen{14, 1, n1, 7, {0b11}});
+  told.fact(n1, Chosen{13, {1, n1}, 7, {0b111}}).fact(n1, Chosen{14, {1, n1}, 7, {0b11}});
   EXPECT_FALSE(told.broken());
-  told.fact(n1, Chosen{13, 1, n1, 7, {0b11}});  // alpha is 4: the old one decides on slot 13
+  told.fact(n1, Chosen{13, {1, n1}, 7, {0b11}});  // alpha is 4: the old one decides on slot 13
   EXPECT_TRUE(told.broken());
 }
 
@@ -163,7 +165,7 @@ TEST(MultiPaxosPrefixExecution, OneAfterTheOtherAlsoBehindASnapshotOrACrashDoesN
   Told<PrefixExecution> told;
   told.fact(n1, Applied{1, 7, 0, c1, 1}).fact(n1, Applied{2, 7, 0, c1, 2});
   told.fact(n1, SnapshotInstalled{9, 0}).fact(n1, Applied{10, 7, 0, c1, 3});
-  told.fact(n1, Recovered{1, n1, 9, 10, 10, 0}).fact(n1, Applied{10, 7, 0, c1, 3});
+  told.fact(n1, Recovered{{1, n1}, 9, 10, 10, 0}).fact(n1, Applied{10, 7, 0, c1, 3});
   told.fact(n1, DiskLost{}).fact(n1, Applied{1, 7, 0, c1, 1}).fact(n2, Applied{1, 7, 0, c1, 1});
   EXPECT_FALSE(told.broken());
 }
@@ -202,29 +204,30 @@ TEST(MultiPaxosValidity, ACommandThatNobodyHasIssuedBreaksIt) {
 
 TEST(MultiPaxosDurability, WhatWasAcceptedAndIsNeitherInTheLogNorInTheSnapshotBreaksIt) {
   Told<Durability> end, cut;
-  end.fact(n1, Accepted{1, 1, n1, 7}).fact(n1, Accepted{2, 1, n1, 7});
-  end.fact(n1, Recovered{1, n1, 0, 1, 1, 0});
+  end.fact(n1, Accepted{1, {1, n1}, 7}).fact(n1, Accepted{2, {1, n1}, 7});
+  end.fact(n1, Recovered{{1, n1}, 0, 1, 1, 0});
   EXPECT_EQ(end.reason(),
             "n1 has forgotten slot 2, which it had accepted and no snapshot of its holds");
-  for (uint64_t slot = 1; slot <= 5; ++slot) cut.fact(n1, Accepted{slot, 1, n1, 7});
-  cut.fact(n1, Recovered{1, n1, 0, 4, 5, 0});  // the journal is cut, the snapshot was never written
+  for (uint64_t slot = 1; slot <= 5; ++slot) cut.fact(n1, Accepted{slot, {1, n1}, 7});
+  cut.fact(n1,
+           Recovered{{1, n1}, 0, 4, 5, 0});  // the journal is cut, the snapshot was never written
   EXPECT_TRUE(cut.broken());
 }
 
 TEST(MultiPaxosDurability, ASnapshotUnreportedRecordsAndALostDiskDoNot) {
   Told<Durability> told;
-  for (uint64_t slot : {1, 2, 3, 5}) told.fact(n1, Accepted{slot, 1, n1, 7});
-  told.fact(n1, Recovered{1, n1, 0, 1, 5, 0}).fact(n1, Recovered{1, n1, 3, 5, 6, 0});
-  told.fact(n1, Recovered{1, n1, 5, 0, 5, 0}).fact(n1, DiskLost{});
-  EXPECT_FALSE(told.fact(n1, Recovered{1, n1, 0, 0, 0, 0}).broken());
+  for (uint64_t slot : {1, 2, 3, 5}) told.fact(n1, Accepted{slot, {1, n1}, 7});
+  told.fact(n1, Recovered{{1, n1}, 0, 1, 5, 0}).fact(n1, Recovered{{1, n1}, 3, 5, 6, 0});
+  told.fact(n1, Recovered{{1, n1}, 5, 0, 5, 0}).fact(n1, DiskLost{});
+  EXPECT_FALSE(told.fact(n1, Recovered{{1, n1}, 0, 0, 0, 0}).broken());
 }
 
 TEST(MultiPaxosLeaseExclusion, AReadServedBelowAnElectedBallotBreaksIt) {
   Told<LeaseExclusion> told;
-  told.fact(n1, Elected{1, n1, 1, 0, {}}).fact(n1, ReadServed{3, 1, n1, c1, 1});
-  told.fact(n2, Elected{2, n2, 1, 0, {}}).fact(n2, ReadServed{4, 2, n2, c1, 2});
+  told.fact(n1, Elected{{1, n1}, 1, 0, {}}).fact(n1, ReadServed{3, {1, n1}, c1, 1});
+  told.fact(n2, Elected{{2, n2}, 1, 0, {}}).fact(n2, ReadServed{4, {2, n2}, c1, 2});
   EXPECT_FALSE(told.broken());
-  told.fact(n1, ReadServed{3, 1, n1, c1, 3});
+  told.fact(n1, ReadServed{3, {1, n1}, c1, 3});
   EXPECT_EQ(told.reason(),
             "n1 answered a read as the leader of ballot 1.n1 while n2 led in ballot 2.n2");
 }
@@ -245,12 +248,12 @@ TEST(MultiPaxosFreshReads, AReadThatMissesWhatWasOverBeforeItWasInvokedBreaksIt)
   told.fact(n2, ReadByReplica{4, c1, 2});  // invoked before the other was over
   operation(OpPhase::ok, 2);
   operation(OpPhase::invoke, 3);
-  told.fact(n1, ReadServed{5, 1, n1, c1, 3});
+  told.fact(n1, ReadServed{5, {1, n1}, c1, 3});
   operation(OpPhase::ok, 3);
   told.fact(n2, ReadByReplica{4, c1, 3});  // nobody waits for it any more
   operation(OpPhase::invoke, 4);
   EXPECT_FALSE(told.broken());
-  told.fact(n2, ReadConfirmed{4, 1, n2, c1, 4});
+  told.fact(n2, ReadConfirmed{4, {1, n2}, c1, 4});
   EXPECT_EQ(
       told.reason(),
       "n2 answered a read from the state after slot 4, though an operation of slot 5 was over "
@@ -259,25 +262,25 @@ TEST(MultiPaxosFreshReads, AReadThatMissesWhatWasOverBeforeItWasInvokedBreaksIt)
 
 TEST(MultiPaxosLeaderElectedInCore, NeedsALeaderInTheCoreThatNobodyInItHasPromisedToBeat) {
   Told<LeaderElectedInCore> told;
-  told.fact(n5, Promised{3, n5}).fact(n5, Elected{3, n5, 1, 0, {}});
+  told.fact(n5, Promised{{3, n5}}).fact(n5, Elected{{3, n5}, 1, 0, {}});
   told.property->on_heal({n1, n2, n3});
   EXPECT_EQ(told.property->pending(), "the core has promised ballot none and nobody in it leads");
-  told.fact(n1, Promised{4, n1}).fact(n1, Elected{4, n1, 1, 0, {}});
+  told.fact(n1, Promised{{4, n1}}).fact(n1, Elected{{4, n1}, 1, 0, {}});
   EXPECT_TRUE(told.property->reached());
-  told.fact(n2, Promised{4, n2});
+  told.fact(n2, Promised{{4, n2}});
   EXPECT_EQ(told.property->pending(),
             "the core has promised ballot 4.n2 while its leader leads in ballot 4.n1");
-  told.fact(n2, Elected{4, n2, 1, 0, {}}).fact(n1, Preempted{4, 4, n2, true});
+  told.fact(n2, Elected{{4, n2}, 1, 0, {}}).fact(n1, Preempted{4, 4, n2, true});
   EXPECT_EQ(told.property->pending(), "");
   told.property->on_lifecycle(n2, Lifecycle::crashed, {}, told.report);
   EXPECT_FALSE(told.property->reached());
-  told.fact(n3, Elected{5, n3, 1, 0, {}}).fact(n3, Retired{5});
+  told.fact(n3, Elected{{5, n3}, 1, 0, {}}).fact(n3, Retired{5});
   EXPECT_FALSE(told.property->reached());
 }
 
 TEST(MultiPaxosCoreConverges, NeedsEveryServerOfTheCoreToExecuteWhatAnyHadChosen) {
   Told<CoreConverges> told;
-  told.fact(n5, Chosen{3, 1, n5, 7, {}}).fact(n1, Applied{3, 0, 0, c1, 1});
+  told.fact(n5, Chosen{3, {1, n5}, 7, {}}).fact(n1, Applied{3, 0, 0, c1, 1});
   told.fact(n2, Applied{1, 0, 0, c1, 1});
   told.property->on_heal({n1, n2, n3, c1});
   EXPECT_EQ(told.property->pending(), "n2 has executed slot 1 of 3, n3 has executed slot 0 of 3");

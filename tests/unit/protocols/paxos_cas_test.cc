@@ -6,6 +6,7 @@
 
 #include "protocols/paxos/cas/properties.h"
 #include "protocols/paxos/cas/server.h"
+#include "sim/check/per_key.h"
 #include "tests/support/node_harness.h"
 
 namespace ordain::cas_paxos {
@@ -55,7 +56,7 @@ TEST(CasPaxosProposer, ChangesTheStateOfTheHighestBallotThatThePromisesReport) {
   Harness n = proposing(cas, {5, kOther}, state_with(7));
   EXPECT_EQ(value_in(n.last_sent<Accept>(kOther)->state), 8);
   ASSERT_EQ(n.facts<Proposed>().size(), 1u);
-  EXPECT_EQ(n.facts<Proposed>()[0].base_round, 5u);
+  EXPECT_EQ(n.facts<Proposed>()[0].base.round, 5u);
 }
 
 TEST(CasPaxosProposer, AnswersOnceAQuorumHasAccepted) {
@@ -141,7 +142,7 @@ TEST(CasPaxosAcceptor, ATornRecordIsCutOffARottenOneHaltsTheServer) {
 // Feeds facts to one property and tells whether it was broken.
 template <class P>
 struct Told {
-  P property;
+  PerKey<P> property;
   Report report;
 
   template <class... Args>
@@ -159,43 +160,45 @@ struct Told {
 const paxos::Quorums kThree{3, 2, 2, 0};
 
 TEST(CasPaxosProperties, PromisesAreKeptKeyByKey) {
-  Told<PromiseMonotonic> told;
-  told.fact(kSelf, Promised{1, 5, kOther}).fact(kSelf, Promised{2, 3, kOther});
+  Told<Promises::Monotonic> told;
+  told.fact(kSelf, Promised{1, {5, kOther}}).fact(kSelf, Promised{2, {3, kOther}});
   EXPECT_FALSE(told.broken());
-  EXPECT_TRUE(Told(told).fact(kSelf, Promised{1, 4, kOther}).broken());
-  EXPECT_TRUE(Told(told).fact(kSelf, Recovered{1, 4, kOther, 0, {}, 0}).broken());
-  Told<AcceptBelowPromise> accepts;
-  accepts.fact(kSelf, Promised{1, 5, kOther}).fact(kSelf, Accepted{2, 3, kOther, 11});
+  EXPECT_TRUE(Told(told).fact(kSelf, Promised{1, {4, kOther}}).broken());
+  EXPECT_TRUE(Told(told).fact(kSelf, Recovered{1, {4, kOther}, {}, 0}).broken());
+  Told<Promises::NothingAcceptedBelow> accepts;
+  accepts.fact(kSelf, Promised{1, {5, kOther}}).fact(kSelf, Accepted{2, {3, kOther}, 11});
   EXPECT_FALSE(accepts.broken());
-  EXPECT_TRUE(accepts.fact(kSelf, Accepted{1, 4, kOther, 11}).broken());
+  EXPECT_TRUE(accepts.fact(kSelf, Accepted{1, {4, kOther}, 11}).broken());
 }
 
 TEST(CasPaxosProperties, ABallotHasOneState) {
   Told<OneStatePerBallot> told;
-  told.fact(kSelf, Proposed{1, 5, kSelf, 0, {}, 11}).fact(kOther, Accepted{1, 5, kSelf, 11});
-  EXPECT_FALSE(told.fact(kSelf, Proposed{2, 5, kSelf, 0, {}, 12}).broken());
-  EXPECT_TRUE(told.fact(kOther, Accepted{1, 5, kSelf, 12}).broken());
+  told.fact(kSelf, Proposed{1, {5, kSelf}, {}, 11}).fact(kOther, Accepted{1, {5, kSelf}, 11});
+  EXPECT_FALSE(told.fact(kSelf, Proposed{2, {5, kSelf}, {}, 12}).broken());
+  EXPECT_TRUE(told.fact(kOther, Accepted{1, {5, kSelf}, 12}).broken());
+  EXPECT_EQ(told.report.violations().at(0).reason, "k1: ballot 5.n1 has two states");
 }
 
 TEST(CasPaxosProperties, AChangeOfAnOlderStateThanTheLastChosenBreaksItInEitherOrder) {
   Told<ChangesLatest> told(kThree);
-  told.fact(kSelf, Accepted{1, 5, kSelf, 11}).fact(kOther, Accepted{1, 5, kSelf, 11});
-  EXPECT_FALSE(Told(told).fact(kThird, Proposed{1, 6, kThird, 5, kSelf, 12}).broken());
-  EXPECT_FALSE(Told(told).fact(kThird, Proposed{2, 6, kThird, 0, {}, 12}).broken());
-  EXPECT_FALSE(Told(told).fact(kThird, Proposed{1, 4, kThird, 0, {}, 12}).broken());
-  EXPECT_TRUE(Told(told).fact(kThird, Proposed{1, 6, kThird, 4, kSelf, 12}).broken());
+  told.fact(kSelf, Accepted{1, {5, kSelf}, 11}).fact(kOther, Accepted{1, {5, kSelf}, 11});
+  EXPECT_FALSE(Told(told).fact(kThird, Proposed{1, {6, kThird}, {5, kSelf}, 12}).broken());
+  EXPECT_FALSE(Told(told).fact(kThird, Proposed{2, {6, kThird}, {}, 12}).broken());
+  EXPECT_FALSE(Told(told).fact(kThird, Proposed{1, {4, kThird}, {}, 12}).broken());
+  EXPECT_TRUE(Told(told).fact(kThird, Proposed{1, {6, kThird}, {4, kSelf}, 12}).broken());
   Told<ChangesLatest> later(kThree);
-  later.fact(kThird, Proposed{1, 6, kThird, 4, kSelf, 12}).fact(kSelf, Accepted{1, 5, kSelf, 11});
+  later.fact(kThird, Proposed{1, {6, kThird}, {4, kSelf}, 12})
+      .fact(kSelf, Accepted{1, {5, kSelf}, 11});
   EXPECT_FALSE(later.broken());
-  EXPECT_TRUE(later.fact(kOther, Recovered{1, 5, kSelf, 5, kSelf, 11}).broken());
+  EXPECT_TRUE(later.fact(kOther, Recovered{1, {5, kSelf}, {5, kSelf}, 11}).broken());
 }
 
 TEST(CasPaxosProperties, AnAnswerBeforeAQuorumHasAcceptedBreaksIt) {
   Told<ChangedImpliesChosen> told(kThree);
-  told.fact(kSelf, Accepted{1, 5, kSelf, 11});
-  EXPECT_TRUE(Told(told).fact(kSelf, Changed{1, 5, kSelf, {0b11}, 1, false}).broken());
-  told.fact(kOther, Accepted{1, 5, kSelf, 11});
-  EXPECT_FALSE(told.fact(kSelf, Changed{1, 5, kSelf, {0b11}, 1, false}).broken());
+  told.fact(kSelf, Accepted{1, {5, kSelf}, 11});
+  EXPECT_TRUE(Told(told).fact(kSelf, Changed{1, {5, kSelf}, {0b11}, 1, false}).broken());
+  told.fact(kOther, Accepted{1, {5, kSelf}, 11});
+  EXPECT_FALSE(told.fact(kSelf, Changed{1, {5, kSelf}, {0b11}, 1, false}).broken());
 }
 
 }  // namespace

@@ -19,10 +19,10 @@ constexpr NodeBits k12{0b11}, k23{0b110}, k45{0b11000}, k123{0b111};
 Setting five() { return {5, 2, 4, 5, {5, 3, 3, 4}}; }
 
 Promised promise(uint64_t round, NodeId proposer, Vote vote = {}) {
-  return {round, proposer, vote.ballot.round, vote.ballot.node, vote.value};
+  return {{round, proposer}, vote.ballot, vote.value};
 }
 Proposed proposal(uint64_t round, NodeId proposer, Value value, NodeBits voters = k123) {
-  return {round, proposer, value, voters, 0, {}};
+  return {{round, proposer}, value, voters, {}};
 }
 Accepted vote(uint64_t round, NodeId proposer, Value value) {
   return {round, proposer, value, false};
@@ -80,8 +80,9 @@ TEST(PaxosAgreement, TwoValuesChosenInDifferentBallotsBreakIt) {
 
 TEST(PaxosAgreement, TwoValuesLearntBreakIt) {
   Told<Agreement> told(five());
-  EXPECT_FALSE(told.fact(n1, Learned{7, 1, n1, k123}).fact(n2, Learned{7, 1, n1, k123}).broken());
-  EXPECT_TRUE(told.fact(n3, Learned{8, 2, n1, k123}).broken());
+  EXPECT_FALSE(
+      told.fact(n1, Learned{7, {1, n1}, k123}).fact(n2, Learned{7, {1, n1}, k123}).broken());
+  EXPECT_TRUE(told.fact(n3, Learned{8, {2, n1}, k123}).broken());
 }
 
 TEST(PaxosAgreement, MinoritiesOfDifferentValuesDoNot) {
@@ -100,22 +101,22 @@ TEST(PaxosValidity, AChosenValueThatNobodyProposedBreaksIt) {
 TEST(PaxosLearnedImpliesChosen, LearningFromDifferentBallotsBreaksIt) {
   Told<LearnedImpliesChosen> told(five());
   told.fact(n1, vote(1, n1, 7)).fact(n2, vote(2, n2, 7)).fact(n3, vote(3, n3, 7));
-  EXPECT_TRUE(told.fact(n1, Learned{7, 3, n3, k123}).broken());
+  EXPECT_TRUE(told.fact(n1, Learned{7, {3, n3}, k123}).broken());
 }
 
 TEST(PaxosLearnedImpliesChosen, LearningWhatAQuorumAcceptedDoesNotNorWhatACrashHadKept) {
   Told<LearnedImpliesChosen> told(five());
   told.fact(n1, vote(1, n1, 7)).fact(n2, vote(1, n1, 7));
-  told.fact(n3, Recovered{1, n1, 1, n1, 7, false});
-  EXPECT_FALSE(told.fact(n1, Learned{7, 1, n1, k123}).broken());
+  told.fact(n3, Recovered{{1, n1}, {1, n1}, 7, false});
+  EXPECT_FALSE(told.fact(n1, Learned{7, {1, n1}, k123}).broken());
 }
 
 TEST(PaxosLearnedImpliesChosen, AFastBallotTakesAFastQuorum) {
   Told<LearnedImpliesChosen> told(five());
   for (NodeId node : {n1, n2, n3}) told.fact(node, fast_vote(1, n1, 7));
   EXPECT_FALSE(
-      Told(told).fact(n4, fast_vote(1, n1, 7)).fact(n1, Learned{7, 1, n1, {0b1111}}).broken());
-  EXPECT_TRUE(told.fact(n1, Learned{7, 1, n1, k123}).broken());
+      Told(told).fact(n4, fast_vote(1, n1, 7)).fact(n1, Learned{7, {1, n1}, {0b1111}}).broken());
+  EXPECT_TRUE(told.fact(n1, Learned{7, {1, n1}, k123}).broken());
 }
 
 TEST(PaxosChosenStaysChosen, AnotherValueAboveAChosenOneBreaksItInEitherOrder) {
@@ -164,9 +165,9 @@ TEST(PaxosPromiseMonotonic, ALowerPromiseBreaksItAfterAPromiseAVoteOrACrash) {
   told.fact(n1, promise(2, n1)).fact(n1, promise(2, n1)).fact(n1, promise(2, n2));
   EXPECT_FALSE(told.fact(n2, promise(1, n1)).broken());
   EXPECT_TRUE(Told(told).fact(n1, promise(2, n1)).broken());
-  EXPECT_TRUE(Told(told).fact(n1, Recovered{1, n1, 0, {}, 0, false}).broken());
+  EXPECT_TRUE(Told(told).fact(n1, Recovered{{1, n1}, {}, 0, false}).broken());
   EXPECT_TRUE(Told(told).fact(n1, vote(5, n1, 7)).fact(n1, promise(4, n1)).broken());
-  EXPECT_FALSE(Told(told).fact(n1, Recovered{9, n1, 0, {}, 0, false}).broken());
+  EXPECT_FALSE(Told(told).fact(n1, Recovered{{9, n1}, {}, 0, false}).broken());
 }
 
 TEST(PaxosAcceptBelowPromise, AVoteBelowThePromiseBreaksIt) {
@@ -179,9 +180,9 @@ TEST(PaxosAcceptBelowPromise, AVoteBelowThePromiseBreaksIt) {
 
 TEST(PaxosVoteMonotonic, AForgottenVoteBreaksIt) {
   Told<VoteMonotonic> told;
-  told.fact(n1, vote(2, n1, 7)).fact(n1, Recovered{2, n1, 2, n1, 7, false});
+  told.fact(n1, vote(2, n1, 7)).fact(n1, Recovered{{2, n1}, {2, n1}, 7, false});
   EXPECT_FALSE(told.broken());
-  EXPECT_TRUE(told.fact(n1, Recovered{2, n1, 0, {}, 0, false}).broken());
+  EXPECT_TRUE(told.fact(n1, Recovered{{2, n1}, {}, 0, false}).broken());
 }
 
 TEST(PaxosOneVotePerBallot, TwoValuesOfAnAcceptorInABallotBreakIt) {
@@ -203,10 +204,10 @@ TEST(PaxosPromiseDurable, AProposalOnAPromiseThatIsOnNoDiskBreaksIt) {
 
 TEST(PaxosQuorumDistinct, TooFewDifferentOnesBreakIt) {
   Told<QuorumDistinct> told(five());
-  EXPECT_FALSE(told.fact(n1, proposal(1, n1, 7)).fact(n1, Learned{7, 1, n1, k123}).broken());
-  EXPECT_FALSE(Told(told).fact(n1, Learned{7, 0, {}, {}}).broken());  // told by another learner
+  EXPECT_FALSE(told.fact(n1, proposal(1, n1, 7)).fact(n1, Learned{7, {1, n1}, k123}).broken());
+  EXPECT_FALSE(Told(told).fact(n1, Learned{7, {}, {}}).broken());  // told by another learner
   EXPECT_TRUE(Told(told).fact(n1, proposal(1, n1, 7, k12)).broken());
-  EXPECT_TRUE(Told(told).fact(n1, Learned{7, 1, n1, k12}).broken());
+  EXPECT_TRUE(Told(told).fact(n1, Learned{7, {1, n1}, k12}).broken());
 }
 
 TEST(PaxosQuorumIntersection, PromisesOfNoneOfThoseWhoChoseBelowBreakItInEitherOrder) {
@@ -240,9 +241,9 @@ TEST(PaxosDecidedInCore, WaitsForTheLearnersOfTheCoreOnceOneOfItHasVoted) {
   told.fact(n4, vote(1, n1, 7));
   told.property.on_heal({n1, n2, n3, c1});
   EXPECT_TRUE(told.property.reached());  // nobody of the core has accepted anything
-  told.fact(n1, vote(1, n1, 7)).fact(n1, Learned{7, 1, n1, k123});
+  told.fact(n1, vote(1, n1, 7)).fact(n1, Learned{7, {1, n1}, k123});
   EXPECT_EQ(told.property.pending(), "what is chosen has not been learnt by n2, n3");
-  told.fact(n2, Learned{7, 1, n1, k123}).fact(n3, Learned{7, 1, n1, k123});
+  told.fact(n2, Learned{7, {1, n1}, k123}).fact(n3, Learned{7, {1, n1}, k123});
   EXPECT_TRUE(told.property.reached());
   told.property.on_lifecycle(n2, Lifecycle::crashed, {}, told.report);
   EXPECT_EQ(told.property.pending(), "what is chosen has not been learnt by n2");

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "sim/run/export/event_text.h"
 #include "tests/unit/run_export/sample_run.h"
 
 namespace ordain::test {
@@ -115,7 +116,7 @@ TEST(HistoryExport, WithATransactionEveryOperationIsOne) {
   parts.add({PartKind::read, true, 2, 20});
   parts.add({PartKind::write, true, 1, 11});
   OpRecord asked = record(kFirst, OpPhase::invoke, Function::txn);
-  asked.op.transaction = Payload::make(parts);
+  asked.op.body = Payload::make(parts);
   OpRecord done = asked;
   done.op.phase = OpPhase::ok;
   const std::vector<std::string> lines =
@@ -129,6 +130,29 @@ TEST(HistoryExport, WithATransactionEveryOperationIsOne) {
       "{:index 1, :time 1000, :type :ok, :process 0, :f :txn, :value [[:r 1 10] [:r 2 20] [:w "
       "1 11]]}");
   EXPECT_EQ(lines[3], "{:index 3, :time 1000, :type :ok, :process 1, :f :txn, :value [[:r 9 5]]}");
+}
+
+struct Book {
+  uint64_t seats = 0;
+  bool window = false;
+  BOOST_DESCRIBE_CLASS(Book, (), (seats, window), (), ())
+};
+struct Booked {
+  std::vector<uint64_t> rows;
+  BOOST_DESCRIBE_CLASS(Booked, (), (rows), (), ())
+};
+
+TEST(HistoryExport, AnOperationOfOnesOwnSaysWhatItCarries) {
+  OpRecord asked = record(kFirst, OpPhase::invoke, Function::call), done = asked;
+  asked.op = own_operation(OpPhase::invoke, 1, Book{2, true});
+  done.op = own_operation(OpPhase::ok, 1, Booked{{11, 12}});
+  EXPECT_EQ(edn({asked, done})[1],
+            "{:index 1, :time 1000, :type :ok, :process 0, :f :call,"
+            " :value [:Booked {\"rows\" [11 12]}]}");
+  const OpRecord beside = record(kSecond, OpPhase::invoke, Function::txn);
+  EXPECT_EQ(ndjson({asked, beside})[0]["value"],
+            json::parse(R"(["Book", {"seats": 2, "window": true}])"));
+  EXPECT_EQ(operation_text(asked.op), "call Book: seats 2, window true");
 }
 
 TEST(HistoryExport, JsonSaysTheSame) {

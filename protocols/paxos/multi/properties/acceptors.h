@@ -16,16 +16,16 @@ class PromiseMonotonic
       "an acceptor's promise never falls, and it accepts nothing below it, crashes or not (PMMC, "
       "invariants A1 and A2)"};
   void on(const Promised& now, const FactEvent& at, Report& report) {
-    keep({now.round, now.proposer}, " promised ballot ", at, report);
+    keep(now.ballot, " promised ballot ", at, report);
   }
   void on(const Accepted& now, const FactEvent& at, Report& report) {
-    keep({now.round, now.proposer}, " accepted in ballot ", at, report);
+    keep(now.ballot, " accepted in ballot ", at, report);
   }
   void on(const Recovered& now, const FactEvent& at, Report& report) {
-    keep({now.round, now.proposer}, " recovered with a promise of ballot ", at, report);
+    keep(now.ballot, " recovered with a promise of ballot ", at, report);
   }
   void on(const Rejoined& now, const FactEvent& at, Report& report) {
-    keep({now.round, now.proposer}, " promised ballot ", at, report);
+    keep(now.ballot, " promised ballot ", at, report);
   }
   void on(const DiskLost&, const FactEvent& at, Report&) { promised_[at.node] = {}; }
 

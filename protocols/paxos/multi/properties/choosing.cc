@@ -9,7 +9,7 @@ std::string in_slot(uint64_t slot) { return " in slot " + std::to_string(slot); 
 
 void Agreement::on(const Accepted& vote, const FactEvent& at, Report& report) {
   if (!votes_.accept(vote, at.node)) return;
-  choose(vote.slot, {vote.round, vote.proposer}, vote.value, at, report);
+  choose(vote.slot, vote.ballot, vote.value, at, report);
 }
 
 void Agreement::choose(uint64_t slot, const Ballot& ballot, uint64_t value, const FactEvent& at,
@@ -25,11 +25,11 @@ void Agreement::choose(uint64_t slot, const Ballot& ballot, uint64_t value, cons
 
 void LearnedImpliesChosen::on(const Accepted& vote, const FactEvent& at, Report&) {
   if (!votes_.accept(vote, at.node)) return;
-  votes_.choose(vote.slot, {vote.round, vote.proposer}, vote.value);
+  votes_.choose(vote.slot, vote.ballot, vote.value);
 }
 
 void LearnedImpliesChosen::on(const Chosen& chosen, const FactEvent& at, Report& report) {
-  const Ballot ballot{chosen.round, chosen.proposer};
+  const Ballot ballot = chosen.ballot;
   const bool has_quorum = votes_.had_quorum(chosen.slot, ballot, chosen.value);
   votes_.choose(chosen.slot, ballot, chosen.value);
   if (has_quorum) return;
@@ -50,11 +50,11 @@ void LearnedImpliesChosen::on(const Applied& applied, const FactEvent& at, Repor
 
 void SafeAt::on(const Accepted& vote, const FactEvent& at, Report&) {
   if (!votes_.accept(vote, at.node)) return;
-  votes_.choose(vote.slot, {vote.round, vote.proposer}, vote.value);
+  votes_.choose(vote.slot, vote.ballot, vote.value);
 }
 
 void SafeAt::on(const Proposed& proposed, const FactEvent& at, Report& report) {
-  const Ballot ballot{proposed.round, proposed.proposer};
+  const Ballot ballot = proposed.ballot;
   const Votes::Decision& decision = votes_.decision(proposed.slot);
   if (!decision.chosen() || decision.ballot >= ballot || decision.value == proposed.value) return;
   report.violated(name(),

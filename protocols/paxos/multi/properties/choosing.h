@@ -13,7 +13,7 @@ class Agreement : public Hears<Agreement, Accepted, Chosen, DiskLost, Reconfigur
   explicit Agreement(const Setting& setting) : votes_(setting) {}
   void on(const Accepted& vote, const FactEvent& at, Report& report);
   void on(const Chosen& chosen, const FactEvent& at, Report& report) {
-    choose(chosen.slot, {chosen.round, chosen.proposer}, chosen.value, at, report);
+    choose(chosen.slot, chosen.ballot, chosen.value, at, report);
   }
   void on(const DiskLost&, const FactEvent& at, Report&) { votes_.lose(at.node); }
   void on(const Reconfigured& change, const FactEvent&, Report&) { votes_.reconfigure(change); }
@@ -51,7 +51,7 @@ class SafeAt : public Hears<SafeAt, Accepted, Chosen, Proposed, DiskLost, Reconf
   explicit SafeAt(const Setting& setting) : votes_(setting) {}
   void on(const Accepted& vote, const FactEvent& at, Report&);
   void on(const Chosen& chosen, const FactEvent&, Report&) {
-    votes_.choose(chosen.slot, {chosen.round, chosen.proposer}, chosen.value);
+    votes_.choose(chosen.slot, chosen.ballot, chosen.value);
   }
   void on(const Proposed& proposed, const FactEvent& at, Report& report);
   void on(const DiskLost&, const FactEvent& at, Report&) { votes_.lose(at.node); }
@@ -67,7 +67,7 @@ class OneValuePerBallot : public Hears<OneValuePerBallot, Proposed, Accepted> {
                                       "a ballot has one value in a slot (PMMC, invariant A4)"};
   template <class F>  // both have the same fields
   void on(const F& fact, const FactEvent& at, Report& report) {
-    compare(fact.slot, {{fact.round, fact.proposer}, fact.value, at.node}, at, report);
+    compare(fact.slot, {fact.ballot, fact.value, at.node}, at, report);
   }
 
  private:

@@ -7,11 +7,11 @@
 namespace ordain::multi_paxos {
 
 void LeaseExclusion::on(const Elected& elected, const FactEvent&, Report&) {
-  highest_ = std::max(highest_, {elected.round, elected.proposer});
+  highest_ = std::max(highest_, elected.ballot);
 }
 
 void LeaseExclusion::on(const ReadServed& read, const FactEvent& at, Report& report) {
-  const paxos::Ballot ballot{read.round, read.proposer};
+  const paxos::Ballot ballot = read.ballot;
   if (ballot >= highest_) return;
   report.violated(name(),
                   name_of(at.node) + " answered a read as the leader of ballot " +

@@ -23,10 +23,10 @@ class LeaderElectedInCore
     electorate_.on(fact, at.node);
   }
   void on(const Promised& promised, const FactEvent& at, Report&) {
-    servers_[at.node].reached = {promised.round, promised.proposer};
+    servers_[at.node].reached = promised.ballot;
   }
   void on(const Elected& elected, const FactEvent& at, Report&) {
-    servers_[at.node].leads = {elected.round, elected.proposer};
+    servers_[at.node].leads = elected.ballot;
   }
   void on(const Preempted&, const FactEvent& at, Report&) { servers_[at.node].leads = {}; }
   void on(const Retired&, const FactEvent& at, Report&) { servers_[at.node].leads = {}; }

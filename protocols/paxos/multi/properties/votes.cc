@@ -11,7 +11,7 @@ Votes::Tally& Votes::tally(uint64_t slot, const Ballot& ballot, uint64_t value) 
 }
 
 bool Votes::accept(const Accepted& vote, NodeId acceptor) {
-  Tally& at = tally(vote.slot, {vote.round, vote.proposer}, vote.value);
+  Tally& at = tally(vote.slot, vote.ballot, vote.value);
   if (at.value != vote.value) return false;  // two values in one ballot: another property's affair
   at.standing.add(acceptor);
   at.ever.add(acceptor);
