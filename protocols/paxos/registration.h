@@ -36,10 +36,15 @@ Config config_of(const ClusterPlan& plan) {
   return config;
 }
 
+template <class Config>
+Quorums planned_quorums(const ClusterPlan& plan) {
+  return config_of<Config>(plan).quorums();
+}
+
 // The core of a cluster in which every server has every role.
 template <class Config>
 uint32_t larger_quorum(const ClusterPlan& plan) {
-  const Quorums quorums = config_of<Config>(plan).quorums();
+  const Quorums quorums = planned_quorums<Config>(plan);
   return std::max(quorums.q1, quorums.q2);
 }
 

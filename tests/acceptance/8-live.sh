@@ -88,7 +88,7 @@ one_fdatasync() {
 paced() {
   local sync
   sync=$(one_fdatasync)
-  "$ordain" live scenarios/raft/happy_path.json --format json --set /network='{"delay":"0ms"}' --set /duration=5s \
+  "$ordain" live scenarios/raft/happy_path.json --format json --set /network='{"delay":"0ms"}' --set "/duration=$((minutes < 30 ? minutes : 30))s" \
     --set "/clients={\"count\":$1,\"outstanding\":$2,\"think\":\"0ms\",\"operations\":1000000}" \
     --set '/properties=["log_matching"]' --quiet |
     sed -n 's/.*"virtual_time_ns":\([0-9]*\).*"ok":\([0-9]*\),"failed":\([0-9]*\).*"fdatasyncs":\([0-9]*\).*/\1 \2 \3 \4/p' |

@@ -104,7 +104,7 @@ TEST(Pmmc_2_3, C1_OneCommandIsProposedPerBallotAndSlot) {
     n.deliver(kv::Request{write(i, 10)}, kClient);
     for (const Proposed& proposed : n.facts<Proposed>()) {
       EXPECT_TRUE(slots.insert(proposed.slot).second);
-      EXPECT_EQ(proposed.round, n.node().ballot.round);
+      EXPECT_EQ(proposed.ballot, n.node().ballot);
     }
   }
   EXPECT_EQ(slots.size(), 5u);

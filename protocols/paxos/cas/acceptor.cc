@@ -21,19 +21,14 @@ void Server::handle(const Prepare& request, NodeId from, Ctx& ctx) {
 // promises as if it had been asked to prepare it.
 void Server::handle(const Accept& request, NodeId from, Ctx& ctx) {
   Slot& slot = slots[request.key];
-  const bool again = slot.accepted == request.ballot;
-  if (request.ballot < slot.promised && !again) {
-    return refuse(request.key, request.ballot, from, ctx);
-  }
-  if (!again) {
+  if (slot.accepted != request.ballot) {  // else it comes again, and is only confirmed
+    if (request.ballot < slot.promised) return refuse(request.key, request.ballot, from, ctx);
     slot.promised = std::max(request.ballot, request.next);
     slot.accepted = request.ballot;
     slot.state = request.state;
     save(request.key, ctx);
     ctx.fact(Accepted{request.key, request.ballot, slot.state.hash()});
-    if (request.next.valid()) {
-      ctx.fact(Promised{request.key, request.next});
-    }
+    if (request.next.valid()) ctx.fact(Promised{request.key, request.next});
   }
   ctx.send(from, Acceptance{request.key, request.ballot});
 }

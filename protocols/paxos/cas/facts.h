@@ -68,7 +68,4 @@ struct Halted {
   BOOST_DESCRIBE_CLASS(Halted, (), (record), (), ())
 };
 
-// What a story says that the reporting node did; "" for what only a detailed one tells.
-std::string tell(const FactEvent& event);
-
 }  // namespace ordain::cas_paxos

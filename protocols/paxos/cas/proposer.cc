@@ -81,15 +81,11 @@ void Server::propose(uint64_t key, Ctx& ctx) {
 // With a quorum of acceptances the change has happened, and its clients are answered.
 void Server::handle(const Acceptance& acceptance, NodeId from, Ctx& ctx) {
   const paxos::Quorums quorums = ctx.config().quorums();
-  Change& change = changes[acceptance.key];
+  const uint64_t key = acceptance.key;
+  Change& change = changes[key];
   if (change.phase != Phase::accept || acceptance.ballot != change.ballot) return;
   if (!change.acceptances.add(from) || change.acceptances.count() < quorums.q2) return;
   if (quorums.q2 < quorums.q1) change.ready = {};  // not enough to be a quorum of phase 1
-  finish(acceptance.key, ctx);
-}
-
-void Server::finish(uint64_t key, Ctx& ctx) {
-  Change& change = changes[key];
   ctx.fact(Changed{key, change.ballot, change.acceptances, change.under_way.size(),
                    change.skipped_prepare});
   for (size_t i = 0; i < change.under_way.size(); ++i) {

@@ -5,6 +5,7 @@
 #include "protocols/paxos/cas/server.h"
 #include "protocols/paxos/registration.h"
 #include "sim/check/per_key.h"
+#include "sim/core/told.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
@@ -23,10 +24,6 @@ std::shared_ptr<const AnyTable> config_table() {
 std::vector<Problem> check_config(const ClusterPlan& plan) {
   const Config config = paxos::config_of<Config>(plan);
   return paxos::quorum_problems(config.quorums(), false, config.q1 != 0 ? "/q1" : "/q2");
-}
-
-paxos::Quorums quorums_of(const ClusterPlan& plan) {
-  return paxos::config_of<Config>(plan).quorums();
 }
 
 const std::vector<MutantInfo<Mutant, Config>>& mutants() {
@@ -58,6 +55,26 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   return out;
 }
 
+std::string tell_changed(const Changed& fact) {
+  return "has changed k" + std::to_string(fact.key) + " in ballot " + name_of(fact.ballot) +
+         (fact.one_round_trip ? ", in one round trip: " : ": ") + names_of(fact.voters) +
+         " accepted, " + std::to_string(fact.changes) +
+         (fact.changes == 1 ? " operation" : " operations");
+}
+
+std::string tell(const FactEvent& event) {
+  return told(
+      event.fact, tell_changed,
+      [](const Refused& fact) {
+        return "refuses ballot " + name_of(fact.ballot) + " of k" + std::to_string(fact.key) +
+               ": it has promised " + name_of(fact.promised);
+      },
+      [](const BackedOff& fact) {
+        return "backs off from k" + std::to_string(fact.key) + " for " + format_duration(fact.wait);
+      },
+      [](const Halted&) { return "cannot read what it had promised, and stops for good"; });
+}
+
 bool one_round_trip(const Fact& fact) { return fact.as<Changed>().one_round_trip; }
 bool several(const Fact& fact) { return fact.as<Changed>().changes > 1; }
 
@@ -66,7 +83,7 @@ std::vector<PropertyEntry> property_entries() {
   add_properties(property_rows<paxos::Quorums, PerKey<Promises::Monotonic>,
                                PerKey<Promises::NothingAcceptedBelow>, PerKey<OneStatePerBallot>,
                                PerKey<ChangesLatest>, PerKey<ChangedImpliesChosen>>(),
-                 quorums_of, out);
+                 paxos::planned_quorums<Config>, out);
   for (PropertyEntry& shared : kv::properties()) out.push_back(std::move(shared));
   add_probes({{"register_changed", "a change was accepted by a quorum", &kFactType<Changed>},
               {"changed_in_one_round_trip", "a change needed no phase 1", &kFactType<Changed>,

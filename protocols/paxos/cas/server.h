@@ -11,13 +11,24 @@
 #include <variant>
 #include <vector>
 
-#include "protocols/paxos/cas/config.h"
 #include "protocols/paxos/cas/facts.h"
 #include "protocols/paxos/cas/messages.h"
+#include "protocols/paxos/proposer_config.h"
 #include "sim/core/context.h"
 #include "sim/core/durable.h"
+#include "sim/core/mutant.h"
 
 namespace ordain::cas_paxos {
+
+BOOST_DEFINE_FIXED_ENUM_CLASS(Mutant, uint8_t, first_state, local_read, no_sessions, stale_cache)
+
+struct Config : Planted<Mutant>, paxos::ProposerConfig {
+  Config() : ProposerConfig{.back_off_low = milliseconds(5), .back_off_high = milliseconds(40)} {}
+
+  bool one_round_trip = false;  // a change brings the next one's phase 1 with it
+
+  paxos::Quorums quorums() const { return paxos::quorums_of(servers, q1, q2); }
+};
 
 BOOST_DEFINE_FIXED_ENUM_CLASS(ServerTimer, uint8_t, retransmit, back_off)  // the key is the key
 BOOST_DEFINE_FIXED_ENUM_CLASS(ServerPick, uint8_t, back_off)
@@ -97,7 +108,6 @@ struct Server {
   void handle(const Promise& promise, NodeId acceptor, Ctx& ctx);
   void propose(uint64_t key, Ctx& ctx);
   void handle(const Acceptance& acceptance, NodeId acceptor, Ctx& ctx);
-  void finish(uint64_t key, Ctx& ctx);
   void handle(const Nack& nack, NodeId acceptor, Ctx& ctx);
 };
 

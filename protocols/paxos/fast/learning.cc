@@ -13,7 +13,7 @@ void Server::handle(const Acceptance& acceptance, NodeId from, Ctx& ctx) {
   const auto voters = learner.count(vote, from, config.counting());
   if (!news) return;
   if (voters) {
-    return learnt({vote.value, vote.ballot.round, vote.ballot.node, *voters}, ctx);
+    return learnt({vote.value, vote.ballot, *voters}, ctx);
   }
   if (vote.fast) watch_fast_ballot(vote, from, ctx);
 }
@@ -21,7 +21,7 @@ void Server::handle(const Acceptance& acceptance, NodeId from, Ctx& ctx) {
 void Server::handle(const Decided& decided, NodeId, Ctx& ctx) {
   if (learner.learned != kNoValue) return;
   learner.learned = decided.value;
-  learnt({decided.value, 0, {}, {}}, ctx);
+  learnt({decided.value, {}, {}}, ctx);
 }
 
 void Server::learnt(const paxos::Learned& fact, Ctx& ctx) {

@@ -58,7 +58,7 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
 
 paxos::Setting setting_of(const ClusterPlan& plan) {
   return {plan.servers, plan.clients, plan.operations, plan.servers,
-          paxos::config_of<Config>(plan).quorums()};
+          paxos::planned_quorums<Config>(plan)};
 }
 
 }  // namespace

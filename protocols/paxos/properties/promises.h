@@ -63,8 +63,10 @@ struct Promises {
     void on(const Accepted& vote, const FactEvent& at, Report& report) {
       const Ballot before = promised.note(vote, at.node);
       if (vote.ballot >= before) return;
+      std::string what;
+      if constexpr (requires { vote.value; }) what = " " + std::to_string(vote.value);
       report.violated(kText.name,
-                      name_of(at.node) + " accepted in ballot " + name_of(vote.ballot) +
+                      name_of(at.node) + " accepted" + what + " in ballot " + name_of(vote.ballot) +
                           " after it had promised " + name_of(before),
                       at);
     }

@@ -25,10 +25,10 @@ Proposed proposal(uint64_t round, NodeId proposer, Value value, NodeBits voters 
   return {{round, proposer}, value, voters, {}};
 }
 Accepted vote(uint64_t round, NodeId proposer, Value value) {
-  return {round, proposer, value, false};
+  return {{round, proposer}, value, false};
 }
 Accepted fast_vote(uint64_t round, NodeId proposer, Value value) {
-  return {round, proposer, value, true};
+  return {{round, proposer}, value, true};
 }
 
 // Feeds facts to one property and tells whether it was broken.

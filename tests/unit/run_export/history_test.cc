@@ -152,7 +152,7 @@ TEST(HistoryExport, AnOperationOfOnesOwnSaysWhatItCarries) {
   const OpRecord beside = record(kSecond, OpPhase::invoke, Function::txn);
   EXPECT_EQ(ndjson({asked, beside})[0]["value"],
             json::parse(R"(["Book", {"seats": 2, "window": true}])"));
-  EXPECT_EQ(operation_text(asked.op), "call Book: seats 2, window true");
+  EXPECT_EQ(operation_text(asked.op), "call Book: seats=2 window=true");
 }
 
 TEST(HistoryExport, JsonSaysTheSame) {
