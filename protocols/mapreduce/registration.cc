@@ -150,12 +150,11 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
   out.build = build;
   out.check_config = check_config;
   out.tell = tell;
+  out.summary = [] { return std::make_unique<JobSummary>(); };
   return out;
 }
 
 void register_protocol(Registry& registry) { registry.add(protocol("mapreduce", shipped_jobs())); }
-
-std::unique_ptr<Summary> summary() { return std::make_unique<JobSummary>(); }
 
 std::shared_ptr<const Table<MadeUp>> made_up_table() {
   return Table<MadeUp>("made up text")

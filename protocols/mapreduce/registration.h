@@ -8,7 +8,6 @@
 #include "protocols/mapreduce/job/made_up.h"
 #include "protocols/mapreduce/job/plan.h"
 #include "protocols/mapreduce/jobs/all.h"
-#include "sim/check/summary.h"
 #include "sim/scenario/codec_model.h"
 #include "sim/scenario/protocol.h"
 
@@ -18,8 +17,6 @@ namespace ordain::mapreduce {
 Protocol protocol(std::string name, std::vector<JobEntry> jobs);
 
 void register_protocol(Registry& registry);
-
-std::unique_ptr<Summary> summary();
 
 // For any protocol that works on files: the setting of a text that is made up, and the files of the
 // scenario's inputs, each input a number of its own.

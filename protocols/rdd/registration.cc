@@ -177,10 +177,9 @@ Protocol protocol(std::string name, const Functions& functions) {
   out.build = build;
   out.check_config = check_config;
   out.tell = tell;
+  out.summary = [] { return std::make_unique<ProgramSummary>(); };
   return out;
 }
-
-std::unique_ptr<Summary> summary() { return std::make_unique<ProgramSummary>(); }
 
 void register_protocol(Registry& registry) { registry.add(protocol("rdd", shipped_functions())); }
 

@@ -5,7 +5,6 @@
 #include <string>
 
 #include "protocols/rdd/functions/all.h"
-#include "sim/check/summary.h"
 #include "sim/scenario/protocol.h"
 
 namespace ordain::rdd {
@@ -14,7 +13,5 @@ namespace ordain::rdd {
 Protocol protocol(std::string name, const Functions& functions);
 
 void register_protocol(Registry& registry);
-
-std::unique_ptr<Summary> summary();
 
 }  // namespace ordain::rdd

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sim/check/property.h"
+#include "sim/check/summary.h"
 #include "sim/core/node_table.h"
 #include "sim/scenario/field_table.h"
 #include "sim/scenario/inputs.h"
@@ -117,6 +118,8 @@ struct Protocol {
   std::function<std::string(const FactEvent&)> explain;
   // The facts at which a story turns: an election won, a decision reached.
   std::vector<const FactType*> turns;
+  // What a run came to, told behind its story; null: there is nothing to add.
+  std::function<std::unique_ptr<Summary>()> summary;
 };
 
 // Of workloads, properties, mutants.

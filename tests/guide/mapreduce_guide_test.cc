@@ -34,6 +34,12 @@ TEST(MapReduceGuide, TheJobFindsWhatItShouldWhoeverCrashes) {
   }
 }
 
+TEST(MapReduceGuide, AJobOfOnesOwnIsSummedUpAsTheShippedOnesAre) {
+  Registry registry;
+  register_anagrams(registry);
+  EXPECT_TRUE(registry.protocols().back().summary);
+}
+
 TEST(MapReduceGuide, QuotesWhatRuns) {
   const std::string code = text_of("tests/guide/anagrams/anagrams.h");
   const std::string guide = text_of("protocols/mapreduce/README.md");

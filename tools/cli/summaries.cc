@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "protocols/summaries.h"
+#include "protocols/builtin.h"
 #include "tools/cli/paragraph.h"
 
 namespace ordain::cli {
@@ -25,8 +25,10 @@ std::string line_text(const SummaryLine& line, const GroupNames& names, const Pa
 }  // namespace
 
 Summaries::Summaries(const Scenario& scenario) {
-  for (const ScenarioGroup& group : scenario.groups)
-    by_group_.push_back(summary_of(group.protocol));
+  for (const ScenarioGroup& group : scenario.groups) {
+    const auto& summary = builtin_registry().find(group.protocol)->summary;
+    by_group_.push_back(summary ? summary() : nullptr);
+  }
 }
 
 void Summaries::take(const TraceEvent& event, const Groups& groups) {
