@@ -87,7 +87,7 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
   if (!hit.empty()) out += labelled(palette, "probes", join(hit, ", "));
   const std::string missed = missed_probes(outcome.probes);
   if (!missed.empty()) {
-    out += labelled(palette, "never hit", missed + "; what they ask for is not tested");
+    out += labelled(palette, "never hit", missed);
   }
   for (const auto& [seed, what] : outcome.nondeterministic) {
     out +=

@@ -140,7 +140,7 @@ std::string missed_probes(const std::map<std::string, uint64_t>& probes) {
   for (const auto& [name, times] : probes) {
     if (times == 0) names.push_back(name);
   }
-  return some_of(names);
+  return names.empty() ? "" : some_of(names) + "; no error, but not tested";
 }
 
 void write_violation(JsonWriter& out, const Violation& violation, const Names& names,
