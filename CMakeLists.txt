@@ -7,6 +7,7 @@ project(ordain VERSION ${version} LANGUAGES CXX)
 
 option(ORDAIN_TESTS "build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(ORDAIN_BENCH "build the benchmarks" ${PROJECT_IS_TOP_LEVEL})
+option(ORDAIN_WHOLE "all protocols and verbs; OFF: ping and Raft, without `serve` and `live`, in half the time" ON)
 option(ORDAIN_FUZZ "build the fuzz targets with libFuzzer, instead of what replays their corpus" OFF)
 set(ORDAIN_SANITIZE "" CACHE STRING "what -fsanitize= takes, such as address,undefined")
 
@@ -28,7 +29,7 @@ ordain_layer(sim_explore sim/explore sim_scenario)
 # Beside the layers below it, a protocol may stand on another one. All may use the shared
 # applications of protocols/kv; any further arrow is a line here: set(protocols_NAME_on OTHER...).
 set(protocols_rdd_on mapreduce)
-ordain_protocols(protocols)
+ordain_protocols(protocols AT_LEAST kv ping raft)
 ordain_hot_layers(sim_core sim_net sim_disk sim_world protocols_kv protocols_raft)
 
 ordain_layer(tools_explorer tools/explorer sim_explore Threads::Threads)
@@ -43,7 +44,11 @@ ordain_cold_layers(tools_explorer_server tools_live)
 if(ORDAIN_SANITIZE MATCHES undefined)  # Clang 14 cannot put its check of functions' types into coroutines
   target_compile_options(tools_live PRIVATE -fno-sanitize=function)
 endif()
-ordain_program(ordain tools/cli tools_explorer_server tools_live protocols)
+if(ORDAIN_WHOLE)
+  ordain_program(ordain tools/cli ON tools_explorer_server tools_live protocols)
+else()
+  ordain_program(ordain tools/cli ON tools_explorer tools_process protocols WITHOUT "/(verb_serve|verb_live|live_.*)\\.cc$")
+endif()
 include(tools/cmake/package.cmake)
 
 if(ORDAIN_TESTS)

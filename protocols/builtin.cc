@@ -30,16 +30,18 @@ const Registry& builtin_registry() {
     Registry out;
     ping::register_protocol(out);
     raft::register_protocol(out);
-    multi_paxos::register_protocol(out);
-    paxos::register_protocols(out);
-    two_phase::register_protocol(out);
-    three_phase::register_protocol(out);
-    paxos_commit::register_protocol(out);
-    placement::register_protocol(out);
-    ring_store::register_protocol(out);
-    sharded_store::register_protocol(out);
-    mapreduce::register_protocol(out);
-    rdd::register_protocol(out);
+    if constexpr (kWholeProgram) {
+      multi_paxos::register_protocol(out);
+      paxos::register_protocols(out);
+      two_phase::register_protocol(out);
+      three_phase::register_protocol(out);
+      paxos_commit::register_protocol(out);
+      placement::register_protocol(out);
+      ring_store::register_protocol(out);
+      sharded_store::register_protocol(out);
+      mapreduce::register_protocol(out);
+      rdd::register_protocol(out);
+    }
     shipped = out.protocols().size();
     if (further != nullptr) further(out);
     return out;

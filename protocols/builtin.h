@@ -6,6 +6,14 @@
 
 namespace ordain {
 
+// What is built first after a clone is not the whole (CMake's ORDAIN_WHOLE): it knows ping and
+// Raft, and has no verb that needs sockets. What stands behind `if constexpr` is then not linked.
+#ifdef ORDAIN_NOT_WHOLE
+inline constexpr bool kWholeProgram = false;
+#else
+inline constexpr bool kWholeProgram = true;
+#endif
+
 const Registry& builtin_registry();
 
 // For a program that knows more: registers what `more` does, behind those that ship. Requires that

@@ -5,7 +5,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "tools/cli/read_file.h"
-#include "tools/explorer/server/folder.h"
+#include "tools/process/lies_in.h"
 
 namespace ordain::cli {
 namespace {
@@ -80,7 +80,7 @@ bool leads_out(const fs::path& folder, const fs::path& file) {
   const fs::path real = fs::weakly_canonical(file, error);
   if (error) return true;
   const fs::path root = fs::canonical(folder, error);
-  return error || !explorer::lies_in(root, real);
+  return error || !lies_in(root, real);
 }
 
 bool matches_pattern(std::string_view path, std::string_view pattern) {

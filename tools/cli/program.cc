@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "protocols/builtin.h"
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
 #include "sim/run/engine_version.h"
@@ -73,8 +74,10 @@ int run_verb(int argc, char** argv, std::string_view built_from) {
   add_list_verb(app, status);
   add_validate_verb(app, status);
   add_check_verb(app, status);
-  add_serve_verb(app, status);
-  add_live_verb(app, status);
+  if constexpr (kWholeProgram) {
+    add_serve_verb(app, status);
+    add_live_verb(app, status);
+  }
   add_complete_verb(app, status);
   try {
     app.parse(argc, argv);

@@ -122,9 +122,11 @@ void ReplayVerb::use_page() {
 }
 
 int ReplayVerb::execute() const {
-  if (std::filesystem::is_directory(scenario.path)) {
-    replay_live(scenario.path, state, told.output);
-    return 0;
+  if constexpr (kWholeProgram) {
+    if (std::filesystem::is_directory(scenario.path)) {
+      replay_live(scenario.path, state, told.output);
+      return 0;
+    }
   }
   const auto start = std::chrono::steady_clock::now();
   const Scenario loaded = scenario.load();

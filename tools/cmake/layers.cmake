@@ -88,8 +88,10 @@ function(ordain_protocol protocol)
   ordain_library(protocols_${protocol}_registration SOURCES ${registration} ON protocols_${protocol} ${tables})
 endfunction()
 
-# `name` is the target that stands on all protocols and holds protocols/*.cc.
+# ordain_protocols(NAME AT_LEAST FOLDER...): the target that holds protocols/*.cc and stands on all
+# protocols, or without ORDAIN_WHOLE on those of these folders.
 function(ordain_protocols name)
+  cmake_parse_arguments(arg "" "" AT_LEAST ${ARGN})
   file(GLOB folders LIST_DIRECTORIES true CONFIGURE_DEPENDS protocols/*)
   set(registrations "")
   foreach(folder ${folders})
@@ -98,21 +100,30 @@ function(ordain_protocols name)
     endif()
     cmake_path(GET folder FILENAME protocol)
     ordain_protocol(${protocol})
-    list(APPEND registrations protocols_${protocol}_registration)
+    if(ORDAIN_WHOLE OR protocol IN_LIST arg_AT_LEAST)
+      list(APPEND registrations protocols_${protocol}_registration)
+    endif()
   endforeach()
   file(GLOB sources CONFIGURE_DEPENDS protocols/*.cc)
   ordain_library(${name} SOURCES ${sources} ON ${registrations} sim_scenario)
+  if(NOT ORDAIN_WHOLE)
+    target_compile_definitions(${name} PUBLIC ORDAIN_NOT_WHOLE)
+  endif()
 endfunction()
 
-# ordain_program(NAME FOLDER LAYERS_BELOW...): the executable, and NAME_lib, everything of it but
-# main.cc, for tests.
+# ordain_program(NAME FOLDER ON LAYERS_BELOW... [WITHOUT REGEX]): the executable, and NAME_lib, everything
+# of it but main.cc, for tests.
 function(ordain_program name folder)
+  cmake_parse_arguments(arg "" WITHOUT ON ${ARGN})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.cc)
+  if(arg_WITHOUT)
+    list(FILTER sources EXCLUDE REGEX "${arg_WITHOUT}")
+  endif()
   set(main ${sources})
   list(FILTER main INCLUDE REGEX "/main\\.cc$")
   list(FILTER sources EXCLUDE REGEX "/main\\.cc$")
   # A third of a verb's compilation is CLI11's header: read once, and not worth optimising.
-  ordain_library(${name}_lib SOURCES ${sources} ON ${ARGN}
+  ordain_library(${name}_lib SOURCES ${sources} ON ${arg_ON}
     PRECOMPILE ${ordain_common_headers} <CLI/CLI.hpp>)
   target_compile_options(${name}_lib PRIVATE ${ordain_cold})
   if(main)

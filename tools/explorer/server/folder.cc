@@ -7,6 +7,7 @@
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
+#include "tools/process/lies_in.h"
 
 namespace ordain::explorer {
 namespace {
@@ -50,11 +51,6 @@ Folder::Folder(fs::path root) {
   if (error || !fs::is_directory(root_)) {
     throw InputError(root.string(), Problem{"", "there is no such folder", "", ""});
   }
-}
-
-bool lies_in(const fs::path& folder, const fs::path& path) {
-  return std::mismatch(folder.begin(), folder.end(), path.begin(), path.end()).first ==
-         folder.end();
 }
 
 std::optional<std::string> Folder::read(const std::string& path) const {

@@ -12,9 +12,6 @@ namespace ordain::explorer {
 // leads up. An address that ends with "/" means the index.html there.
 std::optional<std::string> path_of(const std::string& target);
 
-// Whether `path` is `folder` or below it; both real, without links.
-bool lies_in(const std::filesystem::path& folder, const std::filesystem::path& path);
-
 class Folder {
  public:
   explicit Folder(std::filesystem::path root);  // throws InputError where there is none
