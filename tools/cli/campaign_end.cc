@@ -39,7 +39,8 @@ void add_end_options(CLI::App& verb, EndOptions& options) {
                   "for each failure; default: " + options.shrink_time)
       ->option_text("TIME");
   verb.add_option("--shrink-replays", options.repros.shrink_replays,
-                  "likewise, in runs: the same on every machine; default: 2000")
+                  "likewise, in runs: the same on every machine; default: " +
+                      std::to_string(ShrinkOptions{}.max_replays))
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000}))
       ->option_text("N");
   verb.add_option("--junit", options.junit, "write JUnit XML")->option_text("FILE");

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/explore/shrink/shrink.h"
 #include "tools/cli/fuzz_report.h"
 
 namespace ordain::cli {
@@ -12,7 +13,7 @@ struct ReproOptions {
   std::string folder = "ordain-failures";
   bool shrink = true;
   Duration shrink_time = seconds(20);  // for each; when it is over, the best so far counts
-  uint64_t shrink_replays = 2000;      // likewise
+  uint64_t shrink_replays = ShrinkOptions{}.max_replays;  // likewise
   WorkerLimits workers;
 };
 

@@ -38,15 +38,20 @@ bool as_many(const StorySize& a, const StorySize& b) {
 
 const std::vector<Pass>& taking_away() {
   static const std::vector<Pass> all = {
+      // Large cuts
       {"fewer groups", &fewer_groups},
       {"truncate", &truncate},
       {"drop overrides", &drop_overrides},
       {"drop faults", &drop_faults},
       {"quiet network", &quiet_network},
       {"shorter story", &shorter_story},
+      // Who takes part
+      {"patient clients", &patient_clients},
       {"fewer operations", &fewer_operations},
       {"late start", &late_start},
       {"fewer nodes", &fewer_nodes},
+      // What is left, bit by bit
+      {"shorter lists", &shorter_lists},
       {"earlier", &earlier},
       {"to defaults", &to_defaults},
       {"smaller numbers", &smaller_numbers},
@@ -57,6 +62,7 @@ const std::vector<Pass>& taking_away() {
 
 const std::vector<Pass>& jumping() {
   static const std::vector<Pass> all = {
+      {"walk", &walk},
       {"rare seeds", &rare_seeds},
       {"fresh draws", &fresh_draws},
   };

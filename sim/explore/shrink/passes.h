@@ -16,15 +16,22 @@ void quiet_network(Search& search);     // noise goes
 void shorter_story(Search& search);     // another seed gets there sooner
 void fewer_operations(Search& search);  // clients ask for less
 void late_start(Search& search);        // clients begin shortly before the violation
+void patient_clients(Search& search);   // one operation waits for a cluster that is stuck
 void fewer_nodes(Search& search);       // servers go
 void name_noise(Search& search);        // noise that has to stay becomes single named faults
 void drop_overrides(Search& search);    // answered choices go back to the generator
 void to_defaults(Search& search);       // configuration goes back to what is usual
+void shorter_lists(Search& search);     // lists in the configuration lose elements
 void smaller_numbers(Search& search);   // less has to happen before something does
 void earlier(Search& search);           // what happens, happens sooner
 void rare_seeds(Search& search);        // many seeds, where many operations are left
 void fresh_draws(Search& search);       // jumps to a story nearby, where much is left
+void walk(Search& search);              // from story to story, where one is still hard to follow
 void plainer(Search& search);           // values that are easier to read
+
+inline bool is_hard_to_follow(const StorySize& size) {
+  return size.faults > 5 || size.operations > 8;
+}
 
 struct Pass {
   const char* name;

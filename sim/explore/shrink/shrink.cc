@@ -22,12 +22,11 @@ std::string what(const Violation& violation) {
 }
 
 Value size_value(const StorySize& size) {
-  const auto number = [](uint64_t n) { return Value::number(std::to_string(n)); };
   return Value::object()
-      .with("events", number(size.events))
-      .with("faults", number(size.faults))
-      .with("operations", number(size.operations))
-      .with("nodes", number(size.nodes));
+      .with("events", count_value(size.events))
+      .with("faults", count_value(size.faults))
+      .with("operations", count_value(size.operations))
+      .with("nodes", count_value(size.nodes));
 }
 
 // What is to recur: what was saved, or else what the run itself ends with.

@@ -14,6 +14,8 @@ uint64_t seed_of(const Value& tree) {
   return seed == nullptr ? 1 : parse_u64(seed->text).value_or(1);
 }
 
+Value count_value(uint64_t count) { return Value::number(std::to_string(count)); }
+
 Value duration_value(Duration duration) { return Value::string(format_duration(duration)); }
 
 std::optional<Duration> duration_of(const Value* value) {
@@ -26,6 +28,16 @@ uint64_t number_at(const Value& tree, std::string_view pointer, uint64_t otherwi
   const Value* value = tree.at_pointer(pointer);
   if (value == nullptr || !value->is(Value::Kind::number)) return otherwise;
   return parse_u64(value->text).value_or(otherwise);
+}
+
+bool is_off(const Value& value) {
+  if (value.is(Value::Kind::boolean)) return !value.flag;
+  return value.text.starts_with('0') && value.text.find_first_of("123456789") == std::string::npos;
+}
+
+bool is_list_of_objects(const Value& value) {
+  return value.is(Value::Kind::array) && !value.items.empty() &&
+         value.items.front().is(Value::Kind::object);
 }
 
 const std::vector<Value>& faults_of(const Value& tree) {

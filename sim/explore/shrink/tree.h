@@ -17,11 +17,16 @@ inline constexpr int64_t ms = 1'000'000;  // in nanoseconds
 void set_seed(Value& tree, uint64_t seed);  // as text where a JSON number would not be exact
 uint64_t seed_of(const Value& tree);
 
+Value count_value(uint64_t count);
 Value duration_value(Duration duration);
 std::optional<Duration> duration_of(const Value* value);  // nothing: absent, or a range
 
 // A whole number below the pointer, or `otherwise`.
 uint64_t number_at(const Value& tree, std::string_view pointer, uint64_t otherwise);
+
+bool is_off(const Value& value);  // false, 0, "0%", "0ms"
+// Such as the steps of an operator: unlike a range or a set of nodes it means the same with fewer.
+bool is_list_of_objects(const Value& value);
 
 // The list of faults, empty where there is none.
 const std::vector<Value>& faults_of(const Value& tree);

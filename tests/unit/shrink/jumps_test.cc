@@ -132,6 +132,48 @@ TEST(FreshDraws, AreAFixedNumberAndEndWhereTheyBegan) {
   EXPECT_LE(replays, 200u);
 }
 
+// Few operations do it only where there are few keys, and then under one seed in sixteen.
+TEST(Walk, FindsTheStoryThatFailsWithLittle) {
+  const char* story =
+      R"({"seed": 3000, "duration": "1s", "clients": {"operations": 400, "keys": 8}})";
+  const Toy toy(story, [](const Value& tree) {
+    const uint64_t operations = number_at(tree, "/clients/operations", 0);
+    if (operations == 400) return true;
+    return seed_of(tree) % 16 == 1 && operations >= 3 * number_at(tree, "/clients/keys", 8) + 2;
+  });
+  EXPECT_LE(number_at(toy.after(walk), "/clients/operations", 0), 8u);
+  EXPECT_GT(number_at(toy.after(fresh_draws), "/clients/operations", 0), 8u);
+}
+
+TEST(Walk, KeepsTheLastFaultsAsFarFromTheEndAsTheyWere) {
+  Value story = read_json(R"({"seed": 3000, "duration": "10s", "faults": []})", "toy");
+  for (int second = 1; second <= 9; ++second) {
+    story.find("faults")->items.push_back(Value::object()
+                                              .with("at", duration_value(seconds(second)))
+                                              .with("crash", Value::string("n1")));
+  }
+  Toy toy(write_value_inline(story), [](const Value& tree) {
+    const std::vector<Value>& faults = faults_of(tree);
+    if (faults.size() == 9) return true;
+    if (faults.size() != 2) return false;
+    const auto at = [&](size_t i) {
+      return duration_of(faults[i].find("at")).value_or(Duration{});
+    };
+    return at(0) < seconds(1) && at(1) == at(0) + seconds(1) &&
+           duration_of(tree.find("duration")) == at(1) + seconds(1);
+  });
+  toy.in_liveness = true;
+  EXPECT_EQ(faults_of(toy.after(walk)).size(), 2u);
+}
+
+TEST(Walk, LeavesAloneWhatCanBeFollowedAndEndsWhereItFindsNothing) {
+  EXPECT_EQ(Toy(kLossyStory, as_found).replays_of(walk), 0u);
+  const Toy stuck(R"({"seed": 3, "clients": {"operations": 9}})",
+                  [](const Value& tree) { return number_at(tree, "/clients/operations", 0) == 9; });
+  EXPECT_GT(stuck.replays_of(walk), 1000u);
+  EXPECT_LE(stuck.replays_of(walk), 1504u);
+}
+
 // Passes that jump are part of the whole, and are not repeated from where they led nowhere because
 // a value has become plainer.
 TEST(Jumps, AreTriedOnceFromAStoryWithNoWayOut) {
@@ -145,7 +187,7 @@ TEST(Jumps, AreTriedOnceFromAStoryWithNoWayOut) {
   Search search(stuck.judge(), stuck.start, stuck.trial(stuck.start), options);
   EXPECT_TRUE(run_passes(search));
   EXPECT_TRUE(faults_of(search.best())[0].find("crash")->is(Value::Kind::string));
-  EXPECT_LE(search.replays(), 800u);
+  EXPECT_LE(search.replays(), 2400u);  // of which one walk takes 1,500
 
   const Toy free(text, [](const Value& tree) { return as_found(tree) || slow_and_quiet(tree); });
   Search jumping(free.judge(), free.start, free.trial(free.start), options);
@@ -178,7 +220,7 @@ TEST(Jumps, ComeEarlyToLongStories) {
   EXPECT_TRUE(run_passes(search));
   ASSERT_GE(passes.size(), 2u);
   EXPECT_EQ(passes[0], "to defaults");
-  EXPECT_EQ(passes[1], "rare seeds");
+  EXPECT_EQ(passes[1], "walk");
 }
 
 }  // namespace

@@ -186,6 +186,26 @@ TEST(ToDefaults, SwitchesNothingOn) {
             R"({"config": {"pre_vote": false}, "clients": {"cas": "0%"}})");
 }
 
+TEST(ShorterLists, KeepTheStepsThatMatterAndLeaveRangesAlone) {
+  const Toy toy(R"({"config": {"timeout": ["150ms", "300ms"], "changes": [{"join": "n4"}],
+                    "admin": [{"ask": "add"}, {"ask": "transfer"}, {"ask": "remove"}]}})",
+                [](const Value& tree) { return names(tree, "transfer"); });
+  EXPECT_EQ(write_value_inline(toy.after(shorter_lists)),
+            R"({"config": {"timeout": ["150ms", "300ms"], "admin": [{"ask": "transfer"}]}})");
+}
+
+TEST(PatientClients, WaitWithOneOperationWhereAGoalIsMissed) {
+  Toy toy(R"({"seed": 1, "duration": "1s", "clients": {"count": 2, "operations": 40}})",
+          [](const Value& tree) {
+            return number_at(tree, "/clients/operations", 0) *
+                       number_at(tree, "/clients/attempts", 8) >=
+                   320;
+          });
+  EXPECT_EQ(toy.replays_of(patient_clients), 0u);
+  toy.in_liveness = true;
+  EXPECT_EQ(number_at(toy.after(patient_clients), "/clients/operations", 0), 2u);
+}
+
 TEST(SmallerNumbers, LowersEachAsFarAsItGoes) {
   const Toy toy(R"({"seed": 3, "config": {"q2": 2, "snapshot": {"every": 20, "chunk": 100}},
                     "clients": {"count": 4, "keys": 50}})",

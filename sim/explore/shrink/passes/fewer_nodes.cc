@@ -14,7 +14,7 @@ void fewer_nodes(Search& search) {
   for (uint64_t n = 2; n < servers; ++n) {
     const std::vector<uint64_t> kept(order.begin(), order.begin() + static_cast<ptrdiff_t>(n));
     Value smaller = with_nodes(base, 'n', servers, kept);
-    smaller.set("nodes", Value::number(std::to_string(n)));
+    smaller.set("nodes", count_value(n));
     for (Value& tree : with_seeds(smaller, kOtherSeeds)) candidates.push_back(std::move(tree));
   }
   search.first_of(candidates);

@@ -11,7 +11,7 @@ constexpr uint64_t kFewerSeeds = 3;
 constexpr uint64_t kReadable = 5;  // operations that a reader follows one by one
 
 Value asking(Value tree, const char* key, uint64_t number) {
-  return with_member(std::move(tree), "clients", key, Value::number(std::to_string(number)));
+  return with_member(std::move(tree), "clients", key, count_value(number));
 }
 
 void fewer_clients(Search& search) {

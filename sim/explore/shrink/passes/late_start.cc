@@ -34,7 +34,7 @@ void late_start(Search& search) {
     const int64_t start = invoked[invoked.size() - n].ns / ms * ms;
     if (start == 0) break;
     Value tree = with_member(base, "clients", "start", duration_value(Duration{start}));
-    tree = with_member(tree, "clients", "operations", Value::number(std::to_string(n)));
+    tree = with_member(tree, "clients", "operations", count_value(n));
     for (Value& one : with_seeds(tree, kOtherSeeds)) candidates.push_back(std::move(one));
   }
   search.first_of(candidates);

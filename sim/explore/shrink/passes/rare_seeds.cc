@@ -50,8 +50,7 @@ void less_asked(Search& search) {
   add_seeds(candidates, nobody, kManySeeds);
   for (uint64_t n : {1, 2, 3, 5, 8, 12, 20}) {
     if (n >= asked) continue;
-    const Value number = Value::number(std::to_string(n));
-    add_seeds(candidates, with_member(longer, "clients", "operations", number), kSomeSeeds);
+    add_seeds(candidates, with_member(longer, "clients", "operations", count_value(n)), kSomeSeeds);
   }
   search.first_smaller(candidates);
 }

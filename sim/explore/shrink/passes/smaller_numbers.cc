@@ -34,7 +34,7 @@ void smaller_numbers(Search& search) {
       const std::vector<Value*> numbers = numbers_of(tree);
       if (i >= numbers.size()) return;
       if (n >= number_at(*numbers[i], "", 0)) break;
-      *numbers[i] = Value::number(std::to_string(n));
+      *numbers[i] = count_value(n);
       for (Value& one : with_seeds(tree, kOtherSeeds)) candidates.push_back(std::move(one));
     }
     search.first_of(candidates);

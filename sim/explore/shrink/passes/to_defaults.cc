@@ -13,12 +13,6 @@ struct Member {
   std::string key;
 };
 
-// false, 0, "0%", "0ms"
-bool is_off(const Value& value) {
-  if (value.is(Value::Kind::boolean)) return !value.flag;
-  return value.text.starts_with('0') && value.text.find_first_of("123456789") == std::string::npos;
-}
-
 // Whether the usual value is plainer: a constant delay is plainer than the usual random one, and
 // how many clients and operations there are is the matter of another pass.
 bool may_go(const std::string& object, const std::string& key, const Value& value) {
