@@ -2,8 +2,14 @@
 # Verdicts that a stranger can trust, failures that can be used.
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 
+# All of them also by what the other compiler has built.
+failures() {
+  local other=
+  [ "$part" != 1 ] || other=$(clang_build ordain) || return 1
+  ORDAIN_OTHER_BUILDS=$other ./dev bench mutants --failures "$(share 1000)" --seconds 5 --jobs "$(nproc)"
+}
+
 line 'scenarios of correct protocols, with any seed' \
   scenarios explore groups legends multi_paxos paxos ping raft
-line 'saved failures replay, and are short' \
-  ./dev bench mutants --failures "$(share 1000)" --seconds 5 --jobs "$(nproc)"
+line 'saved failures replay, and are short' failures
 line 'events in flight, against the bare loop' ./dev bench k1000 --gate

@@ -3,6 +3,9 @@
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 
 minutes=$(($(share 600) > 3 ? $(share 600) : 3))
+# What is hostile meets the sanitizers' build, unless only a share is tried.
+guarded=$ordain
+[ "$part" != 1 ] || guarded=$(clang_build ordain tests_cli tests_unit_live) || { failed=1; exit; }
 # live SCENARIO MORE...: with its faults again and again, for that long. Clients must get somewhere,
 # too: more operations than seconds.
 live() {
@@ -23,8 +26,11 @@ planted() {
   local bug try
   for bug in raft/amnesia_restart raft/vote_volatile raft/log_volatile paxos/{promise,accept}_volatile ring_store/write_volatile; do
     for try in {1..10}; do
-      "$ordain" live "scenarios/mutants/$bug.json" --seed "$try" --quiet && continue 2
+      "$ordain" live "scenarios/mutants/$bug.json" --seed "$try" --quiet >/dev/null || continue
+      echo "$bug: in run $try"
+      continue 2
     done
+    echo "$bug: in none of $try runs"
     return 1
   done
 }
@@ -52,7 +58,7 @@ ports_of() {
 hostile() {
   local run hand ports=() i socket most=0 size garbage
   garbage=$(head -c 4000 /dev/urandom | base64 -w 0)
-  exec {hand}> >(exec "$ordain" live scenarios/raft/happy_path.json --set /duration=3600s \
+  exec {hand}> >(exec "$guarded" live scenarios/raft/happy_path.json --set /duration=3600s \
     --set /clients/operations=1000000 --by-hand --quiet)
   run=$!
   for ((i = 0; i < 30 && ${#ports[@]} < 8; i++)); do
@@ -105,11 +111,10 @@ line 'six planted bugs of durability, each by its named property' planted
 line 'connections of strangers' hostile
 line "one operation at a time: at most six fdatasyncs' time" paced 1 1 6
 line '256 under way: at least four in the time of one' paced 4 64 0.25
-# With the sanitizers: ORDAIN=build/asan/ordain, once that build has its tests.
 # tests WHAT PROGRAM FILTER SETTING: tests that try as much as they are told
 tests() {
   local program
-  program=$(dirname "$ordain")/tests/$2
+  program=$(dirname "$guarded")/tests/$2
   if [ -x "$program" ]; then
     line "$1" env "$4" "$program" --gtest_brief=1 --gtest_filter="$3"
   else

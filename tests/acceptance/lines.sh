@@ -9,6 +9,11 @@ trap 'exit $failed' EXIT
 
 share() { echo $(($1 / part > 0 ? $1 / part : 1)); }
 
+# clang_build TARGET...: by the other compiler, with its sanitizers; prints where the program is.
+clang_build() {
+  ./dev setup everything && ORDAIN_PRESET=asan ./dev build "$@" && echo "$PWD/build/asan/ordain"
+}
+
 # line WHAT COMMAND...: the last lines that the command prints are the figures.
 line() {
   local what=$1 start=$SECONDS told
