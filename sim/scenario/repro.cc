@@ -89,6 +89,16 @@ Value expectation_of(const RunResult& result) {
 
 Repro read_repro(const Scenario& scenario) { return ReproReader(scenario).read(); }
 
+const Violation* recurrence(const Repro& repro, const RunResult& result) {
+  for (const Violation& violation : result.violations) {
+    if (violation.fingerprint == repro.fingerprint) return &violation;
+  }
+  for (const Violation& violation : result.violations) {
+    if (repro.engine != kEngineVersion && violation.property == repro.property) return &violation;
+  }
+  return nullptr;
+}
+
 Value make_repro(const Scenario& scenario, const RunResult& result, uint64_t fingerprint) {
   Value repro = Value::object();
   if (!result.violations.empty()) {

@@ -30,6 +30,10 @@ struct Repro {
 // Throws InputError when there is no `repro` object or it is malformed.
 Repro read_repro(const Scenario& scenario);
 
+// The violation of `result` that the repro is about, or null: the one with its fingerprint. Another
+// version of the engine may have told violations apart otherwise; then the property is enough.
+const Violation* recurrence(const Repro& repro, const RunResult& result);
+
 // The tree of the scenario that replays `result`, for write_scenario. Of several violations it is
 // about the one with this fingerprint, or else about the first.
 Value make_repro(const Scenario& scenario, const RunResult& result, uint64_t fingerprint = 0);

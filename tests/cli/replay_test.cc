@@ -84,6 +84,20 @@ TEST_F(Replay, LenientAsksForTheSameViolationOnly) {
   EXPECT_TRUE(has(gone.out, "does not recur: answers_are_prompted"));
 }
 
+// Engine 0.2 had one fingerprint for all violations of `linearizable`. Its repros were said not to
+// recur, as if their bugs were mended.
+TEST_F(Replay, LenientKnowsThatAnotherEngineMayHaveHadOtherFingerprints) {
+  const std::string path =
+      changed(saved("scenarios/ping/corrupted.json"), "fingerprint", "00000000000000ff");
+  EXPECT_EQ(ordain({"replay", path, "--lenient"}).status, 1);
+  const std::string older = changed(path, "engine", "0.2");
+  const Finished lenient = ordain({"replay", older, "--lenient"});
+  EXPECT_EQ(lenient.status, 0);
+  EXPECT_TRUE(has(lenient.out, "00000000000000ff in engine 0.2")) << lenient.out;
+  EXPECT_EQ(ordain({"shrink", older, "--out", folder_.path("small.json")}).status, 0);
+  EXPECT_EQ(ordain({"replay", changed(older, "property", "other"), "--lenient"}).status, 1);
+}
+
 TEST_F(Replay, RefusesWhatIsNoSavedRun) {
   const Finished plain = ordain({"replay", "scenarios/ping/happy.json"});
   EXPECT_EQ(plain.status, 2);

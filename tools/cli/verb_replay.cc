@@ -62,12 +62,8 @@ ToldRun replay_in_worker(const Scenario& loaded, const RunSpec& spec, const Repr
   return {result, Names(make_cast(spec))};
 }
 
-bool fingerprint_recurs(const Repro& repro, const RunResult& result) {
-  if (!repro.fingerprint) return result.violations.empty();
-  for (const Violation& violation : result.violations) {
-    if (violation.fingerprint == *repro.fingerprint) return true;
-  }
-  return false;
+bool verdict_recurs(const Repro& repro, const RunResult& result) {
+  return repro.fingerprint ? recurrence(repro, result) != nullptr : result.violations.empty();
 }
 
 std::string version_text(const Repro& repro) {
@@ -79,7 +75,7 @@ std::string version_text(const Repro& repro) {
 std::string strict_outcome(const Repro& repro, const RunResult& result) {
   if (repro.digest == result.digest.hex()) return "replayed: the digest is the same";
   const std::string same_violation =
-      fingerprint_recurs(repro, result) ? ", though the verdict is the same" : "";
+      verdict_recurs(repro, result) ? ", though the verdict is the same" : "";
   return "not replayed: the digest was " + repro.digest + " and now is " + result.digest.hex() +
          same_violation + version_text(repro);
 }
@@ -88,7 +84,11 @@ std::string lenient_outcome(const Repro& repro, const RunResult& result) {
   const std::string what = repro.fingerprint
                                ? repro.property + ", fingerprint " + hex64(*repro.fingerprint)
                                : std::string("no violation");
-  return fingerprint_recurs(repro, result) ? "recurs: " + what : "does not recur: " + what;
+  if (!verdict_recurs(repro, result)) return "does not recur: " + what;
+  const Violation* now = recurrence(repro, result);
+  if (now == nullptr || now->fingerprint == repro.fingerprint) return "recurs: " + what;
+  return "recurs: " + what + " in engine " + repro.engine + ", " + hex64(now->fingerprint) +
+         " in this one";
 }
 
 void ReplayVerb::report(const RunReport& report, bool recurs, const std::string& outcome,
@@ -145,8 +145,8 @@ int ReplayVerb::execute() const {
   const ToldRun run =
       lost ? replay_in_worker(loaded, spec, repro) : run_and_tell(loaded, spec, loaded.seed, told);
   const bool by_violation = lenient || lost;  // the latter has no digest
-  const bool recurs = by_violation ? fingerprint_recurs(repro, run.result)
-                                   : repro.digest == run.result.digest.hex();
+  const bool recurs =
+      by_violation ? verdict_recurs(repro, run.result) : repro.digest == run.result.digest.hex();
   const std::string command = command_of("replay") + shell_word(scenario.path) + scenario.words();
   const std::string outcome =
       by_violation ? lenient_outcome(repro, run.result) : strict_outcome(repro, run.result);

@@ -32,18 +32,16 @@ Value size_value(const StorySize& size) {
 // What is to recur: what was saved, or else what the run itself ends with.
 std::optional<Wanted> wanted_of(const Scenario& failing, const RunResult& found,
                                 ShrinkOutcome& out) {
-  std::optional<Wanted> wanted;
+  const Violation* wanted = found.violations.empty() ? nullptr : &found.violations.front();
   if (failing.repro() != nullptr) {
     const Repro repro = read_repro(failing);
     if (!repro.fingerprint) {
       out.found = "it was saved as a run that violates nothing";
       return std::nullopt;
     }
-    wanted = Wanted{repro.property, *repro.fingerprint};
-  } else if (!found.violations.empty()) {
-    wanted = Wanted{found.violations.front().property, found.violations.front().fingerprint};
+    wanted = recurrence(repro, found);
   }
-  if (wanted && find_wanted(*wanted, found) != nullptr) return wanted;
+  if (wanted != nullptr) return Wanted{wanted->property, wanted->fingerprint};
   out.found = found.violations.empty() ? "nothing is violated"
                                        : "violates " + what(found.violations.front());
   return std::nullopt;

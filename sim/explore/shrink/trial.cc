@@ -31,6 +31,9 @@ RunResult run_correct(const Scenario& scenario, const Registry& registry, uint64
   return run(spec, scenario.seed);
 }
 
+namespace {
+
+// Null where it is not there. A run ends with its first violation, but several may come at once.
 const Violation* find_wanted(const Wanted& wanted, const RunResult& result) {
   for (const Violation& violation : result.violations) {
     if (violation.property == wanted.property && violation.fingerprint == wanted.fingerprint) {
@@ -39,8 +42,6 @@ const Violation* find_wanted(const Wanted& wanted, const RunResult& result) {
   }
   return nullptr;
 }
-
-namespace {
 
 std::set<std::string> kinds_of(const RunResult& result) {
   std::set<std::string> out;

@@ -41,9 +41,6 @@ StorySize size_of(const RunResult& result, uint32_t servers);
 // The scenario's run without its planted bugs.
 RunResult run_correct(const Scenario& scenario, const Registry& registry, uint64_t max_events);
 
-// The violation that is wanted, or null. A run ends with its first, but several may come at once.
-const Violation* find_wanted(const Wanted& wanted, const RunResult& result);
-
 // Runs candidates, for a search that need not know how; tests plant a toy here. Called from several
 // threads at once.
 struct Judge {
