@@ -162,9 +162,10 @@ std::optional<size_t> Search::first_that(const Accepts& accepts,
 
 std::vector<bool> Search::recurs(const std::vector<Value>& candidates) {
   const size_t jobs = std::max(1u, options_.jobs);
+  const Clock::time_point latest = end_ + std::chrono::nanoseconds(options_.time.ns / 4);
   std::vector<bool> out;
   for (size_t next = 0; next < candidates.size();) {
-    if (options_.stop && options_.stop()) break;
+    if ((options_.stop && options_.stop()) || Clock::now() >= latest) break;
     std::vector<const Value*> few;
     for (; next < candidates.size() && few.size() < jobs; ++next) {
       few.push_back(&candidates[next]);

@@ -53,8 +53,8 @@ class Search {
   // Says the same run in another way: only if it stays the same, event by event.
   bool reword(Value candidate);
 
-  // Whether each ends in the target; the best stays. No budget but `stop`, which cuts the answers
-  // short.
+  // Whether each ends in the target; the best stays. Replays are not counted; `stop` cuts the
+  // answers short, and so does the time, once it is over by a quarter.
   std::vector<bool> recurs(const std::vector<Value>& candidates);
 
   // The run of the best once more, with what the options ask to be recorded.

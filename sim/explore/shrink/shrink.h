@@ -41,7 +41,8 @@ struct ShrinkProgress {
 
 struct ShrinkOptions {
   uint64_t max_replays = 5000;  // of the passes; the explanation takes a few hundred more
-  Duration time = seconds(60);  // of the wall clock; when it is over, the best so far counts
+  Duration time =
+      seconds(60);  // of the wall clock; then the best so far is explained, in a quarter more
   unsigned jobs = 1;
   std::function<bool()> stop;  // asked between replays: true ends it with the best so far
   std::function<void(const ShrinkProgress&)> progress;  // after each improvement
