@@ -89,10 +89,13 @@ TEST(List, WordsNarrowIt) {
 }
 
 TEST(Validate, EveryScenarioOfTheRepositoryIsValid) {
+  std::vector<std::string> arguments{"validate"};
   for (const json& row : json::parse(ordain({"list", "scenarios", "--format", "json"}).out)) {
-    const Finished validate = ordain({"validate", row["path"].get<std::string>()});
-    EXPECT_EQ(validate.status, 0) << row["path"] << ": " << validate.err;
+    arguments.push_back(row["path"].get<std::string>());
   }
+  EXPECT_GT(arguments.size(), 400u);
+  const Finished validate = ordain(arguments);
+  EXPECT_EQ(validate.status, 0) << validate.err;
 }
 
 TEST(Validate, TellsEveryErrorOfEveryFileAtOnce) {
