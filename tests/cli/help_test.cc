@@ -22,6 +22,17 @@ TEST(Help, EveryVerbHasItWithExamples) {
   }
 }
 
+// A script gives them to whatever it calls.
+TEST(Help, VerbsThatReportHaveTheCommonOptions) {
+  for (const char* verb : {"run", "replay", "fuzz", "shrink", "explore", "check", "list",
+                           "validate", "merge", "live"}) {
+    const std::string help = ordain({verb, "--help"}).out;
+    for (const char* option : {"--format", "--color", "-q,--quiet"}) {
+      EXPECT_NE(help.find(option), std::string::npos) << verb << " " << option;
+    }
+  }
+}
+
 TEST(Help, TheProgramNamesItsVerbsAndItsVersion) {
   const Finished help = ordain({"--help"});
   EXPECT_EQ(help.status, 0);

@@ -15,6 +15,7 @@
 #include "sim/check/model/model.h"
 #include "tools/cli/check_html.h"
 #include "tools/cli/check_judgement.h"
+#include "tools/cli/options.h"
 #include "tools/cli/output_file.h"
 #include "tools/cli/read_file.h"
 #include "tools/cli/terminal.h"
@@ -33,12 +34,11 @@ struct Arguments {
   std::string order;
   std::string keys;
   std::string nil;
-  std::string format = "text";
   std::string html;
   std::string max_memory = "1GB";
   uint64_t max_steps = 200'000'000;
   unsigned jobs = 1;
-  bool quiet = false;
+  OutputOptions output;
 };
 
 constexpr uint64_t kLargestHistory = 16'000'000'000;
@@ -96,7 +96,7 @@ CheckRequest request_of(const Arguments& arguments) {
   request.max_steps = arguments.max_steps;
   request.max_bytes = parse_bytes(arguments.max_memory);
   request.jobs = arguments.jobs;
-  request.explain = !arguments.quiet || arguments.format == "json" || !arguments.html.empty();
+  request.explain = !arguments.output.quiet || arguments.output.json() || !arguments.html.empty();
   return request;
 }
 
@@ -151,10 +151,10 @@ int run(const Arguments& arguments) {
   const auto begin = std::chrono::steady_clock::now();
   const Judgement judgement = judge(request);
   const std::chrono::duration<double, std::milli> wall = std::chrono::steady_clock::now() - begin;
-  if (arguments.format == "json") {
+  if (arguments.output.json()) {
     print_json(request, judgement, wall.count());
   } else {
-    print_text(request, judgement, arguments.quiet);
+    print_text(request, judgement, arguments.output.quiet);
   }
   if (page) {
     page->write(check_page(judgement));
@@ -194,14 +194,12 @@ void add_check_verb(CLI::App& app, int& status) {
                    "of the events: file, index or time; default: the file's, unless it shows that "
                    "they are not in order")
       ->check(CLI::IsMember({"file", "index", "time"}));
-  verb->add_option("--format", arguments->format, "text or json")
-      ->check(CLI::IsMember({"text", "json"}));
   verb->add_option("--html", arguments->html, "write a page with time lines and the explanation");
   verb->add_option("--jobs", arguments->jobs, "objects judged at once; changes no verdict")
       ->check(CLI::Range(1U, 1024U));
   verb->add_option("--max-steps", arguments->max_steps, "steps for each object; then: unknown");
   verb->add_option("--max-memory", arguments->max_memory, "for each object; then: unknown");
-  verb->add_flag("--quiet", arguments->quiet, "the verdict alone");
+  add_output_options(*verb, arguments->output);
   verb->footer(
       "examples:\n"
       "  ordain check history.edn --model register\n"

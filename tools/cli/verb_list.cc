@@ -10,6 +10,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "tools/cli/catalogue.h"
+#include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/typed_command.h"
 
@@ -23,7 +24,7 @@ struct ListOptions {
   std::string what;
   std::vector<std::string> words;
   bool whole = false;
-  std::string format = "text";
+  OutputOptions output;
 };
 
 std::string text_of(const Value& row, const char* key) {
@@ -147,14 +148,14 @@ int list(const ListOptions& options) {
   }
   Value rows = catalogue(options.what);
   rows.items = chosen(std::move(rows.items), options);
-  if (options.format == "json") {
+  if (options.output.json()) {
     write_to(stdout, write_value(rows));
     return 0;
   }
   const bool whole = options.whole || rows.items.size() <= kFewRows;
-  const Palette palette(ColourMode::never, stdout);
+  const Palette palette = options.output.palette();
   write_to(stdout, whole ? whole_text(rows.items, palette) : brief_text(rows.items, palette));
-  if (!whole) {
+  if (!whole && !options.output.quiet) {
     write_to(stderr, std::to_string(rows.items.size()) + " " + options.what +
                          "; a word more shows fewer, --long all that is said of them\n");
   }
@@ -170,8 +171,8 @@ void add_list_verb(CLI::App& app, int& status) {
   verb->add_option("WORD", options->words,
                    "only those in whose names, paths or protocols all these words stand");
   verb->add_flag("--long,-l", options->whole, "the whole description of each");
-  verb->add_option("--format", options->format, "text or json")
-      ->check(CLI::IsMember({"text", "json"}));
+  add_output_options(*verb, options->output);
+  verb->get_option("--quiet")->description("the list alone, without the hint behind it");
   verb->footer(
       "Examples:\n"
       "  ordain list scenarios\n"

@@ -7,6 +7,7 @@
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/cli/lesson_file.h"
+#include "tools/cli/options.h"
 #include "tools/cli/read_file.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/terminal.h"
@@ -17,8 +18,7 @@ namespace {
 struct ValidateOptions {
   std::vector<std::string> files;
   std::vector<std::string> settings;
-  std::string format = "text";
-  bool quiet = false;
+  OutputOptions output;
 };
 
 Value to_value(const Problem& problem) {
@@ -41,14 +41,14 @@ void validate_file(const std::string& file, const std::vector<std::string>& sett
 }
 
 int validate(const ValidateOptions& options) {
-  const bool json = options.format == "json";
+  const bool json = options.output.json();
   Value report = Value::array();
   int status = 0;
   for (const std::string& file : options.files) {
     Value problems = Value::array();
     try {
       validate_file(file, options.settings);
-      if (!options.quiet && !json) write_to(stdout, file + ": ok\n");
+      if (!options.output.quiet && !json) write_to(stdout, file + ": ok\n");
     } catch (const InputError& error) {
       status = 2;
       write_to(stderr, std::string(error.what()) + "\n");
@@ -72,9 +72,8 @@ void add_validate_verb(CLI::App& app, int& status) {
       ->required();
   verb->add_option("--set", options->settings, "/json/pointer=VALUE: change a field (repeatable)")
       ->allow_extra_args(false);
-  verb->add_option("--format", options->format, "text or json")
-      ->check(CLI::IsMember({"text", "json"}));
-  verb->add_flag("--quiet", options->quiet, "say nothing about files that are fine");
+  add_output_options(*verb, options->output);
+  verb->get_option("--quiet")->description("say nothing about files that are fine");
   verb->footer(
       "Examples:\n"
       "  ordain validate scenarios/ping/lossy.json\n"
