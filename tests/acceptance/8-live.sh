@@ -90,7 +90,8 @@ one_fdatasync() {
   echo $((($(date +%s%N) - start) / 2000))
   rm "$file"
 }
-# paced CLIENTS OUTSTANDING MOST: an operation comes to its end in so many fdatasyncs' time.
+# paced CLIENTS OUTSTANDING LEAST MOST: an operation comes to its end in so many fdatasyncs' time. Less
+# than the least cannot be: then something else has slowed the disk while it was timed.
 paced() {
   local sync
   sync=$(one_fdatasync)
@@ -98,9 +99,9 @@ paced() {
     --set "/clients={\"count\":$1,\"outstanding\":$2,\"think\":\"0ms\",\"operations\":1000000}" \
     --set '/properties=["log_matching"]' --quiet |
     sed -n 's/.*"virtual_time_ns":\([0-9]*\).*"ok":\([0-9]*\),"failed":\([0-9]*\).*"fdatasyncs":\([0-9]*\).*/\1 \2 \3 \4/p' |
-    awk -v sync="$sync" -v most="$3" '{ each = $1 / ($2 + $3) / sync
+    awk -v sync="$sync" -v least="$3" -v most="$4" '{ each = $1 / ($2 + $3) / sync
       printf "%d operations, %d fdatasyncs of five servers; one alone takes %d us, an operation %.2f of these\n", $2 + $3, $4, sync / 1000, each }
-      END { exit !(NR == 1 && each <= most) }'
+      END { exit !(NR == 1 && each >= least && each <= most) }'
 }
 
 line 'five Raft servers whose leader is killed again and again' live raft/leader_crash --set "$killed"
@@ -109,8 +110,10 @@ line '2PC over Raft groups' live two_phase_commit/replicated_sites --set "$any"
 line 'the sharded store' live sharded_store/happy_path --set "$any"
 line 'six planted bugs of durability, each by its named property' planted
 line 'connections of strangers' hostile
-line "one operation at a time: at most six fdatasyncs' time" paced 1 1 6
-line '256 under way: at least four in the time of one' paced 4 64 0.25
+if [ "$part" = 1 ]; then # it takes a machine at rest
+  line "one operation at a time: at most six fdatasyncs' time" paced 1 1 1 6
+  line '256 under way: at least four in the time of one' paced 4 64 0.004 0.25
+fi
 # tests WHAT PROGRAM FILTER SETTING: tests that try as much as they are told
 tests() {
   local program

@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <cstdio>
 #include <cstdlib>
 #include <fstream>
 
@@ -32,7 +33,7 @@ namespace {
 
 constexpr Secret kSecret{17, 4};
 const NodeId kNode(0), kPeer(1);
-constexpr uint64_t kMostKilobytes = 300'000;  // of a node, with the sanitizers' share
+constexpr uint64_t kMostKilobytes = 150'000;  // of a node, with the sanitizers' share
 
 uint64_t frames_to_send() {
   const char* asked = std::getenv("ORDAIN_FRAMES");
@@ -85,6 +86,8 @@ class LivePeers : public testing::Test {
     id_ = ::fork();
     if (id_ == 0) {
       ::dup2(ends[1], kOrders);
+      // Of what is freed the sanitizer would keep 256 MB, and hide whether the node itself grows.
+      ::setenv("ASAN_OPTIONS", "quarantine_size_mb=32", 1);
       ::execl(program.c_str(), "ordain", "live", "--as", "n1", path_.c_str(), nullptr);
       ::_exit(127);
     }
@@ -142,6 +145,7 @@ class LivePeers : public testing::Test {
     uint64_t all = 0, resident = 0;
     status >> all >> resident;
     EXPECT_LT(resident * 4, kMostKilobytes);
+    std::printf("the node takes %s kB\n", std::to_string(resident * 4).c_str());
   }
   // What the others say to the node in a simulated run.
   const std::vector<std::string>& letters() {
