@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/repro.h"
 #include "tools/cli/page_file.h"
+#include "tools/cli/scenario_files.h"
 #include "tools/cli/write_repro.h"
 
 namespace ordain::cli {
