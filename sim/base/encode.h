@@ -235,6 +235,9 @@ struct PutWords {
 struct EncodeField {
   Encoder& out;
   void operator()(std::string_view, const auto& value) const { encode(out, value); }
+  [[gnu::always_inline]] void operator()(std::string_view, const OneWord auto& value) const {
+    encode(out, value);
+  }
 };
 }  // namespace detail
 

@@ -16,7 +16,7 @@ template <class T>
 class ByNode {
  public:
   T& operator[](NodeId node) {
-    if (node.value >= values_.size()) values_.resize(node.value + 1);
+    if (node.value >= values_.size()) return grow_to(node);
     return values_[node.value];
   }
   const std::vector<T>& values() const { return values_; }
@@ -38,6 +38,12 @@ class ByNode {
   }
 
  private:
+  // Apart, so that asking for a node is small enough to be inlined.
+  [[gnu::noinline]] T& grow_to(NodeId node) {
+    values_.resize(node.value + 1);
+    return values_.back();
+  }
+
   std::vector<T> values_;
 };
 

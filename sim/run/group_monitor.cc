@@ -47,25 +47,6 @@ void GroupMonitor::subscribe() {
   }
 }
 
-// The type's place, or the free one where it would stand. Half of all are free.
-GroupMonitor::Subscription& GroupMonitor::subscription(const FactType* type) {
-  const size_t mask = subscriptions_.size() - 1;
-  size_t at = type->tag & mask;
-  while (subscriptions_[at].type != type && subscriptions_[at].type != nullptr)
-    at = (at + 1) & mask;
-  return subscriptions_[at];
-}
-
-void GroupMonitor::on_fact(const FactEvent& event, Report& report) {
-  news_ = true;
-  if (healed_) livelock_.on_fact(event);
-  const Subscription heard = subscription(event.fact.type);
-  const uint32_t* const first = listeners_.data() + heard.first;
-  for (const uint32_t* at = first; at != first + heard.count; ++at) {
-    properties_[*at]->on_fact(event, report);
-  }
-}
-
 void GroupMonitor::on_operation(const OpRecord& record, Report& report) {
   news_ = true;
   for (size_t i : operation_watchers_) properties_[i]->on_operation(record, report);

@@ -74,15 +74,8 @@ bool Run::step() {
   if (phase_ == Phase::ended) return false;
   try {
     if (!world_.step(deadline_)) {
-      if (phase_ == Phase::safety && liveness_.on) {
-        begin_liveness();
-        return phase_ != Phase::ended;
-      }
-      if (phase_ == Phase::liveness) {
-        monitor_.report_missed_goals(world_.trace().count(), world_.now());
-      }
-      end();
-      return false;
+      end_phase();
+      return phase_ != Phase::ended;
     }
   } catch (const std::exception& error) {  // not a node's doing, and still a finding
     monitor_.broken(kNoNode, error.what(), world_.trace().count(), world_.now());
@@ -95,15 +88,24 @@ bool Run::step() {
   // A step may leave no trace: a fault that finds nobody to strike.
   const bool endless = std::max(++steps_, world_.trace().count()) >= limits_.events;
   const bool overflows = world_.most_waiting() > limits_.waiting;
-  if ((endless || overflows) && phase_ != Phase::ended) {
-    result_.undecided = overflows ? too_much_waits(world_, limits_.waiting)
-                                  : "the run was given up at its limit of events";
-    end();
-  }
+  if ((endless || overflows) && phase_ != Phase::ended) give_up(overflows);
   return phase_ != Phase::ended;
 }
 
-void Run::observe() {
+// These two happen once a run. Apart, they cost a step no registers.
+[[gnu::noinline]] void Run::end_phase() {
+  if (phase_ == Phase::safety && liveness_.on) return begin_liveness();
+  if (phase_ == Phase::liveness) monitor_.report_missed_goals(world_.trace().count(), world_.now());
+  end();
+}
+
+[[gnu::noinline]] void Run::give_up(bool overflows) {
+  result_.undecided = overflows ? too_much_waits(world_, limits_.waiting)
+                                : "the run was given up at its limit of events";
+  end();
+}
+
+inline void Run::observe() {
   Observations& seen = world_.observations();
   for (const NodeFailure& failure : seen.failures) {
     monitor_.broken(failure.node, failure.what, failure.event, failure.time);

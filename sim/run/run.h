@@ -75,6 +75,8 @@ class Run {
   World make_world(const RunSpec& spec, uint64_t seed);
   void observe();
   void begin_liveness();
+  void end_phase();
+  void give_up(bool overflows);
   void end();
   std::vector<NodeId> choose_core(uint16_t group);
   std::vector<std::vector<NodeId>> choose_cores();  // by group

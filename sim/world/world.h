@@ -203,6 +203,8 @@ class World {
 
   // world_effects.cc
   void apply_effects(NodeId node);
+  void apply_without_disk(NodeId node);
+  void apply_behind_disk(NodeId node, DiskUnit& unit);
   void apply_through_disk(NodeId node, DiskUnit& unit);
   void release(NodeId node, Effect& effect, const EffectList& list);
   void carry_out(NodeId node, Effect& effect, const EffectList& list);

@@ -143,22 +143,28 @@ void World::release(NodeId node, Effect& effect, const EffectList& list) {
   carry_out(node, effect, list);
 }
 
+// Each way is a function of its own and the last thing done, so that this one has nothing to save.
 void World::apply_effects(NodeId node) {
   DiskUnit* unit = disk_of(node);
-  if (unit == nullptr) {
-    for (Effect& effect : effects_.effects) carry_out(node, effect, effects_);
-  } else if (unit->plain && unit->disk.settled() && !choices_.watched()) {
-    apply_through_disk(node, *unit);
-  } else {
-    unit->carry_out(
-        effects_, [&](Effect& effect, const EffectList& list) { release(node, effect, list); },
-        [&] { submit_write(node, *unit); });
-  }
+  if (unit == nullptr) return apply_without_disk(node);
+  const bool through = unit->plain && unit->disk.settled() && !choices_.watched();
+  return through ? apply_through_disk(node, *unit) : apply_behind_disk(node, *unit);
+}
+
+[[gnu::noinline]] void World::apply_without_disk(NodeId node) {
+  for (Effect& effect : effects_.effects) carry_out(node, effect, effects_);
+  effects_.clear();
+}
+
+[[gnu::noinline]] void World::apply_behind_disk(NodeId node, DiskUnit& unit) {
+  unit.carry_out(
+      effects_, [&](Effect& effect, const EffectList& list) { release(node, effect, list); },
+      [&] { submit_write(node, unit); });
   effects_.clear();
 }
 
 // A disk on which a write is durable at once: nothing has to wait, nothing is queued.
-void World::apply_through_disk(NodeId node, DiskUnit& unit) {
+[[gnu::noinline]] void World::apply_through_disk(NodeId node, DiskUnit& unit) {
   uint64_t records = 0;  // of the disk write that is being put together
   const auto end_write = [&] {
     if (records == 0) return;
@@ -181,6 +187,7 @@ void World::apply_through_disk(NodeId node, DiskUnit& unit) {
     }
   }
   end_write();
+  effects_.clear();
 }
 
 }  // namespace ordain

@@ -11,7 +11,8 @@ std::optional<uint64_t> OneEffect::applied(uint64_t index, NodeId client, uint64
   if (std::exchange(executed[index], command) == command) return {};  // by another replica
   // A client's commands take effect nearly in order: a new one belongs near the end.
   auto& its = effects[client];
-  auto at = std::lower_bound(its.begin(), its.end(), std::pair{sequence, uint64_t{0}});
+  auto at = its.end();
+  while (at != its.begin() && std::prev(at)->first >= sequence) --at;
   if (at == its.end() || at->first != sequence) at = its.insert(at, {sequence, index});
   return at->second == index ? std::nullopt : std::optional(at->second);
 }
