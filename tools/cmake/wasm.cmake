@@ -4,6 +4,8 @@ set(CMAKE_SYSTEM_PROCESSOR wasm32)
 set(ORDAIN_WASM ON)
 set(CMAKE_CXX_COMPILER clang++)
 set(CMAKE_CXX_COMPILER_TARGET wasm32-wasi)
+set(CMAKE_AR llvm-ar)  # binutils' makes no index of WebAssembly objects
+set(CMAKE_RANLIB llvm-ranlib)
 set(CMAKE_CXX_FLAGS_INIT "-fwasm-exceptions")
 # -O0: or Clang would run wasm-opt where that is installed, and the module depend on it.
 set(CMAKE_EXE_LINKER_FLAGS_INIT "-O0 -mexec-model=reactor -Wl,-s -Wl,--compress-relocations -Wl,-z,stack-size=1048576")
