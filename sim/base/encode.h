@@ -235,6 +235,7 @@ struct PutWords {
 struct EncodeField {
   Encoder& out;
   void operator()(std::string_view, const auto& value) const { encode(out, value); }
+  // A call would cost more than writing the word.
   [[gnu::always_inline]] void operator()(std::string_view, const OneWord auto& value) const {
     encode(out, value);
   }

@@ -64,6 +64,7 @@ inline GroupMonitor::Subscription& GroupMonitor::subscription(const FactType* ty
   return subscriptions_[at];
 }
 
+// Inline in the monitor's loop: every fact of a run comes by.
 [[gnu::always_inline]] inline void GroupMonitor::on_fact(const FactEvent& event, Report& report) {
   news_ = true;
   if (healed_) livelock_.on_fact(event);

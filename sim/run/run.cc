@@ -92,7 +92,7 @@ bool Run::step() {
   return phase_ != Phase::ended;
 }
 
-// These two happen once a run. Apart, they cost a step no registers.
+// These two end a phase or the run. Apart, they cost a step no registers.
 [[gnu::noinline]] void Run::end_phase() {
   if (phase_ == Phase::safety && liveness_.on) return begin_liveness();
   if (phase_ == Phase::liveness) monitor_.report_missed_goals(world_.trace().count(), world_.now());

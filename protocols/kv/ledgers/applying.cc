@@ -1,6 +1,7 @@
 #include "protocols/kv/ledgers/applying.h"
 
-#include <algorithm>
+#include <iterator>
+#include <utility>
 
 namespace ordain::kv {
 
