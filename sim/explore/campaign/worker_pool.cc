@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/time.h>
 #include <sys/wait.h>
@@ -10,21 +11,19 @@
 
 #include <atomic>
 #include <cerrno>
-#include <chrono>
 #include <csignal>
 #include <cstring>
-#include <fstream>
 #include <map>
 #include <new>
 #include <stdexcept>
 
 #include "sim/base/text.h"
 #include "sim/explore/campaign/wire.h"
+#include "sim/explore/campaign/worker_watch.h"
 
 namespace ordain {
 namespace {
 
-constexpr int kPatience = 50;  // milliseconds between two looks at the workers
 constexpr int kOutOfMemory = 77;
 constexpr uint32_t kNone = ~uint32_t{0};
 
@@ -44,24 +43,12 @@ void write_all(int pipe, const std::string& bytes) {
   }
 }
 
-// A number's work may take so much processor time, and ten times that on the wall: the signals'
-// default is to end the process.
-void set_alarms(Duration limit) {
-  const auto timer = [](int which, Duration after) {
-    itimerval value{};
-    value.it_value.tv_sec = after.ns / 1'000'000'000;
-    value.it_value.tv_usec = after.ns % 1'000'000'000 / 1000;
-    setitimer(which, &value, nullptr);
-  };
-  timer(ITIMER_PROF, limit);
-  timer(ITIMER_REAL, limit * 10);
-}
-
-uint64_t resident_bytes(pid_t worker) {
-  std::ifstream file("/proc/" + std::to_string(worker) + "/statm");
-  uint64_t size = 0, resident = 0;
-  file >> size >> resident;
-  return resident * static_cast<uint64_t>(sysconf(_SC_PAGESIZE));
+// A number's work may take so much processor time: the signal's default is to end the process.
+void set_alarm(Duration after) {
+  itimerval value{};
+  value.it_value.tv_sec = after.ns / 1'000'000'000;
+  value.it_value.tv_usec = after.ns % 1'000'000'000 / 1000;
+  setitimer(ITIMER_PROF, &value, nullptr);
 }
 
 class Pool {
@@ -100,7 +87,8 @@ class Pool {
     int answers = -1;
     int complaints = -1;  // a file without a name: what it writes to stderr
     std::string received;
-    bool exhausted = false;
+    WorkerWatch watch;
+    std::optional<WorkResult> killed_for;
   };
 
   void start(Worker& worker, uint32_t slot);
@@ -118,16 +106,14 @@ class Pool {
   const WorkerLimits& limits_;
   Shared* shared_ = nullptr;
   std::vector<Worker> workers_;
-  std::chrono::steady_clock::time_point next_watch_;
   std::map<uint32_t, WorkResult> done_;
 };
 
 void Pool::start(Worker& worker, uint32_t slot) {
   int pipe[2];
   if (::pipe2(pipe, O_CLOEXEC) != 0) throw std::runtime_error("no pipe for a worker");
+  worker = {};
   worker.slot = slot;
-  worker.received.clear();
-  worker.exhausted = false;
   worker.complaints = memfd_create("complaints", MFD_CLOEXEC);
   shared_->at[slot] = kNone;
   worker.pid = fork();
@@ -146,7 +132,7 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
   std::signal(SIGTERM, SIG_IGN);
   std::signal(SIGPIPE, SIG_IGN);
   std::signal(SIGPROF, SIG_DFL);
-  std::signal(SIGALRM, SIG_DFL);
+  prctl(PR_SET_PDEATHSIG, SIGKILL);  // nobody else would end one that sleeps
   const rlimit no_core{0, 0};
   setrlimit(RLIMIT_CORE, &no_core);
   std::set_new_handler([] { _exit(kOutOfMemory); });
@@ -155,9 +141,9 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
     const uint32_t number = shared_->next.fetch_add(1);
     if (number >= tasks_.count) _exit(0);
     shared_->at[worker.slot] = number;
-    set_alarms(limits_.time);
+    set_alarm(limits_.time);
     const std::string answer = tasks_.work(number);
-    set_alarms({});
+    set_alarm({});
     WireWriter message;
     message.number(number);
     message.text(answer);
@@ -204,18 +190,13 @@ void Pool::take_answers(Worker& worker) {
   worker.received.erase(0, used);
 }
 
-// Too much memory is seen from outside, since what a process may map says little of what it uses.
 void Pool::watch() {
-  const auto now = std::chrono::steady_clock::now();
-  if (now < next_watch_) return;
-  next_watch_ = now + std::chrono::milliseconds(kPatience / 2);
   bool any = false;
   for (Worker& worker : workers_) {
     any |= worker.pid > 0;
-    if (worker.pid <= 0 || worker.exhausted) continue;
-    if (resident_bytes(worker.pid) <= limits_.memory) continue;
-    worker.exhausted = true;
-    kill(worker.pid, SIGKILL);
+    if (worker.pid <= 0 || worker.killed_for) continue;
+    worker.killed_for = worker.watch.look(worker.pid, shared_->at[worker.slot], limits_);
+    if (worker.killed_for) kill(worker.pid, SIGKILL);
   }
   if (!any) miss_nobody();
 }
@@ -251,10 +232,11 @@ void Pool::bury(Worker& worker) {
   if (number != kNone && done_.count(number) == 0) {
     const int signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
     WorkResult& result = done_[number];
-    if (worker.exhausted || (WIFEXITED(status) && WEXITSTATUS(status) == kOutOfMemory)) {
-      result = {WorkResult::End::exhausted,
-                "more than " + std::to_string(limits_.memory >> 20) + " MB of memory"};
-    } else if (signal == SIGPROF || signal == SIGALRM) {
+    if (worker.killed_for) {
+      result = *worker.killed_for;
+    } else if (WIFEXITED(status) && WEXITSTATUS(status) == kOutOfMemory) {
+      result = out_of_memory(limits_);
+    } else if (signal == SIGPROF) {
       result = {WorkResult::End::hung, "no end after " + format_duration(limits_.time)};
     } else {
       const std::string how = signal != 0 ? std::string("signal ") + strsignal(signal)

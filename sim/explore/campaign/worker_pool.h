@@ -17,7 +17,7 @@ namespace ordain {
 
 struct WorkerLimits {
   unsigned jobs = 1;
-  Duration time = seconds(60);          // of processor time for one number; ten times on the wall
+  Duration time = seconds(60);          // of processor time for one number; ten times asleep
   uint64_t memory = uint64_t{2} << 30;  // bytes, of one worker
 };
 

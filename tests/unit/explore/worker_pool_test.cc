@@ -1,0 +1,72 @@
+#include "sim/explore/campaign/worker_pool.h"
+
+#include <gtest/gtest.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <thread>
+
+namespace ordain {
+namespace {
+
+constexpr WorkerLimits kBrief{.time = milliseconds(100)};
+constexpr std::chrono::milliseconds kBeyondTheLimit{1200};  // ten times kBrief's, and some
+
+WorkResult the_one(PoolTasks tasks) {
+  tasks.count = 1;
+  return run_forked(tasks, kBrief).at(0);
+}
+
+// It takes no processor time, so that limit would never end it.
+TEST(WorkerPool, EndsAWorkerThatSleepsForEver) {
+  PoolTasks tasks;
+  tasks.work = [](uint32_t) -> std::string {
+    for (;;) pause();
+  };
+  const WorkResult result = the_one(tasks);
+  EXPECT_EQ(result.end, WorkResult::End::hung);
+  EXPECT_EQ(result.answer, "no end after 1s asleep");
+}
+
+TEST(WorkerPool, WaitsForAWorkerThatSomebodyHasStopped) {
+  PoolTasks tasks;
+  tasks.work = [](uint32_t) {
+    raise(SIGSTOP);
+    return std::string("done");
+  };
+  siginfo_t stopped{};
+  std::chrono::steady_clock::time_point since;
+  tasks.progress = [&](uint32_t done) {
+    const auto now = std::chrono::steady_clock::now();
+    if (stopped.si_pid == 0) {
+      waitid(P_ALL, 0, &stopped, WSTOPPED | WNOHANG);
+      since = now;
+    } else if (done == 0 && now - since > kBeyondTheLimit) {
+      kill(stopped.si_pid, SIGCONT);
+    }
+  };
+  EXPECT_EQ(the_one(tasks).answer, "done");
+}
+
+// As after Ctrl-Z and fg: between two looks at the worker any time may have passed.
+TEST(WorkerPool, BlamesNoWorkerForTheTimeThatTheCampaignWasAway) {
+  int wake[2];
+  ASSERT_EQ(pipe(wake), 0);
+  PoolTasks tasks;
+  tasks.work = [&](uint32_t) {
+    char byte = 0;
+    return std::string(read(wake[0], &byte, 1) == 1 ? "done" : "not woken");
+  };
+  int calls = 0;
+  tasks.progress = [&](uint32_t) {
+    if (++calls == 2) std::this_thread::sleep_for(kBeyondTheLimit);
+    if (calls != 4) return;
+    EXPECT_EQ(write(wake[1], "!", 1), 1);
+  };
+  EXPECT_EQ(the_one(tasks).answer, "done");
+  for (const int end : wake) close(end);
+}
+
+}  // namespace
+}  // namespace ordain
