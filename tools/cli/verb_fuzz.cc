@@ -101,7 +101,7 @@ CampaignOutcome FuzzVerb::run(const std::vector<CampaignScenario>& scenarios) {
   Progress progress(end.output.quiet, runs, "runs");
   campaign.stop = [] { return interrupted(); };
   campaign.progress = [&](const CampaignProgress& at) {
-    progress.advance(at.runs, std::to_string(at.failures) + " distinct failures");
+    progress.advance(at.runs, count(at.failures, "distinct failure"));
   };
   CampaignOutcome outcome = run_campaign(scenarios, builtin_registry(), campaign);
   progress.finish();
