@@ -20,7 +20,7 @@ transactions() {
   for properties in '["all"]' '["all","-strict_serializable"]'; do
     time+=("$("$ordain" run scenarios/raft/transactions.json --seeds "1..$(share 1000)" --set "/properties=$properties" \
       --set /clients/count=8 --set /clients/outstanding=4 --set /clients/operations=1000 --set /clients/transactions=100% --quiet |
-      tee >(grep 'runs, seeds' >&2) | sed -n 's/^ran .* in \([0-9]*\) ms/\1/p')")
+      tee >(grep 'runs, seeds' >&2) | sed -n 's/^ran .* in \([0-9]*\) ms/\1/p')") || return 1
   done
   echo "with all properties ${time[0]} ms, without strict_serializable ${time[1]} ms"
   # A share takes a fraction of a second: like the gates of the benchmarks it fails beyond twice what is asked.
