@@ -99,6 +99,13 @@ class Property {
   virtual std::string pending() const { return ""; }
   // The same, asked often: override it where building the sentence costs more than the answer.
   virtual bool reached() const { return pending().empty(); }
+  // Of a goal that is pending: the kind of thing that it waits for ("no_leader", "map_phase"). It
+  // becomes the violation's signature, so it must not contain node names or counts.
+  virtual std::string pending_signature() const { return ""; }
+  // Of a goal that is pending at the deadline `now`: the evidence that it only needs more time
+  // ("41 of 90 tasks have finished, the last 0.2s ago"). The run is then undecided instead of a
+  // violation. Empty: there is no such evidence.
+  virtual std::string progress(Time /*now*/) const { return ""; }
   // The end of a run: judge what can only be judged then.
   virtual void finish(Report&) {}
 };

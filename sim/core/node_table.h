@@ -15,6 +15,7 @@
 //     void on_start(Ctx&);                           // at each start and restart
 //     void on(const A&, NodeId from, Ctx&);          // one a message
 //     void on_timer(Timer, Ctx&);  or  void on_timer(Timer, uint64_t key, Ctx&);
+//     void on_liveness_phase(Ctx&);                  // for test clients only: faults have ended
 //     BOOST_DESCRIBE_CLASS(N, (), (fields...), (), ())
 //   };
 #pragma once
@@ -62,6 +63,8 @@ class NodeTable {
   virtual bool deliver(uint32_t slot, const Payload& message, NodeId from,
                        const CtxSource& window) = 0;
   virtual void timer(uint32_t slot, uint8_t timer, uint64_t key, const CtxSource& window) = 0;
+  // Notifies a node of the healed quorum that the liveness phase has begun.
+  virtual void begin_liveness_phase(uint32_t /*slot*/, const CtxSource& /*window*/) {}
 
   virtual void encode(uint32_t slot, Encoder& out) const = 0;
   virtual void write_json(uint32_t slot, JsonWriter& out) const = 0;
@@ -206,6 +209,13 @@ class TypedNodes final : public NodeTable {
     Context<N> ctx(window, *config_);
     detail::fire(nodes_[slot], timer, key, ctx);
     befall(window);
+  }
+  void begin_liveness_phase(uint32_t slot, const CtxSource& window) override {
+    if constexpr (requires(N & node, Context<N> & ctx) { node.on_liveness_phase(ctx); }) {
+      Context<N> ctx(window, *config_);
+      nodes_[slot].on_liveness_phase(ctx);
+      befall(window);
+    }
   }
 
   void encode(uint32_t slot, Encoder& out) const override { ordain::encode(out, nodes_[slot]); }

@@ -86,8 +86,13 @@ void GroupMonitor::report_missed_goals(uint64_t event, Time now, Report& report)
   for (const auto& property : properties_) {
     if (property->kind() != PropertyKind::eventually) continue;
     const std::string pending = property->pending();
-    if (!pending.empty()) {
-      report.violated(property->name(), "still pending: " + pending + cause, event, now, kNoNode);
+    if (pending.empty()) continue;
+    if (const std::string progress = property->progress(now); !progress.empty()) {
+      report.undecided(property->name(), "still making progress (" + progress +
+                                             "): raise /duration or /liveness/bound");
+    } else {
+      report.violated(property->name(), "still pending: " + pending + cause, event, now, kNoNode,
+                      property->pending_signature());
     }
   }
 }

@@ -198,6 +198,12 @@ void World::heal(const std::vector<NodeId>& core) {
     resume(node);
     restart(node);
   }
+  for (NodeId node : core) {
+    if (!population_.status(node).up) continue;
+    NodeTable& table = population_.table(node);
+    const CtxSource source = window(node, group(node));
+    handle(node, [&] { table.begin_liveness_phase(population_.slot(node), source); });
+  }
 }
 
 }  // namespace ordain
