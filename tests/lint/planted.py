@@ -1,0 +1,47 @@
+#!/usr/bin/env python3
+"""Each linter and type checker reports a fault in a new file, and none in an exempt file."""
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+WEB = "tools/explorer/web/"
+FAULTS = {
+    "sim/{}.h": "#pragma once\nint BadName();\n",
+    "tests/{}_test.cc": "int BadName() { return 0; }\n",
+    "tests/{}.py": "import os\n",
+    "tools/{}.py": "def untyped(x):\n    return x\n",
+    "tools/{}_script": "#!/bin/sh\nrm $1\n",
+    "tests/{}.mjs": "const unused = 1;\n",
+    WEB + "src/{}.ts": "export const count: number = 'text';\n",
+}
+
+
+class Lint(unittest.TestCase):
+    def test_reports_new_files_only(self):
+        with tempfile.TemporaryDirectory() as folder:
+            files = {name.format(age): text for name, text in FAULTS.items()
+                     for age in ("exempt", "added")}
+            files["tools/lint/exempt.txt"] = "".join(n.format("exempt") + "\n" for n in FAULTS)
+            files["sim/clean.cc"] = '#include "sim/exempt.h"\n'
+            files["tests/clean.py"] = FAULTS["tools/{}.py"]  # tests need no types
+            files[WEB + "tsconfig.json"] = '{"include": ["src"], "compilerOptions": {"types": []}}'
+            files[WEB + "package.json"] = "{}"
+            for name, text in files.items():
+                Path(folder, name).parent.mkdir(parents=True, exist_ok=True)
+                Path(folder, name).write_text(text)
+            shutil.copy(ROOT / ".clang-tidy", folder)
+            Path(folder, WEB, "node_modules").symlink_to(ROOT / WEB / "node_modules")
+            lint = subprocess.run([ROOT / "tools/lint/lint.py", folder], text=True,
+                                  stdout=subprocess.PIPE, check=False)
+        self.assertEqual(lint.returncode, 1)
+        for name in FAULTS:
+            self.assertIn(name.format("added"), lint.stdout)
+        self.assertNotIn("exempt", lint.stdout)
+        self.assertNotIn("clean", lint.stdout)
+
+
+if __name__ == "__main__":
+    unittest.main()

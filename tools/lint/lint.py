@@ -1,0 +1,141 @@
+#!/usr/bin/env python3
+"""Runs the linters on every file that exempt.txt does not list, and the type checkers on those
+that are not tests. Exits with 1 if any of them has a finding."""
+import argparse
+import hashlib
+import json
+import os
+import re
+import subprocess
+import sys
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+WEB = "tools/explorer/web/"
+CXX_FLAGS = ["-x", "c++", "-std=c++20", "-I.", "-Itools/library", "-Wno-pragma-once-outside-header"]
+LANGUAGES = {
+    ".h": "c++", ".cc": "c++", ".cpp": "c++", ".hpp": "c++", ".py": "python", ".sh": "shell",
+    ".bash": "shell", ".js": "web", ".mjs": "web", ".cjs": "web", ".ts": "web", ".svelte": "web",
+}
+
+# A check takes files and returns its findings, or "" if it has none.
+Check = Callable[[list[str]], str]
+
+
+def run(command: list[str], folder: str = ".") -> subprocess.CompletedProcess[str]:
+    return subprocess.run(command, cwd=folder, text=True, errors="replace", check=False,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+
+
+def findings_of(command: list[str]) -> str:
+    done = run(command)
+    return "" if done.returncode == 0 else done.stdout or f"{command[0]} failed"
+
+
+def language_of(path: Path) -> str | None:
+    if path.suffix:
+        return LANGUAGES.get(path.suffix)
+    with path.open("rb") as file:
+        interpreter = re.match(rb"#!.*\b(python3|bash|sh)\b", file.readline(200))
+    if interpreter is None:
+        return None
+    return "python" if interpreter[1] == b"python3" else "shell"
+
+
+def new_files() -> dict[str, list[str]]:
+    """Returns the files below the working folder that are not exempt, by language."""
+    exempt = set(Path("tools/lint/exempt.txt").read_text(encoding="utf-8").splitlines())
+    files: dict[str, list[str]] = {language: [] for language in LANGUAGES.values()}
+    for folder, subfolders, names in os.walk("."):
+        skipped = {"node_modules"} | ({"build", ".git", ".cache"} if folder == "." else set())
+        subfolders[:] = sorted(set(subfolders) - skipped)
+        for path in (Path(folder, name) for name in sorted(names)):
+            if str(path) not in exempt and path.is_file() and (language := language_of(path)):
+                files[language].append(str(path))
+    return files
+
+
+def is_test(path: str) -> bool:
+    return "tests" in Path(path).parts or ".test." in path
+
+
+def clang_tidy(files: list[str]) -> str:
+    """Checks each file, and a header together with the source file of its name if that is new.
+    A file that has passed is not checked again until it, a header or the configuration changes."""
+    headers = "|".join(re.escape(file) for file in files if file.endswith((".h", ".hpp")))
+    command = ["clang-tidy", "--quiet", f"--header-filter=(^|/)({headers})$" if headers else
+               "--header-filter=^$"]
+    setup = run(["clang-tidy", "--version"]).stdout + Path(".clang-tidy").read_text("utf-8")
+    cache = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache"), "ordain", "clang-tidy")
+    cache.mkdir(parents=True, exist_ok=True)
+
+    def check(file: str) -> str:
+        # In tests the analyzer does not follow calls: GoogleTest's macros have too many paths.
+        shallow = ["-Xclang", "-analyzer-config", "-Xclang", "ipa=none"] if is_test(file) else []
+        flags = CXX_FLAGS + shallow
+        included = run(["clang++", "-M", *CXX_FLAGS, file]).stdout.split()
+        key = hashlib.sha256((setup + " ".join(flags)).encode())
+        for path in filter(os.path.isfile, included):
+            is_new = os.path.normpath(path) in files
+            key.update(f"{path} {is_new}".encode() + Path(path).read_bytes())
+        passed = cache / key.hexdigest()
+        if passed.exists():
+            return ""
+        findings = findings_of([*command, file, "--", *flags])
+        if not findings:
+            passed.touch()
+        return findings
+
+    units = [f for f in files if not (f.endswith(".h") and f.removesuffix("h") + "cc" in files)]
+    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        return "".join(pool.map(check, units))
+
+
+def svelte_check(files: list[str]) -> str:
+    """Checks the explorer's whole project, and keeps the findings in `files`."""
+    findings = [f"{file}: no tsconfig.json covers it\n" for file in files
+                if not file.startswith(WEB)]
+    report = run(["node_modules/.bin/svelte-check", "--output", "machine"], WEB).stdout
+    if " COMPLETED " not in report:
+        return report
+    for line in report.splitlines():
+        found = re.match(r'\d+ (?:ERROR|WARNING) (".*?") (.*)', line)
+        if found and WEB + json.loads(found[1]) in files:
+            findings.append(f"{WEB}{json.loads(found[1])}:{found[2]}\n")
+    return "".join(findings)
+
+
+def tool(*command: str) -> Check:
+    return lambda files: findings_of([*command, *files])
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("root", nargs="?", type=Path, default=HERE.parent.parent)
+    os.chdir(parser.parse_args().root)
+    files = new_files()
+    eslint = tool(str(HERE / "node_modules/.bin/eslint"), "--max-warnings=0",
+                  "--config", str(HERE / "eslint.config.mjs"))
+    checks: list[tuple[str, Check, list[str]]] = [
+        ("ShellCheck", tool("shellcheck", "--external-sources"), files["shell"]),
+        ("flake8", tool("flake8", "--max-line-length=100"), files["python"]),
+        ("mypy", tool("mypy", "--strict", "--scripts-are-modules", "--follow-imports=silent",
+                      "--cache-dir=build/mypy"), [f for f in files["python"] if not is_test(f)]),
+        ("ESLint", eslint, files["web"]),
+        ("svelte-check", svelte_check,
+         [f for f in files["web"] if f.endswith((".ts", ".svelte")) and not is_test(f)]),
+        ("clang-tidy", clang_tidy, files["c++"]),
+    ]
+    failed = False
+    for name, check, some in checks:
+        findings = check(some) if some else ""
+        failed |= bool(findings)
+        print(f"{findings}{'FAILED' if findings else 'ok':7} {name}, new files: {len(some)}",
+              flush=True)
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
