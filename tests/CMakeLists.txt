@@ -102,6 +102,25 @@ ordain_discover(jobs)
 add_subdirectory(fuzz)
 add_subdirectory(consumer)  # a project of its own, which .ci/run also builds against the package
 
+# One test for each case in cases/*/cases.json. The runner limits address space, which sanitizers need.
+file(GLOB areas CONFIGURE_DEPENDS cases/*/cases.json)
+if(ORDAIN_SANITIZE)
+  set(areas "")
+endif()
+foreach(area ${areas})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${area})
+  file(READ ${area} cases)
+  string(REGEX REPLACE ".*/([^/]+)/cases.json" "\\1" area ${area})
+  string(JSON count LENGTH "${cases}")
+  math(EXPR last "${count} - 1")
+  foreach(i RANGE ${last})
+    string(JSON name GET "${cases}" ${i} name)
+    add_test(NAME cases.${area}.${name} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+      COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cases/run $<TARGET_FILE:ordain> --slowdown 10 --only ${area}/${name})
+    set_tests_properties(cases.${area}.${name} PROPERTIES LABELS cases TIMEOUT 600)
+  endforeach()
+endforeach()
+
 # The explorer's page and the core in it, where ./dev page has built them: under Node, and in a browser.
 foreach(part unit browser)
   add_test(NAME page.${part} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/page.sh ${part})
