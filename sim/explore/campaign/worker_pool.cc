@@ -26,6 +26,13 @@ namespace {
 
 constexpr int kOutOfMemory = 77;
 constexpr uint32_t kNone = ~uint32_t{0};
+constexpr int kMostKills = 5;  // of the workers of one number, from outside
+
+// Signals that a run does not raise against itself: the OOM killer's, or an operator's.
+bool is_from_outside(int signal) {
+  return signal == SIGKILL || signal == SIGHUP || signal == SIGQUIT || signal == SIGUSR1 ||
+         signal == SIGUSR2;
+}
 
 // What workers and the campaign see of each other at once.
 struct Shared {
@@ -91,7 +98,8 @@ class Pool {
     std::optional<WorkResult> killed_for;
   };
 
-  void start(Worker& worker, uint32_t slot);
+  // The worker begins with the number `retry`, if there is one.
+  void start(Worker& worker, uint32_t slot, uint32_t retry = kNone);
   [[noreturn]] void serve(const Worker& worker, int pipe) noexcept;  // what escapes is a crash
   void listen();
   void receive(Worker& worker);
@@ -107,15 +115,16 @@ class Pool {
   Shared* shared_ = nullptr;
   std::vector<Worker> workers_;
   std::map<uint32_t, WorkResult> done_;
+  std::map<uint32_t, int> kills_;  // by number
 };
 
-void Pool::start(Worker& worker, uint32_t slot) {
+void Pool::start(Worker& worker, uint32_t slot, uint32_t retry) {
   int pipe[2];
   if (::pipe2(pipe, O_CLOEXEC) != 0) throw std::runtime_error("no pipe for a worker");
   worker = {};
   worker.slot = slot;
   worker.complaints = memfd_create("complaints", MFD_CLOEXEC);
-  shared_->at[slot] = kNone;
+  shared_->at[slot] = retry;
   worker.pid = fork();
   if (worker.pid < 0) throw std::runtime_error("no process for a worker");
   if (worker.pid == 0) {
@@ -138,7 +147,8 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
   std::set_new_handler([] { _exit(kOutOfMemory); });
   if (worker.complaints >= 0) dup2(worker.complaints, STDERR_FILENO);
   for (;;) {
-    const uint32_t number = shared_->next.fetch_add(1);
+    uint32_t number = shared_->at[worker.slot];
+    if (number == kNone) number = shared_->next.fetch_add(1);
     if (number >= tasks_.count) _exit(0);
     shared_->at[worker.slot] = number;
     set_alarm(limits_.time);
@@ -204,7 +214,7 @@ void Pool::watch() {
 // A worker that was ended from outside just after it took a number, and before it said so.
 void Pool::miss_nobody() {
   for (uint32_t number = 0; number < tasks_.count; ++number) {
-    done_.try_emplace(number, WorkResult{WorkResult::End::crashed, "its worker is gone"});
+    if (done_.count(number) == 0) return start(workers_.front(), 0, number);
   }
 }
 
@@ -229,11 +239,18 @@ void Pool::bury(Worker& worker) {
   }
   worker.pid = -1;
   const uint32_t number = shared_->at[worker.slot];
-  if (number != kNone && done_.count(number) == 0) {
-    const int signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
+  const int signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
+  const bool unfinished = number != kNone && done_.count(number) == 0;
+  const bool killed = unfinished && !worker.killed_for && is_from_outside(signal);
+  const bool retry = killed && ++kills_[number] < kMostKills;
+  if (unfinished && !retry) {
     WorkResult& result = done_[number];
     if (worker.killed_for) {
       result = *worker.killed_for;
+    } else if (killed) {
+      result = {WorkResult::End::exhausted,
+                "killed from outside in each of " + std::to_string(kMostKills) +
+                    " attempts, probably because the machine ran out of memory"};
     } else if (WIFEXITED(status) && WEXITSTATUS(status) == kOutOfMemory) {
       result = out_of_memory(limits_);
     } else if (signal == SIGPROF) {
@@ -246,6 +263,7 @@ void Pool::bury(Worker& worker) {
   }
   close(worker.answers);
   close(worker.complaints);
+  if (retry) return start(worker, worker.slot, number);
   if (shared_->next < tasks_.count && done_.size() < tasks_.count) start(worker, worker.slot);
 }
 

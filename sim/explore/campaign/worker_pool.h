@@ -2,8 +2,9 @@
 //
 // Each worker is a copy of this process as it was when the call began; it takes the next number
 // that nobody has taken, does its work and sends the answer through a pipe. A worker that dies
-// costs the number it was at, with what is known of its end, and another one takes its place. Which
-// worker did what cannot be told from the results, so they do not depend on how many there are.
+// costs the number it was at, with what is known of its end, and another one takes its place; if it
+// was killed from outside, the new worker repeats that number. Which worker did what cannot be told
+// from the results, so they do not depend on how many there are.
 #pragma once
 
 #include <cstdint>

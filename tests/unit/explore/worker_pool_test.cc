@@ -1,5 +1,6 @@
 #include "sim/explore/campaign/worker_pool.h"
 
+#include <fcntl.h>
 #include <gtest/gtest.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -16,6 +17,30 @@ constexpr std::chrono::milliseconds kBeyondTheLimit{1200};  // ten times kBrief'
 WorkResult the_one(PoolTasks tasks) {
   tasks.count = 1;
   return run_forked(tasks, kBrief).at(0);
+}
+
+// Each number's first worker is killed, as by the OOM killer; a byte in a pipe says "not again".
+TEST(WorkerPool, RepeatsTheWorkOfAWorkerThatIsKilledFromOutside) {
+  int killed[2];
+  ASSERT_EQ(pipe2(killed, O_NONBLOCK), 0);
+  PoolTasks tasks;
+  tasks.count = 8;
+  tasks.work = [&](uint32_t number) {
+    char byte = 0;
+    if (read(killed[0], &byte, 1) != 1 && write(killed[1], &byte, 1) == 1) raise(SIGKILL);
+    return std::to_string(number);
+  };
+  const std::vector<WorkResult> results = run_forked(tasks, {});
+  ASSERT_EQ(results.size(), 8u);
+  for (const WorkResult& result : results) EXPECT_EQ(result.answer, std::to_string(result.number));
+  close(killed[0]);
+  close(killed[1]);
+}
+
+TEST(WorkerPool, GivesUpOnWorkThatIsKilledEveryTime) {
+  PoolTasks tasks;
+  tasks.work = [](uint32_t) { return std::to_string(raise(SIGKILL)); };
+  EXPECT_EQ(the_one(tasks).end, WorkResult::End::exhausted);
 }
 
 // It takes no processor time, so that limit would never end it.
