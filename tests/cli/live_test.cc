@@ -97,6 +97,31 @@ TEST(Live, ANodeThatEndsByItselfIsAnError) {
       << report;
 }
 
+// A limit on the size of files stands in for a full disk.
+TEST(Live, ARecordingThatCannotBeWrittenIsNoViolation) {
+  const TemporaryFolder folder;
+  const Finished run =
+      run_process({"/bin/sh", "-c", R"(ulimit -f 16; exec "$0" live "$1" --quiet --record "$2")",
+                   ordain_program(), source_dir() + "/" + kShort[1], folder.path("recording")});
+  EXPECT_EQ(run.status, 2) << run.out << run.err;
+  EXPECT_NE(run.err.find("cannot continue: the recording"), std::string::npos) << run.err;
+}
+
+TEST(Live, AScenarioFileThatChangesDuringTheRunIsNoViolation) {
+  const std::string scenario = R"({"name": "edited", "protocol": "ping", "nodes": 2,
+      "duration": "30s", "faults": [{"every": "300ms", "crash": "n1", "for": "50ms"}]})";
+  for (const char* edit : {"s/30s/31s/", "s/{/[/"}) {
+    const TemporaryFolder folder;
+    const Finished run = run_process(
+        {"/bin/sh", "-c",
+         R"((until [ -s "$3/n1.tape" ]; do sleep 0.05; done; sed -i "$2" "$1") &
+            exec "$0" live "$1" --quiet --record "$3")",
+         ordain_program(), folder.file("edited.json", scenario), edit, folder.path("recording")});
+    EXPECT_EQ(run.status, 2) << run.out << run.err;
+    EXPECT_NE(run.err.find("n1 cannot continue"), std::string::npos) << run.err;
+  }
+}
+
 TEST(Live, ANodeIsNotStartedByHand) {
   const Finished node = ordain({"live", "scenarios/ping/happy.json", "--as", "n1"});
   EXPECT_EQ(node.status, 2);

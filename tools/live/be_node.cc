@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <array>
+#include <system_error>
 
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
@@ -41,19 +42,27 @@ int be_node(const Scenario& scenario, const Registry& registry) {
   }
   const Catalogue none;
   Reporter trouble(kOrders, none);
+  const auto stop = [&](const Broke& broke) {
+    trouble.tell(broke);
+    trouble.flush();
+    _exit(0);
+  };
+  if (begin->scenario != hash_of(write_scenario(scenario.tree))) {
+    stop({scenario.source + " has changed since the run began", true});
+  }
+  ::signal(SIGXFSZ, SIG_IGN);  // a limit on the size of files is reported as a full disk is
   try {
-    if (begin->scenario != hash_of(write_scenario(scenario.tree)))
-      throw std::runtime_error(scenario.source + " has changed since the run began");
     boost::asio::io_context io;
     // A descriptor of its own: this one is still there when the node is gone, to say why.
     const RunSpec spec = make_run_spec(scenario, registry);
     const Catalogue catalogue = payloads_of(make_cast(spec));
     Node node(io, spec, catalogue, *begin, ::dup(kOrders));
     io.run();
-  } catch (const DiskFailed&) {  // a fault, and none of the node's
+  } catch (const DiskFailed&) {               // a fault, and none of the node's
+  } catch (const std::system_error& error) {  // a handler's exceptions are wrapped (step.cc)
+    stop({error.what(), true});
   } catch (const std::exception& error) {
-    trouble.tell(Broke{error.what()});
-    trouble.flush();
+    stop({error.what()});
   }
   _exit(0);  // whatever is still going on, such as a write, ends here
 }

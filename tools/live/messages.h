@@ -108,6 +108,7 @@ struct Looks {
 };
 struct Broke {  // it cannot go on
   std::string what;
+  bool environment = false;  // the machine or a file is at fault, not the protocol
 };
 BOOST_DESCRIBE_STRUCT(Listens, (), (port))
 BOOST_DESCRIBE_STRUCT(Told, (), (time, channel, type, words))
@@ -116,7 +117,7 @@ BOOST_DESCRIBE_STRUCT(Happened, (), (time, kind, detail, channel, peer, a, b, pa
 BOOST_DESCRIBE_STRUCT(Reached, (),
                       (time, sent, delivered, dropped, duplicated, lost, syncs, syncing, late))
 BOOST_DESCRIBE_STRUCT(Looks, (), (time, state))
-BOOST_DESCRIBE_STRUCT(Broke, (), (what))
+BOOST_DESCRIBE_STRUCT(Broke, (), (what, environment))
 using News = std::variant<Listens, Told, Did, Happened, Reached, Looks, Broke>;
 
 template <class T>

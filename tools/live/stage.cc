@@ -227,6 +227,12 @@ void Stage::on(NodeId node, const Looks& looks) {
 }
 
 void Stage::on(NodeId node, const Broke& broke) {
+  if (broke.environment && origin_) {
+    throw InputError(scenario_.source,
+                     Problem{"", cast_.groups.name(node) + " cannot continue: " + broke.what, "",
+                             "the protocol is not at fault; check disk space and files, and run "
+                             "it again"});
+  }
   trouble_ = broke.what;
   judge_.broken(node, broke.what, now());
 }
@@ -244,7 +250,8 @@ void Stage::count(const Reached& last) {
 // Killed as the scenario says, by hand, or by an error of its own.
 void Stage::ended(NodeId node, const std::string& error) {
   Actor& actor = actors_[node.value];
-  if (!error.empty() && !actor.killed) on(node, Broke{error});
+  // Until it listens, a process only reads its scenario and opens its files.
+  if (!error.empty() && !actor.killed) on(node, Broke{error, ports_.of[node.value] == 0});
   actor.process.reset();
   count(std::exchange(actor.last, {}));
   ports_.of[node.value] = 0;
