@@ -5,6 +5,7 @@
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/group_reader.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/repro.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/site_name.h"
 #include "sim/scenario/swarm_ranges.h"
@@ -422,6 +423,9 @@ Scenario read_scenario(Value tree, const std::string& source, const Registry& re
   if (!out.tree.is(Value::Kind::object)) {
     throw InputError(source, Problem{"1:1", "expected an object, got " + describe(out.tree),
                                      "a scenario is one JSON object", ""});
+  }
+  if (const Value* engine = out.tree.at_pointer("/repro/engine")) {
+    refuse_newer_engine(source, engine->text);  // before its unknown keys are reported
   }
   apply_settings(out.tree, settings);
   Loader(out, registry, settings, files).load();

@@ -2,7 +2,9 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
 namespace {
@@ -43,7 +45,38 @@ GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
   return out;
 }
 
+// Takes the place of the properties in a run that has none, so that the run does not pass.
+class NothingToCheck final : public PropertyOf<NothingToCheck> {
+ public:
+  explicit NothingToCheck(std::string reason) : reason_(std::move(reason)) {}
+  std::string_view name() const override { return "nothing_to_check"; }
+  std::vector<const FactType*> facts() const override { return {}; }
+  void on_fact(const FactEvent&, Report&) override {}
+  bool encode(Encoder&) const override { return true; }
+  void finish(Report& report) override { report.undecided(name(), reason_); }
+
+ private:
+  std::string reason_;
+};
+
 }  // namespace
+
+std::string why_nothing_is_checked(const Scenario& scenario, const Registry& registry,
+                                   bool liveness) {
+  bool registered = false;
+  for (const ScenarioGroup& group : scenario.groups) {
+    for (const PropertyEntry& property : registry.find(group.protocol)->properties) {
+      if (property.kind == PropertyKind::sometimes) continue;
+      registered = true;
+      const auto& on = group.properties;
+      const bool selected = std::find(on.begin(), on.end(), property.name) != on.end();
+      if (selected && (liveness || property.kind == PropertyKind::always)) return "";
+    }
+  }
+  if (!registered) return "the protocol " + scenario.protocol + " registers no property";
+  return liveness ? "/properties selects no safety or liveness property"
+                  : "no safety property is selected, and liveness is not checked";
+}
 
 void require_one_group(const Scenario& scenario, const std::string& what) {
   if (scenario.groups.size() == 1) return;
@@ -60,6 +93,10 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
     SIM_ASSERT(protocol != nullptr);
     out.groups.push_back(spec_of(group, *protocol));
   }
+  if (const std::string reason = why_nothing_is_checked(scenario, registry, scenario.liveness.on);
+      !reason.empty()) {
+    out.group().properties.push_back([reason] { return std::make_unique<NothingToCheck>(reason); });
+  }
   out.network = scenario.network;
   out.disk = scenario.disk;
   out.machines = scenario.machines;
@@ -72,6 +109,14 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
   if (!scenario.overrides.empty()) {
     out.overrides = std::make_shared<const Overrides>(scenario.overrides);
   }
+  return out;
+}
+
+PreparedRun prepare_run(const Scenario& scenario, const Registry& registry, uint64_t seed) {
+  std::optional<Scenario> drawn = draw_ranges(scenario, registry, seed);
+  PreparedRun out{drawn ? std::move(*drawn) : Scenario(scenario), {}};
+  out.scenario.seed = seed;
+  out.spec = make_run_spec(out.scenario, registry);
   return out;
 }
 

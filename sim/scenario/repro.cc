@@ -87,6 +87,14 @@ Value expectation_of(const RunResult& result) {
 
 }  // namespace
 
+void refuse_newer_engine(const std::string& file, const std::string& engine) {
+  if (!is_newer_engine(engine)) return;
+  throw InputError(
+      file,
+      Problem{"", "was saved by a newer version of Ordain (engine " + engine + ")",
+              "engine " + std::string(kEngineVersion) + " or older", "upgrade Ordain to open it"});
+}
+
 Repro read_repro(const Scenario& scenario) { return ReproReader(scenario).read(); }
 
 const Violation* recurrence(const Repro& repro, const RunResult& result) {

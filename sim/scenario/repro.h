@@ -27,6 +27,9 @@ struct Repro {
   uint64_t memory = 0;  // bytes, that a run without an end was given
 };
 
+// Throws InputError if `engine`, the version that saved `file`, is newer than this one.
+void refuse_newer_engine(const std::string& file, const std::string& engine);
+
 // Throws InputError when there is no `repro` object or it is malformed.
 Repro read_repro(const Scenario& scenario);
 

@@ -88,6 +88,7 @@ void furnish(const std::string& folder) {
   fs::copy(source_dir() + "/scenarios", folder + "/scenarios", fs::copy_options::recursive);
   fs::create_directory(folder + "/tests");
   fs::copy(source_dir() + "/tests/histories", folder + "/tests/histories");
+  fs::create_directory_symlink(source_dir() + "/tests/released", folder + "/tests/released");
   fs::copy(folder + "/scenarios/raft/leader_crash.json", folder + "/my_scenario.json");
   fs::create_directory(folder + "/bin");
   fs::create_symlink(ordain_program(), folder + "/bin/ordain");

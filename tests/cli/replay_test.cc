@@ -67,9 +67,13 @@ TEST_F(Replay, SaysWhenTheDigestDiffersAndWhichEngineSavedIt) {
   EXPECT_TRUE(has(other.out, "not replayed: the digest was 00000000"));
   json repro = json::parse(read_text(changed(path, "digest", std::string(32, '0'))));
   repro["repro"]["engine"] = "0.0.1";
-  const Finished old = ordain({"replay", folder_.file("old.json", repro.dump())});
-  EXPECT_EQ(old.status, 1);
-  EXPECT_TRUE(has(old.out, "saved by engine 0.0.1")) << old.out;
+  const std::string old = folder_.file("old.json", repro.dump());
+  for (const bool strict : {false, true}) {
+    const Finished replay = strict ? ordain({"replay", old, "--strict"}) : ordain({"replay", old});
+    EXPECT_EQ(replay.status, strict ? 1 : 0);
+    EXPECT_TRUE(has(replay.out, "saved by engine 0.0.1")) << replay.out;
+  }
+  EXPECT_EQ(ordain({"replay", old, "--set", "/network/corruption=detected"}).status, 1);
 }
 
 TEST_F(Replay, LenientAsksForTheSameViolationOnly) {

@@ -6,7 +6,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/run/run.h"
-#include "sim/scenario/swarm_ranges.h"
+#include "sim/scenario/prepared_run.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
 #include "tests/support/scenarios.h"
@@ -14,8 +14,8 @@
 namespace ordain {
 namespace {
 
-RunSpec spec_of(const std::string& file) {
-  return make_run_spec(test::load(file), builtin_registry());
+RunSpec spec_of(const std::string& file, uint64_t seed) {
+  return prepare_run(test::load(file), builtin_registry(), seed).spec;
 }
 
 RunResult traced_run(const RunSpec& spec, uint64_t seed) {
@@ -33,16 +33,16 @@ class Digest : public testing::TestWithParam<std::string> {
 
 TEST_P(Digest, DependsOnScenarioAndSeedAlone) {
   for (const std::string& file : files()) {
-    const RunSpec spec = spec_of(file);
+    const RunSpec spec = spec_of(file, 7);
     const RunResult whole = run(spec, 7);
     EXPECT_EQ(traced_run(spec, 7).digest, whole.digest) << file;
-    EXPECT_NE(run(spec, 8).digest, whole.digest) << file;
+    EXPECT_NE(run(spec_of(file, 8), 8).digest, whole.digest) << file;
   }
 }
 
 TEST_P(Digest, IsTheSameAfterACopyOnTheWay) {
   for (const std::string& file : files()) {
-    ordain::Run original(spec_of(file), 42);
+    ordain::Run original(spec_of(file, 42), 42);
     while (original.world().trace().count() < 2'000 && original.step()) {
     }
     ordain::Run copy = original;
@@ -58,9 +58,7 @@ TEST_P(Digest, IsTheSameAfterACopyOnTheWay) {
 TEST_P(Digest, IsTheSameFromOtherCompilersAndLibraries) {
   if (test::other_builds().empty()) GTEST_SKIP() << "ORDAIN_OTHER_BUILDS names no other program";
   for (const std::string& file : files()) {
-    const Scenario loaded = test::load(file);
-    const Scenario drawn = draw_ranges(loaded, builtin_registry(), 11).value_or(loaded);
-    const std::string own = run(make_run_spec(drawn, builtin_registry()), 11).digest.hex();
+    const std::string own = run(spec_of(file, 11), 11).digest.hex();
     for (const std::string& other : test::other_builds()) {
       if (!std::filesystem::exists(other)) continue;  // a library that is not to be had there
       const std::string told =

@@ -10,6 +10,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/run/engine_version.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
@@ -48,7 +49,7 @@ TEST(Regressions, ReplayStrictly) {
     const std::string text = test::read_text(file);
     const Scenario scenario = load_scenario(text, file, builtin_registry());
     const Repro repro = read_repro(scenario);
-    const RunResult result = run(make_run_spec(scenario, builtin_registry()), scenario.seed);
+    const RunResult result = prepare_run(scenario, builtin_registry()).run();
     const std::string digest = result.digest.hex();
     EXPECT_EQ(std::filesystem::path(file).stem().string(), scenario.name) << file;
     EXPECT_TRUE(scenario.expect.met(result.verdict, result.violations)) << file;

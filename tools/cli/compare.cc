@@ -8,9 +8,11 @@
 #include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/other_protocol.h"
+#include "sim/scenario/prepared_run.h"
 #include "tools/cli/compare_report.h"
 #include "tools/cli/interrupt.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/run_report.h"
 
 namespace ordain::cli {
 namespace {
@@ -59,6 +61,17 @@ std::vector<std::string> headings(const std::vector<ContenderName>& names) {
   return out;
 }
 
+void run_contender(Contender& contender, const ContenderName& name, const Scenario& drawn,
+                   Duration outage) {
+  const OtherProtocol other = with_protocol(drawn, name.protocol, name.config, builtin_registry());
+  for (const std::string& key : other.left_out) {
+    std::vector<std::string>& known = contender.left_out;
+    if (std::find(known.begin(), known.end(), key) == known.end()) known.push_back(key);
+  }
+  const RunSpec spec = prepare_run(other.scenario, builtin_registry(), drawn.seed).spec;
+  contender.run(spec, other.scenario.expect, drawn.seed, outage);
+}
+
 }  // namespace
 
 std::vector<ContenderName> parse_contenders(const std::vector<std::string>& words) {
@@ -73,26 +86,23 @@ int compare(const Comparison& comparison) {
   const auto start = std::chrono::steady_clock::now();
   const std::vector<std::string> names = headings(comparison.contenders);
   std::vector<Contender> contenders;
-  std::vector<OtherProtocol> scenarios;
-  std::vector<RunSpec> specs;
   for (size_t i = 0; i < names.size(); ++i) {
     const ContenderName& name = comparison.contenders[i];
-    OtherProtocol& other = scenarios.emplace_back(
-        with_protocol(comparison.scenario, name.protocol, name.config, builtin_registry()));
-    specs.push_back(make_run_spec(other.scenario, builtin_registry()));
     Contender& contender = contenders.emplace_back();
     contender.heading = names[i];
     contender.protocol = name.protocol;
     if (name.config.is(Value::Kind::object)) contender.config = write_value_inline(name.config);
-    contender.left_out = other.left_out;
   }
   const uint64_t seeds = comparison.last - comparison.first + 1;
   Progress progress(comparison.output.quiet, seeds * contenders.size(), "runs");
   uint64_t done = 0;
   try {
     for (uint64_t seed = comparison.first; !interrupted(); ++seed) {
+      // The swarm draws first, so that all contenders get the same draws and their own settings
+      // win.
+      const Scenario drawn = prepare_run(comparison.scenario, builtin_registry(), seed).scenario;
       for (size_t i = 0; i < contenders.size(); ++i) {
-        contenders[i].run(specs[i], scenarios[i].scenario.expect, seed, comparison.outage);
+        run_contender(contenders[i], comparison.contenders[i], drawn, comparison.outage);
         progress.advance(++done, contenders[i].heading);
       }
       if (seed == comparison.last) break;
@@ -112,9 +122,13 @@ int compare(const Comparison& comparison) {
   write_to(stdout, comparison.output.json() ? compare_json(report)
                                             : compare_text(report, comparison.output.palette()));
   if (interrupted()) return kInterruptedStatus;
-  const bool met = std::all_of(contenders.begin(), contenders.end(),
-                               [](const Contender& c) { return c.expected == c.runs; });
-  return met ? 0 : 1;
+  uint64_t unexpected = 0, undecided = 0;
+  for (const Contender& contender : contenders) {
+    unexpected += contender.runs - contender.expected;
+    undecided += contender.undecided;
+  }
+  return status_of(unexpected == 0,
+                   unexpected == undecided ? Verdict::undecided : Verdict::violation);
 }
 
 }  // namespace ordain::cli

@@ -28,7 +28,8 @@ struct Comparison {
   const OutputOptions& output;
 };
 
-// The exit status: 1 if a run did not end as the scenario expects, 130 if interrupted.
+// The exit status: 1 if a run did not end as the scenario expects, 4 if all such runs are
+// undecided, 130 if interrupted.
 int compare(const Comparison& comparison);
 
 }  // namespace ordain::cli

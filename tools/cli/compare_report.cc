@@ -20,6 +20,7 @@ void write_contender(JsonWriter& out, const Contender& c) {
   out.begin_object();
   out.field("name", c.heading);
   out.field("protocol", c.protocol);
+  if (c.runs > 0) out.field("first_digest", c.first_digest.hex());
   out.field("config", c.config);
   out.field("left_out", c.left_out);
   out.field("runs", c.runs);

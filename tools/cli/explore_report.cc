@@ -49,7 +49,9 @@ std::string completeness(const ExploreResult& result) {
 }
 
 std::string verdict(const ExploreReport& report, const Palette& palette) {
-  std::string said = report.result.undecided.empty() ? "no violation" : "undecided";
+  std::string said =
+      report.result.cut == CutBy::depth ? "no violation up to the depth bound" : "no violation";
+  if (!report.undecided().empty()) said = "undecided";
   if (!report.violations.empty()) said = "violation";
   const bool expected = report.expected();
   said += expected ? ", as expected" : ", but expected: " + report.scenario.expect.text();
@@ -112,13 +114,21 @@ void write_violations(JsonWriter& out, const ExploreReport& report, const Names&
 
 }  // namespace
 
-// A scenario that expects a violation wants it found. As of a run, nothing can be said where a
-// property gave up; a bound that cuts the search leaves what was looked at judged.
+// The depth is one of the bounds that the result is stated for; the limit of states is not.
+std::string ExploreReport::undecided() const {
+  if (!result.undecided.empty() || !result.violations.empty()) return result.undecided;
+  if (result.cut == CutBy::interrupted) return "the search was interrupted";
+  if (result.cut != CutBy::max_states) return "";
+  return "the search stopped at its limit of " + std::to_string(scenario.explore.max_states) +
+         " states: raise --max-states or lower the bounds";
+}
+
+// A scenario that expects a violation wants it found.
 bool ExploreReport::expected() const {
   std::vector<Violation> found;
   for (const ToldViolation& told : violations) found.push_back(told.violation);
   if (!found.empty()) return scenario.expect.met(Verdict::violation, found);
-  return scenario.expect.met(result.undecided.empty() ? Verdict::pass : Verdict::undecided, found);
+  return scenario.expect.met(undecided().empty() ? Verdict::pass : Verdict::undecided, found);
 }
 
 uint64_t ExploreReport::states_per_second() const {
@@ -143,7 +153,7 @@ std::string explore_json(const ExploreReport& report, const Names& names) {
   out.field("cut_by", result.cut);
   out.field("reduction", report.scenario.explore.reduction);
   out.field("expected", report.expected());
-  if (!result.undecided.empty()) out.field("undecided", result.undecided);
+  if (!report.undecided().empty()) out.field("undecided", report.undecided());
   write_violations(out, report, names);
   out.key("probes");
   out.begin_object();
@@ -166,7 +176,7 @@ std::string explore_json(const ExploreReport& report, const Names& names) {
 std::string explore_text(const ExploreReport& report, const Palette& palette) {
   const ExploreResult& result = report.result;
   std::string out = labelled(palette, "verdict", verdict(report, palette));
-  if (!result.undecided.empty()) out += labelled(palette, "undecided", result.undecided);
+  if (!report.undecided().empty()) out += labelled(palette, "undecided", report.undecided());
   for (const ToldViolation& told : report.violations) out += violation_text(told, palette);
   out += labelled(palette, "explored",
                   std::to_string(result.states) + " distinct states, " +
@@ -200,7 +210,7 @@ std::string explore_quiet_text(const ExploreReport& report, const Palette& palet
   std::string out = report.scenario.name + ": " + verdict(report, palette) + "; " +
                     std::to_string(report.result.states) + " states, " +
                     completeness(report.result);
-  if (!report.result.undecided.empty()) out += "; " + report.result.undecided;
+  if (!report.undecided().empty()) out += "; " + report.undecided();
   for (const ToldViolation& told : report.violations) {
     out += "; " + told.violation.property + ": " + told.violation.reason;
   }

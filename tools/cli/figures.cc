@@ -101,8 +101,10 @@ std::string below(const std::string& above, std::string name) {
 
 void Contender::add(const RunResult& result, const Expectation& expect,
                     const RunMeasures& measured) {
-  ++runs;
-  expected += expect.met(result.verdict, result.violations) ? 1 : 0;
+  if (runs++ == 0) first_digest = result.digest;
+  const bool met = expect.met(result.verdict, result.violations);
+  expected += met ? 1 : 0;
+  undecided += !met && result.verdict == Verdict::undecided ? 1 : 0;
   invoked += result.operations.invoked;
   ok += result.operations.ok;
   failed += result.operations.failed;

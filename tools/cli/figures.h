@@ -27,6 +27,8 @@ struct Contender {
   uint64_t sent = 0, delivered = 0, dropped = 0, duplicated = 0;
   int64_t virtual_time_ns = 0;
   RunMeasures measures;
+  uint64_t undecided = 0;  // of the runs that did not end as the scenario expects
+  Digest128 first_digest;
 
   uint64_t answered() const { return ok + failed; }
   void add(const RunResult& result, const Expectation& expect, const RunMeasures& measured);

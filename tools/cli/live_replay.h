@@ -13,8 +13,15 @@ namespace ordain::cli {
 // Leaves there what a replay needs beside the tapes.
 void save_for_replay(const std::string& folder, const Scenario& scenario, uint64_t seed);
 
+struct LiveReplayOptions {
+  bool strict = false;   // the states must be the recorded ones, even for an older engine
+  bool verbose = false;  // lists every input
+};
+
 // A node's state at its N-th input; without one, whether every node finds the same state at each.
-// Throws InputError where one does not.
-void replay_live(const std::string& folder, const StateOptions& state, const OutputOptions& output);
+// Throws InputError where one does not, unless an older engine made the recording: then it reports
+// the difference and shows the recorded inputs.
+void replay_live(const std::string& folder, const StateOptions& state, const OutputOptions& output,
+                 const LiveReplayOptions& options = {});
 
 }  // namespace ordain::cli

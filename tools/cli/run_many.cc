@@ -5,7 +5,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/text.h"
-#include "sim/scenario/swarm_ranges.h"
+#include "sim/scenario/prepared_run.h"
 #include "tools/cli/drive.h"
 #include "tools/cli/interrupt.h"
 #include "tools/cli/progress.h"
@@ -22,12 +22,12 @@ struct Failure {
   std::string digest;
   std::string undecided;
   std::vector<Violation> violations;
+  Names names;  // the swarm may draw the number of nodes
 };
 
 class Campaign {
  public:
-  explicit Campaign(const ManyRuns& many)
-      : many_(many), names_(make_cast(many.spec)), start_(std::chrono::steady_clock::now()) {}
+  explicit Campaign(const ManyRuns& many) : many_(many), start_(std::chrono::steady_clock::now()) {}
 
   int run() {
     Progress progress(many_.output.quiet, many_.last - many_.first + 1, "runs");
@@ -58,7 +58,6 @@ class Campaign {
   }
 
   const ManyRuns& many_;
-  Names names_;
   std::chrono::steady_clock::time_point start_;
   uint64_t runs_ = 0;
   uint64_t unexpected_ = 0;
@@ -73,8 +72,7 @@ class Campaign {
 };
 
 void Campaign::one(uint64_t seed) {
-  const std::optional<Scenario> drawn = draw_ranges(many_.scenario, builtin_registry(), seed);
-  const RunSpec spec = drawn ? make_run_spec(*drawn, builtin_registry()) : many_.spec;
+  const RunSpec spec = prepare_run(many_.scenario, builtin_registry(), seed).spec;
   const RunResult result = drive(spec, seed, {});
   ++runs_;
   last_seed_ = seed;
@@ -84,15 +82,20 @@ void Campaign::one(uint64_t seed) {
   if (!many_.scenario.expect.met(result.verdict, result.violations)) {
     ++unexpected_;
     undecided_ += result.verdict == Verdict::undecided ? 1 : 0;
-    const Failure failure{seed, result.verdict, result.digest.hex(), result.undecided,
-                          result.violations};
+    const Failure failure{seed,
+                          result.verdict,
+                          result.digest.hex(),
+                          result.undecided,
+                          result.violations,
+                          Names(make_cast(spec))};
     if (!many_.output.quiet && unexpected_ <= 20) tell_failure(failure);
     if (failures_.size() < kMostListed) failures_.push_back(failure);
   }
   if (!many_.verify) return;
   if (const std::optional<Divergence> divergence = verify(spec, seed)) {
     nondeterministic_.push_back(seed);
-    write_to(stderr, "seed " + std::to_string(seed) + ": " + divergence_text(*divergence, names_));
+    write_to(stderr, "seed " + std::to_string(seed) + ": " +
+                         divergence_text(*divergence, Names(make_cast(spec))));
   } else {
     ++verified_;
   }
@@ -160,7 +163,8 @@ void Campaign::report_json() const {
     if (!failure.undecided.empty()) out.field("undecided", failure.undecided);
     out.key("violations");
     out.begin_array();
-    for (const Violation& violation : failure.violations) write_violation(out, violation, names_);
+    for (const Violation& violation : failure.violations)
+      write_violation(out, violation, failure.names);
     out.end_array();
     out.end_object();
   }

@@ -13,7 +13,6 @@ namespace ordain::cli {
 
 struct ManyRuns {
   const Scenario& scenario;
-  const RunSpec& spec;
   uint64_t first = 0;
   uint64_t last = 0;  // the last seed, included
   bool verify = false;

@@ -7,6 +7,7 @@
 #include "sim/base/error.h"
 #include "sim/explore/exhaustive/path_story.h"
 #include "sim/explore/exhaustive/timed_repro.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/teller.h"
 #include "tools/cli/explore_report.h"
 #include "tools/cli/interrupt.h"
@@ -51,7 +52,7 @@ Scenario ExploreVerb::load() const {
   for (const auto& [key, value] : bounds) {
     if (!value.empty()) changed.settings.push_back("/explore/" + key + "=" + value);
   }
-  Scenario out = changed.load();
+  Scenario out = prepare_run(changed.load(), builtin_registry()).scenario;
   require_one_group(out, "exploration");
   if (out.explore.operations && out.group().plan.clients > 0)
     out.group().plan.operations = *out.explore.operations;
@@ -82,7 +83,7 @@ ToldViolation ExploreVerb::tell(const Scenario& loaded, Search& search, const Fo
 
 int ExploreVerb::execute() const {
   const Scenario loaded = load();
-  const RunSpec spec = make_run_spec(loaded, builtin_registry());
+  const RunSpec spec = prepare_run(loaded, builtin_registry()).spec;
   std::optional<OutputFile> file;
   if (!repro.empty()) file.emplace("--save-repro", repro);
   catch_interrupts();
@@ -102,7 +103,10 @@ int ExploreVerb::execute() const {
   };
   Search search(spec, loaded.explore, options);
   const auto start = std::chrono::steady_clock::now();
-  const ExploreResult result = search.run();
+  ExploreResult result = search.run();
+  if (result.undecided.empty()) {
+    result.undecided = why_nothing_is_checked(loaded, builtin_registry(), false);
+  }
   const auto spent = std::chrono::steady_clock::now() - start;
   progress.finish();
   ExploreReport report{
@@ -114,7 +118,7 @@ int ExploreVerb::execute() const {
                    : output.quiet ? explore_quiet_text(report, palette)
                                   : explore_text(report, palette));
   if (result.cut == CutBy::interrupted) return kInterruptedStatus;
-  const bool undecided = result.violations.empty() && !result.undecided.empty();
+  const bool undecided = result.violations.empty() && !report.undecided().empty();
   return status_of(report.expected(), undecided ? Verdict::undecided : Verdict::pass);
 }
 

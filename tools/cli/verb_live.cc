@@ -10,7 +10,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
-#include "sim/scenario/swarm_ranges.h"
+#include "sim/scenario/prepared_run.h"
 #include "tools/cli/interrupt.h"
 #include "tools/cli/live_replay.h"
 #include "tools/cli/live_watch.h"
@@ -139,8 +139,7 @@ int LiveVerb::execute() const {
       as.empty() ? scenario.load()
                  : load_scenario_file(scenario.path, scenario.settings, scenario.inputs);
   const uint64_t drawn = seed.empty() ? loaded.seed : parse_seed(seed);
-  const std::optional<Scenario> ranges = draw_ranges(loaded, builtin_registry(), drawn);
-  const Scenario& one = ranges ? *ranges : loaded;
+  const Scenario one = prepare_run(loaded, builtin_registry(), drawn).scenario;
   if (!as.empty()) return live::be_node(one, builtin_registry());
   catch_interrupts();
   return play(one, drawn);

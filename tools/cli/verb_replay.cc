@@ -11,7 +11,9 @@
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/run/engine_version.h"
 #include "sim/run/verify.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
+#include "tools/cli/drive.h"
 #include "tools/cli/interrupt.h"
 #include "tools/cli/live_replay.h"
 #include "tools/cli/node_state.h"
@@ -27,11 +29,14 @@ constexpr const char* kReplayExamples = R"(Examples:
   ordain run scenarios/ping/corrupted.json --save-repro corrupted.repro.json
   ordain replay corrupted.repro.json              the same run, to the last digit of its digest
   ordain replay corrupted.repro.json --lenient    after a change of the code: the same violation
+  ordain replay corrupted.repro.json --strict     demand the digest, even from an older engine
   ordain replay corrupted.repro.json --verbose --trace corrupted.shiviz.log
   ordain replay corrupted.repro.json --html page.html      the explorer, at its violation
   ordain replay corrupted.repro.json --why        what the violation comes from
   ordain replay corrupted.repro.json --state n1   what n1 knew at the violation, and its last step
   ordain replay recorded --state n2 --at 500      of `ordain live --record recorded`
+
+A repro of an older engine version is checked for the same violation, not the same digest.
 
 Exit status: 0 it recurs, 1 it does not, 2 bad input, 3 nondeterminism, 130 interrupted.)";
 
@@ -40,13 +45,18 @@ struct ReplayVerb {
   ToldRunOptions told;
   StateOptions state;
   bool lenient = false;
+  bool strict = false;
   std::string page;
 
   void use_page();  // it is one of the formats of a trace
   int execute() const;
 
  private:
-  void report(const RunReport& report, bool recurs, const std::string& outcome,
+  bool is_lenient(const Repro& repro) const {
+    return lenient || (!strict && repro.engine != kEngineVersion);
+  }
+  ToldRunOptions options_for(const Repro& repro, const PreparedRun& prepared) const;
+  void report(const RunReport& report, const Repro& repro, bool recurs, const std::string& outcome,
               int64_t wall_ms) const;
 };
 
@@ -69,7 +79,13 @@ bool verdict_recurs(const Repro& repro, const RunResult& result) {
 std::string version_text(const Repro& repro) {
   if (repro.engine == kEngineVersion) return "";
   return "; it was saved by engine " + repro.engine + ", this is " + std::string(kEngineVersion) +
-         ": --lenient asks only for the same violation";
+         ": without --strict only the violation must recur";
+}
+
+std::string version_note(const Repro& repro) {
+  if (repro.engine == kEngineVersion) return "";
+  return "saved by engine " + repro.engine + ", replayed by " + std::string(kEngineVersion) +
+         ": checked the " + (repro.fingerprint ? "violation" : "verdict") + ", not the digest\n";
 }
 
 std::string strict_outcome(const Repro& repro, const RunResult& result) {
@@ -91,8 +107,18 @@ std::string lenient_outcome(const Repro& repro, const RunResult& result) {
          " in this one";
 }
 
-void ReplayVerb::report(const RunReport& report, bool recurs, const std::string& outcome,
-                        int64_t wall_ms) const {
+// An older repro's run stops at its first violation, as it did when it was saved, unless that is
+// now another one.
+ToldRunOptions ReplayVerb::options_for(const Repro& repro, const PreparedRun& prepared) const {
+  ToldRunOptions out = told;
+  out.stop_at_violation =
+      !lenient && (!is_lenient(repro) ||
+                   verdict_recurs(repro, drive(prepared.spec, prepared.scenario.seed, {})));
+  return out;
+}
+
+void ReplayVerb::report(const RunReport& report, const Repro& repro, bool recurs,
+                        const std::string& outcome, int64_t wall_ms) const {
   const Palette palette = told.output.palette();
   const std::string line = palette.paint(recurs ? Colour::green : Colour::red, outcome) + "\n";
   if (!told.output.json()) {
@@ -105,7 +131,8 @@ void ReplayVerb::report(const RunReport& report, bool recurs, const std::string&
   out.begin_object();
   write_members(out, report);
   out.field("recurs", recurs);
-  out.field("mode", lenient ? "lenient" : "strict");
+  out.field("mode", is_lenient(repro) ? "lenient" : "strict");
+  out.field("saved_by_engine", repro.engine);
   out.field("wall_ms", wall_ms);
   out.end_object();
   write_to(stdout, text + "\n");
@@ -124,14 +151,15 @@ void ReplayVerb::use_page() {
 int ReplayVerb::execute() const {
   if constexpr (kWholeProgram) {
     if (std::filesystem::is_directory(scenario.path)) {
-      replay_live(scenario.path, state, told.output);
+      replay_live(scenario.path, state, told.output, {strict, told.verbose});
       return 0;
     }
   }
   const auto start = std::chrono::steady_clock::now();
-  const Scenario loaded = scenario.load();
+  const PreparedRun prepared = prepare_run(scenario.load(), builtin_registry());
+  const Scenario& loaded = prepared.scenario;
+  const RunSpec& spec = prepared.spec;
   const Repro repro = read_repro(loaded);
-  const RunSpec spec = make_run_spec(loaded, builtin_registry());
   catch_interrupts();
   const bool lost = is_lost(repro.property);
   if (!state.node.empty()) {
@@ -142,14 +170,15 @@ int ReplayVerb::execute() const {
     tell_state(loaded, spec, loaded.seed, state, told.output);
     return 0;
   }
-  const ToldRun run =
-      lost ? replay_in_worker(loaded, spec, repro) : run_and_tell(loaded, spec, loaded.seed, told);
-  const bool by_violation = lenient || lost;  // the latter has no digest
+  const ToldRun run = lost ? replay_in_worker(loaded, spec, repro)
+                           : run_and_tell(loaded, spec, loaded.seed, options_for(repro, prepared));
+  const bool by_violation = is_lenient(repro) || lost;  // the latter has no digest
   const bool recurs =
       by_violation ? verdict_recurs(repro, run.result) : repro.digest == run.result.digest.hex();
   const std::string command = command_of("replay") + shell_word(scenario.path) + scenario.words();
-  const std::string outcome =
-      by_violation ? lenient_outcome(repro, run.result) : strict_outcome(repro, run.result);
+  const std::string outcome = by_violation
+                                  ? version_note(repro) + lenient_outcome(repro, run.result)
+                                  : strict_outcome(repro, run.result);
   const auto spent = std::chrono::duration_cast<std::chrono::milliseconds>(
       std::chrono::steady_clock::now() - start);
   RunReport told_run{loaded, run.result, run.names, false, command, run.unasked};
@@ -159,7 +188,7 @@ int ReplayVerb::execute() const {
     told_run.without =
         without_command(*run.why, command_of("run") + shell_word(scenario.path) + scenario.words());
   }
-  report(told_run, recurs, outcome, spent.count());
+  report(told_run, repro, recurs, outcome, spent.count());
   if (recurs) return 0;
   if (lost) return 1;
   // A digest that moves by itself is another matter than one that a change of the code has moved.
@@ -175,7 +204,10 @@ void add_replay_verb(CLI::App& app, int& status) {
   verb->footer(kReplayExamples);
   auto options = std::make_shared<ReplayVerb>();
   add_scenario_options(*verb, options->scenario, "REPRO", "the saved run");
-  verb->add_flag("--lenient", options->lenient, "the same violation, not the same digest");
+  CLI::Option* lenient =
+      verb->add_flag("--lenient", options->lenient, "the same violation, not the same digest");
+  verb->add_flag("--strict", options->strict, "the same digest, even if an older engine saved it")
+      ->excludes(lenient);
   verb->add_flag("--verbose,-v", options->told.verbose, "tell every event");
   add_why_option(*verb, options->told.why);
   add_state_options(*verb, options->state);
@@ -185,7 +217,6 @@ void add_replay_verb(CLI::App& app, int& status) {
   add_output_options(*verb, options->told.output);
   verb->callback([options, &status] {
     if (!options->page.empty()) options->use_page();
-    options->told.stop_at_violation = !options->lenient;
     status = options->execute();
   });
 }

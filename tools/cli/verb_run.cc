@@ -9,7 +9,7 @@
 #include "sim/base/error.h"
 #include "sim/run/verify.h"
 #include "sim/scenario/in_vain.h"
-#include "sim/scenario/swarm_ranges.h"
+#include "sim/scenario/prepared_run.h"
 #include "tools/cli/compare.h"
 #include "tools/cli/interrupt.h"
 #include "tools/cli/node_state.h"
@@ -52,7 +52,7 @@ struct RunVerb {
  private:
   uint64_t choose_seed(const Scenario& loaded) const;
   int one(const Scenario& loaded, const RunSpec& spec, uint64_t first) const;
-  int many(const Scenario& loaded, const RunSpec& spec, uint64_t first) const;
+  int many(const Scenario& loaded, uint64_t first) const;
   int side_by_side(const Scenario& loaded, uint64_t first) const;
   std::pair<uint64_t, uint64_t> span(uint64_t first) const;
   std::string replay_command(const RunOutputOptions& files, uint64_t first) const;
@@ -107,7 +107,7 @@ std::pair<uint64_t, uint64_t> RunVerb::span(uint64_t first) const {
   return {first, first + (runs - 1)};
 }
 
-int RunVerb::many(const Scenario& loaded, const RunSpec& spec, uint64_t first) const {
+int RunVerb::many(const Scenario& loaded, uint64_t first) const {
   if (told.files.any() || told.verbose || told.why || !state.node.empty()) {
     throw InputError("", Problem{"", "many seeds have no story of their own",
                                  "--trace, --history, --output, --save-repro, --state, --why and "
@@ -116,7 +116,7 @@ int RunVerb::many(const Scenario& loaded, const RunSpec& spec, uint64_t first) c
   }
   const auto [from, to] = span(first);
   const auto again = [this](uint64_t failing) { return replay_command({}, failing); };
-  return run_many({loaded, spec, from, to, verify, again, told.output});
+  return run_many({loaded, from, to, verify, again, told.output});
 }
 
 int RunVerb::side_by_side(const Scenario& loaded, uint64_t first) const {
@@ -135,14 +135,10 @@ int RunVerb::execute() const {
   const uint64_t first = choose_seed(loaded);
   catch_interrupts();
   if (!contenders.empty()) return side_by_side(loaded, first);
-  if (runs > 0 || !seeds.empty()) {
-    return many(loaded, make_run_spec(loaded, builtin_registry()), first);
-  }
-  const std::optional<Scenario> drawn = draw_ranges(loaded, builtin_registry(), first);
-  const Scenario& one_of_them = drawn ? *drawn : loaded;
-  const RunSpec spec = make_run_spec(one_of_them, builtin_registry());
-  if (state.node.empty()) return one(one_of_them, spec, first);
-  tell_state(one_of_them, spec, first, state, told.output);
+  if (runs > 0 || !seeds.empty()) return many(loaded, first);
+  const PreparedRun prepared = prepare_run(loaded, builtin_registry(), first);
+  if (state.node.empty()) return one(prepared.scenario, prepared.spec, first);
+  tell_state(prepared.scenario, prepared.spec, first, state, told.output);
   return 0;
 }
 

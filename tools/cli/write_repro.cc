@@ -5,7 +5,9 @@
 
 #include "sim/base/error.h"
 #include "sim/explore/campaign/lost_run.h"
+#include "sim/run/engine_version.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/prepared_run.h"
 #include "tools/cli/interrupt.h"
 #include "tools/cli/read_file.h"
 
@@ -40,7 +42,12 @@ std::string replayed(const Scenario& saved, const Registry& registry) {
     const bool same = interrupted() || (again && again->property == repro.property);
     return same ? "" : "the run has an end when it is made again";
   }
-  const std::string digest = run(make_run_spec(saved, registry), saved.seed).digest.hex();
+  if (repro.engine != kEngineVersion) {  // from the resume file or shard of an older engine
+    const RunResult result = prepare_run(saved, registry).run({.stop_at_violation = false});
+    const bool recurs = !repro.fingerprint || recurrence(repro, result) != nullptr;
+    return recurs ? "" : "engine " + repro.engine + " found it, and this one does not";
+  }
+  const std::string digest = prepare_run(saved, registry).run().digest.hex();
   return digest == repro.digest
              ? ""
              : "its digest is " + digest + " when it is made again, not " + repro.digest;

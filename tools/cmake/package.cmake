@@ -43,7 +43,7 @@ install(FILES tools/cli/program.h tools/cli/typed_command.h DESTINATION ${header
 set(config ${CMAKE_INSTALL_LIBDIR}/cmake/ordain)
 install(EXPORT ordain NAMESPACE ordain:: FILE ordain-targets.cmake DESTINATION ${config})
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/ordain-config-version.cmake
-  VERSION ${PROJECT_VERSION} COMPATIBILITY SameMinorVersion)
+  VERSION ${PROJECT_VERSION} COMPATIBILITY AnyNewerVersion)
 install(FILES tools/cmake/ordain-config.cmake ${PROJECT_BINARY_DIR}/ordain-config-version.cmake
   DESTINATION ${config})
 

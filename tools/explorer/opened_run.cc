@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/scenario/prepared_run.h"
+
 namespace ordain::explorer {
 namespace {
 
@@ -10,7 +12,7 @@ RunSpec bounded_spec(const Scenario& scenario, const Registry& registry) {
     throw InputError(scenario.source, Problem{"/nodes", "the explorer has no room for so many",
                                               "below 65535, clients included", ""});
   }
-  RunSpec spec = make_run_spec(scenario, registry);
+  RunSpec spec = prepare_run(scenario, registry).spec;
   spec.limits.events = std::min(spec.limits.events, kMostEvents);
   return spec;
 }

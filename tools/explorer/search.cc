@@ -1,6 +1,6 @@
 #include "sim/base/json_writer.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/scenario.h"
-#include "sim/scenario/swarm_ranges.h"
 #include "tools/explorer/catalogue.h"
 
 namespace ordain::explorer {
@@ -8,14 +8,12 @@ namespace ordain::explorer {
 void write_searched(const Question& question, const Registry& registry, std::string& text) {
   const Scenario scenario = load_scenario(question.text("scenario"), "scenario.json", registry,
                                           question.texts("settings"));
-  const RunSpec spec = make_run_spec(scenario, registry);
   const uint64_t runs = question.number("runs");
   uint64_t seed = question.number("from");
   uint64_t done = 0;
   std::optional<RunResult> found;
   while (done < runs && !found) {
-    const std::optional<Scenario> drawn = draw_ranges(scenario, registry, seed);
-    RunResult result = run(drawn ? make_run_spec(*drawn, registry) : spec, seed);
+    RunResult result = prepare_run(scenario, registry, seed).run();
     if (!result.violations.empty()) found = std::move(result);
     ++done;
     ++seed;

@@ -5,7 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/documents.h"
-#include "sim/scenario/swarm_ranges.h"
+#include "sim/scenario/prepared_run.h"
 #include "tools/explorer/answers.h"
 #include "tools/explorer/catalogue.h"
 #include "tools/explorer/exact_numbers.h"
@@ -88,11 +88,11 @@ uint32_t Session::step(const Question& question, std::string_view member) {
 void Session::open(const Question& question) {
   why_.reset();
   run_.reset();  // first: there may not be room for both
-  Scenario scenario =
+  const Scenario scenario =
       load_scenario(question.text("scenario"), kScenario, registry_, question.texts("settings"));
   const uint64_t seed = question.has("seed") ? question.number("seed") : scenario.seed;
-  std::optional<Scenario> drawn = draw_ranges(scenario, registry_, seed);
-  run_ = std::make_unique<OpenedRun>(std::move(drawn ? *drawn : scenario), seed, registry_);
+  run_ =
+      std::make_unique<OpenedRun>(prepare_run(scenario, registry_, seed).scenario, seed, registry_);
 }
 
 WhySearch& Session::why(const Question& question) {

@@ -25,9 +25,24 @@ Tape::~Tape() { ::close(file_); }
 void Tape::record(const TapedInput& input, const Catalogue& catalogue) {
   std::string frame;
   append_frame(frame, bytes_of(input, catalogue), kMostFileFrameBytes);
-  if (::write(file_, frame.data(), frame.size()) != static_cast<ssize_t>(frame.size()))
-    throw std::system_error(errno, std::generic_category(), "the tape");
+  const ssize_t written = ::write(file_, frame.data(), frame.size());
+  if (written != static_cast<ssize_t>(frame.size()))
+    throw std::system_error(written < 0 ? errno : ENOSPC, std::generic_category(), "the recording");
 }
+
+namespace {
+
+// Reads the fields of a TapedInput that precede its message, whose layout may have changed.
+Input input_without_message(std::string_view frame, const Catalogue& catalogue) {
+  ByteReader in(catalogue, frame);
+  uint64_t state = 0, seed = 0;
+  Input out;
+  const auto get = [&](auto&... fields) { (in.get(fields), ...); };
+  get(state, seed, out.kind, out.timer, out.channel, out.from, out.now, out.key);
+  return out;
+}
+
+}  // namespace
 
 uint64_t play_tape(const std::string& path, const RunSpec& spec, NodeId node,
                    const TapeViewer& viewer) {
@@ -43,14 +58,24 @@ uint64_t play_tape(const std::string& path, const RunSpec& spec, NodeId node,
   Framing found = Framing::whole;
   for (; (found = take_frame(rest, frame, kMostFileFrameBytes)) == Framing::whole; ++number) {
     const std::optional<TapedInput> taped = read_as<TapedInput>(frame, catalogue);
-    if (!taped) throw fail(number, "cannot be read: another version has recorded it");
+    if (!taped) {
+      if (!viewer.unreadable) throw fail(number, "cannot be read: another version has recorded it");
+      viewer.unreadable(number, input_without_message(frame, catalogue), *machine);
+      continue;
+    }
     if (taped->input.kind == InputKind::start) {
       machine.emplace(spec, node, taped->seed);
     } else if (taped->state != machine->state_hash()) {
-      throw fail(number, "found another state than it did for real");
+      if (!viewer.differs) throw fail(number, "found another state than it did for real");
+      viewer.differs(number);
     }
     if (viewer.before) viewer.before(number, taped->input, *machine);
-    machine->take(taped->input, taped->disk ? &*taped->disk : nullptr);
+    try {
+      machine->take(taped->input, taped->disk ? &*taped->disk : nullptr);
+    } catch (const std::exception&) {  // a changed protocol may reject what the old one was given
+      if (!viewer.differs) throw;
+      viewer.differs(number);
+    }
     if (viewer.after) viewer.after(number, taped->input, *machine);
   }
   if (found == Framing::broken) throw fail(number, "is damaged");

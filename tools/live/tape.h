@@ -45,6 +45,10 @@ class Tape {
 // the file is damaged.
 struct TapeViewer {
   std::function<void(uint64_t number, const Input&input, const Machine&machine)> before, after;
+  // For a tape of an older protocol. If they are set, they are called instead of the error, and the
+  // tape goes on. An unreadable input has no message, and the machine does not take it.
+  std::function<void(uint64_t number)> differs;
+  std::function<void(uint64_t number, const Input& input, const Machine& machine)> unreadable;
 };
 uint64_t play_tape(const std::string& path, const RunSpec& spec, NodeId node,
                    const TapeViewer& viewer);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <set>
+#include <sstream>
 
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
@@ -14,6 +15,7 @@
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/strategy/coverage.h"
 #include "sim/run/engine_version.h"
+#include "sim/scenario/repro.h"
 
 namespace ordain {
 namespace {
@@ -59,6 +61,22 @@ std::string identity_of(const std::vector<CampaignScenario>& scenarios,
   return out;
 }
 
+// The header of a resume file: the lines "ordain campaign FORMAT", strategy, first seed and engine,
+// then the scenarios. Formats 1 and 2 have the same layout.
+struct ResumeHeader {
+  explicit ResumeHeader(const std::string& text) {
+    std::istringstream in(text);
+    std::string mark, strategy, seed;
+    for (std::string* line : {&mark, &strategy, &seed, &engine}) std::getline(in, *line);
+    is_resume_file = mark.starts_with("ordain campaign ") && in.good();
+    if (is_resume_file) campaign = strategy + "\n" + seed + "\n" + text.substr(in.tellg());
+  }
+
+  bool is_resume_file = false;
+  std::string engine;
+  std::string campaign;  // what must be equal to resume it
+};
+
 // A state is news once in a campaign, whichever strategy's run came to it.
 void keep_new(std::vector<Covered>& coverage, const KnownStates& seen) {
   coverage.erase(std::remove_if(coverage.begin(), coverage.end(),
@@ -76,20 +94,8 @@ class Campaign {
     for (const CampaignScenario& each : scenarios) {
       tracks_.emplace_back(tracks_.size(), each, *entry);
     }
-    if (!options.resume.empty()) {
-      const auto again = [&](const std::string& record) {
-        WireReader fields(record);
-        const uint64_t scenario = fields.number();
-        count(tracks_.at(scenario), decode_summary(fields.text()), false);
-      };
-      resume_ = std::make_unique<RecordFile>("--resume", options.resume,
-                                             identity_of(scenarios, options), again);
-    }
-    if (!options.report.empty()) {
-      report_ = std::make_unique<RecordFile>(
-          "--report", options.report, shard_head(scenarios, options),
-          [&](const std::string& record) { know(decode_block(record)); });
-    }
+    if (!options.resume.empty()) open_resume_file(identity_of(scenarios, options));
+    if (!options.report.empty()) open_report(shard_head(scenarios, options));
   }
 
   CampaignOutcome run() {
@@ -123,6 +129,8 @@ class Campaign {
   RunOrder order(const Track& track, uint64_t index) const {
     return {track.scenario, registry_, *track.strategy, index, options_.first_seed + index};
   }
+  void open_resume_file(const std::string& head);
+  void open_report(const std::string& head);
   void batch(Track& track);
   bool is_elsewhere(const Track& track) const;
   void count(Track& track, RunSummary summary, bool record);
@@ -140,6 +148,40 @@ class Campaign {
   std::unique_ptr<RecordFile> resume_, report_;  // where asked for
   std::string trouble_;
 };
+
+// The runs of an older engine stay counted, and this engine adds to them.
+void Campaign::open_resume_file(const std::string& head) {
+  std::string engine;
+  const auto accepts = [&](const std::string& text) {
+    const ResumeHeader found(text);
+    if (!found.is_resume_file) return false;
+    engine = found.engine;
+    refuse_newer_engine(options_.resume, engine);
+    return found.campaign == ResumeHeader(head).campaign;
+  };
+  const auto take = [&](const std::string& record) {
+    WireReader fields(record);
+    const uint64_t scenario = fields.number();
+    RunSummary summary = decode_summary(fields.text(), engine);
+    refuse_newer_engine(options_.resume, summary.engine);
+    count(tracks_.at(scenario), std::move(summary), false);
+  };
+  resume_ = std::make_unique<RecordFile>("--resume", options_.resume, head, take, accepts);
+}
+
+void Campaign::open_report(const std::string& head) {
+  std::string engine;
+  const auto accepts = [&](const std::string& text) {
+    const std::optional<ShardHeader> found = read_shard_header(options_.report, text);
+    if (!found) return false;
+    engine = found->engine;
+    const ShardHeader own = read_shard_header(options_.report, head).value();
+    return found->campaign == own.campaign && found->shard.number == own.shard.number &&
+           found->shard.of == own.shard.of;
+  };
+  const auto take = [&](const std::string& record) { know(decode_block(record, engine)); };
+  report_ = std::make_unique<RecordFile>("--report", options_.report, head, take, accepts);
+}
 
 void Campaign::tell(uint64_t of_batch) const {
   if (!options_.progress) return;

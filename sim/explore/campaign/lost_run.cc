@@ -3,6 +3,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "sim/scenario/prepared_run.h"
+
 namespace ordain {
 
 bool is_lost(std::string_view property) {
@@ -60,7 +62,7 @@ std::optional<Violation> replay_lost(const Scenario& scenario, const Registry& r
   PoolTasks tasks;
   tasks.count = 1;
   tasks.work = [&](uint32_t) {
-    run(make_run_spec(scenario, registry), scenario.seed);
+    prepare_run(scenario, registry).run();
     return std::string();
   };
   tasks.stop = stop;

@@ -47,16 +47,17 @@ Records read_records(const std::string& path) {
 }
 
 RecordFile::RecordFile(const std::string& option, const std::string& path, const std::string& head,
-                       const std::function<void(const std::string& record)>& take)
+                       const std::function<void(const std::string& record)>& take,
+                       const std::function<bool(const std::string& found)>& accepts)
     : option_(option), path_(path) {
   std::error_code none;
   const bool empty =
       !std::filesystem::is_regular_file(path, none) || std::filesystem::file_size(path, none) == 0;
   const Records known = read_records(path);
-  if (!empty && known.head != head) {
+  if (!empty && !(accepts ? accepts(known.head) : known.head == head)) {
     throw InputError(option_, Problem{"", "\"" + path + "\" is not of this campaign",
-                                      "the same scenarios, settings, strategy, first seed and "
-                                      "engine, or a new file",
+                                      "the same scenarios, settings, strategy and first seed, or a "
+                                      "new file",
                                       ""});
   }
   for (const std::string& record : known.items) take(record);

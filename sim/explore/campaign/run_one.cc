@@ -3,9 +3,9 @@
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/strategy/guide.h"
 #include "sim/run/verify.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
 #include "sim/scenario/site_name.h"
-#include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
 namespace {
@@ -25,8 +25,9 @@ class GuidedRun {
   explicit GuidedRun(const RunOrder& order)
       : order_(order), start_{order.index, order.seed, &setting_} {
     order.strategy.begin(start_);
-    drawn_ = draw_ranges(order.scenario, order.registry, start_.seed);
-    spec_ = make_run_spec(scenario(), order.registry);
+    PreparedRun prepared = prepare_run(order.scenario, order.registry, start_.seed);
+    scenario_ = std::move(prepared.scenario);
+    spec_ = std::move(prepared.spec);
     setting_ = {spec_.group().servers, spec_.network};
     draw_network();
     if (!order.strategy.wants_coverage()) return;
@@ -39,7 +40,7 @@ class GuidedRun {
   GuidedRun(const GuidedRun&) = delete;
 
   uint64_t seed() const { return start_.seed; }
-  const Scenario& scenario() const { return drawn_ ? *drawn_ : order_.scenario; }
+  const Scenario& scenario() const { return scenario_; }
   const RunSpec& spec() const { return spec_; }
   const CoverageLog& log() const { return log_; }
 
@@ -74,7 +75,7 @@ class GuidedRun {
   const RunOrder& order_;
   RunSetting setting_;
   RunStart start_;
-  std::optional<Scenario> drawn_;
+  Scenario scenario_;
   RunSpec spec_;
   CoverageLog log_;
 };
@@ -104,7 +105,7 @@ RunSummary summary_of(const RunOrder& order, const GuidedRun& guided, const RunR
 
 // The same run without the strategy: same digest, or where the two come apart.
 void verify_run(const Scenario& scenario, const Registry& registry, RunSummary& summary) {
-  RunSpec spec = make_run_spec(scenario, registry);
+  RunSpec spec = prepare_run(scenario, registry).spec;
   if (!summary.answered.empty()) spec.overrides = merged(spec.overrides, summary.answered);
   if (run(spec, summary.seed()).digest == summary.digest) {
     summary.verified = true;
@@ -139,8 +140,8 @@ void note_answers(const RunOrder& order, const std::function<void(const Site&, u
 Value make_campaign_repro(const Scenario& original, const Registry& registry,
                           const RunSummary& summary, uint64_t fingerprint,
                           const WorkerLimits& limits) {
-  const std::optional<Scenario> drawn = draw_ranges(original, registry, summary.seed());
-  const Scenario& scenario = drawn ? *drawn : original;
+  const PreparedRun prepared = prepare_run(original, registry, summary.seed());
+  const Scenario& scenario = prepared.scenario;
   RunResult result;
   result.seed = summary.seed();
   result.digest = summary.digest;
@@ -151,11 +152,12 @@ Value make_campaign_repro(const Scenario& original, const Registry& registry,
   Overrides overrides = summary.answered;
   overrides.insert(scenario.overrides.begin(), scenario.overrides.end());
   if (!overrides.empty()) {
-    const SiteNames names(make_cast(make_run_spec(scenario, registry)));
+    const SiteNames names(make_cast(prepared.spec));
     tree.set("overrides", write_overrides(overrides, names));
   }
-  if (!is_lost(summary)) return tree;
   Value& repro = *tree.find("repro");
+  if (!summary.engine.empty()) repro.set("engine", Value::string(summary.engine));
+  if (!is_lost(summary)) return tree;
   repro.erase("digest");
   repro.set("limits", Value::object()
                           .with("time", Value::string(format_duration(limits.time)))

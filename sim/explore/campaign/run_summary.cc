@@ -1,6 +1,7 @@
 #include "sim/explore/campaign/run_summary.h"
 
 #include "sim/explore/campaign/wire.h"
+#include "sim/run/engine_version.h"
 
 namespace ordain {
 namespace {
@@ -87,10 +88,11 @@ std::string encode_summary(const RunSummary& summary) {
   out.list(summary.answered, [&](const auto& a) { write_answer(out, a.first, a.second); });
   out.number(summary.verified ? 1 : 0);
   out.text(summary.divergence);
+  out.text(summary.engine.empty() ? kEngineVersion : summary.engine);
   return out.take();
 }
 
-RunSummary decode_summary(std::string_view bytes) {
+RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) {
   WireReader in(bytes);
   RunSummary out;
   read_learned(in, out.learned);
@@ -111,6 +113,8 @@ RunSummary decode_summary(std::string_view bytes) {
   in.list([&] { read_answer(in, out.answered); });
   out.verified = in.number() != 0;
   out.divergence = in.text();
+  out.engine = in.at_end() ? std::string(file_engine) : in.text();
+  if (out.engine == kEngineVersion) out.engine.clear();
   return out;
 }
 

@@ -31,14 +31,16 @@ struct RunSummary {
   Overrides answered;      // of a failing run: what its strategy answered otherwise than drawn
   bool verified = false;   // it was run again and was the same
   std::string divergence;  // or what was not
+  std::string engine;      // the version that made the run; empty: this one
 
   uint64_t index() const { return learned.index; }
   uint64_t seed() const { return learned.seed; }
 };
 
 std::string encode_summary(const RunSummary& summary);
-// Throws std::out_of_range when the bytes are not such a summary.
-RunSummary decode_summary(std::string_view bytes);
+// Throws std::out_of_range when the bytes are not such a summary. Summaries before engine 0.4 do
+// not name their engine: they get `file_engine`, the one in the header of their file.
+RunSummary decode_summary(std::string_view bytes, std::string_view file_engine = "");
 
 void write_violation(WireWriter& out, const Violation& violation);
 Violation read_violation(WireReader& in);

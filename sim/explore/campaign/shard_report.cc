@@ -10,29 +10,15 @@
 #include "sim/explore/campaign/wire.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/repro.h"
 
 namespace ordain {
 namespace {
 
 constexpr const char* kMark = "ordain shard 1";
 
-struct Head {
-  std::string campaign;  // what all shards have in common
-  Shard shard;
-};
-
-Head read_head(const std::string& file, const std::string& text) {
-  Head out;
-  try {
-    WireReader in(text);
-    if (in.text() == kMark) {
-      out.shard.number = static_cast<uint32_t>(in.number());
-      out.shard.of = static_cast<uint32_t>(in.number());
-      out.campaign = in.text();
-      return out;
-    }
-  } catch (const std::out_of_range&) {
-  }
+ShardHeader read_head(const std::string& file, const std::string& text) {
+  if (std::optional<ShardHeader> header = read_shard_header(file, text)) return *header;
   throw InputError(file, Problem{"", "this is no shard's report", "a file of fuzz --report", ""});
 }
 
@@ -45,7 +31,7 @@ class Shards {
  public:
   void read(const std::string& file) {
     const Records records = read_records(file);
-    const Head head = read_head(file, records.head);
+    const ShardHeader head = read_head(file, records.head);
     if (campaign_.empty()) {
       campaign_ = head.campaign;
       of_ = head.shard.of;
@@ -55,7 +41,7 @@ class Shards {
     }
     int64_t wall_ms = 0;
     for (const std::string& record : records.items) {
-      BlockReport block = decode_block(record);
+      BlockReport block = decode_block(record, head.engine);
       wall_ms += block.wall_ms;
       blocks_[{block.scenario, block.block}] = std::move(block.outcome);
     }
@@ -88,10 +74,6 @@ void Shards::missing(const Shard& shard, const std::string& what) const {
 
 void Shards::read_campaign(MergedCampaign& out, const Registry& registry) const {
   WireReader in(campaign_);
-  if (const std::string engine = in.text(); engine != kEngineVersion) {
-    throw InputError("merge", Problem{"", "the shards were run by engine " + engine,
-                                      "this one, " + std::string(kEngineVersion), ""});
-  }
   out.options.strategy = in.text();
   out.options.runs = in.number();
   out.options.first_seed = in.number();
@@ -143,6 +125,28 @@ MergedCampaign Shards::merge(const Registry& registry) {
 
 }  // namespace
 
+std::optional<ShardHeader> read_shard_header(const std::string& file, const std::string& head) {
+  try {
+    WireReader in(head);
+    const std::string mark = in.text();
+    if (!mark.starts_with("ordain shard ")) return std::nullopt;
+    if (mark != kMark) {
+      throw InputError(file, Problem{"", "was saved by a newer version of Ordain (" + mark + ")",
+                                     kMark, "upgrade Ordain to open it"});
+    }
+    ShardHeader out;
+    out.shard.number = static_cast<uint32_t>(in.number());
+    out.shard.of = static_cast<uint32_t>(in.number());
+    const std::string campaign = in.text();
+    out.engine = WireReader(campaign).text();
+    out.campaign = campaign.substr(sizeof(uint64_t) + out.engine.size());
+    refuse_newer_engine(file, out.engine);
+    return out.shard.number < out.shard.of ? std::optional(out) : std::nullopt;
+  } catch (const std::out_of_range&) {
+    return std::nullopt;
+  }
+}
+
 std::string shard_head(const std::vector<CampaignScenario>& scenarios,
                        const CampaignOptions& options) {
   WireWriter campaign;
@@ -188,7 +192,7 @@ std::string encode_block(const BlockReport& block) {
   return out.take();
 }
 
-BlockReport decode_block(std::string_view bytes) {
+BlockReport decode_block(std::string_view bytes, std::string_view file_engine) {
   WireReader in(bytes);
   BlockReport out;
   out.scenario = in.number();
@@ -199,7 +203,7 @@ BlockReport decode_block(std::string_view bytes) {
   in.list([&] {
     DistinctFailure& failure = outcome.failures.emplace_back();
     failure.violation = read_violation(in);
-    failure.first = decode_summary(in.text());
+    failure.first = decode_summary(in.text(), file_engine);
     failure.count = in.number();
   });
   in.list([&] {

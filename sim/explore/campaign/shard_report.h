@@ -3,6 +3,7 @@
 // all of them what one machine would have come to.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,14 @@ namespace ordain {
 std::string shard_head(const std::vector<CampaignScenario>& scenarios,
                        const CampaignOptions& options);
 
+struct ShardHeader {
+  Shard shard;
+  std::string engine;    // that began the file
+  std::string campaign;  // what all shards have in common
+};
+// Nothing if `head` is not that of a shard's report. Throws InputError if a newer version wrote it.
+std::optional<ShardHeader> read_shard_header(const std::string& file, const std::string& head);
+
 struct BlockReport {
   uint64_t scenario = 0;
   uint64_t block = 0;
@@ -21,7 +30,7 @@ struct BlockReport {
   ScenarioOutcome outcome;
 };
 std::string encode_block(const BlockReport& block);
-BlockReport decode_block(std::string_view bytes);
+BlockReport decode_block(std::string_view bytes, std::string_view file_engine = "");
 
 struct MergedCampaign {
   std::vector<CampaignScenario> scenarios;

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "protocols/builtin.h"
+#include "sim/scenario/prepared_run.h"
 #include "tests/support/paths.h"
 
 namespace ordain {
@@ -23,7 +24,7 @@ struct Family {
 class Shipped : public testing::TestWithParam<Family> {};
 
 void expect_met(const Scenario& scenario, uint64_t seed) {
-  const RunResult result = run(make_run_spec(scenario, builtin_registry()), seed);
+  const RunResult result = prepare_run(scenario, builtin_registry(), seed).run();
   EXPECT_TRUE(scenario.expect.met(result.verdict, result.violations))
       << scenario.source << " seed " << seed << " ended with " << enum_name(result.verdict) << ' '
       << (result.violations.empty() ? result.undecided : result.violations[0].reason);
@@ -50,19 +51,14 @@ TEST_P(Shipped, MutantsHaveEachAScenarioThatNamesTheProperty) {
   }
 }
 
-// Each is caught; with the mutant taken out the property has nothing to say.
+// Each is caught, and its scenario passes once the mutant is taken out.
 TEST_P(Shipped, MutantsAreCaughtAndCorrectProtocolsPassTheirScenarios) {
   for (const std::string& protocol : GetParam().protocols) {
     for (const std::string& file : scenario_files("mutants/" + protocol)) {
-      Scenario scenario = load(file);
+      const Scenario scenario = load(file);
       expect_met(scenario, scenario.seed);
-      scenario.group().plan.mutants.clear();
-      const RunSpec spec = make_run_spec(scenario, builtin_registry());
-      for (uint64_t seed : {scenario.seed, uint64_t{1}, uint64_t{2}}) {
-        for (const Violation& violation : run(spec, seed).violations) {
-          EXPECT_NE(violation.property, scenario.expect.violates) << file << " seed " << seed;
-        }
-      }
+      const Scenario correct = load(file, {"/mutants=[]", R"(/expect={"verdict": "pass"})"});
+      for (uint64_t seed : {scenario.seed, uint64_t{1}, uint64_t{2}}) expect_met(correct, seed);
     }
   }
 }

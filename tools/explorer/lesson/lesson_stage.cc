@@ -4,6 +4,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/scenario/prepared_run.h"
 
 namespace ordain::explorer {
 namespace {
@@ -131,11 +132,11 @@ Grade LessonStage::grade_fix(const LessonPart& part,
                              const std::vector<std::string>& settings) const {
   const Scenario changed =
       stage(lesson_.runs[part.run], lesson_.source, files_[part.run], registry_, settings);
-  RunSpec spec = make_run_spec(changed, registry_);
-  spec.limits.events = std::min(spec.limits.events, kMostLessonEvents);
   Grade out;
   for (out.seed = 1; out.seed <= part.question->seeds; ++out.seed) {
-    const RunResult result = ordain::run(spec, out.seed);
+    PreparedRun prepared = prepare_run(changed, registry_, out.seed);
+    prepared.spec.limits.events = std::min(prepared.spec.limits.events, kMostLessonEvents);
+    const RunResult result = prepared.run();
     out.ending = ending_of(result);
     if (result.verdict != Verdict::pass) return out;
   }

@@ -4,12 +4,15 @@
 
 #include "sim/base/error.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/prepared_run.h"
 
 namespace ordain::explorer {
 
 StagedRun::StagedRun(Scenario scenario, std::string lesson, const Registry& registry)
     : registry_(registry), scenario_(std::move(scenario)), lesson_(std::move(lesson)) {
-  RunSpec spec = make_run_spec(scenario_, registry_);
+  PreparedRun prepared = prepare_run(scenario_, registry_);
+  scenario_ = std::move(prepared.scenario);
+  RunSpec& spec = prepared.spec;
   spec.limits.events = std::min(spec.limits.events, kMostLessonEvents);
   RunOptions options;
   options.record_trace = true;

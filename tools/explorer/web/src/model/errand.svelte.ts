@@ -8,7 +8,7 @@ export interface Done {
   state: 'running' | 'done' | 'stopped' | 'failed';
   progress?: string; // a line
   error?: string;
-  result?: {runs?: number; states?: number; verdict?: string}; // as --format json has it
+  result?: {runs?: number; states?: number; verdict?: string; undecided?: string}; // as --format json has it
   found?: {file: string; text: string}[]; // scenarios that fail
 }
 const kAgain = 400; // ms until it is asked how far it is

@@ -28,8 +28,9 @@
   function said(what: What, {error, result}: Done): string {
     if (error || !result) return error ?? 'Stopped.';
     const many = (result.runs ?? result.states ?? 0).toLocaleString('en');
+    if (result.undecided) return `Undecided: ${result.undecided}.`;
     return what === 'fuzz' ? `None of ${many} runs breaks anything.`
-      : what === 'explore' ? `Nothing breaks in ${many} states.` : 'It is as short as it can be.';
+      : what === 'explore' ? `Nothing breaks in ${many} states.` : 'The failure did not recur, so nothing was shrunk.';
   }
 </script>
 
