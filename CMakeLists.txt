@@ -9,9 +9,11 @@ option(ORDAIN_TESTS "build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(ORDAIN_BENCH "build the benchmarks" ${PROJECT_IS_TOP_LEVEL})
 option(ORDAIN_WHOLE "all protocols and verbs; OFF: ping and Raft, without `serve` and `live`, in half the time" ON)
 option(ORDAIN_FUZZ "build the fuzz targets with libFuzzer, instead of what replays their corpus" OFF)
+option(ORDAIN_POSIX_ONLY "use the POSIX fallbacks of sim/platform, even on Linux" OFF)
 set(ORDAIN_SANITIZE "" CACHE STRING "what -fsanitize= takes, such as address,undefined")
 
 include(tools/cmake/options.cmake)
+include(tools/cmake/dependencies.cmake)
 include(tools/cmake/layers.cmake)
 
 ordain_layer(sim_base sim/base)
@@ -24,7 +26,11 @@ ordain_layer(sim_world sim/world sim_fault sim_machine)
 ordain_layer(sim_check sim/check sim_core)
 ordain_layer(sim_run sim/run sim_world sim_check)
 ordain_layer(sim_scenario sim/scenario sim_run)
-ordain_layer(sim_explore sim/explore sim_scenario)
+ordain_layer(sim_platform sim/platform sim_base)
+ordain_layer(sim_explore sim/explore sim_scenario sim_platform)
+if(ORDAIN_POSIX_ONLY)
+  ordain_own_options(-DORDAIN_POSIX_ONLY sim_platform)
+endif()
 
 # Beside the layers below it, a protocol may stand on another one. All may use the shared
 # applications of protocols/kv; any further arrow is a line here: set(protocols_NAME_on OTHER...).
@@ -37,10 +43,13 @@ if(ORDAIN_WASM)  # the preset `wasm`: the core for a page, and no command line
   ordain_module(ordain_core tools/wasm tools_explorer protocols)
   return()
 endif()
-ordain_layer(tools_process tools/process sim_base)
+ordain_layer(tools_process tools/process sim_platform)
 ordain_layer(tools_explorer_server tools/explorer/server tools_explorer tools_process)
 ordain_layer(tools_live tools/live sim_scenario tools_process Threads::Threads)
 ordain_cold_layers(tools_explorer_server tools_live)
+if(CMAKE_BUILD_TYPE STREQUAL Release)  # it answers one question at a time, mostly in the page
+  ordain_cold_layers(tools_explorer)
+endif()
 if(ORDAIN_SANITIZE MATCHES undefined)  # Clang 14 cannot put its check of functions' types into coroutines
   target_compile_options(tools_live PRIVATE -fno-sanitize=function)
 endif()
@@ -53,6 +62,8 @@ include(tools/cmake/package.cmake)
 
 if(ORDAIN_TESTS)
   enable_testing()
+endif()
+if(ORDAIN_TESTS OR ORDAIN_BENCH)  # the benchmarks use the tests' support library
   add_subdirectory(tests)
 endif()
 if(ORDAIN_BENCH)

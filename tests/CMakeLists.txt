@@ -27,6 +27,10 @@ if(TARGET ordain)
   add_dependencies(tests_support ordain)
 endif()
 
+if(NOT ORDAIN_TESTS)
+  return()
+endif()
+
 # Where many files are compiled at once, the tests are, too: `out` are files that hold twenty tests each.
 # There each test's file has a namespace within its own, so that helpers called alike stay apart.
 function(ordain_together name out)
@@ -99,6 +103,12 @@ ordain_test(slow ${slow})
 add_executable(tests_jobs ${jobs})
 target_link_libraries(tests_jobs PRIVATE sim_explore protocols_raft_registration tests_outside)
 ordain_discover(jobs)
+# The platform layer's tests again, with its fallbacks.
+add_executable(tests_unit_platform_posix unit/platform/platform_test.cc ../sim/platform/platform.cc)
+target_compile_definitions(tests_unit_platform_posix PRIVATE ORDAIN_POSIX_ONLY)
+ordain_discover(unit_platform_posix)
+add_test(NAME setup.scripts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/setup/setup_test.py)
+set_tests_properties(setup.scripts PROPERTIES LABELS setup)
 add_subdirectory(fuzz)
 add_subdirectory(consumer)  # a project of its own, which .ci/run also builds against the package
 

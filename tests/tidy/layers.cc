@@ -43,9 +43,10 @@ const std::map<std::string, std::vector<std::string>>& arrows() {
       {"sim/check", {"sim/core"}},
       {"sim/run", {"sim/world", "sim/check"}},
       {"sim/scenario", {"sim/run"}},
-      {"sim/explore", {"sim/scenario"}},
+      {"sim/platform", {"sim/base"}},
+      {"sim/explore", {"sim/scenario", "sim/platform"}},
       {"protocols", {"sim/scenario"}},
-      {"tools/process", {"sim/base"}},
+      {"tools/process", {"sim/platform"}},
       {"tools/explorer", {"sim/explore", "tools/process"}},
       {"tools/live", {"sim/scenario", "tools/process"}},
       {"tools/cli", {"tools/explorer", "tools/live", "protocols"}},
@@ -86,7 +87,8 @@ std::optional<std::string> refused_library(const std::string& file, const std::s
   if (file.starts_with("tests/")) return std::nullopt;
   const bool standard = header.find_first_of("/.") == std::string::npos;
   // Processes and terminals are the system's; below, nobody knows of them.
-  const bool system = header.ends_with(".h") && starts_with_any(file, {"tools/", "sim/explore/"});
+  const bool system =
+      header.ends_with(".h") && starts_with_any(file, {"tools/", "sim/explore/", "sim/platform/"});
   for (const Library& library : libraries()) {
     if (!header.starts_with(library.prefix)) continue;
     if (starts_with_any(file, library.users)) return std::nullopt;

@@ -183,7 +183,7 @@ bool matches(const Ban& ban, const Token& token) {
 
 bool applies(Where where, const std::string& path) {
   if (path.starts_with("protocols/")) return true;
-  if (!path.starts_with("sim/")) return false;
+  if (!path.starts_with("sim/") || path.starts_with("sim/platform/")) return false;
   return where == Where::below_tools || !path.starts_with("sim/explore/");
 }
 

@@ -6,6 +6,7 @@
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
+#include "sim/platform/platform.h"
 #include "tools/cli/read_file.h"
 
 namespace ordain::cli {
@@ -20,7 +21,7 @@ constexpr std::string_view kPageHead = "</head>";
 
 std::string page_folder(const std::string& option) {
   std::error_code error;
-  const fs::path program = fs::read_symlink("/proc/self/exe", error).parent_path();
+  const fs::path program = fs::path(platform::own_executable()).parent_path();
   const char* told = std::getenv("ORDAIN_PAGE");
   // The last two are for programs of other projects, which lie anywhere.
   for (const char* place : {told == nullptr ? "../page/site" : told, "../share/ordain/page",

@@ -10,6 +10,7 @@
 #include "protocols/builtin.h"
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
+#include "sim/platform/platform.h"
 #include "sim/run/engine_version.h"
 #include "tools/cli/freed_memory.h"
 #include "tools/cli/help_format.h"
@@ -95,6 +96,7 @@ int run_verb(int argc, char** argv, std::string_view built_from) {
 
 int ordain::program(int argc, char** argv, Registration more, std::string_view built_from) {
   using namespace ordain::cli;
+  platform::remember_program_name(argv[0]);
   keep_freed_memory();
   if (more != nullptr) {
     register_also(more);

@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "protocols/builtin.h"
+#include "sim/platform/platform.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/cli/input_files.h"
 #include "tools/cli/read_file.h"
@@ -35,7 +36,7 @@ std::string with_lines(const std::string& setting) {
 std::string scenarios_folder() {
   std::error_code error;
   if (fs::exists(fs::path("scenarios") / kSchema, error)) return "scenarios";
-  fs::path at = fs::read_symlink("/proc/self/exe", error).parent_path();
+  fs::path at = fs::path(platform::own_executable()).parent_path();
   for (; !at.empty(); at = at.parent_path()) {
     for (const fs::path& folder : {at / "scenarios", at / "share/ordain/scenarios"}) {
       if (fs::exists(folder / kSchema, error)) return folder.string();

@@ -9,6 +9,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
+#include "sim/platform/platform.h"
 #include "tools/cli/fuzz_repros.h"
 #include "tools/cli/page_file.h"
 #include "tools/cli/scenario_files.h"
@@ -53,8 +54,8 @@ std::string machine_name() {
 }
 
 void ServeVerb::serve(const std::string& page, const std::string& scenarios) const {
-  explorer::Site site({page, scenarios, std::filesystem::read_symlink("/proc/self/exe"),
-                       machine_name(), knows_more_than_the_page(), ReproOptions().folder},
+  explorer::Site site({page, scenarios, platform::own_executable(), machine_name(),
+                       knows_more_than_the_page(), ReproOptions().folder},
                       builtin_registry());
   explorer::HttpServer server(
       address, port, [&](const explorer::Request& request) { return site.answer(request); });

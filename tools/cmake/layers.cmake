@@ -37,7 +37,7 @@ endfunction()
 function(ordain_layer name folder)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.cc)
   if(ORDAIN_WASM)  # a page has no processes
-    list(FILTER sources EXCLUDE REGEX "/explore/campaign/")
+    list(FILTER sources EXCLUDE REGEX "/sim/(explore/campaign|platform)/")
   endif()
   if(NOT folder MATCHES "/server$")  # a layer of its own: its library takes long to compile
     list(FILTER sources EXCLUDE REGEX "/server/")

@@ -40,7 +40,13 @@ if(ORDAIN_WASM)  # the other builds judge the code; this one alone has 32 bits t
   add_compile_options(-w -Wno-c++11-narrowing)
 else()
   add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor)
-  if(PROJECT_IS_TOP_LEVEL)  # who builds it within a project may have a newer compiler
+  # A newer compiler than CI's may have new warnings, which must not stop a user's build.
+  set(tested OFF)
+  if(PROJECT_IS_TOP_LEVEL AND "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 12|Clang 14)\\.")
+    set(tested ON)
+  endif()
+  option(ORDAIN_WERROR "warnings are errors; default: with the compilers that CI uses" ${tested})
+  if(ORDAIN_WERROR)
     add_compile_options(-Werror)
   endif()
 endif()
@@ -81,7 +87,3 @@ if(CCACHE)
     ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
     CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
 endif()
-
-set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL ON)  # for a project around this one, too
-find_package(Threads REQUIRED)
-find_package(Boost 1.81 REQUIRED)

@@ -1,7 +1,6 @@
 #include "tools/live/be_node.h"
 
 #include <signal.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -10,6 +9,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
+#include "sim/platform/platform.h"
 #include "sim/scenario/payloads.h"
 #include "tools/live/node.h"
 #include "tools/live/process.h"
@@ -35,7 +35,7 @@ std::optional<Begin> read_begin() {
 }  // namespace
 
 int be_node(const Scenario& scenario, const Registry& registry) {
-  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  platform::exit_with_parent();
   const std::optional<Begin> begin = read_begin();
   if (!begin) {
     throw InputError("--as", Problem{"", "a node is started by `ordain live SCENARIO`", "", ""});

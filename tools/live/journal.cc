@@ -11,6 +11,7 @@
 #include <system_error>
 
 #include "sim/base/rng.h"
+#include "sim/platform/platform.h"
 #include "tools/live/frame.h"
 #include "tools/live/messages.h"
 
@@ -128,7 +129,7 @@ void Journal::begin(const Durable& contents) {
   }
   append(bytes);
   sync();
-  check(::fdatasync(file_) == 0, next);  // the head, too
+  check(platform::sync_data(file_), next);  // the head, too
   fs::rename(next, path_);
   const int folder = ::open(fs::path(path_).parent_path().c_str(), O_RDONLY | O_CLOEXEC);
   check(folder >= 0, path_);
@@ -157,7 +158,7 @@ void Journal::append(std::string_view bytes) {
 }
 
 void Journal::sync() {
-  check(::fdatasync(file_) == 0, path_);
+  check(platform::sync_data(file_), path_);
   acknowledge();
 }
 

@@ -14,6 +14,7 @@
 #include <cstring>
 #include <system_error>
 
+#include "sim/platform/platform.h"
 #include "tools/live/frame.h"
 #include "tools/live/step.h"
 #include "tools/live/turn.h"
@@ -44,14 +45,15 @@ std::string error_of(int status) {
 
 std::shared_ptr<Process> Process::start(asio::io_context& io, const Catalogue& catalogue,
                                         std::vector<std::string> words, Hears hears) {
-  int ends[2];
-  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
-    throw std::system_error(errno, std::generic_category(), "no socket");
+  const std::array<int, 2> ends = platform::make_socket_pair();
   std::shared_ptr<Process> out(new Process(io, catalogue, std::move(hears)));
   out->socket_.assign(asio::local::stream_protocol(), ends[0]);
   try {
-    out->id_ =
-        spawn({"/proc/self/exe", std::move(words), "", {}, {{1, 2, ""}, {kOrders, ends[1], ""}}});
+    out->id_ = spawn({platform::own_executable_to_run(),
+                      std::move(words),
+                      "",
+                      {},
+                      {{1, 2, ""}, {kOrders, ends[1], ""}}});
   } catch (...) {
     ::close(ends[1]);
     throw;

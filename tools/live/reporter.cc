@@ -6,6 +6,7 @@
 
 #include <cerrno>
 
+#include "sim/platform/platform.h"
 #include "tools/live/frame.h"
 
 namespace ordain::live {
@@ -14,7 +15,7 @@ void Reporter::tell(const News& report) { append_frame(waiting_, bytes_of(report
 
 void Reporter::flush() {
   for (std::string_view rest = waiting_; !rest.empty();) {
-    const ssize_t sent = ::send(socket_, rest.data(), rest.size(), MSG_NOSIGNAL);
+    const ssize_t sent = platform::send_quietly(socket_, rest);
     if (sent > 0) {
       rest.remove_prefix(static_cast<size_t>(sent));
     } else if (errno == EAGAIN) {

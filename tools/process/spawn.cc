@@ -6,6 +6,8 @@
 
 #include <system_error>
 
+extern char** environ;  // POSIX: no header need declare it
+
 namespace ordain {
 namespace {
 

@@ -1,8 +1,8 @@
 #include "sim/explore/campaign/lost_run.h"
 
-#include <sys/mman.h>
 #include <unistd.h>
 
+#include "sim/platform/platform.h"
 #include "sim/scenario/prepared_run.h"
 
 namespace ordain {
@@ -34,7 +34,7 @@ RunSummary lost_run(uint64_t index, uint64_t seed, const WorkResult& result) {
 }
 
 Overrides answers_of_lost(const RunOrder& order, WorkerLimits limits) {
-  const int notes = memfd_create("answers", MFD_CLOEXEC);
+  const int notes = platform::make_anonymous_file();
   PoolTasks tasks;
   tasks.count = 1;
   tasks.work = [&](uint32_t) {

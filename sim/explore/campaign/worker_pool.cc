@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/time.h>
 #include <sys/wait.h>
@@ -20,6 +19,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_watch.h"
+#include "sim/platform/platform.h"
 
 namespace ordain {
 namespace {
@@ -119,11 +119,10 @@ class Pool {
 };
 
 void Pool::start(Worker& worker, uint32_t slot, uint32_t retry) {
-  int pipe[2];
-  if (::pipe2(pipe, O_CLOEXEC) != 0) throw std::runtime_error("no pipe for a worker");
+  const std::array<int, 2> pipe = platform::make_pipe();
   worker = {};
   worker.slot = slot;
-  worker.complaints = memfd_create("complaints", MFD_CLOEXEC);
+  worker.complaints = platform::make_anonymous_file();
   shared_->at[slot] = retry;
   worker.pid = fork();
   if (worker.pid < 0) throw std::runtime_error("no process for a worker");
@@ -141,11 +140,11 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
   std::signal(SIGTERM, SIG_IGN);
   std::signal(SIGPIPE, SIG_IGN);
   std::signal(SIGPROF, SIG_DFL);
-  prctl(PR_SET_PDEATHSIG, SIGKILL);  // nobody else would end one that sleeps
+  platform::exit_with_parent();  // nobody else would end one that sleeps
   const rlimit no_core{0, 0};
   setrlimit(RLIMIT_CORE, &no_core);
   std::set_new_handler([] { _exit(kOutOfMemory); });
-  if (worker.complaints >= 0) dup2(worker.complaints, STDERR_FILENO);
+  dup2(worker.complaints, STDERR_FILENO);
   for (;;) {
     uint32_t number = shared_->at[worker.slot];
     if (number == kNone) number = shared_->next.fetch_add(1);

@@ -12,6 +12,7 @@
 #include <system_error>
 
 #include "sim/base/json_writer.h"
+#include "sim/platform/platform.h"
 #include "tools/process/spawn.h"
 
 namespace ordain::explorer {
@@ -56,9 +57,7 @@ std::string quoted(const std::string& text) {
 Job::Job(const Errand& errand) {
   fs::create_directory(folder_.path() / kFound);
   std::ofstream(folder_.path() / kScenario) << errand.scenario;
-  int ends[2];
-  if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
-    throw std::system_error(errno, std::generic_category(), "no socket");
+  const std::array<int, 2> ends = platform::make_socket_pair();
   input_ = ends[0];
   try {
     process_ = start(errand, folder_.path(), ends[1]);
@@ -89,8 +88,7 @@ void Job::stop() {
 }
 
 void Job::say(const std::string& line) {
-  const std::string whole = line + "\n";
-  send(input_, whole.data(), whole.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
+  platform::send_quietly(input_, line + "\n", MSG_DONTWAIT);
 }
 
 std::string Job::told(uint64_t from) const {

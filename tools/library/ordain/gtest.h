@@ -23,6 +23,7 @@
 #include <filesystem>
 #include <string>
 
+#include "sim/platform/platform.h"
 #include "tools/cli/program.h"
 #include "tools/cli/typed_command.h"
 
@@ -31,13 +32,14 @@ namespace ordain {
 // The tests, or the verb that is named first. Returns what `main` does.
 inline int test_program(int argc, char** argv, Registration more = nullptr) {
   if (argc > 1 && argv[1][0] != '-') return program(argc, argv, more);
+  platform::remember_program_name(argv[0]);
   testing::InitGoogleTest(&argc, argv);
   return RUN_ALL_TESTS();
 }
 
 // Any verb with its arguments, as a shell reads them: true where its exit status is 0.
 inline testing::AssertionResult run_verb(const std::string& words) {
-  const std::string program = std::filesystem::read_symlink("/proc/self/exe").string();
+  const std::string program = platform::own_executable();
   const std::string command = cli::shell_word(program) + " " + words;
   std::fflush(nullptr);
   std::FILE* told = popen((command + " 2>&1").c_str(), "r");

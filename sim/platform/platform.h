@@ -1,0 +1,43 @@
+// The operating system calls that differ between Linux and other POSIX systems. Each has a POSIX
+// fallback, which the CMake option ORDAIN_POSIX_ONLY selects on Linux, too.
+#pragma once
+
+#include <sys/types.h>
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace ordain::platform {
+
+// These return descriptors that are closed on exec, and throw std::system_error.
+std::array<int, 2> make_pipe();
+std::array<int, 2> make_socket_pair();
+int make_anonymous_file();
+
+// Sends without raising SIGPIPE; returns what send(2) does. `socket` is of make_socket_pair().
+ssize_t send_quietly(int socket, std::string_view bytes, int flags = 0);
+
+// Makes a file's data durable; returns false and sets errno if it cannot.
+bool sync_data(int file);
+
+// Ends this process soon after its parent has ended. The fallback uses SIGALRM.
+void exit_with_parent();
+
+// The fallback of own_executable() needs argv[0], before the working folder changes.
+void remember_program_name(const char* argv0);
+// The absolute path of this program; empty if it is not known.
+std::string own_executable();
+// A path that starts this program again; on Linux also after its file has been replaced.
+std::string own_executable_to_run();
+
+struct ProcessUsage {
+  uint64_t resident_bytes = 0;
+  bool asleep = false;  // blocked: neither runnable nor stopped by a signal or a debugger
+};
+// Nothing if it is not known. The fallback asks ps(1), at most twice a second for each process.
+std::optional<ProcessUsage> process_usage(pid_t process);
+
+}  // namespace ordain::platform

@@ -1,0 +1,109 @@
+#!/usr/bin/env python3
+"""The set-up scripts, against a fake apt and fake cgroup files."""
+import os
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+SETUP = Path(__file__).resolve().parents[2] / "tools/setup"
+# Every probe fails, and the fakes log what they are asked to change.
+NEED = r"""
+set -euo pipefail
+root=$PWD; say() { echo "$*" >&2; }
+. "$0"
+available() { false; }
+as_root() { echo "$*" >>log; }
+dpkg() { echo "dpkg $*" >>"$root/log"; }
+apt-cache() {
+  if [ "$1" = pkgnames ]; then sed -n 's/^\(libboost1[^ ]*\) .*/\1/p' packages
+  else awk -v name="$2" '$1 == name {print "  Candidate: " $2}' packages; fi
+}
+apt-get() {
+  if [ "$1" = download ]; then touch "$3_1.deb"
+  elif [[ $* == *"$CONFLICTS"* ]]; then echo 'Remv libcgal-dev [5.5]'; fi
+}
+need "$@"
+"""
+DEBIAN_12 = {"libboost-dev": "1.74.0.3", "libboost1.74-dev": "1.74.0", "libboost1.81-dev": "1.81.0",
+             "cmake": "3.25.1-1", "clang": "1:14.0-55", "libc++-14-dev-wasm32": "1:14.0.6"}
+DEBIAN_13 = {"libboost-dev": "1.83.0.2", "libboost1.83-dev": "1.83.0", "libboost1.88-dev": "1.88.0",
+             "libc++-dev-wasm32": "1:19.0-63"}
+UBUNTU_22 = {"libboost-dev": "1.74.0.3", "libboost1.74-dev": "1.74.0", "cmake": "3.22.1"}
+
+
+class Packages(unittest.TestCase):
+    def need(self, names, packages, conflicts="nothing", **environment):
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "packages").write_text("".join(f"{k} {v}\n" for k, v in packages.items()))
+            Path(folder, "log").touch()
+            done = subprocess.run(
+                ["bash", "-c", NEED, SETUP / "packages.sh", *names], cwd=folder, text=True,
+                env={"PATH": os.environ["PATH"], "CONFLICTS": conflicts, **environment},
+                capture_output=True, check=False)
+            return done.returncode, done.stderr, Path(folder, "log").read_text()
+
+    def test_takes_the_names_that_the_system_has(self):
+        for system, expected in ((DEBIAN_12, "libboost1.81-dev libc++-14-dev-wasm32"),
+                                 (DEBIAN_13, "libboost1.83-dev libc++-dev-wasm32")):
+            status, _, log = self.need(["boost", "libc++-dev-wasm32"], system)
+            self.assertEqual(status, 0)
+            self.assertIn(f"--no-remove --no-install-recommends {expected}\n", log)
+
+    def test_unpacks_a_boost_that_conflicts(self):
+        status, _, log = self.need(["cmake", "boost"], DEBIAN_12, conflicts="libboost")
+        self.assertEqual(status, 0)
+        self.assertIn("dpkg -x libboost1.81-dev", log)
+        self.assertTrue(log.endswith("--no-install-recommends cmake\n"), log)
+
+    def test_stops_at_any_other_conflict(self):
+        status, message, log = self.need(["cmake"], DEBIAN_12, conflicts="cmake")
+        self.assertEqual(status, 2)
+        self.assertIn("would remove: libcgal-dev", message)
+        self.assertNotIn("install", log)
+
+    def test_points_to_conda_where_packages_are_too_old(self):
+        for name in ("cmake", "boost"):
+            status, message, log = self.need([name], UBUNTU_22)
+            self.assertEqual(status, 2)
+            self.assertIn("conda", message)
+            self.assertNotIn("install", log)
+
+    def test_installs_nothing_if_told_so(self):
+        status, message, log = self.need(["cmake"], DEBIAN_12, ORDAIN_NO_INSTALL="1")
+        self.assertEqual((status, log), (2, ""))
+        self.assertIn("cmake", message)
+
+
+class Jobs(unittest.TestCase):
+    def jobs(self, files, **environment):
+        with tempfile.TemporaryDirectory() as folder:
+            for name, text in {"bin/nproc": "#!/bin/sh\necho 16", **files}.items():
+                Path(folder, name).parent.mkdir(parents=True, exist_ok=True)
+                Path(folder, name).write_text(text + "\n")
+            Path(folder, "bin/nproc").chmod(0o755)
+            environment["PATH"] = f"{folder}/bin:{os.environ['PATH']}"
+            return int(subprocess.check_output([SETUP / "jobs", folder], env=environment))
+
+    def test_takes_the_least_of_cores_quota_and_memory(self):
+        two = {"proc/self/cgroup": "0::/a/b", "sys/fs/cgroup/a/b/cpu.max": "max 100000",
+               "sys/fs/cgroup/a/b/memory.max": "max"}
+        one = {"proc/self/cgroup": "4:memory:/\n3:cpu,cpuacct:/",
+               "sys/fs/cgroup/memory/memory.limit_in_bytes": "9223372036854771712",
+               "sys/fs/cgroup/cpu,cpuacct/cpu.cfs_quota_us": "-1",
+               "sys/fs/cgroup/cpu,cpuacct/cpu.cfs_period_us": "100000"}
+        for files, expected in (
+                ({}, 16), (two, 16), (one, 16),
+                ({"proc/meminfo": "MemAvailable:    8000000 kB"}, 6),
+                ({"proc/meminfo": "MemAvailable:     500000 kB"}, 1),
+                (two | {"sys/fs/cgroup/a/cpu.max": "450000 100000"}, 5),
+                (two | {"sys/fs/cgroup/memory.max": "4294967296"}, 3),
+                (one | {"sys/fs/cgroup/cpu,cpuacct/cpu.cfs_quota_us": "200000"}, 2)):
+            self.assertEqual(self.jobs(files), expected, files)
+
+    def test_honours_the_cmake_variable(self):
+        self.assertEqual(self.jobs({}, CMAKE_BUILD_PARALLEL_LEVEL="40"), 40)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,28 @@
+# Finds the libraries in any prefix, and passes their headers to every target of this project.
+set(ordain_unpacked ${PROJECT_SOURCE_DIR}/build/deps/usr)  # by ./dev, where installing would conflict
+set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL ON)  # for a project around this one, too
+find_package(Threads REQUIRED)
+
+if(EXISTS ${ordain_unpacked}/include/boost)
+  set(Boost_INCLUDE_DIR ${ordain_unpacked}/include CACHE PATH "" FORCE)
+  set(Boost_NO_BOOST_CMAKE ON)
+endif()
+if(POLICY CMP0167)  # CMake's own module also finds a Boost that is only headers
+  cmake_policy(SET CMP0167 OLD)
+endif()
+find_package(Boost 1.81 REQUIRED)
+if(ORDAIN_WASM)  # its compiler searches the system's headers after WASI's, and must not before
+  if(EXISTS ${ordain_unpacked}/include)
+    include_directories(SYSTEM ${ordain_unpacked}/include)
+  endif()
+  return()
+endif()
+
+list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_LIST_DIR})
+find_package(nlohmann_json 3.10 REQUIRED)
+find_package(CLI11 2.1 REQUIRED)
+find_package(xxHash REQUIRED)
+# All targets share precompiled headers, so all get the same search path.
+foreach(library Boost::headers nlohmann_json::nlohmann_json CLI11::CLI11 xxHash::headers)
+  include_directories(SYSTEM $<TARGET_PROPERTY:${library},INTERFACE_INCLUDE_DIRECTORIES>)
+endforeach()
