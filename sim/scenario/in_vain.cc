@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/scenario/independent_groups.h"
 #include "sim/scenario/reading.h"
 #include "sim/scenario/site_name.h"
 
@@ -121,8 +122,10 @@ uint64_t Heeded::sent(NodeId from, NodeId to) const {
 
 std::vector<Problem> in_vain(const Scenario& scenario) {
   const Value* faults = scenario.tree.find("faults");
-  if (faults == nullptr || scenario.repro() != nullptr) return {};
+  if (scenario.repro() != nullptr) return {};
   Reading reading;
+  warn_of_independent_groups(scenario, reading);
+  if (faults == nullptr) return reading.problems();
   const At list{*faults, nullptr, "/faults"};
   for (size_t i = 0; i < scenario.faults.size() && i < faults->items.size(); ++i) {
     if (!too_late(scenario.faults[i], scenario)) continue;
