@@ -32,6 +32,7 @@ struct Config : Planted<Mutant> {
   uint32_t bound = 125;           // of bounded: a server's load at most, in percent of the mean
   uint32_t most = 200;            // what is demanded of the others
   bool details = false;           // whether each token and each key is told
+  uint32_t replicas = 1;          // hosts of each key on the ring
 
   // Filled in by the registration.
   uint32_t servers = 0;

@@ -51,4 +51,14 @@ struct KeyPlaced {
   BOOST_DESCRIBE_CLASS(KeyPlaced, (), (key, position, from, to), (), ())
 };
 
+// With more than one replica: a host of the key on the ring, `place` from 1 to `of`. Keys between
+// the same two tokens have the same hosts, so only the first of them is reported.
+struct ReplicaPlaced {
+  uint64_t key = 0;
+  NodeId host;
+  uint64_t place = 0;
+  uint64_t of = 0;
+  BOOST_DESCRIBE_CLASS(ReplicaPlaced, (), (key, host, place, of), (), ())
+};
+
 }  // namespace ordain::placement

@@ -27,6 +27,10 @@ std::string_view needs_small_weight(const Config& config, const MutantSetting& s
   if (small != 1) return "one server's weight must be less than a token: set \"weights\"";
   return needs_ring(config, setting);
 }
+std::string_view needs_replicas(const Config& config, const MutantSetting&) {
+  return config.replicas < 2 || config.tokens < 2 ? "set \"replicas\" and \"tokens\" to 2 or more"
+                                                  : "";
+}
 
 }  // namespace
 
@@ -44,6 +48,10 @@ const std::vector<MutantInfo>& mutants() {
        "coreos/torus issue 246", "a server with a weight below one token", &needs_small_weight},
       {Mutant::one_vnode, "ring.one_vnode", "each server has one token", "balanced",
        "Karger et al., 1997; DeCandia et al., 2007, 4.2", "more than a few servers", &needs_ring},
+      {Mutant::same_host_twice, "ring.same_host_twice",
+       "a key's replicas go to the next tokens even if they belong to the same server",
+       "distinct_hosts", "DeCandia et al., 2007, 4.3",
+       "several replicas, and several tokens for each server", &needs_replicas},
   };
   return table;
 }

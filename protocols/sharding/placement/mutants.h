@@ -10,7 +10,8 @@
 
 namespace ordain::placement {
 
-BOOST_DEFINE_FIXED_ENUM_CLASS(Mutant, uint8_t, mod_n, index_in_hash, small_weight_zero, one_vnode)
+BOOST_DEFINE_FIXED_ENUM_CLASS(Mutant, uint8_t, mod_n, index_in_hash, small_weight_zero, one_vnode,
+                              same_host_twice)
 
 struct Config;
 using MutantInfo = ordain::MutantInfo<Mutant, Config>;

@@ -1,6 +1,8 @@
 // What the methods of placement promise (Karger et al., 1997: balance and monotonicity).
 #pragma once
 
+#include <set>
+
 #include "protocols/sharding/placement/facts.h"
 #include "sim/check/hears.h"
 
@@ -31,6 +33,24 @@ struct EverybodyOwns : Hears<EverybodyOwns, Joined> {
   static constexpr PropertyText kText{"everybody_owns",
                                       "each server on the ring has a token at least"};
   void on(const Joined& joined, const FactEvent& at, Report& report);
+};
+
+struct DistinctHosts : Hears<DistinctHosts, Joined, Left, ReplicaPlaced> {
+  static constexpr PropertyText kText{
+      "distinct_hosts",
+      "each key has `replicas` distinct hosts on the ring, or all members if there are fewer"};
+  explicit DistinctHosts(const Config& config) : replicas(config.replicas) {}
+  void on(const Joined& joined, const FactEvent&, Report&) { members.insert(joined.node); }
+  void on(const Left& left, const FactEvent&, Report&) { members.erase(left.node); }
+  void on(const ReplicaPlaced& placed, const FactEvent& at, Report& report);
+  void on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, Report&) override {
+    if (node == NodeId(0) && what == Lifecycle::restarted) members.clear();  // n1 starts over
+  }
+
+  uint32_t replicas;
+  std::set<NodeId> members;
+  std::set<NodeId> hosts;  // of the key that is being reported
+  BOOST_DESCRIBE_CLASS(DistinctHosts, (), (replicas, members, hosts), (), ())
 };
 
 }  // namespace ordain::placement

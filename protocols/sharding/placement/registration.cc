@@ -29,6 +29,10 @@ std::shared_ptr<const AnyTable> config_table() {
       .field("tokens", &Config::tokens, "of each server on the ring")
       .at_least(1)
       .at_most(1000)
+      .field("replicas", &Config::replicas,
+             "hosts of each key on the ring; above 1, they are reported and checked")
+      .at_least(1)
+      .at_most(16)
       .field("weights", &Config::weights,
              "how many of them n1, n2, ... have, in percent; those not named have all")
       .at_least(1)
@@ -72,10 +76,10 @@ void register_protocol(Registry& registry) {
       "leave.";
   out.paper = "Karger et al., Consistent Hashing and Random Trees, 1997";
   out.config = config_table();
-  add_properties(property_rows<Config, MinimalDisruption, Balanced, EverybodyOwns>(), config_of,
-                 out.properties);
+  add_properties(property_rows<Config, MinimalDisruption, Balanced, EverybodyOwns, DistinctHosts>(),
+                 config_of, out.properties);
   out.mutants = mutant_entries(mutants(), "placement");
-  out.facts = fact_types<Joined, Left, Requested, Placed, TokenPlaced, KeyPlaced>();
+  out.facts = fact_types<Joined, Left, Requested, Placed, TokenPlaced, KeyPlaced, ReplicaPlaced>();
   out.min_servers = kFewest;
   out.build = build;
   out.check_config = check_config;

@@ -43,6 +43,11 @@ class Ring {
     return {nodes_[at], static_cast<uint32_t>(at - first_in_[position >> shift_] + 1)};
   }
 
+  // Returns the node of the token that comes `skipped` tokens after the position's successor.
+  uint32_t node_after(uint64_t position, size_t skipped) const {
+    return nodes_[(successor(position) + skipped) % size()];
+  }
+
   // The first so many different nodes that a walk clockwise from here meets; fewer where there are
   // fewer.
   std::vector<uint32_t> walk(uint64_t position, size_t count) const;

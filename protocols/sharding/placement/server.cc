@@ -1,6 +1,7 @@
 #include "protocols/sharding/placement/server.h"
 
 #include <algorithm>
+#include <set>
 
 #include "protocols/sharding/placement/facts.h"
 
@@ -88,6 +89,7 @@ void Server::compare(const std::vector<NodeId>& before, Ctx& ctx) const {
     ctx.fact(out);
   }
   if (config.details) tell_keys(before, ctx);
+  if (config.replicas > 1) report_replicas(ctx);
 }
 
 void Server::tell_keys(const std::vector<NodeId>& before, Ctx& ctx) const {
@@ -99,6 +101,23 @@ void Server::tell_keys(const std::vector<NodeId>& before, Ctx& ctx) const {
   for (uint64_t key = 0; key < keys.size(); ++key) {
     const NodeId from = before.empty() ? kNoNode : NodeId(then.find(keys[key]).node);
     ctx.fact(KeyPlaced{key, sharding::angle(keys[key]), from, NodeId(now.find(keys[key]).node)});
+  }
+}
+
+void Server::report_replicas(Ctx& ctx) const {
+  Config config = ctx.config();
+  config.popularity = Popularity::even;
+  const std::vector<uint64_t> keys = requests(config);
+  const Ring ring = ring_of(members, config, salt);
+  std::set<size_t> reported;  // tokens
+  for (uint64_t key = 0; key < keys.size(); ++key) {
+    if (!reported.insert(ring.successor(keys[key])).second) continue;
+    const std::vector<uint32_t> hosts = ring.walk(keys[key], config.replicas);
+    for (size_t i = 0; i < hosts.size(); ++i) {
+      const uint32_t host =
+          config.broken(Mutant::same_host_twice) ? ring.node_after(keys[key], i) : hosts[i];
+      ctx.fact(ReplicaPlaced{key, NodeId(host), i + 1, hosts.size()});
+    }
   }
 }
 

@@ -37,6 +37,7 @@ struct Server {
   void tell_change(const sharding::RingChange& change, Ctx& ctx) const;
   void compare(const std::vector<NodeId>& before, Ctx& ctx) const;
   void tell_keys(const std::vector<NodeId>& before, Ctx& ctx) const;
+  void report_replicas(Ctx& ctx) const;
 };
 
 }  // namespace ordain::placement

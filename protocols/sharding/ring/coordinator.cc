@@ -27,7 +27,12 @@ bool Server::has_room(Ctx& ctx) const {
 // that are no owners stand in for those that are not healthy, each for one (4.6).
 std::vector<Server::Target> Server::targets(uint64_t key, Ctx& ctx) const {
   const Config& config = ctx.config();
-  const std::vector<NodeId> list = topology.preference_list(placement::position_of(key));
+  const uint64_t position = placement::position_of(key);
+  std::vector<NodeId> list = topology.preference_list(position);
+  if (config.broken(Mutant::same_host_twice)) {
+    for (size_t i = 0; i < list.size(); ++i)
+      list[i] = NodeId(topology.ring().node_after(position, i));
+  }
   std::vector<Target> out;
   out.reserve(config.n);
   std::vector<NodeId> away;  // owners that are not healthy
@@ -61,8 +66,12 @@ void Server::handle(const Put& put, NodeId client, Ctx& ctx) {
   const std::vector<Target> replicas = targets(put.key, ctx);
   const Payload siblings = Payload::make(Siblings{{{put.value, clock_of(put, ctx)}}});
   begin(put.operation, put.key, client, replicas.size(), ctx);
-  for (const Target& replica : replicas)
+  NodeBits hosts;
+  for (const Target& replica : replicas) {
+    hosts.add(replica.node);
     ctx.send(replica.node, Write{put.operation, ring.number, put.key, siblings, replica.hint});
+  }
+  ctx.fact(HostsChosen{put.key, hosts, peers.suspected});
 }
 
 // The new version's: what its client had seen, and one write more.

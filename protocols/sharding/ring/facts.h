@@ -42,6 +42,14 @@ struct Trusted {
   BOOST_DESCRIBE_CLASS(Trusted, (), (node), (), ())
 };
 
+// A coordinator sends a write to these servers, while it suspects those.
+struct HostsChosen {
+  uint64_t key = 0;
+  NodeBits hosts;
+  NodeBits suspected;
+  BOOST_DESCRIBE_CLASS(HostsChosen, (), (key, hosts, suspected), (), ())
+};
+
 // --- what is kept
 // One of the versions that a server now keeps of a key, `place` from 1 to `of`. With the first one
 // it has forgotten what it kept before.

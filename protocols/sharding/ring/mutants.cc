@@ -26,6 +26,11 @@ std::string_view needs_room(const Config& config, const MutantSetting& setting) 
   return needs_clients_of_two(config, setting);
 }
 
+std::string_view needs_virtual_nodes(const Config& config, const MutantSetting& setting) {
+  if (config.n < 2 || config.tokens < 2) return "set \"n\" and \"tokens\" to 2 or more";
+  return needs_clients_of_two(config, setting);
+}
+
 }  // namespace
 
 const std::vector<MutantInfo>& mutants() {
@@ -67,6 +72,10 @@ const std::vector<MutantInfo>& mutants() {
       {Mutant::no_shedding, "dy.no_shedding", "a coordinator takes on more than it has memory for",
        "available", "Beyer et al., Site Reliability Engineering, 2016, chapter 22",
        "room, max_outage, and a fault that crashes who is `full`", &needs_room},
+      {Mutant::same_host_twice, "dy.same_host_twice",
+       "a preference list takes the next tokens even if they belong to the same server",
+       "distinct_hosts", "DeCandia et al., 2007, 4.3", "several tokens for each server",
+       &needs_virtual_nodes},
   };
   return table;
 }

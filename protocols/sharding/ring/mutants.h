@@ -13,7 +13,7 @@ namespace ordain::ring_store {
 
 BOOST_DEFINE_FIXED_ENUM_CLASS(Mutant, uint8_t, iter_order, pull_from_wrong_replica,
                               delete_before_ack, last_write_wins, clock_by_server, context_ignored,
-                              tree_of_keys, duplicate_answers, no_shedding)
+                              tree_of_keys, duplicate_answers, no_shedding, same_host_twice)
 
 struct Config;
 using MutantInfo = ordain::MutantInfo<Mutant, Config>;

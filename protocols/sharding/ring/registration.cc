@@ -161,7 +161,7 @@ bool is_sloppy(const void* config) { return static_cast<const Config*>(config)->
 std::vector<PropertyEntry> property_entries() {
   std::vector<PropertyEntry> out;
   add_properties(property_rows<Config, ReadsSeeWrites, SiblingsConcurrent, RingAgreement,
-                               WritesArrive, ReplicasEqual, Available>(),
+                               WritesArrive, ReplicasEqual, Available, DistinctHosts>(),
                  config_of, out);
   add_properties(property_rows<kv::ClientConfig, kv::OperationsComplete>(), shares, out);
   add_probes(
@@ -195,7 +195,7 @@ void register_protocol(Registry& registry) {
   out.mutants = mutant_entries(mutants(), "ring_store");
   out.facts = fact_types<RingAnnounced, RingSettled, RingAdopted, TookOver, Suspected, Trusted,
                          Held, HintKept, HandedOver, Repaired, Synchronised, Recovered, Halted,
-                         Found, TokenPlaced, Full>();
+                         Found, TokenPlaced, Full, HostsChosen>();
   out.max_servers = NodeBits::kMost;
   out.core = core;
   out.build = build;

@@ -114,5 +114,24 @@ TEST(PlacementProperties, AServerWithoutATokenBreaksIt) {
   EXPECT_TRUE(told.fact(Joined{n3, 0}).broken());
 }
 
+TEST(PlacementProperties, ReplicasMustBeOnDistinctMembers) {
+  Config config;
+  config.replicas = 3;
+  Told<DistinctHosts> ring{DistinctHosts(config), {}};
+  for (const NodeId member : {n1, n2, n3}) ring.fact(Joined{member, 1});
+  const auto breaks = [&](const std::vector<NodeId>& hosts) {
+    Told<DistinctHosts> told = ring;
+    for (size_t i = 0; i < hosts.size(); ++i)
+      told.fact(ReplicaPlaced{0, hosts[i], i + 1, hosts.size()});
+    return told.broken();
+  };
+  EXPECT_FALSE(breaks({n3, n1, n2}));
+  EXPECT_TRUE(breaks({n3, n1, n3}));
+  EXPECT_TRUE(breaks({n3, n1, n4}));
+  EXPECT_TRUE(breaks({n3, n1}));
+  ring.fact(Left{n2});
+  EXPECT_FALSE(breaks({n3, n1}));
+}
+
 }  // namespace
 }  // namespace ordain::placement

@@ -174,5 +174,33 @@ TEST(RingStoreReplicasEqual, WaitsUntilTheOwnersHoldTheSame) {
   EXPECT_EQ(told.property.pending(), "");
 }
 
+TEST(RingStoreDistinctHosts, AWriteToFewerMembersThanAreHealthyBreaksIt) {
+  const auto breaks = [](bool sloppy, uint64_t hosts, uint64_t suspected) {
+    Told<DistinctHosts> told(config(sloppy));
+    told.fact(n1, ring(1, 0b1111, 1));
+    return told.fact(n1, HostsChosen{kKey, {hosts}, {suspected}}).broken();
+  };
+  EXPECT_FALSE(breaks(false, 0b0111, 0b0110));
+  EXPECT_TRUE(breaks(false, 0b1001, 0b0110));
+  EXPECT_TRUE(breaks(false, 0b10011, 0));  // n5 is not on the ring
+  EXPECT_FALSE(breaks(true, 0b1001, 0b0110));
+  EXPECT_TRUE(breaks(true, 0b1001, 0b0010));
+}
+
+TEST(RingStoreReferenceOwners, AgreeWithTheServersTopology) {
+  constexpr NodeBits kMembers{0b1011101};
+  Config setting;
+  for (setting.tokens = 1; setting.tokens <= 16; setting.tokens *= 4) {
+    for (setting.n = 1; setting.n <= kMembers.count(); ++setting.n) {
+      const Topology topology(kMembers, setting, n1);
+      for (uint64_t key = 0; key < 200; ++key) {
+        const NodeBits owners = reference_owners(key, kMembers, setting);
+        ASSERT_EQ(owners.count(), setting.n);
+        ASSERT_EQ(owners, topology.owners(placement::position_of(key))) << key;
+      }
+    }
+  }
+}
+
 }  // namespace
 }  // namespace ordain::ring_store

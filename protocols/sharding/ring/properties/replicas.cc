@@ -15,8 +15,24 @@ std::string joined(const std::vector<int64_t>& values) {
 
 }  // namespace
 
-Replicas::Replicas(const Config& config)
-    : config_(config), topology_(config.first_ring().members, config, kNoNode) {}
+NodeBits reference_owners(uint64_t key, NodeBits members, const Config& config) {
+  const uint64_t position = placement::position_of(key);
+  std::set<std::pair<uint64_t, NodeId>> by_distance;
+  members.for_each([&](NodeId member) {
+    const uint64_t name = derive_key(0, member.value);
+    uint64_t nearest = ~uint64_t{0};
+    for (uint32_t i = 0; i < config.tokens; ++i)
+      nearest = std::min(nearest, draw(name, i) - position);
+    by_distance.emplace(nearest, member);
+  });
+  NodeBits out;
+  for (const auto& [distance, member] : by_distance) {
+    if (out.count() < config.n) out.add(member);
+  }
+  return out;
+}
+
+Replicas::Replicas(const Config& config) : config_(config), members_(config.first_ring().members) {}
 
 void Replicas::on(const Held& held, NodeId server) {
   std::vector<int64_t>& values = values_[{server, held.key}];
@@ -44,14 +60,17 @@ void Replicas::choose_ring() {
   for (const auto& [server, ring] : rings_) {
     if (!core_.has(server) || ring.ring <= ring_) continue;
     ring_ = ring.ring;
-    topology_ = Topology(ring.members, config_, kNoNode);
+    members_ = ring.members;
+    owners_.clear();
   }
 }
 
 uint32_t Replicas::gone() const { return config_.servers - core_.count(); }
 
 NodeBits Replicas::owners(uint64_t key) const {
-  return topology_.owners(placement::position_of(key)) & core_;
+  const auto [cached, fresh] = owners_.try_emplace(key);
+  if (fresh) cached->second = reference_owners(key, members_, config_);
+  return cached->second & core_;
 }
 
 std::set<uint64_t> Replicas::keys() const {
@@ -150,6 +169,18 @@ void RingAgreement::on(const RingAdopted& adopted, const FactEvent& at, Report& 
                   name_of(at.node) + " has " + std::to_string(adopted.members.count()) +
                       " servers on ring " + std::to_string(adopted.ring) +
                       ", and others have other tokens for it",
+                  at);
+}
+
+void DistinctHosts::on(const HostsChosen& chosen, const FactEvent& at, Report& report) {
+  NodeBits eligible = members[at.node];
+  if (sloppy) eligible.bits &= ~chosen.suspected.bits;
+  const uint32_t needed = std::min(n, eligible.count());
+  if ((chosen.hosts & eligible).count() >= needed) return;
+  report.violated(name(),
+                  name_of(at.node) + " writes k" + std::to_string(chosen.key) + " to " +
+                      (chosen.hosts.empty() ? "no server" : names_of(chosen.hosts)) +
+                      " instead of " + std::to_string(needed) + " distinct members of the ring",
                   at);
 }
 

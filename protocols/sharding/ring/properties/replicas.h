@@ -17,6 +17,10 @@ namespace ordain::ring_store {
 inline bool complete(const Held& held) { return held.place == held.of; }
 inline bool complete(const auto&) { return true; }
 
+// Computes the owners of a key without the servers' Topology and Ring: they are the n members whose
+// nearest token has the shortest clockwise distance from the key.
+NodeBits reference_owners(uint64_t key, NodeBits members, const Config& config);
+
 // Which values each server has on its disk, and whose each key is.
 class Replicas {
  public:
@@ -41,7 +45,8 @@ class Replicas {
   NodeBits core_;
   std::map<NodeId, RingAdopted> rings_;  // by server: its last
   uint64_t ring_ = 0;
-  Topology topology_;
+  NodeBits members_;                             // of that ring
+  mutable std::map<uint64_t, NodeBits> owners_;  // on that ring, by key: a cache
   std::map<std::pair<NodeId, uint64_t>, std::vector<int64_t>> values_;  // by server and key
 };
 
@@ -104,6 +109,24 @@ struct RingAgreement : Hears<RingAgreement, RingAdopted> {
 
   std::map<uint64_t, RingAdopted> rings;  // by number, as it was told first
   BOOST_DESCRIBE_CLASS(RingAgreement, (), (rings), (), ())
+};
+
+// With virtual nodes, neighbouring tokens may belong to one server (DeCandia et al., 4.3).
+struct DistinctHosts : Hears<DistinctHosts, RingAdopted, HostsChosen> {
+  static constexpr PropertyText kText{
+      "distinct_hosts",
+      "each write goes to n distinct members of the ring; with sloppy quorums to fewer only if "
+      "fewer are healthy"};
+  explicit DistinctHosts(const Config& config) : n(config.n), sloppy(config.sloppy) {}
+  void on(const RingAdopted& ring, const FactEvent& at, Report&) {
+    members[at.node] = ring.members;
+  }
+  void on(const HostsChosen& chosen, const FactEvent& at, Report& report);
+
+  uint32_t n;
+  bool sloppy;
+  std::map<NodeId, NodeBits> members;  // of the ring that each server knows
+  BOOST_DESCRIBE_CLASS(DistinctHosts, (), (n, sloppy, members), (), ())
 };
 
 }  // namespace ordain::ring_store
