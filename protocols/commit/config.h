@@ -29,6 +29,7 @@ struct SiteConfig : Planted<Mutant> {
   // Filled in by the registration.
   uint32_t sites = 0;
   uint32_t clients = 0;
+  Duration client_timeout{};  // after which a client has given its request up; 0: never
 
   // Where a key lies, if nothing ever moves (placement.h).
   NodeId site_of(uint64_t key) const { return NodeId(static_cast<uint32_t>(key % sites)); }

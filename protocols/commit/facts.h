@@ -88,4 +88,25 @@ struct Halted {
   BOOST_DESCRIBE_CLASS(Halted, (), (record), (), ())
 };
 
+// By the first client, after healing (client.h): it begins to poll these sites.
+struct LivenessCheckBegan {
+  NodeBits sites;
+  BOOST_DESCRIBE_CLASS(LivenessCheckBegan, (), (sites), (), ())
+};
+// Its new transaction, which writes or only reads at each of these sites, has committed.
+struct FreshCommitted {
+  NodeBits sites;
+  bool writes = false;
+  BOOST_DESCRIBE_CLASS(FreshCommitted, (), (sites, writes), (), ())
+};
+// By a site that is polled: a holder or waiter in its lock table, `place` from 1 to `of`. An empty
+// table is one fact in which both are 0.
+struct LockListed {
+  uint64_t key = 0;
+  Txn holder{0};
+  uint64_t place = 0;
+  uint64_t of = 0;
+  BOOST_DESCRIBE_CLASS(LockListed, (), (key, holder, place, of), (), ())
+};
+
 }  // namespace ordain::commit

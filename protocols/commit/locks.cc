@@ -60,6 +60,14 @@ std::vector<Txn> Locks::release(Txn txn) {
   return granted;
 }
 
+uint64_t Locks::held_by(Txn txn) const {
+  uint64_t out = 0;
+  for (const auto& [key, lock] : by_key) {
+    for (const LockRequest& holder : lock.holders) out += holder.txn == txn ? 1 : 0;
+  }
+  return out;
+}
+
 std::vector<Txn> Locks::in_the_way(uint64_t key, const LockRequest& request) const {
   std::vector<Txn> out;
   const auto lock = by_key.find(key);

@@ -41,6 +41,8 @@ struct Locks {
   // it.
   std::vector<Txn> release(Txn txn);
 
+  // Counts the locks that the transaction holds.
+  uint64_t held_by(Txn txn) const;
   // Who holds the lock in a way that the request cannot stand beside.
   std::vector<Txn> in_the_way(uint64_t key, const LockRequest& request) const;
   // Who it waits for: holders, and those before it in a queue.

@@ -9,6 +9,10 @@
 
 namespace ordain::commit {
 
+// A client's request with this session is a poll: the site lists its lock table in facts, and
+// replies with its incarnation.
+inline constexpr uint64_t kPollSession = ~uint64_t{0};
+
 // From the coordinator: lock and read what these parts need, and work out what they write. Or only
 // read them as they were at a moment, without locks.
 struct Execute {

@@ -19,13 +19,13 @@ bool touches(const Payload& parts, const KeyRange& keys) {
 }  // namespace
 
 NodeId Site::site_of(uint64_t key, const SiteConfig& config) const {
-  return placement.number > 0 ? placement.site_of(key) : config.site_of(key);
+  return placement.number > 0 && !is_pinned(key) ? placement.site_of(key) : config.site_of(key);
 }
 
 bool Site::holds(const Transaction& parts) const {
   return placement.number == 0 ||
          std::all_of(parts.begin(), parts.end(), [this](const TransactionPart& part) {
-           return placement.site_of(part.key) == self;
+           return is_pinned(part.key) || placement.site_of(part.key) == self;
          });
 }
 
@@ -61,6 +61,16 @@ void Site::take_in(const KeyRange& keys, const Versions& cargo) {
   }
 }
 
+uint64_t Site::installed_writes(const KeyRange& keys) const {
+  uint64_t out = 0;
+  const auto end = versions.by_key.lower_bound(keys.end);
+  for (auto at = versions.by_key.lower_bound(keys.first); at != end; ++at) {
+    const auto value = values.find(at->first);
+    if (value != values.end() && value->second == at->second.back().value) out += at->second.size();
+  }
+  return out;
+}
+
 // Not even if this site has refused a later attempt meanwhile.
 void Site::remember(const Versions& cargo) {
   for (const auto& [key, written] : cargo.by_key) {
@@ -90,8 +100,9 @@ void Site::resume_work(const KeyRange& keys, Ctx ctx) {
 
 void Site::report_writes(Txn txn, const Share& share, Ctx ctx) const {
   if (placement.number == 0 || !share.writes) return;
-  for (const TransactionPart& part : share.writes.as<Transaction>())
-    ctx.fact(KeyWritten{txn, part.key, versions.count(part.key)});
+  for (const TransactionPart& part : share.writes.as<Transaction>()) {
+    if (!is_pinned(part.key)) ctx.fact(KeyWritten{txn, part.key, versions.count(part.key)});
+  }
 }
 
 }  // namespace ordain::commit

@@ -19,6 +19,8 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(Mutant, uint8_t,
                               // three-phase commit
                               timeouts, termination_wrong, coord_abort_in_precommit, backup_aborts,
                               // Paxos Commit
-                              free_means_commit, majority_of_participants)
+                              free_means_commit, majority_of_participants,
+                              // two-phase commit, found only after healing
+                              stale_incarnation, reader_keeps_locks)
 
 }  // namespace ordain::commit

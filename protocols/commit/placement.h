@@ -13,11 +13,19 @@
 
 namespace ordain::commit {
 
+// Keys from here on belong to no shard and never move: each stays at the site `key % sites`.
+inline constexpr uint64_t kFirstPinnedKey = uint64_t{1} << 40;
+constexpr bool is_pinned(uint64_t key) { return key >= kFirstPinnedKey; }
+// Returns the site's pinned key with this number.
+constexpr uint64_t pinned_key(uint64_t number, NodeId site, uint32_t sites) {
+  return (kFirstPinnedKey / sites + 1 + number) * sites + site.value;
+}
+
 struct KeyRange {
   uint64_t first = 0;
   uint64_t end = 0;  // the first key behind it
   BOOST_DESCRIBE_CLASS(KeyRange, (), (first, end), (), ())
-  bool has(uint64_t key) const { return first <= key && key < end; }
+  bool has(uint64_t key) const { return first <= key && key < end && !is_pinned(key); }
   bool empty() const { return first == end; }
 };
 

@@ -3,6 +3,7 @@
 #include "protocols/commit/facts.h"
 #include "protocols/commit/properties/atomicity.h"
 #include "protocols/commit/properties/goals.h"
+#include "protocols/commit/properties/healing.h"
 #include "protocols/commit/tell.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
@@ -21,12 +22,18 @@ bool way_given(const Fact& fact) {
 }
 bool prepared(const Fact& fact) { return fact.as<Recovered>().in_doubt > 0; }
 
-std::vector<PropertyEntry> properties() {
+std::vector<PropertyEntry> properties(uint32_t (*core)(const ClusterPlan&)) {
   std::vector<PropertyEntry> out;
   add_properties(property_rows<uint32_t, Agreement, Irrevocable, CommitValidity, AbortValidity,
                                Termination, LocksReleased>(),
                  all_sites, out);
   for (PropertyEntry& entry : kv::transaction_properties()) out.push_back(std::move(entry));
+  for (const auto& row : property_rows<ClusterSize, FreshTransactionCommits, LockTablesEmpty>()) {
+    out.push_back({std::string(row.text.name), std::string(row.text.about), row.text.kind,
+                   [make = row.make, core](const ClusterPlan& plan) {
+                     return make({plan.servers, core(plan)});
+                   }});
+  }
   add_probes({{"distributed", "a transaction took part in at several sites",
                &kFactType<VotesRequested>, distributed},
               {"committed", "a transaction committed", &kFactType<Decided>, committed},
@@ -42,14 +49,18 @@ std::vector<PropertyEntry> properties() {
 
 }  // namespace
 
-Protocol family() {
+// Each site holds data that no other has.
+Protocol family() { return family(all_sites); }
+
+Protocol family(uint32_t (*core)(const ClusterPlan&)) {
   Protocol out;
   out.workloads = kv::transaction_workloads();
-  out.properties = properties();
+  out.properties = properties(core);
   out.facts = fact_types<WorkBegan, RolledBack, LockAwaited, VotesRequested, Voted, Suspected,
-                         Decided, InDoubt, DoubtEnded, Recovered, Halted>();
+                         Decided, InDoubt, DoubtEnded, Recovered, Halted, LivenessCheckBegan,
+                         FreshCommitted, LockListed>();
   out.max_servers = NodeBits::kMost;
-  out.core = all_sites;  // each holds data that nobody else has
+  out.core = core;
   out.tell = tell;
   return out;
 }

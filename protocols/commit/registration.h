@@ -4,8 +4,8 @@
 #include <memory>
 #include <vector>
 
+#include "protocols/commit/client.h"
 #include "protocols/commit/config.h"
-#include "protocols/kv/client.h"
 #include "protocols/kv/registration.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/mutants.h"
@@ -15,6 +15,8 @@ namespace ordain::commit {
 
 // Workloads, properties, probes and facts: all but a protocol's name, settings, nodes and bugs.
 Protocol family();
+// The same for a protocol that makes progress with `core` of its sites, instead of all.
+Protocol family(uint32_t (*core)(const ClusterPlan&));
 
 // The settings of a site, for the table of a protocol's Config, which derives from SiteConfig.
 template <class Config>
@@ -42,6 +44,7 @@ Config config_of(const ClusterPlan& plan, const std::vector<MutantInfo<Mutant, C
   Config config = plan.config_as<Config>();
   config.sites = plan.servers;
   config.clients = plan.clients;
+  config.client_timeout = kv::client_config(plan).timeout;
   config.mutants = planted_mutants(known, plan);
   return config;
 }
@@ -53,7 +56,7 @@ std::vector<std::unique_ptr<NodeTable>> build(
     const std::vector<MutantInfo<Mutant, typename Server::Config>>& known) {
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Server>(config_of(plan, known), plan.servers, out);
-  add_nodes<kv::Client>(kv::client_config(plan), plan.clients, out);
+  add_nodes<Client>(kv::client_config(plan), plan.clients, out);
   return out;
 }
 

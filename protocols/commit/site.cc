@@ -34,6 +34,16 @@ kv::Result refusal(Reason reason, uint64_t incarnation) {
           {}};
 }
 
+// A conflict usually ends within a few attempts. One that lasts has a blocked lock holder, so the
+// delay then doubles with each attempt, up to the work timeout.
+Duration restart_delay(Txn txn, const SiteConfig& config) {
+  constexpr uint64_t kPromptAttempts = 40;
+  Duration delay = config.restart;
+  for (uint64_t i = kPromptAttempts; i < attempt_of(txn) && delay < config.work_timeout; ++i)
+    delay = std::min(delay * 2, config.work_timeout);
+  return delay;
+}
+
 }  // namespace
 
 bool reads_without_locks(const Transaction& parts, const SiteConfig& config) {
@@ -66,6 +76,7 @@ bool Site::start(DtLog& log, uint64_t in_doubt, Ctx ctx) {
 // the site forget what it was asked, is taken only if its client still waits for it.
 void Site::on(const kv::Request& request, NodeId client, Ctx ctx) {
   const kv::Command& command = request.command;
+  if (command.session == kPollSession) list_locks(ctx);
   if (command.session != incarnation) {
     const kv::Result confirm{kv::Status::confirm, true, static_cast<int64_t>(incarnation), {}};
     return ctx.send(client, kv::Reply{command.sequence, confirm, self});
@@ -74,7 +85,7 @@ void Site::on(const kv::Request& request, NodeId client, Ctx ctx) {
   const SiteConfig& config = ctx.config();
   const uint64_t operation =
       operation_number(command.client, command.sequence, config.sites, config.clients);
-  begin(txn_of(operation, 0, incarnation), command, ctx);
+  begin(txn_of(operation, 0, incarnation), command, ctx.now(), ctx);
 }
 
 bool Site::is_new(const kv::Command& command) {
@@ -85,10 +96,10 @@ bool Site::is_new(const kv::Command& command) {
   return command.sequence >= of_client.floor && sequences.insert(command.sequence).second;
 }
 
-void Site::begin(Txn txn, const kv::Command& command, Ctx ctx) {
+void Site::begin(Txn txn, const kv::Command& command, LocalTime received, Ctx ctx) {
   const SiteConfig& config = ctx.config();
   Coordination& begun = coordinated[txn];
-  begun = {command, {}, {}, {}};
+  begun = {command, {}, {}, {}, received};
   const auto& asked = command.body.as<Transaction>();
   std::optional<LocalTime> as_of;
   if (reads_without_locks(asked, config)) as_of = ctx.now() + config.clock_error;
@@ -120,7 +131,8 @@ bool Site::executed(const Executed& message, NodeId site, Ctx ctx) {
 }
 
 // Before anybody has voted. What was in the way of others, or went to where its data had been, is
-// tried again, as old as it was.
+// tried again, as old as it was. It is not retried once its client has timed out: abandoned
+// transactions would pile up, and each of them is older than those that clients still wait for.
 void Site::give_up(Txn txn, Reason reason, Ctx ctx) {
   const auto found = coordinated.find(txn);
   const Coordination given_up = std::move(found->second);
@@ -129,11 +141,13 @@ void Site::give_up(Txn txn, Reason reason, Ctx ctx) {
   ctx.cancel_timer(Timer::work, txn.value);
   const bool again =
       reason == Reason::in_the_way || reason == Reason::deadlock || reason == Reason::moved;
-  if (!again || attempt_of(txn) == kMaxAttempts)
+  const Duration timeout = ctx.config().client_timeout;
+  const bool abandoned = timeout.ns > 0 && ctx.now() - given_up.received >= timeout;
+  if (!again || abandoned || attempt_of(txn) == kMaxAttempts)
     return reply(given_up, refusal(reason, incarnation), ctx);
   const Txn next(txn.value + 1);
-  coordinated[next] = {given_up.command, {}, {}, {}};
-  ctx.set_timer(Timer::restart, ctx.config().restart, next.value);
+  coordinated[next] = {given_up.command, {}, {}, {}, given_up.received};
+  ctx.set_timer(Timer::restart, restart_delay(next, ctx.config()), next.value);
 }
 
 void Site::answer(Txn txn, Outcome outcome, Reason reason, Ctx ctx) {
@@ -153,7 +167,7 @@ void Site::on_timer(Timer timer, Txn txn, Ctx ctx) {
   const auto share = shares.find(txn);
   if (timer == Timer::restart && begun != coordinated.end()) {
     const kv::Command command = begun->second.command;
-    return begin(txn, command, ctx);
+    return begin(txn, command, begun->second.received, ctx);
   }
   if (timer == Timer::work && begun != coordinated.end()) {
     for (const auto& [site, parts] : begun->second.parts) {

@@ -45,7 +45,8 @@ struct Coordination {
   Parties done;                     // sites that have answered
   // The latest search for a circle that came by, of each initiator at each site where it waits.
   std::map<Txn, std::map<NodeId, uint64_t>> searches;
-  BOOST_DESCRIBE_CLASS(Coordination, (), (command, parts, done, searches), (), ())
+  LocalTime received{};  // when the request arrived
+  BOOST_DESCRIBE_CLASS(Coordination, (), (command, parts, done, searches, received), (), ())
   bool working() const { return done.size() < parts.size(); }
 };
 
@@ -146,6 +147,8 @@ struct Site {
   void drop(const KeyRange& keys);
   // They are here, with all that was ever written to them.
   void take_in(const KeyRange& keys, const Versions& cargo);
+  // Counts the writes to these keys that the site has stored and serves.
+  uint64_t installed_writes(const KeyRange& keys) const;
   // What has been written was done: nobody does it again.
   void remember(const Versions& cargo);
   // Whoever has waited for these keys goes on.
@@ -155,7 +158,7 @@ struct Site {
   // site.cc
   bool is_new(const kv::Command& command);
   void reply(const Coordination& to, kv::Result result, Ctx ctx);
-  void begin(Txn txn, const kv::Command& command, Ctx ctx);
+  void begin(Txn txn, const kv::Command& command, LocalTime received, Ctx ctx);
   void give_up(Txn txn, Reason reason, Ctx ctx);
   // store.cc
   void go_on(Txn txn, Ctx ctx);
@@ -166,6 +169,7 @@ struct Site {
   void undo(Txn txn, Reason reason, Ctx ctx);
   void let_go(Txn txn, Ctx ctx);
   void release(Txn txn, Ctx ctx);
+  void list_locks(Ctx ctx) const;
   void carry_out(Txn txn, const Share& share);
   void note(Txn txn, Standing standing);
   // moving.cc

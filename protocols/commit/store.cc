@@ -130,8 +130,9 @@ void Site::work_out(Txn txn, Share& share, Ctx ctx) {
   if (written.size() > 0) share.writes = Payload::make(written);
   ctx.cancel_timer(Timer::probe, txn.value);
   ctx.set_timer(Timer::idle, ctx.config().work_timeout * 2, txn.value);
+  const uint64_t life = ctx.config().broken(Mutant::stale_incarnation) ? 0 : incarnation;
   ctx.send(share.coordinator,
-           Executed{txn, Reason::none, incarnation, written.size() > 0, Payload::make(parts)});
+           Executed{txn, Reason::none, life, written.size() > 0, Payload::make(parts)});
   const bool early = !share.writes && ctx.config().broken(Mutant::readonly_release_early);
   if (early) release(txn, ctx);  // though the others may still be locking
 }
@@ -166,6 +167,19 @@ void Site::let_go(Txn txn, Ctx ctx) {
 
 void Site::release(Txn txn, Ctx ctx) {
   for (const Txn next : locks.release(txn)) go_on(next, ctx);
+}
+
+void Site::list_locks(Ctx ctx) const {
+  uint64_t entries = 0;
+  for (const auto& [key, lock] : locks.by_key) entries += lock.holders.size() + lock.queue.size();
+  if (entries == 0) ctx.fact(LockListed{});
+  uint64_t place = 0;
+  for (const auto& [key, lock] : locks.by_key) {
+    for (const LockRequest& holder : lock.holders)
+      ctx.fact(LockListed{key, holder.txn, ++place, entries});
+    for (const LockRequest& waiter : lock.queue)
+      ctx.fact(LockListed{key, waiter.txn, ++place, entries});
+  }
 }
 
 Vote Site::prepare(Txn txn, uint64_t life, Ctx ctx) {
@@ -224,7 +238,8 @@ void Site::carry_out(Txn txn, const Share& share) {
   if (!share.writes) return;
   for (const TransactionPart& part : share.writes.as<Transaction>()) {
     values[part.key] = part.value;
-    if (placement.number > 0) versions.add(part.key, {txn, share.at, part.value});
+    if (placement.number > 0 && !is_pinned(part.key))
+      versions.add(part.key, {txn, share.at, part.value});
   }
 }
 

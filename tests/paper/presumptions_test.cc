@@ -140,6 +140,7 @@ Costs count(const std::vector<TraceEvent>& trace) {
   Costs out;
   bool begun = false;
   for (const TraceEvent& event : trace) {
+    if (event.kind == EventKind::phase) break;  // the liveness check has transactions of its own
     begun = begun || event.kind == EventKind::operation;
     if (!begun || event.node.value > n3.value) continue;
     const Payload& said = event.payload;

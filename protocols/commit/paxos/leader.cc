@@ -30,9 +30,7 @@ void Server::take_over(Txn txn, Ctx& ctx) {
   const auto tally = tallies.find(txn);
   if (doubt != doubts.end()) {
     const Roster& roster = doubt->second.roster;
-    const Payload& writes = site.shares.at(txn).writes;
-    if (!doubt->second.told)
-      ctx.fact(InDoubt{txn, roster.coordinator, writes.as<Transaction>().size()});
+    if (!doubt->second.told) ctx.fact(InDoubt{txn, roster.coordinator, site.locks.held_by(txn)});
     doubt->second.told = true;
     lead(txn, roster, ctx);
   } else if (tally != tallies.end() && tally->second.standing == Standing::uncertain) {

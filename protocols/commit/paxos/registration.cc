@@ -69,7 +69,7 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
 }  // namespace
 
 void register_protocol(Registry& registry) {
-  Protocol out = commit::family();
+  Protocol out = commit::family(core);
   out.name = "paxos_commit";
   out.about =
       "Paxos Commit: whether a participant is prepared is agreed among acceptors, so that no "
@@ -80,7 +80,6 @@ void register_protocol(Registry& registry) {
   out.mutants = mutant_entries(mutants(), "paxos_commit");
   for (const FactType* type : fact_types<BallotBegun, Promised, Accepted, Chosen>())
     out.facts.push_back(type);
-  out.core = core;
   out.build = build;
   out.check_config = check_config;
   out.tell = tell;

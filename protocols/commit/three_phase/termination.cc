@@ -36,9 +36,7 @@ void Server::report_doubt(Txn txn, Ctx& ctx) {
   Doubt& doubt = doubts.at(txn);
   if (doubt.told) return;
   doubt.told = true;
-  const commit::Share& share = site.shares.at(txn);
-  const uint64_t written = share.writes ? share.writes.as<Transaction>().size() : 0;
-  ctx.fact(InDoubt{txn, doubt.position.elected.leader, std::max<uint64_t>(share.locked, written)});
+  ctx.fact(InDoubt{txn, doubt.position.elected.leader, site.locks.held_by(txn)});
 }
 
 void Server::take_over(Txn txn, Ctx& ctx) {

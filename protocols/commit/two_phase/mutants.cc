@@ -79,6 +79,14 @@ const std::vector<MutantInfo<Mutant, Config>>& mutants() {
        "a participant lets go of its locks when it votes", "strict_serializable",
        "Bernstein, Hadzilacos and Goodman, 3.2: strict two-phase locking",
        "transactions that touch the same keys", &needs_registers},
+      {Mutant::stale_incarnation, "tp.stale_incarnation",
+       "a restarted site labels its work with its first incarnation, so it votes no on everything",
+       "fresh_transaction_commits", "Bernstein, Hadzilacos and Goodman, 7.3: AC4 permits any no",
+       "a site that restarts", &needs_two_sites},
+      {Mutant::reader_keeps_locks, "tp.reader_keeps_locks",
+       "a participant that votes read-only keeps its locks for a decision that it is never sent",
+       "lock_tables_empty", "Mohan, Lindsay and Obermarck, 1986, section 3",
+       "transactions that only read at a site", &needs_two_sites},
   };
   return table;
 }

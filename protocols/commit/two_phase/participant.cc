@@ -33,6 +33,7 @@ void Server::handle(const Prepare& request, NodeId coordinator, Ctx& ctx) {
   ctx.fact(Voted{txn, able, able == Vote::no ? Reason::forgotten : Reason::none});
   vote(txn, able, coordinator, ctx);
   if (able == Vote::no && self->writes) ctx.fact(Decided{txn, Outcome::abort, Reason::forgotten});
+  if (able == Vote::read_only && ctx.config().broken(Mutant::reader_keeps_locks)) return;
   if (able != Vote::yes)  // it has no part in what follows
     site.finish(txn, able == Vote::no ? Outcome::abort : Outcome::commit, ctx);
 }
@@ -74,10 +75,7 @@ void Server::ask_for_decision(Txn txn, Ctx& ctx) {
   if (ctx.config().broken(Mutant::heuristic_commit))
     return end_doubt(txn, Outcome::commit, Reason::silent, ctx);
   Doubt& doubt = found->second;
-  if (!doubt.told) {
-    const Payload& writes = site.shares.at(txn).writes;
-    ctx.fact(InDoubt{txn, doubt.coordinator, writes.as<Transaction>().size()});
-  }
+  if (!doubt.told) ctx.fact(InDoubt{txn, doubt.coordinator, site.locks.held_by(txn)});
   doubt.told = true;
   if (ctx.config().broken(Mutant::no_resolution)) return;
   const Payload inquiry = Payload::make(Inquiry{txn, doubt.coordinator});

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "protocols/sharding/store/config.h"
+
 namespace ordain::sharded_store {
 
 // What the client within asks for. It does not know of shards, and sends to anybody: what it sends
@@ -42,10 +44,18 @@ void Client::on_start(Ctx& ctx) {
 }
 
 void Client::on_timer(Timer timer, uint64_t lane, Ctx& ctx) {
+  if (lane == commit::LivenessCheck::kTimerKey) return liveness_check.on_timer(ctx);
   step(ctx, [&](auto& inner) { user.on_timer(timer, lane, inner); });
 }
 
+void Client::on_liveness_phase(Ctx& ctx) {
+  NodeBits groups = NodeBits::first(ctx.servers());
+  groups.remove(kController);
+  liveness_check.begin(user, ctx.config(), groups, ctx);
+}
+
 void Client::on(const kv::Reply& reply, NodeId from, Ctx& ctx) {
+  if (liveness_check.owns(reply)) return liveness_check.on(reply, from, ctx);
   if (reply.result.status == kv::Status::confirm)
     sessions[from] = static_cast<uint64_t>(reply.result.value);
   step(ctx, [&](auto& inner) { user.on(reply, from, inner); });

@@ -9,8 +9,8 @@
 #include <map>
 #include <variant>
 
+#include "protocols/commit/client.h"
 #include "protocols/commit/placement.h"
-#include "protocols/kv/client.h"
 
 namespace ordain::sharded_store {
 
@@ -31,7 +31,8 @@ struct Client {
   commit::Placement map;
   uint64_t last = 0;                    // operation that was sent to anybody
   std::map<NodeId, uint64_t> sessions;  // which life of each group it has heard of
-  BOOST_DESCRIBE_CLASS(Client, (), (user, map, last, sessions), (), ())
+  commit::LivenessCheck liveness_check;
+  BOOST_DESCRIBE_CLASS(Client, (), (user, map, last, sessions, liveness_check), (), ())
 
   Client(const Config& config, NodeId id) : user(config, id), map(config.first) {}
   static Client recover(const Config& config, NodeId id, const Durable& disk) {
@@ -42,6 +43,7 @@ struct Client {
 
   void on_start(Ctx& ctx);
   void on_timer(Timer timer, uint64_t lane, Ctx& ctx);
+  void on_liveness_phase(Ctx& ctx);
   void on(const kv::Reply& reply, NodeId from, Ctx& ctx);
   void on(const commit::Placement& newer, NodeId, Ctx&) {
     if (newer.number > map.number) map = newer;

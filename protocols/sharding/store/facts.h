@@ -37,7 +37,7 @@ struct ConfigurationTakenUp {
   uint64_t incarnation = 0;
   BOOST_DESCRIBE_CLASS(ConfigurationTakenUp, (), (number, incarnation), (), ())
 };
-// It serves these keys no longer; and it serves them from now on, with so many writes in them.
+// It serves these keys no longer; and it serves them from now on, with so many writes installed.
 struct ShardLeft {
   uint64_t number = 0;  // of the configuration
   uint64_t first = 0;

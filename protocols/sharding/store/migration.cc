@@ -30,6 +30,9 @@ void Server::take_up(const Configuration& next) {
 
 void Server::take_in(const Handover& handover, const Config& config) {
   site().take_in(move.keys, handover.cargo);
+  const auto& sent_keys = handover.cargo.by_key;
+  if (config.broken(Mutant::partial_install) && !sent_keys.empty())
+    site().drop({sent_keys.rbegin()->first, move.keys.end});
   if (!config.broken(Mutant::forgets_done)) site().remember(handover.cargo);
   site().arriving = {};
   open = false;
@@ -84,7 +87,8 @@ void Server::handle(const Handover& handover, NodeId from, Ctx& ctx) {
   if (wanted == number() && open && move.to == site().self) {
     transactions.log.force(handover, ctx);
     take_in(handover, ctx.config());
-    ctx.fact(ShardArrived{number(), move.keys.first, move.keys.end, handover.cargo.count()});
+    ctx.fact(
+        ShardArrived{number(), move.keys.first, move.keys.end, site().installed_writes(move.keys)});
     ctx.send(kController, CarriedOut{number()});
     site().resume_work(move.keys, ctx);
   }

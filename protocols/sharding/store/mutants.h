@@ -21,7 +21,9 @@ enum class Mutant : uint8_t {
   // of reading them as of a moment
   removed_replica_readable,
   fractured_commit,
-  no_commit_wait
+  no_commit_wait,
+  // of installing a shard
+  partial_install
 };
 
 struct Config;

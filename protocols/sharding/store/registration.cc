@@ -58,6 +58,7 @@ Config config_of(const ClusterPlan& plan) {
   Config config = plan.config_as<Config>();
   config.sites = plan.servers;
   config.clients = plan.clients;
+  config.client_timeout = kv::client_config(plan).timeout;
   config.keys = kv::client_config(plan).keys;
   config.planted = planted_mutants(mutants(), plan);
   return config;

@@ -100,7 +100,7 @@ void Server::count_load(const Transaction& parts) {
   const commit::Placement& placement = site().placement;
   for (const TransactionPart& part : parts) {
     const commit::Shard& shard = placement.shards[placement.shard_of(part.key)];
-    if (shard.site == site().self) ++load.by_shard[shard.first];
+    if (shard.site == site().self && !commit::is_pinned(part.key)) ++load.by_shard[shard.first];
   }
 }
 

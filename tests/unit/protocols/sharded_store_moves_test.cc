@@ -33,6 +33,32 @@ TEST(ShardMove, TakesAlongWhatWasWritten) {
   EXPECT_EQ(store.answers.back().result.body.as<Transaction>().begin()->value, 10);
 }
 
+TEST(ShardMove, ReportsTheWritesThatWereInstalledNotThoseThatWereSent) {
+  for (const bool partial : {false, true}) {
+    Config config;
+    if (partial) config.planted.add(Mutant::partial_install);
+    Store store(config);
+    store.ask(n2, 1, {write(0, 10), write(1, 11)});
+    store.settle();
+    store.change(kFirstShardToN3);
+    store.settle();
+    EXPECT_EQ(store.told<ShardArrived>().at(0).second.writes, partial ? 1u : 2u);
+  }
+}
+
+TEST(ShardMove, LeavesPinnedKeysWhereTheyAre) {
+  const uint64_t pinned = commit::pinned_key(1, n4, 4);
+  Store store;
+  store.ask(n2, 1, {write(pinned, 5)});
+  store.settle();
+  store.change({ChangeKind::move, 5, n2});  // the last shard, which has no upper bound
+  store.settle();
+  store.ask(n2, 2, {add(pinned, 1)});
+  store.settle();
+  EXPECT_EQ(store.value(n4, pinned), 6);
+  EXPECT_FALSE(store.value(n2, pinned));
+}
+
 TEST(ShardMove, WorkThatNobodyHasVotedForIsTriedAgainWhereTheDataIs) {
   Store store;
   const auto slow = [](const Letter& letter) {

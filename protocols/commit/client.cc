@@ -1,0 +1,131 @@
+#include "protocols/commit/client.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "protocols/commit/facts.h"
+#include "protocols/commit/messages.h"
+#include "protocols/commit/placement.h"
+
+namespace ordain::commit {
+namespace {
+
+constexpr Duration kPollInterval = milliseconds(250);
+constexpr uint32_t kPollsPerTry = 4;  // a later reply still counts
+
+// Returns as many of the sites as one transaction can cover.
+NodeBits next_batch(NodeBits sites) {
+  NodeBits out;
+  sites.for_each([&](NodeId site) {
+    if (out.count() < Transaction::kMaxParts) out.add(site);
+  });
+  return out;
+}
+
+}  // namespace
+
+void LivenessCheck::begin(const kv::Client& client, const kv::ClientConfig& config,
+                          NodeBits data_sites, Ctx& ctx) {
+  if (client.self.value != config.servers) return;
+  sites = data_sites;
+  poll_sequence = last_try = client.incarnation * kv::kPerIncarnation + config.share(0) + 1;
+  ctx.fact_urgent(LivenessCheckBegan{sites});  // a restarted client may still wait for its disk
+  poll(ctx);
+}
+
+void LivenessCheck::poll(Ctx& ctx) const {
+  kv::Command command;
+  command.client = ctx.self();
+  command.sequence = poll_sequence;
+  command.session = kPollSession;
+  sites.for_each([&](NodeId site) { ctx.send(site, kv::Request{command}); });
+  ctx.set_timer(kv::ClientTimer::retry, kPollInterval, kTimerKey);
+}
+
+void LivenessCheck::on(const kv::Reply& reply, NodeId from, Ctx& ctx) {
+  if (reply.result.status == kv::Status::confirm) {
+    uint64_t& session = sessions[from];
+    session = std::max(session, static_cast<uint64_t>(reply.result.value));
+    if (sessions.size() == sites.count() && chosen != sites) return choose_sites(ctx);
+  }
+  if (remaining.empty() || reply.sequence < first_try) return;
+  if (reply.result.status == kv::Status::ok) return committed(ctx);
+  if (reply.sequence == last_try) patience = 0;
+}
+
+void LivenessCheck::on_timer(Ctx& ctx) {
+  poll(ctx);
+  if (sessions.size() > chosen.count()) return choose_sites(ctx);
+  if (patience > 0) --patience;
+  if (patience == 0 && !remaining.empty()) try_transaction(ctx);
+}
+
+// Starts over with all sites that have replied so far.
+void LivenessCheck::choose_sites(Ctx& ctx) {
+  for (const auto& [site, session] : sessions) chosen.add(site);
+  remaining = chosen;
+  writes = true;
+  first_try = last_try + 1;
+  try_transaction(ctx);
+}
+
+void LivenessCheck::committed(Ctx& ctx) {
+  next_batch(remaining).for_each([this](NodeId site) { remaining.remove(site); });
+  if (remaining.empty()) {
+    ctx.fact(FreshCommitted{chosen, writes});
+    if (!writes) return;
+    remaining = chosen;
+    writes = false;
+  }
+  first_try = last_try + 1;
+  try_transaction(ctx);
+}
+
+// Each try has its own keys and the next coordinator, so an earlier try cannot block it.
+void LivenessCheck::try_transaction(Ctx& ctx) {
+  const uint64_t number = ++last_try - poll_sequence;
+  Transaction parts;
+  next_batch(remaining).for_each([&](NodeId site) {
+    const uint64_t key = pinned_key(number, site, ctx.servers());
+    parts.add({writes ? PartKind::write : PartKind::read, writes, key, 0});
+  });
+  const auto coordinator =
+      std::next(sessions.begin(), static_cast<std::ptrdiff_t>(number % sessions.size()));
+  kv::Command command;
+  command.function = Function::txn;
+  command.client = ctx.self();
+  command.sequence = last_try;
+  command.body = Payload::make(parts);
+  command.session = coordinator->second;
+  ctx.send(coordinator->first, kv::Request{command});
+  patience = kPollsPerTry;
+}
+
+Client Client::recover(const Config& config, NodeId id, const Durable& disk) {
+  Client out(config, id);
+  static_cast<kv::Client&>(out) = kv::Client::recover(config, id, disk);
+  return out;
+}
+
+void Client::on_start(Ctx& ctx) {
+  kv::Client::Ctx inner(ctx);
+  kv::Client::on_start(inner);
+}
+
+void Client::on(const kv::Reply& reply, NodeId from, Ctx& ctx) {
+  if (liveness_check.owns(reply)) return liveness_check.on(reply, from, ctx);
+  kv::Client::Ctx inner(ctx);
+  kv::Client::on(reply, from, inner);
+}
+
+void Client::on_timer(Timer timer, uint64_t lane, Ctx& ctx) {
+  if (lane == LivenessCheck::kTimerKey) return liveness_check.on_timer(ctx);
+  kv::Client::Ctx inner(ctx);
+  kv::Client::on_timer(timer, lane, inner);
+}
+
+void Client::on_liveness_phase(Ctx& ctx) {
+  liveness_check.begin(*this, ctx.config(), NodeBits::first(ctx.servers()), ctx);
+}
+
+}  // namespace ordain::commit
