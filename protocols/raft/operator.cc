@@ -1,8 +1,78 @@
 #include "protocols/raft/operator.h"
 
+#include <algorithm>
+#include <map>
+
 #include "protocols/raft/facts.h"
 
 namespace ordain::raft {
+namespace {
+
+// What became of a request, from the least to the most that was achieved.
+enum class AdminOutcome : uint8_t { not_asked, unanswered, given_up, already_so, carried_out };
+
+// Returns the outcome of each request by its number.
+std::map<uint64_t, AdminOutcome> admin_outcomes(const std::vector<FactEvent>& facts) {
+  std::map<uint64_t, AdminOutcome> out;
+  std::map<uint64_t, uint64_t> asked_at;  // event numbers
+  uint64_t last_transfer = 0, last_change = 0;
+  for (const FactEvent& event : facts) {
+    if (event.fact.is<TransferBegan>()) last_transfer = event.event;
+    if (event.fact.is<ConfigAppended>()) last_change = event.event;
+    if (event.fact.is<AdminAsked>()) {
+      const uint64_t request = event.fact.as<AdminAsked>().number;
+      asked_at[request] = event.event;
+      out.try_emplace(request, AdminOutcome::unanswered);
+    } else if (event.fact.is<AdminEnded>()) {
+      const auto ended = event.fact.as<AdminEnded>();
+      const uint64_t acted = ended.command == AdminCommand::transfer ? last_transfer : last_change;
+      const AdminOutcome done =
+          acted > asked_at[ended.number] ? AdminOutcome::carried_out : AdminOutcome::already_so;
+      out[ended.number] = std::max(out[ended.number], ended.done ? done : AdminOutcome::given_up);
+    }
+  }
+  return out;
+}
+
+const char* admin_warning(AdminOutcome outcome) {
+  switch (outcome) {
+    case AdminOutcome::not_asked:
+      return "was not reached before faults ended";
+    case AdminOutcome::unanswered:
+      return "was not confirmed by a leader before faults ended";
+    case AdminOutcome::given_up:
+      return "was given up: no leader confirmed it";
+    default:
+      return "changed nothing in this run: the cluster was already in that state";
+  }
+}
+
+}  // namespace
+
+std::vector<Problem> unused_admin_steps(const std::vector<AdminStep>& steps,
+                                        const std::vector<FactEvent>& facts, size_t limit) {
+  if (steps.empty()) return {};
+  for (const FactType* type : fact_types<AdminAsked, TransferBegan, ConfigAppended>()) {
+    const auto is = [&](const FactEvent& event) { return event.fact.type == type; };
+    if (static_cast<size_t>(std::count_if(facts.begin(), facts.end(), is)) >= limit) return {};
+  }
+  const std::map<uint64_t, AdminOutcome> outcomes = admin_outcomes(facts);
+  auto request = outcomes.begin();
+  std::vector<Problem> out;
+  for (size_t i = 0; i < steps.size(); ++i) {
+    AdminOutcome best = AdminOutcome::not_asked;
+    for (uint32_t n = 0; request != outcomes.end() && (steps[i].times == 0 || n < steps[i].times);
+         ++n) {
+      best = std::max(best, (request++)->second);
+    }
+    if (best == AdminOutcome::carried_out) continue;
+    out.push_back(
+        {"/admin/" + std::to_string(i),
+         "this \"" + std::string(enum_name(steps[i].command)) + "\" step " + admin_warning(best),
+         "", ""});
+  }
+  return out;
+}
 
 void Operator::on_timer(Timer timer, Ctx& ctx) {
   timer == Timer::wait ? begin(ctx) : try_again(ctx);

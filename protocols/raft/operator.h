@@ -11,6 +11,7 @@
 #include <variant>
 
 #include "protocols/raft/admin.h"
+#include "sim/base/error.h"
 #include "sim/core/context.h"
 
 namespace ordain::raft {
@@ -62,5 +63,10 @@ struct Operator {
   void try_again(Ctx& ctx);
   void end(size_t place, bool done, Ctx& ctx);
 };
+
+// Returns a warning for each step that changed nothing in a run with these facts. `facts` holds the
+// first `limit` facts of each type; no step is judged once a type that matters has reached it.
+std::vector<Problem> unused_admin_steps(const std::vector<AdminStep>& steps,
+                                        const std::vector<FactEvent>& facts, size_t limit);
 
 }  // namespace ordain::raft

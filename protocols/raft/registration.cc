@@ -244,6 +244,7 @@ void register_protocol(Registry& registry) {
       "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (Extended "
       "Version), 2014";
   raft.config = config_table();
+  raft.cluster_settings = {"membership", "reads", "follower_reads", "demand", "admin"};
   add_properties(properties(), setting_of, raft.properties);
   raft.servers_differ = servers_differ;
   raft.mutants = mutant_entries(mutants(), "raft");
@@ -258,6 +259,9 @@ void register_protocol(Registry& registry) {
   raft.max_servers = kMaxServers;
   raft.build = build;
   raft.check_config = check_config;
+  raft.unused_steps = [](const ClusterPlan& plan, const std::vector<FactEvent>& facts) {
+    return unused_admin_steps(config_of(plan).admin, facts, kFactsKeptForWarnings);
+  };
   raft.tell = tell;
   raft.explain = explain;
   raft.turns = fact_types<Elected, Halted, ConfigCommitted>();

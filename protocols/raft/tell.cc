@@ -86,6 +86,24 @@ std::string tell_stepped_down(const SteppedDown& fact) {
   return std::string(why(fact.reason)) + " and steps down as leader of term " + number(fact.term);
 }
 
+// The fact names only the first server of a request.
+std::string tell_request(const AdminAsked& asked) {
+  const std::string server = name_of(asked.server);
+  switch (asked.command) {
+    case AdminCommand::transfer:
+      return "transfer leadership to " + server;
+    case AdminCommand::add:
+      return "add " + server + " as a voter";
+    case AdminCommand::remove:
+      return "remove " + server;
+    case AdminCommand::learner:
+      return "make " + server + " a learner";
+    case AdminCommand::voters:
+      break;
+  }
+  return "change the voters to a set with " + server;
+}
+
 std::string tell_administration(const Fact& fact) {
   return told(
       fact,
@@ -100,13 +118,10 @@ std::string tell_administration(const Fact& fact) {
         return (caught.quick ? "has brought " : "gives up bringing ") + names_of(caught.servers) +
                " up to date" + (caught.quick ? "" : ": it is too slow");
       },
-      [](const AdminAsked& asked) {
-        return "(the operator) asks for a " + std::string(enum_name(asked.command)) + " to " +
-               name_of(asked.server);
-      },
+      [](const AdminAsked& asked) { return "(the operator) asks to " + tell_request(asked); },
       [](const AdminEnded& ended) {
-        return std::string("(the operator) ") + (ended.done ? "has got its " : "gives up its ") +
-               std::string(enum_name(ended.command));
+        return std::string("(the operator) ") + (ended.done ? "has completed" : "gives up") +
+               " its " + std::string(enum_name(ended.command)) + " request";
       },
       [](const TransferBegan& began) {
         return "begins to hand leadership to " + name_of(began.target);

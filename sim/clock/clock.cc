@@ -26,6 +26,11 @@ Duration Clock::to_virtual(Duration local) const {
   return {static_cast<int64_t>(std::min<int128>((scaled + rate - 1) / rate, kForever.ns))};
 }
 
+Duration Clock::rescaled(Duration rest, int64_t ppm) const {
+  const int128 local = (static_cast<int128>(rest.ns) * (kMillion + ppm) + kMillion - 1) / kMillion;
+  return to_virtual({static_cast<int64_t>(local)});
+}
+
 void Clock::rebase(Time now) {
   base_local_ = read(now);
   base_virtual_ = now;

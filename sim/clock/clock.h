@@ -4,7 +4,8 @@
 // million (drift), jump forward or backward, or stand still (frozen). A node's timers are measured
 // by the same oscillator: they drift with the clock, but neither jump nor freeze with its reading,
 // as a kernel's monotonic timers would not. A timer that is already armed keeps its deadline when
-// the drift changes. Not modelled: leap seconds, NTP slewing.
+// a drift begins; one that a slow clock stretched is shortened when that drift ends.
+// Not modelled: leap seconds, NTP slewing.
 #pragma once
 
 #include <cstdint>
@@ -24,6 +25,8 @@ class Clock {
   LocalTime read(Time now) const;
   // How long a timer of `local` on this clock takes in virtual time, rounded up; at most kForever.
   Duration to_virtual(Duration local) const;
+  // How long the `rest` of a timer that was set under a drift of `ppm` takes on this clock.
+  Duration rescaled(Duration rest, int64_t ppm) const;
 
   void jump(Time now, Duration by);  // forward or backward
   void set_drift(Time now, int64_t ppm);

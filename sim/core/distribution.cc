@@ -22,6 +22,13 @@ uint64_t negative_log_q32(uint64_t bits) {
   return static_cast<uint64_t>((static_cast<uint128>(negative_log2) * kLn2Q32) >> 32);
 }
 
+Duration Distribution::longest() const {
+  Duration out = std::max(low, high);
+  if (kind == Kind::bimodal) out = std::max(out, slow_high);
+  for (const Row& row : rows) out = std::max(out, row.value);
+  return out;
+}
+
 Duration Distribution::shortest() const {
   return kind == Kind::table && !rows.empty() ? rows.front().value : low;
 }

@@ -19,6 +19,7 @@ struct Distribution {
   struct Row {
     Duration value;
     uint32_t weight = 1;
+    friend bool operator==(const Row&, const Row&) = default;
   };
 
   Kind kind = Kind::constant;
@@ -36,7 +37,10 @@ struct Distribution {
     return {Kind::uniform, low, high, {}, {}, {}, {}, {}};
   }
 
+  friend bool operator==(const Distribution&, const Distribution&) = default;
+
   Duration shortest() const;
+  Duration longest() const;
   bool instant() const { return kind == Kind::constant && low.ns == 0; }
 
   // shortest() and `excess` more, which may have been answered by anything: at most kForever.

@@ -68,6 +68,13 @@ std::vector<NodeId> Groups::clients() const {
   return out;
 }
 
+const Region* Groups::find_region(std::string_view name) const {
+  for (const Region& region : regions_) {
+    if (region.name == name) return &region;
+  }
+  return nullptr;
+}
+
 NodeId Groups::first_on_host(NodeId node) const {
   for (const Host& host : hosts_) {
     if (std::find(host.nodes.begin(), host.nodes.end(), node) != host.nodes.end())

@@ -57,6 +57,12 @@ struct Host {
   std::vector<NodeId> nodes;
 };
 
+// A named set of servers and clients at one location.
+struct Region {
+  std::string name;  // "east"
+  std::vector<NodeId> nodes;
+};
+
 // The groups of a world, in the order of their nodes.
 class Groups {
  public:
@@ -90,9 +96,15 @@ class Groups {
   // With everybody who stands on a machine with one of them; sorted.
   std::vector<NodeId> whole_hosts(std::vector<NodeId> nodes) const;
 
+  // Only a scenario's groups have regions; a world gets them as link rules and lists of nodes.
+  const std::vector<Region>& regions() const { return regions_; }
+  void set_regions(std::vector<Region> regions) { regions_ = std::move(regions); }
+  const Region* find_region(std::string_view name) const;  // null if there is none
+
  private:
   std::vector<Group> groups_;
   std::vector<Host> hosts_;
+  std::vector<Region> regions_;
 };
 
 }  // namespace ordain

@@ -20,6 +20,11 @@ void Trace::keep(Time time, EventKind kind, uint8_t detail, uint16_t channel, No
   if (op != nullptr) event.op = *op;
 }
 
+void Trace::annotate(uint64_t number, std::shared_ptr<const FaultNote> note) {
+  if (!recording_ || number >= count_ || count_ - number > events_.size()) return;
+  events_[events_.size() - static_cast<size_t>(count_ - number)].note = std::move(note);
+}
+
 void Trace::operation(Time time, NodeId node, const OpEvent& op) {
   digest(time, EventKind::operation, static_cast<uint8_t>(op.phase), 0, node, kNoNode, op.number,
          op.key, static_cast<uint64_t>(op.function));

@@ -14,18 +14,21 @@
 //   pause, resume
 //   slow        a = service time in ns, b = its speed at work, per million, where that was said;
 //               both 0: slow no more
-//   clock       a = new offset in ns (two's complement), b = drift in ppm (likewise)
+//   clock       a = new offset in ns (two's complement), b = drift in ppm (likewise),
+//               detail = ClockChange
 //   partition   a = cut id, detail = PartitionShape, b = the nodes of the first side as bits (of
 //               the first 64; 0 for a ring);   heal: a = cut id, or ~0 for all
 //   hold        a = n of a message on its link (with its payload), or detail = 1: a = id
 //   fault       a = rule, b = strike: a fault that has no kind of its own, named by `text`
 //   fact        the fact;     operation: the operation
-//   disk_fault  detail = DiskFault, a = n of the write or record
+//   disk_fault  detail = DiskFault, a = n of the write or record; b = 1: the disk was wiped
 //   phase       a = 0 safety, 1 liveness, 2 end
 //   output      a file of the run (sim/core/output.h) as payload
 #pragma once
 
 #include <cstdint>
+#include <memory>
+#include <string>
 #include <vector>
 
 #include "sim/base/hash.h"
@@ -43,7 +46,17 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(DropCause, uint8_t, loss, burst, partition, queue_
                               receiver_down, sender_down)
 
 BOOST_DEFINE_FIXED_ENUM_CLASS(DiskFault, uint8_t, torn_write, lost_write, lying_fsync, bit_rot,
-                              read_error, write_error, full, stall)
+                              read_error, write_error, full, stall, changed, restored)
+
+// Describes the fault that caused an event, for timelines and warnings. It is not digested.
+struct FaultNote {
+  uint64_t strike = 0;           // the id under which the fault's cuts and link rules stand
+  std::string name;              // as the scenario gives it; may be empty
+  bool ends = false;             // the event is the end of the fault
+  std::vector<NodeId> from, to;  // of a hold, a link fault or a one-way partition
+  std::vector<std::vector<NodeId>> sides;  // of a partition that separates sets of nodes
+  std::vector<std::string> settings;       // the keys that a link or disk fault names
+};
 
 struct TraceEvent {
   uint64_t number = 0;
@@ -55,9 +68,10 @@ struct TraceEvent {
   NodeId peer;  // the other end of a message
   uint64_t a = 0;
   uint64_t b = 0;
-  Payload payload;  // a message
-  Fact fact;        // of kind fact
-  OpEvent op;       // of kind operation
+  Payload payload;                          // a message
+  Fact fact;                                // of kind fact
+  OpEvent op;                               // of kind operation
+  std::shared_ptr<const FaultNote> note{};  // null unless a fault rule caused the event
 };
 
 class Trace {
@@ -91,6 +105,9 @@ class Trace {
     if (recording_) keep(time, EventKind::fact, 0, channel, node, kNoNode, 0, 0, nullptr, &fact);
   }
   void operation(Time time, NodeId node, const OpEvent& op);
+
+  // Attaches the note to the event with this number, if that event was kept.
+  void annotate(uint64_t number, std::shared_ptr<const FaultNote> note);
 
   // Ends the digest with the final states (given as their encoding).
   void append_state(const Encoder& state) { digest_.append(state.data(), state.size()); }

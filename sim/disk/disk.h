@@ -67,6 +67,8 @@ class Disk {
   Batch begin_write(NodeId self, const DiskConfig& config, const Choices& choices);
   // How long it takes from now on until so many bytes have been read or written, behind all others.
   Duration transfer(Time now, uint64_t bytes, const DiskConfig& config);
+  // Forgets the transfers that are queued, so that the next one starts now.
+  void clear_backlog(Time now) { busy_until_ = now; }
   // The write is durable (or said to be): returns the number of the last record it covered.
   uint64_t end_write(Time now, const DiskConfig& config);
 

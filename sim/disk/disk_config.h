@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "sim/core/distribution.h"
+#include "sim/core/setting_mask.h"
 
 namespace ordain {
 
@@ -29,6 +30,23 @@ struct DiskConfig {
   bool writes_plainly() const {
     return latency.instant() && throughput == 0 && stall.zero() && write_error.zero() &&
            lying.zero() && capacity == 0;
+  }
+
+  friend bool operator==(const DiskConfig&, const DiskConfig&) = default;
+  template <class Visit>
+  static void for_each_setting(Visit&& visit) {
+    visit("latency", &DiskConfig::latency);
+    visit("throughput", &DiskConfig::throughput);
+    visit("stall", &DiskConfig::stall);
+    visit("stall_for", &DiskConfig::stall_for);
+    visit("torn", &DiskConfig::torn);
+    visit("lying", &DiskConfig::lying);
+    visit("lying_for", &DiskConfig::lying_for);
+    visit("bit_rot", &DiskConfig::bit_rot);
+    visit("read_error", &DiskConfig::read_error);
+    visit("write_error", &DiskConfig::write_error);
+    visit("capacity", &DiskConfig::capacity);
+    visit("budget", &DiskConfig::budget);
   }
 };
 

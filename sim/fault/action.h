@@ -4,6 +4,7 @@
 // spelled, if it has more than a target.
 #pragma once
 
+#include <string>
 #include <string_view>
 #include <variant>
 #include <vector>
@@ -31,6 +32,9 @@ struct Target {
   // Whose leader, minority, ...: by default that of the fact that set the fault off, else one that
   // is drawn for each strike. Those who are crashed or paused, and all, are so in any group.
   uint16_t group = kAnyGroup;
+  // Of "any of east": the region's name, and its nodes, to which the choice is restricted.
+  std::string region{};
+  std::vector<NodeId> within{};
 };
 
 // symmetric  the groups cannot reach each other
@@ -82,7 +86,8 @@ struct Resume {
 };
 
 struct Slow {
-  static constexpr ActionText kText{"slow", "the node handles messages slowly", "the slowness of "};
+  static constexpr ActionText kText{"slow", "the node handles messages slowly", "the slowness of ",
+                                    "the node handled no message and no task meanwhile"};
   Target target{};
   Duration service_time{};  // of each message
   Ratio speed{};            // of its processors; 0: not said, and then half
@@ -98,16 +103,19 @@ struct Wipe {
 
 struct Disk {
   static constexpr ActionText kText{
-      "disk", "a disk behaves differently from now on; what is left out is as in `disk`",
-      "the change of the disk of "};
+      "disk", "a disk behaves differently from now on; settings that are left out do not change",
+      "the change of the disk of ",
+      "the node has no disk, did not use it meanwhile, or its disk had these settings already"};
   Target target{};
   DiskConfig config{};
+  uint32_t settings = kEverySetting;  // those of `config` that the fault changes
   bool lasts() const { return true; }
 };
 
 struct Clock {
   static constexpr ActionText kText{"clock", "a clock jumps, drifts or stops",
-                                    "the change of the clock of "};
+                                    "the change of the clock of ",
+                                    "the clock was in that state already"};
   Target target{};
   ClockChange change = ClockChange::jump;
   int64_t low = 0, high = 0;  // drawn from: a jump in ns, a drift in parts per million
@@ -115,7 +123,8 @@ struct Clock {
 };
 
 struct Partition {
-  static constexpr ActionText kText{"partition", "nodes cannot reach each other", "the partition"};
+  static constexpr ActionText kText{"partition", "nodes cannot reach each other", "the partition",
+                                    "no message was sent across it"};
   Target target{};  // the side that is cut off
   Target other{};
   PartitionShape shape = PartitionShape::isolate;
@@ -124,12 +133,14 @@ struct Partition {
 };
 
 struct Heal {
-  static constexpr ActionText kText{"heal", "every partition ends", "the end of all partitions"};
+  static constexpr ActionText kText{"heal", "every partition ends", "the end of all partitions",
+                                    "no partition was in force"};
 };
 
 struct Hold {
   static constexpr ActionText kText{"hold", "messages of these links wait",
-                                    "the holding back of messages from "};
+                                    "the holding back of messages from ",
+                                    "no message was on these links meanwhile"};
   Target target{};
   Target other{};
   bool lasts() const { return true; }
@@ -137,16 +148,18 @@ struct Hold {
 
 struct Release {
   static constexpr ActionText kText{"release", "no link is held any more; what waited travels on",
-                                    "the release of what was held back"};
+                                    "the release of what was held back", "no link was held"};
 };
 
 struct Link {
   static constexpr ActionText kText{
-      "link", "links behave differently from now on; what is left out is as in `network`",
-      "the change of the links from "};
+      "link", "links behave differently from now on; settings that are left out do not change",
+      "the change of the links from ",
+      "no message was sent on these links meanwhile, or they had these settings already"};
   Target target{};
   Target other{};
   LinkConfig config{};
+  uint32_t settings = kEverySetting;  // those of `config` that the fault changes
   bool lasts() const { return true; }
 };
 

@@ -56,4 +56,20 @@ struct FaultRule {
   Duration for_low, for_high;
 };
 
+// Limits how many servers of each group are down or recovering at once. A server is recovering from
+// its restart until it reports its group's fact, if there is one, and for `recovering_for` longer.
+struct MaxDown {
+  static constexpr uint32_t kUnlimited = ~uint32_t{0};
+  static constexpr uint32_t kMinority = kUnlimited - 1;
+
+  uint32_t nodes = kUnlimited;
+  std::vector<const FactType*> recovering_until{};  // by group; null or missing: no fact
+  Duration recovering_for{};
+};
+
+// Runs that were saved by engines before 0.4 depend on how those engines combined faults: the end
+// of a fault also ended all others of its kind on that node, a hold missed messages in flight, and
+// delays that a fault had caused outlasted the fault and healing.
+enum class FaultSemantics : uint8_t { current, engine_0_3 };
+
 }  // namespace ordain

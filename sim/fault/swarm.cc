@@ -42,6 +42,58 @@ struct RatioKind {
   Ratio& target;
 };
 
+void set_longest(Distribution& delay, Duration longest) {
+  if (delay.kind == Distribution::Kind::bimodal) {
+    delay.high = longest;  // the scenario's late messages stay as late as they are
+  } else {
+    delay = Distribution::uniform(delay.shortest(), longest);
+  }
+}
+
+// Applies what the swarm drew for all links to a link with a rule. A value that the rule sets
+// itself is only ever made worse: a slow or lossy link stays at least as slow and lossy.
+void apply_draws(const LinkConfig& before, const LinkConfig& drawn, uint32_t kinds,
+                 Duration longest, LinkConfig& link) {
+  const auto raise = [&](std::string_view key, Ratio LinkConfig::*ratio) {
+    if ((kinds & setting_bit<LinkConfig>(key)) == 0) return;
+    const Ratio own = link.*ratio, wanted = drawn.*ratio;
+    const bool lower = uint64_t{own.num} * wanted.den < uint64_t{wanted.num} * own.den;
+    if (lower || own == before.*ratio) link.*ratio = wanted;
+  };
+  raise("loss", &LinkConfig::loss);
+  raise("duplicate", &LinkConfig::duplicate);
+  raise("corrupt", &LinkConfig::corrupt);
+  Distribution& delay = link.delay;
+  const bool bimodal = delay.kind == Distribution::Kind::bimodal;
+  if (delay == before.delay) {
+    delay = drawn.delay;
+  } else if (longest > (bimodal ? delay.high : delay.longest())) {
+    set_longest(delay, longest);
+  }
+}
+
+// Draws the recurring faults that are on, and a period for each.
+void draw_rules(const SwarmSpec& spec, const Drawer& drawer, std::vector<FaultRule>& faults,
+                SwarmDraw& out) {
+  for (uint32_t i = 0; i < spec.rules.size(); ++i) {
+    if (!drawer.on(100 + i)) continue;
+    FaultRule rule = spec.rules[i];
+    rule.id = kFirstSwarmRule + i;
+    const std::string what(rule.action.text().name);
+    if (rule.trigger.kind == TriggerKind::fact) {
+      out.on.push_back(what + " at each " + std::string(rule.trigger.fact.type->name));
+      faults.push_back(std::move(rule));
+      continue;
+    }
+    const Duration period{
+        drawer.between(100 + i, rule.trigger.every_low.ns, rule.trigger.every_high.ns)};
+    rule.trigger.every_low = period / 2;
+    rule.trigger.every_high = period + period / 2;
+    out.on.push_back(what + " about every " + format_duration(period));
+    faults.push_back(std::move(rule));
+  }
+}
+
 }  // namespace
 
 bool SwarmSpec::empty() const {
@@ -53,6 +105,9 @@ SwarmDraw draw_swarm(const SwarmSpec& spec, const Choices& choices, NetworkConfi
                      DiskConfig& disk, ClockConfig& clocks, std::vector<FaultRule>& faults) {
   const Drawer drawer(spec, choices);
   SwarmDraw out;
+  const LinkConfig before = network.all;
+  uint32_t link_kinds = 0;  // the ratios of links that were drawn
+  Duration longest;         // the delay that was drawn
   const RatioKind ratios[] = {{"loss", spec.loss, network.all.loss},
                               {"duplicate", spec.duplicate, network.all.duplicate},
                               {"corrupt", spec.corrupt, network.all.corrupt},
@@ -65,19 +120,19 @@ SwarmDraw draw_swarm(const SwarmSpec& spec, const Choices& choices, NetworkConfi
     ++kind;
     if (!r.range || !drawer.on(kind)) continue;
     r.target = drawer.ratio(kind, *r.range);
+    link_kinds |= setting_bit<LinkConfig>(r.name);
     out.on.push_back(std::string(r.name) + " " + format_ratio(r.target));
   }
   if (spec.delay && drawer.on(20)) {
-    Distribution& delay = network.all.delay;
-    const Duration low = delay.shortest();
-    const Duration high{
-        std::max(low.ns, drawer.between(20, spec.delay->low.ns, spec.delay->high.ns))};
-    if (delay.kind == Distribution::Kind::bimodal) {
-      delay.high = high;  // the scenario's late messages stay as late as they are
-    } else {
-      delay = Distribution::uniform(low, high);
-    }
+    longest = Duration{drawer.between(20, spec.delay->low.ns, spec.delay->high.ns)};
+    const Duration high = std::max(network.all.delay.shortest(), longest);
+    set_longest(network.all.delay, high);
     out.on.push_back("delay up to " + format_duration(high));
+  }
+  if (spec.every_link) {
+    for (LinkRule& rule : network.links) {
+      apply_draws(before, network.all, link_kinds, longest, rule.config);
+    }
   }
   if (spec.disk_latency && drawer.on(21)) {
     const Duration high{drawer.between(21, spec.disk_latency->low.ns, spec.disk_latency->high.ns)};
@@ -96,23 +151,7 @@ SwarmDraw draw_swarm(const SwarmSpec& spec, const Choices& choices, NetworkConfi
     clocks.drift_high_ppm = most;
     out.on.push_back("clock drift up to " + std::to_string(most) + " ppm");
   }
-  for (uint32_t i = 0; i < spec.rules.size(); ++i) {
-    if (!drawer.on(100 + i)) continue;
-    FaultRule rule = spec.rules[i];
-    rule.id = kFirstSwarmRule + i;
-    const std::string what(rule.action.text().name);
-    if (rule.trigger.kind == TriggerKind::fact) {
-      out.on.push_back(what + " at each " + std::string(rule.trigger.fact.type->name));
-      faults.push_back(std::move(rule));
-      continue;
-    }
-    const Duration period{
-        drawer.between(100 + i, rule.trigger.every_low.ns, rule.trigger.every_high.ns)};
-    rule.trigger.every_low = period / 2;
-    rule.trigger.every_high = period + period / 2;
-    out.on.push_back(what + " about every " + format_duration(period));
-    faults.push_back(std::move(rule));
-  }
+  draw_rules(spec, drawer, faults, out);
   return out;
 }
 

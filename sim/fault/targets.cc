@@ -94,6 +94,13 @@ std::vector<NodeId> choose_some(std::vector<NodeId> nodes, size_t count, FaultAs
 
 std::vector<NodeId> resolve_target(const Target& target, const ClusterView& view, StrikeId id,
                                    const Choices& choices, uint64_t set) {
+  if (!target.within.empty()) {
+    ClusterView region = view;
+    region.servers = all_but(view.servers, all_but(view.servers, target.within));
+    if (region.servers.empty()) return {};
+    const std::vector<NodeId> found = resolve_target({target.kind, {}}, region, id, choices, set);
+    return all_but(found, all_but(found, target.within));  // the leader may be elsewhere
+  }
   const auto some = [&](const std::vector<NodeId>& from, size_t count) {
     return choose_some(from, count, FaultAspect::target, id, choices, set);
   };
@@ -173,6 +180,19 @@ faults::Partition drawn_partition(const faults::Partition& action, const Cluster
       break;
   }
   return out;
+}
+
+void describe_partition(const faults::Partition& drawn, const ClusterView& view, FaultNote& note) {
+  const std::vector<NodeId>& side = drawn.target.nodes;
+  if (drawn.shape == PartitionShape::isolate) note.sides = {side, all_but(view.everybody, side)};
+  if (drawn.shape == PartitionShape::one_way) {
+    note.from = side;
+    note.to = drawn.other.nodes;
+  }
+  if (drawn.shape != PartitionShape::symmetric) return;
+  for (const std::vector<NodeId>& group : drawn.groups) {
+    if (!group.empty()) note.sides.push_back(view.whole_hosts(group));
+  }
 }
 
 std::vector<Cut> partition_cuts(const faults::Partition& drawn, const ClusterView& view,

@@ -7,6 +7,7 @@
 
 #include "sim/core/choice.h"
 #include "sim/core/group.h"
+#include "sim/core/trace.h"
 #include "sim/fault/fault_spec.h"
 #include "sim/net/cuts.h"
 
@@ -34,6 +35,9 @@ struct ClusterView {
 struct StrikeId {
   uint32_t rule = 0;
   uint32_t strike = 0;
+
+  // The id under which the strike's cuts and link rules stand until they are undone.
+  uint64_t packed() const { return (uint64_t{rule} + 1) << 32 | strike; }
 };
 
 // A strike may choose several sets of nodes: each counts its choices from an ordinal of its own.
@@ -49,6 +53,9 @@ std::vector<NodeId> resolve_target(const Target& target, const ClusterView& view
 // everybody unless the action names them.
 faults::Partition drawn_partition(const faults::Partition& action, const ClusterView& view,
                                   StrikeId id, const Choices& choices);
+
+// Writes the sides of a drawn partition, or the two ends of a one-way partition, into the note.
+void describe_partition(const faults::Partition& drawn, const ClusterView& view, FaultNote& note);
 
 // The directed cuts of a drawn partition, all of one id.
 std::vector<Cut> partition_cuts(const faults::Partition& drawn, const ClusterView& view,

@@ -45,6 +45,13 @@ class LinkTable {
   LinkUse& use(NodeId from, NodeId to) {
     return uses_[(static_cast<uint64_t>(from.value) << 32) | to.value];
   }
+  // Calls visit(from, to, use) for each link that has a FIFO or bandwidth state.
+  template <class Visit>
+  void for_each_use(Visit&& visit) {
+    for (auto& [link, use] : uses_) {
+      visit(NodeId(static_cast<uint32_t>(link >> 32)), NodeId(static_cast<uint32_t>(link)), use);
+    }
+  }
 
  private:
   static constexpr uint32_t kDense = 64;

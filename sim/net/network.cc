@@ -31,6 +31,17 @@ bool matches(const std::vector<NodeId>& nodes, NodeId node) {
   return nodes.empty() || std::find(nodes.begin(), nodes.end(), node) != nodes.end();
 }
 
+bool covers(const LinkRule& rule, NodeId from, NodeId to) {
+  return matches(rule.from, from) && matches(rule.to, to);
+}
+
+bool changes_timing(const LinkRule& rule) {
+  const auto names = [&](std::string_view key) {
+    return (rule.settings & setting_bit<LinkConfig>(key)) != 0;
+  };
+  return names("delay") || names("bandwidth");
+}
+
 }  // namespace
 
 void Network::reset(uint32_t nodes, NetworkConfig config) {
@@ -52,12 +63,45 @@ void Network::set_ports(Ports ports) {
 }
 
 void Network::look_for_rules() {
+  combined_rules_ = 0;
   default_is_plain_ = config_.links.empty() && is_plain(config_.all) && ports_.empty();
 }
 
 void Network::add_rule(LinkRule rule) {
+  const auto same = [&](const Links& links) {
+    return links.from == rule.from && links.to == rule.to;
+  };
+  if (changes_timing(rule) && std::none_of(slowed_.begin(), slowed_.end(), same)) {
+    slowed_.push_back({rule.from, rule.to});
+  }
   config_.links.push_back(std::move(rule));
-  default_is_plain_ = false;
+  look_for_rules();
+}
+
+void Network::remove_rules_hidden_by(const LinkRule& rule) {
+  std::erase_if(config_.links, [&](const LinkRule& earlier) {
+    return earlier.id != 0 && (earlier.settings & ~rule.settings) == 0 &&
+           earlier.from == rule.from && earlier.to == rule.to;
+  });
+  look_for_rules();
+}
+
+// A rule that repeats the values of another fault may outlast that fault, so it counts as a change.
+bool Network::would_change(const LinkRule& rule) const {
+  constexpr uint64_t kMostCompared = 1024;  // links
+  const uint64_t links = uint64_t{rule.from.size()} * rule.to.size();
+  const bool other_faults = !config_.links.empty() && config_.links.back().id != 0;
+  if (rule.settings == 0) return false;
+  if (links == 0 || links > kMostCompared || other_faults) return true;
+  for (const NodeId from : rule.from) {
+    for (const NodeId to : rule.to) {
+      const LinkConfig& before = link(from, to);
+      LinkConfig after = before;
+      copy_settings(rule.config, rule.settings, after);
+      if (from != to && after != before) return true;
+    }
+  }
+  return false;
 }
 
 void Network::remove_rules(uint64_t id) {
@@ -69,10 +113,49 @@ void Network::remove_rules(uint64_t id) {
 }
 
 const LinkConfig& Network::link(NodeId from, NodeId to) const {
-  for (auto rule = config_.links.rbegin(); rule != config_.links.rend(); ++rule) {
-    if (matches(rule->from, from) && matches(rule->to, to)) return rule->config;
+  for (size_t i = config_.links.size(); i-- > 0;) {
+    const LinkRule& rule = config_.links[i];
+    if (!covers(rule, from, to)) continue;
+    return rule.settings == kEverySetting ? rule.config : combined(from, to, i);
   }
   return config_.all;
+}
+
+// Applies the link's rules up to the one at `top`, oldest first. Successive messages mostly meet
+// the same rules, and then the previous result is reused.
+const LinkConfig& Network::combined(NodeId from, NodeId to, size_t top) const {
+  const std::vector<LinkRule>& rules = config_.links;
+  uint64_t used = 0;
+  if (top < 64) {
+    used = uint64_t{1} << top;
+    for (size_t i = 0; i < top; ++i) used |= uint64_t{covers(rules[i], from, to)} << i;
+    if (used == combined_rules_) return combined_;
+  }
+  combined_rules_ = used;
+  combined_ = config_.all;
+  for (size_t i = 0; i <= top; ++i) {
+    if (covers(rules[i], from, to)) copy_settings(rules[i].config, rules[i].settings, combined_);
+  }
+  return combined_;
+}
+
+std::optional<Time> Network::arrival_deadline(NodeId from, NodeId to, Time now) const {
+  const LinkConfig& healed = link(from, to);
+  const auto slowed = [&](const Links& links) {
+    return matches(links.from, from) && matches(links.to, to);
+  };
+  const bool queues = healed.bandwidth != 0 || !ports_.empty();
+  if (queues && std::none_of(slowed_.begin(), slowed_.end(), slowed)) return std::nullopt;
+  return now + healed.delay.longest();
+}
+
+void Network::clear_backlogs(Time now) {
+  table_.for_each_use([&](NodeId from, NodeId to, LinkUse& use) {
+    const std::optional<Time> deadline = arrival_deadline(from, to, now);
+    if (!deadline) return;
+    use.last_arrival = std::min(use.last_arrival, *deadline);
+    use.busy_until = std::min(use.busy_until, now);
+  });
 }
 
 Fate Network::send(NodeId from, NodeId to, uint32_t bytes, Time now, const Choices& choices) {

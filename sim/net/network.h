@@ -13,6 +13,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "sim/core/choice.h"
@@ -65,18 +66,30 @@ class Network {
   Cuts& cuts() { return cuts_; }
   const Cuts& cuts() const { return cuts_; }
 
-  // The rule wins over all earlier ones, until rules of its id are removed.
+  // The rule's settings win over those of all earlier rules, until rules of its id are removed.
   void add_rule(LinkRule rule);
   void remove_rules(uint64_t id);
+  // Removes the rules of faults that `rule` hides completely, for a rule that is never removed.
+  void remove_rules_hidden_by(const LinkRule& rule);
+  // Returns false if adding the rule is known to leave every link as it is.
+  bool would_change(const LinkRule& rule) const;
   const NetworkConfig& config() const { return config_; }
   void set_config(NetworkConfig config);  // counters and cuts stay as they are
+  // The settings in force on a link. The reference is valid until the next call.
   const LinkConfig& link(NodeId from, NodeId to) const;
+
+  // For healing, once the rules of faults are gone. Returns the time by which the messages in
+  // flight on a link must arrive, or nothing if they wait only for its configured bandwidth.
+  std::optional<Time> arrival_deadline(NodeId from, NodeId to, Time now) const;
+  // Shortens the FIFO and bandwidth queues of all links to those deadlines.
+  void clear_backlogs(Time now);
 
   const Ports& ports() const { return ports_; }
   void set_ports(Ports ports);
 
  private:
   void look_for_rules();
+  const LinkConfig& combined(NodeId from, NodeId to, size_t top) const;
   void unusual_fate(const LinkConfig& link, NodeId from, NodeId to, uint64_t bits, Time now,
                     const Choices& choices, Fate& fate);
   bool in_burst(const LinkConfig& link, NodeId from, NodeId to, Time now,
@@ -91,6 +104,13 @@ class Network {
   LinkTable table_;
   Ports ports_;
   Cuts cuts_;
+  // The last result of combined(), and the rules that it came from as bits (0: unknown).
+  mutable LinkConfig combined_;
+  mutable uint64_t combined_rules_ = 0;
+  struct Links {
+    std::vector<NodeId> from, to;
+  };
+  std::vector<Links> slowed_;  // the links whose timing a fault has ever changed
 };
 
 }  // namespace ordain

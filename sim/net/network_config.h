@@ -7,6 +7,7 @@
 #include "sim/base/describe.h"
 #include "sim/base/id.h"
 #include "sim/core/distribution.h"
+#include "sim/core/setting_mask.h"
 
 namespace ordain {
 
@@ -19,6 +20,7 @@ struct Bursts {
   Duration every;  // 0: none
   Duration length;
   Ratio loss;
+  friend bool operator==(const Bursts&, const Bursts&) = default;
 };
 
 struct LinkConfig {
@@ -31,6 +33,20 @@ struct LinkConfig {
   bool fifo = false;       // a message never overtakes an earlier one of its link
   uint64_t bandwidth = 0;  // bytes a second, by the canonical encoding; 0: unlimited
   uint32_t queue = 0;      // messages waiting for bandwidth before more are dropped; 0: unlimited
+
+  friend bool operator==(const LinkConfig&, const LinkConfig&) = default;
+  template <class Visit>
+  static void for_each_setting(Visit&& visit) {
+    visit("delay", &LinkConfig::delay);
+    visit("loss", &LinkConfig::loss);
+    visit("duplicate", &LinkConfig::duplicate);
+    visit("corrupt", &LinkConfig::corrupt);
+    visit("corruption", &LinkConfig::corruption);
+    visit("bursts", &LinkConfig::bursts);
+    visit("fifo", &LinkConfig::fifo);
+    visit("bandwidth", &LinkConfig::bandwidth);
+    visit("queue", &LinkConfig::queue);
+  }
 };
 
 // Overrides the configuration of the links from any of `from` to any of `to` (empty: any node).
@@ -39,6 +55,8 @@ struct LinkRule {
   std::vector<NodeId> to;
   LinkConfig config;
   uint64_t id = 0;  // of the fault that added it; 0: configured
+  // The settings of `config` that apply. Earlier rules, or `all`, supply the others.
+  uint32_t settings = kEverySetting;
 };
 
 struct NetworkConfig {

@@ -58,9 +58,9 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
 
 World Run::make_world(const RunSpec& spec, uint64_t seed) {
   Cast cast = make_cast(spec);
-  WorldSpec world{std::move(cast.groups), spec.network, spec.disk,
-                  spec.machines,          spec.clocks,  spec.faults,
-                  spec.overrides};
+  WorldSpec world{std::move(cast.groups), spec.network,  spec.disk,
+                  spec.machines,          spec.clocks,   spec.faults,
+                  spec.overrides,         spec.max_down, spec.fault_semantics};
   if (!spec.swarm.empty()) {
     Choices choices(seed);
     choices.set_overrides(spec.overrides);
@@ -148,6 +148,7 @@ std::vector<NodeId> Run::choose_core(uint16_t group) {
   if (!found && !monitor_.core_suffices(group, sound) && monitor_.core_suffices(group, all))
     found = all;
   std::vector<NodeId> core = found.value_or(sound);
+  widen_to_max_down(group, core);
   // Clients are in it; a node behind them, which a protocol has for its own ends (an operator), is
   // not: what it asks for is over with the safety phase.
   const uint32_t clients = sizes_[group].clients;
@@ -155,6 +156,27 @@ std::vector<NodeId> Run::choose_core(uint16_t group) {
   const uint32_t end = clients == 0 ? members.parties + nodes : members.servers + clients;
   for (uint32_t i = members.servers; i < end; ++i) core.push_back(NodeId(i));
   return core;
+}
+
+// Healing stops the servers outside the core. Adds to the core those that max_down has no room to
+// stop, beside the servers that are down or recovering. Damaged servers get the room first.
+void Run::widen_to_max_down(uint16_t group, std::vector<NodeId>& core) const {
+  const Group& members = world_.groups()[group];
+  uint32_t room = world_.room_to_stop(group);
+  if (room == MaxDown::kUnlimited) return;
+  for (const bool damaged : {true, false}) {
+    for (NodeId number(members.parties); number.value < members.servers; ++number.value) {
+      const NodeId node = members.outside(number);
+      const auto place = std::lower_bound(core.begin(), core.end(), number);
+      const bool inside = place != core.end() && *place == number;
+      if (inside || world_.is_damaged(node) != damaged || world_.is_unavailable(node)) continue;
+      if (room > 0) {
+        --room;
+      } else {
+        core.insert(place, number);
+      }
+    }
+  }
 }
 
 // The machines of a group's core stay, and so does who else stands there, if its disk is sound.
@@ -208,6 +230,7 @@ RunResult Run::finish() {
   out.faults = world_.fault_counts();
   out.swarm = swarm_;
   out.struck = world_.struck();
+  out.limited_rules = world_.limited_rules();
   out.outputs = world_.outputs();
   if (options_.record_trace) out.trace = world_.trace().events();
   return out;

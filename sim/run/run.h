@@ -8,6 +8,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -48,6 +49,7 @@ struct RunResult {
   std::vector<TraceEvent> trace;         // with record_trace
   std::vector<OpRecord> history;         // with record_history
   std::map<std::string, Bytes> outputs;  // files that a job left, by name
+  std::set<uint32_t> limited_rules{};    // the ids of crash rules that max_down restrained
 
   void count(const OpEvent& op);
   // The verdict and all that it stands on, once the monitor has finished. `undecided` may say
@@ -79,6 +81,7 @@ class Run {
   void give_up(bool overflows);
   void end();
   std::vector<NodeId> choose_core(uint16_t group);
+  void widen_to_max_down(uint16_t group, std::vector<NodeId>& core) const;
   std::vector<std::vector<NodeId>> choose_cores();  // by group
 
   SwarmDraw swarm_;  // drawn while the world is made

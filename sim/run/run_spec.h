@@ -66,6 +66,8 @@ struct RunSpec {
   LivenessSpec liveness;
   RunLimits limits;
   std::shared_ptr<const Overrides> overrides;
+  MaxDown max_down{};
+  FaultSemantics fault_semantics = FaultSemantics::current;
 };
 
 // The nodes of a run, group after group, and who belongs together.

@@ -14,6 +14,7 @@ Value named(const Target& target, const WriteContext& context) {
   if (target.kind == TargetKind::nodes) return write_nodes(target.nodes, context.nodes);
   Value out = Codec<Target>::write(target);
   if (target.group != kAnyGroup) out.text += " of " + context.nodes[target.group].name;
+  if (!target.region.empty()) out.text += " of " + target.region;
   return out;
 }
 
@@ -199,9 +200,22 @@ Value with_targets(const Action& action, const Value& fields, const WriteContext
   return out;
 }
 
+// Writes every setting that the fault names, even one that has the scenario's value.
+template <class Kind>
+Value named_settings(const Kind& kind) {
+  Value out = Value::object();
+  for (const std::string& key : setting_keys<decltype(kind.config)>(kind.settings)) {
+    out.set(key, table_of<Kind>()->find(key)->write(&kind));
+  }
+  return out;
+}
+
 template <class Kind>
 Value write([[maybe_unused]] const Kind& kind, [[maybe_unused]] const WriteContext& context) {
   if constexpr (Object<Kind>) {
+    if constexpr (requires { kind.settings; }) {
+      if (kind.settings != kEverySetting) return with_targets(kind, named_settings(kind), context);
+    }
     const Kind base = usual<Kind>(context.network.all, context.disk);
     return with_targets(kind, table_of<Kind>()->write(&kind, &base), context);
   } else if constexpr (std::is_empty_v<Kind>) {

@@ -5,20 +5,33 @@
 namespace ordain {
 namespace {
 
+std::vector<std::string> region_names(const Groups& nodes) {
+  std::vector<std::string> out;
+  for (const Region& region : nodes.regions()) out.push_back(region.name);
+  return out;
+}
+
+std::string allowed_regions(const Groups& nodes) {
+  return nodes.regions().empty() ? "" : "; regions: " + join(region_names(nodes), ", ");
+}
+
 bool read_node(const At& at, NodeId& out, Reading& reading) {
   std::optional<NodeId> node;
   if (at.value.is(Value::Kind::string)) node = reading.nodes().find(at.value.text);
   if (!node) {
+    const std::vector<std::string> regions = region_names(reading.nodes());
     reading.problem(at, "expected a node, got " + describe(at.value),
-                    "nodes: " + reading.allowed_nodes());
+                    "nodes: " + reading.allowed_nodes() + allowed_regions(reading.nodes()),
+                    reading.suggest(at.value.text, regions));
     return false;
   }
   out = *node;
   return true;
 }
 
-// The servers of a group, or all that stand on a host, by its name.
+// The servers of a group, or all nodes of a host or region, by its name.
 std::optional<std::vector<NodeId>> members_of(std::string_view name, const Groups& nodes) {
+  if (const Region* region = nodes.find_region(name)) return region->nodes;
   for (const Host& host : nodes.hosts()) {
     if (host.name == name) return host.nodes;
   }
@@ -115,13 +128,26 @@ void Codec<Target>::read(const At& at, Target& out, const Limits&, Reading& read
       out = {static_cast<TargetKind>(kind - kinds.begin()), {}, *group};
       return;
     }
+    const Region* region =
+        of == text.npos ? nullptr : reading.nodes().find_region(text.substr(of + kOf.size()));
+    if (region != nullptr && kind != kinds.end()) {
+      out = {static_cast<TargetKind>(kind - kinds.begin()),
+             {},
+             kAnyGroup,
+             region->name,
+             region->nodes};
+      return;
+    }
     if (std::find(words.begin(), words.end(), text) != words.end()) {
       return Codec<TargetKind>::read(at, out.kind, {}, reading);
     }
   }
+  std::vector<std::string> known = region_names(reading.nodes());
+  known.insert(known.begin(), words.begin(), words.end());
   reading.problem(at, "expected a target, got " + describe(at.value),
-                  "one of: " + join(words, ", ") + ", or nodes: " + reading.allowed_nodes(),
-                  at.value.is(Value::Kind::string) ? reading.suggest(text, words) : "");
+                  "one of: " + join(words, ", ") + ", or nodes: " + reading.allowed_nodes() +
+                      allowed_regions(reading.nodes()),
+                  at.value.is(Value::Kind::string) ? reading.suggest(text, known) : "");
 }
 
 Value Codec<Target>::write(const Target& value) {
@@ -163,10 +189,11 @@ Value shared_definitions() {
             any_of({pattern("^-?[0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h)$"), std::move(zero)}))
       .with("ratio", any_of({pattern("^[0-9]+((\\.[0-9]+)?%?|/[0-9]+)$"), std::move(fraction)}))
       .with("node", pattern("^[nc][1-9][0-9]*$"))
-      .with("nodes", any_of({codec::reference("node"), codec::choice_schema({"servers", "clients"}),
-                             list_of("node")}))
-      .with("target", any_of({codec::choice_schema(target_words()), codec::reference("node"),
-                              list_of("node")}))
+      .with("name", pattern("^[a-z][a-z0-9_.-]*( of [a-z][a-z0-9_-]*)?$"))
+      .with("nodes", any_of({codec::choice_schema({"servers", "clients"}), codec::reference("name"),
+                             list_of("name")}))
+      .with("target", any_of({codec::choice_schema(target_words()), codec::reference("name"),
+                              list_of("name")}))
       .with("distribution", distribution_schema());
 }
 

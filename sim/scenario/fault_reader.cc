@@ -5,6 +5,7 @@
 
 #include "sim/scenario/fact_pattern.h"
 #include "sim/scenario/fault_text.h"
+#include "sim/scenario/regions.h"
 
 namespace ordain {
 namespace {
@@ -85,6 +86,15 @@ void check_leader(const At& at, const Action& action, const FaultContext& contex
   }
 }
 
+// A link or disk fault changes the settings whose keys it has.
+template <class Kind>
+void note_named_settings(const Value& text, Action& action) {
+  Kind* kind = action.as<Kind>();
+  if (kind == nullptr) return;
+  kind->settings = 0;
+  for (const Key& key : text.keys) kind->settings |= setting_bit<decltype(kind->config)>(key.name);
+}
+
 FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading) {
   Rule text;
   text.what = {context.network.all, context.disk, {}};
@@ -103,6 +113,16 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   if (trigger) read_trigger(at, *trigger, text, context, rule, reading);
   if (!chosen || reading.count() > before) return rule;
   rule.action = text.what.action;
+  const Value& action = *at.value.find(*chosen);
+  if (context.semantics == FaultSemantics::current) {
+    note_named_settings<faults::Link>(action, rule.action);
+    note_named_settings<faults::Disk>(action, rule.action);
+  }
+  apply_regions(action, reading.nodes(), rule.action);
+  const Target* target = rule.action.target();
+  if (target != nullptr && target->kind == TargetKind::nodes && target->nodes.empty()) {
+    reading.problem(at, "this fault's target has no server", "a region with servers, or nodes");
+  }
   check_duration(at, rule, reading);
   check_leader(at, rule.action, context, reading);
   return rule;

@@ -15,6 +15,7 @@ struct FaultContext {
   const std::vector<const FactType*>& facts;
   const NetworkConfig& network;
   const DiskConfig& disk;
+  FaultSemantics semantics = FaultSemantics::current;
 };
 
 inline constexpr size_t kMaxFaults = 10'000;

@@ -111,6 +111,9 @@ Value write_network(const NetworkConfig& network, const Groups& nodes) {
     for (size_t i = 0; i < changes.items.size(); ++i) {
       written.set(changes.keys[i].name, changes.items[i]);
     }
+    // A rule without a delay would be read back with the latency of its regions.
+    if (!nodes.regions().empty())
+      written.set("delay", Codec<Distribution>::write(rule.config.delay));
   }
   return out;
 }

@@ -24,6 +24,7 @@ class GroupReader {
     if (protocol_ != nullptr) {
       read_config();
       read_mutants();
+      out_.unused_steps = protocol_->unused_steps;
     }
     return std::move(out_);
   }

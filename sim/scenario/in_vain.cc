@@ -30,11 +30,18 @@ std::string idle_reason(const FaultRule& rule, uint32_t id, const RunResult& res
     if (heeded.changed(fault)) return "";
     struck = true;
   }
+  if (struck && !ended && rule.action.lasts()) {  // it may have been about to have an effect
+    const auto changed = [&](const StruckFault& f) { return f.id.rule == id && f.changed; };
+    if (std::any_of(result.struck.begin(), result.struck.end(), changed)) return "";
+  }
   if (struck) return std::string(rule.action.text().in_vain);
+  if (result.limited_rules.count(id) > 0) return "\"max_down\" allows no further server to stop";
   if (!ended) return "";  // the run was over before
-  return rule.trigger.kind == TriggerKind::fact
-             ? "what it waits for was not reported, or there was nobody to strike"
-             : "there was nobody to strike";
+  const std::string nobody = rule.action.as<faults::Partition>() != nullptr
+                                 ? "there was nobody to strike, or it separated no two nodes"
+                                 : "there was nobody to strike";
+  return rule.trigger.kind == TriggerKind::fact ? "what it waits for was not reported, or " + nobody
+                                                : nobody;
 }
 
 void check_faults(const Scenario& scenario, const RunResult& result, const Heeded& heeded,
@@ -47,6 +54,12 @@ void check_faults(const Scenario& scenario, const RunResult& result, const Heede
     if (too_late(rule, scenario)) continue;  // told before
     const uint32_t id = rule.id == kByPlace ? static_cast<uint32_t>(i) : rule.id;
     const std::string reason = idle_reason(rule, id, result, heeded, ended);
+    const bool once = rule.trigger.times == 1;
+    if (reason.empty() && once && result.limited_rules.count(id) > 0) {
+      reading.problem(
+          list.element(i),
+          "this crash spared some of its targets: \"max_down\" allows no further server to stop");
+    }
     if (reason.empty()) continue;
     reading.problem(list.element(i), "this " + std::string(rule.action.text().name) +
                                          " changed nothing in this run: " + reason);
@@ -79,44 +92,138 @@ void check_overrides(const Scenario& scenario, const Heeded& heeded, Reading& re
   }
 }
 
-}  // namespace
+// Returns the pointer to a group's "config".
+std::string config_pointer(const Scenario& scenario, const ScenarioGroup& group) {
+  const Value* groups = scenario.tree.find("groups");
+  if (groups == nullptr || group.name.empty()) return "/config";
+  std::string name = group.name;  // "shard2" may come from the key "shard"
+  while (!name.empty() && groups->find(name) == nullptr) name.pop_back();
+  return "/groups" + pointer_step(name) + "/config";
+}
 
-void Heeded::take(const TraceEvent& event) {
-  switch (event.kind) {
-    case EventKind::send: {
-      uint64_t& sent = sent_[{event.node, event.peer}];
-      sent = std::max(sent, event.a + 1);
-      break;
+void check_steps(const Scenario& scenario, const Heeded& heeded, Reading& reading) {
+  for (size_t g = 0; g < scenario.groups.size(); ++g) {
+    const ScenarioGroup& group = scenario.groups[g];
+    if (!group.unused_steps) continue;
+    for (const Problem& step :
+         group.unused_steps(group.plan, heeded.facts(static_cast<uint16_t>(g)))) {
+      const std::string pointer = config_pointer(scenario, group) + step.place;
+      const Value* value = scenario.tree.at_pointer(pointer);
+      reading.problem(value != nullptr ? value->place : Place{}, pointer,
+                      (group.name.empty() ? "" : group.name + ": ") + step.message, step.allowed);
     }
-    case EventKind::start:
-    case EventKind::crash:
-    case EventKind::pause:
-    case EventKind::resume:
-    case EventKind::disk_fault:
-      changes_.insert({event.time, event.kind, event.node});
-      break;
-    default:
-      break;
   }
 }
 
+bool lists(const std::vector<NodeId>& nodes, NodeId node) {
+  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+}
+
+// Whether the fault applies to the link. A ring has no sides, and may apply to any link.
+bool applies_to(const FaultNote& note, NodeId from, NodeId to) {
+  if (!note.from.empty()) return from != to && lists(note.from, from) && lists(note.to, to);
+  const auto one_end = [&](const auto& side) { return lists(side, from) != lists(side, to); };
+  return note.sides.empty() || std::count_if(note.sides.begin(), note.sides.end(), one_end) == 2;
+}
+
+// Whether the event is one that the fault, which began with `fault`, has an effect on.
+bool is_affected(const TraceEvent& event, const TraceEvent& fault) {
+  const EventKind kind = event.kind;
+  switch (fault.kind) {
+    case EventKind::partition:
+      return kind == EventKind::drop &&
+             static_cast<DropCause>(event.detail) == DropCause::partition &&
+             applies_to(*fault.note, event.peer, event.node);
+    case EventKind::hold:
+      return kind == EventKind::hold && event.payload &&
+             applies_to(*fault.note, event.node, event.peer);
+    case EventKind::link:
+      return kind == EventKind::send && applies_to(*fault.note, event.node, event.peer);
+    case EventKind::slow:
+      return event.node == fault.node && (kind == EventKind::deliver || kind == EventKind::timer);
+    default:
+      return event.node == fault.node &&
+             (kind == EventKind::write || kind == EventKind::crash || kind == EventKind::start ||
+              (kind == EventKind::disk_fault &&
+               static_cast<DiskFault>(event.detail) < DiskFault::changed));
+  }
+}
+
+// Whether the event begins a fault that has an effect only if the nodes give it the occasion.
+bool needs_traffic(const TraceEvent& event) {
+  const std::vector<std::string>& settings = event.note->settings;
+  if (event.kind == EventKind::disk_fault) {  // reads, which use the throughput, are not traced
+    return static_cast<DiskFault>(event.detail) == DiskFault::changed &&
+           std::find(settings.begin(), settings.end(), "throughput") == settings.end();
+  }
+  return event.kind == EventKind::partition || event.kind == EventKind::hold ||
+         event.kind == EventKind::link || event.kind == EventKind::slow;
+}
+
+}  // namespace
+
+void Heeded::take(const TraceEvent& event) {
+  if (event.kind == EventKind::send) {
+    uint64_t& sent = sent_[{event.node, event.peer}];
+    sent = std::max(sent, event.a + 1);
+  } else if (event.kind == EventKind::fact && event.fact.type != nullptr) {
+    std::vector<FactEvent>& kept = facts_[{event.channel, event.fact.type->name}];
+    if (kept.size() < kFactsKeptForWarnings) {
+      kept.push_back({event.fact, kNoNode, event.time, event.number, event.channel, event.node});
+    }
+  }
+  if (event.note || !waiting_.empty()) watch(event);
+}
+
+void Heeded::watch(const TraceEvent& event) {
+  constexpr size_t kMostWatched = 64;  // further faults count as used
+  const auto stop_watching = [&](uint64_t strike) {
+    std::erase_if(waiting_, [&](const TraceEvent& fault) { return fault.note->strike == strike; });
+  };
+  if (event.kind == EventKind::phase) waiting_.clear();
+  for (const TraceEvent& fault : waiting_) {
+    if (is_affected(event, fault)) unused_.erase(fault.note->strike);
+  }
+  std::erase_if(waiting_,
+                [&](const TraceEvent& fault) { return unused_.count(fault.note->strike) == 0; });
+  if (!event.note) return;
+  const uint64_t strike = event.note->strike;
+  if (event.note->ends) return stop_watching(strike);
+  if (!needs_traffic(event)) return;
+  if (waiting_.size() == kMostWatched) {
+    unused_.erase(strike);
+    return;
+  }
+  waiting_.push_back(event);
+  unused_.insert(strike);
+}
+
 bool Heeded::changed(const StruckFault& fault) const {
-  static const std::map<std::string_view, EventKind> kShownBy = {
-      {faults::Crash::kText.name, EventKind::crash},
-      {faults::Restart::kText.name, EventKind::start},
-      {faults::Pause::kText.name, EventKind::pause},
-      {faults::Resume::kText.name, EventKind::resume},
-      {faults::Wipe::kText.name, EventKind::disk_fault}};
-  const auto shown_by = kShownBy.find(fault.action.text().name);
-  return shown_by == kShownBy.end() ||
-         std::any_of(fault.nodes.begin(), fault.nodes.end(), [&](NodeId node) {
-           return changes_.count({fault.time, shown_by->second, node}) > 0;
-         });
+  return fault.changed && unused_.count(fault.id.packed()) == 0;
+}
+
+std::vector<FactEvent> Heeded::facts(uint16_t group) const {
+  std::vector<FactEvent> out;
+  for (auto kept = facts_.lower_bound({group, ""});
+       kept != facts_.end() && kept->first.first == group; ++kept) {
+    out.insert(out.end(), kept->second.begin(), kept->second.end());
+  }
+  std::sort(out.begin(), out.end(),
+            [](const FactEvent& a, const FactEvent& b) { return a.event < b.event; });
+  return out;
 }
 
 uint64_t Heeded::sent(NodeId from, NodeId to) const {
   const auto found = sent_.find({from, to});
   return found == sent_.end() ? 0 : found->second;
+}
+
+bool may_be_in_vain(const Scenario& scenario) {
+  const auto has_steps = [](const ScenarioGroup& group) {
+    return group.unused_steps && !group.unused_steps(group.plan, {}).empty();
+  };
+  return !scenario.faults.empty() || !scenario.overrides.empty() ||
+         std::any_of(scenario.groups.begin(), scenario.groups.end(), has_steps);
 }
 
 std::vector<Problem> in_vain(const Scenario& scenario) {
@@ -139,6 +246,7 @@ std::vector<Problem> in_vain(const Scenario& scenario, const RunResult& result,
   const bool ended = result.virtual_time >= Time{} + scenario.duration;
   Reading reading;
   check_faults(scenario, result, heeded, ended, reading);
+  if (ended) check_steps(scenario, heeded, reading);
   if (ended) check_overrides(scenario, heeded, reading);
   return reading.problems();
 }

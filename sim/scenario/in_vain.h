@@ -5,7 +5,7 @@
 
 #include <map>
 #include <set>
-#include <tuple>
+#include <string_view>
 #include <vector>
 
 #include "sim/base/error.h"
@@ -22,16 +22,27 @@ class Heeded {
   bool changed(const StruckFault& fault) const;
   // How many messages were sent from one node to the other.
   uint64_t sent(NodeId from, NodeId to) const;
+  // The first facts of each type that a group reported (kFactsKeptForWarnings), in order.
+  std::vector<FactEvent> facts(uint16_t group) const;
 
  private:
-  std::set<std::tuple<Time, EventKind, NodeId>> changes_;
+  void watch(const TraceEvent& event);
+
+  // The first events of the faults in force that have affected no message, task or write yet.
+  std::vector<TraceEvent> waiting_;
+  std::set<uint64_t> unused_;  // the strikes that wait, or that ended while they waited
+  std::map<std::pair<uint16_t, std::string_view>, std::vector<FactEvent>> facts_;
   std::map<std::pair<NodeId, NodeId>, uint64_t> sent_;
 };
+
+// Whether the scenario has faults, overrides or operator steps that a run may leave unused.
+bool may_be_in_vain(const Scenario& scenario);
 
 // What no run can heed: faults after the end.
 std::vector<Problem> in_vain(const Scenario& scenario);
 
-// What this run had no use for: faults that changed nothing, overrides of choices that nobody made.
+// What this run had no use for: faults and operator steps that changed nothing, and overrides of
+// choices that were never made.
 std::vector<Problem> in_vain(const Scenario& scenario, const RunResult& result,
                              const Heeded& heeded);
 

@@ -5,6 +5,9 @@
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/group_reader.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/max_down.h"
+#include "sim/scenario/regions.h"
+#include "sim/scenario/server_settings.h"
 #include "sim/scenario/settings.h"
 #include "sim/scenario/site_name.h"
 #include "sim/scenario/swarm_ranges.h"
@@ -16,6 +19,16 @@ using scenario_text::Top;
 
 // A name stands in one line of stories, traces and file names.
 bool is_control(char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7F; }
+
+// A run that was saved by an engine before 0.4 keeps that engine's fault semantics. The choice goes
+// into the tree, so that it survives when the run is shrunk or saved again.
+void keep_old_semantics(Value& tree) {
+  const Value* engine = tree.at_pointer("/repro/engine");
+  if (engine == nullptr || tree.find("fault_semantics") != nullptr) return;
+  if (engine->text == "0.1" || engine->text == "0.2" || engine->text == "0.3") {
+    tree.set("fault_semantics", Value::string("0.3"));
+  }
+}
 
 // Reads one scenario. The parts are read in the order in which they need each other: the groups,
 // then everything that names nodes or facts.
@@ -31,7 +44,9 @@ class Loader {
     take_plain_values();
     read_groups(root);
     number_nodes();
+    const bool sound_groups = reading_.clean();
     read_world();
+    if (sound_groups) read_server_keys();
     read_configs();
     if (!protocols_.empty()) {
       read_faults_and_swarm();
@@ -53,6 +68,7 @@ class Loader {
   void place_on_hosts(const At& at, const std::string& on, ScenarioGroup& group);
   void number_nodes();
   void read_world();
+  void read_server_keys();
   void read_configs();
   void read_faults_and_swarm();
   void read_properties();
@@ -74,6 +90,7 @@ class Loader {
   Top top_;
   std::vector<const Protocol*> protocols_;  // of the groups, each once
   std::vector<std::string> chosen_;         // properties
+  std::vector<const Value*> configs_;       // of the groups; null: none given
   uint32_t players_ = 0, others_ = 0;       // of "groups": with a role, and without
 };
 
@@ -101,6 +118,7 @@ void Loader::read_groups(const At& root) {
   out_.protocol = top_.group.protocol;
   if (top_.groups.value == nullptr) {
     out_.groups.push_back(read_group(root, top_.group, "", registry_, reading_));
+    configs_.push_back(top_.group.config.value);
   } else {
     const At groups = top_.groups.at();
     if (!groups.value.is(Value::Kind::object) || groups.value.keys.empty()) {
@@ -117,6 +135,11 @@ void Loader::read_groups(const At& root) {
     const bool known =
         std::find(protocols_.begin(), protocols_.end(), protocol) != protocols_.end();
     if (protocol != nullptr && !known) protocols_.push_back(protocol);
+    if (protocol != nullptr || !reading_.clean()) continue;
+    const At named{*root.value.find("protocol"), &root, "/protocol"};  // the group inherits it
+    reading_.problem(named, "unknown protocol " + describe(named.value),
+                     "one of: " + join(registry_.names(), ", "),
+                     reading_.suggest(group.protocol, registry_.names()));
   }
 }
 
@@ -141,6 +164,7 @@ void Loader::read_alike_groups(const At& at, const std::string& name) {
   if (!text.on.empty()) place_on_hosts(At{*at.value.find("on"), &at, "/on"}, text.on, group);
   for (uint32_t i = 1; i <= text.count; ++i) {
     out_.groups.push_back(group);
+    configs_.push_back(text.group.config.value);
     if (text.count > 1) out_.groups.back().name += std::to_string(i);
   }
   role != nullptr ? ++players_ : ++others_;
@@ -236,12 +260,25 @@ void Loader::number_nodes() {
 }
 
 void Loader::read_world() {
+  std::vector<LinkRule> latencies;
+  if (top_.regions.value != nullptr) latencies = read_regions(top_.regions.at(), reading_);
+  out_.nodes = reading_.nodes();
   if (top_.network.value != nullptr) out_.network = read_network(top_.network.at(), reading_);
+  add_latencies(latencies, out_.tree.at_pointer("/network/links"), out_.network, reading_);
   if (top_.disk.value != nullptr) disk_table()->read(top_.disk.at(), &out_.disk, reading_);
   if (top_.machines.value != nullptr) {
     out_.machines = read_machines(top_.machines.at(), reading_);
   }
   if (top_.clocks.value != nullptr) clock_table()->read(top_.clocks.at(), &out_.clocks, reading_);
+}
+
+void Loader::read_server_keys() {
+  if (top_.servers.value != nullptr) {
+    read_server_settings(top_.servers.at(), configs_, registry_, out_.groups, reading_);
+  }
+  if (top_.max_down.value != nullptr) {
+    out_.max_down = read_max_down(top_.max_down.at(), out_.groups, registry_, reading_);
+  }
 }
 
 // Those of other protocols too: a typing error in one is found before it is compared with.
@@ -268,11 +305,15 @@ void Loader::read_faults_and_swarm() {
   for (const Protocol* protocol : protocols_) {
     facts.insert(facts.end(), protocol->facts.begin(), protocol->facts.end());
   }
-  const FaultContext context{facts, out_.network, out_.disk};
+  const bool old = top_.fault_semantics.value != nullptr &&
+                   codec::read_choice(top_.fault_semantics.at(), {"0.3", "0.4"}, reading_) == 0u;
+  if (old) out_.fault_semantics = FaultSemantics::engine_0_3;
+  const FaultContext context{facts, out_.network, out_.disk, out_.fault_semantics};
   if (top_.faults.value != nullptr) {
     out_.faults = read_faults(top_.faults.at(), context, reading_);
   }
   if (top_.swarm.value != nullptr) out_.swarm = read_swarm(top_.swarm.at(), context, reading_);
+  out_.swarm.every_link = !old;
   for (const FaultRule& rule : out_.faults) {
     if (out_.swarm.rules.empty() || rule.id == kByPlace || rule.id < kFirstSwarmRule) continue;
     reading_.problem(top_.faults.at(),
@@ -369,9 +410,9 @@ void Loader::read_choices() {
 
 void Loader::check_symmetry(const At& explore) {
   const Protocol& protocol = *protocols_.front();
-  const std::string why = protocol.servers_differ
-                              ? protocol.servers_differ(out_.group().plan)
-                              : protocol.name + " does not declare its servers alike";
+  std::string why = protocol.servers_differ ? protocol.servers_differ(out_.group().plan)
+                                            : protocol.name + " does not declare its servers alike";
+  if (!out_.group().server_configs.empty()) why = "\"servers\" gives some servers other settings";
   if (why.empty()) return;
   reading_.problem(At{*explore.value.find("symmetry"), &explore, "/symmetry"}, why, "false");
 }
@@ -424,6 +465,7 @@ Scenario read_scenario(Value tree, const std::string& source, const Registry& re
                                      "a scenario is one JSON object", ""});
   }
   apply_settings(out.tree, settings);
+  keep_old_semantics(out.tree);
   Loader(out, registry, settings, files).load();
   Reading reading(settings);
   check_ranges(out, registry, reading);

@@ -3,6 +3,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/server_settings.h"
 
 namespace ordain {
 namespace {
@@ -27,8 +28,10 @@ GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
   out.quorum = protocol.quorum(group.plan);
   out.of_groups = group.of_groups;
   out.hosts = group.hosts;
-  out.build = [build = protocol.build, plan = group.plan, slips = slips_of(group, protocol)] {
-    std::vector<std::unique_ptr<NodeTable>> tables = build(plan);
+  out.build = [build = protocol.build, plan = group.plan, configs = group.server_configs,
+               slips = slips_of(group, protocol)] {
+    std::vector<std::unique_ptr<NodeTable>> tables =
+        build_with_server_configs(build, plan, configs);
     for (const auto& table : tables) table->plant(slips);
     return tables;
   };
@@ -69,6 +72,8 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
   out.duration = scenario.duration;
   out.liveness = scenario.liveness;
   out.limits = scenario.limits;
+  out.max_down = scenario.max_down;
+  out.fault_semantics = scenario.fault_semantics;
   if (!scenario.overrides.empty()) {
     out.overrides = std::make_shared<const Overrides>(scenario.overrides);
   }

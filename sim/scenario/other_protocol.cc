@@ -22,6 +22,7 @@ class Translation {
     configure(config);
     if (protocol_.name == scenario_.protocol) return std::move(tree_);
     keep_known_clients();
+    keep_known_server_settings();
     keep_known_names("mutants", names_of(protocol_.mutants));
     std::vector<std::string> properties = names_of(protocol_.properties);
     properties.emplace_back("all");
@@ -53,6 +54,22 @@ class Translation {
 
   static void overlay(const Value& from, Value& onto) {
     for (size_t i = 0; i < from.keys.size(); ++i) onto.set(from.keys[i].name, from.items[i]);
+  }
+
+  void keep_known_server_settings() {
+    Value* servers = tree_.find("servers");
+    if (servers == nullptr) return;
+    const auto known = protocol_.config ? protocol_.config->keys() : std::vector<std::string>();
+    for (size_t i = 0; i < servers->items.size(); ++i) {
+      Value& settings = servers->items[i];
+      for (size_t k = settings.keys.size(); k-- > 0;) {
+        const std::string key = settings.keys[k].name;
+        if (contains(known, key) && !contains(protocol_.cluster_settings, key)) continue;
+        out_.left_out.push_back("/servers" + pointer_step(servers->keys[i].name) +
+                                pointer_step(key));
+        settings.erase(key);
+      }
+    }
   }
 
   void keep_known_clients() {

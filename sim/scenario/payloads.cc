@@ -5,6 +5,7 @@
 
 #include "sim/core/output.h"
 #include "sim/core/transaction.h"
+#include "sim/scenario/mixed_nodes.h"
 
 namespace ordain {
 namespace {
@@ -25,7 +26,8 @@ Catalogue payloads_of(const Cast& cast) {
   Catalogue out;
   uint32_t nodes = 0;
   for (const auto& table : cast.tables) {
-    const NodeTable& of = *table;
+    const auto* mixed = dynamic_cast<const MixedNodes*>(table.get());
+    const NodeTable& of = mixed != nullptr ? mixed->common() : *table;
     const auto found = lists().find(typeid(of));
     if (found == lists().end()) {
       throw InternalError("what a " + std::string(of.kind()) +

@@ -80,6 +80,14 @@ struct MutantEntry {
   Slip slip = nullptr;  // of one that the protocol's code does not plant itself
 };
 
+// Protocol::unused_steps is given only the first so many facts of each type.
+inline constexpr size_t kFactsKeptForWarnings = 1000;
+
+// Returns a warning, with its place below "/config", for each configured step that a run with these
+// facts did not carry out. A fact's reporter is in `speaker`.
+using UnusedSteps =
+    std::function<std::vector<Problem>(const ClusterPlan&, const std::vector<FactEvent>&)>;
+
 struct Protocol {
   std::string name;
   std::string about;
@@ -120,6 +128,9 @@ struct Protocol {
   std::vector<const FactType*> turns;
   // What a run came to, told behind its story; null: there is nothing to add.
   std::function<std::unique_ptr<Summary>()> summary;
+  UnusedSteps unused_steps{};  // null: its configuration has no steps
+  // The keys of its configuration that describe the whole cluster, which "servers" must not set.
+  std::vector<std::string> cluster_settings{};
 };
 
 // Of workloads, properties, mutants.

@@ -79,10 +79,11 @@ How values are spelled:
   - `{"bimodal": {"fast": ["1ms", "2ms"], "slow": ["50ms", "80ms"], "ratio": "1%"}}`;
   - `{"table": [["1ms", 10], ["5ms", 1]]}`: durations with weights.
 - **node**: `"n1"`, `"n2"`, ... are the servers, `"c1"`, ... the clients.
-- **nodes**: one node, a list of nodes, `"servers"` or `"clients"`.
+- **nodes**: one node, a region, a list of these, `"servers"` or `"clients"`.
 - **target** of a fault, chosen when it strikes: a node, a list of nodes, `leader`, `follower`
   (one), `followers`, `any` (one that is up), `majority` and `minority` (random sets of servers),
-  `crashed`, `paused`, `writing` (one whose disk is at a write), `all`.
+  `crashed`, `paused`, `writing` (one whose disk is at a write), `all`; a region; or one of
+  these words within a region or group, as in `any of east`.
 
 )";
 

@@ -23,6 +23,12 @@ struct Expectation {
   bool met(Verdict ended, const std::vector<Violation>& violations) const;
 };
 
+// A configuration that some servers of a group have instead of the group's.
+struct ServerConfig {
+  std::vector<uint32_t> servers;       // in the group's numbers
+  std::shared_ptr<const void> config;  // like ClusterPlan::config
+};
+
 // A group of nodes, with everything that is its own.
 struct ScenarioGroup {
   std::string name;  // "shard2"; empty where the scenario has one group
@@ -31,6 +37,8 @@ struct ScenarioGroup {
   bool of_groups = false;               // its servers are the groups before it
   std::vector<uint32_t> hosts;          // of each server; empty: each has a machine of its own
   std::vector<std::string> properties;  // names, in the protocol's order
+  std::vector<ServerConfig> server_configs{};
+  UnusedSteps unused_steps{};  // the protocol's
 };
 
 struct Scenario {
@@ -60,6 +68,8 @@ struct Scenario {
   Overrides overrides;
   ExploreSpec explore;
   std::vector<std::string> drawn;  // by the swarm's ranges: "nodes 7" (swarm_ranges.h)
+  MaxDown max_down{};
+  FaultSemantics fault_semantics = FaultSemantics::current;
 
   // The `repro` object of a saved failure, or null.
   const Value* repro() const { return tree.find("repro"); }

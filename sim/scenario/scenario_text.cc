@@ -2,6 +2,8 @@
 
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_reader.h"
+#include "sim/scenario/max_down.h"
+#include "sim/scenario/regions.h"
 
 namespace ordain {
 namespace st = scenario_text;
@@ -136,6 +138,16 @@ void add_cluster(Table<Top>& table) {
                    "object: a group's name and what the top says of a single one, and `count`")
       .object("hosts", &Top::hosts, hosts_table(),
               "machines that hold a server of each group that is `on` them, and fail as one")
+      .field("regions", &Top::regions,
+             "named sets of nodes with the latencies between them; links, faults and `servers` "
+             "accept their names")
+      .with_schema(object_schema().with("additionalProperties", region_table()->schema()),
+                   "object: a region's name and `{\"nodes\": [...], \"latency\": {REGION: "
+                   "distribution}}`")
+      .field("servers", &Top::servers,
+             "settings that replace those of `config` on some servers; later entries win")
+      .with_schema(object_schema().with("additionalProperties", object_schema()),
+                   "object: the name of a server, region, group or host, and its settings")
       .field("configs", &Top::configs,
              "further settings by the protocol's name, for `run --compare`")
       .with_schema(object_schema(), "object: a protocol's name and its configuration");
@@ -153,7 +165,17 @@ void add_world(Table<Top>& table) {
       .later("clocks", &Top::clocks, NestedAs::object, clock_table(), "how wrong clocks are")
       .later("faults", &Top::faults, NestedAs::list, fault_table(), "what goes wrong, and when")
       .later("swarm", &Top::swarm, NestedAs::object, swarm_table(),
-             "ranges from which each seed draws its own faults, each kind on or off");
+             "ranges from which each seed draws its own faults, each kind on or off")
+      .field("max_down", &Top::max_down,
+             "how many servers of a group may be down or recovering at once; crashes and healing "
+             "respect it")
+      .with_schema(max_down_schema(),
+                   "whole number, `minority`, or an object with that as `nodes`, and "
+                   "`recovering_until` (a fact) or `recovering_for` (a duration)")
+      .field("fault_semantics", &Top::fault_semantics,
+             "\"0.3\": overlapping faults and healing behave as in engines before 0.4; the default "
+             "for runs that those engines saved")
+      .with_schema(codec::choice_schema({"0.3", "0.4"}), "`\"0.3\"` or `\"0.4\"`");
 }
 
 void add_run(Table<Top>& table) {

@@ -58,6 +58,7 @@ struct Top {
   Raw configs;
   Raw inputs;
   Raw network, disk, machines, clocks, faults, swarm;
+  Raw regions, servers, max_down, fault_semantics;
   Raw properties;
   Duration duration = seconds(10);
   Liveness liveness;

@@ -23,6 +23,7 @@ struct TimerSlot {
   Time deadline;
   Time queued_for;           // the moment of its queue entry
   uint32_t pending = kNone;  // the entry's slot
+  int32_t drift_ppm = 0;     // of the node's clock when the timer was set
   uint16_t channel = 0;
   uint8_t name = 0;
   State state = State::idle;

@@ -7,8 +7,10 @@
 
 #include <array>
 #include <exception>
+#include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -19,6 +21,7 @@
 #include "sim/core/trace.h"
 #include "sim/disk/barrier.h"
 #include "sim/fault/fault_engine.h"
+#include "sim/fault/layers.h"
 #include "sim/machine/machine_config.h"
 #include "sim/machine/processors.h"
 #include "sim/net/network.h"
@@ -36,6 +39,8 @@ struct WorldSpec {
   ClockConfig clocks;
   std::vector<FaultRule> faults;
   std::shared_ptr<const Overrides> overrides;
+  MaxDown max_down{};
+  FaultSemantics semantics = FaultSemantics::current;
 };
 
 struct LifecycleEvent {
@@ -87,6 +92,7 @@ struct StruckFault {
   // in the order of `nodes`.
   Action action;
   std::vector<int64_t> amounts;
+  bool changed = true;  // false if everything was already as the fault asks
 };
 
 class World {
@@ -123,6 +129,7 @@ class World {
   void encode_state(Encoder& out) const;
 
   // --- faults from outside (an explorer's hand, the liveness phase)
+  // A crash or pause lasts until restart() or resume(), which also end those of fault rules.
   void crash(NodeId node);
   void restart(NodeId node);
   void pause(NodeId node);
@@ -143,6 +150,14 @@ class World {
   uint16_t group(NodeId node) const { return population_.group(node); }
   // A server whose disk has lost what it had acknowledged, or that failed its checksums.
   bool is_damaged(NodeId node) const { return damaged_[node.value] != 0; }
+  // Whether a server counts against WorldSpec::max_down: it is down or recovering.
+  bool is_unavailable(NodeId node) const;
+  // How many more servers of the group max_down allows to stop.
+  uint32_t room_to_stop(uint16_t group) const;
+  // The ids of the rules whose crashes spared a target because of max_down.
+  const std::set<uint32_t>& limited_rules() const { return limited_rules_; }
+  // The settings of a node's disk, with the disk faults in force.
+  DiskConfig disk_config(NodeId node) const;
   const NodeTable& table(NodeId node) const { return population_.table(node); }
   uint32_t slot(NodeId node) const { return population_.slot(node); }
   const Durable* disk_contents(NodeId node) const;
@@ -173,8 +188,15 @@ class World {
  private:
   struct DiskUnit : Barrier {
     DiskConfig config;
-    bool plain = true;  // the configuration has neither latency nor faults of writes
-    Disk::Batch batch;  // on its way
+    bool plain = true;     // the configuration has neither latency nor faults of writes
+    Disk::Batch batch;     // on its way
+    bool faulted = false;  // a disk fault has changed its settings at some time
+    struct Read {
+      uint32_t place = 0;  // of its timer
+      Time done;
+      uint64_t bytes = 0;
+    };
+    std::vector<Read> reads;  // in progress; kept only once the disk is `faulted`
 
     void configure(const DiskConfig& now) {
       config = now;
@@ -243,6 +265,22 @@ class World {
   // world_lifecycle.cc
   void boot(NodeId node);
   void stop_timers(NodeId node);
+  void stop(NodeId node);
+  void suspend(NodeId node);
+  void wake(NodeId node);
+  const FactType* recovery_fact(NodeId node) const;
+  void note_recovery(NodeId node, const Fact& fact);
+  bool may_stop(NodeId node) const;
+  std::vector<NodeId> within_max_down(const std::vector<NodeId>& nodes, StrikeId id);
+
+  // world_backlog.cc
+  std::vector<uint32_t> messages_where(const std::function<bool(const Pending&)>& wanted) const;
+  void hold_in_flight();
+  void release_held();
+  void hasten_messages();
+  void hasten_service(NodeId node);
+  void hasten_timers(NodeId node);
+  void hasten_disks();
 
   // world_faults.cc
   void strike(uint32_t slot);
@@ -254,7 +292,8 @@ class World {
   void end_slowness(NodeId node);
   void set_slowness(NodeId node, Duration service_time, Ratio speed);
   void schedule_strikes(const std::vector<Strike>& strikes);
-  void release_held();
+  bool reaches_a_link(const Action& drawn) const;
+  bool legacy() const { return semantics_ == FaultSemantics::engine_0_3; }
   Clock& clock(NodeId node);
   void note(std::string kind) { ++fault_counts_[std::move(kind)]; }
 
@@ -266,6 +305,11 @@ class World {
   DiskConfig disk_config_;
   MachinesConfig machines_;
   FaultEngine faults_;
+  FaultLayers layers_;
+  MaxDown max_down_;
+  FaultSemantics semantics_;
+  std::vector<Time> recovered_at_;  // by node; max: at its fact. Empty without max_down
+  std::set<uint32_t> limited_rules_;
 
   Time now_;
   EventQueue queue_;
@@ -290,6 +334,7 @@ class World {
     Payload payload;
     uint32_t number = 0;
     Duration delay;
+    Time due{-1};  // of a message that was in flight when the hold began: its arrival without it
   };
   std::vector<HeldMessage> held_messages_;
   std::vector<uint8_t> damaged_;

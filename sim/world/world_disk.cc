@@ -20,6 +20,14 @@ const Durable* World::disk_contents(NodeId node) const {
   return unit == nullptr ? nullptr : &unit->disk.contents();
 }
 
+DiskConfig World::disk_config(NodeId node) const {
+  DiskConfig out = disk_config_;
+  for (const FaultLayer& layer : layers_.of(LayerKind::disk, node)) {
+    copy_settings(struck_[layer.strike].action.as<faults::Disk>()->config, layer.settings, out);
+  }
+  return out;
+}
+
 // Starts the next disk write with everything queued. While one is under way, further writes gather
 // behind it and go together (group commit).
 void World::submit_write(NodeId node, DiskUnit& unit) {
@@ -46,12 +54,13 @@ void World::submit_write(NodeId node, DiskUnit& unit) {
 }
 
 void World::finish_write(NodeId node, DiskUnit& unit) {
-  if (unit.batch.failed) {  // fail-stop: a node that cannot write must not go on as if it had
+  // Fail-stop: a node that cannot write must not go on as if it had. max_down overrules the fault.
+  if (unit.batch.failed && may_stop(node)) {
     const DiskFault fault = unit.batch.full ? DiskFault::full : DiskFault::write_error;
     trace_.plain(now_, EventKind::disk_fault, static_cast<uint8_t>(fault), node, unit.batch.number,
                  0);
     note(std::string(enum_name(fault)));
-    return crash(node);
+    return stop(node);
   }
   complete_write(node, unit);
   submit_write(node, unit);

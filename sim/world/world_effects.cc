@@ -70,7 +70,11 @@ Duration World::overridden_wait(NodeId node, uint64_t nth, Duration after) const
 
 [[gnu::always_inline]] inline void World::set_timer(NodeId node, const Effect& effect) {
   Duration after = effect.delay;
-  if (!clocks_.empty()) after = clocks_[node.value].to_virtual(after);
+  int32_t drift_ppm = 0;
+  if (!clocks_.empty()) {
+    after = clocks_[node.value].to_virtual(after);
+    drift_ppm = static_cast<int32_t>(clocks_[node.value].drift_ppm());
+  }
   NodeTimers& timers = timers_[node.value];
   const uint64_t nth = timers.count_set();
   if (choices_.watched()) after = overridden_wait(node, nth, after);
@@ -78,6 +82,7 @@ Duration World::overridden_wait(NodeId node, uint64_t nth, Duration after) const
   const uint32_t place = claim_timer(node, effect, TimerSlot::State::armed);
   timers[place].nth = nth;
   timers[place].set = now_;
+  timers[place].drift_ppm = drift_ppm;
   arm(node, place, now_ + (after.ns > 0 ? after : Duration{}));
 }
 
@@ -101,6 +106,7 @@ Duration World::overridden_wait(NodeId node, uint64_t nth, Duration after) const
     const bool outvoted = fact.words[0] == known.term && known.node.valid() && node < known.node;
     if (!outvoted) known = {node, fact.words[0]};
   }
+  if (!recovered_at_.empty()) note_recovery(node, fact);
   if (!faults_.watches_facts() || faults_.stopped()) return;
   strikes_.clear();
   faults_.on_fact(observations_.facts.back(), node, choices_, strikes_);

@@ -5,31 +5,65 @@
 
 namespace ordain {
 
-// How each kind begins, and how it ends if it lasts.
+// How each kind begins, and how it ends if it lasts. Beginning also finds out whether the strike
+// changes anything.
 struct World::Striking {
   World& world;
-  StruckFault& struck;
+  uint32_t index;  // of the strike in struck_
+  bool ending = false;
+  StruckFault& struck = world.struck_[index];
 
-  void begin(const faults::Crash&) { each(&World::crash); }
-  void end(const faults::Crash&) { each(&World::restart); }
-  void begin(const faults::Restart&) { each(&World::restart); }
+  void begin(const faults::Crash&) {
+    for (NodeId node : struck.nodes) {
+      // A node that had stopped by itself has no layer; the end of this crash restarts it.
+      const bool held = world.layers_.any(LayerKind::crash, node);
+      const bool outlasts = push(LayerKind::crash, node);
+      mark(world.is_up(node) || (held ? outlasts : struck.lasts.ns > 0));
+      act(&World::stop, node);
+    }
+  }
+  void end(const faults::Crash&) {
+    for (NodeId node : struck.nodes) {
+      if (pop_last(LayerKind::crash, node)) act(&World::restart, node);
+    }
+  }
+  void begin(const faults::Restart&) {
+    for (NodeId node : struck.nodes) {
+      mark(!world.is_up(node));
+      act(&World::restart, node);
+    }
+  }
 
-  void begin(const faults::Pause&) { each(&World::pause); }
-  void end(const faults::Pause&) { each(&World::resume); }
-  void begin(const faults::Resume&) { each(&World::resume); }
+  void begin(const faults::Pause&) {
+    for (NodeId node : struck.nodes) {
+      if (!world.is_up(node)) continue;
+      mark(push(LayerKind::pause, node));
+      act(&World::suspend, node);
+    }
+  }
+  void end(const faults::Pause&) {
+    for (NodeId node : struck.nodes) {
+      if (pop_last(LayerKind::pause, node)) act(&World::resume, node);
+    }
+  }
+  void begin(const faults::Resume&) {
+    for (NodeId node : struck.nodes) {
+      mark(world.is_paused(node));
+      act(&World::resume, node);
+    }
+  }
 
   void begin(const faults::Slow& slow) {
     world.slowness_.resize(world.size());
+    mark(true);
     for (NodeId node : struck.nodes) {
-      world.set_slowness(node, slow.service_time, slow.speed.zero() ? Ratio{1, 2} : slow.speed);
-      tell(EventKind::slow, 0, node, static_cast<uint64_t>(slow.service_time.ns),
-           uint64_t{1'000'000} * slow.speed.num / slow.speed.den);
+      push(LayerKind::slow, node, (slow.service_time.ns > 0 ? 1 : 0) | (slow.speed.zero() ? 0 : 2));
+      apply_slowness(node);
     }
   }
   void end(const faults::Slow&) {
     for (NodeId node : struck.nodes) {
-      world.end_slowness(node);
-      tell(EventKind::slow, 0, node, 0);
+      if (pop(LayerKind::slow, node)) apply_slowness(node);
     }
   }
 
@@ -39,35 +73,61 @@ struct World::Striking {
       if (unit == nullptr || world.is_up(node) || !world.may_damage(node, unit->config)) continue;
       unit->disk.wipe();
       world.damaged_[node.value] = 1;
+      mark(true);
       tell(EventKind::disk_fault, DiskFault::lost_write, node, 0, 1);
     }
   }
 
-  void begin(const faults::Disk& disk) { configure_disks(disk.config); }
-  void end(const faults::Disk&) { configure_disks(world.disk_config_); }
+  void begin(const faults::Disk& disk) {
+    for (NodeId node : struck.nodes) {
+      DiskUnit* unit = world.disk_of(node);
+      if (unit == nullptr) continue;
+      const bool overlaps = world.layers_.any(LayerKind::disk, node);
+      push(LayerKind::disk, node, disk.settings);
+      const DiskConfig changed = world.disk_config(node);
+      mark(changed != unit->config || (overlaps && disk.settings != 0));
+      unit->faulted = true;
+      unit->configure(changed);
+      tell(EventKind::disk_fault, DiskFault::changed, node, 0);
+    }
+  }
+  void end(const faults::Disk&) {
+    for (NodeId node : struck.nodes) {
+      DiskUnit* unit = world.disk_of(node);
+      if (unit == nullptr) continue;
+      pop(LayerKind::disk, node);
+      unit->configure(world.disk_config(node));
+      tell(EventKind::disk_fault, DiskFault::restored, node, 0);
+    }
+  }
 
   void begin(const faults::Clock& fault) {
     for (NodeId first : struck.nodes) {
-      const ClockChange change = fault.change;
-      if (change == ClockChange::jump || change == ClockChange::drift) {
-        struck.amounts.push_back(choose_between(FaultAspect::amount, fault.low, fault.high,
-                                                struck.id, world.choices_, first.value));
+      int64_t amount = 0;
+      if (fault.change == ClockChange::jump || fault.change == ClockChange::drift) {
+        amount = choose_between(FaultAspect::amount, fault.low, fault.high, struck.id,
+                                world.choices_, first.value);
+        struck.amounts.push_back(amount);
       }
       for (NodeId node : world.groups_->whole_hosts({first})) {
-        Clock& clock = world.clock(node);
-        if (change == ClockChange::jump) clock.jump(world.now_, Duration{struck.amounts.back()});
-        if (change == ClockChange::drift) clock.set_drift(world.now_, struck.amounts.back());
-        if (change == ClockChange::freeze) clock.freeze(world.now_);
-        if (change == ClockChange::thaw) clock.thaw(world.now_);
-        tell_clock(change, node);
+        change_clock(node, fault.change, amount);
+        tell_clock(fault.change, node);
       }
     }
   }
   void end(const faults::Clock& fault) {
     for (NodeId node : world.groups_->whole_hosts(struck.nodes)) {
-      if (fault.change == ClockChange::freeze) world.clock(node).thaw(world.now_);
-      if (fault.change == ClockChange::drift) world.clock(node).restore_drift(world.now_);
-      tell_clock({}, node);
+      Clock& clock = world.clock(node);
+      if (fault.change == ClockChange::freeze && pop_last(LayerKind::freeze, node)) {
+        clock.thaw(world.now_);
+        tell_clock(ClockChange::thaw, node);
+      } else if (fault.change == ClockChange::drift && pop(LayerKind::drift, node)) {
+        const std::vector<FaultLayer>& left = world.layers_.of(LayerKind::drift, node);
+        left.empty() ? clock.restore_drift(world.now_)
+                     : clock.set_drift(world.now_, left.back().drift_ppm);
+        world.hasten_timers(node);
+        tell_clock(ClockChange::drift, node);
+      }
     }
   }
 
@@ -75,6 +135,7 @@ struct World::Striking {
     std::vector<Cut> made = partition_cuts(partition, world.view(kAnyGroup), id());
     const auto shape = world.faults_.rule(struck.id).action.as<faults::Partition>()->shape;
     const bool sides = !made.empty() && shape != PartitionShape::ring;
+    mark(true);
     tell(EventKind::partition, shape, kNoNode, id(), sides ? made.front().from.first_word() : 0);
     for (Cut& cut : made) cuts().add(std::move(cut));
   }
@@ -83,14 +144,16 @@ struct World::Striking {
     tell(EventKind::heal, 0, kNoNode, id());
   }
   void begin(const faults::Heal&) {
-    cuts().clear(CutMode::drop);
+    clear_cuts(CutMode::drop);
     tell(EventKind::heal, 0, kNoNode, kEveryId);
   }
 
   void begin(const faults::Hold& hold) {
     cuts().add({id(), CutMode::hold, NodeSet(world.size(), struck.nodes),
                 NodeSet(world.size(), hold.other.nodes)});
+    mark(true);
     tell(EventKind::hold, 1, struck.nodes.front(), id());
+    world.hold_in_flight();
   }
   void end(const faults::Hold&) {
     cuts().remove(id());
@@ -98,13 +161,16 @@ struct World::Striking {
     tell(EventKind::release, 0, kNoNode, id());
   }
   void begin(const faults::Release&) {
-    cuts().clear(CutMode::hold);
+    clear_cuts(CutMode::hold);
     world.release_held();
     tell(EventKind::release, 0, kNoNode, kEveryId);
   }
 
   void begin(const faults::Link& link) {
-    world.network_.add_rule({struck.nodes, link.other.nodes, link.config, id()});
+    LinkRule rule{struck.nodes, link.other.nodes, link.config, id(), link.settings};
+    mark(world.network_.would_change(rule));
+    if (struck.lasts.ns == 0) world.network_.remove_rules_hidden_by(rule);
+    world.network_.add_rule(std::move(rule));
     tell(EventKind::link, 1, struck.nodes.front(), id());
   }
   void end(const faults::Link&) {
@@ -112,22 +178,108 @@ struct World::Striking {
     tell(EventKind::link, 0, struck.nodes.front(), id());
   }
 
+  std::shared_ptr<const FaultNote> shared_note = nullptr;  // made for the first recorded event
+
  private:
   static constexpr uint64_t kEveryId = ~uint64_t{0};
-  // Under which the strike's cuts and link rules stand, until they are undone.
-  uint64_t id() const { return (uint64_t{struck.id.rule} + 1) << 32 | struck.id.strike; }
+  uint64_t id() const { return struck.id.packed(); }
   Cuts& cuts() { return world.network_.cuts(); }
+  void mark(bool changed) { struck.changed = struck.changed || changed; }
 
-  void each(void (World::*befall)(NodeId)) {
-    for (NodeId node : struck.nodes) (world.*befall)(node);
+  // Adds the strike's layer. Returns whether it outlasts the others of its kind on the node.
+  bool push(LayerKind kind, NodeId node, uint32_t settings = kEverySetting, int64_t ppm = 0) {
+    if (world.legacy()) world.layers_.clear(kind, node);
+    const Time until = struck.lasts.ns > 0 ? world.now_ + struck.lasts : Time::max();
+    return world.layers_.add(kind, node, {index, until, settings, ppm});
   }
-  void configure_disks(const DiskConfig& config) {
-    for (NodeId node : struck.nodes) {
-      if (DiskUnit* unit = world.disk_of(node)) unit->configure(config);
+  // Removes the strike's layer. Returns whether it was still in force.
+  bool pop(LayerKind kind, NodeId node) {
+    if (world.legacy()) world.layers_.clear(kind, node);
+    return world.legacy() || world.layers_.remove(kind, node, index);
+  }
+  bool pop_last(LayerKind kind, NodeId node) {
+    return pop(kind, node) && !world.layers_.any(kind, node);
+  }
+
+  void clear_cuts(CutMode mode) {
+    const size_t before = cuts().in_force().size();
+    cuts().clear(mode);
+    mark(cuts().in_force().size() < before);
+  }
+
+  // A slow node works at half speed unless one of its faults names a speed.
+  void apply_slowness(NodeId node) {
+    faults::Slow all;
+    for (const FaultLayer& layer : world.layers_.of(LayerKind::slow, node)) {
+      const faults::Slow& slow = *world.struck_[layer.strike].action.as<faults::Slow>();
+      if (slow.service_time.ns > 0) all.service_time = slow.service_time;
+      if (!slow.speed.zero()) all.speed = slow.speed;
     }
+    const Ratio unnamed{1, world.layers_.any(LayerKind::slow, node) ? 2U : 1U};
+    world.set_slowness(node, all.service_time, all.speed.zero() ? unnamed : all.speed);
+    world.hasten_service(node);
+    tell(EventKind::slow, 0, node, static_cast<uint64_t>(all.service_time.ns),
+         uint64_t{1'000'000} * all.speed.num / all.speed.den);
+  }
+
+  void change_clock(NodeId node, ClockChange change, int64_t amount) {
+    Clock& clock = world.clock(node);
+    switch (change) {
+      case ClockChange::jump:
+        mark(amount != 0);
+        return clock.jump(world.now_, Duration{amount});
+      case ClockChange::drift:
+        mark(amount != clock.drift_ppm() || world.layers_.any(LayerKind::drift, node));
+        push(LayerKind::drift, node, kEverySetting, amount);
+        clock.set_drift(world.now_, amount);
+        return world.hasten_timers(node);
+      case ClockChange::freeze:
+        mark(push(LayerKind::freeze, node));
+        return clock.freeze(world.now_);
+      case ClockChange::thaw:
+        mark(clock.frozen());
+        world.layers_.clear(LayerKind::freeze, node);
+        return clock.thaw(world.now_);
+    }
+  }
+
+  FaultNote describe() const {
+    FaultNote out;
+    out.strike = id();
+    out.name = struck.name;
+    out.ends = ending;
+    const Action& action = struck.action;
+    if (const auto* partition = action.as<faults::Partition>()) {
+      describe_partition(*partition, world.view(kAnyGroup), out);
+    } else if (action.other() != nullptr) {
+      out.from = struck.nodes;
+      out.to = action.other()->nodes;
+    }
+    const auto* link = action.as<faults::Link>();
+    const auto* disk = action.as<faults::Disk>();
+    if (link != nullptr && link->settings != kEverySetting) {
+      out.settings = setting_keys<LinkConfig>(link->settings);
+    }
+    if (disk != nullptr && disk->settings != kEverySetting) {
+      out.settings = setting_keys<DiskConfig>(disk->settings);
+    }
+    return out;
+  }
+  void annotate(uint64_t event) {
+    if (!world.trace_.recording()) return;
+    if (!shared_note) shared_note = std::make_shared<const FaultNote>(describe());
+    world.trace_.annotate(event, shared_note);
+  }
+
+  // Changes a node's state and annotates the event that reports the change, if there is one.
+  void act(void (World::*change)(NodeId), NodeId node) {
+    const uint64_t event = world.trace_.count();
+    (world.*change)(node);
+    annotate(event);
   }
   void tell(EventKind kind, auto detail, NodeId node, uint64_t a, uint64_t b = 0) {
     world.trace_.plain(world.now_, kind, static_cast<uint8_t>(detail), node, a, b);
+    annotate(world.trace_.count() - 1);
   }
   void tell_clock(ClockChange change, NodeId node) {
     const Clock& clock = world.clock(node);
@@ -180,7 +332,9 @@ uint16_t World::struck_group(const Target& target, StrikeId id, NodeId reporter)
 std::vector<NodeId> World::resolve(const Target& target, StrikeId id, NodeId reporter,
                                    uint64_t set) const {
   const bool anywhere = target.kind == TargetKind::crashed || target.kind == TargetKind::paused ||
-                        target.kind == TargetKind::all;
+                        target.kind == TargetKind::all ||
+                        (!target.within.empty() &&
+                         (target.kind == TargetKind::any || target.kind == TargetKind::writing));
   const uint16_t group =
       anywhere && target.group == kAnyGroup ? kAnyGroup : struck_group(target, id, reporter);
   return groups_->whole_hosts(resolve_target(target, view(group, reporter), id, choices_, set));
@@ -196,7 +350,7 @@ void World::strike(uint32_t slot) {
   if (faults_.next(id, now_, choices_, next)) schedule_strikes({next});
   const Site skip{Stream::fault, static_cast<uint8_t>(FaultAspect::skip), id.rule, id.strike, 0};
   if (choices_.overridden(skip, 0) != 0) return;
-  const Action action = drawn(rule.action, id, reporter);
+  Action action = drawn(rule.action, id, reporter);
   const bool whole_cluster = action.target() == nullptr || action.as<faults::Partition>();
   std::vector<NodeId> nodes = whole_cluster ? std::vector<NodeId>{} : action.target()->nodes;
   if (action.as<faults::Clock>()) {  // a machine has one
@@ -204,16 +358,32 @@ void World::strike(uint32_t slot) {
                                [&](NodeId node) { return groups_->first_on_host(node) != node; }),
                 nodes.end());
   }
+  if (auto* crashes = action.as<faults::Crash>()) {
+    nodes = crashes->target.nodes = within_max_down(nodes, id);
+  }
   if (!whole_cluster && nodes.empty()) return;  // no leader, nobody crashed: nothing to strike
+  if (!reaches_a_link(action)) return;
   const Duration lasts = faults_.lasts(id, choices_);
-  struck_.push_back({now_, id, nodes, lasts, rule.name, action, {}});
+  struck_.push_back({now_, id, nodes, lasts, rule.name, action, {}, false});
   note(std::string(action.text().name));
-  std::visit([&](const auto& kind) { Striking{*this, struck_.back()}.begin(kind); }, action.kind());
+  const auto index = static_cast<uint32_t>(struck_.size() - 1);
+  std::visit([&](const auto& kind) { Striking{*this, index}.begin(kind); }, action.kind());
   if (lasts.ns > 0) {
     const uint32_t undo_slot = schedule(now_ + lasts, PendingKind::undo, kNoNode);
     pool_[undo_slot].from = NodeId(id.rule);
-    pool_[undo_slot].number = (static_cast<uint64_t>(struck_.size() - 1) << 32) | id.strike;
+    pool_[undo_slot].number = (uint64_t{index} << 32) | id.strike;
   }
+}
+
+// Returns false for a partition, hold or link fault that has no node at one of its ends.
+bool World::reaches_a_link(const Action& drawn) const {
+  const auto* partition = drawn.as<faults::Partition>();
+  if (partition == nullptr) {
+    return legacy() || drawn.other() == nullptr || !drawn.other()->nodes.empty();
+  }
+  const std::vector<Cut> cuts = partition_cuts(*partition, view(kAnyGroup), 0);
+  return std::any_of(cuts.begin(), cuts.end(),
+                     [](const Cut& cut) { return !cut.from.empty() && !cut.to.empty(); });
 }
 
 Action World::drawn(const Action& action, StrikeId id, NodeId reporter) const {
@@ -240,28 +410,13 @@ void World::set_slowness(NodeId node, Duration service_time, Ratio speed) {
 }
 
 void World::undo(uint32_t slot) {
-  StruckFault& struck = struck_[static_cast<size_t>(pool_[slot].number >> 32)];
+  const auto index = static_cast<uint32_t>(pool_[slot].number >> 32);
   pool_.release(slot);
   if (faults_.stopped()) return;
   const auto end = [&](const auto& kind) {
-    if constexpr (requires { kind.lasts(); }) Striking{*this, struck}.end(kind);
+    if constexpr (requires { kind.lasts(); }) Striking{*this, index, true}.end(kind);
   };
-  std::visit(end, struck.action.kind());
-}
-
-// Held messages whose links are no longer held travel on: they arrive their delay from now.
-void World::release_held() {
-  std::vector<HeldMessage> still;
-  for (HeldMessage& held : held_messages_) {
-    if (network_.cuts().held(held.from, held.to)) {
-      still.push_back(std::move(held));
-    } else {
-      const Duration delay = network_.after_hold(held.from, held.to, now_, held.delay);
-      transmit(held.from, held.to, held.channel, std::move(held.payload), held.number, delay,
-               held.flags);
-    }
-  }
-  held_messages_ = std::move(still);
+  std::visit(end, struck_[index].action.kind());
 }
 
 }  // namespace ordain

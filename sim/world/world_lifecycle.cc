@@ -21,7 +21,7 @@ NetworkConfig without_faults(const NetworkConfig& config) {
   out.all = without_faults(config.all);
   for (const LinkRule& rule : config.links) {
     if (rule.id != 0) continue;  // a fault's
-    out.links.push_back({rule.from, rule.to, without_faults(rule.config), 0});
+    out.links.push_back({rule.from, rule.to, without_faults(rule.config), 0, rule.settings});
   }
   return out;
 }
@@ -66,6 +66,10 @@ void World::boot(NodeId node) {
   const bool again = status.incarnation > 0;
   const DiskUnit* unit = disk_of(node);
   status.up = true;
+  if (again && !recovered_at_.empty()) {
+    recovered_at_[node.value] =
+        recovery_fact(node) != nullptr ? Time::max() : now_ + max_down_.recovering_for;
+  }
   const uint64_t number = trace_.count();
   trace_.plain(now_, EventKind::start, 0, node, status.incarnation, 0);
   observations_.lifecycle.push_back({node, true, now_, number, status.incarnation});
@@ -82,7 +86,7 @@ void World::boot(NodeId node) {
 void World::fail(NodeId node, const char* what) {
   effects_.clear();
   observations_.failures.push_back({node, what, now_, trace_.count()});
-  crash(node);
+  stop(node);
 }
 
 void World::stop_timers(NodeId node) {
@@ -97,9 +101,15 @@ void World::stop_timers(NodeId node) {
 }
 
 void World::crash(NodeId node) {
+  layers_.add(LayerKind::crash, node, {});
+  stop(node);
+}
+
+// A pause ends with the process that it suspends.
+void World::stop(NodeId node) {
   Population::Status& status = population_.status(node);
   if (!status.up) return;
-  resume(node);
+  wake(node);
   status.up = false;
   ++status.incarnation;
   if (Leader& leader = leaders_[group(node)]; leader.node == node) leader.node = kNoNode;
@@ -126,6 +136,7 @@ void World::crash(NodeId node) {
 void World::restart(NodeId node) {
   const Population::Status& status = population_.status(node);
   if (status.up) return;
+  layers_.clear(LayerKind::crash, node);
   if (DiskUnit* unit = disk_of(node); unit != nullptr && !read_disk(node, *unit)) {
     const uint32_t slot = schedule(now_ + kReadRetry, PendingKind::restart, node);
     pool_[slot].incarnation = status.incarnation;
@@ -135,6 +146,11 @@ void World::restart(NodeId node) {
 }
 
 void World::pause(NodeId node) {
+  if (is_up(node)) layers_.add(LayerKind::pause, node, {});
+  suspend(node);
+}
+
+void World::suspend(NodeId node) {
   Population::Status& status = population_.status(node);
   if (!status.up || status.paused) return;
   status.paused = true;
@@ -143,10 +159,15 @@ void World::pause(NodeId node) {
 }
 
 void World::resume(NodeId node) {
+  if (is_paused(node)) trace_.plain(now_, EventKind::resume, 0, node, 0, 0);
+  wake(node);
+}
+
+void World::wake(NodeId node) {
   Population::Status& status = population_.status(node);
   if (!status.paused) return;
   status.paused = false;
-  trace_.plain(now_, EventKind::resume, 0, node, 0, 0);
+  layers_.clear(LayerKind::pause, node);
   change_pace(node);
   const auto parked = parked_.find(node.value);
   if (parked == parked_.end()) return;
@@ -161,8 +182,69 @@ void World::resume(NodeId node) {
   parked_.erase(parked);
 }
 
+const FactType* World::recovery_fact(NodeId node) const {
+  const std::vector<const FactType*>& facts = max_down_.recovering_until;
+  return group(node) < facts.size() ? facts[group(node)] : nullptr;
+}
+
+void World::note_recovery(NodeId node, const Fact& fact) {
+  Time& recovered = recovered_at_[node.value];
+  if (recovered != Time::max() || fact.type->tag != recovery_fact(node)->tag) return;
+  recovered = now_ + max_down_.recovering_for;
+}
+
+// Healing stops a damaged server, so it keeps counting unless a fact says that it has recovered.
+bool World::is_unavailable(NodeId node) const {
+  if (!is_up(node)) return true;
+  if (recovered_at_.empty()) return false;
+  return recovered_at_[node.value] > now_ || (is_damaged(node) && recovery_fact(node) == nullptr);
+}
+
+uint32_t World::room_to_stop(uint16_t group) const {
+  if (max_down_.nodes == MaxDown::kUnlimited) return MaxDown::kUnlimited;
+  const Group& members = (*groups_)[group];
+  const uint32_t servers = members.own_servers();
+  uint32_t room = max_down_.nodes;
+  if (room == MaxDown::kMinority) room = servers == 0 ? 0 : (servers - 1) / 2;
+  for (uint32_t i = 0; i < servers && room > 0; ++i) {
+    if (is_unavailable(NodeId(members.first + i))) --room;
+  }
+  return room;
+}
+
+bool World::may_stop(NodeId node) const {
+  return !groups_->is_server(node) || is_unavailable(node) || room_to_stop(group(node)) > 0;
+}
+
+// Returns the targets of a crash that max_down has room for; a machine crashes whole or not at all.
+// Each strike of a rule starts at another target, so that the same ones are not always spared.
+std::vector<NodeId> World::within_max_down(const std::vector<NodeId>& nodes, StrikeId id) {
+  if (recovered_at_.empty()) return nodes;
+  std::vector<uint32_t> room(groups_->size());
+  for (uint16_t g = 0; g < groups_->size(); ++g) room[g] = room_to_stop(g);
+  std::vector<NodeId> out;
+  for (size_t i = 0; i < nodes.size(); ++i) {
+    const NodeId first = nodes[(i + id.strike) % nodes.size()];
+    if (groups_->first_on_host(first) != first) continue;
+    const std::vector<NodeId> machine = groups_->whole_hosts({first});
+    const auto counts = [&](NodeId n) { return groups_->is_server(n) && !is_unavailable(n); };
+    const auto blocked = [&](NodeId n) { return counts(n) && room[group(n)] == 0; };
+    if (std::any_of(machine.begin(), machine.end(), blocked)) {
+      limited_rules_.insert(id.rule);
+      continue;
+    }
+    for (const NodeId node : machine) {
+      if (counts(node)) --room[group(node)];
+      out.push_back(node);
+    }
+  }
+  std::sort(out.begin(), out.end());
+  return out;
+}
+
 void World::heal(const std::vector<NodeId>& core) {
   faults_.stop();
+  layers_.clear();
   trace_.plain(now_, EventKind::phase, 0, kNoNode, 1, core.size());
   std::vector<NodeId> outside;
   for (uint32_t i = 0; i < population_.size(); ++i) {
@@ -189,11 +271,15 @@ void World::heal(const std::vector<NodeId>& core) {
     unit.configure(sound);
     unit.batch.failed = false;  // of the write under way, if there is one
   }
+  hasten_messages();
+  hasten_disks();
   for (NodeId node : core) {
     end_slowness(node);
+    hasten_service(node);
     if (!clocks_.empty()) {
       clocks_[node.value].thaw(now_);
       clocks_[node.value].set_drift(now_, 0);
+      hasten_timers(node);
     }
     resume(node);
     restart(node);

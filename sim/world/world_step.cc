@@ -16,7 +16,9 @@ World::World(std::vector<std::unique_ptr<NodeTable>> tables, WorldSpec spec, uin
       choices_(seed),
       clock_config_(std::move(spec.clocks)),
       disk_config_(std::move(spec.disk)),
-      machines_(std::move(spec.machines)) {
+      machines_(std::move(spec.machines)),
+      max_down_(std::move(spec.max_down)),
+      semantics_(spec.semantics) {
   const uint32_t nodes = population_.size();
   leaders_.resize(groups_->size());
   choices_.set_overrides(std::move(spec.overrides));
@@ -25,6 +27,7 @@ World::World(std::vector<std::unique_ptr<NodeTable>> tables, WorldSpec spec, uin
   faults_.reset(std::move(spec.faults));
   timers_.resize(nodes);
   damaged_.assign(nodes, 0);
+  if (max_down_.nodes != MaxDown::kUnlimited) recovered_at_.resize(nodes);
   for (uint32_t i = 0; i < nodes; ++i) {
     if (!population_.table(NodeId(i)).uses_disk()) continue;
     if (disk_index_.empty()) disk_index_.assign(nodes, ~uint32_t{0});
@@ -117,7 +120,7 @@ void World::dispatch(uint32_t slot) {
       const NodeId node = pending.node;
       const bool current = pending.incarnation == population_.status(node).incarnation;
       pool_.release(slot);
-      if (current) restart(node);
+      if (current && (legacy() || !layers_.any(LayerKind::crash, node))) restart(node);
       return;
     }
     case PendingKind::none:

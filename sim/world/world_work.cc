@@ -72,8 +72,15 @@ void World::read(NodeId node, const Effect& effect) {
   DiskUnit* unit = disk_of(node);
   SIM_ASSERT(unit != nullptr);  // a node that reads declares its Area
   const auto bytes = static_cast<uint64_t>(effect.delay.ns);
-  arm(node, claim_timer(node, effect, TimerSlot::State::armed),
-      now_ + unit->disk.transfer(now_, bytes, unit->config));
+  const uint32_t place = claim_timer(node, effect, TimerSlot::State::armed);
+  const Time done = now_ + unit->disk.transfer(now_, bytes, unit->config);
+  timers_[node.value][place].drift_ppm = 0;
+  arm(node, place, done);
+  if (!unit->faulted) return;
+  std::erase_if(unit->reads, [&](const DiskUnit::Read& earlier) {
+    return earlier.done <= now_ || earlier.place == place;
+  });
+  unit->reads.push_back({place, done, bytes});
 }
 
 void World::output(NodeId node, const Effect& effect) {

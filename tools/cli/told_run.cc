@@ -48,7 +48,7 @@ ToldRun run_and_tell(const Scenario& scenario, const RunSpec& spec, uint64_t see
     story.emplace(*names, tell, palette);
     talk.emplace(*names);
   };
-  const bool asks = !scenario.faults.empty() || !scenario.overrides.empty();
+  const bool asks = may_be_in_vain(scenario);
   if (tells || options.verbose || asks) {
     drive_options.see = [&](const TraceEvent& event) {
       heeded.take(event);

@@ -15,11 +15,6 @@ RunSpec bounded_spec(const Scenario& scenario, const Registry& registry) {
   return spec;
 }
 
-// For something that a run may have no use for.
-bool asks(const Scenario& scenario) {
-  return !scenario.faults.empty() || !scenario.overrides.empty();
-}
-
 }  // namespace
 
 OpenedRun::OpenedRun(Scenario scenario, uint64_t seed, const Registry& registry)
@@ -30,12 +25,13 @@ OpenedRun::OpenedRun(Scenario scenario, uint64_t seed, const Registry& registry)
       names_(make_cast(spec_)),
       narrator_(scenario_, registry, names_),
       columns_(names_),
-      timeline_(spec_, seed, [&](const World& world, uint32_t step) {
-        for (const TraceEvent& event : world.trace().events()) {
-          columns_.take(event, step);
-          if (asks(scenario_)) heeded_.take(event);
-        }
-      }) {
+      timeline_(spec_, seed,
+                [&, asks = may_be_in_vain(scenario_)](const World& world, uint32_t step) {
+                  for (const TraceEvent& event : world.trace().events()) {
+                    columns_.take(event, step);
+                    if (asks) heeded_.take(event);
+                  }
+                }) {
   nodes_ = timeline_.at(timeline_.steps()).world().size();
   warnings_ = in_vain(scenario_, result(), heeded_);
 }

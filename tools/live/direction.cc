@@ -59,7 +59,6 @@ void Stage::tick() {
   }
   trace.forget_events();
   if (links) change_links();
-  strike_disks(until);
   judge_.reached(kNoNode, until);
   judge_.settle();
   if (options_.audience.now) options_.audience.now(judge_.settled());
@@ -88,25 +87,6 @@ bool Stage::may_forget(NodeId node) {
   return actors_[node.value].forgets = true;
 }
 
-void Stage::strike_disks(Time now) {
-  const std::vector<StruckFault>& struck = director_.world().struck();
-  for (; strikes_seen_ < struck.size(); ++strikes_seen_) {
-    const StruckFault& fault = struck[strikes_seen_];
-    const auto* disk = fault.action.as<faults::Disk>();
-    if (disk == nullptr) continue;
-    for (const NodeId node : fault.nodes) {
-      set_disk(node, disk->config);
-      actors_[node.value].disk_repaired =
-          fault.lasts.ns == 0 ? Time::max() : fault.time + fault.lasts;
-    }
-  }
-  for (NodeId node(0); node.value < actors_.size(); ++node.value) {
-    Time& repaired = actors_[node.value].disk_repaired;
-    if (repaired <= now && !healing_) set_disk(node, disk_config_);
-    if (repaired <= now) repaired = Time::max();
-  }
-}
-
 void Stage::act(const TraceEvent& event) {
   Actor* actor = event.node.valid() ? &actors_[event.node.value] : nullptr;
   switch (event.kind) {
@@ -120,17 +100,25 @@ void Stage::act(const TraceEvent& event) {
       if (actor->process)
         actor->process->signal(event.kind == EventKind::pause ? SIGSTOP : SIGCONT);
       break;
-    case EventKind::clock:
-      actor->clock = ClockFault{event.time, static_cast<ClockChange>(event.detail),
-                                static_cast<int64_t>(event.a), static_cast<int64_t>(event.b)};
+    case EventKind::clock: {
+      auto change = static_cast<ClockChange>(event.detail);
+      const bool frozen = actor->clock && actor->clock->change == ClockChange::freeze;
+      if (frozen && change != ClockChange::thaw) change = ClockChange::freeze;
+      actor->clock = ClockFault{event.time, change, static_cast<int64_t>(event.a),
+                                static_cast<int64_t>(event.b)};
       order(event.node, *actor->clock);
       break;
+    }
     case EventKind::slow:
       actor->slowness = slowness_of(event);
       order(event.node, *actor->slowness);
       break;
-    case EventKind::disk_fault:  // wiped, or unreadable for now: nobody writes there
+    case EventKind::disk_fault:  // changed, wiped, or unreadable for now: nobody writes there
       if (event.detail == static_cast<uint8_t>(DiskFault::read_error)) break;
+      if (event.detail >= static_cast<uint8_t>(DiskFault::changed)) {
+        set_disk(event.node, director_.world().disk_config(event.node));
+        break;
+      }
       std::filesystem::remove(journal_path(options_.folder, cast_.groups.name(event.node)));
       actor->disk = DiskState::wiped;
       break;

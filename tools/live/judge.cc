@@ -57,6 +57,7 @@ void Judge::take(const TraceEvent& event) {
       trace_.message(time, event.kind, event.detail, event.channel, node, event.peer, event.a,
                      event.b, event.payload);
   }
+  if (event.note) trace_.annotate(number, event.note);
   if (event.kind == EventKind::output) {
     const Output& made = event.payload.as<Output>();
     result_.outputs.insert_or_assign(made.name, made.contents);

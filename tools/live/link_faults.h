@@ -16,7 +16,7 @@ BOOST_DESCRIBE_STRUCT(Distribution, (), (kind, low, high, mean, slow_low, slow_h
 BOOST_DESCRIBE_STRUCT(Bursts, (), (every, length, loss))
 BOOST_DESCRIBE_STRUCT(LinkConfig, (),
                       (delay, loss, duplicate, corrupt, corruption, bursts, fifo, bandwidth, queue))
-BOOST_DESCRIBE_STRUCT(LinkRule, (), (from, to, config, id))
+BOOST_DESCRIBE_STRUCT(LinkRule, (), (from, to, config, id, settings))
 BOOST_DESCRIBE_STRUCT(NetworkConfig, (), (all, links))
 
 namespace live {
@@ -30,8 +30,9 @@ BOOST_DESCRIBE_STRUCT(CutLinks, (), (mode, from, to))
 struct LinkFaults {
   NetworkConfig config;
   std::vector<CutLinks> cuts;
+  bool healed = false;  // faults have ended, and so have the delays that they caused
 };
-BOOST_DESCRIBE_STRUCT(LinkFaults, (), (config, cuts))
+BOOST_DESCRIBE_STRUCT(LinkFaults, (), (config, cuts, healed))
 
 LinkFaults link_faults(const Network& network, uint32_t nodes);
 // From now on the network does as it is told; its counters stay as they are.

@@ -1,5 +1,8 @@
 #include "tools/live/mail.h"
 
+#include <algorithm>
+#include <utility>
+
 #include "tools/live/frame.h"
 
 namespace ordain::live {
@@ -15,17 +18,30 @@ void Mail::set_ports(const Ports& ports) {
     lines_[i]->set_port(ports.of[i]);
 }
 
-// What was held and is no more travels on.
+// A hold catches the messages in flight, and those that are no longer held travel on. After healing
+// no message takes longer than its link's longest delay.
 void Mail::obey(const LinkFaults& faults) {
   live::obey(faults, means_.nodes, network_);
+  const Time now = means_.now();
+  const auto is_held = [&](const Due& due) { return network_.cuts().held(means_.self, due.to); };
   for (Due& due : std::exchange(held_, {})) {
-    if (network_.cuts().held(means_.self, due.to)) {
+    if (is_held(due)) {
       held_.push_back(std::move(due));
-    } else {
-      due.delay = network_.after_hold(means_.self, due.to, means_.now(), due.delay);
-      post(std::move(due));
+      continue;
     }
+    due.delay = due.caught ? std::max(due.arrival, now) - now
+                           : network_.after_hold(means_.self, due.to, now, due.delay);
+    post(std::move(due));
   }
+  for (auto& [arrival, due] : std::exchange(under_way_, {})) {
+    if (is_held(due)) {
+      held_.push_back({due.to, std::move(due.letter), {}, true, arrival});
+      continue;
+    }
+    const Time latest = now + network_.link(means_.self, due.to).delay.longest();
+    under_way_.emplace(faults.healed ? std::min(arrival, latest) : arrival, std::move(due));
+  }
+  if (faults.healed) network_.clear_backlogs(now);
   flush();
 }
 

@@ -46,6 +46,8 @@ class Mail {
     NodeId to;
     Letter letter;
     Duration delay;
+    bool caught = false;  // by a hold while in flight; it was due at `arrival`
+    Time arrival{};
   };
   void post(Due&& due);
   void deliver(const Due& due);

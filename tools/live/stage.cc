@@ -166,7 +166,9 @@ void Stage::strike(const std::string& line) {
 
 void Stage::change_links() {
   const Network links = striker_.links();
-  order_all(link_faults(links, director_.world().size()));
+  LinkFaults faults = link_faults(links, director_.world().size());
+  faults.healed = healing_;
+  order_all(faults);
   if (options_.audience.links) options_.audience.links(links, director_.world().size());
 }
 

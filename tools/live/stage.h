@@ -35,7 +35,6 @@ class Stage {
     Reached last{};  // of this life
     // What faults have made of its machine, for every life.
     DiskConfig disk_faults;
-    Time disk_repaired = Time::max();
     bool forgets = false;  // its disk may lose what it acknowledged
     std::optional<ClockFault> clock;
     std::optional<Slowness> slowness;
@@ -62,7 +61,6 @@ class Stage {
   void restart(NodeId node);
   void set_disk(NodeId node, DiskConfig faults);
   bool may_forget(NodeId node);
-  void strike_disks(Time now);
   void repair_machines(Time at);
   std::vector<NodeId> core() const;
   bool over();
@@ -94,7 +92,6 @@ class Stage {
   std::optional<Lines> hand_;
   bool stopped_ = false;
   bool healing_ = false;
-  size_t strikes_seen_ = 0;
   MessageCounts messages_;
   std::map<std::string, uint64_t> disk_fault_counts_;
   Duration late_;  // that nodes were since the healing

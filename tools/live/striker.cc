@@ -46,6 +46,9 @@ TraceEvent Striker::cut(const faults::Partition& drawn, PartitionShape shape, St
   event.detail = static_cast<uint8_t>(shape);
   event.a = number;
   event.b = made.empty() || shape == PartitionShape::ring ? 0 : made.front().from.first_word();
+  FaultNote note;
+  describe_partition(drawn, world_.view(kAnyGroup), note);
+  event.note = std::make_shared<const FaultNote>(std::move(note));
   return event;
 }
 

@@ -76,6 +76,7 @@ void register_protocol(Registry& registry) {
       "coordinator can block it.";
   out.paper = "Gray and Lamport, Consensus on Transaction Commit, 2006";
   out.config = config_table();
+  out.cluster_settings = {"faults", "deadlocks"};
   add_own_properties(out.properties);
   out.mutants = mutant_entries(mutants(), "paxos_commit");
   for (const FactType* type : fact_types<BallotBegun, Promised, Accepted, Chosen>())

@@ -65,6 +65,7 @@ void register_protocol(Registry& registry) {
       "that those that are left can end what a crashed coordinator has begun.";
   out.paper = "Skeen, Nonblocking Commit Protocols, 1981";
   out.config = config_table();
+  out.cluster_settings = {"termination", "deadlocks"};
   out.properties = with_own(std::move(out.properties));
   out.mutants = mutant_entries(mutants(), "three_phase_commit");
   for (const FactType* type :

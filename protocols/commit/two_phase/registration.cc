@@ -41,6 +41,7 @@ void register_protocol(Registry& registry) {
       "decides.";
   out.paper = "Gray, Notes on Data Base Operating Systems, 1978";
   out.config = config_table();
+  out.cluster_settings = {"presumption", "deadlocks"};
   out.mutants = mutant_entries(mutants(), "two_phase_commit");
   out.build = build;
   out.roles = {{"site", "two_phase_site"}};

@@ -106,6 +106,7 @@ void register_protocol(Registry& registry) {
       "CASPaxos: registers that are changed by functions of their state, without log and leader.";
   cas.paper = "Rystsov, CASPaxos: Replicated State Machines without logs, 2018";
   cas.config = config_table();
+  cas.cluster_settings = {"q1", "q2"};
   cas.workloads = kv::workloads();
   cas.properties = property_entries();
   cas.mutants = mutant_entries(mutants(), "cas_paxos");

@@ -70,6 +70,7 @@ void register_protocol(Registry& registry) {
       "Fast Paxos: acceptors take a value straight from a client, one message delay sooner.";
   fast.paper = "Lamport, Fast Paxos, 2006";
   fast.config = config_table();
+  fast.cluster_settings = {"q1", "q2", "fast_quorum", "fast", "coordinated", "teaching"};
   fast.workloads = paxos::propose_workloads();
   fast.properties = paxos::property_entries(setting_of);
   add_probes(paxos::fast_probes(), fast.properties);

@@ -92,6 +92,8 @@ void register_protocol(Registry& registry) {
       "Lamport, Paxos Made Simple, 2001; with the quorums of Howard, Malkhi and Spiegelman, "
       "Flexible Paxos, 2016";
   paxos.config = config_table();
+  paxos.cluster_settings = {"q1",       "q2",       "proposers",    "acceptors",
+                            "learners", "teaching", "distinguished"};
   paxos.workloads = propose_workloads();
   paxos.properties = property_entries(setting_of);
   paxos.mutants = mutant_entries(mutants(), "paxos");

@@ -2,6 +2,7 @@
 
 #include "sim/core/vector_clock.h"
 #include "sim/fault/fault_spec.h"
+#include "sim/run/export/event_text.h"
 
 namespace ordain {
 namespace {
@@ -18,10 +19,13 @@ class EventWriter {
     if (event.peer.valid()) out_.field("peer", names_.node(event.peer));
     if (event.channel != 0) out_.field("channel", event.channel);
     details(event);
+    if (event.note) note(event);
   }
 
  private:
   void details(const TraceEvent& event);
+  void note(const TraceEvent& event);
+  void node_names(const std::vector<NodeId>& nodes);
   void side(const NodeBits& nodes);
   void message(const TraceEvent& event);
   void disk(const TraceEvent& event);
@@ -86,6 +90,24 @@ void EventWriter::node_change(const TraceEvent& event) {
     default:
       return;
   }
+}
+
+void EventWriter::note(const TraceEvent& event) {
+  const FaultNote& fault = *event.note;
+  if (!fault.name.empty()) out_.field("name", fault.name);
+  if (is_wipe(event)) out_.field("wiped", true);
+  if (event.kind == EventKind::clock) out_.field("change", static_cast<ClockChange>(event.detail));
+  if (event.kind != EventKind::partition || fault.sides.empty()) return;
+  out_.key("sides");
+  out_.begin_array();
+  for (const std::vector<NodeId>& nodes : fault.sides) node_names(nodes);
+  out_.end_array();
+}
+
+void EventWriter::node_names(const std::vector<NodeId>& nodes) {
+  out_.begin_array();
+  for (const NodeId node : nodes) out_.string(names_.node(node));
+  out_.end_array();
 }
 
 void EventWriter::side(const NodeBits& nodes) {

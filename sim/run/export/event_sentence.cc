@@ -8,9 +8,10 @@ namespace {
 
 std::string partition_sentence(const TraceEvent& event, const Names& names) {
   const auto shape = static_cast<PartitionShape>(event.detail);
-  const std::string side = side_text(event, names);
-  const bool plain = shape == PartitionShape::isolate || shape == PartitionShape::symmetric;
-  if (!plain || side.empty()) return event_text(event, names);
+  const std::string side = event.note && !event.note->sides.empty()
+                               ? node_list(event.note->sides.front(), names)
+                               : side_text(event, names);
+  if (shape != PartitionShape::isolate || side.empty()) return unnamed_event_text(event, names);
   return "partition " + strike_text(event.a) + " cuts " + side + " off from the others";
 }
 
@@ -35,7 +36,7 @@ std::string what_happens(const TraceEvent& event, const Names& names) {
     case EventKind::heal:
       return heal_sentence(event);
     default:
-      return event_text(event, names);
+      return unnamed_event_text(event, names);
   }
 }
 
@@ -46,7 +47,7 @@ bool is_notable(const TraceEvent& event) {
     case EventKind::start:
       return event.a > 0;
     case EventKind::clock:
-      return event.time.ns > 0;
+      return event.time.ns > 0 || event.note != nullptr;
     case EventKind::hold:
       return !event.payload;
     case EventKind::crash:
@@ -66,8 +67,9 @@ bool is_notable(const TraceEvent& event) {
 }
 
 std::string event_sentence(const TraceEvent& event, const Names& names) {
-  const std::string text = what_happens(event, names);
-  return event.node.valid() ? names.node(event.node) + " " + text : text;
+  const std::string text = what_happens(event, names) + fault_name_text(event);
+  const bool names_its_links = event.note && !event.note->from.empty();
+  return event.node.valid() && !names_its_links ? names.node(event.node) + " " + text : text;
 }
 
 }  // namespace ordain

@@ -32,8 +32,27 @@ std::string crash_text(const TraceEvent& event) {
 }
 
 std::string clock_text(const TraceEvent& event) {
-  return "clock set off by " + format_duration({static_cast<int64_t>(event.a)}) + ", drifting " +
-         std::to_string(static_cast<int64_t>(event.b)) + " ppm";
+  const std::string offset = format_duration({static_cast<int64_t>(event.a)});
+  const std::string drift = std::to_string(static_cast<int64_t>(event.b)) + " ppm";
+  switch (static_cast<ClockChange>(event.detail)) {
+    case ClockChange::freeze:
+      return "clock freezes";
+    case ClockChange::thaw:
+      return "clock runs again, off by " + offset;
+    case ClockChange::drift:
+      return (event.b == 0 ? "clock stops drifting" : "clock drifts by " + drift) + ", off by " +
+             offset;
+    case ClockChange::jump:
+      break;
+  }
+  if (event.note) return "clock jumps and is off by " + offset;
+  return "clock set off by " + offset + ", drifting " + drift;
+}
+
+// Returns " (loss, delay)", the settings that a link or disk fault names.
+std::string settings_text(const TraceEvent& event) {
+  if (!event.note || event.note->settings.empty()) return "";
+  return " (" + join(event.note->settings, ", ") + ")";
 }
 
 std::string with_strike(std::string_view what, uint64_t id) {
@@ -48,10 +67,28 @@ std::string phase_text(uint64_t phase) {
 
 // "partition 1: isolate, n2 on one side".
 std::string partition_text(const TraceEvent& event, const Names& names) {
+  if (event.note && (!event.note->sides.empty() || !event.note->from.empty())) {
+    return with_strike("partition", event.a) + " " + separation_text(*event.note, names);
+  }
   const std::string side = side_text(event, names);
   std::string text = with_strike("partition", event.a) + ": " +
                      words(enum_name(static_cast<PartitionShape>(event.detail)));
   return side.empty() ? text : text + ", " + side + " on one side";
+}
+
+// Describes the beginning or end of a hold or link fault.
+std::string links_text(const TraceEvent& event, const Names& names) {
+  const std::string which = with_strike(enum_name(event.kind), event.a);
+  if (!event.note || event.note->from.empty()) return which;
+  const std::string links =
+      "from " + node_list(event.note->from, names) + " to " + node_list(event.note->to, names);
+  if (event.kind != EventKind::link) {
+    return with_strike("hold", event.a) + (event.note->ends ? " releases" : " holds back") +
+           " messages " + links;
+  }
+  const std::string fault = with_strike("link fault", event.a);
+  return event.note->ends ? fault + " ends"
+                          : fault + " changes the links " + links + settings_text(event);
 }
 
 std::string timer_text(const TraceEvent& event, const Names& names) {
@@ -96,7 +133,11 @@ std::string disk_text(const TraceEvent& event) {
   const std::string write = "write " + std::to_string(event.a);
   if (event.kind == EventKind::durable) return write + " durable";
   if (event.kind == EventKind::write) return write + ": " + count(event.b, "record");
-  return "disk fault: " + words(enum_name(static_cast<DiskFault>(event.detail)));
+  const auto fault = static_cast<DiskFault>(event.detail);
+  if (is_wipe(event)) return "disk is wiped";
+  if (fault == DiskFault::changed) return "disk fault begins" + settings_text(event);
+  if (fault == DiskFault::restored) return "disk fault ends" + settings_text(event);
+  return "disk fault: " + words(enum_name(fault));
 }
 
 // "elected term=3 voters={n1 n3}".
@@ -170,6 +211,48 @@ std::string side_text(const TraceEvent& partition, const Names& names) {
   return side;
 }
 
+std::string node_list(const std::vector<NodeId>& nodes, const Names& names) {
+  constexpr size_t kListed = 12;
+  std::string out;
+  for (size_t i = 0; i < std::min(nodes.size(), kListed); ++i) {
+    out += (i == 0 ? "" : " ") + names.node(nodes[i]);
+  }
+  return nodes.size() <= kListed ? out
+                                 : out + " and " + std::to_string(nodes.size() - kListed) + " more";
+}
+
+std::string separation_text(const FaultNote& note, const Names& names) {
+  if (note.sides.empty()) {
+    return "drops messages from " + node_list(note.from, names) + " to " +
+           node_list(note.to, names);
+  }
+  std::vector<std::string> sides;
+  std::vector<NodeId> between = names.groups().servers();
+  for (const std::vector<NodeId>& side : note.sides) {
+    sides.push_back(node_list(side, names));
+    std::erase_if(between, [&](NodeId node) {
+      return std::find(side.begin(), side.end(), node) != side.end();
+    });
+  }
+  const std::string out = "separates " + join(sides, " | ");
+  if (between.empty()) return out;
+  return out + "; " + node_list(between, names) + (between.size() == 1 ? " reaches" : " reach") +
+         " every side";
+}
+
+std::string fault_name_text(const TraceEvent& event) {
+  if (!event.note || event.note->name.empty()) return "";
+  std::string name = event.note->name;
+  std::replace_if(
+      name.begin(), name.end(), [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
+  return (event.note->ends ? " (end of \"" : " (\"") + name + "\")";
+}
+
+bool is_wipe(const TraceEvent& event) {
+  return event.kind == EventKind::disk_fault && event.b == 1 &&
+         static_cast<DiskFault>(event.detail) == DiskFault::lost_write;
+}
+
 std::string operation_text(const OpEvent& op) {
   const std::string name(enum_name(op.function));
   const std::string key = " k" + std::to_string(op.key);
@@ -202,6 +285,10 @@ std::string operation_text(const OpEvent& op) {
 }
 
 std::string event_text(const TraceEvent& event, const Names& names) {
+  return unnamed_event_text(event, names) + fault_name_text(event);
+}
+
+std::string unnamed_event_text(const TraceEvent& event, const Names& names) {
   if (is_message_event(event.kind)) return message_text(event, names);
   switch (event.kind) {
     case EventKind::start:
@@ -223,11 +310,12 @@ std::string event_text(const TraceEvent& event, const Names& names) {
     case EventKind::partition:
       return partition_text(event, names);
     case EventKind::heal:
+      return with_strike(enum_name(event.kind), event.a);
     case EventKind::release:
     case EventKind::link:
-      return with_strike(enum_name(event.kind), event.a);
+      return links_text(event, names);
     case EventKind::hold:
-      return event.payload ? "hold " + message_on_link(event, names) : with_strike("hold", event.a);
+      return event.payload ? "hold " + message_on_link(event, names) : links_text(event, names);
     case EventKind::fact:
       return fact_text(event, names);
     case EventKind::operation:

@@ -12,6 +12,9 @@ namespace ordain {
 
 // What happened, without its time and place. One line, whatever strings a payload holds.
 std::string event_text(const TraceEvent& event, const Names& names);
+// Its two parts: the event itself, and ` ("rack 2 fails")` if a fault with a name caused it.
+std::string unnamed_event_text(const TraceEvent& event, const Names& names);
+std::string fault_name_text(const TraceEvent& event);
 
 // What the event's message says, brief.
 std::string payload_text(const TraceEvent& event, const Names& names, size_t limit = 160);
@@ -21,6 +24,10 @@ std::string operation_text(const OpEvent& op);  // "put k1 = 7"
 // "1" or, when the rule struck again, "1.2"; "all" for what the world undoes at once.
 std::string strike_text(uint64_t id);
 std::string side_text(const TraceEvent& partition, const Names& names);  // "n1 n2", who is cut off
+std::string node_list(const std::vector<NodeId>& nodes, const Names& names);  // "n1 n2"; shortened
+// Describes a partition that has sides or two ends: "separates n1 n2 | n4; n3 reaches every side".
+std::string separation_text(const FaultNote& note, const Names& names);
+bool is_wipe(const TraceEvent& event);
 
 std::string count(uint64_t n, std::string_view noun);  // "1 run", "2 runs"
 std::string words(std::string_view snake_name);        // "torn_write": "torn write"

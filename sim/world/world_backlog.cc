@@ -1,0 +1,135 @@
+// Messages, writes and timers that a fault has delayed: holds catch and release messages, and the
+// end of a fault, or healing, brings forward what is still waiting.
+#include <algorithm>
+#include <utility>
+
+#include "sim/world/world.h"
+
+namespace ordain {
+
+// Returns the slots of the matching messages, in the order in which they are due.
+std::vector<uint32_t> World::messages_where(
+    const std::function<bool(const Pending&)>& wanted) const {
+  std::vector<uint32_t> slots;
+  for (uint32_t slot = 0; slot < pool_.size(); ++slot) {
+    if (pool_[slot].kind == PendingKind::message && wanted(pool_[slot])) slots.push_back(slot);
+  }
+  std::sort(slots.begin(), slots.end(), [&](uint32_t a, uint32_t b) {
+    return std::pair(pool_[a].time, pool_[a].order) < std::pair(pool_[b].time, pool_[b].order);
+  });
+  return slots;
+}
+
+// Takes the messages in flight on held links out of the queue. Doing so when the hold begins keeps
+// them ahead of those sent during the hold, as a FIFO link requires.
+void World::hold_in_flight() {
+  if (legacy()) return;
+  const auto caught = [&](const Pending& message) {
+    return (message.flags & kArrived) == 0 && message.from != message.node &&
+           network_.cuts().held(message.from, message.node);
+  };
+  for (const uint32_t slot : messages_where(caught)) {
+    const Pending& message = pool_[slot];
+    const auto number = static_cast<uint32_t>(message.number);
+    trace_.message(now_, EventKind::hold, 0, message.channel, message.from, message.node, number, 0,
+                   message.payload);
+    held_messages_.push_back({message.from, message.node, message.channel, message.flags,
+                              message.payload, number, Duration{}, message.time});
+    pool_.release(slot);
+  }
+}
+
+// Sends on the messages whose links are no longer held. One that was sent during the hold takes its
+// delay from now; one that was caught in flight arrives when it was due, or now.
+void World::release_held() {
+  std::vector<HeldMessage> still;
+  for (HeldMessage& held : held_messages_) {
+    if (network_.cuts().held(held.from, held.to)) {
+      still.push_back(std::move(held));
+      continue;
+    }
+    const Duration delay = held.due.ns >= 0
+                               ? std::max(held.due, now_) - now_
+                               : network_.after_hold(held.from, held.to, now_, held.delay);
+    transmit(held.from, held.to, held.channel, std::move(held.payload), held.number, delay,
+             held.flags);
+  }
+  held_messages_ = std::move(still);
+}
+
+// At healing: a message in flight arrives within the longest configured delay of its link.
+void World::hasten_messages() {
+  if (legacy()) return;
+  const auto deadline = [&](const Pending& message) {
+    return network_.arrival_deadline(message.from, message.node, now_).value_or(Time::max());
+  };
+  const auto late = [&](const Pending& message) {
+    return (message.flags & kArrived) == 0 &&
+           !network_.cut_at_arrival(message.from, message.node) && message.time > deadline(message);
+  };
+  for (const uint32_t slot : messages_where(late)) requeue(slot, deadline(pool_[slot]));
+  network_.clear_backlogs(now_);
+}
+
+// Serves the messages that wait at a slow node at its current service time, if that is sooner.
+void World::hasten_service(NodeId node) {
+  if (legacy() || slowness_.empty() || slowness_[node.value].busy_until <= now_) return;
+  Slowness& slow = slowness_[node.value];
+  const auto waits = [&](const Pending& message) {
+    return message.node == node && (message.flags & kServed) != 0 && message.time > now_ &&
+           message.incarnation == population_.status(node).incarnation;
+  };
+  slow.busy_until = now_;
+  for (const uint32_t slot : messages_where(waits)) {
+    slow.busy_until = std::min(pool_[slot].time, slow.busy_until + slow.service_time);
+    requeue(slot, slow.busy_until);
+  }
+}
+
+// Lets the timers that were set under a slower clock run out at the clock's current rate.
+void World::hasten_timers(NodeId node) {
+  if (legacy()) return;
+  const Clock& own = clock(node);
+  NodeTimers& timers = timers_[node.value];
+  for (uint32_t place = 0; place < timers.slots().size(); ++place) {
+    TimerSlot& timer = timers[place];
+    const bool stretched = timer.drift_ppm < 0 && timer.drift_ppm < own.drift_ppm();
+    if (timer.state != TimerSlot::State::armed || !stretched || timer.deadline <= now_) continue;
+    const Time sooner = now_ + own.rescaled(timer.deadline - now_, timer.drift_ppm);
+    timer.drift_ppm = static_cast<int32_t>(own.drift_ppm());
+    arm(node, place, std::min(sooner, timer.deadline));
+  }
+}
+
+// At healing: writes and reads that a stall or a disk fault has delayed take no longer from now on
+// than they would on the repaired disk.
+void World::hasten_disks() {
+  if (legacy()) return;
+  for (DiskUnit& unit : disks_) {
+    if (unit.faulted) unit.disk.clear_backlog(now_);
+  }
+  for (uint32_t slot = 0; slot < pool_.size(); ++slot) {
+    const Pending& write = pool_[slot];
+    if (write.kind != PendingKind::disk_write || write.time <= now_) continue;
+    DiskUnit& unit = *disk_of(write.node);
+    const bool current = write.incarnation == population_.status(write.node).incarnation;
+    if (!current || !(unit.faulted || unit.batch.stalled)) continue;
+    const Time done = now_ + unit.config.latency.longest() +
+                      unit.disk.transfer(now_, unit.batch.bytes, unit.config);
+    if (done < write.time) requeue(slot, done);
+  }
+  for (NodeId node(0); node.value < size(); ++node.value) {
+    DiskUnit* unit = disk_of(node);
+    if (unit == nullptr) continue;
+    const std::vector<TimerSlot>& timers = timers_[node.value].slots();
+    for (const DiskUnit::Read& read : std::exchange(unit->reads, {})) {
+      const bool waits = read.place < timers.size() && timers[read.place].armed() &&
+                         timers[read.place].deadline == read.done && read.done > now_;
+      if (!waits) continue;
+      const Time done = now_ + unit->disk.transfer(now_, read.bytes, unit->config);
+      arm(node, read.place, std::min(done, read.done));
+    }
+  }
+}
+
+}  // namespace ordain
