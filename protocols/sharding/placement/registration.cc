@@ -78,6 +78,8 @@ void register_protocol(Registry& registry) {
   out.config = config_table();
   add_properties(property_rows<Config, MinimalDisruption, Balanced, EverybodyOwns, DistinctHosts>(),
                  config_of, out.properties);
+  out.cluster_settings = {"methods", "members", "changes", "keys", "given",   "popularity",
+                          "tokens",  "weights", "bound",   "most", "details", "replicas"};
   out.mutants = mutant_entries(mutants(), "placement");
   out.facts = fact_types<Joined, Left, Requested, Placed, TokenPlaced, KeyPlaced, ReplicaPlaced>();
   out.min_servers = kFewest;
