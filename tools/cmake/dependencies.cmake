@@ -2,6 +2,10 @@
 set(ordain_unpacked ${PROJECT_SOURCE_DIR}/build/deps/usr)  # by ./dev, where installing would conflict
 set(CMAKE_FIND_PACKAGE_TARGETS_GLOBAL ON)  # for a project around this one, too
 find_package(Threads REQUIRED)
+string(FIND "${CMAKE_CXX_COMPILER}" "$ENV{CONDA_PREFIX}/" conda_at)
+if(DEFINED ENV{CONDA_PREFIX} AND conda_at EQUAL 0)  # conda's compiler takes conda's libraries
+  list(PREPEND CMAKE_PREFIX_PATH $ENV{CONDA_PREFIX})
+endif()
 
 if(EXISTS ${ordain_unpacked}/include/boost)
   set(Boost_INCLUDE_DIR ${ordain_unpacked}/include CACHE PATH "" FORCE)
