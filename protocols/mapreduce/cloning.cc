@@ -68,6 +68,12 @@ void Master::on(const BlockCloned& cloned, NodeId from, Ctx& ctx) {
   clones.erase(clone);
   input[block].holders.push_back(from);
   near[from.value - 1].push_back(block);
+  for (Seat& seat : seats) {  // a running task may outlive all holders that it was given
+    for (Running& running : seat.attempts) {
+      if (running.order.kind == Kind::map && running.order.task == block)
+        running.order.block = input[block];
+    }
+  }
   unsaved = true;
   ctx.fact(CopyReplaced{round, block, from});
 }

@@ -49,6 +49,8 @@ struct Config : Planted<Mutant> {
   // Filled in by the registration.
   uint32_t workers = 0;
 
+  bool identity = false;  // a node that restarts with an empty disk halts
+
   uint32_t copies() const { return std::min(replicas, workers); }
   // The i-th of the workers that have an input block from the beginning.
   NodeId holder(uint64_t block_number, uint32_t i) const {

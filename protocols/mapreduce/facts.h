@@ -3,7 +3,9 @@
 
 #include <cstdint>
 
+#include "protocols/mapreduce/files/damage.h"
 #include "protocols/mapreduce/messages.h"
+#include "protocols/mapreduce/progress.h"
 
 namespace ordain::mapreduce {
 
@@ -96,6 +98,14 @@ struct Shuffled {
   uint64_t bytes = 0;
   uint64_t far = 0;
   BOOST_DESCRIBE_CLASS(Shuffled, (), (round, task, bytes, far), (), ())
+};
+
+// A long task is still running on its processor (progress.h).
+struct Computing {
+  uint32_t round = 0;
+  Kind kind = Kind::map;
+  uint32_t task = 0;
+  BOOST_DESCRIBE_CLASS(Computing, (), (round, kind, task), (), ())
 };
 
 // --- the user's program

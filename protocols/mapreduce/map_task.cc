@@ -1,5 +1,7 @@
 // Map tasks (section 3.1, steps 3 and 4): read a block, run the user's code over its records, and
 // keep what it emits for those who reduce.
+#include <algorithm>
+
 #include "protocols/mapreduce/facts.h"
 #include "protocols/mapreduce/worker.h"
 
@@ -11,20 +13,27 @@ void Worker::start_map(const Assignment& order, Ctx& ctx) {
   repeat_later(ctx);
 }
 
-const std::vector<NodeId>& Worker::holders_of(const BlockId& id) const {
-  static const std::vector<NodeId> kNobody;
-  const auto clone = clones.find(id);
-  if (clone != clones.end()) return clone->second;
+// The holders that a map task was given, then any others of a clone order. The master may have
+// forgotten that order, so its list can be stale or empty.
+std::vector<NodeId> Worker::holders_of(const BlockId& id) const {
+  std::vector<NodeId> out;
+  const auto add = [&](const std::vector<NodeId>& holders) {
+    for (const NodeId holder : holders) {
+      if (std::find(out.begin(), out.end(), holder) == out.end()) out.push_back(holder);
+    }
+  };
   for (const auto& [attempt, task] : maps) {
-    if (task.order.block.id == id) return task.order.block.holders;
+    if (task.order.block.id == id && task.text.empty()) add(task.order.block.holders);
   }
-  return kNobody;
+  const auto clone = clones.find(id);
+  if (clone != clones.end()) add(clone->second);
+  return out;
 }
 
 // From its own disk, or from one of those who have it, another one each time.
 void Worker::read(const BlockId& id, uint32_t asked, Ctx& ctx) {
   if (!text_of(id, ctx).empty()) return ctx.send(ctx.self(), ReadBlock{id});
-  const std::vector<NodeId>& holders = holders_of(id);
+  const std::vector<NodeId> holders = holders_of(id);
   if (!holders.empty()) ctx.send(holders[asked % holders.size()], ReadBlock{id});
 }
 
@@ -35,7 +44,7 @@ void Worker::on(const BlockText& text, NodeId, Ctx& ctx) {
     ctx.send(kMaster, BlockCloned{text.id});
   }
   for (auto& [attempt, task] : maps) {
-    if (task.order.block.id != text.id) continue;
+    if (task.order.block.id != text.id || !task.text.empty()) continue;
     task.text = text.text;
     ctx.work(Timer::work, time_of(text.text.size(), ctx.config().map_speed), attempt);
   }

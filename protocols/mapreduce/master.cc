@@ -16,6 +16,7 @@ Master::Master(const Config& config, NodeId) : seats(config.workers) {
 }
 
 void Master::on_start(Ctx& ctx) {
+  if (damage != DiskDamage::none) return ctx.fact(Halted{damage});
   for (Seat& seat : seats) seat.heard = ctx.now();
   ctx.put(Area::life, Life{life});
   if (life > 1) ctx.fact(MasterRecovered{round, maps.completed, reduces.completed});
@@ -43,6 +44,7 @@ void Master::on_timer(Timer, Ctx& ctx) {
 }
 
 void Master::on(const WorkerReport& report, NodeId from, Ctx& ctx) {
+  if (damage != DiskDamage::none) return;
   Seat& seat = this->seat(from);
   if (report.life < seat.life) return;
   if (report.life > seat.life && seat.life > 0) lose(from, ctx);

@@ -85,10 +85,11 @@ struct Master {
   bool unsaved = false;  // a checkpoint would say more than the last one
   uint32_t pings = 0;    // since then
   bool finished = false;
+  DiskDamage damage = DiskDamage::none;  // any other value: the master has halted
   BOOST_DESCRIBE_CLASS(Master, (),
                        (life, issued, seats, round, input, maps, reduces, near, located, version,
                         moved, clones, files, commits, map_counters, reduce_counters, unsaved,
-                        pings, finished),
+                        pings, finished, damage),
                        (), ())
 
   Master(const Config& config, NodeId self);

@@ -14,6 +14,10 @@ std::string name_of_task(uint32_t round, uint32_t task) {
   return "reduce task " + number(task) + " of round " + number(round);
 }
 
+JobProgress::TaskKey key_of_task(uint32_t round, Kind kind, uint32_t task) {
+  return {uint64_t{round} * 2 + (kind == Kind::reduce ? 1 : 0), task};
+}
+
 }  // namespace
 
 void OutputEqualsReference::on(const OutputRead& read, const FactEvent& at, Report& report) {
@@ -99,11 +103,51 @@ void EndsInTime::on(const RoundEnded& ended, const FactEvent& at, Report& report
                   at);
 }
 
+void JobEnds::on(const OutputCommitted& committed, const FactEvent& at, Report&) {
+  ++commits;
+  tasks.on_finished(key_of_task(committed.round, Kind::reduce, committed.task), at.time);
+}
+
+void JobEnds::on(const TaskStarted& started, const FactEvent& at, Report&) {
+  if (started.reason == Reason::backup) return tasks.on_activity(at.time);
+  tasks.on_started(key_of_task(started.round, started.kind, started.task), at.time);
+  if (started.kind == Kind::map) open_maps.insert(started.task);
+}
+
+void JobEnds::on(const MapCompleted& completed, const FactEvent& at, Report&) {
+  tasks.on_finished(key_of_task(completed.round, Kind::map, completed.task), at.time);
+  open_maps.erase(completed.task);
+}
+
+void JobEnds::on(const RoundEnded& ended, const FactEvent& at, Report&) {
+  tasks.on_advance(at.time);
+  open_maps.clear();
+  last_round_ended = ended.round + 1 == ended.of;
+}
+
+void JobEnds::on(const Computing& computing, const FactEvent& at, Report&) {
+  tasks.on_computing(key_of_task(computing.round, computing.kind, computing.task), at.time);
+}
+
+void JobEnds::on(const Halted&, const FactEvent& at, Report&) {
+  halted.insert(at.node);
+  excused = !healed.empty() && !core_suffices(healed);
+}
+
+void JobEnds::on_heal(const std::vector<NodeId>& core) {
+  tasks.on_heal();
+  healed = core;
+  excused = !halted.empty() && !core_suffices(healed);
+}
+
 bool JobEnds::core_suffices(const std::vector<NodeId>& core) const {
   const auto is_in = [&](NodeId node) {
-    return std::find(core.begin(), core.end(), node) != core.end();
+    return halted.count(node) == 0 && std::find(core.begin(), core.end(), node) != core.end();
   };
-  if (!is_in(kMaster) || core.size() < 2) return false;
+  const auto is_worker = [&](NodeId node) {
+    return node != kMaster && node.value <= config.workers && halted.count(node) == 0;
+  };
+  if (!is_in(kMaster) || std::none_of(core.begin(), core.end(), is_worker)) return false;
   for (uint64_t block = 0; block < config.plan->blocks.size(); ++block) {
     uint32_t copy = 0;
     while (copy < config.copies() && !is_in(config.holder(block, copy))) ++copy;
@@ -115,8 +159,14 @@ bool JobEnds::core_suffices(const std::vector<NodeId>& core) const {
 }
 
 std::string JobEnds::pending() const {
-  if (done) return "";
+  if (reached()) return "";
   return "the output; " + number(commits) + " reduce tasks are done";
+}
+
+std::string JobEnds::pending_signature() const {
+  if (tasks.repeats_tasks()) return "livelock";
+  if (last_round_ended) return "reading_output";
+  return open_maps.empty() ? "reduce_phase" : "map_phase";
 }
 
 }  // namespace ordain::mapreduce

@@ -76,25 +76,45 @@ struct EndsInTime : Hears<EndsInTime, RoundEnded> {
   BOOST_DESCRIBE_CLASS(EndsInTime, (), (within), (), ())
 };
 
-// While the master and a worker are left, and every block on somebody's disk.
-struct JobEnds : Hears<JobEnds, BlockKept, OutputCommitted, OutputRead> {
+// While the master and a worker are left, and every block on somebody's disk. A node that has
+// halted is not left.
+struct JobEnds : Hears<JobEnds, BlockKept, OutputCommitted, OutputRead, TaskStarted, MapCompleted,
+                       RecordSkipped, RoundEnded, Computing, Serving, Halted> {
   static constexpr PropertyText kText{
       "job_ends",
       "the user has the output, whoever is lost, while the master and a worker are left",
       PropertyKind::eventually};
-  explicit JobEnds(const Config& settings) : config(settings) {}
+  explicit JobEnds(const Config& settings)
+      : config(settings), tasks(settings.lost_after, settings.ping, settings.copies()) {}
   void on(const BlockKept& kept, const FactEvent& at, Report&) {
     holders[{kept.attempt, kept.number}].insert(at.node);
   }
-  void on(const OutputCommitted&, const FactEvent&, Report&) { ++commits; }
+  void on(const OutputCommitted& committed, const FactEvent& at, Report&);
   void on(const OutputRead& read, const FactEvent&, Report&) { done = read.task + 1 == read.of; }
+  void on(const TaskStarted& started, const FactEvent& at, Report&);
+  void on(const MapCompleted& completed, const FactEvent& at, Report&);
+  void on(const RecordSkipped&, const FactEvent& at, Report&) { tasks.on_advance(at.time); }
+  void on(const RoundEnded& ended, const FactEvent& at, Report&);
+  void on(const Computing& computing, const FactEvent& at, Report&);
+  void on(const Serving&, const FactEvent& at, Report&) { tasks.on_activity(at.time); }
+  void on(const Halted&, const FactEvent& at, Report&);
+  void on_heal(const std::vector<NodeId>& core) override;
   bool core_suffices(const std::vector<NodeId>& core) const override;
+  bool reached() const override { return done || excused; }
   std::string pending() const override;
+  std::string pending_signature() const override;
+  std::string progress(Time now) const override { return tasks.evidence(now); }
 
   Config config;
   std::map<BlockId, std::set<NodeId>> holders;
   uint64_t commits = 0;
   bool done = false;
+  JobProgress tasks;
+  std::set<uint32_t> open_maps;  // started in this round and not completed
+  bool last_round_ended = false;
+  std::set<NodeId> halted;
+  std::vector<NodeId> healed;  // empty before healing
+  bool excused = false;        // the job needs a node that has halted
 };
 
 }  // namespace ordain::mapreduce

@@ -51,7 +51,11 @@ void Worker::on(const ReadPieces& read, NodeId from, Ctx& ctx) {
     if (found != made.end() && read.reduce < found->second.size())
       out.pieces.push_back({map, found->second[read.reduce]});
   }
-  if (!out.pieces.empty()) ctx.send(from, std::move(out));
+  if (out.pieces.empty()) return;
+  uint64_t bytes = 0;
+  for (const Piece& piece : out.pieces) bytes += piece.pairs.size();
+  if (activity.due(ctx.now())) ctx.fact(Serving{bytes});
+  ctx.send(from, std::move(out));
 }
 
 void Worker::on(const Pieces& pieces, NodeId from, Ctx& ctx) {

@@ -46,6 +46,8 @@ std::shared_ptr<const AnyTable> config_table(std::vector<JobEntry> jobs) {
              "the user's code fails at records with this text in them; empty: at none")
       .field("compare", &Config::compare,
              "whether the output is compared with that of one machine, which takes as long again")
+      .field("identity", &Config::identity,
+             "whether a node that restarts with an empty disk halts, as it must after a wipe")
       .field("ping", &Config::ping, "how often the master asks all workers how they are")
       .at_least(milliseconds(1))
       .field("lost_after", &Config::lost_after,
@@ -143,7 +145,7 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
   out.mutants = mutant_entries(mutants(), "mapreduce");
   out.facts = fact_types<TaskStarted, AttemptGivenUp, MapCompleted, OutputCommitted, RoundEnded,
                          WorkerLost, RecordSkipped, MasterRecovered, BlockKept, Shuffled,
-                         CountersRead, OutputRead, CopyReplaced>();
+                         CountersRead, OutputRead, CopyReplaced, Computing, Serving, Halted>();
   out.min_servers = 2;
   out.max_servers = 10'000;
   out.core = [](const ClusterPlan&) { return 2U; };  // the master and one worker

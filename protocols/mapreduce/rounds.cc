@@ -56,6 +56,8 @@ void Master::save(Ctx& ctx) {
 // report will tell.
 Master Master::recover(const Config& config, NodeId self, const Durable& disk) {
   Master out(config, self);
+  out.damage = damage_of(disk, config.identity);
+  if (out.damage != DiskDamage::none) return out;
   if (const Life* last = disk.find<Life>(Area::life)) out.life = last->number + 1;
   if (const auto* kept = disk.find<Checkpoint>(Area::checkpoint)) {
     out.round = kept->round;
@@ -71,7 +73,7 @@ Master Master::recover(const Config& config, NodeId self, const Durable& disk) {
   out.commits = log.log.size();
   for (const ordain::Record& record : log.log) {
     if (config.broken(Mutant::am_reruns)) continue;
-    if (record.rotten || !record.value.is<Commit>()) continue;
+    if (record.torn || !record.value.is<Commit>()) continue;
     const auto& commit = record.value.as<Commit>();
     if (commit.round != out.round) continue;
     out.reduces.complete(commit.task, commit.attempt, kNoNode);

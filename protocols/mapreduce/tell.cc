@@ -31,6 +31,7 @@ std::string tell(const FactEvent& event) {
   const Fact& fact = event.fact;
   if (fact.is<TaskStarted>()) return tell_started(fact.as<TaskStarted>());
   if (fact.is<WorkerLost>()) return tell_lost(fact.as<WorkerLost>());
+  if (fact.is<Halted>()) return describe_halt(fact.as<Halted>());
   if (fact.is<OutputCommitted>()) {
     const auto committed = fact.as<OutputCommitted>();
     return "commits the output of reduce task " + std::to_string(committed.task) + ": " +

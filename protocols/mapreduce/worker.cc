@@ -9,10 +9,12 @@ namespace ordain::mapreduce {
 
 Worker Worker::recover(const Config& config, NodeId self, const Durable& disk) {
   Worker out(config, self);
+  out.damage = damage_of(disk, config.identity);
+  if (out.damage != DiskDamage::none) return out;
   if (const Life* last = disk.find<Life>(Area::life)) out.life = last->number + 1;
   const DurableArea& kept = disk.area(static_cast<uint8_t>(Area::blocks));
   for (const ordain::Record& record : kept.log) {
-    if (record.rotten || !record.value.is<KeptBlock>()) continue;
+    if (record.torn || !record.value.is<KeptBlock>()) continue;
     const auto& block = record.value.as<KeptBlock>();
     out.blocks.emplace(block.id, block.text);
   }
@@ -21,6 +23,8 @@ Worker Worker::recover(const Config& config, NodeId self, const Durable& disk) {
 }
 
 void Worker::on_start(Ctx& ctx) {
+  if (damage != DiskDamage::none) return ctx.fact(Halted{damage});
+  activity.last = ctx.now();
   ctx.put(Area::life, Life{life});
   report(ctx);
 }
@@ -31,7 +35,20 @@ void Worker::report(Ctx& ctx) {
   ctx.send(kMaster, std::move(all));
 }
 
+void Worker::report_computing(Ctx& ctx) {
+  std::vector<const Assignment*> busy;
+  for (const auto& [attempt, task] : maps) {
+    if (!task.text.empty()) busy.push_back(&task.order);
+  }
+  for (const auto& [attempt, task] : reduces) {
+    if (task.shuffled && task.result.attempt == 0) busy.push_back(&task.order);
+  }
+  if (busy.empty() || !activity.due(ctx.now())) return;
+  for (const Assignment* order : busy) ctx.fact(Computing{round, order->kind, order->task});
+}
+
 void Worker::on(const Orders& now, NodeId, Ctx& ctx) {
+  if (damage != DiskDamage::none) return;
   if (now.number <= orders) return;  // late, or here twice
   // A master that has started anew may have forgotten map tasks that it had told of: it has them
   // run again, and counts them, before anybody reduces.
@@ -53,14 +70,19 @@ void Worker::on(const Orders& now, NodeId, Ctx& ctx) {
     if (wanted.count(attempt) == 0) give_up(attempt, ctx);
   }
   for (const Assignment& order : now.attempts) {
+    const auto map = maps.find(order.attempt);
+    if (map != maps.end()) map->second.order.block.holders = order.block.holders;
     if (known.count(order.attempt) > 0) continue;
+    activity.last = ctx.now();
     order.kind == Kind::map ? start_map(order, ctx) : start_reduce(order, ctx);
   }
   if (now.located.is<Located>() && now.located.as<Located>().version > located.version) {
     located = now.located.as<Located>();
     for (auto& [attempt, task] : reduces) want_pieces(attempt, task, ctx);
   }
-  if (now.answer) report(ctx);
+  if (!now.answer) return;
+  report(ctx);
+  report_computing(ctx);
 }
 
 void Worker::give_up(uint64_t attempt, Ctx& ctx) {
@@ -118,11 +140,14 @@ Bytes Worker::text_of(const BlockId& id, const Ctx& ctx) const {
 }
 
 void Worker::on(const ReadBlock& read, NodeId from, Ctx& ctx) {
+  if (damage != DiskDamage::none) return;
   const Reader reader{read.id, from};
   const bool waits = std::any_of(readers.begin(), readers.end(),
                                  [&](const auto& entry) { return entry.second == reader; });
   const Bytes text = text_of(read.id, ctx);
-  if (waits || text.empty()) return;
+  if (text.empty()) return;
+  if (activity.due(ctx.now())) ctx.fact(Serving{text.size()});
+  if (waits) return;
   readers.emplace(++reads, reader);
   ctx.read(Timer::read, text.size(), reads);
 }
@@ -141,11 +166,13 @@ bool Worker::keep(const BlockId& id, const Bytes& text, Ctx& ctx) {
 }
 
 void Worker::on(const WriteBlock& write, NodeId from, Ctx& ctx) {
+  if (damage != DiskDamage::none) return;
   if (keep(write.id, write.text, ctx)) ctx.fact(BlockKept{write.id.attempt, write.id.number});
   ctx.send(from, BlockWritten{write.id});  // when the disk has it
 }
 
 void Worker::on(const CloneBlock& clone, NodeId from, Ctx& ctx) {
+  if (damage != DiskDamage::none) return;
   if (!text_of(clone.id, ctx).empty()) return ctx.send(from, BlockCloned{clone.id});
   clones[clone.id] = clone.holders;
   if (reading.add(clone.id)) read(clone.id, 0, ctx);

@@ -10,8 +10,10 @@
 #include <vector>
 
 #include "protocols/mapreduce/config.h"
+#include "protocols/mapreduce/files/damage.h"
 #include "protocols/mapreduce/files/requests.h"
 #include "protocols/mapreduce/messages.h"
+#include "protocols/mapreduce/progress.h"
 #include "sim/core/context.h"
 #include "sim/core/durable.h"
 
@@ -80,9 +82,12 @@ struct Worker {
   Requests<std::pair<uint64_t, NodeId>> fetching;  // an attempt's pieces from a worker
   Requests<std::pair<BlockId, NodeId>> writing;
   bool repeating = false;
+  ActivityThrottle activity;
+  DiskDamage damage = DiskDamage::none;  // any other value: the worker has halted
   BOOST_DESCRIBE_CLASS(Worker, (),
                        (life, orders, round, located, maps, reduces, results, made, blocks, written,
-                        readers, reads, clones, reading, fetching, writing, repeating),
+                        readers, reads, clones, reading, fetching, writing, repeating, activity,
+                        damage),
                        (), ())
 
   Worker(const Config&, NodeId) {}
@@ -102,6 +107,7 @@ struct Worker {
  private:
   // --- worker.cc
   void report(Ctx& ctx);
+  void report_computing(Ctx& ctx);
   void repeat_later(Ctx& ctx);
   void ask_again(Ctx& ctx);
   void give_up(uint64_t attempt, Ctx& ctx);
@@ -112,7 +118,7 @@ struct Worker {
 
   // --- map_task.cc
   void start_map(const Assignment& order, Ctx& ctx);
-  const std::vector<NodeId>& holders_of(const BlockId& id) const;
+  std::vector<NodeId> holders_of(const BlockId& id) const;
   void read(const BlockId& id, uint32_t asked, Ctx& ctx);
   void finish_map(const MapAttempt& attempt, Ctx& ctx);
 

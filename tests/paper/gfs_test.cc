@@ -40,6 +40,14 @@ TEST(Gfs_4_3, TheMasterLimitsTheCloneOperationsOfTheClusterAndOfEachServer) {
     EXPECT_TRUE(keepers.insert(keeper).second);
 }
 
+TEST(Gfs_4_3, ARunningMapTaskLearnsOfANewCopy) {
+  MasterSteps master = with_one_lost(1);
+  const auto [keeper, order] = master.sent<CloneBlock>().at(0);
+  while (master.orders(n3).at(0).task != 0) master.finish(n3, master.orders(n3).at(0));
+  master.deliver(BlockCloned{order.id}, keeper);
+  EXPECT_EQ(master.orders(n3).at(0).block.holders.back(), keeper);
+}
+
 TEST(Gfs_4_3, WhoComesBackBringsItsCopies) {
   MasterSteps master = with_one_lost(2);
   master.hear(n2);
