@@ -18,16 +18,23 @@ const Block* Executor::find(const BlockId& id, Block& input, const Ctx& ctx) con
 }
 
 void Executor::on(const FetchBlocks& fetch, NodeId from, Ctx& ctx) {
-  const bool waits = std::any_of(readers.begin(), readers.end(), [&](const auto& entry) {
-    return entry.second.attempt == fetch.attempt && entry.second.node == from;
-  });
-  if (waits) return;
-  uint64_t on_disk = 0;
+  if (damage != DiskDamage::none) return;
+  uint64_t bytes = 0, on_disk = 0;
   for (const BlockId& id : fetch.blocks) {
     Block input;
     const Block* block = find(id, input, ctx);
+    if (block == nullptr) continue;
     const Entry* entry = store.find(id);
-    if (block != nullptr && (entry == nullptr || entry->on_disk)) on_disk += block->data.size();
+    bytes += block->data.size();
+    if (entry == nullptr || entry->on_disk) on_disk += block->data.size();
+  }
+  if (bytes > 0 && activity.due(ctx.now())) ctx.fact(Serving{bytes});
+  const bool waits = std::any_of(readers.begin(), readers.end(), [&](const auto& entry) {
+    return entry.second.attempt == fetch.attempt && entry.second.node == from;
+  });
+  if (waits) {
+    if (fetch.overdue) ctx.send(from, FetchedBlocks{fetch.attempt, {}, {}});
+    return;
   }
   const Reader reader{fetch.attempt, from, fetch.blocks};
   if (on_disk == 0) return serve(reader, ctx);
@@ -64,6 +71,9 @@ void Executor::keep(const Block& block, uint64_t attempt, Ctx& ctx) {
       all.data = Bytes(std::string(old->block.data.view()).append(block.data.view()));
     return store.put({std::move(all), attempt, 0, false, false});
   }
+  // A rollback may have invalidated the partitions of earlier attempts, so they replace no others.
+  const Entry* known = store.find(block.id);
+  if (known != nullptr && known->attempt > attempt) return;
   const Dataset& dataset = ctx.config().plan->datasets[block.id.of];
   const bool disk_only = dataset.level == Level::disk || dataset.level == Level::none;
   Entry entry{block, attempt, 0, disk_only, dataset.checkpoint};
@@ -113,14 +123,17 @@ void Executor::spread(const Block& block, Ctx& ctx) {
   if (entry == nullptr || block.id.kind == BlockKind::piece) return;
   const Config& config = ctx.config();
   if (!entry->durable && config.plan->datasets[block.id.of].level != Level::replicated) return;
-  for (uint32_t i = 0; i + 1 < config.copies(); ++i) {
+  for (uint32_t i = 0, copies = 1; i + 1 < config.executors && copies < config.copies(); ++i) {
     const NodeId other((ctx.self().value + i) % config.executors + 1);
+    if (directory.unavailable.count(other) > 0) continue;
+    ++copies;
     if (copying.add({block.id, other})) copy(block.id, other, ctx);
   }
   repeat_later(ctx);
 }
 
 void Executor::on(const StoreBlock& copy, NodeId from, Ctx& ctx) {
+  if (damage != DiskDamage::none) return;
   if (copy.attempt >> 32 < orders >> 32) return;  // for a program that is over
   const Entry* entry = store.find(copy.block.id);
   if (entry == nullptr || entry->attempt != copy.attempt) keep(copy.block, copy.attempt, ctx);

@@ -16,23 +16,27 @@ Driver::Driver(const Config& config, NodeId)
 
 Driver Driver::recover(const Config& config, NodeId self, const Durable& disk) {
   Driver out(config, self);
+  out.damage = mapreduce::damage_of(disk, config.identity);
   if (const Start* last = disk.find<Start>(Area::start)) out.life = last->life + 1;
   out.valid_from.assign(out.valid_from.size(), out.life << 32);
   return out;
 }
 
 void Driver::on_start(Ctx& ctx) {
+  if (damage != DiskDamage::none) return ctx.fact(Halted{damage});
   ctx.put(Area::start, Start{life});
   ctx.fact(ProgramStarted{life, static_cast<uint32_t>(ctx.config().plan->actions.size())});
   define(ctx);
   for (Seat& seat : seats) seat.heard = ctx.now();
   start_jobs(ctx);
+  end_program_if_done(ctx);
   on_timer(Timer::ping, ctx);
 }
 
 // Tells whoever watches what the program is.
 void Driver::define(Ctx& ctx) const {
   const Program& program = *ctx.config().plan;
+  if (ctx.config().random_program != 0) ctx.fact(ProgramGenerated{ctx.config().random_program});
   for (uint32_t number = 0; number < program.datasets.size(); ++number) {
     const Dataset& dataset = program.datasets[number];
     const auto parent = [&](size_t i) {
@@ -55,6 +59,7 @@ void Driver::on_timer(Timer, Ctx& ctx) {
     lose(executor, ctx);
     seat.lost = true;
   });
+  update_exclusions(ctx);
   go_on(kNoNode, ctx);
   speculate(ctx);
   reading.next_round([&](const BlockId& file, uint32_t asked) { read(file, asked, ctx); });
@@ -63,10 +68,16 @@ void Driver::on_timer(Timer, Ctx& ctx) {
 }
 
 void Driver::on(const ExecutorReport& report, NodeId from, Ctx& ctx) {
+  if (damage != DiskDamage::none) return;
   Seat& seat = this->seat(from);
   if (report.life < seat.life || (report.life == seat.life && report.number < seat.reported))
     return;
-  if (report.life > seat.life && seat.life > 0) lose(from, ctx);
+  const bool restarted = report.life > seat.life && seat.life > 0;
+  if (restarted) lose(from, ctx);
+  if (restarted || seat.lost) {
+    ctx.fact(ExecutorReturned{from});
+    moved = true;
+  }
   const bool back = seat.lost || seat.life == 0;
   seat.life = report.life;
   seat.reported = report.number;
@@ -80,6 +91,7 @@ void Driver::on(const ExecutorReport& report, NodeId from, Ctx& ctx) {
   }
   if (back && !seat.kept.empty()) moved = true;  // less has to be made again than it seemed
   for (const TaskResult& result : report.results) take(result, from, ctx);
+  for (const NodeId holder : report.unreachable) note_unreachable(from, holder);
   if (!report.results.empty() || back) go_on(from, ctx);
 }
 
@@ -107,9 +119,10 @@ void Driver::order(NodeId executor, bool answer, Ctx& ctx) {
 
 // Variables are all that the driver has itself.
 void Driver::on(const FetchBlocks& fetch, NodeId from, Ctx& ctx) {
+  if (damage != DiskDamage::none) return;
   FetchedBlocks out{fetch.attempt, {}, {}};
   for (const BlockId& id : fetch.blocks) {
-    if (id.kind == BlockKind::variable) out.blocks.push_back({id, variables[id.of], {}});
+    if (id.kind == BlockKind::variable) out.blocks.push_back({id, variables.at(id.of), {}});
   }
   ctx.send(from, std::move(out));
 }

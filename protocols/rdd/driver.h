@@ -48,7 +48,21 @@ struct Seat {
   uint64_t directory = 0;  // the version that it was told
   std::vector<RunningTask> attempts;
   std::vector<KeptBlock> kept;
-  BOOST_DESCRIBE_CLASS(Seat, (), (life, reported, heard, lost, directory, attempts, kept), (), ())
+  bool excluded = false;     // see exclusion.cc
+  uint32_t pings_alive = 0;  // since it was last lost, up to a limit
+  BOOST_DESCRIBE_CLASS(Seat, (),
+                       (life, reported, heard, lost, directory, attempts, kept, excluded,
+                        pings_alive),
+                       (), ())
+
+  bool available() const { return !lost && !excluded; }
+};
+
+using PeerLink = std::pair<NodeId, NodeId>;  // the executor that fetches, and the holder
+struct FailedLink {
+  uint32_t pings_left = 0;  // for which it is avoided
+  uint32_t failures = 0;
+  BOOST_DESCRIBE_CLASS(FailedLink, (), (pings_left, failures), (), ())
 };
 
 // A task whose input is all there.
@@ -98,10 +112,13 @@ struct Driver {
   std::map<uint32_t, LocalTime> ready_since;  // by stage: the first time that a task could run
   Payload directory;                          // a Directory
   uint64_t version = 0;
+
+  std::map<PeerLink, FailedLink> failed_links;
+  DiskDamage damage = DiskDamage::none;  // any other value: the driver has halted
   BOOST_DESCRIBE_CLASS(Driver, (),
                        (life, issued, seats, stages, tries, answers, jobs, done, ended, variables,
                         tallies, valid_from, cut, files, texts, reading, moved, ready, ready_since,
-                        directory, version),
+                        directory, version, failed_links, damage),
                        (), ())
 
   Driver(const Config& config, NodeId self);
@@ -151,8 +168,14 @@ struct Driver {
   void fetch_failed(const TaskResult& result, NodeId from, Ctx& ctx);
   void give_up(uint32_t stage, uint32_t partition, Ctx& ctx);
   void lose(NodeId executor, Ctx& ctx);
+  uint32_t abandon_work(NodeId executor, Ctx& ctx);
+  void reopen_lost_checkpoints(uint32_t stage, Ctx& ctx);
   void lose_output(uint32_t stage, uint32_t partition, Ctx& ctx);
   void roll_back(uint32_t shuffle, Ctx& ctx);
+
+  // --- exclusion.cc: executors that cannot reach each other
+  void note_unreachable(NodeId reader, NodeId holder);
+  void update_exclusions(Ctx& ctx);
 
   // --- jobs.cc: what an action comes to
   void end_job(uint32_t action, Ctx& ctx);

@@ -7,11 +7,13 @@ namespace ordain::rdd {
 
 Executor Executor::recover(const Config& config, NodeId self, const Durable& disk) {
   Executor out(config, self);
+  out.damage = mapreduce::damage_of(disk, config.identity);
+  if (out.damage != DiskDamage::none) return out;
   if (const Start* last = disk.find<Start>(Area::start)) out.life = last->life + 1;
   const DurableArea& kept = disk.area(static_cast<uint8_t>(Area::blocks));
   out.written = kept.log.size();
   for (const ordain::Record& record : kept.log) {
-    if (record.rotten || !record.value.is<WrittenBlock>()) continue;
+    if (record.torn || !record.value.is<WrittenBlock>()) continue;
     const auto& written = record.value.as<WrittenBlock>();
     out.store.put({written.block, written.attempt, 0, true, true});
   }
@@ -19,18 +21,32 @@ Executor Executor::recover(const Config& config, NodeId self, const Durable& dis
 }
 
 void Executor::on_start(Ctx& ctx) {
+  if (damage != DiskDamage::none) return ctx.fact(Halted{damage});
+  activity.last = ctx.now();
   ctx.put(Area::start, Start{life});
   for (const auto& [id, entry] : store.entries) tell_kept(entry, ctx);  // from its disk
   report(ctx);
 }
 
 void Executor::report(Ctx& ctx) {
-  ExecutorReport all{life, ++reports, directory.version, {}, store.kept()};
+  ExecutorReport all{life, ++reports, directory.version, {}, store.kept(), unreachable(ctx)};
   for (const auto& [attempt, result] : results) all.results.push_back(result);
   ctx.send(kDriver, std::move(all));
 }
 
+void Executor::report_computing(Ctx& ctx) {
+  const auto computes = [](const auto& entry) {
+    return entry.second.begun && entry.second.missing.empty() && !entry.second.done;
+  };
+  if (std::none_of(attempts.begin(), attempts.end(), computes) || !activity.due(ctx.now())) return;
+  for (const auto& entry : attempts) {
+    const TaskOrder& order = entry.second.order;
+    if (computes(entry)) ctx.fact(Computing{order.stage, order.partition});
+  }
+}
+
 void Executor::on(const TaskOrders& now, NodeId, Ctx& ctx) {
+  if (damage != DiskDamage::none) return;
   if (now.number >> 32 > orders >> 32) begin_anew(now.number >> 32, ctx);
   // What comes late may still have news that others did not repeat.
   if (now.directory.is<Directory>() && now.directory.as<Directory>().version > directory.version) {
@@ -55,7 +71,9 @@ void Executor::on(const TaskOrders& now, NodeId, Ctx& ctx) {
     if (results.count(order.attempt) == 0) attempts[order.attempt].order = order;
   }
   begin_all(ctx);
-  if (now.answer) report(ctx);
+  if (!now.answer) return;
+  report(ctx);
+  report_computing(ctx);
 }
 
 // The driver has started anew, and the program with it: what was made for an earlier life is gone.
@@ -101,7 +119,11 @@ void Executor::ask_again(Ctx& ctx) {
   copying.next_round([&](const auto& key, uint32_t asked) {
     asked < kPatience ? copy(key.first, key.second, ctx) : silent.push_back(key);
   });
-  for (const auto& [id, other] : silent) copied(id, other, ctx);
+  for (const auto& [id, other] : silent) {
+    const Entry* entry = store.find(id);
+    if (entry != nullptr && directory.unavailable.count(other) > 0) spread(entry->block, ctx);
+    copied(id, other, ctx);
+  }
   repeat_later(ctx);
 }
 

@@ -65,9 +65,11 @@ struct Executor {
   mapreduce::Requests<uint64_t> fetching;  // by attempt: what it misses
   mapreduce::Requests<std::pair<BlockId, NodeId>> copying;
   bool repeating = false;
+  mapreduce::ActivityThrottle activity;
+  DiskDamage damage = DiskDamage::none;  // any other value: the executor has halted
   BOOST_DESCRIBE_CLASS(Executor, (),
                        (life, orders, reports, directory, attempts, results, store, written,
-                        readers, reads, fetching, copying, repeating),
+                        readers, reads, fetching, copying, repeating, activity, damage),
                        (), ())
 
   Executor(const Config& config, NodeId) : store(config.memory) {}
@@ -84,6 +86,7 @@ struct Executor {
  private:
   // --- executor.cc
   void report(Ctx& ctx);
+  void report_computing(Ctx& ctx);
   void begin_anew(uint64_t driver, Ctx& ctx);
   void begin_all(Ctx& ctx);
   void repeat_later(Ctx& ctx);
@@ -93,6 +96,7 @@ struct Executor {
   void begin(uint64_t number, Ctx& ctx);
   NodeId holder_of(const BlockId& id, uint32_t asked, const Ctx& ctx) const;
   void fetch(uint64_t number, uint32_t asked, Ctx& ctx);
+  std::set<NodeId> unreachable(const Ctx& ctx) const;
   void check_holders(Ctx& ctx);
   void fail(uint64_t number, const Missing& missing, Ctx& ctx);
   void run_if_complete(uint64_t number, Ctx& ctx);

@@ -3,10 +3,16 @@
 
 #include <cstdint>
 
+#include "protocols/mapreduce/files/damage.h"
+#include "protocols/mapreduce/progress.h"
 #include "protocols/rdd/program/dataset.h"
 #include "sim/base/id.h"
 
 namespace ordain::rdd {
+
+using mapreduce::DiskDamage;
+using mapreduce::Halted;
+using mapreduce::Serving;
 
 // --- the driver
 // It starts, or starts anew: then the whole program does.
@@ -14,6 +20,11 @@ struct ProgramStarted {
   uint64_t life = 0;
   uint32_t actions = 0;
   BOOST_DESCRIBE_CLASS(ProgramStarted, (), (life, actions), (), ())
+};
+// The program is generate_program(seed).
+struct ProgramGenerated {
+  uint64_t seed = 0;
+  BOOST_DESCRIBE_CLASS(ProgramGenerated, (), (seed), (), ())
 };
 // The program's lineage: a dataset, of how many partitions, made from which others.
 struct DatasetDefined {
@@ -75,6 +86,17 @@ struct ExecutorLost {
   uint32_t kept = 0;     // partitions of persistent datasets
   BOOST_DESCRIBE_CLASS(ExecutorLost, (), (executor, outputs, kept), (), ())
 };
+// An executor that counted as lost has reported again.
+struct ExecutorReturned {
+  NodeId executor;
+  BOOST_DESCRIBE_CLASS(ExecutorReturned, (), (executor), (), ())
+};
+// An executor that cannot exchange data with others gets no tasks, or gets them again.
+struct ExclusionChanged {
+  NodeId executor;
+  bool excluded = false;
+  BOOST_DESCRIBE_CLASS(ExclusionChanged, (), (executor, excluded), (), ())
+};
 struct FetchFailed {
   uint32_t stage = 0;  // whose task could not read
   uint32_t partition = 0;
@@ -127,6 +149,17 @@ struct InputRead {
   uint64_t bytes = 0;
   uint64_t far = 0;
   BOOST_DESCRIBE_CLASS(InputRead, (), (stage, partition, bytes, far), (), ())
+};
+// A long task is still running on its processor (mapreduce/progress.h).
+struct Computing {
+  uint32_t stage = 0;
+  uint32_t partition = 0;
+  BOOST_DESCRIBE_CLASS(Computing, (), (stage, partition), (), ())
+};
+// A task, or the driver's `then`, has produced more than Program::most_bytes and is abandoned.
+struct DataLimitExceeded {
+  uint32_t stage = 0;
+  BOOST_DESCRIBE_CLASS(DataLimitExceeded, (), (stage), (), ())
 };
 // A partition of a persistent dataset is there.
 struct PartitionKept {

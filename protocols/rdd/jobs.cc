@@ -24,11 +24,15 @@ Bytes lines_of(const Bytes& elements) {
 void Driver::end_job(uint32_t action, Ctx& ctx) {
   const Program& program = *ctx.config().plan;
   const Action& asked = program.actions[action];
-  const std::vector<Bytes> partitions = std::move(answers[action]);
+  Bytes result;
+  try {
+    result = result_of(program, action, answers[action], variables);
+  } catch (const TooMuchData&) {
+    return ctx.fact(DataLimitExceeded{asked.stage});
+  }
   answers.erase(action);
   std::erase(jobs, action);
   done.insert(action);
-  const Bytes result = result_of(program, action, partitions, variables);
   if (asked.variable != kNone) variables[asked.variable] = result;
   const Outline outline = outline_of(result);
   ctx.fact(JobEnded{action, asked.kind, outline.hash, outline.content, outline.elements,
@@ -40,8 +44,6 @@ void Driver::end_job(uint32_t action, Ctx& ctx) {
     }
     show_if_read(action, ctx);
   }
-  start_jobs(ctx);
-  end_program_if_done(ctx);
 }
 
 // Everything that leads to the dataset and to nothing else can be forgotten: its partitions are

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "protocols/rdd/program/task.h"
@@ -19,8 +20,9 @@ struct Directory {
   uint64_t version = 0;
   std::map<uint32_t, std::vector<NodeId>> shuffled;  // by stage: who has each partition's pieces
   std::map<PartitionId, std::vector<NodeId>> kept;
-  Datasets cut;  // whose lineage is: they can be read, and not made
-  BOOST_DESCRIBE_CLASS(Directory, (), (version, shuffled, kept, cut), (), ())
+  Datasets cut;                    // whose lineage is: they can be read, and not made
+  std::set<NodeId> unavailable{};  // lost or excluded: they get no copies
+  BOOST_DESCRIBE_CLASS(Directory, (), (version, shuffled, kept, cut, unavailable), (), ())
 
   // Whether the partition is read where it is, or will be again.
   bool has(const PartitionId& id) const { return cut.count(id.dataset) > 0 || kept.count(id) > 0; }
@@ -79,14 +81,17 @@ struct ExecutorReport {
   uint64_t directory = 0;           // the version that it knows
   std::vector<TaskResult> results;  // of attempts that are still among its orders
   std::vector<KeptBlock> kept;
-  BOOST_DESCRIBE_CLASS(ExecutorReport, (), (life, number, directory, results, kept), (), ())
+  std::set<NodeId> unreachable{};  // executors that have not answered its fetches for long
+  BOOST_DESCRIBE_CLASS(ExecutorReport, (), (life, number, directory, results, kept, unreachable),
+                       (), ())
 };
 
 // --- between executors, and to the driver for variables
 struct FetchBlocks {
   uint64_t attempt = 0;
   std::vector<BlockId> blocks;
-  BOOST_DESCRIBE_CLASS(FetchBlocks, (), (attempt, blocks), (), ())
+  bool overdue = false;  // a holder that is still reading its disk says so with an empty answer
+  BOOST_DESCRIBE_CLASS(FetchBlocks, (), (attempt, blocks, overdue), (), ())
 };
 struct FetchedBlocks {
   uint64_t attempt = 0;

@@ -21,8 +21,11 @@ void Driver::start_jobs(Ctx& ctx) {
     answers[next].resize(config.plan->tasks_of(action.stage));
     files[next].resize(answers[next].size());
     ctx.fact(JobStarted{next});
-    if (stages[action.stage].all_completed()) return end_job(next, ctx);  // it has no partitions
-    moved = true;
+    if (stages[action.stage].all_completed()) {
+      end_job(next, ctx);  // it has no partitions
+    } else {
+      moved = true;
+    }
   }
 }
 
@@ -31,9 +34,11 @@ void Driver::plan(Ctx& ctx) {
   ready.clear();
   Directory now{version = next_number(), {}, {}, cut};
   for_each_seat([&](NodeId executor, const Seat& seat) {
+    if (!seat.available()) now.unavailable.insert(executor);
     if (seat.lost) return;
     for (const auto& [id, attempt] : seat.kept) {
-      if (id.kind == BlockKind::kept) now.kept[{id.of, id.partition}].push_back(executor);
+      if (id.kind == BlockKind::kept && (!seat.excluded || cut.count(id.of) > 0))
+        now.kept[{id.of, id.partition}].push_back(executor);
     }
   });
   std::set<uint32_t> seen;
@@ -49,16 +54,21 @@ void Driver::plan(Ctx& ctx) {
 
 void Driver::want(uint32_t action, uint32_t stage, Directory& now, std::set<uint32_t>& seen,
                   const Config& config) {
-  if (!seen.insert(stage).second) return;
-  std::set<uint32_t> missing;
-  for (const uint32_t partition : stages[stage].idle) {
-    const Needs task = needs(stage, partition, now, config);
-    if (can_run(task, now)) ready.push_back({action, stage, partition, near(task, now, config)});
-    for (const Shuffled& from : task.shuffled) {
-      if (!stages[from.stage].all_completed()) missing.insert(from.stage);
+  std::vector<uint32_t> open{stage};
+  while (!open.empty()) {
+    const uint32_t next = open.back();
+    open.pop_back();
+    if (!seen.insert(next).second) continue;
+    std::set<uint32_t> missing;
+    for (const uint32_t partition : stages[next].idle) {
+      const Needs task = needs(next, partition, now, config);
+      if (can_run(task, now)) ready.push_back({action, next, partition, near(task, now, config)});
+      for (const Shuffled& from : task.shuffled) {
+        if (!stages[from.stage].all_completed()) missing.insert(from.stage);
+      }
     }
+    open.insert(open.end(), missing.rbegin(), missing.rend());
   }
-  for (const uint32_t parent : missing) want(action, parent, now, seen, config);
 }
 
 // Also tells in the directory who has it.

@@ -124,11 +124,63 @@ void EndsInTime::on(const ProgramEnded&, const FactEvent& at, Report& report) {
                   at);
 }
 
+void ProgramEnds::on(const ProgramStarted&, const FactEvent& at, Report&) {
+  jobs = 0;
+  done = false;
+  needed.clear();
+  lost.clear();
+  tasks.on_restart();
+  tasks.on_advance(at.time);
+}
+
+void ProgramEnds::on(const TaskStarted& started, const FactEvent& at, Report&) {
+  if (started.reason == Reason::speculative) return tasks.on_activity(at.time);
+  tasks.on_started({started.stage, started.partition}, at.time);
+}
+
+void ProgramEnds::on(const TaskEnded& ended, const FactEvent& at, Report&) {
+  tasks.on_finished({ended.stage, ended.partition}, at.time);
+  if (ended.file > 0) need({BlockKind::file, ended.stage, ended.partition, ended.file}, ended.file);
+}
+
+// After healing the driver may come to rely on a block whose holders have all stopped. That is its
+// fault only if it already counts them as lost.
+void ProgramEnds::need(const BlockId& block, uint64_t since) {
+  needed[block] = since;
+  if (healed.empty()) return;
+  bool left = false, trusted = false;
+  for (const auto& [holder, attempt] : holders[block]) {
+    left = left || (attempt >= since && is_left(holder, healed));
+    trusted = trusted || (attempt >= since && lost.count(holder) == 0);
+  }
+  excused = excused || (trusted && !left);
+}
+
+void ProgramEnds::on(const DataLimitExceeded& exceeded, const FactEvent&, Report& report) {
+  excused = true;
+  report.undecided(name(), "stage " + number(exceeded.stage) + " produces more than the limit of " +
+                               number(config.plan->most_bytes) + " bytes in one task");
+}
+
+void ProgramEnds::on(const Halted&, const FactEvent& at, Report&) {
+  halted.insert(at.node);
+  excused = excused || (!healed.empty() && !core_suffices(healed));
+}
+
+void ProgramEnds::on_heal(const std::vector<NodeId>& core) {
+  tasks.on_heal();
+  healed = core;
+  excused = excused || (!halted.empty() && !core_suffices(healed));
+}
+
+bool ProgramEnds::is_left(NodeId node, const std::vector<NodeId>& core) const {
+  return halted.count(node) == 0 && std::find(core.begin(), core.end(), node) != core.end();
+}
+
 bool ProgramEnds::core_suffices(const std::vector<NodeId>& core) const {
-  const auto is_in = [&](NodeId node) {
-    return std::find(core.begin(), core.end(), node) != core.end();
-  };
-  if (!is_in(kDriver) || core.size() < 2) return false;
+  const auto is_in = [&](NodeId node) { return is_left(node, core); };
+  const auto is_executor = [&](NodeId node) { return node != kDriver && halted.count(node) == 0; };
+  if (!is_in(kDriver) || std::none_of(core.begin(), core.end(), is_executor)) return false;
   for (uint64_t block = 0; block < config.plan->blocks.size(); ++block) {
     uint32_t copy = 0;
     while (copy < config.copies() && !is_in(config.holder(block, copy))) ++copy;
@@ -144,9 +196,14 @@ bool ProgramEnds::core_suffices(const std::vector<NodeId>& core) const {
 }
 
 std::string ProgramEnds::pending() const {
-  if (done) return "";
+  if (reached()) return "";
   return "results; " + number(jobs) + " of " + number(config.plan->actions.size()) +
          " actions have theirs";
+}
+
+std::string ProgramEnds::pending_signature() const {
+  if (tasks.repeats_tasks()) return "livelock";
+  return jobs == config.plan->actions.size() ? "reading_output" : "stalled_job";
 }
 
 }  // namespace ordain::rdd

@@ -75,8 +75,10 @@ struct OneCommitAPartition : Hears<OneCommitAPartition, ProgramStarted, TaskStar
   }
   void on(const TaskEnded& ended, const FactEvent& at, Report& report);
   void on(const OutputLost& lost, const FactEvent&, Report&) {
-    // The driver itself has what actions ask for.
-    if (program->stages[lost.stage].shuffles()) committed.erase({lost.stage, lost.partition});
+    // The driver itself has what actions ask for, but not a checkpoint.
+    const Stage& stage = program->stages[lost.stage];
+    if (stage.shuffles() || program->actions[stage.action].kind == ActionKind::checkpoint)
+      committed.erase({lost.stage, lost.partition});
   }
   void on(const StageRolledBack& rolled_back, const FactEvent&, Report&) {
     std::erase_if(committed,
@@ -157,18 +159,18 @@ struct EndsInTime : Hears<EndsInTime, ProgramEnded> {
 };
 
 // While the driver and one executor are left, and a copy of each block that nobody can make again.
+// A node that has halted is not left.
 struct ProgramEnds : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, PartitionKept,
-                           FileWritten, TaskEnded, LineageCut> {
+                           FileWritten, TaskEnded, LineageCut, TaskStarted, Computing, Serving,
+                           ExecutorLost, ExecutorReturned, DataLimitExceeded, Halted> {
   static constexpr PropertyText kText{
       "program_ends",
       "all actions have their results, whoever is lost, while the driver and an executor are left",
       PropertyKind::eventually};
-  explicit ProgramEnds(const Config& settings) : config(settings) {}
-  void on(const ProgramStarted&, const FactEvent&, Report&) {
-    jobs = 0;
-    done = false;
-    needed.clear();
-  }
+  explicit ProgramEnds(const Config& settings)
+      : config(settings),
+        tasks(settings.lost_after + settings.locality_wait, settings.ping, settings.copies()) {}
+  void on(const ProgramStarted&, const FactEvent& at, Report&);
   void on(const PartitionKept& kept, const FactEvent& at, Report&) {
     if (kept.durable)
       holders[{BlockKind::kept, kept.dataset, kept.partition, 0}][at.node] = kept.attempt;
@@ -176,24 +178,42 @@ struct ProgramEnds : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, 
   void on(const FileWritten& file, const FactEvent& at, Report&) {
     holders[{BlockKind::file, file.stage, file.partition, file.file}][at.node] = file.file;
   }
-  void on(const TaskEnded& ended, const FactEvent&, Report&) {
-    if (ended.file > 0)
-      needed[{BlockKind::file, ended.stage, ended.partition, ended.file}] = ended.file;
-  }
+  void on(const TaskEnded& ended, const FactEvent& at, Report&);
   void on(const LineageCut& cut, const FactEvent&, Report&) {
     for (uint32_t i = 0; i < config.plan->datasets[cut.dataset].partitions; ++i)
-      needed[{BlockKind::kept, cut.dataset, i, 0}] = cut.since;
+      need({BlockKind::kept, cut.dataset, i, 0}, cut.since);
   }
   void on(const JobEnded&, const FactEvent&, Report&) { ++jobs; }
   void on(const ProgramEnded&, const FactEvent&, Report&) { done = true; }
+  void on(const TaskStarted& started, const FactEvent& at, Report&);
+  void on(const Computing& computing, const FactEvent& at, Report&) {
+    tasks.on_computing({computing.stage, computing.partition}, at.time);
+  }
+  void on(const Serving&, const FactEvent& at, Report&) { tasks.on_activity(at.time); }
+  void on(const ExecutorLost& gone, const FactEvent&, Report&) { lost.insert(gone.executor); }
+  void on(const ExecutorReturned& back, const FactEvent&, Report&) { lost.erase(back.executor); }
+  void on(const DataLimitExceeded& exceeded, const FactEvent&, Report& report);
+  void on(const Halted&, const FactEvent& at, Report&);
+  void on_heal(const std::vector<NodeId>& core) override;
   bool core_suffices(const std::vector<NodeId>& core) const override;
+  bool reached() const override { return done || excused; }
   std::string pending() const override;
+  std::string pending_signature() const override;
+  std::string progress(Time now) const override { return tasks.evidence(now); }
+
+  void need(const BlockId& block, uint64_t since);
+  bool is_left(NodeId node, const std::vector<NodeId>& core) const;
 
   Config config;
   std::map<BlockId, std::map<NodeId, uint64_t>> holders;  // of what is written down, by whom
   std::map<BlockId, uint64_t> needed;                     // of it: by this attempt or a later one
   uint64_t jobs = 0;
   bool done = false;
+  mapreduce::JobProgress tasks;
+  std::set<NodeId> lost;  // as the driver knows it
+  std::set<NodeId> halted;
+  std::vector<NodeId> healed;  // empty before healing
+  bool excused = false;        // the program cannot end, through no fault of the protocol
 };
 
 }  // namespace ordain::rdd

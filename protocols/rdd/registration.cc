@@ -33,6 +33,8 @@ std::shared_ptr<const AnyTable> config_table(const Functions& functions) {
       .field("program", &Config::program,
              "what is done, a line for each statement. Functions of elements: " +
                  list_of(functions.of_elements) + "; to reduce: " + list_of(functions.of_values))
+      .field("random_program", &Config::random_program,
+             "the seed of a generated program that replaces \"program\"; 0: none")
       .object("text", &Config::text, mapreduce::made_up_table(),
               "the input, where no other one is named")
       .field("partitions", &Config::partitions, "of datasets behind a shuffle")
@@ -63,6 +65,8 @@ std::shared_ptr<const AnyTable> config_table(const Functions& functions) {
              "whether tasks that take long are started a second time")
       .field("compare", &Config::compare,
              "whether results are compared with serial evaluation, which takes as long again")
+      .field("identity", &Config::identity,
+             "whether a node that restarts with an empty disk halts, as it must after a wipe")
       .field("ping", &Config::ping, "how often the driver asks all executors how they are")
       .at_least(milliseconds(1))
       .field("lost_after", &Config::lost_after,
@@ -167,10 +171,12 @@ Protocol protocol(std::string name, const Functions& functions) {
   out.config = config_table(functions);
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "rdd");
-  out.facts = fact_types<DatasetDefined, StageDefined, ProgramStarted, TaskStarted, TaskGivenUp,
-                         TaskEnded, OutputLost, ExecutorLost, FetchFailed, StageRolledBack,
-                         JobStarted, JobEnded, ProgramEnded, InputRead, PartitionKept,
-                         PartitionEvicted, FileWritten, FileDeleted, LineageCut, OutputRead>();
+  out.facts =
+      fact_types<DatasetDefined, StageDefined, ProgramStarted, TaskStarted, TaskGivenUp, TaskEnded,
+                 OutputLost, ExecutorLost, FetchFailed, StageRolledBack, JobStarted, JobEnded,
+                 ProgramEnded, InputRead, PartitionKept, PartitionEvicted, FileWritten, FileDeleted,
+                 LineageCut, OutputRead, ProgramGenerated, ExecutorReturned, ExclusionChanged,
+                 Computing, Serving, DataLimitExceeded, Halted>();
   out.min_servers = 2;
   out.max_servers = 10'000;
   out.core = [](const ClusterPlan&) { return 2U; };  // the driver and one executor

@@ -59,7 +59,29 @@ void Driver::complete(const TaskResult& result, NodeId from, Ctx& ctx) {
   }
   if (!stage.all_completed()) return;
   moved = true;
-  if (action != kNone && answers.count(action) > 0) end_job(action, ctx);
+  if (action == kNone || answers.count(action) == 0) return;
+  if (config.plan->actions[action].kind == ActionKind::checkpoint)
+    reopen_lost_checkpoints(number, ctx);
+  if (!stage.all_completed()) return;
+  end_job(action, ctx);
+  start_jobs(ctx);
+  end_program_if_done(ctx);
+}
+
+// The lineage must stay until every partition is on an available executor.
+void Driver::reopen_lost_checkpoints(uint32_t stage, Ctx& ctx) {
+  const uint32_t dataset = ctx.config().plan->stages[stage].dataset;
+  if (cut.count(dataset) > 0) return;  // by an earlier checkpoint
+  std::set<uint32_t> written;
+  for (const Seat& seat : seats) {
+    for (const KeptBlock& kept : seat.kept) {
+      if (seat.available() && kept.id.kind == BlockKind::kept && kept.id.of == dataset)
+        written.insert(kept.id.partition);
+    }
+  }
+  for (uint32_t partition = 0; partition < stages[stage].tasks.size(); ++partition) {
+    if (written.count(partition) == 0) lose_output(stage, partition, ctx);
+  }
 }
 
 // Of all attempts at a partition one counts.
@@ -89,7 +111,8 @@ void Driver::fetch_failed(const TaskResult& result, NodeId from, Ctx& ctx) {
   std::erase_if(seat(holder).kept, [&](const KeptBlock& kept) { return kept.id == block; });
 }
 
-void Driver::lose(NodeId executor, Ctx& ctx) {
+// Gives up the executor's attempts and its shuffle outputs, and returns the number of the latter.
+uint32_t Driver::abandon_work(NodeId executor, Ctx& ctx) {
   Seat& lost = seat(executor);
   moved = true;
   for (const RunningTask& running : lost.attempts) {
@@ -107,6 +130,13 @@ void Driver::lose(NodeId executor, Ctx& ctx) {
       ++outputs;
     }
   }
+  return outputs;
+}
+
+void Driver::lose(NodeId executor, Ctx& ctx) {
+  const uint32_t outputs = abandon_work(executor, ctx);
+  Seat& lost = seat(executor);
+  lost.pings_alive = 0;
   const auto kept = std::count_if(lost.kept.begin(), lost.kept.end(), [](const KeptBlock& block) {
     return block.id.kind == BlockKind::kept;
   });
@@ -135,10 +165,11 @@ void Driver::lose_output(uint32_t stage, uint32_t partition, Ctx& ctx) {
 void Driver::roll_back(uint32_t shuffle, Ctx& ctx) {
   const Program& program = *ctx.config().plan;
   if (ctx.config().broken(Mutant::indeterminate_partial)) return;
+  const std::vector<bool> descends = descendants_of(program, shuffle, cut);
   for (uint32_t stage = 0; stage < stages.size(); ++stage) {
     const uint32_t action = program.stages[stage].action;
     if (action != kNone && answers.count(action) == 0) continue;  // it is over, or has not begun
-    if (!descends_from(program, program.stages[stage].dataset, shuffle, cut)) continue;
+    if (!descends[program.stages[stage].dataset]) continue;
     bool any = false;
     for (uint32_t partition = 0; partition < stages[stage].tasks.size(); ++partition) {
       any = any || stages[stage].tasks[partition].status != mapreduce::Status::idle;
@@ -147,10 +178,16 @@ void Driver::roll_back(uint32_t shuffle, Ctx& ctx) {
     }
     if (any) ctx.fact(StageRolledBack{stage});
   }
+  // A finished job has counted every partition of its lineage, and may be the last to compute it.
+  std::vector<bool> counted(program.datasets.size());
+  for (const uint32_t action : done)
+    mark_ancestors(program, program.stages[program.actions[action].stage].dataset, counted);
+  std::erase_if(tallies, [&](const auto& entry) {
+    return descends.at(entry.first.dataset) && !counted[entry.first.dataset];
+  });
   for (uint32_t dataset = 0; dataset < program.datasets.size(); ++dataset) {
-    if (!descends_from(program, dataset, shuffle, cut)) continue;
+    if (!descends[dataset]) continue;
     valid_from[dataset] = next_number();
-    std::erase_if(tallies, [&](const auto& entry) { return entry.first.dataset == dataset; });
     for (Seat& seat : seats) {
       std::erase_if(seat.kept, [&](const KeptBlock& kept) {
         return kept.id.kind == BlockKind::kept && kept.id.of == dataset;

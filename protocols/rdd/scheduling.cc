@@ -7,7 +7,7 @@
 namespace ordain::rdd {
 
 bool Driver::has_room(const Seat& seat, const Config& config) const {
-  return !seat.lost && seat.life > 0 && seat.attempts.size() < config.slots;
+  return seat.available() && seat.life > 0 && seat.attempts.size() < config.slots;
 }
 
 // Whether there was anything for this executor.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "protocols/rdd/program/generate.h"
 #include "sim/base/text.h"
 
 namespace ordain::rdd {
@@ -26,6 +27,8 @@ void ProgramSummary::on_fact(const FactEvent& event) {
   if (fact.is<ProgramStarted>()) {
     datasets_.clear();
     stages_.clear();
+  } else if (fact.is<ProgramGenerated>()) {
+    random_program_ = fact.as<ProgramGenerated>().seed;
   } else if (fact.is<DatasetDefined>()) {
     datasets_.push_back(fact.as<DatasetDefined>());
   } else if (fact.is<StageDefined>()) {
@@ -145,6 +148,9 @@ std::vector<SummaryLine> ProgramSummary::lines() const {
       {"partitions", tasks()},
       {"read", mapreduce::size_text(read_) + ", of which " + mapreduce::size_text(far_) +
                    " from other machines"}};
+  if (random_program_ != 0)
+    out.insert(out.begin(),
+               {"program", ordain::join(generate_program(random_program_), "\n"), true});
   if (evicted_ > 0)
     out.push_back({"memory", counted(evicted_, "persistent partition") + " had to leave it"});
   return out;

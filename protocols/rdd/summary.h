@@ -40,6 +40,7 @@ class ProgramSummary : public Summary {
   std::map<Name, size_t> open_;
   uint64_t read_ = 0, far_ = 0;  // bytes
   uint32_t evicted_ = 0;
+  uint64_t random_program_ = 0;
   Time now_;
 };
 

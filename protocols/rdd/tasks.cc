@@ -8,6 +8,7 @@ namespace ordain::rdd {
 namespace {
 
 constexpr uint32_t kPatience = 6;  // times that somebody is asked for what only they have
+constexpr uint32_t kOverdue = 3;   // earlier requests that make the next one overdue
 
 // Names are never used twice, so that whoever is given up cannot take away what another has written
 // (SPARK-24552).
@@ -21,6 +22,7 @@ BlockId file_of(const TaskOrder& order, const Config& config) {
 void Executor::begin(uint64_t number, Ctx& ctx) {
   Attempt& attempt = attempts.at(number);
   attempt.begun = true;
+  activity.last = ctx.now();
   const Program& program = *ctx.config().plan;
   const TaskOrder& order = attempt.order;
   Needs needs = needs_of(program, order.stage, order.partition,
@@ -74,8 +76,23 @@ void Executor::fetch(uint64_t number, uint32_t asked, Ctx& ctx) {
   }
   for (auto& [holder, request] : requests) {
     request.attempt = number;
+    request.overdue = asked >= kOverdue;
     ctx.send(holder, std::move(request));
   }
+}
+
+// The holders of blocks for which the last request is out, after 31 pings without an answer.
+std::set<NodeId> Executor::unreachable(const Ctx& ctx) const {
+  std::set<NodeId> out;
+  for (const auto& [number, waiting] : fetching.open) {
+    if (waiting.asked < kPatience) continue;
+    for (const BlockId& id : attempts.at(number).missing) {
+      for (uint32_t asked = 0; asked + 1 < kPatience; ++asked)
+        out.insert(holder_of(id, asked, ctx));
+    }
+  }
+  out.erase(kNoNode);
+  return out;
 }
 
 // Who waits for something that is lost meanwhile makes room: it has to be made again first.
@@ -104,6 +121,9 @@ void Executor::on(const FetchedBlocks& fetched, NodeId from, Ctx& ctx) {
   const auto found = attempts.find(fetched.attempt);
   if (found == attempts.end()) return;
   Attempt& attempt = found->second;
+  const auto request = fetching.open.find(fetched.attempt);
+  if (request != fetching.open.end() && fetched.blocks.empty() && fetched.missing.empty())
+    request->second.asked = kOverdue;  // the holder is still reading its disk
   for (const Block& block : fetched.blocks) {
     if (attempt.missing.erase(block.id) == 0) continue;
     attempt.bytes += block.data.size();
@@ -128,7 +148,12 @@ void Executor::run_if_complete(uint64_t number, Ctx& ctx) {
   const TaskOrder& order = attempt.order;
   ctx.fact(InputRead{order.stage, order.partition, attempt.bytes, attempt.far});
   const uint64_t salt = config.broken(Mutant::cache_diverges) ? number : 0;
-  TaskOutput out = run_task(*config.plan, order.stage, order.partition, attempt.given, salt);
+  TaskOutput out;
+  try {
+    out = run_task(*config.plan, order.stage, order.partition, attempt.given, salt);
+  } catch (const TooMuchData&) {
+    return ctx.fact(DataLimitExceeded{order.stage});
+  }
   attempt.given.clear();
   TaskResult& result = attempt.result;
   result = {order, {}, {}, out.content, std::move(out.tallies), {}};

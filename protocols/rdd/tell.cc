@@ -49,6 +49,16 @@ std::string tell(const FactEvent& event) {
   if (fact.is<TaskStarted>()) return tell_started(fact.as<TaskStarted>());
   if (fact.is<ExecutorLost>()) return tell_lost(fact.as<ExecutorLost>());
   if (fact.is<JobEnded>()) return tell_ended(fact.as<JobEnded>());
+  if (fact.is<Halted>()) return mapreduce::describe_halt(fact.as<Halted>());
+  if (fact.is<ExclusionChanged>()) {
+    const auto changed = fact.as<ExclusionChanged>();
+    return changed.excluded ? "excludes " + name_of(changed.executor) +
+                                  ": fetches between it and other executors time out"
+                            : "no longer excludes " + name_of(changed.executor);
+  }
+  if (fact.is<DataLimitExceeded>())
+    return "abandons stage " + std::to_string(fact.as<DataLimitExceeded>().stage) +
+           ", which produces too much data";
   if (fact.is<FetchFailed>()) {
     const auto failed = fact.as<FetchFailed>();
     return "hears that " + name_of(failed.executor) + " cannot get what it needs for " +

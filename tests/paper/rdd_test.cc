@@ -2,6 +2,7 @@
 // Cluster Computing", 2012.
 #include <gtest/gtest.h>
 
+#include "protocols/rdd/executor.h"
 #include "protocols/rdd/store.h"
 #include "tests/support/rdd_steps.h"
 
@@ -188,6 +189,28 @@ TEST(Rdd_5_4, ACheckpointTruncatesLineageAndIsWaitedForInsteadOfMadeAgain) {
   EXPECT_TRUE(driver.orders(n3).empty());
   driver.hear(n2, {}, written, 2);  // it restarts, and its disk has the words
   EXPECT_EQ(driver.orders(n2).size(), 1u);
+}
+
+TEST(Rdd_5_4, ALateCopyOfACheckpointDoesNotReplaceANewerOne) {
+  NodeHarness<Executor> executor(program_over({"text().checkpoint().count()"}, {"a"}, 2), n2, 3);
+  executor.start();
+  const BlockId id{BlockKind::kept, 0, 0, 0};
+  executor.deliver(StoreBlock{{id, Bytes("new"), {}}, 9}, n3);
+  executor.deliver(StoreBlock{{id, Bytes("old"), {}}, 4}, n3);
+  EXPECT_EQ(executor.node().store.find(id)->attempt, 9u);
+}
+
+TEST(Rdd_5_4, CopiesOfACheckpointGoToAvailableExecutors) {
+  NodeHarness<Executor> executor(program_over({"text().checkpoint().count()"}, {"a"}, 3), n2, 4);
+  executor.start();
+  Directory directory;
+  directory.version = 1;
+  directory.unavailable = {n3};
+  executor.deliver(TaskOrders{2, false, {{5, 0, 0, 0, 0, 0, 1}}, {}, Payload::make(directory)}, n1);
+  executor.deliver(FetchedBlocks{5, {{{BlockKind::input, 0, 0, 0}, Bytes("a"), {}}}, {}}, n2);
+  executor.fire(ExecutorTimer::work, 5);
+  EXPECT_FALSE(executor.last_sent<StoreBlock>(n3).has_value());
+  EXPECT_TRUE(executor.last_sent<StoreBlock>(n4).has_value());
 }
 
 // Hadoop's output committers, as Spark uses them; not in the paper.

@@ -1,6 +1,7 @@
 #include "protocols/rdd/functions/numbers.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "protocols/mapreduce/job/records.h"
 #include "sim/base/int128.h"
@@ -16,10 +17,14 @@ int64_t narrowed(int128 value) {
   return static_cast<int64_t>(std::clamp(value, -kMost, kMost));
 }
 
+// Wraps around, like number_of().
+int64_t with_sign(bool negative, uint64_t size) {
+  return static_cast<int64_t>(negative ? 0 - size : size);
+}
+
 int64_t signed_number(std::string_view text) {
   const bool negative = text.starts_with('-');
-  const auto size = static_cast<int64_t>(number_of(text.substr(negative ? 1 : 0)));
-  return negative ? -size : size;
+  return with_sign(negative, number_of(text.substr(negative ? 1 : 0)));
 }
 
 // "1.25" in millionths; further digits are left out.
@@ -30,8 +35,7 @@ int64_t millionths_of(std::string_view text) {
   std::string digits(text.substr(0, point));
   std::string behind(text.substr(std::min(point + 1, text.size())));
   behind.resize(6, '0');
-  const auto size = static_cast<int64_t>(number_of(digits.append(behind)));
-  return negative ? -size : size;
+  return with_sign(negative, number_of(digits.append(behind)));
 }
 
 void numbers(const Element& element, const Arguments&, Elements& out) {
@@ -40,22 +44,27 @@ void numbers(const Element& element, const Arguments&, Elements& out) {
   if (!all.empty()) out.emit(text_of(all));
 }
 
-// --- values that are combined
+// --- values that are combined: the result must not depend on their order or grouping. So texts
+// with equal numbers are compared as texts, and sums wrap around instead of saturating.
+
+std::pair<uint64_t, std::string_view> comparable(std::string_view value) {
+  return {number_of(value), value};
+}
 
 void sum(std::string& into, std::string_view value) {
   into = std::to_string(number_of(into) + number_of(value));
 }
 void largest(std::string& into, std::string_view value) {
-  if (number_of(value) > number_of(into)) into = value;
+  if (comparable(value) > comparable(into)) into = value;
 }
 void smallest(std::string& into, std::string_view value) {
-  if (number_of(value) < number_of(into)) into = value;
+  if (comparable(value) < comparable(into)) into = value;
 }
 void add(std::string& into, std::string_view value) {
   Vector all = vector_of(into);
   const Vector more = vector_of(value);
   all.resize(std::max(all.size(), more.size()));
-  for (size_t i = 0; i < more.size(); ++i) all[i] = narrowed(int128{all[i]} + more[i]);
+  for (size_t i = 0; i < more.size(); ++i) all[i] = static_cast<int64_t>(int128{all[i]} + more[i]);
   into = text_of(all);
 }
 
@@ -68,14 +77,15 @@ void rank_one(const Element&, const Arguments&, Elements& out) { out.emit(std::t
 void contributions(const Element& element, const Arguments&, Elements& out) {
   std::vector<std::string_view> links;
   for_each_word(element.value, [&](std::string_view word) { links.push_back(word); });
+  out.emit(element.key, "0");
+  if (links.empty()) return;
   const uint64_t rank = number_of(links.back());
   links.pop_back();
-  out.emit(element.key, "0");
   for (const std::string_view link : links) out.emit(link, std::to_string(rank / links.size()));
 }
 
 void damped(const Element& sum, const Arguments&, Elements& out) {
-  out.emit(std::to_string((kOne * 15 + static_cast<int64_t>(number_of(sum.key)) * 85) / 100));
+  out.emit(std::to_string(narrowed((kOne * 15 + int128{number_of(sum.key)} * 85) / 100)));
 }
 
 // --- k-means (Lloyd, 1982)
@@ -83,8 +93,8 @@ void damped(const Element& sum, const Arguments&, Elements& out) {
 int128 distance(const Vector& a, const Vector& b) {
   int128 out = 0;
   for (size_t i = 0; i < std::min(a.size(), b.size()); ++i) {
-    const int128 apart = int128{a[i]} - b[i];
-    out += apart * apart;
+    const int128 apart = narrowed(int128{a[i]} - b[i]);
+    out = std::min(out + apart * apart, int128{1} << 126);
   }
   return out;
 }
@@ -106,6 +116,7 @@ void nearest(const Element& point, const Arguments& arguments, Elements& out) {
 
 void mean(const Element& cluster, const Arguments&, Elements& out) {
   Vector sums = vector_of(cluster.value);
+  if (sums.empty()) return;
   const int64_t count = std::max<int64_t>(1, sums.back());
   sums.pop_back();
   for (int64_t& each : sums) each /= count;
@@ -125,6 +136,7 @@ Vector value_of(const Arguments& arguments) {
 // Of a point whose first number says on which side it is, 1 or -1.
 void gradient(const Element& point, const Arguments& arguments, Elements& out) {
   Vector x = vector_of(point.key);
+  if (x.empty()) return;
   const Vector w = value_of(arguments);
   const int64_t side = x.front();
   x.erase(x.begin());

@@ -1,13 +1,33 @@
 #include "protocols/rdd/program/builder.h"
 
 #include <algorithm>
-#include <set>
 
 #include "protocols/mapreduce/job/records.h"
 #include "sim/base/text.h"
 
 namespace ordain::rdd {
 namespace {
+
+// Limits that keep a short program from exhausting the simulator. Those with a second term grow
+// with the input.
+constexpr uint64_t kMostDatasets = 10'000;
+constexpr uint64_t kMostActions = 10'000;
+constexpr uint64_t kMostPartitions = 20'000, kMostPartitionsPerBlock = 8;
+constexpr uint64_t kMostTasks = 1'000'000, kMostTasksPerBlock = 100;
+constexpr uint64_t kMostBytes = 64'000'000, kMostBytesPerInputByte = 64;
+
+void require_at_most(uint64_t count, uint64_t most, const std::string& what,
+                     const std::string& suggestion) {
+  if (count <= most) return;
+  throw InputError("program", {"", "the program has too many " + what,
+                               "at most " + std::to_string(most), suggestion});
+}
+
+// A rollback must not reach tasks on the other side of such a checkpoint (results.cc).
+bool is_barrier(const Program& program, const Action& action) {
+  return action.kind == ActionKind::checkpoint &&
+         program.dataset_of(program.stages[action.stage]).determinacy == Determinacy::indeterminate;
+}
 
 [[noreturn]] void refuse(const std::string& what, const std::string& word,
                          const std::vector<std::string>& known) {
@@ -37,10 +57,12 @@ bool keeps_keys(Operation operation) {
 Builder::Builder(const ProgramInputs& inputs, uint32_t partitions, const Functions& functions)
     : names_(inputs.names), partitions_(partitions), functions_(&functions) {
   blocks_.assign(names_.size(), {0, 0});
+  program_.most_bytes = kMostBytes;
   for (const mapreduce::InputBlock& block : cut(inputs.files, inputs.block, false)) {
     auto& [first, count] = blocks_[inputs.files[block.file].source.input];
     if (count++ == 0) first = static_cast<uint32_t>(program_.blocks.size());
     program_.blocks.push_back(block.text);
+    program_.most_bytes += kMostBytesPerInputByte * block.text.size();
   }
 }
 
@@ -73,16 +95,28 @@ uint32_t Builder::text(const std::string& input) {
     std::tie(out.first_block, out.partitions) =
         blocks_[static_cast<size_t>(named - names_.begin())];
   }
-  program_.datasets.push_back(std::move(out));
+  return add_dataset(std::move(out));
+}
+
+uint32_t Builder::add_dataset(Dataset dataset) {
+  require_at_most(program_.datasets.size() + 1, kMostDatasets, "datasets", "repeat less often");
+  program_.datasets.push_back(std::move(dataset));
   return static_cast<uint32_t>(program_.datasets.size()) - 1;
+}
+
+uint32_t Builder::add_stage(const Stage& stage) {
+  tasks_ += program_.dataset_of(stage).partitions;
+  require_at_most(tasks_, kMostTasks + kMostTasksPerBlock * program_.blocks.size(), "tasks",
+                  "repeat less often, lower \"partitions\" or raise \"block\"");
+  program_.stages.push_back(stage);
+  return static_cast<uint32_t>(program_.stages.size()) - 1;
 }
 
 // How the next dataset depends on this one: where the parent's elements lie already where it wants
 // them, nothing has to move (figure 4: co-partitioned inputs).
 Dependency Builder::depend(uint32_t parent, uint32_t reader, bool by_key) {
   if (by_key && program_.datasets[parent].hashed == partitions_) return {parent, kNone};
-  program_.stages.push_back({parent, reader, kNone});
-  return {parent, static_cast<uint32_t>(program_.stages.size()) - 1};
+  return {parent, add_stage({parent, reader, kNone})};
 }
 
 uint32_t Builder::transform(Operation operation, const std::vector<uint32_t>& parents, Call call) {
@@ -97,7 +131,13 @@ uint32_t Builder::transform(Operation operation, const std::vector<uint32_t>& pa
   for (const uint32_t parent : parents) {
     const Dataset& from = program_.datasets[parent];
     out.determinacy = std::max(out.determinacy, from.determinacy);
-    if (!is_shuffled(operation)) out.partitions += from.partitions;
+    out.ordered = out.ordered && from.ordered;
+    if (!is_shuffled(operation)) {
+      require_at_most(uint64_t{out.partitions} + from.partitions,
+                      kMostPartitions + kMostPartitionsPerBlock * program_.blocks.size(),
+                      "partitions in one dataset", "put repartition() after union()");
+      out.partitions += from.partitions;
+    }
     if (keeps_keys(operation)) out.hashed = from.hashed;
     out.parents.push_back(is_shuffled(operation) ? depend(parent, number, by_key)
                                                  : Dependency{parent, kNone});
@@ -109,8 +149,8 @@ uint32_t Builder::transform(Operation operation, const std::vector<uint32_t>& pa
     out.determinacy = std::max(out.determinacy, Determinacy::unordered);
   if (operation == Operation::sort_by_key && out.determinacy == Determinacy::unordered)
     out.determinacy = Determinacy::determinate;
-  program_.datasets.push_back(std::move(out));
-  return number;
+  if (is_shuffled(operation)) out.ordered = operation == Operation::sort_by_key;
+  return add_dataset(std::move(out));
 }
 
 uint32_t Builder::sort_by_key(uint32_t parent, const std::string& order) {
@@ -133,12 +173,13 @@ void Builder::checkpoint(uint32_t dataset) {
 
 uint32_t Builder::act(ActionKind kind, uint32_t dataset, Call call, const std::string& name) {
   const auto number = static_cast<uint32_t>(program_.actions.size());
-  program_.stages.push_back({dataset, kNone, number});
+  require_at_most(uint64_t{number} + 1, kMostActions, "actions", "repeat less often");
+  const uint32_t stage = add_stage({dataset, kNone, number});
   Action& out = program_.actions.emplace_back();
   out.name = name;
   out.kind = kind;
   out.call = std::move(call);
-  out.stage = static_cast<uint32_t>(program_.stages.size()) - 1;
+  out.stage = stage;
   return number;
 }
 
@@ -166,27 +207,39 @@ void Builder::name_dataset(uint32_t dataset, const std::string& name) {
 
 // The actions whose results are read on the way to this stage's partitions.
 std::vector<uint32_t> Builder::needed_by(uint32_t stage) const {
-  std::set<uint32_t> out, seen;
+  std::vector<uint32_t> out;
+  std::vector<bool> seen(program_.datasets.size());
   std::vector<uint32_t> open{program_.stages[stage].dataset};
   const auto read = [&](uint32_t variable) {
     if (variable != kNone && program_.variables[variable].action != kNone)
-      out.insert(program_.variables[variable].action);
+      out.push_back(program_.variables[variable].action);
   };
   while (!open.empty()) {
     const uint32_t next = open.back();
     open.pop_back();
-    if (!seen.insert(next).second) continue;
+    if (seen[next]) continue;
+    seen[next] = true;
     const Dataset& dataset = program_.datasets[next];
     for (const uint32_t variable : dataset.call.variables) read(variable);
     read(dataset.bounds);
     for (const Dependency& parent : dataset.parents) open.push_back(parent.dataset);
   }
-  return {out.begin(), out.end()};
+  std::sort(out.begin(), out.end());
+  out.erase(std::unique(out.begin(), out.end()), out.end());
+  return out;
 }
 
 Program Builder::take() {
-  for (Action& action : program_.actions) {
+  uint32_t barrier = kNone;  // the last one
+  for (uint32_t number = 0; number < program_.actions.size(); ++number) {
+    Action& action = program_.actions[number];
     action.after = needed_by(action.stage);
+    if (barrier != kNone) action.after.push_back(barrier);
+    if (is_barrier(program_, action)) {
+      for (uint32_t earlier = barrier == kNone ? 0 : barrier + 1; earlier < number; ++earlier)
+        action.after.push_back(earlier);
+      barrier = number;
+    }
     for (const uint32_t variable : action.then.variables) {
       const uint32_t other = program_.variables[variable].action;
       if (other != kNone) action.after.push_back(other);

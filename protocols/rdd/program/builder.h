@@ -60,6 +60,8 @@ class Builder {
 
  private:
   Dependency depend(uint32_t parent, uint32_t reader, bool by_key);
+  uint32_t add_dataset(Dataset dataset);
+  uint32_t add_stage(const Stage& stage);
   uint32_t add_variable(const std::string& name);
   void find_variables(Call& call) const;
   std::vector<uint32_t> needed_by(uint32_t stage) const;
@@ -70,6 +72,7 @@ class Builder {
   std::vector<std::string> names_;
   uint32_t partitions_;
   const Functions* functions_;
+  uint64_t tasks_ = 0;  // of all stages
 };
 
 }  // namespace ordain::rdd

@@ -64,6 +64,7 @@ struct Dataset {
   Determinacy determinacy = Determinacy::determinate;
   Level level = Level::none;
   bool checkpoint = false;
+  bool ordered = true;  // the program defines the order of its elements, across all partitions
   bool kept() const { return level != Level::none || checkpoint; }
 };
 
@@ -103,7 +104,8 @@ struct Program {
   std::vector<Stage> stages;
   std::vector<Action> actions;
   std::vector<Variable> variables;
-  std::vector<Bytes> blocks;  // of the input: a partition each
+  std::vector<Bytes> blocks;           // of the input: a partition each
+  uint64_t most_bytes = ~uint64_t{0};  // that one task may produce, in all its transformations
 
   const Dataset& dataset_of(const Stage& stage) const { return datasets[stage.dataset]; }
   uint32_t tasks_of(uint32_t stage) const { return dataset_of(stages[stage]).partitions; }

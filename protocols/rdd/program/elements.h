@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -19,10 +20,22 @@ using mapreduce::number_of;
 // What functions count beside their output, by name: an accumulator's share.
 using Counts = std::map<std::string, uint64_t>;
 
+// A program has produced more data than Program::most_bytes allows.
+struct TooMuchData : std::runtime_error {
+  TooMuchData() : std::runtime_error("the program produces too much data") {}
+};
+
 // What an operation or a user's function emits.
 class Elements {
  public:
-  void emit(const Element& element) { mapreduce::append_pair(element, text_); }
+  Elements() = default;
+  // emit() throws TooMuchData beyond so many bytes.
+  explicit Elements(uint64_t most_bytes) : most_bytes_(most_bytes) {}
+
+  void emit(const Element& element) {
+    mapreduce::append_pair(element, text_);
+    if (text_.size() > most_bytes_) throw TooMuchData();
+  }
   void emit(std::string_view key, std::string_view value = {}) { emit(Element{key, value}); }
   void count(std::string_view accumulator, uint64_t by = 1) {
     counts_[std::string(accumulator)] += by;
@@ -38,6 +51,7 @@ class Elements {
  private:
   std::string text_;
   Counts counts_;
+  uint64_t most_bytes_ = ~uint64_t{0};
 };
 
 template <class Visit>

@@ -1,5 +1,7 @@
 #include "protocols/rdd/program/evaluation.h"
 
+#include <algorithm>
+#include <set>
 #include <utility>
 
 #include "protocols/mapreduce/job/records.h"
@@ -10,6 +12,8 @@
 
 namespace ordain::rdd {
 namespace {
+
+constexpr uint64_t kBytesPerTally = 100;  // a rough size in memory
 
 // Equal elements are taken, or left, together: so it does not matter where they lie.
 bool is_in_sample(const Element& element, const Ratio& share, uint64_t salt) {
@@ -33,28 +37,86 @@ Arguments Evaluation::arguments_of(const Call& call) const {
   return out;
 }
 
+bool Evaluation::is_given(const PartitionId& id) const {
+  return blocks_.count({BlockKind::kept, id.dataset, id.number, 0}) > 0;
+}
+
+// The partitions that this task must have before it can compute `id`.
+std::vector<PartitionId> Evaluation::narrow_parents(const PartitionId& id) const {
+  if (is_given(id)) return {};
+  const Dataset& dataset = program_.datasets[id.dataset];
+  if (dataset.operation == Operation::union_of) return {united(program_, dataset, id.number)};
+  std::vector<PartitionId> out;
+  for (const Dependency& parent : dataset.parents) {
+    if (!parent.wide()) out.push_back({parent.dataset, id.number});
+  }
+  return out;
+}
+
+// Uses no recursion, because a lineage can be thousands of datasets deep.
 Bytes Evaluation::partition(const PartitionId& id) {
-  const auto known = made_.find(id);
-  if (known != made_.end()) return known->second;
-  const auto kept = blocks_.find({BlockKind::kept, id.dataset, id.number, 0});
-  if (kept != blocks_.end()) {
-    add(kept->second->tallies, out_.tallies);
-    return made_[id] = kept->second->data;
+  const auto is_missing = [&](const PartitionId& other) { return made_.count(other) == 0; };
+  std::vector<PartitionId> open;
+  if (is_missing(id)) open.push_back(id);
+  while (!open.empty()) {
+    const std::vector<PartitionId> parents = narrow_parents(open.back());
+    const auto missing = std::find_if(parents.begin(), parents.end(), is_missing);
+    if (missing != parents.end()) {
+      open.push_back(*missing);
+    } else {
+      evaluate(open.back());
+      open.pop_back();
+    }
+  }
+  return made_.at(id);
+}
+
+// Requires its narrow parents.
+void Evaluation::evaluate(const PartitionId& id) {
+  const BlockId block{BlockKind::kept, id.dataset, id.number, 0};
+  if (is_given(id)) {
+    add(blocks_.at(block)->tallies, out_.tallies);
+    made_[id] = blocks_.at(block)->data;
+    return;
   }
   const Dataset& dataset = program_.datasets[id.dataset];
-  Tallies before = std::exchange(out_.tallies, {});
-  Elements made;
-  const Bytes data = make(dataset, id, made);
+  Elements made(program_.most_bytes - bytes_);
+  const Bytes data = made_[id] = make(dataset, id, made);
+  if (dataset.operation != Operation::union_of) bytes_ += data.size();
   if (!made.counts().empty()) out_.tallies[id] = std::move(made.counts());
-  if (dataset.kept())
-    out_.kept.push_back({{BlockKind::kept, id.dataset, id.number, 0}, data, out_.tallies});
-  add(before, out_.tallies);
-  return made_[id] = data;
+  if (dataset.kept()) {
+    out_.kept.push_back({block, data, tallies_behind(id)});
+    kept_[id] = out_.kept.size() - 1;
+    bytes_ += kBytesPerTally * out_.kept.back().tallies.size();
+  }
+  if (bytes_ > program_.most_bytes) throw TooMuchData();
+}
+
+// The accumulator updates of this partition and of its ancestors in this task.
+Tallies Evaluation::tallies_behind(const PartitionId& id) const {
+  Tallies out;
+  std::set<PartitionId> seen;
+  std::vector<PartitionId> open{id};
+  while (!open.empty()) {
+    const PartitionId next = open.back();
+    open.pop_back();
+    if (!seen.insert(next).second) continue;
+    if (is_given(next)) {
+      add(blocks_.at({BlockKind::kept, next.dataset, next.number, 0})->tallies, out);
+    } else if (kept_.count(next) > 0) {
+      add(out_.kept[kept_.at(next)].tallies, out);
+    } else {
+      if (out_.tallies.count(next) > 0) out.emplace(next, out_.tallies.at(next));
+      const std::vector<PartitionId> parents = narrow_parents(next);
+      open.insert(open.end(), parents.begin(), parents.end());
+    }
+  }
+  return out;
 }
 
 Bytes Evaluation::make(const Dataset& dataset, const PartitionId& id, Elements& out) {
   if (dataset.operation == Operation::union_of)
-    return partition(united(program_, dataset, id.number));
+    return made_.at(united(program_, dataset, id.number));
   if (dataset.operation == Operation::text) {
     const BlockId input{BlockKind::input, 0, dataset.first_block + id.number, 0};
     const Bytes& text = blocks_.at(input)->data;
@@ -64,7 +126,7 @@ Bytes Evaluation::make(const Dataset& dataset, const PartitionId& id, Elements& 
     return out.take();
   }
   if (dataset.operation < Operation::union_of) {
-    make_each(dataset, partition({dataset.parents[0].dataset, id.number}), out);
+    make_each(dataset, made_.at({dataset.parents[0].dataset, id.number}), out);
     return out.take();
   }
   std::vector<Element> elements, others;
@@ -128,9 +190,9 @@ void Evaluation::make_each(const Dataset& dataset, const Bytes& from, Elements& 
 void Evaluation::gather(const Dataset&, const Dependency& parent, uint32_t partition,
                         std::vector<Element>& to) {
   if (!parent.wide()) {
-    alive_.push_back(this->partition({parent.dataset, partition}));
-    out_.worked += alive_.back().size();
-    return mapreduce::append_pairs(alive_.back().view(), to);
+    const Bytes& data = made_.at({parent.dataset, partition});
+    out_.worked += data.size();
+    return mapreduce::append_pairs(data.view(), to);
   }
   for (const Block& block : given_) {
     const BlockId& id = block.id;

@@ -16,10 +16,15 @@ class Evaluation {
   Evaluation(const Program& program, const std::vector<Block>& given, uint64_t salt,
              TaskOutput& out);
 
+  // Throws TooMuchData.
   Bytes partition(const PartitionId& id);
   Arguments arguments_of(const Call& call) const;
 
  private:
+  bool is_given(const PartitionId& id) const;
+  std::vector<PartitionId> narrow_parents(const PartitionId& id) const;
+  void evaluate(const PartitionId& id);
+  Tallies tallies_behind(const PartitionId& id) const;
   Bytes make(const Dataset& dataset, const PartitionId& id, Elements& out);
   void make_each(const Dataset& dataset, const Bytes& from, Elements& out);
   void gather(const Dataset& dataset, const Dependency& parent, uint32_t partition,
@@ -29,7 +34,8 @@ class Evaluation {
   const std::vector<Block>& given_;
   std::map<BlockId, const Block*> blocks_;
   std::map<PartitionId, Bytes> made_;
-  std::vector<Bytes> alive_;  // whose elements are being looked at
+  std::map<PartitionId, size_t> kept_;  // where in out_.kept
+  uint64_t bytes_ = 0;                  // produced so far
   uint64_t salt_;
   TaskOutput& out_;
 };

@@ -58,18 +58,30 @@ Needs needs_of(const Program& program, uint32_t stage, uint32_t partition, const
 
 bool descends_from(const Program& program, uint32_t dataset, uint32_t shuffle,
                    const Datasets& cut) {
-  Datasets seen = cut;
+  return descendants_of(program, shuffle, cut)[dataset];
+}
+
+// A dataset's number is higher than those of its parents.
+std::vector<bool> descendants_of(const Program& program, uint32_t shuffle, const Datasets& cut) {
+  std::vector<bool> out(program.datasets.size());
+  for (uint32_t dataset = 0; dataset < out.size(); ++dataset) {
+    if (cut.count(dataset) > 0) continue;
+    for (const Dependency& parent : program.datasets[dataset].parents) {
+      if (parent.shuffle == shuffle || out[parent.dataset]) out[dataset] = true;
+    }
+  }
+  return out;
+}
+
+void mark_ancestors(const Program& program, uint32_t dataset, std::vector<bool>& marked) {
   std::vector<uint32_t> open{dataset};
   while (!open.empty()) {
     const uint32_t next = open.back();
     open.pop_back();
-    if (!seen.insert(next).second) continue;
-    for (const Dependency& parent : program.datasets[next].parents) {
-      if (parent.shuffle == shuffle) return true;
-      open.push_back(parent.dataset);
-    }
+    if (marked[next]) continue;
+    marked[next] = true;
+    for (const Dependency& parent : program.datasets[next].parents) open.push_back(parent.dataset);
   }
-  return false;
 }
 
 }  // namespace ordain::rdd

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <functional>
 #include <set>
+#include <vector>
 
 #include "protocols/rdd/program/dataset.h"
 
@@ -54,5 +55,10 @@ PartitionId united(const Program& program, const Dataset& dataset, uint32_t part
 using Datasets = std::set<uint32_t>;
 bool descends_from(const Program& program, uint32_t dataset, uint32_t shuffle,
                    const Datasets& cut = {});
+// The same for all datasets at once, by dataset.
+std::vector<bool> descendants_of(const Program& program, uint32_t shuffle, const Datasets& cut);
+
+// Marks `dataset` and all that it depends on. The ancestors of a marked dataset must be marked.
+void mark_ancestors(const Program& program, uint32_t dataset, std::vector<bool>& marked);
 
 }  // namespace ordain::rdd

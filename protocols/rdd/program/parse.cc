@@ -9,18 +9,22 @@ namespace ordain::rdd {
 namespace {
 
 constexpr uint64_t kMostRepeats = 1000;
-constexpr size_t kMostDatasets = 10'000;
+// Bounds the work of unrolling loops: a step is an iteration, or up to 64 characters of a line.
+constexpr uint64_t kMostSteps = 200'000;
+constexpr uint64_t kCharactersPerStep = 64;
+constexpr size_t kMostNestedRepeats = 16;
 
 [[noreturn]] void refuse(const std::string& message, const std::string& allowed = "",
                          const std::string& suggestion = "") {
   throw InputError("program", {"", message, allowed, suggestion});
 }
 
-std::string trimmed(std::string_view text) {
+std::string_view without_blanks(std::string_view text) {
   while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
   while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
-  return std::string(text);
+  return text;
 }
+std::string trimmed(std::string_view text) { return std::string(without_blanks(text)); }
 
 // One link of a chain: "filter(contains HDFS)".
 struct Link {
@@ -53,9 +57,18 @@ class Parser {
   }
 
  private:
+  void count_steps(uint64_t steps, size_t line) {
+    steps_ += steps;
+    if (steps_ <= kMostSteps) return;
+    throw InputError("program",
+                     {"/" + std::to_string(line), "the program is too long with its loops unrolled",
+                      "at most " + std::to_string(kMostSteps) + " lines", "repeat less often"});
+  }
+
   // The lines [from, to), which stand `depth` blanks in.
   void block(size_t from, size_t to, size_t depth) {
     for (size_t at = from; at < to; ++at) {
+      count_steps(1 + lines_[at].size() / kCharactersPerStep, at);
       const std::string line = lines_[at].substr(std::min(depth, lines_[at].size()));
       if (trimmed(line).empty()) continue;
       try {
@@ -64,6 +77,8 @@ class Parser {
           statement(line);
           continue;
         }
+        if (depth / 2 >= kMostNestedRepeats)
+          refuse("loops are nested too deeply", "at most " + std::to_string(kMostNestedRepeats));
       } catch (const InputError& error) {
         Problem problem = error.problems().front();
         problem.place = "/" + std::to_string(at);
@@ -75,6 +90,7 @@ class Parser {
       if (!times || *times > kMostRepeats || line.back() != ':')
         throw InputError("program",
                          {"/" + std::to_string(at), "how often is it repeated?", "repeat 5:", ""});
+      count_steps(*times + (end - at), at);
       for (uint64_t i = 0; i < *times; ++i) block(at + 1, end, depth + 2);
       at = end - 1;
     }
@@ -100,7 +116,7 @@ class Parser {
 
   static std::vector<Link> links(std::string_view text) {
     std::vector<Link> out;
-    for (std::string rest = trimmed(text); !rest.empty();) {
+    for (std::string_view rest = without_blanks(text); !rest.empty();) {
       const size_t open = rest.find_first_of("(."), close = rest.find(')');
       if (open == rest.npos || rest[open] == '.') {
         out.push_back({trimmed(rest.substr(0, open)), ""});
@@ -110,7 +126,7 @@ class Parser {
       if (close == rest.npos) refuse("\"(\" is not closed");
       out.push_back(
           {trimmed(rest.substr(0, open)), trimmed(rest.substr(open + 1, close - open - 1))});
-      rest = trimmed(rest.substr(close + 1));
+      rest = without_blanks(rest.substr(close + 1));
       if (rest.empty()) break;
       if (rest.front() != '.') refuse("expected \".\" behind \")\"");
       rest = rest.substr(1);
@@ -212,6 +228,7 @@ class Parser {
   std::map<std::string, uint32_t> datasets_;
   uint32_t dataset_ = kNone;  // at which the statement is
   uint32_t action_ = kNone;
+  uint64_t steps_ = 0;
 };
 
 }  // namespace

@@ -1,20 +1,31 @@
 #include "protocols/rdd/program/serial.h"
 
 #include <algorithm>
-#include <set>
+#include <map>
 
 namespace ordain::rdd {
 namespace {
 
+// The serial evaluation keeps all blocks, and may keep so many times what one task may produce.
+constexpr uint64_t kTasksOfData = 8;
+
 // The stages on which some action depends.
-std::set<uint32_t> needed_stages(const Program& program) {
-  std::set<uint32_t> out;
-  for (const Action& action : program.actions) {
-    out.insert(action.stage);
-    for (uint32_t stage = 0; stage < program.stages.size(); ++stage) {
-      if (descends_from(program, program.stages[action.stage].dataset, stage)) out.insert(stage);
-    }
+std::vector<uint32_t> needed_stages(const Program& program) {
+  std::vector<bool> needed(program.datasets.size());
+  for (const Action& action : program.actions)
+    mark_ancestors(program, program.stages[action.stage].dataset, needed);
+  std::vector<uint32_t> out;
+  for (uint32_t stage = 0; stage < program.stages.size(); ++stage) {
+    if (!program.stages[stage].shuffles() || needed[program.stages[stage].reader])
+      out.push_back(stage);
   }
+  return out;
+}
+
+uint64_t bytes_of(const TaskOutput& output) {
+  uint64_t out = output.file.size();
+  for (const Bytes& piece : output.pieces) out += piece.size();
+  for (const Block& kept : output.kept) out += kept.data.size();
   return out;
 }
 
@@ -47,6 +58,7 @@ Reference run_serially(const Program& program) {
     blocks[id] = {id, program.blocks[i], {}};
   }
   Tallies tallies;
+  uint64_t bytes = 0;
   for (const uint32_t stage : needed_stages(program)) {
     std::vector<Bytes> results;
     std::string saved;
@@ -63,6 +75,8 @@ Reference run_serially(const Program& program) {
           given.push_back(blocks.at({BlockKind::piece, shuffled.stage, i, shuffled.piece}));
       }
       TaskOutput made = run_task(program, stage, partition, given);
+      bytes += bytes_of(made);
+      if (bytes / kTasksOfData > program.most_bytes) throw TooMuchData();
       add(made.tallies, tallies);
       saved.append(made.file.view());
       for (Block& kept : made.kept) blocks[kept.id] = kept;
@@ -94,9 +108,7 @@ bool may_be(const Program& program, uint32_t action, const Outline& result,
   const Action& asked = program.actions[action];
   const Dataset& dataset = program.dataset_of(program.stages[asked.stage]);
   if (result.hash == expected.hash || asked.kind == ActionKind::sample_keys) return true;
-  if (dataset.determinacy == Determinacy::determinate) return false;
-  if (asked.kind == ActionKind::take) return result.elements == expected.elements;  // the first
-  return result.content == expected.content;
+  return !dataset.ordered && result.content == expected.content;
 }
 
 }  // namespace ordain::rdd

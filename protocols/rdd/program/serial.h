@@ -26,7 +26,7 @@ struct Reference {
 // Everything that was counted, by name.
 Counts accumulated(const Tallies& tallies);
 
-// Requires a program whose datasets have one partition for each file at most.
+// Requires a program whose datasets have one partition for each file at most. Throws TooMuchData.
 Reference run_serially(const Program& program);
 
 // Whether the result of this action may be what it is: with the same elements, in the same order

@@ -58,6 +58,19 @@ std::vector<Bytes> divide(const Dataset& reader, const Bytes& data, uint32_t fro
   return out;
 }
 
+// `take`, and a `collect` whose result tasks read as a variable, depend on the order of elements.
+// Where the program defines none they get sorted ones, so that no result depends on the schedule.
+Bytes in_defined_order(const Program& program, const Action& action, const Bytes& data) {
+  const bool needs_order = action.kind == ActionKind::take ||
+                           (action.kind == ActionKind::collect && action.variable != kNone);
+  if (!needs_order || program.dataset_of(program.stages[action.stage]).ordered) return data;
+  std::vector<Element> elements;
+  mapreduce::append_pairs(data.view(), elements);
+  Elements out;
+  sort_by_key(std::move(elements), "", out);
+  return out.take();
+}
+
 // What one partition says to an action.
 Bytes answer(const Action& action, const Bytes& data) {
   Elements out;
@@ -136,7 +149,7 @@ TaskOutput run_task(const Program& program, uint32_t stage, uint32_t partition,
                         bounds == given.end() ? "" : bounds->data.view());
   } else {
     const Action& action = program.actions[asked.action];
-    out.pieces = {answer(action, data)};
+    out.pieces = {answer(action, in_defined_order(program, action, data))};
     if (action.kind == ActionKind::save) out.file = data;
   }
   for (const Bytes& piece : out.pieces) out.content += content_of(piece);
@@ -157,13 +170,14 @@ Bytes result_of(const Program& program, uint32_t action, const std::vector<Bytes
   } else if (asked.kind == ActionKind::sample_keys) {
     emit_bounds(Bytes(all), partitions_to_sort(program, asked.variable), out);
   } else {
-    for_each_element(answer(asked, Bytes(all)).view(), [&](const Element& e) { out.emit(e); });
+    const Bytes merged = answer(asked, in_defined_order(program, asked, Bytes(all)));
+    for_each_element(merged.view(), [&](const Element& element) { out.emit(element); });
   }
   if (asked.then.function == nullptr) return out.take();
   Arguments arguments{asked.then.argument, {}};
   for (const uint32_t variable : asked.then.variables)
     arguments.values.push_back(variables[variable].view());
-  Elements after;
+  Elements after(program.most_bytes);
   for_each_element(out.text(),
                    [&](const Element& element) { asked.then.function(element, arguments, after); });
   return after.take();

@@ -33,7 +33,7 @@ struct TaskOutput {
 };
 
 // `given`: all that needs_of() names, in the order in which it came. Other salts draw other samples
-// (the planted bug rd.cache_diverges).
+// (the planted bug rd.cache_diverges). Throws TooMuchData.
 TaskOutput run_task(const Program& program, uint32_t stage, uint32_t partition,
                     const std::vector<Block>& given, uint64_t salt = 0);
 

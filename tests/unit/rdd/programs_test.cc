@@ -2,12 +2,14 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <set>
 
 #include "protocols/mapreduce/job/records.h"
 #include "protocols/mapreduce/job/sequential.h"
 #include "protocols/mapreduce/jobs/all.h"
 #include "protocols/rdd/functions/all.h"
 #include "protocols/rdd/functions/numbers.h"
+#include "protocols/rdd/program/generate.h"
 #include "protocols/rdd/program/parse.h"
 #include "protocols/rdd/program/serial.h"
 
@@ -162,6 +164,131 @@ TEST(RddPrograms, WhatIsWrongIsSaidWithItsLine) {
   EXPECT_NE(refusal_of({"text().map(words)"}).find("nothing is done"), std::string::npos);
   EXPECT_NE(refusal_of({"repeat x:", "  text().count()"}).find("how often"), std::string::npos);
   EXPECT_NE(refusal_of({"text(b).count()"}).find("no input \"b\""), std::string::npos);
+}
+
+TEST(RddPrograms, OneThatIsTooLargeIsRefusedWithTheLimit) {
+  const auto repeated = [](const std::string& times, const std::string& line) {
+    return refusal_of({"a = text()", "repeat " + times + ":", "  repeat " + times + ":",
+                       "    " + line, "a.count()"});
+  };
+  EXPECT_NE(repeated("6", "a = a.union(a)").find("too many partitions"), std::string::npos);
+  EXPECT_NE(repeated("101", "a = a.map(key)").find("too many datasets"), std::string::npos);
+  EXPECT_NE(repeated("101", "a.count()").find("too many actions"), std::string::npos);
+  EXPECT_NE(repeated("1000", "b = a").find("too long"), std::string::npos);
+  EXPECT_NE(
+      refusal_of({"a = text()", "repeat 14:", "  a = a.union(a)", "repeat 100:", "  a.count()"})
+          .find("too many tasks"),
+      std::string::npos);
+  Lines nested;
+  while (nested.size() < 20) nested.push_back(std::string(2 * nested.size(), ' ') + "repeat 1:");
+  EXPECT_NE(refusal_of(nested).find("nested too deeply"), std::string::npos);
+}
+
+TEST(RddPrograms, TheLongestLineageIsEvaluated) {
+  EXPECT_EQ(
+      results_of({"a = text()", "repeat 99:", "  repeat 100:", "    a = a.map(key)", "a.collect()"},
+                 {"x\n"}),
+      "x");
+}
+
+TEST(RddPrograms, DataThatGrowsWithoutBoundIsAnError) {
+  Program program =
+      parse_program({"a = text().map(pair)", "repeat 40:", "  a = a.join(a)", "a.count()"},
+                    inputs_of({"k 1\nk 2\n"}), 1, shipped_functions());
+  program.most_bytes = 10'000;
+  EXPECT_THROW(run_serially(program), TooMuchData);
+}
+
+TEST(RddPrograms, JobsDoNotOverlapACheckpointThatARollbackCouldChange) {
+  const Program program = parse_program(
+      {"a = text().distinct().repartition()", "a.count()", "b = a.checkpoint()", "b.count()"},
+      inputs_of({"x\n"}), 2, shipped_functions());
+  EXPECT_EQ(program.actions[1].after, std::vector<uint32_t>{0});
+  EXPECT_EQ(program.actions[2].after, std::vector<uint32_t>{1});
+}
+
+TEST(RddActions, TakeGivesTheSmallestElementsUnlessTheProgramDefinesAnOrder) {
+  const std::string text = "3\n5\n1\n4\n";
+  EXPECT_EQ(results_of({"text().distinct().take(2)"}, {text}, 3, 2), "1, 3");
+  EXPECT_EQ(results_of({"text().distinct().repartition().sort_by_key(largest).take(2)"}, {text}, 3),
+            "5, 4");
+}
+
+const Lines kOddValues{"",
+                       " ",
+                       "-",
+                       "a",
+                       "b",
+                       "0",
+                       "00",
+                       "-.",
+                       "1 2 3",
+                       "-9223372036854775808",
+                       "9223372036854775807 9223372036854775807 4611686018427387904",
+                       "99999999999999999999999"};
+
+// Shows the most with sanitizers.
+TEST(RddFunctions, AcceptElementsOfAnyShape) {
+  for (const auto& [name, function] : shipped_functions().of_elements) {
+    for (const std::string& key : kOddValues) {
+      for (const std::string& value : kOddValues) {
+        Elements variable, first, second;
+        variable.emit(value);
+        function({key, value}, {"", {}}, first);
+        function({key, value}, {"", {""}}, second);
+        EXPECT_NO_THROW(function({key, value}, {value, {variable.text()}}, first)) << name;
+      }
+    }
+  }
+}
+
+TEST(RddFunctions, CombineValuesOfAnyShapeInAnyOrder) {
+  for (const auto& entry : shipped_functions().of_values) {
+    const auto of = [&](std::string into, const std::string& value) {
+      entry.second(into, value);
+      return into;
+    };
+    for (const std::string& a : kOddValues) {
+      for (const std::string& b : kOddValues) {
+        for (const std::string& c : kOddValues)
+          ASSERT_EQ(of(of(a, b), c), of(of(c, b), a)) << entry.first;
+      }
+    }
+  }
+}
+
+TEST(RddGenerator, UsesEveryOperationAndNoResultDependsOnHowDataIsDivided) {
+  const std::vector<std::string> texts{"ba de\nde ba ba\n\nla 7\n", "1 2.5\n-1 3\nba 12\n"};
+  std::set<Operation> operations;
+  std::set<ActionKind> actions;
+  std::set<Level> levels;
+  for (uint64_t seed = 1; seed <= 300; ++seed) {
+    const Lines lines = generate_program(seed);
+    const Program divided = parse_program(lines, inputs_of(texts, 5), 3, shipped_functions());
+    const Reference whole =
+        run_serially(parse_program(lines, inputs_of(texts), 1, shipped_functions()));
+    const Reference parts = run_serially(divided);
+    EXPECT_EQ(parts.accumulators, whole.accumulators) << seed;
+    for (uint32_t action = 0; action < divided.actions.size(); ++action) {
+      EXPECT_TRUE(may_be(divided, action, parts.results[action], whole)) << seed;
+      actions.insert(divided.actions[action].kind);
+    }
+    for (const Dataset& dataset : divided.datasets) {
+      operations.insert(dataset.operation);
+      levels.insert(dataset.level);
+    }
+  }
+  EXPECT_EQ(operations.size(), static_cast<size_t>(Operation::sort_by_key) + 1);
+  EXPECT_EQ(actions.size(), static_cast<size_t>(ActionKind::checkpoint) + 1);
+  EXPECT_EQ(levels.size(), static_cast<size_t>(Level::replicated) + 1);
+}
+
+// Saved repros contain only the seed.
+TEST(RddGenerator, ASeedKeepsItsProgram) {
+  EXPECT_EQ(generate_program(625'672'743),
+            (Lines{"d0 = text().map(numbers).persist(memory_and_disk)",
+                   "d1 = d0.repartition().group_by_key().persist(memory_and_disk)",
+                   "v0 = d1.count()", "d1.collect()"}));
 }
 
 TEST(RddNumbers, SigmoidInMillionths) {

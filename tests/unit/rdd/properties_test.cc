@@ -133,5 +133,19 @@ TEST(RddProperties, AProgramEndsWithItsLastResult) {
   EXPECT_FALSE(all.property.core_suffices({n1, n4}));  // nobody there has the first block
 }
 
+TEST(RddProperties, RelyingOnAStoppedExecutorIsTheDriversFaultOnlyIfItCountsItAsLost) {
+  for (const bool known : {false, true}) {
+    auto all = told<ProgramEnds>();
+    all.property.on_fact({Fact::of(FileWritten{1, 0, 7}), n4, {}, 0}, all.report);
+    all.property.on_heal({n1, n2, n3});
+    if (known) all.fact(ExecutorLost{n4});
+    EXPECT_EQ(all.fact(TaskEnded{1, 0, n4, 0, 7}).property.reached(), !known);
+  }
+}
+
+TEST(RddProperties, TooMuchDataLeavesTheRunUndecided) {
+  EXPECT_NE(told<ProgramEnds>().fact(DataLimitExceeded{0}).report.undecided(), "");
+}
+
 }  // namespace
 }  // namespace ordain::rdd
