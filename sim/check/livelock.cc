@@ -8,6 +8,7 @@
 namespace ordain {
 
 void LivelockDetector::on_fact(const FactEvent& event) {
+  last_fact_ = event.time;
   const std::string_view kind = event.fact.type->name;
   const auto place =
       std::lower_bound(now_.begin(), now_.end(), event.node.value,
@@ -27,16 +28,20 @@ void LivelockDetector::on_fact(const FactEvent& event) {
   found->second.last = event.time;
 }
 
-std::string LivelockDetector::describe() const {
+std::string LivelockDetector::describe() const { return describe_at(last_fact_); }
+
+std::string LivelockDetector::describe_at(Time now) const {
   const auto most = std::max_element(
       visits_.begin(), visits_.end(),
       [](const auto& a, const auto& b) { return a.second.count < b.second.count; });
   if (most == visits_.end() || most->second.count <= kOften) return "";
+  const Visits& visits = most->second;
+  const Duration period = (visits.last - visits.first) / static_cast<int64_t>(visits.count - 1);
+  if ((now - last_fact_) / static_cast<int64_t>(kOften) > period) return "";
   std::vector<std::string> nodes;
   for (const auto& [node, kind] : most->first) {
     nodes.push_back(name_of(NodeId(node)) + " " + std::string(kind));
   }
-  const Visits& visits = most->second;
   return std::string("livelock: the same state (").append(join(nodes, ", ")) + ") came back " +
          std::to_string(visits.count - 1) + " times in " +
          format_seconds((visits.last - visits.first).ns);

@@ -22,6 +22,9 @@ class LivelockDetector {
   // "livelock: the same state (n1 became_candidate, n2 voted) came back 41 times in 9.8s", or ""
   // when none came back `kOften` times.
   std::string describe() const;
+  // The same at the deadline `now`, but "" if the nodes have long stopped reporting: that is a
+  // hang.
+  std::string describe_at(Time now) const;
 
   static constexpr uint64_t kOften = 10;
 
@@ -36,6 +39,7 @@ class LivelockDetector {
   };
 
   State now_;  // by node
+  Time last_fact_;
   std::map<State, Visits> visits_;
 };
 

@@ -81,7 +81,7 @@ bool GroupMonitor::goals_reached() {
 }
 
 void GroupMonitor::report_missed_goals(uint64_t event, Time now, Report& report) const {
-  const std::string livelock = livelock_.describe();
+  const std::string livelock = livelock_.describe_at(now);
   const std::string cause = livelock.empty() ? "" : "; " + livelock;
   for (const auto& property : properties_) {
     if (property->kind() != PropertyKind::eventually) continue;

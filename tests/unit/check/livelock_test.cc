@@ -33,6 +33,16 @@ TEST(Livelock, IsAStateThatComesBackWhileNumbersGrow) {
             "livelock: the same state (n1 asked) came back 19 times in 1.900s");
 }
 
+TEST(Livelock, IsNoneOnceTheNodesHaveLongStopped) {
+  LivelockDetector detector;
+  for (int64_t round = 0; round < 20; ++round) {
+    detector.on_fact(event(Asked{}, 0, round * 100));
+    detector.on_fact(event(Served{}, 0, round * 100 + 50));
+  }
+  EXPECT_NE(detector.describe_at(Time{seconds(2).ns}), "");
+  EXPECT_EQ(detector.describe_at(Time{seconds(10).ns}), "");
+}
+
 TEST(Livelock, IsNoneWhereOneFactIsRepeated) {
   LivelockDetector detector;
   for (uint64_t round = 0; round < 100; ++round) detector.on_fact(event(Served{round}, 0, 1));
