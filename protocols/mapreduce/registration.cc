@@ -141,8 +141,8 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
       "output is that of one machine.";
   out.paper = "Dean and Ghemawat, MapReduce: Simplified Data Processing on Large Clusters, 2004";
   out.config = config_table(std::move(jobs));
-  out.cluster_settings = {"job",    "argument", "text",    "reduces", "block", "replicas",
-                          "clones", "slots",    "backups", "compare", "within"};
+  out.cluster_settings = {"job",    "argument", "text",    "reduces", "block",  "replicas",
+                          "clones", "slots",    "backups", "compare", "within", "identity"};
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "mapreduce");
   out.facts = fact_types<TaskStarted, AttemptGivenUp, MapCompleted, OutputCommitted, RoundEnded,

@@ -169,8 +169,9 @@ Protocol protocol(std::string name, const Functions& functions) {
       "Zaharia et al., Resilient Distributed Datasets: A Fault-Tolerant Abstraction for In-Memory "
       "Cluster Computing, 2012";
   out.config = config_table(functions);
-  out.cluster_settings = {"program", "text",    "partitions",  "block",   "replicas", "slots",
-                          "jobs",    "sharing", "speculation", "compare", "within"};
+  out.cluster_settings = {"program",     "random_program", "identity", "text", "partitions",
+                          "block",       "replicas",       "slots",    "jobs", "sharing",
+                          "speculation", "compare",        "within"};
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "rdd");
   out.facts =
