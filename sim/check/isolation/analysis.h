@@ -74,8 +74,8 @@ struct Analysis {
   uint32_t hubs = 0;
   std::vector<Chain> chains;  // grouped by key
   std::vector<uint32_t> readers;
-  // Whether ww edges are those of the database's own version order (lists: the reads show it), so
-  // that they count below snapshot isolation too; for registers they are consequences of it.
+  // Whether the reads show the database's own version order (lists), so that only the order of
+  // unread writes is open.
   bool observed_version_order = false;
 };
 

@@ -21,12 +21,12 @@ struct Projection {
 };
 
 // The edges whose cycles refute a level.
-Projection projection_of(Level level, bool observed) {
+Projection projection_of(Level level) {
   switch (level) {
     case Level::ReadUncommitted:
-      return {observed ? kWW : EdgeMask{0}, Shape::Whole};
+      return {kWW, Shape::Whole};
     case Level::ReadCommitted:
-      return {static_cast<EdgeMask>(observed ? kWW | kWR : kWR), Shape::Whole};
+      return {kCommittedData, Shape::Whole};
     case Level::SnapshotIsolation:
       return {kData, Shape::Split};
     case Level::StrongSessionSnapshotIsolation:
@@ -44,8 +44,8 @@ Projection projection_of(Level level, bool observed) {
 
 class Search {
  public:
-  Search(const CyclicPart& part, bool observed, uint64_t budget, CycleReport& report)
-      : part_(part), observed_(observed), budget_(budget), report_(report), search_(part) {}
+  Search(const CyclicPart& part, uint64_t budget, CycleReport& report)
+      : part_(part), budget_(budget), report_(report), search_(part) {}
 
   void run(Order order);
 
@@ -58,7 +58,6 @@ class Search {
   void ensure_witness(Order order);
 
   const CyclicPart& part_;
-  bool observed_;
   uint64_t budget_;
   CycleReport& report_;
   CycleSearch search_;
@@ -75,17 +74,15 @@ void Search::run(Order order) {
   const EdgeMask extra = order_mask(order);
   const auto mask = [&](EdgeMask kinds) { return static_cast<EdgeMask>(kinds | extra); };
   const EdgeMask ww = mask(kWW);
-  const EdgeMask wr = mask(kWR);
-  const EdgeMask both = mask(kWW | kWR);
+  const EdgeMask committed = mask(kCommittedData);
+  const EdgeMask both = mask(kCommittedData | kWWIfSnapshot);
   const EdgeMask all = mask(kData);
-  if (observed_) {
-    if (!has(Anomaly::G0)) find_class(Anomaly::G0, ww, {kWW, ww, ww, true});
-    if (!has(Anomaly::G1c)) find_class(Anomaly::G1c, both, {kWR, both, both, true});
-  } else {
-    if (!has(Anomaly::G1c)) find_class(Anomaly::G1c, wr, {kWR, wr, wr, true});
-    if (!has(Anomaly::NoSnapshotOrder)) {
-      find_class(Anomaly::NoSnapshotOrder, both, {kWW, both, both, true});
-    }
+  if (!has(Anomaly::G0)) find_class(Anomaly::G0, ww, {kWW, ww, ww, true});
+  if (!has(Anomaly::G1c)) {
+    find_class(Anomaly::G1c, committed, {kWR | kWWIfCommitted, committed, committed, true});
+  }
+  if (!has(Anomaly::NoSnapshotOrder)) {
+    find_class(Anomaly::NoSnapshotOrder, both, {kWWIfSnapshot, both, both, true});
   }
   if (!has(Anomaly::GSingle)) find_class(Anomaly::GSingle, all, {kRW, both, both, true});
   // With a G-single at hand, the walk without adjacent rw edges could be that cycle taken twice.
@@ -157,22 +154,20 @@ void Search::keep(Anomaly kind, const std::vector<CyclicPart::Step>& steps, bool
 }
 
 // The class that a cycle's own edges put it in.
-Anomaly class_of(const std::vector<Edge>& kinds, bool observed) {
+Anomaly class_of(const std::vector<Edge>& kinds) {
   size_t rw = 0;
   bool adjacent = false;
-  bool wr = false;
-  bool ww = false;
+  EdgeMask used = 0;
   for (size_t i = 0; i < kinds.size(); ++i) {
     const bool here = kinds[i] == Edge::RW;
     rw += here ? 1 : 0;
     adjacent = adjacent || (here && kinds[(i + 1) % kinds.size()] == Edge::RW && kinds.size() > 1);
-    wr = wr || kinds[i] == Edge::WR;
-    ww = ww || kinds[i] == Edge::WW;
+    used |= mask_of(kinds[i]);
   }
   if (rw == 1) return Anomaly::GSingle;
   if (rw > 1) return adjacent ? Anomaly::G2Item : Anomaly::GNonadjacent;
-  if (!observed && ww) return Anomaly::NoSnapshotOrder;
-  return wr ? Anomaly::G1c : Anomaly::G0;
+  if ((used & kWWIfSnapshot) != 0) return Anomaly::NoSnapshotOrder;
+  return (used & (kWR | kWWIfCommitted)) != 0 ? Anomaly::G1c : Anomaly::G0;
 }
 
 // Every refuted level has a cycle to show for it, if need be the first one met.
@@ -180,7 +175,7 @@ void Search::ensure_witness(Order order) {
   for (size_t i = 0; i < kLevels; ++i) {
     const Level level = static_cast<Level>(i);
     if (!report_.refuted[i]) continue;
-    const Projection p = projection_of(level, observed_);
+    const Projection p = projection_of(level);
     if ((p.mask & kRealTime & ~order_mask(order)) != 0) continue;
     if ((p.mask & kProcess & ~order_mask(order)) != 0) continue;
     const bool shown = std::any_of(report_.cycles.begin(), report_.cycles.end(),
@@ -191,23 +186,23 @@ void Search::ensure_witness(Order order) {
     for (const CyclicPart::Step& step : steps) {
       if (part_.is_transaction(step.local)) kinds.push_back(step.kind);
     }
-    keep(class_of(kinds, observed_), steps, false);
+    keep(class_of(kinds), steps, false);
   }
 }
 
 }  // namespace
 
-CycleReport find_cycles(const DependencyGraph& graph, const Analysis& analysis, bool has_real_time,
+CycleReport find_cycles(const DependencyGraph& graph, const Analysis&, bool has_real_time,
                         uint64_t step_budget) {
   CycleReport report;
   const EdgeMask all = static_cast<EdgeMask>(kData | kProcess | (has_real_time ? kRealTime : 0));
   const CyclicPart part(graph, all);
   if (part.empty()) return report;
   for (size_t i = 0; i < kLevels; ++i) {
-    const Projection p = projection_of(static_cast<Level>(i), analysis.observed_version_order);
+    const Projection p = projection_of(static_cast<Level>(i));
     report.refuted[i] = !part.any_cycle(p.mask, p.shape).empty();
   }
-  Search search(part, analysis.observed_version_order, step_budget, report);
+  Search search(part, step_budget, report);
   search.run(Order::Data);
   search.run(Order::Process);
   if (has_real_time) search.run(Order::RealTime);

@@ -19,7 +19,12 @@
 
 namespace ordain::check::isolation {
 
-enum class Edge : uint8_t { WW, WR, RW, Process, RealTime, Pass };
+// An order of two writes counts from the weakest level at which its inference is valid: WW at every
+// level, WWIfCommitted from read committed up, WWIfSnapshot from snapshot isolation up.
+enum class Edge : uint8_t { WW, WR, RW, Process, RealTime, Pass, WWIfCommitted, WWIfSnapshot };
+
+// Returns the kind that reports show, in which every order of two writes is WW.
+constexpr Edge reported(Edge kind) { return kind > Edge::Pass ? Edge::WW : kind; }
 
 // A set of kinds of edges. Pass goes along with what led into the hub or moment.
 using EdgeMask = uint8_t;
@@ -31,7 +36,10 @@ inline constexpr EdgeMask kWR = mask_of(Edge::WR);
 inline constexpr EdgeMask kRW = mask_of(Edge::RW);
 inline constexpr EdgeMask kProcess = mask_of(Edge::Process);
 inline constexpr EdgeMask kRealTime = mask_of(Edge::RealTime);
-inline constexpr EdgeMask kData = kWW | kWR | kRW;
+inline constexpr EdgeMask kWWIfCommitted = mask_of(Edge::WWIfCommitted);
+inline constexpr EdgeMask kWWIfSnapshot = mask_of(Edge::WWIfSnapshot);
+inline constexpr EdgeMask kCommittedData = kWW | kWWIfCommitted | kWR;  // valid at read committed
+inline constexpr EdgeMask kData = kCommittedData | kWWIfSnapshot | kRW;
 
 struct DataEdge {
   uint32_t from;

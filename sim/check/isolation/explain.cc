@@ -98,6 +98,10 @@ std::string Words::step(const InferredStep& at, uint32_t to) const {
   std::string text = at.kind == Edge::WR   ? read_from(at.transaction, to, at.key)
                      : at.kind == Edge::RW ? missed(at.transaction, to, at.key)
                                            : overwrote(at.transaction, to, at.key);
+  if (at.kind == Edge::WWIfSnapshot && lists()) {
+    text += " (no read shows this order: snapshot isolation requires it, because " + from_name +
+            " read the list without that append)";
+  }
   if (at.inferred) text += " (inferred: the other order is impossible)";
   if (at.supposed) text += " (supposed)";
   return text;
@@ -135,7 +139,7 @@ std::vector<CycleLink> Words::links(const std::vector<InferredStep>& whole) cons
   for (size_t i = 0; i < steps.size(); ++i) {
     const InferredStep& at = steps[i];
     const uint32_t next = steps[(i + 1) % steps.size()].transaction;
-    out.push_back({at.transaction, at.key, at.kind, step(at, next)});
+    out.push_back({at.transaction, at.key, reported(at.kind), step(at, next)});
   }
   return out;
 }

@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "sim/base/error.h"
 #include "sim/check/isolation/import.h"
 
@@ -35,7 +37,8 @@ class EventImporter {
   DataType find_type() const;
   void take(const Operation& op);
   void take_micro(const Operation& op, const Value& micro);
-  void take_read(const Operation& op, Token key, const Value& value);
+  void take_read(const Operation& op, Token key, const Value& value, const Value& initial);
+  const Value& initial_of(const Value& key) const;
   Token token(const Value& value);
   uint32_t session_of(int64_t process);
 
@@ -71,18 +74,35 @@ uint32_t EventImporter::session_of(int64_t process) {
   return sessions_.try_emplace(process, static_cast<uint32_t>(sessions_.size())).first->second;
 }
 
-void EventImporter::take_read(const Operation& op, Token key, const Value& value) {
+// The initial state is one value for all keys, or a map from keys to their values.
+const Value& EventImporter::initial_of(const Value& key) const {
+  const Value& initial = history_.initial;
+  const Value* own = initial.is_map() ? initial.find(key) : nullptr;
+  return own == nullptr ? initial : *own;
+}
+
+void EventImporter::take_read(const Operation& op, Token key, const Value& value,
+                              const Value& initial) {
   if (op.outcome != Outcome::Ok) return;  // never observed
   if (out_.type == DataType::Register) {
     if (value.is_sequence()) fail(op, "a register that reads as a list");
-    const bool initial = value.is_nil() || value == history_.initial;
-    return out_.add(Micro::Read, key, initial ? kInitial : token(value));
+    return out_.add(Micro::Read, key, value.is_nil() || value == initial ? kInitial : token(value));
   }
   if (!value.is_nil() && value.kind() != Value::Kind::Vector) {
     fail(op, "a list that reads as " + value.edn());
   }
   list_.clear();
-  for (const Value& element : value.items()) list_.push_back(token(element));
+  const std::vector<Value>& elements = value.items();
+  auto appended = elements.begin();  // the checker knows only what follows the initial list
+  if (initial.kind() == Value::Kind::Vector) {
+    const std::vector<Value>& first = initial.items();
+    const auto ends = std::mismatch(first.begin(), first.end(), elements.begin(), elements.end());
+    if (ends.first != first.end()) {
+      list_.push_back(out_.tokens.intern("a beginning other than the initial " + initial.edn()));
+    }
+    appended = ends.second;
+  }
+  for (; appended != elements.end(); ++appended) list_.push_back(token(*appended));
   out_.add_list_read(key, list_.data(), list_.size());
 }
 
@@ -91,8 +111,9 @@ void EventImporter::take_micro(const Operation& op, const Value& micro) {
   if (f.empty()) fail(op, "a micro-operation that is " + micro.edn());
   const Token key = token(micro.items()[1]);
   const Value& value = micro.items()[2];
-  if (f == "r") return take_read(op, key, value);
-  if (value.is_nil() || (f == "w" && value == history_.initial))
+  const Value& initial = initial_of(micro.items()[1]);
+  if (f == "r") return take_read(op, key, value, initial);
+  if (value.is_nil() || (f == "w" && value == initial))
     fail(op, "a write of " + value.edn() + ", the initial value of every key");
   out_.add(f == "w" ? Micro::Write : Micro::Append, key, token(value));
 }

@@ -14,14 +14,16 @@ ListAppend::ListAppend(const Transactions& transactions)
       versions_(transactions, writes_),
       state_(transactions.key_count()),
       replaced_by_(versions_.version_numbers(), kNone),
-      has_unread_(transactions.key_count(), 0) {
+      has_unread_(transactions.key_count(), 0),
+      last_committed_(transactions.key_count(), kNone) {
   out_.observed_version_order = true;
 }
 
 Analysis ListAppend::run() {
   find_members();
   out_.edges.reserve(size_t{transactions_.op_count()} + transactions_.op_count() / 2);
-  link_versions();
+  find_disputed();
+  for (uint32_t k = 0; k < transactions_.key_count(); ++k) link_versions(k);
   collect_unread();
   for (uint32_t t = 0; t < transactions_.size(); ++t) {
     if (out_.member[t] != 0) visit(t);
@@ -78,15 +80,59 @@ void ListAppend::add_edge(Edge kind, uint32_t from, uint32_t to, uint32_t key) {
   if (from != to) out_.edges.push_back({from, to, key, kind});
 }
 
-void ListAppend::link_versions() {
-  for (uint32_t k = 0; k < transactions_.key_count(); ++k) {
-    uint32_t previous = kNone;
-    for (uint32_t v = 1; v <= versions_.length(k); ++v) {
-      const uint32_t writer = versions_.writer(k, v);
-      if (writer == kNone) continue;
-      if (previous != kNone) add_edge(Edge::WW, previous, writer, k);
-      previous = writer;
+// Under read uncommitted, a read of an append does not prove that its transaction committed.
+bool ListAppend::surely_committed(uint32_t key, uint32_t slot) const {
+  return slot != kNone && transactions_[writes_[slot].transaction].outcome == Outcome::Ok &&
+         !writes_.retried(key, slot);
+}
+
+std::vector<uint32_t> ListAppend::committed_writers(uint32_t key,
+                                                    const std::vector<Token>& list) const {
+  std::vector<uint32_t> writers;
+  for (const Token element : list) {
+    const uint32_t slot = writes_.find(key, element);
+    if (surely_committed(key, slot)) writers.push_back(writes_[slot].transaction);
+  }
+  return writers;
+}
+
+// Incompatible reads refute read committed. Under read uncommitted, the key's longest read may end
+// with appends that were rolled back, and another read may show more of the version order.
+void ListAppend::find_disputed() {
+  for (uint32_t t = 0; t < transactions_.size(); ++t) {
+    for (const MicroOp& op : transactions_.ops(t)) {
+      if (op.kind != Micro::ReadOther) continue;
+      const auto [best, fresh] = disputed_.try_emplace(op.key);
+      if (fresh) best->second = committed_writers(op.key, transactions_.longest_read(op.key));
+      std::vector<uint32_t> writers = committed_writers(op.key, transactions_.other_list(op.value));
+      if (writers.size() > best->second.size()) best->second = std::move(writers);
     }
+  }
+  for (const auto& [key, writers] : disputed_) {
+    for (size_t i = 1; i < writers.size(); ++i) add_edge(Edge::WW, writers[i - 1], writers[i], key);
+  }
+}
+
+void ListAppend::link_versions(uint32_t key) {
+  const bool disputed = disputed_.contains(key);
+  uint32_t previous = kNone;
+  uint32_t& committed = last_committed_[key];
+  for (uint32_t v = 1; v <= versions_.length(key); ++v) {
+    const uint32_t writer = versions_.writer(key, v);
+    if (writer == kNone) continue;
+    const bool sure = !disputed && surely_committed(key, versions_.slot(key, v));
+    link_writes(key, previous, sure ? committed : kNone, writer);
+    previous = writer;
+    if (sure) committed = writer;
+  }
+}
+
+// Orders `writer` after `previous` from read committed up, and after `committed` at every level.
+// Either may be kNone.
+void ListAppend::link_writes(uint32_t key, uint32_t previous, uint32_t committed, uint32_t writer) {
+  if (committed != kNone) add_edge(Edge::WW, committed, writer, key);
+  if (previous != kNone && previous != committed) {
+    add_edge(Edge::WWIfCommitted, previous, writer, key);
   }
 }
 
@@ -290,13 +336,16 @@ void ListAppend::report_internal(Anomaly kind, uint32_t t, const MicroOp& op,
 }
 
 // The order among these writers is unknown, but each comes after the last version anybody read, and
-// after everybody who read it. A reader of the last version that appends as well comes first.
+// after everybody who read it. A reader of the last version that appends as well comes first only
+// from snapshot isolation up: below, another transaction may append between its read and its
+// append.
 void ListAppend::link_unread(uint32_t key, std::vector<uint32_t>& readers,
                              std::vector<uint32_t>& writers) {
   const uint32_t length = versions_.length(key);
   const uint32_t tail = length == 0 ? kNone : versions_.writer(key, length);
   for (const uint32_t w : writers) {
-    if (tail != kNone) add_edge(Edge::WW, tail, w, key);
+    const bool sure = transactions_[w].outcome == Outcome::Ok;
+    link_writes(key, tail, sure ? last_committed_[key] : kNone, w);
   }
   std::vector<uint32_t> builders;  // readers of the last version that also append
   std::vector<uint32_t> plain;
@@ -304,13 +353,13 @@ void ListAppend::link_unread(uint32_t key, std::vector<uint32_t>& readers,
     const bool writes = std::binary_search(writers.begin(), writers.end(), r);
     (writes ? builders : plain).push_back(r);
   }
-  if (builders.size() > 1) {  // a lost update: one cycle of the two is enough
-    add_edge(Edge::RW, builders[0], builders[1], key);
-    add_edge(Edge::RW, builders[1], builders[0], key);
-  }
+  // A lost update: one cycle of two of them is enough.
+  if (builders.size() > 1) add_edge(Edge::RW, builders[1], builders[0], key);
   const uint32_t builder = builders.empty() ? kNone : builders[0];
   for (const uint32_t w : writers) {
-    if (builder != kNone) add_edge(Edge::WW, builder, w, key);
+    if (builder == kNone) break;
+    add_edge(Edge::RW, builder, w, key);
+    add_edge(Edge::WWIfSnapshot, builder, w, key);
   }
   if (plain.size() > 1 && writers.size() > 1) {
     const uint32_t hub = transactions_.size() + out_.hubs++;

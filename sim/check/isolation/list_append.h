@@ -9,6 +9,7 @@
 // Linear in the number of micro-operations, after the lists themselves were compared on the way in.
 #pragma once
 
+#include <map>
 #include <vector>
 
 #include "sim/check/isolation/analysis.h"
@@ -36,7 +37,11 @@ class ListAppend {
   };
 
   void find_members();
-  void link_versions();
+  bool surely_committed(uint32_t key, uint32_t slot) const;
+  std::vector<uint32_t> committed_writers(uint32_t key, const std::vector<Token>& list) const;
+  void find_disputed();
+  void link_versions(uint32_t key);
+  void link_writes(uint32_t key, uint32_t previous, uint32_t committed, uint32_t writer);
   void visit(uint32_t t);
   void on_append(uint32_t t, const MicroOp& op, uint32_t slot, KeyState& state);
   void on_read(uint32_t t, const MicroOp& op, KeyState& state);
@@ -64,6 +69,9 @@ class ListAppend {
   std::vector<uint8_t> has_unread_;  // by key: committed appends that no longest read shows
   std::vector<AtEnd> tail_reads_;
   std::vector<AtEnd> unread_;
+  // Keys with incompatible reads: the committed writers of the read that shows most of them.
+  std::map<uint32_t, std::vector<uint32_t>> disputed_;
+  std::vector<uint32_t> last_committed_;  // by key, unless disputed: last in the longest read
 };
 
 }  // namespace ordain::check::isolation

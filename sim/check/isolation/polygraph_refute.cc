@@ -46,8 +46,8 @@ std::vector<uint32_t> Polygraph::cycle_through(uint32_t edge) const {
 InferredStep Polygraph::certain_step(uint32_t from, uint32_t to) const {
   InferredStep step{from, kNone, Edge::RealTime, false, false};
   graph_.for_each_edge(from, mask_, [&](uint32_t v, Edge kind, uint32_t key) {
-    if (v == to && kind < step.kind) step = {from, key, kind, false, false};
-    if (!graph_.is_hub(v) || step.kind <= Edge::RW) return;
+    if (v == to && reported(kind) < reported(step.kind)) step = {from, key, kind, false, false};
+    if (!graph_.is_hub(v) || reported(step.kind) <= Edge::RW) return;
     graph_.for_each_edge(v, mask_, [&](uint32_t w, Edge, uint32_t) {
       if (w == to) step = {from, key, Edge::RW, false, false};
     });

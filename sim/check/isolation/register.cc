@@ -166,6 +166,8 @@ void Register::link_key(uint32_t key) {
   for (const uint32_t s : slots) {
     if (visited_[s] != 0) continue;
     link_chain(key, s);
+    // A dirty read of a failed attempt explains the cycle; G1c refutes the levels above.
+    if (cycle_has_retry(key, s)) continue;
     report(Anomaly::CyclicVersions, {writes_[s].transaction},
            "the versions of " + transactions_.key_text(key) + " go round in a circle: each was " +
                "written by a transaction that had read the one before, through " +
@@ -175,6 +177,15 @@ void Register::link_key(uint32_t key) {
   if (others.empty()) return;
   link_after_first(key, first_tail, others);
   if (others.size() > 1) out_.chains.insert(out_.chains.end(), others.begin(), others.end());
+}
+
+bool Register::cycle_has_retry(uint32_t key, uint32_t first) const {
+  uint32_t slot = first;
+  do {
+    if (writes_.retried(key, slot)) return true;
+    slot = successor_[slot];
+  } while (slot != first && slot != kNone);
+  return false;
 }
 
 // Follows the versions from this one; readers of each come before the writer of the next. Returns
@@ -218,7 +229,7 @@ void Register::link_after_first(uint32_t key, uint32_t tail, const std::vector<C
   }
   for (const Chain& other : others) {
     if (tail < writes_.size()) {
-      add_edge(Edge::WW, writes_[tail].transaction, other.head, key);
+      add_edge(Edge::WWIfSnapshot, writes_[tail].transaction, other.head, key);
     }
     if (hub) {
       add_edge(Edge::Pass, hub_node, other.head, key);

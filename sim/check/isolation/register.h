@@ -43,6 +43,7 @@ class Register {
   void replaces_version(uint32_t slot, uint32_t key, KeyState& state);
   void index_readings();
   void link_key(uint32_t key);
+  bool cycle_has_retry(uint32_t key, uint32_t first) const;
   uint32_t link_chain(uint32_t key, uint32_t version);
   void link_after_first(uint32_t key, uint32_t tail, const std::vector<Chain>& others);
   Chain make_chain(uint32_t key, uint32_t head, uint32_t tail);

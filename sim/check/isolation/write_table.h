@@ -29,6 +29,10 @@ class WriteTable {
 
   // The slot of this value, or kNone; `hint` is tried first.
   uint32_t find(uint32_t key, Token value, uint32_t hint = kNone) const;
+  // Whether a failed attempt wrote the same value, so that a dirty read may have seen that one.
+  bool retried(uint32_t key, uint32_t slot) const {
+    return slot + 1 < last(key) && slots_[slot + 1].value == slots_[slot].value;
+  }
 
  private:
   void sort_key(const Transactions& transactions, uint32_t key);

@@ -102,6 +102,31 @@ TEST(ListAnomalies, LostUpdateShowsEvenWhenNobodyReadTheAppends) {
          {kRU, kRC});
 }
 
+TEST(ListAnomalies, AnAppendFollowsItsOwnReadAtOnceOnlyFromSnapshotIsolationUp) {
+  expect(lists({"0 [0 2] ok: a x 1, a y 1", "1 [1 3] ok: r x, a x 2, r y 1"}), "G-single", kSI,
+         {kRU, kRC});
+  expect(lists({"0 [0 2] ok: r x, a x 1, a y 1", "1 [1 3] ok: r y, a y 2, a x 2"}),
+         "no-snapshot-order", kSI, {kRU, kRC});
+}
+
+TEST(ListAnomalies, AReadProvesACommitOnlyFromReadCommittedUp) {
+  expect(lists({"0 [0 -] info: a x 1, a y 1", "1 [1 3] ok: a x 2, a y 2",
+                "2 [2 4] ok: r x 1, r y 2 1"}),
+         "G1c", kRC, {kRU});
+  // The dirty read of x may have seen the failed attempt.
+  expect(lists({"0 [0 4] fail: a x 1", "1 [1 5] ok: a x 2, a y 2", "2 [2 6] ok: a x 1, a y 1",
+                "3 [3 7] ok: r x 1, r y 2 1"}),
+         "G1c", kRC, {kRU});
+  expect(registers({"0 [0 3] fail: w x 1", "1 [1 4] ok: r x 1, w x 2", "2 [2 5] ok: r x 2, w x 1"}),
+         "G1c", kRC, {kRU});
+}
+
+TEST(ListAnomalies, G0ShowsBehindADirtyReadOfARolledBackAppend) {
+  expect(lists({"0 [0 2] fail: a x 9", "1 [1 3] ok: r x 9", "2 [4 6] ok: a x 1, a y 1",
+                "3 [5 7] ok: a x 2, a y 2", "4 [8 9] ok: r x 1 2, r y 2 1"}),
+         "G0", kRU, {});
+}
+
 TEST(ListAnomalies, GSingleHasOneAntiDependency) {
   expect(lists({"0 [0 2] ok: a x 1, a y 1", "1 [1 3] ok: r x 1, r y"}), "G-single", kSI,
          {kRU, kRC});
