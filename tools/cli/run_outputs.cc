@@ -1,8 +1,13 @@
 #include "tools/cli/run_outputs.h"
 
+#include <algorithm>
+
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/check/isolation/strict_serializable.h"
+#include "sim/check/lin/run_property.h"
+#include "sim/run/export/history.h"
 #include "sim/scenario/repro.h"
 #include "tools/cli/page_file.h"
 #include "tools/cli/scenario_files.h"
@@ -41,6 +46,34 @@ TraceFilter parse_filter(const RunOutputOptions& options, const Groups& nodes) {
 
 TextSink::Take into(OutputFile& file) {
   return [&file](std::string_view piece) { file.write(piece); };
+}
+
+// Takes the description of a group's store from the protocol's own consistency check, so that
+// `ordain check` starts from the same state.
+HistoryStore history_store(const ScenarioGroup& group) {
+  HistoryStore store;
+  if (group.plan.clients == 0) return store;
+  const Protocol& protocol = *builtin_registry().find(group.protocol);
+  store.bank = group.plan.workload == "bank";
+  bool strong = false;
+  for (const PropertyEntry& entry : protocol.properties) {
+    store.eventual |= entry.name == "replicas_equal";
+    const std::unique_ptr<Property> property = entry.make(group.plan);
+    if (const auto* own = dynamic_cast<const check::lin::RunProperty*>(property.get())) {
+      const check::lin::OnlineOptions& options = own->online_options();
+      const bool registers =
+          options.model == check::Model::Register || options.model == check::Model::Kv;
+      if (registers || !options.initial.is_nil()) store.initial = options.initial;
+      store.fenced_locks = options.model == check::Model::FencedLock;
+      strong = true;
+    } else if (dynamic_cast<const check::isolation::StrictSerializable*>(property.get())) {
+      if (property->wants_operations()) store.initial = check::Value();
+      strong = true;
+    }
+  }
+  store.eventual &= !strong;
+  if (protocol.initial) store.initial = *protocol.initial;
+  return store;
 }
 
 }  // namespace
@@ -82,8 +115,13 @@ void add_run_output_options(CLI::App& verb, RunOutputOptions& options) {
       ->option_text("TYPES");
   verb.add_flag("--trace-clocks", options.clocks, "with vector clocks (in .ndjson)");
   verb.add_option("--history", options.history,
-                  "write the clients' operations: .ndjson, .edn (Jepsen)")
+                  "write the clients' operations: .ndjson, .edn, .json (one array)")
       ->option_text("FILE");
+  verb.add_option("--history-format", options.history_format,
+                  "ordain (default), or jepsen: the shape that Knossos and Elle read")
+      ->check(CLI::IsMember({"ordain", "jepsen"}))
+      ->needs("--history")
+      ->option_text("FORMAT");
   verb.add_option("--output", options.folder, "a folder for the files that a job makes")
       ->option_text("FOLDER");
   verb.add_option("--save-repro", options.repro, "save the run as a scenario for ordain replay")
@@ -100,6 +138,7 @@ RunOutputs::RunOutputs(const RunOutputOptions& options, const Scenario& scenario
   }
   if (!options.history.empty()) {
     history_format_ = history_format(options.history);
+    history_for_jepsen_ = options.history_format == "jepsen";
     history_.emplace("--history", options.history);
   }
   if (!options.folder.empty()) folder_.emplace(options.folder);
@@ -118,16 +157,27 @@ void RunOutputs::write(const Scenario& scenario, const RunResult& result, const 
         export_, sink);
     trace_->close();
   }
-  if (history_) {
-    TextSink sink(into(*history_));
-    export_history(history_format_, result.history, names.groups(), sink);
-    history_->close();
-  }
+  if (history_) write_history(scenario, result, names);
   if (!folder_) return;
   if (result.outputs.empty()) {
     warn(scenario, {{"--output", "the run has made no files", "", ""}});
   }
   folder_->write(result.outputs);
+}
+
+void RunOutputs::write_history(const Scenario& scenario, const RunResult& result,
+                               const Names& names) {
+  HistoryOptions options;
+  if (history_for_jepsen_) options.dialect = HistoryDialect::jepsen;
+  for (const ScenarioGroup& group : scenario.groups) options.stores.push_back(history_store(group));
+  TextSink sink(into(*history_));
+  export_history(history_format_, result.history, names.groups(), options, sink);
+  history_->close();
+  if (history_for_jepsen_ &&
+      std::any_of(result.history.begin(), result.history.end(), asks_for_lease)) {
+    warn(scenario, {{"--history-format", "Knossos has no model of a lock whose lease expires", "",
+                     "use `ordain check`, or --set /clients/lease=0s"}});
+  }
 }
 
 void RunOutputs::write_repro(const Scenario& scenario, const RunResult& result,

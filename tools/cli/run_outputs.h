@@ -25,7 +25,8 @@ struct RunOutputOptions {
   bool clocks = false;
   std::string history;
   std::string repro;
-  std::string folder;  // for what the run itself leaves
+  std::string folder;          // for what the run itself leaves
+  std::string history_format;  // "jepsen"; anything else: Ordain's own
 
   bool any() const {
     return !trace.empty() || !history.empty() || !repro.empty() || !folder.empty();
@@ -48,10 +49,13 @@ class RunOutputs {
                    const std::optional<ToldWhy>& why);
 
  private:
+  void write_history(const Scenario& scenario, const RunResult& result, const Names& names);
+
   std::optional<OutputFile> trace_, history_, repro_;
   std::optional<OutputFolder> folder_;
   TraceFormat trace_format_ = TraceFormat::ndjson;
   HistoryFormat history_format_ = HistoryFormat::ndjson;
+  bool history_for_jepsen_ = false;
   ExportOptions export_;
   std::string page_;  // the explorer's, if that is the trace's format
 };

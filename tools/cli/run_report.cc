@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "protocols/builtin.h"
 #include "sim/base/text.h"
 #include "tools/cli/prediction.h"
 
@@ -75,12 +74,6 @@ std::string counts_text(const std::map<std::string, uint64_t>& counts) {
     if (times > 0) parts.push_back(name + " " + std::to_string(times));
   }
   return join(parts, ", ");
-}
-
-// What a register holds at first, for `ordain check`.
-std::string initial_of(const RunReport& report) {
-  const Protocol* protocol = builtin_registry().find(report.scenario.protocol);
-  return protocol->initial ? std::to_string(*protocol->initial) : "nil";
 }
 
 std::string core_text(const RunReport& report) {
@@ -263,8 +256,7 @@ std::string report_text(const RunReport& report, const Palette& palette) {
       });
   if (history)
     out += palette.paint(Colour::dim, "see why    ") + report.replay +
-           " --quiet --history why.edn; ordain check why.edn --initial " + initial_of(report) +
-           " --html why.html\n";
+           " --quiet --history why.edn; ordain check why.edn --html why.html\n";
   return out + palette.paint(Colour::dim, "again      ") + report.replay + "\n";
 }
 

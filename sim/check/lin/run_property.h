@@ -29,6 +29,7 @@ class RunProperty : public Property {
     checker_.encode(out);
     return true;
   }
+  const OnlineOptions& online_options() const { return options_; }
 
  protected:
   // A record as the specification has it. The value is an invocation's argument or an ok's result;

@@ -64,9 +64,11 @@ TraceFormat trace_format(std::string_view name, const std::string& path) {
 HistoryFormat history_format(const std::string& path) {
   if (path.ends_with(".ndjson")) return HistoryFormat::ndjson;
   if (path.ends_with(".edn")) return HistoryFormat::edn;
-  throw InputError("--history", Problem{"", "\"" + path + "\" does not say its format",
-                                        "endings: .ndjson, .edn (Jepsen)",
-                                        did_you_mean(ending_of(path), {".ndjson", ".edn"})});
+  if (path.ends_with(".json")) return HistoryFormat::json;
+  throw InputError(
+      "--history",
+      Problem{"", "\"" + path + "\" does not say its format", "endings: .ndjson, .edn, .json",
+              did_you_mean(ending_of(path), {".ndjson", ".edn", ".json"})});
 }
 
 void export_trace(TraceFormat format, const RecordedRun& run, const ExportOptions& options,
@@ -87,8 +89,7 @@ void export_trace(TraceFormat format, const RecordedRun& run, const ExportOption
 
 void export_history(HistoryFormat format, const std::vector<OpRecord>& history, const Groups& nodes,
                     TextSink& out) {
-  format == HistoryFormat::edn ? export_history_edn(history, nodes, out)
-                               : export_history_ndjson(history, nodes, out);
+  export_history(format, history, nodes, {}, out);
 }
 
 }  // namespace ordain

@@ -14,7 +14,7 @@ namespace ordain {
 
 // html: the explorer's page, which runs the scenario again; whoever has that page writes it.
 enum class TraceFormat : uint8_t { ndjson, perfetto, shiviz, mermaid, html };
-enum class HistoryFormat : uint8_t { ndjson, edn };
+enum class HistoryFormat : uint8_t { ndjson, edn, json };  // json: one array
 
 std::vector<std::string> trace_format_names();
 

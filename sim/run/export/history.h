@@ -1,23 +1,21 @@
-// The clients' operations as a Jepsen history: one event a line, as EDN (Jepsen, Knossos, Elle) or
-// JSON, for other checkers and for `ordain check`.
-//
-// Indexes are dense from 0. A process has at most one open operation: a client with several is
-// several processes. One whose operation ended indeterminate never acts again: its client goes on
-// as process p + concurrency. `client` says at each invocation whose process it is: "c1".
-// Operations still open at the end stay open. `key` names the object;
-// `exact` marks what observed something that Knossos would pass over: a read of nil, a cas that
-// found another value. The values are those of sim/check/recorded.h. If any operation is a
-// transaction then all are, and none has a key: as Elle has them; or a bank's, if any adds.
+// Writes the clients' operations as a history of invocations and completions, one event a line: as
+// EDN, as NDJSON or as one JSON array. README.md describes the fields.
 #pragma once
 
 #include <vector>
 
 #include "sim/core/group.h"
 #include "sim/core/operation.h"
+#include "sim/run/export/format.h"
+#include "sim/run/export/history_lines.h"
 #include "sim/run/export/text_sink.h"
 
 namespace ordain {
 
+void export_history(HistoryFormat format, const std::vector<OpRecord>& history, const Groups& nodes,
+                    const HistoryOptions& options, TextSink& out);
+
+// The same with the default options.
 void export_history_edn(const std::vector<OpRecord>& history, const Groups& nodes, TextSink& out);
 void export_history_ndjson(const std::vector<OpRecord>& history, const Groups& nodes,
                            TextSink& out);

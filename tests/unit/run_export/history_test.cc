@@ -199,5 +199,133 @@ TEST(HistoryExport, OperationsStillOpenStayOpen) {
   EXPECT_EQ(lines.back()["type"], "invoke");
 }
 
+const Groups kTwoGroups({{"a", 0, 3, 2, 5}, {"b", 5, 3, 2, 5}});
+
+json exported(const std::vector<OpRecord>& history, const HistoryOptions& options,
+              const Groups& nodes = kNodes) {
+  std::string text;
+  TextSink sink(text);
+  export_history(HistoryFormat::json, history, nodes, options, sink);
+  return json::parse(text);
+}
+
+// Returns these fields of each event, with "-" for one that is absent.
+json columns(const json& events, const std::vector<std::string>& fields) {
+  json rows = json::array();
+  for (const json& event : events) {
+    json& row = rows.emplace_back(json::array());
+    for (const std::string& field : fields) row.push_back(event.value(field, json("-")));
+  }
+  return rows;
+}
+
+OpRecord at(uint16_t group, uint64_t key, OpRecord out) {
+  out.group = group;
+  out.op.key = key;
+  return out;
+}
+
+OpRecord transaction(NodeId client, OpPhase phase, const std::vector<TransactionPart>& parts) {
+  Transaction body;
+  for (const TransactionPart& part : parts) body.add(part);
+  OpRecord out = record(client, phase, Function::txn);
+  out.op.body = Payload::make(body);
+  return out;
+}
+
+HistoryOptions for_jepsen(const HistoryStore& store = {}) {
+  return {HistoryDialect::jepsen, {store}};
+}
+
+TEST(HistoryExport, AJsonFileIsOneArrayOfTheSameEvents) {
+  EXPECT_EQ(exported(sample(), {}), json(ndjson(sample())));
+  EXPECT_EQ(exported({}, {}), json::array());
+  EXPECT_EQ(exported({}, for_jepsen()), json::array());
+}
+
+TEST(HistoryExport, EachObjectOfEachGroupStatesItsInitialValueOnce) {
+  const OpRecord get = record(kFirst, OpPhase::invoke, Function::get);
+  HistoryOptions options;
+  options.stores = {{.initial = check::Value()}, {.initial = check::Value(7)}};
+  const json events =
+      exported({at(0, 1, get), at(1, 1, get), at(1, 1, get), at(1, 2, get)}, options, kTwoGroups);
+  EXPECT_EQ(columns(events, {"group", "key", "initial"}),
+            json::parse(R"([["a", 1, null], ["b", 1, 7], ["b", 1, "-"], ["b", 2, 7]])"));
+  EXPECT_FALSE(exported({at(1, 1, get)}, options, kTwoGroups)[0].contains("group"));
+}
+
+TEST(HistoryExport, ABankWithoutTransfersIsABankAndLeavesOtherGroupsAlone) {
+  const OpRecord audit = transaction(
+      kFirst, OpPhase::invoke, {{PartKind::read, false, 0, 0}, {PartKind::read, false, 1, 0}});
+  HistoryOptions options;
+  options.stores = {{.initial = {}, .bank = true}, {}};
+  const json events = exported({audit, at(1, 4, record(kFirst, OpPhase::invoke, Function::get))},
+                               options, kTwoGroups);
+  EXPECT_EQ(columns(events, {"f", "key", "initial"}),
+            json::parse(R"([["read", "-", {"0": 100, "1": 100}], ["get", 4, "-"]])"));
+}
+
+TEST(HistoryExport, ARefusedReleaseIsAnObservationOnlyWithoutLeases) {
+  HistoryOptions options;
+  options.stores = {{.initial = {}, .fenced_locks = true}};
+  const auto refusal = [&](int64_t lease) {
+    return exported({record(kFirst, OpPhase::invoke, Function::acquire, lease),
+                     record(kSecond, OpPhase::invoke, Function::release, 1),
+                     record(kSecond, OpPhase::failed, Function::release, 1)},
+                    options)[2];
+  };
+  EXPECT_TRUE(refusal(0).contains("exact"));
+  EXPECT_FALSE(refusal(1000).contains("exact"));
+}
+
+TEST(JepsenExport, KeysGoIntoTheValuesAndOpenOperationsEndWithInfo) {
+  const json events = exported({at(0, 1, record(kFirst, OpPhase::invoke, Function::put, 5)),
+                                at(0, 1, record(kFirst, OpPhase::indeterminate, Function::put, 5)),
+                                at(1, 1, record(kFirst, OpPhase::invoke, Function::get)),
+                                at(1, 1, record(kFirst, OpPhase::ok, Function::get, 4, true)),
+                                at(0, 2, record(kFirst, OpPhase::invoke, Function::cas, 5))},
+                               for_jepsen(), kTwoGroups);
+  EXPECT_EQ(columns(events, {"index", "type", "process", "f", "value", "key", "group"}),
+            json::parse(R"([[0, "invoke", 0, "write", ["a/1", 5], "-", "-"],
+                            [1, "info", 0, "write", ["a/1", 5], "-", "-"],
+                            [2, "invoke", 1, "read", ["b/1", null], "-", "-"],
+                            [3, "ok", 1, "read", ["b/1", 4], "-", "-"],
+                            [4, "invoke", 2, "cas", ["a/2", [5, 6]], "-", "-"],
+                            [5, "info", 2, "cas", ["a/2", [5, 6]], "-", "-"]])"));
+}
+
+TEST(JepsenExport, OneRegisterHasPlainValuesAndItsInitialValueIsAFirstWrite) {
+  const json events = exported({record(kFirst, OpPhase::invoke, Function::cas, 0),
+                                record(kFirst, OpPhase::ok, Function::cas, 0)},
+                               for_jepsen({.initial = check::Value(0)}));
+  EXPECT_EQ(columns(events, {"type", "f", "value", "initial"}),
+            json::parse(R"([["invoke", "write", 0, "-"], ["ok", "write", 0, "-"],
+                            ["invoke", "cas", [0, 1], "-"], ["ok", "cas", [0, 1], "-"]])"));
+}
+
+TEST(JepsenExport, TransactionsAreMicroOperationsOnTheKeysOfTheirGroup) {
+  const std::vector<TransactionPart> parts = {{PartKind::read, true, 2, 20},
+                                              {PartKind::write, true, 1, 11}};
+  const json events = exported(
+      {transaction(kFirst, OpPhase::invoke, parts), transaction(kFirst, OpPhase::ok, parts),
+       at(1, 1, record(kFirst, OpPhase::invoke, Function::put, 5))},
+      for_jepsen(), kTwoGroups);
+  EXPECT_EQ(events[1]["value"], json::parse(R"([["r", "a/2", 20], ["w", "a/1", 11]])"));
+  EXPECT_EQ(events[2]["value"], json::parse(R"([["w", "b/1", 5]])"));
+}
+
+TEST(JepsenExport, ALockWithoutLeasesIsAMutexAndAnEmptyDequeueFails) {
+  const json mutex = exported({record(kFirst, OpPhase::invoke, Function::acquire),
+                               record(kSecond, OpPhase::invoke, Function::read),
+                               record(kFirst, OpPhase::ok, Function::acquire, 3, true)},
+                              for_jepsen());
+  EXPECT_EQ(columns(mutex, {"index", "type", "f", "value"}),
+            json::parse(R"([[0, "invoke", "acquire", null], [1, "ok", "acquire", null]])"));
+  const json queue = exported({record(kFirst, OpPhase::invoke, Function::dequeue),
+                               record(kFirst, OpPhase::ok, Function::dequeue)},
+                              for_jepsen());
+  EXPECT_EQ(columns(queue, {"type", "exact"}), json::parse(R"([["invoke", "-"], ["fail", "-"]])"));
+}
+
 }  // namespace
 }  // namespace ordain::test

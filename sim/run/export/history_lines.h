@@ -1,0 +1,56 @@
+// Turns the operations that a run recorded into the events of a history, in Ordain's own shape or
+// in the shape that Jepsen's checkers read. README.md describes both; history.h writes them as
+// text.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "sim/check/value.h"
+#include "sim/core/group.h"
+#include "sim/core/operation.h"
+
+namespace ordain {
+
+// The facts about one group's store that its operations do not show.
+struct HistoryStore {
+  std::optional<check::Value> initial;  // of each key; none: not known
+  bool bank = false;                    // even if the run made no transfer
+  bool fenced_locks = false;            // without leases, a refused release is an observation
+  bool eventual = false;                // the store promises eventual consistency only
+};
+
+enum class HistoryDialect : uint8_t { ordain, jepsen };
+
+struct HistoryOptions {
+  HistoryDialect dialect = HistoryDialect::ordain;
+  std::vector<HistoryStore> stores;  // by group; may be empty
+};
+
+struct HistoryLine {
+  uint64_t index = 0;
+  Time time;
+  OpPhase phase = OpPhase::invoke;
+  uint64_t process = 0;
+  std::string_view client;  // empty but for an invocation
+  std::string_view function;
+  std::string_view group;  // empty unless the history has several stores
+  std::optional<uint64_t> key;
+  check::Value value;
+  bool exact = false;  // an observation that Knossos would ignore: a read of nil, or a refusal
+  // These two are set on the first event of each object.
+  std::optional<check::Value> initial;
+  bool eventual = false;
+};
+
+// Calls `write` for each event in order. The line's views are valid during the call only.
+void for_each_history_line(const std::vector<OpRecord>& history, const Groups& nodes,
+                           const HistoryOptions& options,
+                           const std::function<void(const HistoryLine&)>& write);
+
+// Whether the record asks for a lock with a lease. Knossos has no model of such locks.
+bool asks_for_lease(const OpRecord& record);
+
+}  // namespace ordain
