@@ -14,6 +14,12 @@ std::string_view name_of(Outcome outcome) {
   return "indeterminate";
 }
 
+std::optional<Value> History::given_initial(const Value& key) const {
+  if (const auto found = initials.find(key); found != initials.end()) return found->second;
+  if (initial_is_known && !initial.is_nil()) return initial;
+  return std::nullopt;
+}
+
 std::string History::client(int64_t process) const {
   const auto named = names.find(process);
   return named == names.end() ? "client " + std::to_string(process) : named->second;
@@ -33,6 +39,8 @@ std::string History::describe(size_t index) const {
 
 History History::prefix(uint32_t count) const {
   History out{source, {}, count, initial, initial_is_known, names};
+  out.initials = initials;
+  out.has_groups = has_groups;
   for (const Operation& whole : operations) {
     if (whole.invoke >= count) break;
     Operation& op = out.operations.emplace_back(whole);

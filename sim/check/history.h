@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <limits>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -40,6 +41,7 @@ struct Operation {
   uint32_t line = 0;              // where the invocation stands in its file, from 1; 0 if in none
   int64_t invoke_time = kNoTime;  // nanoseconds, for people only
   int64_t complete_time = kNoTime;
+  bool is_final = false;  // a read marked :final?, made after the system had time to converge
 };
 
 // How a record is meant where its format leaves that open: in which order its events happened,
@@ -52,6 +54,8 @@ struct Reading {
   Order order = Order::Recognised;
   Keys keys = Keys::Recognised;
   Nil nil = Nil::Recognised;  // unrecorded, unless the event says :exact
+  std::string value_field{};  // replaces "value"; of several, separated by commas, the last non-nil
+  std::string key_field{};    // replaces "key"
 };
 
 struct History {
@@ -64,6 +68,14 @@ struct History {
   // What the importer made of the record, for people; and how else it may have been meant.
   std::vector<std::string> notes{};
   Reading other{};
+  std::map<Value, Value> initials{};  // initial states that the record gives, by key
+  bool has_groups = false;            // whether keys begin with the :group of their event
+  // Reasons why the operations may not be what the record means, so that no verdict is reliable.
+  // Each names the option that settles it.
+  std::vector<std::string> doubts{};
+
+  // Returns the initial state of the object with this key, if it is given and not merely assumed.
+  std::optional<Value> given_initial(const Value& key) const;
 
   // "client 3", or the client's name.
   std::string client(int64_t process) const;

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/check/isolation/check.h"
 #include "sim/check/isolation/import.h"
+#include "sim/check/model/initial.h"
 
 namespace ordain::cli {
 namespace {
@@ -71,6 +72,7 @@ Judgement judge_isolation(const CheckRequest& request, check::History history) {
   } else {
     out.history = std::move(history);
     if (request.initial) out.history.initial = *request.initial;
+    out.history.initial = check::initial_state_of_transactions(out.history);
     transactions = check::isolation::import_transactions(out.history);
   }
   check::isolation::Options options;

@@ -11,6 +11,7 @@
 #include "sim/check/import/format.h"
 #include "sim/check/isolation/analysis.h"
 #include "sim/check/lin/explain.h"
+#include "sim/check/model/responses.h"
 
 namespace ordain::cli {
 
@@ -25,7 +26,10 @@ struct CheckRequest {
   uint64_t max_steps = 200'000'000;
   uint64_t max_bytes = 1'000'000'000;
   unsigned jobs = 1;
-  bool explain = true;  // false: the verdict alone
+  bool explain = true;            // false: the verdict alone
+  check::Value initial_by_key{};  // a map from keys to their initial states, or nil
+  check::Responses responses = check::Responses::Recognised;
+  bool negative_balances = false;
 };
 
 enum class Answer : uint8_t { Holds, Violated, Unknown };
@@ -51,6 +55,10 @@ struct Judgement {
   std::optional<check::lin::Explanation> explanation;
   check::isolation::Transactions transactions;
   std::vector<check::isolation::Finding> findings;
+  // For the search for other readings.
+  std::string property{};                     // empty for isolation levels
+  std::optional<check::Model> state_model{};  // the model that has the objects' kind of state
+  std::vector<check::Value> refuted_keys{};   // of the objects that are not linearizable
 };
 
 const char* name_of(Answer answer);

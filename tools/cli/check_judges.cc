@@ -1,12 +1,16 @@
 // The judges of histories of single operations, and the dispatch among all.
+#include <algorithm>
 #include <atomic>
 #include <functional>
+#include <set>
 #include <thread>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/check/import/foreign.h"
 #include "sim/check/isolation/import.h"
 #include "sim/check/lin/check.h"
+#include "sim/check/model/initial.h"
 #include "sim/check/order/causal.h"
 #include "sim/check/order/sequential.h"
 #include "sim/check/order/session.h"
@@ -46,6 +50,12 @@ check::lin::Options lin_options(const CheckRequest& request, const History& hist
   options.model =
       request.model.empty() ? check::guess_model(history) : check::parse_model(request.model);
   options.initial = request.initial;
+  options.negative_balances = request.negative_balances;
+  if (request.initial)
+    check::expect_initial_state(options.model, *request.initial, "", "--initial");
+  for (const auto& [key, initial] : history.initials)
+    check::expect_initial_state(options.model, initial, history.source,
+                                key.is_nil() ? ":initial" : "key " + key.edn());
   options.limits = {request.max_steps, request.max_bytes};
   if (request.jobs > 1)
     options.executor = [jobs = request.jobs](size_t count, const auto& task) {
@@ -84,6 +94,10 @@ Judgement judge_linearizable(const CheckRequest& request, History history) {
   out.model = check::name_of(options.model);
   out.operations = out.history.operations.size();
   out.steps = report.steps;
+  out.state_model = options.model;
+  for (const check::lin::ObjectReport& object : report.objects)
+    if (object.verdict == check::lin::Verdict::NotLinearizable)
+      out.refuted_keys.push_back(object.key);
   switch (report.verdict) {
     case check::lin::Verdict::Linearizable:
       out.verdict = "linearizable";
@@ -107,8 +121,9 @@ Judgement judge_linearizable(const CheckRequest& request, History history) {
 
 // The weaker properties share one form of verdict.
 Judgement from_order(const check::order::Verdict& verdict, History history, std::string property,
-                     std::string model) {
+                     std::string model, std::optional<Model> state_model) {
   Judgement out;
+  out.state_model = state_model;
   out.model = std::move(model);
   out.operations = history.operations.size();
   out.steps = verdict.steps;
@@ -121,6 +136,9 @@ Judgement from_order(const check::order::Verdict& verdict, History history, std:
   for (const check::order::Finding& finding : verdict.findings)
     out.anomalies.push_back({finding.name, finding.operations, finding.words});
   out.history = std::move(history);
+  std::vector<std::string>& notes = out.history.notes;
+  for (const std::string& note : verdict.notes)
+    if (std::find(notes.begin(), notes.end(), note) == notes.end()) notes.push_back(note);
   return out;
 }
 
@@ -128,18 +146,19 @@ Judgement judge_sequential(const CheckRequest& request, History history) {
   const check::lin::Options options = lin_options(request, history);
   const auto verdict = check::order::check_sequential(history, options);
   return from_order(verdict, std::move(history), "sequential",
-                    std::string(check::name_of(options.model)));
+                    std::string(check::name_of(options.model)), options.model);
 }
 
 Judgement judge_causal(const CheckRequest&, History history) {
   const auto verdict = check::order::check_causal(history);
-  return from_order(verdict, std::move(history), "causal", "register");
+  return from_order(verdict, std::move(history), "causal", "register", Model::Register);
 }
 
 Judgement judge_session(const CheckRequest&, History history) {
   Judgement out;
   out.history = std::move(history);
   out.model = "register";
+  out.state_model = Model::Register;
   out.operations = out.history.operations.size();
   out.answer = Answer::Holds;
   for (const check::order::Guarantee guarantee : check::order::kGuarantees) {
@@ -159,9 +178,11 @@ Judgement judge_workload(const CheckRequest& request, History history) {
   const check::workload::Workload workload = request.model.empty()
                                                  ? check::workload::guess_workload(history)
                                                  : check::workload::parse_workload(request.model);
-  const auto verdict = check::workload::check_workload(history, workload);
+  const auto verdict = check::workload::check_workload(
+      history, workload, {request.initial, request.negative_balances});
   return from_order(verdict, std::move(history), "consistent",
-                    std::string(check::workload::name_of(workload)));
+                    std::string(check::workload::name_of(workload)),
+                    check::workload::model_of(workload));
 }
 
 // Whether an operation's completion tells more than that it took effect.
@@ -177,6 +198,10 @@ bool observes(const check::Operation& op) {
     case check::Verb::Acquire:
     case check::Verb::Release:
     case check::Verb::Txn:
+    case check::Verb::AddAndGet:
+    case check::Verb::GetAndAdd:
+    case check::Verb::Generate:
+    case check::Verb::Drain:
       return true;
     default:
       return false;
@@ -202,6 +227,48 @@ constexpr Judge kJudges[] = {{"linearizable", judge_linearizable},
                              {"session", judge_session},
                              {"workload", judge_workload}};
 
+// Eventually consistent workloads, and those that no model describes, are checked as workloads.
+const char* default_property(const CheckRequest& request, const History& history) {
+  const auto is_among = [&](const std::vector<std::string>& names) {
+    return std::find(names.begin(), names.end(), request.model) != names.end();
+  };
+  const bool workload = check::workload::has_workload_operations(history) ||
+                        (request.model.empty() ? check::workload::has_final_reads(history)
+                                               : is_among(check::workload::workload_names()) &&
+                                                     !is_among(check::model_names()));
+  return workload ? "workload" : "linearizable";
+}
+
+// Options override what the record says: --initial-by-key for its keys, --initial for all.
+void apply_initial_options(const CheckRequest& request, History& history) {
+  if (request.initial) {
+    history.initial = *request.initial;
+    history.initials.clear();
+  }
+  const std::vector<check::Value>& entries = request.initial_by_key.items();
+  if (entries.empty()) return;
+  if (check::isolation::holds_transactions(history)) {
+    history.initial = request.initial_by_key;
+    history.initial_is_known = true;
+    history.initials.clear();
+    return;
+  }
+  std::set<check::Value> keys;
+  for (const check::Operation& op : history.operations) keys.insert(op.key);
+  bool any = false;
+  for (size_t i = 0; i + 1 < entries.size(); i += 2) {
+    any |= keys.count(entries[i]) != 0;
+    history.initials[entries[i]] = entries[i + 1];
+  }
+  if (any || keys.empty()) return;
+  throw InputError(history.source,
+                   Problem{"--initial-by-key", "no operation has any of these keys",
+                           keys.rbegin()->is_nil()
+                               ? "--initial, for a history without keys"
+                               : "keys as the history spells them, such as " + keys.rbegin()->edn(),
+                           ""});
+}
+
 }  // namespace
 
 const char* name_of(Answer answer) {
@@ -224,14 +291,19 @@ std::vector<std::string> property_names() {
 }
 
 Judgement judge_as_read(const CheckRequest& request, History history) {
+  check::refuse_unsupported_workload(history);
+  apply_initial_options(request, history);
   const bool transactions =
       request.format == check::Format::PlumeText || check::isolation::holds_transactions(history);
   if (request.property.empty() ? transactions : is_isolation_property(request.property))
     return judge_isolation(request, std::move(history));
-  const std::string property = request.property.empty() ? "linearizable" : request.property;
+  const std::string property =
+      request.property.empty() ? default_property(request, history) : request.property;
+  check::check_counter_responses(history, request.responses);
   for (const Judge& candidate : kJudges) {
     if (property != candidate.property) continue;
     Judgement out = candidate.judge(request, std::move(history));
+    out.property = property;
     count_observations(out);
     return out;
   }

@@ -1,10 +1,15 @@
 // A record may leave open in which order its events happened, whether its values hold keys, and
-// what a register held at first. The likeliest reading is judged. Where it is refuted and another
-// would hold, the verdict is neither: it is unknown, with the option that settles it.
+// what its objects held at first. The likeliest reading is judged. Where it is refuted and another
+// would hold, the verdict is neither: it is unknown, with the option that settles it. So is a
+// pass that ignores a part of the record.
 #include <algorithm>
+#include <map>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/check/import/jepsen_log.h"
+#include "sim/check/model/bank.h"
+#include "sim/check/model/initial.h"
 #include "tools/cli/check_judgement.h"
 #include "tools/cli/unwritten_value.h"
 
@@ -13,6 +18,7 @@ namespace {
 
 using check::History;
 using check::Reading;
+using check::Responses;
 
 // One way to read a record, and how it differs from the likeliest: "--order file, not --order
 // time".
@@ -68,29 +74,217 @@ void hangs_on(Judgement& out, const std::vector<std::string>& differs) {
                      ": say which is meant");
 }
 
-// Whether the history holds in another reading: with registers that begin with the one value that
-// was found and never written, or with numbers and texts that are spelt alike taken for one value.
-bool holds_otherwise(CheckRequest request, const History& history, Choice& choice) {
+// Returns the verdict on another reading of the record; nullopt if that reading makes no sense.
+std::optional<Judgement> try_reading(CheckRequest request, History history) {
   request.explain = false;
-  const auto holds = [&](History again) {
-    try {
-      return judge_as_read(request, std::move(again)).answer == Answer::Holds;
-    } catch (const InputError&) {  // a reading that makes no sense
-      return false;
-    }
+  try {
+    return judge_as_read(request, std::move(history));
+  } catch (const InputError&) {
+    return std::nullopt;
+  }
+}
+
+bool holds(const CheckRequest& request, History history) {
+  const std::optional<Judgement> judgement = try_reading(request, std::move(history));
+  return judgement && judgement->answer == Answer::Holds;
+}
+
+std::string at_line(const History& history, uint32_t i) {
+  return shortened(history.describe(i), 200) + " (line " +
+         std::to_string(history.operations[i].line) + ")";
+}
+
+// Returns the value as the argument of an option in a shell.
+std::string as_argument(const check::Value& value) {
+  const std::string text = shortened(value.edn(), 400);
+  return value.is_int() ? text : "'" + text + "'";
+}
+
+// Returns whether the history holds with an initial state that its first observations suggest.
+bool holds_from_other_state(const CheckRequest& request, const Judgement& refuted,
+                            const History& history, const std::optional<check::Value>& unwritten,
+                            Choice& choice) {
+  if (request.initial || history.initial_is_known) return false;
+  std::vector<check::InitialGuess> guesses;
+  if (refuted.state_model)
+    guesses = check::guess_initial_states(
+        history, *refuted.state_model,
+        choice.differs.empty() ? refuted.refuted_keys : std::vector<check::Value>{});
+  const auto is_unwritten = [&](const check::InitialGuess& guess) {
+    return guess.state == unwritten;
   };
-  if (!choice.differs.empty() && holds(history)) return true;
+  const bool registers = !refuted.state_model || check::is_made_of_registers(*refuted.state_model);
+  if (unwritten && registers && std::none_of(guesses.begin(), guesses.end(), is_unwritten))
+    guesses.insert(guesses.begin(), {*unwritten});
+  for (const check::InitialGuess& guess : guesses) {
+    History again = history;
+    const std::vector<check::Value>& entries = guess.state.items();
+    if (guess.by_key) {
+      for (size_t i = 0; i < entries.size(); i += 2) again.initials[entries[i]] = entries[i + 1];
+    } else {
+      again.initial = guess.state;
+      again.initial_is_known = true;
+    }
+    if (!holds(request, std::move(again))) continue;
+    const char* assumed = refuted.state_model == check::Model::Counter ? "0" : "nil";
+    choice.differs.push_back((guess.by_key ? "--initial-by-key " : "--initial ") +
+                             as_argument(guess.state) + ", not " + assumed);
+    return true;
+  }
+  return false;
+}
+
+// Returns whether the history holds in another reading: with another initial state, or with numbers
+// and texts that are spelt alike taken for one value.
+bool holds_otherwise(const CheckRequest& request, const Judgement& refuted, const History& history,
+                     Choice& choice) {
+  if (!choice.differs.empty() && holds(request, history)) return true;
   const Unwritten unwritten = unwritten_value(history);
   if (unwritten.spelt_alike) {
     choice.differs.push_back(
         "numbers and texts that are spelt alike as one value (write them alike)");
-    return holds(with_numbers(history));
+    return holds(request, with_numbers(history));
   }
-  if (!unwritten.value || request.initial || history.initial_is_known) return false;
-  request.initial = unwritten.value;
-  choice.differs.push_back("--initial " + unwritten.value->edn() + ", not " +
-                           history.initial.edn());
-  return holds(history);
+  return holds_from_other_state(request, refuted, history, unwritten.value, choice);
+}
+
+// Makes a violation unknown if it rests on updates whose outcome or value was not recorded
+// properly.
+void doubt_updates(const CheckRequest& request, const Reading& reading, Judgement& out) {
+  if (const auto update = check::update_of_unknown_value(out.history))
+    return undecided(out,
+                     "refuted as it stands, but " + at_line(out.history, *update) +
+                         " may have taken effect and has no value: record values in the :invoke");
+  if (out.state_model && request.responses == Responses::Recognised &&
+      check::first_ignored_response(out.history, *out.state_model)) {
+    History history = out.history;
+    if (check::fail_refused_updates(history, *out.state_model) &&
+        holds(request, std::move(history)))
+      return undecided(
+          out,
+          "refuted as it stands, but it holds if the updates that returned false did not happen: "
+          "record them as :fail, or count them with --responses ignored");
+  }
+  const std::string_view whole_lines = check::without_cut_line(request.text);
+  if (request.format != check::Format::JepsenLog || whole_lines.size() == request.text.size())
+    return;
+  const std::optional<Judgement> without = try_reading(
+      request, check::import_history(whole_lines, request.path, request.format, reading));
+  if (!without || without->answer != Answer::Violated)
+    undecided(out,
+              "only the last line refutes the history, and the file may have been cut within it: "
+              "remove that line, or end it with a line break if it is complete");
+}
+
+// A model that ignores a response has not checked the whole record. A counter's responses are
+// checked as its value after the update, then as its value before.
+void doubt_responses(const CheckRequest& request, Judgement& out) {
+  if (!out.state_model || request.responses == Responses::Ignored) return;
+  const auto ignored = check::first_ignored_response(out.history, *out.state_model);
+  if (!ignored) return;
+  std::string why = "the response of " + at_line(out.history, *ignored) + " was not checked";
+  const bool counter = out.model == "counter" && out.history.operations[*ignored].result.is_int();
+  if (counter && request.responses == Responses::Recognised) {
+    for (const Responses responses : {Responses::After, Responses::Before}) {
+      CheckRequest stricter = request;
+      stricter.responses = responses;
+      std::optional<Judgement> checked = try_reading(stricter, out.history);
+      if (!checked || checked->answer != Answer::Holds) continue;
+      out = std::move(*checked);
+      out.history.notes.push_back(std::string("updates return the counter's value ") +
+                                  (responses == Responses::After ? "after" : "before") +
+                                  " the update");
+      return doubt_responses(stricter, out);
+    }
+    why +=
+        ", and the responses are neither the counter's values after the updates nor those before: "
+        "--responses after or --responses before checks them as such";
+  }
+  undecided(out, why + "; --responses ignored accepts the history without them");
+}
+
+// A bank's opening balances are known if they are given, or if a read precedes every transfer.
+// Otherwise only a violation that no opening balances avoid is a verdict.
+void doubt_opening_balances(const CheckRequest& request, Judgement& out) {
+  if (out.state_model != check::Model::Bank || out.property == "workload" || request.initial)
+    return;
+  std::map<check::Value, std::vector<uint32_t>> banks;
+  for (uint32_t i = 0; i < out.history.operations.size(); ++i)
+    if (out.history.operations[i].outcome != check::Outcome::Failed)
+      banks[out.history.operations[i].key].push_back(i);
+  std::vector<check::Value> estimates;
+  for (const auto& [key, operations] : banks) {
+    using Source = check::Opening::Source;
+    const check::Opening opening = check::estimate_opening(out.history, operations);
+    const bool known = out.history.given_initial(key) || opening.source == Source::Read;
+    const bool refuted =
+        std::find(out.refuted_keys.begin(), out.refuted_keys.end(), key) != out.refuted_keys.end();
+    if (refuted && (known || opening.source == Source::Derived)) return;
+    if (!known) estimates.insert(estimates.end(), {key, opening.balances});
+  }
+  if (estimates.empty() || out.answer == Answer::Unknown) return;
+  const bool keyed = estimates.size() > 2 || !estimates.front().is_nil();
+  std::string why = std::string(
+                        "the opening balances are not known, since no read precedes the transfers: "
+                        "give them with ") +
+                    (keyed ? "--initial or --initial-by-key" : "--initial");
+  if (out.answer == Answer::Holds)
+    return undecided(out, why + "; the history holds with " +
+                              as_argument(keyed ? check::Value::map(estimates) : estimates.back()));
+  CheckRequest totals = request;
+  totals.property = "workload";
+  totals.model = "bank";
+  std::optional<Judgement> weaker = try_reading(totals, out.history);
+  if (!weaker || weaker->answer != Answer::Violated) return undecided(out, why);
+  out.explanation.reset();
+  out.anomalies = std::move(weaker->anomalies);
+}
+
+// Judges the likeliest reading. Values that fit no model may be pairs [key value].
+Judgement judge_likeliest(const CheckRequest& request, const Reading& reading) {
+  History history = read(request, reading);
+  if (!history.doubts.empty()) {
+    Judgement out;
+    out.verdict = "unknown";
+    out.operations = history.operations.size();
+    undecided(out, join(history.doubts, "\n"));
+    out.history = std::move(history);
+    return out;
+  }
+  const bool may_have_keys = history.other.keys == Reading::Keys::Pairs;
+  try {
+    return judge_as_read(request, std::move(history));
+  } catch (const InputError& error) {
+    if (!may_have_keys) throw;
+    std::vector<Problem> problems = error.problems();
+    problems.front().suggestion = "if each value is a pair [key value], say --keys pairs";
+    throw InputError(error.source(), std::move(problems));
+  }
+}
+
+void try_other_readings(const CheckRequest& request, const Reading& reading, Judgement& first) {
+  for (Choice& choice : choices(reading, first.history.other)) {
+    try {
+      const bool same = choice.differs.empty();
+      const History history = same ? first.history : read(request, choice.reading);
+      if (!holds_otherwise(request, first, history, choice)) continue;
+    } catch (const InputError&) {  // it cannot be read so
+      continue;
+    }
+    return hangs_on(first, choice.differs);
+  }
+}
+
+// Says which assumptions a violation makes that an option can change.
+void note_assumptions(const CheckRequest& request, Judgement& out) {
+  std::vector<std::string>& notes = out.history.notes;
+  if (out.model == "counter") {
+    notes.emplace_back("reads must be up to date; --model pn-counter checks only the final reads");
+    if (!request.initial && out.history.initials.empty())
+      notes.emplace_back("the counter starts at 0; --initial gives another value");
+  }
+  if (out.model == "bank" && out.property != "workload" && !request.negative_balances)
+    notes.emplace_back("a transfer cannot overdraw an account; --negative-balances allows that");
 }
 
 }  // namespace
@@ -100,30 +294,25 @@ Judgement judge(const CheckRequest& request) {
   Reading reading = request.reading;
   const bool nil_is_open = reading.nil == Reading::Nil::Recognised;
   if (nil_is_open) reading.nil = Reading::Nil::Observed;
-  Judgement first = judge_as_read(request, read(request, reading));
+  Judgement first = judge_likeliest(request, reading);
+  if (first.answer == Answer::Holds) doubt_responses(request, first);
   if (first.answer == Answer::Holds && first.observed == 0)
     undecided(first, "nothing to judge: of " + std::to_string(first.operations) + " operations " +
                          std::to_string(first.completed) +
                          " completed, and none tells what it found");
+  doubt_opening_balances(request, first);
   if (first.answer != Answer::Violated || request.format == check::Format::PlumeText) return first;
   if (nil_is_open && reads_nil(first.history)) {
     // What is refuted either way is explained by what no reading doubts.
-    reading.nil = Reading::Nil::Unrecorded;
+    reading.nil = Reading::Nil::Recognised;
     first = judge_as_read(request, read(request, reading));
     if (first.answer == Answer::Holds) hangs_on(first, {"--nil unrecorded, not observed"});
+    doubt_opening_balances(request, first);
     if (first.answer != Answer::Violated) return first;
   }
-  for (Choice& choice : choices(reading, first.history.other)) {
-    try {
-      const bool same = choice.differs.empty();
-      const History history = same ? first.history : read(request, choice.reading);
-      if (!holds_otherwise(request, history, choice)) continue;
-    } catch (const InputError&) {  // it cannot be read so
-      continue;
-    }
-    hangs_on(first, choice.differs);
-    break;
-  }
+  try_other_readings(request, reading, first);
+  if (first.answer == Answer::Violated) doubt_updates(request, reading, first);
+  if (first.answer == Answer::Violated) note_assumptions(request, first);
   return first;
 }
 

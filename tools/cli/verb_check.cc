@@ -13,6 +13,7 @@
 #include "sim/check/import/edn.h"
 #include "sim/check/import/format.h"
 #include "sim/check/model/model.h"
+#include "sim/check/workload/workload.h"
 #include "tools/cli/check_html.h"
 #include "tools/cli/check_judgement.h"
 #include "tools/cli/options.h"
@@ -31,6 +32,11 @@ struct Arguments {
   std::string property;
   std::string input;
   std::string initial;
+  std::string initial_by_key;
+  std::string value_field;
+  std::string key_field;
+  std::string responses;
+  bool negative_balances = false;
   std::string order;
   std::string keys;
   std::string nil;
@@ -65,10 +71,23 @@ uint64_t parse_bytes(const std::string& text) {
   return *number * scale;
 }
 
-check::Value parse_value(const std::string& text) {
-  check::FormReader reader(text, "--initial", check::FormReader::Dialect::Edn);
-  const std::optional<check::Form> form = reader.next();
-  return form ? form->value : check::Value();
+// Reads one value in JSON or, failing that, in EDN.
+check::Value parse_value(const std::string& text, const char* option) {
+  using Dialect = check::FormReader::Dialect;
+  const auto parse = [&](Dialect dialect) {
+    check::FormReader reader("", option, dialect);
+    reader.go_on(text, 1);  // an outermost vector is the value, not a list of forms
+    const std::optional<check::Form> form = reader.next();
+    if (reader.next())
+      throw InputError(
+          "", Problem{option, "more than one value: " + text, "one value, such as 0 or [1 2]", ""});
+    return form ? form->value : check::Value();
+  };
+  try {
+    return parse(Dialect::Json);
+  } catch (const InputError&) {
+    return parse(Dialect::Edn);
+  }
 }
 
 check::Reading reading_of(const Arguments& arguments) {
@@ -80,6 +99,8 @@ check::Reading reading_of(const Arguments& arguments) {
   if (arguments.keys == "none") reading.keys = check::Reading::Keys::None;
   if (arguments.nil == "observed") reading.nil = check::Reading::Nil::Observed;
   if (arguments.nil == "unrecorded") reading.nil = check::Reading::Nil::Unrecorded;
+  reading.value_field = arguments.value_field;
+  reading.key_field = arguments.key_field;
   return reading;
 }
 
@@ -91,7 +112,17 @@ CheckRequest request_of(const Arguments& arguments) {
                                            : check::parse_format(arguments.input);
   request.property = arguments.property;
   request.model = arguments.model;
-  if (!arguments.initial.empty()) request.initial = parse_value(arguments.initial);
+  if (!arguments.initial.empty()) request.initial = parse_value(arguments.initial, "--initial");
+  if (!arguments.initial_by_key.empty()) {
+    request.initial_by_key = parse_value(arguments.initial_by_key, "--initial-by-key");
+    if (!request.initial_by_key.is_map())
+      throw InputError("", Problem{"--initial-by-key", "not a map: " + arguments.initial_by_key,
+                                   "keys and their initial states, such as '{:x 1, :y 2}'", ""});
+  }
+  if (arguments.responses == "ignored") request.responses = check::Responses::Ignored;
+  if (arguments.responses == "after") request.responses = check::Responses::After;
+  if (arguments.responses == "before") request.responses = check::Responses::Before;
+  request.negative_balances = arguments.negative_balances;
   request.reading = reading_of(arguments);
   request.max_steps = arguments.max_steps;
   request.max_bytes = parse_bytes(arguments.max_memory);
@@ -163,6 +194,27 @@ int run(const Arguments& arguments) {
   return judgement.answer == Answer::Holds ? 0 : judgement.answer == Answer::Violated ? 1 : 4;
 }
 
+// Adds the options that say what a record leaves open about its objects and fields.
+void add_record_options(CLI::App& verb, Arguments& arguments) {
+  CLI::Option* initial = verb.add_option(
+      "--initial", arguments.initial,
+      "the initial state of every object, in EDN or JSON: 0, \"\", [1 2], a bank's {0 50, 1 50}");
+  verb.add_option("--initial-by-key", arguments.initial_by_key,
+                  "the initial state of each key: {:x 1, :y 2}")
+      ->excludes(initial);
+  verb.add_flag("--negative-balances", arguments.negative_balances, "a bank allows overdrafts");
+  verb.add_option("--responses", arguments.responses,
+                  "what an update's completion holds: ignored: nothing to check; after, before: a "
+                  "counter's "
+                  "value after or before the update; default: unknown where that decides")
+      ->check(CLI::IsMember({"ignored", "after", "before"}));
+  verb.add_option(
+      "--value-field", arguments.value_field,
+      "the field of an event that holds its value, or several: input,output; default: value");
+  verb.add_option("--key-field", arguments.key_field,
+                  "the field of an event that holds its key; default: key");
+}
+
 }  // namespace
 
 void add_check_verb(CLI::App& app, int& status) {
@@ -171,15 +223,17 @@ void add_check_verb(CLI::App& app, int& status) {
   verb->add_option("history", arguments->history, "the history's file; - for standard input")
       ->required();
   verb->add_option("--property", arguments->property,
-                   "default: isolation of transactions, else linearizable; one of: " +
+                   "default: isolation of transactions, workload if there are final reads or no "
+                   "model fits, else linearizable; one of: " +
                        join(property_names(), ", "));
   verb->add_option(
       "--model", arguments->model,
-      "default: what the operations suggest; one of: " + join(check::model_names(), ", "));
+      "default: what the operations suggest; one of: " + join(check::model_names(), ", ") +
+          "; or a workload: " + join(check::workload::workload_names(), ", "));
   verb->add_option("--input", arguments->input,
                    "the file's format, default: recognised from its content; one of: " +
                        join(check::format_names(), ", "));
-  verb->add_option("--initial", arguments->initial, "the initial value, in EDN: nil, 0, \"\"");
+  add_record_options(*verb, *arguments);
   verb->add_option(
           "--keys", arguments->keys,
           "pairs: each :value is [key value], as jepsen.independent writes it; none: it is "
@@ -205,6 +259,7 @@ void add_check_verb(CLI::App& app, int& status) {
       "  ordain check history.edn --model register\n"
       "  ordain check jepsen.log --html why.html\n"
       "  ordain check history.ndjson --property sequential --format json\n"
+      "  ordain check history.edn --property workload --model bank --initial 100\n"
       "  gunzip -c history.edn.gz | ordain check -\n"
       "reads what Jepsen (history.edn, history.txt, jepsen.log), Knossos, Elle, Porcupine and "
       "PolySI "

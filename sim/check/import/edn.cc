@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "sim/base/error.h"
+#include "sim/check/import/number.h"
 
 namespace ordain::check {
 namespace {
@@ -64,6 +65,8 @@ void FormReader::skip_blanks() {
       ++at_;
     } else if (c == ';' && !json()) {
       while (at_ < text_.size() && text_[at_] != '\n') ++at_;
+    } else if (c == '\xEF' && text_.substr(at_).starts_with("\xEF\xBB\xBF")) {
+      at_ += 3;  // the byte order mark of a file that was appended
     } else {
       return;
     }
@@ -361,7 +364,6 @@ Value FormReader::number_or_word(std::string_view word) {
   std::string_view digits = word;
   if (!json() && digits.size() > 1 && digits.back() == 'N') digits.remove_suffix(1);
   if (!json() && digits.size() > 1 && digits.front() == '+') digits.remove_prefix(1);
-  if (json() && digits.size() > 2 && digits.ends_with(".0")) digits.remove_suffix(2);
   const bool hex = !json() && digits.starts_with("0x") && digits.size() > 2;
   if (hex) digits.remove_prefix(2);
   int64_t number = 0;
@@ -375,7 +377,8 @@ Value FormReader::number_or_word(std::string_view word) {
     fail(line_, quoted(word) + " is not a number");
   if (!numeric && json())
     fail(line_, quoted(word) + " is not a JSON value", "null, true, false, a number or a string");
-  return Value::symbol(digits);
+  const std::optional<Value> canonical = numeric && !hex ? canonical_number(digits) : std::nullopt;
+  return canonical ? *canonical : Value::symbol(digits);
 }
 
 // Keywords and short strings recur in every event: one copy serves all.

@@ -6,9 +6,8 @@
 // its own stack, so the depth of hostile input costs no machine stack; it stops at kMaxDepth.
 //
 // EDN deviations, by intent: a list reads as a vector, a tagged literal as the form it tags,
-// floats, ratios and integers beyond 64 bits as symbols (compared by spelling), characters,
-// patterns
-// (#"..."), variables (#'...) and ##Inf as symbols. In JSON 1.0 is the number 1.
+// and characters, patterns (#"..."), variables (#'...) and ##Inf as symbols. Numbers are compared
+// by value (number.h).
 #pragma once
 
 #include <cstdint>

@@ -30,14 +30,19 @@ struct Foreign {
   const char* remedy;
 };
 
+constexpr const char* kPorcupine =
+    "an operation as Porcupine and etcd's robustness tests hold it, which is not supported: only "
+    "its model knows the meaning of its input and output";
+constexpr const char* kWriteEvents =
+    "write two events for each, of all clients in one file: {\"process\": 1, \"type\": \"invoke\", "
+    "\"f\": \"write\", \"key\": \"k\", \"value\": 3, \"time\": CALL}, and the same with \"type\": "
+    "\"ok\" and \"time\": RETURN; times put them in order";
+
 constexpr Foreign kForeign[] = {
-    {{"Call", "Return"},
-     "an operation as Porcupine and etcd's robustness tests hold it, of which only its model knows "
-     "the meaning",
-     "write two events for each, of all clients in one file: {\"process\": 1, \"type\": "
-     "\"invoke\", "
-     "\"f\": \"write\", \"key\": \"k\", \"value\": 3, \"time\": CALL}, and the same with \"type\": "
-     "\"ok\" and \"time\": RETURN; times put them in order"},
+    {{"Call", "Return"}, kPorcupine, kWriteEvents},
+    {{"call", "return"}, kPorcupine, kWriteEvents},
+    {{"Input", "Output"}, kPorcupine, kWriteEvents},
+    {{"input", "output"}, kPorcupine, kWriteEvents},
     {{"Request", "Responses"},
      "a watch of etcd's robustness tests, not an operation",
      "a history of reads and writes"},
@@ -47,7 +52,29 @@ constexpr Foreign kForeign[] = {
      "check the history.edn that stands beside it"},
 };
 
+// Returns the name of the unsupported workload that has this operation, or null.
+const char* unsupported_workload(const Operation& op) {
+  if (op.f == "echo") return "echo";
+  bool kafka = op.f == "send" || op.f == "poll" || op.f == "subscribe" || op.f == "assign";
+  if (op.f == "txn")
+    for (const Value& part : op.argument.items()) {
+      const std::string_view f = part.items().empty() ? "" : part.items().front().text();
+      kafka |= f == "send" || f == "poll";
+    }
+  return kafka ? "kafka" : nullptr;
+}
+
 }  // namespace
+
+void refuse_unsupported_workload(const History& history) {
+  for (const Operation& op : history.operations)
+    if (const char* workload = unsupported_workload(op))
+      throw InputError(history.source,
+                       Problem{"line " + std::to_string(op.line),
+                               "\"" + op.f + "\" is an operation of the " + workload +
+                                   " workload, which is not supported",
+                               "", "use the checker that Jepsen or Maelstrom has for it"});
+}
 
 void refuse_packed(std::string_view text, const std::string& source) {
   for (const Packed& packed : kPacked)

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/check/value.h"
+#include "sim/check/history.h"
 
 namespace ordain::check {
 
@@ -14,5 +14,8 @@ void refuse_packed(std::string_view text, const std::string& source);
 
 // Throws InputError for a map that another tool writes where an event should be.
 void refuse_foreign_map(const Value& map, const std::string& source, uint32_t line);
+
+// Throws InputError for the history of a well-known workload that has no checker here.
+void refuse_unsupported_workload(const History& history);
 
 }  // namespace ordain::check

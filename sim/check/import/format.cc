@@ -104,14 +104,15 @@ History import_history(std::string_view text, const std::string& source, Format 
   refuse_packed(text, source);
   switch (format) {
     case Format::Edn:
-      return assemble(read_jepsen(text, source, FormReader::Dialect::Edn), reading);
+      return assemble(read_jepsen(text, source, FormReader::Dialect::Edn, reading), reading);
     case Format::Json:
     case Format::Ndjson:
-      return assemble(read_jepsen(text, source, FormReader::Dialect::Json), reading);
+      return assemble(read_jepsen(text, source, FormReader::Dialect::Json, reading), reading);
     case Format::JepsenLog:
       return import_log(text, source, reading);
     case Format::PorcupineKv: {
-      History history = assemble(read_jepsen(text, source, FormReader::Dialect::Edn), reading);
+      History history =
+          assemble(read_jepsen(text, source, FormReader::Dialect::Edn, reading), reading);
       expect_porcupine_kv(history);
       return history;
     }

@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/check/import/bad_line.h"
+#include "sim/check/import/fields.h"
 #include "sim/check/import/foreign.h"
 
 namespace ordain::check {
@@ -12,13 +13,15 @@ namespace {
 
 class Reader {
  public:
-  Reader(std::string_view text, const std::string& source, FormReader::Dialect dialect)
-      : forms_(text, source, dialect) {
+  Reader(std::string_view text, const std::string& source, FormReader::Dialect dialect,
+         const Reading& reading)
+      : forms_(text, source, dialect), fields_(reading) {
     record_.source = source;
   }
 
   Record run() {
     while (const std::optional<Form> form = forms_.next()) take(*form);
+    if (!record_.events.empty()) record_.doubts = fields_.doubts(record_.source);
     return std::move(record_);
   }
 
@@ -30,9 +33,12 @@ class Reader {
   int64_t index_of(const Value& map, uint32_t line) const;
   void time_of(const Value& map, Event& event);
   int64_t process_of_name(const std::string& f);
+  uint32_t label_of(const Value* value);
 
   FormReader forms_;
+  EventFields fields_;
   Record record_;
+  std::map<Value, uint32_t> label_ids_;
   std::optional<bool> has_process_;
   std::map<std::string, int64_t> process_of_name_;
 };
@@ -107,6 +113,14 @@ void Reader::time_of(const Value& map, Event& event) {
   }
 }
 
+uint32_t Reader::label_of(const Value* value) {
+  if (value == nullptr) return Event::kNoLabel;
+  const auto [entry, added] =
+      label_ids_.emplace(*value, static_cast<uint32_t>(record_.labels.size()));
+  if (added) record_.labels.push_back(*value);
+  return entry->second;
+}
+
 void Reader::take(const Form& form) {
   const Value& map = form.value;
   if (!map.is_map())
@@ -116,14 +130,20 @@ void Reader::take(const Form& form) {
   event.line = form.line;
   event.type = type_of(map, form.line);
   if (!client_of(map, event)) return;
-  if (const Value* key = map.field("key")) event.key = *key;
-  if (const Value* value = map.field("value")) event.value = *value;
+  fields_.read(map, event);
   function_of(map, event);
+  fields_.note_unread(map, event);
+  const Value* group = map.field("group");
+  event.group = label_of(group != nullptr && group->is_nil() ? nullptr : group);
+  event.initial = label_of(map.field("initial"));
+  for (const char* name : {"final?", "final"})
+    if (const Value* marked = map.field(name)) event.is_final |= marked->is_true();
   if (!*has_process_) event.process = process_of_name(event.f);
   event.index = index_of(map, form.line);
   time_of(map, event);
   const Value* exact = map.field("exact");
   const bool observed = exact != nullptr && exact->is_true();
+  event.exact = observed;
   event.nil_is_unrecorded = event.f == "read" && !observed;
   if (observed && event.type == Event::Type::Fail) {  // a cas that found another value
     event.type = Event::Type::Ok;
@@ -134,8 +154,9 @@ void Reader::take(const Form& form) {
 
 }  // namespace
 
-Record read_jepsen(std::string_view text, const std::string& source, FormReader::Dialect dialect) {
-  return Reader(text, source, dialect).run();
+Record read_jepsen(std::string_view text, const std::string& source, FormReader::Dialect dialect,
+                   const Reading& reading) {
+  return Reader(text, source, dialect, reading).run();
 }
 
 void expect_porcupine_kv(History& history) {

@@ -9,8 +9,12 @@
 //   :exact    Ordain's own addition, true where something was observed that Knossos passes over:
 //             by an ok read of nil, and by a :fail whose cause was the state (a cas that found
 //             another value)
+//   :final?   true for a read that was made after the system had time to converge
+//   :group    part of the key: the stores of different groups are separate objects
+//   :initial  the initial state of the event's object
 //
-// Unknown keys are ignored. Everything else that is malformed is an InputError with its line.
+// Other fields are ignored, unless they may hold the value or the key (fields.h). Everything else
+// that is malformed is an InputError with its line.
 #pragma once
 
 #include <string>
@@ -21,7 +25,8 @@
 
 namespace ordain::check {
 
-Record read_jepsen(std::string_view text, const std::string& source, FormReader::Dialect dialect);
+Record read_jepsen(std::string_view text, const std::string& source, FormReader::Dialect dialect,
+                   const Reading& reading = {});
 
 // Throws InputError unless the history is what Porcupine's key-value text holds: get, put and
 // append of string keys and values, every operation complete. Each key begins as "".

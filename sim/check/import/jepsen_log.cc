@@ -8,6 +8,7 @@ namespace ordain::check {
 namespace {
 
 constexpr std::string_view kLogger = "jepsen.util";
+constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
 // Takes the next word off the front of `rest`; empty at the end.
 std::string_view take_word(std::string_view& rest) {
@@ -54,12 +55,10 @@ class LogReader {
   }
 
   LogRecord run() {
-    if (text_.starts_with("\xEF\xBB\xBF")) text_.remove_prefix(3);
     while (!text_.empty()) {
       const size_t end = std::min(text_.find('\n'), text_.size());
       ++line_;
-      const Told told = event_in(text_.substr(0, end));
-      if (tells_operation(told.event)) take(told);
+      take_line(text_.substr(0, end));
       text_.remove_prefix(std::min(end + 1, text_.size()));
     }
     return std::move(out_);
@@ -71,6 +70,7 @@ class LogReader {
                      Problem{"line " + std::to_string(line_), std::move(message),
                              std::move(allowed), std::move(suggestion)});
   }
+  void take_line(std::string_view line);
   void take(const Told& told);
   Event::Type type_of(std::string_view word) const;
   Value value_of(std::string_view text);
@@ -103,6 +103,16 @@ bool is_pair_alone(std::string_view text) {
   return text.find('[') < end && text.find_first_not_of(" \t\r", end + 1) == std::string_view::npos;
 }
 
+// A byte order mark begins a file, also one that was appended to a file without a last line end.
+void LogReader::take_line(std::string_view line) {
+  while (!line.empty()) {
+    const size_t end = std::min(line.find(kByteOrderMark), line.size());
+    const Told told = event_in(line.substr(0, end));
+    if (tells_operation(told.event)) take(told);
+    line.remove_prefix(std::min(end + kByteOrderMark.size(), line.size()));
+  }
+}
+
 void LogReader::take(const Told& told) {
   std::string_view rest = told.event;
   const std::string_view process = take_word(rest);
@@ -129,6 +139,14 @@ void LogReader::take(const Told& told) {
 
 LogRecord read_jepsen_log(std::string_view text, const std::string& source) {
   return LogReader(text, source).run();
+}
+
+std::string_view without_cut_line(std::string_view text) {
+  constexpr std::string_view kEnds = "\n\r]})\"";
+  if (text.empty() || kEnds.find(text.back()) != std::string_view::npos) return text;
+  const size_t line_end = text.rfind('\n');
+  const size_t begin = line_end == std::string_view::npos ? 0 : line_end + 1;
+  return tells_operation(event_in(text.substr(begin)).event) ? text.substr(0, begin) : text;
 }
 
 bool is_jepsen_log(std::string_view first_line) {

@@ -25,6 +25,10 @@ struct LogRecord {
 
 LogRecord read_jepsen_log(std::string_view text, const std::string& source);
 
+// Returns the text without its last line if that line may have been cut within its value: it has
+// neither a line end nor a closing bracket or quote. Otherwise returns the whole text.
+std::string_view without_cut_line(std::string_view text);
+
 // Whether a line tells of an operation, or is one of a log that may.
 bool is_jepsen_log(std::string_view first_line);
 

@@ -8,6 +8,8 @@
 #include "sim/base/error.h"
 #include "sim/check/import/event_order.h"
 #include "sim/check/import/value_keys.h"
+#include "sim/check/model/model.h"
+#include "sim/check/model/responses.h"
 
 namespace ordain::check {
 namespace {
@@ -20,6 +22,13 @@ struct Client {
   bool dead = false;
 };
 
+// The fields of an operation's events that can be applied only once its key is known.
+struct Annotations {
+  uint32_t group = Event::kNoLabel;
+  uint32_t initial = Event::kNoLabel;
+  bool exact = false;
+};
+
 class Matcher {
  public:
   Matcher(History& history, const std::deque<Event>& events) : history_(history) {
@@ -27,6 +36,7 @@ class Matcher {
   }
 
   void add(Event& event);
+  const std::vector<Annotations>& annotations() const { return annotations_; }  // by operation
 
  private:
   [[noreturn]] void fail(const Event& event, const std::string& does, std::string allowed) const;
@@ -38,7 +48,15 @@ class Matcher {
   History& history_;
   int64_t highest_ = 0;
   std::map<int64_t, Client> clients_;
+  std::vector<Annotations> annotations_;
 };
+
+// Takes the argument of an update from its completion if its invocation has none, as Knossos does.
+void take_late_argument(Operation& op, const Value& completion) {
+  if (op.argument.is_nil() && !is_acknowledgement(completion) && !completion.is_false() &&
+      needs_argument(verb_of(op.f)))
+    op.argument = completion;
+}
 
 std::string process_name(const History& history, int64_t process) {
   const auto named = history.names.find(process);
@@ -65,6 +83,13 @@ void Matcher::add(Event& event) {
   } else {
     complete(client, event);
   }
+  Operation& op = history_.operations[client.operation];
+  op.is_final |= event.is_final || op.f == "final-read";
+  annotations_.resize(history_.operations.size());
+  Annotations& annotations = annotations_[client.operation];
+  if (event.group != Event::kNoLabel) annotations.group = event.group;
+  if (event.initial != Event::kNoLabel) annotations.initial = event.initial;
+  annotations.exact |= event.exact;
 }
 
 // Its last operation may still take effect, so a client that goes on is another process, as in
@@ -107,6 +132,8 @@ void Matcher::complete(Client& client, Event& event) {
   op.complete_time = event.time;
   if (event.type == Event::Type::Info) {
     client.dead = true;
+    const bool is_error = event.value.kind() == Value::Kind::Keyword;  // such as :timed-out
+    if (!is_error) take_late_argument(op, event.value);
     return;
   }
   op.complete = next_position(event);
@@ -114,6 +141,7 @@ void Matcher::complete(Client& client, Event& event) {
   if (op.key.is_nil()) op.key = std::move(event.key);
   op.result_unknown = event.nil_is_unrecorded && op.outcome == Outcome::Ok;
   if (op.outcome == Outcome::Ok) op.result = std::move(event.value);
+  take_late_argument(op, op.result);
 }
 
 // Clients that are called by a text get the numbers that are free.
@@ -187,6 +215,54 @@ class MissingInvocations {
   std::vector<std::pair<size_t, Event>> missing_;
 };
 
+void apply_labels(History& history, const std::vector<Annotations>& annotations,
+                  const std::vector<Value>& labels) {
+  for (size_t i = 0; i < annotations.size(); ++i) {
+    Operation& op = history.operations[i];
+    if (annotations[i].group != Event::kNoLabel) {
+      put_in_group(op, labels[annotations[i].group]);
+      history.has_groups = true;
+    }
+    if (annotations[i].initial == Event::kNoLabel) continue;
+    const Value& initial = labels[annotations[i].initial];
+    const Value& known = history.initials.emplace(op.key, initial).first->second;
+    if (known != initial)
+      throw InputError(history.source,
+                       Problem{"line " + std::to_string(op.line),
+                               ":initial " + initial.edn() + " contradicts the :initial " +
+                                   known.edn() + " of an earlier event",
+                               "one initial state for each key of a group", ""});
+  }
+}
+
+// Removes the reads of nil from a completed transaction.
+void drop_nil_reads(Operation& op) {
+  const std::vector<Value>& parts = op.result.items();
+  if (parts.size() != op.argument.items().size()) return;
+  std::vector<Value> argument, result;
+  for (size_t i = 0; i < parts.size(); ++i) {
+    const std::vector<Value>& part = parts[i].items();
+    if (part.size() == 3 && part[2].is_nil() && (part[0].text() == "r" || part[0].text() == "read"))
+      continue;
+    argument.push_back(op.argument.items()[i]);
+    result.push_back(parts[i]);
+  }
+  if (result.size() == parts.size()) return;
+  op.argument = Value::vector(std::move(argument));
+  op.result = Value::vector(std::move(result));
+}
+
+// By default only Knossos's :read of nil is unrecorded; the option extends that to every model.
+void settle_nil(Operation& op, bool exact, Reading::Nil nil) {
+  if (nil == Reading::Nil::Unrecorded && op.outcome == Outcome::Ok && !exact) {
+    const Verb verb = verb_of(op.f);
+    op.result_unknown |= verb == Verb::Read || verb == Verb::Dequeue || verb == Verb::Pop ||
+                         verb == Verb::Drain || verb == Verb::Generate;
+    if (verb == Verb::Txn) drop_nil_reads(op);
+  }
+  op.result_unknown &= op.result.is_nil() && nil != Reading::Nil::Observed;
+}
+
 }  // namespace
 
 bool name_client(Record& record, const Value& process, Event& event) {
@@ -213,6 +289,7 @@ History assemble(Record record, const Reading& reading) {
   History history;
   history.source = record.source;
   history.names = std::move(record.called);
+  history.doubts = std::move(record.doubts);
   number_clients(record, history);
   const EventOrder order(record, reading.order, history);
   const size_t missing = MissingInvocations(record).add();
@@ -221,10 +298,14 @@ History assemble(Record record, const Reading& reading) {
                             std::to_string(missing) + " of the operations");
   Matcher matcher(history, record.events);
   for (; !record.events.empty(); record.events.pop_front()) matcher.add(record.events.front());
-  order.place(history);
   take_keys(history, reading.keys);
-  const bool observed = reading.nil == Reading::Nil::Observed;
-  for (Operation& op : history.operations) op.result_unknown &= op.result.is_nil() && !observed;
+  apply_labels(history, matcher.annotations(), record.labels);
+  for (size_t i = 0; i < history.operations.size(); ++i) {
+    Operation& op = history.operations[i];
+    take_late_argument(op, op.result);  // of an invocation with [key nil]
+    settle_nil(op, matcher.annotations()[i].exact, reading.nil);
+  }
+  order.place(history);
   if (history.operations.empty())
     history.notes.push_back("no event of a client, and of the nemesis " +
                             std::to_string(record.others));

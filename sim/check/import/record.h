@@ -16,6 +16,7 @@ namespace ordain::check {
 struct Event {
   enum class Type : uint8_t { Invoke, Ok, Fail, Info };
   static constexpr uint32_t kUnnamed = UINT32_MAX;
+  static constexpr uint32_t kNoLabel = UINT32_MAX;
 
   Type type = Type::Invoke;
   // Knossos leaves out what a read observed: a nil then says nothing.
@@ -28,6 +29,10 @@ struct Event {
   Value value;
   int64_t index = Operation::kNoTime;
   int64_t time = Operation::kNoTime;
+  uint32_t group = kNoLabel;    // index into Record::labels
+  uint32_t initial = kNoLabel;  // index into Record::labels
+  bool is_final = false;
+  bool exact = false;  // a nil was observed, whatever the reading says
 };
 
 struct Record {
@@ -36,7 +41,9 @@ struct Record {
   std::map<std::string, uint32_t, std::less<>> names;  // of the clients that have no number
   std::map<int64_t, std::string> called;               // by number: clients that have a name, too
   uint32_t others = 0;                                 // events of the nemesis
-  uint32_t odd_time = 0;  // the line of a :time that is no whole number; 0: none
+  uint32_t odd_time = 0;              // the line of a :time that is no whole number; 0: none
+  std::vector<Value> labels{};        // the distinct values of :group and :initial
+  std::vector<std::string> doubts{};  // see History::doubts
 };
 
 // Says of whom an event speaks: an integer, or any text, is a client; a text that spells a number

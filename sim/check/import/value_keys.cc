@@ -2,6 +2,7 @@
 
 #include "sim/base/error.h"
 #include "sim/check/model/model.h"
+#include "sim/check/model/responses.h"
 
 namespace ordain::check {
 namespace {
@@ -16,20 +17,24 @@ const Value* key_in(const Value& value) {
 bool takes_no_argument(const Operation& op) {
   const Verb verb = verb_of(op.f);
   return verb == Verb::Read || verb == Verb::Dequeue || verb == Verb::Pop ||
-         verb == Verb::Acquire || verb == Verb::Release;
+         verb == Verb::Acquire || verb == Verb::Release || verb == Verb::Drain ||
+         verb == Verb::Generate;
 }
 
 bool is_transaction(const Value& value) {
   return value.kind() == Value::Kind::Vector && !value.items().empty() &&
          value.items().front().kind() == Value::Kind::Vector &&
-         value.items().front().items().size() == 3;
+         value.items().front().items().size() == 3 &&
+         value.items().front().items().front().is_text();
 }
 
 enum class Look : uint8_t { NoPair, MayBePair, Pair };
 
 Look look_of(const Operation& op) {
   const Value* key = key_in(op.argument);
-  const bool silent = !takes_no_argument(op) && op.result.is_nil();  // an ok without a :value
+  // An update may complete without a pair: with no :value, an acknowledgement or a refusal.
+  const bool silent =
+      op.result.is_false() || (!takes_no_argument(op) && is_acknowledgement(op.result));
   if (op.outcome == Outcome::Ok && !silent) {
     const Value* in_result = key_in(op.result);
     if (in_result == nullptr || (key != nullptr && *key != *in_result)) return Look::NoPair;
@@ -85,6 +90,14 @@ void take_key(const History& history, Operation& op) {
 }
 
 }  // namespace
+
+void put_in_group(Operation& op, const Value& group) {
+  const bool keyed = !op.key.is_nil() && verb_of(op.f) != Verb::Txn;
+  op.key = keyed ? Value::vector({group, op.key}) : group;
+  if (keyed) return;
+  op.argument = under(group, op.argument);
+  op.result = under(group, op.result);
+}
 
 void take_keys(History& history, Reading::Keys wanted) {
   if (history.operations.empty() || wanted == Reading::Keys::None) return;

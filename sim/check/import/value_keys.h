@@ -11,4 +11,7 @@ namespace ordain::check {
 // throws InputError when it is said to be and is not.
 void take_keys(History& history, Reading::Keys wanted);
 
+// Makes the group part of the operation's key, and of the keys within a transaction.
+void put_in_group(Operation& op, const Value& group);
+
 }  // namespace ordain::check

@@ -1,11 +1,13 @@
 #include "sim/check/lin/check.h"
 
 #include <algorithm>
+#include <numeric>
 
 #include "sim/check/lin/collections.h"
 #include "sim/check/lin/compile.h"
 #include "sim/check/lin/product.h"
 #include "sim/check/lin/register_zones.h"
+#include "sim/check/model/bank.h"
 
 namespace ordain::check::lin {
 namespace {
@@ -43,9 +45,11 @@ void judge(const History& history, const Object& object, const Options& options,
   report.key = object.key;
   report.operations = object.operations.size();
   const bool quick = options.method == Method::Automatic;
-  if (quick && judge_quickly(history, object, options.model, report)) return;
+  if (quick && initial.items().empty() && judge_quickly(history, object, options.model, report))
+    return;
   if (!is_plain_register(history, object, options.model)) {
-    const Problem problem = compile(history, object, options.model, initial);
+    const Problem problem =
+        compile(history, object, options.model, initial, options.negative_balances);
     return take(report, problem, search(problem, options.limits, options.order));
   }
   const RegisterOps ops = register_ops(history, object, initial);
@@ -82,10 +86,11 @@ Verdict verdict_of(const History& history, const Options& options) {
 }
 
 SearchResult search_unsplit(const History& history, const Options& options) {
-  const Value initial = initial_value(history, options);
   std::vector<Problem> problems;
-  for (const Object& object : split(history, options.model))
-    problems.push_back(compile(history, object, options.model, initial));
+  for (const Object& object : split(history, options.model)) {
+    const Value initial = initial_value(history, options, object.operations);
+    problems.push_back(compile(history, object, options.model, initial, options.negative_balances));
+  }
   return search(combine(std::move(problems)), options.limits, options.order);
 }
 
@@ -105,21 +110,28 @@ bool reads_nil(const History& history) {
 
 }  // namespace
 
-Value initial_value(const History& history, const Options& options) {
+Value initial_value(const History& history, const Options& options,
+                    const std::vector<uint32_t>& operations) {
   if (options.initial) return *options.initial;
+  const Value key = operations.empty() ? Value() : history.operations[operations.front()].key;
+  if (const std::optional<Value> given = history.given_initial(key)) return *given;
   if (options.model == Model::MultiRegister) return reads_nil(history) ? Value() : Value(0);
   if (options.model != Model::Bank) return history.initial;
-  for (const Operation& op : history.operations)
-    if (op.f == "read" && op.outcome == Outcome::Ok) return op.result;
-  return Value::map({});
+  return estimate_opening(history, operations).balances;
+}
+
+Value initial_value(const History& history, const Options& options) {
+  std::vector<uint32_t> all(history.operations.size());
+  std::iota(all.begin(), all.end(), 0U);
+  return initial_value(history, options, all);
 }
 
 Report check(const History& history, const Options& options) {
   const std::vector<Object> objects = split(history, options.model);
-  const Value initial = initial_value(history, options);
   Report report;
   report.objects.resize(objects.size());
   const auto task = [&](size_t i) {
+    const Value initial = initial_value(history, options, objects[i].operations);
     judge(history, objects[i], options, initial, report.objects[i]);
   };
   if (options.executor) {

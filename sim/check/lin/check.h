@@ -23,12 +23,13 @@ enum class Method : uint8_t { Automatic, SearchOnly };
 
 struct Options {
   Model model = Model::Register;
-  std::optional<Value> initial;  // of a register, a key, a bank; default: what the format says
+  std::optional<Value> initial;  // of every object; default: what the record says
   Limits limits;                 // for each object
   Method method = Method::Automatic;
   Order order = Order::Both;
-  bool sort_always = false;  // use sorting where a search would be as quick: for tests
-  Executor executor;         // empty: one after another
+  bool sort_always = false;        // use sorting where a search would be as quick: for tests
+  Executor executor;               // empty: one after another
+  bool negative_balances = false;  // whether a bank allows overdrafts
 };
 
 // One object's verdict.
@@ -60,6 +61,10 @@ Verdict verdict_of(const History& history, const Options& options);
 // The same by one search over all objects at once, without splitting: for comparisons.
 SearchResult search_unsplit(const History& history, const Options& options);
 
+// Returns the initial state of the object that has these operations, or of a history's only object.
+// A bank's opening balances that nothing gives are estimated (model/bank.h).
+Value initial_value(const History& history, const Options& options,
+                    const std::vector<uint32_t>& operations);
 Value initial_value(const History& history, const Options& options);
 
 }  // namespace ordain::check::lin

@@ -82,7 +82,7 @@ bool is_split_by_element(const History& history, Model model) {
 
 std::vector<Object> split(const History& history, Model model) {
   std::vector<Object> objects;
-  const bool keyed = model != Model::MultiRegister && model != Model::Bank;
+  const bool keyed = model != Model::MultiRegister || history.has_groups;
   const bool elements = is_split_by_element(history, model);
   ValueIds ids;
   for (uint32_t i = 0; i < history.operations.size(); ++i) {
@@ -227,9 +227,9 @@ Problem text_problem(const History& history, const Object& object, const Value& 
 }
 
 Problem spec_problem(const History& history, const Object& object, Model model,
-                     const Value& initial) {
+                     std::unique_ptr<Spec> specification) {
   Problem problem;
-  auto machine = std::make_unique<SpecMachine>(make_spec(model, initial));
+  auto machine = std::make_unique<SpecMachine>(std::move(specification));
   for (const uint32_t source : object.operations) {
     const Operation& op = history.operations[source];
     const bool crashed = op.outcome == Outcome::Indeterminate;
@@ -262,12 +262,13 @@ bool is_plain_register(const History& history, const Object& object, Model model
          std::none_of(object.operations.begin(), object.operations.end(), appends);
 }
 
-Problem compile(const History& history, const Object& object, Model model, const Value& initial) {
+Problem compile(const History& history, const Object& object, Model model, const Value& initial,
+                bool negative_balances) {
   if (is_plain_register(history, object, model))
     return register_problem(register_ops(history, object, initial));
   if (model == Model::Kv && is_text_object(history, object))
     return text_problem(history, object, initial);
-  return spec_problem(history, object, model, initial);
+  return spec_problem(history, object, model, make_spec(model, initial, negative_balances));
 }
 
 }  // namespace ordain::check::lin

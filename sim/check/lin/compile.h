@@ -50,6 +50,7 @@ RegisterOps register_ops(const History& history, const Object& object, const Val
 Problem register_problem(const RegisterOps& ops);
 
 // What the general search runs on, for any model.
-Problem compile(const History& history, const Object& object, Model model, const Value& initial);
+Problem compile(const History& history, const Object& object, Model model, const Value& initial,
+                bool negative_balances = false);
 
 }  // namespace ordain::check::lin

@@ -15,7 +15,8 @@ std::vector<uint32_t> order_of(const History& history, const Options& options) {
   Object object;
   for (uint32_t i = 0; i < history.operations.size(); ++i) object.operations.push_back(i);
   std::vector<uint32_t> order;
-  const Problem problem = compile(history, object, options.model, history.initial);
+  const Problem problem =
+      compile(history, object, options.model, history.initial, options.negative_balances);
   const SearchResult found = search(problem, modest(options.limits), Order::DepthFirst);
   if (found.verdict != Verdict::Linearizable) return order;
   for (const uint32_t op : linearize(problem, found.choices, kNever))
@@ -46,7 +47,8 @@ void fill(Explanation& out, const Alone& alone, const Spec& spec, const Options&
 std::vector<std::vector<uint32_t>> linearizations(const History& history, const Options& options) {
   std::vector<std::vector<uint32_t>> out;
   for (const Object& object : split(history, options.model)) {
-    const Alone alone = isolate(history, object, initial_value(history, options));
+    const Alone alone =
+        isolate(history, object, initial_value(history, options, object.operations));
     std::vector<uint32_t>& order = out.emplace_back(order_of(alone.history, options));
     for (uint32_t& operation : order) operation = alone.source[operation];
   }
@@ -55,7 +57,6 @@ std::vector<std::vector<uint32_t>> linearizations(const History& history, const 
 
 Explanation explain(const History& history, const Options& options, const Report& report) {
   Explanation out;
-  const Value initial = initial_value(history, options);
   Alone alone;
   out.events = kNever;
   size_t next = 0;  // the report has the objects in the same order
@@ -64,7 +65,7 @@ Explanation explain(const History& history, const Options& options, const Report
     // A search's failing response is never later than the end of the shortest failing prefix.
     const bool later = told.failing_position != kNever && told.failing_position >= out.events;
     if (told.verdict != Verdict::NotLinearizable || later) continue;
-    Alone candidate = isolate(history, object, initial);
+    Alone candidate = isolate(history, object, initial_value(history, options, object.operations));
     const uint32_t events =
         shortest_failing_prefix(candidate.history, options, told.failing_position);
     if (events >= out.events) continue;
@@ -74,7 +75,8 @@ Explanation explain(const History& history, const Options& options, const Report
   }
   for (const uint32_t i : alone.source)
     if (history.operations[i].complete + 1 == out.events) out.failing = i;
-  const std::unique_ptr<Spec> spec = make_spec(options.model, initial);
+  const Value& initial = alone.history.initial;
+  const std::unique_ptr<Spec> spec = make_spec(options.model, initial, options.negative_balances);
   fill(out, alone, *spec, options);
   out.proof = prove(history, options.model, initial, out.failing);
   out.words = reasons(history, *spec, out);

@@ -9,6 +9,8 @@ Alone isolate(const History& history, const Object& object, const Value& initial
   out.history.source = history.source;
   out.history.events = history.events;
   out.history.initial = initial;
+  if (!object.operations.empty())
+    out.history.initials.emplace(history.operations[object.operations.front()].key, initial);
   out.history.names = history.names;
   out.source = object.operations;
   for (const uint32_t i : object.operations)
@@ -27,7 +29,8 @@ namespace {
 uint32_t failing_response(const History& history, const Options& options) {
   Object object;
   for (uint32_t i = 0; i < history.operations.size(); ++i) object.operations.push_back(i);
-  const Problem problem = compile(history, object, options.model, history.initial);
+  const Problem problem =
+      compile(history, object, options.model, history.initial, options.negative_balances);
   const SearchResult found = search(problem, modest(options.limits), Order::BreadthFirst);
   return found.failing_op == kNever ? 0 : problem.ops[found.failing_op].ret;
 }

@@ -191,7 +191,8 @@ std::optional<Proof> prove(const History& history, Model model, const Value& ini
                            uint32_t failing) {
   Prover prover(history, failing);
   if (model == Model::Register || model == Model::Kv) return prover.stale_read(initial);
-  if (model == Model::Queue || model == Model::Stack) return prover.taken_element();
+  if ((model == Model::Queue || model == Model::Stack) && initial.items().empty())
+    return prover.taken_element();
   return std::nullopt;
 }
 

@@ -22,10 +22,11 @@ struct FencedLock {
 
 class FencedLockSpec final : public VerbSpec {
  public:
-  FencedLockSpec()
-      : VerbSpec(Model::FencedLock, {Verb::Acquire, Verb::Release, Verb::Write, Verb::Read}) {}
+  explicit FencedLockSpec(Value initial)
+      : VerbSpec(Model::FencedLock, {Verb::Acquire, Verb::Release, Verb::Write, Verb::Read}),
+        initial_(std::move(initial)) {}
 
-  Value initial() const override { return FencedLock{}.state(); }
+  Value initial() const override { return FencedLock{0, Held::No, 0, initial_}.state(); }
 
   std::string misfit(const Call& call) const override {
     if (verb_of(call.f) == Verb::Release && !call.argument.is_int())
@@ -87,10 +88,14 @@ class FencedLockSpec final : public VerbSpec {
     lock.value = argument.items()[0];
     return {lock.state(), Value::boolean(true)};
   }
+
+  Value initial_;
 };
 
 }  // namespace
 
-std::unique_ptr<Spec> make_fenced_lock_spec() { return std::make_unique<FencedLockSpec>(); }
+std::unique_ptr<Spec> make_fenced_lock_spec(const Value& initial) {
+  return std::make_unique<FencedLockSpec>(initial);
+}
 
 }  // namespace ordain::check

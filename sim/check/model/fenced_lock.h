@@ -14,6 +14,6 @@
 
 namespace ordain::check {
 
-std::unique_ptr<Spec> make_fenced_lock_spec();
+std::unique_ptr<Spec> make_fenced_lock_spec(const Value& initial = {});  // of the register
 
 }  // namespace ordain::check

@@ -64,7 +64,13 @@ constexpr NamedVerb kVerbs[] = {{"read", Verb::Read},
                                 {"release", Verb::Release},
                                 {"unlock", Verb::Release},
                                 {"txn", Verb::Txn},
-                                {"transfer", Verb::Transfer}};
+                                {"transfer", Verb::Transfer},
+                                {"add-and-get", Verb::AddAndGet},
+                                {"get-and-add", Verb::GetAndAdd},
+                                {"broadcast", Verb::Broadcast},
+                                {"generate", Verb::Generate},
+                                {"drain", Verb::Drain},
+                                {"final-read", Verb::Read}};
 
 }  // namespace
 
@@ -129,6 +135,8 @@ Model guess_model(const History& history) {
         break;
       case Verb::Increment:
       case Verb::Decrement:
+      case Verb::AddAndGet:
+      case Verb::GetAndAdd:
         bumps = true;
         break;
       case Verb::Read:
@@ -148,10 +156,18 @@ Model guess_model(const History& history) {
 }
 
 void misfit(const History& history, const Operation& op, Model model, std::string message) {
+  const Verb verb = verb_of(op.f);
+  std::string allowed = "--model NAME checks it as another: " + join(model_names(), ", ");
+  if (verb >= Verb::Broadcast) allowed = "--property workload checks it";
+  if (verb == Verb::Unknown) {
+    std::vector<std::string> names;
+    for (const NamedVerb& named : kVerbs) names.emplace_back(named.name);
+    allowed = "no model or workload supports this operation; they know: " + join(names, ", ");
+  }
   throw InputError(history.source,
                    Problem{op.line == 0 ? "" : "line " + std::to_string(op.line),
                            std::move(message) + " (checked as " + std::string(name_of(model)) + ")",
-                           "--model NAME checks it as another: " + join(model_names(), ", "), ""});
+                           std::move(allowed), ""});
 }
 
 }  // namespace ordain::check

@@ -54,12 +54,20 @@ enum class Verb : uint8_t {
   Acquire,
   Release,
   Txn,
-  Transfer
+  Transfer,
+  AddAndGet,  // adds to a counter and returns the new value
+  GetAndAdd,  // adds to a counter and returns the previous value
+  // Only the workload checkers know these:
+  Broadcast,
+  Generate,
+  Drain
 };
 Verb verb_of(std::string_view f);
 
-// The sequential specification over Values, whose initial register or key value is `initial`.
-std::unique_ptr<Spec> make_spec(Model model, const Value& initial);
+// The sequential specification over Values, whose initial state is `initial`: a register's or key's
+// value, a counter's number, a collection's elements, a bank's balances, whether a lock is held.
+// Nil is the empty state.
+std::unique_ptr<Spec> make_spec(Model model, const Value& initial, bool negative_balances = false);
 
 [[noreturn]] void misfit(const History& history, const Operation& op, Model model,
                          std::string message);

@@ -3,6 +3,7 @@
 //   an empty queue or stack, and an absent key, answer nil.
 #include <algorithm>
 
+#include "sim/check/model/bank.h"
 #include "sim/check/model/fenced_lock.h"
 #include "sim/check/model/verb_spec.h"
 #include "sim/check/model/versioned_register.h"
@@ -74,12 +75,13 @@ class KvSpec final : public VerbSpec {
 // A queue takes from the front, a stack from the back.
 class SequenceSpec final : public VerbSpec {
  public:
-  explicit SequenceSpec(Model model)
+  SequenceSpec(Model model, const Value& initial)
       : VerbSpec(model, model == Model::Queue ? std::vector<Verb>{Verb::Enqueue, Verb::Dequeue}
                                               : std::vector<Verb>{Verb::Push, Verb::Pop}),
-        queue_(model == Model::Queue) {}
+        queue_(model == Model::Queue),
+        initial_(Value::vector(initial.items())) {}
 
-  Value initial() const override { return Value::vector({}); }
+  Value initial() const override { return initial_; }
   std::optional<Step> apply(const Value& state, const Call& call) const override {
     std::vector<Value> items = state.items();
     if (!takes(call)) {
@@ -107,13 +109,16 @@ class SequenceSpec final : public VerbSpec {
   }
 
   bool queue_;
+  Value initial_;
 };
 
 class SetSpec final : public VerbSpec {
  public:
-  SetSpec() : VerbSpec(Model::Set, {Verb::Add, Verb::Remove, Verb::Contains, Verb::Read}) {}
+  explicit SetSpec(const Value& initial)
+      : VerbSpec(Model::Set, {Verb::Add, Verb::Remove, Verb::Contains, Verb::Read}),
+        initial_(Value::set(initial.items())) {}
 
-  Value initial() const override { return Value::set({}); }
+  Value initial() const override { return initial_; }
   std::optional<Step> apply(const Value& state, const Call& call) const override {
     const Verb verb = verb_of(call.f);
     if (verb == Verb::Read) return same(state, state);
@@ -140,6 +145,9 @@ class SetSpec final : public VerbSpec {
     if (result.kind() == Value::Kind::Bool) return result;
     return std::nullopt;
   }
+
+ private:
+  Value initial_;
 };
 
 // Sums wrap like the machines that counters run on; unsigned arithmetic says so.
@@ -147,12 +155,15 @@ int64_t wrapped(int64_t sum, uint64_t by) {
   return static_cast<int64_t>(static_cast<uint64_t>(sum) + by);
 }
 
+// A counter that does not exist yet reads as nil, which counts as 0.
 class CounterSpec final : public VerbSpec {
  public:
-  CounterSpec()
-      : VerbSpec(Model::Counter, {Verb::Add, Verb::Increment, Verb::Decrement, Verb::Read}) {}
+  explicit CounterSpec(const Value& initial)
+      : VerbSpec(Model::Counter, {Verb::Add, Verb::Increment, Verb::Decrement, Verb::Read,
+                                  Verb::AddAndGet, Verb::GetAndAdd}),
+        initial_(initial.number()) {}
 
-  Value initial() const override { return 0; }
+  Value initial() const override { return initial_; }
   std::string misfit(const Call& call) const override {
     const bool number = call.argument.is_int() || call.argument.is_nil();
     if (verb_of(call.f) != Verb::Read && !number)
@@ -164,16 +175,28 @@ class CounterSpec final : public VerbSpec {
     if (verb == Verb::Read) return same(state, state);
     const int64_t amount = call.argument.is_nil() ? 1 : call.argument.number();
     const auto by = static_cast<uint64_t>(amount);
-    return Step{wrapped(state.number(), verb == Verb::Decrement ? 0 - by : by), {}};
+    const Value sum = wrapped(state.number(), verb == Verb::Decrement ? 0 - by : by);
+    return Step{sum, verb == Verb::AddAndGet ? sum : verb == Verb::GetAndAdd ? state : Value()};
   }
+  std::optional<Value> recorded(const Call& call, const Value& result) const override {
+    const Verb verb = verb_of(call.f);
+    if (verb != Verb::Read && verb != Verb::AddAndGet && verb != Verb::GetAndAdd)
+      return std::nullopt;
+    if (!result.is_nil()) return result;
+    return verb == Verb::AddAndGet ? std::nullopt : std::optional<Value>(0);
+  }
+
+ private:
+  int64_t initial_;
 };
 
 // Who holds the lock is not checked, as in Knossos's mutex.
 class LockSpec final : public VerbSpec {
  public:
-  LockSpec() : VerbSpec(Model::Lock, {Verb::Acquire, Verb::Release}) {}
+  explicit LockSpec(bool held)
+      : VerbSpec(Model::Lock, {Verb::Acquire, Verb::Release}), held_(held) {}
 
-  Value initial() const override { return Value::boolean(false); }
+  Value initial() const override { return Value::boolean(held_); }
   std::optional<Step> apply(const Value& held, const Call& call) const override {
     if (verb_of(call.f) == Verb::Acquire) {
       if (held.is_true()) return same(held, Value::boolean(false));
@@ -187,14 +210,19 @@ class LockSpec final : public VerbSpec {
   std::optional<Value> recorded(const Call&, const Value& result) const override {
     return Value::boolean(!result.is_false());
   }
+
+ private:
+  bool held_;
 };
 
 // A read gives the whole log or, with an argument, the entry at that index (nil beyond the end).
 class LogSpec final : public VerbSpec {
  public:
-  LogSpec() : VerbSpec(Model::Log, {Verb::Append, Verb::Read}) {}
+  explicit LogSpec(const Value& initial)
+      : VerbSpec(Model::Log, {Verb::Append, Verb::Read}),
+        initial_(Value::vector(initial.items())) {}
 
-  Value initial() const override { return Value::vector({}); }
+  Value initial() const override { return initial_; }
   std::optional<Step> apply(const Value& state, const Call& call) const override {
     if (verb_of(call.f) == Verb::Append) {
       std::vector<Value> items = state.items();
@@ -209,6 +237,9 @@ class LogSpec final : public VerbSpec {
     if (!observer(call)) return std::nullopt;
     return result.is_nil() && !call.argument.is_int() ? Value::vector({}) : result;
   }
+
+ private:
+  Value initial_;
 };
 
 // Micro-operations are [:read k v] or [:r k v], [:write k v] or [:w k v].
@@ -216,12 +247,13 @@ bool is_micro_read(const Value& micro) {
   return micro.items()[0].text() == "read" || micro.items()[0].text() == "r";
 }
 
+// The initial value is that of every register, or a map from registers to their values.
 class MultiRegisterSpec final : public VerbSpec {
  public:
   explicit MultiRegisterSpec(Value initial)
       : VerbSpec(Model::MultiRegister, {Verb::Txn}), initial_(std::move(initial)) {}
 
-  Value initial() const override { return Value::map({}); }
+  Value initial() const override { return initial_.is_map() ? initial_ : Value::map({}); }
   std::string misfit(const Call& call) const override {
     for (const Value& micro : call.argument.items()) {
       const bool shaped = micro.kind() == Value::Kind::Vector && micro.items().size() == 3;
@@ -238,7 +270,7 @@ class MultiRegisterSpec final : public VerbSpec {
       const Value& key = micro.items()[1];
       if (is_micro_read(micro)) {
         const Value* found = now.find(key);
-        reads.push_back(found != nullptr ? *found : initial_);
+        reads.push_back(found != nullptr ? *found : initial_.is_map() ? Value() : initial_);
       } else {
         now = now.with(key, micro.items()[2]);
       }
@@ -263,39 +295,9 @@ class MultiRegisterSpec final : public VerbSpec {
   Value initial_;
 };
 
-// Accounts and their balances, which never fall below zero.
-class BankSpec final : public VerbSpec {
- public:
-  explicit BankSpec(Value accounts)
-      : VerbSpec(Model::Bank, {Verb::Transfer, Verb::Read}), accounts_(std::move(accounts)) {}
-
-  Value initial() const override { return accounts_; }
-  std::string misfit(const Call& call) const override {
-    for (const char* field : {"from", "to", "amount"})
-      if (verb_of(call.f) == Verb::Transfer && call.argument.field(field) == nullptr)
-        return std::string("a transfer without :") + field + ": " + call.argument.edn();
-    return VerbSpec::misfit(call);
-  }
-  std::optional<Step> apply(const Value& state, const Call& call) const override {
-    if (observer(call)) return same(state, state);
-    const Value& from = *call.argument.field("from");
-    const Value& to = *call.argument.field("to");
-    const int64_t amount = call.argument.field("amount")->number();
-    const Value* payer = state.find(from);
-    if (payer == nullptr || state.find(to) == nullptr || payer->number() < amount)
-      return std::nullopt;
-    const Value paid =
-        state.with(from, wrapped(payer->number(), 0 - static_cast<uint64_t>(amount)));
-    return Step{paid.with(to, wrapped(paid.find(to)->number(), static_cast<uint64_t>(amount))), {}};
-  }
-
- private:
-  Value accounts_;
-};
-
 }  // namespace
 
-std::unique_ptr<Spec> make_spec(Model model, const Value& initial) {
+std::unique_ptr<Spec> make_spec(Model model, const Value& initial, bool negative_balances) {
   switch (model) {
     case Model::Register:
     case Model::Kv:
@@ -304,21 +306,21 @@ std::unique_ptr<Spec> make_spec(Model model, const Value& initial) {
       return make_versioned_register_spec(initial);
     case Model::Queue:
     case Model::Stack:
-      return std::make_unique<SequenceSpec>(model);
+      return std::make_unique<SequenceSpec>(model, initial);
     case Model::Set:
-      return std::make_unique<SetSpec>();
+      return std::make_unique<SetSpec>(initial);
     case Model::Counter:
-      return std::make_unique<CounterSpec>();
+      return std::make_unique<CounterSpec>(initial);
     case Model::Lock:
-      return std::make_unique<LockSpec>();
+      return std::make_unique<LockSpec>(initial.is_true());
     case Model::FencedLock:
-      return make_fenced_lock_spec();
+      return make_fenced_lock_spec(initial);
     case Model::Log:
-      return std::make_unique<LogSpec>();
+      return std::make_unique<LogSpec>(initial);
     case Model::MultiRegister:
       return std::make_unique<MultiRegisterSpec>(initial);
     case Model::Bank:
-      return std::make_unique<BankSpec>(initial);
+      return make_bank_spec(initial, negative_balances);
   }
   return nullptr;
 }

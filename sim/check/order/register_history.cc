@@ -49,6 +49,10 @@ class Builder {
     out_.accesses.push_back(access);
   }
 
+  Value initial(const Operation& op) const {
+    return history_.given_initial(op.key).value_or(history_.initial);
+  }
+
   void place(Access& access, const Operation& op) {
     const auto session = static_cast<uint32_t>(sessions_.size());
     access.session = sessions_.emplace(op.process, session).first->second;
@@ -63,7 +67,7 @@ class Builder {
     const Value& value = verb_of(op.f) == Verb::Cas ? op.argument.items()[1] : op.argument;
     const auto index = static_cast<uint32_t>(out_.accesses.size());
     const bool added = writers_.emplace(std::pair(access.key, value), index).second;
-    if (!added || value == history_.initial)
+    if (!added || value == initial(op))
       misfit(history_, op, Model::Register,
              "this property needs a different value in every write of a key; " + value.edn() +
                  " is written again");
@@ -72,7 +76,7 @@ class Builder {
   uint32_t writer_of(const Access& access) const {
     const Operation& op = history_.operations[access.source];
     const Value& value = verb_of(op.f) == Verb::Cas ? op.argument.items()[0] : op.result;
-    if (value == history_.initial) return kInitial;
+    if (value == initial(op)) return kInitial;
     const auto found = writers_.find({access.key, value});
     return found == writers_.end() ? kNone : found->second;
   }

@@ -64,11 +64,12 @@ class Sequential {
  public:
   Sequential(const History& history, const lin::Options& options)
       : history_(history), limits_(options.limits) {
-    const Value initial = lin::initial_value(history, options);
     std::map<int64_t, uint32_t> clients;
     std::vector<std::pair<uint32_t, Step>> steps;  // by source, so in each client's own order
     for (const lin::Object& object : lin::split(history, options.model)) {
-      problems_.push_back(lin::compile(history, object, options.model, initial));
+      const Value initial = lin::initial_value(history, options, object.operations);
+      problems_.push_back(
+          lin::compile(history, object, options.model, initial, options.negative_balances));
       for (const lin::Op& op : problems_.back().ops)
         steps.push_back({op.source,
                          {static_cast<uint32_t>(problems_.size() - 1), op.cls, op.source,

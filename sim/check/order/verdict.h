@@ -19,6 +19,7 @@ struct Verdict {
   Holds holds = Holds::Yes;
   std::vector<Finding> findings;
   uint64_t steps = 0;
+  std::vector<std::string> notes{};  // observations that do not change the verdict
 };
 
 }  // namespace ordain::check::order

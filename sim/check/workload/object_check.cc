@@ -1,0 +1,113 @@
+#include "sim/check/workload/object_check.h"
+
+#include <algorithm>
+#include <map>
+
+#include "sim/base/error.h"
+#include "sim/base/text.h"
+#include "sim/check/model/initial.h"
+
+namespace ordain::check::workload {
+namespace {
+
+constexpr size_t kMostFindings = 16;
+
+bool is_setup(const std::string& f) {
+  return f == "init" || f == "setup" || f == "topology" || f == "refresh";
+}
+
+}  // namespace
+
+order::Verdict ObjectCheck::run() {
+  std::map<Value, std::vector<uint32_t>> objects;
+  for (uint32_t i = 0; i < history_.operations.size(); ++i)
+    if (op(i).outcome != Outcome::Failed && !is_setup(op(i).f)) objects[op(i).key].push_back(i);
+  const std::optional<Model> model = model_of(workload_);
+  for (auto& [key, operations] : objects) {
+    key_ = key;
+    operations_ = std::move(operations);
+    initial_ = options_.initial ? *options_.initial : history_.given_initial(key).value_or(Value());
+    const bool is_total = workload_ == Workload::Bank && initial_.is_int();
+    if (model && !initial_.is_nil() && !is_total)
+      expect_initial_state(*model, initial_, history_.source,
+                           options_.initial ? "--initial" : ":initial");
+    check_object();
+  }
+  key_ = Value();
+  if (verdict_.steps == 0 && verdict_.holds == order::Holds::Yes)
+    undecided("nothing to judge: no operation returned a result that this workload checks");
+  return std::move(verdict_);
+}
+
+void ObjectCheck::check_object() {
+  switch (workload_) {
+    case Workload::Bank:
+      return check_bank(*this);
+    case Workload::Counter:
+      return check_counter(*this);
+    case Workload::GCounter:
+    case Workload::PnCounter:
+      return check_eventual_counter(*this);
+    case Workload::LongFork:
+      return check_long_fork(*this);
+    case Workload::Set:
+    case Workload::SetFull:
+    case Workload::Broadcast:
+      return check_set(*this);
+    case Workload::TotalQueue:
+      return check_total_queue(*this);
+    case Workload::UniqueIds:
+      return check_unique_ids(*this);
+  }
+}
+
+std::string ObjectCheck::describe(uint32_t i) const {
+  return shortened(history_.describe(i), 200) +
+         (op(i).line == 0 ? "" : " (line " + std::to_string(op(i).line) + ")");
+}
+
+std::vector<uint32_t> ObjectCheck::reads() const {
+  std::vector<uint32_t> out;
+  for (const uint32_t i : operations_)
+    if (verb_of(op(i).f) == Verb::Read && op(i).outcome == Outcome::Ok && !op(i).result_unknown)
+      out.push_back(i);
+  return out;
+}
+
+void ObjectCheck::expect_verbs(std::initializer_list<Verb> verbs) const {
+  for (const uint32_t i : operations_)
+    if (std::find(verbs.begin(), verbs.end(), verb_of(op(i).f)) == verbs.end())
+      refuse(i, "no operation of this workload: " + op(i).f);
+}
+
+void ObjectCheck::refuse(uint32_t i, const std::string& message) const {
+  throw InputError(
+      history_.source,
+      Problem{op(i).line == 0 ? "" : "line " + std::to_string(op(i).line),
+              message + " (checked as " + name_of(workload_) + ")",
+              "--model NAME checks it as another: " + join(workload_names(), ", "), ""});
+}
+
+std::string ObjectCheck::with_key(const std::string& text) const {
+  return key_.is_nil() ? text : "key " + key_.edn() + ": " + text;
+}
+
+void ObjectCheck::violation(const char* name, std::vector<uint32_t> operations, std::string words) {
+  if (verdict_.holds != order::Holds::No) verdict_.findings.clear();
+  verdict_.holds = order::Holds::No;
+  if (verdict_.findings.size() < kMostFindings)
+    verdict_.findings.push_back({name, std::move(operations), std::move(words)});
+}
+
+void ObjectCheck::undecided(const std::string& reason) {
+  if (verdict_.holds == order::Holds::No) return;
+  verdict_.holds = order::Holds::Unknown;
+  if (verdict_.findings.size() < kMostFindings)
+    verdict_.findings.push_back({"undecided", {}, with_key(reason)});
+}
+
+void ObjectCheck::note(const std::string& text) {
+  if (verdict_.notes.size() < kMostFindings) verdict_.notes.push_back(with_key(text));
+}
+
+}  // namespace ordain::check::workload

@@ -1,0 +1,119 @@
+// The workloads of a set that only grows. Jepsen's set checks the last read. Its set-full, which
+// Maelstrom's broadcast and g-set use, checks every read, and allows an element to arrive late.
+#include <algorithm>
+#include <map>
+
+#include "sim/check/workload/object_check.h"
+
+namespace ordain::check::workload {
+namespace {
+
+struct SetElement {
+  uint32_t attempts = 0;
+  uint32_t first_invoked = 0;  // position of its first add
+  bool initial = false;
+  std::optional<uint32_t> acknowledged_by{};  // the add that completed first
+  std::optional<uint32_t> observed_by{};      // the read that completed first
+};
+
+using SetElements = std::map<Value, SetElement>;
+
+void keep_earlier(const ObjectCheck& check, std::optional<uint32_t>& first, uint32_t i) {
+  if (!first || check.op(i).complete < check.op(*first).complete) first = i;
+}
+
+SetElements added_elements(const ObjectCheck& check) {
+  SetElements elements;
+  for (const Value& value : check.initial().items()) elements[value] = {1, 0, true};
+  for (const uint32_t i : check.operations()) {
+    const Operation& op = check.op(i);
+    if (verb_of(op.f) == Verb::Read) continue;
+    SetElement& element = elements[op.argument];
+    if (element.attempts++ == 0) element.first_invoked = op.invoke;
+    if (op.outcome == Outcome::Ok) keep_earlier(check, element.acknowledged_by, i);
+  }
+  return elements;
+}
+
+std::vector<Value> sorted_elements(const ObjectCheck& check, uint32_t read) {
+  const Value& result = check.op(read).result;
+  if (!result.is_sequence() && !result.is_nil())
+    check.refuse(read, "a read of a set is a list of elements");
+  std::vector<Value> values = result.items();
+  if (!std::is_sorted(values.begin(), values.end())) std::sort(values.begin(), values.end());
+  return values;
+}
+
+void check_present_elements(ObjectCheck& check, uint32_t read, SetElements& elements) {
+  const std::vector<Value> values = sorted_elements(check, read);
+  uint32_t copies = 0;
+  for (size_t v = 0; v < values.size(); ++v) {
+    copies = v > 0 && values[v] == values[v - 1] ? copies + 1 : 1;
+    const auto found = elements.find(values[v]);
+    if (found == elements.end() || found->second.first_invoked > check.op(read).complete) {
+      check.violation(
+          "unexpected", {read},
+          check.describe(read) + " has " + values[v].edn() + ", which had not been added");
+      continue;
+    }
+    keep_earlier(check, found->second.observed_by, read);
+    if (check.workload() == Workload::SetFull && copies == found->second.attempts + 1)
+      check.violation(
+          "duplicate", {read},
+          check.describe(read) + " has " + values[v].edn() + " more often than it was added");
+  }
+}
+
+// Reports the elements that the read must have and lacks, and returns how many it has. The last
+// read must also have every element that an earlier read showed.
+size_t check_absent_elements(ObjectCheck& check, uint32_t read, bool last,
+                             const SetElements& elements) {
+  const std::vector<Value> values = sorted_elements(check, read);
+  const auto precedes = [&](const std::optional<uint32_t>& i) {
+    return i && check.op(*i).complete < check.op(read).invoke;
+  };
+  for (const auto& [value, element] : elements) {
+    if (std::binary_search(values.begin(), values.end(), value)) continue;
+    std::optional<uint32_t> witness;
+    if (last && precedes(element.observed_by)) witness = element.observed_by;
+    if (precedes(element.acknowledged_by)) witness = element.acknowledged_by;
+    if (witness) {
+      check.violation(
+          "lost", {*witness, read},
+          check.describe(read) + " lacks " + value.edn() + " after " + check.describe(*witness));
+    } else if (element.initial) {
+      check.violation("lost", {read},
+                      check.describe(read) + " lacks the initial element " + value.edn());
+    }
+  }
+  return values.size();
+}
+
+}  // namespace
+
+void check_set(ObjectCheck& check) {
+  check.expect_verbs({Verb::Read, Verb::Add, Verb::Broadcast});
+  std::vector<uint32_t> reads = check.reads();
+  if (reads.empty()) return check.undecided("the set was never read");
+  if (check.workload() == Workload::Set) reads = {reads.back()};
+  SetElements elements = added_elements(check);
+  for (const uint32_t i : reads) check_present_elements(check, i, elements);
+
+  // Every final read must be complete; without :final? marks, the read that began last.
+  const auto is_final = [&](uint32_t i) { return check.op(i).is_final; };
+  const std::vector<uint32_t>& all = check.operations();
+  if (check.workload() != Workload::Set && std::any_of(all.begin(), all.end(), is_final)) {
+    reads.erase(
+        std::remove_if(reads.begin(), reads.end(), [&](uint32_t i) { return !is_final(i); }),
+        reads.end());
+  } else {
+    reads = {reads.back()};
+  }
+  if (reads.empty())
+    return check.undecided("no final read completed, and other reads may be stale");
+  for (const uint32_t i : reads)
+    if (check_absent_elements(check, i, i == reads.back(), elements) != 0)
+      check.count_observation();
+}
+
+}  // namespace ordain::check::workload
