@@ -73,6 +73,7 @@ struct History {
   // Reasons why the operations may not be what the record means, so that no verdict is reliable.
   // Each names the option that settles it.
   std::vector<std::string> doubts{};
+  bool eventual = false;  // an event says :consistency :eventual
 
   // Returns the initial state of the object with this key, if it is given and not merely assumed.
   std::optional<Value> given_initial(const Value& key) const;

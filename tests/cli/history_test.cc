@@ -129,6 +129,30 @@ TEST(ExportedHistory, OfAnEventuallyConsistentStoreIsRefutedOnlyOnRequest) {
   EXPECT_EQ(ordain({"check", history, "--property", "linearizable"}).status, 1);
 }
 
+// Returns the exit status of `check` on a history of one append and one read of the list.
+int status_of_list(const std::string& outcome, const std::string& read,
+                   const std::vector<std::string>& options = {}) {
+  const TemporaryFolder folder;
+  const auto event = [](const std::string& type, const std::string& part) {
+    return "{:type :" + type + ", :process 0, :f :txn, :value [" + part + "]}\n";
+  };
+  std::vector<std::string> command = {
+      "check",
+      folder.file("h.edn", event("invoke", "[:append :x 1]") + event(outcome, "[:append :x 1]") +
+                               event("invoke", "[:r :x nil]") +
+                               event("ok", "[:r :x " + read + "]"))};
+  command.insert(command.end(), options.begin(), options.end());
+  return ordain(command).status;
+}
+
+TEST(ListHistory, MayBeginWithAnInitialListButNotWithAFailedAppend) {
+  EXPECT_EQ(status_of_list("ok", "[7 1]"), 4);
+  EXPECT_EQ(status_of_list("ok", "[7 1]", {"--initial", "[7]"}), 0);
+  EXPECT_EQ(status_of_list("ok", "[7 1]", {"--initial-by-key", "{:x [7]}"}), 0);
+  EXPECT_EQ(status_of_list("ok", "[1]", {"--initial", "[7]"}), 1);
+  EXPECT_EQ(status_of_list("fail", "[1]"), 1);
+}
+
 TEST(ExportedHistory, RefusesAnUnknownFormatAndAFormatWithoutAFile) {
   const TemporaryFolder folder;
   const std::string scenario = scenario_path("raft/happy_path");

@@ -302,6 +302,12 @@ Judgement judge(const CheckRequest& request) {
                          " completed, and none tells what it found");
   doubt_opening_balances(request, first);
   if (first.answer != Answer::Violated || request.format == check::Format::PlumeText) return first;
+  if (first.history.eventual && request.property.empty() && first.property == "linearizable") {
+    undecided(first,
+              "not linearizable, but the history says that its store is only eventually "
+              "consistent: --property linearizable shows the violation");
+    return first;
+  }
   if (nil_is_open && reads_nil(first.history)) {
     // What is refuted either way is explained by what no reading doubts.
     reading.nil = Reading::Nil::Recognised;

@@ -59,11 +59,11 @@ class Accesses {
     bool alike = true;
     for (const auto& [key, value] : found_) {
       if (written_.count({key, value}) != 0) continue;
-      values.insert(value);
+      values.insert(appends_ ? unwritten_beginning(key, value) : value);
       alike &= is_written_otherwise(key, value);
     }
     Unwritten out;
-    if (values.size() == 1) out.value = *values.begin();
+    if (values.size() == 1 && *values.begin() != Seen::vector({})) out.value = *values.begin();
     out.spelt_alike = alike && !values.empty();
     return out;
   }
@@ -77,8 +77,20 @@ class Accesses {
   void add_part(const Seen& part, bool completed) {
     if (part.kind() != Seen::Kind::Vector || part.items().size() != 3) return;
     const std::string_view f = part.items()[0].text();
-    if (f == "w" || f == "write") written_.insert({part.items()[1], part.items()[2]});
+    appends_ |= f == "append";
+    if (f == "w" || f == "write" || f == "append")
+      written_.insert({part.items()[1], part.items()[2]});
     if (completed && (f == "r" || f == "read")) found(part.items()[1], part.items()[2]);
+  }
+
+  // Returns the elements of a list that precede the first one that a transaction appended.
+  Seen unwritten_beginning(const Seen& key, const Seen& list) const {
+    std::vector<Seen> elements;
+    for (const Seen& element : list.items()) {
+      if (written_.count({key, element}) != 0) break;
+      elements.push_back(element);
+    }
+    return Seen::vector(std::move(elements));
   }
 
   bool is_written_otherwise(const Seen& key, const Seen& value) const {
@@ -88,6 +100,7 @@ class Accesses {
 
   std::set<std::pair<Seen, Seen>> written_;
   std::set<std::pair<Seen, Seen>> found_;
+  bool appends_ = false;  // the history consists of list-append transactions
 };
 
 }  // namespace

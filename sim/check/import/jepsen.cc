@@ -138,6 +138,8 @@ void Reader::take(const Form& form) {
   event.initial = label_of(map.field("initial"));
   for (const char* name : {"final?", "final"})
     if (const Value* marked = map.field(name)) event.is_final |= marked->is_true();
+  if (const Value* promise = map.field("consistency"))
+    record_.eventual |= promise->text() == "eventual";
   if (!*has_process_) event.process = process_of_name(event.f);
   event.index = index_of(map, form.line);
   time_of(map, event);

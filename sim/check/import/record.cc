@@ -290,6 +290,7 @@ History assemble(Record record, const Reading& reading) {
   history.source = record.source;
   history.names = std::move(record.called);
   history.doubts = std::move(record.doubts);
+  history.eventual = record.eventual;
   number_clients(record, history);
   const EventOrder order(record, reading.order, history);
   const size_t missing = MissingInvocations(record).add();

@@ -44,6 +44,7 @@ struct Record {
   uint32_t odd_time = 0;              // the line of a :time that is no whole number; 0: none
   std::vector<Value> labels{};        // the distinct values of :group and :initial
   std::vector<std::string> doubts{};  // see History::doubts
+  bool eventual = false;              // see History::eventual
 };
 
 // Says of whom an event speaks: an integer, or any text, is a client; a text that spells a number
