@@ -105,7 +105,18 @@ TEST(ExportedHistory, OfABankWithoutTransfersHolds) {
   const Exported exported = run_and_check(scenario_path("two_phase_commit/happy_path"),
                                           {"--set", "/clients/audits=100%"});
   EXPECT_EQ(exported.check.status, 0) << exported.check.out;
-  EXPECT_TRUE(exported.check_says("as bank"));
+  EXPECT_FALSE(exported.check_says("as rw-register"));
+}
+
+TEST(ExportedHistory, OfABankThatLostMoneyIsRefutedEvenIfTheSearchGivesUp) {
+  const TemporaryFolder folder;
+  const std::string history = folder.path("history.edn");
+  const auto status = [&](const std::string& name) {
+    EXPECT_EQ(ordain({"run", scenario_path(name), "--history", history}).status, 0);
+    return ordain({"check", history, "--max-steps", "1"}).status;
+  };
+  EXPECT_EQ(status("mutants/sharded_store/fractured_commit"), 1);
+  EXPECT_EQ(status("two_phase_commit/happy_path"), 4);
 }
 
 TEST(ExportedHistory, OfTransactionsInSeveralGroupsHolds) {

@@ -240,6 +240,23 @@ void doubt_opening_balances(const CheckRequest& request, Judgement& out) {
   out.anomalies = std::move(weaker->anomalies);
 }
 
+// Many indeterminate transfers can exhaust the search for a bank's linearization. Returns whether
+// a read with a wrong total refutes the history nevertheless.
+bool refute_by_totals(CheckRequest request, Judgement& out) {
+  if (out.state_model != check::Model::Bank || out.property != "linearizable") return false;
+  request.property = "workload";
+  request.model = "bank";
+  std::optional<Judgement> totals = try_reading(request, out.history);
+  if (!totals || totals->answer != Answer::Violated) {
+    out.history.notes.emplace_back("--property workload checks the totals alone, without a search");
+    return false;
+  }
+  out.answer = Answer::Violated;
+  out.verdict = "not_linearizable";
+  out.anomalies = std::move(totals->anomalies);
+  return true;
+}
+
 // Judges the likeliest reading. Values that fit no model may be pairs [key value].
 Judgement judge_likeliest(const CheckRequest& request, const Reading& reading) {
   History history = read(request, reading);
@@ -295,6 +312,7 @@ Judgement judge(const CheckRequest& request) {
   const bool nil_is_open = reading.nil == Reading::Nil::Recognised;
   if (nil_is_open) reading.nil = Reading::Nil::Observed;
   Judgement first = judge_likeliest(request, reading);
+  if (first.answer == Answer::Unknown && refute_by_totals(request, first)) return first;
   if (first.answer == Answer::Holds) doubt_responses(request, first);
   if (first.answer == Answer::Holds && first.observed == 0)
     undecided(first, "nothing to judge: of " + std::to_string(first.operations) + " operations " +
