@@ -59,11 +59,11 @@ class Accesses {
     bool alike = true;
     for (const auto& [key, value] : found_) {
       if (written_.count({key, value}) != 0) continue;
-      values.insert(appends_ ? unwritten_beginning(key, value) : value);
+      values.insert(value);
       alike &= is_written_otherwise(key, value);
     }
     Unwritten out;
-    if (values.size() == 1 && *values.begin() != Seen::vector({})) out.value = *values.begin();
+    if (values.size() == 1) out.value = *values.begin();
     out.spelt_alike = alike && !values.empty();
     return out;
   }
@@ -77,20 +77,8 @@ class Accesses {
   void add_part(const Seen& part, bool completed) {
     if (part.kind() != Seen::Kind::Vector || part.items().size() != 3) return;
     const std::string_view f = part.items()[0].text();
-    appends_ |= f == "append";
-    if (f == "w" || f == "write" || f == "append")
-      written_.insert({part.items()[1], part.items()[2]});
+    if (f == "w" || f == "write") written_.insert({part.items()[1], part.items()[2]});
     if (completed && (f == "r" || f == "read")) found(part.items()[1], part.items()[2]);
-  }
-
-  // Returns the elements of a list that precede the first one that a transaction appended.
-  Seen unwritten_beginning(const Seen& key, const Seen& list) const {
-    std::vector<Seen> elements;
-    for (const Seen& element : list.items()) {
-      if (written_.count({key, element}) != 0) break;
-      elements.push_back(element);
-    }
-    return Seen::vector(std::move(elements));
   }
 
   bool is_written_otherwise(const Seen& key, const Seen& value) const {
@@ -100,12 +88,41 @@ class Accesses {
 
   std::set<std::pair<Seen, Seen>> written_;
   std::set<std::pair<Seen, Seen>> found_;
-  bool appends_ = false;  // the history consists of list-append transactions
 };
+
+bool is_part(const Seen& part, std::string_view f) {
+  return part.items().size() == 3 && part.items()[0].text() == f;
+}
+
+// For list-append transactions, the unwritten value is the run of never-appended elements with
+// which every read begins. Returns nullopt for any other history.
+std::optional<Unwritten> unwritten_beginning(const History& history) {
+  std::set<std::pair<Seen, Seen>> appended;
+  for (const Operation& op : history.operations)
+    for (const Seen& part : op.argument.items())
+      if (is_part(part, "append")) appended.insert({part.items()[1], part.items()[2]});
+  if (appended.empty()) return std::nullopt;
+  std::set<Seen> beginnings;
+  for (const Operation& op : history.operations) {
+    for (const Seen& part : op.result.items()) {
+      if (!is_part(part, "r")) continue;
+      const std::vector<Seen>& list = part.items()[2].items();
+      const auto end = std::find_if(list.begin(), list.end(), [&](const Seen& element) {
+        return appended.count({part.items()[1], element}) != 0;
+      });
+      beginnings.insert(Seen::vector(std::vector<Seen>(list.begin(), end)));
+    }
+  }
+  Unwritten out;
+  if (beginnings.size() == 1 && !beginnings.begin()->items().empty())
+    out.value = *beginnings.begin();
+  return out;
+}
 
 }  // namespace
 
 Unwritten unwritten_value(const History& history) {
+  if (const std::optional<Unwritten> of_lists = unwritten_beginning(history)) return *of_lists;
   Accesses accesses;
   for (const Operation& op : history.operations) accesses.add(op);
   return accesses.summary();
