@@ -90,9 +90,39 @@ class Accesses {
   std::set<std::pair<Seen, Seen>> found_;
 };
 
+bool is_part(const Seen& part, std::string_view f) {
+  return part.items().size() == 3 && part.items()[0].text() == f;
+}
+
+// For list-append transactions, the unwritten value is the run of never-appended elements with
+// which every read begins. Returns nullopt for any other history.
+std::optional<Unwritten> unwritten_beginning(const History& history) {
+  std::set<std::pair<Seen, Seen>> appended;
+  for (const Operation& op : history.operations)
+    for (const Seen& part : op.argument.items())
+      if (is_part(part, "append")) appended.insert({part.items()[1], part.items()[2]});
+  if (appended.empty()) return std::nullopt;
+  std::set<Seen> beginnings;
+  for (const Operation& op : history.operations) {
+    for (const Seen& part : op.result.items()) {
+      if (!is_part(part, "r")) continue;
+      const std::vector<Seen>& list = part.items()[2].items();
+      const auto end = std::find_if(list.begin(), list.end(), [&](const Seen& element) {
+        return appended.count({part.items()[1], element}) != 0;
+      });
+      beginnings.insert(Seen::vector(std::vector<Seen>(list.begin(), end)));
+    }
+  }
+  Unwritten out;
+  if (beginnings.size() == 1 && !beginnings.begin()->items().empty())
+    out.value = *beginnings.begin();
+  return out;
+}
+
 }  // namespace
 
 Unwritten unwritten_value(const History& history) {
+  if (const std::optional<Unwritten> of_lists = unwritten_beginning(history)) return *of_lists;
   Accesses accesses;
   for (const Operation& op : history.operations) accesses.add(op);
   return accesses.summary();
