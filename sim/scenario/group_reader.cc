@@ -137,8 +137,10 @@ void GroupReader::read_config() {
     return;
   }
   const size_t before = reading_.count();
-  plan().config = given ? protocol_->config->parse(text_.config.at(), reading_)
-                        : std::shared_ptr<const void>(protocol_->config->fresh());
+  Value empty = Value::object();  // stands for an absent one, so that required keys are reported
+  empty.place = at_.value.place;
+  plan().config =
+      protocol_->config->parse(given ? text_.config.at() : At{empty, &at_, "/config"}, reading_);
   if (reading_.count() == before && text_.nodes + parties_ > 0) check_config();
 }
 

@@ -67,9 +67,8 @@ bool is_time(const Site& site) {
 
 // A node's pick does not say what it counts, but nothing except times counts to a million.
 bool reads_better_as_time(const Site& site, uint64_t value) {
-  if (value == 0 || value > static_cast<uint64_t>(std::numeric_limits<int64_t>::max())) {
-    return false;
-  }
+  constexpr Duration kLongestRead = seconds(24 * 3600);  // by codec::read_duration
+  if (value == 0 || value > static_cast<uint64_t>(kLongestRead.ns)) return false;
   return is_time(site) || (site.stream == Stream::node && value >= 1'000'000);
 }
 

@@ -106,5 +106,21 @@ TEST(SiteName, WhatNamesNothingIsRefused) {
   }
 }
 
+TEST(SiteName, EveryValueThatIsWrittenReadsBack) {
+  const SiteNames names = demo_names();
+  const auto day = static_cast<uint64_t>(seconds(86'400).ns);
+  for (const uint64_t value :
+       {uint64_t{1'000'000}, day, day + 1, uint64_t{1} << 62, ~uint64_t{0}}) {
+    Overrides written;
+    written.emplace(site(Stream::node, 1, 6, 0, 0), value);
+    written.emplace(site(Stream::link, LinkAspect::delay, 5, 0, 3), value);
+    const std::string members = R"(, "clients": {"count": 2}, "overrides": )" +
+                                write_value(write_overrides(written, names));
+    EXPECT_TRUE(load_scenario(test::demo_scenario(members), "x", test::demo_registry()).overrides ==
+                written)
+        << value;
+  }
+}
+
 }  // namespace
 }  // namespace ordain
