@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/run/signature.h"
+
 namespace ordain {
 
 Monitor::Monitor(const RunSpec& spec, const World& world) : members_(world.shared_groups()) {
@@ -57,7 +59,7 @@ void Monitor::broken(NodeId node, const std::string& what, uint64_t event, Time 
   const uint16_t group = node.valid() ? members_->of(node) : 0;
   if (node.valid()) node = (*members_)[group].inside(node);
   listeners(group);
-  report_.violated("no_exception", what, event, time, node);
+  report_.violated("no_exception", what, event, time, node, failure_signature(what));
 }
 
 void Monitor::finish() {
