@@ -139,6 +139,7 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
       "output is that of one machine.";
   out.paper = "Dean and Ghemawat, MapReduce: Simplified Data Processing on Large Clusters, 2004";
   out.config = config_table(std::move(jobs));
+  out.shrinkable = {{"/text/lines", true}, {"/text/files", true}, {"/reduces"}};
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "mapreduce");
   out.facts = fact_types<TaskStarted, AttemptGivenUp, MapCompleted, OutputCommitted, RoundEnded,

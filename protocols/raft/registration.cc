@@ -244,6 +244,7 @@ void register_protocol(Registry& registry) {
       "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (Extended "
       "Version), 2014";
   raft.config = config_table();
+  raft.shrinkable = {{"/admin", true}, {"/snapshot/every"}, {"/snapshot/chunk"}, {"/max_batch"}};
   add_properties(properties(), setting_of, raft.properties);
   raft.servers_differ = servers_differ;
   raft.mutants = mutant_entries(mutants(), "raft");

@@ -165,6 +165,7 @@ Protocol protocol(std::string name, const Functions& functions) {
       "Zaharia et al., Resilient Distributed Datasets: A Fault-Tolerant Abstraction for In-Memory "
       "Cluster Computing, 2012";
   out.config = config_table(functions);
+  out.shrinkable = {{"/text/lines", true}, {"/text/files", true}, {"/partitions"}};
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "rdd");
   out.facts = fact_types<DatasetDefined, StageDefined, ProgramStarted, TaskStarted, TaskGivenUp,

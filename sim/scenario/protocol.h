@@ -80,6 +80,13 @@ struct MutantEntry {
   Slip slip = nullptr;  // of one that the protocol's code does not plant itself
 };
 
+// A setting that the shrinker may reduce: a number that it lowers, or a list of objects from which
+// it removes elements. Correct code must stay safe with every smaller value.
+struct ShrinkableSetting {
+  std::string pointer;     // below "config": "/snapshot/every"
+  bool less_work = false;  // a smaller value never slows the protocol down, so liveness holds too
+};
+
 struct Protocol {
   std::string name;
   std::string about;
@@ -120,6 +127,8 @@ struct Protocol {
   std::vector<const FactType*> turns;
   // What a run came to, told behind its story; null: there is nothing to add.
   std::function<std::unique_ptr<Summary>()> summary;
+  // The shrinker leaves all other settings as the scenario has them.
+  std::vector<ShrinkableSetting> shrinkable{};
 };
 
 // Of workloads, properties, mutants.

@@ -161,6 +161,7 @@ void register_protocol(Registry& registry) {
       "van Renesse and Altinbuken, Paxos Made Moderately Complex, 2015; Lamport, Paxos Made "
       "Simple, 2001; Chandra, Griesemer and Redstone, Paxos Made Live, 2007";
   multi.config = config_table();
+  multi.shrinkable = {{"/reconfigure", true}, {"/snapshot/every"}, {"/max_batch"}};
   add_properties(properties(), setting_of, multi.properties);
   multi.mutants = own_mutants();
   kv::add_machine(multi, "multi_paxos");

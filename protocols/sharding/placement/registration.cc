@@ -72,6 +72,7 @@ void register_protocol(Registry& registry) {
       "leave.";
   out.paper = "Karger et al., Consistent Hashing and Random Trees, 1997";
   out.config = config_table();
+  out.shrinkable = {{"/changes", true}};
   add_properties(property_rows<Config, MinimalDisruption, Balanced, EverybodyOwns>(), config_of,
                  out.properties);
   out.mutants = mutant_entries(mutants(), "placement");

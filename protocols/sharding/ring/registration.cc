@@ -190,6 +190,7 @@ void register_protocol(Registry& registry) {
       "replicas come to agree afterwards.";
   out.paper = "DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, 2007";
   out.config = config_table();
+  out.shrinkable = {{"/changes", true}};
   out.workloads = {workload()};
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "ring_store");

@@ -128,6 +128,7 @@ void register_protocol(Registry& registry) {
       "them.";
   out.paper = "Corbett et al., Spanner: Google's Globally-Distributed Database, 2012";
   out.config = config_table();
+  out.shrinkable = {{"/changes", true}};
   out.properties = with_own(std::move(out.properties));
   out.mutants = mutant_entries(mutants(), "sharded_store");
   for (const FactType* type :

@@ -99,6 +99,7 @@ bool Search::is_smaller(const Trial& trial) const {
 }
 
 void Search::note(const Trial& trial) {
+  if (trial.ending == Ending::invalid && !trial.allowed) return;
   ++replays_;
   if (trial.ending != Ending::other) return;
   ++slips_;
@@ -119,6 +120,24 @@ bool Search::reword(Value candidate) {
     return trial.ending == Ending::same && trial.digest == trial_.digest;
   };
   return first_that(same_run, {std::move(candidate)}).has_value();
+}
+
+void Search::insist(const Value& candidate) {
+  if (digest_of(candidate) == digest_of(best_)) return;
+  Trial trial = std::move(try_all({&candidate}).front());
+  if (may_replace(trial, original_.events)) adopt(candidate, trial);
+}
+
+// Makes the candidate the best unless the judge objects; the trial remembers an objection.
+bool Search::adopt(const Value& candidate, Trial& trial) {
+  trial.allowed = trial.allowed && (!judge_.confirms || judge_.confirms(candidate, trial));
+  if (!trial.allowed) return false;
+  best_ = candidate;
+  was_best_.insert(digest_of(best_));
+  trial_ = trial;
+  ++improvements_;
+  if (options_.progress) options_.progress({pass_, replays_, trial_.size});
+  return true;
 }
 
 std::optional<size_t> Search::first_that(const Accepts& accepts,
@@ -147,14 +166,8 @@ std::optional<size_t> Search::first_that(const Accepts& accepts,
         known_.emplace(names[i], std::move(trials[tried]));
         ++tried;
       }
-      const Trial& trial = known_.at(names[i]);
-      if (!accepts(trial)) continue;
-      best_ = candidates[few[i]];
-      was_best_.insert(names[i]);
-      trial_ = trial;
-      ++improvements_;
-      if (options_.progress) options_.progress({pass_, replays_, trial_.size});
-      return few[i];
+      Trial& trial = known_.at(names[i]);
+      if (accepts(trial) && adopt(candidates[few[i]], trial)) return few[i];
     }
   }
   return std::nullopt;

@@ -9,7 +9,8 @@
 //
 // Nor does a shrunk story do what the original never did: no candidate is accepted in which clients
 // ask for another kind of operation, or another kind of fault strikes, lest it ends in another bug
-// that looks the same. Only a partition or a pause may stand for messages that were lost or late.
+// that looks the same. Here a partition or a pause may stand for lost or late messages; the judge
+// has the last word, and refuses whatever is outside its envelope (envelope.h).
 //
 // The budget is shared: a pass gets a part of what is left, and has its turn again.
 #pragma once
@@ -38,6 +39,8 @@ class Search {
   const StorySize& original() const { return original_; }
   // Whether a shrunk story may have this kind of operation or fault.
   bool may_have(const std::string& kind) const { return kinds_.count(kind) > 0; }
+  // Whether the judge would run this candidate at all. It costs no replay.
+  bool allows(const Value& candidate) const { return !judge_.allows || judge_.allows(candidate); }
 
   // The first candidate that may replace the best does so; its index, or nothing.
   std::optional<size_t> first_of(const std::vector<Value>& candidates) {
@@ -52,6 +55,8 @@ class Search {
   bool attempt(Value candidate) { return first_of({std::move(candidate)}).has_value(); }
   // Says the same run in another way: only if it stays the same, event by event.
   bool reword(Value candidate);
+  // Like attempt(), but outside the budget.
+  void insist(const Value& candidate);
 
   // Whether each ends in the target; the best stays. Replays are not counted; `stop` cuts the
   // answers short, and so does the time, once it is over by a quarter.
@@ -82,6 +87,7 @@ class Search {
   bool is_smaller(const Trial& trial) const;
   bool is_familiar(const Trial& trial) const;
   void note(const Trial& trial);
+  bool adopt(const Value& candidate, Trial& trial);
 
   Judge judge_;
   const ShrinkOptions& options_;

@@ -9,6 +9,7 @@
 #include "sim/explore/shrink/passes.h"
 #include "sim/explore/shrink/tree.h"
 #include "sim/scenario/repro.h"
+#include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
 namespace {
@@ -30,28 +31,29 @@ Value size_value(const StorySize& size) {
 }
 
 // What is to recur: what was saved, or else what the run itself ends with.
-std::optional<Wanted> wanted_of(const Scenario& failing, const RunResult& found,
-                                ShrinkOutcome& out) {
+const Violation* violation_of(const Scenario& failing, const RunResult& found, ShrinkOutcome& out) {
   const Violation* wanted = found.violations.empty() ? nullptr : &found.violations.front();
   if (failing.repro() != nullptr) {
     const Repro repro = read_repro(failing);
     if (!repro.fingerprint) {
       out.found = "it was saved as a run that violates nothing";
-      return std::nullopt;
+      return nullptr;
     }
     wanted = recurrence(repro, found);
   }
-  if (wanted != nullptr) return Wanted{wanted->property, wanted->fingerprint};
+  if (wanted != nullptr) return wanted;
   out.found = found.violations.empty() ? "nothing is violated"
                                        : "violates " + what(found.violations.front());
-  return std::nullopt;
+  return nullptr;
 }
 
-bool is_by_planted_bug(const Scenario& failing, const Registry& registry) {
-  const auto& groups = failing.groups;
-  return std::any_of(groups.begin(), groups.end(),
-                     [](const ScenarioGroup& group) { return !group.plan.mutants.empty(); }) &&
-         run_correct(failing, registry, kNoLimit).violations.empty();
+Timing timing_of(const RunSpec& spec, const RunResult& found) {
+  for (const GroupSpec& group : spec.groups) {
+    for (const auto& make : group.properties) {
+      if (make()->asks_for_progress()) return Timing::deadline;
+    }
+  }
+  return found.core.empty() ? Timing::none : Timing::healing;
 }
 
 // The explicit story that is the same run; at the worst, the scenario as it stands.
@@ -61,10 +63,16 @@ struct Start {
   uint64_t replays = 0;
 };
 
-Start explicit_story(const Scenario& failing, const Judge& judge, const RunResult& found) {
+Start explicit_story(const Scenario& failing, const Judge& judge, const RunResult& found,
+                     bool keep_rules) {
+  // A listed fault can be moved, and under another seed it hits a node in another state.
+  const Reactions first = keep_rules                           ? Reactions::all_kept
+                          : has_chained_faults(failing, found) ? Reactions::kept
+                                                               : Reactions::just_after;
   Start out;
   for (const Reactions reactions :
        {Reactions::just_after, Reactions::at_once, Reactions::kept, Reactions::all_kept}) {
+    if (reactions < first) continue;
     out.tree = concretise(failing, found, reactions);
     for (const char* key : {"about", "expect", "repro"}) out.tree.erase(key);
     out.trial = judge.try_out(out.tree, kNoLimit);
@@ -79,15 +87,41 @@ Start explicit_story(const Scenario& failing, const Judge& judge, const RunResul
   return out;
 }
 
-// In the order in which a scenario is read.
+// Returns the judge that keeps candidates within what the scenario allows.
+Judge guarded_judge(const Scenario& failing, const Value& start, const Registry& registry,
+                    const Wanted& wanted, Timing timing) {
+  const Scenario scenario = read_scenario(start, failing.source, registry);
+  const RunResult result = run(make_run_spec(scenario, registry), scenario.seed);
+  const auto within = [&](Timing kind) {
+    return judge_of(registry, wanted,
+                    std::make_shared<const Envelope>(failing, scenario, result, kind, registry));
+  };
+  Judge out = within(timing);
+  if (!wanted.is_late) return out;
+  // A candidate that is merely late too may differ very little; one that is stuck may differ more.
+  out.confirms = [is_stuck = out.confirms, is_close = within(Timing::deadline).allows](
+                     const Value& tree, const shrinking::Trial& trial) {
+    return is_close(tree) || is_stuck(tree, trial);
+  };
+  return out;
+}
+
+// Orders the keys for a reader: the cluster, then every key that is not listed here, then the run.
 Value ordered(Value tree) {
   Value out = Value::object();
-  for (const char* key : {"$schema", "name",      "about",      "protocol", "nodes",    "config",
-                          "mutants", "inputs",    "network",    "disk",     "machines", "clocks",
-                          "clients", "faults",    "properties", "duration", "liveness", "limits",
-                          "seed",    "overrides", "expect",     "repro"}) {
-    if (const Value* value = tree.find(key)) out.set(key, *value);
-  }
+  const auto take = [&](std::initializer_list<const char*> keys) {
+    for (const char* key : keys) {
+      if (const Value* value = tree.find(key)) {
+        out.erase(key);
+        out.set(key, *value);
+      }
+    }
+  };
+  take({"$schema", "name", "about", "protocol", "nodes", "groups", "hosts", "config", "mutants",
+        "inputs", "network", "disk", "machines", "clocks", "clients"});
+  for (size_t i = 0; i < tree.keys.size(); ++i) out.set(tree.keys[i].name, tree.items[i]);
+  take({"faults", "properties", "duration", "liveness", "limits", "seed", "overrides", "expect",
+        "repro"});
   return out;
 }
 
@@ -117,10 +151,8 @@ Value shrunk_repro(const Scenario& failing, const shrinking::Search& search,
   return ordered(std::move(out));
 }
 
-}  // namespace
-
-ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
-                     const ShrinkOptions& options) {
+ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
+                           const ShrinkOptions& options) {
   ShrinkOutcome out;
   if (failing.repro() != nullptr && is_lost(read_repro(failing).property)) {
     out.found = "it takes its process along, and shrinking needs that";
@@ -128,17 +160,27 @@ ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
   }
   const RunSpec spec = make_run_spec(failing, registry);
   const RunResult found = run(spec, failing.seed);
-  std::optional<Wanted> wanted = wanted_of(failing, found, out);
-  if (!wanted) return out;
-  wanted->by_planted_bug = is_by_planted_bug(failing, registry);
+  const Violation* violation = violation_of(failing, found, out);
+  if (violation == nullptr) return out;
+  const Wanted wanted = wanted_from(failing, registry, found, *violation);
+  const Timing timing = timing_of(spec, found);
+  Start start = explicit_story(failing, judge_of(registry, wanted), found,
+                               timing == Timing::deadline || wanted.is_late);
+  if (start.trial.ending != Ending::same) {
+    out.found = "the run differs once it is written as a scenario of this engine version";
+    return out;
+  }
   out.recurs = true;
   out.original = size_of(found, static_cast<uint32_t>(failing.nodes.servers().size()));
 
-  const Judge judge = judge_of(registry, *wanted);
-  Start start = explicit_story(failing, judge, found);
-  shrinking::Search search(judge, std::move(start.tree), std::move(start.trial), options,
+  Judge judge = guarded_judge(failing, start.tree, registry, wanted, timing);
+  shrinking::Search search(std::move(judge), std::move(start.tree), std::move(start.trial), options,
                            start.replays);
   out.minimal = run_passes(search);
+  // The envelope has checked the run up to its violation only. Fixed code would run on from there.
+  if (!search.trial().in_liveness) {
+    search.insist(ending_after(search.best(), search.trial().violation.time));
+  }
   out.in_budget = !search.cut_short();
   out.replays = search.replays();
   out.slips = search.slips();
@@ -151,6 +193,15 @@ ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
   out.mermaid = explanation.mermaid;
   out.scenario = shrunk_repro(failing, search, registry, out, explanation);
   return out;
+}
+
+}  // namespace
+
+ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
+                     const ShrinkOptions& options) {
+  Scenario drawn = draw_ranges(failing, registry, failing.seed).value_or(failing);
+  drawn.seed = failing.seed;
+  return shrink_drawn(drawn, registry, options);
 }
 
 }  // namespace ordain

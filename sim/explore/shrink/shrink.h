@@ -8,6 +8,9 @@
 // NSDI'16) have to work for. Last, the few deliveries without which nothing would happen are found
 // and told (explain.h).
 //
+// No candidate may be harsher than the scenario (envelope.h), so that the result does not fail for
+// a reason that correct code has too.
+//
 // Deterministic: the outcome depends on the scenario and the replay budget, not on the number of
 // jobs; only a time budget that is short makes it depend on the machine. It never ends worse than
 // it started.

@@ -40,6 +40,12 @@ bool is_list_of_objects(const Value& value) {
          value.items.front().is(Value::Kind::object);
 }
 
+Value ending_after(Value tree, Time time) {
+  tree.set("duration", duration_value(Duration{time.ns / ms * ms + ms}));
+  tree.set("liveness", Value::boolean(false));
+  return tree;
+}
+
 const std::vector<Value>& faults_of(const Value& tree) {
   static const std::vector<Value> none;
   const Value* faults = tree.find("faults");

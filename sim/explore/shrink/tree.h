@@ -28,6 +28,9 @@ bool is_off(const Value& value);  // false, 0, "0%", "0ms"
 // Such as the steps of an operator: unlike a range or a set of nodes it means the same with fewer.
 bool is_list_of_objects(const Value& value);
 
+// The tree of a run that ends just after this moment, with no liveness phase.
+Value ending_after(Value tree, Time time);
+
 // The list of faults, empty where there is none.
 const std::vector<Value>& faults_of(const Value& tree);
 Value with_faults(Value tree, std::vector<Value> faults);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/error.h"
+#include "sim/run/signature.h"
 #include "sim/scenario/without_mutants.h"
 
 namespace ordain::shrinking {
@@ -33,12 +34,61 @@ RunResult run_correct(const Scenario& scenario, const Registry& registry, uint64
 
 namespace {
 
+// Returns the signature of each clause of a missed goal's reason: one for each node or key that the
+// goal waits for. The livelock report depends on the schedule and is left out.
+std::vector<std::string> pending_clauses(std::string_view reason) {
+  reason = reason.substr(0, reason.find("; livelock: "));
+  std::vector<std::string> out;
+  for (size_t at = 0; at < reason.size();) {
+    const size_t end = std::min(reason.find_first_of(",;()", at), reason.size());
+    std::string clause = failure_signature(reason.substr(at, end - at));
+    if (!clause.empty()) out.push_back(std::move(clause));
+    at = end + 1;
+  }
+  return out;
+}
+
+bool has_signature(const Violation& violation) {
+  Report plain;
+  plain.violated(violation.property, "", 0, Time{}, kNoNode);
+  return plain.violations().front().fingerprint != violation.fingerprint;
+}
+
+// Within one program the shrinker can compare more than the fingerprint holds: the place of a
+// failed assertion, and the text of a goal that has no signature. That goal may wait for less than
+// the original did, but for nothing else.
+bool is_wanted(const Wanted& wanted, const Violation& violation) {
+  if (violation.property != wanted.property || violation.fingerprint != wanted.fingerprint) {
+    return false;
+  }
+  if (is_failed_assertion(wanted.reason)) return violation.reason == wanted.reason;
+  if (!wanted.is_goal || has_signature(violation)) return true;
+  const std::vector<std::string> before = pending_clauses(wanted.reason);
+  const std::vector<std::string> now = pending_clauses(violation.reason);
+  return std::all_of(now.begin(), now.end(), [&](const std::string& clause) {
+    return std::find(before.begin(), before.end(), clause) != before.end();
+  });
+}
+
+// Whether the goal is still missed when the run gets much more time. `events`: of the usual run.
+bool is_still_missed(const Scenario& scenario, const Registry& registry, const std::string& goal,
+                     uint64_t events) {
+  constexpr int64_t kLonger = 10;
+  constexpr uint64_t kMoreEvents = 100, kFewestEvents = 10'000;
+  RunSpec spec = make_run_spec(scenario, registry);
+  spec.liveness.bound = std::max(spec.liveness.bound, spec.duration) * kLonger;
+  spec.limits.events = std::max(events, kFewestEvents) * kMoreEvents;
+  RunOptions options;
+  options.stop_at_violation = false;
+  const std::vector<Violation> violations = run(spec, scenario.seed, options).violations;
+  return std::any_of(violations.begin(), violations.end(),
+                     [&](const Violation& violation) { return violation.property == goal; });
+}
+
 // Null where it is not there. A run ends with its first violation, but several may come at once.
 const Violation* find_wanted(const Wanted& wanted, const RunResult& result) {
   for (const Violation& violation : result.violations) {
-    if (violation.property == wanted.property && violation.fingerprint == wanted.fingerprint) {
-      return &violation;
-    }
+    if (is_wanted(wanted, violation)) return &violation;
   }
   return nullptr;
 }
@@ -55,12 +105,14 @@ std::set<std::string> kinds_of(const RunResult& result) {
 }
 
 Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
-              uint64_t max_events) {
+              const Envelope* envelope, uint64_t max_events) {
   Trial out;
   RunResult result;
   Scenario scenario;
   try {
     scenario = read_scenario(tree, "candidate", registry);
+    out.allowed = envelope == nullptr || envelope->allows(scenario);
+    if (!out.allowed) return out;
     RunSpec spec = make_run_spec(scenario, registry);
     spec.limits.events = std::min(spec.limits.events, max_events);
     RunOptions options;
@@ -80,7 +132,9 @@ Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
   const Violation* found = find_wanted(wanted, result);
   out.violation = found != nullptr ? *found : result.violations.front();
   out.ending = found != nullptr ? Ending::same : Ending::other;
-  if (found == nullptr || !wanted.by_planted_bug) return out;
+  if (found == nullptr) return out;
+  out.allowed = envelope == nullptr || envelope->allows(scenario, result);
+  if (!wanted.by_planted_bug) return out;
   const RunResult correct = run_correct(scenario, registry, max_events);
   if (correct.violations.empty()) return out;
   out.ending = Ending::other;
@@ -95,13 +149,49 @@ RunResult run_tree(const Value& tree, const Registry& registry, const RunOptions
 
 }  // namespace
 
+Wanted wanted_from(const Scenario& scenario, const Registry& registry, const RunResult& result,
+                   const Violation& violation) {
+  Wanted out{violation.property, violation.fingerprint};
+  out.reason = violation.reason;
+  const auto has_mutants = [](const ScenarioGroup& group) { return !group.plan.mutants.empty(); };
+  out.by_planted_bug = std::any_of(scenario.groups.begin(), scenario.groups.end(), has_mutants) &&
+                       run_correct(scenario, registry, ~uint64_t{0}).violations.empty();
+  const Protocol& protocol = *registry.find(scenario.groups[violation.group].protocol);
+  for (const PropertyEntry& property : protocol.properties) {
+    if (property.name == out.property) out.is_goal = property.kind == PropertyKind::eventually;
+  }
+  out.is_late = out.is_goal && !is_still_missed(scenario, registry, out.property, result.events);
+  return out;
+}
+
 Judge judge_of(const Registry& registry, Wanted wanted) {
-  return {[&registry, wanted = std::move(wanted)](const Value& tree, uint64_t max_events) {
-            return try_out(tree, registry, wanted, max_events);
-          },
-          [&registry](const Value& tree, const RunOptions& options) {
-            return run_tree(tree, registry, options);
-          }};
+  return judge_of(registry, std::move(wanted), nullptr);
+}
+
+Judge judge_of(const Registry& registry, Wanted wanted,
+               const std::shared_ptr<const Envelope>& envelope) {
+  Judge out;
+  if (wanted.is_goal) {
+    out.confirms = [&registry, goal = wanted.property](const Value& tree, const Trial& trial) {
+      return is_still_missed(read_scenario(tree, "candidate", registry), registry, goal,
+                             trial.size.events);
+    };
+  }
+  out.try_out = [&registry, wanted = std::move(wanted), envelope](const Value& tree,
+                                                                  uint64_t max_events) {
+    return try_out(tree, registry, wanted, envelope.get(), max_events);
+  };
+  out.run = [&registry](const Value& tree, const RunOptions& options) {
+    return run_tree(tree, registry, options);
+  };
+  out.allows = [&registry, envelope](const Value& tree) {
+    try {
+      return !envelope || envelope->allows(read_scenario(tree, "candidate", registry));
+    } catch (const InputError&) {
+      return true;  // the candidate may become valid together with other changes
+    }
+  };
+  return out;
 }
 
 }  // namespace ordain::shrinking

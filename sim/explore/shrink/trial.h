@@ -3,9 +3,11 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <set>
 #include <string>
 
+#include "sim/explore/shrink/envelope.h"
 #include "sim/explore/shrink/shrink.h"
 
 namespace ordain::shrinking {
@@ -16,7 +18,14 @@ struct Wanted {
   uint64_t fingerprint = 0;
   bool by_planted_bug = false;  // and nothing without the scenario's mutants, lest it ends in a
                                 // failure that the correct protocol has, too
+  std::string reason{};         // of the original violation; empty: the fingerprint decides alone
+  bool is_goal = false;         // the property is a liveness property
+  bool is_late = false;         // that goal is reached with a much longer bound
 };
+
+// Describes a violation of the scenario's run. It runs the scenario again to fill in the flags.
+Wanted wanted_from(const Scenario& scenario, const Registry& registry, const RunResult& result,
+                   const Violation& violation);
 
 enum class Ending : uint8_t {
   same,     // the violation that is wanted, whatever else came with it
@@ -33,7 +42,8 @@ struct Trial {
   Violation violation;          // of `same` and `other`
   bool in_liveness = false;
   Digest128 digest;
-  Groups nodes;  // what they are called
+  Groups nodes;         // what they are called
+  bool allowed = true;  // false: outside the envelope; if also `invalid`, it was not run
 };
 
 StorySize size_of(const RunResult& result, uint32_t servers);
@@ -47,9 +57,16 @@ struct Judge {
   // `max_events` bounds the run: what needs many more than the original is no simplification.
   std::function<Trial(const Value& tree, uint64_t max_events)> try_out;
   std::function<RunResult(const Value& tree, const RunOptions& options)> run;
+  // Whether a candidate's settings are within the envelope; needs no run. Null: all are.
+  std::function<bool(const Value& tree)> allows = nullptr;
+  // The last, costly check of a candidate that is about to become the best. Null: there is none.
+  std::function<bool(const Value& tree, const Trial& trial)> confirms = nullptr;
 };
 
 // requires that `registry` outlives it
 Judge judge_of(const Registry& registry, Wanted wanted);
+// The same, for candidates that must stay within the envelope, if there is one.
+Judge judge_of(const Registry& registry, Wanted wanted,
+               const std::shared_ptr<const Envelope>& envelope);
 
 }  // namespace ordain::shrinking

@@ -1,6 +1,6 @@
 // Groups go. Mostly the one that broke its property can do so alone: it then becomes a scenario of
 // one group, whose nodes need no group's name, and every other pass knows what to do with it. Else
-// groups are taken away while others still matter to it.
+// groups are taken away while others still matter to it, and those that stay become smaller.
 #include <algorithm>
 
 #include "sim/explore/shrink/ddmin.h"
@@ -70,6 +70,7 @@ Value alone(Value tree, const std::string& name, const Groups& all) {
   tree.erase("groups");
   const Value* group = groups.find(name);
   for (size_t i = 0; i < group->items.size(); ++i) tree.set(group->keys[i].name, group->items[i]);
+  tree.erase("on");
   std::vector<Value> faults;
   for (Value fault : faults_of(tree)) {
     if (say_alone(fault, name, all)) faults.push_back(std::move(fault));
@@ -84,6 +85,31 @@ Value alone(Value tree, const std::string& name, const Groups& all) {
   }
   tree.set("overrides", std::move(kept));
   return tree;
+}
+
+// Halves the number below an entry of "groups" for as long as the violation recurs.
+void halve_in_group(Search& search, size_t entry, const char* object, const char* key) {
+  constexpr uint64_t kOtherSeeds = 3;
+  for (;;) {
+    Value tree = search.best();
+    Value* owner = &tree.find("groups")->items[entry];
+    if (object != nullptr) owner = owner->find(object);
+    const uint64_t number = owner == nullptr ? 0 : number_at(*owner, pointer_step(key), 0);
+    if (number < 2) return;
+    owner->set(key, count_value((number + 1) / 2));
+    if (!search.first_of(with_seeds(tree, kOtherSeeds))) return;
+  }
+}
+
+void smaller_groups(Search& search) {
+  for (size_t i = 0; i < search.best().find("groups")->items.size(); ++i) {
+    Value idle = search.best();
+    idle.find("groups")->items[i].erase("clients");
+    search.attempt(std::move(idle));
+    halve_in_group(search, i, "clients", "operations");
+    halve_in_group(search, i, "clients", "count");
+    halve_in_group(search, i, nullptr, "nodes");
+  }
 }
 
 }  // namespace
@@ -104,6 +130,7 @@ void fewer_groups(Search& search) {
     tree.set("groups", std::move(fewer));
     return tree;
   });
+  smaller_groups(search);
 }
 
 }  // namespace ordain::shrinking

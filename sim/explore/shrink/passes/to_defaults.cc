@@ -45,6 +45,7 @@ void to_defaults(Search& search) {
     for (size_t i = 0; i < inner->keys.size(); ++i) {
       const std::string& key = inner->keys[i].name;
       if (!may_go(object, key, inner->items[i])) continue;
+      if (!search.allows(without_member(found, object, key))) continue;
       (is_off(inner->items[i]) ? off : members).push_back({object, key});
     }
   }

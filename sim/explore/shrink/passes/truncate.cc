@@ -15,9 +15,7 @@ void truncate(Search& search) {
     return tree;
   };
   if (!search.trial().in_liveness) {
-    Value tree = lasting(search.trial().violation.time.ns / ms * ms + ms);
-    tree.set("liveness", Value::boolean(false));
-    search.attempt(std::move(tree));
+    search.attempt(ending_after(best, search.trial().violation.time));
     return;
   }
   std::vector<Value> shorter;

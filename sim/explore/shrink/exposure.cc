@@ -1,0 +1,211 @@
+#include "sim/explore/shrink/exposure.h"
+
+#include <algorithm>
+#include <limits>
+
+namespace ordain::shrinking {
+namespace {
+
+constexpr Time kNoEnd{std::numeric_limits<int64_t>::max()};
+
+bool stops_a_node(const Action& action) {
+  return action.as<faults::Crash>() != nullptr || action.as<faults::Pause>() != nullptr;
+}
+
+// Returns the name of the fact that each rule waits for, by the rule's id.
+std::map<uint32_t, std::string_view> awaited_facts(const Scenario& scenario) {
+  std::map<uint32_t, std::string_view> out;
+  const auto add = [&](const FaultRule& rule, uint32_t id) {
+    if (rule.trigger.kind == TriggerKind::fact) out[id] = rule.trigger.fact.type->name;
+  };
+  for (uint32_t i = 0; i < scenario.faults.size(); ++i) {
+    add(scenario.faults[i], scenario.faults[i].id == kByPlace ? i : scenario.faults[i].id);
+  }
+  for (uint32_t i = 0; i < scenario.swarm.rules.size(); ++i) {
+    add(scenario.swarm.rules[i], kFirstSwarmRule + i);
+  }
+  return out;
+}
+
+// Returns the action that this one ends, or "". A node's final crash ends its partition: scenarios
+// use that pair for messages that are lost in a crash.
+std::string_view undone_by(const Action& action, bool final_crash) {
+  if (action.as<faults::Restart>() != nullptr) return faults::Crash::kText.name;
+  if (action.as<faults::Resume>() != nullptr) return faults::Pause::kText.name;
+  if (action.as<faults::Release>() != nullptr) return faults::Hold::kText.name;
+  const bool heals = action.as<faults::Heal>() != nullptr ||
+                     (final_crash && action.as<faults::Crash>() != nullptr);
+  return heals ? faults::Partition::kText.name : "";
+}
+
+// Of a partition, these are the nodes that it separates from the largest side.
+std::vector<NodeId> affected_nodes(const StruckFault& fault) {
+  const auto* partition = fault.action.as<faults::Partition>();
+  if (partition == nullptr) return fault.nodes;
+  std::vector<NodeId> out;
+  if (partition->shape == PartitionShape::symmetric) {
+    const auto& sides = partition->groups;
+    const auto largest =
+        std::max_element(sides.begin(), sides.end(),
+                         [](const auto& a, const auto& b) { return a.size() < b.size(); });
+    for (auto side = sides.begin(); side != sides.end(); ++side) {
+      if (side != largest) out.insert(out.end(), side->begin(), side->end());
+    }
+  } else if (partition->shape != PartitionShape::ring) {
+    out = partition->target.nodes;
+  }
+  if (out.empty()) out.push_back(kNoNode);
+  return out;
+}
+
+std::string shape_of(const Action& action) {
+  const auto* partition = action.as<faults::Partition>();
+  if (partition == nullptr || partition->shape == PartitionShape::isolate ||
+      partition->shape == PartitionShape::symmetric) {
+    return "";
+  }
+  return " " + std::string(enum_name(partition->shape));
+}
+
+// Follows a run's faults in the order in which they struck.
+class ExposureMeter {
+ public:
+  explicit ExposureMeter(const Scenario& scenario)
+      : nodes_(scenario.nodes),
+        waiting_(awaited_facts(scenario)),
+        restarts_(std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const auto& rule) {
+          return rule.action.template as<faults::Restart>() != nullptr;
+        })) {}
+
+  void add(const StruckFault& fault) {
+    const std::string_view undone = undone_by(fault.action, !restarts_ && fault.lasts.ns == 0);
+    close(fault.time, [&](const Span& span) {
+      const bool named = fault.action.target() == nullptr ||
+                         std::count(fault.nodes.begin(), fault.nodes.end(), span.node) > 0;
+      return span.end < fault.time || (span.action == undone && named);
+    });
+    if (!fault.action.lasts()) return;
+    const std::string action(fault.action.text().name), kind = action + shape_of(fault.action);
+    const Time end = fault.lasts.ns > 0 ? fault.time + fault.lasts : kNoEnd;
+    for (const NodeId node : affected_nodes(fault)) {
+      if (stops_a_node(fault.action)) note_stop(fault, node);
+      const bool covered = std::any_of(open_.begin(), open_.end(), [&](const Span& span) {
+        return span.node == node && span.kind == kind && span.end >= end;
+      });
+      if (!covered) open_.push_back({action, kind, node, fault.time, end});
+    }
+    count(kind, [&](const Span& span) { return span.kind == kind; });
+    if (stops_a_node(fault.action)) {
+      count(kDown, [](const Span& span) { return span.kind == "crash" || span.kind == "pause"; });
+    }
+  }
+
+  Exposure finish(Time end) {
+    for (const Span& span : open_) {
+      if (span.end == kNoEnd) out_.never_undone.insert(span.action);
+    }
+    close(end, [](const Span&) { return true; });
+    return std::move(out_);
+  }
+
+ private:
+  static constexpr const char* kDown = "down";
+
+  // One fault in force on one node.
+  struct Span {
+    std::string action, kind;
+    NodeId node;
+    Time begin, end;
+  };
+
+  template <class Ended>
+  void close(Time now, Ended ended) {
+    for (const Span& span : open_) {
+      if (!ended(span)) continue;
+      const Time end = std::min(span.end, now);
+      out_.longest[span.action] = std::max(out_.longest[span.action], end - span.begin);
+      if (span.action == "crash") restarted_[span.node] = end;
+    }
+    std::erase_if(open_, ended);
+  }
+
+  void note_stop(const StruckFault& fault, NodeId node) {
+    if (nodes_.is_server(node) && nodes_[nodes_.of(node)].first == node.value) {
+      out_.on_first_server.emplace(fault.action.text().name);
+    }
+    if (fault.action.as<faults::Crash>() == nullptr || waiting_.count(fault.id.rule) > 0) return;
+    for (const auto& [other, time] : restarted_) {
+      if (other == node) continue;
+      out_.shortest_recovery = std::min(out_.shortest_recovery, fault.time - time);
+    }
+  }
+
+  // Counts the nodes of the chosen spans, in the world and in each group.
+  template <class Chosen>
+  void count(const std::string& kind, Chosen chosen) {
+    std::set<NodeId> affected;
+    for (const Span& span : open_) {
+      if (chosen(span)) affected.insert(span.node);
+    }
+    out_.at_once[kind] = std::max<uint64_t>(out_.at_once[kind], affected.size());
+    std::map<uint16_t, uint64_t> by_group;
+    for (const NodeId node : affected) {
+      if (node.valid() && nodes_.is_server(node)) ++by_group[nodes_.of(node)];
+    }
+    for (const auto& [group, servers] : by_group) {
+      uint64_t& most = out_.at_once[kind + " in a group"];
+      most = std::max(most, servers);
+      if (kind == kDown && 2 * servers >= nodes_[group].servers) out_.majority_down = true;
+    }
+  }
+
+  const Groups& nodes_;
+  std::map<uint32_t, std::string_view> waiting_;
+  bool restarts_;  // some rule restarts nodes, so no crash is known to be final
+  std::vector<Span> open_;
+  std::map<NodeId, Time> restarted_;
+  Exposure out_;
+};
+
+}  // namespace
+
+Exposure exposure_of(const Scenario& scenario, const RunResult& result) {
+  ExposureMeter meter(scenario);
+  for (const StruckFault& fault : result.struck) meter.add(fault);
+  return meter.finish(std::min(result.virtual_time, Time{scenario.duration.ns}));
+}
+
+void add_permitted(const Scenario& scenario, Exposure& exposure) {
+  std::vector<FaultRule> rules = scenario.faults;
+  rules.insert(rules.end(), scenario.swarm.rules.begin(), scenario.swarm.rules.end());
+  for (const FaultRule& rule : rules) {
+    const std::string action(rule.action.text().name);
+    exposure.longest[action] = std::max(exposure.longest[action], rule.for_high);
+    exposure.never_undone.erase(std::string(undone_by(rule.action, rule.for_high.ns == 0)));
+    if (!stops_a_node(rule.action)) continue;
+    for (const TargetKind kind : {TargetKind::any, TargetKind::all, TargetKind::majority,
+                                  TargetKind::minority, TargetKind::leader}) {
+      if (rule.action.target()->kind == kind) exposure.on_first_server.insert(action);
+    }
+  }
+  for (const std::string& action : exposure.never_undone) exposure.longest[action] = kForever;
+}
+
+bool has_chained_faults(const Scenario& scenario, const RunResult& result) {
+  const std::map<uint32_t, std::string_view> waiting = awaited_facts(scenario);
+  Time first_restart = kNoEnd;
+  std::set<uint32_t> seen;
+  for (const StruckFault& fault : result.struck) {
+    if (const auto fact = waiting.find(fault.id.rule); fact != waiting.end()) {
+      const bool first_stop = seen.insert(fault.id.rule).second && stops_a_node(fault.action);
+      const bool recovery = fact->second.find("recover") != std::string_view::npos;
+      if ((first_stop || recovery) && fault.time >= first_restart) return true;
+    }
+    const bool restarts = fault.action.as<faults::Restart>() != nullptr ||
+                          (fault.action.as<faults::Crash>() != nullptr && fault.lasts.ns > 0);
+    if (restarts) first_restart = std::min(first_restart, fault.time + fault.lasts);
+  }
+  return false;
+}
+
+}  // namespace ordain::shrinking

@@ -1,0 +1,33 @@
+// How much a run's faults demanded of the protocol: how long they lasted, how many nodes they held
+// at once, and how closely crashes followed each other. A protocol may be correct only up to the
+// exposure that its scenario has, so a shrunk run must not exceed it.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+
+#include "sim/scenario/scenario.h"
+
+namespace ordain::shrinking {
+
+struct Exposure {
+  std::map<std::string, Duration> longest;  // by action: "crash", "partition"
+  std::set<std::string> never_undone;       // actions in force at the end, with no time limit
+  std::map<std::string, uint64_t> at_once;  // affected nodes, by action and shape of partition
+  std::set<std::string> on_first_server;    // "crash" and "pause", if they hit a group's n1
+  bool majority_down = false;               // some group had at most half of its servers running
+  Duration shortest_recovery = kForever;    // from a restart to a timed crash of another node
+};
+
+// Requires that `result` is the run of `scenario`.
+Exposure exposure_of(const Scenario& scenario, const RunResult& result);
+
+// Adds what the rules of the scenario and of its swarm permit, whether or not a run drew it.
+void add_permitted(const Scenario& scenario, Exposure& exposure);
+
+// Whether a fault struck after a restart and may have waited for the end of that recovery: it waits
+// for a fact such as "recovered", or it stops a node and its fact had never set it off before.
+bool has_chained_faults(const Scenario& scenario, const RunResult& result);
+
+}  // namespace ordain::shrinking
