@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
@@ -90,10 +91,10 @@ TEST(Fuzz, WritesOneJsonObjectWithTheFixedKeysInOrder) {
   EXPECT_EQ(report["last_seed"], "20");
   ASSERT_EQ(report["failures"].size(), 1u);
   const ordered_json& failure = report["failures"][0];
-  EXPECT_EQ(keys_of(failure),
-            (std::vector<std::string>{"property", "fingerprint", "seed", "count", "runs_to_first",
-                                      "repro", "original", "shrunk", "scenario", "reason",
-                                      "expected", "swarm", "again", "strategy_choices"}));
+  EXPECT_EQ(keys_of(failure), (std::vector<std::string>{
+                                  "property", "fingerprint", "seed", "count", "runs_to_first",
+                                  "repro", "original", "shrunk", "scenario", "reason", "expected",
+                                  "swarm", "again", "strategy_choices", "original_repro"}));
   EXPECT_EQ(keys_of(failure["original"]),
             (std::vector<std::string>{"events", "faults", "operations", "nodes"}));
   EXPECT_EQ(failure["property"], "answers_are_prompted");
@@ -112,6 +113,57 @@ TEST(Fuzz, SavesEachDistinctFailureAsARunThatReplays) {
   const Finished replay = ordain({"replay", repro});
   EXPECT_EQ(replay.status, 0) << replay.out << replay.err;
   EXPECT_TRUE(has(replay.out, "replayed: the digest is the same")) << replay.out;
+}
+
+TEST(Fuzz, KeepsTheRunThatItFoundBesideTheShrunkOne) {
+  TemporaryFolder folder;
+  const auto failure = [&](const char* option) {
+    return json::parse(ordain({"fuzz", kCorrupted, "--runs", "20", option, "--format", "json",
+                               "--out", folder.path("out")})
+                           .out)["failures"][0];
+  };
+  const auto events = [](const std::string& file) {
+    const Finished replay = ordain({"replay", file, "--format", "json"});
+    EXPECT_EQ(replay.status, 0) << replay.err;
+    return json::parse(replay.out)["events"];
+  };
+  const json shrunk = failure("--shrink-replays=50");
+  ASSERT_LT(shrunk["shrunk"]["events"], shrunk["original"]["events"]);
+  EXPECT_EQ(events(shrunk["repro"]), shrunk["shrunk"]["events"]);
+  EXPECT_EQ(events(shrunk["original_repro"]), shrunk["original"]["events"]);
+
+  const json plain = failure("--no-shrink");
+  EXPECT_EQ(plain["repro"], shrunk["repro"]);
+  EXPECT_EQ(plain["original_repro"], plain["repro"]);
+  EXPECT_FALSE(std::filesystem::exists(shrunk["original_repro"].get<std::string>()));
+}
+
+TEST(Fuzz, GivesEachFailureAFileOfItsOwnWhateverItsScenarioIsCalled) {
+  TemporaryFolder folder;
+  std::string chinese;
+  for (int i = 0; i < 100; ++i) chinese += "\xE5\x85\xB1";
+  int number = 0;
+  std::set<std::string> files;
+  // The last campaign must not overwrite the file of "a b".
+  for (const std::vector<std::string>& names :
+       {std::vector<std::string>{"a b", "a b", "A B", "../up", "-x", chinese, chinese + "x"},
+        {"a/b"}}) {
+    std::vector<std::string> arguments{"fuzz",     "--runs", "20",    "--no-shrink",
+                                       "--format", "json",   "--out", folder.path("out")};
+    for (const std::string& name : names) {
+      json scenario = json::parse(read_text(source_dir() + "/" + kCorrupted));
+      scenario["name"] = name;
+      arguments.push_back(folder.file(std::to_string(++number) + ".json", scenario.dump()));
+    }
+    const json report = json::parse(ordain(arguments).out);
+    ASSERT_EQ(report["failures"].size(), names.size());
+    for (const json& failure : report["failures"]) {
+      const std::filesystem::path file = failure["repro"].get<std::string>();
+      EXPECT_TRUE(files.insert(file.string()).second) << file;
+      EXPECT_EQ(file.parent_path(), folder.path("out"));
+      EXPECT_EQ(json::parse(read_text(file.string()))["name"], failure["scenario"]);
+    }
+  }
 }
 
 // A thousand delays of a strategy, shrunk within too little time: whatever is reported replays.

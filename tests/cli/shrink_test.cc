@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "tests/support/paths.h"
 #include "tests/support/process.h"
 
 namespace ordain::test {
@@ -52,6 +53,23 @@ TEST_F(ShrinkVerb, TakesAScenarioWithASeedAndTellsItInJson) {
   const json repro = json::parse(read_text(file))["repro"];
   EXPECT_EQ(repro["shrunk"], report["shrunk"]);
   EXPECT_FALSE(repro["story"].empty());
+}
+
+TEST_F(ShrinkVerb, WritesIntoTheWorkingFolderAndPrintsACommandThatWorks) {
+  ProcessOptions here;
+  here.folder = folder_.path("");
+  const auto shrink = [&](const std::string& option) {
+    const Finished done = ordain(
+        {"shrink", source_dir() + "/scenarios/mutants/raft/revote.json", "--replays", "2", option},
+        here);
+    EXPECT_EQ(done.status, 0) << done.err;
+    return done.out;
+  };
+  shrink("--set=/name=raft/leader crash");
+  EXPECT_TRUE(std::filesystem::exists(folder_.path("raft_leader_crash.shrunk.json")));
+  shrink("--out=.hidden.json");
+  EXPECT_TRUE(has(shrink("--out=-x.json"), "ordain replay ./-x.json\n"));
+  EXPECT_EQ(ordain({"replay", "./-x.json", "--quiet"}, here).status, 0);
 }
 
 TEST_F(ShrinkVerb, SaysWhenThereIsNothingToShrink) {

@@ -7,6 +7,7 @@
 #include "sim/explore/campaign/lost_run.h"
 #include "tools/cli/interrupt.h"
 #include "tools/cli/run_report.h"
+#include "tools/cli/typed_command.h"
 
 namespace ordain::cli {
 namespace {
@@ -65,6 +66,10 @@ std::string failure_text(const SavedFailure& saved, const std::string& strategy,
   if (!saved.story.empty()) out += "\n" + retold(palette, saved.story) + "\n";
   if (!saved.trouble.empty()) out += labelled(palette, "saving", saved.trouble);
   if (saved.repro.empty()) return out;
+  if (saved.original_repro != saved.repro) {
+    out += palette.paint(Colour::dim, "original   ") + command_of("replay") +
+           shell_word(saved.original_repro) + "\n";
+  }
   return out + palette.paint(Colour::dim, "again      ") + failure.again + "\n";  // never wrapped
 }
 
@@ -130,6 +135,8 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   out.field("swarm", failure.first.swarm);
   out.field("again", failure.again);
   out.field("strategy_choices", static_cast<uint64_t>(failure.first.answered.size()));
+  out.key("original_repro");
+  saved.original_repro.empty() ? out.null() : out.string(saved.original_repro);
   if (!saved.trouble.empty()) out.field("trouble", saved.trouble);
   out.end_object();
 }

@@ -18,6 +18,7 @@ struct SavedFailure {
   std::optional<StoryCounts> original, shrunk;  // where it was shrunk
   std::string story;                            // of the shrunk run
   std::string trouble;                          // why it was not saved, or not as it should be
+  std::string original_repro{};                 // the file with the run as it was found
 };
 
 struct FuzzReport {

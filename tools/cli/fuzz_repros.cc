@@ -1,29 +1,39 @@
 #include "tools/cli/fuzz_repros.h"
 
 #include <filesystem>
+#include <set>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/shrink/shrink.h"
+#include "sim/scenario/json_reader.h"
 #include "tools/cli/interrupt.h"
 #include "tools/cli/options.h"
+#include "tools/cli/read_file.h"
 #include "tools/cli/typed_command.h"
 #include "tools/cli/write_repro.h"
+#include "tools/explorer/server/findings.h"
 
 namespace ordain::cli {
 namespace {
 
 namespace fs = std::filesystem;
 
-std::string file_name(const std::string& scenario, const Violation& violation) {
-  std::string out = scenario + "-" + violation.property + "-" + hex64(violation.fingerprint);
-  for (char& c : out) {
-    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-                       c == '-' || c == '_';
-    if (!plain) c = '_';
+// Whether an earlier campaign saved a failure of another scenario there.
+bool holds_another_scenario(const std::string& path, const Scenario& scenario) {
+  std::error_code none;
+  const std::string original = explorer::original_of(path);
+  const std::string& file = fs::is_regular_file(original, none) ? original : path;
+  if (!fs::is_regular_file(file, none)) return false;
+  try {
+    const Value saved = read_json(read_file(file, kMaxFileBytes), file);
+    const Value *name = saved.find("name"), *protocol = saved.find("protocol");
+    return name != nullptr && protocol != nullptr &&
+           (name->text != scenario.name || protocol->text != scenario.protocol);
+  } catch (const InputError&) {
+    return false;
   }
-  return out + ".json";
 }
 
 StoryCounts counts_of(const StorySize& size) {
@@ -41,13 +51,14 @@ class Saver {
     const DistinctFailure& failure = saved.failure;
     Value tree = make_campaign_repro(scenario.scenario, registry_, failure.first,
                                      failure.violation.fingerprint, options_.workers);
-    const std::string path =
-        options_.folder + "/" + file_name(scenario.scenario.name, failure.violation);
+    const std::string path = take_path(scenario.scenario, failure.violation);
     try {
       OutputFile file("--out", path);
       const std::string why = write_repro(file, tree, scenario.path, registry_);
       file.close();
-      saved.repro = path;
+      saved.repro = saved.original_repro = path;
+      std::error_code none;
+      fs::remove(explorer::original_of(path), none);  // it belonged to the file that was replaced
       if (!why.empty()) saved.trouble = "it does not replay: " + why;
     } catch (const InputError& error) {
       saved.trouble = error.what();
@@ -66,19 +77,40 @@ class Saver {
     how.stop = interrupted;
     const ShrinkOutcome outcome =
         ordain::shrink(read_scenario(found, scenario.path, registry_), registry_, how);
-    if (!outcome.recurs || !replace(scenario, outcome.scenario, saved)) return;
+    if (!outcome.recurs || !replace(scenario, found, outcome.scenario, saved)) return;
     saved.original = counts_of(outcome.original);
     saved.shrunk = counts_of(outcome.shrunk);
     saved.story = outcome.story;
   }
 
  private:
-  bool replace(const CampaignScenario& scenario, const Value& shrunk, SavedFailure& saved) {
+  // Names are compared in lower case, as some file systems do.
+  std::string take_path(const Scenario& scenario, const Violation& violation) {
+    const std::string stem = options_.folder + "/" + safe_file_name(scenario.name) + "-" +
+                             safe_file_name(violation.property) + "-" +
+                             hex64(violation.fingerprint);
+    for (uint64_t n = 1;; ++n) {
+      std::string path = stem + (n == 1 ? "" : "-" + std::to_string(n)) + ".json", lower = path;
+      for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+      if (!holds_another_scenario(path, scenario) && taken_.insert(lower).second) return path;
+    }
+  }
+
+  bool replace(const CampaignScenario& scenario, const Value& found, const Value& shrunk,
+               SavedFailure& saved) {
     if (saved.repro.empty()) return false;
     try {
       OutputFile file("--out", saved.repro);
       const std::string why = write_repro(file, shrunk, scenario.path, registry_);
-      if (why.empty()) return file.close(), true;
+      if (why.empty()) {
+        OutputFile original("--out", explorer::original_of(saved.repro));
+        write_repro(original, found, scenario.path,
+                    registry_);  // save() has reported on its replay
+        original.close();
+        saved.original_repro = explorer::original_of(saved.repro);
+        file.close();
+        return true;
+      }
       saved.trouble = "saved as it was found, since the shrunk story does not replay: " + why;
     } catch (const InputError& error) {
       saved.trouble = "saved as it was found: " + std::string(error.what());
@@ -88,6 +120,7 @@ class Saver {
 
   const Registry& registry_;
   const ReproOptions& options_;
+  std::set<std::string> taken_;
 };
 
 }  // namespace

@@ -30,10 +30,11 @@ class ReproFolder {
   std::vector<std::string> made_;  // the innermost first
 };
 
-// Files are named SCENARIO-PROPERTY-FINGERPRINT.json. All failures are saved as they were found
-// before the first is shrunk, and a shrunk one takes the place of what was found only if it
-// replays: whatever ends this early, a full disk too, leaves what there was. Says in the outcome,
-// too, how each is shown again.
+// Files are named SCENARIO-PROPERTY-FINGERPRINT.json, with -2, -3, ... added where that name
+// belongs to another failure. All failures are saved as they were found before the first is shrunk.
+// A shrunk repro takes the name only if it replays, and once the original is safe in
+// NAME.original.json, so an interrupt or a full disk loses nothing. Also records each replay
+// command in the outcome.
 std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& scenarios,
                                         const Registry& registry, CampaignOutcome& outcome,
                                         const ReproOptions& options);

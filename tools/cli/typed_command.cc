@@ -19,6 +19,7 @@ std::string command_of(const std::string& verb) {
 }
 
 std::string shell_word(const std::string& text) {
+  if (text.size() > 1 && text.front() == '-') return shell_word("./" + text);
   constexpr std::string_view kPlain =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./=:,%+@";
   if (!text.empty() && text.find_first_not_of(kPlain) == text.npos) return text;

@@ -11,7 +11,8 @@ void set_program_name(const std::string& name);
 // "ordain replay "; of no verb "ordain ".
 std::string command_of(const std::string& verb);
 
-// A word of a command line as a shell reads it back.
+// A word of a command line as a shell reads it back. It is never an option: a file whose name
+// begins with "-" gets "./" in front.
 std::string shell_word(const std::string& text);
 
 }  // namespace ordain::cli

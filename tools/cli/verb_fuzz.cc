@@ -28,6 +28,7 @@ constexpr const char* kFuzzExamples = R"(Examples:
   ordain fuzz scenarios/raft/swarm.json --runs 1000000 --shard 3/8 --report reports/
 
 Each distinct failure is saved in --out as a scenario that stands alone: ordain replay FILE.
+FILE is the shrunk run; the run as it was found stays beside it, as NAME.original.json.
 Exit status: 0 as the scenarios expect, 1 not, 2 bad input, 3 nondeterminism, 4 undecided,
 130 interrupted.)";
 

@@ -74,7 +74,7 @@ Scenario ShrinkVerb::load() const {
 }
 
 std::string ShrinkVerb::file_for(const Scenario& failing) const {
-  return file.empty() ? failing.name + ".shrunk.json" : file;
+  return file.empty() ? safe_file_name(failing.name) + ".shrunk.json" : file;
 }
 
 ShrinkOutcome ShrinkVerb::work(const Scenario& failing) const {
@@ -154,7 +154,8 @@ int ShrinkVerb::execute() const {
   catch_interrupts();
   ShrinkOutcome outcome = work(failing);
   if (outcome.recurs) {
-    outcome.scenario.set("name", Value::string(name_in(path)));
+    const std::string name = name_in(path);
+    if (!name.empty()) outcome.scenario.set("name", Value::string(name));
     save_repro(written, outcome.scenario, failing.source, builtin_registry());
   }
   const auto spent = std::chrono::duration_cast<std::chrono::milliseconds>(

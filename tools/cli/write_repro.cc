@@ -3,7 +3,10 @@
 #include <filesystem>
 #include <stdexcept>
 
+#include "sim/base/describe.h"
 #include "sim/base/error.h"
+#include "sim/base/rng.h"
+#include "sim/base/text.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/cli/interrupt.h"
@@ -47,6 +50,22 @@ std::string replayed(const Scenario& saved, const Registry& registry) {
 }
 
 }  // namespace
+
+std::string safe_file_name(const std::string& name) {
+  constexpr size_t kLongest = 64, kHashDigits = 8;
+  std::string out;
+  bool lossy = name.size() > kLongest;
+  for (const char c : name) {
+    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+                       (c == '-' && !out.empty());
+    const auto byte = static_cast<unsigned char>(c);
+    lossy = lossy || byte >= 0x80;
+    if ((byte & 0xC0) != 0x80) out += plain ? c : '_';  // once for each UTF-8 character
+  }
+  if (!lossy) return out;
+  return out.substr(0, kLongest - kHashDigits - 1) + "-" +
+         hex64(mix64(name_tag(name))).substr(0, kHashDigits);
+}
 
 std::string write_repro(OutputFile& file, Value tree, const std::string& source,
                         const Registry& registry) {

@@ -9,6 +9,10 @@
 
 namespace ordain::cli {
 
+// Turns a name into part of a file name: at most 64 ASCII letters, digits, "_" and inner "-". A
+// name that is longer or not ASCII ends in its hash, so that it stays distinct.
+std::string safe_file_name(const std::string& name);
+
 // Why the run that was written ends otherwise than it says; empty where it does not. Whether the
 // file is closed, and so kept, is left to the caller. `source`: the file that the tree came from.
 std::string write_repro(OutputFile& file, Value tree, const std::string& source,

@@ -88,6 +88,18 @@ TEST_F(SiteTest, ListsWhatCampaignsFoundTheNewestFirst) {
   EXPECT_TRUE(json::parse(get("/findings/new.json").body).contains("repro"));
 }
 
+TEST_F(SiteTest, ListsAnOriginalOnlyWhereItsShrunkReproIsGone) {
+  fs::create_directory(folder_.path("findings"));
+  find("a.json", R"({"property": "x"})", 10);
+  find("a.original.json", R"({"property": "x"})", 20);
+  find("b.original.json", R"({"property": "x"})", 30);
+  const json found = json::parse(get("/findings/index.json").body);
+  ASSERT_EQ(found.size(), 2u);
+  EXPECT_EQ(found[0]["file"], "a.json");
+  EXPECT_EQ(found[1]["file"], "b.original.json");
+  EXPECT_EQ(get("/findings/a.original.json").status, 200);
+}
+
 TEST_F(SiteTest, ShowsFindingsToItsOwnMachineAlone) {
   fs::create_directory(folder_.path("findings"));
   find("a.json", R"({"property": "x"})", 0);

@@ -16,6 +16,7 @@ namespace fs = std::filesystem;
 
 constexpr size_t kMostListed = 100;
 constexpr std::string_view kIsViolated = " is violated: ";
+constexpr std::string_view kOriginalEnding = ".original.json";
 
 struct Saved {
   std::string file;
@@ -30,6 +31,7 @@ std::vector<Saved> newest_first(const fs::path& folder) {
     const std::string name = at->path().filename().string();
     struct stat file {};
     if (name.starts_with('.') || !name.ends_with(".json")) continue;
+    if (is_original_of_shrunk(at->path())) continue;
     if (stat(at->path().c_str(), &file) != 0 || !S_ISREG(file.st_mode)) continue;
     out.push_back({name, file.st_mtim.tv_sec * 1'000 + file.st_mtim.tv_nsec / 1'000'000});
   }
@@ -80,6 +82,17 @@ std::string entry(const Saved& saved, const std::string& text) {
 }
 
 }  // namespace
+
+std::string original_of(const std::string& repro) {
+  return fs::path(repro).replace_extension(kOriginalEnding).string();
+}
+
+bool is_original_of_shrunk(const fs::path& file) {
+  const std::string path = file.string();
+  std::error_code none;
+  return path.ends_with(kOriginalEnding) &&
+         fs::exists(path.substr(0, path.size() - kOriginalEnding.size()) + ".json", none);
+}
 
 std::string Findings::index() const {
   std::string out;

@@ -8,12 +8,18 @@
 
 namespace ordain::explorer {
 
+// A campaign keeps the run that it found beside the shrunk NAME.json, as NAME.original.json.
+std::string original_of(const std::string& repro);
+// Whether the file is such an original, and its shrunk repro is still there.
+bool is_original_of_shrunk(const std::filesystem::path& file);
+
 class Findings {
  public:
   explicit Findings(std::filesystem::path folder) : folder_(std::move(folder)) {}
 
   // A JSON list, the newest first, and of very many only these. Of each: file, name, protocol,
-  // property and saved_ms, since 1970; of a shrunk one, reason, faults and operations, too.
+  // property and saved_ms, since 1970; of a shrunk one, reason, faults and operations, too. An
+  // original is not listed beside its shrunk repro, but read() returns it.
   std::string index() const;
   std::optional<std::string> read(const std::string& file) const;
 

@@ -12,6 +12,7 @@
 #include <system_error>
 
 #include "sim/base/json_writer.h"
+#include "tools/explorer/server/findings.h"
 #include "tools/process/spawn.h"
 
 namespace ordain::explorer {
@@ -112,7 +113,7 @@ std::string Job::found() const {
   std::vector<std::string> files;
   std::error_code error;
   for (const auto& entry : fs::directory_iterator(folder_.path() / kFound, error)) {
-    files.push_back(entry.path().filename().string());
+    if (!is_original_of_shrunk(entry.path())) files.push_back(entry.path().filename().string());
   }
   std::sort(files.begin(), files.end());
   std::string out;
