@@ -12,4 +12,6 @@ failures() {
 line 'scenarios of correct protocols, with any seed' \
   scenarios explore groups legends multi_paxos paxos ping raft
 line 'saved failures replay, and are short' failures
+line 'failures shrunk with their mutant hidden pass without it' \
+  ./dev bench mutants --hidden "$(share 100)" --jobs "$(nproc)"
 line 'events in flight, against the bare loop' ./dev bench k1000 --gate

@@ -15,8 +15,11 @@ struct Plan {
   double seconds = 10;     // of processor time, of a campaign
   uint64_t clean = 200;    // runs of the correct protocol
   unsigned jobs = 2;
-  uint64_t failures = 0;  // campaigns whose saved failures are judged instead (failures.h)
-  uint64_t causes = 0;    // mutants whose causes are judged instead (causes.h)
+  uint64_t failures = 0;    // campaigns whose saved failures are judged instead (failures.h)
+  uint64_t causes = 0;      // mutants whose causes are judged instead (causes.h)
+  uint64_t hidden = 0;      // failures that are shrunk with their mutant hidden instead (hidden.h)
+  uint64_t replays = 5000;  // for each of those
+  uint64_t median_events = 0;  // of their results, at most; 0: no limit
   std::string only;
   std::string write;
 };

@@ -5,6 +5,7 @@
 //                  [--only TEXT] [--write FILE]
 //   ordain_mutants --failures N [--budget RUNS] [--seconds N] [--jobs N] [--only TEXT]
 //   ordain_mutants --causes N [--jobs N] [--only TEXT]
+//   ordain_mutants --hidden N [--replays N] [--median-events N] [--jobs N] [--only TEXT]
 //
 // In a mutant's own scenario a campaign ends with the first violation of the property that names
 // the mutant; in its protocol's swarm, where the correct protocol is silent, with any. It also ends
@@ -12,7 +13,8 @@
 // portfolio, and has to be silent.
 //
 // With --failures it judges what `ordain fuzz` saves, in N campaigns: failures.h. With --causes it
-// judges what --why says of N mutants: causes.h.
+// judges what --why says of N mutants: causes.h. With --hidden it checks that shrinking keeps the
+// cause of N failures: hidden.h.
 #include <cstdio>
 #include <fstream>
 
@@ -20,6 +22,7 @@
 #include "tests/bench/mutants/campaigns.h"
 #include "tests/bench/mutants/causes.h"
 #include "tests/bench/mutants/failures.h"
+#include "tests/bench/mutants/hidden.h"
 
 namespace ordain::bench {
 namespace {
@@ -42,6 +45,12 @@ bool parse(int argc, char** argv, Plan& plan) {
       plan.failures = number;
     } else if (option == "--causes") {
       plan.causes = number;
+    } else if (option == "--hidden") {
+      plan.hidden = number;
+    } else if (option == "--replays") {
+      plan.replays = number;
+    } else if (option == "--median-events") {
+      plan.median_events = number;
     } else if (option == "--only") {
       plan.only = value;
     } else if (option == "--write") {
@@ -59,7 +68,8 @@ int run(int argc, char** argv) {
     std::fprintf(
         stderr,
         "usage: ordain_mutants [--campaigns N] [--budget RUNS] [--seconds N] [--clean RUNS]"
-        " [--jobs N] [--only TEXT] [--write FILE] [--failures N] [--causes N]\n");
+        " [--jobs N] [--only TEXT] [--write FILE] [--failures N] [--causes N]"
+        " [--hidden N] [--replays N] [--median-events N]\n");
     return 2;
   }
   std::vector<Row> rows = rows_of(plan);
@@ -67,6 +77,7 @@ int run(int argc, char** argv) {
     std::fprintf(stderr, "no mutant has '%s' in its name\n", plan.only.c_str());
     return 2;
   }
+  if (plan.hidden > 0) return judge_hidden(rows, plan) ? 0 : 1;
   if (plan.causes > 0) return judge_causes(rows, plan) ? 0 : 1;
   if (plan.failures > 0) return judge_failures(rows, plan) ? 0 : 1;
   measure(rows, plan);
