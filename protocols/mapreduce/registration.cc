@@ -143,6 +143,7 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
   out.config = config_table(std::move(jobs));
   out.cluster_settings = {"job",    "argument", "text",    "reduces", "block",  "replicas",
                           "clones", "slots",    "backups", "compare", "within", "identity"};
+  out.shrinkable = {{"/text/lines", true}, {"/text/files", true}, {"/reduces"}};
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "mapreduce");
   out.facts = fact_types<TaskStarted, AttemptGivenUp, MapCompleted, OutputCommitted, RoundEnded,

@@ -172,6 +172,7 @@ Protocol protocol(std::string name, const Functions& functions) {
   out.cluster_settings = {"program",     "random_program", "identity", "text", "partitions",
                           "block",       "replicas",       "slots",    "jobs", "sharing",
                           "speculation", "compare",        "within"};
+  out.shrinkable = {{"/text/lines", true}, {"/text/files", true}, {"/partitions"}};
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "rdd");
   out.facts =

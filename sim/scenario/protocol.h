@@ -88,6 +88,13 @@ inline constexpr size_t kFactsKeptForWarnings = 1000;
 using UnusedSteps =
     std::function<std::vector<Problem>(const ClusterPlan&, const std::vector<FactEvent>&)>;
 
+// A setting that the shrinker may reduce: a number that it lowers, or a list of objects from which
+// it removes elements. Correct code must stay safe with every smaller value.
+struct ShrinkableSetting {
+  std::string pointer;     // below "config": "/snapshot/every"
+  bool less_work = false;  // a smaller value never slows the protocol down, so liveness holds too
+};
+
 struct Protocol {
   std::string name;
   std::string about;
@@ -131,6 +138,8 @@ struct Protocol {
   UnusedSteps unused_steps{};  // null: its configuration has no steps
   // The keys of its configuration that describe the whole cluster, which "servers" must not set.
   std::vector<std::string> cluster_settings{};
+  // The shrinker leaves all other settings as the scenario has them.
+  std::vector<ShrinkableSetting> shrinkable{};
 };
 
 // Of workloads, properties, mutants.

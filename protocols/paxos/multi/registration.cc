@@ -162,6 +162,7 @@ void register_protocol(Registry& registry) {
       "Simple, 2001; Chandra, Griesemer and Redstone, Paxos Made Live, 2007";
   multi.config = config_table();
   multi.cluster_settings = {"reads", "members", "reconfigure"};
+  multi.shrinkable = {{"/reconfigure", true}, {"/snapshot/every"}, {"/max_batch"}};
   add_properties(properties(), setting_of, multi.properties);
   multi.mutants = own_mutants();
   kv::add_machine(multi, "multi_paxos");

@@ -80,6 +80,7 @@ void register_protocol(Registry& registry) {
                  config_of, out.properties);
   out.cluster_settings = {"methods", "members", "changes", "keys", "given",   "popularity",
                           "tokens",  "weights", "bound",   "most", "details", "replicas"};
+  out.shrinkable = {{"/changes", true}};
   out.mutants = mutant_entries(mutants(), "placement");
   out.facts = fact_types<Joined, Left, Requested, Placed, TokenPlaced, KeyPlaced, ReplicaPlaced>();
   out.min_servers = kFewest;

@@ -191,6 +191,7 @@ void register_protocol(Registry& registry) {
   out.paper = "DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, 2007";
   out.config = config_table();
   out.cluster_settings = {"n", "r", "w", "sloppy", "tokens", "members", "changes", "max_outage"};
+  out.shrinkable = {{"/changes", true}};
   out.workloads = {workload()};
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "ring_store");

@@ -13,6 +13,7 @@
 
 #include "sim/base/json_writer.h"
 #include "sim/platform/platform.h"
+#include "tools/explorer/server/findings.h"
 #include "tools/process/spawn.h"
 
 namespace ordain::explorer {
@@ -110,7 +111,7 @@ std::string Job::found() const {
   std::vector<std::string> files;
   std::error_code error;
   for (const auto& entry : fs::directory_iterator(folder_.path() / kFound, error)) {
-    files.push_back(entry.path().filename().string());
+    if (!is_original_of_shrunk(entry.path())) files.push_back(entry.path().filename().string());
   }
   std::sort(files.begin(), files.end());
   std::string out;
