@@ -25,6 +25,7 @@ using check::Responses;
 struct Choice {
   Reading reading;
   std::vector<std::string> differs;
+  bool can_be_checked = true;
 };
 
 // Every choice made so far, also with one thing changed.
@@ -125,7 +126,11 @@ bool holds_from_other_state(const CheckRequest& request, const Judgement& refute
       again.initial = guess.state;
       again.initial_is_known = true;
     }
-    if (!holds(request, std::move(again))) continue;
+    const std::optional<Judgement> other = try_reading(request, std::move(again));
+    // Some checkers cannot tell an initial value from a later write of it. 0 is the usual one.
+    const bool unchecked = !other && guess.state == check::Value(0) && is_unwritten(guess);
+    if (unchecked) choice.can_be_checked = false;
+    if (!unchecked && (!other || other->answer != Answer::Holds)) continue;
     const char* assumed = refuted.state_model == check::Model::Counter ? "0" : "nil";
     choice.differs.push_back((guess.by_key ? "--initial-by-key " : "--initial ") +
                              as_argument(guess.state) + ", not " + assumed);
@@ -145,7 +150,8 @@ bool holds_otherwise(const CheckRequest& request, const Judgement& refuted, cons
         "numbers and texts that are spelt alike as one value (write them alike)");
     return holds(request, with_numbers(history));
   }
-  return holds_from_other_state(request, refuted, history, unwritten.value, choice);
+  return holds_from_other_state(request, refuted, history,
+                                unwritten.value ? unwritten.value : unwritten.early, choice);
 }
 
 // Makes a violation unknown if it rests on updates whose outcome or value was not recorded
@@ -255,7 +261,7 @@ Judgement judge_likeliest(const CheckRequest& request, const Reading& reading) {
   try {
     return judge_as_read(request, std::move(history));
   } catch (const InputError& error) {
-    if (!may_have_keys) throw;
+    if (!may_have_keys || !error.problems().front().place.starts_with("line")) throw;
     std::vector<Problem> problems = error.problems();
     problems.front().suggestion = "if each value is a pair [key value], say --keys pairs";
     throw InputError(error.source(), std::move(problems));
@@ -271,7 +277,11 @@ void try_other_readings(const CheckRequest& request, const Reading& reading, Jud
     } catch (const InputError&) {  // it cannot be read so
       continue;
     }
-    return hangs_on(first, choice.differs);
+    if (choice.can_be_checked) return hangs_on(first, choice.differs);
+    return undecided(
+        first,
+        "0 is read before it is written, so it may be the initial value, and this property needs "
+        "writes that differ from that value; --initial nil says that the registers began empty");
   }
 }
 

@@ -1,5 +1,7 @@
 #include "tools/cli/unwritten_value.h"
 
+#include <algorithm>
+#include <map>
 #include <set>
 
 #include "sim/base/text.h"
@@ -34,17 +36,18 @@ class Accesses {
   // A value that a failed write had tried to write did not come from nowhere.
   void add(const Operation& op) {
     const bool ok = op.outcome == Outcome::Ok;
+    current_ = &op;
     switch (check::verb_of(op.f)) {
       case Verb::Read:
         if (ok && !op.result_unknown) found(op.key, op.result);
         break;
       case Verb::Write:
-        written_.insert({op.key, op.argument});
+        wrote(op.key, op.argument);
         break;
       case Verb::Cas:
         if (op.argument.items().size() != 2 || op.result.is_false()) break;
         if (ok) found(op.key, op.argument.items()[0]);
-        written_.insert({op.key, op.argument.items()[1]});
+        wrote(op.key, op.argument.items()[1]);
         break;
       default:
         break;
@@ -55,29 +58,39 @@ class Accesses {
   }
 
   Unwritten summary() const {
-    std::set<Seen> values;
+    std::set<Seen> values, early;
     bool alike = true;
-    for (const auto& [key, value] : found_) {
-      if (written_.count({key, value}) != 0) continue;
+    for (const auto& [access, completed] : found_) {
+      const auto& [key, value] = access;
+      const auto write = written_.find(access);
+      if (write == written_.end() || write->second > completed) early.insert(value);
+      if (write != written_.end()) continue;
       values.insert(value);
       alike &= is_written_otherwise(key, value);
     }
     Unwritten out;
     if (values.size() == 1) out.value = *values.begin();
+    if (early.size() == 1) out.early = *early.begin();
     out.spelt_alike = alike && !values.empty();
     return out;
   }
 
  private:
   void found(const Seen& key, const Seen& value) {
-    if (!value.is_nil()) found_.insert({key, value});
+    if (value.is_nil()) return;
+    uint32_t& first = found_.try_emplace({key, value}, current_->complete).first->second;
+    first = std::min(first, current_->complete);
+  }
+
+  void wrote(const Seen& key, const Seen& value) {
+    written_.try_emplace({key, value}, current_->invoke);
   }
 
   // [:r key value] and its like, in a transaction's argument or result.
   void add_part(const Seen& part, bool completed) {
     if (part.kind() != Seen::Kind::Vector || part.items().size() != 3) return;
     const std::string_view f = part.items()[0].text();
-    if (f == "w" || f == "write") written_.insert({part.items()[1], part.items()[2]});
+    if (f == "w" || f == "write") wrote(part.items()[1], part.items()[2]);
     if (completed && (f == "r" || f == "read")) found(part.items()[1], part.items()[2]);
   }
 
@@ -86,8 +99,9 @@ class Accesses {
     return written_.count({key, number_in(value)}) != 0;
   }
 
-  std::set<std::pair<Seen, Seen>> written_;
-  std::set<std::pair<Seen, Seen>> found_;
+  const Operation* current_ = nullptr;
+  std::map<std::pair<Seen, Seen>, uint32_t> written_;  // with the first invocation's position
+  std::map<std::pair<Seen, Seen>, uint32_t> found_;    // with the first completion's position
 };
 
 }  // namespace

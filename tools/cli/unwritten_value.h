@@ -11,6 +11,8 @@ namespace ordain::cli {
 struct Unwritten {
   std::optional<check::Value> value;  // when it is one value alone
   bool spelt_alike = false;           // each such value is the text of a number that was written
+  // The value that was found before any write of it began, if only one was.
+  std::optional<check::Value> early{};
 };
 
 Unwritten unwritten_value(const check::History& history);

@@ -11,6 +11,7 @@ bool is_response_ignored(const Spec& spec, const Operation& op) {
     return false;
   const Verb verb = verb_of(op.f);
   if (verb == Verb::Drain || verb == Verb::Unknown) return false;
+  if (verb == Verb::Read && !is_pair(op.result)) return false;  // a pair may lack its version
   const std::optional<Value> checked = spec.recorded({op.f, op.key, op.argument}, op.result);
   // A cas or an acquire takes every result but false for success.
   return !checked || (checked->is_true() && !op.result.is_true());

@@ -22,6 +22,12 @@ class Session {
         newer_(registers_.accesses.size()) {}
 
   Verdict run() {
+    for (const Access& access : registers_.accesses)
+      if (access.reads && access.from == kNone && out_.findings.size() < 16)
+        out_.findings.push_back(
+            {name_of(guarantee_),
+             {access.source},
+             history_.describe(access.source) + " found a value that was never written"});
     for (const std::vector<uint32_t>& session : registers_.sessions) follow(session);
     if (out_.findings.empty()) find_circle();
     if (!out_.findings.empty()) out_.holds = Holds::No;
@@ -67,7 +73,7 @@ void Session::follow(const std::vector<uint32_t>& session) {
     const uint32_t known = last[access.key];
     const bool own = guarantee_ == Guarantee::ReadYourWrites;
     if ((reads || own) && access.reads && known != kNone) not_older(known, a);
-    const bool follows = writes || guarantee_ == Guarantee::WritesFollowReads;
+    const bool follows = writes || own || guarantee_ == Guarantee::WritesFollowReads;
     if (follows && access.writes && known != kNone && known != a) newer_[known].push_back({a, a});
     const bool by_read = reads || guarantee_ == Guarantee::WritesFollowReads;
     if (by_read && access.reads && access.from < kInitial) last[access.key] = access.from;

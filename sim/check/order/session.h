@@ -4,11 +4,12 @@
 // Each guarantee says of certain pairs of writes of a key which is the newer; it is refuted when no
 // order of that key's versions agrees with all it says:
 //   monotonic reads      a client that read v1, then v2: v2 is newer
-//   read your writes     a client that wrote v1, then read v2: v2 is newer
+//   read your writes     a client that wrote v1, then read or wrote v2: v2 is newer
 //   monotonic writes     a client wrote v1, then v2: v2 is newer where the key is the same; and a
 //                        client that reads a later write of hers, then the key of v1: not older
 //   writes follow reads  a client read v1, then wrote v2: likewise
-// The initial value is older than every write.
+// The initial value is older than every write. A read of any other value that was never written
+// refutes every guarantee.
 #pragma once
 
 #include "sim/check/history.h"

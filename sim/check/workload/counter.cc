@@ -125,10 +125,9 @@ std::optional<std::vector<Range>> subset_sums(std::vector<int128> amounts, uint6
 // Returns the reads marked :final?. A record without such marks, as history.txt is, has its final
 // reads where a process ends with a read that began after the last update.
 std::vector<uint32_t> final_reads(const ObjectCheck& check, const std::vector<uint32_t>& updates) {
-  bool marked = false;
+  const bool marked = check.has_final_marks();
   std::map<int64_t, uint32_t> last_of_process;
   for (const uint32_t i : check.operations()) last_of_process[check.op(i).process] = i;
-  for (const uint32_t i : check.operations()) marked |= check.op(i).is_final;
   uint32_t quiet = 0;
   for (const uint32_t i : updates)
     quiet = std::max(

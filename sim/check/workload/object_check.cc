@@ -20,8 +20,10 @@ bool is_setup(const std::string& f) {
 
 order::Verdict ObjectCheck::run() {
   std::map<Value, std::vector<uint32_t>> objects;
-  for (uint32_t i = 0; i < history_.operations.size(); ++i)
+  for (uint32_t i = 0; i < history_.operations.size(); ++i) {
+    has_final_marks_ |= op(i).is_final;
     if (op(i).outcome != Outcome::Failed && !is_setup(op(i).f)) objects[op(i).key].push_back(i);
+  }
   const std::optional<Model> model = model_of(workload_);
   for (auto& [key, operations] : objects) {
     key_ = key;

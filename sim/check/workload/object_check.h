@@ -30,7 +30,9 @@ class ObjectCheck {
   const std::vector<uint32_t>& operations() const { return operations_; }
   // Its successful reads with a recorded result, in order of invocation.
   std::vector<uint32_t> reads() const;
-  // Its initial state; nil if none is given.
+  // Whether any read of the history is marked :final?, even one that failed.
+  bool has_final_marks() const { return has_final_marks_; }
+  // The current object's initial state; nil if none is given.
   const Value& initial() const { return initial_; }
 
   // Throws InputError for any other operation, except those that set a test up.
@@ -50,6 +52,7 @@ class ObjectCheck {
   const History& history_;
   Workload workload_;
   const Options& options_;
+  bool has_final_marks_ = false;
   Value key_;
   Value initial_;
   std::vector<uint32_t> operations_;

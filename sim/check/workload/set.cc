@@ -101,8 +101,7 @@ void check_set(ObjectCheck& check) {
 
   // Every final read must be complete; without :final? marks, the read that began last.
   const auto is_final = [&](uint32_t i) { return check.op(i).is_final; };
-  const std::vector<uint32_t>& all = check.operations();
-  if (check.workload() != Workload::Set && std::any_of(all.begin(), all.end(), is_final)) {
+  if (check.workload() != Workload::Set && check.has_final_marks()) {
     reads.erase(
         std::remove_if(reads.begin(), reads.end(), [&](uint32_t i) { return !is_final(i); }),
         reads.end());

@@ -106,6 +106,12 @@ TEST(OrderTest, VersionsThatTwoClientsSawInOppositeOrderRefuteMonotonicReads) {
             Holds::No);
 }
 
+TEST(OrderTest, AClientThatReadsItsOverwrittenOrAnUnwrittenValueDoesNotReadItsWrites) {
+  EXPECT_EQ(session(history_of({"0 w x 1", "0 w x 2", "0 r x 1"}), Guarantee::ReadYourWrites),
+            Holds::No);
+  EXPECT_EQ(session(history_of({"0 w x 1", "0 r x 7"}), Guarantee::ReadYourWrites), Holds::No);
+}
+
 TEST(OrderTest, AValueWrittenTwiceIsRefusedWhereWritesMustBeUnique) {
   EXPECT_THROW(causal(history_of({"0 w x 1", "1 w x 1"})), InputError);
 }
