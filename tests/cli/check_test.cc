@@ -47,11 +47,11 @@ TEST(Check, OptionsSettleWhatTheRecordLeavesOpen) {
   EXPECT_EQ(ordain({"check", queue, "--initial", "[1 2]"}).status, 0);
   EXPECT_EQ(ordain({"check", queue, "--initial", "[2, 1]"}).status, 1);
   EXPECT_EQ(ordain({"check", queue, "--initial", "1 2"}).status, 2);
-  const std::string bank = folder.file(
-      "bank.ndjson",
-      R"({"type": "ok", "process": 0, "f": "transfer", "k": 7, )"
-      R"("v": {"from": 0, "to": 1, "amount": 3}})"
-      R"({"type": "ok", "process": 0, "f": "read", "k": 7, "v": {"0": -2, "1": 4}})");
+  const std::string bank =
+      folder.file("bank.ndjson",
+                  R"({"type": "ok", "process": 0, "f": "transfer", "k": 7, )"
+                  R"("v": {"from": 0, "to": 1, "amount": 3}})"
+                  R"({"type": "ok", "process": 0, "f": "read", "k": 7, "v": {"0": -2, "1": 4}})");
   EXPECT_EQ(ordain({"check", bank, "--html", folder.file("page.html", "")}).status, 4);
   EXPECT_EQ(
       ordain({"check", bank, "--value-field", "v", "--initial", R"({"0": 1, "1": 1})"}).status, 1);
@@ -62,7 +62,7 @@ TEST(Check, OptionsSettleWhatTheRecordLeavesOpen) {
   const std::string counter =
       folder.file("counter.edn", "{:type :ok, :process 0, :f :incr, :value 1}");
   EXPECT_EQ(ordain({"check", counter, "--responses", "after"}).status, 0);
-  EXPECT_EQ(ordain({"check", counter, "--responses", "before"}).status, 1);
+  EXPECT_EQ(ordain({"check", counter, "--responses", "before", "--initial", "0"}).status, 1);
 }
 
 TEST(Check, AnArchiveIsRefusedWithTheCommandThatUnpacksIt) {

@@ -125,7 +125,10 @@ std::vector<Value> initial_candidates(const ObjectOperations& operations, Model 
                                                    : std::vector<Value>{};
   if (model == Model::Queue || model == Model::Stack)
     return {elements_never_put(operations, model)};
-  return {early->result};
+  if (verb_of(early->f) != Verb::AddAndGet) return {early->result};
+  const auto amount =
+      static_cast<uint64_t>(early->argument.is_nil() ? 1 : early->argument.number());
+  return {static_cast<int64_t>(static_cast<uint64_t>(early->result.number()) - amount)};
 }
 
 }  // namespace

@@ -132,6 +132,9 @@ TEST(CheckGuesses, AResponseIsCheckedOrTheVerdictIsUnknown) {
   EXPECT_TRUE(increments("1", "2").is("holds", "after the update"));
   EXPECT_TRUE(increments("0", "1").is("holds", "before the update"));
   EXPECT_TRUE(increments("1", "1").is("unknown", "--responses after"));
+  EXPECT_TRUE(increments("8", "9")
+                  .with(&CheckRequest::responses, Responses::After)
+                  .is("unknown", "--initial 7"));
   const Checked twice = increments("1", "1").with(&CheckRequest::responses, Responses::After);
   EXPECT_TRUE(twice.is("violated"));
   EXPECT_TRUE(twice.workload().is("violated"));
