@@ -165,25 +165,27 @@ Response apply_list(Value& state, const StoreRequest& request) {
 
 enum class ListUse : uint8_t { Queue, Stack, Log, Set, GrowingSet, Broadcast };
 
+StoreRequest put_request(ListUse use, int64_t fresh) {
+  constexpr const char* kNames[] = {"enqueue", "push", "append", "add", "add", "broadcast"};
+  return {kNames[static_cast<size_t>(use)], 100 + fresh};
+}
+
+StoreRequest get_request(ListUse use) {
+  return {use == ListUse::Queue ? "dequeue" : use == ListUse::Stack ? "pop" : "read"};
+}
+
 template <ListUse Use>
 constexpr ObjectType list_type() {
-  constexpr const char* kPuts[] = {"enqueue", "push", "append", "add", "add", "broadcast"};
-  constexpr const char* kPut = kPuts[static_cast<size_t>(Use)];
-  constexpr const char* kGet = Use == ListUse::Queue   ? "dequeue"
-                               : Use == ListUse::Stack ? "pop"
-                                                       : "read";
   return {some_elements,
           [](Draws& draws, const Value&, int64_t fresh) {
             if (Use == ListUse::Set && draws.one_in(4))
               return StoreRequest{"remove", small(draws, 8) - 2};
-            return draws.one_in(2) ? StoreRequest{kGet} : StoreRequest{kPut, 100 + fresh};
+            return draws.one_in(2) ? get_request(Use) : put_request(Use, fresh);
           },
-          [](const Value&, int64_t fresh) {
-            return StoreRequest{kPut, 100 + fresh};
-          },
+          [](const Value&, int64_t fresh) { return put_request(Use, fresh); },
           [](const Value& state, const StoreRequest&) {
             const bool takes = Use == ListUse::Queue || Use == ListUse::Stack;
-            return Requests(takes ? state.items().size() + 2 : 1, StoreRequest{kGet});
+            return Requests(takes ? state.items().size() + 2 : 1, get_request(Use));
           },
           apply_list};
 }
