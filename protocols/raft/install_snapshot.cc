@@ -2,9 +2,11 @@
 // needs entries which the leader's log has forgotten.
 //
 // One piece is under way at a time. The answer to it names the item wanted next, so that pieces
-// that come twice, late or after a restart of the receiver sort themselves out; what got lost is
-// sent again in place of the next heartbeat. The leader sends on the copy that it began with, even
-// if it takes a later snapshot meanwhile.
+// that come twice, late or after a restart of the receiver sort themselves out. A piece is resent,
+// in place of a heartbeat, once the follower has replied to a later heartbeat but not to the piece
+// (replication.cc, which also retries a small piece once).
+// An uninterrupted transfer continues with the snapshot that it began with; an interrupted one
+// restarts if the leader has taken a newer snapshot, which the follower would need anyway.
 #include <algorithm>
 
 #include "protocols/raft/server.h"
@@ -30,7 +32,9 @@ void Server::handle(const InstallSnapshot& request, NodeId from, Ctx& ctx) {
 }
 
 // 2. to 4.: whether the snapshot is whole now. Another leader sends it anew from its beginning.
+// A late piece of a transfer that the leader has abandoned leaves the current transfer alone.
 bool Server::take_in(const InstallSnapshot& request) {
+  if (incoming.term == request.term && request.last_index < incoming.last_index) return false;
   if (incoming.term != request.term || incoming.last_index != request.last_index) {
     incoming = {request.term, request.last_index, {}};
   }
@@ -82,7 +86,11 @@ void Server::install(const InstallSnapshot& request, Ctx& ctx) {
 // entry "has been discarded".
 void Server::send_snapshot(NodeId follower, Ctx& ctx) {
   Progress& to = progress[follower.value];
-  if (to.state != Following::snapshot) to.send(snapshot);
+  const bool restart =
+      to.state != Following::snapshot ||
+      (to.waiting_for == 0 && to.sending.as<Snapshot>().last_index < log.base_index());
+  if (restart) to.send(snapshot);
+  to.waiting_for = round + 1;
   const auto& whole = to.sending.as<Snapshot>();
   const uint64_t chunk = ctx.config().snapshot.chunk;
   InstallSnapshot piece{current_term,
@@ -98,7 +106,7 @@ void Server::send_snapshot(NodeId follower, Ctx& ctx) {
 }
 
 // An answer that wants an item before the one that was sent last is an old one, or the follower has
-// forgotten the pieces: the next heartbeat will see.
+// forgotten the pieces: the reply to the next heartbeat decides.
 void Server::handle(const InstallSnapshotReply& reply, NodeId follower, Ctx& ctx) {
   if (role != Role::leader || reply.term < current_term) return;
   Progress& to = progress[follower.value];

@@ -391,6 +391,12 @@ constexpr MutantInfo kMutants[] = {
      "a server that installs a snapshot discards the entries behind it, though its log agrees",
      "snapshot_keeps_log", "Raft, Figure 13, step 6",
      "snapshots, and messages that arrive late or twice", &needs_snapshots},
+    {Mutant::stale_refusal, "rx.stale_refusal",
+     "a leader counts the refusal of a request from an earlier term as an acknowledgement of that "
+     "request's round",
+     "no_stale_read", "Ordain 0.3; Students' Guide to Raft (MIT 6.824), \"Term confusion\"",
+     "reads read_index, requests that take longer than a term, and leaders that lead again",
+     &needs_read_index},
 };
 
 }  // namespace

@@ -70,7 +70,8 @@ enum class Mutant : uint8_t {
   apply_twice,
   lazy_leader_init,
   stale_ack,
-  snap_drops_log
+  snap_drops_log,
+  stale_refusal
 };
 
 struct Config;

@@ -9,11 +9,35 @@
 // A follower that has rejected something is probed (Following): it gets one message at a time until
 // it accepts one. Otherwise, where the network reorders, most of a long queue is rejected for
 // coming too early, and those answers drown the one that tells where the logs part.
+//
+// Entries and snapshot chunks are not resent while they may be in flight: on a slow link the copies
+// would queue without bound. Heartbeats are empty, and a reply to one that was sent after the data
+// (`waiting_for`) shows that the data or its reply was lost.
 #include <algorithm>
 
 #include "protocols/raft/server.h"
 
 namespace ordain::raft {
+namespace {
+
+// Whether the follower refused the request for its term; any other refusal names an index. Such a
+// reply carries the follower's term, which the receiver may lead by now, but the round of a request
+// from an earlier term. It acknowledges nothing.
+bool refuses_old_term(const AppendEntriesReply& reply) {
+  return !reply.success && reply.index == 0;
+}
+
+// Whether a follower that needs a snapshot gets a piece instead of this heartbeat: none is in
+// flight, or a small one is and no heartbeat has followed it. One cheap retry hides most losses.
+bool piece_is_due(const Progress& to, const Config& config) {
+  constexpr uint64_t kFewItems = 16;
+  if (to.state != Following::snapshot || to.waiting_for == 0) return true;
+  const uint64_t left = to.sending.as<Snapshot>().machine.items() - to.sent_items;
+  return to.backed_off < to.waiting_for &&
+         std::min<uint64_t>(left, config.snapshot.chunk) <= kFewItems;
+}
+
+}  // namespace
 
 void Server::append_as_leader(const kv::Command& command, Ctx& ctx) {
   append_entry(Payload::make(Entry{current_term, command.stamped(ctx.now())}), ctx);
@@ -95,7 +119,7 @@ uint64_t Server::sendable(const Progress& follower, const Config& config) const 
 }
 
 // 5.2: "Leaders send periodic heartbeats (AppendEntries RPCs that carry no log entries)". Without
-// pipelining, they carry again what no answer came to.
+// pipelining, they carry unacknowledged entries if none are in flight.
 void Server::send_heartbeats(Ctx& ctx) {
   const auto& config = ctx.config();
   report_lease(ctx);
@@ -105,12 +129,17 @@ void Server::send_heartbeats(Ctx& ctx) {
   for (uint32_t i = 0; i < ctx.servers(); ++i) {
     if (NodeId(i) == self || !recipient.contains(NodeId(i))) continue;
     Progress& to = progress[i];
-    if (to.next_index <= log.base_index()) {  // the piece that no answer came to, again
+    if (to.next_index <= log.base_index()) {
       if (config.broken(Mutant::snap_heartbeat_stop)) break;
-      send_snapshot(NodeId(i), ctx);
+      if (piece_is_due(to, config)) {
+        send_snapshot(NodeId(i), ctx);
+        to.waiting_for = round;
+      } else {
+        send_append(NodeId(i), 0, shared, ctx);
+      }
+      to.backed_off = round;  // the snapshot deals with every rejection so far
       continue;
     }
-    to.waiting_for = 0;
     const uint64_t again = config.pipeline ? 0 : sendable(to, config);
     send_append(NodeId(i), again, shared, ctx);
     if (again > 0) to.waiting_for = round;
@@ -121,7 +150,8 @@ void Server::send_heartbeats(Ctx& ctx) {
 // Urgent: an entry may reach the followers' disks before the leader's own, which counts as one of
 // the quorum only once it is durable there too.
 void Server::send_append(NodeId follower, uint64_t entries, SharedAppend& shared, Ctx& ctx) {
-  const uint64_t next = progress[follower.value].next_index;
+  // A heartbeat to a follower that needs a snapshot names the snapshot's last entry.
+  const uint64_t next = std::max(progress[follower.value].next_index, log.base_index() + 1);
   if (!shared.message || shared.next_index != next || shared.entries != entries) {
     AppendEntries request{current_term, next - 1, log.term_at(next - 1), commit_index, round,
                           {},           {}};
@@ -157,6 +187,7 @@ void Server::handle(const AppendEntriesReply& reply, NodeId follower, Ctx& ctx) 
   const auto& config = ctx.config();
   if (role != Role::leader) return;
   if (reply.term < current_term && !config.broken(Mutant::stale_ack)) return;
+  if (refuses_old_term(reply) && !config.broken(Mutant::stale_refusal)) return;
   Progress& from = progress[follower.value];
   heard_from(from, reply, ctx);
   if (reply.round >= from.waiting_for) from.waiting_for = 0;

@@ -257,6 +257,37 @@ TEST(Pmmc_2_3, MessagesGetLostSoScoutsAndCommandersSendAgain) {
   n.fire(ServerTimer::heartbeat, 0);
   EXPECT_EQ(n.sent<Accept>().size(), 3u);  // to those who have not accepted
   EXPECT_FALSE(n.last_sent<Accept>(kOther));
+  n.fire(ServerTimer::heartbeat, 0);
+  EXPECT_TRUE(n.sent<Accept>().empty());  // a second retry needs evidence of loss
+  EXPECT_EQ(n.sent<TransferCheck>().size(), 3u);
+}
+
+TEST(Transfers, ManySlotsAreResentOnlyAfterACheckHasShownThatTheyAreLost) {
+  Harness n = server();
+  elect(n);
+  for (uint64_t i = 1; i <= kFewSlots + 1; ++i) n.deliver(kv::Request{write(i, 10)}, kClient);
+  n.fire(ServerTimer::heartbeat, 0);
+  EXPECT_TRUE(n.sent<Accept>().empty());
+  const TransferCheckReply reply{0, n.last_sent<TransferCheck>(kOther)->round, 1};
+  n.deliver(kv::Request{write(20, 10)}, kClient);  // sent after the check: it may be in flight
+  n.deliver(reply, kOther);
+  EXPECT_EQ(n.last_sent<Accept>(kOther)->pvalues.size(), kFewSlots + 1);
+  n.deliver(reply, kOther);
+  EXPECT_TRUE(n.sent<Accept>().empty());
+}
+
+TEST(Pmmc_2_3, ALeaderResignsIfADecisionMayDifferFromItsProposal) {
+  const auto resigns = [](const auto& message) {
+    Harness n = server();
+    elect(n, {pvalue({0, kOther}, 1, 10)});
+    n.deliver(message, kFourth);
+    EXPECT_EQ(n.node().slot_out, 2u);
+    return n.node().role != Role::leader;
+  };
+  const Ballot later{9, kFourth};
+  EXPECT_FALSE(resigns(Decisions{1, {pvalue(later, 1, 10)}}));
+  EXPECT_TRUE(resigns(Decisions{1, {pvalue(later, 1, 20)}}));
+  EXPECT_TRUE(resigns(Snapshot{1, {}, server().node().configurations}));
 }
 
 TEST(Pmmc_2_3, APvalueMayReachTheOthersBeforeItsOwnDiskWhichCountsOnlyThen) {

@@ -138,6 +138,33 @@ TEST(Pml_5_5, AReplicaThatIsTooFarBehindIsGivenTheSnapshotSessionsIncluded) {
   EXPECT_TRUE(behind.facts<SnapshotInstalled>().empty());
 }
 
+TEST(Transfers, ASnapshotIsResentOnlyAfterACheckHasShownThatItIsLost) {
+  Harness n = server(with_snapshots(2));
+  n.deliver(accept(b2, 1, {10, 20}, 2), kOther);
+  n.deliver(CatchUp{1}, kFourth);
+  ASSERT_TRUE(n.last_sent<Snapshot>(kFourth));
+  const auto only_checks = [&](const auto& request) {
+    n.deliver(request, kFourth);
+    return n.effects().size() == 1 && n.last_sent<TransferCheck>(kFourth).has_value();
+  };
+  EXPECT_TRUE(only_checks(CatchUp{1}));
+  EXPECT_TRUE(only_checks(Rebuild{7, 1, 1}));
+  ASSERT_TRUE(only_checks(Prepare{{9, kFourth}, 1}));
+  const TransferCheckReply reply{n.last_sent<TransferCheck>(kFourth)->transfer, 0, 1};
+  n.deliver(reply, kFourth);
+  EXPECT_TRUE(n.last_sent<Snapshot>(kFourth));
+  n.deliver(reply, kFourth);  // of a check that was sent before the second copy
+  EXPECT_FALSE(n.last_sent<Snapshot>(kFourth));
+}
+
+TEST(Transfers, APromiseForAnAbandonedBallotStillDeliversItsSnapshot) {
+  Harness n = server();
+  Promise late = promise(b2, {}, 6);
+  late.snapshot = Payload::make(Snapshot{6, {}, n.node().configurations});
+  n.deliver(late, kOther);
+  EXPECT_EQ(n.node().slot_out, 7u);
+}
+
 TEST(Pml_5_5, AScoutThatIsBehindASnapshotLearnsItFromThePromise) {
   Harness n = server(with_snapshots(2));
   n.deliver(accept(b2, 1, {10, 20, 30}), kOther);
@@ -248,6 +275,46 @@ TEST(LocalReads, ASlotIsExecutedOnceAllWhoMayReadHaveAcceptedIt) {
   EXPECT_EQ(n.node().slot_out, 1u);
   n.deliver(acceptance(n.node().ballot, 1), NodeId(4));
   EXPECT_EQ(n.node().slot_out, 2u);
+}
+
+TEST(LocalReads, AReplicaThatStopsAnsweringDelaysWritesForOneLease) {
+  const Config config = with_local_reads();
+  Harness n = server(config);
+  elect(n);
+  const auto heartbeat = [&](const std::vector<NodeId>& answering) {
+    n.advance(config.heartbeat);
+    n.fire(ServerTimer::heartbeat, 0);
+    const Heartbeat sent = *n.last_sent<Heartbeat>(kOther);
+    n.settle();
+    for (const NodeId from : answering) {
+      n.deliver(HeartbeatReply{sent.ballot, sent.round, sent.sent}, from);
+    }
+  };
+  heartbeat({kOther, kThird, kFourth});
+  decide(n, write(1, 10));
+  heartbeat({kOther, kThird});
+  heartbeat({kOther, kThird});
+  EXPECT_EQ(n.node().slot_out, 1u);
+  heartbeat({kOther, kThird});
+  EXPECT_EQ(n.node().slot_out, 2u);
+}
+
+TEST(Pml_5_2, ALateHeartbeatOfAnEarlierLeaderDoesNotTakeOverTheLease) {
+  for (const bool crashes : {false, true}) {
+    Harness n = server(with_local_reads());
+    n.deliver(Heartbeat{b3, 0, 1, {}}, kThird);
+    if (crashes) n.crash_and_recover();
+    n.deliver(Heartbeat{b2, 0, 1, {}}, kOther);
+    n.deliver(Prepare{{9, kOther}, 1}, kOther);
+    EXPECT_FALSE(n.last_sent<Promise>(kOther));
+  }
+}
+
+TEST(Pml_5_2, TheLongestLeaseIsRoundedUp) {
+  Config config;
+  config.lease = milliseconds(150);
+  config.drift_bound_ppm = 200'000;
+  EXPECT_GE(config.longest_lease(), milliseconds(225));
 }
 
 TEST(LocalReads, AReplicaAnswersByTheLeadersLeaveUnlessItHasAcceptedWhatItHasNotExecuted) {

@@ -66,6 +66,25 @@ TEST(Thesis_6_4, AcknowledgementsOfEarlierRoundsDoNotCount) {
   EXPECT_FALSE(n.last_sent<kv::Reply>(kClient));
 }
 
+TEST(Thesis_6_4, ARefusalOfARequestFromAnEarlierTermConfirmsNoRoundAndGivesNoLease) {
+  Harness refuser = follower(2, {});
+  refuser.deliver(AppendEntries{1, 0, 0, 0, 500, {}}, kThird);
+  const AppendEntriesReply refusal = *refuser.last_sent<AppendEntriesReply>(kThird);
+  for (const Config& config : {read_index(), lease()}) {
+    Harness n = follower(1, {}, config);
+    elect(n);
+    ASSERT_EQ(n.node().current_term, refusal.term);
+    const LocalTime long_ago = LocalTime{} + milliseconds(-1000);
+    for (const NodeId server : {kOther, kThird}) {
+      n.deliver(AppendEntriesReply{2, 1, true, 1, 0, long_ago}, server);
+      n.deliver(refusal, server);
+    }
+    ASSERT_EQ(n.node().commit_index, 1u);
+    n.deliver(kv::Request{read(1)}, kClient);
+    EXPECT_TRUE(n.facts<ReadServed>().empty());
+  }
+}
+
 TEST(Thesis_6_4, OneRoundServesAllReadsThatWaitedForIt) {
   Harness n = leader(read_index());
   n.deliver(kv::Request{read(1)}, kClient);

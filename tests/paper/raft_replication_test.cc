@@ -203,6 +203,24 @@ TEST(Raft_5_3, WithoutPipeliningOneAppendEntriesIsUnderWayAtATime) {
   EXPECT_EQ(n.last_sent<AppendEntries>(kOther)->prev_log_index, 1u);
 }
 
+TEST(Raft_5_3, EntriesAreResentOnlyAfterTheFollowerHasRepliedToALaterHeartbeat) {
+  for (const bool pipeline : {true, false}) {
+    Config config;
+    config.pipeline = pipeline;
+    Harness n = follower(2, {1, 1, 2}, config);
+    elect(n);
+    n.deliver(AppendEntriesReply{3, 1, false, 2, 0}, kOther);
+    ASSERT_EQ(n.last_sent<AppendEntries>(kOther)->entries.size(), 3u);
+    n.fire(ServerTimer::heartbeat);
+    const AppendEntries heartbeat = *n.last_sent<AppendEntries>(kOther);
+    EXPECT_TRUE(heartbeat.entries.empty());
+    n.deliver(kv::Request{write(9, 10)}, kClient);
+    EXPECT_FALSE(n.last_sent<AppendEntries>(kOther));
+    n.deliver(matched(3, 1, heartbeat.round), kOther);
+    EXPECT_EQ(n.last_sent<AppendEntries>(kOther)->entries.size(), 4u);
+  }
+}
+
 TEST(Raft_5_3, ABatchHoldsMaxBatchEntriesAndTheWindowInflight) {
   Config config;
   config.max_batch = 2;

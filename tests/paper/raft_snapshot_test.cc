@@ -254,13 +254,61 @@ TEST(Raft_7, EachAnswerBringsTheNextPieceAndTheLogGoesOnBehindTheLast) {
   EXPECT_EQ(n.last_sent<AppendEntries>(kFourth)->prev_log_index, last);
 }
 
-TEST(Raft_7, APieceThatNoAnswerComesToIsSentAgainInPlaceOfAHeartbeat) {
-  Harness n = compacted_leader(4, 2);
-  n.deliver(rejected(n.node().round, 1), kFourth);
+TEST(Raft_7, APieceIsResentOnlyAfterTheFollowerHasRepliedToALaterHeartbeat) {
+  Harness n = compacted_leader(40, 20);
+  const uint64_t earlier = n.node().round;
+  n.deliver(rejected(earlier, 1), kFourth);
+  n.deliver(rejected(earlier, 1), kFourth);  // a duplicate shows nothing about the piece
+  n.fire(ServerTimer::heartbeat);
+  EXPECT_TRUE(n.sent<InstallSnapshot>().empty());
+  const auto heartbeat = n.last_sent<AppendEntries>(kFourth);
+  ASSERT_TRUE(heartbeat);
+  EXPECT_EQ(heartbeat->prev_log_index, n.node().log.base_index());
+  n.deliver(rejected(heartbeat->round, 1), kFourth);
   n.fire(ServerTimer::heartbeat);
   ASSERT_EQ(n.sent<InstallSnapshot>().size(), 1u);
   EXPECT_EQ(n.last_sent<InstallSnapshot>(kFourth)->offset, 0u);
   EXPECT_TRUE(n.last_sent<AppendEntries>(kOther));
+}
+
+TEST(Raft_7, ASmallPieceIsRetriedOnceInPlaceOfAHeartbeat) {
+  Harness n = compacted_leader(4, 2);
+  n.deliver(rejected(n.node().round, 1), kFourth);
+  n.fire(ServerTimer::heartbeat);
+  EXPECT_EQ(n.sent<InstallSnapshot>().size(), 1u);
+  n.fire(ServerTimer::heartbeat);
+  EXPECT_TRUE(n.sent<InstallSnapshot>().empty());
+}
+
+TEST(Raft_7, AnInterruptedTransferRestartsWithTheCurrentSnapshot) {
+  Harness n = compacted_leader(4, 2);
+  const uint64_t first = n.node().log.base_index();
+  n.deliver(rejected(n.node().round, 1), kFourth);
+  for (uint64_t i = 5; i <= 9; ++i) {
+    n.deliver(kv::Request{write(i, 1)}, kClient);
+    n.settle();
+  }
+  n.deliver(matched(1, first + 5), kOther);
+  n.deliver(matched(1, first + 5), kThird);
+  n.deliver(InstallSnapshotReply{1, first, 2, false}, kFourth);
+  EXPECT_EQ(n.last_sent<InstallSnapshot>(kFourth)->last_index, first);
+  n.fire(ServerTimer::heartbeat);  // the one retry
+  n.fire(ServerTimer::heartbeat);
+  n.deliver(rejected(n.node().round, 1), kFourth);
+  n.fire(ServerTimer::heartbeat);
+  const auto piece = n.last_sent<InstallSnapshot>(kFourth);
+  ASSERT_TRUE(piece);
+  EXPECT_EQ(piece->last_index, first + 5);
+  EXPECT_EQ(piece->offset, 0u);
+}
+
+TEST(Raft_Figure_13, ALatePieceOfAnOlderSnapshotLeavesTheCurrentTransferAlone) {
+  Harness n = follower(3, {});
+  InstallSnapshot current = snapshot_of(3, 8, 2), late = snapshot_of(3, 4, 2);
+  current.done = late.done = false;
+  n.deliver(current, kOther);
+  n.deliver(late, kOther);
+  EXPECT_EQ(n.node().incoming.last_index, 8u);
 }
 
 TEST(Raft_7, OldAnswersBringNoFurtherPieces) {

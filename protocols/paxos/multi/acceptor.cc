@@ -11,10 +11,11 @@ namespace ordain::multi_paxos {
 void Server::on(const Prepare& request, NodeId from, Ctx& ctx) {
   if (lost) return;
   if (request.ballot < promised) return ctx.send(from, Nack{promised});
+  if (request.ballot > promised && lease_forbids(from, ctx)) {
+    return ctx.fact(PromiseWithheld{{request.ballot.round, from}, leading.node});
+  }
+  if (!begin_transfer(from, request.slot, log.last(), ctx)) return;
   if (request.ballot > promised) {
-    if (lease_forbids(from, ctx)) {
-      return ctx.fact(PromiseWithheld{{request.ballot.round, from}, leading.node});
-    }
     if (role != Role::follower) preempt(request.ballot, ctx);
     promised = request.ballot;
     save_acceptor(ctx);
@@ -41,7 +42,7 @@ void Server::on(const Accept& request, NodeId from, Ctx& ctx) {
   if (!lost && !request.pvalues.empty()) {
     promised = request.ballot;
     const uint64_t first = request.pvalues.front().as<PValue>().slot;
-    if (first <= log.base()) return ctx.send_payload(from, snapshot);  // decided long ago
+    if (first <= log.base()) return send_snapshot(from, first, ctx);  // decided long ago
     if (decided_otherwise(request.pvalues)) return;
     for (const Payload& pvalue : request.pvalues) accept(pvalue, ctx);
     for (const Payload& pvalue : request.pvalues) report_accepted(pvalue, ctx);

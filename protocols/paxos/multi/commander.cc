@@ -145,26 +145,44 @@ void Server::execute_chosen(Ctx& ctx) {
   }
 }
 
-// What a whole heartbeat has not settled is sent again to those who have not accepted, a run of
-// slots at a time.
+// What a whole heartbeat has not settled is sent again to those who have not accepted. A few slots
+// are retried once; otherwise a check must first show that they are lost (transfer.cc).
 void Server::retransmit(Ctx& ctx) {
-  const auto& config = ctx.config();
   for (uint32_t i = 0; i < ctx.servers(); ++i) {
     if (NodeId(i) == self) continue;
-    Payloads run;
-    const auto send = [&] {
-      if (!run.empty()) ctx.send(NodeId(i), Accept{ballot, slot_out - 1, std::exchange(run, {})});
-    };
-    for (uint64_t slot = slot_out; slot < slot_in; ++slot) {
-      const Commander& commander = commanders[slot - slot_out];
-      const bool done = commander.chosen && config.reads != Reads::local;
-      const bool open = !done && commander.round < round && !commander.accepted.has(NodeId(i)) &&
-                        log.holds(slot, ballot);
-      if (open) run.push_back(log.at(slot));
-      if (!open || run.size() == config.max_batch) send();
+    uint64_t open = 0;
+    bool check = false;
+    for (uint64_t slot = slot_out; slot < slot_in && !check; ++slot) {
+      if (!awaits(NodeId(i), slot, round, ctx.config())) continue;
+      check = ++open > kFewSlots || commanders[slot - slot_out].retried;
     }
-    send();
+    check ? ctx.send(NodeId(i), TransferCheck{0, round}) : resend(NodeId(i), round, ctx);
   }
+  for (Commander& commander : commanders) commander.retried = commander.round < round;
+}
+
+// Whether the leader proposed in the slot before that heartbeat and still needs this acceptor.
+bool Server::awaits(NodeId acceptor, uint64_t slot, uint64_t before_round,
+                    const Config& config) const {
+  const Commander& commander = commanders[slot - slot_out];
+  const bool done = commander.chosen && config.reads != Reads::local;
+  return !done && commander.round < before_round && !commander.accepted.has(acceptor) &&
+         log.holds(slot, ballot);
+}
+
+// Sends one Accept for each run of consecutive slots.
+void Server::resend(NodeId acceptor, uint64_t before_round, Ctx& ctx) {
+  const auto& config = ctx.config();
+  Payloads run;
+  const auto send = [&] {
+    if (!run.empty()) ctx.send(acceptor, Accept{ballot, slot_out - 1, std::exchange(run, {})});
+  };
+  for (uint64_t slot = slot_out; slot < slot_in; ++slot) {
+    const bool open = awaits(acceptor, slot, before_round, config);
+    if (open) run.push_back(log.at(slot));
+    if (!open || run.size() == config.max_batch) send();
+  }
+  send();
 }
 
 }  // namespace ordain::multi_paxos

@@ -61,7 +61,10 @@ struct Config : Planted<Mutant> {
   bool leases() const { return reads == Reads::lease || reads == Reads::local; }
   // What a lease is sure to be on anybody's clock: at least, and at most.
   Duration shortest_lease() const { return scaled(-int64_t{drift_bound_ppm}); }
-  Duration longest_lease() const { return scaled(int64_t{drift_bound_ppm}); }
+  Duration longest_lease() const {
+    const int64_t slow = 1'000'000 - int64_t{drift_bound_ppm};
+    return Duration{(lease.ns + slow - 1) / slow * (1'000'000 + int64_t{drift_bound_ppm})};
+  }
 
  private:
   Duration scaled(int64_t ppm) const {

@@ -143,6 +143,12 @@ struct Retired {
   uint64_t round = 0;
   BOOST_DESCRIBE_CLASS(Retired, (), (round), (), ())
 };
+// A leader has stopped leading: `slot` was decided, possibly not with the value that it proposed.
+struct Resigned {
+  uint64_t round = 0;
+  uint64_t slot = 0;
+  BOOST_DESCRIBE_CLASS(Resigned, (), (round, slot), (), ())
+};
 
 // --- crashes
 // What the disk had kept: a snapshot of the slots up to `snapshot`, and pvalues of slots from

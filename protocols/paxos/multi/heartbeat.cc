@@ -54,7 +54,10 @@ void Server::on(const Heartbeat& heartbeat, NodeId from, Ctx& ctx) {
   if (slot_out <= heartbeat.decided) ctx.send(from, CatchUp{slot_out});
   const auto& config = ctx.config();
   if (lost || config.reads == Reads::log) return;
-  if (config.leases()) give_lease(from, ctx);
+  if (config.leases()) {
+    if (!may_give_lease(heartbeat.ballot, ctx)) return;
+    give_lease(from, ctx);
+  }
   if (heartbeat.may_read) take_read_lease(heartbeat, ctx);
   ctx.send(from, HeartbeatReply{heartbeat.ballot, heartbeat.round, heartbeat.sent, ctx.now()});
 }
@@ -65,6 +68,9 @@ void Server::on(const HeartbeatReply& reply, NodeId from, Ctx& ctx) {
   if (reply.round <= pulse.round) return;
   pulse.round = reply.round;
   pulse.asked = reply.at;
+  if (ctx.config().reads == Reads::local) {  // the read lease that this reply earns (readers.cc)
+    pulse.reads_to = std::max(pulse.reads_to, ctx.now() + ctx.config().longest_lease());
+  }
   pulse.lease = ctx.config().broken(Mutant::lease_clock) ? ctx.now() : reply.sent;
   if (!reads.empty()) confirm_reads(ctx);
   if (lease_held || !lease_holds(ctx)) return;
@@ -76,6 +82,14 @@ void Server::give_lease(NodeId to, Ctx& ctx) {
   lease_given = true;
   lease_to = to;
   lease_until = ctx.now() + ctx.config().lease;
+}
+
+// A new lease replaces the last one, which is safe only if no later leader holds that. A late
+// heartbeat of an earlier leader therefore gets none; nor does any leader while a lease may run
+// whose holder was forgotten in a crash.
+bool Server::may_give_lease(const Ballot& leader, Ctx& ctx) const {
+  const bool holder_unknown = lease_given && !lease_to.valid() && ctx.now() < lease_until;
+  return leader >= leading && !holder_unknown;
 }
 
 bool Server::lease_forbids(NodeId candidate, Ctx& ctx) const {

@@ -116,6 +116,20 @@ struct Snapshot {
   BOOST_DESCRIBE_CLASS(Snapshot, (), (slot, machine, configurations), (), ())
 };
 
+// --- sent instead of bulk data that may still be in flight (transfer.cc)
+struct TransferCheck {
+  uint64_t transfer =
+      0;               // the number of a transfer of decided state; 0: the check is about Accepts
+  uint64_t round = 0;  // Accepts sent before this heartbeat are meant
+  BOOST_DESCRIBE_CLASS(TransferCheck, (), (transfer, round), (), ())
+};
+struct TransferCheckReply {
+  uint64_t transfer = 0;
+  uint64_t round = 0;
+  uint64_t slot = 0;  // the next slot that the sender has to execute
+  BOOST_DESCRIBE_CLASS(TransferCheckReply, (), (transfer, round, slot), (), ())
+};
+
 // --- a server without memory asks for what it may have known (rebuild.cc)
 struct Rebuild {
   uint64_t nonce = 0;

@@ -4,7 +4,8 @@
 //
 // So a read never misses what was acknowledged before it: the replica has accepted it, and either
 // executed it or is silent. A lease to read counts on the replica's clock from when it sent the
-// answer that earned it, on the leader's from when it gives it, the longest that may be. A leader
+// answer that earned it, on the leader's from when that answer arrived, the longest that may be:
+// a replica that stops answering delays writes for one lease and no longer. A leader
 // that is new takes it that everybody may read: its predecessor had a lease of its own when it gave
 // the last one, and that was over before the new leader was elected.
 #include <algorithm>
@@ -30,13 +31,11 @@ void Server::expect_readers(Ctx& ctx) {
 }
 
 void Server::send_heartbeats_to_readers(Ctx& ctx) {
-  const auto& config = ctx.config();
   const bool leased = lease_holds(ctx);
   for (uint32_t i = 0; i < ctx.servers(); ++i) {
     if (NodeId(i) == self) continue;
-    Pulse& pulse = pulses[i];
+    const Pulse& pulse = pulses[i];
     const bool gives = leased && pulse.round > 0;
-    if (gives) pulse.reads_to = std::max(pulse.reads_to, ctx.now() + config.longest_lease());
     ctx.send(NodeId(i), Heartbeat{ballot, slot_out - 1, round, ctx.now(), gives, pulse.asked});
   }
 }

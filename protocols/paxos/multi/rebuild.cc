@@ -78,6 +78,7 @@ void Server::ask_for_memory(Ctx& ctx) {
 void Server::on(const Rebuild& request, NodeId from, Ctx& ctx) {
   RebuildReply reply{request.nonce, request.life, life_in(lives, from), lost, {}};
   if (request.life > 0) {
+    if (!lost && !begin_transfer(from, request.slot, log.last(), ctx)) return;
     if (request.life > reply.life) {
       raise_life(lives, {from, request.life});
       if (!lost) save_acceptor(ctx);

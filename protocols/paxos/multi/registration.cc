@@ -167,10 +167,11 @@ void register_protocol(Registry& registry) {
   multi.mutants = own_mutants();
   kv::add_machine(multi, "multi_paxos");
   add_probes(probes(), multi.properties);
-  multi.facts = fact_types<ScoutSpawned, Promised, PromiseWithheld, Elected, Preempted, Proposed,
-                           GapFilled, Accepted, Chosen, Applied, CaughtUp, SnapshotTaken,
-                           SnapshotInstalled, ReadServed, ReadConfirmed, ReadByReplica,
-                           LeaseAcquired, Reconfigured, Retired, Recovered, DiskLost, Rejoined>();
+  multi.facts =
+      fact_types<ScoutSpawned, Promised, PromiseWithheld, Elected, Preempted, Proposed, GapFilled,
+                 Accepted, Chosen, Applied, CaughtUp, SnapshotTaken, SnapshotInstalled, ReadServed,
+                 ReadConfirmed, ReadByReplica, LeaseAcquired, Reconfigured, Retired, Recovered,
+                 DiskLost, Rejoined, Resigned>();
   multi.max_servers = kMaxServers;
   multi.build = build;
   multi.check_config = check_config;

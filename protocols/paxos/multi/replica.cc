@@ -40,8 +40,9 @@ void Server::execute(uint64_t slot, Ctx& ctx) {
 
 void Server::on(const CatchUp& request, NodeId from, Ctx& ctx) {
   if (lost || request.slot >= slot_out) return;
-  if (request.slot <= log.base()) return ctx.send_payload(from, snapshot);
+  if (request.slot <= log.base()) return send_snapshot(from, request.slot, ctx);
   const uint64_t end = std::min(slot_out, request.slot + uint64_t{ctx.config().max_batch});
+  if (!begin_transfer(from, request.slot, end - 1, ctx)) return;
   Decisions decisions{slot_out - 1, {}};
   for (uint64_t slot = request.slot; slot < end; ++slot) decisions.pvalues.push_back(log.at(slot));
   ctx.send(from, std::move(decisions));
@@ -60,6 +61,11 @@ void Server::learn(const Payloads& pvalues, uint64_t decided, Ctx& ctx) {
   for (const Payload& pvalue : pvalues) {
     const uint64_t slot = pvalue.as<PValue>().slot;
     if (slot != slot_out || slot > decided) continue;
+    const Payload& proposed = log.at(slot);
+    if (!commanders.empty() && proposed &&
+        !(proposed.as<PValue>().value == pvalue.as<PValue>().value)) {
+      resign(slot, ctx);
+    }
     log.learn(pvalue);
     perform(ctx);
   }

@@ -41,9 +41,15 @@ void Server::ask_for_promises(Ctx& ctx) {
 // "If a scout receives a <p1b> message ... from a majority of acceptors, then it ... adopted". A
 // leader goes on taking promises: a configuration that comes later needs a quorum of its own.
 void Server::on(const Promise& promise, NodeId from, Ctx& ctx) {
-  if (role == Role::follower || promise.ballot != ballot) return;
+  if (role == Role::follower || promise.ballot != ballot) {
+    // A large promise may take longer than its ballot lasts. Its decisions need not be sent twice.
+    if (promise.snapshot) install(promise.snapshot, ctx);
+    if (promise.decided >= slot_out + kFewSlots) learn(promise.accepted, promise.decided, ctx);
+    return;
+  }
   if (!is_of_this_life(promise.lives, from) || !adopted.add(from)) return;
   take_report(promise, ctx);
+  if (role == Role::follower) return;  // it has resigned
   if (role == Role::leader) return propose_more(ctx);
   if (is_quorum_from(adopted, slot_out)) become_leader(ctx);
 }
@@ -85,6 +91,20 @@ void Server::preempt(const Ballot& by, Ctx& ctx) {
   ctx.fact(Preempted{ballot.round, by.round, by.node, role == Role::leader});
   stand_down(ctx);
   restart_election_timer(ctx);
+}
+
+// Stops leading because another server has reported a decision that may differ from this leader's
+// proposal. Followers execute what they accepted in the leader's ballot once the leader announces
+// the slot as decided (learn_to), so it must not announce this one:
+//   1. n1 leads ballot 1 and proposes A for slot 7. Only n2 accepts it.
+//   2. n3 leads ballot 2 with n4 and n5, and has B chosen for slot 7.
+//   3. A very late CatchUp of n1's reaches n3, which replies with the decision.
+//   4. n1 announces in ballot 1 that slot 7 is decided, and n2 executes A.
+// There may be no other leader, so the server waits only one heartbeat before it sends out a scout.
+void Server::resign(uint64_t slot, Ctx& ctx) {
+  ctx.fact(Resigned{ballot.round, slot});
+  stand_down(ctx);
+  ctx.set_timer(Timer::election, ctx.config().heartbeat);
 }
 
 void Server::stand_down(Ctx& ctx) {

@@ -13,6 +13,7 @@
 //   replica.cc      executing decisions in order, catching up: PMMC 2.1, Figure 1
 //   heartbeat.cc    failure detection, retransmission, leases: PMMC 3, Paxos Made Live 5.2
 //   readers.cc      leases that let other replicas than the leader's answer reads
+//   transfer.cc     flow control: bulk data is resent only when it is known to be lost
 //   snapshot.cc     snapshots and what may be forgotten: PMMC 4.2, Paxos Made Live 5.5
 //   configuration.cc  who decides on a slot: Reconfiguring a State Machine, section 3
 //   rebuild.cc      a server that has lost its disk: Paxos Made Live 5.1
@@ -48,18 +49,30 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(ServerArea, uint8_t, acceptor, journal, snapshot)
 struct Commander {
   Voters accepted;
   bool chosen = false;
-  uint64_t round = 0;  // of heartbeats, when the pvalue was last sent
-  BOOST_DESCRIBE_CLASS(Commander, (), (accepted, chosen, round), (), ())
+  uint64_t round = 0;    // of heartbeats, when the pvalue was last sent
+  bool retried = false;  // a heartbeat has passed: further copies need a TransferCheck
+  BOOST_DESCRIBE_CLASS(Commander, (), (accepted, chosen, round, retried), (), ())
 };
 
 // What a leader knows of one acceptor's heartbeats.
 struct Pulse {
-  uint64_t round = 0;  // the last one answered
-  LocalTime lease;     // on the leader's clock: when it sent the last one answered
-  LocalTime asked;     // on the acceptor's clock: when it did
-  LocalTime reads_to;  // on the leader's clock: until when the replica there may answer reads
-  BOOST_DESCRIBE_CLASS(Pulse, (), (round, lease, asked, reads_to), (), ())
+  uint64_t round = 0;   // the last one answered
+  LocalTime lease;      // on the leader's clock: when it sent the last one answered
+  LocalTime asked;      // on the acceptor's clock: when it did
+  LocalTime reads_to;   // on the leader's clock: until when the replica there may answer reads
+  uint64_t resent = 0;  // the round in which Accepts were last resent after a TransferCheck
+  BOOST_DESCRIBE_CLASS(Pulse, (), (round, lease, asked, reads_to, resent), (), ())
 };
+
+// The latest bulk transfer of decided state to one server (transfer.cc).
+struct Transfer {
+  uint64_t number = 0;
+  uint64_t last_slot = 0;  // that it covers; 0: it is no longer in flight
+  BOOST_DESCRIBE_CLASS(Transfer, (), (number, last_slot), (), ())
+};
+
+// A message of at most this many slots is small enough to resend without evidence of loss.
+inline constexpr uint64_t kFewSlots = 4;
 
 // A read that was answered from the state, and waits for a quorum to confirm that the leader was
 // one.
@@ -87,7 +100,8 @@ struct Server {
   using Ctx = Context<Server>;
   using Config = multi_paxos::Config;
   using Messages = std::variant<Accept, Acceptance, kv::Request, Heartbeat, HeartbeatReply, Prepare,
-                                Promise, Nack, CatchUp, Decisions, Snapshot, Rebuild, RebuildReply>;
+                                Promise, Nack, CatchUp, Decisions, Snapshot, Rebuild, RebuildReply,
+                                TransferCheck, TransferCheckReply>;
   using Timer = ServerTimer;
   using Pick = ServerPick;
   using Area = ServerArea;
@@ -106,6 +120,7 @@ struct Server {
   kv::StateMachine machine;
   std::vector<Configuration> configurations;
   Payload snapshot;  // the last one; null: none
+  std::map<NodeId, Transfer> transfers;
 
   // What a follower knows of the leader.
   Ballot leading;            // the highest ballot that a leader was heard in
@@ -139,8 +154,8 @@ struct Server {
 
   BOOST_DESCRIBE_CLASS(Server, (),
                        (self, promised, lives, log, next_record, slot_out, machine, configurations,
-                        snapshot, leading, seen, lease_given, lease_to, lease_until, reading,
-                        read_until, role, ballot, adopted, reported, reported_to, slot_in,
+                        snapshot, transfers, leading, seen, lease_given, lease_to, lease_until,
+                        reading, read_until, role, ballot, adopted, reported, reported_to, slot_in,
                         commanders, waiting, round, pulses, lease_held, reads, recovered, torn,
                         lost, loss, rebuilding),
                        (), ())
@@ -161,6 +176,8 @@ struct Server {
   void on(const CatchUp& request, NodeId from, Ctx& ctx);
   void on(const Decisions& decisions, NodeId from, Ctx& ctx);
   void on(const Snapshot& given, NodeId from, Ctx& ctx);
+  void on(const TransferCheck& check, NodeId from, Ctx& ctx);
+  void on(const TransferCheckReply& reply, NodeId from, Ctx& ctx);
   void on(const Rebuild& request, NodeId from, Ctx& ctx);
   void on(const RebuildReply& reply, NodeId from, Ctx& ctx);
   void on(const kv::Request& request, NodeId client, Ctx& ctx);
@@ -185,6 +202,7 @@ struct Server {
   void take_report(const Promise& promise, Ctx& ctx);
   void become_leader(Ctx& ctx);
   void preempt(const Ballot& by, Ctx& ctx);
+  void resign(uint64_t slot, Ctx& ctx);
   void stand_down(Ctx& ctx);
   bool is_of_this_life(const std::vector<Life>& told, NodeId from);
 
@@ -196,6 +214,8 @@ struct Server {
   Payload next_value(bool commands, Ctx& ctx);
   void send_accept(Payloads pvalues, Ctx& ctx);
   void retransmit(Ctx& ctx);
+  bool awaits(NodeId acceptor, uint64_t slot, uint64_t before_round, const Config& config) const;
+  void resend(NodeId acceptor, uint64_t before_round, Ctx& ctx);
   void execute_chosen(Ctx& ctx);
 
   // replica.cc
@@ -209,6 +229,7 @@ struct Server {
   void beat(Ctx& ctx);
   void send_heartbeats(Ctx& ctx);
   void give_lease(NodeId to, Ctx& ctx);
+  bool may_give_lease(const Ballot& leader, Ctx& ctx) const;
   bool lease_forbids(NodeId candidate, Ctx& ctx) const;
   bool lease_holds(Ctx& ctx) const;
   template <class Fresh>
@@ -220,6 +241,10 @@ struct Server {
   void send_heartbeats_to_readers(Ctx& ctx);
   void take_read_lease(const Heartbeat& heartbeat, Ctx& ctx);
   bool may_read(Ctx& ctx) const;
+
+  // transfer.cc
+  bool begin_transfer(NodeId to, uint64_t first_slot, uint64_t last_slot, Ctx& ctx);
+  void send_snapshot(NodeId to, uint64_t slot, Ctx& ctx);
 
   // snapshot.cc
   void take_snapshot(Ctx& ctx);

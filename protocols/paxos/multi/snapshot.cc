@@ -31,6 +31,10 @@ void Server::save_snapshot(Ctx& ctx) {
 void Server::install(const Payload& given, Ctx& ctx) {
   const auto& state = given.as<Snapshot>();
   if (state.slot < slot_out) return;
+  // A snapshot does not show whether the decisions are this leader's proposals.
+  for (uint64_t i = 0; i < commanders.size() && slot_out + i <= state.slot; ++i) {
+    if (!commanders[i].chosen) resign(slot_out + i, ctx);
+  }
   snapshot = given;
   machine = state.machine;
   configurations = state.configurations;

@@ -63,6 +63,9 @@ std::string tell(const FactEvent& event) {
       },
       [](const LeaseAcquired&) { return "has a lease: it may answer reads from its own state"; },
       [](const Retired&) { return "is left out by the new configuration and stops leading"; },
+      [](const Resigned& resigned) {
+        return "stops leading: slot " + number(resigned.slot) + " was decided in another ballot";
+      },
       [](const GapFilled& gap) {
         return "fills slot " + number(gap.slot) + " with a no-op: nobody reported a value there";
       },

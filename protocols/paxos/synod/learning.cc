@@ -37,6 +37,10 @@ void Server::query(Ctx& ctx) {
   if (learner.learned != kNoValue || !config.learns(self)) return;
   const bool stuck = learner.counted > 0 && learner.counted == counted_before;
   if (stuck && proposer.phase == ProposerPhase::idle && may_propose(config)) begin_ballot(ctx);
+  if (stuck && !may_propose(config)) {  // it asks the proposers in turn
+    const NodeId proposer_asked(static_cast<uint32_t>(queries % config.proposer_count()));
+    ctx.send(proposer_asked, Propose{.client = self});
+  }
   counted_before = learner.counted;
   send_to_acceptors(Query{++queries}, config, ctx);
   ctx.set_timer(Timer::query, config.query);

@@ -58,6 +58,11 @@ void Server::on_timer(Timer timer, uint64_t key, Ctx& ctx) {
 void Server::handle(const Propose& request, NodeId, Ctx& ctx) {
   const auto& config = ctx.config();
   if (!config.proposes(self)) return;
+  if (request.client.value < ctx.servers()) {  // a learner that is stuck needs another ballot
+    const bool resting = learner.learned != kNoValue && proposer.phase == ProposerPhase::idle;
+    if (resting && may_propose(config)) begin_ballot(ctx);
+    return;
+  }
   if (learner.learned != kNoValue && config.answer_learned) {
     return ctx.send(request.client, Decided{learner.learned});
   }

@@ -12,7 +12,7 @@ namespace ordain::multi_paxos {
 // It leads by a ballot that no other server of the core has promised to beat.
 class LeaderElectedInCore
     : public Hears<LeaderElectedInCore, Applied, SnapshotTaken, SnapshotInstalled, Reconfigured,
-                   DiskLost, Rejoined, Promised, Elected, Preempted, Retired> {
+                   DiskLost, Rejoined, Promised, Elected, Preempted, Retired, Resigned> {
  public:
   static constexpr PropertyText kText{"leader_elected_in_core",
                                       "after healing, a server of the core comes to lead it",
@@ -30,6 +30,7 @@ class LeaderElectedInCore
   }
   void on(const Preempted&, const FactEvent& at, Report&) { servers_[at.node].leads = {}; }
   void on(const Retired&, const FactEvent& at, Report&) { servers_[at.node].leads = {}; }
+  void on(const Resigned&, const FactEvent& at, Report&) { servers_[at.node].leads = {}; }
   void on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, Report&) override;
   bool core_suffices(const std::vector<NodeId>& core) const override {
     return electorate_.can_decide(core);
