@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <regex>
+
 #include "tests/support/paths.h"
 
 namespace ordain::tidy {
@@ -119,6 +121,17 @@ class LayersOfTheTree : public testing::Test {
   std::vector<SourceFile> files_;
   std::vector<std::string> paths_;
 };
+
+// A caller that builds a run by itself forgets the swarm's draws. Naming the nodes is no run.
+TEST_F(LayersOfTheTree, MakeRunsThroughPrepareRunAlone) {
+  const std::regex own_run(R"(draw_ranges\(|make_run_spec\()");
+  const std::regex names_only(R"(make_cast\(make_run_spec\()");
+  for (const SourceFile& file : files_) {
+    if (!starts_with_any(file.path, {"sim/explore/", "tools/"})) continue;
+    const std::string code = std::regex_replace(code_only(file.text), names_only, "");
+    EXPECT_FALSE(std::regex_search(code, own_run)) << file.path << " must call prepare_run";
+  }
+}
 
 TEST_F(LayersOfTheTree, PointDown) {
   for (const SourceFile& file : files_) {

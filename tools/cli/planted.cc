@@ -5,6 +5,7 @@
 #include "protocols/builtin.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/without_mutants.h"
 
 namespace ordain::cli {
@@ -49,7 +50,8 @@ std::vector<Planted> find_planted(const Scenario& scenario, const RunSpec& spec,
   }
   for (Planted& planted : out) {
     const Scenario correct = without_mutant(scenario, planted.mutant);
-    planted.steps = planted_steps(spec, make_run_spec(correct, builtin_registry()), seed, until);
+    planted.steps =
+        planted_steps(spec, prepare_run(correct, builtin_registry(), seed).spec, seed, until);
   }
   return out;
 }

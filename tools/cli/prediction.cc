@@ -6,6 +6,7 @@
 #include "protocols/builtin.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/prepared_run.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
 
@@ -35,7 +36,7 @@ size_t Prediction::Simulated::by_chance() const {
 Prediction::Simulated Prediction::simulate(const Scenario& scenario, uint64_t seed,
                                            const Contender& real, bool quiet) {
   const auto start = std::chrono::steady_clock::now();
-  const RunSpec spec = make_run_spec(scenario, builtin_registry());
+  const RunSpec spec = prepare_run(scenario, builtin_registry()).spec;
   Simulated out;
   std::vector<Contender> runs;
   Progress progress(quiet, kRuns, "simulated runs");

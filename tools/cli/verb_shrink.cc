@@ -124,6 +124,7 @@ void ShrinkVerb::tell_json(const ShrinkOutcome& outcome, const Scenario& failing
     out.field("property", outcome.violation.property);
     out.field("fingerprint", hex64(outcome.violation.fingerprint));
     write_size(out, "original", outcome.original);
+    out.field("original_digest", outcome.original_digest.hex());
     write_size(out, "shrunk", outcome.shrunk);
     out.field("replays", outcome.replays);
     out.field("slips", outcome.slips);

@@ -11,6 +11,7 @@
 #include "sim/base/hash.h"
 #include "sim/platform/platform.h"
 #include "sim/scenario/payloads.h"
+#include "sim/scenario/prepared_run.h"
 #include "tools/live/node.h"
 #include "tools/live/process.h"
 
@@ -54,7 +55,7 @@ int be_node(const Scenario& scenario, const Registry& registry) {
   try {
     boost::asio::io_context io;
     // A descriptor of its own: this one is still there when the node is gone, to say why.
-    const RunSpec spec = make_run_spec(scenario, registry);
+    const RunSpec spec = prepare_run(scenario, registry).spec;
     const Catalogue catalogue = payloads_of(make_cast(spec));
     Node node(io, spec, catalogue, *begin, ::dup(kOrders));
     io.run();

@@ -6,6 +6,7 @@
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
 #include "sim/scenario/payloads.h"
+#include "sim/scenario/prepared_run.h"
 #include "tools/live/turn.h"
 
 namespace ordain::live {
@@ -42,11 +43,11 @@ Stage::Stage(const Scenario& scenario, const Registry& registry, uint64_t seed,
       seed_(seed),
       cast_(make_cast(make_run_spec(scenario, registry))),
       catalogue_(payloads_of(cast_)),
-      disk_config_(make_run_spec(scenario, registry).disk),
+      disk_config_(prepare_run(scenario, registry).spec.disk),
       mailboxes_(std::make_shared<Mailboxes>(nodes_in(cast_))),
-      director_(with_shadows(make_run_spec(scenario, registry), mailboxes_), seed,
+      director_(with_shadows(prepare_run(scenario, registry).spec, mailboxes_), seed,
                 director_options()),
-      judge_(make_run_spec(scenario, registry), director_.world(), options.judge),
+      judge_(prepare_run(scenario, registry).spec, director_.world(), options.judge),
       secret_(draw_secret()),
       next_tick_(io_),
       striker_(director_.world()) {

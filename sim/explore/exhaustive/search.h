@@ -1,6 +1,6 @@
 // Exhaustive exploration: every state that any schedule within the bounds leads to, each once.
 //
-//   ExploreResult result = explore(make_run_spec(scenario, registry), scenario.explore, {});
+//   ExploreResult result = explore(prepare_run(scenario, registry).spec, scenario.explore, {});
 //
 // Breadth first, the first violation found is one of the shortest. Depth first needs no less memory
 // (states are remembered all the same) but sees long paths early.

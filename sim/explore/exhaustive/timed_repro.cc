@@ -5,6 +5,7 @@
 
 #include "sim/explore/exhaustive/path_walk.h"
 #include "sim/scenario/codec.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
 #include "sim/scenario/site_name.h"
 
@@ -209,7 +210,11 @@ Value timed_tree(const Scenario& scenario, const Registry& registry, const Timed
   const SiteNames names(make_cast(make_run_spec(scenario, registry)));
   const Value delay = Codec<Duration>::write(kTimedDelay);
   Value tree = scenario.tree;
-  for (const char* key : {"clocks", "swarm", "explore", "repro", "limits"}) tree.erase(key);
+  for (const char* key : {"clocks", "swarm", "explore", "repro", "limits", "max_down"})
+    tree.erase(key);
+  if (Value* regions = tree.find("regions")) {
+    for (Value& region : regions->items) region.erase("latency");
+  }
   tree.set("network", Value::object().with("delay", delay));
   if (tree.find("disk") != nullptr) {
     Value disk = Value::object();
@@ -254,7 +259,7 @@ std::optional<TimedRepro> timed_repro(const Scenario& scenario, const Registry& 
   Value tree = timed_tree(scenario, registry, *schedule, property);
   if (!listed) tree.set("expect", Value::object().with("verdict", Value::string("violation")));
   const Scenario timed = read_scenario(std::move(tree), scenario.source, registry);
-  RunResult result = run(make_run_spec(timed, registry), timed.seed);
+  RunResult result = prepare_run(timed, registry).run();
   const bool same = std::any_of(result.violations.begin(), result.violations.end(),
                                 [&](const Violation& v) { return v.property == property; });
   if (!same) {

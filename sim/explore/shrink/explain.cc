@@ -11,6 +11,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/run/export/mermaid.h"
 #include "sim/scenario/fault_writer.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/teller.h"
 
 namespace ordain::shrinking {
@@ -76,7 +77,7 @@ class Explainer {
   Explainer(Search& search, const Registry& registry)
       : search_(search),
         scenario_(read_scenario(search.best(), "the shrunk run", registry)),
-        spec_(make_run_spec(scenario_, registry)),
+        spec_(prepare_run(scenario_, registry).spec),
         tell_(teller(scenario_, registry)),
         violation_(search.trial().violation) {}
 

@@ -8,8 +8,8 @@
 #include "sim/explore/shrink/explain.h"
 #include "sim/explore/shrink/passes.h"
 #include "sim/explore/shrink/tree.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
-#include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
 namespace {
@@ -91,7 +91,7 @@ Start explicit_story(const Scenario& failing, const Judge& judge, const RunResul
 Judge guarded_judge(const Scenario& failing, const Value& start, const Registry& registry,
                     const Wanted& wanted, Timing timing) {
   const Scenario scenario = read_scenario(start, failing.source, registry);
-  const RunResult result = run(make_run_spec(scenario, registry), scenario.seed);
+  const RunResult result = prepare_run(scenario, registry).run();
   const auto within = [&](Timing kind) {
     return judge_of(registry, wanted,
                     std::make_shared<const Envelope>(failing, scenario, result, kind, registry));
@@ -158,7 +158,7 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
     out.found = "it takes its process along, and shrinking needs that";
     return out;
   }
-  const RunSpec spec = make_run_spec(failing, registry);
+  const RunSpec spec = prepare_run(failing, registry).spec;
   const RunResult found = run(spec, failing.seed);
   const Violation* violation = violation_of(failing, found, out);
   if (violation == nullptr) return out;
@@ -171,6 +171,7 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
     return out;
   }
   out.recurs = true;
+  out.original_digest = found.digest;
   out.original = size_of(found, static_cast<uint32_t>(failing.nodes.servers().size()));
 
   Judge judge = guarded_judge(failing, start.tree, registry, wanted, timing);
@@ -199,9 +200,7 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
 
 ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
                      const ShrinkOptions& options) {
-  Scenario drawn = draw_ranges(failing, registry, failing.seed).value_or(failing);
-  drawn.seed = failing.seed;
-  return shrink_drawn(drawn, registry, options);
+  return shrink_drawn(prepare_run(failing, registry).scenario, registry, options);
 }
 
 }  // namespace ordain

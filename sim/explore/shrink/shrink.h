@@ -66,6 +66,7 @@ struct ShrinkOutcome {
   bool in_budget = true;             // false: a budget or `stop` ended it
   std::string story;                 // lines, a minute's reading
   std::string mermaid;               // the same as a sequence diagram
+  Digest128 original_digest;         // of the run that shrinking started from
 };
 
 // `failing`: a repro (its `repro` object says which violation), or any scenario whose run with its

@@ -4,6 +4,7 @@
 
 #include "sim/base/error.h"
 #include "sim/run/signature.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/without_mutants.h"
 
 namespace ordain::shrinking {
@@ -27,7 +28,7 @@ StorySize size_of(const RunResult& result, uint32_t servers) {
 }
 
 RunResult run_correct(const Scenario& scenario, const Registry& registry, uint64_t max_events) {
-  RunSpec spec = make_run_spec(without_mutants(scenario), registry);
+  RunSpec spec = prepare_run(without_mutants(scenario), registry).spec;
   spec.limits.events = std::min(spec.limits.events, max_events);
   return run(spec, scenario.seed);
 }
@@ -75,7 +76,7 @@ bool is_still_missed(const Scenario& scenario, const Registry& registry, const s
                      uint64_t events) {
   constexpr int64_t kLonger = 10;
   constexpr uint64_t kMoreEvents = 100, kFewestEvents = 10'000;
-  RunSpec spec = make_run_spec(scenario, registry);
+  RunSpec spec = prepare_run(scenario, registry).spec;
   spec.liveness.bound = std::max(spec.liveness.bound, spec.duration) * kLonger;
   spec.limits.events = std::max(events, kFewestEvents) * kMoreEvents;
   RunOptions options;
@@ -113,7 +114,7 @@ Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
     scenario = read_scenario(tree, "candidate", registry);
     out.allowed = envelope == nullptr || envelope->allows(scenario);
     if (!out.allowed) return out;
-    RunSpec spec = make_run_spec(scenario, registry);
+    RunSpec spec = prepare_run(scenario, registry).spec;
     spec.limits.events = std::min(spec.limits.events, max_events);
     RunOptions options;
     options.record_history = true;
@@ -144,7 +145,7 @@ Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
 
 RunResult run_tree(const Value& tree, const Registry& registry, const RunOptions& options) {
   const Scenario scenario = read_scenario(tree, "candidate", registry);
-  return run(make_run_spec(scenario, registry), scenario.seed, options);
+  return prepare_run(scenario, registry).run(options);
 }
 
 }  // namespace

@@ -19,7 +19,8 @@ constexpr uint64_t kSeeds = 100;
 constexpr Duration kVeryLate = seconds(2);
 
 // Settings that no swarm may draw, and swarms without very late messages, each with its reason.
-const std::map<std::string, std::string> kExceptions{};
+const std::map<std::string, std::string> kExceptions{
+    {"ring_store/swarm_placement", "the protocol sends no messages"}};
 
 std::vector<std::string> swarm_files() {
   std::vector<std::string> out = test::scenario_files("", test::Deep::yes);

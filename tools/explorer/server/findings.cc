@@ -33,7 +33,12 @@ std::vector<Saved> newest_first(const fs::path& folder) {
     if (name.starts_with('.') || !name.ends_with(".json")) continue;
     if (is_original_of_shrunk(at->path())) continue;
     if (stat(at->path().c_str(), &file) != 0 || !S_ISREG(file.st_mode)) continue;
-    out.push_back({name, file.st_mtim.tv_sec * 1'000 + file.st_mtim.tv_nsec / 1'000'000});
+#ifdef __APPLE__
+    const timespec written = file.st_mtimespec;
+#else
+    const timespec written = file.st_mtim;
+#endif
+    out.push_back({name, written.tv_sec * 1'000 + written.tv_nsec / 1'000'000});
   }
   std::sort(out.begin(), out.end(), [](const Saved& a, const Saved& b) {
     return a.ms != b.ms ? a.ms > b.ms : a.file < b.file;
