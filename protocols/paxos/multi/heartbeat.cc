@@ -17,6 +17,7 @@ void Server::follow(const Ballot& leader, Ctx& ctx) {
   if (role != Role::follower && leader > ballot) preempt(leader, ctx);
   leading = std::max(leading, leader);
   seen = std::max(seen, leader);
+  doublings = 0;
   if (role == Role::follower) restart_election_timer(ctx);
 }
 

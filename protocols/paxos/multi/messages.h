@@ -118,9 +118,8 @@ struct Snapshot {
 
 // --- sent instead of bulk data that may still be in flight (transfer.cc)
 struct TransferCheck {
-  uint64_t transfer =
-      0;               // the number of a transfer of decided state; 0: the check is about Accepts
-  uint64_t round = 0;  // Accepts sent before this heartbeat are meant
+  uint64_t transfer = 0;  // the number of a Transfer; 0: the check is about Accepts
+  uint64_t round = 0;     // Accepts sent before this heartbeat are meant
   BOOST_DESCRIBE_CLASS(TransferCheck, (), (transfer, round), (), ())
 };
 struct TransferCheckReply {

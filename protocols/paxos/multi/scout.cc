@@ -41,17 +41,24 @@ void Server::ask_for_promises(Ctx& ctx) {
 // "If a scout receives a <p1b> message ... from a majority of acceptors, then it ... adopted". A
 // leader goes on taking promises: a configuration that comes later needs a quorum of its own.
 void Server::on(const Promise& promise, NodeId from, Ctx& ctx) {
-  if (role == Role::follower || promise.ballot != ballot) {
-    // A large promise may take longer than its ballot lasts. Its decisions need not be sent twice.
-    if (promise.snapshot) install(promise.snapshot, ctx);
-    if (promise.decided >= slot_out + kFewSlots) learn(promise.accepted, promise.decided, ctx);
-    return;
-  }
+  if (role == Role::follower || promise.ballot != ballot) return take_late_promise(promise, ctx);
   if (!is_of_this_life(promise.lives, from) || !adopted.add(from)) return;
   take_report(promise, ctx);
   if (role == Role::follower) return;  // it has resigned
   if (role == Role::leader) return propose_more(ctx);
   if (is_quorum_from(adopted, slot_out)) become_leader(ctx);
+}
+
+// A large promise may take longer on its link than its ballot lasts. Its decisions need not be sent
+// twice, and the next ballot gets twice as long (PMMC 3: timeouts increase multiplicatively).
+void Server::take_late_promise(const Promise& promise, Ctx& ctx) {
+  constexpr size_t kManySlots = 32;
+  constexpr uint32_t kMostDoublings = 6;
+  if (promise.snapshot) install(promise.snapshot, ctx);
+  if (promise.decided >= slot_out + kFewSlots) learn(promise.accepted, promise.decided, ctx);
+  if (promise.accepted.size() < kManySlots || promise.ballot.round <= doubled_in) return;
+  doublings = std::min(doublings + 1, kMostDoublings);
+  doubled_in = ballot.round;
 }
 
 // What is decided is learnt at once. Of the rest, the pvalue of the highest ballot is kept for each
@@ -73,6 +80,7 @@ void Server::take_report(const Promise& promise, Ctx& ctx) {
 void Server::become_leader(Ctx& ctx) {
   role = Role::leader;
   leading = ballot;
+  doublings = 0;
   slot_in = slot_out;
   reported.erase(reported.begin(), reported.lower_bound(slot_out));
   pulses.assign(ctx.servers(), Pulse{});

@@ -110,8 +110,9 @@ void Server::on_timer(Timer timer, uint64_t key, Ctx& ctx) {
 // through both phases.
 void Server::restart_election_timer(Ctx& ctx) {
   const auto& config = ctx.config();
-  ctx.set_timer(Timer::election,
-                ctx.pick(Pick::election_timeout, config.election_low, config.election_high));
+  const Duration drawn =
+      ctx.pick(Pick::election_timeout, config.election_low, config.election_high);
+  ctx.set_timer(Timer::election, Duration{drawn.ns << doublings});
 }
 
 }  // namespace ordain::multi_paxos

@@ -64,7 +64,7 @@ struct Pulse {
   BOOST_DESCRIBE_CLASS(Pulse, (), (round, lease, asked, reads_to, resent), (), ())
 };
 
-// The latest bulk transfer of decided state to one server (transfer.cc).
+// The latest large reply to one server (transfer.cc).
 struct Transfer {
   uint64_t number = 0;
   uint64_t last_slot = 0;  // that it covers; 0: it is no longer in flight
@@ -144,6 +144,8 @@ struct Server {
   PerServer<Pulse> pulses;
   bool lease_held = false;
   std::deque<UnconfirmedRead> reads;
+  uint32_t doublings = 0;   // of the election timeout, since a leader was last known
+  uint64_t doubled_in = 0;  // the round of its ballot at the last doubling
 
   // Of a server that recovers.
   bool recovered = false;
@@ -156,8 +158,8 @@ struct Server {
                        (self, promised, lives, log, next_record, slot_out, machine, configurations,
                         snapshot, transfers, leading, seen, lease_given, lease_to, lease_until,
                         reading, read_until, role, ballot, adopted, reported, reported_to, slot_in,
-                        commanders, waiting, round, pulses, lease_held, reads, recovered, torn,
-                        lost, loss, rebuilding),
+                        commanders, waiting, round, pulses, lease_held, reads, doublings,
+                        doubled_in, recovered, torn, lost, loss, rebuilding),
                        (), ())
 
   Server(const Config& config, NodeId id);
@@ -199,6 +201,7 @@ struct Server {
   // scout.cc
   void spawn_scout(Ctx& ctx);
   void ask_for_promises(Ctx& ctx);
+  void take_late_promise(const Promise& promise, Ctx& ctx);
   void take_report(const Promise& promise, Ctx& ctx);
   void become_leader(Ctx& ctx);
   void preempt(const Ballot& by, Ctx& ctx);

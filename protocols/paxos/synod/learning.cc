@@ -39,7 +39,7 @@ void Server::query(Ctx& ctx) {
   if (stuck && proposer.phase == ProposerPhase::idle && may_propose(config)) begin_ballot(ctx);
   if (stuck && !may_propose(config)) {  // it asks the proposers in turn
     const NodeId proposer_asked(static_cast<uint32_t>(queries % config.proposer_count()));
-    ctx.send(proposer_asked, Propose{.client = self});
+    ctx.send(proposer_asked, Propose{kNoValue, self});
   }
   counted_before = learner.counted;
   send_to_acceptors(Query{++queries}, config, ctx);

@@ -58,7 +58,7 @@ void Server::on_timer(Timer timer, uint64_t key, Ctx& ctx) {
 void Server::handle(const Propose& request, NodeId, Ctx& ctx) {
   const auto& config = ctx.config();
   if (!config.proposes(self)) return;
-  if (request.client.value < ctx.servers()) {  // a learner that is stuck needs another ballot
+  if (request.value == kNoValue) {  // a learner that is stuck needs another ballot
     const bool resting = learner.learned != kNoValue && proposer.phase == ProposerPhase::idle;
     if (resting && may_propose(config)) begin_ballot(ctx);
     return;
