@@ -58,9 +58,18 @@ void begin_with(History& history, const Value& initial) {
 struct Case {
   Telling telling;
   History history;
-  bool legal = true;      // as far as it is told
-  bool happened = false;  // whether it was legal before a read of nil lost its meaning
+  bool legal = true;       // as far as it is told
+  bool happened = false;   // whether it was legal before a read of nil lost its meaning
+  bool refutable = false;  // it is illegal whichever value a register began with
 };
+
+bool is_legal_from_a_value_read(const History& history) {
+  return std::any_of(
+      history.operations.begin(), history.operations.end(), [&](const Operation& op) {
+        const Value& value = op.argument.items().empty() ? op.result : op.argument.items()[0];
+        return testing::brute_force_linearizable(history, Model::Register, value);
+      });
+}
 
 Case random_case(const Value& initial, Draws& draws) {
   Case out;
@@ -75,7 +84,9 @@ Case random_case(const Value& initial, Draws& draws) {
     part = testing::as_told(std::move(part), exactly);
     out.happened &= testing::brute_force_linearizable(part, Model::Register, initial);
     part = testing::as_told(std::move(part), out.telling);
-    out.legal &= testing::brute_force_linearizable(part, Model::Register, initial);
+    const bool legal = testing::brute_force_linearizable(part, Model::Register, initial);
+    out.legal &= legal;
+    out.refutable |= !legal && !is_legal_from_a_value_read(part);
   }
   out.history = parts.size() == 1 ? parts[0] : merged(parts[0], parts[1], draws);
   return out;
@@ -120,7 +131,7 @@ Case random_transactions(Draws& draws) {
 }
 
 struct Count {
-  int legal = 0, held = 0, illegal = 0, refuted = 0;
+  int legal = 0, held = 0, illegal = 0, refuted = 0, refutable = 0;
 };
 
 template <class Next>
@@ -141,6 +152,7 @@ Count judge_all(int cases, uint64_t key, Next next) {
     count.legal += one.happened ? 1 : 0;
     count.held += one.happened && answer == Answer::Holds ? 1 : 0;
     count.illegal += one.legal ? 0 : 1;
+    count.refutable += one.refutable ? 1 : 0;
     count.refuted += !one.legal && answer == Answer::Violated ? 1 : 0;
     const bool accused = one.legal && answer == Answer::Violated;
     // What touches in time may have overlapped.
@@ -159,9 +171,10 @@ TEST(CheckShapes, NoShapeChangesAVerdict) {
   const Count count = judge_all(4000, 11, [](Draws& draws) { return random_case(Value(), draws); });
   EXPECT_GT(count.legal, 1000);
   EXPECT_GT(count.illegal, 1000);
-  // The others had nothing to judge, or could have begun with the value that was read.
+  EXPECT_GT(count.refutable, 500);
+  // The others had nothing to judge, or their shape leaves open what decides them.
   EXPECT_GT(count.held, count.legal * 7 / 10);
-  EXPECT_GT(count.refuted, count.illegal * 7 / 10);
+  EXPECT_GT(count.refuted, count.refutable * 8 / 10);
 }
 
 TEST(CheckShapes, RegistersThatBeganWithAnotherValueAreNotAccused) {

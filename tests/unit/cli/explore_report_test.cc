@@ -50,7 +50,7 @@ TEST_F(ExploreReportTest, OneOfWhichAPropertyCouldNotJudgeAllIsUndecided) {
 
 TEST_F(ExploreReportTest, ABoundThatCutItIsNoLackOfJudgement) {
   result_.cut = CutBy::depth;
-  EXPECT_TRUE(says("no violation, as expected")) << text();
+  EXPECT_TRUE(says("no violation up to the depth bound, as expected")) << text();
   EXPECT_TRUE(says("not complete: longer paths"));
 }
 

@@ -88,6 +88,14 @@ class NeverActs final : public PropertyOf<NeverActs> {
   }
 };
 
+// Stays selected when never_acts is not, since a run that checks no property is undecided.
+class Holds final : public PropertyOf<Holds> {
+ public:
+  std::string_view name() const override { return "holds"; }
+  std::vector<const FactType*> facts() const override { return {}; }
+  void on_fact(const FactEvent&, Report&) override {}
+};
+
 }  // namespace
 
 const Registry& rogue_registry() {
@@ -98,7 +106,9 @@ const Registry& rogue_registry() {
     rogue.config =
         Table<RogueConfig>("rogue").field("does", &RogueConfig::does, "what it does").share();
     rogue.properties = {{"never_acts", "it never acts", PropertyKind::always,
-                         [](const ClusterPlan&) { return std::make_unique<NeverActs>(); }}};
+                         [](const ClusterPlan&) { return std::make_unique<NeverActs>(); }},
+                        {"holds", "it always holds", PropertyKind::always,
+                         [](const ClusterPlan&) { return std::make_unique<Holds>(); }}};
     rogue.facts = {&kFactType<Acted>};
     rogue.build = [](const ClusterPlan& plan) {
       std::vector<std::unique_ptr<NodeTable>> out;
