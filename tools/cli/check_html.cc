@@ -241,8 +241,8 @@ std::string check_page(const Judgement& judgement) {
   const bool transactions = judgement.transactions.size() > 0;
   body += transactions ? isolation_view(judgement) : operations_view(judgement);
   body += "<p class=\"key\">" + std::to_string(judgement.operations) +
-          (transactions ? " transactions" : " operations") + " as " + html(judgement.model) +
-          "</p>\n";
+          (transactions ? " transaction" : " operation") + (judgement.operations == 1 ? "" : "s") +
+          " as " + html(judgement.model) + "</p>\n";
   const std::string& source =
       transactions ? judgement.transactions.source : judgement.history.source;
   return html_page(source, body);

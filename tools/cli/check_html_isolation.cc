@@ -81,7 +81,10 @@ class View {
 
 std::string View::words(const MicroOp& op) const {
   const char* verb = op.reads() ? "r " : op.kind == Micro::Append ? "append " : "w ";
-  return shortened(verb + transactions_.key_text(op.key) + " " + transactions_.value_text(op), 80);
+  const bool initial = op.kind == Micro::Read && op.value == check::isolation::kInitial &&
+                       !judgement_.history.initial.is_nil();
+  const std::string value = initial ? "(initial)" : transactions_.value_text(op);
+  return shortened(verb + transactions_.key_text(op.key) + " " + value, 80);
 }
 
 // A transaction with its micro-operations; those on the cycle's keys have colours.

@@ -1,6 +1,7 @@
 #include "tools/cli/check_isolation.h"
 
 #include <algorithm>
+#include <map>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
@@ -49,6 +50,32 @@ void count_observations(const Transactions& transactions, Judgement& out) {
   }
 }
 
+// The checker calls the initial value of every register nil. Puts the given values in its place.
+void name_initial_values(const check::Value& initial,
+                         std::vector<check::isolation::Finding>& findings) {
+  std::map<std::string, std::string> by_key;
+  for (size_t i = 0; initial.is_map() && i < initial.items().size(); i += 2)
+    by_key.emplace(initial.items()[i].edn(), initial.items()[i + 1].edn());
+  const auto rewrite = [&](std::string& text) {
+    std::string value = initial.is_map() ? "nil" : initial.edn();
+    for (size_t at = text.find(" read "); at != text.npos; at = text.find(" read ", at + 1)) {
+      const size_t key = at + 6, equals = text.find(" = ", key);
+      if (text.compare(key, 10, "nil before") == 0) {  // of the key that was named last
+        text.replace(key, 3, value);
+      } else if (equals != text.npos) {
+        const auto own = by_key.find(text.substr(key, equals - key));
+        if (initial.is_map()) value = own == by_key.end() ? "nil" : own->second;
+        if (text.compare(equals, 6, " = nil") == 0) text.replace(equals + 3, 3, value);
+      }
+    }
+  };
+  for (check::isolation::Finding& finding : findings) {
+    rewrite(finding.explanation);
+    for (auto& cycle : finding.cycles)
+      for (check::isolation::CycleLink& link : cycle) rewrite(link.why);
+  }
+}
+
 }  // namespace
 
 std::vector<std::string> isolation_properties() {
@@ -78,8 +105,9 @@ Judgement judge_isolation(const CheckRequest& request, check::History history) {
   check::isolation::Options options;
   options.order_steps = request.max_steps;
   options.cycle_steps = std::min(options.cycle_steps, request.max_steps);
-  const Result result = check::isolation::check_isolation(transactions, options);
+  Result result = check::isolation::check_isolation(transactions, options);
   const bool lists = transactions.type == check::isolation::DataType::ListAppend;
+  if (!lists) name_initial_values(out.history.initial, result.anomalies);
   out.model = lists ? "list-append" : "rw-register";
   out.operations = result.transactions;
   count_observations(transactions, out);

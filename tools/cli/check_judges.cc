@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <atomic>
 #include <functional>
+#include <map>
 #include <set>
 #include <thread>
 
@@ -239,22 +240,66 @@ const char* default_property(const CheckRequest& request, const History& history
   return workload ? "workload" : "linearizable";
 }
 
+// JSON spells every key of a map as a string, so "1" also names the key 1, and "x" the key :x.
+check::Value with_keys_among(const check::Value& map, const std::set<check::Value>& keys) {
+  const auto spelling = [](const check::Value& key) {
+    return key.is_text() ? std::string(key.text()) : key.edn();
+  };
+  std::map<std::string, check::Value> by_spelling;
+  for (const check::Value& key : keys) by_spelling.emplace(spelling(key), key);
+  std::vector<check::Value> entries = map.items();
+  for (size_t i = 0; i < entries.size(); i += 2) {
+    const auto found = by_spelling.find(spelling(entries[i]));
+    if (keys.count(entries[i]) == 0 && found != by_spelling.end()) entries[i] = found->second;
+  }
+  return check::Value::map(std::move(entries));
+}
+
+// A dequeue or pop of a word such as :empty, which is not an element, found nothing.
+void take_empty_markers(History& history) {
+  std::set<check::Value> markers;
+  const auto takes = [](const check::Operation& op) {
+    const check::Verb verb = check::verb_of(op.f);
+    return verb == check::Verb::Dequeue || verb == check::Verb::Pop || verb == check::Verb::Drain;
+  };
+  for (const check::Operation& op : history.operations) {
+    const std::string_view word = op.result.text();
+    if ((word == "empty" || word == "EMPTY" || word == "exhausted" || word == "none") && takes(op))
+      markers.insert(op.result);
+  }
+  if (markers.empty()) return;
+  for (const check::Value& element : history.initial.items()) markers.erase(element);
+  for (const auto& [key, initial] : history.initials)
+    for (const check::Value& element : initial.items()) markers.erase(element);
+  for (const check::Operation& op : history.operations)
+    if (!takes(op)) markers.erase(op.argument);
+  for (check::Operation& op : history.operations)
+    if (markers.count(op.result) != 0 && takes(op)) op.result = check::Value();
+  for (const check::Value& marker : markers)
+    history.notes.push_back("no operation adds " + marker.edn() +
+                            ", so that result is read as nil: there was no element to take");
+}
+
 // Options override what the record says: --initial-by-key for its keys, --initial for all.
 void apply_initial_options(const CheckRequest& request, History& history) {
   if (request.initial) {
     history.initial = *request.initial;
     history.initials.clear();
   }
-  const std::vector<check::Value>& entries = request.initial_by_key.items();
-  if (entries.empty()) return;
+  if (request.initial_by_key.items().empty()) return;
+  std::set<check::Value> keys;
   if (check::isolation::holds_transactions(history)) {
-    history.initial = request.initial_by_key;
+    for (const check::Operation& op : history.operations)
+      for (const check::Value& part : op.argument.items())
+        if (part.items().size() == 3) keys.insert(part.items()[1]);
+    history.initial = with_keys_among(request.initial_by_key, keys);
     history.initial_is_known = true;
     history.initials.clear();
     return;
   }
-  std::set<check::Value> keys;
   for (const check::Operation& op : history.operations) keys.insert(op.key);
+  const check::Value by_key = with_keys_among(request.initial_by_key, keys);
+  const std::vector<check::Value>& entries = by_key.items();
   bool any = false;
   for (size_t i = 0; i + 1 < entries.size(); i += 2) {
     any |= keys.count(entries[i]) != 0;
@@ -299,6 +344,7 @@ Judgement judge_as_read(const CheckRequest& request, History history) {
     return judge_isolation(request, std::move(history));
   const std::string property =
       request.property.empty() ? default_property(request, history) : request.property;
+  take_empty_markers(history);
   check::check_counter_responses(history, request.responses);
   for (const Judge& candidate : kJudges) {
     if (property != candidate.property) continue;

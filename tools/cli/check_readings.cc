@@ -71,8 +71,11 @@ void undecided(Judgement& out, std::string why) {
 }
 
 void hangs_on(Judgement& out, const std::vector<std::string>& differs) {
-  undecided(out, "refuted as it stands, but it holds if read with " + join(differs, " and ") +
-                     ": say which is meant");
+  std::string why = "the default reading shows a violation, but the history holds in another: " +
+                    join(differs, " and ");
+  if (differs.back().starts_with("--"))
+    why += "\nTo get a verdict, give the option with the value that describes your test.";
+  undecided(out, std::move(why));
 }
 
 // Returns the verdict on another reading of the record; nullopt if that reading makes no sense.
@@ -101,42 +104,106 @@ std::string as_argument(const check::Value& value) {
   return value.is_int() ? text : "'" + text + "'";
 }
 
-// Returns whether the history holds with an initial state that its first observations suggest.
-bool holds_from_other_state(const CheckRequest& request, const Judgement& refuted,
-                            const History& history, const std::optional<check::Value>& unwritten,
-                            Choice& choice) {
-  if (request.initial || history.initial_is_known) return false;
+bool is_collection(std::optional<check::Model> model) {
+  return model == check::Model::Set || model == check::Model::Queue ||
+         model == check::Model::Stack || model == check::Model::Log;
+}
+
+// Returns the initial states that the first observations suggest, unless the state is given.
+std::vector<check::InitialGuess> initial_guesses(const CheckRequest& request,
+                                                 const Judgement& refuted, const History& history,
+                                                 const std::optional<check::Value>& unwritten,
+                                                 const std::vector<check::Value>& keys) {
   std::vector<check::InitialGuess> guesses;
+  if (request.initial || history.initial_is_known) return guesses;
   if (refuted.state_model)
-    guesses = check::guess_initial_states(
-        history, *refuted.state_model,
-        choice.differs.empty() ? refuted.refuted_keys : std::vector<check::Value>{});
+    guesses = check::guess_initial_states(history, *refuted.state_model, keys);
   const auto is_unwritten = [&](const check::InitialGuess& guess) {
     return guess.state == unwritten;
   };
   const bool registers = !refuted.state_model || check::is_made_of_registers(*refuted.state_model);
   if (unwritten && registers && std::none_of(guesses.begin(), guesses.end(), is_unwritten))
     guesses.insert(guesses.begin(), {*unwritten});
-  for (const check::InitialGuess& guess : guesses) {
-    History again = history;
-    const std::vector<check::Value>& entries = guess.state.items();
-    if (guess.by_key) {
-      for (size_t i = 0; i < entries.size(); i += 2) again.initials[entries[i]] = entries[i + 1];
-    } else {
-      again.initial = guess.state;
-      again.initial_is_known = true;
-    }
-    const std::optional<Judgement> other = try_reading(request, std::move(again));
+  return guesses;
+}
+
+History starting_from(History history, const check::InitialGuess& guess) {
+  const std::vector<check::Value>& entries = guess.state.items();
+  if (guess.by_key) {
+    for (size_t i = 0; i < entries.size(); i += 2) history.initials[entries[i]] = entries[i + 1];
+  } else {
+    history.initial = guess.state;
+    history.initial_is_known = true;
+  }
+  return history;
+}
+
+std::string as_option(const check::InitialGuess& guess) {
+  return (guess.by_key ? "--initial-by-key " : "--initial ") + as_argument(guess.state);
+}
+
+// Returns the option for the guess and the default that it replaces: "--initial 0, not nil".
+std::string against_default(const check::InitialGuess& guess, const Judgement& refuted) {
+  if (refuted.state_model == check::Model::Counter) return as_option(guess) + ", not 0";
+  const bool empty = is_collection(refuted.state_model) || refuted.model == "list-append";
+  return as_option(guess) + (empty ? ", not empty" : ", not nil");
+}
+
+// Returns whether the history holds with an initial state that its first observations suggest.
+bool holds_from_other_state(const CheckRequest& request, const Judgement& refuted,
+                            const History& history, const std::optional<check::Value>& unwritten,
+                            Choice& choice) {
+  for (const check::InitialGuess& guess : initial_guesses(
+           request, refuted, history, unwritten,
+           choice.differs.empty() ? refuted.refuted_keys : std::vector<check::Value>{})) {
+    const std::optional<Judgement> other = try_reading(request, starting_from(history, guess));
     // Some checkers cannot tell an initial value from a later write of it. 0 is the usual one.
-    const bool unchecked = !other && guess.state == check::Value(0) && is_unwritten(guess);
+    const bool unchecked = !other && guess.state == check::Value(0) && guess.state == unwritten;
     if (unchecked) choice.can_be_checked = false;
     if (!unchecked && (!other || other->answer != Answer::Holds)) continue;
-    const char* assumed = refuted.state_model == check::Model::Counter ? "0" : "nil";
-    choice.differs.push_back((guess.by_key ? "--initial-by-key " : "--initial ") +
-                             as_argument(guess.state) + ", not " + assumed);
+    choice.differs.push_back(against_default(guess, refuted));
     return true;
   }
   return false;
+}
+
+// A level is violated only if the suggested initial state violates it too. The anomalies that
+// remain with that state are reported first.
+void doubt_levels(const CheckRequest& request, Judgement& out) {
+  if (out.levels.empty()) return;
+  const Unwritten unwritten = unwritten_value(out.history);
+  // A value that appears only after a write is no sign of an initial state, except the usual 0.
+  const bool garbage = unwritten.value && unwritten.only_late && unwritten.value != check::Value(0);
+  if (unwritten.spelt_alike || garbage) return;
+  for (const check::InitialGuess& guess :
+       initial_guesses(request, out, out.history, unwritten.value, {})) {
+    std::optional<Judgement> other = try_reading(request, starting_from(out.history, guess));
+    if (!other || other->levels.size() != out.levels.size()) continue;
+    bool depends = false;
+    for (size_t i = 0; i < out.levels.size(); ++i)
+      depends |=
+          out.levels[i].second == Answer::Violated && other->levels[i].second != Answer::Violated;
+    if (!depends && guess.state == unwritten.value)
+      out.history.notes.push_back("nothing writes " + as_argument(guess.state) +
+                                  "; if it is the initial value, say " + as_option(guess));
+    if (!depends) continue;
+    if (other->answer == Answer::Holds && other->anomalies.empty())
+      return hangs_on(out, {against_default(guess, out)});
+    for (size_t i = 0; i < out.levels.size(); ++i)
+      if (out.levels[i].second != other->levels[i].second) out.levels[i].second = Answer::Unknown;
+    if (other->answer != Answer::Violated) out.answer = Answer::Unknown;
+    out.anomalies = std::move(other->anomalies);
+    out.findings = std::move(other->findings);
+    out.anomalies.insert(
+        out.anomalies.begin(),
+        {"undecided",
+         {},
+         "the unknown levels depend on the initial state, and the first reads suggest " +
+             against_default(guess, out) +
+             "\nThe anomalies below assume that state; --initial nil shows those of an empty "
+             "one."});
+    return;
+  }
 }
 
 // Returns whether the history holds in another reading: with another initial state, or with numbers
@@ -302,16 +369,63 @@ void try_other_readings(const CheckRequest& request, const Reading& reading, Jud
   }
 }
 
+// A lock ignores the values of its operations, but they may be the names of several locks.
+void doubt_lock_names(CheckRequest request, Reading reading, Judgement& out) {
+  const bool guessed_tokens = out.state_model == check::Model::FencedLock && request.model.empty();
+  if ((out.state_model != check::Model::Lock && !guessed_tokens) || !reading.key_field.empty())
+    return;
+  for (const check::Operation& op : out.history.operations) {
+    const bool has_token = op.result.is_int() && op.result != op.argument;
+    if (op.argument.is_nil() || has_token) return;
+  }
+  request.model = "lock";
+  reading.key_field = "value";
+  try {
+    if (!holds(request, read(request, reading))) return;
+  } catch (const InputError&) {  // it cannot be read so
+    return;
+  }
+  undecided(out, std::string("the history is violated as one lock, but it holds if each value ") +
+                     "names a lock: say --key-field value" +
+                     (guessed_tokens ? " --model lock" : "") +
+                     ", or --key-field key if there is only one lock");
+}
+
+bool is_violated(const CheckRequest& request, History history) {
+  const std::optional<Judgement> judgement = try_reading(request, std::move(history));
+  return !judgement || judgement->answer == Answer::Violated;
+}
+
+// Elements that no operation adds are a violation, but the collection may have begun with them.
+void note_unadded_elements(const CheckRequest& request, Judgement& out) {
+  if (!is_collection(out.state_model) || request.initial) return;
+  History rest = out.history;
+  std::vector<check::Value> entries;
+  for (auto& [key, elements] : remove_unadded_elements(rest)) {
+    if (out.state_model == check::Model::Stack) std::reverse(elements.begin(), elements.end());
+    entries.insert(entries.end(), {key, check::Value::vector(std::move(elements))});
+  }
+  if (entries.empty() || is_violated(request, std::move(rest))) return;
+  const bool keyed = entries.size() > 2 || !entries.front().is_nil();
+  out.history.notes.push_back(
+      "only elements that no operation adds refute the history; if they were there at first, say " +
+      as_option({keyed ? check::Value::map(entries) : entries.back(), keyed}));
+}
+
 // Says which assumptions a violation makes that an option can change.
 void note_assumptions(const CheckRequest& request, Judgement& out) {
   std::vector<std::string>& notes = out.history.notes;
-  if (out.model == "counter") {
+  if (out.model == "counter")
     notes.emplace_back("reads must be up to date; --model pn-counter checks only the final reads");
-    if (!request.initial && out.history.initials.empty())
-      notes.emplace_back("the counter starts at 0; --initial gives another value");
+  if (out.state_model == check::Model::Counter && !request.initial && out.history.initials.empty())
+    notes.emplace_back("the counter starts at 0; --initial gives another value");
+  if (out.model == "bank" && out.property != "workload" && !request.negative_balances) {
+    CheckRequest overdrafts = request;
+    overdrafts.negative_balances = true;
+    if (!is_violated(overdrafts, out.history))
+      notes.emplace_back("a transfer cannot overdraw an account; --negative-balances allows that");
   }
-  if (out.model == "bank" && out.property != "workload" && !request.negative_balances)
-    notes.emplace_back("a transfer cannot overdraw an account; --negative-balances allows that");
+  note_unadded_elements(request, out);
 }
 
 }  // namespace
@@ -344,7 +458,9 @@ Judgement judge(const CheckRequest& request) {
     doubt_opening_balances(request, first);
     if (first.answer != Answer::Violated) return first;
   }
-  try_other_readings(request, reading, first);
+  doubt_levels(request, first);
+  if (first.answer == Answer::Violated) try_other_readings(request, reading, first);
+  if (first.answer == Answer::Violated) doubt_lock_names(request, reading, first);
   if (first.answer == Answer::Violated) doubt_updates(request, reading, first);
   if (first.answer == Answer::Violated) note_assumptions(request, first);
   return first;

@@ -178,6 +178,14 @@ void RunOutputs::write_history(const Scenario& scenario, const RunResult& result
     warn(scenario, {{"--history-format", "Knossos has no model of a lock whose lease expires", "",
                      "use `ordain check`, or --set /clients/lease=0s"}});
   }
+  if (history_for_jepsen_ &&
+      std::any_of(options.stores.begin(), options.stores.end(),
+                  [](const HistoryStore& store) { return store.eventual; })) {
+    warn(scenario, {{"--history-format",
+                     "an eventually consistent store does not promise linearizability, so Knossos "
+                     "may reject a correct run",
+                     "", "rely on the run's own verdict"}});
+  }
 }
 
 void RunOutputs::write_repro(const Scenario& scenario, const RunResult& result,

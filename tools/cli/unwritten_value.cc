@@ -6,6 +6,7 @@
 
 #include "sim/base/text.h"
 #include "sim/check/model/model.h"
+#include "sim/check/model/responses.h"
 
 namespace ordain::cli {
 namespace {
@@ -59,18 +60,21 @@ class Accesses {
 
   Unwritten summary() const {
     std::set<Seen> values, early;
-    bool alike = true;
+    bool alike = true, only_late = true;
     for (const auto& [access, completed] : found_) {
       const auto& [key, value] = access;
       const auto write = written_.find(access);
       if (write == written_.end() || write->second > completed) early.insert(value);
       if (write != written_.end()) continue;
       values.insert(value);
+      const auto overwritten = overwritten_.find(key);
+      only_late &= overwritten != overwritten_.end() && overwritten->second < sought_.at(access);
       alike &= is_written_otherwise(key, value);
     }
     Unwritten out;
     if (values.size() == 1) out.value = *values.begin();
     if (early.size() == 1) out.early = *early.begin();
+    out.only_late = only_late;
     out.spelt_alike = alike && !values.empty();
     return out;
   }
@@ -80,10 +84,14 @@ class Accesses {
     if (value.is_nil()) return;
     uint32_t& first = found_.try_emplace({key, value}, current_->complete).first->second;
     first = std::min(first, current_->complete);
+    sought_.try_emplace({key, value}, current_->invoke);
   }
 
   void wrote(const Seen& key, const Seen& value) {
     written_.try_emplace({key, value}, current_->invoke);
+    if (current_->outcome != Outcome::Ok) return;
+    uint32_t& first = overwritten_.try_emplace(key, current_->complete).first->second;
+    first = std::min(first, current_->complete);
   }
 
   // [:r key value] and its like, in a transaction's argument or result.
@@ -102,6 +110,8 @@ class Accesses {
   const Operation* current_ = nullptr;
   std::map<std::pair<Seen, Seen>, uint32_t> written_;  // with the first invocation's position
   std::map<std::pair<Seen, Seen>, uint32_t> found_;    // with the first completion's position
+  std::map<std::pair<Seen, Seen>, uint32_t> sought_;  // what was found, with the first invocation's
+  std::map<Seen, uint32_t> overwritten_;              // by key: the first completion of a write
 };
 
 bool is_part(const Seen& part, std::string_view f) {
@@ -148,6 +158,36 @@ History with_numbers(History history) {
     op.result = number_in(op.result);
   }
   return history;
+}
+
+std::map<Seen, std::vector<Seen>> remove_unadded_elements(History& history) {
+  std::set<std::pair<Seen, Seen>> added, listed;
+  for (const Operation& op : history.operations) {
+    const Verb verb = check::verb_of(op.f);
+    if (check::needs_argument(verb) && verb != Verb::Remove) added.insert({op.key, op.argument});
+  }
+  std::map<Seen, std::vector<Seen>> out;
+  for (Operation& op : history.operations) {
+    if (op.outcome != Outcome::Ok || op.result.is_nil() || history.given_initial(op.key)) continue;
+    const auto is_unadded = [&](const Seen& element) {
+      if (added.count({op.key, element}) != 0) return false;
+      if (listed.insert({op.key, element}).second) out[op.key].push_back(element);
+      return true;
+    };
+    const Verb verb = check::verb_of(op.f);
+    const bool takes = verb == Verb::Dequeue || verb == Verb::Pop;
+    const bool finds = (verb == Verb::Contains || verb == Verb::Remove) && op.result.is_true();
+    if ((takes && is_unadded(op.result)) || (finds && is_unadded(op.argument))) {
+      op.outcome = Outcome::Failed;
+      op.result = Seen();
+    } else if ((verb == Verb::Read || verb == Verb::Drain) && op.result.is_sequence()) {
+      std::vector<Seen> kept;
+      for (const Seen& element : op.result.items())
+        if (!is_unadded(element)) kept.push_back(element);
+      op.result = Seen::vector(std::move(kept));
+    }
+  }
+  return out;
 }
 
 }  // namespace ordain::cli

@@ -161,7 +161,8 @@ std::string indented(const std::string& text) {
 void print_text(const CheckRequest& request, const Judgement& judgement, bool quiet) {
   std::string verdict = judgement.verdict;
   std::replace(verdict.begin(), verdict.end(), '_', ' ');
-  std::string out = request.path + ": " + std::to_string(judgement.operations) + " operations";
+  std::string out = request.path + ": " + std::to_string(judgement.operations) +
+                    (judgement.operations == 1 ? " operation" : " operations");
   if (!judgement.model.empty()) out += " as " + judgement.model;
   if (!verdict.empty()) out += ": " + verdict;
   out += "\n";

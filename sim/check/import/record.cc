@@ -58,6 +58,15 @@ void take_late_argument(Operation& op, const Value& completion) {
     op.argument = completion;
 }
 
+// A drain that timed out may list the elements that it had taken by then. An indeterminate
+// operation has no result, so they become its argument, under the same key if there is one.
+void take_drained_elements(Operation& op, const Value& completion) {
+  if (verb_of(op.f) != Verb::Drain || !completion.is_sequence()) return;
+  const bool same_key = is_pair(op.argument) && is_pair(completion) &&
+                        op.argument.items()[0] == completion.items()[0];
+  if (op.argument.is_nil() || same_key) op.argument = completion;
+}
+
 std::string process_name(const History& history, int64_t process) {
   const auto named = history.names.find(process);
   return "process " + (named == history.names.end() ? std::to_string(process) : named->second);
@@ -134,6 +143,7 @@ void Matcher::complete(Client& client, Event& event) {
     client.dead = true;
     const bool is_error = event.value.kind() == Value::Kind::Keyword;  // such as :timed-out
     if (!is_error) take_late_argument(op, event.value);
+    take_drained_elements(op, event.value);
     return;
   }
   op.complete = next_position(event);
@@ -217,11 +227,13 @@ class MissingInvocations {
 
 void apply_labels(History& history, const std::vector<Annotations>& annotations,
                   const std::vector<Value>& labels) {
+  std::set<uint32_t> groups;
   for (size_t i = 0; i < annotations.size(); ++i) {
     Operation& op = history.operations[i];
     if (annotations[i].group != Event::kNoLabel) {
       put_in_group(op, labels[annotations[i].group]);
       history.has_groups = true;
+      groups.insert(annotations[i].group);
     }
     if (annotations[i].initial == Event::kNoLabel) continue;
     const Value& initial = labels[annotations[i].initial];
@@ -233,6 +245,10 @@ void apply_labels(History& history, const std::vector<Annotations>& annotations,
                                    known.edn() + " of an earlier event",
                                "one initial state for each key of a group", ""});
   }
+  if (groups.size() > 1)
+    history.notes.push_back("the field :group splits the history into " +
+                            std::to_string(groups.size()) +
+                            " separate stores; rename the field if they are one store");
 }
 
 // Removes the reads of nil from a completed transaction.

@@ -115,14 +115,12 @@ std::vector<Value> counter_offsets(const ObjectOperations& operations) {
   return out;
 }
 
-std::vector<Value> initial_candidates(const ObjectOperations& operations, Model model,
-                                      bool linearizable) {
+std::vector<Value> initial_candidates(const ObjectOperations& operations, Model model) {
   if (model == Model::Bank || model == Model::Lock || model == Model::MultiRegister) return {};
   if (is_made_of_registers(model)) return register_candidates(operations, model);
   const Operation* early = observation_before_updates(operations);
   if (early == nullptr)
-    return model == Model::Counter && linearizable ? counter_offsets(operations)
-                                                   : std::vector<Value>{};
+    return model == Model::Counter ? counter_offsets(operations) : std::vector<Value>{};
   if (model == Model::Queue || model == Model::Stack)
     return {elements_never_put(operations, model)};
   if (verb_of(early->f) != Verb::AddAndGet) return {early->result};
@@ -174,7 +172,7 @@ std::vector<InitialGuess> guess_initial_states(const History& history, Model mod
   std::map<Value, size_t> votes;
   std::vector<Value> shared, by_key;
   for (const auto& [key, operations] : objects) {
-    const std::vector<Value> candidates = initial_candidates(operations, model, !refuted.empty());
+    const std::vector<Value> candidates = initial_candidates(operations, model);
     if (!candidates.empty() && !key.is_nil())
       by_key.insert(by_key.end(), {key, candidates.front()});
     for (const Value& candidate : candidates)

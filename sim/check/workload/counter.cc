@@ -124,14 +124,11 @@ std::optional<std::vector<Range>> subset_sums(std::vector<int128> amounts, uint6
 
 // Returns the reads marked :final?. A record without such marks, as history.txt is, has its final
 // reads where a process ends with a read that began after the last update.
-std::vector<uint32_t> final_reads(const ObjectCheck& check, const std::vector<uint32_t>& updates) {
+std::vector<uint32_t> final_reads(const ObjectCheck& check) {
   const bool marked = check.has_final_marks();
   std::map<int64_t, uint32_t> last_of_process;
   for (const uint32_t i : check.operations()) last_of_process[check.op(i).process] = i;
-  uint32_t quiet = 0;
-  for (const uint32_t i : updates)
-    quiet = std::max(
-        quiet, check.op(i).outcome == Outcome::Ok ? check.op(i).complete : check.op(i).invoke);
+  const uint32_t quiet = check.end_of_updates();
   std::vector<uint32_t> out;
   for (const uint32_t i : check.reads()) {
     const Operation& op = check.op(i);
@@ -164,9 +161,9 @@ void check_eventual_counter(ObjectCheck& check) {
   for (const uint32_t i : updates)
     if (check.workload() == Workload::GCounter && amount_of(check.op(i)) < 0)
       check.refuse(i, "a g-counter only grows; a pn-counter also shrinks");
-  const std::vector<uint32_t> reads = final_reads(check, updates);
+  const std::vector<uint32_t> reads = final_reads(check);
   if (reads.empty())
-    return check.undecided("no final read completed, and other reads may be stale");
+    return check.undecided_without_read("no final read completed, and other reads may be stale");
   const CounterBounds bounds(check, updates);
   uint64_t steps = 0;
   std::optional<std::vector<int128>> previous;

@@ -20,8 +20,11 @@ bool is_setup(const std::string& f) {
 
 order::Verdict ObjectCheck::run() {
   std::map<Value, std::vector<uint32_t>> objects;
+  size_t finals = 0, incomplete = 0;
   for (uint32_t i = 0; i < history_.operations.size(); ++i) {
     has_final_marks_ |= op(i).is_final;
+    finals += op(i).is_final ? 1 : 0;
+    incomplete += op(i).is_final && op(i).outcome != Outcome::Ok ? 1 : 0;
     if (op(i).outcome != Outcome::Failed && !is_setup(op(i).f)) objects[op(i).key].push_back(i);
   }
   const std::optional<Model> model = model_of(workload_);
@@ -36,6 +39,9 @@ order::Verdict ObjectCheck::run() {
     check_object();
   }
   key_ = Value();
+  if (incomplete != 0 && incomplete < finals)
+    note(std::to_string(incomplete) + " of the " + std::to_string(finals) +
+         " final reads did not complete; the verdict covers only the others");
   if (verdict_.steps == 0 && verdict_.holds == order::Holds::Yes)
     undecided("nothing to judge: no operation returned a result that this workload checks");
   return std::move(verdict_);
@@ -76,6 +82,14 @@ std::vector<uint32_t> ObjectCheck::reads() const {
   return out;
 }
 
+uint32_t ObjectCheck::end_of_updates() const {
+  uint32_t end = 0;
+  for (const uint32_t i : operations_)
+    if (verb_of(op(i).f) != Verb::Read)
+      end = std::max(end, op(i).outcome == Outcome::Ok ? op(i).complete : op(i).invoke);
+  return end;
+}
+
 void ObjectCheck::expect_verbs(std::initializer_list<Verb> verbs) const {
   for (const uint32_t i : operations_)
     if (std::find(verbs.begin(), verbs.end(), verb_of(op(i).f)) == verbs.end())
@@ -106,6 +120,18 @@ void ObjectCheck::undecided(const std::string& reason) {
   verdict_.holds = order::Holds::Unknown;
   if (verdict_.findings.size() < kMostFindings)
     verdict_.findings.push_back({"undecided", {}, with_key(reason)});
+}
+
+void ObjectCheck::undecided_without_read(const std::string& reason) {
+  for (const uint32_t i : operations_) {
+    const bool counts = has_final_marks_ ? op(i).is_final : i == operations_.back();
+    if (counts && op(i).result_unknown)
+      return undecided("the final read" +
+                       (op(i).line == 0 ? "" : " (line " + std::to_string(op(i).line) + ")") +
+                       " returned nil, which may mean that its result was not recorded: "
+                       "--nil observed takes it for an empty set or 0");
+  }
+  undecided(reason);
 }
 
 void ObjectCheck::note(const std::string& text) {

@@ -32,6 +32,8 @@ class ObjectCheck {
   std::vector<uint32_t> reads() const;
   // Whether any read of the history is marked :final?, even one that failed.
   bool has_final_marks() const { return has_final_marks_; }
+  // The position at which its last update completed or, if that is indeterminate, began.
+  uint32_t end_of_updates() const;
   // The current object's initial state; nil if none is given.
   const Value& initial() const { return initial_; }
 
@@ -43,6 +45,8 @@ class ObjectCheck {
   void count_observation() { ++verdict_.steps; }
   void violation(const char* name, std::vector<uint32_t> operations, std::string words);
   void undecided(const std::string& reason);
+  // Gives the reason, unless a read that would have counted returned nil: then names --nil.
+  void undecided_without_read(const std::string& reason);
   void note(const std::string& text);
 
  private:

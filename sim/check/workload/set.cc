@@ -2,6 +2,7 @@
 // Maelstrom's broadcast and g-set use, checks every read, and allows an element to arrive late.
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "sim/check/workload/object_check.h"
 
@@ -89,12 +90,34 @@ size_t check_absent_elements(ObjectCheck& check, uint32_t read, bool last,
   return values.size();
 }
 
+// Without :final? marks, a process's last read may have been final if it began after every add. If
+// it lacks an acknowledged element, that element is lost or merely late.
+void doubt_last_reads(ObjectCheck& check, const std::vector<uint32_t>& reads,
+                      const SetElements& elements) {
+  const uint32_t quiet = check.end_of_updates();
+  std::set<int64_t> processes = {check.op(reads.back()).process};
+  for (auto read = reads.rbegin(); read != reads.rend(); ++read) {
+    if (check.op(*read).invoke < quiet) return;
+    if (!processes.insert(check.op(*read).process).second) continue;
+    const std::vector<Value> values = sorted_elements(check, *read);
+    for (const auto& [value, element] : elements) {
+      if (!element.acknowledged_by || std::binary_search(values.begin(), values.end(), value))
+        continue;
+      const std::string words = check.describe(*read) + " is that client's last read and lacks " +
+                                value.edn() + ", which is lost if the read was final";
+      if (check.workload() == Workload::Broadcast)
+        return check.undecided(words + ": mark the final reads with :final? true");
+      return check.note(words + "; without :final? true the read counts as stale, as in Jepsen");
+    }
+  }
+}
+
 }  // namespace
 
 void check_set(ObjectCheck& check) {
   check.expect_verbs({Verb::Read, Verb::Add, Verb::Broadcast});
   std::vector<uint32_t> reads = check.reads();
-  if (reads.empty()) return check.undecided("the set was never read");
+  if (reads.empty()) return check.undecided_without_read("the set was never read");
   if (check.workload() == Workload::Set) reads = {reads.back()};
   SetElements elements = added_elements(check);
   for (const uint32_t i : reads) check_present_elements(check, i, elements);
@@ -106,10 +129,11 @@ void check_set(ObjectCheck& check) {
         std::remove_if(reads.begin(), reads.end(), [&](uint32_t i) { return !is_final(i); }),
         reads.end());
   } else {
+    doubt_last_reads(check, reads, elements);
     reads = {reads.back()};
   }
   if (reads.empty())
-    return check.undecided("no final read completed, and other reads may be stale");
+    return check.undecided_without_read("no final read completed, and other reads may be stale");
   for (const uint32_t i : reads)
     if (check_absent_elements(check, i, i == reads.back(), elements) != 0)
       check.count_observation();

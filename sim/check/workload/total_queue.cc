@@ -55,6 +55,7 @@ class QueueLedger {
     const bool drains = verb_of(op.f) == Verb::Drain;
     if (!has_response(i)) {
       ++(drains ? unknown_drains_ : unknown_dequeues_);
+      if (drains && op.outcome == Outcome::Indeterminate) take_listed(op.argument);
       return;
     }
     check_.count_observation();
@@ -72,6 +73,17 @@ class QueueLedger {
     }
   }
 
+  // The value of an indeterminate drain may also describe an error, so it is never a violation.
+  void take_listed(const Value& list) {
+    if (!list.is_sequence()) return;
+    for (const Value& value : list.items()) {
+      const auto found = elements_.find(value);
+      if (found == elements_.end()) continue;
+      ++found->second.taken;
+      check_.count_observation();
+    }
+  }
+
   void report() {
     uint64_t missing = 0, repeated = 0, left = 0;
     for (const auto& [value, element] : elements_) {
@@ -86,7 +98,11 @@ class QueueLedger {
     if (missing == 0 && left == 0) return;
     const std::string count =
         std::to_string(missing + left) + " of the acknowledged elements never came out, but ";
-    if (!drain_ || missing == 0)
+    if (drain_ && missing == 0)
+      return check_.undecided(count +
+                              "they may still be in the queue: the last :drain must begin after "
+                              "the last enqueue has ended");
+    if (!drain_)
       return check_.undecided(count +
                               "they may still be in the queue: end the history with a :drain");
     if (unknown_drains_ != 0 || missing <= unknown_dequeues_)
