@@ -11,6 +11,7 @@ planted_in_one() {
   out=$(mktemp -d)
   "$ordain" run scenarios/groups/planted_in_one.json --format json | grep -q '"group": *"odd"' &&
     "$ordain" fuzz scenarios/groups/planted_in_one.json --set '/expect={"verdict":"pass"}' --runs 20 --out "$out" --quiet
+  rm -f "$out"/*.original.json
   ls "$out"/*.json && ! grep -l '"groups"' "$out"/*.json
 }
 

@@ -59,9 +59,9 @@ std::string replayed(const Scenario& saved, const Registry& registry) {
 }  // namespace
 
 std::string safe_file_name(const std::string& name) {
-  constexpr size_t kLongest = 64, kHashDigits = 8;
+  constexpr size_t kLongestName = 64, kHashDigits = 8;
   std::string out;
-  bool lossy = name.size() > kLongest;
+  bool lossy = name.size() > kLongestName;
   for (const char c : name) {
     const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
                        (c == '-' && !out.empty());
@@ -70,7 +70,7 @@ std::string safe_file_name(const std::string& name) {
     if ((byte & 0xC0) != 0x80) out += plain ? c : '_';  // once for each UTF-8 character
   }
   if (!lossy) return out;
-  return out.substr(0, kLongest - kHashDigits - 1) + "-" +
+  return out.substr(0, kLongestName - kHashDigits - 1) + "-" +
          hex64(mix64(name_tag(name))).substr(0, kHashDigits);
 }
 
