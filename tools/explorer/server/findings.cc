@@ -16,7 +16,6 @@ namespace fs = std::filesystem;
 
 constexpr size_t kMostListed = 100;
 constexpr std::string_view kIsViolated = " is violated: ";
-constexpr std::string_view kOriginalEnding = ".original.json";
 
 struct Saved {
   std::string file;
@@ -87,10 +86,6 @@ std::string entry(const Saved& saved, const std::string& text) {
 }
 
 }  // namespace
-
-std::string original_of(const std::string& repro) {
-  return fs::path(repro).replace_extension(kOriginalEnding).string();
-}
 
 bool is_original_of_shrunk(const fs::path& file) {
   const std::string path = file.string();
