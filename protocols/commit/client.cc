@@ -50,14 +50,14 @@ void LivenessCheck::on(const kv::Reply& reply, NodeId from, Ctx& ctx) {
   }
   if (remaining.empty() || reply.sequence < first_try) return;
   if (reply.result.status == kv::Status::ok) return committed(ctx);
-  if (reply.sequence == last_try) patience = 0;
+  if (reply.sequence == last_try) polls_left = 0;
 }
 
 void LivenessCheck::on_timer(Ctx& ctx) {
   poll(ctx);
   if (sessions.size() > chosen.count()) return choose_sites(ctx);
-  if (patience > 0) --patience;
-  if (patience == 0 && !remaining.empty()) try_transaction(ctx);
+  if (polls_left > 0) --polls_left;
+  if (polls_left == 0 && !remaining.empty()) try_transaction(ctx);
 }
 
 // Starts over with all sites that have replied so far.
@@ -98,7 +98,7 @@ void LivenessCheck::try_transaction(Ctx& ctx) {
   command.body = Payload::make(parts);
   command.session = coordinator->second;
   ctx.send(coordinator->first, kv::Request{command});
-  patience = kPollsPerTry;
+  polls_left = kPollsPerTry;
 }
 
 Client Client::recover(const Config& config, NodeId id, const Durable& disk) {

@@ -26,10 +26,10 @@ struct LivenessCheck {
   uint64_t poll_sequence = 0;           // the sequence numbers of transactions follow it
   uint64_t first_try = 0;               // of the current transaction
   uint64_t last_try = 0;
-  uint32_t patience = 0;  // polls to wait before the next try
+  uint32_t polls_left = 0;  // before the next try
   BOOST_DESCRIBE_CLASS(LivenessCheck, (),
                        (sites, sessions, chosen, remaining, writes, poll_sequence, first_try,
-                        last_try, patience),
+                        last_try, polls_left),
                        (), ())
 
   // Starts the check, if `client` is the first one.

@@ -81,7 +81,7 @@ struct TwinNode {
   BOOST_DESCRIBE_CLASS(TwinNode, (), (unused), (), ())
 };
 
-// A crash of n2 or n3 blocks it for good, for different reasons.
+// A crash of n2 or n3 blocks it permanently, for different reasons.
 class TwinGoal final : public PropertyOf<TwinGoal> {
  public:
   std::string_view name() const override { return "finishes"; }
