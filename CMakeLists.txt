@@ -31,10 +31,15 @@ include(tools/cmake/dependencies.cmake)
 include(tools/cmake/layers.cmake)
 
 # The files that partial builds leave out: those that `run` does not need, and those with sockets.
-set(ordain_beyond_run "/sim/(explore/(exhaustive|shrink)|check/(order|workload))/|/tools/cli/(\
-verb_(check|complete|explore|fuzz|list|manual|merge|replay|shrink|validate)|(check|fuzz|explore)_.*|\
-campaign_end|catalogue|history_files|html_page|lanes|launchers|lesson_file|report_folder|\
-shard_of_job|unwritten_value)\\.cc$")
+set(ordain_beyond_run "/sim/(explore/(exhaustive|shrink)|check/(order|verdict|workload))/|\
+/tools/api/(catalogue|check|explore|fuzz|load_history|replay|save_failures|shrink)\\.cc$|\
+/tools/files/(history_files|launchers|report_folder|shard_of_job)\\.cc$|\
+/tools/report/(check_.*|lanes)\\.cc$|\
+/tools/cli/(verb_(check|complete|explore|fuzz|list|manual|merge|new|replay|shrink|validate)|\
+(check|fuzz|explore)_.*|campaign_end)\\.cc$")
+# The files that need processes or a file system, which the WebAssembly module does not have.
+set(ordain_beyond_page "/sim/(explore/campaign|platform)/|/lesson_file\\.cc$|\
+/tools/api/(catalogue|explore|fuzz|load|load_history|replay|save|save_failures|shrink)\\.cc$")
 set(ordain_with_sockets "/tools/cli/(verb_serve|verb_live|live_.*)\\.cc$")
 if(ORDAIN_RUN_ONLY AND (ORDAIN_WHOLE OR NOT ORDAIN_PROTOCOLS STREQUAL default))
   message(STATUS "ORDAIN_RUN_ONLY is ignored: it needs ORDAIN_WHOLE=OFF and the default protocols")
@@ -69,28 +74,35 @@ set(protocols_sharding_on commit)
 ordain_protocols(protocols AT_LEAST ping raft)
 ordain_hot_layers(sim_core sim_net sim_disk sim_world protocols_kv protocols_raft)
 
-ordain_layer(tools_explorer tools/explorer sim_explore Threads::Threads)
+if(NOT ORDAIN_WASM)
+  ordain_layer(tools_process tools/process sim_platform)
+  ordain_layer(tools_files tools/files sim_explore tools_process)
+  set(ordain_files tools_files)
+endif()
+ordain_layer(tools_api tools/api sim_explore ${ordain_files} Threads::Threads)
+target_include_directories(tools_api PUBLIC tools/library)
+ordain_layer(tools_explorer tools/explorer tools_api)
 if(ORDAIN_WASM)  # the preset `wasm`: the core for a page, and no command line
   ordain_module(ordain_core tools/wasm tools_explorer protocols)
   return()
 endif()
-ordain_layer(tools_process tools/process sim_platform)
-ordain_layer(tools_explorer_server tools/explorer/server tools_explorer tools_process)
-ordain_layer(tools_live tools/live sim_scenario tools_process Threads::Threads)
+ordain_layer(tools_report tools/report tools_api)
+ordain_layer(tools_explorer_server tools/explorer/server tools_explorer)
+ordain_layer(tools_live tools/live tools_api)
 ordain_cold_layers(tools_explorer_server tools_live)
 if(ordain_release)  # it answers one question at a time, mostly in the page
-  ordain_cold_layers(tools_explorer)
+  ordain_cold_layers(tools_explorer tools_files tools_report)
 endif()
 if(ORDAIN_SANITIZE MATCHES undefined)  # Clang 14 cannot put its check of functions' types into coroutines
   target_compile_options(tools_live PRIVATE -fno-sanitize=function)
 endif()
 if(ORDAIN_WHOLE)
-  ordain_program(ordain tools/cli ON tools_explorer_server tools_live protocols)
+  ordain_program(ordain tools/cli ON tools_explorer_server tools_live tools_report protocols)
 elseif(ORDAIN_RUN_ONLY)
-  ordain_program(ordain tools/cli ON sim_explore tools_process protocols)
+  ordain_program(ordain tools/cli ON tools_report protocols)
   set_source_files_properties(tools/cli/subcommands.cc PROPERTIES COMPILE_DEFINITIONS ORDAIN_RUN_ONLY)
 else()
-  ordain_program(ordain tools/cli ON tools_explorer tools_process protocols)
+  ordain_program(ordain tools/cli ON tools_explorer tools_report protocols)
   set_source_files_properties(tools/cli/subcommands.cc PROPERTIES COMPILE_DEFINITIONS ORDAIN_NOT_WHOLE)
 endif()
 set_source_files_properties(tools/cli/subcommands.cc PROPERTIES

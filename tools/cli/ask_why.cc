@@ -1,7 +1,5 @@
 #include "tools/cli/ask_why.h"
 
-#include "sim/scenario/json_reader.h"
-#include "tools/cli/interrupt.h"
 #include "tools/cli/options.h"
 #include "tools/cli/progress.h"
 
@@ -13,24 +11,10 @@ void add_why_option(CLI::App& verb, bool& why) {
 }
 
 ToldWhy ask_why(const RunSpec& spec, uint64_t seed, bool quiet) {
-  Timeline timeline(spec, seed, [](const World&, uint32_t) {});
-  WhySearch search(spec, seed, timeline);
-  Progress progress(quiet, 0, "runs");
-  while (search.advance()) {
-    if (interrupted()) throw Interrupted{};
-    progress.advance(search.found().runs, "to see why");
-  }
-  progress.finish();
-  return tell(search, spec);
-}
-
-Value cause_value(const ToldWhy& why) {
-  std::string text;
-  JsonWriter out(text);
-  out.begin_object();
-  why.write(out, "virtual_time_ns");
-  out.end_object();
-  return read_json(text, "--why");
+  PreparedRun failing{{}, spec};
+  failing.scenario.seed = seed;
+  ProgressDisplay display(quiet);
+  return api::explain(failing, display.control());
 }
 
 std::string without_command(const ToldWhy& why, const std::string& command) {

@@ -5,17 +5,10 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/junit.h"
 #include "tools/cli/fuzz_report.h"
-#include "tools/cli/interrupt.h"
+#include "tools/process/interrupt.h"
 
 namespace ordain::cli {
 namespace {
-
-ReproOptions& with_limits(EndOptions& options, const WorkerLimits& workers) {
-  options.repros.workers = workers;
-  options.repros.shrink = !options.no_shrink;
-  options.repros.shrink_time = read_duration("--shrink-time", options.shrink_time);
-  return options.repros;
-}
 
 // What could not be written is told at the end, and is no success.
 int campaign_status(const CampaignOutcome& outcome, const std::vector<SavedFailure>& failures) {
@@ -47,26 +40,33 @@ void add_end_options(CLI::App& verb, EndOptions& options) {
   add_output_options(verb, options.output);
 }
 
-CampaignEnd::CampaignEnd(EndOptions& options, const WorkerLimits& workers)
-    : options_(options), folder_(with_limits(options, workers).folder) {
+CampaignEnd::CampaignEnd(EndOptions& options, const WorkerLimits& workers) : options_(options) {
+  options.repros.workers = workers;
+  options.repros.shrink = !options.no_shrink;
+  options.repros.shrink_time = read_duration("--shrink-time", options.shrink_time);
+  folder_.emplace(options.repros.folder);  // first, since the JUnit file may be in it
   if (!options.junit.empty()) junit_.emplace("--junit", options.junit);
 }
 
 int CampaignEnd::tell(const std::vector<CampaignScenario>& scenarios,
                       const CampaignOptions& campaign, CampaignOutcome& outcome) {
-  const std::vector<SavedFailure> failures =
+  std::vector<SavedFailure> failures =
       save_failures(scenarios, builtin_registry(), outcome, options_.repros);
   outcome.interrupted |= interrupted();
-  const FuzzReport report{scenarios, outcome, failures, campaign};
+  return tell({api::status_of(outcome), scenarios, campaign, outcome, std::move(failures)});
+}
+
+int CampaignEnd::tell(const api::FuzzOutcome& outcome) {
+  const FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
   const OutputOptions& output = options_.output;
   write_to(stdout, output.json()  ? fuzz_json(report)
                    : output.quiet ? fuzz_quiet_text(report)
                                   : fuzz_text(report, output.palette()));
   if (junit_) {
-    junit_->write(junit_xml(scenarios, outcome));
+    junit_->write(junit_xml(outcome.scenarios, outcome.campaign));
     junit_->close();
   }
-  return campaign_status(outcome, failures);
+  return campaign_status(outcome.campaign, outcome.failures);
 }
 
 }  // namespace ordain::cli

@@ -8,7 +8,7 @@
 
 #include "tools/cli/fuzz_repros.h"
 #include "tools/cli/options.h"
-#include "tools/cli/output_file.h"
+#include "tools/files/output_file.h"
 
 namespace ordain::cli {
 
@@ -30,10 +30,12 @@ class CampaignEnd {
   // Returns the exit status.
   int tell(const std::vector<CampaignScenario>& scenarios, const CampaignOptions& campaign,
            CampaignOutcome& outcome);
+  // The same for a campaign whose failures are saved already.
+  int tell(const api::FuzzOutcome& outcome);
 
  private:
   const EndOptions& options_;
-  ReproFolder folder_;
+  std::optional<ReproFolder> folder_;
   std::optional<OutputFile> junit_;
 };
 

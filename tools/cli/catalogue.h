@@ -1,16 +1,13 @@
-// What `ordain list` lists: an array of objects for each word, each with at least name and about.
+// Forwarding header.
 #pragma once
 
-#include <string>
-#include <vector>
-
-#include "sim/scenario/value.h"
+#include "protocols/builtin.h"
+#include "tools/api/catalogue.h"
 
 namespace ordain::cli {
 
-std::vector<std::string> catalogue_names();  // "protocols", "scenarios", ...
+using api::catalogue_names;
 
-// requires that `what` is one of catalogue_names()
-Value catalogue(const std::string& what);
+inline Value catalogue(const std::string& what) { return api::catalogue(builtin_registry(), what); }
 
 }  // namespace ordain::cli

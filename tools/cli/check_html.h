@@ -1,15 +1,8 @@
-// The page of `ordain check --html`: the verdict, why, and what lies around it.
+// Forwarding header.
 #pragma once
 
-#include <string>
-
-#include "tools/cli/check_judgement.h"
+#include "tools/report/check_html.h"
 
 namespace ordain::cli {
-
-std::string check_page(const Judgement& judgement);
-
-// Of transactions: the levels, the cycles with what each transaction did, and those around them.
-std::string isolation_view(const Judgement& judgement);
-
-}  // namespace ordain::cli
+using namespace ordain::report;
+}

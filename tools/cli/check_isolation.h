@@ -1,18 +1,8 @@
-// `ordain check` of transactions: every isolation level at once, or the one asked for.
+// Forwarding header.
 #pragma once
 
-#include <string>
-#include <vector>
-
-#include "tools/cli/check_judgement.h"
+#include "sim/check/verdict/check_isolation.h"
 
 namespace ordain::cli {
-
-// "isolation", and each level by its name: what --property takes for transactions.
-std::vector<std::string> isolation_properties();
-bool is_isolation_property(const std::string& property);
-
-// With "isolation" or no property the answer is that of the strongest level the record can tell.
-Judgement judge_isolation(const CheckRequest& request, check::History history);
-
-}  // namespace ordain::cli
+using namespace ordain::check::verdict;
+}

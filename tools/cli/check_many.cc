@@ -7,8 +7,8 @@
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/check_report.h"
-#include "tools/cli/history_files.h"
 #include "tools/cli/terminal.h"
+#include "tools/files/history_files.h"
 
 namespace ordain::cli {
 namespace {

@@ -19,7 +19,7 @@ ordered_json check_object(const CheckRequest& request, const CheckResult& result
   if (!judgement.verdict.empty()) out["verdict"] = judgement.verdict;
   for (const auto& [level, answer] : judgement.levels) out[level] = name_of(answer);
   out["anomalies"] = ordered_json::array();
-  for (const Anomaly& anomaly : judgement.anomalies)
+  for (const auto& anomaly : judgement.anomalies)
     out["anomalies"].push_back(
         {{"name", anomaly.name}, {"cycle", anomaly.cycle}, {"explanation", anomaly.explanation}});
   out["notes"] = judgement.history.notes;
@@ -70,15 +70,13 @@ std::string levels_in_brief(const CheckRequest& request, const Judgement& judgem
 
 CheckResult timed_check(const CheckRequest& request) {
   const auto begin = std::chrono::steady_clock::now();
-  CheckResult out{judge(request)};
+  CheckResult out{api::check(request)};
   const std::chrono::duration<double, std::milli> wall = std::chrono::steady_clock::now() - begin;
   out.wall_ms = wall.count();
   return out;
 }
 
-int check_status(Answer answer) {
-  return answer == Answer::Holds ? 0 : answer == Answer::Violated ? 1 : 4;
-}
+int check_status(Answer answer) { return static_cast<int>(api::status_of(answer)); }
 
 std::string check_text(const CheckRequest& request, const Judgement& judgement, bool quiet) {
   std::string out = check_headline(request, judgement) + "\n";
@@ -86,7 +84,7 @@ std::string check_text(const CheckRequest& request, const Judgement& judgement, 
     out += "  " + level + ": " + name_of(answer) + "\n";
   if (quiet) return out;
   for (const std::string& note : judgement.history.notes) out += "note: " + note + "\n";
-  for (const Anomaly& anomaly : judgement.anomalies)
+  for (const auto& anomaly : judgement.anomalies)
     out += anomaly.name + "\n" + indented_explanation(anomaly.explanation);
   return out;
 }

@@ -1,11 +1,13 @@
 // Formats the results of `ordain check` as text and as JSON.
 #pragma once
 
+#include <ordain/check.h>
+
 #include <string>
 
-#include "tools/cli/check_judgement.h"
-
 namespace ordain::cli {
+
+using api::Answer, api::CheckRequest, api::Judgement;
 
 struct CheckResult {
   Judgement judgement;

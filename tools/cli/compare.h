@@ -2,6 +2,8 @@
 // configuration, and what it cost them.
 #pragma once
 
+#include <ordain/compare.h>
+
 #include <string>
 #include <vector>
 
@@ -11,10 +13,7 @@
 namespace ordain::cli {
 
 // What --compare names: "raft", or with further settings "raft:{\"no_op\":false}".
-struct ContenderName {
-  std::string protocol;
-  Value config;  // an object, or null
-};
+using ContenderName = api::Variant;
 
 // Each of the words holds one or more, with commas between; throws InputError.
 std::vector<ContenderName> parse_contenders(const std::vector<std::string>& words);

@@ -4,8 +4,9 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/codec.h"
+#include "tools/api/explore_verdict.h"
 #include "tools/cli/run_report.h"
-#include "tools/cli/typed_command.h"
+#include "tools/files/typed_command.h"
 
 namespace ordain::cli {
 namespace {
@@ -117,21 +118,10 @@ void write_violations(JsonWriter& out, const ExploreReport& report, const Names&
 
 }  // namespace
 
-// The depth is one of the bounds that the result is stated for; the limit of states is not.
-std::string ExploreReport::undecided() const {
-  if (!result.undecided.empty() || !result.violations.empty()) return result.undecided;
-  if (result.cut == CutBy::interrupted) return "the search was interrupted";
-  if (result.cut != CutBy::max_states) return "";
-  return "the search stopped at its limit of " + std::to_string(scenario.explore.max_states) +
-         " states: raise --max-states or lower the bounds";
-}
+std::string ExploreReport::undecided() const { return api::why_undecided(scenario, result); }
 
-// A scenario that expects a violation wants it found.
 bool ExploreReport::expected() const {
-  std::vector<Violation> found;
-  for (const ToldViolation& told : violations) found.push_back(told.violation);
-  if (!found.empty()) return scenario.expect.met(Verdict::violation, found);
-  return scenario.expect.met(undecided().empty() ? Verdict::pass : Verdict::undecided, found);
+  return api::status_of(scenario, result, violations) == api::Status::passed;
 }
 
 uint64_t ExploreReport::states_per_second() const {

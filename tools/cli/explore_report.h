@@ -1,6 +1,8 @@
 // What an exploration came to: as the JSON object that scripts read, and as lines for people.
 #pragma once
 
+#include <ordain/explore.h>
+
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,14 +15,7 @@
 
 namespace ordain::cli {
 
-// A violation with its story, and the file that replays it or why there is none.
-struct ToldViolation {
-  Violation violation;  // of the timed run where there is one
-  uint32_t steps = 0;
-  std::vector<StoryLine> story;
-  std::string repro;
-  std::string no_repro;
-};
+using ToldViolation = api::Counterexample;
 
 struct ExploreReport {
   const Scenario& scenario;

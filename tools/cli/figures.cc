@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "tools/cli/drive.h"
 
 namespace ordain::cli {
 namespace {
@@ -98,39 +97,6 @@ std::string below(const std::string& above, std::string name) {
 }
 
 }  // namespace
-
-void Contender::add(const RunResult& result, const Expectation& expect,
-                    const RunMeasures& measured) {
-  if (runs++ == 0) first_digest = result.digest;
-  const bool met = expect.met(result.verdict, result.violations);
-  expected += met ? 1 : 0;
-  undecided += !met && result.verdict == Verdict::undecided ? 1 : 0;
-  invoked += result.operations.invoked;
-  ok += result.operations.ok;
-  failed += result.operations.failed;
-  indeterminate += result.operations.indeterminate;
-  sent += result.messages.sent;
-  delivered += result.messages.delivered;
-  dropped += result.messages.dropped;
-  duplicated += result.messages.duplicated;
-  virtual_time_ns += result.virtual_time.ns;
-  measures.add(measured);
-}
-
-void Contender::run(const RunSpec& spec, const Expectation& expect, uint64_t seed,
-                    Duration outage) {
-  Meter meter({spec.group().servers, outage});
-  DriveOptions options;
-  options.see = [&](const TraceEvent& event) { meter.take(event); };
-  const RunResult result = drive(spec, seed, options);
-  add(result, expect, meter.finish());
-}
-
-void Contender::sort() {
-  std::sort(measures.latencies_ns.begin(), measures.latencies_ns.end());
-  std::sort(measures.message_delays.begin(), measures.message_delays.end());
-  std::sort(measures.finished_ns.begin(), measures.finished_ns.end());
-}
 
 std::string text_of(Unit unit, int64_t value) {
   switch (unit) {

@@ -5,9 +5,10 @@
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/lost_run.h"
-#include "tools/cli/interrupt.h"
+#include "tools/api/save_failures.h"
 #include "tools/cli/run_report.h"
-#include "tools/cli/typed_command.h"
+#include "tools/files/typed_command.h"
+#include "tools/process/interrupt.h"
 
 namespace ordain::cli {
 namespace {
@@ -237,22 +238,7 @@ std::string fuzz_json(const FuzzReport& report) {
 }
 
 int fuzz_status(const CampaignOutcome& outcome) {
-  const auto any = [&](auto&& is) {
-    return std::any_of(outcome.scenarios.begin(), outcome.scenarios.end(), is);
-  };
-  if (any([](const ScenarioOutcome& each) { return !each.nondeterministic.empty(); })) return 3;
-  if (outcome.interrupted) return kInterruptedStatus;
-  // No run at all, or none of which more can be said than that a property gave up.
-  const auto undecided = [](const ScenarioOutcome& each) {
-    const bool gave_up = !each.failures.empty() &&
-                         std::all_of(each.failures.begin(), each.failures.end(), [](const auto& f) {
-                           return f.expected || f.violation.property == "undecided";
-                         });
-    return each.runs == 0 || (!each.as_expected && gave_up);
-  };
-  if (any([&](const ScenarioOutcome& each) { return !each.as_expected && !undecided(each); }))
-    return 1;
-  return any(undecided) ? kUndecidedStatus : 0;
+  return static_cast<int>(api::status_of(outcome));
 }
 
 }  // namespace ordain::cli

@@ -1,6 +1,8 @@
 // What a campaign has found: for people, and as one JSON object.
 #pragma once
 
+#include <ordain/fuzz.h>
+
 #include <optional>
 #include <string>
 #include <vector>
@@ -10,16 +12,7 @@
 
 namespace ordain::cli {
 
-// A distinct failure as it is told: where it was saved, and how small it became.
-struct SavedFailure {
-  size_t scenario = 0;  // index into the campaign's
-  DistinctFailure failure;
-  std::string repro;                            // the file; empty: not saved
-  std::optional<StoryCounts> original, shrunk;  // where it was shrunk
-  std::string story;                            // of the shrunk run
-  std::string trouble;                          // why it was not saved, or not as it should be
-  std::string original_repro{};                 // the file with the run as it was found
-};
+using api::SavedFailure;
 
 struct FuzzReport {
   const std::vector<CampaignScenario>& scenarios;

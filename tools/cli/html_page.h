@@ -1,22 +1,8 @@
-// What the program's pages share: one self-contained file that opens from disk, in the explorer's
-// colours and type, light or dark.
+// Forwarding header.
 #pragma once
 
-#include <cstdint>
-#include <string>
-#include <string_view>
+#include "tools/report/html_page.h"
 
 namespace ordain::cli {
-
-std::string html(std::string_view text);  // escaped, for content and attributes
-
-// The whole page around `body`, the content of <main>.
-std::string html_page(std::string_view title, const std::string& body);
-
-// The colour of the n-th thing that a page tells apart, as a CSS value; six, then again. 0 is none.
-std::string hue(uint32_t n);
-
-// An entry of a legend: a box in this style, and what it stands for.
-std::string legend_box(std::string_view style, std::string_view words);
-
-}  // namespace ordain::cli
+using namespace ordain::report;
+}

@@ -1,18 +1,15 @@
-// A lesson's file with the scenarios that it names, run and checked (tools/explorer/lesson).
+// Forwarding header.
 #pragma once
 
-#include <string>
-#include <vector>
-
-#include "sim/base/error.h"
+#include "protocols/builtin.h"
+#include "tools/explorer/lesson/lesson_file.h"
 
 namespace ordain::cli {
 
-// Whether the file is named as Markdown or, under another name than *.json, holds a lesson's
-// block. Throws InputError for a file that exists and cannot be read.
-bool is_lesson(const std::string& path);
+using explorer::is_lesson;
 
-// Everything that is wrong with it. Throws InputError where it cannot even be run.
-std::vector<Problem> check_lesson(const std::string& text, const std::string& path);
+inline std::vector<Problem> check_lesson(const std::string& text, const std::string& path) {
+  return explorer::check_lesson_file(builtin_registry(), text, path);
+}
 
 }  // namespace ordain::cli

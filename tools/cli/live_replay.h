@@ -7,17 +7,12 @@
 #include "sim/scenario/scenario.h"
 #include "tools/cli/node_state.h"
 #include "tools/cli/options.h"
+#include "tools/live/recording.h"
 
 namespace ordain::cli {
 
-// Leaves there what a replay needs beside the tapes.
-void save_for_replay(const std::string& folder, const Scenario& scenario, uint64_t seed);
-
-struct LiveReplayOptions {
-  bool strict = false;   // the states must be the recorded ones, even for an older engine
-  bool verbose = false;  // lists every input
-  std::vector<std::string> inputs{};  // the values of --input
-};
+using live::save_for_replay;
+using LiveReplayOptions = live::RecordingOptions;
 
 // A node's state at its N-th input; without one, whether every node finds the same state at each.
 // Throws InputError where one does not, unless an older engine made the recording: then it reports

@@ -3,7 +3,7 @@
 #include "protocols/builtin.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/teller.h"
-#include "tools/cli/interrupt.h"
+#include "tools/process/interrupt.h"
 
 namespace ordain::cli {
 

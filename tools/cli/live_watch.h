@@ -8,9 +8,9 @@
 
 #include "tools/cli/live_story.h"
 #include "tools/cli/options.h"
-#include "tools/cli/output_file.h"
 #include "tools/cli/prediction.h"
 #include "tools/explorer/feed.h"
+#include "tools/files/output_file.h"
 #include "tools/live/live.h"
 
 namespace ordain::cli {

@@ -1,14 +1,13 @@
 #include "tools/cli/options.h"
 
-#include "protocols/builtin.h"
+#include <ordain/load.h>
+
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
-#include "sim/scenario/in_vain.h"
-#include "sim/scenario/prepare_groups.h"
-#include "tools/cli/input_origins.h"
-#include "tools/cli/portable_scenario.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/files/input_origins.h"
+#include "tools/files/portable_scenario.h"
 
 namespace ordain::cli {
 
@@ -50,8 +49,7 @@ void add_input_option(CLI::App& verb, std::vector<std::string>& inputs) {
 
 Scenario ScenarioOptions::load() const {
   Scenario out = load_scenario_file(path, settings, inputs);
-  prepare_groups(out, builtin_registry());
-  warn(out, in_vain(out));
+  warn(out, api::warnings(out));
   return out;
 }
 

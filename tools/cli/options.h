@@ -8,7 +8,7 @@
 
 #include "sim/scenario/scenario.h"
 #include "tools/cli/terminal.h"
-#include "tools/cli/typed_command.h"
+#include "tools/files/typed_command.h"
 
 namespace ordain::cli {
 

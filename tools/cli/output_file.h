@@ -1,50 +1,8 @@
-// A file that a command will write. The constructor claims the path (path_claims.h) and tries it,
-// so that a conflict, a missing folder or a read-only file is an error before the work starts.
-//
-// The text goes to a temporary file beside it, which is renamed when it is complete: a full disk or
-// a crash leaves the old contents. Devices, pipes and descriptors are written directly.
+// Forwarding header.
 #pragma once
 
-#include <cstdio>
-#include <memory>
-#include <string>
-#include <string_view>
+#include "tools/files/output_file.h"
 
 namespace ordain::cli {
-
-class OutputFile {
- public:
-  // Throws InputError, with `option` as its source. Changes nothing yet. `replaceable` is the one
-  // input that the file may replace.
-  OutputFile(std::string option, std::string path, std::string replaceable = "");
-  ~OutputFile();  // discards a file that was not closed
-  OutputFile(const OutputFile&) = delete;
-  OutputFile& operator=(const OutputFile&) = delete;
-
-  const std::string& path() const { return path_; }
-  // Empties the file now and writes to it directly, for a reader that follows it as it grows.
-  void write_in_place();
-  // These throw InputError when the disk is full. A pipe without a reader is not an error.
-  void write(std::string_view text);
-  // Returns the temporary file that holds the text until close(); empty if there is none.
-  const std::string& flush();
-  void close();
-
- private:
-  struct Close {
-    void operator()(std::FILE* file) const { std::fclose(file); }
-  };
-  void open(const std::string& path, const char* mode);
-  void check_write(bool succeeded);
-  [[noreturn]] void fail() const;
-
-  std::string option_;
-  std::string path_;
-  std::string replaceable_;
-  std::string target_;     // the file itself, if the path is a link
-  std::string temporary_;  // empty if the file is written directly
-  std::unique_ptr<std::FILE, Close> file_;
-  bool reader_left_ = false;
-};
-
-}  // namespace ordain::cli
+using namespace ordain;
+}

@@ -7,8 +7,8 @@
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
 #include "sim/platform/platform.h"
-#include "tools/cli/portable_scenario.h"
-#include "tools/cli/read_file.h"
+#include "tools/files/portable_scenario.h"
+#include "tools/files/read_file.h"
 
 namespace ordain::cli {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
-#include "tools/cli/typed_command.h"
+#include "tools/files/typed_command.h"
 
 namespace ordain::cli {
 namespace {

@@ -1,12 +1,10 @@
 #include "tools/cli/prediction.h"
 
 #include <algorithm>
-#include <chrono>
 
 #include "protocols/builtin.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
-#include "sim/scenario/prepared_run.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
 
@@ -15,7 +13,7 @@ namespace {
 
 constexpr uint64_t kRuns = 20;
 constexpr uint64_t kFewest = 3;  // however long they take
-constexpr auto kLongest = std::chrono::seconds(20);
+constexpr int64_t kLongestMs = 20'000;
 
 std::string range_text(Unit unit, int64_t least, int64_t most) {
   return text_of(unit, least) + (least == most ? "" : " to " + text_of(unit, most));
@@ -35,20 +33,20 @@ size_t Prediction::Simulated::by_chance() const {
 
 Prediction::Simulated Prediction::simulate(const Scenario& scenario, uint64_t seed,
                                            const Contender& real, bool quiet) {
-  const auto start = std::chrono::steady_clock::now();
-  const RunSpec spec = prepare_run(scenario, builtin_registry()).spec;
+  const Stopwatch stopwatch;
   Simulated out;
   std::vector<Contender> runs;
-  Progress progress(quiet, kRuns, "simulated runs");
-  for (uint64_t run = 0; run < kRuns; ++run) {
-    runs.emplace_back().run(spec, scenario.expect, seed + run, kOutage);
+  ProgressDisplay display(quiet);
+  const api::Control control = display.control();
+  const api::Seeds seeds{seed, seed + std::min(kRuns - 1, UINT64_MAX - seed)};
+  api::for_each_seed(builtin_registry(), scenario, seeds, control, [&](const PreparedRun& run) {
+    runs.emplace_back().run(run.spec, scenario.expect, run.scenario.seed, kOutage, control);
     runs.back().sort();
     out.expected += runs.back().expected;
-    progress.advance(runs.size(), "");
-    const bool late = std::chrono::steady_clock::now() - start > kLongest;
-    if (late && runs.size() >= kFewest) break;
-  }
-  progress.finish();
+    control.report({"simulated runs", runs.size(), kRuns});
+    return stopwatch.ms() <= kLongestMs || runs.size() < kFewest;
+  });
+  if (control.stopped()) throw Interrupted{};
   out.runs = runs.size();
   for (const Figure& figure : figures_of(runs, kOutage)) {
     const std::optional<int64_t> came = figure.of(real);

@@ -15,18 +15,20 @@
 #include "sim/base/over_budget.h"
 #include "sim/platform/platform.h"
 #include "sim/run/engine_version.h"
-#include "tools/cli/freed_memory.h"
 #include "tools/cli/help_format.h"
-#include "tools/cli/interrupt.h"
-#include "tools/cli/memory_reserve.h"
 #include "tools/cli/numeric_options.h"
 #include "tools/cli/parse_error.h"
-#include "tools/cli/read_file.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shipped_paths.h"
 #include "tools/cli/subcommands.h"
 #include "tools/cli/terminal.h"
-#include "tools/cli/typed_command.h"
+#include "tools/files/path_claims.h"
+#include "tools/files/read_file.h"
+#include "tools/files/typed_command.h"
+#include "tools/files/warnings.h"
+#include "tools/process/freed_memory.h"
+#include "tools/process/interrupt.h"
+#include "tools/process/memory_reserve.h"
 
 namespace ordain::cli {
 namespace {
@@ -100,6 +102,8 @@ int ordain::program(int argc, char** argv, Registration more, std::string_view b
   occupy_standard_descriptors();
   keep_memory_reserve();
   keep_freed_memory();
+  const PathClaimScope claims;
+  set_warning_handler([](const std::string& text) { write_lines(stderr, "warning", text); });
   if (more != nullptr) {
     register_also(more);
     set_program_name(argv[0]);

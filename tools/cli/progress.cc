@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "tools/cli/terminal.h"
+#include "tools/process/interrupt.h"
 
 namespace ordain::cli {
 namespace {
@@ -54,6 +55,19 @@ void Progress::advance(uint64_t done, const std::string& note) {
 
 void Progress::finish() {
   if (shown_ && moving_) erase_line();
+}
+
+api::Control ProgressDisplay::control() {
+  return {interrupted, [this](const api::Progress& now) {
+            if (now.unit != unit_) finish();
+            if (!progress_) progress_.emplace(quiet_, now.total, unit_ = now.unit);
+            progress_->advance(now.done, now.note);
+          }};
+}
+
+void ProgressDisplay::finish() {
+  if (progress_) progress_->finish();
+  progress_.reset();
 }
 
 }  // namespace ordain::cli

@@ -2,8 +2,11 @@
 // elsewhere, nothing when it is quick.
 #pragma once
 
+#include <ordain/control.h>
+
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 
 namespace ordain::cli {
@@ -27,6 +30,34 @@ class Progress {
   Clock::time_point start_;
   Clock::time_point next_;
   bool shown_ = false;
+};
+
+class Stopwatch {
+ public:
+  int64_t ms() const {
+    const auto spent = std::chrono::steady_clock::now() - start_;
+    return std::chrono::duration_cast<std::chrono::milliseconds>(spent).count();
+  }
+
+ private:
+  std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
+};
+
+// Connects a call of the library to the terminal: shows its progress, and stops it on Ctrl-C.
+class ProgressDisplay {
+ public:
+  explicit ProgressDisplay(bool quiet) : quiet_(quiet) {}
+  ~ProgressDisplay() { finish(); }
+  ProgressDisplay(const ProgressDisplay&) = delete;
+  ProgressDisplay& operator=(const ProgressDisplay&) = delete;
+
+  api::Control control();
+  void finish();
+
+ private:
+  bool quiet_;
+  std::string unit_;
+  std::optional<Progress> progress_;
 };
 
 }  // namespace ordain::cli

@@ -6,14 +6,11 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
-#include "sim/check/isolation/strict_serializable.h"
-#include "sim/check/lin/run_property.h"
 #include "sim/run/export/history.h"
-#include "sim/scenario/repro.h"
 #include "tools/cli/page_file.h"
-#include "tools/cli/path_claims.h"
 #include "tools/cli/scenario_files.h"
-#include "tools/cli/write_repro.h"
+#include "tools/files/path_claims.h"
+#include "tools/files/write_repro.h"
 
 namespace ordain::cli {
 namespace {
@@ -50,41 +47,7 @@ TextSink::Take into(OutputFile& file) {
   return [&file](std::string_view piece) { file.write(piece); };
 }
 
-// Takes the description of a group's store from the protocol's own consistency check, so that
-// `ordain check` starts from the same state.
-HistoryStore history_store(const ScenarioGroup& group) {
-  HistoryStore store;
-  if (group.plan.clients == 0) return store;
-  const Protocol& protocol = *builtin_registry().find(group.protocol);
-  store.bank = group.plan.workload == "bank";
-  bool strong = false;
-  for (const PropertyEntry& entry : protocol.properties) {
-    store.eventual |= entry.name == "replicas_equal";
-    const std::unique_ptr<Property> property = entry.make(group.plan);
-    if (const auto* own = dynamic_cast<const check::lin::RunProperty*>(property.get())) {
-      const check::lin::OnlineOptions& options = own->online_options();
-      const bool registers =
-          options.model == check::Model::Register || options.model == check::Model::Kv;
-      if (registers || !options.initial.is_nil()) store.initial = options.initial;
-      store.fenced_locks = options.model == check::Model::FencedLock;
-      strong = true;
-    } else if (dynamic_cast<const check::isolation::StrictSerializable*>(property.get())) {
-      if (property->wants_operations()) store.initial = check::Value();
-      strong = true;
-    }
-  }
-  store.eventual &= !strong;
-  if (protocol.initial) store.initial = *protocol.initial;
-  return store;
-}
-
 }  // namespace
-
-NodeId parse_node(const std::string& option, const std::string& text, const Groups& nodes) {
-  if (const std::optional<NodeId> node = nodes.find(text)) return *node;
-  throw InputError(option,
-                   Problem{"", "there is no node \"" + text + "\"", allowed_nodes(nodes), ""});
-}
 
 std::pair<uint64_t, uint64_t> parse_span(const std::string& option, const std::string& text) {
   const size_t dots = text.find("..");
@@ -173,7 +136,7 @@ void RunOutputs::write_history(const Scenario& scenario, const RunResult& result
                                const Names& names) {
   HistoryOptions options;
   if (history_for_jepsen_) options.dialect = HistoryDialect::jepsen;
-  for (const ScenarioGroup& group : scenario.groups) options.stores.push_back(history_store(group));
+  options.stores = api::history_stores(builtin_registry(), scenario);
   TextSink sink(into(*history_));
   export_history(history_format_, result.history, names.groups(), options, sink);
   history_->close();
@@ -194,9 +157,7 @@ void RunOutputs::write_history(const Scenario& scenario, const RunResult& result
 
 void RunOutputs::write_repro(const Scenario& scenario, const RunResult& result,
                              const std::optional<ToldWhy>& why) {
-  Value tree = make_repro(scenario, result);
-  if (why) tree.find("repro")->set("cause", cause_value(*why));
-  save_repro(*repro_, std::move(tree), scenario.source, builtin_registry());
+  save_repro(*repro_, api::repro_tree(scenario, result, why), scenario.source, builtin_registry());
 }
 
 }  // namespace ordain::cli

@@ -11,8 +11,8 @@
 #include "sim/run/run.h"
 #include "sim/scenario/scenario.h"
 #include "tools/cli/ask_why.h"
-#include "tools/cli/output_file.h"
-#include "tools/cli/output_folder.h"
+#include "tools/files/output_file.h"
+#include "tools/files/output_folder.h"
 
 namespace ordain::cli {
 
@@ -63,7 +63,7 @@ class RunOutputs {
 
 // These throw InputError with `option` as its source. The node of that name; and "A..B" in whole
 // numbers, A not above B.
-NodeId parse_node(const std::string& option, const std::string& text, const Groups& nodes);
+using api::parse_node;
 std::pair<uint64_t, uint64_t> parse_span(const std::string& option, const std::string& text);
 
 }  // namespace ordain::cli

@@ -5,7 +5,7 @@
 #include "sim/base/text.h"
 #include "tools/cli/job_results.h"
 #include "tools/cli/prediction.h"
-#include "tools/cli/typed_command.h"
+#include "tools/files/typed_command.h"
 
 namespace ordain::cli {
 namespace {

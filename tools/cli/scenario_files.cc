@@ -1,88 +1,15 @@
 #include "tools/cli/scenario_files.h"
 
-#include <algorithm>
-#include <filesystem>
+#include <ordain/load.h>
 
-#include "sim/platform/platform.h"
-#include "sim/scenario/json_reader.h"
-#include "tools/cli/given_inputs.h"
-#include "tools/cli/key_file.h"
-#include "tools/cli/read_file.h"
+#include "protocols/builtin.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {
-namespace {
-
-namespace fs = std::filesystem;
-
-const char kSchema[] = "scenario.schema.json";
-
-}  // namespace
-
-std::string scenarios_folder() {
-  std::error_code error;
-  if (fs::exists(fs::path("scenarios") / kSchema, error)) return "scenarios";
-  fs::path at = fs::path(platform::own_executable()).parent_path();
-  for (; !at.empty(); at = at.parent_path()) {
-    for (const fs::path& folder : {at / "scenarios", at / "share/ordain/scenarios"}) {
-      if (fs::exists(folder / kSchema, error)) return folder.string();
-    }
-    if (at == at.parent_path()) break;
-  }
-  return {};
-}
-
-std::string shipped_file(const std::string& path) {
-  std::error_code error;
-  const std::string folder = scenarios_folder();
-  if (folder.empty() || !path.starts_with("scenarios/") || fs::exists(path, error)) return path;
-  const fs::path shipped = fs::path(folder).parent_path() / path;
-  return fs::exists(shipped, error) ? shipped.string() : path;
-}
-
-std::vector<std::string> scenario_files() {
-  std::vector<std::string> out;
-  const fs::path folder = scenarios_folder();
-  if (folder.empty()) return out;
-  std::error_code error;
-  fs::recursive_directory_iterator entry(folder, error);
-  for (; !error && entry != fs::recursive_directory_iterator(); entry.increment(error)) {
-    const fs::path& path = entry->path();
-    const bool schema = path.filename().string().ends_with(".schema.json");
-    if (entry->is_regular_file() && path.extension() == ".json" && !schema) {
-      out.push_back(path.string());
-    }
-  }
-  std::sort(out.begin(), out.end());
-  return out;
-}
-
-std::string scenario_called(const std::string& name) {
-  const fs::path wanted = fs::path(name).lexically_normal().replace_extension();
-  std::string out;
-  for (const std::string& path : scenario_files()) {
-    if (fs::path(path).stem() != wanted.filename()) continue;
-    const std::string whole = fs::path(path).replace_extension().string();
-    if (whole.ends_with("/" + wanted.string())) return path;
-    if (out.empty()) out = path;
-  }
-  return out;
-}
-
-Scenario load_scenario_file(const std::string& named, const std::vector<std::string>& settings,
-                            GivenInputs& inputs) {
-  const std::string path = shipped_file(named);
-  std::vector<std::string> whole;
-  for (const std::string& setting : settings) whole.push_back(with_key_file(setting));
-  return inputs.load(read_text_file(path, kMaxFileBytes), path, whole);
-}
 
 Scenario load_scenario_file(const std::string& path, const std::vector<std::string>& settings,
                             const std::vector<std::string>& inputs) {
-  GivenInputs given(inputs);
-  Scenario out = load_scenario_file(path, settings, given);
-  given.check_all_used();
-  return out;
+  return api::load(builtin_registry(), path, {settings, inputs});
 }
 
 void warn(const Scenario& scenario, const std::vector<Problem>& problems) {

@@ -10,8 +10,11 @@
 #include "tools/cli/ask_why.h"
 #include "tools/cli/options.h"
 #include "tools/cli/planted.h"
+#include "tools/cli/progress.h"
 #include "tools/cli/run_outputs.h"
 #include "tools/cli/story.h"
+#include "tools/cli/summaries.h"
+#include "tools/cli/talk.h"
 
 namespace ordain::cli {
 
@@ -30,6 +33,32 @@ struct ToldRun {
   uint64_t unasked = 0;  // operations that failed before anybody was asked
   std::optional<ToldWhy> why = {};
   std::vector<Planted> planted = {};
+};
+
+// Prints a run's timeline and writes the files that were asked for. The result is left to the
+// caller.
+class RunPrinter {
+ public:
+  // Opens the files, so that it throws InputError before the run starts.
+  RunPrinter(const Scenario& scenario, uint64_t seed, const ToldRunOptions& options);
+
+  api::RunOptions run_options();  // refer to this printer
+  void finish(const api::RunOutcome& run);
+
+ private:
+  void take(const TraceEvent& event);
+
+  const ToldRunOptions& options_;
+  const bool prints_;
+  const Palette palette_;
+  const Story::Tell tell_;
+  const std::string header_;
+  RunOutputs files_;
+  ProgressDisplay display_;
+  Summaries summaries_;
+  std::optional<Names> names_;
+  std::optional<Story> story_;
+  std::optional<Talk> talk_;
 };
 
 // Runs the scenario, tells the story as it goes and writes what was asked for. The verdict is left

@@ -9,16 +9,15 @@
 #include "sim/check/import/edn.h"
 #include "sim/check/import/format.h"
 #include "sim/check/model/model.h"
+#include "sim/check/verdict/check_judgement.h"
 #include "sim/check/workload/workload.h"
-#include "tools/cli/check_html.h"
-#include "tools/cli/check_judgement.h"
 #include "tools/cli/check_many.h"
 #include "tools/cli/check_report.h"
-#include "tools/cli/history_files.h"
 #include "tools/cli/options.h"
-#include "tools/cli/output_file.h"
-#include "tools/cli/read_file.h"
 #include "tools/cli/terminal.h"
+#include "tools/files/history_files.h"
+#include "tools/files/output_file.h"
+#include "tools/report/check_html.h"
 
 namespace ordain::cli {
 namespace {
@@ -43,12 +42,6 @@ struct Arguments {
   unsigned jobs = 1;
   OutputOptions output;
 };
-
-constexpr uint64_t kLargestHistory = 16'000'000'000;
-
-std::string read_history(const std::string& path) {
-  return read_history_file(path, kLargestHistory);
-}
 
 // "100MB", "2GB", "500000".
 uint64_t parse_bytes(const std::string& text) {
@@ -119,10 +112,8 @@ CheckRequest request_of(const Arguments& arguments) {
 
 CheckRequest with_history(CheckRequest request, const std::string& path,
                           const Arguments& arguments) {
-  request.path = path;
-  request.text = read_history(path);
-  if (arguments.input.empty()) request.format = check::detect_format(request.path, request.text);
-  return request;
+  const auto format = arguments.input.empty() ? std::nullopt : std::optional(request.format);
+  return api::load_history(path, std::move(request), format);
 }
 
 int run_on_many(const Arguments& arguments) {
@@ -147,7 +138,7 @@ int run(const Arguments& arguments) {
                        ? check_json(request, result)
                        : check_text(request, judgement, arguments.output.quiet));
   if (page) {
-    page->write(check_page(judgement));
+    page->write(report::check_page(judgement));
     page->close();
   }
   return check_status(judgement.answer);
@@ -184,7 +175,7 @@ void add_check_verb(CLI::App& app, int& status) {
   verb->add_option("--property", arguments->property,
                    "default: isolation of transactions, workload if there are final reads or no "
                    "model fits, else linearizable; one of: " +
-                       join(property_names(), ", "));
+                       join(check::verdict::property_names(), ", "));
   verb->add_option(
       "--model", arguments->model,
       "default: what the operations suggest; one of: " + join(check::model_names(), ", ") +

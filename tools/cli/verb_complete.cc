@@ -7,14 +7,14 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
+#include "sim/check/verdict/check_judgement.h"
 #include "sim/explore/strategy/strategy.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/cli/catalogue.h"
-#include "tools/cli/check_judgement.h"
-#include "tools/cli/read_file.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shipped_paths.h"
 #include "tools/cli/terminal.h"
+#include "tools/files/read_file.h"
 
 namespace ordain::cli {
 namespace {
@@ -80,7 +80,7 @@ Candidates values_of(const CLI::Option& option, const std::vector<std::string>& 
       out.push_back({each.name, each.about});
     }
   } else if (name == "property") {
-    for (const std::string& each : property_names()) out.push_back({each, ""});
+    for (const std::string& each : check::verdict::property_names()) out.push_back({each, ""});
   }
   return out;
 }

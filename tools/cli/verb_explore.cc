@@ -1,21 +1,16 @@
 #include "tools/cli/verb_explore.h"
 
-#include <chrono>
 #include <memory>
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
-#include "sim/explore/exhaustive/path_story.h"
-#include "sim/explore/exhaustive/timed_repro.h"
-#include "sim/scenario/prepared_run.h"
-#include "sim/scenario/size_limits.h"
-#include "sim/scenario/teller.h"
+#include "sim/base/text.h"
+#include "sim/run/export/event_text.h"
 #include "tools/cli/explore_report.h"
-#include "tools/cli/interrupt.h"
 #include "tools/cli/options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_report.h"
-#include "tools/cli/write_repro.h"
+#include "tools/process/interrupt.h"
 
 namespace ordain::cli {
 namespace {
@@ -43,8 +38,6 @@ struct ExploreVerb {
 
  private:
   Scenario load() const;
-  ToldViolation tell(const Scenario& loaded, Search& search, const FoundViolation& found,
-                     std::optional<OutputFile>& file) const;
 };
 
 // Options are settings of the scenario's "explore", so that both are checked in one place.
@@ -53,78 +46,30 @@ Scenario ExploreVerb::load() const {
   for (const auto& [key, value] : bounds) {
     if (!value.empty()) changed.settings.push_back("/explore/" + key + "=" + value);
   }
-  Scenario out = prepare_run(changed.load(), builtin_registry()).scenario;
-  require_one_group(out, "exploration");
-  require_explorable_size(out);
-  if (out.explore.operations && out.group().plan.clients > 0)
-    out.group().plan.operations = *out.explore.operations;
-  return out;
-}
-
-ToldViolation ExploreVerb::tell(const Scenario& loaded, Search& search, const FoundViolation& found,
-                                std::optional<OutputFile>& file) const {
-  ToldViolation out;
-  out.violation = found.violation;
-  out.steps = static_cast<uint32_t>(found.path.steps.size());
-  out.story = tell_path(search.model(), found.path, teller(loaded, builtin_registry()));
-  const auto timed = timed_repro(loaded, builtin_registry(), search.model(), found, out.no_repro);
-  if (!timed) {
-    out.no_repro = "this path has no timed form: " + out.no_repro;
-    return out;
-  }
-  for (const Violation& violation : timed->result.violations) {
-    if (violation.property == found.violation.property) out.violation = violation;
-  }
-  const bool has_folder = loaded.name.find('/') != std::string::npos;
-  const std::string name = has_folder ? safe_file_name(loaded.name) : loaded.name;
-  if (!file)
-    file.emplace("--save-repro", name + "-" + found.violation.property + ".repro.json",
-                 loaded.source);
-  save_repro(*file, timed->tree, loaded.source, builtin_registry());
-  out.repro = file->path();
-  file.reset();
-  return out;
+  return changed.load();
 }
 
 int ExploreVerb::execute() const {
   const Scenario loaded = load();
-  const RunSpec spec = prepare_run(loaded, builtin_registry()).spec;
-  std::optional<OutputFile> file;
-  if (!repro.empty()) file.emplace("--save-repro", repro, loaded.source);
-  catch_interrupts();
   const Palette palette = output.palette();
-  if (!output.quiet && !output.json()) {
-    write_to(stdout, palette.paint(Colour::bold, loaded.name) + ": " + loaded.protocol + ", " +
-                         std::to_string(loaded.group().plan.servers) + " servers, " +
-                         std::to_string(loaded.group().plan.clients) + " clients\n" +
-                         wrapped(palette, loaded.about, "  ") + "\n");
-  }
-  Progress progress(output.quiet, 0, "states");
-  ExploreOptions options;
-  options.stop_at_violation = !all;
-  options.go_on = [&](const ExploreProgress& now) {
-    progress.advance(now.states, "depth " + std::to_string(now.depth));
-    return !interrupted();
+  const auto print_header = [&](const Scenario& explored) {
+    if (output.quiet || output.json()) return;
+    const ClusterPlan& plan = explored.group().plan;
+    write_to(stdout, palette.paint(Colour::bold, explored.name) + ": " + explored.protocol + ", " +
+                         count(plan.servers, "server") + ", " + count(plan.clients, "client") +
+                         "\n" + wrapped(palette, explored.about, "  ") + "\n");
   };
-  Search search(spec, loaded.explore, options);
-  const auto start = std::chrono::steady_clock::now();
-  ExploreResult result = search.run();
-  if (result.undecided.empty()) {
-    result.undecided = why_nothing_is_checked(loaded, builtin_registry(), false);
-  }
-  const auto spent = std::chrono::steady_clock::now() - start;
-  progress.finish();
-  ExploreReport report{
-      loaded, result, {}, std::chrono::duration_cast<std::chrono::milliseconds>(spent).count()};
-  for (const FoundViolation& found : result.violations) {
-    report.violations.push_back(tell(loaded, search, found, file));
-  }
-  write_to(stdout, output.json()  ? explore_json(report, Names(make_cast(spec)))
+  catch_interrupts();
+  ProgressDisplay display(output.quiet);
+  const api::ExploreOutcome outcome =
+      api::explore(builtin_registry(), loaded, {all, true, repro, print_header, display.control()});
+  display.finish();
+  const ExploreReport report{outcome.scenario, outcome.result, outcome.counterexamples,
+                             outcome.wall_ms};
+  write_to(stdout, output.json()  ? explore_json(report, outcome.names)
                    : output.quiet ? explore_quiet_text(report, palette)
                                   : explore_text(report, palette));
-  if (result.cut == CutBy::interrupted) return kInterruptedStatus;
-  const bool undecided = result.violations.empty() && !report.undecided().empty();
-  return status_of(report.expected(), undecided ? Verdict::undecided : Verdict::pass);
+  return static_cast<int>(outcome.status);
 }
 
 }  // namespace

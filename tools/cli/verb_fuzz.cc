@@ -9,19 +9,13 @@
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
-#include "sim/explore/campaign/same_campaign.h"
 #include "sim/platform/platform.h"
 #include "sim/run/export/event_text.h"
-#include "sim/scenario/prepare_groups.h"
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/fuzz_report.h"
-#include "tools/cli/given_inputs.h"
-#include "tools/cli/interrupt.h"
-#include "tools/cli/path_claims.h"
-#include "tools/cli/portable_scenario.h"
 #include "tools/cli/progress.h"
-#include "tools/cli/scenario_files.h"
-#include "tools/cli/shard_of_job.h"
+#include "tools/files/shard_of_job.h"
+#include "tools/process/interrupt.h"
 
 namespace ordain::cli {
 namespace {
@@ -56,10 +50,8 @@ struct FuzzVerb {
 
  private:
   void read_options();
-  std::vector<CampaignScenario> load(Decoding decoding) const;
-  CampaignOutcome run_or_continue(std::vector<CampaignScenario>& scenarios) const;
-  CampaignOutcome run(std::vector<CampaignScenario>& scenarios);
-  int run_shard(std::vector<CampaignScenario>& scenarios);
+  api::FuzzOutcome run() const;
+  int run_shard();
 };
 
 // Returns less than the usual limit if the control group has less for each worker, so that a run is
@@ -77,71 +69,18 @@ void FuzzVerb::read_options() {
   campaign.workers.time = read_duration("--run-time", run_time);
   campaign.workers.memory =
       memory_mb != 0 ? memory_mb << 20 : default_run_memory(campaign.workers.jobs);
-  if (campaign.runs != 0 && campaign.first_seed + (campaign.runs - 1) < campaign.first_seed) {
-    throw InputError("--runs", Problem{"", "more runs than there are seeds", "", ""});
-  }
-  if (find_strategy(campaign.strategy) == nullptr) {
-    std::vector<std::string> names;
-    for (const StrategyEntry& entry : strategies()) names.emplace_back(entry.name);
-    throw InputError("--strategy", Problem{"", "there is no strategy \"" + campaign.strategy + "\"",
-                                           "one of: " + join(names, ", "),
-                                           did_you_mean(campaign.strategy, names)});
-  }
+  api::require_valid(campaign);
   if (!campaign.report.empty() || shard == "0/1") return;
   if (shard.empty()) return warn_if_launched_in_parallel();
   throw InputError("--shard", Problem{"", "a shard needs a place for its report", "",
                                       "add --report FOLDER/, which ordain merge reads"});
 }
 
-// Every error of every file at once.
-std::vector<CampaignScenario> FuzzVerb::load(Decoding decoding) const {
-  GivenInputs given(inputs, decoding);
-  std::vector<CampaignScenario> out;
-  std::vector<Problem> problems;
-  for (const std::string& path : paths) {
-    try {
-      out.push_back({load_scenario_file(path, settings, given), path});
-      prepare_groups(out.back().scenario, builtin_registry());
-    } catch (const InputError& error) {
-      for (Problem problem : error.problems()) {
-        problem.place = error.source() + (problem.place.empty() ? "" : ":" + problem.place);
-        problems.push_back(std::move(problem));
-      }
-    }
-  }
-  if (!problems.empty()) throw InputError("", std::move(problems));
-  given.check_all_used();
-  return out;
-}
-
-// A campaign that an engine up to 0.4 began continues with the raw bytes of its inputs.
-CampaignOutcome FuzzVerb::run_or_continue(std::vector<CampaignScenario>& scenarios) const {
-  try {
-    return run_campaign(scenarios, builtin_registry(), campaign);
-  } catch (const OtherInputError& other) {
-    try {
-      scenarios = load(Decoding::none);
-    } catch (const InputError&) {
-      throw OtherInputError(other);
-    }
-  }
-  return run_campaign(scenarios, builtin_registry(), campaign);
-}
-
-CampaignOutcome FuzzVerb::run(std::vector<CampaignScenario>& scenarios) {
+api::FuzzOutcome FuzzVerb::run() const {
+  ProgressDisplay display(end.output.quiet);
   catch_interrupts();
-  const uint64_t runs = campaign.runs * scenarios.size() / campaign.shard.of;
-  Progress progress(end.output.quiet, runs, "runs");
-  campaign.saved_text = [&](const Value& tree) {
-    return portable_text(tree, campaign.report.empty() ? campaign.resume : campaign.report);
-  };
-  campaign.stop = [] { return interrupted(); };
-  campaign.progress = [&](const CampaignProgress& at) {
-    progress.advance(at.runs, count(at.failures, "distinct failure"));
-  };
-  CampaignOutcome outcome = run_or_continue(scenarios);
-  progress.finish();
-  return outcome;
+  return api::fuzz(builtin_registry(), paths, {settings, inputs},
+                   {campaign, end.repros, display.control()});
 }
 
 // Whether none of the campaign's blocks belongs to the shard.
@@ -191,15 +130,14 @@ std::string shard_text(const CampaignOutcome& outcome, const CampaignOptions& op
   return text + "\n";
 }
 
-int FuzzVerb::run_shard(std::vector<CampaignScenario>& scenarios) {
+int FuzzVerb::run_shard() {
   const JobShard job = shard_of_job(shard, campaign.report);
   campaign.shard = job.shard;
   campaign.report = job.report;
-  claim_output("--report", campaign.report);
   if (!end.junit.empty()) {
     write_lines(stderr, "warning", "--junit: a shard has no verdict; give the option to merge");
   }
-  const CampaignOutcome outcome = run(scenarios);
+  const CampaignOutcome outcome = run().campaign;
   write_to(stdout, shard_text(outcome, campaign, job.variables, end.output.json()));
   if (!outcome.trouble.empty()) throw InputError("--report", Problem{"", outcome.trouble, "", ""});
   return outcome.interrupted ? kInterruptedStatus : 0;
@@ -207,12 +145,9 @@ int FuzzVerb::run_shard(std::vector<CampaignScenario>& scenarios) {
 
 int FuzzVerb::execute() {
   read_options();
-  std::vector<CampaignScenario> scenarios = load(Decoding::text);
-  if (!campaign.report.empty()) return run_shard(scenarios);
-  if (!campaign.resume.empty()) claim_output("--resume", campaign.resume);
+  if (!campaign.report.empty()) return run_shard();
   CampaignEnd ending(end, campaign.workers);
-  CampaignOutcome outcome = run(scenarios);
-  return ending.tell(scenarios, campaign, outcome);
+  return ending.tell(run());
 }
 
 }  // namespace

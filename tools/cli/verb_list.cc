@@ -12,7 +12,7 @@
 #include "tools/cli/catalogue.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
-#include "tools/cli/typed_command.h"
+#include "tools/files/typed_command.h"
 
 namespace ordain::cli {
 namespace {

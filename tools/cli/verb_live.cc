@@ -11,18 +11,17 @@
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/platform/platform.h"
-#include "sim/scenario/prepared_run.h"
-#include "tools/cli/interrupt.h"
 #include "tools/cli/live_replay.h"
 #include "tools/cli/live_watch.h"
 #include "tools/cli/options.h"
-#include "tools/cli/path_claims.h"
 #include "tools/cli/run_outputs.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/explorer/by_hand.h"
+#include "tools/files/path_claims.h"
 #include "tools/live/be_node.h"
 #include "tools/live/live.h"
+#include "tools/process/interrupt.h"
 #include "tools/process/temporary_folder.h"
 
 namespace ordain::cli {
@@ -101,7 +100,7 @@ live::Hand LiveVerb::hand(explorer::ByHand& faults) const {
 int LiveVerb::play(const ScenarioOptions& repeatable, const Scenario& loaded,
                    uint64_t drawn) const {
   const auto start = std::chrono::steady_clock::now();
-  const Names names(make_cast(make_run_spec(loaded, builtin_registry())));
+  const Names names(make_cast(api::prepare(builtin_registry(), loaded).spec));
   if (!watch.feed.empty()) claim_output("--feed", watch.feed);
   RunOutputs written(files, loaded);
   if (written.wants_repro()) {
@@ -160,7 +159,7 @@ int LiveVerb::execute() const {
   const ScenarioOptions repeatable = scenario.repeatable(loaded);
   if (repeatable.path != scenario.path) loaded = load_scenario_file(repeatable.path);
   const uint64_t drawn = seed.empty() ? loaded.seed : parse_seed(seed);
-  const Scenario one = prepare_run(loaded, builtin_registry(), drawn).scenario;
+  const Scenario one = api::prepare(builtin_registry(), loaded, drawn).scenario;
   if (!as.empty()) return live::be_node(one, builtin_registry());
   catch_all_signals();
   return play(repeatable, one, drawn);

@@ -4,12 +4,8 @@
 #include <memory>
 
 #include "protocols/builtin.h"
-#include "sim/explore/campaign/shard_report.h"
 #include "tools/cli/campaign_end.h"
-#include "tools/cli/given_inputs.h"
-#include "tools/cli/interrupt.h"
-#include "tools/cli/report_folder.h"
-#include "tools/cli/terminal.h"
+#include "tools/process/interrupt.h"
 
 namespace ordain::cli {
 namespace {
@@ -32,21 +28,10 @@ struct MergeVerb {
 };
 
 int MergeVerb::execute() {
-  GivenInputs given(inputs);
-  const auto load = [&](const std::string& text, const std::string& path,
-                        const std::string& report) {
-    return given.load_reported(text, path, report);
-  };
-  MergedCampaign merged = merge_shards(find_shard_reports(paths), builtin_registry(), load);
-  given.check_all_used();
-  for (const Shard& shard : merged.idle) {
-    write_lines(stderr, "warning",
-                shard_name(shard) + " has reported no runs, so its seeds were not tried");
-  }
-  merged.options.workers.jobs = jobs;
-  CampaignEnd ending(end, merged.options.workers);
+  CampaignEnd ending(end, {});
   catch_interrupts();
-  return ending.tell(merged.scenarios, merged.options, merged.outcome);
+  return ending.tell(
+      api::merge(builtin_registry(), paths, {inputs, jobs, end.repros, {interrupted}}));
 }
 
 }  // namespace

@@ -1,25 +1,21 @@
 #include "tools/cli/verb_replay.h"
 
+#include <ordain/replay.h>
+
 #include <CLI/CLI.hpp>
-#include <chrono>
 #include <filesystem>
 #include <memory>
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
-#include "sim/explore/campaign/lost_run.h"
 #include "sim/run/engine_version.h"
-#include "sim/run/verify.h"
-#include "sim/scenario/prepared_run.h"
-#include "sim/scenario/repro.h"
-#include "tools/cli/drive.h"
-#include "tools/cli/interrupt.h"
 #include "tools/cli/live_replay.h"
 #include "tools/cli/node_state.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/told_run.h"
+#include "tools/process/interrupt.h"
 
 namespace ordain::cli {
 namespace {
@@ -51,25 +47,9 @@ struct ReplayVerb {
   int execute() const;
 
  private:
-  bool is_lenient(const Repro& repro) const {
-    return lenient || (!strict && repro.engine != kEngineVersion);
-  }
-  ToldRunOptions options_for(const Repro& repro, const PreparedRun& prepared) const;
-  void report(const RunReport& report, const Repro& repro, bool recurs, const std::string& outcome,
-              int64_t wall_ms) const;
+  api::ReplayOutcome replay(const Scenario& loaded, const ToldRunOptions& printing) const;
+  void print(const api::ReplayOutcome& outcome, int64_t wall_ms) const;
 };
-
-// A run that takes its process along (it hangs, say) is made in a worker, and tells no story.
-ToldRun replay_in_worker(const Scenario& loaded, const RunSpec& spec, const Repro& repro) {
-  RunResult result;
-  result.seed = loaded.seed;
-  if (auto again = replay_lost(loaded, builtin_registry(), repro, interrupted)) {
-    result.verdict = Verdict::violation;
-    result.violations = {*again};
-  }
-  if (interrupted()) throw Interrupted{};
-  return {result, Names(make_cast(spec))};
-}
 
 void warn_of_unwritten(const RunOutputOptions& files, const std::string& reason) {
   const auto warn_of = [&](const std::string& option, const std::string& path) {
@@ -80,10 +60,6 @@ void warn_of_unwritten(const RunOutputOptions& files, const std::string& reason)
   warn_of("--history", files.history);
   warn_of("--output", files.folder);
   warn_of("--save-repro", files.repro);
-}
-
-bool verdict_recurs(const Repro& repro, const RunResult& result) {
-  return repro.fingerprint ? recurrence(repro, result) != nullptr : result.violations.empty();
 }
 
 std::string version_text(const Repro& repro) {
@@ -98,42 +74,63 @@ std::string version_note(const Repro& repro) {
          ": checked the " + (repro.fingerprint ? "violation" : "verdict") + ", not the digest\n";
 }
 
-std::string strict_outcome(const Repro& repro, const RunResult& result) {
-  if (repro.digest == result.digest.hex()) return "replayed: the digest is the same";
-  const std::string same_violation =
-      verdict_recurs(repro, result) ? ", though the verdict is the same" : "";
-  return "not replayed: the digest was " + repro.digest + " and now is " + result.digest.hex() +
-         same_violation + version_text(repro);
+std::string strict_outcome(const api::ReplayOutcome& outcome) {
+  const Repro& repro = outcome.repro;
+  if (outcome.status == api::Status::passed) return "replayed: the digest is the same";
+  return "not replayed: the digest was " + repro.digest + " and now is " + outcome.run.digest() +
+         (outcome.same_verdict ? ", though the verdict is the same" : "") + version_text(repro);
 }
 
-std::string lenient_outcome(const Repro& repro, const RunResult& result) {
+std::string lenient_outcome(const api::ReplayOutcome& outcome) {
+  const Repro& repro = outcome.repro;
   const std::string what = repro.fingerprint
                                ? repro.property + ", fingerprint " + hex64(*repro.fingerprint)
                                : std::string("no violation");
-  if (!verdict_recurs(repro, result)) return "does not recur: " + what;
-  const Violation* now = recurrence(repro, result);
+  if (!outcome.same_verdict) return "does not recur: " + what;
+  const Violation* now = recurrence(repro, outcome.run.result);
   if (now == nullptr || now->fingerprint == repro.fingerprint) return "recurs: " + what;
   return "recurs: " + what + " in engine " + repro.engine + ", " + hex64(now->fingerprint) +
          " in this one";
 }
 
-// An older repro's run stops at its first violation, as it did when it was saved, unless that is
-// now another one.
-ToldRunOptions ReplayVerb::options_for(const Repro& repro, const PreparedRun& prepared) const {
-  ToldRunOptions out = told;
-  out.stop_at_violation =
-      !lenient && (!is_lenient(repro) ||
-                   verdict_recurs(repro, drive(prepared.spec, prepared.scenario.seed, {})));
-  return out;
+api::ReplayOutcome ReplayVerb::replay(const Scenario& loaded,
+                                      const ToldRunOptions& printing) const {
+  api::ReplayOptions options;
+  if (lenient) options.mode = api::ReplayMode::lenient;
+  if (strict) options.mode = api::ReplayMode::strict;
+  options.run.control.stop = interrupted;
+  if (api::needs_worker(loaded)) return api::replay(builtin_registry(), loaded, options);
+  RunPrinter printer(loaded, loaded.seed, printing);
+  options.run = printer.run_options();
+  api::ReplayOutcome outcome = api::replay(builtin_registry(), loaded, options);
+  printer.finish(outcome.run);
+  return outcome;
 }
 
-void ReplayVerb::report(const RunReport& report, const Repro& repro, bool recurs,
-                        const std::string& outcome, int64_t wall_ms) const {
+void ReplayVerb::print(const api::ReplayOutcome& outcome, int64_t wall_ms) const {
+  const api::RunOutcome& run = outcome.run;
+  const char* mode = lenient ? " --lenient" : strict ? " --strict" : "";
+  RunReport report{run.scenario,
+                   run.result,
+                   run.names,
+                   false,
+                   scenario.command("replay", run.scenario, mode),
+                   run.unsent_operations};
+  report.planted = run.mutants;
+  if (run.cause) {
+    report.why = &*run.cause;
+    report.without = without_command(*run.cause, scenario.command("run", run.scenario));
+  }
+  const bool recurs = outcome.status == api::Status::passed;
   const Palette palette = told.output.palette();
-  const std::string line = palette.paint(recurs ? Colour::green : Colour::red, outcome) + "\n";
+  const std::string line =
+      palette.paint(recurs ? Colour::green : Colour::red,
+                    outcome.lenient || outcome.in_worker
+                        ? version_note(outcome.repro) + lenient_outcome(outcome)
+                        : strict_outcome(outcome)) +
+      "\n";
   if (!told.output.json()) {
-    const bool has_story = report.result.events > 0;  // not where it took its process along
-    if (!told.output.quiet && has_story) write_to(stdout, report_text(report, palette));
+    if (!told.output.quiet && !outcome.in_worker) write_to(stdout, report_text(report, palette));
     return write_to(stdout, line);
   }
   std::string text;
@@ -141,8 +138,8 @@ void ReplayVerb::report(const RunReport& report, const Repro& repro, bool recurs
   out.begin_object();
   write_members(out, report);
   out.field("recurs", recurs);
-  out.field("mode", is_lenient(repro) ? "lenient" : "strict");
-  out.field("saved_by_engine", repro.engine);
+  out.field("mode", outcome.lenient ? "lenient" : "strict");
+  out.field("saved_by_engine", outcome.repro.engine);
   out.field("wall_ms", wall_ms);
   out.end_object();
   write_to(stdout, text + "\n");
@@ -165,13 +162,11 @@ int ReplayVerb::execute() const {
     replay_live(scenario.path, state, told.output, {strict, told.verbose, scenario.inputs});
     return 0;
   }
-  const auto start = std::chrono::steady_clock::now();
-  const PreparedRun prepared = prepare_run(scenario.load(), builtin_registry());
+  const Stopwatch stopwatch;
+  const PreparedRun prepared = api::prepare(builtin_registry(), scenario.load());
   const Scenario& loaded = prepared.scenario;
-  const RunSpec& spec = prepared.spec;
-  const Repro repro = read_repro(loaded);
+  const bool lost = api::needs_worker(loaded);
   catch_interrupts();
-  const bool lost = is_lost(repro.property);
   if (lost) warn_of_unwritten(told.files, "this run hangs or crashes");
   if (!state.node.empty()) {
     if (lost && !state.at) {
@@ -180,41 +175,19 @@ int ReplayVerb::execute() const {
     }
     if (!lost && told.files.any()) {
       parse_node("--state", state.node, loaded.nodes);  // before any file is replaced
-      ToldRunOptions silent = options_for(repro, prepared);
+      ToldRunOptions silent = told;
       silent.output.quiet = true;
       silent.verbose = false;
-      run_and_tell(loaded, spec, loaded.seed, silent);
+      replay(loaded, silent);
     }
-    tell_state(loaded, spec, loaded.seed, state, told.output);
+    tell_state(loaded, prepared.spec, loaded.seed, state, told.output);
     return 0;
   }
-  const ToldRun run = lost ? replay_in_worker(loaded, spec, repro)
-                           : run_and_tell(loaded, spec, loaded.seed, options_for(repro, prepared));
-  const bool by_violation = is_lenient(repro) || lost;  // the latter has no digest
-  const bool recurs =
-      by_violation ? verdict_recurs(repro, run.result) : repro.digest == run.result.digest.hex();
-  const std::string command = scenario.command("replay", loaded,
-                                               lenient  ? " --lenient"
-                                               : strict ? " --strict"
-                                                        : "");
-  const std::string outcome = by_violation
-                                  ? version_note(repro) + lenient_outcome(repro, run.result)
-                                  : strict_outcome(repro, run.result);
-  const auto spent = std::chrono::duration_cast<std::chrono::milliseconds>(
-      std::chrono::steady_clock::now() - start);
-  RunReport told_run{loaded, run.result, run.names, false, command, run.unasked};
-  told_run.planted = run.planted;
-  if (run.why) {
-    told_run.why = &*run.why;
-    told_run.without = without_command(*run.why, scenario.command("run", loaded));
-  }
-  report(told_run, repro, recurs, outcome, spent.count());
-  if (recurs) return 0;
-  if (lost) return 1;
-  // A digest that moves by itself is another matter than one that a change of the code has moved.
-  const std::optional<Divergence> divergence = verify(spec, loaded.seed);
-  if (divergence) write_to(stderr, divergence_text(*divergence, run.names));
-  return divergence ? 3 : 1;
+  const api::ReplayOutcome outcome = replay(loaded, told);
+  print(outcome, stopwatch.ms());
+  const api::RunOutcome& run = outcome.run;
+  if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
+  return static_cast<int>(outcome.status);
 }
 
 }  // namespace

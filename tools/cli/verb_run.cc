@@ -7,18 +7,15 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
-#include "sim/run/verify.h"
-#include "sim/scenario/in_vain.h"
-#include "sim/scenario/prepared_run.h"
 #include "tools/cli/compare.h"
-#include "tools/cli/input_origins.h"
-#include "tools/cli/interrupt.h"
 #include "tools/cli/node_state.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/told_run.h"
-#include "tools/cli/typed_command.h"
+#include "tools/files/input_origins.h"
+#include "tools/files/typed_command.h"
+#include "tools/process/interrupt.h"
 
 namespace ordain::cli {
 namespace {
@@ -52,7 +49,7 @@ struct RunVerb {
 
  private:
   uint64_t choose_seed(const Scenario& loaded) const;
-  int one(const Scenario& loaded, const RunSpec& spec, uint64_t first) const;
+  int one(const PreparedRun& prepared) const;
   int many(const Scenario& loaded, uint64_t first) const;
   int side_by_side(const Scenario& loaded, uint64_t first) const;
   std::pair<uint64_t, uint64_t> span(uint64_t first) const;
@@ -79,27 +76,29 @@ std::string RunVerb::replay_command(const Scenario& loaded, uint64_t first) cons
   return command_of("replay") + shell_word(repro);
 }
 
-int RunVerb::one(const Scenario& loaded, const RunSpec& spec, uint64_t first) const {
+int RunVerb::one(const PreparedRun& prepared) const {
   const auto start = std::chrono::steady_clock::now();
-  const ToldRun run = run_and_tell(loaded, spec, first, told);
-  RunReport report{loaded,     run.result, run.names, false, replay_command(loaded, first),
-                   run.unasked};
-  if (run.why) {
-    report.why = &*run.why;
-    report.without = without_command(*run.why, run_command(loaded, first));
+  const Scenario& loaded = prepared.scenario;
+  RunPrinter printer(loaded, loaded.seed, told);
+  api::RunOptions options = printer.run_options();
+  options.verify = verify;
+  const api::RunOutcome run = api::run(builtin_registry(), prepared, options);
+  printer.finish(run);
+  RunReport report{loaded,
+                   run.result,
+                   run.names,
+                   verify && !run.divergence,
+                   replay_command(loaded, loaded.seed),
+                   run.unsent_operations};
+  if (run.cause) {
+    report.why = &*run.cause;
+    report.without = without_command(*run.cause, run_command(loaded, loaded.seed));
   }
-  report.planted = run.planted;
-  std::optional<Divergence> divergence;
-  if (verify) divergence = ordain::verify(spec, first);
-  report.verified = verify && !divergence;
-  const auto spent = std::chrono::steady_clock::now() - start;
-  tell(report, told.output, spent);
-  warn(loaded, in_vain(loaded, run.result, run.heeded));
-  if (divergence) {
-    write_to(stderr, divergence_text(*divergence, run.names));
-    return 3;
-  }
-  return status_of(report.expected(), run.result.verdict);
+  report.planted = run.mutants;
+  tell(report, told.output, std::chrono::steady_clock::now() - start);
+  warn(loaded, run.warnings);
+  if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
+  return static_cast<int>(run.status);
 }
 
 // The first and the last of many seeds.
@@ -129,7 +128,6 @@ int RunVerb::side_by_side(const Scenario& loaded, uint64_t first) const {
     throw InputError("--compare", Problem{"", "a comparison tells no story of its runs",
                                           "it goes with --seed, --seeds, --runs and --format", ""});
   }
-  require_one_group(loaded, "a comparison");
   const auto [from, to] = span(first);
   return compare({loaded, parse_contenders(contenders), from, to,
                   milliseconds(static_cast<int64_t>(outage_ms)), told.output});
@@ -141,8 +139,8 @@ int RunVerb::execute() const {
   catch_interrupts();
   if (!contenders.empty()) return side_by_side(loaded, first);
   if (runs > 0 || !seeds.empty()) return many(loaded, first);
-  const PreparedRun prepared = prepare_run(loaded, builtin_registry(), first);
-  if (state.node.empty()) return one(prepared.scenario, prepared.spec, first);
+  const PreparedRun prepared = api::prepare(builtin_registry(), loaded, first);
+  if (state.node.empty()) return one(prepared);
   if (told.files.any()) {
     parse_node("--state", state.node, prepared.scenario.nodes);  // before any file is replaced
     ToldRunOptions silent{told.output, told.files};

@@ -1,19 +1,18 @@
 #include "tools/cli/verb_shrink.h"
 
 #include <CLI/CLI.hpp>
-#include <chrono>
 #include <memory>
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
-#include "sim/explore/shrink/shrink.h"
-#include "tools/cli/interrupt.h"
+#include "tools/api/save_failures.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
-#include "tools/cli/typed_command.h"
-#include "tools/cli/write_repro.h"
+#include "tools/files/typed_command.h"
+#include "tools/files/write_repro.h"
+#include "tools/process/interrupt.h"
 
 namespace ordain::cli {
 namespace {
@@ -27,6 +26,8 @@ constexpr const char* kShrinkExamples = R"(Examples:
 The outcome does not depend on --jobs; it does on --time, when that runs out.
 Exit status: 0 shrunk, 1 the violation does not recur, 2 bad input, 130 interrupted (the best so far
 is written).)";
+
+using api::size_text;
 
 struct ShrinkVerb {
   ScenarioOptions scenario;
@@ -49,14 +50,6 @@ struct ShrinkVerb {
                  int64_t wall_ms) const;
 };
 
-std::string size_text(const StorySize& size) {
-  const auto count = [](uint64_t n, const char* noun) {
-    return std::to_string(n) + " " + noun + (n == 1 ? "" : "s");
-  };
-  return count(size.events, "event") + ", " + count(size.faults, "fault") + ", " +
-         count(size.operations, "operation") + ", " + count(size.nodes, "node");
-}
-
 void write_size(JsonWriter& out, std::string_view key, const StorySize& size) {
   out.key(key);
   out.begin_object();
@@ -78,18 +71,10 @@ std::string ShrinkVerb::file_for(const Scenario& failing) const {
 }
 
 ShrinkOutcome ShrinkVerb::work(const Scenario& failing) const {
-  ShrinkOptions options;
-  options.max_replays = replays;
-  options.time = read_duration("--time", time);
-  options.jobs = jobs;
-  options.stop = interrupted;
-  Progress progress(output.quiet, replays, "replays");
-  options.progress = [&](const ShrinkProgress& now) {
-    progress.advance(now.replays, now.pass + ": " + size_text(now.best));
-  };
-  ShrinkOutcome outcome = shrink(failing, builtin_registry(), options);
-  progress.finish();
-  return outcome;
+  ProgressDisplay display(output.quiet);
+  return api::shrink(
+      builtin_registry(), failing,
+      {replays, read_duration("--time", time), jobs, file_for(failing), display.control()});
 }
 
 void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) const {
@@ -141,27 +126,13 @@ void ShrinkVerb::tell_json(const ShrinkOutcome& outcome, const Scenario& failing
   write_to(stdout, text + "\n");
 }
 
-// NAME.shrunk.json -> NAME: a file is named like its scenario.
-std::string name_in(const std::string& path) {
-  const std::string file = path.substr(path.rfind('/') + 1);
-  return file.substr(0, file.find('.'));
-}
-
 int ShrinkVerb::execute() const {
-  const auto start = std::chrono::steady_clock::now();
+  const Stopwatch stopwatch;
   const Scenario failing = load();
   const std::string path = file_for(failing);
-  OutputFile written("--out", path, failing.source);
   catch_interrupts();
-  ShrinkOutcome outcome = work(failing);
-  if (outcome.recurs) {
-    const std::string name = name_in(path);
-    if (!name.empty()) outcome.scenario.set("name", Value::string(name));
-    save_repro(written, outcome.scenario, failing.source, builtin_registry());
-  }
-  const auto spent = std::chrono::duration_cast<std::chrono::milliseconds>(
-      std::chrono::steady_clock::now() - start);
-  if (output.json()) tell_json(outcome, failing, path, spent.count());
+  const ShrinkOutcome outcome = work(failing);
+  if (output.json()) tell_json(outcome, failing, path, stopwatch.ms());
   if (outcome.recurs && !output.json()) tell(outcome, path);
   if (!outcome.recurs) {
     write_to(stderr, "error: the violation does not recur, so there is nothing to shrink: " +

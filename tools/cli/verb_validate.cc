@@ -1,17 +1,19 @@
 #include "tools/cli/verb_validate.h"
 
+#include <ordain/load.h>
+
 #include <CLI/CLI.hpp>
 #include <memory>
 
+#include "protocols/builtin.h"
 #include "sim/base/error.h"
-#include "sim/scenario/in_vain.h"
 #include "sim/scenario/json_reader.h"
-#include "tools/cli/given_inputs.h"
 #include "tools/cli/lesson_file.h"
 #include "tools/cli/options.h"
-#include "tools/cli/read_file.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/terminal.h"
+#include "tools/files/given_inputs.h"
+#include "tools/files/read_file.h"
 
 namespace ordain::cli {
 namespace {
@@ -39,14 +41,14 @@ void validate_file(const std::string& file, const std::vector<std::string>& sett
     if (!problems.empty()) throw InputError(file, problems);
     return;
   }
-  const Scenario scenario = load_scenario_file(file, settings, inputs);
-  warn(scenario, in_vain(scenario));
+  const Scenario scenario = inputs.load_file(file, settings);
+  warn(scenario, api::warnings(scenario));
 }
 
 int validate(const ValidateOptions& options) {
   const bool json = options.output.json();
   Value report = Value::array();
-  GivenInputs inputs(options.inputs);
+  GivenInputs inputs(builtin_registry(), options.inputs);
   int status = 0;
   for (const std::string& file : options.files) {
     Value problems = Value::array();

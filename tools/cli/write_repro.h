@@ -1,24 +1,8 @@
-// A saved run on its way to its file: written, read back from there and replayed strictly before
-// the file takes its name. So what a verb reports as saved does replay.
+// Forwarding header.
 #pragma once
 
-#include <string>
-
-#include "sim/scenario/scenario.h"
-#include "tools/cli/output_file.h"
+#include "tools/files/write_repro.h"
 
 namespace ordain::cli {
-
-// Turns a name into part of a file name: at most 64 ASCII letters, digits, "_" and inner "-". A
-// name that is longer or not ASCII ends in its hash, so that it stays distinct.
-std::string safe_file_name(const std::string& name);
-
-// Why the run that was written ends otherwise than it says; empty where it does not. Whether the
-// file is closed, and so kept, is left to the caller. `source`: the file that the tree came from.
-std::string write_repro(OutputFile& file, Value tree, const std::string& source,
-                        const Registry& registry);
-
-// The same for who has nothing else to keep: throws std::runtime_error where it does not replay.
-void save_repro(OutputFile& file, Value tree, const std::string& source, const Registry& registry);
-
-}  // namespace ordain::cli
+using namespace ordain;
+}

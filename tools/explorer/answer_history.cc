@@ -1,3 +1,5 @@
+#include <ordain/check.h>
+
 #include <algorithm>
 #include <map>
 
@@ -103,8 +105,12 @@ Judged HistoryWriter::judge(uint16_t group) {
   options.model = check::guess_model(history);
   if (run_.protocol(group).initial) options.initial = check::Value(*run_.protocol(group).initial);
   options.limits.max_steps = kMostSearched;
-  const check::lin::Report report = check::lin::check(history, options);
-  const bool refuted = report.verdict == check::lin::Verdict::NotLinearizable;
+  api::CheckRequest request;
+  request.property = "linearizable";
+  request.initial = options.initial;
+  request.max_steps = kMostSearched;
+  const api::Judgement checked = api::check(request, history);
+  const bool refuted = checked.answer == api::Answer::Violated;
   if (refuted != violated(group)) {
     out.reason = "the run's own property knows more of these operations than their record says";
     return out;
@@ -115,11 +121,10 @@ Judged HistoryWriter::judge(uint16_t group) {
   for (const std::vector<uint32_t>& order : check::lin::linearizations(history, options)) {
     for (size_t i = 0; i < order.size(); ++i) place(order[i], i);
   }
-  out.verdict = report.verdict == check::lin::Verdict::Linearizable ? "linearizable" : "unknown";
+  out.verdict = checked.verdict;
   if (!refuted) return out;
-  const check::lin::Explanation why = check::lin::explain(history, options, report);
+  const check::lin::Explanation& why = *checked.explanation;
   for (size_t i = 0; i < why.placed.size(); ++i) place(why.placed[i].operation, i);
-  out.verdict = "not_linearizable";
   out.reason = why.proof ? why.proof->claim : why.words.front();
   out.failing = static_cast<uint32_t>(numbers[why.failing]);
   return out;

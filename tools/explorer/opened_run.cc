@@ -1,8 +1,8 @@
 #include "tools/explorer/opened_run.h"
 
-#include <algorithm>
+#include <ordain/run.h>
 
-#include "sim/scenario/prepared_run.h"
+#include <algorithm>
 
 namespace ordain::explorer {
 namespace {
@@ -12,7 +12,7 @@ RunSpec bounded_spec(const Scenario& scenario, const Registry& registry) {
     throw InputError(scenario.source, Problem{"/nodes", "the explorer has no room for so many",
                                               "below 65535, clients included", ""});
   }
-  RunSpec spec = prepare_run(scenario, registry).spec;
+  RunSpec spec = api::prepare(registry, scenario).spec;
   spec.limits.events = std::min(spec.limits.events, kMostEvents);
   return spec;
 }

@@ -1,5 +1,6 @@
+#include <ordain/run.h>
+
 #include "sim/base/json_writer.h"
-#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/scenario.h"
 #include "tools/explorer/catalogue.h"
 
@@ -9,19 +10,19 @@ void write_searched(const Question& question, const Registry& registry, std::str
   const Scenario scenario = load_scenario(question.text("scenario"), "scenario.json", registry,
                                           question.texts("settings"));
   const uint64_t runs = question.number("runs");
-  uint64_t seed = question.number("from");
-  uint64_t done = 0;
+  const uint64_t first = question.number("from");
+  const api::Seeds seeds{first, first + std::min(runs - 1, UINT64_MAX - first)};
   std::optional<RunResult> found;
-  while (done < runs && !found) {
-    RunResult result = prepare_run(scenario, registry, seed).run();
+  const auto try_seed = [&](const PreparedRun& prepared) {
+    RunResult result = prepared.run();
     if (!result.violations.empty()) found = std::move(result);
-    ++done;
-    ++seed;
-  }
+    return !found;
+  };
+  const uint64_t done = runs == 0 ? 0 : api::for_each_seed(registry, scenario, seeds, {}, try_seed);
   JsonWriter out(text);
   out.begin_object();
   out.field("runs", done);
-  out.field("next", std::to_string(seed));
+  out.field("next", std::to_string(first + done));
   if (found) {
     out.field("seed", std::to_string(found->seed));
     out.field("property", found->violations.front().property);

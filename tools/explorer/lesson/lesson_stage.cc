@@ -1,10 +1,11 @@
 #include "tools/explorer/lesson/lesson_stage.h"
 
+#include <ordain/run.h>
+
 #include <algorithm>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
-#include "sim/scenario/prepared_run.h"
 
 namespace ordain::explorer {
 namespace {
@@ -133,14 +134,15 @@ Grade LessonStage::grade_fix(const LessonPart& part,
   const Scenario changed =
       stage(lesson_.runs[part.run], lesson_.source, files_[part.run], registry_, settings);
   Grade out;
-  for (out.seed = 1; out.seed <= part.question->seeds; ++out.seed) {
-    PreparedRun prepared = prepare_run(changed, registry_, out.seed);
+  out.right = true;
+  api::for_each_seed(registry_, changed, {1, part.question->seeds}, {}, [&](PreparedRun& prepared) {
     prepared.spec.limits.events = std::min(prepared.spec.limits.events, kMostLessonEvents);
     const RunResult result = prepared.run();
     out.ending = ending_of(result);
-    if (result.verdict != Verdict::pass) return out;
-  }
-  out.right = true;
+    out.right = result.verdict == Verdict::pass;
+    out.seed = result.seed + (out.right ? 1 : 0);
+    return out.right;
+  });
   return out;
 }
 

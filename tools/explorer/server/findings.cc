@@ -8,6 +8,7 @@
 #include "sim/base/error.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/explorer/server/folder.h"
+#include "tools/files/write_repro.h"
 
 namespace ordain::explorer {
 namespace {

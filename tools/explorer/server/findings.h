@@ -9,13 +9,7 @@
 
 namespace ordain::explorer {
 
-// A campaign keeps the run that it found beside the shrunk NAME.json, as NAME.original.json.
-// Inline, since a program without the server (ORDAIN_WHOLE=OFF) needs it, too.
-inline constexpr std::string_view kOriginalEnding = ".original.json";
-inline std::string original_of(const std::string& repro) {
-  return std::filesystem::path(repro).replace_extension(kOriginalEnding).string();
-}
-// Whether the file is such an original, and its shrunk repro is still there.
+// Whether the file is the original of a repro, and its shrunk repro is still there.
 bool is_original_of_shrunk(const std::filesystem::path& file);
 
 class Findings {

@@ -25,7 +25,7 @@
 
 #include "sim/platform/platform.h"
 #include "tools/cli/program.h"
-#include "tools/cli/typed_command.h"
+#include "tools/files/typed_command.h"
 
 namespace ordain {
 

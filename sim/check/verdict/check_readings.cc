@@ -1,0 +1,174 @@
+// A record may leave open in which order its events happened, whether its values hold keys, and
+// what its objects held at first. The likeliest reading is judged. Where it is refuted and another
+// would hold, the verdict is neither: it is unknown, with the option that settles it. So is a
+// pass that ignores a part of the record.
+#include <algorithm>
+
+#include "sim/base/error.h"
+#include "sim/base/text.h"
+#include "sim/check/verdict/check_initial_state.h"
+#include "sim/check/verdict/check_judgement.h"
+#include "sim/check/verdict/check_recording.h"
+#include "sim/check/verdict/unwritten_value.h"
+
+namespace ordain::check::verdict::readings {
+namespace {
+
+// Every choice made so far, also with one thing changed.
+template <class Change>
+void vary(std::vector<Choice>& choices, const char* differs, Change change) {
+  for (size_t i = 0, count = choices.size(); i < count; ++i) {
+    Choice choice = choices[i];
+    change(choice.reading);
+    choice.differs.emplace_back(differs);
+    choices.push_back(std::move(choice));
+  }
+}
+
+bool reads_nil(const History& history) {
+  return std::any_of(history.operations.begin(), history.operations.end(), [](const auto& op) {
+    return op.f == "read" && op.outcome == check::Outcome::Ok && op.result.is_nil();
+  });
+}
+
+std::vector<Choice> choices(const Reading& first, const Reading& other) {
+  std::vector<Choice> out = {{first, {}}};
+  if (other.order != Reading::Order::Recognised)
+    vary(out,
+         other.order == Reading::Order::File ? "--order file, not time" : "--order time, not file",
+         [&](Reading& reading) { reading.order = other.order; });
+  if (other.keys != Reading::Keys::Recognised)
+    vary(out, "--keys pairs, not none", [&](Reading& reading) { reading.keys = other.keys; });
+  return out;
+}
+
+// Returns whether the history holds in another reading: with another initial state, or with numbers
+// and texts that are spelt alike taken for one value.
+bool holds_otherwise(const CheckRequest& request, const Judgement& refuted, const History& history,
+                     Choice& choice) {
+  if (!choice.differs.empty() && holds(request, history)) return true;
+  const Unwritten unwritten = unwritten_value(history);
+  if (unwritten.spelt_alike) {
+    choice.differs.push_back(
+        "numbers and texts that are spelt alike as one value (write them alike)");
+    return holds(request, with_numbers(history));
+  }
+  return holds_from_other_state(request, refuted, history,
+                                unwritten.value ? unwritten.value : unwritten.early, choice);
+}
+
+// Many indeterminate transfers can exhaust the search for a bank's linearization. Returns whether
+// a read with a wrong total refutes the history nevertheless.
+bool refute_by_totals(CheckRequest request, Judgement& out) {
+  if (out.state_model != check::Model::Bank || out.property != "linearizable") return false;
+  request.property = "workload";
+  request.model = "bank";
+  std::optional<Judgement> totals = try_reading(request, out.history);
+  if (!totals || totals->answer != Answer::Violated) {
+    out.history.notes.emplace_back("--property workload checks the totals alone, without a search");
+    return false;
+  }
+  out.answer = Answer::Violated;
+  out.verdict = "not_linearizable";
+  out.anomalies = std::move(totals->anomalies);
+  return true;
+}
+
+// Judges the likeliest reading. Values that fit no model may be pairs [key value].
+Judgement judge_likeliest(const CheckRequest& request, const Reading& reading) {
+  History history = read(request, reading);
+  if (!history.doubts.empty()) {
+    Judgement out;
+    out.verdict = "unknown";
+    out.operations = history.operations.size();
+    undecided(out, join(history.doubts, "\n"));
+    out.history = std::move(history);
+    return out;
+  }
+  const bool may_have_keys = history.other.keys == Reading::Keys::Pairs;
+  try {
+    return judge_as_read(request, std::move(history));
+  } catch (const InputError& error) {
+    if (!may_have_keys || !error.problems().front().place.starts_with("line")) throw;
+    std::vector<Problem> problems = error.problems();
+    problems.front().suggestion = "if each value is a pair [key value], say --keys pairs";
+    throw InputError(error.source(), std::move(problems));
+  }
+}
+
+void try_other_readings(const CheckRequest& request, const Reading& reading, Judgement& first) {
+  for (Choice& choice : choices(reading, first.history.other)) {
+    try {
+      const bool same = choice.differs.empty();
+      const History history = same ? first.history : read(request, choice.reading);
+      if (!holds_otherwise(request, first, history, choice)) continue;
+    } catch (const InputError&) {  // it cannot be read so
+      continue;
+    }
+    if (choice.can_be_checked) return hangs_on(first, choice.differs);
+    return undecided(
+        first,
+        "0 is read before it is written, so it may be the initial value, and this property needs "
+        "writes that differ from that value; --initial nil says that the registers began empty");
+  }
+}
+
+// Says which assumptions a violation makes that an option can change.
+void note_assumptions(const CheckRequest& request, Judgement& out) {
+  std::vector<std::string>& notes = out.history.notes;
+  if (out.model == "counter")
+    notes.emplace_back("reads must be up to date; --model pn-counter checks only the final reads");
+  if (out.state_model == check::Model::Counter && !request.initial && out.history.initials.empty())
+    notes.emplace_back("the counter starts at 0; --initial gives another value");
+  if (out.model == "bank" && out.property != "workload" && !request.negative_balances) {
+    CheckRequest overdrafts = request;
+    overdrafts.negative_balances = true;
+    if (!is_violated(overdrafts, out.history))
+      notes.emplace_back("a transfer cannot overdraw an account; --negative-balances allows that");
+  }
+  note_unadded_elements(request, out);
+}
+
+Judgement judge_every_reading(const CheckRequest& request) {
+  // The stricter reading of nil first: what holds then holds in any case.
+  Reading reading = request.reading;
+  const bool nil_is_open = reading.nil == Reading::Nil::Recognised;
+  if (nil_is_open) reading.nil = Reading::Nil::Observed;
+  Judgement first = judge_likeliest(request, reading);
+  if (first.answer == Answer::Unknown && refute_by_totals(request, first)) return first;
+  if (first.answer == Answer::Holds) doubt_responses(request, first);
+  if (first.answer == Answer::Holds && first.observed == 0)
+    undecided(first, "nothing to judge: of " + std::to_string(first.operations) + " operations " +
+                         std::to_string(first.completed) +
+                         " completed, and none tells what it found");
+  doubt_opening_balances(request, first);
+  if (first.answer != Answer::Violated || request.format == check::Format::PlumeText) return first;
+  if (first.history.eventual && request.property.empty() && first.property == "linearizable") {
+    undecided(first,
+              "not linearizable, but the history says that its store is only eventually "
+              "consistent: --property linearizable shows the violation");
+    return first;
+  }
+  const bool doubt_nil = nil_is_open && reads_nil(first.history);
+  if (doubt_nil) reading.nil = Reading::Nil::Recognised;
+  if (doubt_nil && first.history.other.nil == Reading::Nil::Unrecorded) {
+    // What is refuted either way is explained by what no reading doubts.
+    first = judge_as_read(request, read(request, reading));
+    if (first.answer == Answer::Holds) hangs_on(first, {"--nil unrecorded, not observed"});
+    doubt_opening_balances(request, first);
+    if (first.answer != Answer::Violated) return first;
+  }
+  doubt_levels(request, first);
+  if (first.answer == Answer::Violated) try_other_readings(request, reading, first);
+  if (first.answer == Answer::Violated) doubt_lock_names(request, reading, first);
+  if (first.answer == Answer::Violated) doubt_updates(request, reading, first);
+  if (first.answer == Answer::Violated) note_assumptions(request, first);
+  return first;
+}
+
+}  // namespace
+}  // namespace ordain::check::verdict::readings
+
+ordain::check::verdict::Judgement ordain::check::verdict::judge(const CheckRequest& request) {
+  return readings::judge_every_reading(request);
+}

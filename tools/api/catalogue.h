@@ -1,0 +1,17 @@
+// What `ordain list` lists: an array of objects for each word, each with at least name and about.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/scenario/protocol.h"
+#include "sim/scenario/value.h"
+
+namespace ordain::api {
+
+std::vector<std::string> catalogue_names();  // "protocols", "scenarios", ...
+
+// requires that `what` is one of catalogue_names()
+Value catalogue(const Registry& registry, const std::string& what);
+
+}  // namespace ordain::api

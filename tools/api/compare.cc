@@ -1,0 +1,99 @@
+#include <ordain/compare.h>
+
+#include <algorithm>
+
+#include "sim/scenario/json_reader.h"
+#include "sim/scenario/other_protocol.h"
+#include "tools/api/drive.h"
+#include "tools/api/run_steps.h"
+
+namespace ordain::api {
+namespace {
+
+std::vector<Measurements> empty_columns(const std::vector<Variant>& variants) {
+  std::map<std::string, size_t> given, seen;
+  for (const Variant& variant : variants) ++given[variant.protocol];
+  std::vector<Measurements> out;
+  for (const Variant& variant : variants) {
+    Measurements& column = out.emplace_back();
+    column.heading = column.protocol = variant.protocol;
+    if (given[variant.protocol] > 1)
+      column.heading += "#" + std::to_string(++seen[variant.protocol]);
+    if (variant.config.is(Value::Kind::object)) column.config = write_value_inline(variant.config);
+  }
+  return out;
+}
+
+void run_variant(const Registry& registry, const Scenario& sampled, const Variant& variant,
+                 const CompareOptions& options, Measurements& column) {
+  const OtherProtocol other = with_protocol(sampled, variant.protocol, variant.config, registry);
+  for (const std::string& key : other.left_out) {
+    std::vector<std::string>& known = column.left_out;
+    if (std::find(known.begin(), known.end(), key) == known.end()) known.push_back(key);
+  }
+  column.run(prepare(registry, other.scenario, sampled.seed).spec, other.scenario.expect,
+             sampled.seed, options.outage, options.control);
+}
+
+}  // namespace
+
+void Measurements::add(const RunResult& result, const Expectation& expect,
+                       const RunMeasures& measured) {
+  if (runs++ == 0) first_digest = result.digest;
+  const bool met = expect.met(result.verdict, result.violations);
+  expected += met ? 1 : 0;
+  undecided += !met && result.verdict == Verdict::undecided ? 1 : 0;
+  invoked += result.operations.invoked;
+  ok += result.operations.ok;
+  failed += result.operations.failed;
+  indeterminate += result.operations.indeterminate;
+  sent += result.messages.sent;
+  delivered += result.messages.delivered;
+  dropped += result.messages.dropped;
+  duplicated += result.messages.duplicated;
+  virtual_time_ns += result.virtual_time.ns;
+  measures.add(measured);
+}
+
+void Measurements::run(const RunSpec& spec, const Expectation& expect, uint64_t seed,
+                       Duration outage, const Control& control) {
+  Meter meter({spec.group().servers, outage});
+  DriveOptions options;
+  options.stop = control.stop;
+  options.see = [&](const TraceEvent& event) { meter.take(event); };
+  const RunResult result = drive(spec, seed, options);
+  add(result, expect, meter.finish());
+}
+
+void Measurements::sort() {
+  std::sort(measures.latencies_ns.begin(), measures.latencies_ns.end());
+  std::sort(measures.message_delays.begin(), measures.message_delays.end());
+  std::sort(measures.finished_ns.begin(), measures.finished_ns.end());
+}
+
+CompareOutcome compare(const Registry& registry, const Scenario& scenario,
+                       const CompareOptions& options) {
+  require_one_group(scenario, "a comparison");
+  CompareOutcome out{Status::passed, empty_columns(options.variants)};
+  const uint64_t total = (options.seeds.last - options.seeds.first + 1) * out.variants.size();
+  uint64_t done = 0;
+  // The swarm samples first, so that all variants get the same samples and their own settings win.
+  for_each_seed(registry, scenario, options.seeds, options.control, [&](const PreparedRun& run) {
+    for (size_t i = 0; i < out.variants.size(); ++i) {
+      run_variant(registry, run.scenario, options.variants[i], options, out.variants[i]);
+      options.control.report({"runs", ++done, total, out.variants[i].heading});
+    }
+    return true;
+  });
+  uint64_t unexpected = 0, undecided = 0;
+  for (Measurements& column : out.variants) {
+    column.sort();
+    unexpected += column.runs - column.expected;
+    undecided += column.undecided;
+  }
+  out.status =
+      options.control.stopped() ? Status::interrupted : status_of_runs(unexpected, undecided);
+  return out;
+}
+
+}  // namespace ordain::api

@@ -1,0 +1,108 @@
+#include <ordain/explore.h>
+#include <ordain/run.h>
+
+#include <chrono>
+
+#include "sim/explore/exhaustive/timed_repro.h"
+#include "sim/scenario/size_limits.h"
+#include "sim/scenario/teller.h"
+#include "tools/api/explore_verdict.h"
+#include "tools/api/run_steps.h"
+#include "tools/files/path_claims.h"
+#include "tools/files/write_repro.h"
+
+namespace ordain::api {
+namespace {
+
+Scenario explorable(const Registry& registry, const Scenario& scenario) {
+  Scenario out = prepare(registry, scenario).scenario;
+  require_one_group(out, "exploration");
+  require_explorable_size(out);
+  if (out.explore.operations && out.group().plan.clients > 0) {
+    out.group().plan.operations = *out.explore.operations;
+  }
+  return out;
+}
+
+// Saves the repro in `file` if that is open, or else under its default name if `save` is set.
+Counterexample counterexample_of(const Registry& registry, const Scenario& scenario, Search& search,
+                                 const FoundViolation& found, bool save,
+                                 std::optional<OutputFile>& file) {
+  Counterexample out;
+  out.violation = found.violation;
+  out.steps = static_cast<uint32_t>(found.path.steps.size());
+  out.story = tell_path(search.model(), found.path, teller(scenario, registry));
+  const auto timed = timed_repro(scenario, registry, search.model(), found, out.no_repro);
+  if (!timed) {
+    out.no_repro = "no timed run follows this path: " + out.no_repro;
+    return out;
+  }
+  for (const Violation& violation : timed->result.violations) {
+    if (violation.property == found.violation.property) out.violation = violation;
+  }
+  if (!file && save) {
+    const bool has_folder = scenario.name.find('/') != std::string::npos;
+    const std::string name = has_folder ? safe_file_name(scenario.name) : scenario.name;
+    file.emplace("--save-repro", name + "-" + found.violation.property + ".repro.json",
+                 scenario.source);
+  }
+  if (!file) return out;
+  ordain::save_repro(*file, timed->tree, scenario.source, registry);
+  out.repro = file->path();
+  file.reset();
+  return out;
+}
+
+}  // namespace
+
+std::string why_undecided(const Scenario& scenario, const ExploreResult& result) {
+  if (!result.undecided.empty() || !result.violations.empty()) return result.undecided;
+  if (result.cut == CutBy::interrupted) return "the search was interrupted";
+  if (result.cut != CutBy::max_states) return "";
+  return "the search stopped at its limit of " + std::to_string(scenario.explore.max_states) +
+         " states: raise --max-states or lower the bounds";
+}
+
+Status status_of(const Scenario& scenario, const ExploreResult& result,
+                 const std::vector<Counterexample>& found) {
+  std::vector<Violation> violations;
+  violations.reserve(found.size());
+  for (const Counterexample& one : found) violations.push_back(one.violation);
+  Verdict verdict = why_undecided(scenario, result).empty() ? Verdict::pass : Verdict::undecided;
+  if (!found.empty()) verdict = Verdict::violation;
+  return status_of_runs(!scenario.expect.met(verdict, violations), verdict == Verdict::undecided);
+}
+
+ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
+                       const ExploreOptions& options) {
+  const PathClaimScope claims;
+  const Scenario bounded = explorable(registry, scenario);
+  const RunSpec spec = prepare(registry, bounded).spec;
+  std::optional<OutputFile> file;
+  if (!options.save_as.empty()) file.emplace("--save-repro", options.save_as, scenario.source);
+  if (options.on_start) options.on_start(bounded);
+  ordain::ExploreOptions searching;
+  searching.stop_at_violation = !options.all_properties;
+  searching.go_on = [&](const ExploreProgress& now) {
+    options.control.report({"states", now.states, 0, "depth " + std::to_string(now.depth)});
+    return !options.control.stopped();
+  };
+  Search search(spec, bounded.explore, searching);
+  const auto start = std::chrono::steady_clock::now();
+  ExploreOutcome out{Status::passed, bounded, Names(make_cast(spec)), search.run()};
+  const auto spent = std::chrono::steady_clock::now() - start;
+  out.wall_ms = std::chrono::duration_cast<std::chrono::milliseconds>(spent).count();
+  if (out.result.undecided.empty()) {
+    out.result.undecided = why_nothing_is_checked(bounded, registry, false);
+  }
+  for (const FoundViolation& found : out.result.violations) {
+    out.counterexamples.push_back(
+        counterexample_of(registry, bounded, search, found, options.save_repros, file));
+  }
+  out.status = out.result.cut == CutBy::interrupted
+                   ? Status::interrupted
+                   : status_of(bounded, out.result, out.counterexamples);
+  return out;
+}
+
+}  // namespace ordain::api

@@ -1,0 +1,15 @@
+// Decides what a finished exploration has shown.
+#pragma once
+
+#include <ordain/explore.h>
+
+namespace ordain::api {
+
+// Returns why finding no violation proves nothing, or "" if it proves the properties within the
+// bounds. The depth is one of those bounds; the limit of states is not.
+std::string why_undecided(const Scenario& scenario, const ExploreResult& result);
+
+Status status_of(const Scenario& scenario, const ExploreResult& result,
+                 const std::vector<Counterexample>& found);
+
+}  // namespace ordain::api

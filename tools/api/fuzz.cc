@@ -1,0 +1,168 @@
+#include <ordain/fuzz.h>
+
+#include <algorithm>
+#include <optional>
+
+#include "sim/base/text.h"
+#include "sim/explore/campaign/same_campaign.h"
+#include "sim/explore/campaign/shard_report.h"
+#include "sim/run/export/event_text.h"
+#include "sim/scenario/prepare_groups.h"
+#include "tools/api/save_failures.h"
+#include "tools/files/given_inputs.h"
+#include "tools/files/path_claims.h"
+#include "tools/files/portable_scenario.h"
+#include "tools/files/report_folder.h"
+
+namespace ordain::api {
+namespace {
+
+using Scenarios = std::vector<CampaignScenario>;
+
+// Throws one InputError with every error of every file.
+Scenarios load_campaign(const Registry& registry, const std::vector<std::string>& paths,
+                        const LoadOptions& options, Decoding decoding) {
+  GivenInputs given(registry, options.inputs, decoding);
+  Scenarios out;
+  std::vector<Problem> problems;
+  for (const std::string& path : paths) {
+    try {
+      out.push_back({given.load_file(path, options.settings), path});
+      prepare_groups(out.back().scenario, registry);
+    } catch (const InputError& error) {
+      for (Problem problem : error.problems()) {
+        problem.place = error.source() + (problem.place.empty() ? "" : ":" + problem.place);
+        problems.push_back(std::move(problem));
+      }
+    }
+  }
+  if (!problems.empty()) throw InputError("", std::move(problems));
+  given.check_all_used();
+  return out;
+}
+
+// A campaign that an engine up to 0.4 began continues with the raw bytes of its inputs, which
+// `load_raw` reads.
+CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
+                                const FuzzOptions& options,
+                                const std::function<Scenarios()>& load_raw) {
+  CampaignOptions campaign = options.campaign;
+  const std::string saved_in = campaign.report.empty() ? campaign.resume : campaign.report;
+  const uint64_t total = campaign.runs * scenarios.size() / campaign.shard.of;
+  campaign.saved_text = [&](const Value& tree) { return portable_text(tree, saved_in); };
+  campaign.stop = [&] { return options.control.stopped(); };
+  campaign.progress = [&](const CampaignProgress& at) {
+    options.control.report({"runs", at.runs, total, count(at.failures, "distinct failure")});
+  };
+  try {
+    return run_campaign(scenarios, registry, campaign);
+  } catch (const OtherInputError& other) {
+    if (!load_raw) throw;
+    try {
+      scenarios = load_raw();
+    } catch (const InputError&) {
+      throw OtherInputError(other);
+    }
+  }
+  return run_campaign(scenarios, registry, campaign);
+}
+
+void conclude_campaign(const Registry& registry, ReproOptions repros, const Control& control,
+                       FuzzOutcome& out) {
+  repros.workers = out.options.workers;
+  if (out.options.report.empty()) {
+    control.report({"failures"});
+    out.failures = save_failures(out.scenarios, registry, out.campaign, repros, control);
+  }
+  out.campaign.interrupted |= control.stopped();
+  out.status = status_of(out.campaign);
+}
+
+FuzzOutcome fuzz_scenarios(const Registry& registry, Scenarios scenarios,
+                           const FuzzOptions& options, const std::function<Scenarios()>& load_raw) {
+  const CampaignOptions& campaign = options.campaign;
+  require_valid(campaign);
+  if (!campaign.report.empty()) claim_output("--report", campaign.report);
+  if (!campaign.resume.empty()) claim_output("--resume", campaign.resume);
+  std::optional<ReproFolder> folder;
+  if (campaign.report.empty()) folder.emplace(options.repros.folder);
+  FuzzOutcome out{Status::passed, std::move(scenarios), campaign, {}, {}};
+  out.campaign = run_or_continue(registry, out.scenarios, options, load_raw);
+  conclude_campaign(registry, options.repros, options.control, out);
+  return out;
+}
+
+}  // namespace
+
+void require_valid(const CampaignOptions& campaign) {
+  if (campaign.runs != 0 && campaign.first_seed + (campaign.runs - 1) < campaign.first_seed) {
+    throw InputError("--runs", Problem{"", "more runs than there are seeds", "", ""});
+  }
+  if (find_strategy(campaign.strategy) != nullptr) return;
+  std::vector<std::string> names;
+  for (const StrategyEntry& entry : strategies()) names.emplace_back(entry.name);
+  throw InputError("--strategy",
+                   Problem{"", "there is no strategy \"" + campaign.strategy + "\"",
+                           "one of: " + join(names, ", "), did_you_mean(campaign.strategy, names)});
+}
+
+Status status_of(const CampaignOutcome& outcome) {
+  const auto any = [&](auto&& is) {
+    return std::any_of(outcome.scenarios.begin(), outcome.scenarios.end(), is);
+  };
+  if (any([](const ScenarioOutcome& each) { return !each.nondeterministic.empty(); })) {
+    return Status::nondeterministic;
+  }
+  if (outcome.interrupted) return Status::interrupted;
+  const auto undecided = [](const ScenarioOutcome& each) {
+    const bool gave_up = !each.failures.empty() &&
+                         std::all_of(each.failures.begin(), each.failures.end(), [](const auto& f) {
+                           return f.expected || f.violation.property == "undecided";
+                         });
+    return each.runs == 0 || (!each.as_expected && gave_up);
+  };
+  if (any([&](const ScenarioOutcome& each) { return !each.as_expected && !undecided(each); })) {
+    return Status::failed;
+  }
+  return any(undecided) ? Status::undecided : Status::passed;
+}
+
+FuzzOutcome fuzz(const Registry& registry, const Scenario& scenario, const FuzzOptions& options) {
+  const PathClaimScope claims;
+  note_input(scenario.source);
+  return fuzz_scenarios(registry, {{scenario, scenario.source}}, options, nullptr);
+}
+
+FuzzOutcome fuzz(const Registry& registry, const std::vector<std::string>& paths,
+                 const LoadOptions& load, const FuzzOptions& options) {
+  const PathClaimScope claims;
+  return fuzz_scenarios(registry, load_campaign(registry, paths, load, Decoding::text), options,
+                        [&] { return load_campaign(registry, paths, load, Decoding::none); });
+}
+
+FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& paths,
+                  const MergeOptions& options) {
+  const PathClaimScope claims;
+  GivenInputs given(registry, options.inputs);
+  const auto load_reported = [&](const std::string& text, const std::string& path,
+                                 const std::string& report) {
+    return given.load_reported(text, path, report);
+  };
+  MergedCampaign merged = merge_shards(find_shard_reports(paths), registry, load_reported);
+  given.check_all_used();
+  for (const Shard& shard : merged.idle) {
+    report_warning(shard_name(shard) + " has reported no runs, so its seeds were not tried");
+  }
+  merged.options.workers.jobs = options.jobs;
+  merged.options.report.clear();
+  const ReproFolder folder(options.repros.folder);
+  FuzzOutcome out{Status::passed,
+                  std::move(merged.scenarios),
+                  std::move(merged.options),
+                  std::move(merged.outcome),
+                  {}};
+  conclude_campaign(registry, options.repros, options.control, out);
+  return out;
+}
+
+}  // namespace ordain::api

@@ -1,0 +1,99 @@
+#include <ordain/run.h>
+
+#include "sim/base/text.h"
+#include "sim/core/group_names.h"
+#include "tools/api/run_steps.h"
+
+namespace ordain::api {
+namespace {
+
+// Whether the node's own code ran, or its memory was lost.
+bool is_step(const TraceEvent& event) {
+  return event.kind == EventKind::start || event.kind == EventKind::deliver ||
+         event.kind == EventKind::timer || event.kind == EventKind::crash;
+}
+
+// A run whose steps are counted: 0 is the start of all nodes.
+class Walk {
+ public:
+  Walk(const PreparedRun& prepared, const Control& control)
+      : run_(prepared.spec, prepared.scenario.seed, {true}), control_(control) {}
+
+  bool step() {
+    if (ended_) return false;
+    if (++steps_ % 4096 == 0 && control_.stopped()) throw Interrupted{};
+    run_.world().trace().forget_events();
+    ended_ = !run_.step();
+    return true;
+  }
+  uint64_t steps() const { return steps_; }
+  const std::vector<TraceEvent>& events() { return run_.world().trace().events(); }
+  const Run& run() const { return run_; }
+
+ private:
+  Run run_;
+  const Control& control_;
+  uint64_t steps_ = 0;
+  bool ended_ = false;
+};
+
+// Finds the node's last step up to the event that was asked for.
+uint64_t find_step(Walk& walk, std::optional<uint64_t> at, NodeState& out) {
+  uint64_t found = 0;
+  const uint64_t last = at.value_or(~uint64_t{0});
+  do {
+    for (const TraceEvent& event : walk.events()) {
+      if (event.number > last) return found;
+      if (event.node == out.node && is_step(event)) found = walk.steps();
+      out.event = event.number;
+      out.time = event.time;
+    }
+  } while (walk.step());
+  if (at && out.event < last) {
+    throw InputError("--at", Problem{"", "the run has no event " + std::to_string(last),
+                                     "0 to " + std::to_string(out.event), ""});
+  }
+  const auto& violations = walk.run().report().violations();
+  if (!violations.empty()) out.violation = violations.front();
+  return found;
+}
+
+std::string json_of(const World& world, NodeId node) {
+  const GroupNames inside(world.groups(), world.groups().of(node));
+  std::string out;
+  JsonWriter writer(out, &inside);
+  world.table(node).write_json(world.slot(node), writer);
+  return out;
+}
+
+}  // namespace
+
+NodeId parse_node(const std::string& option, const std::string& text, const Groups& nodes) {
+  if (const std::optional<NodeId> node = nodes.find(text)) return *node;
+  throw InputError(option,
+                   Problem{"", "there is no node \"" + text + "\"", allowed_nodes(nodes), ""});
+}
+
+NodeState inspect(const PreparedRun& prepared, const std::string& node,
+                  std::optional<uint64_t> event, const Control& control) {
+  NodeState state;
+  Walk search(prepared, control);
+  const Names names(search.run().world());
+  state.node = parse_node("--state", node, names.groups());
+  const uint64_t step = find_step(search, event, state);
+
+  Walk walk(prepared, control);
+  while (walk.steps() + 1 < step) walk.step();
+  if (step > 0) {
+    state.before = json_of(walk.run().world(), state.node);
+    walk.step();
+  }
+  state.now = json_of(walk.run().world(), state.node);
+  state.up = walk.run().world().is_up(state.node);
+  for (const TraceEvent& own : walk.events()) {
+    if (own.node == state.node && own.number <= state.event) state.step.push_back(own);
+  }
+  return state;
+}
+
+}  // namespace ordain::api

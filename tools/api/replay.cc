@@ -1,0 +1,70 @@
+#include <ordain/replay.h>
+
+#include "sim/explore/campaign/lost_run.h"
+#include "sim/run/engine_version.h"
+#include "tools/api/drive.h"
+
+namespace ordain::api {
+namespace {
+
+bool has_same_verdict(const Repro& repro, const RunResult& result) {
+  return repro.fingerprint ? recurrence(repro, result) != nullptr : result.violations.empty();
+}
+
+RunOutcome replay_in_worker(const Registry& registry, const PreparedRun& prepared,
+                            const Repro& repro, const Control& control) {
+  RunOutcome out{prepared.scenario, {}, Names(make_cast(prepared.spec))};
+  out.result.seed = prepared.scenario.seed;
+  const auto stopped = [&] { return control.stopped(); };
+  if (auto again = replay_lost(prepared.scenario, registry, repro, stopped)) {
+    out.result.verdict = Verdict::violation;
+    out.result.violations = {*again};
+  }
+  if (control.stopped()) throw Interrupted{};
+  return out;
+}
+
+// An older repro's run stops at its first violation, as it did when it was saved, unless the first
+// violation is now another one.
+RunOptions replay_options(const ReplayOptions& options, const PreparedRun& prepared,
+                          const Repro& repro, bool lenient) {
+  RunOptions out = options.run;
+  out.verify = false;
+  out.stop_at_violation = !lenient;
+  if (lenient && options.mode == ReplayMode::automatic) {
+    DriveOptions trial;
+    trial.stop = out.control.stop;
+    out.stop_at_violation =
+        has_same_verdict(repro, drive(prepared.spec, prepared.scenario.seed, trial));
+  }
+  return out;
+}
+
+}  // namespace
+
+bool needs_worker(const Scenario& repro) { return is_lost(read_repro(repro).property); }
+
+ReplayOutcome replay(const Registry& registry, const Scenario& repro,
+                     const ReplayOptions& options) {
+  const PreparedRun prepared = prepare(registry, repro);
+  const Repro saved = read_repro(prepared.scenario);
+  const bool lenient = options.mode == ReplayMode::automatic ? saved.engine != kEngineVersion
+                                                             : options.mode == ReplayMode::lenient;
+  const bool in_worker = is_lost(saved.property);
+  ReplayOutcome out{
+      Status::passed,
+      in_worker ? replay_in_worker(registry, prepared, saved, options.run.control)
+                : run(registry, prepared, replay_options(options, prepared, saved, lenient)),
+      saved,
+      lenient,
+      false,
+      in_worker};
+  out.same_verdict = has_same_verdict(saved, out.run.result);
+  if (lenient || in_worker ? out.same_verdict : saved.digest == out.run.digest()) return out;
+  // Distinguishes a digest that changes by itself from one that a change of the code has moved.
+  if (!in_worker) out.run.divergence = verify(prepared.spec, prepared.scenario.seed);
+  out.status = out.run.divergence ? Status::nondeterministic : Status::failed;
+  return out;
+}
+
+}  // namespace ordain::api

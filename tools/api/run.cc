@@ -1,0 +1,146 @@
+#include <ordain/run.h>
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+#include "sim/run/export/event_text.h"
+#include "sim/scenario/in_vain.h"
+#include "sim/scenario/without_mutants.h"
+#include "tools/api/drive.h"
+#include "tools/api/run_steps.h"
+
+namespace ordain::api {
+namespace {
+
+// Finding a mutant's steps takes two more runs, which would be seconds for a longer run.
+constexpr uint64_t kMostComparedEvents = 100'000;
+
+}  // namespace
+
+std::string_view name_of(Status status) {
+  switch (status) {
+    case Status::passed:
+      return "PASSED";
+    case Status::failed:
+      return "FAILED";
+    case Status::nondeterministic:
+      return "NONDETERMINISTIC";
+    case Status::undecided:
+      return "UNDECIDED";
+    case Status::interrupted:
+      break;
+  }
+  return "INTERRUPTED";
+}
+
+Status status_of_runs(uint64_t unexpected, uint64_t undecided) {
+  if (unexpected == 0) return Status::passed;
+  return unexpected == undecided ? Status::undecided : Status::failed;
+}
+
+std::string MutantActivity::text(const Names& names) const {
+  const std::string name = mutant + (groups.empty() ? "" : " in " + join(groups, ", ")) + ": ";
+  if (steps.empty()) return name + "had no effect in this run";
+  const PlantedStep& first = steps.front();
+  return name + "took effect " +
+         (steps.size() == 1 ? "" : count(steps.size(), "time") + ", first ") + "at " +
+         format_seconds(first.time.ns) + ", event " + std::to_string(first.event) +
+         (first.node.valid() ? ", on " + names.node(first.node) : "");
+}
+
+void MutantActivity::write(JsonWriter& out, const Names& names) const {
+  out.begin_object();
+  out.field("mutant", mutant);
+  if (!groups.empty()) out.field("groups", groups);
+  out.field("steps", steps.size());
+  if (!steps.empty()) {
+    const PlantedStep& first = steps.front();
+    out.key("first");
+    out.begin_object();
+    out.field("event", first.event);
+    out.field("virtual_time_ns", first.time);
+    out.key("node");
+    first.node.valid() ? out.string(names.node(first.node)) : out.null();
+    out.end_object();
+  }
+  out.end_object();
+}
+
+std::vector<MutantActivity> find_mutant_activity(const Registry& registry, const Scenario& scenario,
+                                                 const RunSpec& spec, uint64_t seed, Time until) {
+  std::vector<MutantActivity> out;
+  for (const ScenarioGroup& group : scenario.groups) {
+    for (const std::string& mutant : group.plan.mutants) {
+      auto known = std::find_if(out.begin(), out.end(),
+                                [&](const MutantActivity& one) { return one.mutant == mutant; });
+      if (known == out.end()) known = out.insert(known, {mutant, {}, {}});
+      if (!group.name.empty()) known->groups.push_back(group.name);
+    }
+  }
+  for (MutantActivity& one : out) {
+    const PreparedRun correct = prepare(registry, without_mutant(scenario, one.mutant), seed);
+    one.steps = planted_steps(spec, correct.spec, seed, until);
+  }
+  return out;
+}
+
+PreparedRun prepare(const Registry& registry, const Scenario& scenario,
+                    std::optional<uint64_t> seed) {
+  return prepare_run(scenario, registry, seed.value_or(scenario.seed));
+}
+
+ToldWhy explain(const PreparedRun& failing, const Control& control) {
+  Timeline timeline(failing.spec, failing.scenario.seed, [](const World&, uint32_t) {});
+  WhySearch search(failing.spec, failing.scenario.seed, timeline);
+  while (search.advance()) {
+    if (control.stopped()) throw Interrupted{};
+    control.report({"runs", search.found().runs, 0, "searching for the cause"});
+  }
+  return tell(search, failing.spec);
+}
+
+RunOutcome run(const Registry& registry, const Scenario& scenario, const RunOptions& options) {
+  return run(registry, prepare(registry, scenario, options.seed), options);
+}
+
+RunOutcome run(const Registry& registry, const PreparedRun& prepared, const RunOptions& options) {
+  const Scenario& scenario = prepared.scenario;
+  RunOutcome out{scenario, {}, Names(Groups(), {})};
+  Heeded heeded;
+  DriveOptions driving;
+  driving.keep_trace = options.keep_trace;
+  driving.keep_history = options.keep_history;
+  driving.stop_at_violation = options.stop_at_violation;
+  driving.stop = options.control.stop;
+  driving.begin = [&](const World& world) {
+    out.names = Names(world);
+    if (options.on_start) options.on_start(out.names);
+  };
+  if (options.on_event || may_be_in_vain(scenario)) {
+    driving.see = [&](const TraceEvent& event) {
+      heeded.take(event);
+      const bool failed = event.kind == EventKind::operation && event.op.phase == OpPhase::failed;
+      if (failed && !event.op.asked) ++out.unsent_operations;
+      if (options.on_event) options.on_event(event);
+    };
+  }
+  driving.now_and_then = [&](const World& world) {
+    options.control.report(
+        {"events", world.trace().count(), 0, format_seconds(world.now().ns) + " of virtual time"});
+  };
+  out.result = drive(prepared.spec, scenario.seed, driving);
+  const RunResult& result = out.result;
+  out.status = status_of_runs(!scenario.expect.met(result.verdict, result.violations),
+                              result.verdict == Verdict::undecided);
+  out.warnings = in_vain(scenario, result, heeded);
+  if (options.explain && out.violation()) out.cause = explain(prepared, options.control);
+  if (options.find_mutant_steps && result.events <= kMostComparedEvents) {
+    out.mutants =
+        find_mutant_activity(registry, scenario, prepared.spec, scenario.seed, result.virtual_time);
+  }
+  if (options.verify) out.divergence = verify(prepared.spec, scenario.seed);
+  if (out.divergence) out.status = Status::nondeterministic;
+  return out;
+}
+
+}  // namespace ordain::api

@@ -1,0 +1,41 @@
+// Saves each distinct failure of a campaign as a scenario of its own.
+#pragma once
+
+#include <ordain/fuzz.h>
+
+#include <string>
+#include <vector>
+
+namespace ordain::api {
+
+// The folder for failures. It is made, and tried, before the first run, and is gone afterwards if
+// nothing was saved.
+class ReproFolder {
+ public:
+  explicit ReproFolder(const std::string& path);  // throws InputError
+  ~ReproFolder();
+  ReproFolder(const ReproFolder&) = delete;
+  ReproFolder& operator=(const ReproFolder&) = delete;
+
+ private:
+  std::vector<std::string> made_;  // the innermost first
+};
+
+// Files are named SCENARIO-PROPERTY-FINGERPRINT.json, with -2, -3, ... added where that name
+// belongs to another failure. All failures are saved as they were found before the first is shrunk.
+// A shrunk repro takes the name only if it replays, and once the original is safe in
+// NAME.original.json, so an interrupt or a full disk loses nothing. Also records each replay
+// command in the outcome.
+std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& scenarios,
+                                        const Registry& registry, CampaignOutcome& outcome,
+                                        const ReproOptions& options, const Control& control);
+
+// Throws InputError for an unknown strategy, or for seeds beyond 64 bits.
+void require_valid(const CampaignOptions& campaign);
+
+Status status_of(const CampaignOutcome& outcome);
+
+// Returns "12 events, 1 fault, 2 operations, 3 nodes".
+std::string size_text(const StorySize& size);
+
+}  // namespace ordain::api

@@ -1,0 +1,40 @@
+#include <ordain/fuzz.h>
+
+#include "sim/base/text.h"
+#include "sim/run/export/event_text.h"
+#include "tools/api/save_failures.h"
+#include "tools/files/path_claims.h"
+#include "tools/files/write_repro.h"
+
+namespace ordain::api {
+
+std::string size_text(const StorySize& size) {
+  return count(size.events, "event") + ", " + count(size.faults, "fault") + ", " +
+         count(size.operations, "operation") + ", " + count(size.nodes, "node");
+}
+
+ShrinkOutcome shrink(const Registry& registry, const Scenario& failing,
+                     const ShrinkOptions& options) {
+  const PathClaimScope claims;
+  std::optional<OutputFile> file;
+  if (!options.save_as.empty()) file.emplace("--out", options.save_as, failing.source);
+  ordain::ShrinkOptions limits;
+  limits.max_replays = options.max_replays;
+  limits.time = options.time;
+  limits.jobs = options.jobs;
+  limits.stop = options.control.stop;
+  limits.progress = [&](const ShrinkProgress& now) {
+    options.control.report(
+        {"replays", now.replays, options.max_replays, now.pass + ": " + size_text(now.best)});
+  };
+  ShrinkOutcome out = ordain::shrink(failing, registry, limits);
+  if (!out.recurs || !file) return out;
+  // A scenario is named like its file: NAME.shrunk.json holds NAME.
+  const std::string file_name = options.save_as.substr(options.save_as.rfind('/') + 1);
+  const std::string name = file_name.substr(0, file_name.find('.'));
+  if (!name.empty()) out.scenario.set("name", Value::string(name));
+  ordain::save_repro(*file, out.scenario, failing.source, registry);
+  return out;
+}
+
+}  // namespace ordain::api

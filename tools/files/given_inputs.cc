@@ -1,0 +1,180 @@
+#include "tools/files/given_inputs.h"
+
+#include <exception>
+#include <utility>
+
+#include "sim/base/text.h"
+#include "sim/scenario/json_reader.h"
+#include "sim/scenario/saved_inputs.h"
+#include "sim/scenario/settings.h"
+#include "tools/files/input_reference.h"
+#include "tools/files/key_file.h"
+#include "tools/files/read_file.h"
+#include "tools/files/scenario_files.h"
+
+namespace ordain {
+namespace {
+
+bool has_input_hash(const Input& input, const std::string& hash) {
+  return hash_of_entry(hashed_form(input)) == hash;
+}
+
+// A job sees the names of its files, so a renamed file must get its saved name back.
+std::shared_ptr<const Input> with_names(Input input, const std::vector<std::string>& names) {
+  for (size_t i = 0; names.size() == input.size() && i < names.size(); ++i) {
+    input[i].name = names[i];
+  }
+  return std::make_shared<const Input>(std::move(input));
+}
+
+}  // namespace
+
+// The inputs of one scenario.
+class GivenInputs::Source : public InputSource {
+ public:
+  enum class Kind : uint8_t { scenario, repro, report };
+
+  Source(GivenInputs& all, const Value& tree, std::string file, Kind kind,
+         const std::vector<std::string>& settings)
+      : all_(all), file_(std::move(file)), kind_(kind), folder_(file_, {}, all.decoding_) {
+    if (const Value* inputs = tree.find("inputs")) top_.set("inputs", *inputs);
+    for (const std::string& setting : settings) {
+      if (setting.starts_with("/inputs")) settings_.push_back(setting);
+    }
+  }
+
+  std::shared_ptr<const Input> given(const std::string& name) override {
+    apply_settings(top_, std::exchange(settings_, {}));
+    all_.names_.insert(name);
+    const Value& entry = *top_.find("inputs")->find(name);
+    const bool hashed = entry.find("hash") != nullptr;
+    if (all_.typed_for(name).empty()) return hashed ? follow(entry, name) : nullptr;
+    if (hashed || kind_ != Kind::scenario) {
+      if (const auto same = all_.read_with_hash(name, hash_of_entry(entry))) {
+        all_.used_.insert(name);
+        return hashed ? with_names(*same, names_in_reference(entry, file_)) : nullptr;
+      }
+    }
+    if (kind_ == Kind::report) return for_another_scenario(entry, name);
+    if (hashed) throw mismatch(entry, name);
+    all_.used_.insert(name);
+    return all_.read(name);
+  }
+
+  Input find(const std::string& pattern, Problem& problem) override {
+    return folder_.find(pattern, problem);
+  }
+
+ private:
+  std::shared_ptr<const Input> follow(const Value& entry, const std::string& name) const {
+    return std::make_shared<const Input>(follow_reference(entry, name, file_));
+  }
+
+  // Several scenarios of a campaign may each have their own input of this name.
+  std::shared_ptr<const Input> for_another_scenario(const Value& entry, const std::string& name) {
+    all_.mismatches_.emplace(name, mismatch(entry, name));
+    try {
+      return entry.find("hash") != nullptr ? follow(entry, name) : nullptr;
+    } catch (const InputError&) {
+      throw mismatch(entry, name);
+    }
+  }
+
+  InputError mismatch(const Value& entry, const std::string& name) const {
+    const std::string path = path_in_reference(entry, file_);
+    return {file_,
+            Problem{"/inputs" + pointer_step(name),
+                    "these are not the files that the saved run has read: --input " +
+                        join(all_.typed_for(name), " --input "),
+                    "the same contents in the same order", path.empty() ? "" : "it read " + path}};
+  }
+
+  GivenInputs& all_;
+  std::string file_;
+  Kind kind_;
+  InputFiles folder_;
+  Value top_ = Value::object();        // only "inputs"
+  std::vector<std::string> settings_;  // not yet applied: the loader reports their errors first
+};
+
+GivenInputs::GivenInputs(const Registry& registry, std::vector<std::string> typed,
+                         Decoding decoding)
+    : registry_(registry),
+      typed_(std::move(typed)),
+      decoding_(decoding),
+      files_("", typed_, decoding) {}
+
+std::vector<std::string> GivenInputs::typed_for(const std::string& name) const {
+  std::vector<std::string> out = typed_;
+  std::erase_if(out, [&](const std::string& one) { return one.substr(0, one.find('=')) != name; });
+  return out;
+}
+
+std::shared_ptr<const Input> GivenInputs::read(const std::string& name) {
+  std::shared_ptr<const Input>& input = read_[name];
+  if (input == nullptr) input = files_.given(name);
+  return input;
+}
+
+// Engines up to 0.4 hashed the raw bytes of files, so those are tried as well; and so is each path
+// alone, since `merge` may need one for each scenario. Returns null if nothing has the hash.
+std::shared_ptr<const Input> GivenInputs::read_with_hash(const std::string& name,
+                                                         const std::string& hash) {
+  std::exception_ptr refusal;
+  try {
+    if (has_input_hash(*read(name), hash)) return read(name);
+  } catch (const InputError&) {
+    refusal = std::current_exception();
+  }
+  const std::vector<std::string> files = typed_for(name);
+  std::vector<InputFiles> attempts{InputFiles("", files, Decoding::none)};
+  for (size_t i = 0; files.size() > 1 && i < files.size(); ++i) {
+    for (const Decoding decoding : {Decoding::text, Decoding::none}) {
+      attempts.emplace_back("", std::vector{files[i]}, decoding);
+    }
+  }
+  for (InputFiles& attempt : attempts) {
+    try {
+      std::shared_ptr<const Input> input = attempt.given(name);
+      if (input != nullptr && has_input_hash(*input, hash)) return input;
+    } catch (const InputError&) {
+      if (!refusal) refusal = std::current_exception();
+    }
+  }
+  if (refusal) std::rethrow_exception(refusal);
+  return nullptr;
+}
+
+Scenario GivenInputs::load_file(const std::string& path, const std::vector<std::string>& settings) {
+  const std::string file = shipped_file(path);
+  std::vector<std::string> expanded;
+  expanded.reserve(settings.size());
+  for (const std::string& setting : settings) expanded.push_back(with_key_file(setting));
+  return load(read_text_file(file, kMaxFileBytes), file, expanded);
+}
+
+Scenario GivenInputs::load(std::string_view text, const std::string& path,
+                           const std::vector<std::string>& settings) {
+  Value tree = read_json(text, path);
+  const auto kind = tree.find("repro") != nullptr ? Source::Kind::repro : Source::Kind::scenario;
+  Source source(*this, tree, path, kind, settings);
+  return read_scenario(std::move(tree), path, registry_, settings, &source);
+}
+
+Scenario GivenInputs::load_reported(std::string_view text, const std::string& path,
+                                    const std::string& report) {
+  Value tree = read_json(text, path);
+  Source source(*this, tree, report, Source::Kind::report, {});
+  return read_scenario(std::move(tree), path, registry_, {}, &source);
+}
+
+void GivenInputs::check_all_used() const {
+  Value inputs = Value::object();
+  for (const std::string& name : names_) inputs.set(name, {});
+  files_.check_names(Value::object().with("inputs", std::move(inputs)));
+  for (const auto& [name, mismatch] : mismatches_) {
+    if (!used_.contains(name)) throw InputError(mismatch);
+  }
+}
+
+}  // namespace ordain

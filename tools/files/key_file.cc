@@ -1,0 +1,44 @@
+#include "tools/files/key_file.h"
+
+#include <algorithm>
+
+#include "sim/base/error.h"
+#include "sim/base/json_writer.h"
+#include "sim/base/text_encoding.h"
+#include "sim/scenario/json_reader.h"
+#include "tools/files/read_file.h"
+#include "tools/files/warnings.h"
+
+namespace ordain {
+
+std::string with_key_file(const std::string& setting) {
+  const size_t value = setting.find('=') + 1;
+  if (value == 0 || setting.compare(value, 1, "@") != 0) return setting;
+  const std::string path = setting.substr(value + 1);
+  const std::string text = read_text_file(path, kMaxKeyFileBytes);
+  std::string list;
+  JsonWriter json(list);
+  json.begin_array();
+  size_t count = 0;
+  for (std::string_view rest = text; !rest.empty();) {
+    const std::string_view line = rest.substr(0, rest.find('\n'));
+    rest.remove_prefix(std::min(line.size() + 1, rest.size()));
+    const std::string_view key = trim_white_space(line);
+    if (key.empty()) continue;
+    if (++count > kMaxKeys) {
+      throw InputError(path, Problem{"", "the file has too many lines",
+                                     "at most " + std::to_string(kMaxKeys), ""});
+    }
+    json.string(key);
+  }
+  json.end_array();
+  if (count == 0) {
+    throw InputError(path, Problem{"", "the file is empty", "it must hold one value a line", ""});
+  }
+  if (count > kMaxValues || list.size() > kMaxFileBytes) {
+    report_warning(path + ": too large to be saved in a repro, report or page");
+  }
+  return setting.substr(0, value) + list;
+}
+
+}  // namespace ordain

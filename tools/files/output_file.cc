@@ -1,0 +1,92 @@
+#include "tools/files/output_file.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+
+#include "sim/base/error.h"
+#include "tools/files/path_claims.h"
+
+namespace ordain {
+namespace {
+
+namespace fs = std::filesystem;
+
+}  // namespace
+
+OutputFile::OutputFile(std::string option, std::string path, std::string replaceable)
+    : option_(std::move(option)), path_(std::move(path)), replaceable_(std::move(replaceable)) {
+  claim_output(option_, path_, replaceable_);
+  if (const int descriptor = named_descriptor(path_); descriptor >= 0) {
+    // A duplicate shares the offset, so the text and this program's stdout follow each other.
+    file_.reset(::fdopen(::fcntl(descriptor, F_DUPFD_CLOEXEC, 0), "wb"));
+    if (!file_) fail();
+    return;
+  }
+  std::error_code none;
+  const bool exists = fs::exists(path_, none);
+  if (exists || path_.ends_with('/')) open(path_, "ab");  // a read-only file is not replaced
+  if (exists && !fs::is_regular_file(path_, none)) return;
+  target_ = resolved_path(path_).string();
+  temporary_ = target_ + "." + std::to_string(getpid()) + ".part";
+  open(temporary_, "wb");
+  file_.reset();
+  std::remove(temporary_.c_str());
+}
+
+OutputFile::~OutputFile() {
+  if (file_ && !temporary_.empty()) std::remove(temporary_.c_str());
+}
+
+void OutputFile::open(const std::string& path, const char* mode) {
+  file_.reset(std::fopen(path.c_str(), mode));
+  if (!file_) fail();
+}
+
+void OutputFile::fail() const {
+  throw InputError(option_,
+                   {"", "\"" + path_ + "\" cannot be written: " + std::strerror(errno), "", ""});
+}
+
+void OutputFile::check_write(bool succeeded) {
+  if (!succeeded && errno != EPIPE) fail();
+  reader_left_ = !succeeded;
+}
+
+void OutputFile::write_in_place() {
+  if (temporary_.empty()) return;
+  temporary_.clear();
+  open(target_, "wb");
+}
+
+void OutputFile::write(std::string_view text) {
+  if (!file_) open(temporary_, "wb");
+  if (reader_left_) return;
+  if (target_.empty()) std::fflush(stdout);  // both may lead to the same place
+  check_write(std::fwrite(text.data(), 1, text.size(), file_.get()) == text.size());
+}
+
+const std::string& OutputFile::flush() {
+  write("");
+  if (!reader_left_) check_write(std::fflush(file_.get()) == 0);
+  return temporary_;
+}
+
+void OutputFile::close() {
+  flush();
+  if (!temporary_.empty()) {
+    claim_output(option_, path_, replaceable_);  // it may have been read in the meantime
+    std::error_code none;
+    if (fs::exists(target_, none)) {
+      fs::permissions(temporary_, fs::status(target_, none).permissions(), none);
+    }
+    if (::fsync(::fileno(file_.get())) != 0) fail();
+    if (std::rename(temporary_.c_str(), target_.c_str()) != 0) fail();
+  }
+  file_.reset();
+}
+
+}  // namespace ordain

@@ -1,0 +1,177 @@
+#include "tools/files/report_folder.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+
+#include "sim/base/error.h"
+#include "sim/base/text.h"
+#include "sim/explore/campaign/record_file.h"
+#include "sim/explore/campaign/shard_report.h"
+#include "sim/run/export/event_text.h"
+#include "tools/files/path_claims.h"
+#include "tools/files/warnings.h"
+
+namespace ordain {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::vector<std::string> names_in_report_folder(const fs::path& folder) {
+  std::vector<std::string> out;
+  std::error_code error;
+  fs::directory_iterator entry(folder, error);
+  for (; !error && entry != fs::directory_iterator(); entry.increment(error)) {
+    out.push_back(entry->path().filename().string());
+  }
+  std::sort(out.begin(), out.end());
+  return out;
+}
+
+// Returns A and B of a name PREFIX A INFIX B.
+std::optional<std::pair<uint64_t, uint64_t>> numbers_in_name(std::string_view name,
+                                                             std::string_view prefix,
+                                                             std::string_view infix) {
+  if (!name.starts_with(prefix)) return std::nullopt;
+  name.remove_prefix(prefix.size());
+  const size_t at = name.find(infix);
+  if (at == std::string_view::npos) return std::nullopt;
+  const auto first = parse_u64(name.substr(0, at));
+  const auto second = parse_u64(name.substr(at + infix.size()));
+  if (!first || !second || *second == 0) return std::nullopt;
+  return std::pair(*first, *second);
+}
+
+std::string numbering_prefix(uint64_t shards) {
+  return ".array-of-" + std::to_string(shards) + "-first-";
+}
+
+// Whether the file is an archive or is compressed: tar, gzip, zip, zstd, xz or bzip2.
+bool is_packed_file(const fs::path& path) {
+  std::error_code none;
+  if (!fs::is_regular_file(path, none)) return false;
+  std::string start(4, '\0');
+  std::ifstream(path, std::ios::binary)
+      .read(start.data(), static_cast<std::streamsize>(start.size()));
+  for (const char* mark : {"\x1f\x8b", "PK\x03\x04", "\x28\xb5\x2f\xfd", "\xfd\x37zX", "BZh"}) {
+    if (start.starts_with(mark)) return true;
+  }
+  return path.extension() == ".tar";
+}
+
+class ReportSearch {
+ public:
+  void add(const fs::path& path) {
+    std::error_code none;
+    if (fs::is_directory(path, none)) return add_folder(path);
+    if (!begins_like_shard_report(path.string())) {
+      if (is_packed_file(path)) packed_.push_back(path.string());
+      return;
+    }
+    note_input(path.string());
+    const Records records = read_records(path.string());
+    const std::optional<ShardHeader> header = read_shard_header(path.string(), records.head);
+    if (!header) {
+      return report_warning(path.string() + ": skipped, because it is damaged");
+    }
+    if (records.bytes < fs::file_size(path, none)) {
+      report_warning(path.string() + ": damaged or cut off after " +
+                     count(records.items.size(), "block") + "; the rest is ignored");
+    }
+    reports_.push_back(path.string());
+    shards_.insert(header->shard.number);
+    expected_ = std::max(expected_, header->shard.of);
+  }
+
+  // Names the files in which a missing report may be.
+  void warn_of_packed_files() const {
+    if (shards_.size() >= expected_) return;
+    for (const std::string& path : packed_) {
+      report_warning(path + ": skipped; unpack it if it holds a report");
+    }
+  }
+
+  const std::vector<std::string>& reports() const { return reports_; }
+
+ private:
+  // Hidden folders hold other things, such as a file server's snapshots of older reports.
+  void add_folder(const fs::path& folder) {
+    if (!visited_.insert(resolved_path(folder)).second) return;
+    for (const std::string& name : names_in_report_folder(folder)) {
+      if (!name.starts_with('.')) add(folder / name);
+    }
+  }
+
+  std::set<fs::path> visited_;
+  std::vector<std::string> reports_, packed_;
+  std::set<uint32_t> shards_;
+  uint32_t expected_ = 1;
+};
+
+}  // namespace
+
+std::string report_in_folder(const std::string& folder, const Shard& shard) {
+  std::error_code error, none;
+  fs::create_directories(folder, error);
+  if (!fs::is_directory(folder, none)) {
+    throw InputError(
+        "--report",
+        Problem{"", "the folder \"" + folder + "\" cannot be made: " + error.message(), "", ""});
+  }
+  const std::string name =
+      "shard-" + std::to_string(shard.number) + "-of-" + std::to_string(shard.of);
+  return (fs::path(folder) / name).string();
+}
+
+std::set<uint64_t> shard_counts_in(const std::string& folder) {
+  std::set<uint64_t> out;
+  for (const std::string& name : names_in_report_folder(folder)) {
+    if (const auto numbers = numbers_in_name(name, "shard-", "-of-")) out.insert(numbers->second);
+  }
+  return out;
+}
+
+void save_numbering(const std::string& folder, uint64_t shards,
+                    const std::optional<Numbering>& numbering) {
+  const std::string prefix = numbering_prefix(shards);
+  std::string own;
+  if (numbering) {
+    own = prefix + std::to_string(numbering->first) + "-step-" + std::to_string(numbering->step);
+    const std::ofstream created(fs::path(folder) / own, std::ios::app);
+  }
+  for (const std::string& name : names_in_report_folder(folder)) {
+    std::error_code ignored;
+    if (name != own && numbers_in_name(name, prefix, "-step-")) {
+      fs::remove(fs::path(folder) / name, ignored);
+    }
+  }
+}
+
+std::optional<Numbering> saved_numbering(const std::string& folder, uint64_t shards) {
+  for (const std::string& name : names_in_report_folder(folder)) {
+    if (const auto numbers = numbers_in_name(name, numbering_prefix(shards), "-step-")) {
+      return Numbering{numbers->first, numbers->second};
+    }
+  }
+  return std::nullopt;
+}
+
+std::vector<std::string> find_shard_reports(const std::vector<std::string>& paths) {
+  ReportSearch search;
+  for (const std::string& path : paths) {
+    std::error_code none;
+    if (!fs::exists(path, none)) {
+      throw InputError(path, Problem{"", "there is no such file or folder", "", ""});
+    }
+    search.add(path);
+  }
+  search.warn_of_packed_files();
+  if (search.reports().empty()) {
+    throw InputError(join(paths, ", "), Problem{"", "no shard's report was found",
+                                                "merge reads the files that fuzz --report writes",
+                                                "unpack archives first"});
+  }
+  return search.reports();
+}
+
+}  // namespace ordain

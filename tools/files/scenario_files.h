@@ -1,0 +1,22 @@
+// Where scenarios lie: ./scenarios, or else those of the source tree that the program was built in,
+// or of the package that it came with, found by walking up from the executable.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace ordain {
+
+std::string scenarios_folder();  // empty where there is none
+
+// "scenarios/raft/happy_path.json", as all documents have it, is the shipped file wherever one is.
+std::string shipped_file(const std::string& path);
+
+// Every scenario file, sorted by path; empty where there is no such folder.
+std::vector<std::string> scenario_files();
+
+// The path of the scenario file with this name: "leader_crash", or where several are called so,
+// with as much of its folder as tells them apart, "raft/leader_crash". None: "".
+std::string scenario_called(const std::string& name);
+
+}  // namespace ordain

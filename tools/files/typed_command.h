@@ -1,0 +1,20 @@
+// Commands that the program prints for people to type: "ordain run ...", or with the name of a
+// project's own program.
+#pragma once
+
+#include <string>
+
+namespace ordain {
+
+void set_program_name(const std::string& name);
+
+// "ordain replay "; of no verb "ordain ".
+std::string command_of(const std::string& verb);
+
+// A word of a command line as a shell reads it back. It is never an option: a file whose name
+// begins with "-" gets "./" in front.
+std::string shell_word(const std::string& text);
+// The same for any text. The result is printable UTF-8, so it survives in JSON and XML.
+std::string shell_quoted(const std::string& text);
+
+}  // namespace ordain

@@ -1,0 +1,99 @@
+#include "tools/files/write_repro.h"
+
+#include <filesystem>
+#include <stdexcept>
+
+#include "sim/base/describe.h"
+#include "sim/base/error.h"
+#include "sim/base/rng.h"
+#include "sim/base/text.h"
+#include "sim/explore/campaign/lost_run.h"
+#include "sim/run/engine_version.h"
+#include "sim/scenario/json_reader.h"
+#include "sim/scenario/prepared_run.h"
+#include "tools/files/portable_scenario.h"
+#include "tools/files/read_file.h"
+#include "tools/process/interrupt.h"
+
+namespace ordain {
+namespace {
+
+namespace fs = std::filesystem;
+
+// A scenario names its schema as it is found from its own folder. The saved one stands in another.
+void move_schema(Value& tree, const fs::path& from, const fs::path& to) {
+  const Value* named = tree.find("$schema");
+  if (named == nullptr || named->text.find("://") != std::string::npos) return;
+  std::error_code error;
+  const fs::path schema = fs::absolute(from, error).parent_path() / named->text;
+  if (!fs::is_regular_file(schema, error)) return tree.erase("$schema");
+  const fs::path found = fs::relative(schema, fs::absolute(to, error).parent_path(), error);
+  error ? tree.erase("$schema")
+        : static_cast<void>(tree.set("$schema", Value::string(found.string())));
+}
+
+// What a reader finds there: the text itself where it went into a pipe.
+std::string read_back(OutputFile& file, const std::string& text) {
+  const std::string& written = file.flush();
+  std::error_code none;
+  return fs::is_regular_file(written, none) ? read_file(written, kMaxFileBytes) : text;
+}
+
+std::string replayed(const Scenario& saved, const Registry& registry) {
+  const Repro repro = read_repro(saved);
+  if (is_lost(repro.property)) {
+    const auto again = replay_lost(saved, registry, repro, interrupted);
+    const bool same = interrupted() || (again && again->property == repro.property);
+    return same ? "" : "the run has an end when it is made again";
+  }
+  if (repro.engine != kEngineVersion) {  // from the resume file or shard of an older engine
+    const RunResult result = prepare_run(saved, registry).run({.stop_at_violation = false});
+    const bool recurs = !repro.fingerprint || recurrence(repro, result) != nullptr;
+    return recurs ? "" : "engine " + repro.engine + " found it, and this one does not";
+  }
+  const std::string digest = prepare_run(saved, registry).run().digest.hex();
+  return digest == repro.digest
+             ? ""
+             : "its digest is " + digest + " when it is made again, not " + repro.digest;
+}
+
+}  // namespace
+
+std::string safe_file_name(const std::string& name) {
+  constexpr size_t kLongestName = 64, kHashDigits = 8;
+  std::string out;
+  bool lossy = name.size() > kLongestName;
+  for (const char c : name) {
+    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+                       (c == '-' && !out.empty());
+    const auto byte = static_cast<unsigned char>(c);
+    lossy = lossy || byte >= 0x80;
+    if ((byte & 0xC0) != 0x80) out += plain ? c : '_';  // once for each UTF-8 character
+  }
+  if (!lossy) return out;
+  return out.substr(0, kLongestName - kHashDigits - 1) + "-" +
+         hex64(mix64(name_tag(name))).substr(0, kHashDigits);
+}
+
+std::string write_repro(OutputFile& file, Value tree, const std::string& source,
+                        const Registry& registry) {
+  move_schema(tree, source, file.path());
+  const std::string text = portable_text(tree, file.path());
+  file.write(text);
+  const std::string found = text.size() > kMaxFileBytes ? text : read_back(file, text);
+  KnownInputs inputs(tree);
+  try {
+    return replayed(load_scenario(found, file.path(), registry, {}, &inputs), registry);
+  } catch (const InputError& error) {
+    return error.what();
+  }
+}
+
+void save_repro(OutputFile& file, Value tree, const std::string& source, const Registry& registry) {
+  read_json(write_value_inline(tree), file.path());  // a key file may exceed a scenario's limits
+  const std::string why = write_repro(file, std::move(tree), source, registry);
+  if (!why.empty()) throw std::runtime_error(file.path() + " was not saved: " + why);
+  file.close();
+}
+
+}  // namespace ordain

@@ -1,0 +1,89 @@
+// Searches many schedules for violations, and shrinks what it finds.
+//
+// fuzz() forks worker processes, so a run that crashes, hangs or exhausts its memory is reported as
+// a failure. Call it while the program has only one thread. The result does not depend on the
+// number of workers, unless a time limit ends the work.
+#pragma once
+
+#include <ordain/control.h>
+#include <ordain/load.h>
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/explore/campaign/campaign.h"
+#include "sim/explore/shrink/shrink.h"
+
+namespace ordain::api {
+
+// Where failures are saved, and how long each is shrunk.
+struct ReproOptions {
+  std::string folder = "ordain-failures";  // created if there is a failure
+  bool shrink = true;
+  Duration shrink_time = seconds(20);
+  uint64_t shrink_replays = ordain::ShrinkOptions{}.max_replays;
+  WorkerLimits workers;  // fuzz() and merge() take these from the campaign
+};
+
+struct FuzzOptions {
+  // The strategy, the number of runs or the time, the first seed, the workers, the resume file and
+  // the shard. Its callbacks are replaced by those of `control`. A shard (`report` is set) only
+  // writes its report; merge() saves the failures.
+  CampaignOptions campaign{};
+  ReproOptions repros{};
+  Control control{};
+};
+
+// All runs of one scenario that failed with the same fingerprint.
+struct SavedFailure {
+  size_t scenario = 0;  // an index into FuzzOutcome::scenarios
+  DistinctFailure failure;
+  std::string repro;                            // the file for replay(); empty if it was not saved
+  std::optional<StoryCounts> original, shrunk;  // the run's sizes, if it was shrunk
+  std::string story;                            // the counterexample, as lines of text
+  std::string trouble;                          // why it was not saved or not shrunk
+  std::string original_repro{};                 // the file with the run as it was found
+};
+
+struct FuzzOutcome {
+  Status status = Status::passed;
+  std::vector<CampaignScenario> scenarios;
+  CampaignOptions options;   // without callbacks
+  CampaignOutcome campaign;  // the counts and probes of each scenario
+  std::vector<SavedFailure> failures;
+};
+
+// Both throw InputError, and do so before the first run if a file cannot be read or written.
+FuzzOutcome fuzz(const Registry& registry, const Scenario& scenario,
+                 const FuzzOptions& options = {});
+FuzzOutcome fuzz(const Registry& registry, const std::vector<std::string>& paths,
+                 const LoadOptions& load, const FuzzOptions& options = {});
+
+struct MergeOptions {
+  std::vector<std::string> inputs{};  // where the scenarios' input files are now, as for --input
+  unsigned jobs = 1;
+  ReproOptions repros{};
+  Control control{};
+};
+
+// Combines the shard reports in these files and folders into the result of the whole campaign.
+// Throws InputError if they belong to different campaigns or a shard is missing.
+FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& paths,
+                  const MergeOptions& options = {});
+
+struct ShrinkOptions {
+  uint64_t max_replays = ordain::ShrinkOptions{}.max_replays;
+  Duration time = ordain::ShrinkOptions{}.time;  // of the wall clock
+  unsigned jobs = 1;
+  std::string save_as{};  // the file for the shrunk repro; empty: it is not saved
+  Control control{};
+};
+
+// Returns the smallest run found that has the same violation as `failing`, which is a repro or a
+// scenario whose seed fails. The result is never larger than the original, and has no fault that
+// the scenario does not allow. Its `recurs` is false if `failing` does not fail. Throws InputError.
+ShrinkOutcome shrink(const Registry& registry, const Scenario& failing,
+                     const ShrinkOptions& options = {});
+
+}  // namespace ordain::api

@@ -1,0 +1,47 @@
+// Saves a run as a repro, and runs a repro again.
+#pragma once
+
+#include <ordain/run.h>
+
+#include <string>
+
+#include "sim/scenario/repro.h"
+
+namespace ordain::api {
+
+// Writes a scenario file that reproduces the run. The file gets its name only after it has been
+// read back and replayed. Requires a run with stop_at_violation. Throws InputError.
+void save_repro(const Registry& registry, const RunOutcome& run, const std::string& path);
+
+enum class ReplayMode : uint8_t {
+  automatic,  // strict for a repro of this engine version, lenient for an older one
+  strict,     // the digest must be the same
+  lenient,    // the violation must recur; use this after changing the protocol
+};
+
+struct ReplayOptions {
+  ReplayMode mode = ReplayMode::automatic;
+  RunOptions run{};  // `seed`, `stop_at_violation` and `verify` are ignored
+};
+
+struct ReplayOutcome {
+  // passed: the saved run recurs. failed: it does not. nondeterministic: it does not, and two new
+  // runs differ from each other (run.divergence).
+  Status status = Status::passed;
+  RunOutcome run;
+  Repro repro;           // the saved property, fingerprint, digest and engine version
+  bool lenient = false;  // the mode that was used
+  bool same_verdict = false;
+  // The saved run crashed or hung its process. It was replayed in a worker process, so `run` has
+  // no events and no digest.
+  bool in_worker = false;
+};
+
+// Runs a loaded repro. Throws InputError if the scenario is not a repro, and Interrupted.
+ReplayOutcome replay(const Registry& registry, const Scenario& repro,
+                     const ReplayOptions& options = {});
+
+// Returns whether the repro's run crashes or hangs the process that runs it.
+bool needs_worker(const Scenario& repro);
+
+}  // namespace ordain::api

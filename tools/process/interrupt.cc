@@ -1,0 +1,67 @@
+#include "tools/process/interrupt.h"
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+
+namespace ordain {
+namespace {
+
+volatile std::sig_atomic_t pressed = 0;
+
+void on_interrupt(int signal) {
+  pressed = 1;
+  if (signal == SIGINT) std::signal(signal, SIG_DFL);  // `timeout` sends its signal twice
+}
+
+template <size_t N>
+bool is_signal_in(const std::array<int, N>& signals, int signal) {
+  return std::find(signals.begin(), signals.end(), signal) != signals.end();
+}
+
+// The program cannot go on after a fault of its own, but it can if kill(1) sent the same signal.
+void on_any_signal(int signal, siginfo_t* info, void* /*context*/) {
+  constexpr std::array kFaults{SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGSYS, SIGTRAP};
+  pressed = 1;
+  if (!is_signal_in(kFaults, signal) || info->si_code == SI_USER) return;
+  std::signal(signal, SIG_DFL);
+  std::raise(signal);
+}
+
+// Unlike SIG_IGN, a handler is not inherited by the programs that this one starts.
+void on_failed_write(int /*signal*/) {}
+
+}  // namespace
+
+void catch_interrupts() {
+  std::signal(SIGINT, on_interrupt);
+  std::signal(SIGTERM, on_interrupt);
+}
+
+bool interrupted() { return pressed != 0; }
+
+void catch_all_signals() {
+  constexpr std::array kHarmless{SIGCHLD, SIGCONT, SIGTSTP, SIGTTIN, SIGTTOU, SIGURG, SIGWINCH};
+  std::signal(SIGXFSZ, on_failed_write);
+  struct sigaction action {};
+  action.sa_sigaction = on_any_signal;
+  action.sa_flags = SA_SIGINFO;  // without SA_RESTART: a write to a full pipe must return
+  for (int signal = 1; signal < NSIG; ++signal) {
+    struct sigaction before {};
+    if (is_signal_in(kHarmless, signal) || ::sigaction(signal, nullptr, &before) != 0) continue;
+    if (before.sa_handler == SIG_DFL || signal == SIGINT || signal == SIGTERM) {
+      ::sigaction(signal, &action, nullptr);
+    }
+  }
+}
+
+void survive_failed_writes() {
+  for (const int signal : {SIGPIPE, SIGXFSZ}) {
+    struct sigaction before {};
+    if (::sigaction(signal, nullptr, &before) == 0 && before.sa_handler == SIG_DFL) {
+      std::signal(signal, on_failed_write);
+    }
+  }
+}
+
+}  // namespace ordain
