@@ -67,7 +67,7 @@ export function toldRun([scenario, ...options]: string[]): {digest: string} {
 export async function copied(page: Page, button: string): Promise<string> {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.getByRole('button', {name: button, exact: true}).click();
-  await page.getByRole('status').filter({hasText: 'is copied'}).first().waitFor();
+  await page.getByRole('status').filter({hasText: 'to the clipboard'}).first().waitFor();
   return page.evaluate(() => navigator.clipboard.readText());
 }
 

@@ -15,10 +15,10 @@ const chips = (page: Page, count: number) => expect.poll(() => page.locator('.ch
 
 it('names what a violation would not have happened without, and runs without it', async () => {
   const page = await reader.open('#/run?scenario=mutants/raft/figure_8.json');
-  await press(page, 'Find what caused it');
-  await page.getByText('Without this it does not happen:').waitFor();
+  await press(page, 'Find the cause');
+  await page.getByText('The violation does not occur without this event:').waitFor();
   await press(page, 'Run without it');
-  await page.getByText('Leader completeness is violated').waitFor({state: 'detached'});
+  await page.getByText('Violated: Leader completeness').waitFor({state: 'detached'});
   const {page: here, command} = await digests(page);
   expect(here).toBe(command);
 });
@@ -30,9 +30,9 @@ it('restarts who has crashed, and heals a cut that was made by a form', async ()
   await chips(page, 1);
   await press(page, 'Restart');
   await chips(page, 2);
-  await press(page, 'Cut\u2026');
+  await press(page, 'Partition\u2026');
   await page.getByRole('checkbox', {name: 'n2'}).check();
-  await page.getByRole('button', {name: 'Cut', exact: true}).click();
+  await page.getByRole('button', {name: 'Partition', exact: true}).click();
   await chips(page, 3);
   await press(page, 'Heal the network');
   await chips(page, 4);
@@ -46,15 +46,15 @@ it('shows another seed, and the run before beside it', async () => {
   await press(page, 'Next seed');
   await expect.poll(() => seed.inputValue(), soon).toBe(String(Number(first) + 1));
   await press(page, 'Compare');
-  await page.getByText('they part at').waitFor();
-  await press(page, 'Go on with this one');
+  await page.getByText('the runs diverge at').waitFor();
+  await press(page, 'Switch to this run');
   await expect.poll(() => seed.inputValue(), soon).toBe(first);
 });
 
 it('gives the diagram as a picture', async () => {
   const page = await reader.open('#/run?scenario=raft/leader_crash.json');
   await page.locator('h1 button').click();
-  for (const [name, begin] of [['Picture (SVG)', '<svg'], ['Picture (PNG)', '\u0089PNG']]) {
+  for (const [name, begin] of [['Export SVG', '<svg'], ['Export PNG', '\u0089PNG']]) {
     const [saved] = await Promise.all([page.waitForEvent('download'), press(page, name)]);
     expect(readFileSync(await saved.path(), 'latin1').slice(0, 4)).toBe(begin);
   }

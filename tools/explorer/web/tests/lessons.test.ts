@@ -15,7 +15,7 @@ const file = (name: string) => readFileSync(join(kRoot, 'scenarios/lessons', nam
 const kLessons = [...file('README.md').matchAll(/^\d+\. \[.+?\]\((\w+)\.md\)/gm)].map(([, name]) => name);
 const here = (page: Page) => page.locator('section[aria-current=step]');
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', {name, exact: true}).click();
-const told = (page: Page, text: string) => here(page).getByRole('status').getByText(text).waitFor();
+const told = (page: Page, text: string | RegExp) => here(page).getByRole('status').getByText(text).waitFor();
 
 // By the titles of their parts.
 function answers(name: string): Map<string, {option?: number; set?: string[]}> {
@@ -34,13 +34,13 @@ it.each(kLessons)('%s: its runs and questions come out as it says', async name =
     const {option, set} = right.get((await here(page).locator('h2').textContent())!.trim()) ?? {};
     if (option) {
       await here(page).getByRole('radio').nth(option - 1).check();
-      await press(page, 'Run it');
-      await told(page, 'Right, and the run shows why.');
+      await press(page, 'Run');
+      await told(page, /^Correct\./);
     } else if (set && await here(page).getByRole('textbox').count()) {
       for (const [, name, value] of set.map(one => /([^/=]+)=(.*)$/.exec(one)!))
         await here(page).getByRole('textbox', {name: name.replaceAll('_', ' '), exact: true}).fill(value);
-      await press(page, /^Try/);
-      await told(page, 'Yes, that is it.');
+      await press(page, /^Test with/);
+      await told(page, /^Correct\./);
     }
     expect(await page.getByRole('alert').count()).toBe(0);
     await page.keyboard.press('Escape');
@@ -52,26 +52,26 @@ it('grades what a student breaks, and finds', async () => {
   const page = await reader.open('#/lesson?file=lessons/message.md&part=7');
   await page.getByRole('button', {name: /^n1/}).click();
   await press(page, 'Crash');
-  await press(page, 'Does this do it?');
-  await told(page, 'Yes, that is it.');
+  await press(page, 'Check');
+  await told(page, /^Correct\./);
 
   await press(page, 'Back');
-  await press(page, /^It is here/);
+  await press(page, /^Check this step/);
   await told(page, 'It has not happened yet.');
-  for (let step = 0; step < 40 && !(await page.getByText('Yes, that is it.').count()); ++step) {
-    await press(page, 'Step');
-    await press(page, /^It is here/);
-    await page.locator('button:enabled', {hasText: /^It is here/}).waitFor(); // while it is decided, it cannot be pressed
+  for (let step = 0; step < 40 && !(await here(page).getByRole('status').getByText(/^Correct\./).count()); ++step) {
+    await press(page, 'Step forward');
+    await press(page, /^Check this step/);
+    await page.locator('button:enabled', {hasText: /^Check this step/}).waitFor(); // while it is decided, it cannot be pressed
   }
-  await told(page, 'Yes, that is it.');
+  await told(page, /^Correct\./);
 });
 
 it('says why a wrong answer is wrong, and asks again', async () => {
   const page = await reader.open('#/lesson?file=lessons/election.md&part=6');
   await page.getByRole('radio').first().check();
-  await press(page, 'Run it');
-  await told(page, 'Not quite, and the run shows why.');
-  await press(page, 'Ask me again');
+  await press(page, 'Run');
+  await told(page, 'Incorrect.');
+  await press(page, 'Try again');
   expect(await page.getByRole('radio').first().isChecked()).toBe(false);
 });
 

@@ -20,31 +20,31 @@ it('follows real processes, kills their leader, and has the verdict', async () =
   const page = await reader.open('#/live?scenario=raft/for_real.json', {url});
   const press = (name: string) => page.getByRole('button', {name, exact: true}).click();
   expect(await barriers(page)).toEqual([]);
-  await press('Start them');
+  await press('Start');
   await page.locator('.say').getByText(/is elected leader of term/).waitFor();
   await press('Kill the leader');
   await page.getByRole('button', {name: /Crashed/}).waitFor();
   await page.locator('ol').getByText(/is elected leader of term/).nth(1).waitFor();
-  await press('Restart the dead');
+  await press('Restart killed nodes');
   await page.getByRole('button', {name: /Crashed/}).waitFor({state: 'detached'});
-  await press('End');
-  await page.getByRole('status').getByText('Nothing was violated').waitFor();
+  await press('End run');
+  await page.getByRole('status').getByText('No violations').waitFor();
   expect(await barriers(page)).toEqual([]);
-  await page.getByRole('link', {name: 'The same in the simulator'}).click();
+  await page.getByRole('link', {name: 'Open in the simulator'}).click();
   await page.locator('.chips li').nth(1).waitFor(); // both faults, at their times
 });
 
 it('says how to start processes where it cannot', async () => {
   const page = await reader.open('#/live?scenario=raft/for_real.json');
   await page.getByText('ordain serve').waitFor();
-  expect(await page.getByRole('button', {name: 'Start them'}).count()).toBe(0);
+  expect(await page.getByRole('button', {name: 'Start'}).count()).toBe(0);
 });
 
 it('makes a lesson\u2019s run real, and lets go of it', async () => {
   const page = await reader.open('#/lesson?file=lessons/for_real.md', {url});
-  await page.getByRole('button', {name: 'For real', exact: true}).click();
+  await page.getByRole('button', {name: 'Live mode', exact: true}).click();
   await page.getByRole('button', {name: 'Kill the leader'}).click();
   await page.getByRole('button', {name: /Crashed/}).waitFor();
   await page.getByRole('button', {name: 'Back to the simulation'}).click();
-  await page.getByRole('button', {name: 'For real', exact: true}).waitFor();
+  await page.getByRole('button', {name: 'Live mode', exact: true}).waitFor();
 });

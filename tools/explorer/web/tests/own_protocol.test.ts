@@ -20,7 +20,7 @@ it.skipIf(!existsSync(visits))('shows a run of a protocol that does not ship, an
   for await (const said of server.stdout!) if ((url = /http:\S+/.exec(String(said))?.[0] ?? '')) break;
   reader = await Reader.start();
   const page = await reader.open('#/run?scenario=forgets.json', {url});
-  await page.locator('.when .bad').getByText('Counted once is violated').waitFor();
+  await page.locator('.when .bad').getByText('Violated: Counted once').waitFor();
   await page.getByText('n2 crashes.').click();
   await page.locator('.say').getByText('n2 crashes').waitFor();
   expect(reader.complaints).toEqual([]);

@@ -16,7 +16,7 @@ const kCrash = '#/run?scenario=raft/leader_crash.json', kLost = '#/run?scenario=
 const sentence = (page: Page) => page.locator('.say').textContent();
 const clock = (page: Page) => page.locator('.clock').textContent();
 const press = (page: Page, name: string) => page.getByRole('button', {name, exact: true}).click();
-const changed = (page: Page) => page.getByText('What your change did').waitFor();
+const changed = (page: Page) => page.getByText('Effect of your change').waitFor();
 
 // To the first election: five servers, one of which asks the others for their votes.
 async function electing(): Promise<Page> {
@@ -39,7 +39,7 @@ it('shows a run, steps, and steps back to the same place', async () => {
 it('loses a message as the command line does', async () => {
   const page = await electing();
   await page.keyboard.press('m');
-  await press(page, 'Lose it');
+  await press(page, 'Drop');
   await changed(page);
   const {page: here, command} = await digests(page);
   expect(here).toBe(command);
@@ -53,7 +53,7 @@ it('doubles and delays a message, crashes, pauses, and fires a timer as the comm
     expect(seen).not.toContain(here);
     seen.add(here);
   };
-  for (const [key, action] of [['m', 'Double it'], ['m', 'Delay it'], ['n', 'Fire its timer'], ['n', 'Pause'], ['n', 'Crash']]) {
+  for (const [key, action] of [['m', 'Duplicate'], ['m', 'Delay'], ['n', 'Fire timer'], ['n', 'Pause'], ['n', 'Crash']]) {
     await page.keyboard.press(key);
     await press(page, action);
     await page.locator('.chips li').nth(seen.size).waitFor();
@@ -65,14 +65,14 @@ it('doubles and delays a message, crashes, pauses, and fires a timer as the comm
 it('lets the reader choose what happens next', async () => {
   const page = await electing(), whole = (await digests(page)).page;
   await page.keyboard.press('Escape');
-  await page.getByText('Choose what happens next').click();
-  const last = page.getByRole('button', {name: /^Next: .* hears from/}).last(), what = (await last.getAttribute('aria-label'))!;
+  await page.getByText('Choose the next event').click();
+  const last = page.getByRole('button', {name: /^Next: .* receives /}).last(), what = (await last.getAttribute('aria-label'))!;
   await last.click();
   await page.locator('.chips li').waitFor();
   const {page: here, command} = await digests(page);
   expect(here).toBe(command);
   expect(here).not.toBe(whole);
-  const [, hears, from] = /^Next: (\S+) hears from (\S+):/.exec(what)!;
+  const [, hears, from] = /^Next: (\S+) receives .* from (\S+)$/.exec(what)!;
   expect(await page.locator('.step .now').textContent()).toMatch(new RegExp(`^${hears} .*${from}`));
 });
 
@@ -83,21 +83,21 @@ it('cuts the cluster along a stroke, and heals when the change is taken back', a
   await page.mouse.down();
   await page.mouse.move(x + width - 8, y + height * 0.62, {steps: 4});
   await page.mouse.up();
-  await page.getByText(/are cut off at/).waitFor();
+  await page.getByText(/are isolated at/).waitFor();
   const {page: here, command} = await digests(page);
   expect(here).toBe(command);
   expect(here).not.toBe(whole);
-  await page.getByRole('button', {name: /^Take back/}).click();
+  await page.getByRole('button', {name: /^Undo/}).click();
   await page.locator('.chips li').waitFor({state: 'detached'});
   expect((await digests(page)).page).toBe(whole);
 });
 
 it('opens a failing run at its violation, and passes with the bug taken out', async () => {
   const page = await reader.open(kLost);
-  expect(await page.locator('.when').textContent()).toBe('Leader completeness is violated');
+  expect(await page.locator('.when').textContent()).toBe('Violated: Leader completeness');
   expect(await sentence(page)).toMatch(/^Entry\s2 was committed, but n5 leads term\s4/);
-  await press(page, 'Take the bug out and run again');
-  await page.getByText('Leader completeness is violated').waitFor({state: 'detached'});
+  await press(page, 'Rerun without mutants');
+  await page.getByText('Violated: Leader completeness').waitFor({state: 'detached'});
   const {page: here, command} = await digests(page);
   expect(here).toBe(command);
 });
@@ -106,9 +106,9 @@ it('plants a bug and finds a seed that shows it', async () => {
   const page = await reader.open('#/run?scenario=raft/swarm.json');
   await page.locator('h1 button').click();
   await page.getByRole('checkbox', {name: /a server votes for every candidate of a term/}).check();
-  await page.getByText(/^Planted:/).waitFor();
+  await page.getByText(/^Mutant:/).waitFor();
   const seed = page.getByLabel('seed').first(), before = await seed.inputValue();
-  await press(page, 'Find a seed that fails');
+  await press(page, 'Find a failing seed');
   await expect.poll(() => seed.inputValue(), {timeout: 240_000}).not.toBe(before);
   await page.locator('.when .bad').waitFor();
   const {page: here, command} = await digests(page);
@@ -127,7 +127,7 @@ it('opens from disk as one file', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'ordain-')), file = join(folder, 'run.html');
   const {digest} = toldRun(['mutants/raft/figure_8.json', '--trace', file]);
   const page = await reader.open('', {url: pathToFileURL(file).href});
-  await page.getByText('Leader completeness is violated').waitFor();
+  await page.getByText('Violated: Leader completeness').waitFor();
   expect((await digests(page)).page).toBe(digest);
   rmSync(folder, {recursive: true});
 });
@@ -135,7 +135,7 @@ it('opens from disk as one file', async () => {
 it('saves what is looked at as one file', async () => {
   const page = await electing(), said = await sentence(page);
   await page.locator('h1 button').click();
-  const [saved] = await Promise.all([page.waitForEvent('download'), press(page, 'Save as one page')]);
+  const [saved] = await Promise.all([page.waitForEvent('download'), press(page, 'Save as HTML')]);
   const folder = mkdtempSync(join(tmpdir(), 'ordain-')), file = join(folder, 'run.html');
   await saved.saveAs(file);
   const other = await reader.open('', {url: pathToFileURL(file).href});
@@ -151,10 +151,10 @@ it('keeps nobody out', async () => {
 });
 
 it('says of a lost partition what it is made again from, by pointer and by key', async () => {
-  const page = await reader.open('#/run?scenario=rdd/crash.json'), lost = page.getByRole('button', {name: /^Stage 0, part 4: lost on n3/});
+  const page = await reader.open('#/run?scenario=rdd/crash.json'), lost = page.getByRole('button', {name: /^Stage 0, partition 4: lost on n3/});
   await page.keyboard.press('l');
   await lost.click();
-  const said = page.getByText('Partition 4 of stage 0 was lost with n3. It can be made again from its block of the input, and nothing else.');
+  const said = page.getByText('Partition 4 of stage 0 was lost with n3. It can be recomputed from its input block.');
   await said.waitFor();
   await lost.press('Enter');
   await said.waitFor({state: 'detached'});

@@ -29,7 +29,7 @@ it('saves a scenario beside the others, and runs it', async () => {
   await page.locator('.cm-content').getByText('"swarm"').first().waitFor();
   await page.getByLabel('File').fill('mine.json');
   await page.getByRole('button', {name: 'Save', exact: true}).click();
-  await page.getByText('mine.json is saved.').waitFor();
+  await page.getByText('Saved mine.json.').waitFor();
   expect(readFileSync(join(folder, 'mine.json'), 'utf8')).toBe(readFileSync(join(folder, 'swarm.json'), 'utf8'));
   await page.getByRole('button', {name: 'Run', exact: true}).click();
   await page.waitForURL(/scenario=mine\.json/);
@@ -40,24 +40,24 @@ it('has a campaign run by the program, and opens what it finds', async () => {
   const page = await reader.open(`#/run?scenario=swarm.json&set=${encodeURIComponent('/mutants=["rf.dup_votes"]')}`, {url});
   await page.locator('h1 button').click();
   await page.getByRole('spinbutton').fill('200');
-  await page.getByRole('button', {name: 'Run a campaign'}).click();
-  await page.locator('.when .bad').getByText('Election safety is violated').waitFor();
+  await page.getByRole('button', {name: 'Fuzz', exact: true}).click();
+  await page.locator('.when .bad').getByText('Violated: Election safety').waitFor();
 });
 
 it('lists what a campaign in a terminal found, and opens it at the violation', async () => {
   spawnSync(kProgram, ['fuzz', join(folder, 'dup_votes.json'), '--until-failure', '--no-shrink'], {cwd: home});
   const page = await reader.open('#/', {url});
-  await page.getByRole('link', {name: /^Election safety is violated dup votes/}).click();
+  await page.getByRole('link', {name: /^Violated: Election safety dup votes/}).click();
   await page.waitForURL(/scenario=findings:/);
-  await page.locator('.when .bad').getByText('Election safety is violated').waitFor();
+  await page.locator('.when .bad').getByText('Violated: Election safety').waitFor();
   expect(await copied(page, 'Copy command')).toMatch(/^ordain run ordain-failures\/dup_votes-/);
 });
 
 it('has every schedule tried', async () => {
   const page = await reader.open(`#/run?scenario=happy.json&set=${encodeURIComponent('/nodes=2')}`, {url});
   await page.locator('h1 button').click();
-  await page.getByRole('button', {name: 'Try every schedule'}).click();
-  await page.getByRole('status').getByText(/^Nothing breaks in [\d,]+ states\.$/).waitFor();
+  await page.getByRole('button', {name: 'Explore all schedules'}).click();
+  await page.getByRole('status').getByText(/^No violation in [\d,]+ states\.$/).waitFor();
 });
 
 it('has a failure shortened, and opens the shortest run', async () => {
@@ -69,8 +69,8 @@ it('has a failure shortened, and opens the shortest run', async () => {
   };
   const before = await events();
   await page.locator('h1 button').click();
-  await page.getByRole('button', {name: 'Shorten this failure'}).click();
+  await page.getByRole('button', {name: 'Shrink this failure'}).click();
   await page.waitForURL(/text=/);
-  await page.locator('.when .bad').getByText(/is violated$/).waitFor();
+  await page.locator('.when .bad').getByText(/^\s*Violated: /).waitFor();
   await expect.poll(events, {timeout: 60_000}).toBeLessThan(before / 10); // the long run is shown until the short one is there
 });

@@ -52,18 +52,18 @@ function faultWords(value: string): {text: string; time?: number} {
   const time = Number(/^(\d+)ns$/.exec(String(fault?.at))?.[1]);
   const text = fault && Object.entries(kFaults).flatMap(([kind, say]) =>
     kind in fault ? [say(fault[kind])] : [])[0];
-  if (!text || Number.isNaN(time)) return {text: `Another fault: ${value}`};
+  if (!text || Number.isNaN(time)) return {text: `Fault: ${value}`};
   return {text: `${text} at ${seconds(time - 1)}`, time: time - 1};
 }
 const kFaults: {[kind: string]: (value: unknown) => string} = {
   crash: node => `${node} crashes`,
   restart: node => `${node} restarts`,
   pause: node => `${node} pauses`,
-  resume: node => `${node} goes on`,
+  resume: node => `${node} resumes`,
   heal: () => 'The network heals',
   partition: shape => {
     const [side = []] = (shape as {groups?: string[][]})?.groups ?? [];
-    return side.length ? `${list(side)} ${side.length > 1 ? 'are' : 'is'} cut off` : 'The network is cut';
+    return side.length ? `${list(side)} ${side.length > 1 ? 'are' : 'is'} isolated` : 'The network is partitioned';
   },
 };
 
@@ -71,14 +71,14 @@ function otherWords(place: string, value: string): string {
   const message = /^\/overrides\/(.+)>(.+)#(\d+) (drop|duplicate|delay)$/.exec(place);
   if (message) {
     const [, from, to, number, what] = message;
-    const late = /^"?0/.test(value) ? 'arrives as soon as it can' : `takes ${milliseconds(String(parse(value) ?? value))} longer than it must`;
-    return `${from} to ${to}, message ${number}, ${{drop: 'is lost', duplicate: 'arrives twice'}[what] ?? late}`;
+    const late = /^"?0/.test(value) ? 'has the minimum latency' : `is delayed by ${milliseconds(String(parse(value) ?? value))}`;
+    return `Message ${number} from ${from} to ${to} ${{drop: 'is dropped', duplicate: 'is duplicated'}[what] ?? late}`;
   }
   const timer = /^\/overrides\/clock (.+)#(\d+) after$/.exec(place);
-  if (timer) return `${timer[1]}\u2019s timer ${timer[2]} runs out after ${milliseconds(String(parse(value)))}`;
+  if (timer) return `${timer[1]}\u2019s timer ${timer[2]} fires after ${milliseconds(String(parse(value)))}`;
   if (place === '/mutants') {
     const names = parse(value) as string[];
-    return names?.length ? `Planted: ${names.join(', ')}` : 'No planted bug';
+    return names?.length ? `Mutant${names.length > 1 ? 's' : ''}: ${names.join(', ')}` : 'No mutants';
   }
   return `${place.slice(1).replaceAll('/', ' ')}: ${value}`;
 }

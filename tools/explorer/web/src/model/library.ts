@@ -65,7 +65,7 @@ export class Library {
     if (inside) return inside.text;
     const answer = this.inside ? null : await fetch(placeOf(file));
     if (answer?.status === 422) throw await answer.json(); // not text, or too large
-    if (!answer?.ok) throw {error: `there is no scenario "${file}" here`};
+    if (!answer?.ok) throw {error: `file "${file}" not found`};
     this.versions.set(file, answer.headers.get('ETag') ?? '');
     return answer.text();
   }

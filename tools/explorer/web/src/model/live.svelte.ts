@@ -8,7 +8,7 @@ import {asFailed} from './experiment.svelte';
 import type {Explorer} from './explorer.svelte';
 import {Recording} from './recording';
 import {loadRun} from './run';
-import {title} from './story';
+import {violated} from './story';
 
 const kAgain = 250; // ms until it is asked what happened since
 const kSilent = 1500; // ms after which they have ended: until then something is told all the time
@@ -53,7 +53,7 @@ export class LiveRun {
       for (let over = false, idle = 0; !over;) {
         const now = await ask<Done & {result?: LiveResult}>('GET', this.number);
         over = now.state !== 'running';
-        if (over && !now.result) throw {error: now.error || 'The processes have ended without a verdict.'};
+        if (over && !now.result) throw {error: now.error || 'The processes exited without a result.'};
         const news = await this.hear(recording);
         if (explorer.live !== this) return;
         if (news || over) {
@@ -88,7 +88,7 @@ export class LiveRun {
   }
   get verdict(): string {
     const [broken] = this.result?.violations ?? [];
-    return broken ? `${title(broken.property)} is violated` : 'Nothing was violated';
+    return broken ? violated(broken.property) : 'No violations';
   }
   // The processes are killed, and what they told until then is judged.
   async end(): Promise<void> {

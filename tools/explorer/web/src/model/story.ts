@@ -7,12 +7,13 @@ export interface Leading {
   text: string;
   why?: string;
   time: number;
-  violated?: string; // "Leader completeness is violated"
+  violated?: string; // "Violated: Leader completeness"
 }
 
 // "leader_completeness", "ac1_agreement"
 export const title = (name: string) =>
   sentence(name.replaceAll('_', ' ').replace(/\b[a-z]+\d+\b/g, word => word.toUpperCase()));
+export const violated = (property: string) => `Violated: ${title(property)}`;
 // Names of nodes, such as "n3", stay as they are.
 export const sentence = (text: string) => text.replace(/^[a-z](?!\w*\d)/, c => c.toUpperCase());
 
@@ -26,7 +27,7 @@ export function leading(run: Run, family: Family, step: number, playing: boolean
   const broken = last(run.opened.violations, v => v.step <= step);
   if (broken && (!now || now.step <= broken.step)) {
     const said = family.broken?.(broken) ?? {text: sentence(broken.reason), why: sentence(broken.about)};
-    return {...said, time: broken.time_ns, violated: `${title(broken.property)} is violated`};
+    return {...said, time: broken.time_ns, violated: violated(broken.property)};
   }
   const own = family.says?.(run, run.timeOf(step));
   if (own) return {...own, time: run.timeOf(step)};

@@ -25,7 +25,7 @@
     try {
       await library.save(file, text());
       kept = text();
-      said = `${file} is saved.`;
+      said = `Saved ${file}.`;
     } catch (error) {
       const {place: where, error: what} = asFailed(error);
       said = [where, what].filter(Boolean).join(': ');
@@ -52,20 +52,20 @@
 
 <div class="page">
   <Header>
-    <h1>{place.scenario ?? 'A scenario'}</h1>
+    <h1>{place.scenario ?? 'Scenario editor'}</h1>
     {#snippet tools()}
       {#if library.serves}
         <input aria-label="File" bind:value={file} size={Math.max(16, file.length)} />
         <button class="act" onclick={keep}>Save</button>
       {:else}
-        <button class="tool" onclick={download}>Save as a file</button>
+        <button class="tool" onclick={download}>Download</button>
       {/if}
-      <button class="act strong" onclick={run} title="Run it (Ctrl+Enter)">Run</button>
+      <button class="act strong" onclick={run} title="Run the scenario (Ctrl+Enter)">Run</button>
     {/snippet}
   </Header>
   <main>
     <div class="editor" {@attach edit}></div>
-    <p>Ctrl+Space: what can stand here. Rest on a key: what it means. <span role="status">{said}</span></p>
+    <p>Press Ctrl+Space for suggestions. Hover over a key for its description. <span role="status">{said}</span></p>
   </main>
 </div>
 

@@ -22,11 +22,11 @@
   </Header>
   <main>
     <section class="lessons">
-      <h1>How machines agree, and how they fail to</h1>
-      <p>Each lesson is a run that you can stop, step through and break.</p>
+      <h1>Distributed systems, step by step</h1>
+      <p>Each lesson is a deterministic simulation. Pause it, step through it and inject faults.</p>
       <Lessons {library} />
     </section>
-    <aside aria-label="Findings and scenarios"><Findings {library} /><Scenarios {library} /></aside>
+    <aside aria-label="Failures and scenarios"><Findings {library} /><Scenarios {library} /></aside>
   </main>
 {/if}
 

@@ -35,9 +35,9 @@
 
 {#if failed}
   <main class="failed">
-    <h1>This lesson cannot be shown</h1>
+    <h1>Cannot open this lesson</h1>
     <p>{failed.place ? `${failed.place}: ` : ''}{failed.error}</p>
-    <p><a href="#/">To the other lessons</a></p>
+    <p><a href="#/">All lessons</a></p>
   </main>
 {:else if reading}
   <Layout {reading} {library} />

@@ -36,9 +36,9 @@
 
 {#if failed}
   <main class="failed">
-    <h1>This cannot be run</h1>
+    <h1>Cannot run this scenario</h1>
     <p>{[failed.place, failed.error, failed.suggestion].filter(Boolean).join(': ')}</p>
-    <p><a href="#/">To the first page</a></p>
+    <p><a href="#/">Home</a></p>
   </main>
 {:else if explorer?.focus.at}
   {#key explorer}<Layout {explorer} {library} />{/key}

@@ -14,7 +14,7 @@
   {#await text then text}
     <Prose {text} folder={file.slice(0, file.lastIndexOf('/') + 1)} />
   {:catch}
-    <h1>There is no {file} here</h1>
+    <h1>File not found: {file}</h1>
   {/await}
 </main>
 

@@ -45,14 +45,14 @@
   <Layout {explorer} {library} />
 {:else if failed}
   <main class="failed">
-    <h1>This run cannot be shown</h1>
+    <h1>Cannot open this run</h1>
     <p>{failed.place ? `${failed.place}: ` : ''}{failed.error}</p>
     {#if failed.suggestion}<p>{failed.suggestion}</p>{/if}
-    <p><a href="#/">To the first page</a></p>
+    <p><a href="#/">Home</a></p>
   </main>
 {:else}
   <Header />
-  <p class="waiting" role="status">The run is being made…</p>
+  <p class="waiting" role="status">Simulating…</p>
 {/if}
 
 <style>

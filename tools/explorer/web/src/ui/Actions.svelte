@@ -24,16 +24,16 @@
 
 <div class="under">
   {#if !explorer.changeable}
-    <span>{explorer.live ? 'The processes have ended. What they told can still be looked at.' : 'This run was recorded: it can be looked at, not changed.'}</span>
+    <span>{explorer.live ? 'The processes have exited. You can still inspect their events.' : 'This run is a recording and is read-only.'}</span>
   {:else if message?.override}
     <b>{message.node} to {message.peer}: {explorer.family.message(message).says}</b>
-    {#if lost}<span>lost</span>
+    {#if lost}<span>dropped</span>
     {:else}
-      <button class="act fault" onclick={() => change(make.lose(message.override!))}>Lose it</button>
-      <button class="act" onclick={() => change(make.double(message.override!))}>Double it</button>
+      <button class="act fault" onclick={() => change(make.lose(message.override!))}>Drop</button>
+      <button class="act" onclick={() => change(make.double(message.override!))}>Duplicate</button>
       <span class="delay">
-        <button class="act" onclick={() => change(make.delay(message.override!, later ?? usual))}>Delay it</button>
-        by <input type="number" min="1" max="600000" aria-label="Milliseconds" placeholder={String(usual)} bind:value={later} /> ms
+        <button class="act" onclick={() => change(make.delay(message.override!, later ?? usual))}>Delay</button>
+        by <input type="number" min="1" max="600000" aria-label="Delay in milliseconds" placeholder={String(usual)} bind:value={later} /> ms
       </span>
     {/if}
   {:else if node && isServer}
@@ -42,15 +42,15 @@
     <b>{name}</b>
     {#if up}<button class="act fault" onclick={() => change(make.crash(name, focus.time))}>{explorer.live ? 'Kill' : 'Crash'}</button>
     {:else}<button class="act" onclick={() => change(make.restart(name, focus.time))}>Restart</button>{/if}
-    {#if paused}<button class="act" onclick={() => change(make.resume(name, focus.time))}>Go on</button>
+    {#if paused}<button class="act" onclick={() => change(make.resume(name, focus.time))}>Resume</button>
     {:else if up}<button class="act" onclick={() => change(make.pause(name, focus.time))}>Pause</button>{/if}
     {#if timer?.override && !paused}
-      <button class="act" onclick={() => change(make.fire(timer.override!, timer.set_ns, focus.time))}>Fire its timer</button>
+      <button class="act" onclick={() => change(make.fire(timer.override!, timer.set_ns, focus.time))}>Fire timer</button>
     {/if}
     {#if apart.length}<button class="act" onclick={() => change(make.heal(focus.time))}>Heal the network</button>
     {:else if explorer.shown.length > 1}
-      <button class="act" onclick={() => change(make.cut([name], others(name), focus.time))}>Cut off</button>
-      <button class="act" onclick={cut}>Cut…</button>
+      <button class="act" onclick={() => change(make.cut([name], others(name), focus.time))}>Isolate</button>
+      <button class="act" onclick={cut}>Partition…</button>
     {/if}
   {:else if explorer.live}<Hand {explorer} />
   {:else if !explorer.family.stage}

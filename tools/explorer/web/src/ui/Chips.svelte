@@ -11,7 +11,7 @@
   {#each changes as change (change)}
     <li>
       <span title={change.setting}>{change.text}</span>
-      <button aria-label="Take back: {change.text}" onclick={() => explorer.undo(change)}><Icon name="close" size={10} /></button>
+      <button aria-label="Undo: {change.text}" onclick={() => explorer.undo(change)}><Icon name="close" size={10} /></button>
     </li>
   {/each}
 </ul>

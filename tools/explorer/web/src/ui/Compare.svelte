@@ -26,7 +26,7 @@
   const beside = $derived(all[chosen] ?? all[0]);
   function nameOf({changes, seed}: Plan): string {
     const what = changes.map(c => c.text).join('; ') || 'Without your changes';
-    return (seed ?? '') === (plain.seed ?? '') ? what : `Seed ${seed ?? 'of the scenario'}: ${what}`;
+    return (seed ?? '') === (plain.seed ?? '') ? what : `${seed ? `Seed ${seed}` : 'Default seed'}: ${what}`;
   }
   async function load(plan: Plan) {
     const made = other ?? new Explorer(await startCore());
@@ -52,16 +52,16 @@
 <div class="both">
   {#if other?.focus.at}
     <h2>
-      <select aria-label="The run beside this one" bind:value={chosen}>
+      <select aria-label="Run to compare with" bind:value={chosen}>
         {#each all as plan, i (plan)}<option value={i}>{nameOf(plan)}</option>{/each}
       </select>
-      <span><button onclick={() => explorer.turnTo(beside)}>Go on with this one</button></span>
+      <span><button onclick={() => explorer.turnTo(beside)}>Switch to this run</button></span>
     </h2>
     <Timeline explorer={other} mark={parting} />
     <h2>
-      This run
-      {#if parting === undefined}<span>both runs are the same</span>
-      {:else}<span>they part at <button onclick={() => focus.toTime(parting)}>{seconds(parting)}</button></span>{/if}
+      Current run
+      {#if parting === undefined}<span>the runs are identical</span>
+      {:else}<span>the runs diverge at <button onclick={() => focus.toTime(parting)}>{seconds(parting)}</button></span>{/if}
     </h2>
     <Timeline {explorer} mark={parting} />
   {/if}

@@ -15,16 +15,16 @@
   }
 </script>
 
-<Dialog title="Cut the network" {close}>
+<Dialog title="Partition the network" {close}>
   <form onsubmit={submit}>
     <fieldset>
-      <legend>Cut off from the others</legend>
+      <legend>Servers to separate from the rest</legend>
       {#each explorer.shown as name (name)}
         <label><input type="checkbox" value={name} bind:group={side} />{name}</label>
       {/each}
     </fieldset>
-    <p>With a mouse: draw a line across the cluster.</p>
-    <button class="act strong" disabled={!side.length || !rest.length}>Cut</button>
+    <p>You can also drag a line across the cluster.</p>
+    <button class="act strong" disabled={!side.length || !rest.length}>Partition</button>
   </form>
 </Dialog>
 

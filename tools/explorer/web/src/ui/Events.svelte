@@ -58,7 +58,7 @@
 
 <div class="events">
   <div class="ask">
-    <input type="search" aria-label="Filter" placeholder="node:n1  type:AppendEntries  kind:drop  term>=2  any words" bind:value={asked} />
+    <input type="search" aria-label="Filter" placeholder="node:n1  type:AppendEntries  kind:drop  term>=2  free text" bind:value={asked} />
     <span role="status">{events.length.toLocaleString('en')} {events.length === 1 ? 'event' : 'events'}{busy ? ' so far' : ''}</span>
   </div>
   <div class="list" bind:this={list} bind:clientHeight={height} onscroll={() => (top = list.scrollTop)}>

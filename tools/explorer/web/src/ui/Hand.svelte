@@ -13,6 +13,6 @@
 </script>
 
 <button class="act fault" disabled={!told || !leads} onclick={() => strike(make.crash('leader', focus.time))}>Kill the leader</button>
-<button class="act" disabled={!told || !dead} onclick={() => strike(make.restart('crashed', focus.time))}>Restart the dead</button>
+<button class="act" disabled={!told || !dead} onclick={() => strike(make.restart('crashed', focus.time))}>Restart killed nodes</button>
 {#if cut}<button class="act" onclick={() => strike(make.heal(focus.time))}>Heal the network</button>{/if}
-<button class="act" disabled={!told} onclick={() => void live.end()}>End</button>
+<button class="act" disabled={!told} onclick={() => void live.end()}>End run</button>

@@ -24,7 +24,7 @@
   <div class="here">{@render children?.()}</div>
   <div class="tools">
     {@render tools?.()}
-    <button class="tool" aria-label={theme.dark ? 'Light colours' : 'Dark colours'} onclick={() => theme.toggle()}
+    <button class="tool" aria-label={theme.dark ? 'Light theme' : 'Dark theme'} onclick={() => theme.toggle()}
       ><Icon name="theme" /></button
     >
     <button class="tool" aria-label="Licences" title="Licences" onclick={() => (licences = true)}

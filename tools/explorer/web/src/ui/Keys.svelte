@@ -7,14 +7,14 @@
   const name = (key: string) => ({' ': 'space', ArrowRight: '→', ArrowLeft: '←', Escape: 'esc'})[key] ?? key;
 </script>
 
-<Dialog title="Keyboard" {close}>
+<Dialog title="Keyboard shortcuts" {close}>
   <dl>
     {#each commands.filter(c => c.says) as command (command.says)}
       <dt>{#each command.keys as key (key)}<kbd>{name(key)}</kbd>{/each}</dt>
       <dd>{command.says}</dd>
     {/each}
   </dl>
-  <label><input type="checkbox" bind:checked={keys.letters} /> Single letters and signs are keys</label>
+  <label><input type="checkbox" bind:checked={keys.letters} /> Enable single-key shortcuts</label>
 </Dialog>
 
 <style>

@@ -68,7 +68,7 @@
     class="present"
     tabindex="0"
     role="application"
-    aria-label="Time line: a row for each server, time runs to the right. Arrow keys step, plus and minus zoom."
+    aria-label="Timeline: one row per server, with time from left to right. Arrow keys step, plus and minus zoom."
     onpointerdown={press}
     onpointermove={drag}
   ></canvas>

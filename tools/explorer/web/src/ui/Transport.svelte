@@ -17,14 +17,14 @@
 </script>
 
 <div class="bar">
-  <div class="play" role="group" aria-label="Play">
-    <button aria-label="Previous moment" title="Previous moment (j)" onclick={() => player.toMoment(-1)}><Icon name="first" /></button>
+  <div class="play" role="group" aria-label="Playback">
+    <button aria-label="Previous key event" title="Previous key event (j)" onclick={() => player.toMoment(-1)}><Icon name="first" /></button>
     <button aria-label="Step back" title="Step back (,)" onclick={() => player.back()}><Icon name="back" /></button>
     <button class="toggle" aria-label={player.playing ? 'Pause' : 'Play'} title="Play or pause (space)" onclick={() => player.toggle()}
       ><Icon name={player.playing ? 'pause' : 'play'} /></button
     >
-    <button aria-label="Step" title="Step (.)" onclick={() => player.toStep(focus.step + 1)}><Icon name="next" /></button>
-    <button aria-label="Next moment" title="Next moment (l)" onclick={() => player.toMoment(1)}><Icon name="last" /></button>
+    <button aria-label="Step forward" title="Step forward (.)" onclick={() => player.toStep(focus.step + 1)}><Icon name="next" /></button>
+    <button aria-label="Next key event" title="Next key event (l)" onclick={() => player.toMoment(1)}><Icon name="last" /></button>
   </div>
   <div class="clock">{seconds(focus.time)}</div>
   <Scrub {explorer} />
@@ -33,15 +33,15 @@
   </select>
   {@render children?.()}
   {#if zoomers}
-    <div class="zoomers" role="group" aria-label="Time line">
+    <div class="zoomers" role="group" aria-label="Timeline controls">
       <button
         class="tool"
         aria-pressed={explorer.traced}
-        title="Only the exchange that this step belongs to (c)"
+        title="Highlight this step’s message exchange (c)"
         onclick={() => (explorer.traced = !explorer.traced)}>Trace this step</button
       >
       <button class="tool" aria-label="Zoom out" onclick={() => zoom.by(1 / 1.6)}>−</button>
-      <button class="tool" title="The whole run (0)" onclick={() => zoom.fit()}>Fit</button>
+      <button class="tool" title="Fit the whole run (0)" onclick={() => zoom.fit()}>Fit</button>
       <button class="tool" aria-label="Zoom in" onclick={() => zoom.by(1.6)}>+</button>
     </div>
   {/if}

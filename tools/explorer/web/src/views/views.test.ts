@@ -128,7 +128,7 @@ it('every family can draw every node and message of its runs, clients too', asyn
 it('lineage: only what was lost is made again, from its own block', async () => {
   const run = await runOf('rdd/crash'), program = programOf(await facts(run), run.end);
   const [down, again, done] = [1200, 1600, 2600].map(time => lineageAt(program, time * ms));
-  expect(down.map(row => [row.title, row.about])).toEqual([['Input', 'in copies'], ['Stage 0', 'flat_map, map'], ['Stage 1', 'reduce_by_key']]);
+  expect(down.map(row => [row.title, row.about])).toEqual([['Input', 'replicated'], ['Stage 0', 'flat_map, map'], ['Stage 1', 'reduce_by_key']]);
   const which = (rows: typeof down, is: string) => rows[1].parts.filter(part => part.is === is).map(part => part.task);
   expect([which(down, 'lost'), which(again, 'lost'), which(done, 'lost')]).toEqual([[0, 4, 10], [], []]);
   expect(again[1].parts.filter(part => part.again).map(part => [part.task, part.where])).toEqual([[0, 'n4'], [4, 'n5']]);
@@ -138,15 +138,15 @@ it('lineage: only what was lost is made again, from its own block', async () => 
   expect(againIfLost(done, counts)).toEqual(new Set([counts]));
   expect([...sum].filter(part => down[1].parts.includes(part)).map(part => part.task)).toEqual([0, 4, 10]);
   expect(tellPart(done, counts, new Set([counts])))
-    .toBe('Partition 0 of stage 1 lies on n2. If it were lost now, it would be made again from all 12 partitions of stage 0, and nothing else.');
+    .toBe('Partition 0 of stage 1 is stored on n2. If it were lost now, it would be recomputed from all 12 partitions of stage 0.');
 });
 
 it('lineage: a join reads two texts, each task its own blocks', async () => {
   const run = await runOf('rdd/join'), rows = lineageAt(programOf(await facts(run), run.end), 100 * ms), [, sales, titles, joined] = rows;
   expect(rows.map(row => [row.title, row.parts.length])).toEqual([['Input', 4], ['Stage 0', 2], ['Stage 1', 2], ['Stage 2', 3]]);
   expect([sales, titles].map(({from}) => from.map(source => partsFor(rows, source, 1).map(part => part.task)))).toEqual([[[1]], [[3]]]);
-  expect(tellPart(rows, joined.parts[0], againIfLost(rows, joined.parts[0]))).toBe('Partition 0 of stage 2 is not made yet. ' +
-    'It will be made from both partitions of stage 0 and both partitions of stage 1; 1 other has to be made first.');
+  expect(tellPart(rows, joined.parts[0], againIfLost(rows, joined.parts[0]))).toBe('Partition 0 of stage 2 is pending. ' +
+    'It will be computed from both partitions of stage 0 and both partitions of stage 1; 1 other partition must be computed first.');
 });
 
 it('lineage goes back to what is in memory, and behind it where that was lost', async () => {
@@ -156,5 +156,5 @@ it('lineage goes back to what is in memory, and behind it where that was lost', 
     ['Input', 'In memory', 'Stage 0'], ['In memory', 'Stage 2'], ['Input', 'In memory', 'Stage 3'], ['In memory', 'Stage 6'],
   ]);
   expect(lossesAt(program, 9200 * ms)).toEqual([]);
-  expect(lossesAt(program, 12000 * ms)).toEqual(['9 partitions were lost from the memory of n5, and made again since.']);
+  expect(lossesAt(program, 12000 * ms)).toEqual(['n5 lost 9 cached partitions (since recomputed).']);
 });

@@ -72,7 +72,7 @@ function drawGaps(pen: Pen, scene: Scene, at: Layout, gaps: GapAt[]): void {
   let free = at.left - 20;
   for (const {x, start, end} of gaps) {
     line.push(x - 6, 20.5, x - 3, 17, x, 24, x + 3, 17, x + 6, 20.5);
-    const text = `${label(Math.round((end - start) / kMs) * kMs)} quiet`;
+    const text = `${label(Math.round((end - start) / kMs) * kMs)} idle`;
     const half = pen.measure(text, kQuiet) / 2, middle = Math.max(x, at.left + half + 5);
     if (middle - half < free || middle + half > at.right) continue;
     free = middle + half + 24;

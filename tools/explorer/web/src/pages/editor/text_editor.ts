@@ -34,7 +34,7 @@ export async function editScenario(parent: HTMLElement, doc: string, core: Core,
   const ran = {key: 'Mod-Enter', run: () => (run(), true)};
   return new EditorView({parent, doc, extensions: [
     lineNumbers(), EditorView.lineWrapping, history(), drawSelection(), indentOnInput(), bracketMatching(), closeBrackets(), json(),
-    syntaxHighlighting(kColours), kLook, EditorView.contentAttributes.of({'aria-label': 'The scenario'}),
+    syntaxHighlighting(kColours), kLook, EditorView.contentAttributes.of({'aria-label': 'Scenario JSON'}),
     autocompletion({override: [completeFrom(schema)], icons: false}), hoverTooltip(hintFrom(schema)),
     linter(problemsFrom(core), {delay: 300}), lintGutter(),
     keymap.of([ran, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, ...completionKeymap, ...lintKeymap]),

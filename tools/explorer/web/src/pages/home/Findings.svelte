@@ -3,7 +3,7 @@
   import {writePlace} from '../../model/address';
   import type {Finding, Library} from '../../model/library';
   import {ago} from '../../model/ago';
-  import {sentence, title} from '../../model/story';
+  import {sentence, violated} from '../../model/story';
   import Icon from '../../ui/Icon.svelte';
 
   const {library}: {library: Library} = $props();
@@ -18,13 +18,13 @@
 {#await library.findings() then found}
   {#if found.length}
     <section>
-      <h2><Icon name="warning" size={15} />{found.length === 1 ? 'A run fails' : `${found.length} runs fail`}</h2>
-      <p>Campaigns found and saved them. Each opens at the moment it breaks.</p>
+      <h2><Icon name="warning" size={15} />{count(found.length, 'failing run')}</h2>
+      <p>Saved by fuzzing campaigns. Each run opens at its violation.</p>
       <ul>
         {#each all ? found : found.slice(0, kFew) as one (one.file)}
           <li>
             <a href={writePlace({scenario: one.file, changes: []})}>
-              <span class="reason">{sentence(one.reason ?? `${title(one.property)} is violated`)}</span>
+              <span class="reason">{sentence(one.reason ?? violated(one.property))}</span>
               <span class="about">{one.name.replaceAll('_', ' ')}{takes(one)}<time>{ago(one.saved_ms, Date.now())}</time></span>
             </a>
           </li>

@@ -24,13 +24,13 @@
           <!-- eslint-disable-next-line svelte/no-at-html-tags -- our own shapes -->
           <svg viewBox="0 0 76 44" aria-hidden="true">{@html kPictures[stem(lesson)] ?? kPictures.any}</svg>
           <span><span class="title">{lesson.title}</span><span class="idea">{lesson.idea}</span></span>
-          {#if lesson === now}<span class="at here">{seen[lesson.file] || i ? 'Go on' : 'Begin'}</span>
+          {#if lesson === now}<span class="at here">{seen[lesson.file] || i ? 'Continue' : 'Start'}</span>
           {:else if seen[lesson.file]?.done}<span class="at done"><Icon name="check" size={14} /><span>done</span></span>
           {:else}<span class="at">{lesson.minutes} min</span>{/if}
         </a>
       </li>
     {:else}
-      <li class="none">There are no lessons beside this page.</li>
+      <li class="none">No lessons found.</li>
     {/each}
   </ol>
 {/await}

@@ -8,7 +8,7 @@
   const {library}: {library: Library} = $props();
   let wanted = $state('');
   const kNames: {[folder: string]: string} = { // those that are written in another way than their folder
-    mapreduce: 'MapReduce', multi_paxos: 'Multi-Paxos', rdd: 'Resilient datasets', paxos_commit: 'Paxos Commit',
+    mapreduce: 'MapReduce', multi_paxos: 'Multi-Paxos', rdd: 'Spark RDDs', paxos_commit: 'Paxos Commit',
     two_phase_commit: 'Two-phase commit', three_phase_commit: 'Three-phase commit',
   };
   const named = (folder: string) => kNames[folder] ?? title(folder);
@@ -25,7 +25,7 @@
 </script>
 
 <h2>Scenarios <span>{found.length}</span></h2>
-<input type="search" placeholder="leader crash, lease, partition…" aria-label="Look for scenarios" bind:value={wanted} />
+<input type="search" placeholder="leader crash, lease, partition…" aria-label="Search scenarios" bind:value={wanted} />
 {#each folders as [folder, entries] (folder)}
   <details bind:open={() => !!open[folder] || words.length > 0, value => (open[folder] = value)}>
     <summary>{named(folder)}<span>{entries.length}</span></summary>
@@ -36,13 +36,13 @@
         {/if}
         <li>
           <a href={writePlace({scenario: file, changes: []})} title={about}>{name.replaceAll('_', ' ')}</a>
-          {#if expects}<small><Icon name="warning" size={13} />{expects === 'violation' ? 'fails, as it should' : 'has no end'}</small>{/if}
+          {#if expects}<small><Icon name="warning" size={13} />{expects === 'violation' ? 'expected to fail' : 'undecided'}</small>{/if}
         </li>
       {/each}
     </ul>{/if}
   </details>
 {:else}
-  <p>None has these words.</p>
+  <p>No matching scenarios.</p>
 {/each}
 
 <style>

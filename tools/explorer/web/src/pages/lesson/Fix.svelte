@@ -21,7 +21,7 @@
       <input type="text" spellcheck="false" autocomplete="off" value={values[i]} oninput={e => (values = values.with(i, e.currentTarget.value))} />
     </label>
   {/each}
-  <button class="act strong" disabled={reading.busy || !changed.length}>Try {question.seeds} seeds</button>
+  <button class="act strong" disabled={reading.busy || !changed.length}>Test with {question.seeds} seeds</button>
 </form>
 
 <style>

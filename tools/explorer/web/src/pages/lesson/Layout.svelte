@@ -44,7 +44,7 @@
     <a class="tool" href="#/">Lessons</a>
     {#snippet tools()}
       <button class="tool" aria-pressed={teaching} onclick={() => (teaching = !teaching)}>For teachers</button>
-      <button class="tool" aria-pressed={presenting} title="One part at a time (p)" onclick={() => (presenting = !presenting)}>Present</button>
+      <button class="tool" aria-pressed={presenting} title="Show one part at a time (p)" onclick={() => (presenting = !presenting)}>Present</button>
     {/snippet}
   </Header>
   <main>
@@ -61,7 +61,7 @@
         <span>{reading.part + 1} of {lesson.parts.length}</span>
       </nav>
     </article>
-    <section class="run" aria-label="The run">
+    <section class="run" aria-label="Simulation">
       <div class="seen">
         <div class="stage"><Stage {explorer} /><Actions {explorer} cut={() => (cutting = true)} /></div>
         {#if Below || explorer.live}
@@ -75,17 +75,17 @@
         {#if explorer.live}
           <button class="tool" onclick={() => void reading.again()}>Back to the simulation</button>
         {:else if library.serves}
-          <button class="tool" title="The same servers and clients as processes on this machine" onclick={() => void new LiveRun(explorer).run()}>For real</button>
+          <button class="tool" title="Run the same servers and clients as real processes on this machine" onclick={() => void new LiveRun(explorer).run()}>Live mode</button>
         {/if}
         {#await alone then text}
-          <a class="tool explore" href={writePlace({text, seed: run.seed, changes: [], step: focus.step})} title="This run, with all there is to see of it">Explore</a>
+          <a class="tool explore" href={writePlace({text, seed: run.seed, changes: [], step: focus.step})} title="Open this run in the full explorer">Explore</a>
         {/await}
       </Transport>
       <div class="line"><View {explorer} /></div>
       {#if explorer.live?.failed}<p class="otherwise" role="alert">{explorer.live.failed.error}</p>{/if}
-      {#if explorer.live?.result}<p role="status">{explorer.live.verdict}, for real.</p>{/if}
+      {#if explorer.live?.result}<p role="status">{explorer.live.verdict} (live mode)</p>{/if}
       {#if !focus.run!.opened.expected && !explorer.experiment.plan!.changes.length}
-        <p class="otherwise" role="alert">This run does not end as the lesson says.</p>
+        <p class="otherwise" role="alert">The result of this run differs from the one that the lesson expects.</p>
       {/if}
     </section>
   </main>

@@ -9,7 +9,7 @@
     if (!grade && !reading.busy) chosen = 0; // asked again
   });
   const said = (option: number) =>
-    !grade ? '' : option === grade.option ? (grade.right ? 'Right' : 'This is so') : option === chosen ? 'Your answer' : '';
+    !grade ? '' : option === grade.option ? (grade.right ? 'Correct' : 'Correct answer') : option === chosen ? 'Your answer' : '';
 </script>
 
 <fieldset disabled={!!grade || reading.busy}>
@@ -23,7 +23,7 @@
   {/each}
 </fieldset>
 {#if !grade}
-  <button class="act strong" disabled={!chosen || reading.busy} onclick={() => reading.predict(chosen)}>Run it</button>
+  <button class="act strong" disabled={!chosen || reading.busy} onclick={() => reading.predict(chosen)}>Run</button>
 {/if}
 
 <style>

@@ -12,8 +12,8 @@
   const grade = $derived(result?.grade);
   const verdict = $derived.by(() => {
     if (!grade) return '';
-    if (question.kind === 'predict') return `${grade.right ? 'Right' : 'Not quite'}, and the run shows why.`;
-    return grade.right ? 'Yes, that is it.' : question.kind === 'spot' ? 'Not here.' : 'Not yet.';
+    if (question.kind === 'predict') return grade.right ? 'Correct.' : 'Incorrect.';
+    return grade.right ? 'Correct.' : question.kind === 'spot' ? 'Not at this step.' : 'Not solved yet.';
   });
   // The run's own words, for what does not do.
   const ending = $derived(grade?.ending && (question.kind === 'fix' ? `With seed ${grade.seed}, ${grade.ending}` : grade.ending));
@@ -26,24 +26,24 @@
 {:else if question.kind === 'break'}
   <Chips explorer={reading.explorer} />
   <div class="row">
-    <button class="act strong" disabled={reading.busy || !changes || changes > question.most} onclick={() => reading.broken()}>Does this do it?</button>
+    <button class="act strong" disabled={reading.busy || !changes || changes > question.most} onclick={() => reading.broken()}>Check</button>
     <span>{changes} of {question.most} {question.most === 1 ? 'change' : 'changes'}</span>
   </div>
 {:else}
   <div class="row">
-    <button class="act strong" disabled={reading.busy} onclick={() => reading.spot()}>It is here, at {seconds(reading.explorer.focus.time)}</button>
+    <button class="act strong" disabled={reading.busy} onclick={() => reading.spot()}>Check this step ({seconds(reading.explorer.focus.time)})</button>
   </div>
 {/if}
 
 <div role="status">
   {#if result?.failed}
-    <p><b>This cannot be run.</b> {[result.failed.place, result.failed.error, result.failed.allowed, result.failed.suggestion].filter(Boolean).join('; ')}</p>
+    <p><b>Cannot run this answer.</b> {[result.failed.place, result.failed.error, result.failed.allowed, result.failed.suggestion].filter(Boolean).join('; ')}</p>
   {:else if grade}
     <p><b class={grade.right ? 'good' : 'bad'}>{verdict}</b> {grade.right || question.kind === 'predict' ? grade.why : ending}</p>
   {/if}
 </div>
 {#if grade && (grade.right || question.kind === 'predict')}
-  <div class="row"><button class="act" onclick={() => reading.again()}>Ask me again</button></div>
+  <div class="row"><button class="act" onclick={() => reading.again()}>Try again</button></div>
 {/if}
 
 <style>

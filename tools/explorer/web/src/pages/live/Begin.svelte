@@ -12,22 +12,22 @@
 </script>
 
 <div class="begin">
-  <p class="say">{who}, each a process of its own</p>
+  <p class="say">{who}, each in a separate process</p>
   <p>
-    It is the code that the simulator runs, with real sockets, files and clocks. You can kill any server, and the same
+    Live mode runs the same protocol code with real sockets, files and clocks. You can kill any server, and the same
     properties are checked.
   </p>
   {#if library.serves}
     <button class="act strong" disabled={explorer.live?.running} onclick={() => void new LiveRun(explorer).run()}>
-      {explorer.live?.running ? 'Starting…' : 'Start them'}
+      {explorer.live?.running ? 'Starting…' : 'Start'}
     </button>
   {:else}
-    <p>This page cannot start processes. On your own machine, <code>ordain serve</code> shows a page that can.</p>
+    <p>To use live mode, run <code>ordain serve</code> on your machine and open the address that it prints.</p>
   {/if}
   {#if failed}<p class="bad" role="alert">{[failed.place, failed.error, failed.suggestion].filter(Boolean).join(': ')}</p>{/if}
   <p class="small">
-    A laboratory, not a database. Killing a process does not test fsync: what it had written stays in the system's
-    memory. The simulator's disks do lose it.
+    Live mode is for experiments, not production. Killing a process does not test fsync, because unsynced writes
+    survive in the operating system's page cache. The simulator's disks do lose them.
   </p>
 </div>
 

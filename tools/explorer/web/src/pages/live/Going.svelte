@@ -11,17 +11,17 @@
 </script>
 
 <Rate live={explorer.live} />
-{#if explorer.live?.judging}<p role="status">The run is over. The simulator now makes the same one twenty times.</p>{/if}
-<h2>The story so far</h2>
+{#if explorer.live?.judging}<p role="status">The run has ended. Simulating it 20 times for comparison…</p>{/if}
+<h2>Recent events</h2>
 <ol>
   {#each told as {event, step, time_ns, text, kind} (event)}
     <li class={{bad: kind === 'crash'}}>
       <button onclick={() => explorer.player.toStep(step)}><small>{(time_ns / 1e9).toFixed(1)} s</small>{text}</button>
     </li>
-  {:else}<li>Nothing has happened yet.</li>{/each}
+  {:else}<li>No events yet.</li>{/each}
 </ol>
 {#if !simulated && focus.time < focus.run!.end}
-  <button class="act now" onclick={() => void focus.toTime(focus.run!.end)}>Back to now</button>
+  <button class="act now" onclick={() => void focus.toTime(focus.run!.end)}>Jump to latest</button>
 {/if}
 
 <style>

@@ -30,23 +30,23 @@
 <div class="page">
   <Header>
     <h1>{title(focus.run!.opened.name)}</h1>
-    <span class="small">real processes</span>
-    {#snippet tools()}<button class="tool" aria-label="Keyboard" onclick={() => (dialog = 'keys')}>?</button>{/snippet}
+    <span class="small">live mode</span>
+    {#snippet tools()}<button class="tool" aria-label="Keyboard shortcuts" onclick={() => (dialog = 'keys')}>?</button>{/snippet}
   </Header>
   <main>
-    <section class="stage" aria-label="The cluster">
+    <section class="stage" aria-label="Cluster">
       <Groups {explorer} />
       <Stage {explorer} />
       {#if live}<Actions {explorer} cut={() => (dialog = 'cut')} />{/if}
     </section>
-    <section class="story" aria-label="What happens">
+    <section class="story" aria-label="Current event">
       {#if live && !focus.run!.source.simulated}<Sentence {explorer} />{:else}<Begin {explorer} {library} />{/if}
       {#if Below}<div class="below"><Below {explorer} /></div>{/if}
     </section>
-    <aside aria-label="What the processes do">
+    <aside aria-label="Live run status">
       {#if live?.result}<Verdict {explorer} result={live.result} />{:else}<Going {explorer} />{/if}
     </aside>
-    <section class="time" aria-label="Time"><Timeline {explorer} /></section>
+    <section class="time" aria-label="Timeline"><Timeline {explorer} /></section>
   </main>
 </div>
 {#if explorer.experiment.failed}

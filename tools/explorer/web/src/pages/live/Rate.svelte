@@ -19,8 +19,8 @@
   }).join(''));
 </script>
 
-<p><b>{rate.toLocaleString('en')}</b> operations a second</p>
-<svg viewBox="0 0 {kWide} {kHigh}" role="img" aria-label="Operations a second over the last half minute, at most {Math.round(most)}">
+<p><b>{rate.toLocaleString('en')}</b> operations per second</p>
+<svg viewBox="0 0 {kWide} {kHigh}" role="img" aria-label="Operations per second over the last 30 seconds, peak {Math.round(most)}">
   <path d={bars} fill="var(--ink-2)" />
   <path d="M0 {kHigh - 0.5}H{kWide}" stroke="var(--line-2)" />
 </svg>

@@ -22,20 +22,20 @@
   {explorer.live!.verdict}
 </p>
 {#if broken}<p>{broken.reason}</p>{/if}
-{#if result.undecided}<p>You ended it before it was over.</p>{/if}
+{#if result.undecided}<p>Undecided: the run was stopped early.</p>{/if}
 <p>
-  {(ops.ok + ops.failed).toLocaleString('en')} operations were answered{ops.indeterminate ? `; of ${ops.indeterminate.toLocaleString('en')} nobody knows what became` : ''}.
+  Operations: {(ops.ok + ops.failed).toLocaleString('en')} completed{ops.indeterminate ? `, ${ops.indeterminate.toLocaleString('en')} with unknown outcome` : ''}.
 </p>
-<p><a class="act" href={twin}>The same in the simulator</a></p>
+<p><a class="act" href={twin}>Open in the simulator</a></p>
 {#if result.simulated}
   {const {figures, runs, remark} = $derived(result.simulated)}
   <table>
-    <caption>Beside {runs} simulated runs</caption>
-    <thead><tr><th scope="col"><span class="sr">What</span></th><th scope="col">simulated</th><th scope="col">for real</th></tr></thead>
+    <caption>Compared with {runs} simulated runs</caption>
+    <thead><tr><th scope="col"><span class="sr">Metric</span></th><th scope="col">Simulated</th><th scope="col">Live</th></tr></thead>
     <tbody>
       {#each figures as figure (figure.name)}
         <tr>
-          <th scope="row">{figure.name}{figure.unit === 'ns' ? ', ms' : ''}</th>
+          <th scope="row">{figure.name}{figure.unit === 'ns' ? ' (ms)' : ''}</th>
           <td>{range(figure)}</td>
           <td class={{out: outside(figure)}}>{text(figure.real, figure.unit)}</td>
         </tr>
@@ -44,7 +44,7 @@
   </table>
   <p class="small">{remark}</p>
 {/if}
-<details><summary>All that was checked</summary><Checks {explorer} /></details>
+<details><summary>All checked properties</summary><Checks {explorer} /></details>
 
 <style>
   p { margin-top: 10px; line-height: 20px; color: var(--ink-2); }

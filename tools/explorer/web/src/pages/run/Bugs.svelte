@@ -20,21 +20,22 @@
   }
 </script>
 
-{#await catalogue then {mutants}}
+{#await catalogue then {mutants, properties}}
   <ul>
     {#each mutants.filter(m => m.protocol === opened.protocol) as bug (bug.name)}
       {const file = $derived(fileOf(bug.scenario))}
+      {const property = $derived(properties.find(p => p.protocol === bug.protocol && p.name === bug.violates))}
       <li>
         <label>
           <input type="checkbox" checked={planted.has(bug.name)} onchange={() => toggle(bug.name)} />
-          <span>{bug.about} <small>breaks {words(bug.violates)}</small></span>
+          <span>{bug.about} <small title={property?.about}>{`(violates ${bug.violates})`}</small></span>
         </label>
         {#if file}
-          <a class="act" href={writePlace({scenario: file, changes: []})} onclick={close} aria-label="See it fail: {bug.about}">See it fail</a>
+          <a class="act" href={writePlace({scenario: file, changes: []})} onclick={close} aria-label="Show failure: {bug.about}">Show failure</a>
         {/if}
       </li>
     {:else}
-      <li>None is known for {words(opened.protocol)}.</li>
+      <li>No mutants are defined for {words(opened.protocol)}.</li>
     {/each}
   </ul>
 {/await}

@@ -18,7 +18,7 @@
       if (found) {
         close();
         await explorer.sow(found.seed!);
-      } else ended = `None of ${search.runs.toLocaleString('en')} seeds breaks anything.${planted ? ' Each bug has a scenario that shows it: “See it fail”.' : ''}`;
+      } else ended = `No violation in ${search.runs.toLocaleString('en')} seeds.${planted ? ' “Show failure” opens a scenario that exposes the mutant.' : ''}`;
     } catch (error) {
       ended = asFailed(error).error;
     }
@@ -30,7 +30,7 @@
     <button class="act" onclick={() => search.stop()}>Stop</button>
     <span>{search.runs.toLocaleString('en')} seeds tried</span>
   {:else}
-    <button class="act" onclick={find}>Find a seed that fails</button>
+    <button class="act" onclick={find}>Find a failing seed</button>
   {/if}
   <span role="status">{ended}</span>
 </div>

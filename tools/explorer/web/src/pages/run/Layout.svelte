@@ -49,24 +49,24 @@
     <Chips {explorer} />
     {#snippet tools()}
       <span class="roomy"><Tools {explorer} {library} /></span>
-      <button class="tool" aria-label="Keyboard" onclick={() => (dialog = 'keys')}>?</button>
+      <button class="tool" aria-label="Keyboard shortcuts" onclick={() => (dialog = 'keys')}>?</button>
     {/snippet}
   </Header>
   <main>
-    <section class="stage" aria-label="The cluster">
+    <section class="stage" aria-label="Cluster">
       <Groups {explorer} />
       <Stage {explorer} />
       <Actions {explorer} cut={() => (dialog = 'cut')} />
     </section>
-    <section class="story" aria-label="What happens">
+    <section class="story" aria-label="Current event">
       <Sentence {explorer} />
       {#if Below}<div class="below"><Below {explorer} /></div>{/if}
     </section>
     <aside class="panel" aria-label="Details"><Panel {explorer} /></aside>
-    <section class="time" aria-label="Time">
+    <section class="time" aria-label="Timeline">
       <Transport {explorer}>
         {#if views.length > 1}
-          <div class="views" role="group" aria-label="What the time line shows">
+          <div class="views" role="group" aria-label="Timeline view">
             {#each views as {name} (name)}
               <button class="tool" aria-pressed={name === shown.name} onclick={() => (explorer.lens = name)}>{name}</button>
             {/each}

@@ -29,8 +29,8 @@
     if (error || !result) return error ?? 'Stopped.';
     const many = (result.runs ?? result.states ?? 0).toLocaleString('en');
     if (result.undecided) return `Undecided: ${result.undecided}.`;
-    return what === 'fuzz' ? `None of ${many} runs breaks anything.`
-      : what === 'explore' ? `Nothing breaks in ${many} states.` : 'The failure did not recur, so nothing was shrunk.';
+    return what === 'fuzz' ? `No violation in ${many} runs.`
+      : what === 'explore' ? `No violation in ${many} states.` : 'Cannot shrink: the failure did not reproduce.';
   }
 </script>
 
@@ -38,9 +38,9 @@
   {#if errand.running}
     <button class="act" onclick={() => errand.stop()}>Stop</button>
   {:else}
-    <button class="act" onclick={() => start('fuzz')}>Run a campaign</button>
-    <button class="act" onclick={() => start('explore')}>Try every schedule</button>
-    {#if opened.violations.length}<button class="act" onclick={() => start('shrink')}>Shorten this failure</button>{/if}
+    <button class="act" onclick={() => start('fuzz')}>Fuzz</button>
+    <button class="act" onclick={() => start('explore')}>Explore all schedules</button>
+    {#if opened.violations.length}<button class="act" onclick={() => start('shrink')}>Shrink this failure</button>{/if}
     <label>for <input type="number" min="1" max="3600" bind:value={seconds} /> s</label>
   {/if}
   <span role="status">{errand.running ? errand.progress : ended}</span>

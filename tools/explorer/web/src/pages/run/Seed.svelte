@@ -15,7 +15,7 @@
 
 <div class="seed">
   <label>seed <input inputmode="numeric" value={seed} size={Math.max(2, seed.length)} onchange={enter} /></label>
-  <button class="tool" title="The same scenario with other chances" onclick={() => explorer.sow(nextSeed(seed))}>Next seed</button>
+  <button class="tool" title="Run the same scenario with the next random seed" onclick={() => explorer.sow(nextSeed(seed))}>Next seed</button>
 </div>
 
 <style>

@@ -23,12 +23,12 @@
   }
 </script>
 
-<Dialog title="What is run" {close} wide>
+<Dialog title="Run settings" {close} wide>
   <div class="rows">
     <label for="scenario">Scenario</label>
     <div>
       <select id="scenario" class="act" value={plan.file ?? ''} onchange={choose}>
-        {#if !plan.file}<option value="">{explorer.focus.run!.opened.name} (from the address)</option>{/if}
+        {#if !plan.file}<option value="">{explorer.focus.run!.opened.name} (from the link)</option>{/if}
         {#each folders as [folder, entries] (folder)}
           <optgroup label={folder || 'this folder'}>
             {#each entries as {file, name, expects} (file)}
@@ -40,21 +40,21 @@
       <a class="act" href={edit} onclick={close}>Edit</a>
       <p>{explorer.focus.run!.opened.about}</p>
     </div>
-    <span>Chance</span>
+    <span>Randomness</span>
     <div class="chance"><Seed {explorer} /><FindSeed {explorer} {close} /></div>
     {#if library.serves}
-      <span>At length</span>
+      <span>Search</span>
       <Machine {explorer} {close} />
     {/if}
-    <span>To others</span>
+    <span>Share</span>
     <div class="chance others">
       <Tools {explorer} {library} />
-      <button class="tool" onclick={() => savePage(explorer, library)}>Save as one page</button>
-      <button class="tool" onclick={() => savePicture(explorer, 'svg')}>Picture (SVG)</button>
-      <button class="tool" onclick={() => savePicture(explorer, 'png')}>Picture (PNG)</button>
-      <span class="digest">The command gives the same digest: <output>{explorer.focus.run!.opened.digest}</output></span>
+      <button class="tool" onclick={() => savePage(explorer, library)}>Save as HTML</button>
+      <button class="tool" onclick={() => savePicture(explorer, 'svg')}>Export SVG</button>
+      <button class="tool" onclick={() => savePicture(explorer, 'png')}>Export PNG</button>
+      <span class="digest">The command reproduces this digest: <output>{explorer.focus.run!.opened.digest}</output></span>
     </div>
-    <span>Planted bugs</span>
+    <span>Mutants</span>
     <Bugs {explorer} {library} {close} />
   </div>
 </Dialog>

@@ -21,7 +21,7 @@
 
 <button class="tool" onclick={() => copy('link', new URL(writePlace(explorer.place), location.href).href)}>{copied === 'link' ? 'Copied' : 'Copy link'}</button>
 <button class="tool" onclick={() => copy('command', line())}>{copied === 'command' ? 'Copied' : 'Copy command'}</button>
-<span class="sr" role="status">{copied && `The ${copied} is copied`}</span>
+<span class="sr" role="status">{copied && `Copied the ${copied} to the clipboard`}</span>
 
 <style>
   button { min-width: 84px; padding: 0 8px; }

@@ -16,29 +16,29 @@ export function runKeys(explorer: Explorer, help: () => void): Command[] {
   return [
     {keys: [' ', 'k'], says: 'play or pause', run: () => player.toggle()},
     {keys: [',', 'ArrowLeft'], says: 'step back', run: () => void player.back()},
-    {keys: ['.', 'ArrowRight'], says: 'step', run: () => step(focus.step + 1)},
+    {keys: ['.', 'ArrowRight'], says: 'step forward', run: () => step(focus.step + 1)},
     {keys: ['<'], says: 'previous step of the same node', run: () => step(explorer.alongNode(-1))},
     {keys: ['>'], says: 'next step of the same node', run: () => step(explorer.alongNode(1))},
-    {keys: ['j'], says: 'previous moment of the story', run: () => player.toMoment(-1)},
-    {keys: ['l'], says: 'next moment of the story', run: () => player.toMoment(1)},
+    {keys: ['j'], says: 'previous key event', run: () => player.toMoment(-1)},
+    {keys: ['l'], says: 'next key event', run: () => player.toMoment(1)},
     {keys: ['Home'], run: () => step(0)},
     {keys: ['End'], run: () => step(focus.run!.lastStep)},
-    {keys: ['['], says: 'to where this message was sent', run: () => step(focus.run!.causeOf(focus.step))},
-    {keys: [']'], says: 'to what came of this step', run: () => step(explorer.effectOf(focus.step))},
-    {keys: ['v'], says: 'to the violation', run: () => step(focus.run!.opened.violations[0]?.step)},
-    {keys: ['c'], says: 'only the exchange that this step belongs to', run: () => void (explorer.traced = !explorer.traced)},
-    {keys: ['h'], says: 'hide what has not happened yet', run: () => void (explorer.hidden = !explorer.hidden)},
-    {keys: ['t'], says: 'true time, or quiet time shortened', run: () => explorer.toggleHonest()},
+    {keys: ['['], says: 'go to the cause of this step', run: () => step(focus.run!.causeOf(focus.step))},
+    {keys: [']'], says: 'go to the effect of this step', run: () => step(explorer.effectOf(focus.step))},
+    {keys: ['v'], says: 'go to the violation', run: () => step(focus.run!.opened.violations[0]?.step)},
+    {keys: ['c'], says: 'highlight this step\u2019s message exchange', run: () => void (explorer.traced = !explorer.traced)},
+    {keys: ['h'], says: 'hide future events', run: () => void (explorer.hidden = !explorer.hidden)},
+    {keys: ['t'], says: 'compress idle time, or show it to scale', run: () => explorer.toggleHonest()},
     {keys: ['+', '='], says: 'zoom in', run: () => zoom.by(1.6)},
     {keys: ['-'], says: 'zoom out', run: () => zoom.by(1 / 1.6)},
-    {keys: ['0'], says: 'the whole run', run: () => zoom.fit()},
-    {keys: ['n'], says: 'choose the next server', run: () => void explorer.chooseNext('node')},
-    {keys: ['m'], says: 'choose the next message under way', run: () => void explorer.chooseNext('message')},
+    {keys: ['0'], says: 'fit the whole run', run: () => zoom.fit()},
+    {keys: ['n'], says: 'select the next server', run: () => void explorer.chooseNext('node')},
+    {keys: ['m'], says: 'select the next message in flight', run: () => void explorer.chooseNext('message')},
     {keys: ['r'], says: 'crash or restart the server', run: () => {
       const {node: name, up} = node();
       change(up ? make.crash(name, focus.time) : make.restart(name, focus.time));
     }},
-    {keys: ['p'], says: 'cut the server off, or heal the network', run: () => {
+    {keys: ['p'], says: 'isolate the server, or heal the network', run: () => {
       const {node: name} = node(), rest = explorer.shown.filter(n => n !== name);
       change(apartBy(focus.at!.cuts).length ? make.heal(focus.time) : make.cut([name], rest, focus.time));
     }},
@@ -46,12 +46,12 @@ export function runKeys(explorer: Explorer, help: () => void): Command[] {
       const timer = explorer.timerOf(node());
       if (timer?.override) change(make.fire(timer.override, timer.set_ns, focus.time));
     }},
-    {keys: ['d'], says: 'lose the chosen message', run: overMessage(make.lose)},
-    {keys: ['u'], says: 'double the chosen message', run: overMessage(make.double)},
-    {keys: ['Escape'], says: 'let go', run: () => {
+    {keys: ['d'], says: 'drop the selected message', run: overMessage(make.lose)},
+    {keys: ['u'], says: 'duplicate the selected message', run: overMessage(make.double)},
+    {keys: ['Escape'], says: 'clear the selection', run: () => {
       focus.choose();
       explorer.traced = false;
     }},
-    {keys: ['?'], says: 'this list', run: help},
+    {keys: ['?'], says: 'show these shortcuts', run: help},
   ];
 }

@@ -67,7 +67,7 @@
   <svg
     viewBox="0 0 {width} {height}"
     role="group"
-    aria-label="The servers, and the messages between them"
+    aria-label="Servers and messages in flight"
     onpointerdown={down}
     onpointermove={move}
     onpointerup={up}
@@ -131,7 +131,7 @@
     {#if stroke}
       <path class="stroke" d="M{stroke.x0} {stroke.y0}L{stroke.x1} {stroke.y1}" />
       {#if cuts}
-        <text class="says" x={stroke.x1 + 12} y={stroke.y1 - 10}>cut off {list(smaller)}</text>
+        <text class="says" x={stroke.x1 + 12} y={stroke.y1 - 10}>isolate {list(smaller)}</text>
       {/if}
     {/if}
   </svg>

@@ -24,7 +24,7 @@
   const tone = $derived(toneVar(look?.tone ?? 0));
   const full = $derived(up && look?.shape === 'full');
   const role = $derived(!up ? 'Crashed' : paused ? 'Paused' : (look?.role ?? ''));
-  const note = $derived(cut ? 'cut off' : up ? look?.note : undefined);
+  const note = $derived(cut ? 'isolated' : up ? look?.note : undefined);
   const y = $derived(place.below ? r + 29 : -(r + (note ? 35 : 20)));
   const big = $derived(r > 30);
 

@@ -33,7 +33,7 @@
       {/if}
     </li>
   {/each}
-  {#if left > 0}<li class="old">and {left.toLocaleString('en')} before them</li>{/if}
+  {#if left > 0}<li class="old">and {left.toLocaleString('en')} earlier</li>{/if}
 </ul>
 
 <style>

@@ -29,25 +29,25 @@
 
 <section>
   {#if inquiry.running}
-    <p>Running it again with other chances: {found?.progress ?? 0} %</p>
+    <p>Rerunning with other seeds: {found?.progress ?? 0}%</p>
     <button class="act" onclick={() => inquiry.stop()}>Stop</button>
   {:else if !found}
-    <button class="act" onclick={ask}>Find what caused it</button>
+    <button class="act" onclick={ask}>Find the cause</button>
   {/if}
   {#if found?.cause}
     {const {cause} = found}
-    <p class="cause">Without this it does not happen: <button onclick={() => player.toStep(cause.step)}>{cause.text}</button></p>
+    <p class="cause">The violation does not occur without this event: <button onclick={() => player.toStep(cause.step)}>{cause.text}</button></p>
     <button class="act" onclick={() => explorer.change(change(cause.setting))}>Run without it</button>
-  {:else if found?.done}<p>No single message, fault or choice saves this run.</p>{/if}
+  {:else if found?.done}<p>No change to a single message, fault or choice prevents the violation.</p>{/if}
   {#if curve && late !== 0}
-    <svg viewBox="0 0 {kWide} {kHigh}" role="img" aria-label="How many continuations still fail, by the moment from which they go on">
+    <svg viewBox="0 0 {kWide} {kHigh}" role="img" aria-label="Share of reruns that fail, by the time at which they branch from this run">
       <path d="M0 {kHigh - 1}H{kWide}" stroke="var(--line)" />
       <polyline points={curve} fill="none" stroke="var(--fault)" stroke-width="2" stroke-linejoin="round" />
     </svg>
   {/if}
-  {#if late === 0}<p>Other chances do not avoid it: it follows from the scenario itself.</p>
+  {#if late === 0}<p>The scenario also fails with other seeds.</p>
   {:else if late !== undefined}
-    <p>From <button onclick={() => player.toStep(late)}>{seconds(focus.run!.timeOf(late))}</button> on it could not be avoided any more.</p>
+    <p>Every rerun that branched at <button onclick={() => player.toStep(late)}>{seconds(focus.run!.timeOf(late))}</button> or later also failed.</p>
   {/if}
   <p role="alert">{failed}</p>
 </section>

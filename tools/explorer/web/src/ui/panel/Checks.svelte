@@ -10,7 +10,7 @@
   const catalogue = explorer.experiment.core.ask({do: 'catalogue'});
 </script>
 
-{#if opened.undecided}<p>This run was not decided: {opened.undecided}</p>{/if}
+{#if opened.undecided}<p>Undecided: {opened.undecided}</p>{/if}
 {#await catalogue then {properties}}
   <ul>
     {#each properties.filter(p => p.protocol === opened.protocol) as {name, about} (name)}

@@ -12,7 +12,7 @@
   const timers = $derived(focus.at!.nodes
     .filter(n => n.up && !n.paused && explorer.shown.includes(n.node))
     .flatMap(n => n.timers.map(t => ({
-      time: t.due_ns, text: `${n.node}\u2019s ${t.timer.replaceAll('_', ' ')} timer runs out`,
+      time: t.due_ns, text: `${n.node}\u2019s ${t.timer.replaceAll('_', ' ')} timer fires`,
       next: t.override ? () => explorer.change(fire(t.override!, t.set_ns, focus.time)) : undefined,
     }))));
   const messages = $derived.by(() => {
@@ -20,7 +20,7 @@
     for (const sent of flights.during(focus.time, focus.step)) {
       const event = explorer.details.get(sent);
       if (!event || flights.isLost(sent) || !explorer.shown.includes(focus.run!.name(columns.peer[sent]))) continue;
-      const text = `${event.peer} hears from ${event.node}: ${explorer.family.message(event).says}`;
+      const text = `${event.peer} receives ${explorer.family.message(event).says} from ${event.node}`;
       const next = event.kind === 'send' && event.override ? () => letArrive(sent, event.override!) : undefined;
       out.push({time: flights.endOf(sent), text, next});
     }
@@ -37,7 +37,7 @@
 </script>
 
 <details>
-  <summary>Choose what happens next</summary>
+  <summary>Choose the next event</summary>
   <ol>
     {#each coming.slice(0, kMost) as {time, text, next}, i (text + time)}
       <li>
@@ -45,7 +45,7 @@
         {#if i === 0}<small>next</small>
         {:else if next}<button class="act" aria-label="Next: {text}" onclick={next}>Next</button>{/if}
       </li>
-    {:else}<li>Nothing is under way.</li>
+    {:else}<li>No pending messages or timers.</li>
     {/each}
   </ol>
   {#if coming.length > kMost}<small>and {coming.length - kMost} more</small>{/if}

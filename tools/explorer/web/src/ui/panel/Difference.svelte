@@ -14,16 +14,16 @@
 
 {#snippet row(title: string, moment: Moment | undefined)}
   <dt>{title}{#if moment}<span>{seconds(moment.time_ns)}</span>{/if}</dt>
-  <dd>{moment?.text ?? 'nothing more happens'}</dd>
+  <dd>{moment?.text ?? 'no further events'}</dd>
 {/snippet}
 
 {#if found}
   <section class="diff" aria-live="polite">
-    <h2>What your change did</h2>
+    <h2>Effect of your change</h2>
     {#if found.was || found.is}
-      <dl>{@render row('Before', found.was)}{@render row('Now', found.is)}</dl>
+      <dl>{@render row('Before', found.was)}{@render row('After', found.is)}</dl>
     {:else}
-      <p>The story is the same: the others made up for it.</p>
+      <p>The key events are unchanged.</p>
     {/if}
   </section>
 {/if}

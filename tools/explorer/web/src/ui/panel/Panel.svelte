@@ -11,10 +11,10 @@
   const {explorer}: {explorer: Explorer} = $props();
   const violated = $derived(explorer.focus.run!.opened.violations.length > 0);
   const tabs = $derived([
-    ...(violated ? [{name: 'why', title: 'How it came to this'}] : []),
+    ...(violated ? [{name: 'why', title: 'Why it failed'}] : []),
     {name: 'step', title: 'This step'},
     {name: 'state', title: 'State'},
-    ...(violated ? [] : [{name: 'checks', title: 'Checks'}]),
+    ...(violated ? [] : [{name: 'checks', title: 'Properties'}]),
   ]);
   const tab = $derived(tabs.some(t => t.name === explorer.tab) ? explorer.tab : tabs[0].name);
 </script>
@@ -23,7 +23,7 @@
 <Tabs {tabs} chosen={tab} choose={name => (explorer.tab = name)}>
   {#if tab === 'why'}
     <Why {explorer} />
-    <details><summary>All that was checked</summary><Checks {explorer} /></details>
+    <details><summary>All checked properties</summary><Checks {explorer} /></details>
   {:else if tab === 'checks'}<Checks {explorer} />
   {:else if tab === 'state'}<Tree {explorer} />
   {:else}<Step {explorer} />{/if}

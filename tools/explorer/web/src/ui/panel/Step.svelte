@@ -27,7 +27,7 @@
   {:else}
     <p class="now">{sentence(text)}</p>
     {#if cause > 0}
-      <button class="because" onclick={() => player.toStep(cause)}><b>Because</b> {stepText(explorer, cause)}</button>
+      <button class="because" onclick={() => player.toStep(cause)}><b>Cause:</b> {stepText(explorer, cause)}</button>
     {/if}
   {/if}
 </div>
@@ -49,7 +49,7 @@
 {#if focus.run!.source.simulated && !player.playing}<Coming {explorer} />{/if}
 {#if focus.run!.source.simulated && !explorer.family.stage && !explorer.experiment.plan?.changes.length}
   <p class="hint">
-    Choose a server to crash it or cut it off, or a message to lose it. The run is made again with your change.
+    Select a server to crash or isolate it, or a message to drop it. The simulation reruns with your change.
   </p>
 {/if}
 

@@ -10,7 +10,7 @@
   const was = $derived(focus.before!.nodes.find(n => n.node === name));
 </script>
 
-<p class="who">{name}{#if now && !now.up}<span>{' has crashed: this is what it last held'}</span>{/if}</p>
+<p class="who">{name}{#if now && !now.up}<span>{' is down: this is its state before the crash'}</span>{/if}</p>
 {#if now && typeof now.state === 'object' && now.state}
   <Branch value={now.state} before={was?.state ?? null} open />
 {/if}

@@ -25,8 +25,8 @@
 </ol>
 {#if opened.mutants.length && experiment.plan}
   <div class="rule">
-    In this run a bug is planted: {planted.join('; ')}.
-    <button class="act strong" title="Same seed, same faults, without the bug" onclick={() => explorer.change(mutants([]))}>Take the bug out and run again</button>
+    This run has {planted.length > 1 ? 'mutants (deliberate bugs)' : 'a mutant (a deliberate bug)'}: {planted.join('; ')}.
+    <button class="act strong" title="Run the correct protocol with the same seed and faults" onclick={() => explorer.change(mutants([]))}>Rerun without mutants</button>
   </div>
 {/if}
 {#if explorer.experiment.plan}<Cause {explorer} />{/if}

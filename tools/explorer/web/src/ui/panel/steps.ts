@@ -6,7 +6,7 @@ const dot = (text: string) => (/[.!?]$/.test(text) ? text : `${text}.`);
 
 export function stepText({focus, details, family}: Explorer, step: number): string {
   const run = focus.run!;
-  if (step <= 0) return 'The run begins.';
+  if (step <= 0) return 'The run starts.';
   const first = run.stepEvent[step], events: TraceEvent[] = [];
   for (let i = first; i < Math.min(run.stepEvent[step + 1], first + 50); ++i) {
     const event = details.get(i);
@@ -14,10 +14,10 @@ export function stepText({focus, details, family}: Explorer, step: number): stri
     events.push(event);
   }
   const main = events.find(e => e.node && e.kind !== 'fact') ?? events[0];
-  if (!main) return 'Nothing is to be seen of this step.';
+  if (!main) return 'This step has no visible events.';
   const kinds: {[kind: string]: (event: TraceEvent) => string} = {
-    timer: ({node, timer}) => `${node}\u2019s ${String(timer).replaceAll('_', ' ')} timer runs out`,
-    deliver: event => `${event.node} hears from ${event.peer === event.node ? 'itself' : event.peer}: ${family.message(event).says}`,
+    timer: ({node, timer}) => `${node}\u2019s ${String(timer).replaceAll('_', ' ')} timer fires`,
+    deliver: event => `${event.node} receives ${family.message(event).says} from ${event.peer === event.node ? 'itself' : event.peer}`,
   };
   const told = family.step?.(main) ?? run.story.find(m => m.step === step)?.text;
   return dot(told ?? kinds[main.kind]?.(main) ?? main.text);

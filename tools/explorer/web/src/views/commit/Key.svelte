@@ -1,8 +1,8 @@
 <!-- What the shapes of the strips mean. -->
 <script lang="ts">
   const signs: [string, string][] = [
-    ['uncertain', 'voted yes, uncertain'], ['blocked', 'blocked'], ['prepared', 'prepared'],
-    ['committed', 'committed'], ['aborted', 'aborted'], ['disk', 'forced to disk'], ['lock', 'locked'],
+    ['uncertain', 'voted yes, uncertain'], ['blocked', 'blocked'], ['prepared', 'pre-committed'],
+    ['committed', 'committed'], ['aborted', 'aborted'], ['disk', 'forced write'], ['lock', 'holds locks'],
   ];
 </script>
 

@@ -33,13 +33,13 @@
     {explorer}
     {...shown}
     rows={txn.parts.map(part => part.site)}
-    says="{nameOf(txn.id)} at its sites over time. {verdictOf(txn, focus.time).text}."
+    says="State of {nameOf(txn.id)} at each participant over time. {verdictOf(txn, focus.time).text}."
     draw={(pen, scene, at) => drawStrips(pen, scene, at, txn, known.downs)}
     names={(pen, scene, at) => drawSites(pen, scene, at, txn, known.downs, focus.time)}
   />
   <Key />
 {:else}
-  <p>No transaction has begun.</p>
+  <p>No transaction has started.</p>
 {/if}
 
 <style>

@@ -20,7 +20,7 @@
   const others = $derived(known.all
     .filter(t => t !== txn && t.begin <= focus.time && focus.time < t.end).slice(0, kOthers));
   const isDown = (site: string) => focus.at!.nodes.find(n => n.node === site)?.up === false;
-  const votes = {yes: 'yes', no: 'no', read_only: 'has only read'};
+  const votes = {yes: 'yes', no: 'no', read_only: 'read-only'};
 
   // One line for all keys that a transaction wants of another.
   function together(waits: Wait[]) {
@@ -39,7 +39,7 @@
     <header>
       <h2>{nameOf(txn.id)}, coordinated by {txn.coordinator}</h2>
       {#if others.length || choice.txn !== null}
-        <div role="group" aria-label="Which transaction is shown">
+        <div role="group" aria-label="Transaction to show">
           {#if choice.txn !== null}
             <button class="tool" aria-pressed="true" onclick={() => (choice.txn = null)}>{nameOf(choice.txn)} ×</button>
           {/if}
@@ -50,7 +50,7 @@
     <h3 class={{bad: verdict.broken}}>{#if verdict.broken}<Icon name="warning" />{/if}{verdict.text}</h3>
     <p>{verdict.why}</p>
     <table>
-      <thead><tr><th scope="col">Site</th><th scope="col">Its vote</th><th scope="col">Now</th></tr></thead>
+      <thead><tr><th scope="col">Node</th><th scope="col">Vote</th><th scope="col">State</th></tr></thead>
       <tbody>
         {#each txn.parts as part (part.site)}
           {const phase = $derived(phaseAt(part, focus.time))}
@@ -58,11 +58,11 @@
           {const voted = $derived(part.vote && phase && !['works', 'asks'].includes(phase))}
           <tr>
             <th scope="row">{part.site}</th>
-            <td>{voted ? votes[part.vote!] : part.site === txn.coordinator && !part.vote ? 'asks' : 'not yet'}</td>
+            <td>{voted ? votes[part.vote!] : part.site === txn.coordinator && !part.vote ? '\u2013' : 'not yet'}</td>
             {#if isDown(part.site)}<td class="down">crashed</td>
             {:else}
               <td style:color={look && look.tone !== 't0' ? `var(--${look.tone})` : undefined}
-                >{look?.bar ? look.texts.at(-1) : phase === 'asks' ? 'collects the votes' : phase ? 'works' : 'knows nothing'}</td
+                >{look?.bar ? look.texts.at(-1) : phase === 'asks' ? 'collecting votes' : phase ? 'executing' : 'no record'}</td
               >
             {/if}
           </tr>
@@ -70,10 +70,10 @@
       </tbody>
     </table>
     {#if around.length}
-      <h2 class="waits">Who waits for whom</h2>
+      <h2 class="waits">Lock waits</h2>
       <ul>
         {#each around.slice(0, kWaits) as {txn: who, holder, keys, start} (`${who}/${holder}`)}
-          <li><b>{nameOf(who)}</b> for <b>{nameOf(holder)}</b>, {span(focus.time - start)} so far: {list(keys)}</li>
+          <li><b>{nameOf(who)}</b> has waited {span(focus.time - start)} for <b>{nameOf(holder)}</b>: {list(keys)}</li>
         {/each}
         {#if around.length > kWaits}<li>and {around.length - kWaits} more</li>{/if}
       </ul>

@@ -18,7 +18,7 @@ function node({state}: NodeAt): NodeLook {
   const doubts = doubtsOf(state as Fields);
   if (!doubts.length) {
     const {coordinated, shares} = ((state as Fields).site ?? {}) as Fields;
-    const [work, role] = pairs(coordinated).length ? [coordinated, 'Coordinates'] : [shares, pairs(shares).length ? 'Works' : 'Free'];
+    const [work, role] = pairs(coordinated).length ? [coordinated, 'Coordinator'] : [shares, pairs(shares).length ? 'Participant' : 'Idle'];
     return {shape: 'ring', tone: 0, role, label: pairs(work).length ? nameOf(pairs(work)[0][0]) : ''};
   }
   return {shape: 'dashed', tone: 0, role: doubts.some(([, d]) => d.told) ? 'Blocked' : 'Uncertain', label: nameOf(doubts[0][0])};
@@ -29,10 +29,11 @@ function lane(fields: Fields): LaneLook {
 }
 
 const kSays: {[type: string]: string} = {
-  Execute: 'asks for work', Executed: 'the work is done', Prepare: 'asks for a vote', VoteRequest: 'asks for a vote',
-  Inquiry: 'asks for the outcome', StateRequest: 'asks how far it is', StateReport: 'how far it is',
-  Acknowledged: 'has heard', RollBack: 'gives up', Claim: 'takes over', Promise: 'a promise', Proposal: 'proposes the votes',
-  Acceptance: 'has accepted the votes', Probe: 'who waits for whom?',
+  Execute: 'an execute request', Executed: 'an execute reply', Prepare: 'Prepare', VoteRequest: 'a vote request',
+  Inquiry: 'a decision request', StateRequest: 'a state request', StateReport: 'a state report',
+  Acknowledged: 'an acknowledgement', RollBack: 'a rollback request', Claim: 'phase 1a (takeover)',
+  Promise: 'phase 1b (promise)', Proposal: 'phase 2a (proposed votes)', Acceptance: 'phase 2b (accepted votes)',
+  Probe: 'a deadlock probe',
 };
 const kAsks = new Set(['Prepare', 'VoteRequest', 'Inquiry', 'StateRequest', 'Claim']);
 
@@ -41,13 +42,13 @@ function message({type = '', payload}: TraceEvent): MessageLook {
   if (kAsks.has(type)) return {shape: 'ask', text: '?', tone: 0, loud: true, says: kSays[type]};
   switch (type) {
     case 'VoteCast': return p.vote === 'no'
-      ? {shape: 'no', tone: kAbort, loud: true, says: 'votes no'}
-      : {shape: 'yes', tone: 0, loud: true, says: p.vote === 'yes' ? 'votes yes' : 'has only read'};
-    case 'Decision': return {shape: 'cell', text: p.outcome === 'commit' ? 'C' : 'A', tone: toneOf(p.outcome), loud: true, says: `${p.outcome}`};
+      ? {shape: 'no', tone: kAbort, loud: true, says: 'a no vote'}
+      : {shape: 'yes', tone: 0, loud: true, says: p.vote === 'yes' ? 'a yes vote' : 'a read-only vote'};
+    case 'Decision': return {shape: 'cell', text: p.outcome === 'commit' ? 'C' : 'A', tone: toneOf(p.outcome), loud: true, says: `the ${p.outcome} decision`};
     case 'PreDecision': return {shape: 'hollow cell', text: p.outcome === 'commit' ? 'C' : 'A', tone: toneOf(p.outcome), loud: true,
-      says: `be ready to ${p.outcome}`};
-    case 'Request': return {shape: 'square', tone: 0, loud: false, says: 'a client asks'};
-    case 'Reply': return {shape: 'hollow square', tone: 0, loud: false, says: 'the answer'};
+      says: `pre-${p.outcome}`};
+    case 'Request': return {shape: 'square', tone: 0, loud: false, says: 'a client request'};
+    case 'Reply': return {shape: 'hollow square', tone: 0, loud: false, says: 'a response'};
     default: return {shape: 'dot', tone: 0, loud: false, says: kSays[type] ?? type};
   }
 }
@@ -57,10 +58,10 @@ function facts({state}: NodeAt): [string, string][] {
   const names = (value: Json) => pairs(value).map(([txn]) => nameOf(txn)).join(', ') || 'none';
   const locks = pairs((site.locks as Fields | undefined)?.by_key ?? null).filter(([, lock]) => (lock.holders as Json[]).length);
   return [
-    ['Coordinates', names(site.coordinated)],
-    ['Works for', names(site.shares)],
+    ['Coordinator of', names(site.coordinated)],
+    ['Participant in', names(site.shares)],
     ['In doubt about', names(s.doubts)],
-    ['Locked', locks.map(([key]) => `k${key}`).join(', ') || 'nothing'],
+    ['Locked keys', locks.map(([key]) => `k${key}`).join(', ') || 'none'],
   ];
 }
 
@@ -70,7 +71,7 @@ export const commit: Family = {
   fields: ['doubts'],
   node, lane, message, facts,
   legend: [
-    {shape: 'ask', text: '?', says: 'asks for a vote'}, {shape: 'yes', says: 'votes yes'}, {shape: 'no', says: 'votes no'},
+    {shape: 'ask', text: '?', says: 'vote request'}, {shape: 'yes', says: 'yes vote'}, {shape: 'no', says: 'no vote'},
     {shape: 'cell', text: 'C', says: 'decision'},
   ],
   below: Votes,

@@ -16,11 +16,11 @@ export interface Look {
 export const kLooks: {[phase in Phase]: Look} = {
   works: {tone: 't0', texts: []},
   asks: {tone: 't0', texts: []},
-  read: {bar: 'outlined', tone: 't0', texts: ['has only read', 'read']},
+  read: {bar: 'outlined', tone: 't0', texts: ['read-only']},
   uncertain: {bar: 'dashed', tone: 't0', texts: ['uncertain']},
-  blocked: {bar: 'hatched', tone: 't0', texts: ['blocked: may neither commit nor abort', 'blocked']},
-  prepared: {bar: 'outlined', tone: 't1', texts: ['prepared']},
-  'leans to abort': {bar: 'outlined', tone: 't3', texts: ['ready to abort']},
+  blocked: {bar: 'hatched', tone: 't0', texts: ['blocked: cannot commit or abort', 'blocked']},
+  prepared: {bar: 'outlined', tone: 't1', texts: ['pre-committed', 'pre-commit']},
+  'leans to abort': {bar: 'outlined', tone: 't3', texts: ['pre-aborted', 'pre-abort']},
   committed: {bar: 'full', tone: 't1', texts: ['committed']},
   aborted: {bar: 'full', tone: 't3', texts: ['aborted']},
 };

@@ -16,25 +16,25 @@ const have = (sites: string[]) => `${list(sites)} ${sites.length > 1 ? 'have' : 
 const do_ = (sites: string[], one: string, many: string) => `${list(sites)} ${sites.length > 1 ? many : one}`;
 
 export function verdictOf(txn: Transaction, time: number): Verdict {
-  if (time < txn.begin) return {text: 'It has not begun', why: 'This is the first transaction of the run.'};
+  if (time < txn.begin) return {text: 'Not started', why: 'This is the first transaction of the run.'};
   const inPhase = (...phases: Phase[]) =>
     txn.parts.filter(part => phases.includes(phaseAt(part, time)!)).map(part => part.site);
   const committed = inPhase('committed'), aborted = inPhase('aborted');
   if (committed.length && aborted.length && txn.torn !== undefined)
     return {
       text: `${do_(committed, 'commits', 'commit')}, ${do_(aborted, 'aborts', 'abort')}`,
-      why: 'All or none: a transaction has to end alike at all its sites.', broken: true,
+      why: 'Atomicity is violated: all participants must reach the same decision.', broken: true,
     };
   const blocked = inPhase('blocked'), bound = inPhase('uncertain', 'prepared', 'leans to abort');
   if (blocked.length) return blockedVerdict(txn, blocked, time);
   if (inPhase('prepared').length)
-    return {text: 'All have voted yes, and are being told',
-      why: `${have(inPhase('prepared'))} been told that nobody voted no. From there on the others can commit without the coordinator.`};
+    return {text: 'Pre-commit: all participants voted yes',
+      why: `${have(inPhase('prepared'))} pre-committed. If the coordinator fails now, the termination protocol can still commit.`};
   if (bound.length)
     return {text: `${have(bound)} voted yes`,
-      why: `From its yes until it hears the outcome a site is uncertain: it may neither commit nor abort by itself.`};
+      why: 'After voting yes, a participant is uncertain until it learns the decision: it cannot commit or abort unilaterally.'};
   if (committed.length || aborted.length || inPhase('read').length) return ended(txn, aborted.length > 0);
-  return {text: 'At work: nobody has voted yet', why: 'The sites lock what they read and write. Each may still abort by itself.'};
+  return {text: 'Executing: no votes yet', why: 'Participants lock the keys that they read and write. Each can still abort unilaterally.'};
 }
 
 function blockedVerdict(txn: Transaction, blocked: string[], time: number): Verdict {
@@ -42,8 +42,8 @@ function blockedVerdict(txn: Transaction, blocked: string[], time: number): Verd
     .filter(s => s.phase === 'blocked' && s.start <= time && time < s.end).map(s => s.start));
   return {
     text: `Blocked for ${span(time - since)}`,
-    why: `${have(blocked)} voted yes and ${blocked.length > 1 ? 'hear' : 'hears'} nothing from ${txn.coordinator}, which may have `
-      + `decided either way. So ${blocked.length > 1 ? 'they wait, and keep' : 'it waits, and keeps'} what is locked.`,
+    why: `${have(blocked)} voted yes but received no decision from ${txn.coordinator}, which may have committed or `
+      + `aborted. ${blocked.length > 1 ? 'They must wait and keep their' : 'It must wait and keep its'} locks.`,
   };
 }
 
@@ -53,9 +53,9 @@ function ended(txn: Transaction, aborted: boolean): Verdict {
   const wrote = txn.parts.some(p => p.vote === 'yes' || p.outcome === 'commit');
   return {
     text: `${aborted ? 'Aborted' : 'Committed'} after ${took}`,
-    why: longest ? `It was blocked for ${span(longest)} of that.`
-      : aborted ? 'Nothing of it remains, and its locks are free.'
-      : wrote ? 'All its sites have the same outcome, and its locks are free.' : 'It has only read, so there was nothing to decide.',
+    why: longest ? `The transaction was blocked for ${span(longest)} of that time.`
+      : aborted ? 'The transaction was rolled back and its locks were released.'
+      : wrote ? 'All participants reached the same decision and released their locks.' : 'The transaction was read-only, so it needed no decision.',
   };
 }
 const lastChange = (part: Part) => part.stretches.at(-1)?.start ?? 0;

@@ -28,10 +28,10 @@
   const said = $derived.by(() => {
     const verdict = history?.verdict;
     if (verdict === 'not_linearizable')
-      return refuted ? `No order explains all answers. ${upper((history!.reason ?? '').replaceAll(' nil', ' nothing'))}`
-        : 'So far one order explains all answers.';
-    if (verdict === 'linearizable') return 'One order explains all answers: each operation takes effect at its point.';
-    return history?.reason ? upper(history.reason) : 'Nobody has looked for an order.';
+      return refuted ? `The history is not linearizable. ${upper(history!.reason ?? '')}`
+        : 'The history is linearizable so far.';
+    if (verdict === 'linearizable') return 'The history is linearizable: each operation takes effect at one instant (its dot) between call and response.';
+    return history?.reason ? upper(history.reason) : 'Linearizability was not checked.';
   });
   const upper = (text: string) => (/^c\d/.test(text) ? text : text.replace(/^./, c => c.toUpperCase()));
 </script>
@@ -50,7 +50,7 @@
     {...window_}
     {rows}
     row={44}
-    says="What the clients asked for about k{key}, over time. {said}"
+    says="Client operations on k{key} over time. {said}"
     draw={(pen, scene, at) => drawHistory(pen, scene, at, drawn)}
     names={(pen, scene, at) => drawClients(pen, scene, at, drawn)}
     pick={(at, x, y) => {
@@ -64,7 +64,7 @@
   <div class="under">
     <p class={{bad: refuted}}>{said}</p>
     {#if keys.length > 1}
-      <div role="group" aria-label="Which key is shown">
+      <div role="group" aria-label="Key to show">
         {#each keys as name (name)}
           <button class="tool" aria-pressed={name === key} onclick={() => (chosen = name)}>k{name}</button>
         {/each}
@@ -72,7 +72,7 @@
     {/if}
   </div>
 {:else}
-  <p class="none">{history ? 'No client has asked for anything.' : 'Looking for an order…'}</p>
+  <p class="none">{history ? 'No client operations.' : 'Checking linearizability…'}</p>
 {/if}
 
 <style>

@@ -11,26 +11,26 @@
   }
   const {job, since = 0, time, most = 7, name = a => a.name}: Props = $props();
   const repeated = $derived(repeatedAt(job, since, time));
-  const how = {runs: 'runs', done: 'done', stopped: 'too late', crashed: 'lost'};
-  const withWhom = (worker?: string) => (worker ? `lost with ${worker}` : 'it was lost');
+  const how = {runs: 'running', done: 'completed', stopped: 'cancelled', crashed: 'lost'};
+  const withWhom = (worker?: string) => (worker ? `lost with ${worker}` : 'output lost');
 </script>
 
 <table>
-  <thead><tr><th scope="col">Run once more</th><th scope="col">Why</th><th scope="col">Where</th><th scope="col">State</th></tr></thead>
+  <thead><tr><th scope="col">Repeated task</th><th scope="col">Reason</th><th scope="col">Node</th><th scope="col">State</th></tr></thead>
   <tbody>
     {#each repeated.slice(0, most) as a (`${a.stage} ${a.task} ${a.worker} ${a.start}`)}
       <tr>
         <th scope="row">{name(a)}</th>
-        <td>{a.reason === 'backup' ? 'the first is slow' : withWhom(lostWith(job, a))}</td>
+        <td>{a.reason === 'backup' ? `${a.note} task` : withWhom(lostWith(job, a))}</td>
         <td>{a.worker}</td>
         <td>{a.end <= time ? how[a.how] : how.runs}</td>
       </tr>
     {:else}
-      <tr><td colspan="4">Nothing so far.</td></tr>
+      <tr><td colspan="4">None so far.</td></tr>
     {/each}
   </tbody>
 </table>
-{#if repeated.length > most}<p>and {repeated.length - most} more before</p>{/if}
+{#if repeated.length > most}<p>and {repeated.length - most} earlier</p>{/if}
 
 <style>
   table { border-collapse: collapse; width: 100%; margin-top: 8px; font-size: 13.5px; }

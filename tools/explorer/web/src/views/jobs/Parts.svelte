@@ -13,10 +13,10 @@
   const round = $derived(roundAt(job, focus.time));
   const maps = $derived(partsAt(job, round, 'map', focus.time));
   const rows = $derived<Row[]>([
-    {title: 'Input', about: 'in copies', tone: 0, from: [],
+    {title: 'Input', about: 'replicated', tone: 0, from: [],
       parts: maps.map(({task}) => ({task, is: 'done', again: false, where: ''}))},
-    {title: 'Map', about: 'one block', tone: toneOf(round, 'map'), parts: maps, from: [{row: 0, wide: false}]},
-    {title: 'Reduce', about: 'from all', tone: toneOf(round, 'reduce'), parts: partsAt(job, round, 'reduce', focus.time),
+    {title: 'Map', about: 'one per split', tone: toneOf(round, 'map'), parts: maps, from: [{row: 0, wide: false}]},
+    {title: 'Reduce', about: 'after shuffle', tone: toneOf(round, 'reduce'), parts: partsAt(job, round, 'reduce', focus.time),
       from: [{row: 1, wide: true}]},
   ]);
 </script>

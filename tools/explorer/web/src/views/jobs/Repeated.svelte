@@ -23,14 +23,14 @@
 </script>
 
 <section>
-  <h2>{rounds > 1 ? `Round ${round + 1} of ${rounds}: ` : ''}{all.filter(p => p.is === 'done').length} of {all.length} tasks are done</h2>
+  <h2>{rounds > 1 ? `Round ${round + 1} of ${rounds}: ` : ''}{all.filter(p => p.is === 'done').length} of {all.length} tasks completed</h2>
   <Again {job} time={focus.time} />
   {#if travelled.maps > 0}
-    <p>{travelled.local} of {travelled.maps} attempts at map tasks had their input at hand. {sizeOf(travelled.bytes)} of pairs have reached
-      reduce tasks, {sizeOf(travelled.far)} of them from other workers.</p>
+    <p>{travelled.local} of {travelled.maps} map attempts were data-local. The shuffle has moved {sizeOf(travelled.bytes)} to
+      reduce tasks, {sizeOf(travelled.far)} of it from other workers.</p>
   {/if}
   {#each waits as wait (wait.kind)}
-    <p>All other {wait.kind} tasks were done {seconds(wait.ns)} before <b>{wait.kind} {wait.task}</b> on {wait.worker}.</p>
+    <p>All other {wait.kind} tasks completed {seconds(wait.ns)} before <b>{wait.kind} {wait.task}</b> on {wait.worker}.</p>
   {/each}
 </section>
 

@@ -60,8 +60,9 @@
       return {d, look: lookOf(part, to, source.wide)};
     }));
   })).sort((a, b) => Number(a.look !== 'pale') - Number(b.look !== 'pale')));
+  const kStates = {'not yet': 'pending', runs: 'running', done: 'completed', lost: 'lost'};
   const says = (title: string, {task, is, again, where}: Part) =>
-    `${title}, part ${task}: ${again ? 'is made again' : is === 'runs' ? 'runs' : is}${where ? ` on ${where}` : ''}`;
+    `${title}${pick ? ', partition' : ''} ${task}: ${again ? 'recomputing' : kStates[is]}${where ? ` on ${where}` : ''}`;
   function key(event: KeyboardEvent, part: Part): void {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
@@ -85,7 +86,7 @@
 
 <div class="parts">
   <svg bind:clientWidth={width} bind:clientHeight={height} viewBox="0 -8 {Math.max(1, width)} {tall + kMargin}"
-    role={pick ? 'group' : 'img'} aria-label="What each part is made from">
+    role={pick ? 'group' : 'img'} aria-label="Data dependencies">
     {#each lines as {d, look}, i (i)}<path class={look} {d} />{/each}
     {#each rows as {title, about, tone, parts}, r (r)}
       <text x="0" y={r * step + 15} font-size="13" font-weight="620" fill="var(--ink)">{title}</text>
@@ -111,8 +112,8 @@
     {/each}
   </svg>
   <p>
-    <span><i class="done"></i>made</span><span><i class="runs"></i>runs</span><span><i class="not-yet"></i>not yet</span>
-    <span><i class="was-lost"></i>was lost</span>
+    <span><i class="done"></i>completed</span><span><i class="runs"></i>running</span><span><i class="not-yet"></i>pending</span>
+    <span><i class="was-lost"></i>lost</span>
   </p>
 </div>
 

@@ -23,7 +23,7 @@
   axis={Axis.honest(focus.run!.end)}
   from={0}
   to={length}
-  says="What each worker ran over time: {job.attempts.length} attempts."
+  says="Task attempts on each worker over time, {job.attempts.length} in total."
   draw={(pen, scene, at) => drawWorkers(pen, scene, at, job)}
   names={(pen, scene, at) => drawNames(pen, scene, at, job, focus.time, isDown)}
 />

@@ -8,6 +8,7 @@ export interface Attempt {
   worker: string;
   row: string; // of the picture; a worker may run several at once
   reason: 'first' | 'again' | 'backup';
+  note: string; // the paper's word for the reason, such as "speculative"; empty for a first attempt
   local: boolean; // its input lay where it ran
   start: number; // ns
   end: number;

@@ -6,7 +6,6 @@ import {toneName} from '../../ui/theme.svelte';
 import {drawBar, drawCross} from '../picture/bars';
 import {type Attempt, type Job, runsAt} from './attempts';
 
-const kWhy = {first: '', again: 'again', backup: 'backup'};
 
 export function drawWorkers(pen: Pen, scene: Scene, at: Layout, job: Job): void {
   for (const row of scene.rows) pen.lines([at.left, at.y(row)!, at.right, at.y(row)!], {stroke: scene.palette.line});
@@ -23,7 +22,7 @@ function drawAttempt(pen: Pen, {palette}: Scene, at: Layout, attempt: Attempt): 
   const {name} = attempt, texts = [lost === undefined ? name : `${name}, lost`, name, String(attempt.task)];
   const look = gone ? 'dashed' : how === 'stopped' ? 'outlined' : 'full';
   drawBar(pen, palette, at.left, {x0, x1, y, look, tone, texts, half: Math.min(11, at.row / 2 - 3)});
-  const why = kWhy[attempt.reason], type = {size: 10.5, align: 'right'} as const;
+  const why = attempt.note, type = {size: 10.5, align: 'right'} as const;
   if (why && pen.measure(texts[0], {size: 11.5, weight: 600}) + pen.measure(why, type) + 26 < x1 - x0)
     pen.text(why, x1 - 7, y + 0.5, type, {fill: look === 'full' ? palette['on-tone'] : tone});
 }
@@ -53,7 +52,7 @@ export function drawNames(pen: Pen, {palette, rows}: Scene, at: Layout, job: Job
     const y = at.y(name)!, type = {size: 13.5, weight: 620}, down = isDown(name);
     const now = job.attempts.filter(a => a.worker === name && runsAt(a, time)).map(a => a.name);
     pen.text(name, 4, y + 0.5, type, {fill: palette.ink});
-    if (!at.small) pen.text(down ? 'crashed' : now[0] ?? 'free', 4 + pen.measure(name, type) + 8, y + 0.5, {size: 12.5},
+    if (!at.small) pen.text(down ? 'crashed' : now[0] ?? 'idle', 4 + pen.measure(name, type) + 8, y + 0.5, {size: 12.5},
       {fill: down ? palette.fault : palette['ink-2']});
   }
 }

@@ -12,8 +12,8 @@ function node({state}: NodeAt): NodeLook {
 }
 
 const kSays: {[type: string]: [shape: MessageLook['shape'], says: string]} = {
-  Orders: ['cell', 'what to run'], WorkerReport: ['hollow dot', 'how far it is'], ReadPieces: ['ask', 'asks for pairs'],
-  Pieces: ['dot', 'pairs'],
+  Orders: ['cell', 'task assignments'], WorkerReport: ['hollow dot', 'a status report'], ReadPieces: ['ask', 'a shuffle request'],
+  Pieces: ['dot', 'map output'],
 };
 function message({type = ''}: TraceEvent): MessageLook {
   const [shape, says] = kSays[type] ?? ['dot', type];

@@ -4,6 +4,7 @@ import type {Fields} from '../family';
 import {type Attempt, Attempts, type Job, type Part, partsOf, readAt} from './attempts';
 
 export type Kind = 'map' | 'reduce';
+const kNotes = {first: '', again: 're-executed', backup: 'backup'};
 const stageOf = (round: number, kind: Kind) => `${kind} ${round}`;
 const roundOf = ({stage}: Attempt) => Number(stage.split(' ')[1]);
 export const toneOf = (round: number, kind: Kind) => 2 * round + (kind === 'map' ? 1 : 2);
@@ -21,7 +22,7 @@ function take(to: Attempts, {kind, node = '', fact, fields, time_ns: time}: Trac
   switch (fact) {
     case 'task_started': {
       const {kind: of, reason, local} = f as unknown as Attempt & {kind: Kind};
-      to.begin({...which(of), name: `${of} ${task}`, tone: toneOf(round, of), reason, local, start: time});
+      to.begin({...which(of), name: `${of} ${task}`, tone: toneOf(round, of), reason, note: kNotes[reason], local, start: time});
       break;
     }
     case 'map_completed': to.finish(which('map'), 'done', time); break;

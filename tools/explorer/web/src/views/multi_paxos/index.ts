@@ -12,7 +12,7 @@ interface Ballot {
 }
 const called = ({round, node}: Ballot) => (round ? nameOf({round, proposer: node!}) : 'none');
 const ballotOf = (value: Json) => value as unknown as Ballot;
-const kRoles: {[role: string]: string} = {leader: 'Leader', scout: 'Asks for promises', follower: 'Follower'};
+const kRoles: {[role: string]: string} = {leader: 'Leader', scout: 'Scout', follower: 'Follower'};
 
 function node({state}: NodeAt, at: At): NodeLook {
   const s = state as Fields, promised = ballotOf(s.promised), role = String(s.role);
@@ -28,7 +28,7 @@ function lane(fields: Fields): LaneLook {
   const promised = ballotOf(fields.promised), tone = toneOf(promised.node);
   if (fields.role === 'leader') {
     const ballot = ballotOf(fields.ballot);
-    return {shape: 'bar', tone: toneOf(ballot.node), label: `leads with ballot ${called(ballot)}`, short: called(ballot)};
+    return {shape: 'bar', tone: toneOf(ballot.node), label: `leader, ballot ${called(ballot)}`, short: called(ballot)};
   }
   return {shape: fields.role === 'scout' ? 'dashed' : 'line', tone};
 }
@@ -38,18 +38,18 @@ function message({type = '', payload}: TraceEvent): MessageLook {
   const loud = (shape: MessageLook['shape'], what: string, text?: string) => ({shape, says: what, text, tone, loud: true});
   const quiet = (shape: MessageLook['shape'], what: string) => ({shape, says: what, tone, loud: false});
   switch (type) {
-    case 'Prepare': return loud('ask', `asks for promises in ballot ${ballot ? called(ballot) : ''}`, ballot ? String(ballot.round) : '?');
-    case 'Promise': return loud('yes', 'its promise');
-    case 'Nack': return loud('no', 'refuses: it has promised a higher ballot');
+    case 'Prepare': return loud('ask', `Prepare${ballot ? ` (ballot ${called(ballot)})` : ''}`, ballot ? String(ballot.round) : '?');
+    case 'Promise': return loud('yes', 'Promise');
+    case 'Nack': return loud('no', 'Nack (promised a higher ballot)');
     case 'Accept': {
       const slots = ((p.pvalues ?? []) as Fields[]).map(v => Number(v.slot));
-      return loud('cell', slots.length > 1 ? `slots ${slots[0]} to ${slots.at(-1)}` : `slot ${slots[0]}`, String(slots[0] ?? ''));
+      return loud('cell', slots.length > 1 ? `Accept (slots ${slots[0]} to ${slots.at(-1)})` : `Accept (slot ${slots[0]})`, String(slots[0] ?? ''));
     }
-    case 'Acceptance': return quiet('hollow dot', 'has accepted');
-    case 'Heartbeat': return quiet('dot', 'heartbeat');
-    case 'HeartbeatReply': return quiet('hollow dot', 'answer');
-    case 'Request': return {shape: 'square', tone: 0, loud: false, says: 'a client asks'};
-    case 'Reply': return {shape: 'hollow square', tone: 0, loud: false, says: 'the answer'};
+    case 'Acceptance': return quiet('hollow dot', 'Accepted');
+    case 'Heartbeat': return quiet('dot', 'a heartbeat');
+    case 'HeartbeatReply': return quiet('hollow dot', 'a heartbeat reply');
+    case 'Request': return {shape: 'square', tone: 0, loud: false, says: 'a client request'};
+    case 'Reply': return {shape: 'hollow square', tone: 0, loud: false, says: 'a response'};
     default: return quiet('dot', type);
   }
 }
@@ -61,7 +61,7 @@ function logOf(state: Json): Log {
   for (const {ballot, slot, value} of entries) {
     const {round, node} = ballotOf(ballot);
     out[Number(slot) - first] = {tone: toneOf(node), text: String(round), id: JSON.stringify(value),
-      says: () => `${says(value as Fields)}, in ballot ${called({round, node})}`};
+      says: () => `${says(value as Fields)}, ballot ${called({round, node})}`};
   }
   return {first, entries: out, committed: Number(s.slot_out) - 1};
 }
@@ -69,8 +69,8 @@ function logOf(state: Json): Log {
 function facts({state}: NodeAt): [string, string][] {
   const s = state as Fields;
   return [
-    ['Has promised', called(ballotOf(s.promised))],
-    ['Hears as leader', called(ballotOf(s.leading))],
+    ['Promised ballot', called(ballotOf(s.promised))],
+    ['Leader\u2019s ballot', called(ballotOf(s.leading))],
     ['Executed up to', `slot ${Number(s.slot_out) - 1}`],
     ['Log entries', String(lengthOf(s.log))],
   ];
@@ -81,11 +81,11 @@ export const multiPaxos: Family = {
   protocols: ['multi_paxos'],
   fields: ['role', 'promised', 'ballot'],
   node, lane, message, facts,
-  log: {of: logOf, number: 'the round of its ballot'},
+  log: {of: logOf, number: 'ballot round'},
   timer: 'election',
   legend: [
-    {shape: 'dot', says: 'heartbeat'}, {shape: 'cell', text: '1', says: 'proposes a slot'},
-    {shape: 'ask', text: '1', says: 'asks for promises'}, {shape: 'yes', says: 'promise'},
+    {shape: 'dot', says: 'heartbeat'}, {shape: 'cell', text: '1', says: 'Accept'},
+    {shape: 'ask', text: '1', says: 'Prepare'}, {shape: 'yes', says: 'Promise'},
   ],
   below: Logs,
 };

@@ -23,22 +23,22 @@
     // In a fast ballot each may take another value.
     if (by(answer?.accepted) && answer!.fast) return {shape: 'cell', text: answer!.value, says: `accepted ${answer!.value} from a client`};
     if (by(answer?.accepted)) return {shape: 'yes', says: `accepted ${answer!.value}`};
-    if (by(answer?.refused)) return {shape: 'no', says: 'refused: it has promised a higher ballot'};
+    if (by(answer?.refused)) return {shape: 'no', says: 'rejected this ballot for a higher one'};
     return by(answer?.promised) ? {shape: 'ask', says: 'promised'} : null;
   }
   function standing({proposed, value, learned, bound, collided, answers, voters}: Ballot): string {
     const what = value ?? 'a new state', chosen = answers.get(voters[0])?.value || value;
     if (learned !== undefined && learned <= focus.time) return `${chosen ?? 'the new state'} is chosen`;
-    if (collided !== undefined && collided <= focus.time) return 'the values collide';
-    if (proposed === undefined || proposed > focus.time) return 'asks for promises';
-    return bound ? `${what}, as in ${bound}` : `proposes ${what}`;
+    if (collided !== undefined && collided <= focus.time) return 'collision';
+    if (proposed === undefined || proposed > focus.time) return 'awaiting promises';
+    return bound ? `adopts ${what} from ${bound}` : `proposes ${what}`;
   }
   const isChosen = ({learned}: Ballot) => learned !== undefined && learned <= focus.time;
 </script>
 
 <div class="ballots" bind:clientHeight={height}>
   <table style:--columns={explorer.shown.length}>
-    <caption class="sr">Ballots and what each acceptor answered</caption>
+    <caption class="sr">Ballots and each acceptor’s response</caption>
     <thead>
       <tr>
         <th scope="col">{key === undefined ? 'Ballots' : `Ballots for k${key}`}</th>
@@ -64,15 +64,15 @@
           <td class="said">{standing(ballot)}</td>
         </tr>
       {:else}
-        <tr><td class="said" colspan={explorer.shown.length + 2}>No ballot has begun yet.</td></tr>
+        <tr><td class="said" colspan={explorer.shown.length + 2}>No ballots yet.</td></tr>
       {/each}
     </tbody>
   </table>
   <p>
     <span><svg width="16" height="16" viewBox="-13 -13 26 26"><Mark shape="ask" tone="var(--ink-2)" /></svg>promised</span>
     <span><svg width="16" height="16" viewBox="-13 -13 26 26"><Mark shape="yes" tone="var(--ink-2)" /></svg>accepted</span>
-    <span><svg width="16" height="16" viewBox="-13 -13 26 26"><Mark shape="no" tone="var(--ink-2)" /></svg>refused</span>
-    <span>colour: whose ballot</span>
+    <span><svg width="16" height="16" viewBox="-13 -13 26 26"><Mark shape="no" tone="var(--ink-2)" /></svg>rejected</span>
+    <span>colour: proposer</span>
   </p>
 </div>
 

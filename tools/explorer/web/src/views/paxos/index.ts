@@ -46,11 +46,11 @@ function latest(pairs: Json, ballot: (value: Fields) => Json): Fields | undefine
 function node({state}: NodeAt): NodeLook {
   const {promised, learned, phase, promises} = standingOf(state);
   const look = {tone: toneOf(promised.node), label: promised.round ? called(promised) : ''};
-  if (learned) return {...look, shape: 'full', role: `Knows: ${learned}`};
+  if (learned) return {...look, shape: 'full', role: `Learned ${learned}`};
   if (phase === 'prepare')
     return {...look, shape: 'dashed', role: 'Proposer', note: `${promises} promise${promises === 1 ? '' : 's'}`};
   if (phase === 'accept' || phase === 'fast') return {...look, shape: 'dashed', role: 'Proposer'};
-  return {...look, shape: 'ring', role: phase === 'backing_off' ? 'Backs off' : 'Acceptor'};
+  return {...look, shape: 'ring', role: phase === 'backing_off' ? 'Backing off' : 'Acceptor'};
 }
 
 function lane(fields: Fields): LaneLook {
@@ -68,13 +68,13 @@ function message({type = '', payload}: TraceEvent): MessageLook {
   const look = (shape: MessageLook['shape'], says: string, text?: string) => ({shape, says, text, tone, loud: true});
   const round = ballot?.round ? String(ballot.round) : '?';
   switch (type) {
-    case 'Prepare': return look('ask', `asks for promises in ballot ${ballot ? called(ballot) : ''}`, round);
-    case 'Promise': return look('hollow dot', 'a promise');
-    case 'Nack': return look('no', 'refuses: it has promised a higher ballot');
-    case 'Accept': return look('cell', `proposes ${p.any ? 'any value' : p.value ?? 'a state'}`, p.any ? '*' : p.value === undefined ? '' : String(p.value));
-    case 'Acceptance': return look('yes', 'has accepted');
-    case 'Propose': case 'Request': return {shape: 'square', tone: 0, loud: false, says: 'a client asks'};
-    case 'Chosen': case 'Reply': return {shape: 'hollow square', tone: 0, loud: false, says: 'the answer'};
+    case 'Prepare': return look('ask', `Prepare${ballot ? ` (ballot ${called(ballot)})` : ''}`, round);
+    case 'Promise': return look('hollow dot', 'Promise');
+    case 'Nack': return look('no', 'Nack (promised a higher ballot)');
+    case 'Accept': return look('cell', `Accept (${p.any ? 'any value' : p.value === undefined ? 'new state' : `value ${p.value}`})`, p.any ? '*' : p.value === undefined ? '' : String(p.value));
+    case 'Acceptance': return look('yes', 'Accepted');
+    case 'Propose': case 'Request': return {shape: 'square', tone: 0, loud: false, says: 'a client request'};
+    case 'Chosen': case 'Reply': return {shape: 'hollow square', tone: 0, loud: false, says: 'a response'};
     default: return {shape: 'dot', loud: false, says: type};
   }
 }
@@ -82,10 +82,10 @@ function message({type = '', payload}: TraceEvent): MessageLook {
 function facts({state}: NodeAt): [string, string][] {
   const {promised, vote, learned, phase, own} = standingOf(state), value = vote.value === undefined ? '' : `${vote.value} in `;
   return [
-    ['Has promised', called(promised)],
-    ['Has accepted', vote.ballot.round ? value + called(vote.ballot) : 'nothing'],
-    ['Its own ballot', phase === 'idle' ? 'none' : `${called(own)}, ${phase.replace('_', ' ')}`],
-    ['Knows as chosen', learned ? String(learned) : 'nothing'],
+    ['Promised ballot', called(promised)],
+    ['Accepted', vote.ballot.round ? value + called(vote.ballot) : 'none'],
+    ['Own ballot', phase === 'idle' ? 'none' : `${called(own)}, ${phase.replace('_', ' ')}`],
+    ['Learned value', learned ? String(learned) : 'none'],
   ];
 }
 
@@ -95,8 +95,8 @@ export const paxos: Family = {
   fields: ['acceptor', 'proposer', 'coordinator', 'learner', 'slots', 'changes'],
   node, lane, message, facts,
   legend: [
-    {shape: 'ask', text: '1', says: 'asks for promises'}, {shape: 'hollow dot', says: 'promise'},
-    {shape: 'cell', text: '7', says: 'proposes a value'}, {shape: 'yes', says: 'accepted'}, {shape: 'no', says: 'refused'},
+    {shape: 'ask', text: '1', says: 'Prepare'}, {shape: 'hollow dot', says: 'Promise'},
+    {shape: 'cell', text: '7', says: 'Accept'}, {shape: 'yes', says: 'Accepted'}, {shape: 'no', says: 'Nack'},
   ],
   below: Ballots,
 };

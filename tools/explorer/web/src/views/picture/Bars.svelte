@@ -21,7 +21,7 @@
   const wide = $derived(bars.some(bar => bar.more));
   const off = (count: number) => {
     const percent = mean ? Math.round((count / mean - 1) * 100) : 0;
-    return `${percent > 0 ? '+' : percent < 0 ? '\u2212' : ''}${Math.abs(percent)} %`;
+    return `${percent > 0 ? '+' : percent < 0 ? '\u2212' : ''}${Math.abs(percent)}%`;
   };
   const says = ({count, up, without}: Bar) =>
     !up ? 'crashed' : !without ? `${count} (${off(count)})` : count ? `${count}, ${without}` : without;

@@ -21,7 +21,7 @@
   row={Math.max(14, Math.min(40, 230 / rows.length))}
   from={-kBefore * explorer.focus.axis.length}
   to={explorer.focus.axis.length}
-  says="Which servers are on the ring, over time."
+  says="Ring membership over time."
   draw={(pen, {palette}, at) => {
     for (const {node, start, end = run!.end} of stays)
       drawBar(pen, palette, at.left, {x0: start ? at.x(start) : at.left, x1: at.x(end), y: at.y(node)!, look: 'full',

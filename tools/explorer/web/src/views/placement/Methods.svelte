@@ -3,24 +3,23 @@
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
   import {factsOf} from '../picture/facts';
-  import {placingsOf} from './placing';
+  import {methodName, placingsOf} from './placing';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
   const all = $derived(placingsOf(factsOf(focus.run!)));
   const now = $derived(all.findLast(placing => placing.time <= focus.time));
-  const words: {[method: string]: string} = {remainder: 'hash mod N', jump: 'jump hash', bounded: 'bounded ring'};
   const many = (count: number) => count.toLocaleString('en');
 </script>
 
 {#if now}
-  <h2>{now.says}: how many keys change their server</h2>
+  <h2>{now.says}: keys moved by each method</h2>
   <table>
-    <thead><tr><th scope="col">Placed by</th><th scope="col" colspan="2">Moved, of {many(now.requests)}</th><th scope="col">For nothing</th><th scope="col">Fullest server</th></tr></thead>
+    <thead><tr><th scope="col">Method</th><th scope="col" colspan="2">Moved, of {many(now.requests)}</th><th scope="col">Unnecessary</th><th scope="col">Max load</th></tr></thead>
     <tbody>
       {#each now.methods as {name, moved, needless, most} (name)}
         <tr>
-          <th scope="row">{words[name] ?? name}</th>
+          <th scope="row">{methodName(name)}</th>
           <td class="track" aria-hidden="true">
             <i style:width="{(100 * (moved - needless)) / now.requests}%"></i><i class="needless" style:width="{(100 * needless) / now.requests}%"></i>
           </td>
@@ -31,7 +30,7 @@
       {/each}
     </tbody>
   </table>
-  <p><span><i></i>to or from the server that joined or left</span><span><i class="needless"></i>for nothing: both servers stayed</span></p>
+  <p><span><i></i>to or from the server that joined or left</span><span><i class="needless"></i>moved unnecessarily, between servers that stayed</span></p>
 {/if}
 
 <style>

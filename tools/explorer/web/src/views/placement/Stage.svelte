@@ -4,21 +4,21 @@
   import Bars from '../picture/Bars.svelte';
   import {factsOf} from '../picture/facts';
   import Ring from '../ring/Ring.svelte';
-  import {placingsOf} from './placing';
+  import {methodName, placingsOf} from './placing';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
   const facts = $derived(factsOf(focus.run!));
   const told = $derived(facts.some(event => event.fact === 'key_placed'));
   const now = $derived(placingsOf(facts).findLast(placing => placing.time <= focus.time));
-  const bars = $derived((now?.methods ?? []).map(({name, most}) => ({name, count: most, tone: 1, up: true})));
+  const bars = $derived((now?.methods ?? []).map(({name, most}) => ({name: methodName(name), count: most, tone: 1, up: true})));
 </script>
 
 {#if told}<Ring {explorer} />
 {:else if now}
   <div>
-    <Bars title="Keys on the fullest server" {bars} wanted={now.requests / now.servers} />
-    <p>The line is the mean: the nearer, the more even. To follow each key, let the scenario have few, and <code>"details": true</code>.</p>
+    <Bars title="Max load (keys on one server)" {bars} wanted={now.requests / now.servers} />
+    <p>The line marks the mean load. To see individual keys, use a scenario with few keys and <code>"details": true</code>.</p>
   </div>
 {/if}
 

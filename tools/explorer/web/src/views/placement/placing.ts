@@ -31,6 +31,9 @@ export function placingsOf(events: TraceEvent[]): Placing[] {
   }
   return out;
 }
+const kMethods: {[method: string]: string} = {remainder: 'modulo hashing', jump: 'jump hash', bounded: 'bounded loads'};
+export const methodName = (method: string) => kMethods[method] ?? method;
+
 const numbers = (f: Fields) => ({moved: Number(f.moved), needless: Number(f.needless), most: Number(f.most)});
 
 // Who was on the ring, and when.
@@ -54,9 +57,9 @@ export function tell({says, requests, methods}: Placing): {text: string; why: st
   const ring = methods.find(m => m.name === 'ring'), other = methods.find(m => m.name === 'remainder');
   const many = (count: number) => `${count.toLocaleString('en')} of ${requests.toLocaleString('en')} keys`;
   if (!ring || !methods.some(m => m.moved))
-    return {text: `${requests.toLocaleString('en')} keys, placed in ${methods.length} ways`, why: 'What matters is what happens when servers join or leave.'};
+    return {text: `${requests.toLocaleString('en')} keys, placed by ${methods.length} method${methods.length === 1 ? '' : 's'}`, why: 'Compare how many keys move when a server joins or leaves.'};
   return {
-    text: ring.needless ? `${says}, and keys move for nothing` : `${says}, and only the keys that have to move do so`,
-    why: `On the ring ${many(ring.moved)} change their server.${other ? ` By hash mod N it is ${many(other.moved)}.` : ''}`,
+    text: ring.needless ? `${says}, and some keys move unnecessarily` : `${says}, and no key moves unnecessarily`,
+    why: `Consistent hashing moves ${many(ring.moved)}.${other ? ` Modulo hashing moves ${many(other.moved)}.` : ''}`,
   };
 }

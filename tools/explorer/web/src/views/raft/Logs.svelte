@@ -48,7 +48,7 @@
           <span
             class={['cell', look, {clash}]}
             style:--c={entry ? toneVar(entry.tone) : undefined}
-            title={entry && `entry ${first + i}: ${entry.says()}, ${done ? 'committed' : 'not yet committed'}`}
+            title={entry && `entry ${first + i}: ${entry.says()}, ${done ? 'committed' : 'not known to be committed'}`}
             >{entry?.text ?? ''}</span
           >
         {/each}
@@ -57,8 +57,8 @@
   {/each}
   <p class="key">
     <span><i class="full"></i>committed</span>
-    <span><i class="dashed"></i>not yet</span>
-    {#if anyClash}<span><i class="red"></i>not what was committed</span>
+    <span><i class="dashed"></i>uncommitted</span>
+    {#if anyClash}<span><i class="red"></i>conflicts with a committed entry</span>
     {:else}<span class="wide">number: {explorer.family.log!.number}</span>{/if}
   </p>
 </div>

@@ -7,7 +7,7 @@ import {logOf} from './log';
 import {step} from './steps';
 
 const kRoles: {[role: string]: string} = {
-  leader: 'Leader', candidate: 'Candidate', pre_candidate: 'Asks first', follower: 'Follower',
+  leader: 'Leader', candidate: 'Candidate', pre_candidate: 'Pre-candidate', follower: 'Follower',
 };
 const title = (role: Json) => kRoles[String(role)] ?? String(role);
 const majority = (at: At) => {
@@ -28,7 +28,7 @@ function node({state}: NodeAt, at: At): NodeLook {
 function lane(fields: Fields): LaneLook {
   const term = Number(fields.current_term);
   if (fields.role === 'leader')
-    return {shape: 'bar', tone: term, label: `leads term ${term}`, short: `term ${term}`};
+    return {shape: 'bar', tone: term, label: `leader, term ${term}`, short: `term ${term}`};
   return {shape: fields.role === 'follower' ? 'line' : 'dashed', tone: term};
 }
 
@@ -38,32 +38,32 @@ function message({type, payload}: TraceEvent): MessageLook {
   const quiet = (shape: MessageLook['shape'], says: string) => ({shape, tone, loud: false, says});
   const loud = (shape: MessageLook['shape'], says: string) => ({shape, tone, loud: true, says});
   switch (type) {
-    case 'RequestVote': return {...loud('ask', 'asks for a vote'), text: '?'};
-    case 'PreVote': return {...loud('ask', 'asks who would vote for it'), text: '?'};
-    case 'RequestVoteReply': return p.vote_granted ? loud('yes', 'its vote') : loud('no', 'refuses its vote');
-    case 'PreVoteReply': return p.granted ? loud('yes', 'would vote for it') : loud('no', 'would not');
+    case 'RequestVote': return {...loud('ask', 'RequestVote'), text: '?'};
+    case 'PreVote': return {...loud('ask', 'PreVote'), text: '?'};
+    case 'RequestVoteReply': return p.vote_granted ? loud('yes', 'RequestVote reply (granted)') : loud('no', 'RequestVote reply (denied)');
+    case 'PreVoteReply': return p.granted ? loud('yes', 'PreVote reply (granted)') : loud('no', 'PreVote reply (denied)');
     case 'AppendEntries': {
       const first = Number(p.prev_log_index) + 1;
-      if (!entries) return quiet('dot', 'heartbeat');
-      return {...loud('cell', entries > 1 ? `entries ${first} to ${first + entries - 1}` : `entry ${first}`),
+      if (!entries) return quiet('dot', 'a heartbeat');
+      return {...loud('cell', entries > 1 ? `AppendEntries (entries ${first} to ${first + entries - 1})` : `AppendEntries (entry ${first})`),
         text: String(first)};
     }
-    case 'InstallSnapshot': return {...loud('cell', 'a piece of a snapshot'), text: 'S'};
-    case 'Request': return {shape: 'square', tone: 0, loud: false, says: 'a client asks'};
-    case 'Response': case 'Reply': return {shape: 'hollow square', tone: 0, loud: false, says: 'the answer'};
-    case 'TimeoutNow': return {...loud('ask', 'asks it to stand now'), text: '!'};
-    default: return quiet('hollow dot', type === 'AppendEntriesReply' ? 'acknowledgement' : String(type));
+    case 'InstallSnapshot': return {...loud('cell', 'InstallSnapshot'), text: 'S'};
+    case 'Request': return {shape: 'square', tone: 0, loud: false, says: 'a client request'};
+    case 'Response': case 'Reply': return {shape: 'hollow square', tone: 0, loud: false, says: 'a response'};
+    case 'TimeoutNow': return {...loud('ask', 'TimeoutNow'), text: '!'};
+    default: return quiet('hollow dot', type === 'AppendEntriesReply' ? 'AppendEntries reply' : String(type));
   }
 }
 
 function facts({state}: NodeAt): [string, string][] {
-  const s = state as Fields, log = logOf(state), nobody = (n: Json) => (n ? String(n) : 'nobody');
+  const s = state as Fields, log = logOf(state), orNone = (n: Json) => (n ? String(n) : 'none');
   return [
     ['Term', String(s.current_term)],
-    ['Voted for', nobody(s.voted_for)],
-    ['Follows', s.role === 'follower' ? nobody(s.leader) : 'nobody'],
-    ['Log entries', String(log.first + log.entries.length - 1)],
-    ['Committed up to', String(s.commit_index)],
+    ['Voted for', orNone(s.voted_for)],
+    ['Follows', s.role === 'follower' ? orNone(s.leader) : 'none'],
+    ['Last log index', String(log.first + log.entries.length - 1)],
+    ['Commit index', String(s.commit_index)],
   ];
 }
 
@@ -72,11 +72,11 @@ export const raft: Family = {
   protocols: ['raft'],
   fields: ['role', 'current_term'],
   node, lane, message, facts, step,
-  log: {of: logOf, number: 'its term'},
+  log: {of: logOf, number: 'term'},
   timer: 'election',
   legend: [
-    {shape: 'dot', says: 'heartbeat'}, {shape: 'cell', says: 'log entry'},
-    {shape: 'ask', says: 'asks for a vote'}, {shape: 'yes', says: 'vote'},
+    {shape: 'dot', says: 'heartbeat'}, {shape: 'cell', says: 'AppendEntries'},
+    {shape: 'ask', says: 'RequestVote'}, {shape: 'yes', says: 'vote granted'},
   ],
   below: Logs,
 };

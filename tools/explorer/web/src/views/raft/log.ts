@@ -20,17 +20,17 @@ export function logOf(state: Json): Log {
   const whole = Array.isArray(log) ? {entries: log, base: (s.snapshot as Fields | null)?.last_index ?? 0} : (log ?? {}) as Fields;
   const {before, items} = listOf(whole.entries);
   const entries = (items as Fields[]).map(e => ({
-    tone: Number(e.term), text: String(e.term), id: String(e.term), says: () => `${says(e.command as Fields | undefined)}, of term ${e.term}`,
+    tone: Number(e.term), text: String(e.term), id: String(e.term), says: () => `${says(e.command as Fields | undefined)}, term ${e.term}`,
   }));
   return {first: Number(whole.base ?? whole.base_index ?? 0) + before + 1, entries, committed};
 }
 
 export function says(command: Fields | undefined): string {
-  if (!command) return 'a configuration';
+  if (!command) return 'configuration change';
   const {function: what, key, value, new_value: next} = command;
-  if (what === 'none') return 'nothing (a new leader\u2019s first entry)';
+  if (what === 'none') return 'no-op (a new leader\u2019s first entry)';
   if (what === 'get' || what === 'read') return `${what} k${key}`;
-  return what === 'cas' ? `change k${key} from ${value} to ${next}` : `${what} k${key} = ${next || value}`;
+  return what === 'cas' ? `compare-and-set k${key} from ${value} to ${next}` : `${what} k${key} = ${next || value}`;
 }
 
 // The entry that was committed at each index, by whoever says so first.

@@ -21,13 +21,13 @@
 <section>
   <h2>
     {program.actions > 1 ? `Job ${current?.action ?? 0}: ` : ''}{parts.filter(p => p.is === 'done').length}
-    of {parts.length} partitions are made
+    of {parts.length} partitions computed
   </h2>
   <Again job={program.job} since={current?.start} time={focus.time} most={4} name={a => `${a.name} of stage ${a.stage}`} />
   {#each lossesAt(program, focus.time) as text (text)}<p>{text}</p>{/each}
   {#if begun.length > 0}
-    <p>{begun.filter(a => a.local).length} of {begun.length} tasks began where their input lay. {sizeOf(read.bytes)} have been read,
-      {sizeOf(read.far)} of them from other machines.</p>
+    <p>{begun.filter(a => a.local).length} of {begun.length} tasks were data-local. Tasks have read {sizeOf(read.bytes)},
+      {sizeOf(read.far)} of it remotely.</p>
   {/if}
 </section>
 

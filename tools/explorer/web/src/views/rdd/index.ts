@@ -12,8 +12,8 @@ function node({state}: NodeAt): NodeLook {
 }
 
 const kSays: {[type: string]: [shape: MessageLook['shape'], says: string]} = {
-  TaskOrders: ['cell', 'what to run'], ExecutorReport: ['hollow dot', 'how far it is'], FetchBlocks: ['ask', 'asks for data'],
-  FetchedBlocks: ['dot', 'data'], StoreBlock: ['dot', 'a copy'],
+  TaskOrders: ['cell', 'task assignments'], ExecutorReport: ['hollow dot', 'a status report'], FetchBlocks: ['ask', 'a fetch request'],
+  FetchedBlocks: ['dot', 'fetched blocks'], StoreBlock: ['dot', 'a block replica'],
 };
 function message({type = ''}: TraceEvent): MessageLook {
   const [shape, says] = kSays[type] ?? ['dot', type];
@@ -22,12 +22,12 @@ function message({type = ''}: TraceEvent): MessageLook {
 
 function facts({state}: NodeAt): [string, string][] {
   const s = (state ?? {}) as Fields;
-  if ('seats' in s) return [['Actions done', String(lengthOf(s.done))], ['Tasks that can run', String(lengthOf(s.ready))]];
+  if ('seats' in s) return [['Actions completed', String(lengthOf(s.done))], ['Runnable tasks', String(lengthOf(s.ready))]];
   return 'attempts' in s ? [['Tasks', String(lengthOf(s.attempts))]] : [];
 }
 
 export const rdd: Family = {
-  name: 'Resilient datasets',
+  name: 'Spark RDDs',
   protocols: ['rdd'],
   fields: ['life'],
   lane: () => ({shape: 'line', tone: 0}),

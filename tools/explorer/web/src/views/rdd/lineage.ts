@@ -45,7 +45,7 @@ class Lineage {
     const {operation, partitions, kept} = this.program.datasets[number];
     if (kept) return [{row: this.add(`kept ${number}`, () => this.keep(number)), wide: false, first}];
     if (operation !== 'text') return this.behind(number, first);
-    const row = this.add('input', () => ({title: 'Input', about: 'in copies', tone: 0, parts: [], from: []})), {parts} = this.rows[row];
+    const row = this.add('input', () => ({title: 'Input', about: 'replicated', tone: 0, parts: [], from: []})), {parts} = this.rows[row];
     const before = this.blocks.get(number) ?? parts.length;
     if (before === parts.length)
       for (let task = 0; task < partitions; ++task) parts.push({task: before + task, is: 'done', again: false, where: ''});

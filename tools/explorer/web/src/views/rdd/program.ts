@@ -73,7 +73,8 @@ class Reader {
       case 'program_ended': this.isOver = true; break;
       case 'task_started': {
         const reason = f.reason === 'speculative' ? 'backup' : f.reason as Attempt['reason'];
-        attempts.begin({...which, name: `partition ${task}`, tone: 1 + Number(f.stage), reason, local: f.local === true, start: time});
+        const note = {first: '', again: 'recomputed', backup: 'speculative'}[reason];
+        attempts.begin({...which, name: `partition ${task}`, tone: 1 + Number(f.stage), reason, note, local: f.local === true, start: time});
         break;
       }
       case 'task_ended': attempts.finish(which, 'done', time); break;

@@ -12,4 +12,4 @@
   }));
 </script>
 
-<Bars title="Keys and copies on each server" {bars} />
+<Bars title="Keys per server, including replicas" {bars} />

@@ -39,7 +39,7 @@
 </script>
 
 <div class="ring">
-  <svg viewBox="-190 -190 380 380" role="img" aria-label="The ring. {ring?.moved ?? 0} of {ring?.keys.length ?? 0} keys have moved.">
+  <svg viewBox="-190 -190 380 380" role="img" aria-label="Hash ring. {ring?.moved ?? 0} of {ring?.keys.length ?? 0} keys have moved.">
     <circle r={kRadius} fill="none" stroke="var(--sunken)" stroke-width={kWide} />
     {#each arcs as {node, from, to} (`${node}${from}`)}
       {const fresh = $derived(ring!.joined.includes(node))}
@@ -53,7 +53,7 @@
         stroke-width={before ? 2.6 : 1.8}
         opacity={before ? 1 : 0.75}
       >
-        <title>k{key}: {before ? `moved from ${before} to ${owner}` : `stays with ${owner}`}</title>
+        <title>k{key}: {before ? `moved from ${before} to ${owner}` : `stays on ${owner}`}</title>
       </path>
     {/each}
     {#each names as {node, x, y} (`${node}${x}`)}
@@ -61,11 +61,11 @@
     {/each}
     <text y="0" text-anchor="middle" font-size="42" font-weight="600" fill="var(--ink)">{ring?.moved ?? 0}</text>
     <text y="22" text-anchor="middle" font-size="13" fill="var(--ink-2)">of {ring?.keys.length ?? 0} keys moved</text>
-    {#if change}<text y="40" text-anchor="middle" font-size="12" fill="var(--ink-2)">as {change}</text>{/if}
+    {#if change}<text y="40" text-anchor="middle" font-size="12" fill="var(--ink-2)">after {change}</text>{/if}
   </svg>
   <p>
-    <span><i class="arc"></i>owned by a server</span><span><i class="token"></i>token</span>
-    <span><i class="short"></i>key that stays</span><span><i class="long"></i>key that moved</span>
+    <span><i class="arc"></i>a server’s range</span><span><i class="token"></i>token</span>
+    <span><i class="short"></i>unmoved key</span><span><i class="long"></i>moved key</span>
   </p>
 </div>
 

@@ -18,10 +18,10 @@ function lane({self, ring}: Fields): LaneLook {
 }
 
 const kSays: {[type: string]: [shape: MessageLook['shape'], says: string]} = {
-  Get: ['square', 'a client reads'], Put: ['square', 'a client writes'], Got: ['hollow square', 'what was read'],
-  Stored: ['hollow square', 'it is written'], Read: ['hollow dot', 'reads a copy'], ReadReply: ['dot', 'a copy'],
-  Write: ['cell', 'writes a copy'], WriteReply: ['hollow dot', 'the copy is written'], Transfer: ['cell', 'hands a key over'],
-  Announce: ['ask', 'a new ring'], Claim: ['ask', 'asks for what it now owns'], Handover: ['yes', 'gives what moved'],
+  Get: ['square', 'a get request'], Put: ['square', 'a put request'], Got: ['hollow square', 'a get response'],
+  Stored: ['hollow square', 'a put response'], Read: ['hollow dot', 'a replica read'], ReadReply: ['dot', 'a read reply'],
+  Write: ['cell', 'a replica write'], WriteReply: ['hollow dot', 'a write reply'], Transfer: ['cell', 'a key transfer'],
+  Announce: ['ask', 'a membership change'], Claim: ['ask', 'a handoff request'], Handover: ['yes', 'a range handoff'],
 };
 const kLoud = new Set(['Announce', 'Claim', 'Handover', 'Transfer']);
 function message({type = ''}: TraceEvent): MessageLook {
@@ -34,10 +34,10 @@ function facts({node: name, state}: NodeAt): [string, string][] {
   if (!ring || !s.store) return [];
   const suspected = ((s.peers as Fields | undefined)?.suspected ?? []) as string[];
   return [
-    ['Ring', `number ${ring.number}, ${membersOf(state).length} servers`],
-    ['On it', membersOf(state).includes(name) ? 'yes' : 'no'],
-    ['Keys kept', String(lengthOf(s.store))],
-    ['Suspects', suspected.join(', ') || 'nobody'],
+    ['Ring', `version ${ring.number}, ${membersOf(state).length} servers`],
+    ['Member', membersOf(state).includes(name) ? 'yes' : 'no'],
+    ['Keys stored', String(lengthOf(s.store))],
+    ['Suspects', suspected.join(', ') || 'none'],
   ];
 }
 
@@ -47,7 +47,7 @@ export const ring: Family = {
   fields: ['self', 'ring'],
   node, lane, message, facts,
   legend: [
-    {shape: 'cell', says: 'hands a key over'}, {shape: 'ask', says: 'asks for what it owns'}, {shape: 'yes', says: 'gives what moved'},
+    {shape: 'cell', says: 'key transfer'}, {shape: 'ask', says: 'handoff request'}, {shape: 'yes', says: 'range handoff'},
   ],
   stage: Ring,
   below: Loads,

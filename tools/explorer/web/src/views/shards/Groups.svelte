@@ -20,4 +20,4 @@
   })));
 </script>
 
-<Bars title="Writes in the last half second" {bars} />
+<Bars title="Writes in the last 500 ms" {bars} />

@@ -51,13 +51,13 @@
   axis={focus.run!.honest}
   from={0}
   to={focus.run!.honest.length}
-  says="Which group serves each key over time. {shards.changes.length} changes of the map."
+  says="The replica group that serves each key over time. Configuration changes: {shards.changes.length}."
   {draw}
   {names}
 />
 <p>
   {#each shards.owners as owner (owner)}<span><i style:background={toneVar(toneOf(owner))}></i>{owner}</span>{/each}
-  <span><i class="move"></i>under way</span><span><i class="write"></i>a write</span>
+  <span><i class="move"></i>migrating</span><span><i class="write"></i>write</span>
 </p>
 
 <style>

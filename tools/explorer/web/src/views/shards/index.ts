@@ -20,16 +20,16 @@ function node({node: name, state}: NodeAt): NodeLook {
   if (log) return {tone, shape: log.role === 'leader' ? 'full' : 'ring', role: log.role === 'leader' ? 'Leader' : 'Follower',
     label: `term ${log.current_term}`};
   const placement = (own?.configuration as Fields | undefined)?.placement as Fields | undefined;
-  if (placement) return {tone, shape: 'ring', role: 'Controller', label: `map ${placement.number}`};
+  if (placement) return {tone, shape: 'ring', role: 'Controller', label: `config ${placement.number}`};
   const known = ((own?.transactions as Fields | undefined)?.site as Fields | undefined)?.placement as Fields | undefined;
   const serves = ((known?.shards ?? []) as Fields[]).filter(shard => shard.site === name).length;
-  return {tone, shape: serves ? 'full' : 'ring', role: serves ? `${serves} shard${serves > 1 ? 's' : ''}` : 'No shard'};
+  return {tone, shape: serves ? 'full' : 'ring', role: serves ? `${serves} shard${serves > 1 ? 's' : ''}` : 'No shards'};
 }
 
 function facts(at: NodeAt): [string, string][] {
   const {log, own} = innerOf(at.state), placement = (own?.configuration as Fields | undefined)?.placement as Fields | undefined;
-  if (placement) return [['Map', `number ${placement.number}`], ['Shards', String(lengthOf(placement.shards))]];
-  if (log) return [['Role', String(log.role)], ['Term', String(log.current_term)], ['Committed up to', String(log.commit_index)]];
+  if (placement) return [['Configuration', String(placement.number)], ['Shards', String(lengthOf(placement.shards))]];
+  if (log) return [['Role', String(log.role)], ['Term', String(log.current_term)], ['Commit index', String(log.commit_index)]];
   return own?.transactions ? commit.facts({...at, state: own.transactions}, {} as never) : [];
 }
 
@@ -41,5 +41,5 @@ export const shards: Family = {
   lane: () => ({shape: 'line', tone: 0}),
   node, facts,
   below: Groups,
-  lanes: [{name: 'Map', view: Map}, {name: 'Transaction', view: Strips}],
+  lanes: [{name: 'Shard map', view: Map}, {name: 'Transaction', view: Strips}],
 };

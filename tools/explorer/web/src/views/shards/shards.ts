@@ -53,7 +53,7 @@ export function shardsOf(events: TraceEvent[], first: Json, end: number): Shards
     else if (fact === 'key_written') writes.push({key: Number(f.key), time, owner: ownerOf(node)});
     // A controller's new leader tells of the last one again.
     else if (fact === 'configuration_made' && !changes.some(c => c.number === Number(f.number)))
-      changes.push({time, number: Number(f.number), says: f.to ? `${keysIn(rangeOf(f), count)} \u2192 ${ownerOf(String(f.to))}` : 'divided'});
+      changes.push({time, number: Number(f.number), says: f.to ? `${keysIn(rangeOf(f), count)} \u2192 ${ownerOf(String(f.to))}` : 'split'});
   }
   const owners = [...new Set(keys.flat().flatMap(serving => serving.owner ?? []))];
   return {keys, changes, writes, owners: owners.sort((a, b) => a.localeCompare(b, undefined, {numeric: true}))};
@@ -71,5 +71,5 @@ export function servedBy({keys}: Shards, owner: string, time: number): string {
     if (out.at(-1)?.end === key) out.at(-1)!.end = key + 1;
     else out.push({first: key, end: key + 1});
   }
-  return out.map(range => keysIn(range, keys.length)).join(', ') || 'nothing';
+  return out.map(range => keysIn(range, keys.length)).join(', ') || 'no keys';
 }
