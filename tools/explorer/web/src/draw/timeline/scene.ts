@@ -38,7 +38,7 @@ export class Layout {
 
   constructor(private readonly scene: Scene) {
     this.small = scene.width < kNarrow;
-    this.left = this.small ? 46 : 128;
+    this.left = this.small ? 46 : 144;
     this.right = scene.width - 14;
     this.row = (scene.height - kTop - 6) / Math.max(1, scene.rows.length);
     scene.rows.forEach((name, i) => this.places.set(name, kTop + this.row * (i + 0.5)));

@@ -23,7 +23,7 @@
 {/if}
 
 <style>
-  div { flex: 1; min-height: 0; padding: 12px 24px 0 0; --name: 92px; }
+  div { flex: 1; min-height: 0; padding: 12px 24px 0 0; --name: 128px; }
   p { font-size: 13px; color: var(--ink-2); margin-top: 14px; text-wrap: pretty; }
   @media (max-width: 1120px) { div { padding-left: var(--gap); } } /* where the stage has no margin of its own */
   code { font: 12.5px var(--mono); }
