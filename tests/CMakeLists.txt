@@ -109,6 +109,10 @@ target_compile_definitions(tests_unit_platform_posix PRIVATE ORDAIN_POSIX_ONLY)
 ordain_discover(unit_platform_posix)
 add_test(NAME setup.scripts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/setup/setup_test.py)
 set_tests_properties(setup.scripts PROPERTIES LABELS setup)
+add_test(NAME words.terms
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/words_test.py --program $<TARGET_FILE:ordain>)
+add_test(NAME words.self_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/words_test.py --self-test)
+set_tests_properties(words.terms words.self_test PROPERTIES LABELS words)
 add_subdirectory(fuzz)
 add_subdirectory(consumer)  # a project of its own, which .ci/run also builds against the package
 
