@@ -62,6 +62,7 @@ def rows(name):
 
 def compile_term(pattern):
     pattern = re.sub(r'\bN\b', r'[nc]\\d+', pattern)
+    pattern = re.sub(r'\\S', r'(?:(?!\\0)\\S)', pattern)  # a NUL ends each piece of text
     spaces = r'\(\?<[!=][^)]*\)|\[[^]]*\]|( )'  # but not in a look-behind or a class
     pattern = re.sub(spaces, lambda m: r'(?:\s+)' if m[1] else m[0], pattern)
     return re.compile(rf'(?:{pattern})(?![\w/]|\.\w)')
