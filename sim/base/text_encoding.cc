@@ -128,8 +128,8 @@ std::string from_utf16(std::string_view bytes, ByteOrder order, const std::strin
   out.reserve(bytes.size() / 2 + 1);
   const auto refuse = [&] {
     normalize_lines(out);
-    throw InputError(source, Problem{line_after(out), "the UTF-16 text has half a character", "",
-                                     "the file may be truncated or mix encodings"});
+    throw InputError(source, Problem{line_after(out), "the UTF-16 text has an incomplete character",
+                                     "", "the file may be truncated or mix encodings"});
   };
   size_t at = 0;
   for (; at + 1 < bytes.size(); at += 2) {

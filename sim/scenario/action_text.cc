@@ -23,8 +23,8 @@ Value named(const Target& target, const WriteContext& context) {
 template <class Kind>
 Table<Kind> ends(std::string_view name) {
   return Table<Kind>(name)
-      .field("from", &Kind::target, "messages from here")
-      .field("to", &Kind::other, "messages to there");
+      .field("from", &Kind::target, "the senders")
+      .field("to", &Kind::other, "the receivers");
 }
 
 Table<Hold> describe(const Hold&) { return ends<Hold>("ends"); }
@@ -35,20 +35,19 @@ Table<Link> describe(const Link&) {
 
 Table<Disk> describe(const Disk&) {
   return Table<Disk>("disk change")
-      .field("target", &Disk::target, "whose disk")
+      .field("target", &Disk::target, "the nodes whose disks change")
       .required()
       .inlined(&Disk::config, *disk_table());
 }
 
 Table<Slow> describe(const Slow&) {
   return Table<Slow>("slow")
-      .field("target", &Slow::target, "who is slow")
+      .field("target", &Slow::target, "the nodes to slow down")
       .required()
-      .field("service_time", &Slow::service_time, "how long each message takes to handle")
+      .field("service_time", &Slow::service_time, "the time to handle each message")
       .at_least(nanoseconds(1))
-      .field(
-          "speed", &Slow::speed,
-          "the part of its speed at which it works on tasks; where only the other is said: half");
+      .field("speed", &Slow::speed,
+             "the fraction of normal speed for tasks; one half if only `service_time` is given");
 }
 
 // --- Kinds that are one of several ways, each under a key of its own.
@@ -63,15 +62,15 @@ struct ClockWays {
 
 Table<ClockWays> describe(const Clock&) {
   return Table<ClockWays>("clock change")
-      .field("target", &ClockWays::target, "whose clock")
+      .field("target", &ClockWays::target, "the nodes whose clocks change")
       .required()
-      .field("jump", &ClockWays::jump, "jumps by this; backward where negative")
+      .field("jump", &ClockWays::jump, "moves the clock by this much; backward if negative")
       .at_least(-kMostSkew)
-      .field("drift_ppm", &ClockWays::drift_ppm, "runs faster by so many parts per million")
+      .field("drift_ppm", &ClockWays::drift_ppm, "the clock's drift in parts per million")
       .at_least(kLeastDrift)
       .at_most(kMostDrift)
-      .field("freeze", &ClockWays::freeze, "its reading stands still")
-      .field("thaw", &ClockWays::thaw, "its reading goes on");
+      .field("freeze", &ClockWays::freeze, "freezes the clock")
+      .field("thaw", &ClockWays::thaw, "lets a frozen clock run again");
 }
 
 struct Shapes {
@@ -83,11 +82,12 @@ struct Shapes {
 
 Table<Shapes> describe(const Partition&) {
   return Table<Shapes>("partition")
-      .field("isolate", &Shapes::isolate, "these on one side, all others on the other")
-      .field("bridge", &Shapes::bridge, "two halves that meet only in this node")
+      .field("isolate", &Shapes::isolate, "separates these nodes from all others")
+      .field("bridge", &Shapes::bridge,
+             "splits the cluster into two halves connected only by this node")
       .maybe_object("one_way", &Shapes::one_way, describe(Hold{}).share(),
-                    "nothing arrives from the one at the other")
-      .field("groups", &Shapes::groups, "who stands together, a list of lists of nodes");
+                    "drops all messages in one direction")
+      .field("groups", &Shapes::groups, "the sides of the partition, as lists of nodes");
 }
 
 std::vector<std::string> shapes_without_sides() { return {"ring", "random"}; }
@@ -135,7 +135,8 @@ void read(const At& at, [[maybe_unused]] Kind& kind, Reading& reading) {
 
 void read(const At& at, Slow& slow, Reading& reading) {
   if (read_object<Slow>(at, &slow, reading) && slow.service_time.ns == 0 && slow.speed.zero()) {
-    reading.problem(at, "how slow is it?", "\"service_time\" of messages, \"speed\" at work");
+    reading.problem(at, "\"slow\" needs \"service_time\" or \"speed\"",
+                    "\"service_time\" for messages, \"speed\" for tasks");
   }
 }
 
@@ -143,7 +144,7 @@ void read(const At& at, Clock& clock, Reading& reading) {
   ClockWays way;
   if (!read_object<Clock>(at, &way, reading)) return;
   if (way.jump.has_value() + way.drift_ppm.has_value() + way.freeze + way.thaw != 1) {
-    reading.problem(at, "a clock changes in exactly one way",
+    reading.problem(at, "a clock fault must make exactly one change",
                     "one of: jump, drift_ppm, \"freeze\": true, \"thaw\": true");
   } else if (way.jump) {
     clock = {way.target, ClockChange::jump, way.jump->low.ns, way.jump->high.ns};
@@ -168,20 +169,20 @@ void read(const At& at, Partition& partition, Reading& reading) {
     return;
   }
   if (!at.value.is(Value::Kind::object)) {
-    return reading.problem(at, "a partition is a word or an object",
+    return reading.problem(at, "a partition must be a name or an object",
                            R"("ring", "random", or such as {"isolate": "n1"})");
   }
   Shapes shape;
   if (!read_object<Partition>(at, &shape, reading)) return;
   if (at.value.keys.size() != 1) {
-    reading.problem(at, "a partition has exactly one shape",
+    reading.problem(at, "a partition must have exactly one shape",
                     R"(one of: "ring", "random", or an object with one of: )" +
                         join(table_of<Partition>()->keys(), ", "));
   } else if (shape.one_way) {
     partition = {shape.one_way->target, shape.one_way->other, PartitionShape::one_way};
   } else if (shape.groups) {
     partition = {{}, {}, PartitionShape::symmetric, *shape.groups};
-    if (overlap(partition.groups)) reading.problem(at, "a node stands in two groups");
+    if (overlap(partition.groups)) reading.problem(at, "a node is in two groups");
   } else if (shape.bridge) {
     partition = {*shape.bridge, {}, PartitionShape::bridge};
   } else {

@@ -32,7 +32,7 @@ std::string with_unit(const Value& value) {
   if (!value.is(Value::Kind::number) || value.text.size() > 15) return "";
   for (const char* unit : {"ms", "s"}) {
     if (parse_duration(value.text + unit)) {
-      return "did you mean " + quoted(value.text + unit) + "? a duration names its unit";
+      return "did you mean " + quoted(value.text + unit) + "? a duration needs a unit";
     }
   }
   return "";
@@ -97,7 +97,7 @@ void read_ratio(const At& at, Ratio& out, Reading& reading) {
     return;
   }
   reading.problem(at, "expected a ratio from 0 to 1 such as \"5%\", got " + describe(at.value),
-                  "spelled \"5%\", 0.05 or \"1/20\"");
+                  "such as \"5%\", 0.05 or \"1/20\"");
 }
 
 std::optional<size_t> read_choice(const At& at, const std::vector<std::string>& names,
@@ -124,7 +124,7 @@ bool is_list(const At& at, Reading& reading) {
 bool is_pair(const At& at, Reading& reading, const char* of) {
   if (at.value.items.size() == 2) return true;
   reading.problem(at, "expected a range [lowest, highest], got " + describe(at.value),
-                  std::string("a list of two, each a ") + of);
+                  std::string("a list of two values, each a ") + of);
   return false;
 }
 

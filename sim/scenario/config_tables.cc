@@ -38,12 +38,12 @@ constexpr int64_t kMostBytesASecond = 1'000'000'000'000;
 std::shared_ptr<const Table<Bursts>> bursts_table() {
   static const auto table =
       Table<Bursts>("bursts")
-          .field("every", &Bursts::every, "one burst falls in each window of this length")
+          .field("every", &Bursts::every, "one burst occurs in each window of this length")
           .required()
           .at_least(milliseconds(1))
-          .field("length", &Bursts::length, "how long a burst lasts")
+          .field("length", &Bursts::length, "the length of a burst")
           .required()
-          .field("loss", &Bursts::loss, "how much is lost during it")
+          .field("loss", &Bursts::loss, "the loss rate during a burst")
           .required()
           .share();
   return table;
@@ -52,8 +52,8 @@ std::shared_ptr<const Table<Bursts>> bursts_table() {
 std::shared_ptr<const Table<LinkRule>> link_rule_table() {
   static const auto table =
       Table<LinkRule>("link rule")
-          .field("from", &LinkRule::from, "links from any of these nodes; default: from any")
-          .field("to", &LinkRule::to, "links to any of these nodes; default: to any")
+          .field("from", &LinkRule::from, "links from any of these nodes; default: all")
+          .field("to", &LinkRule::to, "links to any of these nodes; default: all")
           .inlined(&LinkRule::config, *link_table())
           .share();
   return table;
@@ -63,38 +63,38 @@ std::shared_ptr<const Table<MachineConfig>> machine_table() {
   static const auto table =
       Table<MachineConfig>("machine")
           .field("speed", &MachineConfig::speed,
-                 "how fast its processors are, as a part of the speed for which costs are said")
-          .field("processors", &MachineConfig::processors, "how many tasks it works on at once")
+                 "the processor speed, relative to the speed that task costs assume")
+          .field("processors", &MachineConfig::processors, "the number of tasks that run at once")
           .at_least(1)
           .at_most(1024)
           .field("uplink", &MachineConfig::uplink,
-                 "bytes a second that its nodes send, all together; 0: unlimited")
+                 "outgoing bytes per second, shared by the machine's nodes; 0: unlimited")
           .at_most(kMostBytesASecond)
           .field("downlink", &MachineConfig::downlink,
-                 "bytes a second that reach its nodes, all together; 0: unlimited")
+                 "incoming bytes per second, shared by the machine's nodes; 0: unlimited")
           .at_most(kMostBytesASecond)
           .share();
   return table;
 }
 
 std::shared_ptr<const Table<MachineSetting>> machine_setting_table() {
-  static const auto table = Table<MachineSetting>("machine setting")
-                                .field("node", &MachineSetting::node, "whose machine")
-                                .required()
-                                .inlined(&MachineSetting::config, *machine_table())
-                                .share();
+  static const auto table =
+      Table<MachineSetting>("machine setting")
+          .field("node", &MachineSetting::node, "the node whose machine is configured")
+          .required()
+          .inlined(&MachineSetting::config, *machine_table())
+          .share();
   return table;
 }
 
 std::shared_ptr<const Table<ClockSetting>> clock_setting_table() {
   static const auto table =
       Table<ClockSetting>("clock setting")
-          .field("node", &ClockSetting::node, "whose clock")
+          .field("node", &ClockSetting::node, "the node whose clock is configured")
           .required()
-          .field("skew", &ClockSetting::skew, "a constant offset of its reading, may be negative")
+          .field("skew", &ClockSetting::skew, "a constant clock offset; may be negative")
           .at_least(-kMostSkew)
-          .field("drift_ppm", &ClockSetting::drift_ppm,
-                 "how much faster it runs, in parts per million")
+          .field("drift_ppm", &ClockSetting::drift_ppm, "the clock's drift in parts per million")
           .at_least(kLeastDrift)
           .at_most(kMostDrift)
           .share();
@@ -106,19 +106,21 @@ std::shared_ptr<const Table<ClockSetting>> clock_setting_table() {
 std::shared_ptr<const Table<LinkConfig>> link_table() {
   static const auto table =
       Table<LinkConfig>("link")
-          .field("delay", &LinkConfig::delay, "how long a message takes")
-          .field("loss", &LinkConfig::loss, "how many messages are lost")
-          .field("duplicate", &LinkConfig::duplicate, "how many arrive twice")
-          .field("corrupt", &LinkConfig::corrupt, "how many are damaged on their way")
+          .field("delay", &LinkConfig::delay, "the one-way message delay")
+          .field("loss", &LinkConfig::loss, "the probability that a message is dropped")
+          .field("duplicate", &LinkConfig::duplicate,
+                 "the probability that a message is duplicated")
+          .field("corrupt", &LinkConfig::corrupt, "the probability that a message is corrupted")
           .field("corruption", &LinkConfig::corruption,
-                 "whether a checksum finds the damage and drops the message, or a changed field "
-                 "is delivered")
-          .object("bursts", &LinkConfig::bursts, bursts_table(), "windows of heavier loss")
-          .field("fifo", &LinkConfig::fifo, "whether no message overtakes another of its link")
-          .field("bandwidth", &LinkConfig::bandwidth, "bytes a second; 0: unlimited")
+                 "whether a checksum detects and drops a corrupted message, or the message is "
+                 "delivered with a changed field")
+          .object("bursts", &LinkConfig::bursts, bursts_table(), "periods with a higher loss rate")
+          .field("fifo", &LinkConfig::fifo, "whether each link delivers messages in the order sent")
+          .field("bandwidth", &LinkConfig::bandwidth, "bytes per second; 0: unlimited")
           .at_most(kMostBytesASecond)
           .field("queue", &LinkConfig::queue,
-                 "messages that wait for bandwidth before more are dropped; 0: unlimited")
+                 "the number of messages that can queue for bandwidth before more are dropped; 0: "
+                 "unlimited")
           .share();
   return table;
 }
@@ -128,7 +130,8 @@ std::shared_ptr<const Table<NetworkText>> network_table() {
       Table<NetworkText>("network")
           .inlined(&NetworkText::all, *link_table())
           .later("links", &NetworkText::links, NestedAs::list, link_rule_table(),
-                 "rules for some links: what they leave out is as for all; the last that fits wins")
+                 "settings for particular links; omitted keys keep the network's values, and the "
+                 "last matching rule wins")
           .share();
   return table;
 }
@@ -150,30 +153,32 @@ NetworkConfig read_network(const At& at, Reading& reading) {
 std::shared_ptr<const Table<DiskConfig>> disk_table() {
   static const auto table =
       Table<DiskConfig>("disk")
-          .field("latency", &DiskConfig::latency, "how long a write takes until it is durable")
+          .field("latency", &DiskConfig::latency, "the time until a write is durable")
           .field("throughput", &DiskConfig::throughput,
-                 "bytes a second, of reads and writes together; 0: unlimited")
+                 "bytes per second, shared by reads and writes; 0: unlimited")
           .at_most(kMostBytesASecond)
-          .field("stall", &DiskConfig::stall, "how many writes take `stall_for` longer")
-          .field("stall_for", &DiskConfig::stall_for, "how long a stall lasts")
+          .field("stall", &DiskConfig::stall,
+                 "the probability that a write takes `stall_for` longer")
+          .field("stall_for", &DiskConfig::stall_for, "the length of a stall")
           .field("torn", &DiskConfig::torn,
-                 "at a crash: how often the first lost record is left half-written")
+                 "the probability that a crash leaves the first lost record half-written")
           .field("lying", &DiskConfig::lying,
-                 "how many writes are reported durable before they are")
+                 "the probability that a write is reported durable before it is")
           .field("lying_for", &DiskConfig::lying_for,
-                 "when a write that was lied about reaches the platter")
+                 "the time until such a write really is durable")
           .field("bit_rot", &DiskConfig::bit_rot,
-                 "at recovery: how many records fail their checksum")
-          .field("read_error", &DiskConfig::read_error,
-                 "at recovery: how often the disk cannot be read and the node stays down a while")
+                 "the probability that a record fails its checksum at recovery")
+          .field(
+              "read_error", &DiskConfig::read_error,
+              "the probability that the disk is unreadable at recovery, which delays the restart")
           .field("write_error", &DiskConfig::write_error,
-                 "how many writes fail and stop their node")
+                 "the probability that a write fails and stops the node")
           .field("capacity", &DiskConfig::capacity,
-                 "records the disk holds before writes fail; 0: unlimited")
+                 "the number of records that the disk holds before writes fail; 0: unlimited")
           .at_most(1'000'000'000)
           .field_as<Budget>("budget", &DiskConfig::budget,
                             "how many servers may lose acknowledged records at once (torn, lying, "
-                            "rotten or wiped); beyond it no such fault strikes")
+                            "rotten or wiped); no such fault is injected beyond this limit")
           .share();
   return table;
 }
@@ -183,7 +188,7 @@ std::shared_ptr<const Table<MachinesText>> machines_table() {
       Table<MachinesText>("machines")
           .inlined(&MachinesText::all, *machine_table())
           .later("nodes", &MachinesText::nodes, NestedAs::list, machine_setting_table(),
-                 "single nodes: what they leave out is as for all")
+                 "settings for particular nodes; omitted keys keep the common values")
           .share();
   return table;
 }
@@ -206,14 +211,14 @@ std::shared_ptr<const Table<ClockConfig>> clock_table() {
   static const auto table =
       Table<ClockConfig>("clocks")
           .range("skew", &ClockConfig::skew_low, &ClockConfig::skew_high,
-                 "each node's constant offset is drawn from this, may be negative")
+                 "the range from which each node's constant offset is sampled; may be negative")
           .at_least(-kMostSkew)
           .range("drift_ppm", &ClockConfig::drift_low_ppm, &ClockConfig::drift_high_ppm,
-                 "each node's drift in parts per million is drawn from this")
+                 "the range from which each node's drift is sampled, in parts per million")
           .at_least(kLeastDrift)
           .at_most(kMostDrift)
           .objects("nodes", &ClockConfig::nodes, clock_setting_table(),
-                   "single nodes' clocks, instead of the drawn ones")
+                   "fixed clock settings for particular nodes, instead of sampled ones")
           .share();
   return table;
 }

@@ -20,11 +20,11 @@ struct Exponential {
 const Table<Exponential>& exponential_table() {
   static const auto table =
       Table<Exponential>("exponential")
-          .field("mean", &Exponential::mean, "the mean of what is beyond `min`")
+          .field("mean", &Exponential::mean, "the mean of the part above `min`")
           .required()
           .at_least(nanoseconds(1))
-          .field("min", &Exponential::min, "the shortest")
-          .field("max", &Exponential::max, "a cap; default: `min` and 20 times the mean");
+          .field("min", &Exponential::min, "the minimum")
+          .field("max", &Exponential::max, "the maximum; default: `min` plus 20 times the mean");
   return table;
 }
 
@@ -36,7 +36,7 @@ const Table<Distribution>& bimodal_table() {
           .range("slow", &Distribution::slow_low, &Distribution::slow_high,
                  "the slow mode, uniform")
           .required()
-          .field("ratio", &Distribution::slow, "how often it is slow")
+          .field("ratio", &Distribution::slow, "the probability of the slow mode")
           .required();
   return table;
 }
@@ -66,7 +66,7 @@ void read_bimodal(const At& at, Distribution& out, Reading& reading) {
   bimodal_table().read(at, &read, reading);
   if (reading.count() > before) return;
   if (read.slow_low < read.low) {
-    return reading.problem(at, "the slow mode's lowest is below the fast mode's");
+    return reading.problem(at, "the slow mode's minimum is below the fast mode's");
   }
   read.kind = Distribution::Kind::bimodal;
   out = read;
@@ -84,7 +84,7 @@ void read_rows(const At& at, Distribution& out, Reading& reading) {
   const size_t count = at.value.items.size();
   if (!codec::is_list(at, reading)) return;
   if (count == 0 || count > kMaxRows) {
-    return reading.problem(at, "a table of " + std::to_string(count) + " rows",
+    return reading.problem(at, "the table has " + std::to_string(count) + " rows",
                            "from 1 to " + std::to_string(kMaxRows) + " rows");
   }
   Distribution read;
@@ -109,7 +109,7 @@ void Codec<Distribution>::read(const At& at, Distribution& out, const Limits&, R
     return;
   }
   if (at.value.items.size() != 1) {
-    return reading.problem(at, "a distribution has exactly one key",
+    return reading.problem(at, "a distribution must have exactly one key",
                            "one of: " + join(kinds(), ", "));
   }
   const std::string& kind = at.value.keys[0].name;

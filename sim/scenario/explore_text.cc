@@ -59,30 +59,32 @@ std::shared_ptr<const Table<ExploreSpec>> explore_table() {
   using Spec = ExploreSpec;
   static const auto table =
       Table<Spec>("explore")
-          .field("order", &Spec::order, "what is looked at first; breadth_first finds the shortest")
-          .field("depth", &Spec::depth, "how many steps a path has at most")
+          .field("order", &Spec::order,
+                 "the search order; breadth_first finds the shortest counterexample")
+          .field("depth", &Spec::depth, "the maximum number of steps on a path")
           .at_least(1)
-          .field("crashes", &Spec::crashes, "how often servers crash on one path")
-          .field("restarts", &Spec::restarts, "how often crashed servers start again")
-          .field("drops", &Spec::drops, "how many messages are lost")
+          .field("crashes", &Spec::crashes, "the maximum number of crashes on a path")
+          .field("restarts", &Spec::restarts, "the maximum number of restarts on a path")
+          .field("drops", &Spec::drops, "the maximum number of dropped messages on a path")
           .field("duplications", &Spec::duplications,
-                 "how many messages arrive again; any: once sent, a message stays under way")
-          .field("timeouts", &Spec::timeouts, "how often timers fire")
-          .field("timers", &Spec::timers, "how often timers of these names fire, by themselves")
+                 "the maximum number of duplicate deliveries; any: a sent message stays in flight")
+          .field("timeouts", &Spec::timeouts, "the maximum number of timeouts on a path")
+          .field("timers", &Spec::timers, "separate bounds for the timers with these names")
           .field("operations", &Spec::operations,
-                 "how many operations clients issue; default: as \"clients\" says")
+                 "the number of operations that clients issue; default: the value in \"clients\"")
           .at_most(kMaxOperations)
           .field("picks", &Spec::picks,
-                 "random picks among at most so many values are all tried; others are the benign "
-                 "one")
+                 "a random choice with at most this many values is explored in full; a larger one "
+                 "takes its benign value")
           .at_least(1)
           .at_most(16)
           .field("reduction", &Spec::reduction,
-                 "what is left out, as the rest shows the same: arrivals of messages that would "
-                 "change nothing (idle_deliveries)")
+                 "the state-space reduction; idle_deliveries skips deliveries that would change "
+                 "nothing")
           .field("symmetry", &Spec::symmetry,
-                 "whether states that differ in the names of alike servers are one")
-          .field("max_states", &Spec::max_states, "distinct states before the search gives up")
+                 "whether states that differ only in the names of symmetric servers count as one")
+          .field("max_states", &Spec::max_states,
+                 "the number of distinct states at which the search stops")
           .at_least(1)
           .at_most(1'000'000'000)
           .share();

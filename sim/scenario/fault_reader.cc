@@ -29,7 +29,7 @@ std::optional<std::string> exactly_one(const At& at, const std::vector<std::stri
   if (found.size() == 1) return found.front();
   if (found.empty() && !sound) return std::nullopt;
   const std::string have = found.empty() ? "none" : "\"" + join(found, "\" and \"") + "\"";
-  reading.problem(at, "a fault has exactly one " + what + ", this one has " + have,
+  reading.problem(at, "a fault must have exactly one " + what + ", but this one has " + have,
                   "one of: " + join(names, ", "));
   return std::nullopt;
 }
@@ -41,7 +41,7 @@ void read_trigger(const At& at, const std::string& chosen, const Rule& text,
   trigger.after_high = text.after.high;
   const auto only_with_every = [&](const char* key) {
     if (chosen != "every" && at.value.find(key) != nullptr) {
-      reading.problem(at, std::string("\"") + key + "\" belongs to \"every\"");
+      reading.problem(at, std::string("\"") + key + "\" requires \"every\"");
     }
   };
   only_with_every("times");
@@ -66,8 +66,8 @@ void read_trigger(const At& at, const std::string& chosen, const Rule& text,
 // Only what has an end can be undone by itself.
 void check_duration(const At& at, const FaultRule& rule, Reading& reading) {
   if (rule.for_high.ns > 0 && !rule.action.lasts()) {
-    reading.problem(at, "\"for\" ends what lasts; \"" + std::string(rule.action.text().name) +
-                            "\" here is done in a moment");
+    reading.problem(at, "\"for\" needs a lasting fault, but \"" +
+                            std::string(rule.action.text().name) + "\" is instantaneous here");
   }
 }
 
@@ -135,10 +135,10 @@ void check_ids(const At& at, const std::vector<FaultRule>& rules, Reading& readi
     const uint32_t id = rules[i].id == kByPlace ? static_cast<uint32_t>(i) : rules[i].id;
     const auto [other, fresh] = taken.emplace(id, i);
     if (fresh) continue;
-    reading.problem(
-        at.element(i),
-        "its id " + std::to_string(id) + " is that of fault " + std::to_string(other->second),
-        "each fault has an id of its own; without \"id\" it is the place in the list");
+    reading.problem(at.element(i),
+                    "the id " + std::to_string(id) + " is already used by fault " +
+                        std::to_string(other->second),
+                    "a unique id for each fault; the default is its position in the list");
   }
 }
 

@@ -6,16 +6,16 @@ namespace {
 std::shared_ptr<const Table<When>> when_table() {
   static const auto table =
       Table<When>("when")
-          .field("fact", &When::fact, "the fact that must be reported, by its name")
+          .field("fact", &When::fact, "the name of the fact that triggers the fault")
           .required()
-          .field("node", &When::node, "reported by this node; default: by any")
-          .field("in", &When::in, "reported in this group; default: in any")
+          .field("node", &When::node, "reported by this node; default: any node")
+          .field("in", &When::in, "reported in this group; default: any group")
           .field("where", &When::where, "conditions on the fact's fields")
           .with_schema(Value::object().with("type", Value::string("object")),
                        "object: `{\"term\": 2}` or `{\"term\": {\">=\": 2}}`")
-          .field("nth", &When::nth, "strikes first at the n-th such fact")
+          .field("nth", &When::nth, "fires first at the n-th matching fact")
           .at_least(1)
-          .field("times", &When::times, "strikes at most so often; 0: without limit")
+          .field("times", &When::times, "the maximum number of injections; 0: unlimited")
           .share();
   return table;
 }
@@ -23,19 +23,20 @@ std::shared_ptr<const Table<When>> when_table() {
 void add_triggers(Table<Rule>& table) {
   table
       .field("id", &Rule::id,
-             "names the fault's random choices (`fault 3#0 target`); default: its place in the "
+             "names the fault's random choices (`fault 3#0 target`); default: its position in the "
              "list, from 0")
       .at_least(0)
       .at_most(2 * kFirstSwarmRule - 1)
-      .field("name", &Rule::name, "for the story")
-      .field("at", &Rule::at, "strikes at this time")
-      .field("every", &Rule::every, "strikes again and again, after a time drawn from this range")
+      .field("name", &Rule::name, "a label for the timeline")
+      .field("at", &Rule::at, "injects the fault at this time")
+      .field("every", &Rule::every,
+             "injects the fault repeatedly, at intervals sampled from this range")
       .at_least(milliseconds(1))
-      .field("from", &Rule::from, "with `every`: the first interval starts here")
-      .maybe_object("when", &Rule::when, when_table(), "strikes when a fact is reported")
-      .field("after", &Rule::after, "strikes so much later")
-      .field("times", &Rule::times, "with `every`: strikes at most so often; 0: without limit")
-      .field("for", &Rule::lasts, "undone again by itself after a time drawn from this range");
+      .field("from", &Rule::from, "with `every`: the start of the first interval")
+      .maybe_object("when", &Rule::when, when_table(), "injects the fault when a fact is reported")
+      .field("after", &Rule::after, "the delay between the trigger and the injection")
+      .field("times", &Rule::times, "with `every`: the maximum number of injections; 0: unlimited")
+      .field("for", &Rule::lasts, "reverts the fault after a time sampled from this range");
 }
 
 }  // namespace

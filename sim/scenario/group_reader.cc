@@ -64,8 +64,7 @@ void GroupReader::read_nodes() {
   const Value* nodes = at_.value.find("nodes");
   const uint32_t servers = text_.nodes;
   if (nodes == nullptr) {
-    reading_.problem(at_, "the key \"nodes\" is missing",
-                     "how many servers there are: n1, n2, ...");
+    reading_.problem(at_, "the key \"nodes\" is missing", "the number of servers: n1, n2, ...");
   } else if (servers > 0) {
     check_size(At{*nodes, &at_, "/nodes"}, servers, " nodes");
   }
@@ -174,7 +173,8 @@ void GroupReader::read_mutants() {
     const std::string reason =
         plan_is_sound && mutant->refuse ? mutant->refuse(plan()) : std::string();
     if (!reason.empty()) {
-      reading_.problem(at, "this scenario does not arm " + mutant->name + ": " + reason,
+      reading_.problem(at,
+                       "this scenario cannot trigger the mutant " + mutant->name + ": " + reason,
                        mutant->armed_by.empty() ? "" : "it needs: " + mutant->armed_by);
     }
     auto& on = plan().mutants;

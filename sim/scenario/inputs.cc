@@ -5,8 +5,7 @@
 namespace ordain {
 namespace {
 
-constexpr const char* kSpelling =
-    "a file's name, a pattern, {\"text\": \"...\"}, or a list of these";
+constexpr const char* kSpelling = "a file name, a pattern, {\"text\": \"...\"}, or a list of these";
 
 void read_text(const At& at, Input& out, Reading& reading) {
   const Value* text = at.value.find("text");
@@ -14,19 +13,19 @@ void read_text(const At& at, Input& out, Reading& reading) {
   const bool sound = text != nullptr && text->is(Value::Kind::string) &&
                      (name == nullptr || name->is(Value::Kind::string)) &&
                      at.value.items.size() == (name == nullptr ? 1u : 2u);
-  if (!sound) return reading.expected(at, "an object with `text`, and `name` if it needs one");
+  if (!sound) return reading.expected(at, "an object with `text` and an optional `name`");
   out.push_back({name == nullptr ? "text" : name->text, Bytes(text->text)});
 }
 
 void read_part(const At& at, InputSource* source, Input& out, Reading& reading) {
   if (at.value.find("hash") != nullptr) {
-    return reading.problem(at, "the saved run has read files that it does not carry",
+    return reading.problem(at, "the saved run needs input files that it does not contain",
                            "name them: --input NAME=PATH", "");
   }
   if (at.value.is(Value::Kind::object)) return read_text(at, out, reading);
   if (!at.value.is(Value::Kind::string)) return reading.expected(at, kSpelling);
   Problem problem{"", "files cannot be read here", kSpelling,
-                  "`ordain run SCENARIO --trace run.html` writes a page that holds them"};
+                  "`ordain run SCENARIO --trace run.html` writes an HTML file that contains them"};
   Input found;
   if (source != nullptr) found = source->find(at.value.text, problem);
   if (found.empty()) {
@@ -72,7 +71,7 @@ Inputs read_inputs(Value& inputs, InputSource* source, Reading& reading) {
       files = std::make_shared<const Input>(read_input(all.key(i), source, reading));
     } else if (const Value* hash = inputs.items[i].find("hash");
                hash != nullptr && hash->text != hashed_form(*files).find("hash")->text) {
-      reading.problem(all.key(i), "these are not the files that the saved run has read",
+      reading.problem(all.key(i), "these files differ from those that the saved run read",
                       "the same contents in the same order", "");
     }
     out.emplace(name, files);

@@ -153,7 +153,7 @@ class TreeBuilder : public nlohmann::json_sax<nlohmann::json> {
   }
   bool keep(Value value) {
     if (++values_ > max_values_) {
-      return fail(value.place, "the file holds too many values",
+      return fail(value.place, "the file contains too many values",
                   "at most " + std::to_string(max_values_));
     }
     (open_.empty() ? root_ : open_.back().items.emplace_back()) = std::move(value);
@@ -175,7 +175,7 @@ Value read_tree(std::string_view written, const std::string& source, size_t max_
   const std::string strict = to_strict_json(written);
   const std::string_view text = strict;
   if (text.find_first_not_of(" \t\r\n") == text.npos) {
-    throw InputError(source, {"", "the file is empty", "it must hold one JSON object", ""});
+    throw InputError(source, {"", "the file is empty", "it must contain one JSON object", ""});
   }
   TreeBuilder builder(text, max_values);
   const bool read = nlohmann::json::sax_parse(text.begin(), text.end(), &builder);

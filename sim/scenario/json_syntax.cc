@@ -63,7 +63,7 @@ void name_character(char32_t code, Problem& problem) {
 // Returns the likely mistake where a token that ends at `at` does not fit, or "".
 std::string usual_mistake(std::string_view text, size_t at) {
   const char end = text[at];
-  if (end == '\'') return "names and texts stand in double quotes";
+  if (end == '\'') return "keys and strings need double quotes";
   if (text.substr(at).starts_with("/*")) return "close the comment with */";
   if (at > 0 && text[at - 1] == '\\') return "write a backslash as \\\\, or use / in a path";
   for (const char* word : {"True", "False", "None", "TRUE", "FALSE", "NULL"}) {
@@ -74,11 +74,11 @@ std::string usual_mistake(std::string_view text, size_t at) {
       start == 0 || start == text.npos ? text.npos : text.find_last_not_of(kJsonBlanks, start - 1);
   if (before == text.npos) return "";
   if ((end == '}' || end == ']' || end == ',') && text[before] == ',') {
-    return "the comma in front of it is one too many";
+    return "remove the comma before it";
   }
   const bool value_before = std::string_view("{[:,").find(text[before]) == text.npos;
   const bool opens = end == '"' || end == '{' || end == '[';
-  return opens && value_before ? "a comma is missing in front of it" : "";
+  return opens && value_before ? "a comma is missing before it" : "";
 }
 
 }  // namespace

@@ -28,23 +28,24 @@ std::shared_ptr<const Table<LandmarkText>> landmark_table() {
   using When = fault_text::When;
   static const auto table =
       Table<Text>("landmark")
-          .inlined(&Text::fact,
-                   Table<When>("when")
-                       .field("fact", &When::fact, "the fact that is reported, by its name")
-                       .field("node", &When::node, "where it happens; default: anywhere")
-                       .field("in", &When::in, "reported in this group; default: in any")
-                       .field("where", &When::where, "conditions on the fact's fields")
-                       .field("nth", &When::nth, "the n-th time that it happens")
-                       .at_least(1))
-          .field("event", &Text::event, "what happens, where it is no fact")
-          .field("message", &Text::message, "of this type")
+          .inlined(
+              &Text::fact,
+              Table<When>("when")
+                  .field("fact", &When::fact, "the name of the reported fact")
+                  .field("node", &When::node, "the node at which it happens; default: any node")
+                  .field("in", &When::in, "reported in this group; default: any group")
+                  .field("where", &When::where, "conditions on the fact's fields")
+                  .field("nth", &When::nth, "the n-th occurrence")
+                  .at_least(1))
+          .field("event", &Text::event, "the kind of event, if it is not a fact")
+          .field("message", &Text::message, "the message type")
           .field("from", &Text::from, "a message from this node")
           .field("to", &Text::to, "a message to this node")
-          .field("number", &Text::number, "of the message on its link, as overrides name it")
-          .field("operation", &Text::operation, "that a client has had answered")
-          .field("value", &Text::value, "what it read or wrote")
-          .field("violated", &Text::violated, "the property that is violated here")
-          .field("after", &Text::after, "so much later")
+          .field("number", &Text::number, "the message's number on its link, as in overrides")
+          .field("operation", &Text::operation, "a completed client operation")
+          .field("value", &Text::value, "the value that the operation read or wrote")
+          .field("violated", &Text::violated, "the violated property")
+          .field("after", &Text::after, "a delay after the event")
           .at_least(0)
           .share();
   return table;
@@ -61,7 +62,7 @@ void check_kind(const At& at, Reading& reading) {
     return at.value.find(kind.first) != nullptr;
   });
   if (chosen == kinds.end()) {
-    return reading.problem(at, "names nothing that happens",
+    return reading.problem(at, "this object names no event",
                            "one of: fact, event, operation, violated");
   }
   for (const Key& key : at.value.keys) {
@@ -69,8 +70,8 @@ void check_kind(const At& at, Reading& reading) {
     if (key.name == chosen->first) continue;
     if (std::find(others.begin(), others.end(), key.name) != others.end()) continue;
     reading.problem(key.place, at.pointer(),
-                    "\"" + key.name + "\" does not go with \"" + chosen->first + "\"",
-                    "beside it: " + join(others, ", "));
+                    "\"" + key.name + "\" cannot be combined with \"" + chosen->first + "\"",
+                    "allowed with it: " + join(others, ", "));
   }
 }
 
@@ -84,7 +85,7 @@ void check_property(const At& at, const std::string& name, const Scenario& scena
   }
   if (std::find(known.begin(), known.end(), name) != known.end()) return;
   reading.problem({*at.value.find("violated"), &at, "/violated"},
-                  "there is no property \"" + name + "\"", "one of: " + join(known, ", "),
+                  "unknown property \"" + name + "\"", "one of: " + join(known, ", "),
                   reading.suggest(name, known));
 }
 

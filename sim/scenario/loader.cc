@@ -111,8 +111,8 @@ void Loader::take_plain_values() {
     reading_.problem(At{*name, nullptr, "/name"}, "a scenario needs a name");
   } else if (std::any_of(out_.name.begin(), out_.name.end(), is_control)) {
     reading_.problem(At{*name, nullptr, "/name"},
-                     "the name " + describe(*name) + " holds a control character",
-                     "letters, digits, blanks and punctuation");
+                     "the name " + describe(*name) + " contains a control character",
+                     "letters, digits, spaces and punctuation");
   }
 }
 
@@ -127,7 +127,7 @@ void Loader::read_groups(const At& root) {
   } else {
     const At groups = top_.groups.at();
     if (!groups.value.is(Value::Kind::object) || groups.value.keys.empty()) {
-      reading_.expected(groups, "an object with a group or more");
+      reading_.expected(groups, "an object with at least one group");
     } else {
       for (size_t i = 0; i < groups.value.items.size(); ++i) {
         read_alike_groups(groups.key(i), groups.value.keys[i].name);
@@ -156,8 +156,9 @@ void Loader::read_alike_groups(const At& at, const std::string& name) {
   const std::vector<std::string> taken = target_words();
   if (!word || name == "servers" || name == "clients" || name.substr(0, 4) == "host" ||
       std::find(taken.begin(), taken.end(), name) != taken.end()) {
-    reading_.problem(at, describe(Value::string(name)) + " is no name for a group",
-                     "small letters, digits and _, and no word that faults use");
+    reading_.problem(
+        at, describe(Value::string(name)) + " is not a valid name for a group",
+        "lower-case letters, digits and _, and not a word that faults use as a target");
   }
   scenario_text::AlikeGroups text;
   text.group.protocol = out_.protocol;
@@ -188,8 +189,8 @@ const RoleEntry* Loader::role_of(const std::string& group) const {
 // Its servers' machines: one after another.
 void Loader::place_on_hosts(const At& at, const std::string& on, ScenarioGroup& group) {
   if (on != "hosts" || top_.hosts.count == 0) {
-    return reading_.problem(at, "servers stand on \"hosts\", which the scenario must have",
-                            "\"hosts\" here, and \"hosts\": {\"count\": 3} at the top");
+    return reading_.problem(at, "the servers are placed on \"hosts\", but the scenario has none",
+                            "\"hosts\" here, and \"hosts\": {\"count\": 3} at the top level");
   }
   if (group.plan.servers > top_.hosts.count) {
     return reading_.problem(at, "a group has at most one server on each host",
@@ -204,7 +205,7 @@ void Loader::read_whole(const At& root) {
   if (players_ > 0 && others_ > 0) {
     std::vector<std::string> names = names_of(registry_.find(out_.protocol)->roles);
     reading_.problem(top_.groups.at(),
-                     "some groups play a role of " + out_.protocol + ", and others none",
+                     "some groups play a role of " + out_.protocol + ", and others have no role",
                      "one of: " + join(names, ", ") + ", with or without a number");
   }
   for (const char* key : {"nodes", "config", "clients", "mutants"}) {
@@ -212,7 +213,7 @@ void Loader::read_whole(const At& root) {
     if (given == nullptr || (players_ > 0 && key != std::string("nodes"))) continue;
     reading_.problem(
         At{*given, &root, pointer_step(key)},
-        std::string("\"") + key + "\" stands in each of \"groups\", where there are any");
+        std::string("\"") + key + "\" belongs in each group if the scenario has \"groups\"");
   }
   if (players_ == 0) return;
   if (others_ == 0) check_roles();
@@ -233,7 +234,7 @@ void Loader::check_roles() {
     return role_of(a.name) < role_of(b.name);  // places in one table
   };
   if (!std::is_sorted(out_.groups.begin(), out_.groups.end(), earlier)) {
-    reading_.problem(top_.groups.at(), "the groups of " + out_.protocol + " stand in another order",
+    reading_.problem(top_.groups.at(), "the groups of " + out_.protocol + " are in the wrong order",
                      join(names_of(roles), ", "));
   }
   for (const RoleEntry& role : roles) {
@@ -242,7 +243,7 @@ void Loader::check_roles() {
                       [&](const ScenarioGroup& group) { return role_of(group.name) == &role; }));
     if (role.groups == 0 || players == role.groups) continue;
     reading_.problem(top_.groups.at(), out_.protocol + " takes " + std::to_string(role.groups) +
-                                           " \"" + role.name + "\", and there are " +
+                                           " \"" + role.name + "\", but the scenario has " +
                                            std::to_string(players));
   }
 }
@@ -390,7 +391,7 @@ void Loader::read_expect() {
   scenario_text::expect_table()->read(at, &text, reading_);
   if (reading_.count() > before) return;
   if (text.verdict.has_value() == text.violates.has_value()) {
-    return reading_.problem(at, "expect exactly one thing",
+    return reading_.problem(at, "\"expect\" must have exactly one expectation",
                             "{\"verdict\": \"pass\"} or {\"violates\": \"a property\"}");
   }
   if (text.verdict) {
@@ -401,7 +402,7 @@ void Loader::read_expect() {
   if (!known_property(violates, *text.violates)) return;
   if (!is_chosen(*text.violates)) {
     reading_.problem(violates, "\"properties\" leaves out " + *text.violates +
-                                   ", so nothing can see it violated");
+                                   ", so its violation cannot be detected");
   }
   out_.expect = {Verdict::violation, *text.violates};
 }
@@ -417,9 +418,11 @@ void Loader::read_choices() {
 
 void Loader::check_symmetry(const At& explore) {
   const Protocol& protocol = *protocols_.front();
-  std::string why = protocol.servers_differ ? protocol.servers_differ(out_.group().plan)
-                                            : protocol.name + " does not declare its servers alike";
-  if (!out_.group().server_configs.empty()) why = "\"servers\" gives some servers other settings";
+  std::string why = protocol.servers_differ
+                        ? protocol.servers_differ(out_.group().plan)
+                        : protocol.name + " does not declare its servers symmetric";
+  if (!out_.group().server_configs.empty())
+    why = "\"servers\" gives some servers different settings";
   if (why.empty()) return;
   reading_.problem(At{*explore.value.find("symmetry"), &explore, "/symmetry"}, why, "false");
 }
@@ -428,7 +431,7 @@ void Loader::read_explore() {
   if (top_.explore.value == nullptr) return;
   const At at = top_.explore.at();
   if (out_.groups.size() > 1) {
-    return reading_.problem(at, "exploration takes a scenario of one group");
+    return reading_.problem(at, "exhaustive exploration supports only one group");
   }
   scenario_text::explore_table()->read(at, &out_.explore, reading_);
   if (out_.explore.symmetry && reading_.clean()) check_symmetry(at);

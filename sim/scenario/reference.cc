@@ -40,7 +40,7 @@ void add_rows(std::string& out, const AnyTable& table, const std::string& prefix
 }
 
 void add_table(std::string& out, const AnyTable& table) {
-  out += "| key | value | default | what it says |\n|---|---|---|---|\n";
+  out += "| key | value | default | description |\n|---|---|---|---|\n";
   add_rows(out, table, "");
   out += '\n';
 }
@@ -61,50 +61,51 @@ void add_tables(std::string& out, const AnyTable& table, const std::string& titl
   }
 }
 
-const char kIntroduction[] = R"(# Scenario files: every key
+const char kIntroduction[] = R"(# Scenario reference
 
-Generated from the tables that parse the files: do not edit. `ordain validate FILE` checks a file
-against all of it and lists every error at once; [scenario.schema.json](scenario.schema.json) gives
-editors the same.
+This file is generated from the parser's tables: do not edit it. `ordain validate FILE` checks a
+scenario and lists all its errors. Editors can use [scenario.schema.json](scenario.schema.json).
 
-How values are spelled:
+Value types:
 
-- **duration**: `"150ms"`, `"1.5s"`; units ns, us, ms, s, m, h. Only 0 goes without. At most 24h.
+- **duration**: `"150ms"`, `"1.5s"`. The units are ns, us, ms, s, m and h; only 0 needs none. The
+  maximum is 24h.
 - **ratio**: `"5%"`, `0.05` or `"1/20"`, read exactly; from 0 to 1.
 - **distribution** of durations, one of
-  - `"5ms"`: always the same;
+  - `"5ms"`: a constant;
   - `{"uniform": ["1ms", "10ms"]}`;
-  - `{"exponential": {"mean": "5ms", "min": "1ms", "max": "1s"}}`: the mean of what is beyond `min`;
-    without `max` it is capped at 20 means;
+  - `{"exponential": {"mean": "5ms", "min": "1ms", "max": "1s"}}`: `mean` is the mean of the part
+    above `min`, and `max` defaults to `min` plus 20 times the mean;
   - `{"bimodal": {"fast": ["1ms", "2ms"], "slow": ["50ms", "80ms"], "ratio": "1%"}}`;
   - `{"table": [["1ms", 10], ["5ms", 1]]}`: durations with weights.
 - **node**: `"n1"`, `"n2"`, ... are the servers, `"c1"`, ... the clients.
 - **nodes**: one node, a region, a list of these, `"servers"` or `"clients"`.
-- **target** of a fault, chosen when it strikes: a node, a list of nodes, `leader`, `follower`
+- **target** of a fault, chosen when it is injected: a node, a list of nodes, `leader`, `follower`
   (one), `followers`, `any` (one that is up), `majority` and `minority` (random sets of servers),
-  `crashed`, `paused`, `writing` (one whose disk is at a write), `all`; a region; or one of
+  `crashed`, `paused`, `writing` (one with a disk write in progress), `all`; a region; or one of
   these words within a region or group, as in `any of east`.
 
 )";
 
 const char kOverrides[] = R"(## Names of choices, in `overrides`
 
-Each source of nondeterminism is named by its cause; ordinals are those that traces and repros show.
+Each random choice is named by its cause, with the numbers that traces and repros show. A sampled
+time or drift is given as an offset from the minimum of its range.
 
 | name | value |
 |---|---|
-| `n1>n2#17 drop` | of message 17 from n1 to n2: 1 loses it; likewise `duplicate`, `corrupt` |
-| `n1>n2#17 delay` | what it takes beyond the shortest, such as `"40ms"`; also `duplicate_delay` |
-| `n3 election_timeout#2` | pick 2 of that name by n3: a number, or a duration beyond the lowest |
-| `disk n1#4 latency` | of write 4, beyond the shortest |
-| `disk n1#4 stall` | of write 4: 0 or 1; also `lying`, `write_error` |
-| `disk n1#1 lost` | at crash 1: how many unsynced records are lost |
-| `disk n1#1 torn` | at crash 1: 0 or 1; at recovery 1, `read_error`; counted by record, `rot` |
-| `clock n2 drift` | how far above the lowest drift; also `skew` |
-| `clock n2#3 after` | how long the third timer that n2 sets runs; also `late`: how much longer |
-| `fault 2#0 target` | of strike 0 of fault 2, as listed, from 0: which of the candidates |
-| `fault 2#0 after` | beyond the lowest; also `interval`, `duration`, `shape`, `amount` |
-| `fault 2#0 skip` | 1: strike 0 of fault 2 does not happen; those after it do |
+| `n1>n2#17 drop` | 1 drops message 17 from n1 to n2; likewise `duplicate`, `corrupt` |
+| `n1>n2#17 delay` | that message's extra delay, such as `"40ms"`; likewise `duplicate_delay` |
+| `n3 election_timeout#2` | n3's random choice 2 of that name: a number or a duration |
+| `disk n1#4 latency` | the extra latency of write 4 |
+| `disk n1#4 stall` | 1 stalls write 4; likewise `lying`, `write_error` |
+| `disk n1#1 lost` | the number of unsynced records lost at crash 1 |
+| `disk n1#1 torn` | 1 tears a write at crash 1; likewise `read_error` (numbered by recovery), `rot` (by record) |
+| `clock n2 drift` | the drift of n2's clock; likewise `skew` |
+| `clock n2#3 after` | the full length of the third timer that n2 sets; `late` is an extra delay |
+| `fault 2#0 target` | the candidate that injection 0 of fault 2 selects; both count from 0 |
+| `fault 2#0 after` | that injection's extra delay; likewise `interval`, `duration`, `shape`, `amount` |
+| `fault 2#0 skip` | 1 skips injection 0 of fault 2, but not later ones |
 
 )";
 
@@ -130,7 +131,7 @@ void add_protocol(std::string& out, const Protocol& protocol) {
   out += " It runs on " + std::to_string(protocol.min_servers) + " to " +
          std::to_string(protocol.max_servers) + " servers.\n\n";
   if (protocol.config && !protocol.config->fields().empty()) {
-    out += "Its `config`:\n\n";
+    out += "Keys of `config`:\n\n";
     add_table(out, *protocol.config);
   }
   std::vector<std::pair<std::string, std::string>> entries;

@@ -112,8 +112,8 @@ std::shared_ptr<const AnyTable> region_table() {
           .field("nodes", &RegionText::nodes, "the servers and clients in the region")
           .required()
           .field("latency", &RegionText::latency,
-                 "the one-way delay to each region, its own included; it also applies to the way "
-                 "back unless that region gives its own")
+                 "the one-way delay to each region, its own included; it also applies to the "
+                 "return path unless that region gives its own")
           .with_schema(Value::object()
                            .with("type", Value::string("object"))
                            .with("additionalProperties", codec::reference("distribution")),

@@ -25,7 +25,7 @@ class ReproReader {
   Repro read() {
     const Value* repro = scenario_.repro();
     if (repro == nullptr || !repro->is(Value::Kind::object)) {
-      fail("", "this is no saved run: it has no \"repro\" object",
+      fail("", "this is not a saved run: it has no \"repro\" object",
            "save one with: ordain run SCENARIO --save-repro FILE");
     }
     Repro out;

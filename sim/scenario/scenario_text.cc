@@ -61,7 +61,7 @@ std::shared_ptr<const Table<RunLimits>> limits_table() {
           .at_least(1)
           .at_most(kMaxEvents)
           .field("waiting", &RunLimits::waiting,
-                 "and so is one in which more messages, timers, writes and faults wait at once")
+                 "a run with more pending messages, timers, writes and faults is undecided")
           .at_least(1)
           .at_most(kMostWaiting)
           .field("faults", &RunLimits::faults, "a run that injects more faults is undecided")
@@ -74,7 +74,7 @@ std::shared_ptr<const Table<RunLimits>> limits_table() {
 std::shared_ptr<const Table<Hosts>> hosts_table() {
   static const auto table =
       Table<Hosts>("hosts")
-          .field("count", &Hosts::count, "how many there are: host1, host2, ...")
+          .field("count", &Hosts::count, "the number of hosts: host1, host2, ...")
           .at_least(1)
           .at_most(kMaxNodes)
           .share();
@@ -116,35 +116,35 @@ Value object_schema() { return Value::object().with("type", Value::string("objec
 
 Table<GroupText> group_table() {
   Table<GroupText> table("group");
-  table.field("protocol", &GroupText::protocol, "which protocol the nodes run")
-      .field("nodes", &GroupText::nodes, "how many servers there are: n1, n2, ...")
+  table.field("protocol", &GroupText::protocol, "the protocol that the nodes run")
+      .field("nodes", &GroupText::nodes, "the number of servers: n1, n2, ...")
       .at_least(1)
       .at_most(kMaxNodes)
       .field("config", &GroupText::config, "the protocol's own configuration")
       .with_schema(object_schema(), "object, see the protocol")
-      .field("mutants", &GroupText::mutants, "known bugs of the protocol to switch on")
+      .field("mutants", &GroupText::mutants, "the mutants (known bugs) to enable")
       .with_schema(strings_schema(), "list of names")
       .later("clients", &GroupText::clients, NestedAs::object, clients_table(),
-             "who sends requests; default: nobody");
+             "the clients and their workload; default: none");
   return table;
 }
 
 void add_cluster(Table<Top>& table) {
-  table.field("$schema", &Top::schema, "where editors find this schema")
+  table.field("$schema", &Top::schema, "the path of this schema, for editors")
       .field("name", &Top::name, "the scenario's name")
       .required()
-      .field("about", &Top::about, "what it shows, in a sentence or two")
+      .field("about", &Top::about, "a description of the scenario, in a sentence or two")
       .inlined(&Top::group, group_table())
       .require("protocol")
       .field("groups", &Top::groups,
-             "instead of `nodes`: several groups by name, each with nodes, clients and a "
-             "configuration of its own")
+             "instead of `nodes`: named groups, each with its own nodes, clients and configuration")
       .with_schema(Value::object()
                        .with("type", Value::string("object"))
                        .with("additionalProperties", groups_table()->schema()),
-                   "object: a group's name and what the top says of a single one, and `count`")
-      .object("hosts", &Top::hosts, hosts_table(),
-              "machines that hold a server of each group that is `on` them, and fail as one")
+                   "object: a group's name and its settings, as at the top level, plus `count`")
+      .object(
+          "hosts", &Top::hosts, hosts_table(),
+          "machines that each run one server of every group that is `on` them, and fail as a unit")
       .field("regions", &Top::regions,
              "named sets of nodes with the latencies between them; links, faults and `servers` "
              "accept their names")
@@ -155,8 +155,7 @@ void add_cluster(Table<Top>& table) {
              "settings that replace those of `config` on some servers; later entries win")
       .with_schema(object_schema().with("additionalProperties", object_schema()),
                    "object: the name of a server, region, group or host, and its settings")
-      .field("configs", &Top::configs,
-             "further settings by the protocol's name, for `run --compare`")
+      .field("configs", &Top::configs, "additional settings for each protocol, for `run --compare`")
       .with_schema(object_schema(), "object: a protocol's name and its configuration");
 }
 
@@ -165,14 +164,17 @@ void add_world(Table<Top>& table) {
       .with_schema(input_schema(),
                    "object: a name, and paths in the scenario's folder (`*`, `?`, `**`), or "
                    "`{\"text\": \"...\"}`")
-      .later("network", &Top::network, NestedAs::object, network_table(), "what links do")
-      .later("disk", &Top::disk, NestedAs::object, disk_table(), "what each server's disk does")
+      .later("network", &Top::network, NestedAs::object, network_table(),
+             "the network model: delay, loss, duplication and corruption")
+      .later("disk", &Top::disk, NestedAs::object, disk_table(), "the disk model of each server")
       .later("machines", &Top::machines, NestedAs::object, machines_table(),
-             "how fast nodes work on tasks, send and receive")
-      .later("clocks", &Top::clocks, NestedAs::object, clock_table(), "how wrong clocks are")
-      .later("faults", &Top::faults, NestedAs::list, fault_table(), "what goes wrong, and when")
-      .later("swarm", &Top::swarm, NestedAs::object, swarm_table(),
-             "ranges from which each seed draws its own faults, each kind on or off")
+             "processor speed and network bandwidth of each machine")
+      .later("clocks", &Top::clocks, NestedAs::object, clock_table(), "clock skew and drift")
+      .later("faults", &Top::faults, NestedAs::list, fault_table(),
+             "the faults to inject, and their triggers")
+      .later(
+          "swarm", &Top::swarm, NestedAs::object, swarm_table(),
+          "swarm testing: ranges from which each seed samples its faults, with each kind on or off")
       .field("max_down", &Top::max_down,
              "how many servers of a group may be down or recovering at once; crashes and healing "
              "respect it")
@@ -186,49 +188,53 @@ void add_world(Table<Top>& table) {
 }
 
 void add_run(Table<Top>& table) {
-  table.field("properties", &Top::properties, "what must hold; \"-name\" leaves one out")
+  table.field("properties", &Top::properties, "the properties to check; \"-name\" excludes one")
       .with_schema(strings_schema(), "list: `all`, names, `-name`; default `[\"all\"]`")
-      .field("duration", &Top::duration, "how long the faults go on, before the run heals")
+      .field("duration", &Top::duration,
+             "the length of the safety phase, in which faults are injected")
       .at_least(milliseconds(1))
       .at_most(kMaxDuration)
       .field("liveness", &Top::liveness,
-             "how soon after healing each goal must be reached; false: not judged")
-      .object("limits", &Top::limits, limits_table(), "when a run is given up")
-      .field_as<Seed>("seed", &Top::seed, "the seed, where the command line gives none")
-      .field("overrides", &Top::overrides, "single choices and their values, by name")
+             "the time after healing within which each liveness property must hold; false: not "
+             "checked")
+      .object("limits", &Top::limits, limits_table(),
+              "resource limits; a run that exceeds one is undecided")
+      .field_as<Seed>("seed", &Top::seed, "the seed to use if the command line gives none")
+      .field("overrides", &Top::overrides, "fixed values for individual random choices, by name")
       .with_schema(override_schema(), "object: a choice's name and its value")
       .later("explore", &Top::explore, NestedAs::object, explore_table(),
              "bounds of an exhaustive exploration (`ordain explore`)")
       .later("expect", &Top::expect, NestedAs::object, expect_table(),
-             "how the run ends; default: {\"verdict\": \"pass\"}")
-      .field("repro", &Top::repro, "of a saved failure: fingerprint, digest, version, sizes")
+             "the expected result; default: {\"verdict\": \"pass\"}")
+      .field("repro", &Top::repro,
+             "metadata of a saved failure: fingerprint, digest, version, sizes")
       .with_schema(object_schema(), "object");
 }
 
 }  // namespace
 
 std::shared_ptr<const Table<AlikeGroups>> groups_table() {
-  static const auto table =
-      Table<AlikeGroups>("groups")
-          .field("count", &AlikeGroups::count,
-                 "how many groups there are of this kind: shard1, shard2, ...")
-          .at_least(1)
-          .at_most(kMaxGroups)
-          .field("on", &AlikeGroups::on,
-                 "\"hosts\": its servers stand on those, beside other groups'")
-          .inlined(&AlikeGroups::group, group_table())
-          .share();
+  static const auto table = Table<AlikeGroups>("groups")
+                                .field("count", &AlikeGroups::count,
+                                       "the number of groups of this kind: shard1, shard2, ...")
+                                .at_least(1)
+                                .at_most(kMaxGroups)
+                                .field("on", &AlikeGroups::on,
+                                       "\"hosts\": places the group's servers on the shared hosts")
+                                .inlined(&AlikeGroups::group, group_table())
+                                .share();
   return table;
 }
 
 std::shared_ptr<const Table<Clients>> clients_table() {
   static const auto table =
       Table<Clients>("clients")
-          .field("count", &Clients::count, "how many clients: c1, c2, ...")
+          .field("count", &Clients::count, "the number of clients: c1, c2, ...")
           .at_most(kMaxClients)
-          .field("workload", &Clients::workload, "what they do; default: the protocol's first")
+          .field("workload", &Clients::workload,
+                 "the clients' workload; default: the protocol's first")
           .field("operations", &Clients::operations,
-                 "how many operations they issue in all before the run heals")
+                 "the total number of operations issued before the liveness phase")
           .at_most(kMaxOperations)
           .share();
   return table;
@@ -237,8 +243,8 @@ std::shared_ptr<const Table<Clients>> clients_table() {
 std::shared_ptr<const Table<Expect>> expect_table() {
   static const auto table =
       Table<Expect>("expect")
-          .field("verdict", &Expect::verdict, "how the run ends")
-          .field("violates", &Expect::violates, "the property, and the only one, that is violated")
+          .field("verdict", &Expect::verdict, "the expected verdict")
+          .field("violates", &Expect::violates, "the only property that is expected to be violated")
           .share();
   return table;
 }
@@ -246,7 +252,8 @@ std::shared_ptr<const Table<Expect>> expect_table() {
 std::shared_ptr<const Table<LivenessSpec>> liveness_table() {
   static const auto table =
       Table<LivenessSpec>("liveness")
-          .field("bound", &LivenessSpec::bound, "each goal must be reached so long after healing")
+          .field("bound", &LivenessSpec::bound,
+                 "the time after healing within which each liveness property must hold")
           .at_least(milliseconds(1))
           .at_most(kMaxDuration)
           .share();

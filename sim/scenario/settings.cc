@@ -43,7 +43,7 @@ size_t list_place(const Value& list, const std::string& step, const std::string&
   if (step == "-") return count;
   const std::optional<uint64_t> index = parse_u64(step);
   if (index && *index <= count) return static_cast<size_t>(*index);
-  throw InputError(option, Problem{"", "the list has no place \"" + step + "\"",
+  throw InputError(option, Problem{"", "the list has no index \"" + step + "\"",
                                    "0 to " + std::to_string(count) + ", or - to append", ""});
 }
 
@@ -57,7 +57,7 @@ Value& step_into(Value& at, const std::string& step, Place place, const std::str
     return index < at.items.size() ? at.items[index] : at.items.emplace_back();
   }
   if (!at.is(Value::Kind::object)) {
-    throw InputError(option, Problem{"", "there is nothing below " + describe(at), "", ""});
+    throw InputError(option, Problem{"", "cannot set a key inside " + describe(at), "", ""});
   }
   if (Value* member = at.find(step)) return *member;
   Value& made = at.set(step, {});

@@ -85,8 +85,7 @@ std::optional<uint8_t> aspect_named(Stream stream, std::string_view name, Proble
   const std::vector<std::string>& known = aspects(stream);
   const auto found = std::find(known.begin(), known.end(), name);
   if (found != known.end()) return static_cast<uint8_t>(found - known.begin());
-  problem.message =
-      "nothing called " + describe(Value::string(std::string(name))) + " is chosen there";
+  problem.message = "unknown choice " + describe(Value::string(std::string(name)));
   problem.allowed = "one of: " + join(known, ", ");
   problem.suggestion = did_you_mean(name, known);
   return std::nullopt;
@@ -148,7 +147,7 @@ std::string SiteNames::format(const Site& site) const {
 
 std::optional<Site> SiteNames::parse(std::string_view name, Problem& problem) const {
   problem = {"", "no choice is named " + describe(Value::string(std::string(name))),
-             std::string("spelled like ") + kForms, ""};
+             std::string("a name such as ") + kForms, ""};
   for (const auto& [prefix, stream] : {std::pair<std::string_view, Stream>{"disk ", Stream::disk},
                                        {"clock ", Stream::clock},
                                        {"fault ", Stream::fault}}) {
@@ -184,8 +183,9 @@ std::optional<Site> SiteNames::parse_node(std::string_view name, Problem& proble
   const auto found = std::find(known->begin(), known->end(), pick);
   if (found == known->end()) {
     problem.message =
-        std::string(who) + " makes no pick " + describe(Value::string(std::string(pick)));
-    problem.allowed = known->empty() ? "it picks nothing" : "one of: " + join(*known, ", ");
+        std::string(who) + " makes no random choice " + describe(Value::string(std::string(pick)));
+    problem.allowed =
+        known->empty() ? "it makes no random choices" : "one of: " + join(*known, ", ");
     problem.suggestion = did_you_mean(pick, *known);
     return std::nullopt;
   }

@@ -216,7 +216,7 @@ void check_ranges(const Scenario& scenario, const Registry& registry, Reading& r
       const auto wrong = refusal(scenario, registry, *ranges, setting(pointer, value));
       if (!wrong) continue;
       reading.problem(at.key(i),
-                      write_value_inline(value) + " makes no valid scenario: " + wrong->message,
+                      write_value_inline(value) + " makes the scenario invalid: " + wrong->message,
                       wrong->allowed, wrong->suggestion);
       break;
     }

@@ -34,19 +34,21 @@ struct SwarmText {
 std::shared_ptr<const Table<SwarmSpec>> range_table() {
   static const auto table =
       Table<SwarmSpec>("swarm")
-          .field("chance", &SwarmSpec::chance, "how often each kind is on")
-          .field("loss", &SwarmSpec::loss, "how many messages each link loses")
-          .field("duplicate", &SwarmSpec::duplicate, "how many arrive twice")
-          .field("corrupt", &SwarmSpec::corrupt, "how many are damaged")
-          .field("delay", &SwarmSpec::delay, "each link's longest delay")
-          .field("disk_latency", &SwarmSpec::disk_latency, "each disk's longest latency")
-          .field("stall", &SwarmSpec::stall, "how many writes stall")
-          .field("torn", &SwarmSpec::torn, "how often a crash tears a write")
-          .field("lying", &SwarmSpec::lying, "how many writes are lied about")
-          .field("bit_rot", &SwarmSpec::bit_rot, "how many records rot at recovery")
-          .field("skew", &SwarmSpec::skew, "the largest clock skew, either way")
+          .field("chance", &SwarmSpec::chance, "the probability that each kind of fault is enabled")
+          .field("loss", &SwarmSpec::loss, "each link's loss rate")
+          .field("duplicate", &SwarmSpec::duplicate, "each link's duplication rate")
+          .field("corrupt", &SwarmSpec::corrupt, "each link's corruption rate")
+          .field("delay", &SwarmSpec::delay, "each link's maximum delay")
+          .field("disk_latency", &SwarmSpec::disk_latency, "each disk's maximum latency")
+          .field("stall", &SwarmSpec::stall, "the probability that a write stalls")
+          .field("torn", &SwarmSpec::torn, "the probability that a crash tears a write")
+          .field("lying", &SwarmSpec::lying,
+                 "the probability that a write is reported durable before it is")
+          .field("bit_rot", &SwarmSpec::bit_rot,
+                 "the probability that a record is corrupt at recovery")
+          .field("skew", &SwarmSpec::skew, "the maximum clock skew, in either direction")
           .at_most(kMostSkew)
-          .field("drift_ppm", &SwarmSpec::drift_ppm, "the largest clock drift, either way")
+          .field("drift_ppm", &SwarmSpec::drift_ppm, "the maximum clock drift, in either direction")
           .at_least(0)
           .at_most(-kLeastDrift)
           .share();
@@ -61,8 +63,8 @@ std::shared_ptr<const Table<SwarmText>> text_table() {
                  "recurring faults (with `every`, or `when` and `times` 0), each on or off as a "
                  "whole")
           .field("config", &SwarmText::config,
-                 "ranges of anything else in the scenario, by JSON pointer: "
-                 "`\"/nodes\": [3, 7]`, `\"/config/x\": {\"any\": [...]}`")
+                 "ranges for any other setting, by JSON pointer: `\"/nodes\": [3, 7]`, "
+                 "`\"/config/x\": {\"any\": [...]}`")
           .with_schema(ranges_schema(), "object of ranges")
           .share();
   return table;
@@ -84,11 +86,11 @@ SwarmSpec read_swarm(const At& at, const FaultContext& context, Reading& reading
     const bool whenever = known && text.spec.rules[i].trigger.kind == TriggerKind::fact &&
                           text.spec.rules[i].trigger.times == 0;
     if (rule.value.is(Value::Kind::object) && rule.value.find("every") == nullptr && !whenever) {
-      reading.problem(rule, "a fault of the swarm recurs",
+      reading.problem(rule, "a swarm fault must recur",
                       "it needs \"every\", or \"when\" with \"times\": 0");
     }
     if (known && text.spec.rules[i].id != kByPlace) {
-      reading.problem(rule, "a fault of the swarm has the id of its place",
+      reading.problem(rule, "a swarm fault's id is set by its position in the list",
                       std::to_string(kFirstSwarmRule) + " and up");
     }
   }

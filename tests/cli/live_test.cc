@@ -125,7 +125,7 @@ TEST(Live, AScenarioFileThatChangesDuringTheRunIsNoViolation) {
 TEST(Live, ANodeIsNotStartedByHand) {
   const Finished node = ordain({"live", "scenarios/ping/happy.json", "--as", "n1"});
   EXPECT_EQ(node.status, 2);
-  EXPECT_NE(node.err.find("is started by `ordain live"), std::string::npos) << node.err;
+  EXPECT_NE(node.err.find("only `ordain live"), std::string::npos) << node.err;
 }
 
 }  // namespace

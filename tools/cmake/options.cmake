@@ -45,7 +45,7 @@ set(cpu none)  # an enclosing project decides which machines it runs on
 if(PROJECT_IS_TOP_LEVEL)
   set(cpu auto)
 endif()
-set(ORDAIN_CPU ${cpu} CACHE STRING "what -march= takes; auto: the best of this machine; none: any machine")
+set(ORDAIN_CPU ${cpu} CACHE STRING "the value of -march=; auto: the best for this machine; none: portable")
 if(ORDAIN_CPU STREQUAL auto AND ordain_release)
   include(CheckCXXSourceRuns)
   check_cxx_source_runs(

@@ -96,7 +96,7 @@ Judged HistoryWriter::judge(uint16_t group) {
   export_history_edn(own, run_.names().groups(), sink);
   const check::History history = check::import_history(text, "the run", check::Format::Edn);
   if (check::isolation::holds_transactions(history)) {
-    out.reason = "transactions are judged by the run's own properties";
+    out.reason = "transactions are checked by the run's own properties";
     return out;
   }
   check::lin::Options options;
@@ -106,7 +106,7 @@ Judged HistoryWriter::judge(uint16_t group) {
   const check::lin::Report report = check::lin::check(history, options);
   const bool refuted = report.verdict == check::lin::Verdict::NotLinearizable;
   if (refuted != violated(group)) {
-    out.reason = "the run's own property knows more of these operations than their record says";
+    out.reason = "the run's property uses more information than the recorded history contains";
     return out;
   }
   const auto place = [&](uint32_t operation, size_t at) {

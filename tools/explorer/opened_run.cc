@@ -9,7 +9,7 @@ namespace {
 
 RunSpec bounded_spec(const Scenario& scenario, const Registry& registry) {
   if (scenario.nodes.servers().size() + scenario.nodes.clients().size() >= EventColumns::kNobody) {
-    throw InputError(scenario.source, Problem{"/nodes", "the explorer has no room for so many",
+    throw InputError(scenario.source, Problem{"/nodes", "too many nodes for the explorer",
                                               "below 65535, clients included", ""});
   }
   RunSpec spec = prepare_run(scenario, registry).spec;

@@ -77,7 +77,7 @@ void Session::reply(const Question& question, std::string& out) {
   }
   std::vector<std::string> known;
   for (const auto& [name, reply] : replies) known.push_back(name);
-  throw InputError("question", Problem{"/do", "there is no question \"" + what + "\"",
+  throw InputError("question", Problem{"/do", "unknown request \"" + what + "\"",
                                        "one of: " + join(known, ", "), did_you_mean(what, known)});
 }
 
@@ -98,7 +98,7 @@ void Session::open(const Question& question) {
 WhySearch& Session::why(const Question& question) {
   OpenedRun& about = run();
   if (about.result().violations.empty()) {
-    throw InputError("question", Problem{"/do", "this run violates nothing", "", ""});
+    throw InputError("question", Problem{"/do", "this run has no violation", "", ""});
   }
   if (!why_ || !question.yes("more")) {
     why_ = std::make_unique<WhySearch>(about.spec(), about.seed(), about.timeline());

@@ -39,7 +39,7 @@ int be_node(const Scenario& scenario, const Registry& registry) {
   platform::exit_with_parent();
   const std::optional<Begin> begin = read_begin();
   if (!begin) {
-    throw InputError("--as", Problem{"", "a node is started by `ordain live SCENARIO`", "", ""});
+    throw InputError("--as", Problem{"", "only `ordain live SCENARIO` can start a node", "", ""});
   }
   const Catalogue none;
   Reporter trouble(kOrders, none);

@@ -77,7 +77,7 @@ bool keep_torn(std::string_view rest, Durable& contents) {
 Journal::Journal(std::string path, const Catalogue& catalogue, bool must)
     : catalogue_(catalogue), path_(std::move(path)) {
   const bool there = fs::exists(path_);
-  if (must && !there) throw DamagedFile(path_ + " is gone");
+  if (must && !there) throw DamagedFile(path_ + " is missing");
   if (there) read(contents_of(path_));
 }
 
@@ -91,16 +91,16 @@ void Journal::read(std::string_view bytes) {
   };
   JournalHead head;
   const uint64_t size = bytes.size();
-  if (size < sizeof head) throw damaged("it ends", size);
+  if (size < sizeof head) throw damaged("unexpected end of file", size);
   std::memcpy(&head, bytes.data(), sizeof head);
-  if (head.kind != JournalHead().kind) throw damaged("it is no file of this version", 0);
+  if (head.kind != JournalHead().kind) throw damaged("an unsupported format version", 0);
   if (head.checksum != head.expected()) throw damaged("a wrong checksum", 8);
-  if (head.acknowledged > size) throw damaged("it ends", size);
+  if (head.acknowledged > size) throw damaged("unexpected end of file", size);
   std::string_view rest = bytes.substr(sizeof head);
   for (std::string_view frame;;) {
     const uint64_t at = size - rest.size();
     if (take_frame(rest, frame) != Framing::whole) {
-      if (at < head.acknowledged) throw damaged("a record that is not whole", at);
+      if (at < head.acknowledged) throw damaged("an incomplete record", at);
       torn_ = keep_torn(rest, contents_);
       return;
     }

@@ -84,7 +84,7 @@ LiveResult Stage::play() {
 bool Stage::over() {
   if (judge_.found_violation()) return true;
   if (stopped_ || (options_.stopped && options_.stopped())) {
-    judge_.give_up("it was stopped; nothing was violated until then");
+    judge_.give_up("the run was stopped early, with no violation so far");
     return true;
   }
   const Time end{scenario_.duration.ns};
@@ -94,7 +94,7 @@ bool Stage::over() {
   const Duration bound = scenario_.liveness.bound, waited = judge_.settled() - end;
   if (waited < bound || (machine_is_busy(waited) && waited < bound * kMostBounds)) return false;
   if (machine_is_busy(waited)) {
-    judge_.give_up("nobody can say whether there would be progress: this machine is too busy");
+    judge_.give_up("liveness could not be checked: this machine is too busy");
   } else {
     judge_.miss_goals();
   }
@@ -178,7 +178,7 @@ void Stage::on(NodeId node, const Told& told) {
   const auto type = known.find(told.type);
   if (type == known.end()) {
     throw InternalError(cast_.groups.name(node) +
-                        " reports a fact that its protocol's `facts` lack");
+                        " reports a fact that is not listed in its protocol's `facts`");
   }
   TraceEvent event;
   event.time = told.time;
@@ -270,7 +270,7 @@ void Stage::ended(NodeId node, const std::string& error) {
   if (!origin_) {
     throw InputError(
         scenario_.source,
-        Problem{"", cast_.groups.name(node) + " could not begin: " + trouble_, "", ""});
+        Problem{"", cast_.groups.name(node) + " could not start: " + trouble_, "", ""});
   }
   if (!std::exchange(actor.killed, false)) {
     director_.world().crash(node);

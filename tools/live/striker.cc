@@ -23,7 +23,7 @@ std::vector<TraceEvent> Striker::strike(const FaultRule& fault, Time now) {
   if (const auto* partition = action.as<faults::Partition>())
     return {cut(*partition, fault.action.as<faults::Partition>()->shape, id, now)};
   if (!action.as<faults::Heal>()) {
-    throw InputError("fault", Problem{"", "this cannot be done by hand",
+    throw InputError("fault", Problem{"", "this fault cannot be injected manually",
                                       "crash, restart, pause, resume, partition or heal", ""});
   }
   cuts_.clear();

@@ -59,14 +59,15 @@ uint64_t play_tape(const std::string& path, const RunSpec& spec, NodeId node,
   for (; (found = take_frame(rest, frame, kMostFileFrameBytes)) == Framing::whole; ++number) {
     const std::optional<TapedInput> taped = read_as<TapedInput>(frame, catalogue);
     if (!taped) {
-      if (!viewer.unreadable) throw fail(number, "cannot be read: another version has recorded it");
+      if (!viewer.unreadable)
+        throw fail(number, "cannot be read: it was recorded by a different version");
       viewer.unreadable(number, input_without_message(frame, catalogue), *machine);
       continue;
     }
     if (taped->input.kind == InputKind::start) {
       machine.emplace(spec, node, taped->seed);
     } else if (taped->state != machine->state_hash()) {
-      if (!viewer.differs) throw fail(number, "found another state than it did for real");
+      if (!viewer.differs) throw fail(number, "led to a different state than in the live run");
       viewer.differs(number);
     }
     if (viewer.before) viewer.before(number, taped->input, *machine);

@@ -21,7 +21,7 @@ TemporaryFolder::TemporaryFolder(const std::string& purpose) {
   std::string name = (all / ("ordain-" + purpose + "-XXXXXX")).string();
   if (mkdtemp(name.data()) == nullptr) {
     const std::string cause = std::strerror(errno);
-    throw InputError(all.string(), Problem{"", "a temporary folder cannot be made here: " + cause,
+    throw InputError(all.string(), Problem{"", "cannot create a temporary folder here: " + cause,
                                            "", "set TMPDIR to a writable folder"});
   }
   path_ = name;

@@ -97,7 +97,7 @@ std::optional<Form> FormReader::next() {
     const uint32_t line = line_;
     const size_t before = at_;
     Value value = read_form();
-    if (at_ == before) fail(line, "no form here");
+    if (at_ == before) fail(line, "expected a value");
     if (!frames_.empty()) {
       frames_.clear();
       continue;
@@ -119,7 +119,7 @@ void FormReader::go_on(std::string_view text, uint32_t line) {
 
 void FormReader::push(Shape shape, size_t length) {
   if (frames_.size() >= kMaxDepth)
-    fail(line_, "forms nested deeper than " + std::to_string(kMaxDepth) + " levels");
+    fail(line_, "values are nested deeper than " + std::to_string(kMaxDepth) + " levels");
   frames_.push_back(Frame{shape, line_});
   at_ += length;
 }
@@ -135,13 +135,13 @@ bool FormReader::open_frame() {
   const char after = at_ + 1 < text_.size() ? text_[at_ + 1] : '\0';
   if (after == '"' || after == '\'' || after == '#') return false;
   if (after == '<')
-    fail(line_, "an object that was printed in a form that nothing reads: #<...>",
+    fail(line_, "an object was printed in an unreadable form: #<...>",
          "remove it, or put it in quotes");
   if (after == '{') return push(Shape::Set, 2), true;
   if (after == '_') return push(Shape::Discard, 2), true;
   size_t end = at_ + 1;
   while (end < text_.size() && !ends_atom(text_[end]) && text_[end] != '#') ++end;
-  if (end == at_ + 1) fail(line_, "'#' that begins neither a set, a tag nor a discard");
+  if (end == at_ + 1) fail(line_, "'#' must begin a set, a tag or a discard");
   return push(Shape::Tag, end - at_), true;
 }
 
@@ -149,7 +149,7 @@ Value FormReader::finish(Frame frame) {
   switch (frame.shape) {
     case Shape::Map:
       if (frame.items.size() % 2 != 0)
-        fail(frame.line, "a map with a key that has no value (it begins here)");
+        fail(frame.line, "the map that begins here has a key without a value");
       return Value::map(std::move(frame.items));
     case Shape::Set:
       return Value::set(std::move(frame.items));
@@ -173,7 +173,7 @@ bool FormReader::deliver(Value value, Value& done) {
   if (json()) {
     const bool key = frame.shape == Shape::Map && frame.items.size() % 2 == 1;
     if (key && frame.items.back().kind() != Value::Kind::String)
-      fail(line_, "an object's key that is no string");
+      fail(line_, "an object's key must be a string");
     frame.want = key ? Want::Colon : Want::CommaOrEnd;
   }
   return false;
@@ -183,15 +183,15 @@ bool FormReader::deliver(Value value, Value& done) {
 bool FormReader::close_frame(Value& done) {
   const char c = text_[at_];
   if (c != ')' && c != ']' && c != '}') return false;
-  if (frames_.empty()) fail(line_, std::string("a closing '") + c + "' that closes nothing");
+  if (frames_.empty()) fail(line_, std::string("unexpected '") + c + "': no bracket is open");
   Frame frame = std::move(frames_.back());
   const bool fits = (c == ']' && frame.shape == Shape::Vector) ||
                     (c == ')' && frame.shape == Shape::List) ||
                     (c == '}' && (frame.shape == Shape::Map || frame.shape == Shape::Set));
   const bool complete = frame.want == Want::ItemOrEnd || frame.want == Want::CommaOrEnd;
   if (!fits || !complete)
-    fail(line_, std::string("a '") + c + "' that does not close what line " +
-                    std::to_string(frame.line) + " opened");
+    fail(line_, std::string("'") + c + "' does not match the bracket opened on line " +
+                    std::to_string(frame.line));
   frames_.pop_back();
   ++at_;
   const bool outermost = deliver(finish(std::move(frame)), done);
@@ -231,7 +231,7 @@ Value FormReader::read_form() {
     skip_blanks();
     if (at_ == text_.size())
       fail(frames_.empty() ? begin : frames_.back().line,
-           "the file ends within the form begun here");
+           "the file ends inside the value that begins here");
     if (separator() || close_frame(done)) continue;
     expect_item();
     if (open_frame()) continue;
@@ -243,7 +243,7 @@ Value FormReader::read_form() {
 uint32_t FormReader::read_hex4(uint32_t line) {
   uint32_t code = 0;
   const size_t end = at_ + 4;
-  if (end > text_.size()) fail(line, "a \\u escape cut short");
+  if (end > text_.size()) fail(line, "incomplete \\u escape");
   const auto [stop, error] = std::from_chars(text_.data() + at_, text_.data() + end, code, 16);
   if (error != std::errc{} || stop != text_.data() + end)
     fail(line, "a \\u escape needs four hexadecimal digits");
@@ -277,16 +277,16 @@ void FormReader::read_escape(std::string& out, uint32_t line) {
     case 'u':
       break;
     default:
-      fail(line, "an unknown escape in a string", R"(\n \t \r \b \f \" \\ \/ \uXXXX)");
+      fail(line, "unknown escape in a string", R"(\n \t \r \b \f \" \\ \/ \uXXXX)");
   }
   uint32_t code = read_hex4(line);
   if (code >= 0xD800 && code < 0xDC00 && text_.substr(at_).starts_with("\\u")) {
     at_ += 2;
     const uint32_t low = read_hex4(line);
-    if (low < 0xDC00 || low > 0xDFFF) fail(line, "a surrogate without its other half");
+    if (low < 0xDC00 || low > 0xDFFF) fail(line, "unpaired UTF-16 surrogate");
     code = 0x10000 + ((code - 0xD800) << 10) + (low - 0xDC00);
   } else if (code >= 0xD800 && code < 0xE000) {
-    fail(line, "a surrogate without its other half");
+    fail(line, "unpaired UTF-16 surrogate");
   }
   append_utf8(out, code);
 }
@@ -301,7 +301,7 @@ Value FormReader::read_string() {
   while (at_ < text_.size() && text_[at_] != '"') {
     const char c = text_[at_++];
     if (c == '\n') {
-      if (json()) fail(line, "a string that does not end on its line");
+      if (json()) fail(line, "the string is not closed on its line");
       ++line_;
     }
     if (c == '\\') {
@@ -310,7 +310,7 @@ Value FormReader::read_string() {
       out += c;
     }
   }
-  if (at_ == text_.size()) fail(line, "a string that never ends");
+  if (at_ == text_.size()) fail(line, "unterminated string");
   ++at_;
   return {std::string_view(out)};
 }
@@ -323,7 +323,7 @@ size_t FormReader::atom_begin() const {
   if (!rest.starts_with("#\"")) return 0;
   size_t end = 2;
   while (end < rest.size() && rest[end] != '"') end += rest[end] == '\\' ? 2 : 1;
-  if (end >= rest.size()) fail(line_, "a pattern that never ends");
+  if (end >= rest.size()) fail(line_, "unterminated regular expression");
   return end + 1;
 }
 
@@ -332,12 +332,12 @@ Value FormReader::read_atom() {
   at_ += atom_begin();
   while (at_ < text_.size() && !ends_atom(text_[at_]) && !(json() && text_[at_] == ':')) ++at_;
   const std::string_view word = text_.substr(begin, at_ - begin);
-  if (word.empty()) fail(line_, std::string("an unexpected '") + text_[at_] + "'");
+  if (word.empty()) fail(line_, std::string("unexpected '") + text_[at_] + "'");
   if (word == "true") return Value::boolean(true);
   if (word == "false") return Value::boolean(false);
   if (word == (json() ? "null" : "nil")) return {};
   if (word.front() == ':') {
-    if (word.size() == 1) fail(line_, "a ':' without a keyword's name");
+    if (word.size() == 1) fail(line_, "expected a keyword after ':'");
     return cached(Value::Kind::Keyword, word.substr(1));
   }
   return number_or_word(word);

@@ -124,7 +124,7 @@ void EventOrder::by_index(Record& record, History& history) {
   const bool complete = unnumbered == record.events.end();
   if (!complete && (wanted_ == Order::Index || back != record.events.end()))
     bad_line(record.source, unnumbered->line,
-             "an event without an :index, by which the events of this file are to be put in order",
+             "this event has no :index, which is needed to sort the events",
              "an :index for every event, or --order file");
   if (complete && !record.events.empty()) found_ = Order::Index;
   if (back == record.events.end()) return;
@@ -134,7 +134,7 @@ void EventOrder::by_index(Record& record, History& history) {
   if (twice != record.events.end())
     bad_line(record.source, twice->line,
              ":index " + std::to_string(twice->index) + " is given twice",
-             "an :index of its own for every event, or --order file");
+             "a unique :index for every event, or --order file");
   history.notes.emplace_back("the file's events are not in order: sorted by :index");
 }
 
@@ -151,8 +151,8 @@ void EventOrder::place(History& history) const {
     const bool needed = odd_time_ != 0 && found_ == Order::File && nothing_overlaps(history);
     if (!history.operations.empty() && (wanted_ == Order::Time || needed))
       bad_line(history.source, std::max(odd_time_, 1U),
-               "a :time that is no whole number, or none: the operations cannot be put in order",
-               "a whole number, such as nanoseconds, for every event, or --order file");
+               "the :time is missing or is not an integer, so the events cannot be sorted",
+               "an integer, such as nanoseconds, for every event, or --order file");
     return;
   }
   const Times times = found_ == Order::Time ? Times::Contradict : compare(history, moments);

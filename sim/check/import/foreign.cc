@@ -12,14 +12,14 @@ struct Packed {
 };
 
 constexpr Packed kPacked[] = {
-    {"\x1F\x8B", "packed by gzip", "unpack it: gunzip -c FILE | ordain check -"},
-    {"\x28\xB5\x2F\xFD", "packed by zstd", "unpack it: zstd -dc FILE | ordain check -"},
+    {"\x1F\x8B", "compressed with gzip", "unpack it: gunzip -c FILE | ordain check -"},
+    {"\x28\xB5\x2F\xFD", "compressed with zstd", "unpack it: zstd -dc FILE | ordain check -"},
     {"\xFD"
      "7zXZ",
-     "packed by xz", "unpack it: xz -dc FILE | ordain check -"},
-    {"BZh", "packed by bzip2", "unpack it: bunzip2 -c FILE | ordain check -"},
+     "compressed with xz", "unpack it: xz -dc FILE | ordain check -"},
+    {"BZh", "compressed with bzip2", "unpack it: bunzip2 -c FILE | ordain check -"},
     {"PK\x03\x04", "a zip archive", "unpack it: unzip -p FILE history.edn | ordain check -"},
-    {"JEPSEN", "Jepsen's binary record of a test", "check the history.edn that stands beside it"},
+    {"JEPSEN", "Jepsen's binary record of a test", "check the history.edn beside it"},
     {"\xFF\xFE", "UTF-16", "convert it: iconv -f UTF-16 -t UTF-8 FILE | ordain check -"},
     {"\xFE\xFF", "UTF-16", "convert it: iconv -f UTF-16 -t UTF-8 FILE | ordain check -"},
 };
@@ -31,12 +31,12 @@ struct Foreign {
 };
 
 constexpr const char* kPorcupine =
-    "an operation as Porcupine and etcd's robustness tests hold it, which is not supported: only "
-    "its model knows the meaning of its input and output";
+    "an operation in the format of Porcupine and etcd's robustness tests, which is not supported: "
+    "the meaning of its input and output depends on the model";
 constexpr const char* kWriteEvents =
-    "write two events for each, of all clients in one file: {\"process\": 1, \"type\": \"invoke\", "
-    "\"f\": \"write\", \"key\": \"k\", \"value\": 3, \"time\": CALL}, and the same with \"type\": "
-    "\"ok\" and \"time\": RETURN; times put them in order";
+    "write two events for each operation, with all clients in one file: {\"process\": 1, \"type\": "
+    "\"invoke\", \"f\": \"write\", \"key\": \"k\", \"value\": 3, \"time\": CALL}, and the same "
+    "with \"type\": \"ok\" and \"time\": RETURN; the events are sorted by time";
 
 constexpr Foreign kForeign[] = {
     {{"Call", "Return"}, kPorcupine, kWriteEvents},
@@ -46,10 +46,8 @@ constexpr Foreign kForeign[] = {
     {{"Request", "Responses"},
      "a watch of etcd's robustness tests, not an operation",
      "a history of reads and writes"},
-    {{"valid?", "valid?"}, "the results of a check", "check the history.edn that stands beside it"},
-    {{"start-time", "nodes"},
-     "a test's description",
-     "check the history.edn that stands beside it"},
+    {{"valid?", "valid?"}, "the results of a check", "check the history.edn beside it"},
+    {{"start-time", "nodes"}, "a test's description", "check the history.edn beside it"},
 };
 
 // Returns the name of the unsupported workload that has this operation, or null.

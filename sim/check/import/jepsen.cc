@@ -47,14 +47,14 @@ Event::Type Reader::type_of(const Value& map, uint32_t line) const {
   const Value* type = map.field("type");
   if (type == nullptr) {
     refuse_foreign_map(map, record_.source, line);
-    bad_line(record_.source, line, "an event without a :type", "invoke, ok, fail, info");
+    bad_line(record_.source, line, "the event has no :type", "invoke, ok, fail, info");
   }
   const std::string_view name = type->text();
   if (name == "invoke") return Event::Type::Invoke;
   if (name == "ok") return Event::Type::Ok;
   if (name == "fail") return Event::Type::Fail;
   if (name == "info") return Event::Type::Info;
-  bad_line(record_.source, line, "an unknown :type " + type->edn(), "invoke, ok, fail, info",
+  bad_line(record_.source, line, "unknown :type " + type->edn(), "invoke, ok, fail, info",
            did_you_mean(name, {"invoke", "ok", "fail", "info"}));
 }
 
@@ -65,7 +65,7 @@ bool Reader::client_of(const Value& map, Event& event) {
   const Value& process = found == nullptr ? absent : *found;
   if (!process.is_nil() && !process.is_int() && !process.is_text())
     bad_line(record_.source, event.line,
-             "a :process that is neither an integer nor a name: " + process.edn());
+             "the :process must be an integer or a name: " + process.edn());
   if (!name_client(record_, process, event)) return false;
   if (!has_process_) has_process_ = !process.is_nil();
   if (*has_process_ == process.is_nil())
@@ -88,9 +88,9 @@ void Reader::function_of(const Value& map, Event& event) const {
   const Value* f = map.field("f");
   const bool absent = f == nullptr || f->is_nil();
   if (!absent && !f->is_text())
-    bad_line(record_.source, event.line, "an :f that is no name: " + f->edn());
+    bad_line(record_.source, event.line, "the :f must be a name: " + f->edn());
   if (absent && !event.value.is_nil() && event.value.kind() != Value::Kind::Vector)
-    bad_line(record_.source, event.line, "an event without an :f",
+    bad_line(record_.source, event.line, "the event has no :f",
              "the operation's name, such as read, write or cas");
   event.f = absent ? "txn" : std::string(f->text());
 }
@@ -99,7 +99,7 @@ int64_t Reader::index_of(const Value& map, uint32_t line) const {
   const Value* index = map.field("index");
   if (index == nullptr || index->is_nil()) return Operation::kNoTime;
   if (!index->is_int())
-    bad_line(record_.source, line, "an :index that is no integer: " + index->edn());
+    bad_line(record_.source, line, "the :index must be an integer: " + index->edn());
   return index->number();
 }
 
@@ -124,7 +124,7 @@ uint32_t Reader::label_of(const Value* value) {
 void Reader::take(const Form& form) {
   const Value& map = form.value;
   if (!map.is_map())
-    bad_line(record_.source, form.line, "an event that is no map: " + map.edn().substr(0, 60),
+    bad_line(record_.source, form.line, "an event must be a map: " + map.edn().substr(0, 60),
              "events such as {:process 0, :type :invoke, :f :read, :value nil}");
   Event event;
   event.line = form.line;
@@ -168,16 +168,16 @@ void expect_porcupine_kv(History& history) {
   for (const Operation& op : history.operations) {
     const bool get = op.f == "get";
     if (!get && op.f != "put" && op.f != "append")
-      bad_line(source, op.line, "an unknown :f \"" + op.f + "\"", "get, put, append",
+      bad_line(source, op.line, "unknown :f \"" + op.f + "\"", "get, put, append",
                did_you_mean(op.f, {"get", "put", "append"}));
     if (op.outcome != Outcome::Ok)
-      bad_line(source, op.line, "an operation that never completes",
-               "Porcupine's text has none; --input edn does");
+      bad_line(source, op.line, "the operation never completes",
+               "Porcupine's format requires a completion; --input edn does not");
     if (op.key.kind() != Value::Kind::String)
-      bad_line(source, op.line, "a :key that is no string: " + op.key.edn());
+      bad_line(source, op.line, "the :key must be a string: " + op.key.edn());
     const Value& value = get ? op.result : op.argument;
     if (value.kind() != Value::Kind::String)
-      bad_line(source, op.line, "a :value that is no string: " + value.edn());
+      bad_line(source, op.line, "the :value must be a string: " + value.edn());
   }
 }
 

@@ -123,7 +123,7 @@ void LogReader::take(const Told& told) {
   event.type = type_of(take_word(rest));
   if (!name_client(out_.record, value_of(process), event)) return;
   const std::string_view f = take_word(rest);
-  if (!f.starts_with(':')) fail("an event without an operation's name", ":read, :write, ...", "");
+  if (!f.starts_with(':')) fail("the event has no operation name", ":read, :write, ...", "");
   event.f = std::string(f.substr(1));
   event.nil_is_unrecorded = event.f == "read" && !told.of_etcd;
   out_.of_etcd |= told.of_etcd;

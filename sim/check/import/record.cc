@@ -80,7 +80,7 @@ void Matcher::fail(const Event& event, const std::string& does, std::string allo
 
 uint32_t Matcher::next_position(const Event& event) {
   if (history_.events >= Operation::kNever - 1)
-    fail(event, " acts in a history of more than 4294967294 events", "");
+    fail(event, " exceeds the limit of 4294967294 events in a history", "");
   return history_.events++;
 }
 
@@ -105,7 +105,7 @@ void Matcher::add(Event& event) {
 // Jepsen's own histories.
 void Matcher::revive(Client& client, const Event& event) {
   if (event.type != Event::Type::Invoke || highest_ == INT64_MAX)
-    fail(event, " tells of an operation again whose outcome was indeterminate (:info)", "");
+    fail(event, " completes an operation that was already reported as indeterminate (:info)", "");
   client.dead = false;
   client.process = ++highest_;
   history_.names.emplace(client.process, history_.client(event.process));
@@ -114,8 +114,8 @@ void Matcher::revive(Client& client, const Event& event) {
 void Matcher::invoke(Client& client, Event& event) {
   if (client.open)
     fail(event,
-         " invokes while its operation of line " +
-             std::to_string(history_.operations[client.operation].line) + " is open",
+         " invokes an operation while the one on line " +
+             std::to_string(history_.operations[client.operation].line) + " is still open",
          "one operation at a time: clients that share a name need a :process each");
   client.open = true;
   client.operation = static_cast<uint32_t>(history_.operations.size());
@@ -134,7 +134,7 @@ void Matcher::complete(Client& client, Event& event) {
   Operation& op = history_.operations[client.operation];
   if (op.f != event.f)
     fail(event,
-         " completes \"" + event.f + "\", but its open operation is \"" + op.f + "\" of line " +
+         " completes \"" + event.f + "\", but its open operation is \"" + op.f + "\" on line " +
              std::to_string(op.line),
          "");
   client.open = false;
@@ -213,11 +213,11 @@ class MissingInvocations {
   }
 
   [[noreturn]] void no_client(const Event& event) const {
-    throw InputError(record_.source,
-                     Problem{"line " + std::to_string(event.line),
-                             "a process that has no number tells of something (:info) that it "
-                             "never invoked",
-                             "what is no client has :process :nemesis", ""});
+    throw InputError(
+        record_.source,
+        Problem{"line " + std::to_string(event.line),
+                "a process without a number reports :info for an operation that it never invoked",
+                ":process :nemesis for events that do not come from a client", ""});
   }
 
   Record& record_;
@@ -311,8 +311,8 @@ History assemble(Record record, const Reading& reading) {
   const EventOrder order(record, reading.order, history);
   const size_t missing = MissingInvocations(record).add();
   if (missing != 0)
-    history.notes.push_back("completed without an :invoke, so begun at any time before: " +
-                            std::to_string(missing) + " of the operations");
+    history.notes.push_back("operations without an :invoke may have begun at any earlier time: " +
+                            std::to_string(missing));
   Matcher matcher(history, record.events);
   for (; !record.events.empty(); record.events.pop_front()) matcher.add(record.events.front());
   take_keys(history, reading.keys);
@@ -325,7 +325,7 @@ History assemble(Record record, const Reading& reading) {
   }
   order.place(history);
   if (history.operations.empty())
-    history.notes.push_back("no event of a client, and of the nemesis " +
+    history.notes.push_back("the history has no client events; nemesis events: " +
                             std::to_string(record.others));
   return history;
 }

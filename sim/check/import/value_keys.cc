@@ -80,8 +80,8 @@ void take_key(const History& history, Operation& op) {
     if (op.outcome != Outcome::Ok && takes_no_argument(op)) return;  // it says nothing
     throw InputError(history.source,
                      Problem{"line " + std::to_string(op.line),
-                             "a :value that is no pair [key value]: " + op.argument.edn(),
-                             "every :value such a pair, or --keys none", ""});
+                             "the :value must be a pair [key value]: " + op.argument.edn(),
+                             "a pair in every :value, or --keys none", ""});
   }
   const Value key = *found;
   if (verb_of(op.f) != Verb::Txn) op.key = key;
@@ -103,7 +103,8 @@ void take_keys(History& history, Reading::Keys wanted) {
   if (history.operations.empty() || wanted == Reading::Keys::None) return;
   if (wanted == Reading::Keys::Recognised) {
     if (recognise(history, history.other) == Reading::Keys::None) return;
-    history.notes.emplace_back("every :value is a pair [key value]: judged key by key");
+    history.notes.emplace_back(
+        "every :value is a pair [key value]: each key is checked separately");
   }
   for (Operation& op : history.operations) take_key(history, op);
 }

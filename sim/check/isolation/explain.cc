@@ -54,7 +54,7 @@ std::string Words::read_from(uint32_t from, uint32_t to, uint32_t key) const {
     return who + transactions_.value_text(op) + ", where " + transactions_.name(from) +
            " had appended " + value(*last);
   }
-  return who + "what " + transactions_.name(from) + " wrote";
+  return who + "the value that " + transactions_.name(from) + " wrote";
 }
 
 std::string Words::missed(uint32_t from, uint32_t to, uint32_t key) const {
@@ -69,8 +69,8 @@ std::string Words::missed(uint32_t from, uint32_t to, uint32_t key) const {
     return transactions_.name(from) + " read " + name + " = " + value(op.value) + ", which " +
            transactions_.name(to) + " overwrote with " + value(written(to, key, true));
   }
-  return transactions_.name(from) + " did not see what " + transactions_.name(to) + " wrote to " +
-         name;
+  return transactions_.name(from) + " did not see the value that " + transactions_.name(to) +
+         " wrote to " + name;
 }
 
 std::string Words::overwrote(uint32_t from, uint32_t to, uint32_t key) const {
@@ -103,7 +103,7 @@ std::string Words::step(const InferredStep& at, uint32_t to) const {
             " read the list without that append)";
   }
   if (at.inferred) text += " (inferred: the other order is impossible)";
-  if (at.supposed) text += " (supposed)";
+  if (at.supposed) text += " (assumed)";
   return text;
 }
 
@@ -187,9 +187,10 @@ Finding explain(const Transactions& transactions, Level level, const Refutation&
   if (!finding.cycles.empty()) finding.transactions = members(finding.cycles.front());
   if (refutation.has_pair) {
     const auto name = [&](const Chain& c) { return transactions.name(c.head); };
-    finding.explanation =
-        "the writes of " + name(refutation.pair_first) + " and " + name(refutation.pair_second) +
-        " to " + transactions.key_text(refutation.pair_first.key) + " fit in neither order";
+    finding.explanation = "the writes of " + name(refutation.pair_first) + " and " +
+                          name(refutation.pair_second) + " to " +
+                          transactions.key_text(refutation.pair_first.key) +
+                          " cause a cycle in either order";
     for (size_t i = 0; i < finding.cycles.size(); ++i) {
       const Chain& first = i == 0 ? refutation.pair_first : refutation.pair_second;
       finding.explanation += "; with " + name(first) + " first: " + in_words(finding.cycles[i]);

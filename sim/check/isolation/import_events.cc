@@ -60,7 +60,7 @@ DataType EventImporter::find_type() const {
     }
   }
   if (writes && appends != nullptr) {
-    fail(*appends, "a history that both writes registers and appends to lists");
+    fail(*appends, "the history both writes registers and appends to lists");
   }
   return appends != nullptr ? DataType::ListAppend : DataType::Register;
 }
@@ -85,11 +85,11 @@ void EventImporter::take_read(const Operation& op, Token key, const Value& value
                               const Value& initial) {
   if (op.outcome != Outcome::Ok) return;  // never observed
   if (out_.type == DataType::Register) {
-    if (value.is_sequence()) fail(op, "a register that reads as a list");
+    if (value.is_sequence()) fail(op, "a read of a register returned a list");
     return out_.add(Micro::Read, key, value.is_nil() || value == initial ? kInitial : token(value));
   }
   if (!value.is_nil() && value.kind() != Value::Kind::Vector) {
-    fail(op, "a list that reads as " + value.edn());
+    fail(op, "a read of a list returned " + value.edn());
   }
   list_.clear();
   const std::vector<Value>& elements = value.items();
@@ -98,7 +98,7 @@ void EventImporter::take_read(const Operation& op, Token key, const Value& value
     const std::vector<Value>& first = initial.items();
     const auto ends = std::mismatch(first.begin(), first.end(), elements.begin(), elements.end());
     if (ends.first != first.end()) {
-      list_.push_back(out_.tokens.intern("a beginning other than the initial " + initial.edn()));
+      list_.push_back(out_.tokens.intern("a prefix other than the initial " + initial.edn()));
     }
     appended = ends.second;
   }
@@ -108,7 +108,7 @@ void EventImporter::take_read(const Operation& op, Token key, const Value& value
 
 void EventImporter::take_micro(const Operation& op, const Value& micro) {
   const std::string_view f = function_of(micro);
-  if (f.empty()) fail(op, "a micro-operation that is " + micro.edn());
+  if (f.empty()) fail(op, "invalid micro-operation " + micro.edn());
   const Token key = token(micro.items()[1]);
   const Value& value = micro.items()[2];
   const Value& initial = initial_of(micro.items()[1]);
@@ -121,7 +121,7 @@ void EventImporter::take_micro(const Operation& op, const Value& micro) {
 void EventImporter::take(const Operation& op) {
   const Value& value = micro_operations(op);
   if (!value.is_nil() && value.kind() != Value::Kind::Vector) {
-    fail(op, "a transaction whose value is " + value.edn());
+    fail(op, "invalid transaction " + value.edn());
   }
   Transaction head;
   head.session = session_of(op.process);

@@ -51,12 +51,12 @@ class PlumeReader {
 
 int64_t PlumeReader::number(std::string_view& rest, char end, const char* what) const {
   const size_t length = rest.find(end);
-  if (length == std::string_view::npos) fail(std::string("no ") + what);
+  if (length == std::string_view::npos) fail(std::string("missing ") + what);
   int64_t value = 0;
   const char* last = rest.data() + length;
   const auto [stop, error] = std::from_chars(rest.data(), last, value);
   if (length == 0 || error != std::errc{} || stop != last || rest.front() == '-') {
-    fail(std::string("the ") + what + " is no decimal below 2^63");
+    fail(std::string("the ") + what + " is not a decimal number below 2^63");
   }
   rest.remove_prefix(length + 1);
   return value;
@@ -98,7 +98,7 @@ void PlumeReader::read_line(std::string_view line) {
   if (line.empty()) return;
   const bool write = line.front() == 'w';
   if ((!write && line.front() != 'r') || line.size() < 2 || line[1] != '(') {
-    fail("a line that is neither a read nor a write");
+    fail("the line is neither a read nor a write");
   }
   std::string_view rest = line.substr(2);
   const int64_t key = number(rest, ',', "key");

@@ -187,7 +187,7 @@ void ListAppend::on_append(uint32_t t, const MicroOp& op, uint32_t slot, KeyStat
   const uint32_t version = versions_.version_of_slot(slot);
   if (version != kNone && version <= state.longest) {
     report_internal(Anomaly::FutureRead, t, op,
-                    "holds " + transactions_.tokens.text(op.value) +
+                    "contains " + transactions_.tokens.text(op.value) +
                         ", which the transaction appended only later");
   }
   if (state.appended == 0) {
@@ -215,7 +215,7 @@ void ListAppend::on_read(uint32_t t, const MicroOp& op, KeyState& state) {
                            state.first_version + state.appended - 1 == length;
     if (!shows_own) {
       return report_internal(Anomaly::Internal, t, op,
-                             "does not end with what the transaction had appended itself");
+                             "does not end with the transaction's own appends");
     }
   }
   const uint32_t base = length - state.appended;
@@ -225,7 +225,7 @@ void ListAppend::on_read(uint32_t t, const MicroOp& op, KeyState& state) {
     replaces_version(t, op.key, state);
   } else if (state.base != base) {
     report_internal(Anomaly::NonRepeatableRead, t, op,
-                    "differs from what the transaction had read of it before");
+                    "differs from the transaction's earlier read");
     check_final(t, op.key, base);
   }
 }
@@ -286,7 +286,7 @@ void ListAppend::on_other_read(uint32_t t, const MicroOp& op, KeyState& state) {
                        {t},
                        transactions_.name(t) + " read " + transactions_.key_text(op.key) + " as " +
                            list_text(op) +
-                           ", which is no beginning of the longest list read of it"});
+                           ", which is not a prefix of the longest list read from that key"});
   }
   // Whether it contradicts the transaction's own doings changes no verdict any more: tell it of the
   // first few only, since each means looking through the transaction.
@@ -301,11 +301,10 @@ void ListAppend::on_other_read(uint32_t t, const MicroOp& op, KeyState& state) {
       list.size() >= own.size() &&
       std::equal(own.begin(), own.end(), list.end() - static_cast<std::ptrdiff_t>(own.size()));
   if (!shows_own) {
-    report_internal(Anomaly::Internal, t, op,
-                    "does not end with what the transaction had appended itself");
+    report_internal(Anomaly::Internal, t, op, "does not end with the transaction's own appends");
   } else if (state.base != kNone) {
     report_internal(Anomaly::NonRepeatableRead, t, op,
-                    "differs from what the transaction had read of it before");
+                    "differs from the transaction's earlier read");
   }
   for (size_t i = list.size(); i-- > 0;) {
     const uint32_t slot = writes_.find(op.key, list[i]);
@@ -317,12 +316,12 @@ void ListAppend::on_other_read(uint32_t t, const MicroOp& op, KeyState& state) {
 
 void ListAppend::report_order(uint32_t t, uint32_t key) {
   if (!out_.findings.count(Anomaly::IntraOrder)) return;
-  out_.findings.add(
-      {Anomaly::IntraOrder,
-       Order::Data,
-       {t},
-       "the appends of " + transactions_.name(t) + " to " + transactions_.key_text(key) +
-           " are read in another order than it made them, or one of them is missing"});
+  out_.findings.add({Anomaly::IntraOrder,
+                     Order::Data,
+                     {t},
+                     "the appends of " + transactions_.name(t) + " to " +
+                         transactions_.key_text(key) +
+                         " were read out of order, or one of them is missing"});
 }
 
 void ListAppend::report_internal(Anomaly kind, uint32_t t, const MicroOp& op,

@@ -106,13 +106,13 @@ void Register::on_external_read(uint32_t t, const MicroOp& op, KeyState& state) 
   if (transactions_[writer].outcome == Outcome::Failed) {
     return report(
         Anomaly::G1a, {writer, t},
-        read_text(t, op) + ", which " + transactions_.name(writer) + " wrote and that one failed");
+        read_text(t, op) + ", which " + transactions_.name(writer) + " wrote before it failed");
   }
   add_edge(Edge::WR, writer, t, op.key);
   if (!writes_[slot].final) {
     return report(Anomaly::G1b, {writer, t},
                   read_text(t, op) + ", but " + transactions_.name(writer) +
-                      " wrote it again in the same transaction");
+                      " overwrote it in the same transaction");
   }
   if (state.version != kNone) return;
   state.version = slot;
@@ -169,8 +169,8 @@ void Register::link_key(uint32_t key) {
     // A dirty read of a failed attempt explains the cycle; G1c refutes the levels above.
     if (cycle_has_retry(key, s)) continue;
     report(Anomaly::CyclicVersions, {writes_[s].transaction},
-           "the versions of " + transactions_.key_text(key) + " go round in a circle: each was " +
-               "written by a transaction that had read the one before, through " +
+           "the versions of " + transactions_.key_text(key) + " form a cycle: each was " +
+               "written by a transaction that had read the previous one, including " +
                transactions_.tokens.text(writes_[s].value) + " of " +
                transactions_.name(writes_[s].transaction));
   }

@@ -77,7 +77,8 @@ void StrictSerializable::finish(Report& report) {
     const Verdict verdict = judged[Level::StrictSerializable];
     if (verdict == Verdict::Holds) return;
     if (verdict == Verdict::Unknown)
-      return report.undecided(name(), "too many orders could explain the transactions");
+      return report.undecided(
+          name(), "the search budget ran out: the transactions have too many possible orders");
     const Finding& found = judged.anomalies.front();
     const Heard* last = &heard_.front();  // of those concerned: then it had happened
     for (const uint32_t t : found.transactions)

@@ -63,7 +63,7 @@ void WriteTable::refuse_repeated(const Transactions& transactions, uint32_t key)
                     transactions.key_text(key) + " is written twice, by " +
                     transactions.name(a.transaction) + " and by " +
                     transactions.name(b.transaction),
-                "each value at most once a key, so that a read tells which write it saw", ""});
+                "unique values for each key, so that a read identifies the write that it saw", ""});
   }
 }
 

@@ -164,7 +164,7 @@ bool is_text_object(const History& history, const Object& object) {
 std::string text_of(const History& history, const Operation& op, const Value& value) {
   if (value.is_nil()) return "";
   if (value.kind() != Value::Kind::String)
-    misfit(history, op, Model::Kv, "appended texts beside a value that is no text: " + value.edn());
+    misfit(history, op, Model::Kv, "append needs string values, got " + value.edn());
   return std::string(value.text());
 }
 

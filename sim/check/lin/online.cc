@@ -5,6 +5,7 @@
 
 #include "sim/base/error.h"
 #include "sim/check/by_node.h"
+#include "sim/check/lin/proof.h"
 
 namespace ordain::check::lin {
 namespace {
@@ -19,13 +20,15 @@ std::string impossible_answer(const Operation& op) {
   for (const Value& part : {op.key, op.argument}) {
     if (!part.is_nil()) words += " " + part.edn();
   }
-  return words + " cannot have answered " + op.result.edn() + ": ";
+  return words + " returned " + op.result.edn() + ", but ";
 }
 
 }  // namespace
 
 std::string refusal(const Operation& op, const std::string& state) {
-  return impossible_answer(op) + "before it, " + state + " was the state";
+  if (verb_of(op.f) == Verb::Read)
+    return completed_read_text(client_name(op.process), op) + ", but the value was " + state;
+  return impossible_answer(op) + "the state was " + state;
 }
 
 OnlineChecker::OnlineChecker(OnlineOptions options)
@@ -196,7 +199,7 @@ bool OnlineChecker::complete(OperationId id, const Value& result) {
   if (!object.given_up) next = closure(object, id, spec_->recorded(open.call, result));
   if (next.empty() && !object.given_up) {
     violation_ = refusal(said(), before.edn());
-    if (possible > 1) violation_ += " (or another of " + std::to_string(possible) + " possible)";
+    if (possible > 1) violation_ += " (one of " + std::to_string(possible) + " possibilities)";
   } else if (object.monitor && !object.monitor->objection().empty()) {
     violation_ = impossible_answer(said()).append(object.monitor->objection());
   }
@@ -214,7 +217,7 @@ void OnlineChecker::fail(OperationId id) {
   if (objection || (next.empty() && !object.given_up)) {
     const Open& open = object.open.at(id);
     violation_ = client_name(open.client) + ": " + open.call.f + " " + open.call.argument.edn() +
-                 " failed, but a response has shown its effect";
+                 " failed, but another response shows its effect";
   }
   settle(id, object, std::move(next));
 }

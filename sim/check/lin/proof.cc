@@ -105,8 +105,8 @@ bool Prover::survey(const Value& initial) {
 
 Proof Prover::never_written() const {
   const std::string value = brief(failing_.result);
-  return {client(failing_) + " reads " + value + ", which nobody had written",
-          "Nobody had invoked a write of " + value + " before this read returned.",
+  return {completed_read_text(client(failing_), failing_) + ", which no client had written",
+          "No write of " + value + " was invoked before this read returned.",
           {}};
 }
 
@@ -131,14 +131,16 @@ std::optional<Proof> Prover::overwritten(const Value& initial) const {
   const std::string old = brief(failing_.result);
   const std::string now = brief(*written(at(writer), verb_of(at(writer).f)));
   Proof proof;
-  proof.claim = client(failing_) + " reads " + old + " after " + client(shown) +
-                (reader == kNone ? " has written " : " has read ") + now;
-  proof.words = last_writer_ == kNone
-                    ? "Only at the beginning was it " + brief(plain(initial)) + ": "
-                    : "The last write of " + old + ", " + name(last_writer_) + ", was over when ";
-  proof.words += name(writer) + " was invoked";
-  proof.words += reader == kNone ? ", and that was over when this read began."
-                                 : ", and " + name(reader) + " was over when this read began.";
+  proof.claim = completed_read_text(client(failing_), failing_) + " after " +
+                (reader == kNone ? "the write of " + now + " had completed"
+                                 : client(shown) + " had read " + now);
+  proof.words =
+      last_writer_ == kNone
+          ? "The value " + brief(plain(initial)) + " was only the initial one. Then "
+          : "The last write of " + old + ", " + name(last_writer_) + ", completed before ";
+  proof.words += name(writer) + " was invoked, and ";
+  proof.words +=
+      (reader == kNone ? "that write" : name(reader)) + " completed before this read began.";
   for (const uint32_t i : {last_writer_, writer, reader})
     if (i != kNone) proof.witnesses.push_back(i);
   std::sort(proof.witnesses.begin(), proof.witnesses.end());
@@ -173,19 +175,23 @@ std::optional<Proof> Prover::taken_element() const {
   }
   if (put > taken.size()) return std::nullopt;
   const std::string element = brief(failing_.result);
-  const std::string claim = client(failing_) + " takes " + element;
+  const std::string claim = client(failing_) + " removed " + element;
   if (put == 0)
-    return Proof{claim + ", which nobody had put there",
-                 "Nobody had invoked an operation that puts it there before this one returned.",
+    return Proof{claim + ", which no client had added",
+                 "No operation that adds it was invoked before this one returned.",
                  {}};
-  return Proof{claim + " after " + client(at(taken.back())) + " has taken it",
-               "It had been taken " + times(taken.size() + 1) +
-                   " when this one returned, before by " + name(taken.back()) +
-                   ", but put there at most " + times(put) + ".",
+  return Proof{claim + " after " + client(at(taken.back())) + " had removed it",
+               "The element was added at most " + times(put) + ", but removed " +
+                   times(taken.size() + 1) + ", previously by " + name(taken.back()) + ".",
                {taken.back()}};
 }
 
 }  // namespace
+
+std::string completed_read_text(const std::string& client, const Operation& read) {
+  const std::string key = (read.key.is_int() ? "k" : "") + brief(read.key) + " = ";
+  return client + " read " + (read.key.is_nil() ? "" : key) + brief(read.result);
+}
 
 std::optional<Proof> prove(const History& history, Model model, const Value& initial,
                            uint32_t failing) {

@@ -13,10 +13,13 @@
 namespace ordain::check::lin {
 
 struct Proof {
-  std::string claim;                // "client 3 reads 1 after client 1 has read 2"
+  std::string claim;                // "c3 read k4 = 1 after c1 had read 2"
   std::string words;                // the argument for it, in a sentence or two
   std::vector<uint32_t> witnesses;  // the operations that it speaks of, in order of invocation
 };
+
+// Returns "c2 read k4 = 53", or "c2 read 53" if the operation has no key.
+std::string completed_read_text(const std::string& client, const Operation& read);
 
 // Of a register's or key's stale reads, and of elements taken twice. Nullopt: it takes more than
 // that to see it. `initial` is what a register or key holds before its first write.

@@ -61,7 +61,7 @@ void QueueMonitor::indeterminate(OperationId id) {
 void QueueMonitor::take(const Value& value, uint64_t invoked) {
   const auto found = elements_.find(value);
   if (found == elements_.end() || found->second.taken) {
-    objection_ = "that element was never enqueued, or has been dequeued before";
+    objection_ = "that element was never enqueued, or was already dequeued";
     return;
   }
   found->second.taken = true;
@@ -96,7 +96,7 @@ void QueueMonitor::find_empty(uint64_t invoked) {
     if (moment < occupied_since) obligation.push_back(deadline(moment, moment));
     occupied_since = std::min(occupied_since, enqueue_returned);
   }
-  require(std::move(obligation), "the queue held an element during the whole call");
+  require(std::move(obligation), "the queue was not empty at any time during the call");
 }
 
 QueueMonitor::Deadline QueueMonitor::deadline(uint64_t enqueued_before,

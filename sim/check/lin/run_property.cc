@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "sim/check/by_node.h"
 #include "sim/check/lin/explain.h"
+#include "sim/check/lin/proof.h"
 
 namespace ordain::check::lin {
 namespace {
@@ -12,6 +14,17 @@ constexpr Limits kLimits{.max_steps = 20'000'000, .max_bytes = 250'000'000};
 
 OnlineChecker::OperationId id_of(const OpRecord& record) {
   return (uint64_t{record.client.value} << 40) | record.op.number;
+}
+
+// Explains the history's last response by the few operations that contradict it, if there are any.
+std::optional<Proof> prove_last_response(History history, const OnlineOptions& options) {
+  uint32_t last = 0;
+  for (uint32_t i = 0; i < history.operations.size(); ++i) {
+    const Operation& op = history.operations[i];
+    history.names[op.process] = ordain::name_of(NodeId(static_cast<uint32_t>(op.process)));
+    if (op.complete == history.events - 1) last = i;
+  }
+  return prove(history, options.model, options.initial, last);
 }
 
 }  // namespace
@@ -24,7 +37,10 @@ void RunProperty::on_operation(const OpRecord& record, ordain::Report& report) {
     case OpPhase::invoke:
       return checker_.invoke(id, record.client.value, said.f, said.key, said.value);
     case OpPhase::ok:
-      checker_.complete(id, said.value);
+      if (checker_.ok() && !checker_.complete(id, said.value)) {
+        const std::optional<Proof> proof = prove_last_response(recorded(), options_);
+        if (proof) violated(report, proof->claim, record);
+      }
       break;
     case OpPhase::failed:
       checker_.fail(id);
@@ -34,7 +50,9 @@ void RunProperty::on_operation(const OpRecord& record, ordain::Report& report) {
       break;
   }
   if (checker_.gave_up())
-    report.undecided(name(), "too many orders could explain the operations that are open at once");
+    report.undecided(
+        name(),
+        "the search budget ran out: the concurrent operations have too many possible orders");
   if (!checker_.ok()) violated(report, checker_.violation(), record);
 }
 
@@ -62,8 +80,8 @@ History RunProperty::recorded() const {
       continue;
     }
     Operation& op = out.operations[open.at(id)];
-    open.erase(id);
     if (said.phase == OpPhase::indeterminate) continue;
+    open.erase(id);
     op.complete = at;
     op.outcome = said.phase == OpPhase::ok ? Outcome::Ok : Outcome::Failed;
     if (op.outcome == Outcome::Ok) op.result = std::move(said.value);

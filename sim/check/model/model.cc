@@ -157,12 +157,12 @@ Model guess_model(const History& history) {
 
 void misfit(const History& history, const Operation& op, Model model, std::string message) {
   const Verb verb = verb_of(op.f);
-  std::string allowed = "--model NAME checks it as another: " + join(model_names(), ", ");
+  std::string allowed = "--model NAME selects another model: " + join(model_names(), ", ");
   if (verb >= Verb::Broadcast) allowed = "--property workload checks it";
   if (verb == Verb::Unknown) {
     std::vector<std::string> names;
     for (const NamedVerb& named : kVerbs) names.emplace_back(named.name);
-    allowed = "no model or workload supports this operation; they know: " + join(names, ", ");
+    allowed = "no model or workload supports this operation; supported: " + join(names, ", ");
   }
   throw InputError(history.source,
                    Problem{op.line == 0 ? "" : "line " + std::to_string(op.line),

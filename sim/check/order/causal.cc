@@ -15,7 +15,7 @@ class Causal {
   Verdict run() {
     for (const Access& access : registers_.accesses)
       if (access.reads && access.from == kNone)
-        found("ThinAirRead", {access.source}, name(access) + " read a value that nobody wrote");
+        found("ThinAirRead", {access.source}, name(access) + " read a value that no client wrote");
     if (!order()) return finish();
     index_writes();
     for (const uint32_t a : topological_)
@@ -102,7 +102,7 @@ class Causal {
     path.erase(path.begin(), std::find(path.begin(), path.end(), a));
     std::reverse(path.begin(), path.end());
     std::vector<uint32_t> operations;
-    std::string words = "each of these causally precedes the next, and the last the first:";
+    std::string words = "these operations form a causal cycle:";
     for (const uint32_t p : path) {
       operations.push_back(registers_.accesses[p].source);
       words += "\n  " + name(registers_.accesses[p]);
@@ -146,7 +146,7 @@ class Causal {
       if (!before(read.from, w)) continue;
       const Access& from = registers_.accesses[read.from];
       found("WriteCORead", {from.source, write.source, read.source},
-            name(read) + " read what " + name(from) + " wrote, though " + name(write) +
+            name(read) + " read the value that " + name(from) + " wrote, though " + name(write) +
                 " causally follows that write and precedes the read");
       return;
     }

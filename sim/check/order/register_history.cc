@@ -70,7 +70,7 @@ class Builder {
     if (!added || value == initial(op))
       misfit(history_, op, Model::Register,
              "this property needs a different value in every write of a key; " + value.edn() +
-                 " is written again");
+                 " is written twice");
   }
 
   uint32_t writer_of(const Access& access) const {

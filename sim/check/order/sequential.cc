@@ -179,9 +179,10 @@ class Sequential {
     Finding finding;
     finding.name = "not sequentially consistent";
     finding.words =
-        "Every order that keeps each client's own order gets stuck. The longest places " +
+        "No order that respects each client's program order explains all results. The longest "
+        "valid prefix has " +
         std::to_string(most_) + " of " + std::to_string(required_) +
-        " operations; then none of these is possible:";
+        " operations, and none of these can follow it:";
     for (size_t c = 0; c < clients_.size(); ++c) {
       if (deepest_[c] == clients_[c].size() || clients_[c][deepest_[c]].optional) continue;
       const uint32_t source = clients_[c][deepest_[c]].source;

@@ -27,7 +27,7 @@ class Session {
         out_.findings.push_back(
             {name_of(guarantee_),
              {access.source},
-             history_.describe(access.source) + " found a value that was never written"});
+             history_.describe(access.source) + " read a value that was never written"});
     for (const std::vector<uint32_t>& session : registers_.sessions) follow(session);
     if (out_.findings.empty()) find_circle();
     if (!out_.findings.empty()) out_.holds = Holds::No;

@@ -27,7 +27,7 @@ void check_balances(ObjectCheck& check, uint32_t read, const Value& balances) {
     if (items[b].is_nil()) {
       check.violation("nil balance", {read}, words());
     } else if (!items[b].is_int()) {
-      check.refuse(read, "a balance is an integer, got " + items[b].edn());
+      check.refuse(read, "a balance must be an integer, got " + items[b].edn());
     } else if (items[b].number() < 0 && !check.options().negative_balances) {
       check.violation("negative balance", {read}, words() + "; --negative-balances allows that");
     }
@@ -89,7 +89,7 @@ void check_bank(ObjectCheck& check) {
   for (const uint32_t i : reads) {
     const Value& result = check.op(i).result;
     if (!result.is_map() && !result.is_nil() && result.kind() != Value::Kind::Vector)
-      check.refuse(i, "a read of a bank is a map of balances");
+      check.refuse(i, "a read of a bank must return a map of balances");
     shown.push_back(canonical_balances(result));
   }
   const Value opening = canonical_balances(check.initial());

@@ -34,7 +34,7 @@ std::vector<uint32_t> counter_updates(const ObjectCheck& check) {
     const bool reads = verb_of(op.f) == Verb::Read;
     const Value& number = reads ? op.result : op.argument;
     if (!number.is_int() && !number.is_nil())
-      check.refuse(i, "a counter holds and adds integers, got " + number.edn());
+      check.refuse(i, "a counter's values must be integers, got " + number.edn());
     if (!reads) updates.push_back(i);
   }
   return updates;
@@ -160,7 +160,7 @@ void check_eventual_counter(ObjectCheck& check) {
   const std::vector<uint32_t> updates = counter_updates(check);
   for (const uint32_t i : updates)
     if (check.workload() == Workload::GCounter && amount_of(check.op(i)) < 0)
-      check.refuse(i, "a g-counter only grows; a pn-counter also shrinks");
+      check.refuse(i, "a g-counter cannot decrease; use pn-counter");
   const std::vector<uint32_t> reads = final_reads(check);
   if (reads.empty())
     return check.undecided_without_read("no final read completed, and other reads may be stale");
@@ -193,7 +193,7 @@ void check_eventual_counter(ObjectCheck& check) {
     } else if (std::none_of(sums->begin(), sums->end(), has_excess)) {
       check.violation(
           "impossible sum", {i},
-          check.describe(i) + ": no choice of the indeterminate updates gives this value");
+          check.describe(i) + ": no subset of the indeterminate updates gives this value");
     }
   }
 }

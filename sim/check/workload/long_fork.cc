@@ -33,7 +33,7 @@ void check_long_fork(ObjectCheck& check) {
     std::vector<Value> keys, present;
     for (const Value& micro : check.op(i).result.items()) {
       if (micro.items().size() != 3)
-        check.refuse(i, "a read of a group is a list of [:r key value]");
+        check.refuse(i, "a read of a group must be a list of [:r key value]");
       keys.push_back(micro.items()[1]);
       const Value& value = micro.items()[2];
       if (!value.is_nil() && value != check.initial()) present.push_back(micro.items()[1]);

@@ -43,7 +43,7 @@ order::Verdict ObjectCheck::run() {
     note(std::to_string(incomplete) + " of the " + std::to_string(finals) +
          " final reads did not complete; the verdict covers only the others");
   if (verdict_.steps == 0 && verdict_.holds == order::Holds::Yes)
-    undecided("nothing to judge: no operation returned a result that this workload checks");
+    undecided("nothing to check: no operation returned a result that this workload checks");
   return std::move(verdict_);
 }
 
@@ -93,7 +93,7 @@ uint32_t ObjectCheck::end_of_updates() const {
 void ObjectCheck::expect_verbs(std::initializer_list<Verb> verbs) const {
   for (const uint32_t i : operations_)
     if (std::find(verbs.begin(), verbs.end(), verb_of(op(i).f)) == verbs.end())
-      refuse(i, "no operation of this workload: " + op(i).f);
+      refuse(i, "this workload has no operation " + op(i).f);
 }
 
 void ObjectCheck::refuse(uint32_t i, const std::string& message) const {
@@ -101,7 +101,7 @@ void ObjectCheck::refuse(uint32_t i, const std::string& message) const {
       history_.source,
       Problem{op(i).line == 0 ? "" : "line " + std::to_string(op(i).line),
               message + " (checked as " + name_of(workload_) + ")",
-              "--model NAME checks it as another: " + join(workload_names(), ", "), ""});
+              "--model NAME selects another workload: " + join(workload_names(), ", "), ""});
 }
 
 std::string ObjectCheck::with_key(const std::string& text) const {
@@ -128,8 +128,8 @@ void ObjectCheck::undecided_without_read(const std::string& reason) {
     if (counts && op(i).result_unknown)
       return undecided("the final read" +
                        (op(i).line == 0 ? "" : " (line " + std::to_string(op(i).line) + ")") +
-                       " returned nil, which may mean that its result was not recorded: "
-                       "--nil observed takes it for an empty set or 0");
+                       " returned nil, which may mean that its result was not recorded: --nil "
+                       "observed treats it as an empty set or 0");
   }
   undecided(reason);
 }

@@ -39,7 +39,7 @@ SetElements added_elements(const ObjectCheck& check) {
 std::vector<Value> sorted_elements(const ObjectCheck& check, uint32_t read) {
   const Value& result = check.op(read).result;
   if (!result.is_sequence() && !result.is_nil())
-    check.refuse(read, "a read of a set is a list of elements");
+    check.refuse(read, "a read of a set must return a list of elements");
   std::vector<Value> values = result.items();
   if (!std::is_sorted(values.begin(), values.end())) std::sort(values.begin(), values.end());
   return values;
@@ -54,14 +54,14 @@ void check_present_elements(ObjectCheck& check, uint32_t read, SetElements& elem
     if (found == elements.end() || found->second.first_invoked > check.op(read).complete) {
       check.violation(
           "unexpected", {read},
-          check.describe(read) + " has " + values[v].edn() + ", which had not been added");
+          check.describe(read) + " contains " + values[v].edn() + ", which had not been added");
       continue;
     }
     keep_earlier(check, found->second.observed_by, read);
     if (check.workload() == Workload::SetFull && copies == found->second.attempts + 1)
       check.violation(
           "duplicate", {read},
-          check.describe(read) + " has " + values[v].edn() + " more often than it was added");
+          check.describe(read) + " contains " + values[v].edn() + " more often than it was added");
   }
 }
 

@@ -60,7 +60,8 @@ class QueueLedger {
     }
     check_.count_observation();
     if (op.result.is_nil()) return;
-    if (drains && !op.result.is_sequence()) check_.refuse(i, "a drain returns a list of elements");
+    if (drains && !op.result.is_sequence())
+      check_.refuse(i, "a drain must return a list of elements");
     for (const Value& value : drains ? op.result.items() : std::vector<Value>{op.result}) {
       const auto found = elements_.find(value);
       if (found != elements_.end() && found->second.first_invoked < op.complete) {
@@ -93,11 +94,11 @@ class QueueLedger {
     for (const uint32_t i : late_) left += elements_[check_.op(i).argument].taken == 0 ? 1 : 0;
     if (repeated != 0)
       check_.note(
-          "elements that came out more often than they went in, which total-queue allows: " +
+          "elements dequeued more often than they were enqueued, which total-queue allows: " +
           std::to_string(repeated));
     if (missing == 0 && left == 0) return;
     const std::string count =
-        std::to_string(missing + left) + " of the acknowledged elements never came out, but ";
+        std::to_string(missing + left) + " of the acknowledged elements were never dequeued, but ";
     if (drain_ && missing == 0)
       return check_.undecided(count +
                               "they may still be in the queue: the last :drain must begin after "
@@ -113,7 +114,7 @@ class QueueLedger {
       if (element.enqueued_by) operations.insert(operations.begin(), *element.enqueued_by);
       check_.violation("lost", std::move(operations),
                        value.edn() + " was in the queue before " + check_.describe(*drain_) +
-                           " and never came out");
+                           " and was never dequeued");
     }
     if (unknown_dequeues_ != 0)
       check_.note("dequeues without a response may have taken " +

@@ -117,7 +117,7 @@ Workload guess_workload(const History& history) {
     const std::vector<Value>& items = op.result.items();
     if (!items.empty() && items[0].items().size() == 3) return Workload::LongFork;
   }
-  throw InputError(history.source, Problem{"", "no workload's operations",
+  throw InputError(history.source, Problem{"", "the operations match no workload",
                                            "one of: " + join(workload_names(), ", "), ""});
 }
 

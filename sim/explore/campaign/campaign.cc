@@ -198,7 +198,7 @@ void Campaign::open_report(const std::string& head) {
     if (const std::string differing = differing_options(*found, own); !differing.empty()) {
       throw InputError(
           "--report",
-          Problem{"", "\"" + options_.report + "\" is not of this campaign",
+          Problem{"", "\"" + options_.report + "\" belongs to a different campaign",
                   "they differ in " + differing, "repeat its options, or name a new file"});
     }
     return is_same_campaign(options_.report, *found, own);

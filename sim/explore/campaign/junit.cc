@@ -43,12 +43,16 @@ struct Case {
   std::string skipped;  // why; "" when it was judged
 };
 
+std::string runs_text(uint64_t count) {
+  return std::to_string(count) + (count == 1 ? " run" : " runs");
+}
+
 std::string details_of(const DistinctFailure& failure) {
   return failure.violation.reason + "; seed " + std::to_string(failure.first.seed()) +
          ", first in run " + std::to_string(failure.first.index() + 1) + ", " +
-         std::to_string(failure.count) + " runs in all, fingerprint " +
+         runs_text(failure.count) + " in total, fingerprint " +
          hex64(failure.violation.fingerprint) +
-         (failure.again.empty() ? "" : "; again: " + failure.again);
+         (failure.again.empty() ? "" : "; reproduce: " + failure.again);
 }
 
 // Of all groups, each once.
@@ -67,12 +71,15 @@ std::vector<Case> cases_of(const CampaignScenario& scenario, const ScenarioOutco
   for (const std::string& property : properties_of(scenario.scenario)) {
     const auto probe = outcome.probes.find(property);
     const bool missed = probe != outcome.probes.end() && probe->second == 0;
-    out.push_back({property, "", "", outcome.runs == 0 ? "no run" : missed ? "never hit" : ""});
+    out.push_back({property, "", "",
+                   outcome.runs == 0 ? "no runs"
+                   : missed          ? "coverage: not reached"
+                                     : ""});
   }
   for (const DistinctFailure& failure : outcome.failures) {
     if (failure.expected) continue;
     const std::string& property = failure.violation.property;
-    const std::string what = property + " violated in " + std::to_string(failure.count) + " runs";
+    const std::string what = property + " violated in " + runs_text(failure.count);
     const auto same = std::find_if(out.begin(), out.end(), [&](const Case& c) {
       return c.name == property && c.failure.empty();
     });

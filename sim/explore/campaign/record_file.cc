@@ -74,14 +74,13 @@ RecordFile::RecordFile(const std::string& option, const std::string& path, const
   const bool empty = !regular || std::filesystem::file_size(path, none) == 0;
   const Records known = read_records(path);
   if (!empty && known.head.empty()) {
-    throw InputError(option_,
-                     Problem{"", "\"" + path + "\" is damaged, or is not a campaign's file", "",
-                             "name a new file"});
+    throw InputError(option_, Problem{"", "\"" + path + "\" is damaged, or is not a campaign file",
+                                      "", "name a new file"});
   }
   try {
     if (!empty && !(accepts ? accepts(known.head) : known.head == head)) {
       throw InputError(option_,
-                       Problem{"", "\"" + path + "\" is not of this campaign",
+                       Problem{"", "\"" + path + "\" belongs to a different campaign",
                                "the same scenarios, settings, strategy and first seed, or a "
                                "new file",
                                ""});

@@ -114,7 +114,7 @@ void verify_run(const Scenario& scenario, const Registry& registry, RunSummary& 
   const std::optional<Divergence> divergence = verify(spec, summary.seed());
   summary.divergence = divergence
                            ? "event " + std::to_string(divergence->event) + ": " + divergence->what
-                           : "a second run had another digest";
+                           : "a second run had a different digest";
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ bool has_same_scenarios(const std::string& file, const std::vector<std::string>&
     if (path == nullptr) path = tree.at_pointer(place + "/0/name");
     throw OtherInputError(
         file, Problem{place,
-                      "its runs read another input than the rest of the campaign" +
+                      "its runs read a different input from the rest of the campaign" +
                           (path == nullptr ? "" : " (" + write_value_inline(*path) + ")"),
                       "",
                       "run with the same files (--input " + comparison.input +

@@ -24,7 +24,8 @@ constexpr std::string_view kMarkOfAnyVersion = "ordain shard ";
 
 ShardHeader read_head(const std::string& file, const std::string& text) {
   if (std::optional<ShardHeader> header = read_shard_header(file, text)) return *header;
-  throw InputError(file, Problem{"", "this is no shard's report", "a file of fuzz --report", ""});
+  throw InputError(
+      file, Problem{"", "this is not a shard report", "a file written by fuzz --report", ""});
 }
 
 // Returns the first run of the block with this number, by binary search.
@@ -66,10 +67,11 @@ class Shards {
       of_ = head.shard.of;
     } else if (!is_same_campaign(file, head, heads_.front().second)) {
       const std::string options = differing_options(head, heads_.front().second);
-      throw InputError(file,
-                       Problem{"", "this shard is of another campaign than " + heads_.front().first,
-                               "they differ in " + (options.empty() ? "their scenarios" : options),
-                               "move one of the two away"});
+      throw InputError(
+          file,
+          Problem{"", "this shard belongs to a different campaign from " + heads_.front().first,
+                  "they differ in " + (options.empty() ? "their scenarios" : options),
+                  "remove one of the two"});
     }
     if (heads_.empty() || head.campaign != heads_.back().second.campaign) {
       heads_.emplace_back(file, head);
@@ -110,7 +112,7 @@ class Shards {
 
 void Shards::missing(const Shard& shard, const std::string& what) const {
   throw InputError("merge", Problem{"", shard_name(shard) + " " + what,
-                                    "run it again alone: the same command, with --shard " +
+                                    "rerun that shard: the same command, with --shard " +
                                         std::to_string(shard.number) + "/" +
                                         std::to_string(shard.of) + " and its own --report",
                                     ""});
@@ -144,7 +146,7 @@ ScenarioOutcome Shards::merge(const MergedCampaign& merged, uint64_t scenario) c
     const auto found = blocks_.find({scenario, block.number});
     if (found == blocks_.end()) {
       const auto whose = static_cast<uint32_t>((block.number + scenario) % of_);
-      missing({whose, of_}, "has not come to its end");
+      missing({whose, of_}, "has not finished");
     }
     tally.add(found->second);
     if (options.until_failure && !found->second.failures.empty()) break;

@@ -63,7 +63,8 @@ class Pool {
   Pool(const PoolTasks& tasks, const WorkerLimits& limits) : tasks_(tasks), limits_(limits) {
     void* memory =
         mmap(nullptr, sizeof(Shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    if (memory == MAP_FAILED) throw std::runtime_error("no shared memory for workers");
+    if (memory == MAP_FAILED)
+      throw std::runtime_error("cannot allocate shared memory for the workers");
     shared_ = new (memory) Shared;
   }
   ~Pool() {
@@ -125,7 +126,7 @@ void Pool::start(Worker& worker, uint32_t slot, uint32_t retry) {
   worker.complaints = platform::make_anonymous_file();
   shared_->at[slot] = retry;
   worker.pid = fork();
-  if (worker.pid < 0) throw std::runtime_error("no process for a worker");
+  if (worker.pid < 0) throw std::runtime_error("cannot start a worker process");
   if (worker.pid == 0) {
     close(pipe[0]);
     serve(worker, pipe[1]);
@@ -253,7 +254,7 @@ void Pool::bury(Worker& worker) {
     } else if (WIFEXITED(status) && WEXITSTATUS(status) == kOutOfMemory) {
       result = out_of_memory(limits_);
     } else if (signal == SIGPROF) {
-      result = {WorkResult::End::hung, "no end after " + format_duration(limits_.time)};
+      result = {WorkResult::End::hung, "did not finish within " + format_duration(limits_.time)};
     } else {
       const std::string how = signal != 0 ? std::string("signal ") + strsignal(signal)
                                           : "exit " + std::to_string(WEXITSTATUS(status));

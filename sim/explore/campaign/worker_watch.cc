@@ -27,7 +27,7 @@ std::optional<WorkResult> WorkerWatch::look(pid_t worker, uint32_t number,
   if (usage.asleep) asleep_ += std::min(passed, milliseconds(2 * kPatience));
   if (asleep_ / 10 < limits.time) return std::nullopt;
   return WorkResult{WorkResult::End::hung,
-                    "no end after " + format_duration(limits.time * 10) + " asleep"};
+                    "blocked for " + format_duration(limits.time * 10) + " without finishing"};
 }
 
 }  // namespace ordain

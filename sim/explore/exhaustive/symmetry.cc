@@ -19,13 +19,16 @@ Symmetry::Symmetry(GlobalModel& model) : model_(model) {
   const StepGraph& graph = model.graph();
   const std::vector<std::string> histories = graph.ledgers().without_encoding();
   if (!histories.empty()) {
-    refuse("servers cannot be renamed in what these properties heard: " + join(histories, ", "),
+    refuse("symmetry reduction cannot rename servers in the state of these properties: " +
+               join(histories, ", "),
            "leave them out of \"properties\"");
   }
   if (graph.steps().disks_take_time()) {
-    refuse("servers cannot be renamed in facts that wait for a disk", "disks without latency");
+    refuse("symmetry reduction cannot rename servers in facts that await an fsync",
+           "disks without latency");
   }
-  if (model.has_fifo_links()) refuse("FIFO links keep an order", "links that reorder");
+  if (model.has_fifo_links())
+    refuse("symmetry reduction does not support FIFO links", "links that reorder");
   const uint32_t servers = model.servers();
   if (servers > kMostServers) {
     refuse("too many permutations of " + std::to_string(servers) + " servers",

@@ -114,7 +114,7 @@ class Scheduler {
       }
     }
     if (chosen == nullptr) {
-      why_ = "a message arrives more than twice on it";
+      why_ = "the path delivers a message more than twice";
     } else if (walked.step.kind == StepKind::drop) {
       chosen->lost = true;
     } else {
@@ -263,8 +263,8 @@ std::optional<TimedRepro> timed_repro(const Scenario& scenario, const Registry& 
   const bool same = std::any_of(result.violations.begin(), result.violations.end(),
                                 [&](const Violation& v) { return v.property == property; });
   if (!same) {
-    why = result.violations.empty() ? "the timed run breaks nothing"
-                                    : "the timed run breaks " + result.violations[0].property;
+    why = result.violations.empty() ? "the timed run violates no property"
+                                    : "the timed run violates " + result.violations[0].property;
     return std::nullopt;
   }
   Value repro = make_repro(timed, result);

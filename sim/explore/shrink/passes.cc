@@ -44,7 +44,7 @@ const std::vector<Pass>& taking_away() {
       {"drop overrides", &drop_overrides},
       {"drop faults", &drop_faults},
       {"quiet network", &quiet_network},
-      {"shorter story", &shorter_story},
+      {"shorter timeline", &shorter_story},
       // Who takes part
       {"patient clients", &patient_clients},
       {"fewer operations", &fewer_operations},
@@ -64,7 +64,7 @@ const std::vector<Pass>& jumping() {
   static const std::vector<Pass> all = {
       {"walk", &walk},
       {"rare seeds", &rare_seeds},
-      {"fresh draws", &fresh_draws},
+      {"new seeds", &fresh_draws},
   };
   return all;
 }

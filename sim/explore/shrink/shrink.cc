@@ -36,13 +36,13 @@ const Violation* violation_of(const Scenario& failing, const RunResult& found, S
   if (failing.repro() != nullptr) {
     const Repro repro = read_repro(failing);
     if (!repro.fingerprint) {
-      out.found = "it was saved as a run that violates nothing";
+      out.found = "it was saved as a passing run";
       return nullptr;
     }
     wanted = recurrence(repro, found);
   }
   if (wanted != nullptr) return wanted;
-  out.found = found.violations.empty() ? "nothing is violated"
+  out.found = found.violations.empty() ? "no property is violated"
                                        : "violates " + what(found.violations.front());
   return nullptr;
 }
@@ -155,7 +155,7 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
                            const ShrinkOptions& options) {
   ShrinkOutcome out;
   if (failing.repro() != nullptr && is_lost(read_repro(failing).property)) {
-    out.found = "it takes its process along, and shrinking needs that";
+    out.found = "this run crashes or hangs the simulator process";
     return out;
   }
   const RunSpec spec = prepare_run(failing, registry).spec;
@@ -167,7 +167,7 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   Start start = explicit_story(failing, judge_of(registry, wanted), found,
                                timing == Timing::deadline || wanted.is_late);
   if (start.trial.ending != Ending::same) {
-    out.found = "the run differs once it is written as a scenario of this engine version";
+    out.found = "the run differs when it is saved as a scenario of this engine version";
     return out;
   }
   out.recurs = true;

@@ -26,15 +26,14 @@ std::unique_ptr<SearchStrategy> make_portfolio() {
 
 const std::vector<StrategyEntry>& strategies() {
   static const std::vector<StrategyEntry> all{
-      {"portfolio", "all of the others, taking turns", make_portfolio},
-      {"random", "a random walk: every choice is drawn from the seed", make<RandomWalk>},
-      {"guided", "varies runs that came to new abstract states (ModelFuzz, OOPSLA'25)",
+      {"portfolio", "all other strategies in turn", make_portfolio},
+      {"random", "a random walk: every choice is sampled from the seed", make<RandomWalk>},
+      {"guided", "mutates runs that reached new abstract states (ModelFuzz, OOPSLA'25)",
        make<Guided>},
-      {"pct", "random priorities of links that drop at a few moments (PCT, ASPLOS'10)", make<Pct>},
-      {"pctcp", "the same for chains of messages that cause each other (PCTCP, OOPSLA'18)",
-       make<Pctcp>},
+      {"pct", "random link priorities, lowered at a few change points (PCT, ASPLOS'10)", make<Pct>},
+      {"pctcp", "PCT over causal chains of messages (PCTCP, OOPSLA'18)", make<Pctcp>},
       {"pos", "a random priority for each message (POS, CAV'18)", make<Pos>},
-      {"delay", "every message as fast as can be, but for a few (delay-bounded, POPL'11)",
+      {"delay", "minimum delay for all but a few messages (delay-bounded, POPL'11)",
        make<DelayBounded>}};
   return all;
 }

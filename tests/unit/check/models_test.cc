@@ -213,15 +213,16 @@ TEST(ModelsTest, AnExplanationNamesTheOperationAndProvesItsCase) {
   ASSERT_EQ(why.placed.size(), 2U);
   EXPECT_EQ(why.state, Value(2));
   ASSERT_TRUE(why.proof);
-  EXPECT_EQ(why.proof->claim, "client 2 reads 1 after client 1 has written 2");
+  EXPECT_EQ(why.proof->claim, "client 2 read 1 after the write of 2 had completed");
   EXPECT_EQ(why.proof->witnesses, (std::vector<uint32_t>{0, 1}));
-  EXPECT_EQ(why.words, (std::vector<std::string>{
-                           "client 2: read -> 1 (line 5) fits nowhere.",
-                           "The last write of 1, client 0: write 1 -> ok (line 1), was over when "
-                           "client 1: write 2 -> ok (line 3) was invoked, and that was over when "
-                           "this read began.",
-                           "The longest partial linearization places 2 operations and leaves 2; "
-                           "there, it would answer 2, not 1."}));
+  EXPECT_EQ(why.words,
+            (std::vector<std::string>{
+                "client 2: read -> 1 (line 5) cannot be linearized.",
+                "The last write of 1, client 0: write 1 -> ok (line 1), completed before "
+                "client 1: write 2 -> ok (line 3) was invoked, and that write completed before "
+                "this read began.",
+                "The longest partial linearization has 2 operations and ends in the state 2; "
+                "in that state, the operation would return 2, not 1."}));
 }
 
 TEST(ModelsTest, ABudgetThatRunsOutIsUnknownAndNeverAGuess) {

@@ -90,7 +90,7 @@ TEST(OnlineLinearizability, AViolationThatIsFoundAtTheEndStandsWhereItHappened) 
   EXPECT_EQ(found.event, at);
   EXPECT_EQ(found.node, NodeId(2));
   EXPECT_EQ(found.fingerprint, few.report.violations()[0].fingerprint);
-  EXPECT_TRUE(found.reason.starts_with("c2: read 0 cannot have answered 7")) << found.reason;
+  EXPECT_TRUE(found.reason.starts_with("c2 read k0 = 7, but")) << found.reason;
 }
 
 TEST(OnlineLinearizability, TheFingerprintTellsTheFunctionsApart) {

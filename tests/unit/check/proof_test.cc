@@ -38,20 +38,20 @@ std::string claim(const std::vector<std::string>& events, Model model = Model::R
 
 TEST(ProofTest, AValueThatNobodyWrote) {
   EXPECT_EQ(claim({"0 invoke write 1", "0 ok write 1", "1 invoke read", "1 ok read 7"}),
-            "client 1 reads 7, which nobody had written");
+            "client 1 read 7, which no client had written");
 }
 
 TEST(ProofTest, AValueThatWasOverwritten) {
   EXPECT_EQ(claim({"0 invoke write 1", "0 ok write 1", "0 invoke write 2", "0 ok write 2",
                    "1 invoke read", "1 ok read 1"}),
-            "client 1 reads 1 after client 0 has written 2");
+            "client 1 read 1 after the write of 2 had completed");
 }
 
 // The write is still open, but somebody has seen it.
 TEST(ProofTest, AnOlderValueAfterANewerOneWasRead) {
   EXPECT_EQ(claim({"0 invoke write 1", "0 ok write 1", "0 invoke write 2", "1 invoke read",
                    "1 ok read 2", "2 invoke read", "2 ok read 1", "0 ok write 2"}),
-            "client 2 reads 1 after client 1 has read 2");
+            "client 2 read 1 after client 1 had read 2");
 }
 
 // A write of the value that was read may have taken effect late: then only the search knows.
@@ -65,7 +65,7 @@ TEST(ProofTest, AnElementThatIsTakenTwice) {
   EXPECT_EQ(claim({"0 invoke enqueue 5", "0 ok enqueue 5", "1 invoke dequeue", "1 ok dequeue 5",
                    "2 invoke dequeue", "2 ok dequeue 5"},
                   Model::Queue),
-            "client 2 takes 5 after client 1 has taken it");
+            "client 2 removed 5 after client 1 had removed it");
 }
 
 // However often the value was written and overwritten before.

@@ -39,7 +39,7 @@ TEST(CheckHtml, ShowsTheReadThatFitsNowhereAndWhatProvesIt) {
   const std::string page =
       page_of(done(0, "write", "1") + done(0, "write", "2") + done(1, "read", "1"));
   EXPECT_TRUE(has(page, "Not linearizable"));
-  EXPECT_TRUE(has(page, "<h1>client 1 reads 1 after client 0 has written 2</h1>"));
+  EXPECT_TRUE(has(page, "<h1>client 1 read 1 after the write of 2 had completed</h1>"));
   EXPECT_EQ(count_of(page, "class=\"box fails\""), 1u);
   EXPECT_EQ(count_of(page, "class=\"box\""), 2u);
   EXPECT_FALSE(has(page, "src="));  // nothing from elsewhere

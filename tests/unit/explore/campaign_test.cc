@@ -274,8 +274,8 @@ TEST(Junit, NamesTheReproAndSkipsWhatNoRunCouldJudge) {
   report.violated("never_acts", "n1 acted", 3, Time{}, kNoNode);
   one.failures.push_back({report.violations()[0], {}, 2, false, "ordain replay out/x.json"});
   const std::string xml = junit_xml({scenario}, outcome);
-  EXPECT_NE(xml.find("; again: ordain replay out/x.json</failure>"), std::string::npos) << xml;
-  EXPECT_NE(xml.find("<skipped message=\"never hit\"/>"), std::string::npos) << xml;
+  EXPECT_NE(xml.find("; reproduce: ordain replay out/x.json</failure>"), std::string::npos) << xml;
+  EXPECT_NE(xml.find("<skipped message=\"coverage: not reached\"/>"), std::string::npos) << xml;
   EXPECT_NE(xml.find("skipped=\"1\""), std::string::npos) << xml;
   one.probes["acted"] = 3;
   EXPECT_EQ(junit_xml({scenario}, outcome).find("<skipped"), std::string::npos);

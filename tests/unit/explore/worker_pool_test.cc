@@ -51,7 +51,7 @@ TEST(WorkerPool, EndsAWorkerThatSleepsForEver) {
   };
   const WorkResult result = the_one(tasks);
   EXPECT_EQ(result.end, WorkResult::End::hung);
-  EXPECT_EQ(result.answer, "no end after 1s asleep");
+  EXPECT_EQ(result.answer, "blocked for 1s without finishing");
 }
 
 TEST(WorkerPool, WaitsForAWorkerThatSomebodyHasStopped) {

@@ -58,18 +58,18 @@ TEST(LessonCheck, HoldsClaimsAgainstTheRun) {
   EXPECT_EQ(complaints("```json holds\n[{\"when\": {\"event\": \"drop\", \"to\": \"n2\"}}]\n```\n"),
             "");
   expect_said("```json holds\n[{\"when\": {\"event\": \"drop\", \"to\": \"n3\"}}]\n```\n",
-              "15:2: ## Lost: this does not hold by then");
+              "15:2: ## Lost: this condition does not hold at that moment");
   expect_said("```json holds\n[{\"unless\": {\"event\": \"drop\"}}]\n```\n", "does not hold");
-  expect_said("## Never\n```json at\n{\"event\": \"drop\", \"nth\": 2}\n```\n", "never comes");
+  expect_said("## Never\n```json at\n{\"event\": \"drop\", \"nth\": 2}\n```\n", "never occurs");
   expect_said(
       "## Bad\n```json run\n{\"scenario\": {\"name\": \"x\", \"protocol\": \"ping\", \"nodes\": 3},"
       " \"expect\": {\"verdict\": \"undecided\"}}\n```\n",
-      "the run ends otherwise: pass");
+      "the run has an unexpected result: pass");
 }
 
 TEST(LessonCheck, OnePredictionComesTrue) {
   EXPECT_EQ(complaints(std::string(kPredict) + "{\"option\": 1}\n```\n"), "");
-  expect_said(std::string(kPredict) + "{\"option\": 2}\n```\n", "option 1 comes true");
+  expect_said(std::string(kPredict) + "{\"option\": 2}\n```\n", "option 1 is correct");
   const Grade wrong = stage(std::string(kPredict) + "{\"option\": 1}\n```\n").predict(1, 2);
   EXPECT_FALSE(wrong.right);
   EXPECT_EQ(wrong.option, 1u);
@@ -121,7 +121,7 @@ TEST(LessonCheck, ASpottedStepIsEarlyRightOrLate) {
   EXPECT_TRUE(lesson.spot(1, step).right);
   EXPECT_EQ(lesson.spot(1, step).why, "so");
   EXPECT_EQ(lesson.spot(1, step - 1).ending, "It has not happened yet.");
-  EXPECT_EQ(lesson.spot(1, step + 1).ending, "It has happened before.");
+  EXPECT_EQ(lesson.spot(1, step + 1).ending, "It happened earlier.");
 }
 
 }  // namespace

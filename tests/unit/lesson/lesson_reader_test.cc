@@ -73,23 +73,23 @@ struct Row {
 
 std::vector<Row> rows() {
   return {
-      {"", {"a lesson begins with its title", "a lesson has parts"}},
-      {"# Ping\n", {"its idea is missing", "aim and minutes are missing", "```json lesson"}},
-      {std::string(kHead), {"a lesson has parts", "## Title"}},
+      {"", {"a lesson must begin with its title", "a lesson needs at least one part"}},
+      {"# Ping\n", {"idea is missing", "\"minutes\" are missing", "```json lesson"}},
+      {std::string(kHead), {"a lesson needs at least one part", "## Title"}},
       {std::string(kHead) + "## First\nText\n", {"8:1", "the first part needs a run"}},
       {lesson("```json rnu\n{}\n```\n"), {"20:1", "did you mean \"run\"?"}},
       {lesson("```json at\n{\n```\n"), {"not JSON", "22:"}},
-      {lesson("```json at\n{}"), {"this block has no end"}},
-      {lesson("### Deep\n"), {"headings of two levels only"}},
-      {lesson("# Again\n"), {"a lesson has one title"}},
-      {lesson("```json holds\n[{}]\n```\n"), {"21:2", "says nothing of the run"}},
+      {lesson("```json at\n{}"), {"this block is not closed"}},
+      {lesson("### Deep\n"), {"only two levels of headings"}},
+      {lesson("# Again\n"), {"only one title"}},
+      {lesson("```json holds\n[{}]\n```\n"), {"21:2", "the condition is empty"}},
       {lesson("```json at\n{\"event\": \"drop\"}\n```\n```json at\n{\"event\": \"drop\"}\n```\n"),
-       {"a part has one moment"}},
+       {"only one moment"}},
       {lesson("```json run\n{\"scenaro\": \"x.json\"}\n```\n"),
        {"did you mean \"scenario\"?", "\"expect\" is missing"}},
       {lesson("```json spot\n{\"moment\": {\"event\": \"drop\"}, \"why\": \"so\"}\n```\n"),
        {"this question has no answer", "# Answers", "## First"}},
-      {lesson("```json predict\n{\"options\": []}\n```\n"), {"two options or more"}},
+      {lesson("```json predict\n{\"options\": []}\n```\n"), {"at least two options"}},
       {lesson("# Answers\n## Frist\n"), {"no part is called", "did you mean \"First\"?"}},
   };
 }

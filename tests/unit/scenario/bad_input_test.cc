@@ -48,7 +48,7 @@ std::vector<Row> top_level_rows() {
       {R"(, "liveness": {"bond": "1s"})", {"/liveness: unknown key \"bond\"", "bound"}},
       {R"(, "limits": {"events": 0})", {"/limits/events", "from 1 to 1000000000"}},
       {R"(, "limits": {"waiting": 16777216})", {"/limits/waiting", "from 1 to 16000000"}},
-      {R"(, "expect": {})", {"/expect: expect exactly one thing"}},
+      {R"(, "expect": {})", {"/expect: \"expect\" must have exactly one"}},
       {R"(, "expect": {"verdict": "fail"})", {"unknown name \"fail\"", "pass, violation"}},
       {R"(, "expect": {"violates": "election_saftey"})",
        {"/expect/violates", "did you mean \"election_safety\"?"}},
@@ -59,7 +59,7 @@ std::vector<Row> top_level_rows() {
       {R"(, "properties": [3])", {"/properties/0: expected the name"}},
       {R"(, "mutants": ["dm.hastey"])", {"/mutants/0", "did you mean \"dm.hasty\"?"}},
       {R"(, "mutants": ["dm.hasty"])",
-       {"does not arm dm.hasty: its batch is too small", "it needs: a batch above 8"}},
+       {"cannot trigger the mutant dm.hasty: its batch is too small", "it needs: a batch above 8"}},
   };
 }
 
@@ -98,8 +98,8 @@ std::vector<Row> world_rows() {
       {R"(, "network": {"delay": {"exponential": {"mean": "1ms", "min": "2s", "max": "1s"}}})",
        {"\"max\" is below \"min\""}},
       {R"(, "network": {"delay": {"bimodal": {"fast": "5ms", "slow": "1ms", "ratio": "1%"}}})",
-       {"the slow mode's lowest is below"}},
-      {R"(, "network": {"delay": {"table": []}})", {"a table of 0 rows"}},
+       {"the slow mode's minimum is below"}},
+      {R"(, "network": {"delay": {"table": []}})", {"the table has 0 rows"}},
       {R"(, "network": {"delay": {"table": [["1ms", 0]]}})", {"/network/delay/table/0/1"}},
       {R"(, "network": {"links": [{"from": "n9"}]})", {"/network/links/0/from"}},
       {R"(, "network": {"links": [{"from": ["n1", "n1"]}]})", {"the node is given twice"}},
@@ -121,15 +121,16 @@ std::vector<Row> fault_rows() {
   const auto fault = [](const char* text) { return ", \"faults\": [" + std::string(text) + "]"; };
   return {
       {", \"faults\": {}", {"/faults: expected a list"}},
-      {fault(R"({"crash": "n1"})"), {"exactly one trigger, this one has none", "at, every, when"}},
+      {fault(R"({"crash": "n1"})"),
+       {"exactly one trigger, but this one has none", "at, every, when"}},
       {fault(R"({"at": "1s", "every": "1s", "crash": "n1"})"), {"\"at\" and \"every\""}},
-      {fault(R"({"at": "1s"})"), {"exactly one action, this one has none", "crash, restart"}},
+      {fault(R"({"at": "1s"})"), {"exactly one action, but this one has none", "crash, restart"}},
       {fault(R"({"at": "1s", "crash": "n1", "wipe": "n1"})"), {"\"crash\" and \"wipe\""}},
       {fault(R"({"at": "1s", "crahs": "n1"})"), {"did you mean \"crash\"?"}},
       {fault(R"({"at": "1s", "crash": "leadr"})"), {"/faults/0/crash", "mean \"leader\"?"}},
       {fault(R"({"at": "1s", "crash": "c1"})"), {"/faults/0/crash", "nodes: n1 to n5"}},
       {fault(R"({"at": "1s", "crash": []})"), {"the list of nodes is empty"}},
-      {fault(R"({"at": "1s", "times": 2, "crash": "n1"})"), {"\"times\" belongs to \"every\""}},
+      {fault(R"({"at": "1s", "times": 2, "crash": "n1"})"), {"\"times\" requires \"every\""}},
       {fault(R"({"every": "1us", "crash": "any"})"), {"from \"1ms\""}},
       {fault(R"({"when": {"fact": "electd"}, "crash": "any"})"), {"did you mean \"elected\"?"}},
       {fault(R"({"when": {}, "crash": "any"})"), {"/faults/0/when", "\"fact\" is missing"}},
@@ -143,13 +144,13 @@ std::vector<Row> fault_rows() {
       {fault(R"({"at": "1s", "partition": "rnig"})"), {"did you mean \"ring\"?"}},
       {fault(R"({"at": "1s", "partition": {}})"), {"exactly one shape"}},
       {fault(R"({"at": "1s", "partition": {"groups": [["n1"], ["n2", "n1"]]}})"),
-       {"stands in two groups"}},
-      {fault(R"({"at": "1s", "clock": {"target": "n1"}})"), {"exactly one way"}},
+       {"is in two groups"}},
+      {fault(R"({"at": "1s", "clock": {"target": "n1"}})"), {"exactly one change"}},
       {fault(R"({"at": "1s", "clock": {"target": "n1", "jump": "1s"}, "for": "1s"})"),
-       {"\"for\" ends what lasts"}},
-      {fault(R"({"at": "1s", "heal": "all", "for": "1s"})"), {"\"for\" ends what lasts"}},
+       {"\"for\" needs a lasting fault"}},
+      {fault(R"({"at": "1s", "heal": "all", "for": "1s"})"), {"\"for\" needs a lasting fault"}},
       {fault(R"({"at": "1s", "heal": "some"})"), {"/faults/0/heal", "one of: all"}},
-      {fault(R"({"at": "1s", "slow": {"target": "n1"}})"), {"how slow is it?"}},
+      {fault(R"({"at": "1s", "slow": {"target": "n1"}})"), {"\"slow\" needs"}},
       {fault(R"({"at": "1s", "link": {"loss": "5"}})"), {"/faults/0/link/loss"}},
       {fault(R"({"at": "1s", "disk": {"torn": "5%"}})"), {"/faults/0/disk", "\"target\" is"}},
       {R"(, "swarm": {"loss": ["5%", "1%"]})", {"/swarm/loss", "lowest value is above"}},
@@ -167,7 +168,7 @@ std::vector<Row> override_rows() {
       {choice(R"("n1>n9#1 drop": 1)"), {"no choice is named"}},
       {choice(R"("n1>n2#1 dorp": 1)"), {"did you mean \"drop\"?"}},
       {choice(R"("n3 election_timout#2": 1)"), {"did you mean \"election_timeout\"?"}},
-      {choice(R"("disk n1#1 kept": 1)"), {"nothing called \"kept\"", "latency, stall"}},
+      {choice(R"("disk n1#1 kept": 1)"), {"unknown choice \"kept\"", "latency, stall"}},
       {choice(R"("fault x#0 target": 1)"), {"no choice is named"}},
       {choice(R"("n1>n2#1 drop": true)"), {"expected a whole number, got true"}},
       {choice(R"("n1>n2#1 delay": "-1ms")"), {"out of range"}},
@@ -225,11 +226,11 @@ TEST(BadInput, AProblemOfASettingNamesItsOption) {
             std::string::npos);
   EXPECT_NE(complaint(test::demo_scenario(), {"nodes=3"}).find("/json/pointer=VALUE"),
             std::string::npos);
-  EXPECT_NE(complaint(test::demo_scenario(), {"/name/x=3"}).find("nothing below \"try\""),
+  EXPECT_NE(complaint(test::demo_scenario(), {"/name/x=3"}).find("a key inside \"try\""),
             std::string::npos);
   EXPECT_NE(complaint(test::demo_scenario(), {"/config={\"a"}).find("--set /config="),
             std::string::npos);
-  EXPECT_NE(complaint(test::demo_scenario(), {"/faults=[]", "/faults/1=3"}).find("no place \"1\""),
+  EXPECT_NE(complaint(test::demo_scenario(), {"/faults=[]", "/faults/1=3"}).find("no index \"1\""),
             std::string::npos);
   EXPECT_NE(complaint(test::demo_scenario(), {"/netwrok/loss=1%"}).find("mean \"network\""),
             std::string::npos);

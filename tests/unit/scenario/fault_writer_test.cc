@@ -93,7 +93,7 @@ TEST(FaultIds, AreGivenOnce) {
     FAIL() << "two faults have id 1";
   } catch (const InputError& error) {
     ASSERT_EQ(error.problems().size(), 1u);
-    EXPECT_EQ(error.problems()[0].message, "its id 1 is that of fault 0");
+    EXPECT_EQ(error.problems()[0].message, "the id 1 is already used by fault 0");
   }
 }
 

@@ -73,11 +73,11 @@ TEST(ScenarioGroups, ANodeInAFactIsMeantAsItsGroupCountsIt) {
 }
 
 TEST(ScenarioGroups, SayEverythingThemselves) {
-  EXPECT_NE(problem_with(std::string(R"("nodes": 3, )") + kGroups).find("stands in each"),
+  EXPECT_NE(problem_with(std::string(R"("nodes": 3, )") + kGroups).find("belongs in each"),
             std::string::npos);
   EXPECT_NE(problem_with(R"("groups": {"a": {}})").find("\"nodes\" is missing"), std::string::npos);
-  EXPECT_NE(problem_with(R"("groups": {})").find("a group or more"), std::string::npos);
-  EXPECT_NE(problem_with(R"("groups": {"leader": {"nodes": 1}})").find("no name for a group"),
+  EXPECT_NE(problem_with(R"("groups": {})").find("at least one group"), std::string::npos);
+  EXPECT_NE(problem_with(R"("groups": {"leader": {"nodes": 1}})").find("valid name for a group"),
             std::string::npos);
   const std::string unknown = problem_with(
       std::string(kGroups) + R"(, "faults": [{"at": "1s", "crash": "leader of shard3"}])");
@@ -100,11 +100,12 @@ TEST(ScenarioRoles, StandInTheirOrderAndAreForSoManyGroups) {
   const std::string controller = R"("controller": {"nodes": 3})";
   const std::string shards = R"("shard": {"count": 2, "nodes": 3})";
   EXPECT_EQ(problem_with_roles(controller + "," + shards), "");
-  EXPECT_NE(problem_with_roles(shards + "," + controller).find("another order"), std::string::npos);
-  EXPECT_NE(problem_with_roles(shards).find("takes 1 \"controller\", and there are 0"),
+  EXPECT_NE(problem_with_roles(shards + "," + controller).find("wrong order"), std::string::npos);
+  EXPECT_NE(problem_with_roles(shards).find("takes 1 \"controller\", but the scenario has 0"),
             std::string::npos);
-  EXPECT_NE(problem_with_roles(controller + R"(, "other": {"nodes": 3})").find("others none"),
-            std::string::npos);
+  EXPECT_NE(
+      problem_with_roles(controller + R"(, "other": {"nodes": 3})").find("others have no role"),
+      std::string::npos);
 }
 
 }  // namespace

@@ -58,7 +58,7 @@ TEST(JsonReader, WhatIsNotJsonIsToldWithItsPlace) {
       {"{\"a\": 1\n \"b\": 2}", "a comma is missing"},
       {"{\"a\": \"x\" \"b\": 2}", "a comma is missing"},
       {"{\"a\": [{} {}]}", "a comma is missing"},
-      {"{\"a\": 1,,}", "one too many"},
+      {"{\"a\": 1,,}", "remove the comma"},
       {"{'a': 1}", "double quotes"},
       {"[,]", "not JSON"},
       {"{\"a\": 1 /* one\n}", "close the comment"},
@@ -94,7 +94,7 @@ TEST(JsonReader, AKeyGivenTwiceIsAnErrorAtItsSecondPlace) {
 }
 
 TEST(JsonReader, EmptyTextIsOneError) {
-  EXPECT_EQ(complaint(""), "x.json: the file is empty; it must hold one JSON object");
+  EXPECT_EQ(complaint(""), "x.json: the file is empty; it must contain one JSON object");
   EXPECT_EQ(complaint(" \n\t"), complaint(""));
 }
 

@@ -106,12 +106,12 @@ TEST(SwarmRanges, MistakesAreFoundWhenTheFileIsRead) {
     }
     return std::string("no error");
   };
-  EXPECT_NE(message(R"({"config": {"/nods": [3, 5]}})").find("no valid scenario"),
+  EXPECT_NE(message(R"({"config": {"/nods": [3, 5]}})").find("scenario invalid"),
             std::string::npos);
   EXPECT_NE(message(R"({"config": {"/config/retri": ["1ms", "2ms"]}})").find("\"retry\""),
             std::string::npos)
       << "the suggestion comes with it";
-  EXPECT_NE(message(R"({"config": {"/nodes": [0, 5]}})").find("0 makes no valid scenario"),
+  EXPECT_NE(message(R"({"config": {"/nodes": [0, 5]}})").find("0 makes the scenario invalid"),
             std::string::npos);
   EXPECT_NE(message(R"({"config": {"/nodes": [5, 3]}})").find("expected [lowest, highest]"),
             std::string::npos);

@@ -94,7 +94,7 @@ TEST(ShrinkOutcomes, TheFailureOfAPlantedBugStaysItsOwn) {
 TEST(ShrinkOutcomes, OneWithoutAViolationIsLeftAlone) {
   const ShrinkOutcome passes = shrunk(load("raft/happy_path.json"));
   EXPECT_FALSE(passes.recurs);
-  EXPECT_EQ(passes.found, "nothing is violated");
+  EXPECT_EQ(passes.found, "no property is violated");
   EXPECT_EQ(passes.replays, 0u);
 }
 

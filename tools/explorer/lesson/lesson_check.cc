@@ -27,7 +27,8 @@ class Checker {
     if (run.scenario().expect.met(result.verdict, result.violations)) return;
     std::string ending(enum_name(result.verdict));
     for (const Violation& violation : result.violations) ending += ", " + violation.property;
-    problem(stage_.lesson().runs[i].place, "json run", "the run ends otherwise: " + ending,
+    problem(stage_.lesson().runs[i].place, "json run",
+            "the run has an unexpected result: " + ending,
             "expected: " + run.scenario().expect.text());
   }
 
@@ -36,12 +37,12 @@ class Checker {
     const StagedPart& staged = stage_.part(i);
     const std::string where = "## " + part.title;
     if (!staged.found) {
-      return problem(part.place, where, "its moment never comes in this run",
-                     "a moment is looked for behind that of the part before");
+      return problem(part.place, where, "the moment never occurs in this run",
+                     "each moment must come after that of the previous part");
     }
     for (const Condition& claim : part.holds) {
       if (stage_.run(part.run).holds(claim, {}, staged.begin)) continue;
-      problem(claim.place, where, "this does not hold by then");
+      problem(claim.place, where, "this condition does not hold at that moment");
     }
     if (part.question) check_question(i, *part.question, *part.answer, where);
   }
@@ -51,7 +52,7 @@ class Checker {
     if (question.kind == QuestionKind::predict) return check_prediction(i, answer, where);
     if (question.kind == QuestionKind::spot) return;
     if (stage_.change(i, {}).right) {
-      problem(question.place, where, "nothing has to be changed for this: it is so already");
+      problem(question.place, where, "the exercise is already solved without any change");
     }
     const Grade grade = stage_.change(i, answer.settings);
     if (grade.right) return;
@@ -64,11 +65,11 @@ class Checker {
     const Grade grade = stage_.predict(i, answer.option);
     if (grade.option == 0) {
       problem(stage_.lesson().parts[i].question->place, where,
-              "not exactly one of the options comes true");
+              "exactly one option must be correct in the run");
     } else if (!grade.right) {
       problem(answer.place, where,
               "option " + std::to_string(answer.option) + " is given as the answer",
-              "option " + std::to_string(grade.option) + " comes true");
+              "option " + std::to_string(grade.option) + " is correct in the run");
     }
   }
 

@@ -20,7 +20,7 @@ LessonStage open(const Question& question, const Registry& registry) {
     const auto at =
         static_cast<size_t>(std::find(paths.begin(), paths.end(), path) - paths.begin());
     if (at < scenarios.size()) return scenarios[at];
-    throw InputError(kLesson, Problem{path, "this scenario was not given", "", ""});
+    throw InputError(kLesson, Problem{path, "this scenario was not provided", "", ""});
   };
   return LessonStage(read_lesson(question.text("lesson"), kLesson), read, registry);
 }

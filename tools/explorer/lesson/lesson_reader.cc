@@ -14,7 +14,7 @@ class Reader {
 
   void read(const std::vector<LessonSection>& sections) {
     if (sections.empty() || sections.front().level != 1) {
-      reading_.problem({1, 1}, "title", "a lesson begins with its title", "# Title");
+      reading_.problem({1, 1}, "title", "a lesson must begin with its title", "# Title");
     }
     for (const LessonSection& section : sections) {
       if (section.level == 1 && section.title == kAnswers) {
@@ -25,7 +25,7 @@ class Reader {
         answers_ ? read_answer(section) : read_part(section);
       } else {
         reading_.problem(section.place, "## " + section.title,
-                         "a lesson has headings of two levels only", "# or ##");
+                         "a lesson may have only two levels of headings", "# or ##");
       }
     }
     check_whole();
@@ -34,20 +34,20 @@ class Reader {
 
  private:
   void unknown(const LiveBlock& block, const std::vector<std::string>& known) {
-    reading_.problem(block.place, "json " + block.word,
-                     "there is no live block \"" + block.word + "\" here",
+    reading_.problem(block.place, "json " + block.word, "unknown block \"" + block.word + "\"",
                      "one of: " + join(known, ", "), reading_.suggest(block.word, known));
   }
 
   void read_head(const LessonSection& section) {
     if (!out_.title.empty()) {
-      return reading_.problem(section.place, "## " + section.title, "a lesson has one title",
-                              "## for its parts");
+      return reading_.problem(section.place, "## " + section.title,
+                              "a lesson may have only one title", "## for its parts");
     }
     out_.title = section.title;
     out_.idea = section.text;
     if (out_.idea.empty())
-      reading_.problem(section.place, "## " + section.title, "its idea is missing, a sentence");
+      reading_.problem(section.place, "## " + section.title,
+                       "the sentence that states the lesson's idea is missing");
     for (const LiveBlock& block : section.blocks) {
       if (block.word != "lesson") {
         unknown(block, {"lesson"});
@@ -56,7 +56,7 @@ class Reader {
       }
     }
     if (section.blocks.empty()) {
-      reading_.problem(section.place, "## " + section.title, "aim and minutes are missing",
+      reading_.problem(section.place, "## " + section.title, "\"aim\" and \"minutes\" are missing",
                        "a block ```json lesson");
     }
   }
@@ -80,7 +80,7 @@ class Reader {
       read_run(block);
     } else if (block.word == "at") {
       if (!part.at.is(Value::Kind::null)) {
-        reading_.problem(block.place, "json " + block.word, "a part has one moment");
+        reading_.problem(block.place, "json " + block.word, "a part may have only one moment");
       }
       part.at = block.value;
     } else if (block.word == "holds") {
@@ -90,7 +90,7 @@ class Reader {
       }
     } else if (const auto table = question_table(block.word)) {
       if (part.question)
-        reading_.problem(block.place, "json " + block.word, "a part has one question");
+        reading_.problem(block.place, "json " + block.word, "a part may have only one question");
       part.question = *std::static_pointer_cast<const LessonQuestion>(table->parse(at, reading_));
       part.question->place = block.place;
       check_question(block, *part.question);
@@ -106,7 +106,7 @@ class Reader {
   void check_condition(Place place, Condition& condition) {
     condition.place = place;
     if (condition.when.is(Value::Kind::null) && condition.unless.is(Value::Kind::null)) {
-      reading_.problem(place, "condition", "says nothing of the run",
+      reading_.problem(place, "condition", "the condition is empty",
                        "\"when\", \"unless\", or both");
     }
   }
@@ -119,7 +119,8 @@ class Reader {
       check_condition(options->items[i].place, question.options[i].right);
     }
     if (question.options.size() < 2) {
-      reading_.problem(block.place, "json " + block.word, "a prediction needs two options or more");
+      reading_.problem(block.place, "json " + block.word,
+                       "a prediction needs at least two options");
     }
   }
 
@@ -156,11 +157,12 @@ class Reader {
   }
 
   void check_whole() {
-    if (out_.parts.empty()) reading_.problem({1, 1}, "parts", "a lesson has parts", "## Title");
+    if (out_.parts.empty())
+      reading_.problem({1, 1}, "parts", "a lesson needs at least one part", "## Title");
     for (const LessonPart& part : out_.parts) {
       if (part.question && !part.answer) {
         reading_.problem(part.question->place, "## " + part.title, "this question has no answer",
-                         "behind \"# Answers\", under \"## " + part.title + "\"");
+                         "after \"# Answers\", under \"## " + part.title + "\"");
       }
     }
   }

@@ -21,7 +21,7 @@ bool allows(const std::string& pointer, std::string_view changed) {
 
 std::string ending_of(const RunResult& result) {
   if (result.violations.empty()) {
-    return result.verdict == Verdict::pass ? "Nothing is violated." : result.undecided;
+    return result.verdict == Verdict::pass ? "No property is violated." : result.undecided;
   }
   const Violation& first = result.violations.front();
   return first.property + ": " + first.reason;
@@ -84,7 +84,7 @@ Grade LessonStage::spot(size_t i, uint32_t step) const {
   if (out.right) {
     out.why = lesson_.parts[i].question->why;
   } else {
-    out.ending = step < parts_[i].end.step ? "It has not happened yet." : "It has happened before.";
+    out.ending = step < parts_[i].end.step ? "It has not happened yet." : "It happened earlier.";
   }
   return out;
 }
@@ -93,7 +93,7 @@ void LessonStage::check_changes(const LessonQuestion& question,
                                 const std::vector<std::string>& settings) const {
   if (settings.size() > question.most) {
     throw InputError(lesson_.source,
-                     Problem{"", "these are " + std::to_string(settings.size()) + " changes",
+                     Problem{"", "too many changes: " + std::to_string(settings.size()),
                              std::to_string(question.most) + " at most", ""});
   }
   for (const std::string& setting : settings) {
@@ -101,9 +101,9 @@ void LessonStage::check_changes(const LessonQuestion& question,
         question.may.begin(), question.may.end(),
         [&](const std::string& pointer) { return allows(pointer, pointer_of(setting)); });
     if (allowed) continue;
-    throw InputError(lesson_.source,
-                     Problem{std::string(pointer_of(setting)), "this is not to be changed here",
-                             "only: " + join(question.may, ", "), ""});
+    throw InputError(lesson_.source, Problem{std::string(pointer_of(setting)),
+                                             "this setting may not be changed in this exercise",
+                                             "only: " + join(question.may, ", "), ""});
   }
 }
 

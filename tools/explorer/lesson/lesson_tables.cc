@@ -5,9 +5,10 @@ namespace ordain::explorer {
 std::shared_ptr<const Table<Lesson>> lesson_table() {
   static const auto table =
       Table<Lesson>("lesson")
-          .field("aim", &Lesson::aim, "what one can do after it: \"You can say who may lead.\"")
+          .field("aim", &Lesson::aim,
+                 "the learning objective: \"You can say which server may become leader.\"")
           .required()
-          .field("minutes", &Lesson::minutes, "how long it takes in class")
+          .field("minutes", &Lesson::minutes, "the time that the lesson takes in class")
           .at_least(1)
           .required()
           .share();
@@ -18,11 +19,11 @@ std::shared_ptr<const Table<LessonRun>> lesson_run_table() {
   static const auto table =
       Table<LessonRun>("run")
           .field("scenario", &LessonRun::scenario,
-                 "a file, from the lesson's folder; or the object")
+                 "a path relative to the lesson's folder, or a scenario object")
           .required()
           .field("seed", &LessonRun::seed, "default: the scenario's")
           .field("set", &LessonRun::settings, "changes, as `ordain run --set` takes them")
-          .field("expect", &LessonRun::expect, "how it ends, as a scenario says it")
+          .field("expect", &LessonRun::expect, "the expected result, as in a scenario")
           .required()
           .share();
   return table;
@@ -31,7 +32,7 @@ std::shared_ptr<const Table<LessonRun>> lesson_run_table() {
 std::shared_ptr<const Table<Condition>> condition_table() {
   static const auto table = Table<Condition>("condition")
                                 .field("when", &Condition::when, "happens")
-                                .field("unless", &Condition::unless, "does not happen")
+                                .field("unless", &Condition::unless, "an event that must not occur")
                                 .share();
   return table;
 }
@@ -39,7 +40,8 @@ std::shared_ptr<const Table<Condition>> condition_table() {
 std::shared_ptr<const Table<LessonAnswer>> answer_table() {
   static const auto table =
       Table<LessonAnswer>("answer")
-          .field("option", &LessonAnswer::option, "of a prediction: the right one, from 1")
+          .field("option", &LessonAnswer::option,
+                 "for a prediction: the correct option, counted from 1")
           .at_least(1)
           .field("set", &LessonAnswer::settings, "changes that solve it, as `run --set` takes them")
           .share();
@@ -51,9 +53,9 @@ namespace {
 std::shared_ptr<const Table<AnswerOption>> option_table() {
   static const auto table =
       Table<AnswerOption>("option")
-          .field("answer", &AnswerOption::answer, "what is to be chosen")
+          .field("answer", &AnswerOption::answer, "the text of the option")
           .required()
-          .field("why", &AnswerOption::why, "why it comes true, or does not, in this run")
+          .field("why", &AnswerOption::why, "why the option is correct or wrong in this run")
           .required()
           .inlined(&AnswerOption::right, *condition_table())
           .share();
@@ -61,19 +63,23 @@ std::shared_ptr<const Table<AnswerOption>> option_table() {
 }
 
 void add_why(Table<LessonQuestion>& table) {
-  table.field("why", &LessonQuestion::why, "the reason, told with the result").required();
+  table.field("why", &LessonQuestion::why, "the explanation shown with the result").required();
 }
 
 void add_changes(Table<LessonQuestion>& table) {
-  table.field("may", &LessonQuestion::may, "what may be changed: pointers into the scenario")
-      .field("most", &LessonQuestion::most, "how many changes at most")
+  table
+      .field("may", &LessonQuestion::may,
+             "the settings that may be changed, as JSON pointers into the scenario")
+      .field("most", &LessonQuestion::most, "the maximum number of changes")
       .at_least(1);
 }
 
 Table<LessonQuestion> predict_table() {
   Table<LessonQuestion> out("predict");
-  out.field("until", &LessonQuestion::until, "when it is decided; default: the end of the run")
-      .objects("options", &LessonQuestion::options, option_table(), "one of them comes true")
+  out.field("until", &LessonQuestion::until,
+            "the moment at which the prediction is checked; default: the end of the run")
+      .objects("options", &LessonQuestion::options, option_table(),
+               "the options, of which exactly one is correct")
       .require("options");
   return out;
 }
@@ -95,7 +101,7 @@ Table<LessonQuestion> fix_table() {
   Table<LessonQuestion> out("fix", fresh);
   add_changes(out);
   out.require("may");
-  out.field("seeds", &LessonQuestion::seeds, "the first so many must pass")
+  out.field("seeds", &LessonQuestion::seeds, "the number of seeds that must pass")
       .at_least(1)
       .at_most(1000);
   add_why(out);
@@ -106,7 +112,7 @@ Table<LessonQuestion> spot_table() {
   LessonQuestion fresh;
   fresh.kind = QuestionKind::spot;
   Table<LessonQuestion> out("spot", fresh);
-  out.field("moment", &LessonQuestion::until, "what is to be found in the run").required();
+  out.field("moment", &LessonQuestion::until, "the event to find in the run").required();
   add_why(out);
   return out;
 }

@@ -84,7 +84,7 @@ class Cutter {
     for (;;) {
       if (rest_.empty()) {
         throw InputError(source_, Problem{std::to_string(place.line) + ":1",
-                                          "this block has no end", "a line with ```", ""});
+                                          "this block is not closed", "a line with ```", ""});
       }
       const std::string_view line = next_line();
       if (line.starts_with(kFence)) break;

@@ -51,7 +51,7 @@ Reply Cores::start(const std::string& path, const Request& request) {
       return columns(asked, span);
     });
   }
-  if (request.method != "DELETE") return failed(405, "this cannot be done here");
+  if (request.method != "DELETE") return failed(405, "method not allowed");
   sessions_.remove_if([&](const auto& known) { return known.first == name; });
   return {204, "", "", "", true};
 }
@@ -63,7 +63,7 @@ Reply Cores::columns(const Session& session, const std::string& span) {
   const std::optional<uint64_t> last = parse_u64(span.substr(std::min(dash + 1, span.size())));
   const EventColumns* of = session.columns();
   if (of == nullptr || !first || !last || *first > *last || *last >= of->size())
-    return failed(404, "there are no such events");
+    return failed(404, "no such range of events");
   const uint64_t count = *last - *first + 1;
   Reply out{200, "application/octet-stream", "", "", true};
   add(of->times(), *first, count, out.body);

@@ -22,9 +22,9 @@ std::optional<Reply> refuse(const Request& request, const std::string& machine) 
   const std::string name = name_of(request.host);
   const bool known = is_address(name) || name == "localhost" || name == machine ||
                      (!machine.empty() && name == machine + ".local");
-  if (!known) return failed(421, "this server does not go by the name \"" + name + "\"");
+  if (!known) return failed(421, "this server does not accept the host name \"" + name + "\"");
   if (!request.origin.empty() && request.origin != "http://" + request.host) {
-    return failed(403, "pages of " + request.origin + " may not ask this server");
+    return failed(403, "requests from " + request.origin + " are not allowed");
   }
   return std::nullopt;
 }

@@ -235,7 +235,7 @@ HttpServer::HttpServer(const std::string& address, uint16_t port, Answer answer,
   error_code error;
   const asio::ip::address parsed = asio::ip::make_address(address, error);
   if (error) {
-    throw InputError("--listen", Problem{"", "\"" + address + "\" is no address",
+    throw InputError("--listen", Problem{"", "\"" + address + "\" is not an IP address",
                                          "such as 127.0.0.1, or 0.0.0.0 for all networks", ""});
   }
   try {
@@ -249,7 +249,7 @@ HttpServer::HttpServer(const std::string& address, uint16_t port, Answer answer,
     throw InputError(
         "--port",
         Problem{"", address + ":" + std::to_string(port) + ": " + trouble.code().message(),
-                "--port 0 takes one that is free", ""});
+                "--port 0 picks a free port", ""});
   }
 }
 

@@ -25,7 +25,8 @@ void copy_contents(const fs::path& from, const fs::path& to) {
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator(from)) {
     if (!entry.is_regular_file()) continue;
     std::ifstream file(entry.path(), std::ios::binary);
-    if (!file) throw InputError(entry.path().string(), Problem{"", "it cannot be read", "", ""});
+    if (!file)
+      throw InputError(entry.path().string(), Problem{"", "the file cannot be read", "", ""});
     write(to / entry.path().lexically_relative(from), {std::istreambuf_iterator<char>(file), {}});
   }
 }
@@ -44,7 +45,7 @@ std::string published_text(const Folder& folder, const std::string& file) {
 size_t publish(const fs::path& page, const fs::path& scenarios, const fs::path& target) {
   std::error_code error;
   if (fs::exists(target, error) && !fs::is_empty(target, error) && !fs::exists(target / kModule)) {
-    throw InputError("--write", Problem{"", target.string() + " holds something else",
+    throw InputError("--write", Problem{"", target.string() + " contains other files",
                                         "a new or empty folder", ""});
   }
   Shelf shelf(scenarios);

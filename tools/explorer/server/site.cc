@@ -22,7 +22,7 @@ void say_in_head(std::string& page) {
   page.insert(head == page.npos ? 0 : head, "<meta name=\"ordain-core\" content=\"served\">\n");
 }
 
-Reply not_allowed() { return failed(405, "this cannot be done here"); }
+Reply not_allowed() { return failed(405, "method not allowed"); }
 
 }  // namespace
 
@@ -62,7 +62,7 @@ Site::Site(const Options& options, const Registry& registry)
 Reply Site::start(const Request& request) {
   if (const std::optional<Reply> refused = refuse(request, machine_)) return *refused;
   const std::optional<std::string> path = path_of(request.target);
-  if (!path) return failed(404, "there is nothing here");
+  if (!path) return failed(404, "not found");
   if (*path == kTasks || path->starts_with("tasks/")) return work(*path, request);
   if (cores_ && path->starts_with(kCores)) return simulate(path->substr(kCores.size()), request);
   if (request.method == "GET" || request.method == "HEAD") return read(*path, request);
@@ -75,7 +75,8 @@ Reply Site::read(const std::string& path, const Request& request) {
   if (path == "scenarios/index.json") {
     text = shelf_.index();
   } else if (path.starts_with(kFindings)) {
-    if (!request.from_here) return failed(403, "only this server's own machine sees what it found");
+    if (!request.from_here)
+      return failed(403, "saved failures are available only on the server's own machine");
     const std::string file = path.substr(kFindings.size());
     text = file == "index.json" ? findings_.index() : findings_.read(file);
   } else if (!path.starts_with(kScenarios)) {
@@ -87,7 +88,7 @@ Reply Site::read(const std::string& path, const Request& request) {
       return unprocessable(error);
     }
   }
-  if (!text) return failed(404, "there is no " + path + " here");
+  if (!text) return failed(404, "not found: " + path);
   if (cores_ && path == "index.html") say_in_head(*text);
   Reply out{200, type_of(path), std::move(*text), "", request.from_here};
   out.version = version_of(out.body);
@@ -100,13 +101,14 @@ Reply Site::read(const std::string& path, const Request& request) {
 // A scenario may have mistakes, as whoever edits it has not finished; what is no JSON at all would
 // be lost to the index.
 Reply Site::save(const std::string& path, const Request& request) {
-  if (!request.from_here) return failed(403, "only this server's own machine may save");
+  if (!request.from_here)
+    return failed(403, "files can be saved only from the server's own machine");
   if (!is_scenario_file(path)) return failed(403, "only scenarios can be saved: NAME.json");
   std::string saved;  // as read() will serve it
   try {
     const std::optional<std::string> now = shelf_.folder().read_text(path);
     const bool meant = now ? request.if_match == version_of(*now) : request.if_none_match == "*";
-    if (!meant) return failed(412, path + " is no longer as it was when you began");
+    if (!meant) return failed(412, path + " has changed since you opened it");
     read_json(request.body, path);
     saved = decode_text(request.body, path);
   } catch (const InputError& error) {
@@ -118,11 +120,12 @@ Reply Site::save(const std::string& path, const Request& request) {
 
 Reply Site::simulate(const std::string& path, const Request& request) {
   if (request.from_here) return cores_->start(path, request);
-  return failed(403, "this project's protocols run on the server's own machine alone");
+  return failed(403, "this project's protocols can be run only from the server's own machine");
 }
 
 Reply Site::work(const std::string& path, const Request& request) {
-  if (!request.from_here) return failed(403, "only this server's own machine may have work done");
+  if (!request.from_here)
+    return failed(403, "jobs can be started only from the server's own machine");
   std::string number = path.substr(std::min(path.size(), kTasks.size() + 1));
   if (const size_t told = number.find(kTold); told != number.npos && request.method == "GET") {
     return work_.told(number.substr(0, told), number.substr(told + kTold.size()));

@@ -55,7 +55,7 @@ Errand errand_of(const Question& question, const Scenario& scenario) {
     if (question.has("runs")) add({"--runs", std::to_string(question.number("runs", kMostRuns))});
     if (question.has("seed")) add({"--seed", std::to_string(question.number("seed"))});
   } else {
-    throw InputError("work", Problem{"/do", "there is no work \"" + what + "\"",
+    throw InputError("work", Problem{"/do", "unknown job type \"" + what + "\"",
                                      "one of: explore, fuzz, live, shrink", ""});
   }
   return out;
@@ -101,7 +101,7 @@ Reply Work::start_job(const std::string& text) {
 }
 
 Reply Work::launch(Errand errand, const Scenario& scenario) {
-  if (!make_room()) return failed(429, "too much is at work; stop something first");
+  if (!make_room()) return failed(429, "too many jobs are running; stop one first");
   errand.program = program_;
   const std::string number = std::to_string(++begun_);
   try {
@@ -115,13 +115,13 @@ Reply Work::launch(Errand errand, const Scenario& scenario) {
 
 Reply Work::look(const std::string& number) {
   const auto found = jobs_.find(number);
-  if (found == jobs_.end()) return failed(404, "there is no work " + number);
+  if (found == jobs_.end()) return failed(404, "there is no job " + number);
   return {200, kJson, found->second->describe(), "", true};
 }
 
 Reply Work::stop(const std::string& number) {
   const auto found = jobs_.find(number);
-  if (found == jobs_.end()) return failed(404, "there is no work " + number);
+  if (found == jobs_.end()) return failed(404, "there is no job " + number);
   found->second->running() ? found->second->stop() : void(forget(found));
   return {204, "", "", "", true};
 }
@@ -134,14 +134,14 @@ Work::Jobs::iterator Work::forget(Jobs::iterator job) {
 Reply Work::told(const std::string& number, const std::string& from) {
   const auto found = jobs_.find(number);
   const std::optional<uint64_t> byte = parse_u64(from);
-  if (found == jobs_.end() || !byte) return failed(404, "there is no work " + number);
+  if (found == jobs_.end() || !byte) return failed(404, "there is no job " + number);
   return {200, "application/x-ndjson", found->second->told(*byte), "", true};
 }
 
 // It is read here first: whoever asks is told what is wrong with it.
 Reply Work::start_fault(const std::string& number, const std::string& fault) {
   const auto found = hands_.find(number);
-  if (found == hands_.end()) return failed(404, "there is no run for real " + number);
+  if (found == hands_.end()) return failed(404, "there is no live run " + number);
   const auto hand = std::make_shared<ByHand>(found->second);
   return deferred_reading([this, number, fault, hand]() -> std::function<Reply()> {
     const Value value = read_json(fault, "fault");
@@ -156,7 +156,7 @@ Reply Work::start_fault(const std::string& number, const std::string& fault) {
 }
 
 Reply Work::inject(const std::string& number, const ByHand& hand, const std::string& line) {
-  if (hands_.erase(number) == 0) return failed(404, "there is no run for real " + number);
+  if (hands_.erase(number) == 0) return failed(404, "there is no live run " + number);
   hands_.emplace(number, hand);
   jobs_.at(number)->say(line);
   return {204, "", "", "", true};
