@@ -100,11 +100,11 @@ time or drift is given as an offset from the minimum of its range.
 | `disk n1#4 latency` | the extra latency of write 4 |
 | `disk n1#4 stall` | 1 stalls write 4; likewise `lying`, `write_error` |
 | `disk n1#1 lost` | the number of unsynced records lost at crash 1 |
-| `disk n1#1 torn` | 1 tears a write at crash 1; likewise `read_error` (numbered by recovery), `rot` (by record) |
+| `disk n1#1 torn` | 1 tears a write at crash 1; `read_error` counts recoveries, `rot` records |
 | `clock n2 drift` | the drift of n2's clock; likewise `skew` |
 | `clock n2#3 after` | the full length of the third timer that n2 sets; `late` is an extra delay |
 | `fault 2#0 target` | the candidate that injection 0 of fault 2 selects; both count from 0 |
-| `fault 2#0 after` | that injection's extra delay; likewise `interval`, `duration`, `shape`, `amount` |
+| `fault 2#0 after` | its extra delay; likewise `interval`, `duration`, `shape`, `amount` |
 | `fault 2#0 skip` | 1 skips injection 0 of fault 2, but not later ones |
 
 )";

@@ -12,7 +12,7 @@ MARKUP = re.compile(r'<!--.*?-->|<style.*?</style>|<script[^>]*>(.*?)</script>'
                     r'|(<[\w/])|(\{/?)|([^<{]+)', re.S)
 TAG = re.compile(r'([\w:-]+)="([^"]*)"|[{>]')
 FENCED = re.compile(r'^```(\w*)[^\n]*\n(.*?)^```', re.S | re.M)
-NAME = re.compile(r'`[^`\s]+`|\[(\w+)\]\(\1\)|\]\([^)]*\)')
+NAME = re.compile(r'`[^`\s]+`|"\w+"|\[(\w+)\]\(\1\)|\]\([^)]*\)')
 LABELS = ('title', 'label', 'aria-label', 'placeholder', 'alt', 'text', 'hint')
 
 

@@ -93,6 +93,18 @@ TEST(OnlineLinearizability, AViolationThatIsFoundAtTheEndStandsWhereItHappened) 
   EXPECT_TRUE(found.reason.starts_with("c2 read k0 = 7, but")) << found.reason;
 }
 
+TEST(OnlineLinearizability, AStaleReadIsExplainedByTheWriteThatPrecedesIt) {
+  Impatient clients;
+  for (const int64_t value : {53, 98}) {
+    clients.tell(1, static_cast<uint64_t>(value), OpPhase::invoke, Function::write, value);
+    clients.tell(1, static_cast<uint64_t>(value), OpPhase::ok, Function::write, value);
+  }
+  clients.read(53, 1);
+  ASSERT_EQ(clients.report.violations().size(), 1u);
+  EXPECT_EQ(clients.report.violations()[0].reason,
+            "c2 read k0 = 53 after the write of 98 had completed");
+}
+
 TEST(OnlineLinearizability, TheFingerprintTellsTheFunctionsApart) {
   Impatient reads, swaps;
   reads.read(7, 1);
