@@ -25,6 +25,7 @@ SOURCES = [
     ('tests/cases/*/*', None),
     ('*.md', prose.markdown),
     ('tests/*', None),
+    ('*.test.ts', None),
     ('scenarios/*.schema.json', prose.json_values),
     ('scenarios/*.json', prose.about),
     ('tools/explorer/web/src/*.ts', prose.script),
