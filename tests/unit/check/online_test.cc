@@ -90,7 +90,19 @@ TEST(OnlineLinearizability, AViolationThatIsFoundAtTheEndStandsWhereItHappened) 
   EXPECT_EQ(found.event, at);
   EXPECT_EQ(found.node, NodeId(2));
   EXPECT_EQ(found.fingerprint, few.report.violations()[0].fingerprint);
-  EXPECT_TRUE(found.reason.starts_with("c2: read 0 cannot have answered 7")) << found.reason;
+  EXPECT_TRUE(found.reason.starts_with("c2 read k0 = 7, but")) << found.reason;
+}
+
+TEST(OnlineLinearizability, AStaleReadIsExplainedByTheWriteThatPrecedesIt) {
+  Impatient clients;
+  for (const int64_t value : {53, 98}) {
+    clients.tell(1, static_cast<uint64_t>(value), OpPhase::invoke, Function::write, value);
+    clients.tell(1, static_cast<uint64_t>(value), OpPhase::ok, Function::write, value);
+  }
+  clients.read(53, 1);
+  ASSERT_EQ(clients.report.violations().size(), 1u);
+  EXPECT_EQ(clients.report.violations()[0].reason,
+            "c2 read k0 = 53 after the write of 98 had completed");
 }
 
 TEST(OnlineLinearizability, TheFingerprintTellsTheFunctionsApart) {
