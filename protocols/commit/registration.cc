@@ -1,5 +1,6 @@
 #include "protocols/commit/registration.h"
 
+#include "protocols/commit/deadlock_summary.h"
 #include "protocols/commit/facts.h"
 #include "protocols/commit/properties/atomicity.h"
 #include "protocols/commit/properties/goals.h"
@@ -34,14 +35,14 @@ std::vector<PropertyEntry> properties(uint32_t (*core)(const ClusterPlan&)) {
                      return make({plan.servers, core(plan)});
                    }});
   }
-  add_probes({{"distributed", "a transaction took part in at several sites",
-               &kFactType<VotesRequested>, distributed},
+  add_probes({{"distributed", "a transaction spanned several sites", &kFactType<VotesRequested>,
+               distributed},
               {"committed", "a transaction committed", &kFactType<Decided>, committed},
               {"aborted", "a transaction aborted after the vote", &kFactType<Decided>, aborted},
-              {"gave_way", "a transaction was undone because it was in the way",
+              {"gave_way", "a transaction was aborted to prevent or break a deadlock",
                &kFactType<RolledBack>, way_given},
-              {"in_doubt", "a participant was blocked", &kFactType<InDoubt>},
-              {"recovered_prepared", "a site came back with a transaction in doubt",
+              {"in_doubt", "a participant was blocked in doubt", &kFactType<InDoubt>},
+              {"recovered_prepared", "a site restarted with a transaction in doubt",
                &kFactType<Recovered>, prepared}},
              out);
   return out;
@@ -62,6 +63,8 @@ Protocol family(uint32_t (*core)(const ClusterPlan&)) {
   out.max_servers = NodeBits::kMost;
   out.core = core;
   out.tell = tell;
+  out.turns = fact_types<RolledBack, InDoubt, Halted>();
+  out.summary = [] { return std::make_unique<DeadlockSummary>(); };
   return out;
 }
 

@@ -26,16 +26,15 @@ Table<Config>& with_sites(Table<Config>& table) {
         std::remove_reference_t<decltype(std::declval<SiteConfig&>().*member)> Config::*>(member);
   };
   return table
-      .field("deadlocks", own(&SiteConfig::deadlocks),
-             "what keeps transactions from waiting for each other in a circle")
+      .field("deadlocks", own(&SiteConfig::deadlocks), "how deadlocks are prevented or detected")
       .field("work_timeout", own(&SiteConfig::work_timeout),
-             "how long a coordinator waits for a transaction's work, locks included")
+             "how long the coordinator waits for a transaction to execute, including lock waits")
       .at_least(milliseconds(1))
       .field("restart", own(&SiteConfig::restart),
-             "after which a transaction that was in the way of another is tried again")
+             "the delay before a transaction that lost a lock conflict is retried")
       .at_least(microseconds(1))
       .field("probe", own(&SiteConfig::probe),
-             "with detect: how often one that waits looks for a circle")
+             "with detect: the interval between a blocked transaction's deadlock probes")
       .at_least(milliseconds(1));
 }
 

@@ -12,21 +12,21 @@ std::string why(Reason reason) {
     case Reason::none:
       return "";
     case Reason::refused:
-      return ": it asks for what cannot be";
+      return ": a precondition failed";
     case Reason::in_the_way:
-      return ": it is in the way of an older one";
+      return ": lock conflict with an older transaction";
     case Reason::deadlock:
-      return ": the youngest of a circle that waited for each other";
+      return ": deadlock victim, youngest in a wait-for cycle";
     case Reason::silent:
-      return ": a site has not answered";
+      return ": timeout";
     case Reason::forgotten:
-      return ": a participant knows nothing of it any more";
+      return ": a participant lost its work";
     case Reason::interrupted:
-      return ": its coordinator had crashed";
+      return ": its coordinator crashed";
     case Reason::done_before:
-      return ": an earlier attempt has voted already";
+      return ": an earlier attempt has already voted";
     case Reason::moved:
-      return ": its data has moved";
+      return ": its shard has moved";
   }
   return "";
 }
@@ -35,39 +35,60 @@ std::string locks_of(uint64_t count) {
   return std::to_string(count) + (count == 1 ? " lock" : " locks");
 }
 
+std::string tell_vote(const Fact& fact) {
+  if (fact.is<VotesRequested>()) {
+    const auto requested = fact.as<VotesRequested>();
+    return "sends Prepare for " + name_of(requested.txn) + " to " +
+           names_of(requested.participants);
+  }
+  if (fact.is<Voted>()) {
+    const auto voted = fact.as<Voted>();
+    const std::string vote(voted.vote == Vote::read_only ? "read-only" : enum_name(voted.vote));
+    return "votes " + vote + " on " + name_of(voted.txn) +
+           (voted.reason == Reason::forgotten ? ": it has lost the transaction's work" : "");
+  }
+  if (fact.is<Decided>()) {
+    const auto decided = fact.as<Decided>();
+    return "decides to " + std::string(enum_name(decided.outcome)) + " " + name_of(decided.txn) +
+           why(decided.reason);
+  }
+  return "";
+}
+
 }  // namespace
 
 std::string tell(const FactEvent& event) {
   const Fact& fact = event.fact;
   if (fact.is<InDoubt>()) {
     const auto doubt = fact.as<InDoubt>();
-    return "is in doubt about " + name_of(doubt.txn) + ": it has voted yes, hears nothing from " +
-           name_of(doubt.coordinator) + ", and keeps " + locks_of(doubt.locks);
+    return "is in doubt about " + name_of(doubt.txn) + ": no decision from " +
+           name_of(doubt.coordinator) + "; holds " + locks_of(doubt.locks);
   }
   if (fact.is<DoubtEnded>()) {
     const auto ended = fact.as<DoubtEnded>();
     return "learns that " + name_of(ended.txn) +
-           (ended.outcome == Outcome::commit ? " has committed" : " has aborted") +
-           ": it was blocked for " + format_duration(ended.lasted);
+           (ended.outcome == Outcome::commit ? " committed" : " aborted") + " after " +
+           format_seconds(ended.lasted.ns) + " in doubt";
   }
   if (fact.is<Suspected>()) {
     const auto suspected = fact.as<Suspected>();
     const bool own = suspected.site == event.node;
-    return "waits no longer for " + (own ? "its own part" : name_of(suspected.site)) + " in " +
+    return "times out waiting for " + (own ? "its own part" : name_of(suspected.site)) + " in " +
            name_of(suspected.txn);
   }
   if (fact.is<LockAwaited>()) {
     const auto awaited = fact.as<LockAwaited>();
-    return "lets " + name_of(awaited.txn) + " wait for " + name_of(awaited.holder) +
-           ", which has locked k" + std::to_string(awaited.key);
+    return "blocks " + name_of(awaited.txn) + " on " + name_of(awaited.holder) + "'s lock on k" +
+           std::to_string(awaited.key);
   }
-  if (fact.is<Decided>() && fact.as<Decided>().outcome == Outcome::abort) {
-    const auto decided = fact.as<Decided>();
-    return decided.reason == Reason::none ? ""
-                                          : "aborts " + name_of(decided.txn) + why(decided.reason);
+  if (fact.is<RolledBack>()) {
+    // Other rollbacks are so frequent that they would hide these in a condensed timeline.
+    const auto undone = fact.as<RolledBack>();
+    const bool conflict = undone.reason == Reason::deadlock || undone.reason == Reason::in_the_way;
+    return conflict ? "aborts " + name_of(undone.txn) + why(undone.reason) : "";
   }
-  if (fact.is<Halted>()) return "cannot read what it had promised, and stops for good";
-  return "";
+  if (fact.is<Halted>()) return "halts: its log is unreadable";
+  return tell_vote(fact);
 }
 
 }  // namespace ordain::commit

@@ -27,7 +27,7 @@ void OutputEqualsReference::on(const OutputRead& read, const FactEvent& at, Repo
   if (hash_bytes(text.data(), text.size()) == read.hash) return;
   report.violated(name(),
                   part_name(read.task) + " has " + number(read.bytes) +
-                      " bytes that are not those of one machine, which writes " +
+                      " bytes that differ from the sequential output, which has " +
                       number(text.size()),
                   at);
 }
@@ -62,8 +62,7 @@ void RecordsConserved::on(const RoundEnded& ended, const FactEvent& at, Report& 
   const Told in = told(made), out = told(given);
   if (in.sum == out.sum || in.tasks < ended.maps || out.tasks < ended.reduces) return;
   report.violated(
-      name(),
-      "in round " + number(ended.round) + " reduce tasks were not given what map tasks had made",
+      name(), "in round " + number(ended.round) + " the reduce input differs from the map output",
       at);
 }
 
@@ -71,10 +70,10 @@ void PartitionAgreement::on(const OutputCommitted& committed, const FactEvent& a
   if (expected == nullptr) return;
   const std::vector<uint64_t>& keys = expected->keys.at(committed.round);
   if (committed.task < keys.size() && keys[committed.task] == committed.keys) return;
-  report.violated(
-      name(),
-      name_of_task(committed.round, committed.task) + " was not given the keys that belong to it",
-      at);
+  report.violated(name(),
+                  name_of_task(committed.round, committed.task) +
+                      " did not receive exactly the keys of its partition",
+                  at);
 }
 
 void CountersExact::on(const CountersRead& read, const FactEvent& at, Report& report) {
@@ -83,7 +82,7 @@ void CountersExact::on(const CountersRead& read, const FactEvent& at, Report& re
   const auto check = [&](std::string_view what, uint64_t counted, uint64_t there_were) {
     if (counted == there_were) return;
     report.violated(name(),
-                    number(counted) + " " + std::string(what) + " were counted, and there are " +
+                    number(counted) + " " + std::string(what) + " were counted, but there are " +
                         number(there_were),
                     at, what);
   };
@@ -92,15 +91,15 @@ void CountersExact::on(const CountersRead& read, const FactEvent& at, Report& re
   check("keys", read.keys, right.keys);
   check("lines", read.lines, right.lines);
   if (read.named != hash_of(right.named))
-    report.violated(name(), "the job's own counters are wrong", at, "named");
+    report.violated(name(), "the user-defined counters are wrong", at, "named");
 }
 
 void EndsInTime::on(const RoundEnded& ended, const FactEvent& at, Report& report) {
   if (within.ns == 0 || ended.round + 1 < ended.of || at.time.ns <= within.ns) return;
-  report.violated(name(),
-                  "the job took " + format_seconds(at.time.ns) + ", and was to take " +
-                      format_duration(within) + " at most",
-                  at);
+  report.violated(
+      name(),
+      "the job took " + format_seconds(at.time.ns) + "; the limit is " + format_duration(within),
+      at);
 }
 
 void JobEnds::on(const OutputCommitted& committed, const FactEvent& at, Report&) {
@@ -160,7 +159,7 @@ bool JobEnds::core_suffices(const std::vector<NodeId>& core) const {
 
 std::string JobEnds::pending() const {
   if (reached()) return "";
-  return "the output; " + number(commits) + " reduce tasks are done";
+  return "the job's output; reduce tasks committed: " + number(commits);
 }
 
 std::string JobEnds::pending_signature() const {

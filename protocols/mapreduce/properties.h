@@ -16,17 +16,16 @@
 namespace ordain::mapreduce {
 
 struct OutputEqualsReference : Hears<OutputEqualsReference, OutputRead> {
-  static constexpr PropertyText kText{
-      "output_equals_reference",
-      "the output that the user reads is what one machine would have written"};
+  static constexpr PropertyText kText{"output_equals_reference",
+                                      "the output equals that of a sequential execution"};
   explicit OutputEqualsReference(const Config& config) : expected(config.expected) {}
   void on(const OutputRead& read, const FactEvent& at, Report& report);
   std::shared_ptr<const Reference> expected;
 };
 
 struct OneCommitATask : Hears<OneCommitATask, OutputCommitted> {
-  static constexpr PropertyText kText{
-      "one_commit_a_task", "of all attempts at a reduce task one gives its output the name"};
+  static constexpr PropertyText kText{"one_commit_a_task",
+                                      "only one attempt at each reduce task commits its output"};
   void on(const OutputCommitted& committed, const FactEvent& at, Report& report);
 
   std::map<std::pair<uint32_t, uint32_t>, NodeId> commits;  // by round and task
@@ -34,9 +33,8 @@ struct OneCommitATask : Hears<OneCommitATask, OutputCommitted> {
 };
 
 struct RecordsConserved : Hears<RecordsConserved, MapCompleted, OutputCommitted, RoundEnded> {
-  static constexpr PropertyText kText{
-      "records_conserved",
-      "reduce tasks are given the pairs that map tasks have made, each of them once"};
+  static constexpr PropertyText kText{"records_conserved",
+                                      "reduce tasks receive each intermediate pair exactly once"};
   void on(const MapCompleted& completed, const FactEvent&, Report&) {
     made[{completed.round, completed.task}] = completed.content;
   }
@@ -51,15 +49,15 @@ struct RecordsConserved : Hears<RecordsConserved, MapCompleted, OutputCommitted,
 
 struct PartitionAgreement : Hears<PartitionAgreement, OutputCommitted> {
   static constexpr PropertyText kText{
-      "partition_agreement", "a reduce task is given all pairs of its keys, and no others"};
+      "partition_agreement", "a reduce task receives all pairs of its partition, and no others"};
   explicit PartitionAgreement(const Config& config) : expected(config.expected) {}
   void on(const OutputCommitted& committed, const FactEvent& at, Report& report);
   std::shared_ptr<const Reference> expected;
 };
 
 struct CountersExact : Hears<CountersExact, CountersRead> {
-  static constexpr PropertyText kText{"counters_exact",
-                                      "each task is counted once, however often it was run"};
+  static constexpr PropertyText kText{
+      "counters_exact", "counters include each task once, however often it was executed"};
   explicit CountersExact(const Config& config) : expected(config.expected) {}
   void on(const CountersRead& read, const FactEvent& at, Report& report);
   std::shared_ptr<const Reference> expected;
@@ -67,7 +65,7 @@ struct CountersExact : Hears<CountersExact, CountersRead> {
 
 struct EndsInTime : Hears<EndsInTime, RoundEnded> {
   static constexpr PropertyText kText{
-      "ends_in_time", "the job takes no longer than `within` says: slow workers do not hold it up"};
+      "ends_in_time", "the job finishes within the time that `within` sets, despite stragglers"};
   explicit EndsInTime(const Config& config) : within(config.within) {}
   bool asks_for_progress() const override { return within > Duration{}; }
   void on(const RoundEnded& ended, const FactEvent& at, Report& report);
@@ -81,8 +79,7 @@ struct EndsInTime : Hears<EndsInTime, RoundEnded> {
 struct JobEnds : Hears<JobEnds, BlockKept, OutputCommitted, OutputRead, TaskStarted, MapCompleted,
                        RecordSkipped, RoundEnded, Computing, Serving, Halted> {
   static constexpr PropertyText kText{
-      "job_ends",
-      "the user has the output, whoever is lost, while the master and a worker are left",
+      "job_ends", "the job finishes as long as the master and one worker survive",
       PropertyKind::eventually};
   explicit JobEnds(const Config& settings)
       : config(settings), tasks(settings.lost_after, settings.ping, settings.copies()) {}

@@ -56,43 +56,48 @@ std::shared_ptr<const AnyTable> config_table(std::vector<JobEntry> jobs) {
   const std::string names = ordain::join(names_of(jobs), ", ");
   defaults.jobs = std::make_shared<const std::vector<JobEntry>>(std::move(jobs));
   return Table<Config>("mapreduce", defaults)
-      .field("job", &Config::job, "what is done with the input: " + names)
-      .field("argument", &Config::argument, "what the job takes beside its input")
-      .object("text", &Config::text, made_up_table(), "the input, where no other one is named")
+      .field("job", &Config::job, "the job to run: " + names)
+      .field("argument", &Config::argument, "the job's parameter, such as the text for grep")
+      .object("text", &Config::text, made_up_table(),
+              "the generated text that is used if no input is given")
       .inlined(&Config::table, table_format_keys())
       .objects("tables", &Config::tables, input_table_keys(), kAboutTables)
-      .field("reduces", &Config::reduces, "R: how many reduce tasks, and so output files")
+      .field("reduces", &Config::reduces, "R: the number of reduce tasks and output files")
       .at_least(1)
       .at_most(100'000)
-      .field("block", &Config::block, "bytes of a block of a file, each a map task's input")
+      .field("block", &Config::block,
+             "the block size in bytes; each block is one map task's input split")
       .at_least(1)
-      .field("replicas", &Config::replicas, "on how many workers each block lies")
+      .field("replicas", &Config::replicas, "the number of workers that store each block")
       .at_least(1)
       .field("clones", &Config::clones,
-             "how many blocks get a new copy at a time when their holders are lost; 0: none ever")
+             "the maximum number of blocks that are re-replicated at a time; 0: no re-replication")
       .at_most(100'000)
-      .field("slots", &Config::slots, "map tasks, and reduce tasks, that a worker has at a time")
+      .field("slots", &Config::slots,
+             "the number of map tasks, and of reduce tasks, that a worker runs at a time")
       .at_least(1)
-      .field("map_speed", &Config::map_speed, "bytes a second that a map task takes in")
+      .field("map_speed", &Config::map_speed, "the input rate of a map task, in bytes per second")
       .at_least(1)
-      .field("reduce_speed", &Config::reduce_speed, "bytes a second that a reduce task takes in")
+      .field("reduce_speed", &Config::reduce_speed,
+             "the input rate of a reduce task, in bytes per second")
       .at_least(1)
       .field("backups", &Config::backups,
-             "whether tasks that take long are started a second time towards the end")
+             "whether the master starts backup tasks for stragglers near the end of a phase")
       .field("fails_at", &Config::fails_at,
-             "the user's code fails at records with this text in them; empty: at none")
-      .field("compare", &Config::compare,
-             "whether the output is compared with that of one machine, which takes as long again")
+             "the user's code fails on records that contain this text; empty: it never fails")
+      .field(
+          "compare", &Config::compare,
+          "whether the output is compared with a sequential execution, which doubles the run time")
       .field("identity", &Config::identity,
              "whether a node that restarts with an empty disk halts, as it must after a wipe")
-      .field("ping", &Config::ping, "how often the master asks all workers how they are")
+      .field("ping", &Config::ping, "the interval at which the master pings the workers")
       .at_least(milliseconds(1))
       .field("lost_after", &Config::lost_after,
-             "how long a worker may be silent before it counts as failed")
+             "how long a worker may be unresponsive before it is marked as failed")
       .at_least(milliseconds(1))
-      .field("checkpoint", &Config::checkpoint, "how often the master writes down what is done")
+      .field("checkpoint", &Config::checkpoint, "the interval between the master's checkpoints")
       .at_least(milliseconds(1))
-      .field("within", &Config::within, "how long the job may take; 0: as long as it likes")
+      .field("within", &Config::within, "the job's deadline; 0: none")
       .at_least(Duration{})
       .share();
 }
@@ -140,7 +145,7 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
                         did_you_mean(config.job, known)});
   }
   if (config.lost_after <= config.ping) {
-    problems.push_back({"/lost_after", "every worker would count as failed between two pings",
+    problems.push_back({"/lost_after", "every worker would be marked as failed between two pings",
                         "longer than \"ping\"", ""});
   }
   if (!problems.empty()) return problems;
@@ -223,20 +228,20 @@ std::vector<PropertyEntry> property_entries() {
   add_properties(property_rows<Config, OutputEqualsReference, OneCommitATask, RecordsConserved,
                                PartitionAgreement, CountersExact, EndsInTime, JobEnds>(),
                  config_of, out);
-  add_probes({{"backup_started", "a task that took long was started a second time",
-               &kFactType<TaskStarted>, is_backup, with_backups},
-              {"task_run_again", "a task was run again", &kFactType<TaskStarted>, is_again},
-              {"map_output_lost", "finished map tasks were lost with their worker",
-               &kFactType<WorkerLost>, lost_output},
-              {"read_from_afar", "a map task ran where its input was not", &kFactType<TaskStarted>,
-               is_far},
-              {"copy_replaced", "a block got a new copy instead of a lost one",
-               &kFactType<CopyReplaced>, nullptr, clones},
-              {"record_skipped", "a record was left out at which the user's code fails",
-               &kFactType<RecordSkipped>, nullptr, with_failures},
-              {"master_went_on", "a master went on from its checkpoint, with output committed",
-               &kFactType<MasterRecovered>, some_done}},
-             out);
+  add_probes(
+      {{"backup_started", "a backup task was started for a straggler", &kFactType<TaskStarted>,
+        is_backup, with_backups},
+       {"task_run_again", "a task was re-executed", &kFactType<TaskStarted>, is_again},
+       {"map_output_lost", "completed map tasks were lost with their worker",
+        &kFactType<WorkerLost>, lost_output},
+       {"read_from_afar", "a map task read its input remotely", &kFactType<TaskStarted>, is_far},
+       {"copy_replaced", "a block was re-replicated after a replica was lost",
+        &kFactType<CopyReplaced>, nullptr, clones},
+       {"record_skipped", "a bad record was skipped", &kFactType<RecordSkipped>, nullptr,
+        with_failures},
+       {"master_went_on", "the master recovered from a checkpoint with committed output",
+        &kFactType<MasterRecovered>, some_done}},
+      out);
   return out;
 }
 
@@ -246,8 +251,8 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
   Protocol out;
   out.name = std::move(name);
   out.about =
-      "A master has workers run map and reduce functions over large files, and whoever fails, the "
-      "output is that of one machine.";
+      "MapReduce: a master schedules map and reduce tasks on workers. Failed tasks are "
+      "re-executed, so the output equals that of a sequential execution.";
   out.paper = "Dean and Ghemawat, MapReduce: Simplified Data Processing on Large Clusters, 2004";
   out.config = config_table(std::move(jobs));
   out.cluster_settings = {"job",       "argument", "text",    "reduces", "block",   "replicas",
@@ -278,12 +283,12 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
 void register_protocol(Registry& registry) { registry.add(protocol("mapreduce", shipped_jobs())); }
 
 std::shared_ptr<const Table<MadeUp>> made_up_table() {
-  return Table<MadeUp>("made up text")
-      .field("lines", &MadeUp::lines, "how many lines there are")
+  return Table<MadeUp>("generated text")
+      .field("lines", &MadeUp::lines, "the number of lines")
       .at_most(kMostGeneratedLines)
-      .field("words", &MadeUp::words, "how many different words they are made of")
+      .field("words", &MadeUp::words, "the number of distinct words")
       .at_least(1)
-      .field("files", &MadeUp::files, "over how many files they are spread")
+      .field("files", &MadeUp::files, "the number of files")
       .at_least(1)
       .at_most(1000)
       .share();
@@ -292,14 +297,14 @@ std::shared_ptr<const Table<MadeUp>> made_up_table() {
 Table<TableFormat> table_format_keys() {
   return Table<TableFormat>("table")
       .field("separator", &TableFormat::separator,
-             "between the fields of a table: comma, semicolon, tab, pipe, space or one character; "
-             "empty: it is detected")
+             "the field separator of a table: comma, semicolon, tab, pipe, space or one character; "
+             "empty: detected")
       .field("header", &TableFormat::header,
-             "whether a table's first row names its columns; not set: it is detected")
+             "whether a table's first row names its columns; not set: detected")
       .field("decimal", &TableFormat::decimal,
              "the decimal mark in a table; not set: a point, or a comma that is detected between "
              "semicolons")
-      .field("skip", &TableFormat::skip, "how many lines above a table are left out")
+      .field("skip", &TableFormat::skip, "the number of lines to skip above a table")
       .field_as<TableColumns>(
           "columns", &TableFormat::columns,
           "the columns of a table that the job reads, by name or number and in this order; "

@@ -27,7 +27,7 @@ std::vector<InputFile> files_of(const Inputs& inputs);
 // The keys that say how tables are read: for all inputs, and for one as an element of "tables".
 Table<TableFormat> table_format_keys();
 std::shared_ptr<const Table<TableFormat>> input_table_keys();
-inline constexpr const char* kAboutTables = "the settings for tables, for single inputs";
+inline constexpr const char* kAboutTables = "table settings for individual inputs";
 
 // Limits on the size of a job, which are checked without generating or evaluating its input.
 inline constexpr uint64_t kMostInputBlocks = 1'000'000;

@@ -64,23 +64,22 @@ std::string JobSummary::tasks() const {
     again += started.reason == Reason::again;
     backups += started.reason == Reason::backup;
   }
-  std::string out = std::to_string(maps) + " attempts at map tasks, " + std::to_string(local) +
-                    " of them where the input lay, and " + std::to_string(reduces) +
-                    " at reduce tasks";
-  if (again > 0) out += "; " + std::to_string(again) + " to do again what was lost";
+  std::string out = std::to_string(maps) + " map (" + std::to_string(local) + " data-local), " +
+                    std::to_string(reduces) + " reduce";
+  if (again > 0) out += "; " + std::to_string(again) + " re-executed";
   if (backups > 0) {
-    out += "; " + std::to_string(backups) + " as backups, of which " + std::to_string(helpful_) +
-           " came first";
+    out += "; " + std::to_string(backups) + (backups == 1 ? " backup" : " backups") +
+           ", of which " + std::to_string(helpful_) + " finished first";
   }
   return out;
 }
 
 std::string JobSummary::counters() const {
-  if (counted_.records == 0) return "nothing";
+  if (counted_.records == 0) return "none";
   std::string out = std::to_string(counted_.records) + " records, " +
                     std::to_string(counted_.keys) + " keys, " + std::to_string(counted_.lines) +
                     " lines of output";
-  if (counted_.skipped > 0) out += "; " + std::to_string(counted_.skipped) + " bad ones left out";
+  if (counted_.skipped > 0) out += "; bad records skipped: " + std::to_string(counted_.skipped);
   return out;
 }
 
@@ -90,8 +89,8 @@ std::string JobSummary::waiting() const {
   for (const auto& [name, last] : last_) {
     if (last.before == Time{}) continue;
     out += (out.empty() ? "" : "; ") + std::string("the last ") +
-           std::string(enum_name(name.second)) + " task was done " +
-           format_seconds((last.time - last.before).ns) + " after the others, by " +
+           std::string(enum_name(name.second)) + " task finished " +
+           format_seconds((last.time - last.before).ns) + " after the others, on " +
            name_of(last.worker);
   }
   return out;
@@ -99,11 +98,11 @@ std::string JobSummary::waiting() const {
 
 std::vector<SummaryLine> JobSummary::lines() const {
   if (attempts_.empty()) return {};
-  return {{"workers", timeline_.picture(now_, "m map, r reduce, M R again or as a backup"), true},
-          {"tasks", tasks()},
+  return {{"workers", timeline_.picture(now_, "m map, r reduce, M R re-executed or backup"), true},
+          {"attempts", tasks()},
           {"shuffle", size_text(shuffled_) + ", of which " + size_text(far_) + " between workers"},
-          {"waited", waiting()},
-          {"counted", counters()}};
+          {"stragglers", waiting()},
+          {"counters", counters()}};
 }
 
 }  // namespace ordain::mapreduce

@@ -14,15 +14,15 @@ std::string tell_started(const TaskStarted& started) {
   if (started.reason == Reason::first) return "";
   const std::string task = task_name(started.kind, started.task);
   return started.reason == Reason::backup
-             ? "has " + name_of(started.worker) + " run " + task + " as well, which takes long"
-             : "has " + name_of(started.worker) + " run " + task + " again";
+             ? "starts a backup of " + task + " on " + name_of(started.worker)
+             : "re-executes " + task + " on " + name_of(started.worker);
 }
 
 std::string tell_lost(const WorkerLost& lost) {
-  const std::string name = name_of(lost.worker);
-  if (lost.outputs == 0) return "counts " + name + " as failed";
-  return "counts " + name + " as failed, and " + std::to_string(lost.outputs) +
-         (lost.outputs == 1 ? " finished map task" : " finished map tasks") + " with it";
+  const std::string failed = "marks worker " + name_of(lost.worker) + " as failed";
+  if (lost.outputs == 0) return failed;
+  return failed + "; " + std::to_string(lost.outputs) +
+         (lost.outputs == 1 ? " completed map task is lost" : " completed map tasks are lost");
 }
 
 }  // namespace
@@ -39,24 +39,23 @@ std::string tell(const FactEvent& event) {
   }
   if (fact.is<RecordSkipped>()) {
     const auto skipped = fact.as<RecordSkipped>();
-    return "leaves out record " + std::to_string(skipped.record) + " of " +
-           task_name(skipped.kind, skipped.task) + ", at which the user's code fails";
+    return "skips bad record " + std::to_string(skipped.record) + " of " +
+           task_name(skipped.kind, skipped.task);
   }
   if (fact.is<MasterRecovered>()) {
     const auto recovered = fact.as<MasterRecovered>();
-    return "goes on from its checkpoint: " + std::to_string(recovered.maps) + " map and " +
-           std::to_string(recovered.reduces) + " reduce tasks are done";
+    return "recovers from its checkpoint: " + std::to_string(recovered.maps) + " map and " +
+           std::to_string(recovered.reduces) + " reduce tasks done";
   }
   if (fact.is<RoundEnded>()) {
     const auto ended = fact.as<RoundEnded>();
-    if (ended.round + 1 == ended.of) return "has all output: the job is done";
-    return "has all output of round " + std::to_string(ended.round + 1) + " of " +
-           std::to_string(ended.of);
+    if (ended.round + 1 == ended.of) return "completes the job: all output is committed";
+    return "completes round " + std::to_string(ended.round + 1) + " of " + std::to_string(ended.of);
   }
   if (fact.is<CountersRead>()) {
     const auto read = fact.as<CountersRead>();
-    return "learns that " + std::to_string(read.records) + " records gave " +
-           std::to_string(read.lines) + " lines";
+    return "reads the counters: records in " + std::to_string(read.records) + ", lines out " +
+           std::to_string(read.lines);
   }
   return "";
 }

@@ -73,7 +73,7 @@ std::string Timeline::picture(Time until, const std::string& letters) const {
            row + "\n";
   if (workers_.size() > rows.size())
     out += "and " + std::to_string(workers_.size() - rows.size()) + " more workers\n";
-  return out + "one letter: " + format_duration(column) + "; " + letters + ", x given up, # down";
+  return out + "one column: " + format_duration(column) + "\n" + letters + ", x abandoned, # down";
 }
 
 }  // namespace ordain::mapreduce

@@ -183,7 +183,7 @@ std::vector<Problem> report_findings(const Findings& findings, const Program& pr
       Problem& warning =
           warnings.emplace_back(problem_of(program, read, site, at_site.call, found));
       warning.place = "/program";
-      if (fit == Fit::skipped) warning.message += "; such elements are left out";
+      if (fit == Fit::skipped) warning.message += "; such elements are skipped";
     }
   }
   return warnings;

@@ -77,7 +77,7 @@ void check_uncompared(const Config& config, ProgramInputs inputs) {
     evaluate_and_check(config, std::move(inputs), read);
   } catch (const TooMuchData&) {
     config.data_warnings = {{"/program", "the program's data is too large to be checked",
-                             "elements that a function cannot read are left out", ""}};
+                             "elements that a function cannot read are skipped", ""}};
   }
 }
 

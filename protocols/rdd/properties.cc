@@ -29,24 +29,24 @@ void ResultEqualsSerial::compare(uint32_t action, const Outline& result, const F
   if (expected == nullptr || may_be(*program, action, result, *expected)) return;
   const Outline& right = expected->results[action];
   std::string what =
-      number(result.elements) + " elements, and serial evaluation gives " + number(right.elements);
+      number(result.elements) + " elements, but serial evaluation gives " + number(right.elements);
   if (result.elements == right.elements)
     what = result.elements == 1 && result.number != right.number
-               ? number(result.number) + ", and serial evaluation " + number(right.number)
-               : "other elements than serial evaluation";
+               ? number(result.number) + ", but serial evaluation gives " + number(right.number)
+               : "elements that differ from those of serial evaluation";
   report.violated(name(), "\"" + program->actions[action].name + "\" gives " + what, at);
 }
 
 void AccumulatorsExact::on(const ProgramEnded& ended, const FactEvent& at, Report& report) {
   if (expected == nullptr || ended.accumulators == hash_of(expected->accumulators)) return;
-  report.violated(name(), "accumulators are not what they are without a cluster", at);
+  report.violated(name(), "the accumulators differ from those of serial evaluation", at);
 }
 
 void OnlyLostMadeAgain::on(const TaskStarted& started, const FactEvent& at, Report& report) {
   if (there.count({started.stage, started.partition}) == 0) return;
   report.violated(name(),
-                  name_of(started.executor) + " is to make " +
-                      name_of_output(started.stage, started.partition) + ", which is there",
+                  name_of(started.executor) + " recomputes " +
+                      name_of_output(started.stage, started.partition) + ", which was not lost",
                   at);
 }
 
@@ -56,12 +56,14 @@ void OneCommitAPartition::on(const TaskEnded& ended, const FactEvent& at, Report
   const auto [first, fresh] = committed.emplace(output, Commit{ended.executor, ended.file});
   if (!fresh) {
     report.violated(name(),
-                    what + " was made by " + name_of(first->second.executor) +
-                        " and counts again from " + name_of(ended.executor),
+                    what + " was committed by " + name_of(first->second.executor) +
+                        " and again by " + name_of(ended.executor),
                     at);
   } else if (running.erase({output, ended.executor}) == 0) {
     report.violated(name(),
-                    what + " counts from " + name_of(ended.executor) + ", which was given up", at);
+                    what + " was committed by " + name_of(ended.executor) +
+                        ", whose attempt had been abandoned",
+                    at);
   }
 }
 
@@ -69,8 +71,8 @@ void OneCommitAPartition::on(const FileDeleted& deleted, const FactEvent& at, Re
   const auto counts = committed.find({deleted.stage, deleted.partition});
   if (counts == committed.end() || counts->second.file != deleted.file) return;
   report.violated(name(),
-                  "the file of " + name_of_output(deleted.stage, deleted.partition) +
-                      " counts, and is deleted with another attempt of its name",
+                  "the committed file of " + name_of_output(deleted.stage, deleted.partition) +
+                      " was deleted with another attempt that has the same file name",
                   at);
 }
 
@@ -83,8 +85,8 @@ void ShuffleComplete::on(const TaskStarted& started, const FactEvent& at, Report
       if (holders.count({shuffled.stage, i}) > 0) continue;
       return report.violated(name(),
                              name_of_output(started.stage, started.partition) +
-                                 " is started, and " + name_of_output(shuffled.stage, i) +
-                                 " is not there",
+                                 " starts although " + name_of_output(shuffled.stage, i) +
+                                 " is missing",
                              at);
     }
   }
@@ -99,10 +101,10 @@ void LineageDeterminism::on(const TaskEnded& ended, const FactEvent& at, Report&
     return;
   const auto [first, fresh] = contents.emplace(Output{ended.stage, ended.partition}, ended.content);
   if (fresh || first->second == ended.content) return;
-  report.violated(name(),
-                  name_of_output(ended.stage, ended.partition) +
-                      " has other elements than when it was made before",
-                  at);
+  report.violated(
+      name(),
+      name_of_output(ended.stage, ended.partition) + " has different elements after recomputation",
+      at);
 }
 
 void Recoverable::on(const LineageCut& cut, const FactEvent& at, Report& report) {
@@ -110,8 +112,8 @@ void Recoverable::on(const LineageCut& cut, const FactEvent& at, Report& report)
     const auto found = written.find({cut.dataset, i});
     if (found != written.end() && found->second > cut.since) continue;
     return report.violated(name(),
-                           "nobody could make partition " + number(i) + " of dataset " +
-                               number(cut.dataset) + " again, and it is not written down",
+                           "the lineage is truncated before partition " + number(i) +
+                               " of dataset " + number(cut.dataset) + " is checkpointed",
                            at);
   }
 }
@@ -119,8 +121,8 @@ void Recoverable::on(const LineageCut& cut, const FactEvent& at, Report& report)
 void EndsInTime::on(const ProgramEnded&, const FactEvent& at, Report& report) {
   if (within.ns == 0 || at.time.ns <= within.ns) return;
   report.violated(name(),
-                  "the program took " + format_seconds(at.time.ns) + ", and was to take " +
-                      format_duration(within) + " at most",
+                  "the program took " + format_seconds(at.time.ns) + "; the limit is " +
+                      format_duration(within),
                   at);
 }
 
@@ -197,8 +199,8 @@ bool ProgramEnds::core_suffices(const std::vector<NodeId>& core) const {
 
 std::string ProgramEnds::pending() const {
   if (reached()) return "";
-  return "results; " + number(jobs) + " of " + number(config.plan->actions.size()) +
-         " actions have theirs";
+  return "the program's results; " + number(jobs) + " of " + number(config.plan->actions.size()) +
+         " actions have finished";
 }
 
 std::string ProgramEnds::pending_signature() const {

@@ -16,7 +16,7 @@ namespace ordain::rdd {
 
 struct ResultEqualsSerial : Hears<ResultEqualsSerial, JobEnded, OutputRead> {
   static constexpr PropertyText kText{"result_equals_serial",
-                                      "each action gives what it gives without a cluster"};
+                                      "each action's result equals that of serial evaluation"};
   explicit ResultEqualsSerial(const Config& config)
       : program(config.plan), expected(config.expected) {}
   void on(const JobEnded& ended, const FactEvent& at, Report& report);
@@ -28,7 +28,7 @@ struct ResultEqualsSerial : Hears<ResultEqualsSerial, JobEnded, OutputRead> {
 
 struct AccumulatorsExact : Hears<AccumulatorsExact, ProgramEnded> {
   static constexpr PropertyText kText{
-      "accumulators_exact", "what functions count is counted once, however often a task was run"};
+      "accumulators_exact", "accumulators include each task once, however often it was executed"};
   explicit AccumulatorsExact(const Config& config) : expected(config.expected) {}
   void on(const ProgramEnded& ended, const FactEvent& at, Report& report);
   std::shared_ptr<const Reference> expected;
@@ -40,7 +40,7 @@ using Output = std::pair<uint32_t, uint32_t>;  // stage and partition
 struct OnlyLostMadeAgain : Hears<OnlyLostMadeAgain, ProgramStarted, TaskStarted, TaskEnded,
                                  OutputLost, StageRolledBack> {
   static constexpr PropertyText kText{"only_lost_made_again",
-                                      "a partition is made again only if it is lost (section 2.1)"};
+                                      "a partition is recomputed only if it is lost (section 2.1)"};
   void on(const ProgramStarted&, const FactEvent&, Report&) { there.clear(); }
   void on(const TaskStarted& started, const FactEvent& at, Report& report);
   void on(const TaskEnded& ended, const FactEvent&, Report&) {
@@ -61,7 +61,7 @@ struct OneCommitAPartition : Hears<OneCommitAPartition, ProgramStarted, TaskStar
                                    TaskEnded, OutputLost, StageRolledBack, FileDeleted> {
   static constexpr PropertyText kText{
       "one_commit_a_partition",
-      "of all attempts at a partition one counts, and of those that are still waited for"};
+      "only one attempt at each partition commits, and never an abandoned one"};
   explicit OneCommitAPartition(const Config& config) : program(config.plan) {}
   void on(const ProgramStarted&, const FactEvent&, Report&) {
     committed.clear();
@@ -99,7 +99,7 @@ struct ShuffleComplete : Hears<ShuffleComplete, ProgramStarted, TaskStarted, Tas
                                ExecutorLost, StageRolledBack> {
   static constexpr PropertyText kText{
       "shuffle_complete",
-      "a task starts when all partitions that it reads are there, on executors that are not lost"};
+      "a task starts only when all its shuffle input is available on live executors"};
   explicit ShuffleComplete(const Config& config) : program(config.plan) {}
   void on(const ProgramStarted&, const FactEvent&, Report&) { holders.clear(); }
   void on(const TaskStarted& started, const FactEvent& at, Report& report);
@@ -122,8 +122,8 @@ struct ShuffleComplete : Hears<ShuffleComplete, ProgramStarted, TaskStarted, Tas
 };
 
 struct LineageDeterminism : Hears<LineageDeterminism, TaskEnded> {
-  static constexpr PropertyText kText{
-      "lineage_determinism", "a partition that is made again has the same elements (section 2.1)"};
+  static constexpr PropertyText kText{"lineage_determinism",
+                                      "a recomputed partition has the same elements (section 2.1)"};
   explicit LineageDeterminism(const Config& config) : program(config.plan) {}
   void on(const TaskEnded& ended, const FactEvent& at, Report& report);
 
@@ -134,7 +134,7 @@ struct LineageDeterminism : Hears<LineageDeterminism, TaskEnded> {
 struct Recoverable : Hears<Recoverable, PartitionKept, LineageCut> {
   static constexpr PropertyText kText{
       "recoverable",
-      "what a dataset is made from is forgotten when all its partitions are written down"};
+      "a dataset's lineage is truncated only after all its partitions are checkpointed"};
   explicit Recoverable(const Config& config) : program(config.plan) {}
   void on(const PartitionKept& kept, const FactEvent&, Report&) {
     uint64_t& last = written[{kept.dataset, kept.partition}];
@@ -149,7 +149,7 @@ struct Recoverable : Hears<Recoverable, PartitionKept, LineageCut> {
 struct EndsInTime : Hears<EndsInTime, ProgramEnded> {
   static constexpr PropertyText kText{
       "ends_in_time",
-      "the program takes no longer than `within` says: slow executors do not hold it up"};
+      "the program finishes within the time that `within` sets, despite stragglers"};
   explicit EndsInTime(const Config& config) : within(config.within) {}
   bool asks_for_progress() const override { return within > Duration{}; }
   void on(const ProgramEnded& ended, const FactEvent& at, Report& report);
@@ -164,8 +164,7 @@ struct ProgramEnds : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, 
                            FileWritten, TaskEnded, LineageCut, TaskStarted, Computing, Serving,
                            ExecutorLost, ExecutorReturned, DataLimitExceeded, Halted> {
   static constexpr PropertyText kText{
-      "program_ends",
-      "all actions have their results, whoever is lost, while the driver and an executor are left",
+      "program_ends", "all actions finish as long as the driver and one executor survive",
       PropertyKind::eventually};
   explicit ProgramEnds(const Config& settings)
       : config(settings),

@@ -34,51 +34,52 @@ std::shared_ptr<const AnyTable> config_table(const Functions& functions) {
   defaults.functions = std::make_shared<const Functions>(functions);
   return Table<Config>("rdd", defaults)
       .field("program", &Config::program,
-             "what is done, a line for each statement. Functions of elements: " +
+             "the driver program, one statement per line. Element functions: " +
                  list_of(functions.of_elements, functions) +
-                 "; to reduce: " + list_of(functions.of_values, functions))
+                 "; reduce functions: " + list_of(functions.of_values, functions))
       .field("random_program", &Config::random_program,
              "the seed of a generated program that replaces \"program\"; 0: none")
       .object("text", &Config::text, mapreduce::made_up_table(),
-              "the input, where no other one is named")
+              "the generated text that is used if no input is given")
       .inlined(&Config::table, mapreduce::table_format_keys())
       .objects("tables", &Config::tables, mapreduce::input_table_keys(), mapreduce::kAboutTables)
-      .field("partitions", &Config::partitions, "of datasets behind a shuffle")
+      .field("partitions", &Config::partitions, "the number of partitions after a shuffle")
       .at_least(1)
       .at_most(10'000)
-      .field("block", &Config::block, "bytes of a block of a file, each a partition of text()")
+      .field("block", &Config::block,
+             "the block size in bytes; each block is one partition of text()")
       .at_least(1)
       .field("replicas", &Config::replicas,
-             "how many executors have each block of the input, and of checkpoints")
+             "the number of executors that store each input or checkpoint block")
       .at_least(1)
-      .field("slots", &Config::slots, "tasks that an executor runs at a time")
+      .field("slots", &Config::slots, "the number of tasks that an executor runs at a time")
       .at_least(1)
       .field("parse_speed", &Config::parse_speed,
-             "bytes of text a second that a task makes elements of")
+             "the rate at which a task parses text, in bytes per second")
       .at_least(1)
       .field("speed", &Config::speed,
-             "bytes of elements a second that a task takes through a transformation")
+             "the rate at which a task transforms elements, in bytes per second")
       .at_least(1)
       .field("memory", &Config::memory,
-             "bytes of persistent partitions that an executor has room for; 0: any number")
+             "an executor's memory for cached partitions, in bytes; 0: unlimited")
       .field("jobs", &Config::jobs, "how many actions may run at a time")
       .at_least(1)
-      .field("sharing", &Config::sharing, "which of these gets the next executor that is free")
+      .field("sharing", &Config::sharing, "the scheduling policy between concurrent jobs")
       .field("locality_wait", &Config::locality_wait,
-             "how long a task waits for an executor that has its input")
+             "delay scheduling: how long a task waits for an executor that has its input")
       .at_least(Duration{})
       .field("speculation", &Config::speculation,
-             "whether tasks that take long are started a second time")
+             "whether the driver starts speculative tasks for stragglers")
       .field("compare", &Config::compare,
-             "whether results are compared with serial evaluation, which takes as long again")
+             "whether results are compared with serial evaluation, which doubles the run time")
       .field("identity", &Config::identity,
              "whether a node that restarts with an empty disk halts, as it must after a wipe")
-      .field("ping", &Config::ping, "how often the driver asks all executors how they are")
+      .field("ping", &Config::ping, "the interval at which the driver pings the executors")
       .at_least(milliseconds(1))
       .field("lost_after", &Config::lost_after,
-             "how long an executor may be silent before it counts as lost")
+             "how long an executor may be unresponsive before it is marked as lost")
       .at_least(milliseconds(1))
-      .field("within", &Config::within, "how long the program may take; 0: as long as it likes")
+      .field("within", &Config::within, "the program's deadline; 0: none")
       .at_least(Duration{})
       .share();
 }
@@ -149,7 +150,7 @@ std::vector<Demand> demands(const ClusterPlan& plan) {
 std::vector<Problem> check_config(const ClusterPlan& plan) {
   const auto& config = plan.config_as<Config>();
   if (config.lost_after <= config.ping) {
-    return {{"/lost_after", "every executor would count as lost between two pings",
+    return {{"/lost_after", "every executor would be marked as lost between two pings",
              "longer than \"ping\"", ""}};
   }
   constexpr uint32_t kLinesWorthGenerating = 20'000;
@@ -205,18 +206,18 @@ std::vector<PropertyEntry> property_entries() {
                                ShuffleComplete, LineageDeterminism, AccumulatorsExact, Recoverable,
                                EndsInTime, ProgramEnds>(),
                  config_of, out);
-  add_probes(
-      {{"made_again", "a partition was made again", &kFactType<TaskStarted>, is_again},
-       {"made_as_well", "a task that took long was started a second time", &kFactType<TaskStarted>,
-        is_speculative, speculates},
-       {"outputs_lost", "an executor was lost, and partitions with it", &kFactType<ExecutorLost>,
-        lost_output},
-       {"fetch_failed", "a task could not read what was to be there", &kFactType<FetchFailed>},
-       {"evicted", "a persistent partition had to leave memory", &kFactType<PartitionEvicted>,
-        nullptr, has_little_memory},
-       {"rolled_back", "what was made from a lost partition was made again, too",
-        &kFactType<StageRolledBack>, nullptr, repartitions}},
-      out);
+  add_probes({{"made_again", "a partition was recomputed", &kFactType<TaskStarted>, is_again},
+              {"made_as_well", "a speculative task was started for a straggler",
+               &kFactType<TaskStarted>, is_speculative, speculates},
+              {"outputs_lost", "an executor was lost with its partitions", &kFactType<ExecutorLost>,
+               lost_output},
+              {"fetch_failed", "a task failed to fetch its input", &kFactType<FetchFailed>},
+              {"evicted", "a cached partition was evicted from memory",
+               &kFactType<PartitionEvicted>, nullptr, has_little_memory},
+              {"rolled_back",
+               "a stage was rolled back because its input could not be recomputed identically",
+               &kFactType<StageRolledBack>, nullptr, repartitions}},
+             out);
   return out;
 }
 
@@ -226,9 +227,9 @@ Protocol protocol(std::string name, const Functions& functions) {
   Protocol out;
   out.name = std::move(name);
   out.about =
-      "A driver has executors transform datasets in memory; what is lost with one of them is made "
-      "again from its lineage. Programs may call these functions, which tools/docs/jobs.md "
-      "describes: " +
+      "Spark's resilient distributed datasets (RDDs), recovered through lineage. A driver "
+      "schedules stages of tasks on executors, which recompute lost partitions. Programs may call "
+      "these functions, which tools/docs/jobs.md describes: " +
       list_of(functions.of_elements, functions) + ", " + list_of(functions.of_values, functions) +
       ".";
   out.paper =

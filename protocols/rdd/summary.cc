@@ -104,7 +104,7 @@ std::string ProgramSummary::stages() const {
     if (++told > kMostStages) continue;
     out += std::string(1, letter_of(stage.stage, Reason::first)) + "  " + chain(stage) + ": " +
            counted(datasets_[stage.dataset].partitions, "task");
-    if (work->second.again > 0) out += ", " + std::to_string(work->second.again) + " run again";
+    if (work->second.again > 0) out += ", " + std::to_string(work->second.again) + " recomputed";
     // Those that read what this one has divided.
     std::string readers;
     const std::vector<bool> reads = pipelined_from(stage.reader);
@@ -128,27 +128,25 @@ std::string ProgramSummary::tasks() const {
     all.speculative += work.speculative;
     all.local += work.local;
   }
-  std::string out = counted(all.first, "partition") + " made, ";
+  std::string out = counted(all.first, "partition") + " computed, ";
   out +=
-      all.again == 0 ? "none again" : std::to_string(all.again) + " again, because they were lost";
-  if (all.speculative > 0)
-    out += "; " + std::to_string(all.speculative) + " as well, because others were slow";
-  return out + "; " + std::to_string(all.local) + " where what they read lay";
+      all.again == 0 ? "none recomputed" : std::to_string(all.again) + " recomputed after a loss";
+  if (all.speculative > 0) out += "; " + std::to_string(all.speculative) + " speculative";
+  return out + "; " + std::to_string(all.local) + " data-local";
 }
 
 std::vector<SummaryLine> ProgramSummary::lines() const {
   if (work_.empty()) return {};
   std::vector<SummaryLine> out = {
       {"stages", stages(), true},
-      {"executors", timeline_.picture(now_, "a b c stages, A B C again or as well"), true},
+      {"executors", timeline_.picture(now_, "a b c stages, A B C recomputed or speculative"), true},
       {"partitions", tasks()},
-      {"read", mapreduce::size_text(read_) + ", of which " + mapreduce::size_text(far_) +
-                   " from other machines"}};
+      {"read",
+       mapreduce::size_text(read_) + ", of which " + mapreduce::size_text(far_) + " remotely"}};
   if (random_program_ != 0)
     out.insert(out.begin(),
                {"program", ordain::join(generate_program(random_program_), "\n"), true});
-  if (evicted_ > 0)
-    out.push_back({"memory", counted(evicted_, "persistent partition") + " had to leave it"});
+  if (evicted_ > 0) out.push_back({"memory", counted(evicted_, "cached partition") + " evicted"});
   return out;
 }
 

@@ -13,33 +13,33 @@ std::string partition_name(uint32_t stage, uint32_t partition) {
 std::string tell_started(const TaskStarted& started) {
   const std::string what = partition_name(started.stage, started.partition);
   if (started.reason == Reason::again)
-    return "has " + name_of(started.executor) + " make " + what + " again";
+    return "recomputes " + what + " on " + name_of(started.executor);
   if (started.reason == Reason::speculative)
-    return "has " + name_of(started.executor) + " make " + what + " as well, which takes long";
+    return "starts a speculative task on " + name_of(started.executor) + ": " + what;
   return "";
 }
 
 std::string tell_lost(const ExecutorLost& lost) {
-  std::string out = "counts " + name_of(lost.executor) + " as lost";
+  std::string out = "loses executor " + name_of(lost.executor);
   if (lost.outputs > 0)
-    out += ", and with it the output of " + std::to_string(lost.outputs) +
-           (lost.outputs == 1 ? " task" : " tasks");
+    out += " with " + std::to_string(lost.outputs) +
+           (lost.outputs == 1 ? " task output" : " task outputs");
   if (lost.kept > 0)
-    out += (lost.outputs > 0 ? " and " : ", and with it ") + std::to_string(lost.kept) +
-           (lost.kept == 1 ? " persistent partition" : " persistent partitions");
+    out += (lost.outputs > 0 ? " and " : " with ") + std::to_string(lost.kept) +
+           (lost.kept == 1 ? " cached partition" : " cached partitions");
   return out;
 }
 
 std::string tell_ended(const JobEnded& ended) {
   if (ended.kind == ActionKind::checkpoint) return "";  // what follows from it is told
-  if (ended.kind == ActionKind::sample_keys) return "has seen which keys there are to sort by";
+  if (ended.kind == ActionKind::sample_keys) return "has sampled the keys for range partitioning";
   const bool saved = ended.kind == ActionKind::save;
-  const std::string result = "has the result of job " + std::to_string(ended.action) + ": ";
+  const std::string result = "finishes job " + std::to_string(ended.action) + ": ";
   if (ended.elements == 1 && ended.number > 0 && !saved)
-    return result + std::to_string(ended.number);
+    return result + "the result is " + std::to_string(ended.number);
   const uint64_t elements = saved ? ended.number : ended.elements;
   return result + std::to_string(elements) + (elements == 1 ? " element" : " elements") +
-         (saved ? ", in files" : "");
+         (saved ? " saved" : "");
 }
 
 }  // namespace
@@ -52,27 +52,27 @@ std::string tell(const FactEvent& event) {
   if (fact.is<Halted>()) return mapreduce::describe_halt(fact.as<Halted>());
   if (fact.is<ExclusionChanged>()) {
     const auto changed = fact.as<ExclusionChanged>();
-    return changed.excluded ? "excludes " + name_of(changed.executor) +
-                                  ": fetches between it and other executors time out"
-                            : "no longer excludes " + name_of(changed.executor);
+    return changed.excluded
+               ? "excludes " + name_of(changed.executor) + ": its shuffle fetches time out"
+               : "no longer excludes " + name_of(changed.executor);
   }
   if (fact.is<DataLimitExceeded>())
     return "abandons stage " + std::to_string(fact.as<DataLimitExceeded>().stage) +
            ", which produces too much data";
   if (fact.is<FetchFailed>()) {
     const auto failed = fact.as<FetchFailed>();
-    return "hears that " + name_of(failed.executor) + " cannot get what it needs for " +
+    return "gets a fetch failure from " + name_of(failed.executor) + " for " +
            partition_name(failed.stage, failed.partition);
   }
   if (fact.is<StageRolledBack>())
-    return "has all of stage " + std::to_string(fact.as<StageRolledBack>().stage) +
-           " made again: what it read cannot be made as it was";
+    return "rolls back stage " + std::to_string(fact.as<StageRolledBack>().stage) +
+           ": its input is nondeterministic";
   if (fact.is<LineageCut>())
-    return "forgets what dataset " + std::to_string(fact.as<LineageCut>().dataset) +
-           " was made from, and goes by its checkpoint";
+    return "truncates the lineage of dataset " + std::to_string(fact.as<LineageCut>().dataset) +
+           " at its checkpoint";
   if (fact.is<ProgramStarted>() && fact.as<ProgramStarted>().life > 1)
-    return "begins the program anew";
-  if (fact.is<ProgramEnded>()) return "has all results: the program is done";
+    return "restarts the program";
+  if (fact.is<ProgramEnded>()) return "completes the program: all actions have finished";
   return "";
 }
 

@@ -15,13 +15,14 @@ bool has(const std::vector<NodeId>& nodes, NodeId node) {
 }  // namespace
 
 std::shared_ptr<const Table<RingChange>> change_table() {
-  static const auto table = Table<RingChange>("ring change")
-                                .range("after", &RingChange::after_low, &RingChange::after_high,
-                                       "how long after the change before was done, or the start")
-                                .at_least(Duration{})
-                                .field("join", &RingChange::join, "who comes to the ring")
-                                .field("leave", &RingChange::leave, "who goes from it")
-                                .share();
+  static const auto table =
+      Table<RingChange>("ring change")
+          .range("after", &RingChange::after_low, &RingChange::after_high,
+                 "the delay after the previous change completes, or after the start")
+          .at_least(Duration{})
+          .field("join", &RingChange::join, "the servers that join the ring")
+          .field("leave", &RingChange::leave, "the servers that leave the ring")
+          .share();
   return table;
 }
 
@@ -32,10 +33,10 @@ std::vector<Problem> check_changes(const ClusterPlan& plan, std::vector<NodeId> 
   const auto join = [&](const std::vector<NodeId>& nodes, const std::string& place) {
     for (const NodeId node : nodes) {
       if (node.value >= plan.servers) {
-        problems.push_back(
-            {place, "only servers are on the ring", "n1 to n" + std::to_string(plan.servers), ""});
+        problems.push_back({place, "only servers can be on the ring",
+                            "n1 to n" + std::to_string(plan.servers), ""});
       } else if (has(members, node)) {
-        problems.push_back({place, name_of(node) + " is on the ring already", "", ""});
+        problems.push_back({place, name_of(node) + " is already on the ring", "", ""});
       } else {
         members.push_back(node);
       }

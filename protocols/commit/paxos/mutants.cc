@@ -7,12 +7,12 @@ namespace ordain::paxos_commit {
 namespace {
 
 std::string_view needs_two_sites(const Config&, const MutantSetting& setting) {
-  if (setting.clients == 0) return "it takes clients";
-  return setting.servers < 2 ? "it takes more than one site" : "";
+  if (setting.clients == 0) return "it needs clients";
+  return setting.servers < 2 ? "it needs at least two sites" : "";
 }
 std::string_view needs_three_sites(const Config&, const MutantSetting& setting) {
-  if (setting.clients == 0) return "it takes clients";
-  return setting.servers < 3 ? "one of two is no majority: it takes three sites" : "";
+  if (setting.clients == 0) return "it needs clients";
+  return setting.servers < 3 ? "it needs at least three sites" : "";
 }
 
 }  // namespace
@@ -20,16 +20,16 @@ std::string_view needs_three_sites(const Config&, const MutantSetting& setting) 
 const std::vector<MutantInfo<Mutant, Config>>& mutants() {
   static const std::vector<MutantInfo<Mutant, Config>> table = {
       {Mutant::free_means_commit, "pc.free_means_commit",
-       "a leader that takes over proposes \"prepared\" for a participant of which nobody has heard",
+       "a new leader proposes \"prepared\" for a participant whose vote no acceptor has",
        "ac3_commit_validity", "Gray and Lamport, 2006, 4.2",
        "participants that crash before they vote", &needs_two_sites},
       {hasty<AcceptorRecord>, "pc.acceptor_not_forced",
-       "an acceptor answers before its disk holds what it has accepted", "ac1_agreement",
+       "an acceptor replies before the accepted value is durable", "ac1_agreement",
        "Gray and Lamport, 2006, 4.2", "acceptors that crash together", &needs_two_sites},
       {Mutant::majority_of_participants, "pc.majority_of_participants",
-       "a leader commits when most participants are prepared, as if they were acceptors",
+       "the leader commits when only a majority of the participants is prepared",
        "ac3_commit_validity", "Gray and Lamport, 2006, 4.2",
-       "transactions of three participants, one of which does not vote", &needs_three_sites},
+       "a transaction with three participants, one of which does not vote", &needs_three_sites},
   };
   return table;
 }

@@ -26,10 +26,9 @@ void OneValuePerInstance::count(const Value& value, const FactEvent& at, Report&
   const auto [first, fresh] = chosen.emplace(value.instance, value.prepared);
   if (fresh || first->second == value.prepared) return;
   report.violated(name(),
-                  names_of(acceptors) + " have accepted that " +
-                      name_of(value.instance.participant) +
+                  names_of(acceptors) + " accepted that " + name_of(value.instance.participant) +
                       (value.prepared ? " is prepared for " : " has aborted ") +
-                      name_of(value.instance.txn) + ", and before that the opposite was chosen",
+                      name_of(value.instance.txn) + ", but the opposite value was already chosen",
                   at);
 }
 
@@ -47,8 +46,8 @@ void PromisesKept::judge(Txn txn, const Ballot& ballot, const char* does, const 
   Ballot& highest = promised[{at.node, txn}];
   if (ballot < highest) {
     report.violated(name(),
-                    name_of(at.node) + does + " round " + std::to_string(ballot.round) + " for " +
-                        name_of(txn) + " after round " + std::to_string(highest.round),
+                    name_of(at.node) + does + " ballot " + std::to_string(ballot.round) + " for " +
+                        name_of(txn) + " after promising ballot " + std::to_string(highest.round),
                     at);
   } else {
     highest = ballot;

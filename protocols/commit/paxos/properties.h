@@ -11,7 +11,7 @@ namespace ordain::paxos_commit {
 struct OneValuePerInstance : Hears<OneValuePerInstance, Accepted> {
   static constexpr PropertyText kText{
       "one_value_per_instance",
-      "it is never chosen of a participant both that it is prepared and that it has aborted"};
+      "\"prepared\" and \"aborted\" are never both chosen for one participant"};
   explicit OneValuePerInstance(uint32_t acceptors_needed) : quorum(acceptors_needed) {}
   void on(const Accepted& accepted, const FactEvent& at, Report& report);
 
@@ -40,8 +40,7 @@ struct OneValuePerInstance : Hears<OneValuePerInstance, Accepted> {
 struct PromisesKept : Hears<PromisesKept, Promised, Accepted> {
   static constexpr PropertyText kText{
       "promises_kept",
-      "an acceptor neither promises nor accepts anything below what it has promised, crashes or "
-      "not"};
+      "an acceptor never promises or accepts a ballot below its promise, even after a crash"};
   void on(const Promised& promise, const FactEvent& at, Report& report);
   void on(const Accepted& accepted, const FactEvent& at, Report& report);
 

@@ -15,17 +15,18 @@ namespace {
 std::shared_ptr<const AnyTable> config_table() {
   Table<Config> table("paxos_commit");
   table
-      .field("faults", &Config::faults,
-             "F: a transaction has 2F + 1 acceptors, of which so many may be down; 0: two-phase "
-             "commit")
+      .field(
+          "faults", &Config::faults,
+          "F: a transaction has 2F + 1 acceptors and tolerates F failures; 0 is two-phase commit")
       .field("vote_timeout", &Config::vote_timeout,
-             "how long a coordinator waits for all votes before it asks the acceptors")
+             "how long the coordinator waits for all votes before it starts a new ballot")
       .at_least(milliseconds(1))
       .field("decision_timeout", &Config::decision_timeout,
-             "after which others take a transaction over: the next participant always half as much "
-             "later")
+             "how long a participant waits before it takes over as leader; each further "
+             "participant waits half of this longer")
       .at_least(milliseconds(1))
-      .field("repeat", &Config::repeat, "how often a commit is told until it is acknowledged")
+      .field("repeat", &Config::repeat,
+             "the interval at which Commit is resent until it is acknowledged")
       .at_least(milliseconds(1));
   return commit::with_sites(table).share();
 }
@@ -35,7 +36,7 @@ const Config& config_of(const ClusterPlan& plan) { return plan.config_as<Config>
 std::vector<Problem> check_config(const ClusterPlan& plan) {
   const uint32_t most = (plan.servers - 1) / 2;
   if (config_of(plan).faults <= most) return {};
-  return {{"/faults", "there are not so many sites: 2F + 1 of them are acceptors",
+  return {{"/faults", "there are too few sites for 2F + 1 acceptors",
            "at most " + std::to_string(most), ""}};
 }
 
@@ -54,11 +55,12 @@ bool for_the_silent(const Fact& fact) { return !fact.as<Chosen>().silent.empty()
 void add_own_properties(std::vector<PropertyEntry>& to) {
   add_properties(property_rows<uint32_t, OneValuePerInstance, PromisesKept>(), quorum_of, to);
   add_probes(
-      {{"taken_over", "a participant took a transaction over from its coordinator",
+      {{"taken_over", "a participant took over as the leader of a transaction",
         &kFactType<BallotBegun>, by_another},
        {"decided_by_takeover", "a transaction was decided by a ballot above 0", &kFactType<Chosen>},
-       {"aborted_for_the_silent", "one was aborted as nobody knew a participant's vote",
-        &kFactType<Chosen>, for_the_silent}},
+       {"aborted_for_the_silent",
+        "a transaction aborted because no acceptor had a participant's vote", &kFactType<Chosen>,
+        for_the_silent}},
       to);
 }
 
@@ -72,8 +74,8 @@ void register_protocol(Registry& registry) {
   Protocol out = commit::family(core);
   out.name = "paxos_commit";
   out.about =
-      "Paxos Commit: whether a participant is prepared is agreed among acceptors, so that no "
-      "coordinator can block it.";
+      "Paxos Commit: non-blocking atomic commit. Acceptors reach consensus on each participant's "
+      "vote, so a failed coordinator does not block a transaction.";
   out.paper = "Gray and Lamport, Consensus on Transaction Commit, 2006";
   out.config = config_table();
   out.cluster_settings = {"faults", "deadlocks"};

@@ -16,17 +16,16 @@ std::string ballot_text(const auto& fact) {
 std::string tell_begun(const BallotBegun& begun) {
   const std::string txn = name_of(begun.txn);
   if (begun.leader == begun.coordinator)
-    return "asks the acceptors of " + txn + " what they know, in " + ballot_text(begun);
-  return "takes " + txn + " over from " + name_of(begun.coordinator) + ", with " +
+    return "starts phase 1 for " + txn + " with " + ballot_text(begun);
+  return "takes over " + txn + " from " + name_of(begun.coordinator) + " with " +
          ballot_text(begun);
 }
 
 std::string tell_chosen(const Chosen& chosen) {
-  const std::string found = "finds that " + name_of(chosen.txn);
-  if (chosen.outcome == Outcome::commit)
-    return found + " commits: the acceptors know that all are prepared";
+  const std::string found = "learns that " + name_of(chosen.txn);
+  if (chosen.outcome == Outcome::commit) return found + " commits: all participants are prepared";
   if (chosen.silent.empty()) return found + " aborts";
-  return found + " aborts: no acceptor has a vote of " + names_of(chosen.silent);
+  return found + " aborts: the acceptors report no vote from " + names_of(chosen.silent);
 }
 
 }  // namespace
@@ -39,7 +38,7 @@ std::string tell(const FactEvent& event) {
       fact.is<commit::InDoubt>() && fact.as<commit::InDoubt>().coordinator == event.node;
   if (coordinates) {  // it is not itself that it waits for
     return "is in doubt about " + name_of(fact.as<commit::InDoubt>().txn) +
-           ", which it coordinates: it has heard from too few acceptors";
+           ": too few acceptors have replied";
   }
   return commit::tell(event);
 }

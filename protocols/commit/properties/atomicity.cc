@@ -15,7 +15,7 @@ void Agreement::on(const Decided& decided, const FactEvent& at, Report& report) 
   if (fresh || first->second.outcome == decided.outcome) return;
   report.violated(name(),
                   name_of(at.node) + " " + ending(decided.outcome) + name_of(decided.txn) +
-                      ", and " + name_of(first->second.site) + " " + ending(first->second.outcome) +
+                      ", but " + name_of(first->second.site) + " " + ending(first->second.outcome) +
                       "it",
                   at);
 }
@@ -25,7 +25,7 @@ void Irrevocable::on(const Decided& decided, const FactEvent& at, Report& report
   if (fresh || first->second == decided.outcome) return;
   report.violated(name(),
                   name_of(at.node) + " " + ending(decided.outcome) + name_of(decided.txn) +
-                      " after it had decided otherwise",
+                      ", reversing its earlier decision",
                   at);
 }
 
@@ -45,7 +45,8 @@ void CommitValidity::on(const Decided& decided, const FactEvent& at, Report& rep
   missing.for_each([&](NodeId site) { names += (names.empty() ? "" : ", ") + name_of(site); });
   report.violated(
       name(),
-      name_of(at.node) + " commits " + name_of(decided.txn) + " without a yes from " + names, at);
+      name_of(at.node) + " commits " + name_of(decided.txn) + " without a yes vote from " + names,
+      at);
 }
 
 void AbortValidity::on(const VotesRequested& request, const FactEvent& at, Report&) {
@@ -73,7 +74,7 @@ void AbortValidity::on(const Decided& decided, const FactEvent& at, Report& repo
   if (!all || poll.excused) return;
   report.violated(name(),
                   name_of(at.node) + " aborts " + name_of(decided.txn) +
-                      ", for which everybody has voted yes, and nothing has failed",
+                      " although all participants voted yes and nothing failed",
                   at);
 }
 

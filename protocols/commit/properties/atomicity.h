@@ -65,7 +65,7 @@ struct AbortValidity
     : Hears<AbortValidity, VotesRequested, Voted, Suspected, InDoubt, Recovered, Decided> {
   static constexpr PropertyText kText{
       "ac4_abort_validity",
-      "a transaction that all participants voted for commits, unless something has failed (AC4)"};
+      "a transaction commits if all participants voted yes and nothing failed (AC4)"};
   void on(const VotesRequested& request, const FactEvent& at, Report& report);
   void on(const Voted& voted, const FactEvent& at, Report& report);
   void on(const Suspected& suspected, const FactEvent& at, Report& report);

@@ -17,7 +17,7 @@ namespace ordain::commit {
 struct Termination : Hears<Termination, Voted, Decided, Recovered, InDoubt> {
   static constexpr PropertyText kText{
       "ac5_termination",
-      "after healing, each site decides all transactions that it had voted for (AC5)",
+      "after healing, each site decides every transaction on which it voted yes (AC5)",
       PropertyKind::eventually};
   void on(const Voted& voted, const FactEvent& at, Report& report);
   void on(const Decided& decided, const FactEvent& at, Report& report);
@@ -36,7 +36,7 @@ struct Termination : Hears<Termination, Voted, Decided, Recovered, InDoubt> {
 struct LocksReleased
     : Hears<LocksReleased, WorkBegan, RolledBack, Voted, Decided, Recovered, InDoubt> {
   static constexpr PropertyText kText{
-      "locks_released", "after healing, every transaction lets go of the locks that it held then",
+      "locks_released", "after healing, every transaction releases the locks that it held",
       PropertyKind::eventually};
   void on(const WorkBegan& began, const FactEvent& at, Report& report);
   void on(const RolledBack& ended, const FactEvent& at, Report& report);

@@ -11,7 +11,7 @@ namespace ordain::commit {
 std::string CheckedSites::too_short(Time now) const {
   constexpr Duration kLeastTime = seconds(2);
   if (now - began_at_ >= kLeastTime) return "";
-  return "the checks after healing have had only " + format_duration(now - began_at_);
+  return "the liveness checks ran for only " + format_duration(now - began_at_);
 }
 
 void FreshTransactionCommits::on(const FreshCommitted& committed, const FactEvent& at, Report&) {
@@ -42,7 +42,7 @@ std::string FreshTransactionCommits::progress(Time now) const {
   constexpr int64_t kMargin = 4;
   if (std::string reason = sites_.too_short(now); !reason.empty()) return reason;
   if (!covers(written_)) {
-    return covers(committing_) ? "each site commits transactions over fewer sites" : "";
+    return covers(committing_) ? "each site commits only transactions that span fewer sites" : "";
   }
   const Duration took = written_at_ - sites_.began_at();
   if (now - written_at_ >= took * kMargin) return "";

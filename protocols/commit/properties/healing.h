@@ -49,11 +49,10 @@ class CheckedSites {
 class FreshTransactionCommits : public Hears<FreshTransactionCommits, LivenessCheckBegan, Halted,
                                              FreshCommitted, VotesRequested, Decided> {
  public:
-  static constexpr PropertyText kText{
-      "fresh_transaction_commits",
-      "after healing, a new transaction that writes at all running sites commits, and so does one "
-      "that reads them",
-      PropertyKind::eventually};
+  static constexpr PropertyText kText{"fresh_transaction_commits",
+                                      "after healing, a new write transaction and a new read-only "
+                                      "transaction over all running sites commit",
+                                      PropertyKind::eventually};
   explicit FreshTransactionCommits(const ClusterSize& size) : sites_(size) {}
   void on(const auto& fact, const FactEvent& at, Report&) { sites_.on(fact, at); }
   void on(const FreshCommitted& committed, const FactEvent& at, Report&);

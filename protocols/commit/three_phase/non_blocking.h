@@ -15,7 +15,7 @@ namespace ordain::three_phase {
 // Who has crashed since it voted is not operational here. A quorum keeps its word without this.
 struct NonBlocking : Hears<NonBlocking, commit::Voted, PreCommitted, commit::Decided> {
   static constexpr PropertyText kText{
-      "non_blocking", "no site commits while one that has not crashed is uncertain (NB)"};
+      "non_blocking", "no site commits while an operational site is uncertain (NB)"};
   explicit NonBlocking(const Termination& termination) : judges(termination == Termination::all) {}
   void on(const commit::Voted& voted, const FactEvent& at, Report& report);
   void on(const PreCommitted& moved, const FactEvent& at, Report& report);

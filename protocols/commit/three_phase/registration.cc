@@ -15,12 +15,11 @@ namespace {
 std::shared_ptr<const AnyTable> config_table() {
   Table<Config> table("three_phase_commit");
   table
-      .field(
-          "termination", &Config::termination,
-          "who ends a transaction when its coordinator is silent: all of its sites that have not "
-          "crashed, or a quorum of its sites")
+      .field("termination", &Config::termination,
+             "which sites the termination protocol needs: all operational sites of the "
+             "transaction, or a quorum")
       .field("timeout", &Config::timeout,
-             "how long a site waits for an answer; with `all`, longer than one ever takes")
+             "how long a site waits for a reply; with `all`, it must exceed the longest round trip")
       .at_least(milliseconds(1));
   return commit::with_sites(table).share();
 }
@@ -39,15 +38,16 @@ std::vector<PropertyEntry> with_own(std::vector<PropertyEntry> of_family) {
   std::vector<PropertyEntry> out;
   add_properties(property_rows<Termination, NonBlocking>(), termination_of, out);
   for (PropertyEntry& entry : of_family) out.push_back(std::move(entry));
-  add_probes(
-      {{"took_over", "a site took over from a silent coordinator", &kFactType<TookOver>},
-       {"terminated_commit", "a site that had taken over committed", &kFactType<Terminated>,
-        committed},
-       {"terminated_abort", "a site that had taken over aborted", &kFactType<Terminated>, aborted},
-       {"pre_aborted", "a site got ready to abort", &kFactType<PreAborted>, nullptr, by_quorum},
-       {"total_failure", "all sites of a transaction had crashed", &kFactType<TotalFailure>,
-        nullptr, by_all}},
-      out);
+  add_probes({{"took_over", "a site took over as backup coordinator", &kFactType<TookOver>},
+              {"terminated_commit", "the termination protocol committed a transaction",
+               &kFactType<Terminated>, committed},
+              {"terminated_abort", "the termination protocol aborted a transaction",
+               &kFactType<Terminated>, aborted},
+              {"pre_aborted", "a site entered the pre-abort state", &kFactType<PreAborted>, nullptr,
+               by_quorum},
+              {"total_failure", "all sites of a transaction had crashed", &kFactType<TotalFailure>,
+               nullptr, by_all}},
+             out);
   return out;
 }
 
@@ -61,8 +61,8 @@ void register_protocol(Registry& registry) {
   Protocol out = commit::family();
   out.name = "three_phase_commit";
   out.about =
-      "Three-phase commit: all sites learn that all have voted yes before any of them commits, so "
-      "that those that are left can end what a crashed coordinator has begun.";
+      "Three-phase commit (3PC): atomic commit that does not block on crashes. A pre-commit phase "
+      "lets the surviving sites finish a transaction without its coordinator.";
   out.paper = "Skeen, Nonblocking Commit Protocols, 1981";
   out.config = config_table();
   out.cluster_settings = {"termination", "deadlocks"};

@@ -10,17 +10,19 @@ std::string tell(const FactEvent& event) {
   const Fact& fact = event.fact;
   if (fact.is<TookOver>()) {
     const auto taken = fact.as<TookOver>();
-    return "takes " + name_of(taken.from) + "'s place in " + name_of(taken.txn) +
-           ", and asks how far the others are";
+    return "replaces coordinator " + name_of(taken.from) + " of " + name_of(taken.txn) +
+           " and requests the sites' states";
   }
   if (fact.is<Terminated>()) {
     const auto ended = fact.as<Terminated>();
-    return "has ended " + name_of(ended.txn) + " in its coordinator's place: it " +
-           (ended.outcome == commit::Outcome::commit ? "commits" : "aborts");
+    return "ends the termination protocol: " + name_of(ended.txn) +
+           (ended.outcome == commit::Outcome::commit ? " commits" : " aborts");
   }
+  if (fact.is<PreCommitted>()) return "pre-commits " + name_of(fact.as<PreCommitted>().txn);
+  if (fact.is<PreAborted>()) return "pre-aborts " + name_of(fact.as<PreAborted>().txn);
   if (fact.is<TotalFailure>()) {
-    return "finds that all sites of " + name_of(fact.as<TotalFailure>().txn) +
-           " have crashed since they voted, and that none had committed it";
+    return "detects a total failure: no site of " + name_of(fact.as<TotalFailure>().txn) +
+           " had committed";
   }
   return commit::tell(event);
 }

@@ -12,15 +12,16 @@ std::shared_ptr<const AnyTable> config_table() {
   Table<Config> table("two_phase_commit");
   table
       .field("presumption", &Config::presumption,
-             "what a coordinator says of a transaction that it knows nothing of")
+             "the outcome that the coordinator presumes for a transaction that is not in its log")
       .field("cooperative", &Config::cooperative,
-             "whether a participant in doubt asks the other participants, too")
+             "cooperative termination: a participant in doubt also asks the other participants")
       .field("vote_timeout", &Config::vote_timeout, "how long a coordinator waits for all votes")
       .at_least(milliseconds(1))
       .field("decision_timeout", &Config::decision_timeout,
-             "after which a participant that has voted yes is in doubt, and asks; and so on")
+             "how long a participant that voted yes waits for the decision before each inquiry")
       .at_least(milliseconds(1))
-      .field("repeat", &Config::repeat, "how often a decision is told until it is acknowledged")
+      .field("repeat", &Config::repeat,
+             "the interval at which a decision is resent until it is acknowledged")
       .at_least(milliseconds(1));
   return commit::with_sites(table).share();
 }
@@ -37,8 +38,8 @@ void register_protocol(Registry& registry) {
   Protocol out = commit::family();
   out.name = "two_phase_commit";
   out.about =
-      "Two-phase commit: a coordinator asks all sites of a transaction for their votes, and "
-      "decides.";
+      "Two-phase commit (2PC): atomic commit across sites. A coordinator collects the "
+      "participants' votes and decides.";
   out.paper = "Gray, Notes on Data Base Operating Systems, 1978";
   out.config = config_table();
   out.cluster_settings = {"presumption", "deadlocks"};
@@ -48,8 +49,7 @@ void register_protocol(Registry& registry) {
   registry.add(std::move(out));
   registry.add(replicated::role<Server>(
       registry, "two_phase_site",
-      "A site of two_phase_commit that is a group: what it writes down, Raft replicates.",
-      config_of));
+      "A two_phase_commit site whose log is replicated by a Raft group.", config_of));
 }
 
 }  // namespace ordain::two_phase

@@ -16,15 +16,14 @@ uint64_t count_argument(const std::string& argument, uint64_t most) {
 
 const std::vector<JobEntry>& shipped_jobs() {
   static const std::vector<JobEntry> jobs = {
-      {"word_count", "how often each word stands in the input", word_count},
-      {"grep", "the lines that have `argument` in them", grep},
-      {"inverted_index", "for each word the files in which it stands", inverted_index},
-      {"sort", "all lines in their order", sort, true},
-      {"join", "lines of two inputs that begin with the same word, side by side", join, true, true},
-      {"top_k", "the `argument` most frequent words, in two rounds", top_k},
-      {"page_rank", "how important each page is that others link to, after `argument` rounds",
-       page_rank, false, true},
-      {"mean_length", "how long words are on average, by their first letter", mean_length},
+      {"word_count", "counts the occurrences of each word", word_count},
+      {"grep", "selects the lines that contain `argument`", grep},
+      {"inverted_index", "lists the files that contain each word", inverted_index},
+      {"sort", "sorts all lines", sort, true},
+      {"join", "joins the lines of two inputs on their first field", join, true, true},
+      {"top_k", "finds the `argument` most frequent words, in two rounds", top_k},
+      {"page_rank", "computes PageRank in `argument` rounds", page_rank, false, true},
+      {"mean_length", "computes the mean word length for each initial letter", mean_length},
   };
   return jobs;
 }

@@ -58,7 +58,7 @@ class Parser {
     block(0, lines_.size(), 0);
     Program out = builder_.take();
     if (out.actions.empty())
-      throw InputError("program", {"", "there is no action, so nothing would be done",
+      throw InputError("program", {"", "the program has no action, so nothing would run",
                                    "collect, count, reduce, take, save", ""});
     return out;
   }
@@ -79,7 +79,7 @@ class Parser {
       const std::string line = lines_[at].substr(std::min(depth, lines_[at].size()));
       if (trimmed(line).empty()) continue;
       try {
-        if (line.front() == ' ') refuse("this line stands too far in");
+        if (line.front() == ' ') refuse("this line is indented too far");
         if (!line.starts_with("repeat ")) {
           statement(line);
           continue;
@@ -113,7 +113,7 @@ class Parser {
     action_ = kNone;
     for (size_t i = 1; i < chain.size(); ++i) follow(chain[i], name);
     if (name.empty()) {
-      if (action_ == kNone) refuse("nothing is done with this dataset", "a name, or an action");
+      if (action_ == kNone) refuse("this dataset is never used", "a name, or an action");
     } else if (action_ != kNone) {
       builder_.name_result(action_, name);
     } else {
@@ -136,7 +136,7 @@ class Parser {
           {trimmed(rest.substr(0, open)), trimmed(rest.substr(open + 1, close - open - 1))});
       rest = without_blanks(rest.substr(close + 1));
       if (rest.empty()) break;
-      if (rest.front() != '.') refuse("expected \".\" behind \")\"");
+      if (rest.front() != '.') refuse("expected \".\" after \")\"");
       rest = rest.substr(1);
     }
     if (out.empty()) refuse("expected a dataset");
@@ -157,7 +157,7 @@ class Parser {
 
   void follow(const Link& link, const std::string& name) {
     if (action_ != kNone) {
-      if (link.name != "then") refuse("nothing but \"then\" comes after an action");
+      if (link.name != "then") refuse("only \"then\" can follow an action");
       return builder_.then(action_, builder_.call(link.argument));
     }
     const std::string& argument = link.argument;
@@ -173,7 +173,7 @@ class Parser {
          {Level::memory, Level::disk, Level::memory_and_disk, Level::replicated}) {
       if (enum_name(level) == name) return level;
     }
-    refuse("there is no way to persist called \"" + name + "\"",
+    refuse("there is no storage level \"" + name + "\"",
            "one of: memory, disk, memory_and_disk, replicated");
   }
 
@@ -187,7 +187,7 @@ class Parser {
     } else if (link.name == "take") {
       kind = ActionKind::take;
       const std::optional<uint64_t> count = parse_take_count(link.argument);
-      if (!count) refuse("how many elements are taken?", "take(10)");
+      if (!count) refuse("take needs a number of elements", "take(10)");
       call.argument = std::to_string(*count);
     } else if (link.name == "count") {
       kind = ActionKind::count;
@@ -220,7 +220,7 @@ class Parser {
     if (link.name == "sample") {
       Call call;
       call.text = call.argument = argument;
-      if (!parse_ratio(argument)) refuse("how much of it is taken?", "sample(10%)");
+      if (!parse_ratio(argument)) refuse("sample needs a fraction", "sample(10%)");
       return one(Operation::sample, std::move(call));
     }
     const std::map<std::string, Operation> of_two = {
@@ -228,7 +228,7 @@ class Parser {
     const auto found = of_two.find(link.name);
     if (found != of_two.end())
       return builder_.transform(found->second, {dataset_, dataset(argument)});
-    refuse("there is no \"" + link.name + "\" of a dataset",
+    refuse("there is no transformation or action \"" + link.name + "\"",
            "one of: " + ordain::join(names_of_links(), ", "),
            did_you_mean(link.name, names_of_links()));
   }

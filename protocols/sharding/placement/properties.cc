@@ -12,7 +12,7 @@ void MinimalDisruption::on(const Placed& placed, const FactEvent& at, Report& re
   report.violated(name(),
                   std::string(enum_name(placed.method)) + " moves " +
                       std::to_string(placed.needless) +
-                      " requests between servers that were there before and after",
+                      " requests between servers that neither joined nor left",
                   at);
 }
 
@@ -21,10 +21,10 @@ void Balanced::on(const Placed& placed, const FactEvent& at, Report& report) {
   const uint64_t allowed = capacity(of.requests, of.servers, percent);
   if (placed.most <= allowed) return;
   report.violated(name(),
-                  std::string(enum_name(placed.method)) + " gives " + std::to_string(placed.most) +
-                      " of " + std::to_string(of.requests) + " requests to one of " +
-                      std::to_string(of.servers) + " servers, and at most " +
-                      std::to_string(allowed) + " are allowed",
+                  std::string(enum_name(placed.method)) + " assigns " +
+                      std::to_string(placed.most) + " of " + std::to_string(of.requests) +
+                      " requests to one of " + std::to_string(of.servers) +
+                      " servers; the limit is " + std::to_string(allowed) + " are allowed",
                   at);
 }
 

@@ -9,16 +9,15 @@
 namespace ordain::placement {
 
 struct MinimalDisruption : Hears<MinimalDisruption, Placed> {
-  static constexpr PropertyText kText{
-      "minimal_disruption",
-      "when servers join or leave, only what they take or give up moves, with every method that "
-      "promises it"};
+  static constexpr PropertyText kText{"minimal_disruption",
+                                      "keys move only to a joining server or from a leaving one, "
+                                      "for each method that guarantees it"};
   void on(const Placed& placed, const FactEvent& at, Report& report);
 };
 
 struct Balanced : Hears<Balanced, Requested, Placed> {
   static constexpr PropertyText kText{
-      "balanced", "no server has much more than the mean: what `bound` and `most` say"};
+      "balanced", "no server's load exceeds the limit that `bound` or `most` sets"};
   explicit Balanced(const Config& config) : bound(config.bound), most(config.most) {}
   void on(const Requested& requested, const FactEvent&, Report&) { of = requested; }
   void on(const Placed& placed, const FactEvent& at, Report& report);
@@ -31,7 +30,7 @@ struct Balanced : Hears<Balanced, Requested, Placed> {
 
 struct EverybodyOwns : Hears<EverybodyOwns, Joined> {
   static constexpr PropertyText kText{"everybody_owns",
-                                      "each server on the ring has a token at least"};
+                                      "each server on the ring has at least one token"};
   void on(const Joined& joined, const FactEvent& at, Report& report);
 };
 

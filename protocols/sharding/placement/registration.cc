@@ -17,35 +17,39 @@ constexpr uint32_t kFewest = 2;
 
 std::shared_ptr<const AnyTable> config_table() {
   return Table<Config>("placement")
-      .field("methods", &Config::methods, "what is compared")
-      .field("members", &Config::members, "who is on the ring at the start. Default: all servers")
+      .field("methods", &Config::methods, "the placement methods to compare")
+      .field("members", &Config::members,
+             "the servers that are on the ring at the start. Default: all servers")
       .objects("changes", &Config::changes, sharding::change_table(),
-               "who joins and leaves, one step after another")
-      .field("keys", &Config::keys, "how many keys there are")
+               "the servers that join and leave, step by step")
+      .field("keys", &Config::keys, "the number of keys")
       .at_least(1)
       .at_most(1'000'000)
-      .field("given", &Config::given, "the keys themselves, instead of numbered ones")
+      .field("given", &Config::given, "explicit keys to use instead of numbered ones")
       .field("popularity", &Config::popularity,
-             "requests for a key: one for each, or for the i-th an i-th part of the first one's")
-      .field("tokens", &Config::tokens, "of each server on the ring")
+             "the distribution of requests: one for each key, or Zipf (key i gets 1/i of the first "
+             "key's)")
+      .field("tokens", &Config::tokens, "tokens (virtual nodes) per server")
       .at_least(1)
       .at_most(1000)
       .field("replicas", &Config::replicas,
-             "hosts of each key on the ring; above 1, they are reported and checked")
+             "replicas per key on the ring; above 1, they are reported and checked")
       .at_least(1)
       .at_most(16)
       .field("weights", &Config::weights,
-             "how many of them n1, n2, ... have, in percent; those not named have all")
+             "the share of `tokens` that n1, n2, ... get, in percent; other servers get 100")
       .at_least(1)
       .at_most(100)
       .field("bound", &Config::bound,
-             "with `bounded`: a server's requests at most, in percent of the mean")
+             "with `bounded`: the maximum load of a server, in percent of the mean")
       .at_least(100)
       .at_most(10'000)
-      .field("most", &Config::most, "the same as it is demanded of the other methods")
+      .field("most", &Config::most,
+             "the maximum load allowed for the other methods, in percent of the mean")
       .at_least(100)
       .at_most(1'000'000)
-      .field("details", &Config::details, "whether each token and each key is told, for pictures")
+      .field("details", &Config::details,
+             "whether each token and each key is reported, for the explorer's ring view")
       .share();
 }
 
@@ -117,8 +121,7 @@ void register_protocol(Registry& registry) {
   Protocol out;
   out.name = "placement";
   out.about =
-      "Consistent hashing: which server has which key, by several methods, as servers join and "
-      "leave.";
+      "Consistent hashing: compares ways to assign keys to servers as servers join and leave.";
   out.paper = "Karger et al., Consistent Hashing and Random Trees, 1997";
   out.config = config_table();
   add_properties(property_rows<Config, MinimalDisruption, Balanced, EverybodyOwns, DistinctHosts>(),

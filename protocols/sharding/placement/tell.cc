@@ -15,11 +15,11 @@ std::string hundredths(uint64_t value) {
 }
 
 std::string tell_placed(const Placed& placed) {
-  std::string moved = placed.moved == 0 ? "" : number(placed.moved) + " move";
-  if (placed.needless > 0) moved += ", " + number(placed.needless) + " needlessly";
+  std::string moved = placed.moved == 0 ? "" : number(placed.moved) + " moved";
+  if (placed.needless > 0) moved += " (" + number(placed.needless) + " needlessly)";
   return "tries " + std::string(enum_name(placed.method)) + ": " + moved +
-         (moved.empty() ? "" : "; ") + "fullest " + number(placed.most) + "; " +
-         hundredths(placed.steps) + " steps";
+         (moved.empty() ? "" : ", ") + "max load " + number(placed.most) + ", " +
+         hundredths(placed.steps) + " steps/lookup";
 }
 
 }  // namespace
@@ -27,17 +27,17 @@ std::string tell_placed(const Placed& placed) {
 std::string tell(const FactEvent& event) {
   const Fact& fact = event.fact;
   if (fact.is<Placed>()) return tell_placed(fact.as<Placed>());
-  if (fact.is<Left>()) return "takes " + name_of(fact.as<Left>().node) + " out";
+  if (fact.is<Left>()) return "removes server " + name_of(fact.as<Left>().node);
   if (fact.is<Joined>()) {
     const auto joined = fact.as<Joined>();
     if (joined.change == 0) return "";
-    return "puts " + name_of(joined.node) + " in, with " + number(joined.tokens) +
+    return "adds server " + name_of(joined.node) + " with " + number(joined.tokens) +
            (joined.tokens == 1 ? " token" : " tokens");
   }
   if (fact.is<Requested>()) {
     const auto requested = fact.as<Requested>();
-    return "has " + number(requested.requests) + " requests for " + number(requested.servers) +
-           " servers, " + number(requested.requests / requested.servers) + " for each on average";
+    return "places " + number(requested.requests) + " requests on " + number(requested.servers) +
+           " servers; mean load " + number(requested.requests / requested.servers);
   }
   return "";
 }

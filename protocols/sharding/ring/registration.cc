@@ -22,45 +22,46 @@ namespace {
 
 std::shared_ptr<const AnyTable> config_table() {
   return Table<Config>("ring_store")
-      .field("n", &Config::n, "how many servers keep each key")
+      .field("n", &Config::n, "N: the number of replicas of each key")
       .at_least(1)
       .at_most(NodeBits::kMost)
-      .field("r", &Config::r, "how many of them answer a read")
+      .field("r", &Config::r, "R: the number of replicas that must respond to a read")
       .at_least(1)
-      .field("w", &Config::w, "how many of them have a write before it is acknowledged")
+      .field("w", &Config::w, "W: the number of replicas that must acknowledge a write")
       .at_least(1)
       .field("sloppy", &Config::sloppy,
-             "whether healthy servers stand in for owners that are not; else only owners count")
+             "whether healthy servers substitute for unavailable owners (sloppy quorum, hinted "
+             "handoff)")
       .field("teaching", &Config::teaching,
-             "whether strict quorums are allowed that need not meet, to see what comes of it")
-      .field("tokens", &Config::tokens, "of each server on the ring")
+             "whether to allow strict quorums that need not overlap (r + w <= n)")
+      .field("tokens", &Config::tokens, "tokens (virtual nodes) per server")
       .at_least(1)
       .at_most(1000)
-      .field("members", &Config::members, "who is on the ring at the start. Default: all servers")
-      .objects(
-          "changes", &Config::changes, sharding::change_table(),
-          "who joins and leaves, one step after another; an operator sees to it, one more node "
-          "after the clients")
-      .field("gossip", &Config::gossip, "how often a server tells another one what it knows")
+      .field("members", &Config::members,
+             "the servers that are on the ring at the start. Default: all servers")
+      .objects("changes", &Config::changes, sharding::change_table(),
+               "the servers that join and leave, step by step; an operator node, numbered after "
+               "the clients, requests each change")
+      .field("gossip", &Config::gossip, "the gossip interval")
       .at_least(milliseconds(1))
       .field("suspect_after", &Config::suspect_after,
-             "how long a server may be silent before others stand in for it")
+             "how long a server may be unresponsive before it is suspected")
       .at_least(milliseconds(1))
       .field("handoff", &Config::handoff,
-             "how often a server looks for what it keeps and others own")
+             "the interval between attempts to hand off hinted replicas")
       .at_least(milliseconds(1))
       .field("anti_entropy", &Config::anti_entropy,
-             "how often a server compares hash trees with another one")
+             "the anti-entropy interval: how often a server compares Merkle trees with a peer")
       .at_least(milliseconds(1))
       .field("patience", &Config::patience,
-             "how long a coordinator waits for all answers before it repairs who was behind")
+             "how long a coordinator waits for all replies before read repair")
       .at_least(milliseconds(1))
       .field("room", &Config::room,
-             "how many operations of clients a server has memory for; what is more it refuses; 0: "
-             "any number")
+             "the maximum number of concurrent client operations on a server, which rejects "
+             "further ones; 0: unlimited")
       .field("max_outage", &Config::max_outage,
-             "some operation is answered at least so often while any is under way (property "
-             "`available`); 0: nothing is demanded")
+             "the longest time without a reply while operations are pending (property "
+             "`available`); 0: no limit")
       .at_least(Duration{})
       .share();
 }
@@ -95,17 +96,19 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
   const Config config = config_of(plan);
   std::vector<Problem> problems =
       sharding::check_changes(plan, config.members, config.changes, config.n);
-  const std::string most = std::to_string(config.n) + " or fewer, as \"n\" says";
-  if (config.r > config.n) problems.push_back({"/r", "more servers than keep a key", most, ""});
-  if (config.w > config.n) problems.push_back({"/w", "more servers than keep a key", most, ""});
+  const std::string most = std::to_string(config.n) + " or fewer (the value of \"n\")";
+  if (config.r > config.n)
+    problems.push_back({"/r", "the quorum is larger than the number of replicas", most, ""});
+  if (config.w > config.n)
+    problems.push_back({"/w", "the quorum is larger than the number of replicas", most, ""});
   if (!config.sloppy && !config.teaching && config.r + config.w <= config.n) {
-    problems.push_back({"/r", "strict quorums of reads and writes need not meet: r + w > n",
+    problems.push_back({"/r", "strict read and write quorums must overlap: r + w > n",
                         std::to_string(config.n + 1 - config.w) + " or more",
-                        "or set \"teaching\" to true to watch what comes of it"});
+                        "or set \"teaching\" to true to observe stale reads"});
   }
   if (config.suspect_after < config.gossip) {
-    problems.push_back({"/suspect_after", "who is suspected has been silent for a round of gossip",
-                        "as long as \"gossip\", or longer", ""});
+    problems.push_back({"/suspect_after", "the timeout is shorter than the gossip interval",
+                        "at least \"gossip\"", ""});
   }
   return problems;
 }
@@ -132,21 +135,21 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
 WorkloadEntry workload() {
   static const auto table =
       Table<ClientConfig>("kv")
-          .field("keys", &ClientConfig::keys, "how many keys there are")
+          .field("keys", &ClientConfig::keys, "the number of keys")
           .at_least(1)
           .at_most(1'000'000)
-          .field("reads", &ClientConfig::reads, "how many of all operations read")
+          .field("reads", &ClientConfig::reads, "the share of operations that are reads")
           .range("think", &ClientConfig::think_low, &ClientConfig::think_high,
-                 "how long a client waits from one operation to the next")
+                 "a client's delay between operations")
           .at_least(Duration{})
           .field("timeout", &ClientConfig::timeout,
-                 "after which an operation is sent to another server")
+                 "how long a client waits before it retries on another server")
           .at_least(microseconds(1))
           .field("attempts", &ClientConfig::attempts,
-                 "tries before an operation is given up as indeterminate")
+                 "the number of attempts before an operation is recorded as indeterminate")
           .at_least(1)
           .share();
-  return {"kv", "get, and put with what the client has seen as its context, over a few keys",
+  return {"kv", "get and put on a few keys; a put carries the context of the client's last read",
           table};
 }
 
@@ -165,17 +168,18 @@ std::vector<PropertyEntry> property_entries() {
                  config_of, out);
   add_properties(property_rows<kv::ClientConfig, kv::OperationsComplete>(), shares, out);
   add_probes(
-      {{"siblings", "a server kept versions side by side", &kFactType<Held>, several},
-       {"hint_kept", "a server stood in for an owner", &kFactType<HintKept>, nullptr, is_sloppy},
-       {"handed_over", "a server forgot what its owners had got", &kFactType<HandedOver>},
-       {"read_repaired", "a read showed that a replica was behind", &kFactType<Repaired>},
-       {"trees_differed", "hash trees showed a difference", &kFactType<Synchronised>},
-       {"keys_taken_over", "a new ring gave keys to a server", &kFactType<TookOver>, gained,
-        changes},
-       {"server_recovered", "a server came back after a crash", &kFactType<Recovered>},
-       {"load_shed", "a server refused what it had no room for", &kFactType<Full>, refused,
+      {{"siblings", "a server stored concurrent versions (siblings)", &kFactType<Held>, several},
+       {"hint_kept", "a server stored a hinted replica", &kFactType<HintKept>, nullptr, is_sloppy},
+       {"handed_over", "a server handed a key off to its owners and deleted its copy",
+        &kFactType<HandedOver>},
+       {"read_repaired", "read repair updated a stale replica", &kFactType<Repaired>},
+       {"trees_differed", "a Merkle tree comparison found a difference", &kFactType<Synchronised>},
+       {"keys_taken_over", "a membership change moved keys to a server", &kFactType<TookOver>,
+        gained, changes},
+       {"server_recovered", "a server restarted after a crash", &kFactType<Recovered>},
+       {"load_shed", "an overloaded server rejected a request", &kFactType<Full>, refused,
         has_limit},
-       {"disk_lost", "a server lost a part of its disk", &kFactType<Recovered>, lost, is_sloppy}},
+       {"disk_lost", "a server lost data on its disk", &kFactType<Recovered>, lost, is_sloppy}},
       out);
   return out;
 }
@@ -186,8 +190,8 @@ void register_protocol(Registry& registry) {
   Protocol out;
   out.name = "ring_store";
   out.about =
-      "A store in Dynamo's way: each key lies on n servers of a ring, writes are always taken, and "
-      "replicas come to agree afterwards.";
+      "A Dynamo-style key-value store with eventual consistency. It has consistent hashing, sloppy "
+      "quorums, hinted handoff, read repair and Merkle trees.";
   out.paper = "DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, 2007";
   out.config = config_table();
   out.cluster_settings = {"n", "r", "w", "sloppy", "tokens", "members", "changes", "max_outage"};

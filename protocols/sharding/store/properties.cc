@@ -20,7 +20,7 @@ void OneOwner::on(const ShardArrived& arrived, const FactEvent& at, Report& repo
   const std::string what = name_of(at.node) + " serves " + keys_of(arrived.first, arrived.end) +
                            " in configuration " + std::to_string(arrived.number);
   if (!owners.left) {
-    report.violated(name(), what + " before their last owner has let go of them", at, "early");
+    report.violated(name(), what + " before their previous owner has released them", at, "early");
   } else if (owners.next.valid() && owners.next != at.node) {
     report.violated(name(), what + ", and so does " + name_of(owners.next), at, "two");
   }
@@ -47,8 +47,7 @@ void NoWriteLost::on(const commit::KeyWritten& written, const FactEvent& at, Rep
   report.violated(name(),
                   name_of(first->second) + " and " + name_of(written.txn) +
                       " are both write number " + std::to_string(written.place) + " to k" +
-                      std::to_string(written.key) + ": " + name_of(at.node) +
-                      " has one of them only",
+                      std::to_string(written.key) + ": " + name_of(at.node) + " lost one of them",
                   at, "replaced");
 }
 
@@ -58,9 +57,9 @@ void NoWriteLost::on(const ShardArrived& arrived, const FactEvent& at, Report& r
     known += key->second.size();
   if (known <= arrived.writes) return;
   report.violated(name(),
-                  "of " + std::to_string(known) + " writes to " +
-                      keys_of(arrived.first, arrived.end) + " " + std::to_string(arrived.writes) +
-                      " have arrived at " + name_of(at.node),
+                  "a move lost data: of " + std::to_string(known) + " writes to " +
+                      keys_of(arrived.first, arrived.end) + ", only " +
+                      std::to_string(arrived.writes) + " arrived at " + name_of(at.node),
                   at, "missing");
 }
 
@@ -69,8 +68,8 @@ void DoneOnce::on(const commit::KeyWritten& written, const FactEvent& at, Report
   const auto [first, fresh] = done.emplace(std::pair{operation, written.key}, written.txn);
   if (fresh || first->second == written.txn) return;
   report.violated(name(),
-                  name_of(at.node) + " carries out t" + std::to_string(operation) + " at k" +
-                      std::to_string(written.key) + ", where it had been carried out before",
+                  name_of(at.node) + " applies t" + std::to_string(operation) + " to k" +
+                      std::to_string(written.key) + " a second time",
                   at);
 }
 
@@ -85,7 +84,7 @@ void ShardsSettle::on(const ConfigurationSettled& done, const FactEvent&, Report
 void ShardsSettle::on_heal(const std::vector<NodeId>&) { owed = latest; }
 
 std::string ShardsSettle::pending() const {
-  return settled >= owed ? "" : "configuration " + std::to_string(owed);
+  return settled >= owed ? "" : "the shard move of configuration " + std::to_string(owed);
 }
 
 void ExternalConsistency::on_operation(const OpRecord& record, Report&) {
@@ -108,8 +107,8 @@ void ExternalConsistency::on(const commit::Decided& decided, const FactEvent& at
   const auto earlier = before.find(commit::operation_of(decided.txn));
   if (earlier != before.end() && timestamp <= earlier->second.at) {
     report.violated(name(),
-                    name_of(decided.txn) + " began when " + name_of(earlier->second.txn) +
-                        " had committed, and its timestamp is " +
+                    name_of(decided.txn) + " began after " + name_of(earlier->second.txn) +
+                        " committed, but its timestamp is " +
                         format_duration(earlier->second.at - timestamp) + " earlier",
                     at);
   }

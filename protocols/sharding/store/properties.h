@@ -18,10 +18,9 @@ struct Setting {
 };
 
 struct OneOwner : Hears<OneOwner, ShardLeft, ShardArrived> {
-  static constexpr PropertyText kText{
-      "one_owner",
-      "in a configuration a shard has one owner, and it serves nobody before the last one has let "
-      "go of it"};
+  static constexpr PropertyText kText{"one_owner",
+                                      "a shard has one owner per configuration, which serves it "
+                                      "only after the previous owner has released it"};
   void on(const ShardLeft& left, const FactEvent& at, Report& report);
   void on(const ShardArrived& arrived, const FactEvent& at, Report& report);
 
@@ -36,7 +35,8 @@ struct OneOwner : Hears<OneOwner, ShardLeft, ShardArrived> {
 
 struct ConfigurationsMonotone : Hears<ConfigurationsMonotone, ConfigurationTakenUp> {
   static constexpr PropertyText kText{
-      "configurations_monotone", "no group goes back to an earlier configuration, crashes or not"};
+      "configurations_monotone",
+      "no group returns to an earlier configuration, even after a crash"};
   void on(const ConfigurationTakenUp& taken, const FactEvent& at, Report& report);
 
   std::map<NodeId, ConfigurationTakenUp> last;
@@ -46,8 +46,8 @@ struct ConfigurationsMonotone : Hears<ConfigurationsMonotone, ConfigurationTaken
 // A key's writes are counted where it lies. If one stays behind when the key moves, another one
 // takes its place.
 struct NoWriteLost : Hears<NoWriteLost, commit::KeyWritten, ShardArrived> {
-  static constexpr PropertyText kText{
-      "no_write_lost", "a shard that moves takes along every write that has committed"};
+  static constexpr PropertyText kText{"no_write_lost",
+                                      "a shard keeps every committed write when it moves"};
   void on(const commit::KeyWritten& written, const FactEvent& at, Report& report);
   void on(const ShardArrived& arrived, const FactEvent& at, Report& report);
 
@@ -57,7 +57,7 @@ struct NoWriteLost : Hears<NoWriteLost, commit::KeyWritten, ShardArrived> {
 
 struct DoneOnce : Hears<DoneOnce, commit::KeyWritten> {
   static constexpr PropertyText kText{
-      "done_once", "no transaction is carried out twice, however often it is tried"};
+      "done_once", "a transaction is applied at most once, however often it is retried"};
   void on(const commit::KeyWritten& written, const FactEvent& at, Report& report);
 
   std::map<std::pair<uint64_t, uint64_t>, commit::Txn> done;  // by operation and key
@@ -66,7 +66,7 @@ struct DoneOnce : Hears<DoneOnce, commit::KeyWritten> {
 
 struct ShardsSettle : Hears<ShardsSettle, ConfigurationMade, ConfigurationSettled> {
   static constexpr PropertyText kText{
-      "shards_settle", "after healing, every shard that was on its way is served by its new owner",
+      "shards_settle", "after healing, every migrating shard is served by its new owner",
       PropertyKind::eventually};
   void on(const ConfigurationMade& made, const FactEvent& at, Report& report);
   void on(const ConfigurationSettled& settled, const FactEvent& at, Report& report);
@@ -84,7 +84,7 @@ struct ShardsSettle : Hears<ShardsSettle, ConfigurationMade, ConfigurationSettle
 struct ExternalConsistency : Hears<ExternalConsistency, Timestamped, commit::Decided> {
   static constexpr PropertyText kText{
       "external_consistency",
-      "a transaction that begins after another has committed has the later timestamp"};
+      "a transaction that begins after another one commits has a later timestamp"};
   explicit ExternalConsistency(const Setting& cluster) : setting(cluster) {}
   bool wants_operations() const override { return true; }
   void on_operation(const OpRecord& record, Report& report) override;

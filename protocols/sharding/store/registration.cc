@@ -19,37 +19,35 @@ std::shared_ptr<const Table<ChangeStep>> changes_table() {
   static const auto table =
       Table<ChangeStep>("change of shards")
           .field("ask", &ChangeStep::ask,
-                 "a shard goes to another group, is divided, or joined with the one before it; "
-                 "default: drawn each time")
+                 "whether a shard is moved, split, or merged with its predecessor; default: random "
+                 "each time")
           .field("key", &ChangeStep::key,
-                 "in the shard that moves, or the first of the one that begins or ends; default: "
-                 "drawn each time")
+                 "a key in the shard to move, or the boundary to split or merge at; default: "
+                 "random each time")
           .field("to", &ChangeStep::to,
-                 "the group that gets a shard, counted from 1; 0: drawn each time")
+                 "the group that receives the shard, counted from 1; 0: random each time")
           .range("after", &ChangeStep::after_low, &ChangeStep::after_high,
-                 "how long after the change before was done, or the start")
+                 "the delay after the previous change completes, or after the start")
           .at_least(Duration{})
-          .field("times", &ChangeStep::times, "how often in a row; 0: for ever")
+          .field("times", &ChangeStep::times, "the number of repetitions; 0: unlimited")
           .share();
   return table;
 }
 
 std::shared_ptr<const AnyTable> config_table() {
   Table<Config> table("sharded_store");
-  table
-      .field("shards", &Config::shards,
-             "into how many shards the keys are divided at the beginning; 0: one for each group")
+  table.field("shards", &Config::shards, "the initial number of shards; 0: one for each group")
       .at_most(1000)
       .field("balance", &Config::balance,
-             "how often groups report their load, so that shards move away from a hot one; 0: "
-             "nobody looks at it")
+             "the interval between the groups' load reports, which move shards off a hot group; 0: "
+             "no load balancing")
       .at_least(Duration{})
       .objects("changes", &Config::changes, changes_table(),
-               "what an operator (one more node after the clients) asks the controller for, in "
-               "order, each until it is done")
+               "the shard changes that an operator node, numbered after the clients, requests from "
+               "the controller in order")
       .field("clock_error", static_cast<Duration Config::*>(&commit::SiteConfig::clock_error),
-             "how far any clock is from true time at most: transactions have timestamps, and what "
-             "only reads takes no locks; 0: no clock is trusted")
+             "the bound on clock error (TrueTime's epsilon), which enables timestamps and "
+             "lock-free snapshot reads; 0: disabled")
       .at_least(Duration{});
   return commit::with_sites(table).share();
 }
@@ -71,7 +69,7 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
     if (config.changes[i].to < plan.servers) continue;
     problems.push_back(
         {"/changes/" + std::to_string(i) + "/to",
-         "there are " + std::to_string(plan.servers - 1) + " groups beside the controller",
+         "there are " + std::to_string(plan.servers - 1) + " groups besides the controller",
          "0 to " + std::to_string(plan.servers - 1), ""});
   }
   return problems;
@@ -107,15 +105,15 @@ std::vector<PropertyEntry> with_own(std::vector<PropertyEntry> of_family) {
                                ShardsSettle, ExternalConsistency>(),
                  setting_of, out);
   for (PropertyEntry& entry : of_family) out.push_back(std::move(entry));
-  add_probes({{"shard_moved", "a shard with something in it changed hands",
-               &kFactType<ShardArrived>, moved},
-              {"moved_amid_work", "a transaction was undone because its data went elsewhere",
-               &kFactType<commit::RolledBack>, astray},
-              {"load_uneven", "a group had more than twice the load of another",
-               &kFactType<LoadUneven>, nullptr, with_balance},
-              {"timestamped", "a transaction got a timestamp", &kFactType<Timestamped>, nullptr,
-               with_clocks}},
-             out);
+  add_probes(
+      {{"shard_moved", "a non-empty shard moved to another group", &kFactType<ShardArrived>, moved},
+       {"moved_amid_work", "a transaction was rolled back because its shard moved",
+        &kFactType<commit::RolledBack>, astray},
+       {"load_uneven", "a group had more than twice the load of another", &kFactType<LoadUneven>,
+        nullptr, with_balance},
+       {"timestamped", "a transaction got a timestamp", &kFactType<Timestamped>, nullptr,
+        with_clocks}},
+      out);
   return out;
 }
 
@@ -125,8 +123,8 @@ void register_protocol(Registry& registry) {
   Protocol out = commit::family();
   out.name = "sharded_store";
   out.about =
-      "A store whose data lies in shards that move between groups, with transactions over all of "
-      "them.";
+      "A Spanner-style sharded store with distributed transactions. Shards migrate between groups "
+      "while transactions run.";
   out.paper = "Corbett et al., Spanner: Google's Globally-Distributed Database, 2012";
   out.config = config_table();
   out.shrinkable = {{"/changes", true}};
@@ -144,12 +142,10 @@ void register_protocol(Registry& registry) {
   registry.add(std::move(out));
   registry.add(replicated::role<Controller>(
       registry, "sharded_store_controller",
-      "The controller of a sharded_store as a group: what it writes down, Raft replicates.",
-      config_of));
+      "A sharded_store controller whose log is replicated by a Raft group.", config_of));
   registry.add(replicated::role<Server>(
       registry, "sharded_store_shard",
-      "A group of a sharded_store that is one indeed: what it writes down, Raft replicates.",
-      config_of));
+      "A sharded_store shard server whose log is replicated by a Raft group.", config_of));
 }
 
 }  // namespace ordain::sharded_store

@@ -19,7 +19,7 @@ void ReadsSeeWrites::judge(const Reading& reading, const OpRecord& record, Repor
     if (causality.any_covers(reading.found, due)) continue;
     violated(name(),
              "a read misses " + text(due, record.op.key) +
-                 ", which had been acknowledged before it began",
+                 ", which was acknowledged before the read began",
              record, report);
   }
 }
@@ -28,15 +28,15 @@ void SiblingsConcurrent::judge(const Reading& reading, const OpRecord& record, R
   const uint64_t key = record.op.key;
   for (const int64_t one : reading.found) {
     if (!causality.was_written(key, one))
-      return violated(name(), "a read finds " + text(one, key) + ", which nobody has written",
+      return violated(name(), "a read returns " + text(one, key) + ", which was never written",
                       record, report, "invented");
   }
   for (const int64_t one : reading.found) {
     for (const int64_t other : reading.found) {
       if (one == other || !causality.covers(one, other)) continue;
       return violated(name(),
-                      "a read finds " + text(other, key) + " beside " + std::to_string(one) +
-                          ", which had replaced it",
+                      "a read returns " + text(other, key) + " as a sibling of " +
+                          std::to_string(one) + ", which had superseded it",
                       record, report);
     }
   }

@@ -47,10 +47,9 @@ class JudgesReads : public Hears<P, Found> {
 // nothing of the kind.
 class ReadsSeeWrites : public JudgesReads<ReadsSeeWrites> {
  public:
-  static constexpr PropertyText kText{
-      "reads_see_writes",
-      "with strict quorums a read returns every write that was acknowledged before it began, or a "
-      "successor"};
+  static constexpr PropertyText kText{"reads_see_writes",
+                                      "with strict quorums, a read returns every write "
+                                      "acknowledged before it began, or a later version"};
   explicit ReadsSeeWrites(const Config& config) : strict_(!config.sloppy) {}
   bool wants_operations() const override { return strict_; }
   std::vector<const FactType*> facts() const override {
@@ -66,7 +65,7 @@ class SiblingsConcurrent : public JudgesReads<SiblingsConcurrent> {
  public:
   static constexpr PropertyText kText{
       "siblings_concurrent",
-      "a read finds values that were written to its key, and none beside one that has replaced it"};
+      "a read returns only values written to its key, and its siblings are concurrent"};
   void judge(const Reading& reading, const OpRecord& record, Report& report);
 };
 

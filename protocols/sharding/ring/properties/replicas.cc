@@ -120,12 +120,12 @@ void WritesArrive::settle() {
 std::string WritesArrive::pending() const {
   if (owed_.empty()) return "";
   const auto& [key, value] = *owed_.begin();
-  std::string out = "not all owners of k" + std::to_string(key) + " have its value " +
-                    std::to_string(value) + ", which was acknowledged:";
+  std::string out = "not all owners of k" + std::to_string(key) + " have the acknowledged value " +
+                    std::to_string(value) + ":";
   replicas_.owners(key).for_each([&, key = key](NodeId owner) {
     out += " " + name_of(owner) + " has " + joined(replicas_.values(owner, key)) + ";";
   });
-  return out + " " + std::to_string(owed_.size()) + " such writes in all";
+  return out + " writes affected: " + std::to_string(owed_.size());
 }
 
 void ReplicasEqual::on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, Report&) {
@@ -154,11 +154,11 @@ void ReplicasEqual::settle() {
 std::string ReplicasEqual::pending() const {
   if (owed_.empty()) return "";
   const uint64_t key = *owed_.begin();
-  std::string out = "of k" + std::to_string(key);
+  std::string out = "the replicas of k" + std::to_string(key) + " differ:";
   replicas_.owners(key).for_each([&](NodeId owner) {
     out += " " + name_of(owner) + " has " + joined(replicas_.values(owner, key)) + ";";
   });
-  return out + " " + std::to_string(owed_.size()) + " such keys in all";
+  return out + " keys affected: " + std::to_string(owed_.size());
 }
 
 void RingAgreement::on(const RingAdopted& adopted, const FactEvent& at, Report& report) {
@@ -168,7 +168,7 @@ void RingAgreement::on(const RingAdopted& adopted, const FactEvent& at, Report& 
   report.violated(name(),
                   name_of(at.node) + " has " + std::to_string(adopted.members.count()) +
                       " servers on ring " + std::to_string(adopted.ring) +
-                      ", and others have other tokens for it",
+                      ", but other servers have different tokens for that ring",
                   at);
 }
 

@@ -52,11 +52,11 @@ class Replicas {
 
 class WritesArrive : public Hears<WritesArrive, Found, Held, HandedOver, RingAdopted> {
  public:
-  static constexpr PropertyText kText{"writes_arrive",
-                                      "after healing each acknowledged write, or a successor, is "
-                                      "on all owners of its key, unless w "
-                                      "or more servers are lost",
-                                      PropertyKind::eventually};
+  static constexpr PropertyText kText{
+      "writes_arrive",
+      "after healing, each acknowledged write or a later version reaches all replicas of its key, "
+      "unless w or more servers are lost",
+      PropertyKind::eventually};
   explicit WritesArrive(const Config& config) : w_(config.w), replicas_(config) {}
   bool wants_operations() const override { return true; }
   void on(const Found& found, const FactEvent& at, Report&);
@@ -83,7 +83,7 @@ class WritesArrive : public Hears<WritesArrive, Found, Held, HandedOver, RingAdo
 class ReplicasEqual : public Hears<ReplicasEqual, Held, HandedOver, RingAdopted> {
  public:
   static constexpr PropertyText kText{"replicas_equal",
-                                      "after healing the owners of each key come to hold the same",
+                                      "after healing, the replicas of each key converge",
                                       PropertyKind::eventually};
   explicit ReplicasEqual(const Config& config) : replicas_(config) {}
   void on(const auto& told, const FactEvent& at, Report&) {
@@ -104,7 +104,7 @@ class ReplicasEqual : public Hears<ReplicasEqual, Held, HandedOver, RingAdopted>
 struct RingAgreement : Hears<RingAgreement, RingAdopted> {
   static constexpr PropertyText kText{
       "ring_agreement",
-      "servers that know the same ring agree on who is on it and whose each key is"};
+      "servers with the same ring version agree on its members and on each key's owners"};
   void on(const RingAdopted& adopted, const FactEvent& at, Report& report);
 
   std::map<uint64_t, RingAdopted> rings;  // by number, as it was told first
@@ -113,10 +113,9 @@ struct RingAgreement : Hears<RingAgreement, RingAdopted> {
 
 // With virtual nodes, neighbouring tokens may belong to one server (DeCandia et al., 4.3).
 struct DistinctHosts : Hears<DistinctHosts, RingAdopted, HostsChosen> {
-  static constexpr PropertyText kText{
-      "distinct_hosts",
-      "each write goes to n distinct members of the ring; with sloppy quorums to fewer only if "
-      "fewer are healthy"};
+  static constexpr PropertyText kText{"distinct_hosts",
+                                      "each write goes to n distinct members of the ring; with "
+                                      "sloppy quorums, to fewer only if fewer are healthy"};
   explicit DistinctHosts(const Config& config) : n(config.n), sloppy(config.sloppy) {}
   void on(const RingAdopted& ring, const FactEvent& at, Report&) {
     members[at.node] = ring.members;
