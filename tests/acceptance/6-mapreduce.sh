@@ -60,7 +60,7 @@ planted_in_the_swarm() {
 
 # The paper's three sorts (5.3 to 5.5): as it is, without backup tasks, with a ninth of the workers' processes killed.
 seconds_of_sort() {
-  "$ordain" run scenarios/mapreduce/paper_sort.json "$@" | sed -nE 's/^ *([0-9.]+)s .*: the job is done$/\1/p'
+  "$ordain" run scenarios/mapreduce/paper_sort.json "$@" | sed -nE 's/^ *([0-9.]+)s .* completes the job: .*$/\1/p'
 }
 three_sorts() {
   local killed='[{"at": "3s", "for": "100ms", "crash": ["n10", "n15", "n20", "n25", "n30", "n35", "n40"]}]'

@@ -39,7 +39,7 @@ log_mining() {
 # When each job of `iterations` was done: the first parses the points, and in the fourth one of ten executors dies.
 iterations() {
   "$ordain" run scenarios/rdd/iterations.json |
-    awk '/has the result of job/ { t[n++] = $1 + 0 }
+    awk '/finishes job/ { t[n++] = $1 + 0 }
       END {
         first = t[0]; later = t[2] - t[1]; lost = t[3] - t[2]; after = t[4] - t[3]
         printf "the first round %.2f s, a later one %.2f s, the one with a loss %.2f s, the next one %.2f s\n", first, later, lost, after

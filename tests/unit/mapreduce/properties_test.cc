@@ -83,7 +83,7 @@ TEST(MapReduceProperties, CountersThatCountTwiceBreakIt) {
   Told<CountersExact> told{CountersExact(config), {}};
   EXPECT_EQ(told.fact(n5, CountersRead{4, 0, 4, 4, none}).reason(), "");
   EXPECT_EQ(told.fact(n5, CountersRead{6, 0, 4, 4, none}).reason(),
-            "6 records were counted, and there are 4");
+            "6 records were counted, but there are 4");
 }
 
 TEST(MapReduceProperties, AJobThatTakesTooLongBreaksItsDeadline) {

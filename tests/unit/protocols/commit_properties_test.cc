@@ -51,7 +51,7 @@ TEST(CommitAgreement, OneSiteThatCommitsWhatAnotherAbortsBreaksIt) {
   Told<Agreement> told;
   EXPECT_FALSE(told.fact(n1, kCommits).fact(n2, kCommits).broken());
   told.fact(n3, kAborts);
-  EXPECT_EQ(told.reason(), "n3 aborts t1, and n1 commits it");
+  EXPECT_EQ(told.reason(), "n3 aborts t1, but n1 commits it");
 }
 
 TEST(CommitAgreement, OtherTransactionsAndOtherAttemptsMayEndOtherwise) {
@@ -64,13 +64,13 @@ TEST(CommitIrrevocable, ASiteThatChangesItsMindBreaksItOneThatRepeatsItselfDoesN
   Told<Irrevocable> told;
   EXPECT_FALSE(told.fact(n1, kAborts).fact(n1, kAborts).fact(n2, kCommits).broken());
   told.fact(n1, kCommits);
-  EXPECT_EQ(told.reason(), "n1 commits t1 after it had decided otherwise");
+  EXPECT_EQ(told.reason(), "n1 commits t1, reversing its earlier decision");
 }
 
 TEST(CommitValidity, ACommitWithoutTheVoteOfAParticipantBreaksIt) {
   Told<CommitValidity> told;
   told.fact(n1, ask_n2_and_n3()).fact(n2, kYes).fact(n1, kCommits);
-  EXPECT_EQ(told.reason(), "n1 commits t1 without a yes from n3");
+  EXPECT_EQ(told.reason(), "n1 commits t1 without a yes vote from n3");
 }
 
 TEST(CommitValidity, ACommitAgainstANoBreaksIt) {
@@ -93,8 +93,7 @@ TEST(CommitValidity, AnAbortNeedsNoVotes) {
 TEST(CommitAbortValidity, AnAbortWithoutAnyReasonBreaksIt) {
   Told<AbortValidity> told;
   told.fact(n1, ask_n2_and_n3()).fact(n2, kYes).fact(n3, kYes).fact(n1, kAborts);
-  EXPECT_EQ(told.reason(),
-            "n1 aborts t1, for which everybody has voted yes, and nothing has failed");
+  EXPECT_EQ(told.reason(), "n1 aborts t1 although all participants voted yes and nothing failed");
 }
 
 TEST(CommitAbortValidity, ANoIsAReasonAndSoIsAVoteThatWasNotCast) {

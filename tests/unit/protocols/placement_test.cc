@@ -44,9 +44,10 @@ TEST(Placement, EachMethodThatPromisesItMovesOnlyWhatMustMove) {
 
 TEST(Placement, EachMethodIsALineOfTheStory) {
   const auto told = [](const Placed& placed) { return tell({Fact::of(placed), n1, {}, 0}); };
-  EXPECT_EQ(told({Method::ring, 0, 0, true, 1104, 149}), "tries ring: fullest 1104; 1.49 steps");
+  EXPECT_EQ(told({Method::ring, 0, 0, true, 1104, 149}),
+            "tries ring: max load 1104, 1.49 steps/lookup");
   EXPECT_EQ(told({Method::remainder, 9102, 8172, false, 957, 100}),
-            "tries remainder: 9102 move, 8172 needlessly; fullest 957; 1.00 steps");
+            "tries remainder: 9102 moved (8172 needlessly), max load 957, 1.00 steps/lookup");
 }
 
 TEST(Placement, JumpHashPromisesItWhenTheLastServerGoes) {

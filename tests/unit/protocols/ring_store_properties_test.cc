@@ -73,7 +73,7 @@ TEST(RingStoreReadsSeeWrites, AReadThatMissesAnAcknowledgedWriteBreaksIt) {
   Told<ReadsSeeWrites> told;
   EXPECT_FALSE(told.write(c1, 10).read(c2, {10}).broken());
   told.write(c1, 11).read(c2, {10});
-  EXPECT_EQ(told.reason(), "a read misses 11 of k7, which had been acknowledged before it began");
+  EXPECT_EQ(told.reason(), "a read misses 11 of k7, which was acknowledged before the read began");
 }
 
 TEST(RingStoreReadsSeeWrites, ASuccessorIsAsGoodAndSoIsOneThatNobodyHasAcknowledged) {
@@ -114,8 +114,8 @@ TEST(RingStoreSiblingsConcurrent, AValueBesideItsSuccessorBreaksIt) {
   told.write(c1, 10).write(c2, 11).read(c1, {10, 11}).write(c1, 12);
   EXPECT_FALSE(Told(told).read(c2, {12}).broken());
   EXPECT_EQ(Told(told).read(c2, {11, 12}).reason(),
-            "a read finds 11 of k7 beside 12, which had replaced it");
-  EXPECT_EQ(told.read(c2, {99}).reason(), "a read finds 99 of k7, which nobody has written");
+            "a read returns 11 of k7 as a sibling of 12, which had superseded it");
+  EXPECT_EQ(told.read(c2, {99}).reason(), "a read returns 99 of k7, which was never written");
 }
 
 RingAdopted ring(uint64_t number, uint64_t members, uint64_t tokens) {
@@ -146,8 +146,8 @@ TEST(RingStoreWritesArrive, WaitsUntilAllOwnersHaveWhatWasAcknowledged) {
   told.write(c1, 10).fact(n1, held(10)).fact(n4, held(10));
   told.property.on_heal({n1, n2, n3, n4, c1, c2});
   EXPECT_EQ(told.property.pending(),
-            "not all owners of k7 have its value 10, which was acknowledged: n1 has 10; n2 has "
-            "nothing; n3 has nothing; 1 such writes in all");
+            "not all owners of k7 have the acknowledged value 10: n1 has 10; n2 has "
+            "nothing; n3 has nothing; writes affected: 1");
   told.fact(n2, held(10)).fact(n3, held(10));
   EXPECT_EQ(told.property.pending(), "");
 }

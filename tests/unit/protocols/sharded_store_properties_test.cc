@@ -45,7 +45,7 @@ TEST(OneOwner, WhoServesAShardBeforeTheLastOwnerHasLetGoBreaksIt) {
   EXPECT_EQ(told.reason(), "");
   told.fact(n2, ShardArrived{3, 0, 4, 0});
   EXPECT_EQ(told.reason(),
-            "n2 serves the keys 0 to 3 in configuration 3 before their last owner has let go of "
+            "n2 serves k0-k3 in configuration 3 before their previous owner has released "
             "them");
 }
 
@@ -73,7 +73,7 @@ TEST(NoWriteLost, TwoWritesInOnePlaceBreakIt) {
   told.fact(n2, KeyWritten{t1, 7, 1});
   EXPECT_EQ(told.reason(), "");
   told.fact(n3, KeyWritten{t2, 7, 1});
-  EXPECT_EQ(told.reason(), "t1 and t2 are both write number 1 to k7: n3 has one of them only");
+  EXPECT_EQ(told.reason(), "t1 and t2 are both write number 1 to k7: n3 lost one of them");
 }
 
 TEST(NoWriteLost, AShardThatArrivesWithTooLittleBreaksIt) {
@@ -82,7 +82,7 @@ TEST(NoWriteLost, AShardThatArrivesWithTooLittleBreaksIt) {
   told.fact(n3, ShardArrived{2, 0, 4, 2});
   EXPECT_EQ(told.reason(), "");
   told.fact(n2, ShardArrived{3, 0, 4, 1});
-  EXPECT_EQ(told.reason(), "of 2 writes to the keys 0 to 3 1 have arrived at n2");
+  EXPECT_EQ(told.reason(), "a move lost data: of 2 writes to k0-k3, only 1 arrived at n2");
 }
 
 TEST(DoneOnce, ASecondAttemptThatIsCarriedOutBreaksIt) {
@@ -90,7 +90,7 @@ TEST(DoneOnce, ASecondAttemptThatIsCarriedOutBreaksIt) {
   told.fact(n2, KeyWritten{t1, 0, 1}).fact(n2, KeyWritten{t1, 0, 1}).fact(n3, KeyWritten{t1, 4, 1});
   EXPECT_EQ(told.reason(), "");
   told.fact(n3, KeyWritten{txn_of(1, 0, 1), 0, 2});
-  EXPECT_EQ(told.reason(), "n3 carries out t1 at k0, where it had been carried out before");
+  EXPECT_EQ(told.reason(), "n3 applies t1 to k0 a second time");
 }
 
 TEST(ShardsSettle, WaitsForTheConfigurationThatWasTheLastAtTheHealing) {
@@ -100,7 +100,7 @@ TEST(ShardsSettle, WaitsForTheConfigurationThatWasTheLastAtTheHealing) {
   told.fact(n1, ConfigurationMade{2, 0, 4, n2, n3, 2});
   told.property.on_heal({n1, n2, n3});
   told.fact(n1, ConfigurationMade{3, 0, 4, n3, n2, 2});
-  EXPECT_EQ(told.property.pending(), "configuration 2");
+  EXPECT_EQ(told.property.pending(), "the shard move of configuration 2");
   told.fact(n1, ConfigurationSettled{2});
   EXPECT_EQ(told.property.pending(), "");
 }
@@ -116,7 +116,7 @@ TEST(ExternalConsistency, ALaterTransactionWithAnEarlierTimestampBreaksIt) {
   Told<ExternalConsistency> after{ExternalConsistency(Setting{3, 2}), {}};
   after.invoke(c1, 1).fact(n1, Timestamped{t1, late}).fact(n1, commits(t1));
   after.invoke(c2, 1).fact(n2, Timestamped{t2, early}).fact(n2, commits(t2));
-  EXPECT_EQ(after.reason(), "t2 began when t1 had committed, and its timestamp is 2ms earlier");
+  EXPECT_EQ(after.reason(), "t2 began after t1 committed, but its timestamp is 2ms earlier");
 }
 
 }  // namespace

@@ -73,7 +73,7 @@ TEST(RddFields, AreChosenByNumber) {
   EXPECT_EQ(outcome_of({"text().map(pair 3 1).collect()"}, "a b c\n"), "c=a");
   EXPECT_EQ(
       outcome_of({"text().map(field 2).collect()"}, "a b\nc\n"),
-      "b; warning in.txt, line 2: field 2: \"c\" has only 1 field; such elements are left out");
+      "b; warning in.txt, line 2: field 2: \"c\" has only 1 field; such elements are skipped");
 }
 
 TEST(RddManual, ListsEachFunctionWithItsArguments) {

@@ -160,8 +160,8 @@ TEST(RddPrograms, WhatIsWrongIsSaidWithItsLine) {
             std::string::npos);
   EXPECT_NE(refusal_of({"lines = text()", "lnes.count()"}).find("did you mean \"lines\"?"),
             std::string::npos);
-  EXPECT_NE(refusal_of({"lines = text()"}).find("there is no action"), std::string::npos);
-  EXPECT_NE(refusal_of({"text().map(words)"}).find("nothing is done"), std::string::npos);
+  EXPECT_NE(refusal_of({"lines = text()"}).find("has no action"), std::string::npos);
+  EXPECT_NE(refusal_of({"text().map(words)"}).find("never used"), std::string::npos);
   EXPECT_NE(refusal_of({"repeat x:", "  text().count()"}).find("rounds"), std::string::npos);
   EXPECT_NE(refusal_of({"repeat 1500:", "  text().count()"}).find("1000"), std::string::npos);
   EXPECT_NE(refusal_of({"text(b).count()"}).find("no input \"b\""), std::string::npos);

@@ -51,7 +51,7 @@ JobEnded ended(const std::string& result) {
 TEST(RddProperties, AResultThatSerialEvaluationDoesNotGiveBreaksIt) {
   auto all = told<ResultEqualsSerial>();
   EXPECT_EQ(all.fact(ended("2")).reason(), "");
-  EXPECT_EQ(all.fact(ended("3")).reason(), "\"count\" gives 3, and serial evaluation 2");
+  EXPECT_EQ(all.fact(ended("3")).reason(), "\"count\" gives 3, but serial evaluation gives 2");
 }
 
 TEST(RddProperties, MakingAgainWhatIsThereBreaksItWhatIsLostDoesNot) {
@@ -60,7 +60,7 @@ TEST(RddProperties, MakingAgainWhatIsThereBreaksItWhatIsLostDoesNot) {
   all.fact(TaskEnded{0, 1, n2}).fact(OutputLost{0, 1, n2}).fact(TaskStarted{0, 1, n3});
   EXPECT_EQ(all.fact(TaskEnded{0, 1, n3}).reason(), "");
   EXPECT_EQ(all.fact(TaskStarted{0, 1, n2}).reason(),
-            "n2 is to make partition 1 of stage 0, which is there");
+            "n2 recomputes partition 1 of stage 0, which was not lost");
 }
 
 TEST(RddProperties, ASecondOutputBreaksItAndSoDoesOneThatWasGivenUp) {
@@ -70,7 +70,8 @@ TEST(RddProperties, ASecondOutputBreaksItAndSoDoesOneThatWasGivenUp) {
   EXPECT_NE(twice.fact(TaskEnded{0, 1, n3}).reason(), "");
   auto late = told<OneCommitAPartition>();
   late.fact(TaskStarted{0, 1, n2}).fact(TaskGivenUp{0, 1, n2}).fact(TaskEnded{0, 1, n2});
-  EXPECT_EQ(late.reason(), "partition 1 of stage 0 counts from n2, which was given up");
+  EXPECT_EQ(late.reason(),
+            "partition 1 of stage 0 was committed by n2, whose attempt had been abandoned");
 }
 
 TEST(RddProperties, DeletingTheFileThatCountsBreaksItOthersMayGo) {
@@ -85,7 +86,7 @@ TEST(RddProperties, ForgettingLineageBreaksItBeforeAllIsWrittenDown) {
   all.fact(PartitionKept{0, 0, 3, true, 5}).fact(PartitionKept{0, 1, 1, false, 6});
   EXPECT_EQ(all.reason(), "");
   EXPECT_EQ(all.fact(LineageCut{0}).reason(),
-            "nobody could make partition 1 of dataset 0 again, and it is not written down");
+            "the lineage is truncated before partition 1 of dataset 0 is checkpointed");
 }
 
 TEST(RddProperties, WhatTheDriverHasIsNotLostWithTheExecutor) {
@@ -101,7 +102,7 @@ TEST(RddProperties, StartingBeforeAllIsThereBreaksIt) {
   EXPECT_EQ(all.reason(), "");
   all.fact(ExecutorLost{n3, 1}).fact(TaskStarted{1, 0, n2});
   EXPECT_EQ(all.reason(),
-            "partition 0 of stage 1 is started, and partition 1 of stage 0 is not there");
+            "partition 0 of stage 1 starts although partition 1 of stage 0 is missing");
 }
 
 TEST(RddProperties, OtherElementsTheSecondTimeBreakIt) {
@@ -120,13 +121,13 @@ TEST(RddProperties, AccumulatorsCountEachPartitionOnce) {
 TEST(RddProperties, AProgramThatTakesTooLongBreaksIt) {
   EXPECT_EQ(told<EndsInTime>().fact(ProgramEnded{}, Time{} + seconds(5)).reason(), "");
   EXPECT_EQ(told<EndsInTime>().fact(ProgramEnded{}, Time{} + seconds(6)).reason(),
-            "the program took 6.000s, and was to take 5s at most");
+            "the program took 6.000s; the limit is 5s");
 }
 
 TEST(RddProperties, AProgramEndsWithItsLastResult) {
   auto all = told<ProgramEnds>();
   EXPECT_EQ(all.fact(ProgramStarted{1, 1}).property.pending(),
-            "results; 0 of 1 actions have theirs");
+            "the program's results; 0 of 1 actions have finished");
   EXPECT_EQ(all.fact(ended("2")).fact(ProgramEnded{}).property.pending(), "");
   EXPECT_TRUE(all.property.core_suffices({n1, n2, n3}));
   EXPECT_FALSE(all.property.core_suffices({n2, n3}));
