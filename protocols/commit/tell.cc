@@ -78,8 +78,8 @@ std::string tell(const FactEvent& event) {
   }
   if (fact.is<LockAwaited>()) {
     const auto awaited = fact.as<LockAwaited>();
-    return "blocks " + name_of(awaited.txn) + " on " + name_of(awaited.holder) + "'s lock on k" +
-           std::to_string(awaited.key);
+    return "blocks " + name_of(awaited.txn) + ": " + name_of(awaited.holder) +
+           " holds the lock on k" + std::to_string(awaited.key);
   }
   if (fact.is<RolledBack>()) {
     // Other rollbacks are so frequent that they would hide these in a condensed timeline.

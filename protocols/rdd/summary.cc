@@ -128,7 +128,7 @@ std::string ProgramSummary::tasks() const {
     all.speculative += work.speculative;
     all.local += work.local;
   }
-  std::string out = counted(all.first, "partition") + " computed, ";
+  std::string out = std::to_string(all.first) + " computed, ";
   out +=
       all.again == 0 ? "none recomputed" : std::to_string(all.again) + " recomputed after a loss";
   if (all.speculative > 0) out += "; " + std::to_string(all.speculative) + " speculative";
@@ -141,8 +141,8 @@ std::vector<SummaryLine> ProgramSummary::lines() const {
       {"stages", stages(), true},
       {"executors", timeline_.picture(now_, "a b c stages, A B C recomputed or speculative"), true},
       {"partitions", tasks()},
-      {"read",
-       mapreduce::size_text(read_) + ", of which " + mapreduce::size_text(far_) + " remotely"}};
+      {"read", mapreduce::size_text(read_) + ", of which " + mapreduce::size_text(far_) +
+                   " from other nodes"}};
   if (random_program_ != 0)
     out.insert(out.begin(),
                {"program", ordain::join(generate_program(random_program_), "\n"), true});

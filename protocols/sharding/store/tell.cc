@@ -45,10 +45,12 @@ std::string tell(const FactEvent& event) {
     return "installs " + keys_of(arrived.first, arrived.end) + " with " +
            std::to_string(arrived.writes) + (arrived.writes == 1 ? " write" : " writes");
   }
-  // The steps of each commit would hide the shard moves.
+  // The routine steps of transactions would hide the shard moves.
   const bool routine =
       fact.is<commit::VotesRequested>() || fact.is<commit::Voted>() ||
-      (fact.is<commit::Decided>() && fact.as<commit::Decided>().reason == commit::Reason::none);
+      (fact.is<commit::Decided>() && fact.as<commit::Decided>().reason == commit::Reason::none) ||
+      (fact.is<commit::RolledBack>() &&
+       fact.as<commit::RolledBack>().reason != commit::Reason::deadlock);
   return routine ? "" : commit::tell(event);
 }
 
