@@ -26,9 +26,9 @@ void OutputEqualsReference::on(const OutputRead& read, const FactEvent& at, Repo
   const std::string text = read.task < outputs.size() ? outputs[read.task] : "";
   if (hash_bytes(text.data(), text.size()) == read.hash) return;
   report.violated(name(),
-                  part_name(read.task) + " has " + number(read.bytes) +
-                      " bytes that differ from the sequential output, which has " +
-                      number(text.size()),
+                  part_name(read.task) + " (" + number(read.bytes) +
+                      " bytes) differs from the sequential output (" + number(text.size()) +
+                      " bytes)",
                   at);
 }
 

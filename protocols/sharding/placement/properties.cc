@@ -24,7 +24,7 @@ void Balanced::on(const Placed& placed, const FactEvent& at, Report& report) {
                   std::string(enum_name(placed.method)) + " assigns " +
                       std::to_string(placed.most) + " of " + std::to_string(of.requests) +
                       " requests to one of " + std::to_string(of.servers) +
-                      " servers; the limit is " + std::to_string(allowed) + " are allowed",
+                      " servers; the limit is " + std::to_string(allowed),
                   at);
 }
 

@@ -20,7 +20,8 @@ void OneOwner::on(const ShardArrived& arrived, const FactEvent& at, Report& repo
   const std::string what = name_of(at.node) + " serves " + keys_of(arrived.first, arrived.end) +
                            " in configuration " + std::to_string(arrived.number);
   if (!owners.left) {
-    report.violated(name(), what + " before their previous owner has released them", at, "early");
+    report.violated(name(), what + " before the previous owner has released the shard", at,
+                    "early");
   } else if (owners.next.valid() && owners.next != at.node) {
     report.violated(name(), what + ", and so does " + name_of(owners.next), at, "two");
   }
@@ -109,7 +110,8 @@ void ExternalConsistency::on(const commit::Decided& decided, const FactEvent& at
     report.violated(name(),
                     name_of(decided.txn) + " began after " + name_of(earlier->second.txn) +
                         " committed, but its timestamp is " +
-                        format_duration(earlier->second.at - timestamp) + " earlier",
+                        format_duration(microseconds((earlier->second.at - timestamp).ns / 1000)) +
+                        " earlier",
                     at);
   }
   if (!latest.txn.valid() || timestamp > latest.at) latest = {decided.txn, timestamp};

@@ -73,7 +73,7 @@ TEST(RingStoreReadsSeeWrites, AReadThatMissesAnAcknowledgedWriteBreaksIt) {
   Told<ReadsSeeWrites> told;
   EXPECT_FALSE(told.write(c1, 10).read(c2, {10}).broken());
   told.write(c1, 11).read(c2, {10});
-  EXPECT_EQ(told.reason(), "a read misses 11 of k7, which was acknowledged before the read began");
+  EXPECT_EQ(told.reason(), "a read misses k7 = 11, which was acknowledged before the read began");
 }
 
 TEST(RingStoreReadsSeeWrites, ASuccessorIsAsGoodAndSoIsOneThatNobodyHasAcknowledged) {
@@ -114,8 +114,8 @@ TEST(RingStoreSiblingsConcurrent, AValueBesideItsSuccessorBreaksIt) {
   told.write(c1, 10).write(c2, 11).read(c1, {10, 11}).write(c1, 12);
   EXPECT_FALSE(Told(told).read(c2, {12}).broken());
   EXPECT_EQ(Told(told).read(c2, {11, 12}).reason(),
-            "a read returns 11 of k7 as a sibling of 12, which had superseded it");
-  EXPECT_EQ(told.read(c2, {99}).reason(), "a read returns 99 of k7, which was never written");
+            "a read returns k7 = 11 as a sibling of 12, which had superseded it");
+  EXPECT_EQ(told.read(c2, {99}).reason(), "a read returns k7 = 99, which was never written");
 }
 
 RingAdopted ring(uint64_t number, uint64_t members, uint64_t tokens) {

@@ -45,8 +45,7 @@ TEST(OneOwner, WhoServesAShardBeforeTheLastOwnerHasLetGoBreaksIt) {
   EXPECT_EQ(told.reason(), "");
   told.fact(n2, ShardArrived{3, 0, 4, 0});
   EXPECT_EQ(told.reason(),
-            "n2 serves k0-k3 in configuration 3 before their previous owner has released "
-            "them");
+            "n2 serves k0-k3 in configuration 3 before the previous owner has released the shard");
 }
 
 TEST(OneOwner, TwoThatServeItBreakItOneThatSaysSoTwiceDoesNot) {

@@ -4,7 +4,7 @@ namespace ordain::ring_store {
 namespace {
 
 std::string text(int64_t value, uint64_t key) {
-  return std::to_string(value) + " of k" + std::to_string(key);
+  return "k" + std::to_string(key) + " = " + std::to_string(value);
 }
 
 void violated(std::string_view property, std::string reason, const OpRecord& at, Report& report,
