@@ -23,8 +23,8 @@ std::string Outage::longer_than(Duration most, Time now) const {
   if (healed || !since) return "";
   const Duration waited = before + (now - *since);
   if (waited <= most) return "";
-  return "no operation was answered for " + format_duration(waited) + ", and the scenario allows " +
-         format_duration(most);
+  return "no operation completed for " + format_duration(waited) +
+         ", but the scenario allows at most " + format_duration(most);
 }
 
 }  // namespace ordain::kv

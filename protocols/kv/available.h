@@ -31,8 +31,7 @@ struct Outage {
 template <class P, class... Facts>
 struct AvailableTo : Hears<P, Facts...> {
   static constexpr PropertyText kText{
-      "available",
-      "while operations are under way some are answered, as often as the scenario demands"};
+      "available", "while operations are pending, no outage lasts longer than the scenario allows"};
   explicit AvailableTo(Duration demanded) : most(demanded) {}
 
   std::vector<const FactType*> facts() const override {

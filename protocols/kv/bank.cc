@@ -12,8 +12,9 @@ void MoneyConserved::on_operation(const OpRecord& record, Report& report) {
   const int64_t expected = kOpening * accounts_;
   if (sum == expected) return;
   report.violated(name(),
-                  "an audit finds " + std::to_string(sum) + " in " + std::to_string(accounts_) +
-                      " accounts that began with " + std::to_string(expected),
+                  "an audit found a total of " + std::to_string(sum) + " in " +
+                      std::to_string(accounts_) + " accounts, but the initial total was " +
+                      std::to_string(expected),
                   record.event, record.time, record.client, sum < expected ? "lost" : "made");
 }
 

@@ -8,9 +8,8 @@ namespace ordain::kv {
 
 class MoneyConserved : public Hears<MoneyConserved> {
  public:
-  static constexpr PropertyText kText{
-      "money_conserved",
-      "each audit of all accounts finds the sum that there was at the beginning"};
+  static constexpr PropertyText kText{"money_conserved",
+                                      "every audit of all accounts finds the initial total"};
   explicit MoneyConserved(const ClientConfig& config)
       : accounts_(config.service == Service::accounts ? config.keys : 0) {}
   bool wants_operations() const override { return accounts_ > 0; }

@@ -60,7 +60,8 @@ void FencingMonotonic::granted(const OpRecord& record, int64_t before, Report& r
   const bool fresh = tokens.granted.insert(op.value).second;
   if (fresh && op.value > before) return;
   const std::string why =
-      fresh ? ", but " + std::to_string(before) + " had been granted before" : " a second time";
+      fresh ? ", but the higher token " + std::to_string(before) + " was granted earlier"
+            : " a second time";
   report.violated(name(),
                   client_name(record.client, servers_) + " is granted lock " +
                       std::to_string(op.key) + " with token " + std::to_string(op.value) + why,
@@ -73,9 +74,10 @@ void FencingMonotonic::written(const OpRecord& record, int64_t before, Report& r
   tokens.highest_written = std::max(tokens.highest_written, op.new_value);
   if (op.new_value >= before) return;
   report.violated(name(),
-                  client_name(record.client, servers_) + " has written under lock " +
+                  client_name(record.client, servers_) + " wrote under lock " +
                       std::to_string(op.key) + " with token " + std::to_string(op.new_value) +
-                      ", but a write with token " + std::to_string(before) + " was done before",
+                      ", but a write with token " + std::to_string(before) +
+                      " had already completed",
                   record.event, record.time, record.client, "written");
 }
 

@@ -14,8 +14,8 @@ namespace ordain::kv {
 // two clients may well believe that they hold the lock, and it is fencing that keeps them apart.
 class MutualExclusion : public Hears<MutualExclusion> {
  public:
-  static constexpr PropertyText kText{
-      "mutual_exclusion", "nobody is granted a lock that another holds and whose lease never ends"};
+  static constexpr PropertyText kText{"mutual_exclusion",
+                                      "a lock without a lease has at most one holder at a time"};
   explicit MutualExclusion(const ClientConfig& config)
       : applies_(config.service == Service::locks && config.lease.ns == 0),
         servers_(config.servers) {}
@@ -43,8 +43,7 @@ class FencingMonotonic : public Hears<FencingMonotonic> {
  public:
   static constexpr PropertyText kText{
       "fencing_monotonic",
-      "a lock's tokens grow, and once a write with one is done, none with a lower one is "
-      "accepted"};
+      "a lock's fencing tokens increase, and no write is accepted after one with a higher token"};
   explicit FencingMonotonic(const ClientConfig& config)
       : applies_(config.service == Service::locks), servers_(config.servers) {}
   bool wants_operations() const override { return applies_; }

@@ -13,7 +13,8 @@ namespace ordain::kv {
 class Linearizable : public PropertyOf<Linearizable, check::lin::RunProperty> {
  public:
   static constexpr PropertyText kText{
-      "linearizable", "each response fits some order of the operations that respects real time"};
+      "linearizable",
+      "each operation appears to take effect at one instant between its call and its response"};
   explicit Linearizable(const ClientConfig& config = {});
   bool wants_operations() const override { return !transactions_; }
 

@@ -36,7 +36,7 @@ std::string OperationsComplete::pending() const {
   for (NodeId client : waiting_) {
     names += (names.empty() ? "c" : ", c") + std::to_string(client.value - servers_ + 1);
   }
-  return "no answer since the healing for " + names;
+  return "no response since healing for " + names;
 }
 
 }  // namespace ordain::kv

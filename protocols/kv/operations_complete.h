@@ -14,7 +14,7 @@ namespace ordain::kv {
 class OperationsComplete : public Hears<OperationsComplete> {
  public:
   static constexpr PropertyText kText{
-      "operations_complete", "after healing, each client gets an answer or has nothing left to ask",
+      "operations_complete", "after healing, each client gets a response or has no operations left",
       PropertyKind::eventually};
   explicit OperationsComplete(const ClientConfig& config);
   bool wants_operations() const override { return true; }

@@ -28,36 +28,38 @@ ClientConfig defaults(Retries retries) {
 ClientTable& with_pace(ClientTable& table, Retries retries = Retries::yes) {
   table
       .field("outstanding", &ClientConfig::outstanding,
-             "operations that a client has under way at once")
+             "number of concurrent operations per client")
       .at_least(1)
       .at_most(1000)
       .field("start", &ClientConfig::start,
-             "when clients begin; one that crashes before begins when it is back")
+             "when clients start; a client that is down at that time starts when it restarts")
       .at_least(Duration{})
       .range("think", &ClientConfig::think_low, &ClientConfig::think_high,
-             "how long a client waits from one operation to the next")
+             "how long a client waits between operations")
       .at_least(Duration{})
       .field("timeout", &ClientConfig::timeout,
-             retries == Retries::yes ? "after which an operation is sent to another server"
-                                     : "after which an operation is given up as indeterminate")
+             retries == Retries::yes
+                 ? "time after which a client retries an operation on another server"
+                 : "time after which an operation is recorded as indeterminate")
       .at_least(microseconds(1));
   if (retries == Retries::no) return table;
   return table
       .field("attempts", &ClientConfig::attempts,
-             "tries before an operation is given up as indeterminate")
+             "number of attempts before an operation is recorded as indeterminate")
       .at_least(1)
       .field("backoff", &ClientConfig::backoff,
-             "1: every try waits for timeout; more: each so many times as long as the one before, "
-             "less a random part of up to one half")
+             "factor by which the timeout grows with each attempt, less a random jitter of up to "
+             "half; 1: a constant timeout")
       .at_least(1)
       .at_most(10)
-      .field("max_timeout", &ClientConfig::max_timeout, "which backing off never goes beyond")
+      .field("max_timeout", &ClientConfig::max_timeout, "upper bound on the timeout under backoff")
       .at_least(microseconds(1));
 }
 
 ClientTable& with_registers(ClientTable& table, Retries retries = Retries::yes) {
-  table.field("reads", &ClientConfig::reads, "how many of all operations read")
-      .field("cas", &ClientConfig::cas, "how many of the others compare and set");
+  table.field("reads", &ClientConfig::reads, "fraction of operations that are reads")
+      .field("cas", &ClientConfig::cas,
+             "fraction of the other operations that are compare-and-set");
   return with_pace(table, retries);
 }
 
@@ -68,8 +70,9 @@ ClientTable& with_keys(ClientTable& table, const char* about) {
 ClientTable& with_transactions(ClientTable& table) {
   return table
       .field("transactions", &ClientConfig::transactions,
-             "how many of all operations are transactions over several keys")
-      .field("transaction_keys", &ClientConfig::transaction_keys, "keys of a transaction at most")
+             "fraction of operations that are multi-key transactions")
+      .field("transaction_keys", &ClientConfig::transaction_keys,
+             "maximum number of keys per transaction")
       .at_least(1)
       .at_most(Transaction::kMaxParts / 2);
 }
@@ -77,18 +80,18 @@ ClientTable& with_transactions(ClientTable& table) {
 ClientTable& with_sessions(ClientTable& table) {
   return table
       .field("session_expiry", &ClientConfig::session_expiry,
-             "sessions end that were not used for so long, by the leaders' clocks; 0: never")
+             "idle time after which a session expires, by the leaders' clocks; 0: never")
       .at_least(Duration{})
       .field("max_sessions", &ClientConfig::max_sessions,
-             "beyond, the session that was not used for longest ends; 0: any number")
+             "maximum number of sessions; the least recently used one is evicted; 0: no limit")
       .field("keep_alive", &ClientConfig::keep_alive,
-             "how often an idle client uses its session, where sessions end; 0: never")
+             "interval between an idle client's keep-alives, if sessions expire; 0: never")
       .at_least(Duration{});
 }
 
 WorkloadEntry kv_workload(bool on_machine) {
   ClientTable table("kv");
-  with_keys(with_registers(table), "how many keys there are");
+  with_keys(with_registers(table), "number of keys");
   if (on_machine) with_sessions(with_transactions(table));
   return {"kv", "get, put and compare-and-set over a few keys", table.share()};
 }
@@ -102,33 +105,35 @@ WorkloadEntry register_workload(bool on_machine) {
 
 WorkloadEntry lock_workload() {
   ClientTable table("lock");
-  table.field("reads", &ClientConfig::reads, "how many of all operations read what a lock guards")
+  table
+      .field("reads", &ClientConfig::reads,
+             "fraction of operations that read the resource that a lock protects")
       .field("writes", &ClientConfig::writes,
-             "how often a holder writes what its lock guards before it releases it")
+             "number of writes that a holder makes before it releases its lock")
       .field("lease", &ClientConfig::lease,
-             "after which a lock passes on without a release, by the leaders' clocks; 0: never")
+             "time after which an unreleased lock expires, by the leaders' clocks; 0: never")
       .at_least(Duration{});
-  with_sessions(with_keys(with_pace(table), "how many locks there are"));
-  return {"lock", "acquire, write with the fencing token, release", table.share()};
+  with_sessions(with_keys(with_pace(table), "number of locks"));
+  return {"lock", "acquire a lock, write with its fencing token, and release it", table.share()};
 }
 
 WorkloadEntry queue_workload() {
   ClientTable table("queue");
-  table.field("dequeues", &ClientConfig::reads, "how many of all operations dequeue");
-  with_sessions(with_keys(with_pace(table), "how many queues there are"));
-  return {"queue", "enqueue and dequeue, first in, first out", table.share()};
+  table.field("dequeues", &ClientConfig::reads, "fraction of operations that are dequeues");
+  with_sessions(with_keys(with_pace(table), "number of queues"));
+  return {"queue", "enqueue and dequeue on FIFO queues", table.share()};
 }
 
 WorkloadEntry bank_workload(Retries retries) {
   ClientTable table("bank", defaults(retries));
-  table.field("audits", &ClientConfig::reads, "how many of all operations read every account")
+  table.field("audits", &ClientConfig::reads, "fraction of operations that read every account")
       .field("accounts", &ClientConfig::keys,
-             "how many there are; each begins with a balance of 100")
+             "number of accounts; each starts with a balance of 100")
       .at_least(2)
       .at_most(Transaction::kMaxParts);
   if (retries == Retries::yes) with_sessions(table);
   with_pace(table, retries);
-  return {"bank", "transfers between accounts, and audits of all of them", table.share()};
+  return {"bank", "transfers between accounts, and audits of the total balance", table.share()};
 }
 
 std::vector<MutantEntry> machine_mutants(const std::string& folder, const std::string& divergence) {
@@ -148,13 +153,14 @@ std::vector<WorkloadEntry> workloads() { return {kv_workload(false), register_wo
 
 std::vector<WorkloadEntry> transaction_workloads() {
   ClientTable table("kv", defaults(Retries::no));
-  with_keys(with_pace(table, Retries::no), "how many keys there are")
-      .field("transaction_keys", &ClientConfig::transaction_keys, "keys of a transaction at most")
+  with_keys(with_pace(table, Retries::no), "number of keys")
+      .field("transaction_keys", &ClientConfig::transaction_keys,
+             "maximum number of keys per transaction")
       .at_least(1)
       .at_most(Transaction::kMaxParts / 2);
-  return {
-      bank_workload(Retries::no),
-      {"kv", "transactions over a few keys, with writes that are all different", table.share()}};
+  return {bank_workload(Retries::no),
+          {"kv", "transactions over a few keys, in which every written value is unique",
+           table.share()}};
 }
 
 ClientConfig client_config(const ClusterPlan& plan) {

@@ -7,19 +7,19 @@
 namespace ordain::paxos {
 
 std::vector<WorkloadEntry> propose_workloads() {
-  static const auto table = Table<ClientConfig>("propose")
-                                .range("think", &ClientConfig::think_low, &ClientConfig::think_high,
-                                       "how long a client waits before each proposal")
-                                .at_least(Duration{})
-                                .field("timeout", &ClientConfig::timeout,
-                                       "after which a proposal is sent to another server")
-                                .at_least(microseconds(1))
-                                .field("attempts", &ClientConfig::attempts,
-                                       "tries before a proposal is given up as indeterminate")
-                                .at_least(1)
-                                .share();
-  return {{"propose",
-           "each proposal is a compare-and-set from 0, on a register that is written once", table}};
+  static const auto table =
+      Table<ClientConfig>("propose")
+          .range("think", &ClientConfig::think_low, &ClientConfig::think_high,
+                 "how long a client waits before each proposal")
+          .at_least(Duration{})
+          .field("timeout", &ClientConfig::timeout,
+                 "time after which a client retries a proposal on another server")
+          .at_least(microseconds(1))
+          .field("attempts", &ClientConfig::attempts,
+                 "number of attempts before a proposal is recorded as indeterminate")
+          .at_least(1)
+          .share();
+  return {{"propose", "each proposal is a compare-and-set from 0 on a write-once register", table}};
 }
 
 ClientConfig client_config(const ClusterPlan& plan) {
@@ -47,7 +47,7 @@ std::vector<Problem> quorum_problems(const Quorums& quorums, bool teaching, std:
                          quorums.fast > quorums.acceptors;
   if (teaching && !too_large) return {};
   return {{std::move(key), problem.what, problem.suggestion,
-           too_large ? "" : "or set \"teaching\" to true to watch what comes of it"}};
+           too_large ? "" : "or set \"teaching\" to true to see the resulting violation"}};
 }
 
 void register_protocols(Registry& registry) {

@@ -19,13 +19,14 @@ Table<Config> proposer_table(std::string_view name, Duration least_back_off = mi
   const std::string none = least_back_off.ns == 0 ? "; 0s: none" : "";
   return Table<Config>(name)
       .field("q1", &Config::q1,
-             "acceptors in a quorum of phase 1; 0: the fewest that fit q2, or a majority")
+             "size of a phase 1 quorum; 0: the smallest that intersects q2, or a majority")
       .field("q2", &Config::q2,
-             "acceptors in a quorum of phase 2; 0: the fewest that fit q1, or a majority")
+             "size of a phase 2 quorum; 0: the smallest that intersects q1, or a majority")
       .range("back_off", &Config::back_off_low, &Config::back_off_high,
-             "a proposer's wait after a refusal; the longest doubles with each" + none)
+             "how long a preempted proposer backs off; the upper bound doubles each time" + none)
       .at_least(least_back_off)
-      .field("retransmit", &Config::retransmit, "how often a phase asks again for its quorum")
+      .field("retransmit", &Config::retransmit,
+             "interval at which a proposer retransmits until a quorum replies")
       .at_least(milliseconds(1));
 }
 

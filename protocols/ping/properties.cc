@@ -11,8 +11,9 @@ void AnswersArePrompted::on(const Sent& sent, const FactEvent& at, Report&) {
 void AnswersArePrompted::on(const Heard& heard, const FactEvent& at, Report& report) {
   if (asked.count({at.node, heard.from, heard.round}) > 0) return;
   report.violated(name(),
-                  name_of(at.node) + " heard from " + name_of(heard.from) + " in round " +
-                      std::to_string(heard.round) + ", in which it had not asked",
+                  name_of(at.node) + " received a pong from " + name_of(heard.from) +
+                      " for round " + std::to_string(heard.round) +
+                      ", but sent it no ping in that round",
                   at);
 }
 
@@ -44,7 +45,7 @@ std::string EveryoneIsHeard::pending() const {
     const auto found = heard_by.find(node);
     for (NodeId other : required) {
       if (other == node || (found != heard_by.end() && found->second.count(other) > 0)) continue;
-      return name_of(node) + " has not heard from " + name_of(other);
+      return name_of(node) + " has received no pong from " + name_of(other);
     }
   }
   return "";

@@ -12,7 +12,7 @@ namespace ordain::ping {
 
 struct AnswersArePrompted : Hears<AnswersArePrompted, Sent, Heard> {
   static constexpr PropertyText kText{
-      "answers_are_prompted", "who is heard was asked before, in the round the answer names"};
+      "answers_are_prompted", "every pong matches a ping that was sent in the round that it names"};
   void on(const Sent& sent, const FactEvent& at, Report&);
   void on(const Heard& heard, const FactEvent& at, Report& report);
 
@@ -21,7 +21,7 @@ struct AnswersArePrompted : Hears<AnswersArePrompted, Sent, Heard> {
 
 // A scenario where this never happens tests no retry.
 struct SomeoneRetried : Hears<SomeoneRetried, Sent> {
-  static constexpr PropertyText kText{"someone_retried", "a ping had to be sent again",
+  static constexpr PropertyText kText{"someone_retried", "a server retransmitted a ping",
                                       PropertyKind::sometimes};
   void on(const Sent& sent, const FactEvent&, Report& report);
   bool encode(Encoder&) const override { return false; }  // all that it heard stands for it
@@ -29,8 +29,9 @@ struct SomeoneRetried : Hears<SomeoneRetried, Sent> {
 
 // Of those that are still required, each since it was last started.
 struct EveryoneIsHeard : Hears<EveryoneIsHeard, Heard> {
-  static constexpr PropertyText kText{
-      "everyone_is_heard", "every server has heard from every other one", PropertyKind::eventually};
+  static constexpr PropertyText kText{"everyone_is_heard",
+                                      "every server has received a pong from every other server",
+                                      PropertyKind::eventually};
   explicit EveryoneIsHeard(uint32_t count);
   void on(const Heard& heard, const FactEvent& at, Report&);
   void on_lifecycle(NodeId node, Lifecycle change, const FactEvent& place, Report& report) override;

@@ -10,7 +10,7 @@ namespace {
 std::shared_ptr<const AnyTable> config_table() {
   return Table<Config>("ping")
       .range("retry", &Config::retry_low, &Config::retry_high,
-             "how long a server waits before it asks those who are silent again")
+             "how long a server waits before it pings unresponsive servers again")
       .at_least(microseconds(1))
       .share();
 }
@@ -40,7 +40,7 @@ std::vector<Demand> demands(const ClusterPlan& plan) {
 std::string tell(const FactEvent& event) {
   if (!event.fact.is<Heard>()) return "";
   const Heard heard = event.fact.as<Heard>();
-  return "hears from n" + std::to_string(heard.from.value + 1) + " in round " +
+  return "receives a pong from n" + std::to_string(heard.from.value + 1) + " for round " +
          std::to_string(heard.round);
 }
 
@@ -49,7 +49,7 @@ std::string tell(const FactEvent& event) {
 void register_protocol(Registry& registry) {
   Protocol ping;
   ping.name = "ping";
-  ping.about = "Each server asks every other one for a sign of life until it has heard it.";
+  ping.about = "Ping: each server pings every other server until it receives a pong.";
   ping.config = config_table();
   ping.properties = properties();
   ping.facts = fact_types<Sent, Heard>();

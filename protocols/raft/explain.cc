@@ -7,15 +7,17 @@ namespace {
 std::string explain_refusal(Refusal reason) {
   switch (reason) {
     case Refusal::voted_for_another:
-      return "A server has one vote a term, so that no two candidates can win the same one.";
+      return "A server votes for at most one candidate per term, so a term has at most one leader.";
     case Refusal::log_behind:
-      return "Whoever leads must have every committed entry; a log that is behind may lack one.";
+      return "Election restriction: a leader must hold every committed entry, and a less "
+             "up-to-date log may lack one.";
     case Refusal::hears_a_leader:
-      return "There is a leader that works, and no need for another.";
+      return "The server has recently received a message from a current leader, so no election is "
+             "needed.";
     case Refusal::old_term:
       break;
   }
-  return "Terms only go up: who asks from an older one has missed something.";
+  return "Terms only increase, and a server rejects every request with a stale term.";
 }
 
 }  // namespace
@@ -23,27 +25,29 @@ std::string explain_refusal(Refusal reason) {
 std::string explain(const FactEvent& event) {
   const Fact& fact = event.fact;
   if (fact.is<BecameCandidate>() && !fact.as<BecameCandidate>().by_transfer) {
-    return "Its election timeout has run out; timeouts are random, so that seldom two stand at "
-           "once.";
+    return "The follower received no heartbeat within its election timeout. Timeouts are "
+           "randomized to make split votes rare.";
   }
   if (fact.is<AskedForPreVotes>()) {
-    return "It goes to a new term only if a majority would follow: who was cut off disturbs "
-           "nobody.";
+    return "With PreVote, a server increments its term only if a majority would vote for it, so a "
+           "partitioned server cannot disrupt the leader.";
   }
   if (fact.is<VoteRefused>()) return explain_refusal(fact.as<VoteRefused>().reason);
   if (fact.is<Elected>()) {
-    return "A majority voted for it, and any two majorities share a server: no other can win this "
-           "term.";
+    return "A majority voted for this candidate. Any two majorities overlap, so no other candidate "
+           "can win this term.";
   }
   if (fact.is<Committed>()) {
-    return "What is committed must stay: a majority has it, and nobody leads without a majority's "
-           "votes.";
+    return "A committed entry must never be lost: a majority stores it, and every later leader "
+           "needs a vote from that majority.";
   }
   if (fact.is<Truncated>()) {
-    return "Where logs differ, the leader's counts; what is cut off must never have been "
-           "committed.";
+    return "The leader overwrites conflicting entries in a follower's log. This is safe only if "
+           "they were never committed.";
   }
-  if (fact.is<Halted>()) return "A server that forgets what it promised could break the promise.";
+  if (fact.is<Halted>())
+    return "A server that has lost its persistent state could vote twice or drop a committed "
+           "entry.";
   return "";
 }
 

@@ -41,7 +41,7 @@ const char* admin_warning(AdminOutcome outcome) {
     case AdminOutcome::unanswered:
       return "was not confirmed by a leader before faults ended";
     case AdminOutcome::given_up:
-      return "was given up: no leader confirmed it";
+      return "was abandoned: no leader confirmed it";
     default:
       return "changed nothing in this run: the cluster was already in that state";
   }

@@ -22,9 +22,10 @@ namespace {
 std::shared_ptr<const Table<SnapshotConfig>> snapshot_table() {
   return Table<SnapshotConfig>("raft_snapshot")
       .field("every", &SnapshotConfig::every,
-             "entries applied since the last snapshot before the next is taken; 0: none are taken")
+             "number of applied entries between snapshots; 0: no snapshots")
       .at_most(1'000'000'000)
-      .field("chunk", &SnapshotConfig::chunk, "keys and sessions of one InstallSnapshot")
+      .field("chunk", &SnapshotConfig::chunk,
+             "number of keys and sessions per InstallSnapshot chunk")
       .at_least(1)
       .at_most(1'000'000)
       .share();
@@ -33,39 +34,41 @@ std::shared_ptr<const Table<SnapshotConfig>> snapshot_table() {
 std::shared_ptr<const Table<MembershipConfig>> membership_table() {
   return Table<MembershipConfig>("raft_membership")
       .field("rule", &MembershipConfig::rule,
-             "how voters change: one at a time (thesis, 4.1), or any at once by joint consensus "
+             "how membership changes: one server at a time (thesis, 4.1) or by joint consensus "
              "(section 6)")
       .field("voters", &MembershipConfig::voters,
-             "who votes at the start; the others are spare. Default: all servers")
-      .field("fewest", &MembershipConfig::fewest, "a change that leaves fewer voters is refused")
+             "the initial voters; the other servers are spares. Default: all servers")
+      .field("fewest", &MembershipConfig::fewest,
+             "minimum number of voters; a change that leaves fewer is rejected")
       .at_least(1)
       .field("catch_up", &MembershipConfig::catch_up,
-             "whether new servers receive the log before they are added (thesis, 4.2.1)")
+             "whether new servers catch up on the log before they become voters (thesis, 4.2.1)")
       .field("strict", &MembershipConfig::strict,
-             "whether a change is refused unless a quorum of the new configuration answers")
+             "whether a change is rejected unless a quorum of the new configuration is responsive")
       .field("identity", &MembershipConfig::identity,
-             "whether servers mark their disks, so that one whose disk was wiped takes no further "
-             "part")
+             "whether servers record their identity on disk, so that a server with a wiped disk "
+             "does not rejoin")
       .share();
 }
 
 std::shared_ptr<const Table<AdminStep>> admin_table() {
   static const auto table =
       Table<AdminStep>("admin step")
-          .field("ask", &AdminStep::command, "what is asked for")
+          .field("ask", &AdminStep::command, "the command to request")
           .required()
           .field("servers", &AdminStep::servers,
-                 "the servers that it is about; default: one drawn each time")
+                 "the servers that the command applies to; default: a random server each time")
           .range("after", &AdminStep::after_low, &AdminStep::after_high,
-                 "how long after the step before was done, or the start")
+                 "delay after the previous step completes, or after the start of the run")
           .at_least(Duration{})
-          .field("times", &AdminStep::times, "how often in a row; 0: for ever")
+          .field("times", &AdminStep::times, "number of repetitions; 0: repeat forever")
           .field("attempts", &AdminStep::attempts,
-                 "how often each server may be asked in turn, every 300ms, before it is given up")
+                 "attempts per server before the step is abandoned; the operator tries the servers "
+                 "in turn, every 300ms")
           .at_least(1)
-          .field("wait", &AdminStep::wait,
-                 "whether the next step waits for the end of this one; false: what they ask for "
-                 "overlaps")
+          .field(
+              "wait", &AdminStep::wait,
+              "whether the next step waits for this one to complete; false: the requests overlap")
           .share();
   return table;
 }
@@ -74,12 +77,11 @@ std::shared_ptr<const Table<Demand>> demand_table() {
   static const auto table =
       Table<Demand>("demand")
           .field("max_outage", &Demand::max_outage,
-                 "some operation is answered at least so often while any is under way "
-                 "(property `available`); 0: nothing is demanded")
+                 "maximum time without a response while operations are pending (property "
+                 "`available`); 0: no limit")
           .at_least(Duration{})
           .field("max_leaders", &Demand::max_leaders,
-                 "so many leaders are elected at most (property `leader_stable`); 0: nothing is "
-                 "demanded")
+                 "maximum number of leaders elected (property `leader_stable`); 0: no limit")
           .share();
   return table;
 }
@@ -87,54 +89,52 @@ std::shared_ptr<const Table<Demand>> demand_table() {
 std::shared_ptr<const AnyTable> config_table() {
   return Table<Config>("raft")
       .range("election_timeout", &Config::election_low, &Config::election_high,
-             "how long a server waits for a leader before it stands for election (5.2)")
+             "how long a follower waits for a leader before it becomes a candidate (5.2)")
       .at_least(milliseconds(1))
-      .field("heartbeat", &Config::heartbeat, "how often a leader shows that it is there (5.2)")
+      .field("heartbeat", &Config::heartbeat, "interval between a leader's heartbeats (5.2)")
       .at_least(microseconds(100))
-      .field("max_batch", &Config::max_batch, "entries of one AppendEntries at most")
+      .field("max_batch", &Config::max_batch, "maximum number of entries per AppendEntries")
       .at_least(1)
       .at_most(10'000)
       .field("pipeline", &Config::pipeline,
-             "whether a leader sends on before a follower has answered (thesis, 10.2.1)")
+             "whether a leader sends more entries before a follower has replied (thesis, 10.2.1)")
       .field("inflight", &Config::inflight,
-             "with pipelining: entries sent to a follower and not yet answered, at most")
+             "with pipelining: maximum number of unacknowledged entries per follower")
       .at_least(1)
       .at_most(1'000'000)
-      .field("no_op", &Config::no_op,
-             "whether a leader begins its term with an empty entry (section 8)")
+      .field("no_op", &Config::no_op, "whether a new leader appends a no-op entry (section 8)")
       .object("snapshot", &Config::snapshot, snapshot_table(),
               "log compaction (section 7; thesis, chapter 5)")
       .object("membership", &Config::membership, membership_table(),
-              "who takes part, and by which rule that changes (section 6; thesis, chapter 4); "
-              "changes are asked for in \"admin\"")
+              "the initial voters and the rules for membership changes (section 6; thesis, chapter "
+              "4); request changes in \"admin\"")
       .field("batch_delay", &Config::batch_delay,
-             "how long a leader collects commands before it sends them; 0: it sends each at once")
+             "how long a leader batches commands before it sends them; 0: no batching delay")
       .at_least(Duration{})
       .field("pre_vote", &Config::pre_vote,
-             "whether a server asks if it would be elected before it stands (thesis, 9.6)")
+             "whether a server runs a PreVote round before it becomes a candidate (thesis, 9.6)")
       .field("check_quorum", &Config::check_quorum,
-             "whether a leader that no quorum answers for the longest election timeout steps down "
+             "whether a leader steps down if no quorum replies within the maximum election timeout "
              "(thesis, 6.2)")
       .field("check_disk", &Config::check_disk,
-             "whether a leader steps down whose own disk finishes nothing for the longest election "
-             "timeout (Huang et al., Gray Failure, 2017)")
+             "whether a leader steps down if its disk completes no write within the maximum "
+             "election timeout (Huang et al., Gray Failure, 2017)")
       .field("stickiness", &Config::stickiness,
-             "whether a server ignores candidates while it hears from a leader (thesis, 4.2.3)")
+             "whether a server ignores RequestVote while it has a current leader (thesis, 4.2.3)")
       .field(
           "reads", &Config::reads,
           "how reads are served: as log entries, by ReadIndex (thesis, 6.4) or by leases (6.4.1)")
       .field("follower_reads", &Config::follower_reads,
-             "whether followers serve reads, too, by the leader's read index (thesis, 6.4)")
+             "whether followers also serve reads, using the leader's read index (thesis, 6.4)")
       .field("clock_drift_ppm", &Config::clock_drift_ppm,
-             "leases: how far the rate of any clock is from true time at most, in parts per "
-             "million")
+             "for leases: the assumed bound on clock drift, in parts per million")
       .at_least(int64_t{0})
       .at_most(900'000)
       .object("demand", &Config::demand, demand_table(),
-              "what is asked of the safety phase beyond safety")
+              "availability requirements that are checked during the safety phase")
       .objects("admin", &Config::admin, admin_table(),
-               "what an operator (one more node after the clients) asks the leader for, in order, "
-               "each until it is done")
+               "requests that an operator (an extra node after the clients) sends to the leader, "
+               "in order, retrying each until it completes")
       .share();
 }
 
@@ -147,11 +147,12 @@ void check_admin(const ClusterPlan& plan, std::vector<Problem>& problems) {
     const std::string place = "/admin/" + std::to_string(i) + "/servers";
     for (NodeId server : step.servers) {
       if (server.value < plan.servers) continue;
-      problems.push_back({place, "an administrative command is about servers",
+      problems.push_back({place, "an admin command can name only servers",
                           "n1 to n" + std::to_string(plan.servers), ""});
     }
     if (step.command == AdminCommand::transfer && step.servers.size() > 1) {
-      problems.push_back({place, "leadership goes to one server", "one server, or none named", ""});
+      problems.push_back(
+          {place, "a leadership transfer has only one target", "one server, or none", ""});
     }
   }
 }
@@ -160,31 +161,33 @@ void check_membership(const ClusterPlan& plan, std::vector<Problem>& problems) {
   const MembershipConfig& membership = config_of(plan).membership;
   for (NodeId server : membership.voters) {
     if (server.value < plan.servers) continue;
-    problems.push_back(
-        {"/membership/voters", "voters are servers", "n1 to n" + std::to_string(plan.servers), ""});
+    problems.push_back({"/membership/voters", "only servers can be voters",
+                        "n1 to n" + std::to_string(plan.servers), ""});
   }
   const bool changes =
       std::any_of(config_of(plan).admin.begin(), config_of(plan).admin.end(),
                   [](const AdminStep& step) { return step.command != AdminCommand::transfer; });
   if ((changes || !membership.voters.empty()) && plan.servers > 64) {
-    problems.push_back({"/membership", "membership changes are told of 64 servers at most",
-                        "64 nodes or fewer", ""});
+    problems.push_back(
+        {"/membership", "membership changes support at most 64 servers", "64 nodes or fewer", ""});
   }
 }
 
 void check_reads(const Config& config, std::vector<Problem>& problems) {
   if (config.reads == Reads::lease && !config.stickiness) {
-    problems.push_back({"/stickiness", "a lease is the followers' promise not to vote for another",
-                        "true, with \"reads\": \"lease\"", ""});
+    problems.push_back(
+        {"/stickiness",
+         "leases require that followers do not vote while they have a current leader",
+         "true, with \"reads\": \"lease\"", ""});
   }
   if (config.reads != Reads::log && !config.no_op) {
     problems.push_back({"/no_op",
-                        "a leader reads once an entry of its own term is committed: without a "
-                        "no-op that may be never",
+                        "a leader serves reads only after it has committed an entry of its own "
+                        "term, which may never happen without a no-op",
                         "true, unless \"reads\" is \"log\"", ""});
   }
   if (config.follower_reads && config.reads == Reads::log) {
-    problems.push_back({"/follower_reads", "reads go through the log, which only leaders write",
+    problems.push_back({"/follower_reads", "followers cannot serve reads that go through the log",
                         "true with \"reads\": \"read_index\" or \"lease\"", ""});
   }
 }
@@ -194,7 +197,7 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
   std::vector<Problem> problems;
   if (config.heartbeat >= config.election_low) {
     problems.push_back({"/heartbeat",
-                        "a heartbeat must come more often than the shortest election timeout",
+                        "the heartbeat interval must be shorter than the minimum election timeout",
                         "below " + format_duration(config.election_low), ""});
   }
   check_reads(config, problems);
@@ -206,12 +209,12 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
 // Everything else treats servers alike: what a server knows of the others is a set, or by number.
 std::string servers_differ(const ClusterPlan& plan) {
   const Config& config = config_of(plan);
-  if (plan.clients > 0) return "clients ask servers in the order of their numbers";
+  if (plan.clients > 0) return "clients try servers in numerical order";
   if (!config.admin.empty() || !config.membership.voters.empty()) {
-    return "changes of membership name servers";
+    return "membership changes name specific servers";
   }
   if (planted_mutants(mutants(), plan).has(Mutant::prevote_mixed)) {
-    return "prevote_mixed plants the bug in every other server";
+    return "prevote_mixed affects only odd-numbered servers";
   }
   return "";
 }
@@ -239,7 +242,8 @@ void register_protocol(Registry& registry) {
   Protocol raft;
   raft.name = "raft";
   raft.about =
-      "Raft: a leader replicates a log of commands; what lies on a majority is applied everywhere.";
+      "Raft: an elected leader replicates a log of commands, and every server applies the "
+      "committed entries in order.";
   raft.paper =
       "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (Extended "
       "Version), 2014";

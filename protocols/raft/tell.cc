@@ -10,30 +10,29 @@ namespace {
 std::string number(uint64_t value) { return std::to_string(value); }
 
 std::string tell_elected(const Elected& fact) {
-  return "is elected leader of term " + number(fact.term) + " with the votes of " +
+  return "is elected leader of term " + number(fact.term) + " with votes from " +
          names_of(fact.voters);
 }
 
 std::string tell_refused(const VoteRefused& fact) {
   const std::string whom =
-      std::string("refuses ") + name_of(fact.candidate) + " its vote in term " + number(fact.term);
+      "denies " + name_of(fact.candidate) + "'s RequestVote for term " + number(fact.term);
   switch (fact.reason) {
     case Refusal::voted_for_another:
-      return whom + ": it has voted for another";
+      return whom + ": it has already voted";
     case Refusal::log_behind:
-      return whom + ": the candidate's log is behind its own";
+      return whom + ": candidate's log is behind";
     case Refusal::hears_a_leader:
-      return whom + ": it hears from a leader";
+      return whom + ": it has a current leader";
     default:
-      return whom + ": the request is of an older term";
+      return whom + ": the term is stale";
   }
 }
 
 std::string tell_recovered(const Recovered& fact) {
-  std::string text = std::string("recovers from its disk: term ") + number(fact.term) +
-                     ", a log of " + number(fact.last_index) +
-                     (fact.last_index == 1 ? " entry" : " entries");
-  if (fact.cut > 0) text += "; a torn one at its end is cut off";
+  std::string text = std::string("recovers from disk: term ") + number(fact.term) +
+                     ", last log index " + number(fact.last_index);
+  if (fact.cut > 0) text += "; truncates a torn entry";
   return text;
 }
 
@@ -41,49 +40,48 @@ template <class F>
 std::string tell_configuration(const F& fact) {
   std::string text = names_of(fact.voters);
   if (!fact.outgoing.empty()) {
-    text = "those of " + names_of(fact.outgoing) + " and of " + text + " together";
+    text = "joint, old " + names_of(fact.outgoing) + " and new " + text;
   }
-  if (!fact.learners.empty()) text += ", with " + names_of(fact.learners) + " learning";
+  if (!fact.learners.empty()) text += "; non-voting " + names_of(fact.learners);
   return text;
 }
 
 std::string tell_halted(const Halted& fact) {
   switch (fact.reason) {
     case HaltReason::unreadable_hard_state:
-      return "cannot read its term and vote, and stops for good rather than vote twice";
+      return "halts: currentTerm and votedFor are unreadable on its disk";
     case HaltReason::unreadable_snapshot:
-      return "cannot read its snapshot, and stops for good rather than forget it";
+      return "halts: its snapshot is unreadable";
     case HaltReason::lost_disk:
-      return "finds nothing of what it was on its disk, and does not come back as that server";
+      return "halts: its disk was wiped, so it cannot safely rejoin";
     case HaltReason::missing_snapshot:
-      return std::string("finds a log that begins at index ") + number(fact.index) +
-             " and no snapshot of what came before, and stops for good";
+      return std::string("halts: its log begins at index ") + number(fact.index) +
+             ", but it has no snapshot";
     default:
       break;
   }
-  return std::string("cannot read entry ") + number(fact.index) +
-         " of its log, and stops for good rather than forget it";
+  return std::string("halts: log entry ") + number(fact.index) + " is unreadable";
 }
 
 std::string_view why(StepDown reason) {
   switch (reason) {
     case StepDown::quorum_lost:
-      return "hears from no quorum";
+      return "no quorum replies";
     case StepDown::removed:
-      return "has committed its own removal";
+      return "its removal is committed";
     case StepDown::disk_hangs:
-      return "waits in vain for its disk";
+      return "its disk hangs";
     case StepDown::leader_found:
-      return "hears from a leader of its term";
+      return "the term has another leader";
     case StepDown::higher_term:
       break;
   }
-  return "meets a higher term";
+  return "it sees a higher term";
 }
 
 std::string tell_stepped_down(const SteppedDown& fact) {
   if (!fact.led) return "";
-  return std::string(why(fact.reason)) + " and steps down as leader of term " + number(fact.term);
+  return "steps down as leader of term " + number(fact.term) + ": " + std::string(why(fact.reason));
 }
 
 // The fact names only the first server of a request.
@@ -101,7 +99,7 @@ std::string tell_request(const AdminAsked& asked) {
     case AdminCommand::voters:
       break;
   }
-  return "change the voters to a set with " + server;
+  return "change the voters to a set that includes " + server;
 }
 
 std::string tell_administration(const Fact& fact) {
@@ -112,25 +110,25 @@ std::string tell_administration(const Fact& fact) {
                tell_configuration(entry);
       },
       [](const ConfigCommitted& now) {
-        return now.leading ? "commits the configuration of " + tell_configuration(now) : "";
+        return now.leading ? "commits the configuration: " + tell_configuration(now) : "";
       },
       [](const CaughtUp& caught) {
-        return (caught.quick ? "has brought " : "gives up bringing ") + names_of(caught.servers) +
-               " up to date" + (caught.quick ? "" : ": it is too slow");
+        return (caught.quick ? "completes the catch-up of " : "aborts the catch-up of ") +
+               names_of(caught.servers) + (caught.quick ? "" : ": too slow");
       },
       [](const AdminAsked& asked) { return "(the operator) asks to " + tell_request(asked); },
       [](const AdminEnded& ended) {
-        return std::string("(the operator) ") + (ended.done ? "has completed" : "gives up") +
-               " its " + std::string(enum_name(ended.command)) + " request";
+        return std::string("(the operator) ") + (ended.done ? "completes" : "abandons") + " its " +
+               std::string(enum_name(ended.command)) + " request";
       },
       [](const TransferBegan& began) {
-        return "begins to hand leadership to " + name_of(began.target);
+        return "starts a leadership transfer to " + name_of(began.target);
       },
       [](const HandedOver& over) {
-        return "tells " + name_of(over.target) + ", which has caught up, to stand for election now";
+        return "sends TimeoutNow to " + name_of(over.target) + ", whose log is up to date";
       },
       [](const TransferGivenUp& given_up) {
-        return "gives up handing leadership to " + name_of(given_up.target);
+        return "aborts the leadership transfer to " + name_of(given_up.target);
       });
 }
 
@@ -140,29 +138,28 @@ std::string tell(const FactEvent& event) {
   const std::string text = told(
       event.fact, tell_elected, tell_refused, tell_stepped_down, tell_recovered, tell_halted,
       [](const BecameCandidate& fact) {
-        return std::string(fact.by_transfer ? "is asked to lead and" : "hears from no leader and") +
-               " stands for election in term " + number(fact.term);
+        return "becomes a candidate in term " + number(fact.term) +
+               (fact.by_transfer ? " after TimeoutNow" : " after an election timeout");
       },
       [](const AskedForPreVotes& fact) {
-        return "hears from no leader and asks who would vote for it in term " +
-               number(fact.next_term);
+        return "sends PreVote for term " + number(fact.next_term) + " after an election timeout";
       },
       [](const PreVoteGranted& fact) {
-        return "would vote for " + name_of(fact.candidate) + " in term " + number(fact.next_term);
+        return "grants " + name_of(fact.candidate) + "'s PreVote for term " +
+               number(fact.next_term);
       },
       [](const Committed& fact) {
         if (!fact.leading) return std::string();
         return "commits entry " + number(fact.index) + " of term " + number(fact.term);
       },
       [](const Truncated& fact) {
-        return "cuts its log from index " + number(fact.from) +
-               " on: the leader has other entries there";
+        return "truncates its log from index " + number(fact.from) + ": conflict with the leader";
       },
       [](const SnapshotTaken& fact) {
-        return "takes a snapshot, and drops its log up to index " + number(fact.index);
+        return "takes a snapshot and compacts its log up to index " + number(fact.index);
       },
       [](const SnapshotInstalled& fact) {
-        return "goes on from the leader's snapshot of everything up to index " + number(fact.index);
+        return "installs the leader's snapshot up to index " + number(fact.index);
       });
   return text.empty() ? tell_administration(event.fact) : text;
 }

@@ -43,7 +43,7 @@ struct HeldStep {
 template <class N>
 struct Server {
   static_assert(
-      !requires { typename N::Pick; }, "what is replicated makes no random choices");
+      !requires { typename N::Pick; }, "a replicated node must not make random choices");
   using Ctx = Context<Server>;
   using Config = ConfigOf<typename N::Config>;
   using Messages =

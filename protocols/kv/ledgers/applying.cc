@@ -19,7 +19,7 @@ std::optional<uint64_t> OneEffect::applied(uint64_t index, NodeId client, uint64
 }
 
 std::string command_name(NodeId client, uint64_t sequence, uint32_t servers) {
-  return "command " + std::to_string(sequence) + " of c" +
+  return "command " + std::to_string(sequence) + " from c" +
          std::to_string(client.value - servers + 1);
 }
 

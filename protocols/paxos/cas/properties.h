@@ -13,11 +13,12 @@ namespace ordain::cas_paxos {
 using Promises = paxos::Promises<Promised, Accepted, Recovered>;
 
 struct OneStatePerBallot : Hears<OneStatePerBallot, Proposed, Accepted> {
-  static constexpr PropertyText kText{"one_state_per_ballot", "a ballot proposes one state"};
+  static constexpr PropertyText kText{"one_state_per_ballot",
+                                      "each ballot proposes at most one state"};
   void on(const auto& told, const FactEvent& at, Report& report) {
     const auto [first, fresh] = hash_of.emplace(told.ballot, told.state_hash);
     if (fresh || first->second == told.state_hash) return;
-    report.violated(name(), "ballot " + name_of(told.ballot) + " has two states", at);
+    report.violated(name(), "ballot " + name_of(told.ballot) + " has two different states", at);
   }
 
   std::map<Ballot, uint64_t> hash_of;
@@ -44,7 +45,7 @@ struct ChoiceLedger {
 struct ChangesLatest : Hears<ChangesLatest, Accepted, Recovered, Proposed> {
   static constexpr PropertyText kText{
       "changes_latest",
-      "a change is applied to a state no older than the last one chosen below it"};
+      "a change is applied to a state at least as recent as the last one chosen in a lower ballot"};
   explicit ChangesLatest(const paxos::Quorums& quorums) : choices{quorums} {}
   void on(const Proposed& proposed, const FactEvent& at, Report& report) {
     base_of[proposed.ballot] = proposed.base;
@@ -60,7 +61,7 @@ struct ChangesLatest : Hears<ChangesLatest, Accepted, Recovered, Proposed> {
     if (skipped == choices.chosen.end() || *skipped >= ballot) return;
     report.violated(name(),
                     "ballot " + name_of(ballot) + " changes the state of ballot " + name_of(base) +
-                        ", although that of " + name_of(*skipped) + " is chosen",
+                        ", although the later state of ballot " + name_of(*skipped) + " is chosen",
                     at);
   }
 
@@ -71,13 +72,13 @@ struct ChangesLatest : Hears<ChangesLatest, Accepted, Recovered, Proposed> {
 struct ChangedImpliesChosen : Hears<ChangedImpliesChosen, Accepted, Recovered, Changed> {
   static constexpr PropertyText kText{
       "changed_implies_chosen",
-      "an operation is answered only after a quorum has accepted its state"};
+      "a client gets a reply only after a quorum has accepted the new state"};
   explicit ChangedImpliesChosen(const paxos::Quorums& quorums) : choices{quorums} {}
   void on(const Changed& changed, const FactEvent& at, Report& report) {
     if (choices.chosen.contains(changed.ballot)) return;
     report.violated(name(),
-                    name_of(at.node) + " answers for ballot " + name_of(changed.ballot) +
-                        ", which no quorum has accepted",
+                    name_of(at.node) + " replied to a client for ballot " +
+                        name_of(changed.ballot) + ", which no quorum has accepted",
                     at);
   }
   void on(const auto& told, const FactEvent& at, Report&) {

@@ -17,7 +17,7 @@ namespace {
 std::shared_ptr<const AnyTable> config_table() {
   return paxos::proposer_table<Config>("cas_paxos")
       .field("one_round_trip", &Config::one_round_trip,
-             "whether a change brings phase 1 of its proposer's next one with it")
+             "whether Accept also carries the Prepare of the proposer's next ballot")
       .share();
 }
 
@@ -29,19 +29,20 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
 const std::vector<MutantInfo<Mutant, Config>>& mutants() {
   static const std::vector<MutantInfo<Mutant, Config>> table = {
       {Mutant::first_state, "cp.first_state",
-       "a proposer changes the state that the first promise reports, not the newest one",
+       "a proposer changes the state in the first Promise instead of the one with the highest "
+       "ballot",
        "changes_latest", "CASPaxos: the highest ballot's state is the current one",
        "two proposers, and acceptors that miss a change", &needs_clients_of_two},
       {Mutant::local_read, "cp.local_read",
-       "a read is answered from the server's own slot, without a ballot", "linearizable",
-       "CASPaxos: a read is the identity change", "a server that misses a change",
+       "a server serves reads from its local state without running a ballot", "linearizable",
+       "CASPaxos: a read applies the identity function", "a server that misses a change",
        &needs_clients_of_two},
-      {Mutant::no_sessions, "cp.no_sessions", "an operation that comes again is executed again",
+      {Mutant::no_sessions, "cp.no_sessions", "a retried operation is applied twice",
        "linearizable", "Ongaro's thesis, Figure 6.2", "lost replies", &needs_clients_of_two},
       {Mutant::stale_cache, "cp.stale_cache",
-       "after a refusal a proposer goes on from the state that it knows, without phase 1",
-       "changes_latest", "CASPaxos: the cache holds only while nobody else prepares",
-       "two proposers", &needs_clients_of_two},
+       "a preempted proposer reuses its cached state and skips phase 1", "changes_latest",
+       "CASPaxos: the cache is valid only until another proposer sends Prepare", "two proposers",
+       &needs_clients_of_two},
   };
   return table;
 }
@@ -56,7 +57,7 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
 }
 
 std::string tell_changed(const Changed& fact) {
-  return "has changed k" + std::to_string(fact.key) + " in ballot " + name_of(fact.ballot) +
+  return "changes k" + std::to_string(fact.key) + " in ballot " + name_of(fact.ballot) +
          (fact.one_round_trip ? ", in one round trip: " : ": ") + names_of(fact.voters) +
          " accepted, " + std::to_string(fact.changes) +
          (fact.changes == 1 ? " operation" : " operations");
@@ -66,13 +67,13 @@ std::string tell(const FactEvent& event) {
   return told(
       event.fact, tell_changed,
       [](const Refused& fact) {
-        return "refuses ballot " + name_of(fact.ballot) + " of k" + std::to_string(fact.key) +
+        return "rejects ballot " + name_of(fact.ballot) + " for k" + std::to_string(fact.key) +
                ": it has promised " + name_of(fact.promised);
       },
       [](const BackedOff& fact) {
-        return "backs off from k" + std::to_string(fact.key) + " for " + format_duration(fact.wait);
+        return "backs off on k" + std::to_string(fact.key) + " for " + format_duration(fact.wait);
       },
-      [](const Halted&) { return "cannot read what it had promised, and stops for good"; });
+      [](const Halted&) { return "halts: its persisted promise is unreadable"; });
 }
 
 bool one_round_trip(const Fact& fact) { return fact.as<Changed>().one_round_trip; }
@@ -85,15 +86,16 @@ std::vector<PropertyEntry> property_entries() {
                                PerKey<ChangesLatest>, PerKey<ChangedImpliesChosen>>(),
                  paxos::planned_quorums<Config>, out);
   for (PropertyEntry& shared : kv::properties()) out.push_back(std::move(shared));
-  add_probes({{"register_changed", "a change was accepted by a quorum", &kFactType<Changed>},
-              {"changed_in_one_round_trip", "a change needed no phase 1", &kFactType<Changed>,
-               one_round_trip},
-              {"changes_combined", "several operations went into one change", &kFactType<Changed>,
-               several},
-              {"conflict", "an acceptor refused a ballot", &kFactType<Refused>},
-              {"server_recovered", "a server came back after a crash", &kFactType<Recovered>},
-              {"server_halted", "a server stopped at an unreadable disk", &kFactType<Halted>}},
-             out);
+  add_probes(
+      {{"register_changed", "a change was accepted by a quorum", &kFactType<Changed>},
+       {"changed_in_one_round_trip", "a change needed no phase 1", &kFactType<Changed>,
+        one_round_trip},
+       {"changes_combined", "several operations were batched into one change", &kFactType<Changed>,
+        several},
+       {"conflict", "an acceptor rejected a ballot", &kFactType<Refused>},
+       {"server_recovered", "a server recovered from a crash", &kFactType<Recovered>},
+       {"server_halted", "a server halted because its disk was unreadable", &kFactType<Halted>}},
+      out);
   return out;
 }
 
@@ -103,7 +105,8 @@ void register_protocol(Registry& registry) {
   Protocol cas;
   cas.name = "cas_paxos";
   cas.about =
-      "CASPaxos: registers that are changed by functions of their state, without log and leader.";
+      "CASPaxos: replicated registers, updated by applying a function to their state, with no log "
+      "and no leader.";
   cas.paper = "Rystsov, CASPaxos: Replicated State Machines without logs, 2018";
   cas.config = config_table();
   cas.cluster_settings = {"q1", "q2"};

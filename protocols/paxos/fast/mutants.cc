@@ -6,8 +6,8 @@ namespace ordain::fast_paxos {
 namespace {
 
 std::string_view needs_collisions(const Config&, const MutantSetting& setting) {
-  if (setting.servers < 3) return "it takes three servers or more";
-  return setting.clients < 2 ? "it takes two clients, whose values collide" : "";
+  if (setting.servers < 3) return "it needs at least three servers";
+  return setting.clients < 2 ? "it needs two clients whose values collide" : "";
 }
 
 }  // namespace
@@ -15,18 +15,18 @@ std::string_view needs_collisions(const Config&, const MutantSetting& setting) {
 const std::vector<MutantInfo>& mutants() {
   static const std::vector<MutantInfo> table = {
       {Mutant::fast_majority, "fp.fast_majority",
-       "a learner takes a quorum of the classic size for one of a fast ballot",
-       "learned_implies_chosen", "Fast Paxos: the Fast Quorum Requirement",
-       "two clients whose values collide", &needs_collisions},
+       "a learner treats a classic quorum as sufficient in a fast ballot", "learned_implies_chosen",
+       "Fast Paxos: the Fast Quorum Requirement", "two clients whose values collide",
+       &needs_collisions},
       {Mutant::pick_first, "fp.pick_first",
-       "a coordinator that meets several values of a fast ballot takes any of them", "safe_at",
+       "after a collision, the coordinator picks any of the reported values", "safe_at",
        "Fast Paxos: the rule for picking a value", "two clients whose values collide",
        &needs_collisions},
       {Mutant::vote_twice, "fp.vote_twice",
-       "an acceptor of a fast ballot accepts another client's value after the first",
-       "one_vote_per_ballot", "Fast Paxos: phase 2b", "two clients", &needs_collisions},
+       "an acceptor accepts two values in the same fast ballot", "one_vote_per_ballot",
+       "Fast Paxos: phase 2b", "two clients", &needs_collisions},
       {Mutant::recovery_unpromised, "fp.recovery_unpromised",
-       "a fast vote does not promise the ballot in which a collision is resolved",
+       "a vote in a fast ballot does not count as a promise for the recovery ballot",
        "promise_durable", "Fast Paxos: coordinated recovery", "two clients whose values collide",
        &needs_collisions},
   };

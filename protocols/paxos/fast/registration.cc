@@ -15,19 +15,24 @@ namespace {
 std::shared_ptr<const AnyTable> config_table() {
   return paxos::proposer_table<Config>("fast_paxos")
       .field("fast_quorum", &Config::fast_quorum,
-             "acceptors in a quorum of a fast ballot; 0: the fewest that fit q1")
-      .field("fast", &Config::fast, "whether a free ballot is opened to the clients")
+             "size of a fast quorum; 0: the smallest that is safe with q1")
+      .field("fast", &Config::fast,
+             "whether the coordinator opens fast ballots, in which clients send values directly to "
+             "the acceptors")
       .field("coordinated", &Config::coordinated,
-             "whether a collision is resolved without another phase 1")
+             "whether a collision is resolved by coordinated recovery, without another phase 1")
       .field("teaching", &Config::teaching,
-             "whether quorums that need not intersect are taken, to watch what comes of it")
-      .field("alive", &Config::alive, "how often a server shows that it is there")
+             "whether to allow non-intersecting quorums, to demonstrate the resulting violation")
+      .field("alive", &Config::alive, "interval between heartbeats")
       .at_least(milliseconds(1))
-      .field("suspect", &Config::suspect, "silence after which a server is held for dead")
+      .field("suspect", &Config::suspect,
+             "how long a server may send no heartbeat before it is suspected")
       .at_least(milliseconds(1))
-      .field("patience", &Config::patience, "how long a fast ballot may take before a classic one")
+      .field("patience", &Config::patience,
+             "timeout after which a fast ballot falls back to a classic ballot")
       .at_least(milliseconds(1))
-      .field("query", &Config::query, "how often a learner asks until it has learnt")
+      .field("query", &Config::query,
+             "how often a learner polls until it has learned the chosen value")
       .at_least(milliseconds(1))
       .share();
 }
@@ -38,7 +43,7 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
   const char* key = !quorums.intersect() ? (config.q1 != 0 ? "/q1" : "/q2") : "/fast_quorum";
   std::vector<Problem> out = paxos::quorum_problems(quorums, config.teaching, key);
   if (config.suspect <= config.alive) {
-    out.push_back({"/suspect", "a server must be silent for longer than it usually is",
+    out.push_back({"/suspect", "the suspicion timeout must be longer than the heartbeat interval",
                    "above " + format_duration(config.alive), ""});
   }
   return out;
@@ -67,7 +72,7 @@ void register_protocol(Registry& registry) {
   Protocol fast;
   fast.name = "fast_paxos";
   fast.about =
-      "Fast Paxos: acceptors take a value straight from a client, one message delay sooner.";
+      "Fast Paxos: clients send values directly to the acceptors, which saves one message delay.";
   fast.paper = "Lamport, Fast Paxos, 2006";
   fast.config = config_table();
   fast.cluster_settings = {"q1", "q2", "fast_quorum", "fast", "coordinated", "teaching"};

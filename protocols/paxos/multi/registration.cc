@@ -19,9 +19,9 @@ namespace {
 std::shared_ptr<const Table<Change>> change_table() {
   static const auto table =
       Table<Change>("change")
-          .field("at", &Change::at, "when it is proposed, on each server's own clock")
+          .field("at", &Change::at, "when the change is proposed, by each server's local clock")
           .required()
-          .field("members", &Change::members, "the servers that decide from then on")
+          .field("members", &Change::members, "the members of the new configuration")
           .required()
           .share();
   return table;
@@ -31,8 +31,7 @@ std::shared_ptr<const Table<SnapshotConfig>> snapshot_table() {
   static const auto table =
       Table<SnapshotConfig>("snapshot")
           .field("every", &SnapshotConfig::every,
-                 "slots executed since the last snapshot before the next is taken; 0: none are "
-                 "taken")
+                 "number of executed slots between snapshots; 0: no snapshots")
           .at_most(1'000'000'000)
           .share();
   return table;
@@ -41,41 +40,42 @@ std::shared_ptr<const Table<SnapshotConfig>> snapshot_table() {
 std::shared_ptr<const AnyTable> config_table() {
   return Table<Config>("multi_paxos")
       .range("election_timeout", &Config::election_low, &Config::election_high,
-             "how long a server waits for a leader before it sends out a scout")
+             "how long a server waits for a leader before it starts phase 1")
       .at_least(milliseconds(1))
       .field("heartbeat", &Config::heartbeat,
-             "how often a leader shows that it is there and sends again what got lost")
+             "interval between a leader's heartbeats and retransmissions")
       .at_least(microseconds(100))
-      .field("max_batch", &Config::max_batch, "slots of one message at most")
+      .field("max_batch", &Config::max_batch, "maximum number of slots per message")
       .at_least(1)
       .at_most(10'000)
       .field("batch_delay", &Config::batch_delay,
-             "how long a leader collects commands before it sends them, and reads before it has "
-             "itself confirmed; 0: it sends each at once")
+             "how long a leader batches commands before it proposes them, and reads before it "
+             "confirms them; 0: no batching delay")
       .at_least(Duration{})
       .field("pipeline", &Config::pipeline,
-             "whether a leader proposes on while earlier slots are undecided")
+             "whether a leader proposes new slots while earlier ones are undecided")
       .field("inflight", &Config::inflight,
-             "slots proposed and not yet executed, at most; a configuration decided in a slot "
-             "governs those from so many later on (Paxos Made Simple's alpha, PMMC's WINDOW)")
+             "maximum number of slots proposed but not yet executed; a new configuration takes "
+             "effect this many slots after it is chosen (Paxos Made Simple's alpha, PMMC's WINDOW)")
       .at_least(1)
       .at_most(1'000'000)
       .object("snapshot", &Config::snapshot, snapshot_table(),
-              "what may be forgotten (PMMC, 4.2; Paxos Made Live, 5.5)")
+              "log compaction (PMMC, 4.2; Paxos Made Live, 5.5)")
       .field("reads", &Config::reads,
-             "whether reads go through the log, are answered by a leader with a lease, by one that "
-             "a quorum has confirmed, or by any replica that a leader with a lease lets read")
+             "how reads are served: through the log, by a leader with a lease, by a leader that a "
+             "quorum has confirmed, or by any replica with a read lease")
       .field("lease", &Config::lease,
-             "how long an acceptor that answered a heartbeat promises nobody else anything")
+             "how long an acceptor withholds promises from other proposers after it acknowledges a "
+             "heartbeat")
       .at_least(milliseconds(1))
       .field("drift_bound_ppm", &Config::drift_bound_ppm,
-             "leases hold as long as no clock is faster or slower than by so much")
+             "for leases: the assumed bound on clock drift, in parts per million")
       .at_most(900'000)
       .field("members", &Config::members,
-             "the servers of the first configuration; default: all; the others are replicas that "
-             "do not vote")
+             "the members of the initial configuration; the other servers are non-voting replicas. "
+             "Default: all servers")
       .objects("reconfigure", &Config::reconfigure, change_table(),
-               "changes of the configuration, one after the other")
+               "configuration changes, in order")
       .share();
 }
 
@@ -93,21 +93,22 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
   std::vector<Problem> out;
   if (config.heartbeat >= config.election_low) {
     out.push_back({"/heartbeat",
-                   "a heartbeat must come more often than the shortest election timeout",
+                   "the heartbeat interval must be shorter than the minimum election timeout",
                    "below " + format_duration(config.election_low), ""});
   }
   if (config.leases() && config.lease <= config.heartbeat) {
-    out.push_back({"/lease", "a lease must outlast the heartbeats that renew it",
+    out.push_back({"/lease", "a lease must be longer than the heartbeat interval",
                    "above " + format_duration(config.heartbeat), ""});
   }
   if (names_a_stranger(config.members, plan)) {
-    out.push_back({"/members", "only servers are members of a configuration", "servers", ""});
+    out.push_back({"/members", "only servers can be members of a configuration", "servers", ""});
   }
   for (size_t i = 0; i < config.reconfigure.size(); ++i) {
     const std::vector<NodeId>& members = config.reconfigure[i].members;
     if (!members.empty() && !names_a_stranger(members, plan)) continue;
     out.push_back({"/reconfigure/" + std::to_string(i) + "/members",
-                   "a configuration is made of servers, of one at least", "servers", ""});
+                   "a configuration must have at least one member, and only servers", "servers",
+                   ""});
   }
   return out;
 }
@@ -155,8 +156,8 @@ void register_protocol(Registry& registry) {
   Protocol multi;
   multi.name = "multi_paxos";
   multi.about =
-      "Multi-Paxos: a leader runs phase 1 once for all slots, then phase 2 slot by slot; replicas "
-      "execute what is chosen in order.";
+      "Multi-Paxos: a leader runs phase 1 once for all slots and phase 2 for each slot. Replicas "
+      "execute the chosen commands in order.";
   multi.paper =
       "van Renesse and Altinbuken, Paxos Made Moderately Complex, 2015; Lamport, Paxos Made "
       "Simple, 2001; Chandra, Griesemer and Redstone, Paxos Made Live, 2007";

@@ -14,30 +14,31 @@ std::string number(uint64_t value) { return std::to_string(value); }
 std::string ballot(const Ballot& which) { return "ballot " + name_of(which); }
 
 std::string tell_elected(const Elected& fact) {
-  std::string text = std::string("leads in ") + ballot(fact.ballot) + " with the promises of " +
-                     names_of(fact.voters);
-  if (fact.reported == 0) return text + ": from slot " + number(fact.slot) + " on it is free";
-  return text + ", which report " + number(fact.reported) +
-         (fact.reported == 1 ? " value" : " values") + " from slot " + number(fact.slot) +
-         " on that may have been chosen: it proposes " + (fact.reported == 1 ? "it" : "them") +
-         " again";
+  std::string text =
+      "becomes leader of " + ballot(fact.ballot) + " with promises from " + names_of(fact.voters);
+  if (fact.reported == 0) {
+    return text + "; it may propose new commands from slot " + number(fact.slot);
+  }
+  return text + "; it re-proposes " + number(fact.reported) +
+         (fact.reported == 1 ? " accepted value" : " accepted values") + " from slot " +
+         number(fact.slot);
 }
 
 std::string tell_recovered(const Recovered& fact) {
-  std::string text = "recovers from its disk: ";
-  text += !fact.ballot.valid() ? std::string("no promise yet")
-                               : std::string("a promise of ") + ballot(fact.ballot);
-  if (fact.snapshot > 0) text += ", a snapshot up to slot " + number(fact.snapshot);
+  std::string text = "recovers from disk: ";
+  text += !fact.ballot.valid() ? std::string("no promise")
+                               : std::string("promised ") + ballot(fact.ballot);
+  if (fact.snapshot > 0) text += ", snapshot up to slot " + number(fact.snapshot);
   if (fact.last > fact.snapshot) text += ", accepted values up to slot " + number(fact.last);
-  if (fact.cut > 0) text += "; a torn record at its journal's end is cut off";
+  if (fact.cut > 0) text += "; truncates a torn record";
   return text;
 }
 
 std::string tell_lost(const DiskLost& fact) {
   return std::string(fact.loss == Loss::empty_disk ? "finds its disk empty"
                                                    : "cannot read its disk") +
-         ": it may have promised what it knows no more, and does not vote until the others have "
-         "told it";
+         "; it may have lost promises, so it does not vote until it has recovered from the other "
+         "acceptors";
 }
 
 }  // namespace
@@ -45,48 +46,46 @@ std::string tell_lost(const DiskLost& fact) {
 std::string tell(const FactEvent& event) {
   const Fact& fact = event.fact;
   if (fact.is<ScoutSpawned>()) {
-    return "hears from no leader and asks all to promise " +
-           ballot({fact.as<ScoutSpawned>().round, event.node});
+    return "times out and sends Prepare for " + ballot({fact.as<ScoutSpawned>().round, event.node});
   }
   if (fact.is<Preempted>()) {
     const auto preempted = fact.as<Preempted>();
     if (!preempted.led) return "";
-    return "meets " + ballot({preempted.by_round, preempted.by}) + " and stops leading in " +
+    return "is preempted by " + ballot({preempted.by_round, preempted.by}) + " and abandons " +
            ballot({preempted.round, event.node});
   }
   return told(
       fact, tell_elected, tell_recovered, tell_lost,
       [](const PromiseWithheld& withheld) {
-        return "promises " + name_of(withheld.ballot.node) + " nothing: " +
-               (withheld.holder.valid() ? name_of(withheld.holder) + " has its lease"
-                                        : std::string("somebody may still have its lease"));
+        return "withholds its Promise from " + name_of(withheld.ballot.node) + ": " +
+               (withheld.holder.valid() ? name_of(withheld.holder) + " holds the lease"
+                                        : std::string("an earlier lease may still be valid"));
       },
-      [](const LeaseAcquired&) { return "has a lease: it may answer reads from its own state"; },
-      [](const Retired&) { return "is left out by the new configuration and stops leading"; },
+      [](const LeaseAcquired&) { return "acquires a lease and may serve reads locally"; },
+      [](const Retired&) { return "steps down: the new configuration excludes it"; },
       [](const Resigned& resigned) {
-        return "stops leading: slot " + number(resigned.slot) + " was decided in another ballot";
+        return "steps down: slot " + number(resigned.slot) + " was chosen in another ballot";
       },
       [](const GapFilled& gap) {
-        return "fills slot " + number(gap.slot) + " with a no-op: nobody reported a value there";
+        return "fills the gap at slot " + number(gap.slot) + " with a no-op";
       },
       [](const Chosen& chosen) {
         return "learns that slot " + number(chosen.slot) +
-               " is chosen: " + names_of(chosen.voters) + " have accepted it";
+               " is chosen: " + names_of(chosen.voters) + " accepted it";
       },
       [](const CaughtUp& caught) {
-        return "is told the decisions of slots " + number(caught.from) + " to " +
-               number(caught.to) + ", which it had missed";
+        return "catches up on the chosen values of slots " + number(caught.from) + " to " +
+               number(caught.to);
       },
       [](const SnapshotInstalled& installed) {
-        return "is given a snapshot of the state after slot " + number(installed.slot);
+        return "installs a snapshot up to slot " + number(installed.slot);
       },
       [](const Reconfigured& change) {
         return "learns in slot " + number(change.slot) + " that " + names_of(change.members) +
-               " are to be configuration " + number(change.number);
+               " will form configuration " + number(change.number);
       },
       [](const Rejoined& rejoined) {
-        return "has been told what it may have known and votes again, in its life " +
-               number(rejoined.life + 1);
+        return "rejoins as an acceptor, in incarnation " + number(rejoined.life + 1);
       });
 }
 

@@ -7,8 +7,9 @@ void VoteMonotonic::compare(const Ballot& now, const FactEvent& at, Report& repo
   if (now < before) {
     const bool recovered = at.fact.is<Recovered>();
     report.violated(name(),
-                    name_of(at.node) + (recovered ? " recovered with" : " went to") +
-                        " a vote in ballot " + name_of(now) + " after one in " + name_of(before),
+                    name_of(at.node) + (recovered ? " recovered with" : " moved to") +
+                        " a vote in ballot " + name_of(now) + " after it had voted in ballot " +
+                        name_of(before),
                     at, recovered ? "recovered" : "accepted");
   }
   before = now;
@@ -19,7 +20,7 @@ void OneVotePerBallot::compare(const Vote& now, const FactEvent& at, Report& rep
   if (now.ballot.valid() && now.ballot == before.ballot && now.value != before.value) {
     report.violated(name(),
                     name_of(at.node) + " accepted " + std::to_string(now.value) + " in ballot " +
-                        name_of(now.ballot) + ", in which it had accepted " +
+                        name_of(now.ballot) + " after it had accepted " +
                         std::to_string(before.value),
                     at);
   }
@@ -32,9 +33,9 @@ void PromiseDurable::on(const Proposed& proposed, const FactEvent& at, Report& r
   for (NodeId acceptor(0); acceptor.value < kMaxAcceptors; ++acceptor.value) {
     if (!voters.has(acceptor) || promised.of(acceptor) >= ballot) continue;
     report.violated(name(),
-                    name_of(at.node) + " proposes in ballot " + name_of(ballot) + " as if " +
-                        name_of(acceptor) +
-                        " had promised it, on whose disk there is no such promise",
+                    name_of(at.node) + " proposes in ballot " + name_of(ballot) +
+                        ", counting a Promise from " + name_of(acceptor) +
+                        " that is not on that acceptor's disk",
                     at);
     return;
   }

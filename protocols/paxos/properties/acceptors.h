@@ -11,8 +11,9 @@ using PromiseMonotonic = Promises<Promised, Accepted, Recovered>::Monotonic;
 using AcceptBelowPromise = Promises<Promised, Accepted, Recovered>::NothingAcceptedBelow;
 
 struct VoteMonotonic : Hears<VoteMonotonic, Accepted, Recovered> {
-  static constexpr PropertyText kText{
-      "vote_monotonic", "an acceptor never forgets its highest vote, crashes or not (2.5)"};
+  static constexpr PropertyText kText{"vote_monotonic",
+                                      "an acceptor never forgets its highest-numbered accepted "
+                                      "proposal, even across crashes (2.5)"};
   void on(const auto& told, const FactEvent& at, Report& report) {
     compare(vote_of(told).ballot, at, report);
   }
@@ -24,7 +25,7 @@ struct VoteMonotonic : Hears<VoteMonotonic, Accepted, Recovered> {
 
 struct OneVotePerBallot : Hears<OneVotePerBallot, Accepted, Recovered> {
   static constexpr PropertyText kText{"one_vote_per_ballot",
-                                      "an acceptor accepts one value in a ballot"};
+                                      "an acceptor accepts at most one value per ballot"};
   void on(const auto& told, const FactEvent& at, Report& report) {
     compare(vote_of(told), at, report);
   }
@@ -35,8 +36,9 @@ struct OneVotePerBallot : Hears<OneVotePerBallot, Accepted, Recovered> {
 };
 
 struct PromiseDurable : Hears<PromiseDurable, Promised, Accepted, Recovered, Proposed> {
-  static constexpr PropertyText kText{"promise_durable",
-                                      "a proposal is issued on promises that are on disks (2.5)"};
+  static constexpr PropertyText kText{
+      "promise_durable",
+      "a proposer sends Accept only after the promises that it counts are durable (2.5)"};
   void on(const Proposed& proposed, const FactEvent& at, Report& report);
   void on(const auto& told, const FactEvent& at, Report&) { promised.note(told, at.node); }
 

@@ -8,8 +8,8 @@ namespace {
 std::string text(Value value) { return std::to_string(value); }
 
 std::string text(const Chosen& chosen) {
-  return text(chosen.value) + " in ballot " + name_of(chosen.ballot) + " by " +
-         names_of(chosen.voters);
+  return text(chosen.value) + " (ballot " + name_of(chosen.ballot) + ", accepted by " +
+         names_of(chosen.voters) + ")";
 }
 
 }  // namespace
@@ -21,7 +21,7 @@ void Validity::on_operation(const OpRecord& record, Report&) {
 
 void Validity::judge(const Chosen& chosen, const FactEvent& at, Report& report) {
   if (proposed.count(chosen.value) > 0) return;
-  report.violated(name(), text(chosen) + " is chosen, which no client has proposed", at);
+  report.violated(name(), text(chosen) + " is chosen, but no client proposed it", at);
 }
 
 void Agreement::on(const Learned& learned, const FactEvent& at, Report& report) {
@@ -31,8 +31,8 @@ void Agreement::on(const Learned& learned, const FactEvent& at, Report& report) 
   }
   if (first == learned.value) return;
   report.violated(name(),
-                  name_of(at.node) + " learns that " + text(learned.value) + " is chosen, and " +
-                      name_of(learner) + " had learnt that " + text(first) + " is",
+                  name_of(at.node) + " learns that " + text(learned.value) + " is chosen, but " +
+                      name_of(learner) + " had learned " + text(first),
                   at, "learned");
 }
 
@@ -46,7 +46,7 @@ void LearnedImpliesChosen::on(const Learned& learned, const FactEvent& at, Repor
   if (ledger.is_chosen(learned.value)) return;
   report.violated(name(),
                   name_of(at.node) + " learns that " + text(learned.value) +
-                      " is chosen, and no quorum has accepted it in one ballot",
+                      " is chosen, but no quorum has accepted it in a single ballot",
                   at);
 }
 
@@ -83,8 +83,8 @@ void QuorumIntersection::compare(const Begun& begun, const Chosen& chosen, const
                                  Report& report) {
   if (begun.ballot <= chosen.ballot || !(begun.promises & chosen.voters).empty()) return;
   report.violated(name(),
-                  std::string("ballot ") + name_of(begun.ballot) + " proposes on the promises of " +
-                      names_of(begun.promises) + ", none of whom is among those who chose " +
+                  std::string("ballot ") + name_of(begun.ballot) + " proposes with promises from " +
+                      names_of(begun.promises) + ", a set disjoint from the quorum that chose " +
                       text(chosen),
                   at);
 }

@@ -28,7 +28,7 @@ struct Validity : Hears<Validity, Accepted, Recovered> {
 
 struct Agreement : Hears<Agreement, Accepted, Recovered, Learned> {
   static constexpr PropertyText kText{
-      "agreement", "only a single value is chosen, and learners learn that one (2.1)"};
+      "agreement", "only a single value is chosen, and learners learn only that value (2.1)"};
   explicit Agreement(const Setting& setting) : ledger(setting.quorums) {}
   void on(const Learned& learned, const FactEvent& at, Report& report);
   void on(const auto& vote, const FactEvent& at, Report& report) {
@@ -44,7 +44,7 @@ struct Agreement : Hears<Agreement, Accepted, Recovered, Learned> {
 
 struct LearnedImpliesChosen : Hears<LearnedImpliesChosen, Accepted, Recovered, Learned> {
   static constexpr PropertyText kText{
-      "learned_implies_chosen", "a value is learnt only after a quorum has accepted it (2.1)"};
+      "learned_implies_chosen", "a value is learned only after a quorum has accepted it (2.1)"};
   explicit LearnedImpliesChosen(const Setting& setting) : ledger(setting.quorums) {}
   void on(const Learned& learned, const FactEvent& at, Report& report);
   void on(const auto& vote, const FactEvent& at, Report&) { ledger.note(vote, at.node); }
@@ -56,7 +56,7 @@ struct LearnedImpliesChosen : Hears<LearnedImpliesChosen, Accepted, Recovered, L
 struct ChosenStaysChosen : Hears<ChosenStaysChosen, Accepted, Recovered> {
   static constexpr PropertyText kText{
       "chosen_stays_chosen",
-      "once a value is chosen, all that is accepted in higher ballots is that value (P2b)"};
+      "once a value is chosen, every proposal accepted in a higher ballot has that value (P2b)"};
   explicit ChosenStaysChosen(const Setting& setting) : ledger(setting.quorums) {}
   void on(const auto& vote, const FactEvent& at, Report& report) {
     compare(ledger.note(vote, at.node) ? "chosen later" : "accepted later", at, report);
@@ -72,7 +72,7 @@ class QuorumIntersection : public Hears<QuorumIntersection, Accepted, Recovered,
  public:
   static constexpr PropertyText kText{
       "quorum_intersection",
-      "the promises of a ballot include one of every quorum that chose below it"};
+      "a ballot's phase 1 quorum intersects every quorum that chose a value in a lower ballot"};
   explicit QuorumIntersection(const Setting& setting) : ledger_(setting.quorums) {}
   void on(const Proposed& proposed, const FactEvent& at, Report& report);
   void on(const auto& vote, const FactEvent& at, Report& report) {

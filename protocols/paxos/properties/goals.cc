@@ -25,7 +25,7 @@ bool DecidedInCore::reached() const { return still_waiting().empty(); }
 std::string DecidedInCore::pending() const {
   std::string names;
   for (NodeId node : still_waiting()) names += (names.empty() ? "" : ", ") + name_of(node);
-  return names.empty() ? "" : "what is chosen has not been learnt by " + names;
+  return names.empty() ? "" : "the chosen value has not been learned by " + names;
 }
 
 namespace {

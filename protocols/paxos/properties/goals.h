@@ -13,7 +13,8 @@ namespace ordain::paxos {
 class DecidedInCore : public Hears<DecidedInCore, Accepted, Recovered, Learned> {
  public:
   static constexpr PropertyText kText{
-      "decided_in_core", "after healing, the learners of the core learn what is chosen",
+      "decided_in_core",
+      "after healing, every learner in the healthy quorum learns the chosen value",
       PropertyKind::eventually};
   explicit DecidedInCore(const Setting& setting) : learners_(setting.learners) {}
   void on(const Accepted&, const FactEvent& at, Report&) { servers_[at.node].voted = true; }
@@ -43,7 +44,7 @@ class DecidedInCore : public Hears<DecidedInCore, Accepted, Recovered, Learned> 
 class OperationsComplete : public Hears<OperationsComplete> {
  public:
   static constexpr PropertyText kText{
-      "operations_complete", "after healing, each client gets an answer or has nothing left to ask",
+      "operations_complete", "after healing, each client gets a response or has no operations left",
       PropertyKind::eventually};
   explicit OperationsComplete(const Setting& setting);
   bool wants_operations() const override { return true; }

@@ -10,8 +10,7 @@ namespace ordain::paxos {
 class Linearizable : public PropertyOf<Linearizable, check::lin::RunProperty> {
  public:
   static constexpr PropertyText kText{
-      "linearizable",
-      "each answer fits some order of the proposals, to a write-once register, in real time"};
+      "linearizable", "the history is linearizable with respect to a write-once register"};
   Linearizable();
 
  private:

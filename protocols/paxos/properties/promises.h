@@ -40,15 +40,16 @@ struct Promises {
   struct Monotonic : Hears<Monotonic, Promised, Accepted, Recovered> {
     static constexpr PropertyText kText{
         "promise_monotonic",
-        "an acceptor promises nothing below what it has promised, crashes or not (2.2, 2.5)"};
+        "an acceptor's promised ballot never decreases, even across crashes (2.2, 2.5)"};
     void on(const Accepted& vote, const FactEvent& at, Report&) { promised.note(vote, at.node); }
     void on(const auto& told, const FactEvent& at, Report& report) {
       const Ballot before = promised.note(told, at.node);
       if (promise_of(told) >= before) return;
-      const char* did = at.fact.is<Promised>() ? " promised " : " recovered with its promise at ";
+      const char* did =
+          at.fact.is<Promised>() ? " promised ballot " : " recovered with a promise of ballot ";
       report.violated(kText.name,
                       name_of(at.node) + did + name_of(promise_of(told)) +
-                          " after it had promised " + name_of(before),
+                          " after it had promised ballot " + name_of(before),
                       at, at.fact.type->name);
     }
 
@@ -58,7 +59,8 @@ struct Promises {
 
   struct NothingAcceptedBelow : Hears<NothingAcceptedBelow, Promised, Accepted, Recovered> {
     static constexpr PropertyText kText{
-        "accept_below_promise", "an acceptor accepts nothing below what it has promised (P1a)"};
+        "accept_below_promise",
+        "an acceptor accepts no ballot lower than the one it has promised (P1a)"};
     void on(const auto& told, const FactEvent& at, Report&) { promised.note(told, at.node); }
     void on(const Accepted& vote, const FactEvent& at, Report& report) {
       const Ballot before = promised.note(vote, at.node);
@@ -67,7 +69,7 @@ struct Promises {
       if constexpr (requires { vote.value; }) what = " " + std::to_string(vote.value);
       report.violated(kText.name,
                       name_of(at.node) + " accepted" + what + " in ballot " + name_of(vote.ballot) +
-                          " after it had promised " + name_of(before),
+                          " after it had promised ballot " + name_of(before),
                       at);
     }
 

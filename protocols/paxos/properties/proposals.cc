@@ -39,7 +39,7 @@ void SafeAt::on(const Proposed& proposed, const FactEvent& at, Report& report) {
   report.violated(name(),
                   name_of(at.node) + " proposes " + std::to_string(proposed.value) + " in ballot " +
                       name_of(ballot) + " although " + std::to_string(bound->first) +
-                      " may have been chosen in " + name_of(highest),
+                      " may have been chosen in ballot " + name_of(highest),
                   at);
 }
 
@@ -59,8 +59,8 @@ void QuorumDistinct::count(const Voters& voters, uint32_t least, const char* wha
                            const FactEvent& at, Report& report) {
   if (voters.count() >= least) return;
   report.violated(name(),
-                  name_of(at.node) + " takes the " + what + " of " + names_of(voters) +
-                      " for a quorum of " + std::to_string(least),
+                  name_of(at.node) + " counts the " + what + " of " + names_of(voters) +
+                      " as a quorum of " + std::to_string(least),
                   at, what);
 }
 

@@ -10,7 +10,8 @@
 namespace ordain::paxos {
 
 struct OneValuePerBallot : Hears<OneValuePerBallot, Proposed, Accepted> {
-  static constexpr PropertyText kText{"one_value_per_ballot", "a ballot proposes one value (2.2)"};
+  static constexpr PropertyText kText{"one_value_per_ballot",
+                                      "each ballot proposes at most one value (2.2)"};
   void on(const Proposed& proposed, const FactEvent& at, Report& report) {
     compare(proposed.ballot, proposed.value, at, report);
   }
@@ -33,9 +34,9 @@ struct OneValuePerBallot : Hears<OneValuePerBallot, Proposed, Accepted> {
 // be the one that a fast quorum can still have accepted, if there is one (Fast Paxos).
 class SafeAt : public Hears<SafeAt, Promised, Proposed> {
  public:
-  static constexpr PropertyText kText{
-      "safe_at",
-      "a proposal has the value of the highest vote among its promises, if there is one (P2c)"};
+  static constexpr PropertyText kText{"safe_at",
+                                      "a proposal has the value of the highest-numbered proposal "
+                                      "that its promises report, if any (P2c)"};
   explicit SafeAt(const Setting& setting) : quorums_(setting.quorums) {}
   void on(const Promised& promised, const FactEvent& at, Report&) {
     promises_[promised.ballot][at.node] = vote_of(promised);
@@ -52,7 +53,7 @@ class SafeAt : public Hears<SafeAt, Promised, Proposed> {
 
 class QuorumDistinct : public Hears<QuorumDistinct, Proposed, Learned> {
  public:
-  static constexpr PropertyText kText{"quorum_distinct", "a quorum is made of different acceptors"};
+  static constexpr PropertyText kText{"quorum_distinct", "a quorum consists of distinct acceptors"};
   explicit QuorumDistinct(const Setting& setting) : quorums_(setting.quorums) {}
   void on(const Proposed& proposed, const FactEvent& at, Report& report) {
     count(proposed.voters, quorums_.q1, "promises", at, report);

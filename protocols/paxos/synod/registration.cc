@@ -14,23 +14,29 @@ namespace {
 
 std::shared_ptr<const AnyTable> config_table() {
   return proposer_table<Config>("paxos", Duration{})
-      .field("proposers", &Config::proposers, "the first so many servers propose; 0: all do")
-      .field("acceptors", &Config::acceptors, "the last so many servers accept; 0: all do")
+      .field("proposers", &Config::proposers,
+             "number of proposers, counted from the first server; 0: all servers")
+      .field("acceptors", &Config::acceptors,
+             "number of acceptors, counted from the last server; 0: all servers")
       .field("learners", &Config::learners,
-             "the first so many servers learn, proposers among them; 0: all do")
+             "number of learners, counted from the first server and including the proposers; 0: "
+             "all servers")
       .field("teaching", &Config::teaching,
-             "whether quorums that need not intersect are taken, to watch what comes of it")
+             "whether to allow non-intersecting quorums, to demonstrate the resulting violation")
       .field("distinguished", &Config::distinguished,
-             "whether only the lowest proposer that is not suspected tries (2.4)")
-      .field("alive", &Config::alive, "how often a server shows that it is there")
+             "whether only the distinguished proposer, the lowest-numbered one not suspected, "
+             "starts ballots (2.4)")
+      .field("alive", &Config::alive, "interval between heartbeats")
       .at_least(milliseconds(1))
-      .field("suspect", &Config::suspect, "silence after which a server is held for dead")
+      .field("suspect", &Config::suspect,
+             "how long a server may send no heartbeat before it is suspected")
       .at_least(milliseconds(1))
       .field("query", &Config::query,
-             "how often a learner asks for acceptances until it has learnt (2.3)")
+             "how often a learner polls the acceptors until it has learned the chosen value (2.3)")
       .at_least(milliseconds(1))
       .field("answer_learned", &Config::answer_learned,
-             "whether a server that has learnt answers clients at once, without another ballot")
+             "whether a server that has learned the chosen value replies to clients without "
+             "another ballot")
       .share();
 }
 
@@ -39,15 +45,15 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
   std::vector<Problem> out;
   const auto at_most_all = [&](const char* key, uint32_t count) {
     if (count <= plan.servers) return;
-    out.push_back(
-        {key, "there are not so many servers", "at most " + std::to_string(plan.servers), ""});
+    out.push_back({key, "the number exceeds the number of servers",
+                   "at most " + std::to_string(plan.servers), ""});
   };
   at_most_all("/proposers", config.proposers);
   at_most_all("/acceptors", config.acceptors);
   at_most_all("/learners", config.learners);
   if (!out.empty()) return out;
   if (config.distinguished && config.suspect <= config.alive) {
-    out.push_back({"/suspect", "a server must be silent for longer than it usually is",
+    out.push_back({"/suspect", "the suspicion timeout must be longer than the heartbeat interval",
                    "above " + format_duration(config.alive), ""});
   }
   const char* key = config.q1 != 0 ? "/q1" : "/q2";
@@ -86,8 +92,7 @@ Setting setting_of(const ClusterPlan& plan) {
 void register_protocol(Registry& registry) {
   Protocol paxos;
   paxos.name = "paxos";
-  paxos.about =
-      "Single-decree Paxos: proposers, acceptors and learners agree on one value, for good.";
+  paxos.about = "Single-decree Paxos: proposers, acceptors and learners agree on a single value.";
   paxos.paper =
       "Lamport, Paxos Made Simple, 2001; with the quorums of Howard, Malkhi and Spiegelman, "
       "Flexible Paxos, 2016";

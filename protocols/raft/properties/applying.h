@@ -10,10 +10,9 @@ namespace ordain::raft {
 
 struct StateMachineSafety
     : Hears<StateMachineSafety, Applied, SnapshotTaken, SnapshotInstalled, SnapshotLoaded> {
-  static constexpr PropertyText kText{
-      "state_machine_safety",
-      "no two servers apply different entries at one index, or come to different states "
-      "(Figure 3)"};
+  static constexpr PropertyText kText{"state_machine_safety",
+                                      "no two servers apply different entries at the same index or "
+                                      "reach different states (Figure 3)"};
   void on(const auto& now, const FactEvent& at, Report& report) {
     compare(now.index, {now.prefix_hash, now.state_hash, at.node}, at, report);
   }
@@ -26,7 +25,7 @@ struct StateMachineSafety
 
 struct ExactlyOnce : Hears<ExactlyOnce, Applied> {
   static constexpr PropertyText kText{
-      "exactly_once", "a client's command takes effect at one index only (section 8)"};
+      "exactly_once", "a client command takes effect at only one index (section 8)"};
   explicit ExactlyOnce(const Setting& setting) : servers(setting.servers) {}
   void on(const Applied& applied, const FactEvent& at, Report& report);
 

@@ -15,8 +15,8 @@ void CommitTruth::on(const Committed& commit, const FactEvent& at, Report& repor
   const ServerSet& of = new_ones ? now.voters : now.outgoing;
   report.violated(name(),
                   name_of(at.node) + " committed index " + std::to_string(commit.index) +
-                      " while it was durable on " + std::to_string((of & copies).size()) + " of " +
-                      std::to_string(of.size()) +
+                      " although it was durable on only " + std::to_string((of & copies).size()) +
+                      " of " + std::to_string(of.size()) +
                       (now.joint() ? (new_ones ? " new" : " old") : "") + " servers",
                   at);
 }
@@ -26,7 +26,7 @@ void CommitOwnTerm::on(const Committed& commit, const FactEvent& at, Report& rep
   report.violated(name(),
                   name_of(at.node) + ", leader of term " + std::to_string(commit.current_term) +
                       ", committed index " + std::to_string(commit.index) + ", an entry of term " +
-                      std::to_string(commit.term) + ", by counting its copies",
+                      std::to_string(commit.term) + ", by counting replicas",
                   at);
 }
 
@@ -34,7 +34,7 @@ void CommitMonotonic::on(const Committed& commit, const FactEvent& at, Report& r
   uint64_t& before = commit_index[at.node];
   if (commit.index <= before) {
     report.violated(name(),
-                    name_of(at.node) + "'s commit index went from " + std::to_string(before) +
+                    name_of(at.node) + "'s commitIndex decreased from " + std::to_string(before) +
                         " to " + std::to_string(commit.index),
                     at);
   }
@@ -44,9 +44,8 @@ void CommitMonotonic::on(const Committed& commit, const FactEvent& at, Report& r
 void CommittedKept::on(const Truncated& cut, const FactEvent& at, Report& report) {
   if (cut.from > cut.commit_index) return;
   report.violated(name(),
-                  name_of(at.node) + " cut its log from index " + std::to_string(cut.from) +
-                      " on, which it knew to be committed up to index " +
-                      std::to_string(cut.commit_index),
+                  name_of(at.node) + " truncated its log from index " + std::to_string(cut.from) +
+                      " although its commitIndex was " + std::to_string(cut.commit_index),
                   at);
 }
 

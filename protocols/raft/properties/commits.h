@@ -13,8 +13,8 @@ namespace ordain::raft {
 // The meaning of committing. The quorum is one of the latest configuration in the leader's log.
 struct CommitTruth : Hears<CommitTruth, Appended, Truncated, Committed, Recovered,
                            SnapshotInstalled, ConfigAppended, Configured> {
-  static constexpr PropertyText kText{"commit_truth",
-                                      "what a leader commits is durable on a quorum"};
+  static constexpr PropertyText kText{
+      "commit_truth", "a leader commits an entry only when it is durable on a quorum"};
   explicit CommitTruth(const Setting& setting) : configurations(setting.servers) {}
   void on(const Committed& commit, const FactEvent& at, Report& report);
   void on(const Appended&, const FactEvent& at, Report&) { logs[at.node].on_fact(at.fact); }
@@ -32,14 +32,13 @@ struct CommitTruth : Hears<CommitTruth, Appended, Truncated, Committed, Recovere
 
 struct CommitOwnTerm : Hears<CommitOwnTerm, Committed> {
   static constexpr PropertyText kText{
-      "commit_own_term",
-      "a leader commits by counting copies only entries of its own term (5.4.2)"};
+      "commit_own_term", "a leader commits only current-term entries by counting replicas (5.4.2)"};
   void on(const Committed& commit, const FactEvent& at, Report& report);
 };
 
 struct CommitMonotonic : Hears<CommitMonotonic, Committed, Recovered> {
-  static constexpr PropertyText kText{"commit_monotonic",
-                                      "a commit index never falls, but at a restart (Figure 2)"};
+  static constexpr PropertyText kText{
+      "commit_monotonic", "commitIndex never decreases, except at a restart (Figure 2)"};
   void on(const Committed& commit, const FactEvent& at, Report& report);
   void on(const Recovered&, const FactEvent& at, Report&) { commit_index[at.node] = 0; }
 
@@ -49,7 +48,7 @@ struct CommitMonotonic : Hears<CommitMonotonic, Committed, Recovered> {
 
 struct CommittedKept : Hears<CommittedKept, Truncated> {
   static constexpr PropertyText kText{
-      "committed_kept", "no server cuts off an entry that it knows to be committed (5.3)"};
+      "committed_kept", "a server never truncates an entry that it knows to be committed (5.3)"};
   void on(const Truncated& cut, const FactEvent& at, Report& report);
 };
 

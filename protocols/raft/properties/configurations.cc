@@ -29,8 +29,8 @@ void ConfigMatchesLog::decides(const FactEvent& at, Report& report) {
   const uint64_t used = in_use[at.node];
   if (latest == used) return;
   report.violated(name(),
-                  name_of(at.node) + " goes by the configuration of entry " + std::to_string(used) +
-                      " while the latest in its log is that of entry " + std::to_string(latest),
+                  name_of(at.node) + " uses the configuration of entry " + std::to_string(used) +
+                      ", but the latest in its log is entry " + std::to_string(latest),
                   at, "in use");
 }
 
@@ -95,8 +95,8 @@ void QuorumIntersection::judge(const Committed& commit, const FactEvent& at, Rep
     if (!its.has_quorum(votes)) continue;
     report.violated(name(),
                     name_of(at.node) + " committed index " + std::to_string(commit.index) +
-                        ", which " + name_of(server) +
-                        " lacks and yet could be elected without, by the votes of " +
+                        ", but " + name_of(server) +
+                        " lacks that entry and could still be elected by " +
                         names(votes & (its.voters | its.outgoing)) + " in its configuration of " +
                         names(its.voters | its.outgoing),
                     at);

@@ -13,7 +13,7 @@ struct ConfigMatchesLog
             Elected, Committed, SnapshotTaken, SnapshotInstalled> {
   static constexpr PropertyText kText{
       "config_matches_log",
-      "a server decides by the latest configuration in its log, committed or not (thesis, 4.1)"};
+      "a server uses the latest configuration in its log, committed or not (thesis, 4.1)"};
   explicit ConfigMatchesLog(const Setting& setting) : logs(setting.servers) {}
   void on(const BecameCandidate&, const FactEvent& at, Report& report) { decides(at, report); }
   void on(const Elected&, const FactEvent& at, Report& report) { decides(at, report); }
@@ -38,10 +38,9 @@ struct ConfigMatchesLog
 struct QuorumIntersection
     : Hears<QuorumIntersection, ConfigAppended, Configured, Truncated, Recovered, Appended,
             Committed, Halted, SnapshotInstalled, ChangeBegan> {
-  static constexpr PropertyText kText{
-      "quorum_intersection",
-      "once an entry is committed no server without it can be elected, whatever configurations "
-      "are in use (thesis, 4.1 to 4.3)"};
+  static constexpr PropertyText kText{"quorum_intersection",
+                                      "no server that lacks a committed entry can be elected, in "
+                                      "any configuration in use (thesis, 4.1 to 4.3)"};
   struct End {  // of a server's log
     uint64_t index = 0;
     uint64_t term = 0;

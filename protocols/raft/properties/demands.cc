@@ -13,7 +13,7 @@ void LeaderStable::on(const Elected&, const FactEvent& at, Report& report) {
   if (healed || ++elected <= most) return;
   report.violated(name(),
                   name_of(at.node) + " is leader number " + std::to_string(elected) +
-                      ", and the scenario allows " + std::to_string(most),
+                      ", but the scenario allows at most " + std::to_string(most),
                   at);
 }
 

@@ -17,7 +17,7 @@ struct Available
 
 struct LeaderStable : Hears<LeaderStable, Elected> {
   static constexpr PropertyText kText{"leader_stable",
-                                      "no more leaders are elected than the scenario demands"};
+                                      "at most demand/max_leaders leaders are elected"};
   explicit LeaderStable(const Setting& setting) : most(setting.config->demand.max_leaders) {}
   std::vector<const FactType*> facts() const override;
   bool asks_for_progress() const override { return most > 0; }

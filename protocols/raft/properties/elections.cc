@@ -26,7 +26,7 @@ void TermMonotonic::compare(uint64_t now, const FactEvent& at, Report& report) {
   const bool recovered = at.fact.is<Recovered>();
   if (recovered ? now < before : now <= before) {
     report.violated(name(),
-                    name_of(at.node) + (recovered ? " recovered with" : " went to") + " term " +
+                    name_of(at.node) + (recovered ? " recovered with" : " moved to") + " term " +
                         std::to_string(now) + " after term " + std::to_string(before),
                     at, recovered ? "recovered" : "advanced");
   }
@@ -36,8 +36,8 @@ void TermMonotonic::compare(uint64_t now, const FactEvent& at, Report& report) {
 void LeaderAppendOnly::on(const Truncated& cut, const FactEvent& at, Report& report) {
   if (!cut.leading) return;
   report.violated(name(),
-                  name_of(at.node) + " cut its log from index " + std::to_string(cut.from) +
-                      " on while it was the leader",
+                  name_of(at.node) + " truncated its log from index " + std::to_string(cut.from) +
+                      " while it was the leader",
                   at);
 }
 

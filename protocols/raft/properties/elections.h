@@ -21,7 +21,7 @@ struct ElectionSafety : Hears<ElectionSafety, Elected> {
 // Stronger than election_safety, and broken earlier.
 struct VoteOnce : Hears<VoteOnce, Voted> {
   static constexpr PropertyText kText{
-      "vote_once", "a server votes for one candidate in a term, crashes or not (5.2)"};
+      "vote_once", "a server votes for at most one candidate per term, even across crashes (5.2)"};
   void on(const Voted& vote, const FactEvent& at, Report& report);
 
   ByNode<std::map<uint64_t, NodeId>> voted_for;  // by term
@@ -29,8 +29,8 @@ struct VoteOnce : Hears<VoteOnce, Voted> {
 };
 
 struct TermMonotonic : Hears<TermMonotonic, TermAdvanced, Recovered> {
-  static constexpr PropertyText kText{"term_monotonic",
-                                      "a server's term never falls, not even over a restart (5.1)"};
+  static constexpr PropertyText kText{
+      "term_monotonic", "a server's currentTerm never decreases, even across restarts (5.1)"};
   void on(const auto& now, const FactEvent& at, Report& report) { compare(now.term, at, report); }
   void compare(uint64_t now, const FactEvent& at, Report& report);
 

@@ -17,8 +17,8 @@ void LeaderCompleteness::on(const Elected& won, const FactEvent& at, Report& rep
   const bool missing = logs[at.node].last_index() < last.index;
   report.violated(name(),
                   "entry " + std::to_string(last.index) + " was committed, but " +
-                      name_of(at.node) + " leads term " + std::to_string(won.term) +
-                      (missing ? " without it" : " with another one"),
+                      name_of(at.node) + " became leader of term " + std::to_string(won.term) +
+                      (missing ? " without it" : " with a different entry at that index"),
                   at, missing ? "missing" : "different");
 }
 

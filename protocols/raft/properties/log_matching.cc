@@ -28,9 +28,10 @@ void LogMatching::compare(const Seen& seen, const Appended& entry, const FactEve
                           Report& report) {
   if (seen.prefix_hash == entry.prefix_hash) return;
   report.violated(name(),
-                  name_of(seen.node) + " and " + name_of(at.node) + " hold entries of index " +
-                      std::to_string(entry.index) + " and term " + std::to_string(entry.term) +
-                      " behind different prefixes",
+                  name_of(seen.node) + " and " + name_of(at.node) +
+                      " both have an entry with index " + std::to_string(entry.index) +
+                      " and term " + std::to_string(entry.term) +
+                      ", but their logs differ before it",
                   at);
 }
 

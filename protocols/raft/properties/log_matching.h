@@ -15,9 +15,9 @@ namespace ordain::raft {
 
 class LogMatching : public Hears<LogMatching, Appended> {
  public:
-  static constexpr PropertyText kText{
-      "log_matching",
-      "logs that hold an entry of the same index and term are identical up to it (Figure 3)"};
+  static constexpr PropertyText kText{"log_matching",
+                                      "if two logs have an entry with the same index and term, "
+                                      "they are identical up to that entry (Figure 3)"};
   void on(const Appended& entry, const FactEvent& at, Report& report);
   bool encode(Encoder& out) const override;
 

@@ -7,8 +7,8 @@ void MatchMonotonic::on(const Matched& matched, const FactEvent& at, Report& rep
   Believed& before = believed[at.node][matched.follower];
   if (before.term == matched.term && matched.index < before.index) {
     report.violated(name(),
-                    name_of(at.node) + "'s match_index of " + name_of(matched.follower) +
-                        " went from " + std::to_string(before.index) + " to " +
+                    name_of(at.node) + "'s matchIndex for " + name_of(matched.follower) +
+                        " decreased from " + std::to_string(before.index) + " to " +
                         std::to_string(matched.index) + " in term " + std::to_string(matched.term),
                     at);
   }
@@ -18,8 +18,9 @@ void MatchMonotonic::on(const Matched& matched, const FactEvent& at, Report& rep
 void NextGtMatch::on(const Matched& matched, const FactEvent& at, Report& report) {
   if (matched.next_index > matched.index) return;
   report.violated(name(),
-                  name_of(at.node) + " would send " + name_of(matched.follower) + " index " +
-                      std::to_string(matched.next_index) + " next, which it knows to match up to " +
+                  name_of(at.node) + "'s nextIndex for " + name_of(matched.follower) + " is " +
+                      std::to_string(matched.next_index) +
+                      ", which is not greater than its matchIndex of " +
                       std::to_string(matched.index),
                   at);
 }
@@ -31,13 +32,13 @@ void MatchTruth::on(const Matched& matched, const FactEvent& at, Report& report)
   if (!missing && (compacted || log.may_hold(matched.index, matched.prefix_hash))) return;
   if (term[matched.follower] > matched.term) return;
   const std::string its = name_of(matched.follower) + "'s log";
-  report.violated(name(),
-                  name_of(at.node) + ", leader of term " + std::to_string(matched.term) +
-                      ", takes " + its + " to match its own up to index " +
-                      std::to_string(matched.index) +
-                      (missing ? ", and on disk it ends at " + std::to_string(log.last_index())
-                               : ", and it differs there"),
-                  at);
+  report.violated(
+      name(),
+      name_of(at.node) + ", leader of term " + std::to_string(matched.term) + ", assumes that " +
+          its + " matches its own up to index " + std::to_string(matched.index) +
+          (missing ? ", but on disk that log ends at index " + std::to_string(log.last_index())
+                   : ", but the entries at that index differ"),
+      at);
 }
 
 }  // namespace ordain::raft

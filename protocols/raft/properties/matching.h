@@ -9,8 +9,8 @@
 namespace ordain::raft {
 
 struct MatchMonotonic : Hears<MatchMonotonic, Matched, ConfigAppended> {
-  static constexpr PropertyText kText{"match_monotonic",
-                                      "match_index never falls while a server leads (Figure 2)"};
+  static constexpr PropertyText kText{
+      "match_monotonic", "matchIndex never decreases during a leader's term (Figure 2)"};
   struct Believed {
     uint64_t term = 0;
     uint64_t index = 0;
@@ -26,7 +26,7 @@ struct MatchMonotonic : Hears<MatchMonotonic, Matched, ConfigAppended> {
 
 struct NextGtMatch : Hears<NextGtMatch, Matched> {
   static constexpr PropertyText kText{"next_gt_match",
-                                      "next_index stays beyond match_index (Figure 2)"};
+                                      "nextIndex is always greater than matchIndex (Figure 2)"};
   void on(const Matched& matched, const FactEvent& at, Report& report);
 };
 
@@ -37,8 +37,7 @@ struct MatchTruth
     : Hears<MatchTruth, Appended, Truncated, SnapshotInstalled, TermAdvanced, Recovered, Matched> {
   static constexpr PropertyText kText{
       "match_truth",
-      "what a leader takes for matched is on that server's disk, and the same as in its own log "
-      "(5.3)"};
+      "matchIndex is accurate: the follower's durable log matches the leader's up to it (5.3)"};
   void on(const Matched& matched, const FactEvent& at, Report& report);
   void on(const TermAdvanced& now, const FactEvent& at, Report&) { term[at.node] = now.term; }
   void on(const Recovered& now, const FactEvent& at, Report&) {

@@ -17,12 +17,11 @@ kv::CoreLeaders<uint64_t>::Standing LeaderElectedInCore::of_core() const {
 std::string LeaderElectedInCore::pending() const {
   if (reached()) return "";
   const auto core = of_core();
-  const std::string now = "the core has reached term " + std::to_string(core.reached);
-  if (core.leads > 0)
-    return now + " while its leader still leads term " + std::to_string(core.leads);
+  const std::string now = "the healthy quorum has reached term " + std::to_string(core.reached);
+  if (core.leads > 0) return now + " but its leader is still in term " + std::to_string(core.leads);
   const std::string refused = refused_.fact.type == nullptr ? "" : tell(refused_);
-  return now + " and nobody in it leads" +
-         (refused.empty() ? "" : "; at the last, " + name_of(refused_.node) + " " + refused);
+  return now + " and has no leader" +
+         (refused.empty() ? "" : "; most recently, " + name_of(refused_.node) + " " + refused);
 }
 
 void CoreConverges::on(const BackedOff& back, const FactEvent& at, Report&) {
@@ -39,9 +38,10 @@ void CoreConverges::applied(NodeId server, uint64_t index) {
 std::string CoreConverges::why_behind(NodeId server) const {
   const Search its =
       server.value < search_.values().size() ? search_.values()[server.value] : Search{};
-  if (its.times == 0) return "no leader has looked for where its log agrees since the healing";
-  return name_of(its.leader) + " has looked further back in its log " + std::to_string(its.times) +
-         " times since the healing, the last time from index " + std::to_string(its.next_index);
+  if (its.times == 0) return "no leader has decreased its nextIndex since healing";
+  return name_of(its.leader) + " has decreased its nextIndex " + std::to_string(its.times) +
+         (its.times == 1 ? " time" : " times") + " since healing, most recently to " +
+         std::to_string(its.next_index);
 }
 
 void CoreConverges::on_heal(const std::vector<NodeId>& core) {
@@ -58,7 +58,7 @@ std::string CoreConverges::pending() const {
   std::string text;
   for (NodeId node : ledger_.behind()) {
     if (!members_.has(node)) continue;
-    text += (text.empty() ? "" : ", ") + name_of(node) + " has applied index " +
+    text += (text.empty() ? "" : ", ") + name_of(node) + " has applied up to index " +
             ledger_.how_far(node) + " (" + why_behind(node) + ")";
   }
   return text;

@@ -15,7 +15,7 @@ class LeaderElectedInCore : public Hears<LeaderElectedInCore, TermAdvanced, Elec
                                          VoteRefused, Configured, ConfigCommitted> {
  public:
   static constexpr PropertyText kText{"leader_elected_in_core",
-                                      "after healing, a server of the core comes to lead it",
+                                      "after healing, the healthy quorum elects a leader",
                                       PropertyKind::eventually};
   void on(const TermAdvanced& now, const FactEvent& at, Report&) { servers_[at.node] = {now.term}; }
   void on(const Elected& won, const FactEvent& at, Report&) { servers_[at.node].leads = won.term; }
@@ -38,9 +38,9 @@ class LeaderElectedInCore : public Hears<LeaderElectedInCore, TermAdvanced, Elec
 class CoreConverges : public Hears<CoreConverges, Applied, Recovered, SnapshotInstalled,
                                    SnapshotLoaded, Configured, ConfigCommitted, BackedOff> {
  public:
-  static constexpr PropertyText kText{"core_converges",
-                                      "after healing, the core applies all that had been committed",
-                                      PropertyKind::eventually};
+  static constexpr PropertyText kText{
+      "core_converges", "after healing, the healthy quorum applies every committed entry",
+      PropertyKind::eventually};
   explicit CoreConverges(const Setting& setting) : ledger_(setting.servers) {}
   void on(const auto& now, const FactEvent& at, Report&) { applied(at.node, now.index); }
   void on(const Recovered&, const FactEvent& at, Report&) { applied(at.node, 0); }

@@ -11,8 +11,8 @@ void NoStaleRead::on(const ReadServed& served, const FactEvent& at, Report& repo
   const auto missed = ledger.read(served.index, served.client, served.sequence);
   if (!missed) return;
   report.violated(name(),
-                  name_of(at.node) + " answered a read from its state after index " +
-                      std::to_string(served.index) + " when index " + std::to_string(*missed) +
+                  name_of(at.node) + " served a read from the state at index " +
+                      std::to_string(served.index) + ", but index " + std::to_string(*missed) +
                       " had been acknowledged before the read began",
                   at);
 }
@@ -31,9 +31,9 @@ void LeaseExclusion::on(const Elected& won, const FactEvent& at, Report&) {
 void LeaseExclusion::on(const LeaseHeld& held, const FactEvent& at, Report& report) {
   if (held.term >= term) return;
   report.violated(name(),
-                  name_of(at.node) + " holds its lease as leader of term " +
-                      std::to_string(held.term) + " while " + name_of(leader) + " leads term " +
-                      std::to_string(term),
+                  name_of(at.node) + " holds a lease as leader of term " +
+                      std::to_string(held.term) + " while " + name_of(leader) +
+                      " is leader of term " + std::to_string(term),
                   at);
 }
 

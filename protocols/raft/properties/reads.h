@@ -11,10 +11,9 @@
 namespace ordain::raft {
 
 struct NoStaleRead : Hears<NoStaleRead, Applied, ReadServed> {
-  static constexpr PropertyText kText{
-      "no_stale_read",
-      "a read that bypasses the log is answered from a state that holds all that had been "
-      "acknowledged when it was invoked (thesis, 6.4)"};
+  static constexpr PropertyText kText{"no_stale_read",
+                                      "a read that bypasses the log reflects every write "
+                                      "acknowledged before the read began (thesis, 6.4)"};
   explicit NoStaleRead(const Setting& setting) : bypassed(setting.config->reads != Reads::log) {}
   std::vector<const FactType*> facts() const override;
   void on(const Applied& applied, const FactEvent&, Report&) {
@@ -34,7 +33,7 @@ struct NoStaleRead : Hears<NoStaleRead, Applied, ReadServed> {
 struct LeaseExclusion : Hears<LeaseExclusion, Elected, LeaseHeld> {
   static constexpr PropertyText kText{
       "lease_exclusion",
-      "while a leader holds a lease nobody is elected in a later term (thesis, 6.4.1)"};
+      "no leader of a later term is elected while a leader holds a lease (thesis, 6.4.1)"};
   explicit LeaseExclusion(const Setting& setting) : leases(setting.config->reads == Reads::lease) {}
   std::vector<const FactType*> facts() const override;
   void on(const Elected& won, const FactEvent& at, Report&);

@@ -9,14 +9,14 @@
 namespace ordain::raft {
 
 struct SnapshotDurable : Hears<SnapshotDurable, Halted> {
-  static constexpr PropertyText kText{
-      "snapshot_durable",
-      "what a server's log on disk has forgotten is in a snapshot on the same disk (thesis, 5.1)"};
+  static constexpr PropertyText kText{"snapshot_durable",
+                                      "every entry discarded from the log on disk is covered by a "
+                                      "snapshot on that disk (thesis, 5.1)"};
   void on(const Halted& halt, const FactEvent& at, Report& report) {
     if (halt.reason != HaltReason::missing_snapshot) return;
     report.violated(name(),
                     name_of(at.node) + " recovered a log that begins at index " +
-                        std::to_string(halt.index) + " and no snapshot of what came before",
+                        std::to_string(halt.index) + ", but no snapshot covers the earlier entries",
                     at);
   }
 };

@@ -12,9 +12,9 @@ namespace ordain::raft {
 
 struct SnapshotKeepsLog
     : Hears<SnapshotKeepsLog, Appended, Truncated, Recovered, SnapshotInstalled> {
-  static constexpr PropertyText kText{
-      "snapshot_keeps_log",
-      "an installed snapshot does not shorten a log that agrees with it (Figure 13, step 6)"};
+  static constexpr PropertyText kText{"snapshot_keeps_log",
+                                      "InstallSnapshot keeps the entries that follow the snapshot "
+                                      "if the log matches it (Figure 13, step 6)"};
   explicit SnapshotKeepsLog(const Setting& setting)
       : snapshots(setting.config->snapshot.every > 0) {}
   std::vector<const FactType*> facts() const override {
@@ -30,8 +30,8 @@ struct SnapshotKeepsLog
     if (!agreed || now.last_index >= held) return;
     report.violated(name(),
                     name_of(at.node) + "'s log reached index " + std::to_string(held) +
-                        " and, by a snapshot up to index " + std::to_string(now.index) +
-                        " that agreed with it, was cut to " + std::to_string(now.last_index),
+                        ", but a matching snapshot up to index " + std::to_string(now.index) +
+                        " truncated it to index " + std::to_string(now.last_index),
                     at);
   }
 

@@ -33,8 +33,9 @@ void Durability::on(const Recovered& recovered, const FactEvent& at, Report& rep
     if (slot >= accepted.size()) return;
     if (!accepted[slot]) continue;
     return report.violated(name(),
-                           name_of(at.node) + " has forgotten slot " + std::to_string(slot) +
-                               ", which it had accepted and no snapshot of its holds",
+                           name_of(at.node) + " has lost its accepted value for slot " +
+                               std::to_string(slot) +
+                               ", and none of its snapshots covers that slot",
                            at);
   }
 }

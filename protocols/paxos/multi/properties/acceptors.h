@@ -13,13 +13,13 @@ class PromiseMonotonic
  public:
   static constexpr PropertyText kText{
       "promise_monotonic",
-      "an acceptor's promise never falls, and it accepts nothing below it, crashes or not (PMMC, "
-      "invariants A1 and A2)"};
+      "an acceptor's promised ballot never decreases, and it accepts no lower ballot, even across "
+      "crashes (PMMC, invariants A1 and A2)"};
   void on(const Promised& now, const FactEvent& at, Report& report) {
     keep(now.ballot, " promised ballot ", at, report);
   }
   void on(const Accepted& now, const FactEvent& at, Report& report) {
-    keep(now.ballot, " accepted in ballot ", at, report);
+    keep(now.ballot, " accepted a value in ballot ", at, report);
   }
   void on(const Recovered& now, const FactEvent& at, Report& report) {
     keep(now.ballot, " recovered with a promise of ballot ", at, report);
@@ -38,7 +38,8 @@ class PromiseMonotonic
 class Durability : public Hears<Durability, Accepted, Recovered, DiskLost> {
  public:
   static constexpr PropertyText kText{
-      "durability", "what an acceptor accepted is there after a crash, or in its snapshot"};
+      "durability",
+      "every accepted value survives a crash, in the acceptor's journal or its snapshot"};
   void on(const Accepted& vote, const FactEvent& at, Report&);
   void on(const Recovered& recovered, const FactEvent& at, Report& report);
   void on(const DiskLost&, const FactEvent& at, Report&) { accepted_[at.node].clear(); }

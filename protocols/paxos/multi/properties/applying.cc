@@ -57,7 +57,7 @@ void Validity::on(const Applied& applied, const FactEvent& at, Report& report) {
   report.violated(name(),
                   name_of(at.node) + " executed " +
                       kv::command_name(applied.client, applied.sequence, servers_) +
-                      ", which nobody has issued",
+                      ", which no client has issued",
                   at);
 }
 

@@ -14,7 +14,7 @@ class PrefixExecution
     : public Hears<PrefixExecution, Applied, Recovered, SnapshotInstalled, DiskLost> {
  public:
   static constexpr PropertyText kText{
-      "prefix_execution", "a replica executes slot after slot, leaving none out (PMMC, 2.1)"};
+      "prefix_execution", "a replica executes slots in order, without gaps (PMMC, 2.1)"};
   void on(const Applied& applied, const FactEvent& at, Report& report);
   void on(const Recovered& recovered, const FactEvent& at, Report&) {
     executed_[at.node] = recovered.snapshot;
@@ -30,10 +30,9 @@ class PrefixExecution
 
 class StateMachineSafety : public Hears<StateMachineSafety, Applied, SnapshotInstalled> {
  public:
-  static constexpr PropertyText kText{
-      "state_machine_safety",
-      "no two replicas execute different values in a slot, or come to different states (PMMC, "
-      "invariant R1)"};
+  static constexpr PropertyText kText{"state_machine_safety",
+                                      "no two replicas execute different values in the same slot "
+                                      "or reach different states (PMMC, invariant R1)"};
   void on(const Applied& applied, const FactEvent& at, Report& report);
   void on(const SnapshotInstalled& installed, const FactEvent& at, Report& report) {
     const auto* first = ledger_.restored(installed.slot, installed.state_hash);
@@ -50,7 +49,7 @@ class StateMachineSafety : public Hears<StateMachineSafety, Applied, SnapshotIns
 class ExactlyOnce : public Hears<ExactlyOnce, Applied> {
  public:
   static constexpr PropertyText kText{"exactly_once",
-                                      "a client's command takes effect in one slot only"};
+                                      "a client command takes effect in only one slot"};
   explicit ExactlyOnce(const Setting& setting) : servers_(setting.servers) {}
   void on(const Applied& applied, const FactEvent& at, Report& report);
 

@@ -34,8 +34,8 @@ void LearnedImpliesChosen::on(const Chosen& chosen, const FactEvent& at, Report&
   votes_.choose(chosen.slot, ballot, chosen.value);
   if (has_quorum) return;
   report.violated(name(),
-                  name_of(at.node) + " takes its value for chosen" + in_slot(chosen.slot) +
-                      " in ballot " + paxos::name_of(ballot) + ", which no quorum has accepted",
+                  name_of(at.node) + " treats its value as chosen" + in_slot(chosen.slot) +
+                      " in ballot " + paxos::name_of(ballot) + ", but no quorum has accepted it",
                   at, "leader");
 }
 
@@ -44,7 +44,8 @@ void LearnedImpliesChosen::on(const Applied& applied, const FactEvent& at, Repor
   if (decision.chosen() && decision.value == applied.value) return;
   report.violated(name(),
                   name_of(at.node) + " executed a value" + in_slot(applied.slot) +
-                      (decision.chosen() ? " that is not the chosen one" : " where none is chosen"),
+                      (decision.chosen() ? " that is not the chosen one"
+                                         : " before any value was chosen there"),
                   at, "replica");
 }
 
@@ -58,8 +59,8 @@ void SafeAt::on(const Proposed& proposed, const FactEvent& at, Report& report) {
   const Votes::Decision& decision = votes_.decision(proposed.slot);
   if (!decision.chosen() || decision.ballot >= ballot || decision.value == proposed.value) return;
   report.violated(name(),
-                  name_of(at.node) + " proposes another value" + in_slot(proposed.slot) +
-                      " in ballot " + paxos::name_of(ballot) + " than the one chosen in ballot " +
+                  name_of(at.node) + " proposes a value" + in_slot(proposed.slot) + " in ballot " +
+                      paxos::name_of(ballot) + " that differs from the one chosen in ballot " +
                       paxos::name_of(decision.ballot),
                   at);
 }
@@ -74,7 +75,7 @@ void OneValuePerBallot::compare(uint64_t slot, const Seen& now, const FactEvent&
   if (seen->value == now.value) return;
   report.violated(name(),
                   name_of(seen->node) + " and " + name_of(at.node) +
-                      " have different values of ballot " + paxos::name_of(now.ballot) +
+                      " have different values for ballot " + paxos::name_of(now.ballot) +
                       in_slot(slot),
                   at);
 }
@@ -82,8 +83,8 @@ void OneValuePerBallot::compare(uint64_t slot, const Seen& now, const FactEvent&
 void QuorumIntersection::on(const Chosen& chosen, const FactEvent& at, Report& report) {
   if (votes_.is_quorum(chosen.voters, chosen.slot)) return;
   report.violated(name(),
-                  name_of(at.node) + " takes its value for chosen" + in_slot(chosen.slot) +
-                      " without a quorum of the configuration in force there",
+                  name_of(at.node) + " treats its value as chosen" + in_slot(chosen.slot) +
+                      " without a quorum of that slot's configuration",
                   at);
 }
 

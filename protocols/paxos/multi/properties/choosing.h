@@ -30,7 +30,8 @@ class LearnedImpliesChosen
     : public Hears<LearnedImpliesChosen, Accepted, Chosen, Applied, Reconfigured> {
  public:
   static constexpr PropertyText kText{
-      "learned_implies_chosen", "what a leader or replica takes for chosen has a quorum of votes"};
+      "learned_implies_chosen",
+      "a leader or replica treats a value as chosen only if a quorum has accepted it"};
   explicit LearnedImpliesChosen(const Setting& setting) : votes_(setting) {}
   void on(const Accepted& vote, const FactEvent& at, Report&);
   void on(const Chosen& chosen, const FactEvent& at, Report& report);
@@ -46,8 +47,8 @@ class SafeAt : public Hears<SafeAt, Accepted, Chosen, Proposed, DiskLost, Reconf
  public:
   static constexpr PropertyText kText{
       "safe_at",
-      "once a value is chosen, every proposal of a higher ballot has it (Paxos Made Simple, P2b; "
-      "PMMC, invariant A5)"};
+      "once a value is chosen, every proposal in a higher ballot has that value (Paxos Made "
+      "Simple, P2b; PMMC, invariant A5)"};
   explicit SafeAt(const Setting& setting) : votes_(setting) {}
   void on(const Accepted& vote, const FactEvent& at, Report&);
   void on(const Chosen& chosen, const FactEvent&, Report&) {
@@ -63,8 +64,8 @@ class SafeAt : public Hears<SafeAt, Accepted, Chosen, Proposed, DiskLost, Reconf
 
 class OneValuePerBallot : public Hears<OneValuePerBallot, Proposed, Accepted> {
  public:
-  static constexpr PropertyText kText{"one_value_per_ballot",
-                                      "a ballot has one value in a slot (PMMC, invariant A4)"};
+  static constexpr PropertyText kText{
+      "one_value_per_ballot", "each ballot has at most one value per slot (PMMC, invariant A4)"};
   template <class F>  // both have the same fields
   void on(const F& fact, const FactEvent& at, Report& report) {
     compare(fact.slot, {fact.ballot, fact.value, at.node}, at, report);
@@ -84,10 +85,9 @@ class OneValuePerBallot : public Hears<OneValuePerBallot, Proposed, Accepted> {
 
 class QuorumIntersection : public Hears<QuorumIntersection, Chosen, Reconfigured> {
  public:
-  static constexpr PropertyText kText{
-      "quorum_intersection",
-      "slots are decided by a quorum of the configuration in force there (Reconfiguring a State "
-      "Machine, 3)"};
+  static constexpr PropertyText kText{"quorum_intersection",
+                                      "each slot is decided by a quorum of that slot's "
+                                      "configuration (Reconfiguring a State Machine, 3)"};
   explicit QuorumIntersection(const Setting& setting) : votes_(setting) {}
   void on(const Chosen& chosen, const FactEvent& at, Report& report);
   void on(const Reconfigured& change, const FactEvent&, Report&) { votes_.reconfigure(change); }

@@ -14,17 +14,17 @@ void LeaseExclusion::on(const ReadServed& read, const FactEvent& at, Report& rep
   const paxos::Ballot ballot = read.ballot;
   if (ballot >= highest_) return;
   report.violated(name(),
-                  name_of(at.node) + " answered a read as the leader of ballot " +
+                  name_of(at.node) + " served a read as the leader of ballot " +
                       paxos::name_of(ballot) + " while " + name_of(highest_.node) +
-                      " led in ballot " + paxos::name_of(highest_),
+                      " was the leader of ballot " + paxos::name_of(highest_),
                   at);
 }
 
 void FreshReads::stale(uint64_t slot, uint64_t missed, const FactEvent& at, Report& report) {
   report.violated(name(),
-                  name_of(at.node) + " answered a read from the state after slot " +
-                      std::to_string(slot) + ", though an operation of slot " +
-                      std::to_string(missed) + " was over before it was asked",
+                  name_of(at.node) + " served a read from the state at slot " +
+                      std::to_string(slot) + ", but the operation in slot " +
+                      std::to_string(missed) + " had completed before the read began",
                   at);
 }
 

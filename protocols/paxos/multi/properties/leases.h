@@ -12,10 +12,9 @@ namespace ordain::multi_paxos {
 // 5.2). In true time: a read at which another has come to lead by a higher ballot breaks it.
 class LeaseExclusion : public Hears<LeaseExclusion, Elected, ReadServed> {
  public:
-  static constexpr PropertyText kText{
-      "lease_exclusion",
-      "while a leader answers reads from its own state, no other leads by a higher ballot (Paxos "
-      "Made Live, 5.2)"};
+  static constexpr PropertyText kText{"lease_exclusion",
+                                      "while a leader serves reads from its local state, no server "
+                                      "leads with a higher ballot (Paxos Made Live, 5.2)"};
   void on(const Elected& elected, const FactEvent&, Report&);
   void on(const ReadServed& read, const FactEvent& at, Report& report);
 
@@ -28,7 +27,7 @@ class FreshReads : public Hears<FreshReads, Applied, ReadServed, ReadConfirmed, 
  public:
   static constexpr PropertyText kText{
       "fresh_reads",
-      "a read that bypasses the log sees every operation that was over before it was invoked"};
+      "a read that bypasses the log reflects every operation that completed before the read began"};
   void on(const Applied& applied, const FactEvent&, Report&) {
     ledger_.applied(applied.slot, applied.client, applied.sequence);
   }

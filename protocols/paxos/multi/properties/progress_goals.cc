@@ -10,16 +10,16 @@ void LeaderElectedInCore::on_lifecycle(NodeId node, Lifecycle what, const FactEv
 std::string LeaderElectedInCore::pending() const {
   if (reached()) return "";
   const auto [promised, led] = servers_.of_core();
-  const std::string now = "the core has promised ballot " + paxos::name_of(promised);
-  return led.valid() ? now + " while its leader leads in ballot " + paxos::name_of(led)
-                     : now + " and nobody in it leads";
+  const std::string now = "the healthy quorum has promised ballot " + paxos::name_of(promised);
+  return led.valid() ? now + " but its leader is still in ballot " + paxos::name_of(led)
+                     : now + " and has no leader";
 }
 
 std::string CoreConverges::pending() const {
   std::string text;
   for (NodeId node : ledger_.behind()) {
-    text +=
-        (text.empty() ? "" : ", ") + name_of(node) + " has executed slot " + ledger_.how_far(node);
+    text += (text.empty() ? "" : ", ") + name_of(node) + " has executed up to slot " +
+            ledger_.how_far(node);
   }
   return text;
 }

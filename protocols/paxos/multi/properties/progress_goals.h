@@ -15,7 +15,7 @@ class LeaderElectedInCore
                    DiskLost, Rejoined, Promised, Elected, Preempted, Retired, Resigned> {
  public:
   static constexpr PropertyText kText{"leader_elected_in_core",
-                                      "after healing, a server of the core comes to lead it",
+                                      "after healing, the healthy quorum elects a leader",
                                       PropertyKind::eventually};
   explicit LeaderElectedInCore(const Setting& setting) : electorate_(setting) {}
   template <class F>  // one of those that tell who may vote
@@ -47,9 +47,9 @@ class LeaderElectedInCore
 class CoreConverges
     : public Hears<CoreConverges, Applied, Chosen, Recovered, SnapshotInstalled, DiskLost> {
  public:
-  static constexpr PropertyText kText{"core_converges",
-                                      "after healing, the core executes all that had been chosen",
-                                      PropertyKind::eventually};
+  static constexpr PropertyText kText{
+      "core_converges", "after healing, the healthy quorum executes every chosen slot",
+      PropertyKind::eventually};
   explicit CoreConverges(const Setting& setting) : ledger_(setting.servers) {}
   void on(const Applied& applied, const FactEvent& at, Report&) {
     ledger_.stands_at(at.node, applied.slot);
