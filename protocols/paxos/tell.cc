@@ -50,6 +50,13 @@ std::string tell_recovered(const Recovered& fact) {
 
 }  // namespace
 
+std::string format_back_off(Duration wait) {
+  constexpr int64_t kThreeDigits = 1000;
+  int64_t unit = 1;
+  while (wait.ns / unit >= kThreeDigits) unit *= 10;
+  return format_duration(Duration{(wait.ns + unit / 2) / unit * unit});
+}
+
 std::string tell(const FactEvent& event) {
   return told(
       event.fact, tell_promised, tell_refused, tell_proposed, tell_learned, tell_recovered,
@@ -58,7 +65,7 @@ std::string tell(const FactEvent& event) {
         return "accepts " + number(fact.value) + (fact.fast ? " from a client" : "") +
                " in ballot " + name_of(fact.ballot);
       },
-      [](const BackedOff& fact) { return "backs off for " + format_duration(fact.wait); },
+      [](const BackedOff& fact) { return "backs off for " + format_back_off(fact.wait); },
       [](const Collided& fact) {
         return "detects a collision of " + std::to_string(fact.values) + " values in ballot " +
                name_of(fact.ballot);

@@ -10,4 +10,7 @@ namespace ordain::paxos {
 // What the reporting node did, as in "n3 ...". Empty for facts that only a detailed story tells.
 std::string tell(const FactEvent& event);
 
+// Formats a random back-off, rounded to three significant digits: "29.9ms".
+std::string format_back_off(Duration wait);
+
 }  // namespace ordain::paxos

@@ -112,10 +112,10 @@ TEST(Run, CallsARefusalNoFailure) {
 TEST(Run, ShowsTheVotesThatSplit) {
   const Finished run = ordain({"run", "scenarios/raft/split_vote.json"});
   EXPECT_TRUE(std::regex_search(
-      run.out, std::regex(R"( n\d hears from no leader and stands for election in term 1\n)"
-                          R"([^\n]* n\d hears from no leader and stands for election in term 1)")))
+      run.out, std::regex(R"( n\d becomes a candidate in term 1 after an election timeout\n)"
+                          R"([^\n]* n\d becomes a candidate in term 1 after an election timeout)")))
       << run.out;
-  EXPECT_TRUE(has(run.out, "it has voted for another")) << run.out;
+  EXPECT_TRUE(has(run.out, "it has already voted")) << run.out;
 }
 
 TEST(Run, TellsWhatKeepsACoreFromItsGoal) {

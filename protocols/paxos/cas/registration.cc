@@ -4,6 +4,7 @@
 #include "protocols/paxos/cas/properties.h"
 #include "protocols/paxos/cas/server.h"
 #include "protocols/paxos/registration.h"
+#include "protocols/paxos/tell.h"
 #include "sim/check/per_key.h"
 #include "sim/core/told.h"
 #include "sim/scenario/add_nodes.h"
@@ -71,7 +72,8 @@ std::string tell(const FactEvent& event) {
                ": it has promised " + name_of(fact.promised);
       },
       [](const BackedOff& fact) {
-        return "backs off on k" + std::to_string(fact.key) + " for " + format_duration(fact.wait);
+        return "backs off on k" + std::to_string(fact.key) + " for " +
+               paxos::format_back_off(fact.wait);
       },
       [](const Halted&) { return "halts: its persisted promise is unreadable"; });
 }

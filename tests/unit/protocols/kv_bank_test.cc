@@ -107,9 +107,9 @@ std::string judged(const OpRecord& record) {
 
 TEST(KvMoneyConserved, AnAuditThatFindsLessOrMoreBreaksIt) {
   EXPECT_EQ(judged(audit({70, 100, -1, 100})),
-            "an audit finds 370 in 4 accounts that began with 400");
+            "an audit found a total of 370 in 4 accounts, but the initial total was 400");
   EXPECT_EQ(judged(audit({130, 100, -1, 100})),
-            "an audit finds 430 in 4 accounts that began with 400");
+            "an audit found a total of 430 in 4 accounts, but the initial total was 400");
 }
 
 TEST(KvMoneyConserved, OneThatFindsItElsewhereDoesNotNorOneThatWasNotAnswered) {

@@ -184,7 +184,7 @@ TEST(KvOperationsComplete, NeedsAnAnswerAfterTheHealingAndGivingUpIsNone) {
   Report report;
   property.on_operation(record(OpPhase::ok), report);
   property.on_heal({NodeId(0), kClient});
-  EXPECT_EQ(property.pending(), "no answer since the healing for c1");
+  EXPECT_EQ(property.pending(), "no response since healing for c1");
   property.on_operation(record(OpPhase::indeterminate), report);
   EXPECT_NE(property.pending(), "");
   property.on_operation(record(OpPhase::ok), report);

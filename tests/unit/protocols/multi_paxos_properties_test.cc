@@ -78,8 +78,9 @@ TEST(MultiPaxosAgreement, AVoteThatWasLostWithItsDiskMakesNoQuorumWithLaterOnes)
 TEST(MultiPaxosLearnedImpliesChosen, ALeaderThatCountsAMinorityBreaksIt) {
   Told<LearnedImpliesChosen> told;
   votes(told, {n1, n2}).fact(n1, Chosen{1, {1, n1}, 7, {0b11}});
-  EXPECT_EQ(told.reason(),
-            "n1 takes its value for chosen in slot 1 in ballot 1.n1, which no quorum has accepted");
+  EXPECT_EQ(
+      told.reason(),
+      "n1 treats its value as chosen in slot 1 in ballot 1.n1, but no quorum has accepted it");
 }
 
 TEST(MultiPaxosLearnedImpliesChosen, VotesOfDifferentBallotsDoNotAddUp) {
@@ -93,7 +94,7 @@ TEST(MultiPaxosLearnedImpliesChosen, AReplicaThatExecutesSomethingElseOrTooEarly
   votes(other, {n1, n2, n3}).fact(n4, Applied{1, 8, 0, c1, 1});
   EXPECT_EQ(other.reason(), "n4 executed a value in slot 1 that is not the chosen one");
   votes(early, {n1, n2}).fact(n4, Applied{1, 7, 0, c1, 1});
-  EXPECT_EQ(early.reason(), "n4 executed a value in slot 1 where none is chosen");
+  EXPECT_EQ(early.reason(), "n4 executed a value in slot 1 before any value was chosen there");
 }
 
 TEST(MultiPaxosLearnedImpliesChosen, AQuorumAndWhatFollowsFromItDoNot) {
@@ -105,9 +106,9 @@ TEST(MultiPaxosLearnedImpliesChosen, AQuorumAndWhatFollowsFromItDoNot) {
 TEST(MultiPaxosSafeAt, ProposingAnotherValueAboveTheBallotOfAChosenOneBreaksIt) {
   Told<SafeAt> told;
   votes(told, {n1, n2, n3}).fact(n4, Proposed{1, {2, n4}, 8});
-  EXPECT_EQ(
-      told.reason(),
-      "n4 proposes another value in slot 1 in ballot 2.n4 than the one chosen in ballot 1.n1");
+  EXPECT_EQ(told.reason(),
+            "n4 proposes a value in slot 1 in ballot 2.n4 that differs from the one chosen in "
+            "ballot 1.n1");
 }
 
 TEST(MultiPaxosSafeAt, TheSameValueALowerBallotOrAValueNotYetChosenDoNot) {
@@ -129,7 +130,8 @@ TEST(MultiPaxosPromiseMonotonic, AFallingPromiseOrAnAcceptanceBelowItBreaksIt) {
   Told<PromiseMonotonic> promise, accept, restart;
   EXPECT_TRUE(promise.fact(n1, Promised{{3, n2}}).fact(n1, Promised{{2, n3}}).broken());
   accept.fact(n1, Promised{{3, n2}}).fact(n1, Accepted{1, {3, n1}, 7});
-  EXPECT_EQ(accept.reason(), "n1 accepted in ballot 3.n1 after it had promised ballot 3.n2");
+  EXPECT_EQ(accept.reason(),
+            "n1 accepted a value in ballot 3.n1 after it had promised ballot 3.n2");
   restart.fact(n1, Accepted{1, {3, n2}, 7}).fact(n1, Recovered{{2, n2}, 0, 1, 1, 0});
   EXPECT_TRUE(restart.broken());
 }
@@ -188,7 +190,7 @@ TEST(MultiPaxosExactlyOnce, ACommandThatTakesEffectInTwoSlotsBreaksIt) {
   told.fact(n1, Applied{5, 0, 0, c1, 0}).fact(n1, Applied{7, 0, 0, kNoNode, 0});
   EXPECT_FALSE(told.broken());
   told.fact(n1, Applied{6, 0, 0, c1, 9});
-  EXPECT_EQ(told.reason(), "command 9 of c1 took effect in slot 4 and in slot 6");
+  EXPECT_EQ(told.reason(), "command 9 from c1 took effect in slot 4 and in slot 6");
 }
 
 TEST(MultiPaxosValidity, ACommandThatNobodyHasIssuedBreaksIt) {
@@ -199,15 +201,16 @@ TEST(MultiPaxosValidity, ACommandThatNobodyHasIssuedBreaksIt) {
   told.property->on_operation(record, told.report);
   EXPECT_FALSE(told.fact(n1, Applied{1, 0, 0, c1, 3}).fact(n1, Applied{2, 0, 0, c1, 0}).broken());
   told.fact(n1, Applied{3, 0, 0, c1, 4});
-  EXPECT_EQ(told.reason(), "n1 executed command 4 of c1, which nobody has issued");
+  EXPECT_EQ(told.reason(), "n1 executed command 4 from c1, which no client has issued");
 }
 
 TEST(MultiPaxosDurability, WhatWasAcceptedAndIsNeitherInTheLogNorInTheSnapshotBreaksIt) {
   Told<Durability> end, cut;
   end.fact(n1, Accepted{1, {1, n1}, 7}).fact(n1, Accepted{2, {1, n1}, 7});
   end.fact(n1, Recovered{{1, n1}, 0, 1, 1, 0});
-  EXPECT_EQ(end.reason(),
-            "n1 has forgotten slot 2, which it had accepted and no snapshot of its holds");
+  EXPECT_EQ(
+      end.reason(),
+      "n1 has lost its accepted value for slot 2, and none of its snapshots covers that slot");
   for (uint64_t slot = 1; slot <= 5; ++slot) cut.fact(n1, Accepted{slot, {1, n1}, 7});
   cut.fact(n1,
            Recovered{{1, n1}, 0, 4, 5, 0});  // the journal is cut, the snapshot was never written
@@ -229,7 +232,7 @@ TEST(MultiPaxosLeaseExclusion, AReadServedBelowAnElectedBallotBreaksIt) {
   EXPECT_FALSE(told.broken());
   told.fact(n1, ReadServed{3, {1, n1}, c1, 3});
   EXPECT_EQ(told.reason(),
-            "n1 answered a read as the leader of ballot 1.n1 while n2 led in ballot 2.n2");
+            "n1 served a read as the leader of ballot 1.n1 while n2 was the leader of ballot 2.n2");
 }
 
 TEST(MultiPaxosFreshReads, AReadThatMissesWhatWasOverBeforeItWasInvokedBreaksIt) {
@@ -254,22 +257,22 @@ TEST(MultiPaxosFreshReads, AReadThatMissesWhatWasOverBeforeItWasInvokedBreaksIt)
   operation(OpPhase::invoke, 4);
   EXPECT_FALSE(told.broken());
   told.fact(n2, ReadConfirmed{4, {1, n2}, c1, 4});
-  EXPECT_EQ(
-      told.reason(),
-      "n2 answered a read from the state after slot 4, though an operation of slot 5 was over "
-      "before it was asked");
+  EXPECT_EQ(told.reason(),
+            "n2 served a read from the state at slot 4, but the operation in slot 5 had completed "
+            "before the read began");
 }
 
 TEST(MultiPaxosLeaderElectedInCore, NeedsALeaderInTheCoreThatNobodyInItHasPromisedToBeat) {
   Told<LeaderElectedInCore> told;
   told.fact(n5, Promised{{3, n5}}).fact(n5, Elected{{3, n5}, 1, 0, {}});
   told.property->on_heal({n1, n2, n3});
-  EXPECT_EQ(told.property->pending(), "the core has promised ballot none and nobody in it leads");
+  EXPECT_EQ(told.property->pending(),
+            "the healthy quorum has promised ballot none and has no leader");
   told.fact(n1, Promised{{4, n1}}).fact(n1, Elected{{4, n1}, 1, 0, {}});
   EXPECT_TRUE(told.property->reached());
   told.fact(n2, Promised{{4, n2}});
   EXPECT_EQ(told.property->pending(),
-            "the core has promised ballot 4.n2 while its leader leads in ballot 4.n1");
+            "the healthy quorum has promised ballot 4.n2 but its leader is still in ballot 4.n1");
   told.fact(n2, Elected{{4, n2}, 1, 0, {}}).fact(n1, Preempted{4, 4, n2, true});
   EXPECT_EQ(told.property->pending(), "");
   told.property->on_lifecycle(n2, Lifecycle::crashed, {}, told.report);
@@ -283,7 +286,8 @@ TEST(MultiPaxosCoreConverges, NeedsEveryServerOfTheCoreToExecuteWhatAnyHadChosen
   told.fact(n5, Chosen{3, {1, n5}, 7, {}}).fact(n1, Applied{3, 0, 0, c1, 1});
   told.fact(n2, Applied{1, 0, 0, c1, 1});
   told.property->on_heal({n1, n2, n3, c1});
-  EXPECT_EQ(told.property->pending(), "n2 has executed slot 1 of 3, n3 has executed slot 0 of 3");
+  EXPECT_EQ(told.property->pending(),
+            "n2 has executed up to slot 1 of 3, n3 has executed up to slot 0 of 3");
   told.fact(n2, Applied{3, 0, 0, c1, 1}).fact(n3, SnapshotInstalled{4, 0});
   EXPECT_TRUE(told.property->reached());
 }

@@ -176,7 +176,7 @@ TEST(CasPaxosProperties, ABallotHasOneState) {
   told.fact(kSelf, Proposed{1, {5, kSelf}, {}, 11}).fact(kOther, Accepted{1, {5, kSelf}, 11});
   EXPECT_FALSE(told.fact(kSelf, Proposed{2, {5, kSelf}, {}, 12}).broken());
   EXPECT_TRUE(told.fact(kOther, Accepted{1, {5, kSelf}, 12}).broken());
-  EXPECT_EQ(told.report.violations().at(0).reason, "k1: ballot 5.n1 has two states");
+  EXPECT_EQ(told.report.violations().at(0).reason, "k1: ballot 5.n1 has two different states");
 }
 
 TEST(CasPaxosProperties, AChangeOfAnOlderStateThanTheLastChosenBreaksItInEitherOrder) {

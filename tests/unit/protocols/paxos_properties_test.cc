@@ -74,8 +74,8 @@ TEST(PaxosAgreement, TwoValuesChosenInDifferentBallotsBreakIt) {
   EXPECT_FALSE(told.choose(1, n1, 7).choose(2, n2, 7).broken());
   told.choose(3, n1, 8);
   EXPECT_EQ(told.reason(),
-            "8 in ballot 3.n1 by n1, n2, n3 is chosen after 7 in ballot 1.n1 by "
-            "n1, n2, n3");
+            "8 (ballot 3.n1, accepted by n1, n2, n3) is chosen after 7 (ballot 1.n1, accepted by "
+            "n1, n2, n3)");
 }
 
 TEST(PaxosAgreement, TwoValuesLearntBreakIt) {
@@ -175,7 +175,7 @@ TEST(PaxosAcceptBelowPromise, AVoteBelowThePromiseBreaksIt) {
   EXPECT_FALSE(told.fact(n1, promise(2, n1)).fact(n1, vote(2, n1, 7)).broken());
   EXPECT_FALSE(told.fact(n1, vote(3, n1, 7)).broken());  // it need not have promised
   EXPECT_EQ(told.fact(n1, vote(2, n2, 8)).reason(),
-            "n1 accepted 8 in ballot 2.n2 after it had promised 3.n1");
+            "n1 accepted 8 in ballot 2.n2 after it had promised ballot 3.n1");
 }
 
 TEST(PaxosVoteMonotonic, AForgottenVoteBreaksIt) {
@@ -197,9 +197,9 @@ TEST(PaxosPromiseDurable, AProposalOnAPromiseThatIsOnNoDiskBreaksIt) {
   told.fact(n1, promise(1, n1)).fact(n2, promise(1, n1));
   EXPECT_FALSE(told.fact(n1, proposal(1, n1, 7, k12)).broken());
   told.fact(n1, proposal(1, n1, 7, k123));
-  EXPECT_EQ(told.reason(),  // never made, or not kept: the facts cannot tell
-            "n1 proposes in ballot 1.n1 as if n3 had promised it, on whose disk there is no such "
-            "promise");
+  EXPECT_EQ(
+      told.reason(),  // never made, or not kept: the facts cannot tell
+      "n1 proposes in ballot 1.n1, counting a Promise from n3 that is not on that acceptor's disk");
 }
 
 TEST(PaxosQuorumDistinct, TooFewDifferentOnesBreakIt) {
@@ -217,8 +217,8 @@ TEST(PaxosQuorumIntersection, PromisesOfNoneOfThoseWhoChoseBelowBreakItInEitherO
   told.fact(n1, vote(1, n1, 7)).fact(n2, vote(1, n1, 7));
   EXPECT_FALSE(Told(told).fact(n3, proposal(2, n3, 7, k23)).broken());
   EXPECT_EQ(Told(told).fact(n3, proposal(2, n3, 8, k45)).reason(),
-            "ballot 2.n3 proposes on the promises of n4, n5, none of whom is among those who chose "
-            "7 in ballot 1.n1 by n1, n2");
+            "ballot 2.n3 proposes with promises from n4, n5, a set disjoint from the quorum that "
+            "chose 7 (ballot 1.n1, accepted by n1, n2)");
   Told<QuorumIntersection> later(small);
   later.fact(n3, proposal(2, n3, 8, k45)).fact(n1, vote(1, n1, 7));
   EXPECT_TRUE(later.fact(n2, vote(1, n1, 7)).broken());
@@ -242,11 +242,11 @@ TEST(PaxosDecidedInCore, WaitsForTheLearnersOfTheCoreOnceOneOfItHasVoted) {
   told.property.on_heal({n1, n2, n3, c1});
   EXPECT_TRUE(told.property.reached());  // nobody of the core has accepted anything
   told.fact(n1, vote(1, n1, 7)).fact(n1, Learned{7, {1, n1}, k123});
-  EXPECT_EQ(told.property.pending(), "what is chosen has not been learnt by n2, n3");
+  EXPECT_EQ(told.property.pending(), "the chosen value has not been learned by n2, n3");
   told.fact(n2, Learned{7, {1, n1}, k123}).fact(n3, Learned{7, {1, n1}, k123});
   EXPECT_TRUE(told.property.reached());
   told.property.on_lifecycle(n2, Lifecycle::crashed, {}, told.report);
-  EXPECT_EQ(told.property.pending(), "what is chosen has not been learnt by n2");
+  EXPECT_EQ(told.property.pending(), "the chosen value has not been learned by n2");
 }
 
 TEST(PaxosOperationsComplete, CountsProposalsAndNotTheReadsThatAnswersBring) {

@@ -103,7 +103,7 @@ TEST(PaxosQuorums, TheSmallestFastQuorumIsSafeAndOneLessIsNot) {
 
 TEST(PaxosQuorums, AProblemSaysWhatToSetInstead) {
   const QuorumProblem problem = problem_of({5, 2, 3, 0});
-  EXPECT_NE(problem.what.find("need not meet"), std::string::npos);
+  EXPECT_NE(problem.what.find("need not intersect"), std::string::npos);
   EXPECT_NE(problem.suggestion.find("q1 = 3"), std::string::npos);
   EXPECT_TRUE(problem_of({5, 6, 3, 0}).found());
   EXPECT_TRUE(problem_of({5, 3, 3, 3}).found());

@@ -41,7 +41,7 @@ TEST(PaxosScenarios, QuorumsThatNeedNotMeetAreRefusedUnlessTheyAreForTeaching) {
   } catch (const InputError& error) {
     const std::string what = error.what();
     EXPECT_NE(what.find("/config/q1"), std::string::npos) << what;
-    EXPECT_NE(what.find("need not meet"), std::string::npos) << what;
+    EXPECT_NE(what.find("need not intersect"), std::string::npos) << what;
     EXPECT_NE(what.find("q1 = 4"), std::string::npos) << what;
   }
 }

@@ -61,8 +61,7 @@ TEST(RaftConfigMatchesLog, DecidingByAnotherThanTheLatestBreaksIt) {
   EXPECT_FALSE(told.broken());  // it has not decided anything by it
   told.fact(n1, Committed{2, 1, 21, 1, true});
   EXPECT_EQ(told.reason(),
-            "n1 goes by the configuration of entry 0 while the latest in its log is that of entry "
-            "2");
+            "n1 uses the configuration of entry 0, but the latest in its log is entry 2");
 }
 
 TEST(RaftConfigMatchesLog, AdoptingItAndGoingBackWhenTheLogIsCutDoNot) {
@@ -104,8 +103,8 @@ TEST(RaftQuorumIntersection, ADirectSwitchFromThreeToFiveBreaksIt) {
   told.fact(n1, Configured{0, bits({1, 2, 3}), {}, {}}).appended({n1, n2, n3}, 1, 1);
   told.config({n3, n4, n5}, 2, 1, bits({1, 2, 3, 4, 5})).committed(n3, 2, 1);
   EXPECT_EQ(told.reason(),
-            "n3 committed index 2, which n1 lacks and yet could be elected without, by the votes "
-            "of n1, n2 in its configuration of n1, n2, n3");
+            "n3 committed index 2, but n1 lacks that entry and could still be elected by n1, n2 in "
+            "its configuration of n1, n2, n3");
 }
 
 TEST(RaftQuorumIntersection, AJointConfigurationOnBothMajoritiesDoesNot) {
@@ -122,8 +121,8 @@ TEST(RaftQuorumIntersection, TwoChangesOfTwoLeadersThatHadCommittedNothingBreakI
   told.config({n1, n5}, 1, 1, bits({1, 2, 3, 4, 5})).config({n2, n3}, 1, 2, bits({1, 2, 3}));
   told.committed(n2, 1, 2);
   EXPECT_EQ(told.reason(),
-            "n2 committed index 1, which n1 lacks and yet could be elected without, by the votes "
-            "of n1, n4, n5 in its configuration of n1, n2, n3, n4, n5");
+            "n2 committed index 1, but n1 lacks that entry and could still be elected by n1, n4, "
+            "n5 in its configuration of n1, n2, n3, n4, n5");
 }
 
 TEST(RaftQuorumIntersection, AStaleConfigurationInUseThatCannotWinDoesNot) {
@@ -164,7 +163,7 @@ TEST(RaftCommitTruth, CountsByTheConfigurationInTheLeadersLog) {
   old_majority_missing.config({n3, n4, n5}, 1, 1, bits({3, 4, 5}), bits({1, 2, 3}));
   old_majority_missing.committed(n3, 1, 1);
   EXPECT_EQ(old_majority_missing.reason(),
-            "n3 committed index 1 while it was durable on 1 of 3 old servers");
+            "n3 committed index 1 although it was durable on only 1 of 3 old servers");
 }
 
 TEST(RaftCommitTruth, ASnapshotHoldsWhatItStandsFor) {

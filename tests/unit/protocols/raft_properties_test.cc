@@ -133,7 +133,7 @@ TEST(RaftCommitTruth, ACommitThatIsDurableOnAMinorityBreaksIt) {
   Told<CommitTruth> told(cluster(5));
   told.fact(n1, Appended{1, 1, 11}).fact(n2, Appended{1, 1, 11}).fact(n3, Appended{1, 1, 99});
   told.fact(n1, Committed{1, 1, 11, 1, true});
-  EXPECT_EQ(told.reason(), "n1 committed index 1 while it was durable on 2 of 5 servers");
+  EXPECT_EQ(told.reason(), "n1 committed index 1 although it was durable on only 2 of 5 servers");
 }
 
 TEST(RaftCommitTruth, AQuorumDoesNotEvenWithoutTheLeaderAndFollowersNeedNone) {
@@ -183,7 +183,7 @@ TEST(RaftStateMachineSafety, AnotherEntryOrAnotherStateAtOneIndexBreaksIt) {
 TEST(RaftExactlyOnce, ACommandThatTakesEffectAtTwoIndicesBreaksIt) {
   Told<ExactlyOnce> told(cluster(5));
   told.fact(n1, Applied{4, 0, 0, c1, 9}).fact(n1, Applied{6, 0, 0, c1, 9});
-  EXPECT_EQ(told.reason(), "command 9 of c1 took effect at index 4 and at index 6");
+  EXPECT_EQ(told.reason(), "command 9 from c1 took effect at index 4 and at index 6");
 }
 
 TEST(RaftExactlyOnce, OneIndexOnSeveralServersARepetitionWithoutEffectAndNoOpsDoNot) {
@@ -197,12 +197,12 @@ TEST(RaftLeaderElectedInCore, NeedsALeaderInTheCoreThatNobodyInItIsBeyond) {
   Told<LeaderElectedInCore> told;
   told.fact(n5, TermAdvanced{3}).fact(n5, Elected{3, 0, {}});
   told.property.on_heal({n1, n2, n3});
-  EXPECT_EQ(told.property.pending(), "the core has reached term 0 and nobody in it leads");
+  EXPECT_EQ(told.property.pending(), "the healthy quorum has reached term 0 and has no leader");
   told.fact(n1, TermAdvanced{4}).fact(n1, Elected{4, 0, {}});
   EXPECT_TRUE(told.property.reached());
   told.fact(n2, TermAdvanced{5});
   EXPECT_EQ(told.property.pending(),
-            "the core has reached term 5 while its leader still leads term 4");
+            "the healthy quorum has reached term 5 but its leader is still in term 4");
   told.fact(n2, Elected{5, 0, {}});
   EXPECT_EQ(told.property.pending(), "");
   told.property.on_lifecycle(n2, Lifecycle::crashed, {}, told.report);
@@ -215,9 +215,9 @@ TEST(RaftCoreConverges, NeedsEveryServerOfTheCoreToApplyWhatAnyHadApplied) {
   told.fact(n5, Applied{2, 0, 0, c1, 1}).fact(n1, Applied{2, 0, 0, c1, 1});
   told.fact(n2, Applied{1, 0, 0, c1, 1});
   told.property.on_heal({n1, n2, c1});
-  EXPECT_EQ(told.property.pending(),
-            "n2 has applied index 1 of 2 (no leader has looked for where its log agrees since the "
-            "healing)");
+  EXPECT_EQ(
+      told.property.pending(),
+      "n2 has applied up to index 1 of 2 (no leader has decreased its nextIndex since healing)");
   told.fact(n2, Applied{2, 0, 0, c1, 1});
   EXPECT_TRUE(told.property.reached());
 }
@@ -229,8 +229,8 @@ TEST(RaftCoreConverges, SaysWhatKeepsAServerBehind) {
   told.property.on_heal({n1, n2});
   told.fact(n1, BackedOff{n2, 3}).fact(n1, BackedOff{n2, 2});
   EXPECT_EQ(told.property.pending(),
-            "n2 has applied index 0 of 5 (n1 has looked further back in its log 2 times since the "
-            "healing, the last time from index 2)");
+            "n2 has applied up to index 0 of 5 (n1 has decreased its nextIndex 2 times since "
+            "healing, most recently to 2)");
 }
 
 TEST(RaftLeaderElectedInCore, SaysWhoRefusedItsVoteAndWhy) {
@@ -238,17 +238,16 @@ TEST(RaftLeaderElectedInCore, SaysWhoRefusedItsVoteAndWhy) {
   told.property.on_heal({n1, n2});
   told.fact(n1, TermAdvanced{4}).fact(n2, VoteRefused{4, n1, Refusal::log_behind});
   EXPECT_EQ(told.property.pending(),
-            "the core has reached term 4 and nobody in it leads; at the last, n2 refuses n1 its "
-            "vote in term 4: the candidate's log is behind its own");
+            "the healthy quorum has reached term 4 and has no leader; most recently, n2 denies "
+            "n1's RequestVote for term 4: candidate's log is behind");
 }
 
 TEST(RaftStories, ALeaderThatRemovedItselfMeetsNoHigherTerm) {
   const auto told = [](StepDown reason) {
     return tell({Fact::of(SteppedDown{3, true, reason}), n1, {}, 0});
   };
-  EXPECT_EQ(told(StepDown::removed),
-            "has committed its own removal and steps down as leader of term 3");
-  EXPECT_EQ(told(StepDown::higher_term), "meets a higher term and steps down as leader of term 3");
+  EXPECT_EQ(told(StepDown::removed), "steps down as leader of term 3: its removal is committed");
+  EXPECT_EQ(told(StepDown::higher_term), "steps down as leader of term 3: it sees a higher term");
 }
 
 TEST(RaftProperties, EachCanBeClonedWithItsLedger) {
@@ -281,7 +280,7 @@ TEST(RaftProbes, CountOnlyTheFactsTheyMean) {
 TEST(RaftMatchMonotonic, FallingInOneLeadershipBreaksIt) {
   Told<MatchMonotonic> told;
   told.fact(n1, Matched{n2, 4, 5, 3}).fact(n1, Matched{n2, 3, 5, 3});
-  EXPECT_EQ(told.reason(), "n1's match_index of n2 went from 4 to 3 in term 3");
+  EXPECT_EQ(told.reason(), "n1's matchIndex for n2 decreased from 4 to 3 in term 3");
 }
 
 TEST(RaftMatchMonotonic, StartingAgainInANewTermOrForAnotherFollowerDoesNot) {
@@ -313,8 +312,8 @@ TEST(RaftMatchTruth, AnAcknowledgementOfAnEarlierTermThatIsCountedBreaksIt) {
   EXPECT_FALSE(told.broken());
   told.fact(n2, TermAdvanced{3}).fact(n1, Matched{n2, 2, 3, 3, 12});
   EXPECT_EQ(told.reason(),
-            "n1, leader of term 3, takes n2's log to match its own up to index 2, and on disk it "
-            "ends at 1");
+            "n1, leader of term 3, assumes that n2's log matches its own up to index 2, but on "
+            "disk that log ends at index 1");
 }
 
 TEST(RaftMatchTruth, AnotherEntryThereBreaksItAndSoDoesAnIndexBeyondTheLeadersOwnLog) {
@@ -350,9 +349,9 @@ TEST(RaftSnapshotKeepsLog, ASnapshotThatShortensALogThatAgreesBreaksIt) {
   told.fact(n1, Appended{1, 1, 11}).fact(n1, Appended{2, 1, 12}).fact(n1, Appended{3, 1, 13});
   EXPECT_FALSE(told.fact(n1, SnapshotInstalled{1, 1, 11, 0, 3}).broken());
   told.fact(n1, SnapshotInstalled{2, 1, 12, 0, 2});
-  EXPECT_EQ(told.reason(),
-            "n1's log reached index 3 and, by a snapshot up to index 2 that agreed with it, was "
-            "cut to 2");
+  EXPECT_EQ(
+      told.reason(),
+      "n1's log reached index 3, but a matching snapshot up to index 2 truncated it to index 2");
 }
 
 TEST(RaftSnapshotKeepsLog, OneThatReplacesAnotherHistoryDoesNot) {

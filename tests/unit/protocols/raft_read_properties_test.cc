@@ -50,8 +50,8 @@ TEST(RaftNoStaleRead, AReadFromBeforeAWriteThatWasAcknowledgedWhenItBeganBreaksI
   told.op(c1, kInvoke, 1).fact(n1, applied(7, c1, 1)).op(c1, kOk, 1);
   told.op(c2, kInvoke, 1).fact(n2, ReadServed{c2, 1, 6});
   EXPECT_EQ(told.reason(),
-            "n2 answered a read from its state after index 6 when index 7 had been acknowledged "
-            "before the read began");
+            "n2 served a read from the state at index 6, but index 7 had been acknowledged before "
+            "the read began");
 }
 
 TEST(RaftNoStaleRead, AWriteThatIsAcknowledgedWhileTheReadGoesOnDoesNotConcernIt) {
@@ -94,7 +94,7 @@ TEST(RaftLeaseExclusion, ALeaseOfALeaderThatHasBeenReplacedBreaksIt) {
   told.fact(n1, Elected{3, 0, {}}).fact(n1, LeaseHeld{3}).fact(n2, Elected{4, 0, {}});
   EXPECT_FALSE(told.broken());
   told.fact(n1, LeaseHeld{3});
-  EXPECT_EQ(told.reason(), "n1 holds its lease as leader of term 3 while n2 leads term 4");
+  EXPECT_EQ(told.reason(), "n1 holds a lease as leader of term 3 while n2 is leader of term 4");
 }
 
 TEST(RaftLeaseExclusion, TheLatestLeadersLeaseAndALateWinnerOfAnOldTermDoNot) {
@@ -117,7 +117,7 @@ TEST(RaftAvailable, AnOutageLongerThanDemandedBreaksIt) {
   told.fact(n1, BecameCandidate{2}, at(6000));
   EXPECT_FALSE(told.broken());  // nothing was asked for until 5 s
   told.fact(n1, BecameCandidate{3}, at(6001));
-  EXPECT_EQ(told.reason(), "no operation was answered for 1.001s, and the scenario allows 1s");
+  EXPECT_EQ(told.reason(), "no operation completed for 1.001s, but the scenario allows at most 1s");
 }
 
 TEST(RaftAvailable, AnyAnswerEndsAnOutageAndGivingUpEndsNone) {
@@ -135,7 +135,7 @@ TEST(RaftAvailable, NobodyWaitsOnceAllIsGivenUp) {
   told.fact(n1, BecameCandidate{2}, at(5000)).op(c1, kInvoke, 2, at(6000));
   EXPECT_FALSE(told.broken());
   told.fact(n1, BecameCandidate{3}, at(6101));
-  EXPECT_EQ(told.reason(), "no operation was answered for 1.001s, and the scenario allows 1s");
+  EXPECT_EQ(told.reason(), "no operation completed for 1.001s, but the scenario allows at most 1s");
 }
 
 TEST(RaftAvailable, AfterHealingAndWithoutADemandNothingIsJudged) {
@@ -154,7 +154,7 @@ TEST(RaftLeaderStable, MoreLeadersThanDemandedBreakIt) {
   told.fact(n1, Elected{1, 0, {}}).fact(n2, Elected{2, 0, {}});
   EXPECT_FALSE(told.broken());
   told.fact(n1, Elected{3, 0, {}});
-  EXPECT_EQ(told.reason(), "n1 is leader number 3, and the scenario allows 2");
+  EXPECT_EQ(told.reason(), "n1 is leader number 3, but the scenario allows at most 2");
 }
 
 TEST(RaftLeaderStable, ThoseOfTheLivenessPhaseDoNotCount) {

@@ -250,7 +250,7 @@ TEST(Warnings, OperatorStepsThatDidNothingAreReported) {
                 {"ask": "add", "servers": "n5", "after": "9s"}]})");
   EXPECT_FALSE(says(text, "/config/admin/0"));
   EXPECT_TRUE(says(text, "/config/admin/1: this \"add\" step changed nothing"));
-  EXPECT_TRUE(says(text, "/config/admin/2: this \"transfer\" step was given up"));
+  EXPECT_TRUE(says(text, "/config/admin/2: this \"transfer\" step was abandoned"));
   EXPECT_TRUE(says(text, "/config/admin/3: this \"add\" step was not reached"));
 }
 

@@ -55,7 +55,7 @@ TEST(PingProperties, AServerThatNobodyHearsIsNamedWhenTheGoalIsMissed) {
   const RunResult result = run(make_run_spec(scenario, builtin_registry()), 1);
   ASSERT_EQ(result.verdict, Verdict::violation);
   EXPECT_EQ(result.violations[0].property, "everyone_is_heard");
-  EXPECT_NE(result.violations[0].reason.find("n1 has not heard from n2"), std::string::npos)
+  EXPECT_NE(result.violations[0].reason.find("n1 has received no pong from n2"), std::string::npos)
       << result.violations[0].reason;
 }
 

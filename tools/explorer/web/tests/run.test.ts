@@ -22,7 +22,7 @@ const changed = (page: Page) => page.getByText('What your change did').waitFor()
 async function electing(): Promise<Page> {
   const page = await reader.open(kCrash);
   await page.keyboard.press('l');
-  await page.getByText('stands for election in term 1').waitFor();
+  await page.getByText('becomes a candidate in term 1').waitFor();
   return page;
 }
 
@@ -32,7 +32,7 @@ it('shows a run, steps, and steps back to the same place', async () => {
   await page.getByText('is elected leader of term 1').waitFor();
   expect(await clock(page)).not.toBe(before);
   await page.keyboard.press('j');
-  await page.getByText('stands for election in term 1').waitFor();
+  await page.getByText('becomes a candidate in term 1').waitFor();
   expect(await page.locator('main').textContent()).toBe(place);
 });
 
@@ -105,7 +105,7 @@ it('opens a failing run at its violation, and passes with the bug taken out', as
 it('plants a bug and finds a seed that shows it', async () => {
   const page = await reader.open('#/run?scenario=raft/swarm.json');
   await page.locator('h1 button').click();
-  await page.getByRole('checkbox', {name: /a server votes for every candidate of a term/}).check();
+  await page.getByRole('checkbox', {name: /a server votes for every candidate in a term/}).check();
   await page.getByText(/^Planted:/).waitFor();
   const seed = page.getByLabel('seed').first(), before = await seed.inputValue();
   await press(page, 'Find a seed that fails');
