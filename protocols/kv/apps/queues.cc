@@ -24,7 +24,7 @@ Result dequeue(const Command& command, Queues& queues, uint64_t& hash) {
   Queue& queue = found->second;
   const int64_t first = queue.items.front();
   hash -= item_hash(command.key, queue.taken, first);
-  queue.items.pop_front();
+  queue.items.erase(queue.items.begin());
   ++queue.taken;
   return {Status::ok, true, first};
 }

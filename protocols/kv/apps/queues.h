@@ -1,8 +1,8 @@
 // Queues by key, first in, first out.
 #pragma once
 
-#include <deque>
 #include <map>
+#include <vector>
 
 #include "protocols/kv/command.h"
 
@@ -10,7 +10,7 @@ namespace ordain::kv {
 
 struct Queue {
   uint64_t taken = 0;  // elements so far: the place of the first that is left
-  std::deque<int64_t> items;
+  std::vector<int64_t> items;
   BOOST_DESCRIBE_CLASS(Queue, (), (taken, items), (), ())
 };
 
