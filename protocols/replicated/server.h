@@ -132,6 +132,7 @@ void Server<N>::in_log(Ctx& ctx, Handle&& handle) {
 
 template <class N>
 void Server<N>::take_over(Ctx& ctx) {
+  static_assert((detail::check_hooks<N>(static_cast<typename N::Messages*>(nullptr)), true));
   leads = log.current_term;
   step(ctx, [&](auto& inner) {
     const Durable& disk = log.machine.application.template as<DiskImage>().contents;

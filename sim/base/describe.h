@@ -18,6 +18,8 @@
 #include <type_traits>
 #include <utility>
 
+#include "sim/base/compiler_warning.h"
+
 namespace ordain {
 
 template <class T>
@@ -45,10 +47,55 @@ namespace detail {
 constexpr size_t aligned(size_t at, size_t to) { return (at + to - 1) / to * to; }
 
 template <class T, template <class...> class List, class... Field>
-constexpr size_t described_size(List<Field...>) {
+constexpr size_t described_end(List<Field...>) {
   size_t end = 0;
   ((end = aligned(end, alignof(FieldType<T, Field>)) + sizeof(FieldType<T, Field>)), ...);
-  return aligned(end == 0 ? 1 : end, alignof(T));
+  return end;
+}
+
+ORDAIN_DEFINE_WARNING(FieldUndescribed,
+                      "a field is missing from this type's description, so it is not hashed, "
+                      "compared or printed; list every field, in the order of declaration");
+
+// Initializers for an aggregate's elements: any element, or only a base class of T.
+template <class>
+struct AnyElement {
+  template <class Element>
+  operator Element() const {
+    __builtin_unreachable();
+  }
+};
+template <class T>
+struct AnyBase {
+  template <class Base>
+  requires(std::is_base_of_v<Base, T> && !std::is_same_v<Base, T>) operator Base() const {
+    __builtin_unreachable();
+  }
+};
+
+// The bytes that follow a T go into its tail padding, unless T is plain old data.
+template <class T, size_t kBytes>
+struct WithTail {
+  [[no_unique_address]] T object;
+  char tail[kBytes];  // NOLINT(modernize-avoid-c-arrays)
+};
+
+// Whether an undescribed member lies where the described ones leave padding. An aggregate then
+// takes one more initializer. In other types, only a member that moves the end of the data shows.
+template <class T, template <class...> class List, class... Field>
+constexpr bool hides_field(List<Field...>) {
+  constexpr size_t kEnd = described_end<T>(List<Field...>{});
+  if constexpr ((sizeof(FieldType<T, Field>) + ... + 0) == sizeof(T) || std::is_empty_v<T> ||
+                (std::is_array_v<FieldType<T, Field>> || ...)) {
+    return false;
+  } else if constexpr (std::is_aggregate_v<T>) {
+    return requires { T{AnyElement<Field>{}..., AnyElement<void>{}}; }
+    &&!requires { T{AnyBase<T>{}, AnyElement<Field>{}...}; };
+  } else if constexpr (kEnd < sizeof(T) && !std::is_trivial_v<T>) {
+    return sizeof(WithTail<T, sizeof(T) - kEnd>) > sizeof(T);
+  } else {
+    return false;
+  }
 }
 
 template <class Descriptions>
@@ -69,11 +116,18 @@ struct Each<List<Description...>> {
 
 }  // namespace detail
 
-// Whether the fields, laid out one by one, fill the object. (One that is forgotten is not seen
-// where it fits into padding.)
+// Whether the fields, laid out one by one, fill the object. A forgotten field that fits into
+// padding gets a compiler warning instead, where it can be detected.
 template <DescribedStruct T>
 consteval bool describes_all() {
-  return detail::described_size<T>(FieldsOf<T>{}) == sizeof(T);
+  constexpr size_t kEnd = detail::described_end<T>(FieldsOf<T>{});
+  if constexpr (detail::aligned(kEnd == 0 ? 1 : kEnd, alignof(T)) != sizeof(T)) {
+    return false;
+  } else {
+    if constexpr (detail::hides_field<T>(FieldsOf<T>{}))
+      detail::warn<detail::FieldUndescribed, T>();
+    return true;
+  }
 }
 
 // Calls visit(name, member) for each field, in the order of the description.

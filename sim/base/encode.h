@@ -141,12 +141,34 @@ template <OneWord T>
 template <std::floating_point T>
 void encode(Encoder&, const T&) {
   static_assert(!std::floating_point<T>,
-                "no floating point in states and messages: it differs "
-                "between compilers; count in integers");
+                "no floating point in states and messages: results differ "
+                "between compilers; use integers");
 }
 inline void encode(Encoder& out, const std::string& text) { out.bytes(text); }
 inline void encode(Encoder& out, std::string_view text) { out.bytes(text); }
 inline void encode(Encoder& out, std::monostate) { out.word(0); }
+
+namespace detail {
+// Takes a value that no other overload of encode() takes, and says why.
+struct Unencodable {
+  template <class T>
+  Unencodable(const T& /*value*/) {
+    if constexpr (requires { typename T::hasher; }) {
+      static_assert(sizeof(T) == 0,
+                    "no unordered containers in states and messages: their order differs "
+                    "between libraries; use std::map or std::set");
+    } else {
+      static_assert(sizeof(T) == 0,
+                    "this type cannot be part of a state or message: describe it with "
+                    "BOOST_DESCRIBE_STRUCT(Type, (), (its, fields)), or use a std::vector, deque, "
+                    "array, map, set, pair, optional, variant or string");
+    }
+  }
+};
+}  // namespace detail
+// A template, so that any other overload that needs a conversion is preferred.
+template <class = void>
+void encode(Encoder& /*out*/, detail::Unencodable /*value*/) {}
 
 template <EncodesItself T>
 void encode(Encoder& out, const T& value);
@@ -246,8 +268,8 @@ struct EncodeField {
 template <DescribedStruct T>
 requires(!EncodesItself<T>) void encode(Encoder& out, const T& value) {
   static_assert(describes_all<T>(),
-                "a field is missing from this type's description, or stands "
-                "there in another order than in the type");
+                "a field is missing from this type's description, or the order differs: "
+                "list every field in the order of declaration");
   constexpr uint64_t kWords = detail::fixed_words<T>();
   if constexpr (kWords > 0) {
     char* at = out.room(kWords * sizeof(uint64_t));

@@ -151,8 +151,12 @@ void write_json(JsonWriter& out, const T& value) {
     out.begin_object();
     for (const auto& [node, mapped] : value) out.field(node, mapped);
     out.end_object();
-  } else {
+  } else if constexpr (requires { value.begin(); }) {
     detail::write_range(out, value);
+  } else {
+    static_assert(sizeof(T) == 0,
+                  "this type cannot be written as JSON: describe it with BOOST_DESCRIBE_STRUCT, "
+                  "or give it a member void write_json(JsonWriter&) const");
   }
 }
 

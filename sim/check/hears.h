@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "sim/check/property.h"
+#include "sim/check/property_hooks.h"
 
 namespace ordain {
 
@@ -33,7 +34,10 @@ class Hears : public PropertyOf<P> {
  public:
   std::string_view name() const override { return P::kText.name; }
   PropertyKind kind() const override { return P::kText.kind; }
-  std::vector<const FactType*> facts() const override { return {&kFactType<Facts>...}; }
+  std::vector<const FactType*> facts() const override {
+    static_assert((detail::check_property_hooks<P, Facts...>(), true));
+    return {&kFactType<Facts>...};
+  }
   void on_fact(const FactEvent& event, Report& report) override {
     (void)(hear<Facts>(event, report) || ...);
   }

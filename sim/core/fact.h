@@ -156,8 +156,10 @@ uint64_t to_word(const T& value) {
     return value.bits;
   } else if constexpr (requires { value.ns; }) {
     return static_cast<uint64_t>(value.ns);
-  } else {
+  } else if constexpr (requires { static_cast<uint64_t>(value.value); }) {
     return static_cast<uint64_t>(value.value);
+  } else {
+    return 0;  // from_word() rejects the type
   }
 }
 
@@ -169,8 +171,12 @@ void from_word(uint64_t word, T& value) {
     value.bits = word;
   } else if constexpr (requires { value.ns; }) {
     value.ns = static_cast<int64_t>(word);
-  } else {
+  } else if constexpr (requires { value.value = static_cast<decltype(value.value)>(word); }) {
     value.value = static_cast<decltype(value.value)>(word);
+  } else {
+    static_assert(sizeof(T) == 0,
+                  "a field of a fact is an integer, enum, node, NodeBits, time or duration: in "
+                  "place of a string or container, report a number or a hash");
   }
 }
 
@@ -198,6 +204,8 @@ std::vector<const FactType*> fact_types() {
 
 template <class F>
 Fact Fact::of(const F& fact) {
+  static_assert(DescribedStruct<F>,
+                "a fact needs a description: BOOST_DESCRIBE_STRUCT(Fact, (), (its, fields))");
   Fact out{&kFactType<F>, {}};
   for_each_field(fact, detail::ToWords{out.words.data()});
   return out;

@@ -5,19 +5,22 @@
 //   struct N {
 //     using Config = ...;                            // shared by all nodes of the kind
 //     using Ctx = Context<N>;
-//     using Messages = std::variant<A, B>;           // what it handles; others are ignored
+//     using Messages = std::variant<A, B>;           // what it handles; `run` warns of others,
+//     using IgnoredMessages = std::variant<E>;       //   except these (optional)
 //     enum class Timer : uint8_t {...};              // described; optional, as are:
 //     enum class Pick : uint8_t {...};               //   its named random picks,
 //     enum class Area : uint8_t {...};               //   its disk's areas,
 //     using Records = std::variant<C, D>;            //   what they hold, and messages carry inside
 //     N(const Config&, NodeId self);                 // a fresh node
-//     static N recover(const Config&, NodeId self, const Durable&);   // after a crash
+//     static N recover(const Config&, NodeId self, const Durable&);   // at each restart
 //     void on_start(Ctx&);                           // at each start and restart
 //     void on(const A&, NodeId from, Ctx&);          // one a message
 //     void on_timer(Timer, Ctx&);  or  void on_timer(Timer, uint64_t key, Ctx&);
 //     void on_liveness_phase(Ctx&);                  // for test clients only: faults have ended
 //     BOOST_DESCRIBE_CLASS(N, (), (fields...), (), ())
 //   };
+//
+// The hooks are public. A member that only resembles one gets a compiler warning (node_hooks.h).
 #pragma once
 
 #include <algorithm>
@@ -28,6 +31,7 @@
 #include "sim/core/context.h"
 #include "sim/core/durable.h"
 #include "sim/core/mutant.h"
+#include "sim/core/node_hooks.h"
 
 namespace ordain {
 
@@ -45,8 +49,7 @@ class NodeTable {
     return base_ == nullptr ? nullptr : base_ + static_cast<size_t>(slot) * stride_;
   }
 
-  // A foreign node (a C library, a child process) cannot be copied: its table returns false and the
-  // engine runs again from the start instead.
+  // Must be true for a table that is simulated: exploration, timelines and --why copy worlds.
   virtual bool copyable() const { return true; }
   virtual std::unique_ptr<NodeTable> clone() const = 0;  // requires copyable()
   // Node `to` becomes as node `from` is; to == size() adds a slot. Requires copyable().
@@ -60,6 +63,7 @@ class NodeTable {
   // `slot` is the node's place in this table.
   virtual void boot(uint32_t slot, NodeId self, const Durable* disk) = 0;  // null: never started
   virtual void start(uint32_t slot, const CtxSource& window) = 0;
+  // Returns false if the node neither handles the message's type nor lists it as ignored.
   virtual bool deliver(uint32_t slot, const Payload& message, NodeId from,
                        const CtxSource& window) = 0;
   virtual void timer(uint32_t slot, uint8_t timer, uint64_t key, const CtxSource& window) = 0;
@@ -88,8 +92,21 @@ class NodeTable {
 namespace detail {
 
 template <class E>
-std::string_view name_of(uint8_t value) {
-  return enum_name(static_cast<E>(value));
+void reject_undescribed_enum() {
+  static_assert(DescribedEnum<E>,
+                "a node's Timer and Pick enums need a description: define them with "
+                "BOOST_DEFINE_ENUM_CLASS(Name, its, enumerators), or add "
+                "BOOST_DESCRIBE_NESTED_ENUM(Name, its, enumerators) inside the node");
+}
+
+template <class E>
+std::string_view name_of([[maybe_unused]] uint8_t value) {
+  if constexpr (DescribedEnum<E>) {
+    return enum_name(static_cast<E>(value));
+  } else {
+    reject_undescribed_enum<E>();
+    return "?";
+  }
 }
 
 template <class N>
@@ -105,8 +122,13 @@ std::string_view timer_name_of(uint8_t timer) {
 
 template <class E>
 constexpr uint8_t enumerator_count() {
-  return static_cast<uint8_t>(
-      boost::mp11::mp_size<boost::describe::describe_enumerators<E>>::value);
+  if constexpr (DescribedEnum<E>) {
+    return static_cast<uint8_t>(
+        boost::mp11::mp_size<boost::describe::describe_enumerators<E>>::value);
+  } else {
+    reject_undescribed_enum<E>();
+    return 0;
+  }
 }
 
 // Calls node.on(message, ...) if the payload is an M.
@@ -126,14 +148,23 @@ bool dispatch(N& node, const Payload& message, [[maybe_unused]] NodeId from, Con
   return (deliver_as<M>(node, message, from, ctx) || ...);
 }
 
+template <class... M>
+bool is_one_of([[maybe_unused]] const Payload& message, std::variant<M...>* /*types*/) {
+  return (message.is<M>() || ...);
+}
+
 template <class N>
 void fire(N& node, uint8_t timer, uint64_t key, Context<N>& ctx) {
   if constexpr (requires { typename N::Timer; }) {
     const auto name = static_cast<typename N::Timer>(timer);
     if constexpr (requires { node.on_timer(name, key, ctx); }) {
       node.on_timer(name, key, ctx);
-    } else {
+    } else if constexpr (requires { node.on_timer(name, ctx); }) {
       node.on_timer(name, ctx);
+    } else {
+      static_assert(sizeof(N) == 0,
+                    "a node with a Timer needs a public void on_timer(Timer, Ctx&) or "
+                    "void on_timer(Timer, uint64_t key, Ctx&)");
     }
   }
 }
@@ -184,7 +215,11 @@ class TypedNodes final : public NodeTable {
   }
 
   void boot(uint32_t slot, NodeId self, const Durable* disk) override {
-    if constexpr (requires { N::recover(*config_, self, *disk); }) {
+    static_assert((detail::check_hooks<N>(static_cast<typename N::Messages*>(nullptr)), true));
+    if constexpr (detail::HasRecover<N>) {
+      static_assert(std::is_assignable_v<N&, decltype(N::recover(*config_, self, *disk))>,
+                    "recover returns the recovered node: "
+                    "static Node recover(const Config&, NodeId self, const Durable&)");
       if (disk != nullptr) {
         nodes_[slot] = N::recover(*config_, self, *disk);
         return;
@@ -194,7 +229,7 @@ class TypedNodes final : public NodeTable {
   }
   void start(uint32_t slot, const CtxSource& window) override {
     Context<N> ctx(window, *config_);
-    if constexpr (requires(N & node) { node.on_start(ctx); }) nodes_[slot].on_start(ctx);
+    if constexpr (detail::HasOnStart<N>) nodes_[slot].on_start(ctx);
     befall(window);
   }
   bool deliver(uint32_t slot, const Payload& message, NodeId from,
@@ -203,6 +238,11 @@ class TypedNodes final : public NodeTable {
     const bool handled = detail::dispatch(nodes_[slot], message, from, ctx,
                                           static_cast<typename N::Messages*>(nullptr));
     befall(window);
+    if constexpr (requires { typename N::IgnoredMessages; }) {
+      if (!handled) {
+        return detail::is_one_of(message, static_cast<typename N::IgnoredMessages*>(nullptr));
+      }
+    }
     return handled;
   }
   void timer(uint32_t slot, uint8_t timer, uint64_t key, const CtxSource& window) override {
@@ -211,7 +251,7 @@ class TypedNodes final : public NodeTable {
     befall(window);
   }
   void begin_liveness_phase(uint32_t slot, const CtxSource& window) override {
-    if constexpr (requires(N & node, Context<N> & ctx) { node.on_liveness_phase(ctx); }) {
+    if constexpr (detail::HasOnLivenessPhase<N>) {
       Context<N> ctx(window, *config_);
       nodes_[slot].on_liveness_phase(ctx);
       befall(window);
