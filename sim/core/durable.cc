@@ -2,6 +2,11 @@
 
 namespace ordain {
 
+const Durable& Durable::none() {
+  static const Durable empty;
+  return empty;
+}
+
 const DurableArea& Durable::area(uint8_t index) const {
   static const DurableArea empty;
   return index < areas_.size() ? areas_[index] : empty;

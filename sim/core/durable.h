@@ -54,6 +54,9 @@ struct DurableArea {
 
 class Durable {
  public:
+  // The disk from which a node without an Area recovers.
+  static const Durable& none();
+
   // An area that nobody wrote is empty.
   const DurableArea& area(uint8_t index) const;
   DurableArea& mutable_area(uint8_t index);

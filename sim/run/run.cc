@@ -254,6 +254,7 @@ RunResult Run::finish() {
   out.virtual_time = world_.now();
   out.events = world_.trace().count();
   out.messages = world_.messages();
+  out.unhandled = world_.unhandled();
   out.faults = world_.fault_counts();
   out.swarm = swarm_;
   out.struck = world_.struck();

@@ -51,6 +51,7 @@ struct RunResult {
   std::vector<OpRecord> history;         // with record_history
   std::map<std::string, Bytes> outputs;  // files that a job left, by name
   std::set<uint32_t> limited_rules{};    // the ids of crash rules that max_down restrained
+  UnhandledMessages unhandled{};         // not part of the digest
 
   void count(const OpEvent& op);
   // The verdict and all that it stands on, once the monitor has finished. `undecided` may say

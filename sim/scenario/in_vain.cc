@@ -39,10 +39,11 @@ std::string idle_reason(const FaultRule& rule, uint32_t id, const RunResult& res
   if (result.limited_rules.count(id) > 0) return "\"max_down\" allows no further server to stop";
   if (!ended) return "";  // the run was over before
   const std::string nobody = rule.action.as<faults::Partition>() != nullptr
-                                 ? "there was nobody to strike, or it separated no two nodes"
-                                 : "there was nobody to strike";
-  return rule.trigger.kind == TriggerKind::fact ? "what it waits for was not reported, or " + nobody
-                                                : nobody;
+                                 ? "its target matched no node, or it separated no two nodes"
+                                 : "its target matched no node";
+  return rule.trigger.kind == TriggerKind::fact
+             ? "the fact that triggers it was not reported, or " + nobody
+             : nobody;
 }
 
 void check_faults(const Scenario& scenario, const RunResult& result, const Heeded& heeded,
@@ -219,6 +220,22 @@ uint64_t Heeded::sent(NodeId from, NodeId to) const {
   return found == sent_.end() ? 0 : found->second;
 }
 
+// These are mistakes in the protocol, so they have no place in the scenario.
+std::vector<Problem> unhandled_warnings(const UnhandledMessages& unhandled) {
+  std::vector<Problem> out;
+  for (const auto& [names, count] : unhandled) {
+    const std::string node = names.first.substr(0, names.first.find('>'));  // of a template
+    const std::string& message = names.second;
+    out.push_back({"",
+                   node + " received " + std::to_string(count) + " " + message +
+                       (count == 1 ? " message" : " messages") + " that no handler took",
+                   "",
+                   "add " + message + " to " + node + "::Messages with a handler, or to " + node +
+                       "::IgnoredMessages"});
+  }
+  return out;
+}
+
 bool may_be_in_vain(const Scenario& scenario) {
   const auto has_steps = [](const ScenarioGroup& group) {
     return group.unused_steps && !group.unused_steps(group.plan, {}).empty();
@@ -236,22 +253,25 @@ std::vector<Problem> in_vain(const Scenario& scenario) {
   const At list{*faults, nullptr, "/faults"};
   for (size_t i = 0; i < scenario.faults.size() && i < faults->items.size(); ++i) {
     if (!too_late(scenario.faults[i], scenario)) continue;
-    reading.problem(list.element(i),
-                    "this fault never strikes: faults end at " + format_duration(scenario.duration),
-                    "a longer \"duration\" includes it");
+    reading.problem(
+        list.element(i),
+        "this fault is never injected: faults end at " + format_duration(scenario.duration),
+        "a longer \"duration\" includes it");
   }
   return reading.problems();
 }
 
 std::vector<Problem> in_vain(const Scenario& scenario, const RunResult& result,
                              const Heeded& heeded) {
-  if (scenario.repro() != nullptr) return {};
+  std::vector<Problem> out = unhandled_warnings(result.unhandled);
+  if (scenario.repro() != nullptr) return out;
   const bool ended = result.virtual_time >= Time{} + scenario.duration;
   Reading reading;
   check_faults(scenario, result, heeded, ended, reading);
   if (ended) check_steps(scenario, heeded, reading);
   if (ended) check_overrides(scenario, heeded, reading);
-  return reading.problems();
+  for (Problem& problem : reading.problems()) out.push_back(std::move(problem));
+  return out;
 }
 
 }  // namespace ordain

@@ -35,14 +35,17 @@ class Heeded {
   std::map<std::pair<NodeId, NodeId>, uint64_t> sent_;
 };
 
+// Returns a warning for each type of message that a kind of node received and did not handle.
+std::vector<Problem> unhandled_warnings(const UnhandledMessages& unhandled);
+
 // Whether the scenario has faults, overrides or operator steps that a run may leave unused.
 bool may_be_in_vain(const Scenario& scenario);
 
 // What no run can heed: faults after the end.
 std::vector<Problem> in_vain(const Scenario& scenario);
 
-// What this run had no use for: faults and operator steps that changed nothing, and overrides of
-// choices that were never made.
+// What this run had no use for: faults and operator steps that changed nothing, overrides of
+// choices that were never made, and messages that no handler took (also in a saved run).
 std::vector<Problem> in_vain(const Scenario& scenario, const RunResult& result,
                              const Heeded& heeded);
 

@@ -81,6 +81,9 @@ struct MessageCounts {
   uint64_t sent = 0, delivered = 0, dropped = 0, duplicated = 0, lost = 0;
 };
 
+// Delivered messages that no handler took, by the receiver's kind and the message's type.
+using UnhandledMessages = std::map<std::pair<std::string, std::string>, uint64_t>;
+
 // A fault as it struck, with everything drawn: what a repro lists instead of rules.
 struct StruckFault {
   Time time;
@@ -169,6 +172,7 @@ class World {
   Choices& choices() { return choices_; }
   const Choices& choices() const { return choices_; }
   const MessageCounts& messages() const { return messages_; }
+  const UnhandledMessages& unhandled() const { return unhandled_; }
   const std::map<std::string, uint64_t>& fault_counts() const { return fault_counts_; }
   const std::vector<StruckFault>& struck() const { return struck_; }
   const std::map<std::string, Bytes>& outputs() const { return outputs_; }
@@ -211,6 +215,7 @@ class World {
   bool is_coming_in(uint32_t slot);
   bool keep_back(uint32_t slot);
   void deliver(uint32_t slot);
+  void count_unhandled(const NodeTable& receiver, const Payload& message);
   void fire_timer(uint32_t slot);
   bool defer(Pending& pending, uint32_t slot);
   uint32_t schedule(Time at, PendingKind kind, NodeId node);
@@ -349,6 +354,7 @@ class World {
   Trace trace_;
   Observations observations_;
   MessageCounts messages_;
+  UnhandledMessages unhandled_;
   std::map<std::string, uint64_t> fault_counts_;
   std::vector<StruckFault> struck_;
   std::map<std::string, Bytes> outputs_;

@@ -78,7 +78,8 @@ void World::boot(NodeId node) {
   const CtxSource sight = window(node, group(node));
   const NodeId self = (*groups_)[sight.group].inside(node);
   handle(node, [&] {
-    table.boot(slot, self, again && unit != nullptr ? &unit->disk.contents() : nullptr);
+    const Durable& disk = unit != nullptr ? unit->disk.contents() : Durable::none();
+    table.boot(slot, self, again ? &disk : nullptr);
     table.start(slot, sight);
   });
 }

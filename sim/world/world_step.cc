@@ -194,7 +194,16 @@ void World::deliver(uint32_t slot) {
   const CtxSource sight = window(node, pending.channel);
   const NodeId sender = (*groups_)[pending.channel].inside(from);
   pool_.recycle(slot);
-  handle(node, [&] { table.deliver(population_.slot(node), payload, sender, sight); });
+  handle(node, [&] {
+    if (!table.deliver(population_.slot(node), payload, sender, sight)) {
+      count_unhandled(table, payload);
+    }
+  });
+}
+
+[[gnu::cold, gnu::noinline]] void World::count_unhandled(const NodeTable& receiver,
+                                                         const Payload& message) {
+  ++unhandled_[{std::string(receiver.kind()), std::string(message.name())}];
 }
 
 void World::fire_timer(uint32_t slot) {

@@ -84,11 +84,11 @@ TEST(Run, WarnsOfWhatItHadNoUseFor) {
   };
   EXPECT_EQ(warning("/nodes=5"), "");
   EXPECT_TRUE(has(warning(R"(/faults=[{"at":"11s","crash":"n1"}])"),
-                  "/faults/0: this fault never strikes: faults end at 10s"));
+                  "/faults/0: this fault is never injected: faults end at 10s"));
   EXPECT_TRUE(has(warning(R"(/faults=[{"at":"1s","restart":"n1"}])"),
                   "/faults/0: this restart changed nothing in this run: the node was up"));
   EXPECT_TRUE(has(warning(R"(/faults=[{"at":"1s","restart":"crashed"}])"),
-                  "changed nothing in this run: there was nobody to strike"));
+                  "changed nothing in this run: its target matched no node"));
   const std::string unused = warning(R"(/overrides={"n3>n1#1 drop":1,"n3>n1#999999 drop":1})");
   EXPECT_TRUE(has(unused, "n3>n1#999999 drop: this run made no choice of that name")) << unused;
   EXPECT_FALSE(has(unused, "#1 drop")) << unused;

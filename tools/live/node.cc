@@ -90,8 +90,8 @@ void Node::on(const Go& go) {
     found.time = now();
     reporter_.tell(found);
   }
-  const bool ran = storage_ && begin_.disk != DiskState::none;
-  step({}, ran ? &storage_->found() : nullptr);
+  const Durable& disk = storage_ ? storage_->found() : Durable::none();
+  step({}, begin_.disk != DiskState::none ? &disk : nullptr);
   report_.expires_after({});
   keep_reporting();
 }

@@ -142,8 +142,8 @@ void LocalSteps::boot(bool again) {
           {},
           again ? Lifecycle::restarted : Lifecycle::started});
   handle([&](const CtxSource& window) {
-    const bool has_disk = again && state_.disk != nullptr;
-    nodes_->boot(kScratch, state_.node, has_disk ? &state_.disk->disk.contents() : nullptr);
+    const Durable& disk = state_.disk != nullptr ? state_.disk->disk.contents() : Durable::none();
+    nodes_->boot(kScratch, state_.node, again ? &disk : nullptr);
     nodes_->start(kScratch, window);
   });
 }
