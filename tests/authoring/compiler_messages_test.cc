@@ -1,0 +1,78 @@
+// Compiles near_misses.txt and errors.txt as a user would, with Ordain's headers as system headers,
+// and compares the diagnostics with the comments in those files.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <sstream>
+
+#include "tests/support/paths.h"
+#include "tests/support/process.h"
+
+namespace ordain::test {
+namespace {
+
+std::vector<std::string> lines_with(const std::string& text, const std::string& part) {
+  std::istringstream in(text);
+  std::vector<std::string> out;
+  for (std::string line; std::getline(in, line);) {
+    if (line.find(part) != std::string::npos) out.push_back(line);
+  }
+  return out;
+}
+
+std::string sample_path(const std::string& name) {
+  return source_dir() + "/tests/authoring/" + name;
+}
+
+class CompilerMessages : public testing::TestWithParam<const char*> {
+ protected:
+  static Finished compile(const std::string& name) {
+    return run_process({"/usr/bin/env", GetParam(), "-std=c++20", "-fsyntax-only", "-Werror",
+                        "-isystem", source_dir(), "-x", "c++", sample_path(name)});
+  }
+
+  void SetUp() override {
+    if (run_process({"/usr/bin/env", GetParam(), "--version"}).status != 0) {
+      GTEST_SKIP() << GetParam() << " is not installed";
+    }
+  }
+};
+
+TEST_P(CompilerMessages, EachNearMissGetsAWarningThatNamesItsType) {
+  const Finished compiled = compile("near_misses.txt");
+  ASSERT_EQ(compiled.status, 0) << compiled.err;
+  const std::string marker = "// warning: ";
+  std::istringstream sample(read_text(sample_path("near_misses.txt")));
+  size_t expected = 0;
+  for (std::string line; std::getline(sample, line);) {
+    if (!line.starts_with(marker)) continue;
+    std::string keyword;
+    std::string type;
+    sample >> keyword >> type;
+    const std::vector<std::string> warnings = lines_with(compiled.err, line.substr(marker.size()));
+    const auto names_type = [&](const std::string& warning) {
+      return warning.find(type) < warning.find(" is deprecated: Ordain: ");
+    };
+    EXPECT_TRUE(std::any_of(warnings.begin(), warnings.end(), names_type)) << type << ": " << line;
+    ++expected;
+  }
+  // One node has two unlisted handlers. No other type may get a warning.
+  EXPECT_EQ(lines_with(compiled.err, ": warning: ").size(), expected + 1) << compiled.err;
+}
+
+TEST_P(CompilerMessages, EachMistakeThatCannotCompileGetsOneError) {
+  const Finished compiled = compile("errors.txt");
+  const std::string marker = "// error: ";
+  const std::vector<std::string> expected =
+      lines_with(read_text(sample_path("errors.txt")), marker);
+  ASSERT_FALSE(expected.empty());
+  for (const std::string& line : expected) {
+    EXPECT_NE(compiled.err.find(line.substr(marker.size())), std::string::npos) << line;
+  }
+  EXPECT_EQ(lines_with(compiled.err, ": error: ").size(), expected.size()) << compiled.err;
+}
+
+INSTANTIATE_TEST_SUITE_P(Compilers, CompilerMessages, testing::Values("g++", "clang++"));
+
+}  // namespace
+}  // namespace ordain::test
