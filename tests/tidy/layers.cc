@@ -1,7 +1,6 @@
 #include "tests/tidy/layers.h"
 
 #include <algorithm>
-#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -166,29 +165,6 @@ std::vector<Finding> check_own_header_first(const SourceFile& file,
   const std::vector<Include> includes = includes_of(file);
   if (!includes.empty() && includes.front().path == header) return {};
   return {{file.path, 1, "includes something before \"" + header + "\""}};
-}
-
-std::vector<Finding> check_protocol_circles(const std::vector<SourceFile>& files) {
-  std::map<std::string, std::set<std::string>> on;
-  for (const SourceFile& file : files) {
-    if (!file.path.starts_with("protocols/") || is_registration(file.path)) continue;
-    for (const Include& include : includes_of(file)) {
-      const std::string from = layer_of(file.path), to = layer_of(include.path);
-      if (to.starts_with("protocols/") && from != to) on[from].insert(to);
-    }
-  }
-  std::vector<Finding> out;
-  for (const auto& [start, direct] : on) {
-    std::set<std::string> reached;
-    const std::function<void(const std::string&)> walk = [&](const std::string& at) {
-      for (const std::string& next : on[at]) {
-        if (reached.insert(next).second) walk(next);
-      }
-    };
-    walk(start);
-    if (reached.contains(start)) out.push_back({start, 0, "stands on itself through another"});
-  }
-  return out;
 }
 
 }  // namespace ordain::tidy

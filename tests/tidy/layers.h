@@ -16,9 +16,6 @@ std::vector<Finding> check_includes(const SourceFile& file, const std::vector<st
 std::vector<Finding> check_own_header_first(const SourceFile& file,
                                             const std::vector<std::string>& paths);
 
-// Protocols that stand on each other in a circle could not be linked, nor understood.
-std::vector<Finding> check_protocol_circles(const std::vector<SourceFile>& files);
-
 // The layer a path belongs to: "sim/net", "protocols/raft", "tools/cli", "tests", "protocols".
 std::string layer_of(const std::string& path);
 

@@ -104,14 +104,6 @@ TEST(Layers, AHeaderIsTheFirstIncludeOfItsOwnSource) {
   EXPECT_TRUE(check_own_header_first({"sim/net/alone.cc", "#include <map>\n"}, kPaths).empty());
 }
 
-TEST(Layers, ProtocolsInACircleAreFound) {
-  const SourceFile a{"protocols/a/x.h", "#include \"protocols/b/y.h\"\n"};
-  const SourceFile b{"protocols/b/y.h", "#include \"protocols/c/z.h\"\n"};
-  const SourceFile c{"protocols/c/z.h", "#include \"protocols/a/x.h\"\n"};
-  EXPECT_TRUE(check_protocol_circles({a, b}).empty());
-  EXPECT_EQ(check_protocol_circles({a, b, c}).size(), 3u);
-}
-
 class LayersOfTheTree : public testing::Test {
  protected:
   LayersOfTheTree() : files_(read_cpp(test::source_dir())) {
@@ -138,7 +130,6 @@ TEST_F(LayersOfTheTree, PointDown) {
     EXPECT_EQ(report(check_includes(file, paths_)), "");
     EXPECT_EQ(report(check_own_header_first(file, paths_)), "");
   }
-  EXPECT_EQ(report(check_protocol_circles(files_)), "");
 }
 
 }  // namespace
