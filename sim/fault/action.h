@@ -16,10 +16,11 @@
 
 namespace ordain {
 
-// Resolved when the rule strikes. "leader" is the node of the latest fact `elected` (highest first
-// field, its term) that is up. `writing` is one server whose disk is at a write: a rule that aims
-// at it strikes more often the more is written, and never between writes. `majority` and `minority`
-// are random sets of that size. `reporter` is whoever reported the fact that set the fault off.
+// Resolved when the rule strikes. "leader" is the node that has reported the group's LeaderFact
+// with the highest term, if it is up. `writing` is one server whose disk is at a write: a rule that
+// aims at it strikes more often the more is written, and never between writes. `majority` and
+// `minority` are random sets of that size. `reporter` is whoever reported the fact that set the
+// fault off.
 BOOST_DEFINE_ENUM_CLASS(TargetKind, nodes, leader, follower, followers, any, majority, minority,
                         crashed, paused, writing, all, reporter)
 
@@ -59,8 +60,9 @@ struct ActionText {
 namespace faults {
 
 struct Crash {
-  static constexpr ActionText kText{"crash", "the node stops and forgets all but its disk",
-                                    "the crash of ", "the node was down already"};
+  static constexpr ActionText kText{"crash",
+                                    "the node stops and loses all state that is not on its disk",
+                                    "the crash of ", "the node was already down"};
   Target target{};
   bool lasts() const { return true; }
 };
@@ -72,21 +74,21 @@ struct Restart {
 };
 
 struct Pause {
-  static constexpr ActionText kText{"pause",
-                                    "the node stands still and keeps its state (a GC stall)",
-                                    "the pause of ", "the node was down, or paused already"};
+  static constexpr ActionText kText{"pause", "the node is paused and keeps its state (a GC stall)",
+                                    "the pause of ", "the node was down or already paused"};
   Target target{};
   bool lasts() const { return true; }
 };
 
 struct Resume {
-  static constexpr ActionText kText{"resume", "a paused node goes on, first with what has waited",
+  static constexpr ActionText kText{"resume",
+                                    "a paused node resumes and handles its pending events",
                                     "the end of the pause of ", "the node was not paused"};
   Target target{};
 };
 
 struct Slow {
-  static constexpr ActionText kText{"slow", "the node handles messages slowly", "the slowness of ",
+  static constexpr ActionText kText{"slow", "the node handles messages slowly", "the slowdown of ",
                                     "the node handled no message and no task meanwhile"};
   Target target{};
   Duration service_time{};  // of each message
@@ -96,15 +98,14 @@ struct Slow {
 
 struct Wipe {
   static constexpr ActionText kText{
-      "wipe", "the disk of a crashed node loses everything", "the loss of the disk of ",
+      "wipe", "the disk of a crashed node loses all its data", "the loss of the disk of ",
       "only a crashed node's disk can be wiped, and its budget must allow it"};
   Target target{};
 };
 
 struct Disk {
   static constexpr ActionText kText{
-      "disk", "a disk behaves differently from now on; settings that are left out do not change",
-      "the change of the disk of ",
+      "disk", "changes the named settings of a node's disk", "the change of the disk of ",
       "the node has no disk, did not use it meanwhile, or its disk had these settings already"};
   Target target{};
   DiskConfig config{};
@@ -138,8 +139,8 @@ struct Heal {
 };
 
 struct Hold {
-  static constexpr ActionText kText{"hold", "messages of these links wait",
-                                    "the holding back of messages from ",
+  static constexpr ActionText kText{"hold", "messages on these links are held until their release",
+                                    "the hold on messages from ",
                                     "no message was on these links meanwhile"};
   Target target{};
   Target other{};
@@ -147,14 +148,14 @@ struct Hold {
 };
 
 struct Release {
-  static constexpr ActionText kText{"release", "no link is held any more; what waited travels on",
-                                    "the release of what was held back", "no link was held"};
+  static constexpr ActionText kText{"release",
+                                    "every hold ends, and the held messages are delivered",
+                                    "the release of the held messages", "no link was held"};
 };
 
 struct Link {
   static constexpr ActionText kText{
-      "link", "links behave differently from now on; settings that are left out do not change",
-      "the change of the links from ",
+      "link", "changes the named settings of links", "the change of the links from ",
       "no message was sent on these links meanwhile, or they had these settings already"};
   Target target{};
   Target other{};

@@ -18,7 +18,7 @@ struct ClusterView {
   uint32_t nodes = 0;              // of the world
   std::vector<NodeId> servers;     // of the group
   std::vector<NodeId> everybody;   // the servers of all groups
-  NodeId leader;                   // of the group: by the latest fact `elected`, if that node is up
+  NodeId leader;                   // of the group: by its LeaderFact, if that node is up
   NodeId reporter;                 // of the fact that set the fault off
   std::vector<uint8_t> up;         // by node
   std::vector<uint8_t> paused;     // by node

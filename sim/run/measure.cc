@@ -110,14 +110,20 @@ class Causes {
 // How long sites are blocked. Whoever crashes in doubt is in doubt again when it is back.
 class Doubts {
  public:
-  explicit Doubts(RunMeasures& out) : out_(out) {}
+  Doubts(RunMeasures& out, const BlockedFacts& facts) : out_(out), facts_(facts) {}
 
   void on(const TraceEvent& event) {
-    const std::pair about{event.node, event.fact.words[0]};
-    if (event.fact.type->tag == name_tag("in_doubt")) open_.emplace(about, event.time);
-    if (event.fact.type->tag != name_tag("doubt_ended")) return;
-    open_.erase(about);
-    lasted({static_cast<int64_t>(event.fact.words[2])});
+    const Fact& fact = event.fact;
+    if (fact.type->tag == facts_.begin.tag) {
+      open_.emplace(std::pair{event.node, fact.words[facts_.begin.subject]}, event.time);
+    }
+    if (fact.type->tag != facts_.end.tag) return;
+    const auto began = open_.extract({event.node, fact.words[facts_.end.subject]});
+    if (facts_.length != kNoFactWord) {
+      lasted({static_cast<int64_t>(fact.words[facts_.length])});
+    } else if (!began.empty()) {
+      lasted(event.time - began.mapped());
+    }
   }
   void end(Time now) {
     for (const auto& [about, since] : open_) lasted(now - since);
@@ -130,6 +136,7 @@ class Doubts {
     out_.longest_doubt = std::max(out_.longest_doubt, time);
   }
   RunMeasures& out_;
+  BlockedFacts facts_;
   std::map<std::pair<NodeId, uint64_t>, Time> open_;
 };
 
@@ -137,12 +144,14 @@ class Doubts {
 
 struct Meter::Parts {
   explicit Parts(const MeasureOptions& options)
-      : causes(options.servers), silence(out, options.outage), doubts(out) {}
+      : causes(options.servers),
+        silence(out, options.outage),
+        doubts(out, options.blocked),
+        leader_tag(options.leader.tag) {}
 
   void fact(const TraceEvent& event) {
-    constexpr uint64_t kElected = name_tag("elected");
     doubts.on(event);
-    if (event.fact.type->tag != kElected) return;
+    if (event.fact.type->tag != leader_tag) return;
     ++out.elections;
     if (leader.valid() && event.node != leader) ++out.leader_changes;
     leader = event.node;
@@ -165,6 +174,7 @@ struct Meter::Parts {
   meter::Causes causes;
   meter::Silence silence;
   meter::Doubts doubts;
+  uint64_t leader_tag;
   NodeId leader;
   std::map<std::pair<NodeId, uint64_t>, Time> asked;
   std::optional<Time> last;

@@ -9,6 +9,7 @@
 
 #include "sim/base/time.h"
 #include "sim/core/trace.h"
+#include "sim/fault/declared_facts.h"
 
 namespace ordain {
 
@@ -29,11 +30,10 @@ struct RunMeasures {
   Duration unavailable;  // all that lasted longer than the threshold, together
   uint64_t outages = 0;  // how many those were
 
-  uint64_t elections = 0;       // facts `elected`
+  uint64_t elections = 0;       // reports of the leader fact
   uint64_t leader_changes = 0;  // those after which another node leads than before
 
-  // Sites that could not decide by themselves and heard nothing: facts `in_doubt` and
-  // `doubt_ended`.
+  // The periods in which a node was blocked (BlockedFacts).
   uint64_t doubts = 0;
   Duration longest_doubt;
   Duration in_doubt;  // all of them together
@@ -44,6 +44,8 @@ struct RunMeasures {
 struct MeasureOptions {
   uint32_t servers = 0;  // nodes from there on are clients
   Duration outage = milliseconds(250);
+  LeaderFact leader{};
+  BlockedFacts blocked{};
 };
 
 // Takes a trace event by event, so that nobody has to keep it.

@@ -12,6 +12,7 @@
 #include "sim/core/choice.h"
 #include "sim/core/node_table.h"
 #include "sim/disk/disk_config.h"
+#include "sim/fault/declared_facts.h"
 #include "sim/fault/fault_spec.h"
 #include "sim/fault/swarm.h"
 #include "sim/machine/machine_config.h"
@@ -48,6 +49,12 @@ struct GroupSpec {
   // Fresh nodes, servers first, then clients.
   std::function<std::vector<std::unique_ptr<NodeTable>>()> build;
   std::vector<std::function<std::unique_ptr<Property>()>> properties;
+
+  // What the protocol declares (sim/scenario/protocol.h).
+  LeaderFact leader{};
+  BlockedFacts blocked{};
+  bool awaits_recovery = false;  // a server is not healthy while it is down or recovering
+  std::function<bool(const std::vector<NodeId>&)> can_progress{};  // null: any `quorum` servers
 };
 
 struct RunSpec {

@@ -22,6 +22,27 @@ std::vector<Slip> slips_of(const ScenarioGroup& group, const Protocol& protocol)
   return out;
 }
 
+std::function<bool(const std::vector<NodeId>&)> progress_test(const Protocol& protocol,
+                                                              const ClusterPlan& plan) {
+  if (protocol.can_progress) {
+    return [test = protocol.can_progress, plan](const auto& set) { return test(plan, set); };
+  }
+  if (protocol.recovered == nullptr) return nullptr;
+  return [quorum = protocol.quorum(plan)](const auto& set) { return set.size() >= quorum; };
+}
+
+// Returns the scenario's limit, with each protocol's recovery fact where the scenario names none.
+MaxDown with_declared_recovery(const Scenario& scenario, const Registry& registry) {
+  MaxDown out = scenario.max_down;
+  for (size_t i = 0; i < scenario.groups.size(); ++i) {
+    const FactType* declared = registry.find(scenario.groups[i].protocol)->recovered;
+    if (declared == nullptr) continue;
+    out.recovering_until.resize(scenario.groups.size());
+    if (out.recovering_until[i] == nullptr) out.recovering_until[i] = declared;
+  }
+  return out;
+}
+
 GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
   GroupSpec out;
   out.name = group.name;
@@ -31,6 +52,10 @@ GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
   out.quorum = protocol.quorum(group.plan);
   out.of_groups = group.of_groups;
   out.hosts = group.hosts;
+  out.leader = protocol.leader;
+  out.blocked = protocol.blocked;
+  out.awaits_recovery = protocol.recovered != nullptr;
+  out.can_progress = progress_test(protocol, group.plan);
   out.build = [build = protocol.build, plan = group.plan, configs = group.server_configs,
                slips = slips_of(group, protocol)] {
     std::vector<std::unique_ptr<NodeTable>> tables =
@@ -110,7 +135,7 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
   out.duration = scenario.duration;
   out.liveness = scenario.liveness;
   out.limits = scenario.limits;
-  out.max_down = scenario.max_down;
+  out.max_down = with_declared_recovery(scenario, registry);
   out.fault_semantics = scenario.fault_semantics;
   if (!scenario.overrides.empty()) {
     out.overrides = std::make_shared<const Overrides>(scenario.overrides);

@@ -12,8 +12,10 @@
 #include "sim/check/property.h"
 #include "sim/check/summary.h"
 #include "sim/core/node_table.h"
+#include "sim/fault/declared_facts.h"
 #include "sim/scenario/field_table.h"
 #include "sim/scenario/inputs.h"
+#include "sim/scenario/tolerance.h"
 
 namespace ordain {
 
@@ -142,7 +144,7 @@ struct Protocol {
   std::function<std::string(const FactEvent&)> tell;
   // Why it is so, or what it is good for, in a sentence of its own; "" where that is plain.
   std::function<std::string(const FactEvent&)> explain;
-  // The facts at which a story turns: an election won, a decision reached.
+  // The milestones; set by declare_milestones().
   std::vector<const FactType*> turns;
   // What a run came to, told behind its story; null: there is nothing to add.
   std::function<std::unique_ptr<Summary>()> summary;
@@ -157,6 +159,60 @@ struct Protocol {
   // check_config must not do. It is called before every run, and keeps its result in the plan's
   // configuration. Returns problems as check_config does.
   std::function<std::vector<Problem>(const ClusterPlan&)> prepare{};
+
+  // Returns whether these healthy servers, in increasing order, can make progress by themselves.
+  // The liveness phase tries sets of at least quorum() servers, and is undecided if none will do.
+  // Null: any quorum() servers can.
+  std::function<bool(const ClusterPlan&, const std::vector<NodeId>&)> can_progress{};
+  // The faults that the default swarm injects.
+  Tolerance tolerates{};
+  // Changes a copy of `tolerates` for a configuration: leases, for example, rule out clock drift.
+  std::function<void(const ClusterPlan&, Tolerance&)> adjust_tolerance{};
+  bool role_only = false;              // it runs only as a role of another protocol
+  bool partitions_data = false;        // its servers are sites with different data, not replicas
+  bool eventually_consistent = false;  // its histories need not be linearizable
+
+  // The functions below set these. Registry::add() adds declared facts to `facts`.
+  LeaderFact leader{};
+  BlockedFacts blocked{};
+  const FactType* recovered = nullptr;
+
+  // Declares that a server reports F when it becomes the leader. The report with the highest
+  // `term` wins, and of equal terms the higher node's: declare_leader(&ViewStarted::view).
+  template <class F, class Term>
+  void declare_leader(Term F::*term) {
+    leader = {&kFactType<F>, kFactType<F>.tag, fact_word(term)};
+  }
+  // Declares the same for a protocol without terms: the latest report wins.
+  template <class F>
+  void declare_leader() {
+    leader = {&kFactType<F>, kFactType<F>.tag, kNoFactWord};
+  }
+  // Returns whether faults can target the leader.
+  bool has_leader() const;
+
+  // Declares that a node is blocked from reporting Begin until it reports End with the same
+  // subject, such as a transaction. With `length`, End itself says how long the period was.
+  template <class Begin, class End, class Subject>
+  void declare_blocked(Subject Begin::*begins, Subject End::*ends,
+                       Duration End::*length = nullptr) {
+    blocked = {{&kFactType<Begin>, kFactType<Begin>.tag, fact_word(begins)},
+               {&kFactType<End>, kFactType<End>.tag, fact_word(ends)},
+               length != nullptr ? fact_word(length) : kNoFactWord};
+  }
+
+  // Declares that a restarted server is not healthy until it reports F: it counts against
+  // `max_down`, and not towards progress. A protocol that recovers from its peers needs this.
+  template <class F>
+  void declare_recovered() {
+    recovered = &kFactType<F>;
+  }
+
+  // Declares the facts that timelines highlight: an election won, a decision reached.
+  template <class... F>
+  void declare_milestones() {
+    turns = fact_types<F...>();
+  }
 };
 
 // Of workloads, properties, mutants.

@@ -5,9 +5,21 @@
 
 namespace ordain {
 
+bool Protocol::has_leader() const {
+  return std::any_of(facts.begin(), facts.end(),
+                     [&](const FactType* fact) { return fact->tag == leader.tag; });
+}
+
 void Registry::add(Protocol protocol) {
   SIM_ASSERT(find(protocol.name) == nullptr);
   SIM_ASSERT(protocol.build != nullptr);
+  for (const FactType* type : {protocol.leader.type, protocol.recovered,
+                               protocol.blocked.begin.type, protocol.blocked.end.type}) {
+    const auto same = [&](const FactType* fact) { return fact->tag == type->tag; };
+    if (type != nullptr && std::none_of(protocol.facts.begin(), protocol.facts.end(), same)) {
+      protocol.facts.push_back(type);
+    }
+  }
   protocols_.push_back(std::move(protocol));
 }
 

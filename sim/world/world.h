@@ -20,6 +20,7 @@
 #include "sim/core/event_queue.h"
 #include "sim/core/trace.h"
 #include "sim/disk/barrier.h"
+#include "sim/fault/declared_facts.h"
 #include "sim/fault/fault_engine.h"
 #include "sim/fault/layers.h"
 #include "sim/machine/machine_config.h"
@@ -41,6 +42,7 @@ struct WorldSpec {
   std::shared_ptr<const Overrides> overrides;
   MaxDown max_down{};
   FaultSemantics semantics = FaultSemantics::current;
+  std::vector<LeaderFact> leader_facts{};  // by group; missing: not declared
 };
 
 struct LifecycleEvent {
@@ -339,9 +341,12 @@ class World {
   std::vector<HeldMessage> held_messages_;
   std::vector<uint8_t> damaged_;
 
-  struct Leader {  // by the latest fact `elected`
+  struct Leader {
     NodeId node;
     uint64_t term = 0;
+    LeaderFact fact;
+
+    void take(NodeId reporter, const Fact& reported);
   };
   std::vector<Leader> leaders_;  // by group
 

@@ -94,18 +94,20 @@ Duration World::overridden_wait(NodeId node, uint64_t nth, Duration after) const
   timers[place].state = TimerSlot::State::idle;
 }
 
+void World::Leader::take(NodeId reporter, const Fact& reported) {
+  const uint64_t claimed = fact.term == kNoFactWord ? term + 1 : reported.words[fact.term];
+  // Of two ballots of one round the higher node's holds, even if the other's quorum comes later.
+  if (claimed < term || (claimed == term && node.valid() && reporter < node)) return;
+  node = reporter;
+  term = claimed;
+}
+
 [[gnu::always_inline]] inline void World::report(NodeId node, uint16_t channel, const Fact& fact) {
-  constexpr uint64_t kElected = name_tag("elected");
   const uint64_t number = trace_.count();
   trace_.fact(now_, node, channel, fact);
   observations_.facts.push_back(
       {fact, (*groups_)[channel].inside(node), now_, number, channel, node});
-  if (fact.type->tag == kElected && fact.words[0] >= leaders_[channel].term) {
-    // Of two ballots of one round the higher node's holds, even if the other's quorum comes later.
-    Leader& known = leaders_[channel];
-    const bool outvoted = fact.words[0] == known.term && known.node.valid() && node < known.node;
-    if (!outvoted) known = {node, fact.words[0]};
-  }
+  if (fact.type->tag == leaders_[channel].fact.tag) leaders_[channel].take(node, fact);
   if (!recovered_at_.empty()) note_recovery(node, fact);
   if (!faults_.watches_facts() || faults_.stopped()) return;
   strikes_.clear();

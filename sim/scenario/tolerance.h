@@ -1,0 +1,49 @@
+// The faults under which a protocol claims to keep its properties. `"swarm": "default"` injects
+// these and no others (default_swarm.h).
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "sim/base/time.h"
+#include "sim/fault/fault_spec.h"
+
+namespace ordain {
+
+// The defaults are the usual model: an asynchronous network, and servers that crash and restart.
+struct Tolerance {
+  bool loss = true;
+  bool duplication = true;
+  bool reordering = true;   // false: links are FIFO
+  bool long_delays = true;  // a message may arrive long after any timeout
+  bool partitions = true;
+  bool pauses = true;
+  bool crashes = true;  // with a restart; a write that is not yet durable is lost
+
+  bool corruption = false;   // damaged messages, which a checksum detects
+  bool slow_nodes = false;   // overloaded servers and stalled disks
+  bool torn_writes = false;  // a crash leaves half a record behind
+  bool bit_rot = false;      // durable records fail their checksum, on a minority of the servers
+  bool clock_skew = false;   // clocks differ and jump
+  bool clock_drift = false;  // clocks run at a wrong rate, or stop
+
+  // How many servers may be down or recovering at once: a number, MaxDown::kMinority or
+  // MaxDown::kUnlimited. Unset: as many as a quorum can spare.
+  std::optional<uint32_t> max_down{};
+  // How long progress may take after healing. Unset: a scenario's default.
+  std::optional<Duration> liveness_bound{};
+
+  // Returns the tolerance of a protocol that depends on no timing, checks what it reads, and
+  // recovers from its disks even if all servers crash.
+  static constexpr Tolerance everything() {
+    return {.corruption = true,
+            .slow_nodes = true,
+            .torn_writes = true,
+            .bit_rot = true,
+            .clock_skew = true,
+            .clock_drift = true,
+            .max_down = MaxDown::kUnlimited};
+  }
+};
+
+}  // namespace ordain
