@@ -1,5 +1,7 @@
 #include "sim/scenario/teller.h"
 
+#include <algorithm>
+
 #include "sim/core/group_names.h"
 
 namespace ordain {
@@ -25,6 +27,19 @@ Teller teller(const Scenario& scenario, const Registry& registry) {
 
 Teller explainer(const Scenario& scenario, const Registry& registry) {
   return sentences(scenario, registry, &Protocol::explain);
+}
+
+FactPhrases fact_phrases(const Scenario& scenario, const Registry& registry) {
+  std::vector<std::vector<const FactType*>> by_group;
+  for (const ScenarioGroup& group : scenario.groups) {
+    const Protocol* protocol = registry.find(group.protocol);
+    by_group.push_back(protocol == nullptr ? std::vector<const FactType*>() : protocol->turns);
+  }
+  return {teller(scenario, registry), explainer(scenario, registry),
+          [by_group = std::move(by_group)](const FactEvent& event) {
+            const std::vector<const FactType*>& types = by_group[event.group];
+            return std::find(types.begin(), types.end(), event.fact.type) != types.end();
+          }};
 }
 
 }  // namespace ordain

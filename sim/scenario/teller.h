@@ -4,6 +4,7 @@
 #include <functional>
 #include <string>
 
+#include "sim/run/export/narrator.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {
@@ -13,5 +14,7 @@ using Teller = std::function<std::string(const FactEvent&)>;
 Teller teller(const Scenario& scenario, const Registry& registry);
 // Why it is so, or what it is good for; "" where that is plain.
 Teller explainer(const Scenario& scenario, const Registry& registry);
+// Returns both, and the protocols' milestones, for a Narrator.
+FactPhrases fact_phrases(const Scenario& scenario, const Registry& registry);
 
 }  // namespace ordain

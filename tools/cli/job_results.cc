@@ -78,7 +78,7 @@ std::string job_results_text(const std::map<std::string, Bytes>& outputs, const 
   if (hidden > 0) {
     out = labelled(palette, "results",
                    "the last " + std::to_string(kPrintedResults) + " of " +
-                       std::to_string(results.size()) + "; --format json has all");
+                       std::to_string(results.size()) + "; --format json lists all");
   }
   const size_t room = std::max<size_t>(palette.width(), 60) - kLabel - 2;
   for (size_t i = hidden; i < results.size(); ++i) {

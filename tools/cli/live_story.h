@@ -24,22 +24,18 @@ class LiveStory {
   void finish() { sum_up(); }
 
  private:
-  struct Kind {
-    uint64_t told = 0;     // in this second
-    uint64_t before = 0;   // in the last one
-    uint64_t counted = 0;  // and not told
-    std::string last;
+  struct Rate {
+    uint64_t now = 0;     // facts in this second
+    uint64_t before = 0;  // in the last one
   };
-  void fact(const TraceEvent& event);
-  void line(Time time, Colour colour, const std::string& text);
+  bool is_too_frequent(const TimelineEntry& entry);
   void sum_up();
 
-  const Names& names_;
-  Story::Tell tell_;
+  Narrator narrator_;
   Palette palette_;
   Write write_;
-  std::map<std::string_view, Kind> kinds_;  // by the fact's name
-  uint64_t ok_ = 0, failed_ = 0, indeterminate_ = 0;
+  std::map<std::string_view, Rate> rates_;  // by the fact's name
+  RoutineSummary summary_;
   Time second_;  // when the present one began
 };
 

@@ -47,8 +47,8 @@ std::string hanging(const Palette& palette, const std::string& head, std::string
 }
 
 std::string labelled(const Palette& palette, std::string label, std::string_view text) {
-  label.resize(std::max(kLabel, label.size()), ' ');
-  return hanging(palette, palette.paint(Colour::dim, label), text, kLabel);
+  label.resize(std::max(kLabel, label.size() + 1), ' ');
+  return hanging(palette, palette.paint(Colour::dim, label), text, label.size());
 }
 
 std::string retold(const Palette& palette, std::string_view story) {

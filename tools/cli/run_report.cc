@@ -1,10 +1,12 @@
 #include "tools/cli/run_report.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/text.h"
 #include "tools/cli/job_results.h"
 #include "tools/cli/prediction.h"
+#include "tools/cli/result_line.h"
 #include "tools/cli/typed_command.h"
 
 namespace ordain::cli {
@@ -14,12 +16,36 @@ namespace {
 constexpr size_t kAllListed = 7;
 constexpr size_t kListedOfMore = 5;
 
-std::string verdict_text(const RunReport& report, const Palette& palette) {
-  const bool expected = report.expected();
-  const std::string verdict(enum_name(report.result.verdict));
-  const std::string wanted = report.scenario.expect.text();
-  return palette.paint(expected ? Colour::green : Colour::red,
-                       verdict + (expected ? ", as expected" : ", but expected: " + wanted));
+// Returns "election_safety is violated", or the like for several properties or none.
+std::string violated_text(const std::vector<Violation>& violations) {
+  std::vector<std::string> properties;
+  for (const Violation& violation : violations) {
+    if (std::count(properties.begin(), properties.end(), violation.property) > 0) continue;
+    properties.push_back(violation.property);
+  }
+  if (properties.empty()) return "no property is violated";
+  return join(properties, ", ") + (properties.size() == 1 ? " is violated" : " are violated");
+}
+
+// Returns the text that follows PASSED, FAILED or UNDECIDED.
+std::string verdict_text(const RunReport& report) {
+  const RunResult& result = report.result;
+  const Expectation& expect = report.scenario.expect;
+  const bool undecided = result.verdict == Verdict::undecided;
+  std::string out = undecided ? result.undecided : violated_text(result.violations);
+  if (expect.verdict == Verdict::pass) return out;
+  if (report.expected()) {
+    return undecided ? "the run is undecided, as the scenario expects: " + out
+                     : out + ", as the scenario expects";
+  }
+  out += undecided ? "; the scenario expects " : ", but the scenario expects ";
+  if (expect.verdict == Verdict::undecided) return out + "an undecided run";
+  if (expect.violates.empty()) return out + "a violation";
+  return out + (result.violations.empty() ? "" : "only ") + "a violation of " + expect.violates;
+}
+
+ResultWord word_of(const RunReport& report) {
+  return result_word(report.expected(), report.result.verdict);
 }
 
 std::string violation_text(const Violation& violation, const Names& names, const Palette& palette) {
@@ -45,22 +71,20 @@ std::string messages_text(const MessageCounts& messages) {
 
 std::string operations_text(const RunReport& report) {
   const auto& operations = report.result.operations;
-  const uint64_t refused = operations.failed - report.unasked;
   std::string out =
       std::to_string(operations.invoked) + " invoked: " + std::to_string(operations.ok) + " ok";
-  // A cas that found another value has worked: that is no failure to people.
-  if (refused > 0) out += ", " + std::to_string(refused) + " refused";
-  if (report.unasked > 0) out += ", " + std::to_string(report.unasked) + " never sent";
+  if (operations.failed > 0) out += ", " + std::to_string(operations.failed) + " failed";
+  if (report.unasked > 0) out += " (" + std::to_string(report.unasked) + " never sent)";
   return out + ", " + std::to_string(operations.indeterminate) + " indeterminate";
 }
 
 // Rounded to a tenth.
 std::string disks_text(const RunReport& report) {
   std::string out = count(report.fdatasyncs, "fdatasync");
-  const uint64_t tenths = report.result.operations.ok * 10 / report.fdatasyncs;
+  const uint64_t tenths = (report.result.operations.ok * 20 / report.fdatasyncs + 1) / 2;
   if (tenths == 0) return out;
   return out + ", " + std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) +
-         " operations for each";
+         " operations per fdatasync";
 }
 
 std::string outputs_text(const std::map<std::string, Bytes>& files) {
@@ -78,12 +102,41 @@ std::string counts_text(const std::map<std::string, uint64_t>& counts) {
   return join(parts, ", ");
 }
 
+// Counts lost and duplicated messages too, so that the total is the one that `shrink` reports.
+std::string faults_text(const RunResult& result) {
+  std::map<std::string, uint64_t> counts = {{"lost message", result.messages.lost},
+                                            {"duplicated message", result.messages.duplicated}};
+  for (const auto& [kind, times] : result.faults) counts[words(kind)] = times;
+  const uint64_t lost_writes = std::exchange(counts["lost write"], 0);  // follow from other faults
+  uint64_t total = 0;
+  for (const auto& [kind, times] : counts) total += times;
+  if (total == 0) return "";
+  return std::to_string(total) + " injected: " + counts_text(counts) +
+         (lost_writes == 0 ? "" : "; they caused " + count(lost_writes, "lost write"));
+}
+
 std::string core_text(const RunReport& report) {
-  std::vector<std::string> names;
-  for (const NodeId node : report.result.core) {
-    if (report.names.groups().is_server(node)) names.push_back(report.names.node(node));
+  const std::vector<NodeId>& core = report.result.core;
+  std::vector<NodeId> healed, stopped;
+  for (const NodeId node : report.names.groups().servers()) {
+    (std::count(core.begin(), core.end(), node) > 0 ? healed : stopped).push_back(node);
   }
-  return join(names, " ") + " had to make progress once healed";
+  if (stopped.empty()) return "checked with all servers healed";
+  return "checked with " + node_list(healed, report.names, ", ") + " healed and " +
+         node_list(stopped, report.names, ", ") + " stopped";
+}
+
+// Rounds each duration in the text: "every 1.808767865s" becomes "every 1.81s".
+std::string with_rounded_durations(std::string text) {
+  for (size_t at = 0; (at = text.find_first_of("0123456789", at)) != text.npos;) {
+    const size_t end = std::min(text.find_first_not_of("0123456789.mnsu", at), text.size());
+    std::string word = text.substr(at, end - at);
+    const std::optional<Duration> duration = parse_duration(word);
+    if (duration && word.find('.') != word.npos) word = approximate_duration(*duration);
+    text.replace(at, end - at, word);
+    at += word.size();
+  }
+  return text;
 }
 
 // What the swarm drew: ranges of the scenario, then faults.
@@ -91,6 +144,59 @@ std::vector<std::string> drawn_of(const RunReport& report) {
   std::vector<std::string> out = report.scenario.drawn;
   const auto& faults = report.result.swarm.on;
   out.insert(out.end(), faults.begin(), faults.end());
+  return out;
+}
+
+// Returns the violations, their causes, and the commands that lead further.
+std::string findings_text(const RunReport& report, const Palette& palette) {
+  const std::vector<Violation>& violations = report.result.violations;
+  std::string out;
+  for (const Violation& violation : violations) {
+    out += violation_text(violation, report.names, palette);
+  }
+  out += labelled_command(palette, "reproduce", report.replay);
+  if (report.why != nullptr) out += labelled(palette, "why", report.why->text());
+  if (!report.without.empty()) out += labelled_command(palette, "counterfactual", report.without);
+  const bool history = std::any_of(violations.begin(), violations.end(), [](const Violation& v) {
+    return v.property == "linearizable" || v.property == "strict_serializable";
+  });
+  if (history) {
+    out += labelled_command(palette, "visualize",
+                            report.replay + " --quiet --history why.edn; " + command_of("check") +
+                                "why.edn --html why.html");
+  }
+  for (const Planted& planted : report.planted) {
+    out += labelled(palette, "mutant", planted.text(report.names));
+  }
+  return out;
+}
+
+std::string statistics_text(const RunReport& report, const Palette& palette) {
+  const RunResult& result = report.result;
+  std::string out;
+  const auto add = [&](const char* label, const std::string& text) {
+    if (!text.empty()) out += labelled(palette, label, text);
+  };
+  add("ran", approximate_duration({result.virtual_time.ns}) +
+                 (report.live ? " of real time, " : " of virtual time, ") +
+                 count(result.events, "event"));
+  add("messages", messages_text(result.messages));
+  out += job_results_text(result.outputs, palette);
+  if (const std::map<std::string, Bytes> files = saved_files(result.outputs); !files.empty())
+    add("output", outputs_text(files));
+  if (result.operations.invoked > 0) add("operations", operations_text(report));
+  if (report.fdatasyncs > 0) add("disks", disks_text(report));
+  if (report.state_in_memory) {
+    add("storage", "on tmpfs, where fdatasync does nothing; set TMPDIR to a disk");
+  }
+  add("swarm", with_rounded_durations(join(drawn_of(report), ", ")));
+  add("faults", faults_text(result));
+  if (!result.core.empty()) add("liveness", core_text(report));
+  add("probes", counts_text(result.probes));
+  add("coverage", missed_probes(result.probes));
+  if (!report.live) add("digest", result.digest.hex());
+  if (report.verified) add("verified", "determinism check: 2 of 2 reruns match event by event");
+  if (report.prediction != nullptr) out += report.prediction->text(palette);
   return out;
 }
 
@@ -135,7 +241,7 @@ std::string missed_probes(const std::map<std::string, uint64_t>& probes) {
   for (const auto& [name, times] : probes) {
     if (times == 0) names.push_back(name);
   }
-  return names.empty() ? "" : some_of(names) + "; no error, but not tested";
+  return names.empty() ? "" : "not reached: " + some_of(names);
 }
 
 void write_violation(JsonWriter& out, const Violation& violation, const Names& names,
@@ -217,65 +323,21 @@ std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& 
 }
 
 std::string report_text(const RunReport& report, const Palette& palette) {
-  const RunResult& result = report.result;
-  std::string out = "\n" + labelled(palette, "verdict", verdict_text(report, palette));
-  if (!result.undecided.empty()) out += labelled(palette, "undecided", result.undecided);
-  for (const Violation& violation : result.violations) {
-    out += violation_text(violation, report.names, palette);
-  }
-  if (report.why != nullptr) out += labelled(palette, "why", report.why->text());
-  for (const Planted& planted : report.planted) {
-    out += labelled(palette, "planted", planted.text(report.names));
-  }
-  out += labelled(palette, "ran",
-                  format_seconds(result.virtual_time.ns) +
-                      (report.live ? " for real, " : " of virtual time, ") +
-                      count(result.events, "event"));
-  out += labelled(palette, "messages", messages_text(result.messages));
-  out += job_results_text(result.outputs, palette);
-  if (const std::map<std::string, Bytes> files = saved_files(result.outputs); !files.empty())
-    out += labelled(palette, "output", outputs_text(files));
-  if (result.operations.invoked > 0) {
-    out += labelled(palette, "operations", operations_text(report));
-  }
-  if (report.fdatasyncs > 0) out += labelled(palette, "disks", disks_text(report));
-  if (report.state_in_memory) {
-    out += labelled(palette, "storage",
-                    "on tmpfs, where fdatasync does nothing; set TMPDIR to a disk");
-  }
-  const std::vector<std::string> drawn = drawn_of(report);
-  if (!drawn.empty()) out += labelled(palette, "swarm", join(drawn, ", "));
-  if (!result.faults.empty()) out += labelled(palette, "faults", counts_text(result.faults));
-  if (!result.core.empty()) out += labelled(palette, "liveness", core_text(report));
-  const std::string hit = counts_text(result.probes);
-  const std::string missed = missed_probes(result.probes);
-  if (!hit.empty()) out += labelled(palette, "probes", hit);
-  if (!missed.empty()) out += labelled(palette, "never hit", missed);
-  if (!report.live) out += labelled(palette, "digest", result.digest.hex());
-  if (report.verified)
-    out += labelled(palette, "verified", "two more runs were the same, event by event");
-  if (report.prediction != nullptr) out += report.prediction->text(palette) + "\n";
-  // Commands are never wrapped.
-  if (!report.without.empty()) {
-    out += palette.paint(Colour::dim, "without    ") + report.without + "\n";
-  }
-  // What clients saw can be drawn.
-  const bool history =
-      std::any_of(result.violations.begin(), result.violations.end(), [](const Violation& v) {
-        return v.property == "linearizable" || v.property == "strict_serializable";
-      });
-  if (history)
-    out += palette.paint(Colour::dim, "see why    ") + report.replay +
-           " --quiet --history why.edn; " + command_of("check") + "why.edn --html why.html\n";
-  return out + palette.paint(Colour::dim, "again      ") + report.replay + "\n";
+  const std::string headline = result_line(word_of(report), verdict_text(report), palette);
+  const std::string result = headline + findings_text(report, palette);
+  if (report.timeline.empty()) return "\n" + result + "\n" + statistics_text(report, palette);
+  return result + "\n" + report.timeline + "\n" + statistics_text(report, palette) + "\n" +
+         headline;
 }
 
 std::string quiet_text(const RunReport& report, const Palette& palette) {
-  std::string out = report.scenario.name + ", seed " + std::to_string(report.result.seed) + ": " +
-                    verdict_text(report, palette);
-  if (!report.result.undecided.empty()) out += "; " + report.result.undecided;
+  std::string out = painted(word_of(report), palette) + ": " + report.scenario.name + ", seed " +
+                    std::to_string(report.result.seed);
+  const bool plain_pass = report.expected() && report.result.verdict == Verdict::pass;
+  if (!plain_pass) out += ": " + verdict_text(report);
   for (const Violation& violation : report.result.violations) {
-    out += "; " + violation.property + ": " + violation.reason;
+    const bool several = report.result.violations.size() > 1;
+    out += "; " + (several ? violation.property + ": " : "") + violation.reason;
   }
   if (report.why != nullptr) out += "; why: " + report.why->text();
   return out + (report.live ? "" : "; digest " + report.result.digest.hex()) + "\n";

@@ -36,6 +36,9 @@ struct RunReport {
   const Prediction* prediction = nullptr;  // of a live run, if that was asked
   std::vector<std::string> by_hand = {};   // faults of a live run, as --set takes them
   bool state_in_memory = false;            // a live run's folder is on tmpfs
+  // The timeline, unless it has been printed already. It follows the result, which is then repeated
+  // at the end.
+  std::string timeline = {};
 
   bool expected() const { return scenario.expect.met(result.verdict, result.violations); }
 };

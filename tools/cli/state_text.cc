@@ -6,8 +6,8 @@
 #include "sim/base/text.h"
 #include "sim/run/export/brief.h"
 #include "sim/run/export/event_text.h"
+#include "sim/run/export/narrator.h"
 #include "tools/cli/paragraph.h"
-#include "tools/cli/run_report.h"
 
 namespace ordain::cli {
 namespace {
@@ -22,6 +22,27 @@ bool is_nothing(const ordered_json& value) {
          (value.is_structured() && value.empty());
 }
 
+// Returns "1st", "2nd", ... for index 0, 1, ...: protocols count from 0 or from 1.
+std::string ordinal_of(size_t index) {
+  constexpr const char* kSuffixes[] = {"th", "st", "nd", "rd"};
+  const size_t n = index + 1;
+  return std::to_string(n) + kSuffixes[n % 10 > 3 || n % 100 / 10 == 1 ? 0 : n % 10];
+}
+
+// JSON gives times as plain nanoseconds. Returns the value with a unit if its key names a time and
+// it is at least a millisecond, which a counter with such a name will not reach.
+ordered_json with_time_unit(std::string_view key, const ordered_json& value) {
+  constexpr int64_t kLeast = 1'000'000, kMost = int64_t{1} << 62;
+  if (!value.is_number_integer() || value < kLeast || value > kMost) return value;
+  for (const char* suffix : {"timeout", "interval", "delay"}) {
+    if (key.ends_with(suffix)) return approximate_duration({value.get<int64_t>()});
+  }
+  for (const char* suffix : {"_at", "until", "since", "deadline"}) {
+    if (key.ends_with(suffix)) return format_seconds(value.get<int64_t>());
+  }
+  return value;
+}
+
 // What is 0, false or empty inside of an object says little, and there is much of it.
 ordered_json without_nothing(const ordered_json& value) {
   ordered_json out = value.is_array() ? ordered_json::array() : value;
@@ -30,7 +51,7 @@ ordered_json without_nothing(const ordered_json& value) {
   } else if (value.is_object()) {
     out = ordered_json::object();
     for (const auto& [key, field] : value.items()) {
-      ordered_json kept = without_nothing(field);
+      ordered_json kept = without_nothing(with_time_unit(key, field));
       if (!is_nothing(kept)) out[key] = std::move(kept);
     }
   }
@@ -58,14 +79,15 @@ std::string value_text(const ordered_json& value) {
 }
 
 // Of a list of objects each has a line.
-std::string list_text(const ordered_json& list) {
+std::string list_text(const ordered_json& list, size_t first = 0) {
   if (list.empty()) return "empty";
-  const size_t left_out = list.size() > kMostElements ? list.size() - kMostElements : 0;
+  const size_t size = list.size() - first;
+  const size_t left_out = size > kMostElements ? list.size() - kMostElements : first;
   const bool lines = list.back().is_structured() && list.size() > 1;
-  std::string out = left_out > 0 ? count(list.size(), "element") + ", the last:" : "";
+  std::string out = left_out > first ? count(size, "element") + ", ending with:" : "";
   for (size_t i = left_out; i < list.size(); ++i) {
     if (!out.empty()) out += lines ? "\n" : " ";
-    out += (lines ? "[" + std::to_string(i) + "] " : "") + value_text(list[i]);
+    out += (lines ? ordinal_of(i) + " " : "") + value_text(list[i]);
   }
   return out;
 }
@@ -119,12 +141,13 @@ class Changes {
         compare(prefix + key, before.value(key, ordered_json()), value);
       }
       for (const auto& [key, value] : before.items()) {
-        if (!now.contains(key)) add(prefix + key, " is gone, it was " + field_text(value));
+        if (!now.contains(key)) add(prefix + key, " is removed; it was " + field_text(value));
       }
     } else if (before.is_array() && now.is_array()) {
       compare_lists(path, before, now);
     } else {
-      add(path, ": " + field_text(before) + " -> " + field_text(now));
+      add(path, ": " + field_text(with_time_unit(path, before)) + " -> " +
+                    field_text(with_time_unit(path, now)));
     }
   }
 
@@ -134,14 +157,10 @@ class Changes {
       return add(path, ": " + list_text(before) + " ->\n" + list_text(now));
     }
     for (size_t i = 0; i < common; ++i) {
-      compare(path + "[" + std::to_string(i) + "]", before[i], now[i]);
+      compare(path + "[" + ordinal_of(i) + "]", before[i], now[i]);
     }
-    const auto rest = [common](const ordered_json& list) {
-      return list_text(ordered_json(
-          std::vector<ordered_json>(list.begin() + static_cast<ptrdiff_t>(common), list.end())));
-    };
-    if (now.size() > common) add(path, " has grown by " + rest(now));
-    if (before.size() > common) add(path, " has lost " + rest(before));
+    if (now.size() > common) add(path, " gains " + list_text(now, common));
+    if (before.size() > common) add(path, " loses " + list_text(before, common));
   }
 
   std::vector<std::string> lines_;
@@ -155,14 +174,15 @@ std::string fields_text(const ordered_json& state, const Palette& palette) {
   for (const auto& [key, value] : state.items()) {
     std::string head = "  " + key;
     head.resize(column, ' ');
-    out += field_lines(palette, palette.paint(Colour::dim, head), field_text(value), column);
+    out += field_lines(palette, palette.paint(Colour::dim, head),
+                       field_text(with_time_unit(key, value)), column);
   }
   return out;
 }
 
 std::string step_text(const NodeState& state, const Names& names, const Palette& palette) {
   if (state.step.empty()) return "";
-  std::string out = "\nits last step, at " + format_seconds(state.step.front().time.ns) + ":\n";
+  std::string out = "\nLast step, at " + format_seconds(state.step.front().time.ns) + ":\n";
   for (const TraceEvent& event : state.step) {
     std::string number = std::to_string(event.number);
     number.insert(0, number.size() < 7 ? 7 - number.size() : 0, ' ');
@@ -180,19 +200,18 @@ std::string state_text(const NodeState& state, const Scenario& scenario, uint64_
                     ", seed " + std::to_string(seed) + ", at event " + std::to_string(state.event) +
                     ", " + format_seconds(state.time.ns) + "\n";
   if (state.violation) {
-    out += wrapped(
-        palette, "where " + state.violation->property + " is violated: " + state.violation->reason);
+    out += wrapped(palette, violation_sentence(*state.violation));
   }
-  out += state.up ? "\n" : "\ndown; what it knew when it crashed:\n";
-  out +=
-      wrapped(palette,
-              palette.paint(Colour::dim,
-                            "(As the node keeps it. In {} what is 0, false or empty is left out.)"),
-              "  ");
+  out += state.up ? "\n" : "\nThe node is down. This was its state when it stopped:\n";
+  out += wrapped(palette,
+                 palette.paint(Colour::dim,
+                               "(Inside {}, fields that are 0, false or empty are omitted. Times "
+                               "without a unit are in nanoseconds.)"),
+                 "  ");
   out += fields_text(now, palette) + step_text(state, names, palette);
   if (state.before.empty()) return out;
   const auto changes = Changes().between(ordered_json::parse(state.before), now);
-  out += changes.empty() ? "\nwhich changed nothing\n" : "\nwhich changed:\n";
+  out += changes.empty() ? "\nThe step changed nothing.\n" : "\nThe step changed:\n";
   for (const std::string& change : changes) {
     out += field_lines(palette, "  ", change, 4);
   }

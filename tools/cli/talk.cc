@@ -29,14 +29,14 @@ std::string Talk::text(const Palette& palette) const {
                    [](const auto* a, const auto* b) { return a->second.times > b->second.times; });
   if (order.size() > kLines) order.resize(kLines);
   if (order.empty()) return "";
-  std::string out = "\nWhat they told each other since then, most often first:\n";
+  std::string out = "\nThe most frequent messages of the liveness phase:\n";
   for (const auto* entry : order) {
     const auto& [from, to, type] = entry->first;
     const std::string head = "  " + names_.node(from) + " to " + names_.node(to) + "  ";
     const std::string last = payload_text(entry->second.last, names_);
     out += hanging(palette, head,
-                   std::to_string(entry->second.times) + " x " + std::string(type) +
-                       (last.empty() ? "" : ", the last: " + last),
+                   std::string(type) + ", " + count(entry->second.times, "time") +
+                       (last.empty() ? "" : "; last: " + last),
                    head.size());
   }
   return out;

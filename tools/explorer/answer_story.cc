@@ -9,6 +9,20 @@ namespace {
 constexpr uint64_t kFew = 16;           // facts of a kind that comes up more often weigh little,
 constexpr uint64_t kMostAlike = 1'000;  // and of a kind only so many are told
 
+// Ends the timeline of a run without a violation.
+Moment verdict_moment(OpenedRun& run) {
+  const RunResult& result = run.result();
+  Moment out;
+  out.event = std::max<uint64_t>(result.events, 1) - 1;
+  out.step = run.timeline().steps();
+  out.time = result.virtual_time;
+  out.kind = "verdict";
+  out.text = result.verdict == Verdict::undecided ? "the run ends undecided: " + result.undecided
+                                                  : "the run ends, and no property is violated";
+  out.weight = 3;
+  return out;
+}
+
 }  // namespace
 
 void write_story(OpenedRun& run, std::string& text) {
@@ -32,6 +46,7 @@ void write_story(OpenedRun& run, std::string& text) {
                          [](uint64_t event, const Moment& moment) { return event < moment.event; });
     moments.insert(behind, moment_of(violation, run.step_of(violation.event)));
   }
+  if (run.result().violations.empty()) moments.push_back(verdict_moment(run));
   JsonWriter out(text);
   out.begin_object();
   write_moments(run.names(), moments, out);

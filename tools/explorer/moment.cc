@@ -1,34 +1,19 @@
 #include "tools/explorer/moment.h"
 
-#include <algorithm>
-
-#include "sim/run/export/event_sentence.h"
-
 namespace ordain::explorer {
 
-Narrator::Narrator(const Scenario& scenario, const Registry& registry, const Names& names)
-    : names_(names), tell_(teller(scenario, registry)), explain_(explainer(scenario, registry)) {
-  for (const ScenarioGroup& group : scenario.groups)
-    protocols_.push_back(registry.find(group.protocol));
-}
-
 std::optional<Moment> Narrator::moment(const TraceEvent& event, uint32_t step) const {
-  Moment out{event.number, step, event.time, event.node, enum_name(event.kind), "", "", "", 3};
-  if (event.kind == EventKind::fact) {
-    const FactEvent fact = fact_of(event, names_.groups());
-    const std::string told = tell_(fact);
-    if (told.empty()) return std::nullopt;
-    out.fact = event.fact.type->name;
-    out.text = names_.node(event.node) + " " + told;
-    out.why = explain_(fact);
-    const std::vector<const FactType*>& turns = protocols_[fact.group]->turns;
-    out.weight = std::count(turns.begin(), turns.end(), event.fact.type) > 0 ? 3 : 2;
-  } else if (is_notable(event)) {
-    out.text = event_sentence(event, names_);
-  } else {
-    return std::nullopt;
-  }
-  return out;
+  std::optional<TimelineEntry> entry = narrator_.entry(event, Importance::notable);
+  if (!entry) return std::nullopt;
+  return Moment{entry->event,
+                step,
+                entry->time,
+                entry->node,
+                enum_name(entry->kind),
+                entry->kind == EventKind::fact ? entry->topic : "",
+                std::move(entry->text),
+                std::move(entry->explanation),
+                entry->importance == Importance::major ? 3 : 2};
 }
 
 Moment moment_of(const Violation& violation, uint32_t step) {

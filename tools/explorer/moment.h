@@ -23,19 +23,18 @@ struct Moment {
   int weight = 2;   // 3: a turn of the story; 1: one of many alike
 };
 
-// Has the words for a scenario's events.
+// Converts the notable entries of the timeline to moments.
 class Narrator {
  public:
   // `names` must live as long.
-  Narrator(const Scenario& scenario, const Registry& registry, const Names& names);
+  Narrator(const Scenario& scenario, const Registry& registry, const Names& names)
+      : narrator_(names, fact_phrases(scenario, registry)) {}
 
   // Nothing where there is nothing worth telling.
   std::optional<Moment> moment(const TraceEvent& event, uint32_t step) const;
 
  private:
-  const Names& names_;
-  Teller tell_, explain_;
-  std::vector<const Protocol*> protocols_;  // by group
+  ordain::Narrator narrator_;
 };
 
 Moment moment_of(const Violation& violation, uint32_t step);

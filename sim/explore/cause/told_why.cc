@@ -15,13 +15,13 @@ std::string link_words(LinkAspect aspect) {
     case LinkAspect::drop:
       return "the loss of";
     case LinkAspect::duplicate:
-      return "the second copy of";
+      return "the duplication of";
     case LinkAspect::corrupt:
-      return "the damage to";
+      return "the corruption of";
     case LinkAspect::burst:
       return "the burst of loss around";
     case LinkAspect::duplicate_delay:
-      return "the extra delay of the second copy of";
+      return "the extra delay of the duplicate of";
     case LinkAspect::delay:
       return "the extra delay of";
   }
@@ -55,13 +55,14 @@ class Speaker {
 
  private:
   std::string cause() const {
-    const std::string tried =
-        why_.tried == 0 ? "" : " (tried: " + std::to_string(why_.tried) + ", one at a time)";
-    const std::string nothing = "No single message, fault or choice saves this run" + tried + ".";
+    const std::string tried = why_.tried == 0 ? "" : " (" + std::to_string(why_.tried) + " tried)";
+    std::string nothing =
+        "Removing a single message, fault or random choice does not prevent the failure" + tried +
+        ".";
     if (!why_.cause) return nothing;
     const std::string without = "Without " + thing(why_.cause->candidate);
-    if (!why_.cause->later) return without + ", and all else the same, the run passes.";
-    return nothing + " " + without + " it only fails later, at " +
+    if (!why_.cause->later) return without + ", the run passes.";
+    return nothing + " " + without + ", the run fails later, at " +
            format_seconds(why_.cause->later->time.ns) + ".";
   }
 
@@ -77,13 +78,13 @@ class Speaker {
     const TraceEvent* event = failed_.event(candidate.event);
     if (candidate.kind == CauseKind::message) return "the " + message(*event);
     if (candidate.kind == CauseKind::timer) {
-      return names_.node(event->node) + "'s timer " + names_.timer(event->node, event->detail) +
-             " at " + format_seconds(event->time.ns);
+      return names_.node(event->node) + "'s " + names_.timer(event->node, event->detail) +
+             " timer at " + format_seconds(event->time.ns);
     }
     if (candidate.site.stream == Stream::link && event && is_message_event(event->kind)) {
       return link_words(static_cast<LinkAspect>(candidate.site.aspect)) + " the " + message(*event);
     }
-    return "the draw \"" + sites_.format(candidate.site) + "\" (0 in its place)";
+    return "the random choice \"" + sites_.format(candidate.site) + "\" (replaced by 0)";
   }
 
   std::string fault(const StruckFault& fault) const {
@@ -102,35 +103,19 @@ class Speaker {
 
   std::string curve() const {
     if (why_.curve.empty()) return "";
-    const std::string all = count(why_.curve.front().continuations, "run");
-    if (why_.unavoidable == 0) {
-      return "Chance does not avoid it: " + all + " from the start with other draws fail, too.";
-    }
+    const std::string runs = std::to_string(why_.curve.front().continuations);
+    const std::string other_seeds = "with other seeds (" + runs + " of " + runs + ").";
+    if (why_.unavoidable == 0) return "The scenario also fails " + other_seeds;
     const TraceEvent& event = failed_.first_event(why_.unavoidable);
-    const std::string moment = step(event) + " at " + format_seconds(event.time.ns);
+    const std::string step = format_seconds(event.time.ns) + ", when " +
+                             (event.kind == EventKind::phase ? "the liveness phase begins"
+                                                             : event_sentence(event, names_)) +
+                             ".";
     if (why_.unavoidable >= failed_.last_step) {
-      return "It could be avoided to the last moment, when " + moment + ".";
+      return "The failure is avoidable until the last step, at " + step;
     }
-    return "It could be avoided until " + moment + ": " + all +
-           " that went on from there with other draws failed, too.";
-  }
-
-  std::string step(const TraceEvent& event) const {
-    const std::string who = event.node.valid() ? names_.node(event.node) : "";
-    switch (event.kind) {
-      case EventKind::deliver:
-        return who + " hears " + std::string(event.payload.name()) + " from " +
-               names_.node(event.peer);
-      case EventKind::timer:
-        return who + "'s timer " + names_.timer(event.node, event.detail) + " fires";
-      case EventKind::drop:
-        return "the " + std::string(event.payload.name()) + " from " + names_.node(event.peer) +
-               " does not reach " + who;
-      case EventKind::phase:
-        return "faults end";
-      default:
-        return event_sentence(event, names_);
-    }
+    return "The failure becomes unavoidable at " + step + " From there, the run also fails " +
+           other_seeds;
   }
 
   const FailedRun& failed_;

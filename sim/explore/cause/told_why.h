@@ -9,12 +9,10 @@
 namespace ordain {
 
 struct ToldWhy {
-  std::string
-      cause;  // "Without the crash of n2 at 1.204 s, and all else the same, the run passes."
-  std::string
-      avoidable;        // "It could be avoided until n2 hears RequestVote from n3 at 0.934 s: ..."
-  std::string thing;    // that is left out: "the crash of n2 at 1.204 s"; empty without a cause
-  bool passes = false;  // the run without it
+  std::string cause;      // "Without the crash of n2 at 1.204s, the run passes."
+  std::string avoidable;  // "The failure becomes unavoidable at 0.934s, when ..."
+  std::string thing;      // that is left out: "the crash of n2 at 1.204 s"; empty without a cause
+  bool passes = false;    // the run without it
   // What `--set` needs to leave the cause out, "/overrides/n1>n2#17 drop=1", and where it is. Empty
   // without a cause.
   std::string setting;

@@ -1,62 +1,77 @@
 #include "sim/explore/exhaustive/path_story.h"
 
-#include "sim/core/group_names.h"
 #include "sim/explore/exhaustive/path_walk.h"
-#include "sim/run/export/brief.h"
+#include "sim/run/export/narrator.h"
 
 namespace ordain {
 namespace {
 
-constexpr size_t kMessageBytes = 160;
+Names names_of_model(const LocalSteps& steps) {
+  std::vector<NodeKind> kinds;
+  for (uint32_t node = 0; node < steps.nodes(); node += kinds.back().count) {
+    kinds.push_back(node_kind(steps.table(NodeId(node))));
+  }
+  return {steps.groups(), std::move(kinds)};
+}
 
-std::string sentence(const GlobalModel& model, const GroupNames& names, const WalkedStep& walked) {
-  const std::string node = names.name(walked.step.node);
-  const auto message = [&] {
-    const Payload& payload = walked.message->payload;
-    return std::string(payload.name()) + " {" + brief(to_json(payload, &names), kMessageBytes) +
-           "}";
-  };
-  const auto from = [&] { return names.name(walked.message->from); };
+// Returns the event that a timed run would record for the step.
+TraceEvent trace_event_of(const WalkedStep& walked) {
+  TraceEvent event;
+  event.node = walked.step.node;
+  if (walked.message != nullptr) {
+    event.peer = walked.message->from;
+    event.payload = walked.message->payload;
+  }
   switch (walked.step.kind) {
     case StepKind::start:
-      return node + " starts";
-    case StepKind::deliver:
-      return node + (walked.effects == nullptr ? " is down and misses " : " receives ") +
-             message() + " from " + from();
-    case StepKind::drop:
-      return message() + " from " + from() + " to " + node + " is lost";
-    case StepKind::duplicate:
-      return node + " receives a copy of " + message() + " from " + from();
-    case StepKind::timer:
-      return node + "'s timer " +
-             std::string(
-                 model.graph().steps().table(walked.step.node).timer_name(walked.timer.name)) +
-             " fires";
-    case StepKind::disk:
-      return node + "'s disk write is durable";
-    case StepKind::crash:
-      return node + " crashes";
     case StepKind::restart:
-      return node + " restarts";
+      event.a = walked.step.kind == StepKind::restart ? 1 : 0;
+      break;
+    case StepKind::deliver:
+    case StepKind::duplicate:
+      event.kind = walked.effects == nullptr ? EventKind::drop : EventKind::deliver;
+      if (walked.effects == nullptr) event.detail = static_cast<uint8_t>(DropCause::receiver_down);
+      event.b = walked.step.kind == StepKind::duplicate ? 1 : 0;
+      break;
+    case StepKind::drop:
+      event.kind = EventKind::drop;
+      break;
+    case StepKind::timer:
+      event.kind = EventKind::timer;
+      event.detail = walked.timer.name;
+      break;
+    case StepKind::disk:
+      event.kind = EventKind::durable;
+      break;
+    case StepKind::crash:
+      event.kind = EventKind::crash;
+      break;
   }
-  return "";
+  return event;
 }
 
 }  // namespace
 
 std::vector<StoryLine> tell_path(GlobalModel& model, const ExplorePath& path,
                                  const std::function<std::string(const FactEvent&)>& tell) {
-  const GroupNames names(model.graph().steps().groups(), 0);
+  const Names names = names_of_model(model.graph().steps());
+  const Narrator narrator(names, {tell});
   std::vector<StoryLine> out;
   walk(model, path, [&](const WalkedStep& walked) {
-    if (walked.step.kind != StepKind::start) {
-      out.push_back({walked.number, false, sentence(model, names, walked)});
-    }
-    if (walked.effects == nullptr || !tell) return;
+    const auto add = [&](const TraceEvent& event, Importance least) {
+      if (const std::optional<TimelineEntry> entry = narrator.entry(event, least)) {
+        out.push_back({walked.number, event.kind == EventKind::fact, entry->text_with_fields()});
+      }
+    };
+    if (walked.step.kind != StepKind::start) add(trace_event_of(walked), Importance::detail);
+    if (walked.effects == nullptr) return;
     for (const LocalEffects::Seen& seen : walked.effects->seen) {
       if (seen.kind != LocalEffects::Seen::Kind::fact) continue;
-      const std::string told = tell({seen.fact, seen.node, Time{}, 0});
-      if (!told.empty()) out.push_back({walked.number, true, names.name(seen.node) + " " + told});
+      TraceEvent event;
+      event.kind = EventKind::fact;
+      event.node = seen.node;
+      event.fact = seen.fact;
+      add(event, Importance::notable);
     }
   });
   return out;

@@ -1,14 +1,13 @@
 #include "sim/explore/shrink/explain.h"
 
 #include <algorithm>
-#include <functional>
 #include <map>
 #include <set>
 
 #include "sim/base/text.h"
 #include "sim/core/vector_clock.h"
 #include "sim/explore/shrink/tree.h"
-#include "sim/run/export/event_text.h"
+#include "sim/run/export/event_sentence.h"
 #include "sim/run/export/mermaid.h"
 #include "sim/scenario/fault_writer.h"
 #include "sim/scenario/prepared_run.h"
@@ -22,54 +21,20 @@ constexpr uint64_t kMostEvents = 4'000'000;  // and events that this may take
 constexpr uint64_t kOfAKind = 8;             // facts of one kind in a story
 constexpr size_t kMessageBytes = 70;
 
+// Returns whether the event is a fault or a recovery, including faults of single messages.
 bool is_misfortune(const TraceEvent& event) {
+  const auto cause = static_cast<DropCause>(event.detail);
   switch (event.kind) {
-    case EventKind::start:
-      return event.a > 0;
-    case EventKind::hold:
-      return !event.payload;
-    case EventKind::drop: {
-      const auto cause = static_cast<DropCause>(event.detail);
+    case EventKind::drop:
       return cause != DropCause::partition && cause != DropCause::receiver_down;
-    }
     case EventKind::duplicate:
     case EventKind::corrupt:
-    case EventKind::crash:
-    case EventKind::pause:
-    case EventKind::resume:
-    case EventKind::slow:
-    case EventKind::partition:
-    case EventKind::heal:
-    case EventKind::release:
-    case EventKind::link:
-    case EventKind::disk_fault:
-    case EventKind::phase:
       return true;
     case EventKind::clock:
-      return event.b != 0 || event.a != 0;
+      return is_notable(event) || event.b != 0 || event.a != 0;
     default:
-      return false;
+      return is_notable(event);
   }
-}
-
-std::string dropped_text(const TraceEvent& event, const Names& names) {
-  const MessageId id = message_of(event);
-  const std::string what(event.payload ? event.payload.name() : "message");
-  return what + " from " + names.node(id.from) + " to " + names.node(id.to);
-}
-
-std::string phase_words(OpPhase phase) {
-  switch (phase) {
-    case OpPhase::invoke:
-      return "asks: ";
-    case OpPhase::ok:
-      return "is answered: ";
-    case OpPhase::failed:
-      return "is refused: ";
-    case OpPhase::indeterminate:
-      return "gives up on: ";
-  }
-  return "";
 }
 
 class Explainer {
@@ -78,26 +43,34 @@ class Explainer {
       : search_(search),
         scenario_(read_scenario(search.best(), "the shrunk run", registry)),
         spec_(prepare_run(scenario_, registry).spec),
-        tell_(teller(scenario_, registry)),
+        phrases_{teller(scenario_, registry)},
         violation_(search.trial().violation) {}
 
   Explanation explain() {
     const Names names = record();
+    const Narrator narrator(names, phrases_);
     find_needed();
     std::vector<TraceEvent> chosen;
     for (size_t i = 0; i < events_.size(); ++i) {
-      if (belongs(i)) chosen.push_back(events_[i]);
+      if (belongs(i, narrator)) chosen.push_back(events_[i]);
     }
     thin_out(chosen);
-    for (const TraceEvent& event : chosen) out_.lines.push_back(line(event, names));
-    out_.lines.push_back(format_seconds(violation_.time.ns) + "  " + violation_.property +
-                         " is violated: " + violation_.reason);
+    for (const TraceEvent& event : chosen) {
+      if (const std::optional<TimelineEntry> entry = narrator.entry(event)) {
+        add_line(entry->time, entry->text_with_fields(kMessageBytes));
+      }
+    }
+    add_line(violation_.time, violation_sentence(violation_));
     TextSink sink(out_.mermaid);
     export_mermaid({chosen, names, scenario_.name, scenario_.seed, ""}, {}, sink);
     return std::move(out_);
   }
 
  private:
+  void add_line(Time time, const std::string& text) {
+    out_.lines.push_back(format_seconds(time.ns) + "  " + text);
+  }
+
   // The run up to its violation.
   Names record() {
     RunOptions options;
@@ -139,12 +112,12 @@ class Explainer {
     out_.needed = needed_.size();
   }
 
-  bool belongs(size_t i) const {
+  bool belongs(size_t i, const Narrator& narrator) const {
     const TraceEvent& event = events_[i];
     if (is_misfortune(event)) return true;
     if (!past_[i]) return false;
     if (event.kind == EventKind::deliver) return needed_.count(message_of(event)) > 0;
-    return event.kind == EventKind::operation || !sentence(event).empty();
+    return event.kind == EventKind::operation || narrator.entry(event, Importance::notable);
   }
 
   // Of facts and operations of one kind that are too many, the first and the last ones stay.
@@ -162,50 +135,10 @@ class Explainer {
     });
   }
 
-  // What the protocol says about a fact; "" for any other event.
-  std::string sentence(const TraceEvent& event) const {
-    if (event.kind != EventKind::fact || !tell_) return "";
-    return tell_(fact_of(event, scenario_.nodes));
-  }
-
-  std::string line(const TraceEvent& event, const Names& names) const {
-    std::string text;
-    switch (event.kind) {
-      case EventKind::deliver:
-        text = "hears " + std::string(event.payload.name()) + " from " + names.node(event.peer) +
-               ": " + payload_text(event, names, kMessageBytes);
-        break;
-      case EventKind::drop:
-        text = dropped_text(event, names) + " is lost";
-        break;
-      case EventKind::duplicate:
-        text = dropped_text(event, names) + " is duplicated";
-        break;
-      case EventKind::fact:
-        text = sentence(event);
-        break;
-      case EventKind::operation:
-        text = phase_words(event.op.phase) + operation_text(event.op);
-        break;
-      case EventKind::crash:
-        text = event.b == 0 ? "crashes" : "crashes and loses unsynced records";
-        break;
-      case EventKind::start:
-        text = "restarts";
-        break;
-      default:
-        text = event_text(event, names);
-    }
-    const bool between_nodes = event.kind == EventKind::drop || event.kind == EventKind::duplicate;
-    const bool has_subject = event.node.valid() && !between_nodes;
-    return format_seconds(event.time.ns) + "  " +
-           (has_subject ? names.node(event.node) + " " : std::string()) + text;
-  }
-
   Search& search_;
   Scenario scenario_;
   RunSpec spec_;
-  std::function<std::string(const FactEvent&)> tell_;
+  FactPhrases phrases_;
   Violation violation_;
   std::vector<TraceEvent> events_;
   std::vector<bool> past_;  // of the last event, causally

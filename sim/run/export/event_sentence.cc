@@ -1,43 +1,151 @@
 #include "sim/run/export/event_sentence.h"
 
+#include "sim/base/text.h"
+#include "sim/core/vector_clock.h"
 #include "sim/fault/fault_spec.h"
 #include "sim/run/export/event_text.h"
+#include "sim/world/liveness_stop.h"
 
 namespace ordain {
 namespace {
 
+constexpr uint64_t kAllFaults = ~uint64_t{0};
+
+// Returns "from n1 to all servers".
+std::string direction_phrase(const FaultNote& note, const Names& names) {
+  const auto list = [&](const std::vector<NodeId>& nodes) {
+    const bool all = nodes.size() > 2 && nodes == names.groups().servers();
+    return all ? "all servers" : node_list(nodes, names, ", ");
+  };
+  return "from " + list(note.from) + " to " + list(note.to);
+}
+
+// Returns " (loss, delay)", the settings that a link or disk fault names.
+std::string settings_phrase(const TraceEvent& event) {
+  if (!event.note || event.note->settings.empty()) return "";
+  return " (" + join(event.note->settings, ", ") + ")";
+}
+
 std::string partition_sentence(const TraceEvent& event, const Names& names) {
   const auto shape = static_cast<PartitionShape>(event.detail);
-  const std::string side = event.note && !event.note->sides.empty()
-                               ? node_list(event.note->sides.front(), names)
-                               : side_text(event, names);
-  if (shape != PartitionShape::isolate || side.empty()) return unnamed_event_text(event, names);
-  return "partition " + strike_text(event.a) + " cuts " + side + " off from the others";
-}
-
-std::string heal_sentence(const TraceEvent& event) {
-  const std::string which = strike_text(event.a);
-  return which == "all" ? "all partitions heal" : "partition " + which + " heals";
-}
-
-std::string what_happens(const TraceEvent& event, const Names& names) {
-  switch (event.kind) {
-    case EventKind::crash:
-      if (event.b == 0) return "crashes";
-      return "crashes and loses " + count(event.b, "unsynced record");
-    case EventKind::start:
-      return "restarts";
-    case EventKind::pause:
-      return "pauses";
-    case EventKind::resume:
-      return "resumes";
-    case EventKind::partition:
-      return partition_sentence(event, names);
-    case EventKind::heal:
-      return heal_sentence(event);
-    default:
-      return unnamed_event_text(event, names);
+  const FaultNote* note = event.note.get();
+  if (shape == PartitionShape::ring) return "a ring partition leaves each server two neighbours";
+  if (note != nullptr && !note->from.empty()) {
+    return "a one-way partition drops messages " + direction_phrase(*note, names);
   }
+  const bool has_sides = note != nullptr && !note->sides.empty();
+  if (has_sides && shape != PartitionShape::isolate) {
+    return "a partition " + separation_text(*note, names);
+  }
+  const std::string side =
+      has_sides ? node_list(note->sides.front(), names, ", ") : side_text(event, names);
+  if (side.empty()) return "a partition begins";
+  return shape == PartitionShape::isolate ? "a partition isolates " + side
+                                          : "a partition begins with " + side + " on one side";
+}
+
+std::string heal_sentence(const TraceEvent& event, const Names& names) {
+  if (event.a == kAllFaults) return "all partitions heal";
+  const FaultNote* note = event.note.get();
+  if (note != nullptr && !note->from.empty()) {
+    return "the one-way partition " + direction_phrase(*note, names) + " heals";
+  }
+  if (note == nullptr || note->sides.empty()) return "the partition heals";
+  if (note->sides.size() == 2 && note->sides.front().size() == 1) {
+    return "the partition around " + names.node(note->sides.front().front()) + " heals";
+  }
+  std::vector<std::string> sides;
+  sides.reserve(note->sides.size());
+  for (const std::vector<NodeId>& side : note->sides) sides.push_back(node_list(side, names));
+  return "the partition " + join(sides, " | ") + " heals";
+}
+
+// Describes the beginning or the end of a hold or of a link fault.
+std::string links_sentence(const TraceEvent& event, const Names& names) {
+  std::string links = event.node.valid() ? " from " + names.node(event.node) : "";
+  if (event.note && !event.note->from.empty()) links = " " + direction_phrase(*event.note, names);
+  if (event.kind == EventKind::hold) return "messages" + links + " are delayed";
+  if (event.kind == EventKind::release) {
+    return (event.a == kAllFaults ? "all delayed messages" : "delayed messages" + links) +
+           " are released";
+  }
+  const std::string fault = "link fault" + settings_phrase(event) + links;
+  return event.detail == 1 ? "a " + fault + " begins" : "the " + fault + " ends";
+}
+
+std::string clock_predicate(const TraceEvent& event) {
+  const auto ns = static_cast<int64_t>(event.a);
+  const std::string offset = ns == 0  ? "on time"
+                             : ns > 0 ? approximate_duration({ns}) + " ahead"
+                                      : approximate_duration({ns}).substr(1) + " behind";
+  const std::string drift = "drifts by " + std::to_string(static_cast<int64_t>(event.b)) + " ppm";
+  switch (static_cast<ClockChange>(event.detail)) {
+    case ClockChange::freeze:
+      return "freezes";
+    case ClockChange::thaw:
+      return "resumes and is " + offset;
+    case ClockChange::drift:
+      return (event.b == 0 ? "stops drifting" : drift) + " and is " + offset;
+    case ClockChange::jump:
+      break;
+  }
+  if (event.note) return "jumps and is " + offset;
+  return "is " + offset + (event.b == 0 ? "" : " and " + drift);
+}
+
+std::string slow_predicate(const TraceEvent& event) {
+  if (event.a == 0 && event.b == 0) return "returns to normal speed";
+  const std::string speed =
+      " to " + format_ratio({static_cast<uint32_t>(event.b), 1'000'000}) + " of its speed";
+  const std::string service =
+      ": each message takes " + approximate_duration({static_cast<int64_t>(event.a)});
+  return "slows down" + (event.b > 0 ? speed : "") + (event.a > 0 ? service : "");
+}
+
+std::string disk_fault_sentence(const TraceEvent& event, const std::string& node) {
+  const auto fault = static_cast<DiskFault>(event.detail);
+  if (is_wipe(event)) return node + "'s disk is wiped";
+  const std::string which = "disk fault" + settings_phrase(event) + " on " + node;
+  if (fault == DiskFault::changed) return "a " + which + " begins";
+  if (fault == DiskFault::restored) return "the " + which + " ends";
+  const std::string kind = fault == DiskFault::full ? "disk full" : words(enum_name(fault));
+  return node + " has a disk fault: " + kind;
+}
+
+std::string crash_predicate(const TraceEvent& event) {
+  if (is_liveness_stop(event)) return "is stopped for the liveness check";
+  if (event.b == 0) return "crashes";
+  const std::string part = event.a == 0 ? "" : std::to_string(event.b) + " of ";
+  return "crashes and loses " + part + count(event.a + event.b, "unsynced record");
+}
+
+std::string message_sentence(const TraceEvent& event, const Names& names) {
+  const MessageId id = message_of(event);
+  const std::string type(event.payload ? event.payload.name() : "a message");
+  const std::string from = names.node(id.from);
+  const std::string to = names.node(id.to);
+  const std::string message = type + " from " + from + " to " + to;
+  const auto cause = static_cast<DropCause>(event.detail);
+  switch (event.kind) {
+    case EventKind::send:
+      return from + " sends " + type + " to " + to;
+    case EventKind::deliver:
+      return to + " receives " + (event.b == 1 ? "a duplicate " : "") + type + " from " + from;
+    case EventKind::drop:
+      return message + " is lost" +
+             (cause == DropCause::loss ? "" : " (" + words(enum_name(cause)) + ")");
+    case EventKind::duplicate:
+      return message + " is duplicated";
+    case EventKind::corrupt:
+      return message + " is corrupted";
+    default:
+      return message + " is delayed";
+  }
+}
+
+std::string operation_predicate(const OpEvent& op) {
+  if (op.phase == OpPhase::invoke) return "invokes " + operation_text(op);
+  return "completes " + operation_text(op) + " (" + std::string(enum_name(op.phase)) + ")";
 }
 
 }  // namespace
@@ -67,9 +175,50 @@ bool is_notable(const TraceEvent& event) {
 }
 
 std::string event_sentence(const TraceEvent& event, const Names& names) {
-  const std::string text = what_happens(event, names) + fault_name_text(event);
-  const bool names_its_links = event.note && !event.note->from.empty();
-  return event.node.valid() && !names_its_links ? names.node(event.node) + " " + text : text;
+  return unnamed_event_sentence(event, names) + fault_name_text(event);
+}
+
+std::string unnamed_event_sentence(const TraceEvent& event, const Names& names) {
+  if (is_message_event(event.kind)) return message_sentence(event, names);
+  const std::string node = event.node.valid() ? names.node(event.node) : "";
+  switch (event.kind) {
+    case EventKind::start:
+      return node + (event.a == 0 ? " starts" : " restarts");
+    case EventKind::crash:
+      return node + " " + crash_predicate(event);
+    case EventKind::pause:
+      return node + " pauses";
+    case EventKind::resume:
+      return node + " resumes";
+    case EventKind::slow:
+      return node + " " + slow_predicate(event);
+    case EventKind::clock:
+      return node + "'s clock " + clock_predicate(event);
+    case EventKind::disk_fault:
+      return disk_fault_sentence(event, node);
+    case EventKind::partition:
+      return partition_sentence(event, names);
+    case EventKind::heal:
+      return heal_sentence(event, names);
+    case EventKind::hold:
+      return event.payload ? message_sentence(event, names) : links_sentence(event, names);
+    case EventKind::release:
+    case EventKind::link:
+      return links_sentence(event, names);
+    case EventKind::timer:
+      return node + "'s " + names.timer(event.node, event.detail) + " timer fires";
+    case EventKind::write:
+      return node + " writes " + count(event.b, "record") + " to its disk";
+    case EventKind::durable:
+      return node + "'s disk write becomes durable";
+    case EventKind::operation:
+      return node + " " + operation_predicate(event.op);
+    case EventKind::phase:
+      if (event.a != 1) return event.a == 0 ? "the safety phase begins" : "the run ends";
+      return "liveness phase: faults end and a healed quorum must make progress";
+    default:  // a fact or an output file
+      return node + " reports " + unnamed_event_text(event, names);
+  }
 }
 
 }  // namespace ordain

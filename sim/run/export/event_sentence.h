@@ -1,5 +1,5 @@
-// The world's own doings as a story tells them: "n3 crashes and loses 2 unsynced records". (What
-// nodes report, their protocol tells: sim/scenario/teller.h.)
+// The engine's sentence for each trace event: "n3 crashes and loses 2 unsynced records". The
+// narrator (narrator.h) adds the protocols' sentences for facts.
 #pragma once
 
 #include <string>
@@ -9,8 +9,10 @@
 
 namespace ordain {
 
-// What a student should see; drops and single writes are too many.
+// Returns whether the event is a fault, a recovery or a phase. Faults of single messages are not.
 bool is_notable(const TraceEvent& event);
+// Ends with the name of the fault that caused the event, if it has one.
 std::string event_sentence(const TraceEvent& event, const Names& names);
+std::string unnamed_event_sentence(const TraceEvent& event, const Names& names);
 
 }  // namespace ordain

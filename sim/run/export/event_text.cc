@@ -5,8 +5,8 @@
 #include "sim/base/text.h"
 #include "sim/base/utf8.h"
 #include "sim/core/vector_clock.h"
-#include "sim/fault/fault_spec.h"
 #include "sim/run/export/brief.h"
+#include "sim/run/export/event_sentence.h"
 
 namespace ordain {
 namespace {
@@ -26,92 +26,27 @@ std::string message_on_link(const TraceEvent& event, const Names& names) {
   return message_name(event) + " from " + names.node(id.from) + " to " + names.node(id.to);
 }
 
-std::string crash_text(const TraceEvent& event) {
-  if (event.a == 0 && event.b == 0) return "crash";
-  return "crash: of its unsynced writes " + count(event.a, "record") + " survive, " +
-         std::to_string(event.b) + " lost";
-}
-
-std::string clock_text(const TraceEvent& event) {
-  const std::string offset = format_duration({static_cast<int64_t>(event.a)});
-  const std::string drift = std::to_string(static_cast<int64_t>(event.b)) + " ppm";
-  switch (static_cast<ClockChange>(event.detail)) {
-    case ClockChange::freeze:
-      return "clock freezes";
-    case ClockChange::thaw:
-      return "clock runs again, off by " + offset;
-    case ClockChange::drift:
-      return (event.b == 0 ? "clock stops drifting" : "clock drifts by " + drift) + ", off by " +
-             offset;
-    case ClockChange::jump:
-      break;
+// Returns the event's sentence without a leading "n1 " or "n1's ".
+std::string sentence_without_node(const TraceEvent& event, const Names& names) {
+  std::string sentence = unnamed_event_sentence(event, names);
+  if (!event.node.valid()) return sentence;
+  for (const char* suffix : {" ", "'s "}) {
+    const std::string subject = names.node(event.node) + suffix;
+    if (sentence.starts_with(subject)) return sentence.substr(subject.size());
   }
-  if (event.note) return "clock jumps and is off by " + offset;
-  return "clock set off by " + offset + ", drifting " + drift;
-}
-
-// Returns " (loss, delay)", the settings that a link or disk fault names.
-std::string settings_text(const TraceEvent& event) {
-  if (!event.note || event.note->settings.empty()) return "";
-  return " (" + join(event.note->settings, ", ") + ")";
-}
-
-std::string with_strike(std::string_view what, uint64_t id) {
-  return std::string(what) + " " + strike_text(id);
-}
-
-std::string phase_text(uint64_t phase) {
-  if (phase == 0) return "safety phase";
-  if (phase > 1) return "end";
-  return "liveness phase: faults end, a core of nodes is repaired, the others stop for good";
-}
-
-// "partition 1: isolate, n2 on one side".
-std::string partition_text(const TraceEvent& event, const Names& names) {
-  if (event.note && (!event.note->sides.empty() || !event.note->from.empty())) {
-    return with_strike("partition", event.a) + " " + separation_text(*event.note, names);
-  }
-  const std::string side = side_text(event, names);
-  std::string text = with_strike("partition", event.a) + ": " +
-                     words(enum_name(static_cast<PartitionShape>(event.detail)));
-  return side.empty() ? text : text + ", " + side + " on one side";
-}
-
-// Describes the beginning or end of a hold or link fault.
-std::string links_text(const TraceEvent& event, const Names& names) {
-  const std::string which = with_strike(enum_name(event.kind), event.a);
-  if (!event.note || event.note->from.empty()) return which;
-  const std::string links =
-      "from " + node_list(event.note->from, names) + " to " + node_list(event.note->to, names);
-  if (event.kind != EventKind::link) {
-    return with_strike("hold", event.a) + (event.note->ends ? " releases" : " holds back") +
-           " messages " + links;
-  }
-  const std::string fault = with_strike("link fault", event.a);
-  return event.note->ends ? fault + " ends"
-                          : fault + " changes the links " + links + settings_text(event);
+  return sentence;
 }
 
 std::string timer_text(const TraceEvent& event, const Names& names) {
   const std::string key = event.a == 0 ? "" : " " + std::to_string(event.a);
   const Duration cost{static_cast<int64_t>(event.b)};
   return "timer " + names.timer(event.node, event.detail) + key +
-         (cost.ns == 0 ? "" : ", after work of " + format_duration(cost));
-}
-
-std::string slow_text(const TraceEvent& event) {
-  if (event.a == 0 && event.b == 0) return "slow no more";
-  std::string out = "slow: ";
-  if (event.a > 0) out += "each message takes " + format_duration({static_cast<int64_t>(event.a)});
-  if (event.b == 0) return out;
-  const Ratio speed{static_cast<uint32_t>(event.b), 1'000'000};
-  return out + (event.a > 0 ? ", and " : "") + "it works at " + format_ratio(speed) +
-         " of its speed";
+         (cost.ns == 0 ? "" : ", after " + approximate_duration(cost) + " of work");
 }
 
 std::string output_text(const TraceEvent& event) {
   const Output& file = event.payload.as<Output>();
-  return "output " + file.name + ", " + std::to_string(file.contents.size()) + " bytes";
+  return "output " + file.name + ", " + count(file.contents.size(), "byte");
 }
 
 std::string message_text(const TraceEvent& event, const Names& names) {
@@ -128,17 +63,6 @@ std::string message_text(const TraceEvent& event, const Names& names) {
     default:
       return std::string(enum_name(event.kind)) + " " + message_on_link(event, names);
   }
-}
-
-std::string disk_text(const TraceEvent& event) {
-  const std::string write = "write " + std::to_string(event.a);
-  if (event.kind == EventKind::durable) return write + " durable";
-  if (event.kind == EventKind::write) return write + ": " + count(event.b, "record");
-  const auto fault = static_cast<DiskFault>(event.detail);
-  if (is_wipe(event)) return "disk is wiped";
-  if (fault == DiskFault::changed) return "disk fault begins" + settings_text(event);
-  if (fault == DiskFault::restored) return "disk fault ends" + settings_text(event);
-  return "disk fault: " + words(enum_name(fault));
 }
 
 // "elected term=3 voters={n1 n3}".
@@ -169,6 +93,13 @@ std::string single_line(std::string_view text) {
 
 std::string count(uint64_t n, std::string_view noun) {
   return std::to_string(n) + " " + std::string(noun) + (n == 1 ? "" : "s");
+}
+
+std::string approximate_duration(Duration duration) {
+  int64_t unit = 1;
+  while (duration.ns / unit >= 1000 || duration.ns / unit <= -1000) unit *= 10;
+  const int64_t digits = duration.ns / unit + duration.ns % unit * 2 / unit;
+  return format_duration({digits * unit});
 }
 
 std::string words(std::string_view snake_name) {
@@ -224,11 +155,12 @@ std::string side_text(const TraceEvent& partition, const Names& names) {
   return side;
 }
 
-std::string node_list(const std::vector<NodeId>& nodes, const Names& names) {
+std::string node_list(const std::vector<NodeId>& nodes, const Names& names,
+                      std::string_view separator) {
   constexpr size_t kListed = 12;
   std::string out;
   for (size_t i = 0; i < std::min(nodes.size(), kListed); ++i) {
-    out += (i == 0 ? "" : " ") + names.node(nodes[i]);
+    out.append(i == 0 ? "" : separator).append(names.node(nodes[i]));
   }
   return nodes.size() <= kListed ? out
                                  : out + " and " + std::to_string(nodes.size() - kListed) + " more";
@@ -302,41 +234,23 @@ std::string event_text(const TraceEvent& event, const Names& names) {
 }
 
 std::string unnamed_event_text(const TraceEvent& event, const Names& names) {
-  if (is_message_event(event.kind)) return message_text(event, names);
+  const bool held = event.kind == EventKind::hold && event.payload;
+  if (held || is_message_event(event.kind)) return message_text(event, names);
   switch (event.kind) {
-    case EventKind::start:
-      return event.a == 0 ? "start" : "restart " + std::to_string(event.a);
     case EventKind::timer:
       return timer_text(event, names);
     case EventKind::write:
+      return "write " + std::to_string(event.a) + ": " + count(event.b, "record");
     case EventKind::durable:
-    case EventKind::disk_fault:
-      return disk_text(event);
-    case EventKind::crash:
-      return crash_text(event);
-    case EventKind::slow:
-      return slow_text(event);
+      return "write " + std::to_string(event.a) + " durable";
     case EventKind::output:
       return output_text(event);
-    case EventKind::clock:
-      return clock_text(event);
-    case EventKind::partition:
-      return partition_text(event, names);
-    case EventKind::heal:
-      return with_strike(enum_name(event.kind), event.a);
-    case EventKind::release:
-    case EventKind::link:
-      return links_text(event, names);
-    case EventKind::hold:
-      return event.payload ? "hold " + message_on_link(event, names) : links_text(event, names);
     case EventKind::fact:
       return fact_text(event, names);
     case EventKind::operation:
       return std::string(enum_name(event.op.phase)) + " " + operation_text(event.op);
-    case EventKind::phase:
-      return phase_text(event.a);
     default:
-      return std::string(enum_name(event.kind));
+      return sentence_without_node(event, names);
   }
 }
 

@@ -1,5 +1,5 @@
-// One line for an event, as a person would say it: "send RequestVote to n2: term=1 last_index=0".
-// The verbose story, ShiViz and Mermaid all tell events in these words.
+// One log line for an event, for formats that show its node separately: "send RequestVote to n2:
+// term=1 last_index=0". Faults use the words of their sentences (event_sentence.h).
 #pragma once
 
 #include <string>
@@ -24,7 +24,8 @@ std::string operation_text(const OpEvent& op);  // "put k1 = 7"
 // "1" or, when the rule struck again, "1.2"; "all" for what the world undoes at once.
 std::string strike_text(uint64_t id);
 std::string side_text(const TraceEvent& partition, const Names& names);  // "n1 n2", who is cut off
-std::string node_list(const std::vector<NodeId>& nodes, const Names& names);  // "n1 n2"; shortened
+std::string node_list(const std::vector<NodeId>& nodes, const Names& names,
+                      std::string_view separator = " ");  // "n1 n2"; shortened
 // Describes a partition that has sides or two ends: "separates n1 n2 | n4; n3 reaches every side".
 std::string separation_text(const FaultNote& note, const Names& names);
 bool is_wipe(const TraceEvent& event);
@@ -32,6 +33,8 @@ bool is_wipe(const TraceEvent& event);
 // Returns valid UTF-8 with a blank for each control character and line separator.
 std::string single_line(std::string_view text);
 
+// Rounds to three significant digits: "1.06s", "151ms".
+std::string approximate_duration(Duration duration);
 std::string count(uint64_t n, std::string_view noun);  // "1 run", "2 runs"
 std::string words(std::string_view snake_name);        // "torn_write": "torn write"
 

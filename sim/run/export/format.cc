@@ -52,8 +52,8 @@ TraceFormat trace_format(std::string_view name, const std::string& path) {
   }
   if (name.empty()) {
     throw InputError("--trace",
-                     Problem{"", "\"" + path + "\" does not say its format",
-                             "endings: " + join(endings(), ", ") + "; or give --trace-format",
+                     Problem{"", "cannot tell the format of \"" + path + "\" from its extension",
+                             "extensions: " + join(endings(), ", ") + "; or give --trace-format",
                              did_you_mean(ending_of(path), endings())});
   }
   throw InputError("--trace-format", Problem{"", "unknown format \"" + std::string(name) + "\"",
@@ -65,10 +65,10 @@ HistoryFormat history_format(const std::string& path) {
   if (path.ends_with(".ndjson")) return HistoryFormat::ndjson;
   if (path.ends_with(".edn")) return HistoryFormat::edn;
   if (path.ends_with(".json")) return HistoryFormat::json;
-  throw InputError(
-      "--history",
-      Problem{"", "\"" + path + "\" does not say its format", "endings: .ndjson, .edn, .json",
-              did_you_mean(ending_of(path), {".ndjson", ".edn", ".json"})});
+  throw InputError("--history",
+                   Problem{"", "cannot tell the format of \"" + path + "\" from its extension",
+                           "extensions: .ndjson, .edn, .json",
+                           did_you_mean(ending_of(path), {".ndjson", ".edn", ".json"})});
 }
 
 void export_trace(TraceFormat format, const RecordedRun& run, const ExportOptions& options,

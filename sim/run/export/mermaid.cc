@@ -49,9 +49,9 @@ class Diagram {
     }
     out += "sequenceDiagram\n  autonumber\n";
     for (const NodeId node : nodes_) out += participant(node);
-    if (earlier_ > 0) out += note_over_all(std::to_string(earlier_) + " earlier messages left out");
+    if (earlier_ > 0) out += note_over_all(count(earlier_, "earlier message") + " omitted");
     out += lines_;
-    if (later_ > 0) out += note_over_all(std::to_string(later_) + " later messages left out");
+    if (later_ > 0) out += note_over_all(count(later_, "later message") + " omitted");
     ViolationMarks marks(run_, options_.filter);
     while (const Violation* violation = marks.next()) {
       if (out.size() - start > kMostBytesWithViolations) break;
@@ -137,7 +137,7 @@ class Diagram {
   size_t participant_bytes_ = 0;
   std::string lines_;
   uint32_t messages_ = 0;
-  uint64_t earlier_ = 0;  // messages left out
+  uint64_t earlier_ = 0;  // messages omitted
   uint64_t later_ = 0;
   bool full_ = false;
 };

@@ -1,11 +1,9 @@
 #include "sim/run/export/names.h"
 
 namespace ordain {
-namespace {
 
-constexpr uint8_t kMostTimers = 255;
-
-NodeKind kind_of(const NodeTable& table) {
+NodeKind node_kind(const NodeTable& table) {
+  constexpr uint8_t kMostTimers = 255;
   NodeKind kind{table.size(), {}};
   for (uint8_t timer = 0; timer < kMostTimers; ++timer) {
     const std::string_view name = table.timer_name(timer);
@@ -15,18 +13,16 @@ NodeKind kind_of(const NodeTable& table) {
   return kind;
 }
 
-}  // namespace
-
 Names::Names(Groups groups, std::vector<NodeKind> kinds)
     : groups_(std::move(groups)), kinds_(std::move(kinds)) {}
 
 Names::Names(const Cast& cast) : groups_(cast.groups) {
-  for (const auto& table : cast.tables) kinds_.push_back(kind_of(*table));
+  for (const auto& table : cast.tables) kinds_.push_back(node_kind(*table));
 }
 
 Names::Names(const World& world) : groups_(world.groups()) {
   for (uint32_t node = 0; node < world.size(); node += kinds_.back().count) {
-    kinds_.push_back(kind_of(world.table(NodeId(node))));
+    kinds_.push_back(node_kind(world.table(NodeId(node))));
   }
 }
 

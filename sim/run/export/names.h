@@ -18,6 +18,8 @@ struct NodeKind {
   std::vector<std::string> timers;  // by the number a trace gives them
 };
 
+NodeKind node_kind(const NodeTable& table);
+
 // The fact of an event of the trace, as its group reported it.
 inline FactEvent fact_of(const TraceEvent& event, const Groups& groups) {
   return {event.fact, groups[event.channel].inside(event.node), event.time, event.number,

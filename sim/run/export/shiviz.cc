@@ -13,7 +13,7 @@ namespace {
 // Drops are no event of a host, so a send says itself that its message never arrived.
 std::string fate_text(const RecordedRun& run, const MessageFates& fates, uint32_t send) {
   const uint32_t end = fates.other_ends()[send];
-  if (end == MessageFates::kNone) return " (still on its way)";
+  if (end == MessageFates::kNone) return " (still in flight)";
   const TraceEvent& event = run.events[end];
   if (event.kind != EventKind::drop) return "";
   return " (dropped: " + words(enum_name(static_cast<DropCause>(event.detail))) + ")";

@@ -1,0 +1,79 @@
+#include "sim/run/export/narrator.h"
+
+#include "sim/base/text.h"
+#include "sim/core/vector_clock.h"
+#include "sim/run/export/event_sentence.h"
+#include "sim/run/export/event_text.h"
+#include "sim/world/liveness_stop.h"
+
+namespace ordain {
+namespace {
+
+// Returns the highest importance that the event can have, without formatting it.
+Importance importance_at_most(const TraceEvent& event) {
+  if (event.kind == EventKind::fact || is_notable(event)) return Importance::major;
+  const bool completes = event.kind == EventKind::operation && event.op.phase != OpPhase::invoke;
+  return completes ? Importance::routine : Importance::detail;
+}
+
+std::string_view topic_of(const TraceEvent& event) {
+  if (event.kind == EventKind::fact) return event.fact.type->name;
+  if (event.kind == EventKind::operation) return enum_name(event.op.function);
+  if (is_liveness_stop(event)) return kLivenessStopTopic;
+  const bool named = event.note && !event.note->name.empty();
+  return named || event.kind == EventKind::phase ? "" : enum_name(event.kind);
+}
+
+}  // namespace
+
+std::string TimelineEntry::text_with_fields(size_t limit) const {
+  return fields.empty() ? text : text + ": " + shortened(fields, limit);
+}
+
+std::optional<TimelineEntry> Narrator::take(const TraceEvent& event, Importance least) {
+  if (event.kind == EventKind::phase && event.a == 1) liveness_from_ = event.number;
+  return entry(event, least);
+}
+
+std::optional<TimelineEntry> Narrator::entry(const TraceEvent& event, Importance least) const {
+  const Importance importance = importance_at_most(event);
+  if (importance < least) return std::nullopt;
+  TimelineEntry out;
+  out.time = event.time;
+  out.event = event.number;
+  out.node = event.node;
+  out.kind = event.kind;
+  out.importance = importance;
+  out.phase = event.number >= liveness_from_ ? TimelinePhase::liveness : TimelinePhase::safety;
+  out.topic = topic_of(event);
+  out.message = event.payload;
+  out.outcome = event.op.phase;
+  out.sent = event.op.asked;
+  if (event.kind == EventKind::fact) describe_fact(event, out);
+  if (out.importance < least) return std::nullopt;
+  if (out.text.empty()) out.text = event_sentence(event, names_);
+  if (is_message_event(event.kind)) out.fields = payload_text(event, names_);
+  return out;
+}
+
+void Narrator::describe_fact(const TraceEvent& event, TimelineEntry& entry) const {
+  const FactEvent fact = fact_of(event, names_.groups());
+  const std::string predicate = phrases_.predicate ? phrases_.predicate(fact) : "";
+  entry.importance = Importance::detail;
+  if (predicate.empty()) return;
+  const bool milestone = phrases_.is_milestone && phrases_.is_milestone(fact);
+  entry.importance = milestone ? Importance::major : Importance::notable;
+  entry.text = names_.node(event.node) + " " + predicate;
+  if (phrases_.explanation) entry.explanation = phrases_.explanation(fact);
+}
+
+std::string violation_sentence(const Violation& violation) {
+  return violation.property + " is violated: " + violation.reason;
+}
+
+bool is_recovery(EventKind kind) {
+  return kind == EventKind::start || kind == EventKind::resume || kind == EventKind::heal ||
+         kind == EventKind::release;
+}
+
+}  // namespace ordain
