@@ -4,7 +4,7 @@
 //   ORDAIN_DEFINE_WARNING(TooLarge, "this type is too large");
 //   if constexpr (sizeof(T) > 64) detail::warn<TooLarge, T>();
 //
-// -Werror does not make them errors. Defining ORDAIN_NO_WARNINGS turns them off.
+// -Werror makes them errors only with ORDAIN_STRICT_WARNINGS; ORDAIN_NO_WARNINGS turns them off.
 #pragma once
 
 #define ORDAIN_DEFINE_WARNING(Name, text)                         \
@@ -21,7 +21,9 @@
 # 22 __FILE__
 // clang-format on
 #pragma GCC diagnostic push
+#ifndef ORDAIN_STRICT_WARNINGS
 #pragma GCC diagnostic warning "-Wdeprecated-declarations"
+#endif
 
 namespace ordain::detail {
 

@@ -28,11 +28,11 @@ struct HandlerProbe {
   template <class Handled,
             std::enable_if_t<
                 warn_if_unlisted<Warning, Owner, std::remove_cv_t<Handled>, Listed...>(), int> = 0>
-  operator const Handled&() const;
+  operator const Handled&() const;  // NOLINT(google-explicit-constructor)
   template <class Handled,
             std::enable_if_t<
                 warn_if_unlisted<Warning, Owner, std::remove_cv_t<Handled>, Listed...>(), int> = 0>
-  operator Handled() const;
+  operator Handled() const;  // NOLINT(google-explicit-constructor)
 };
 
 // Deduction fails for an overload set with a template, whose body must not see the probe.
