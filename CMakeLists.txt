@@ -4,8 +4,9 @@ cmake_minimum_required(VERSION 3.25)
 if(CMAKE_CURRENT_SOURCE_DIR MATCHES "[[]")  # file(GLOB) would take it for a pattern
   message(FATAL_ERROR "Ordain cannot be built in a folder with \"[\" in its path. Move the source.")
 endif()
-file(STRINGS sim/run/engine_version.h version REGEX "kEngineVersion = ")
-string(REGEX REPLACE ".*\"(.*)\".*" "\\1" version "${version}")
+file(STRINGS tools/library/ordain/version.h version REGEX "^#define ORDAIN_VERSION_[A-Z]+ ")
+list(TRANSFORM version REPLACE ".* " "")
+list(JOIN version . version)
 if(CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR)
   project(ordain VERSION ${version} LANGUAGES CXX)
 else()  # an enclosing project without a version would get this one as CMAKE_PROJECT_VERSION

@@ -2,6 +2,7 @@
 #include "tools/cli/program.h"
 
 #include <fcntl.h>
+#include <ordain/version.h>
 
 #include <CLI/CLI.hpp>
 #include <cstdio>
@@ -14,7 +15,6 @@
 #include "sim/base/error.h"
 #include "sim/base/over_budget.h"
 #include "sim/platform/platform.h"
-#include "sim/run/engine_version.h"
 #include "tools/cli/help_format.h"
 #include "tools/cli/numeric_options.h"
 #include "tools/cli/parse_error.h"
@@ -77,7 +77,8 @@ int run_verb(int argc, char** argv, std::string_view built_from) {
   app.formatter(help_format());  // verbs take it over
   app.require_subcommand(1);
   app.footer(program_footer());
-  std::string version = "ordain " + std::string(kEngineVersion);
+  std::string version =
+      "ordain " + std::string(kLibraryVersion) + ", engine " + std::string(kEngineVersion);
   if (!built_from.empty()) version += ", built from " + std::string(built_from);
   app.set_version_flag("--version", version);
   add_subcommands(app, status);

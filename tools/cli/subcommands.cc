@@ -11,6 +11,7 @@
 #include "tools/cli/verb_live.h"
 #include "tools/cli/verb_manual.h"
 #include "tools/cli/verb_merge.h"
+#include "tools/cli/verb_new.h"
 #include "tools/cli/verb_replay.h"
 #include "tools/cli/verb_serve.h"
 #include "tools/cli/verb_shrink.h"
@@ -30,6 +31,7 @@ void add_subcommands(CLI::App& app, int& status) {
   add_list_verb(app, status);
   add_validate_verb(app, status);
   add_check_verb(app, status);
+  add_new_verb(app, status);
 #ifndef ORDAIN_NOT_WHOLE
   add_serve_verb(app, status);
   add_live_verb(app, status);

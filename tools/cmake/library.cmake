@@ -1,4 +1,15 @@
 # The target `ordain::ordain` for add_subdirectory and FetchContent, and the program's version text.
+if(NOT ORDAIN_RUN_ONLY)
+  include(${CMAKE_CURRENT_LIST_DIR}/project_template.cmake)
+  ordain_library(tools_new SOURCES tools/new/project.cc ${template_source} ON tools_files)
+  target_link_libraries(ordain_lib PUBLIC tools_new)
+endif()
+
+# The code of the public headers that the program itself does not need.
+ordain_library(library_support SOURCES tools/library/in_process.cc tools/library/kv_clients.cc
+  ON ordain_lib)
+set_target_properties(library_support PROPERTIES UNITY_BUILD OFF EXCLUDE_FROM_ALL ON)
+
 add_library(ordain_library INTERFACE)
 add_library(ordain::ordain ALIAS ordain_library)
 set(system "")
@@ -7,7 +18,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)  # as when it is installed: a consumer's warnings s
 endif()
 target_include_directories(ordain_library ${system} INTERFACE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/tools/library)
 target_compile_features(ordain_library INTERFACE cxx_std_20)
-target_link_libraries(ordain_library INTERFACE ordain_lib Boost::headers Threads::Threads)
+target_link_libraries(ordain_library INTERFACE library_support Boost::headers Threads::Threads)
 if(NOT ORDAIN_WHOLE)
   target_compile_definitions(ordain_library INTERFACE ORDAIN_NOT_WHOLE)
 endif()

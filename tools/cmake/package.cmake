@@ -15,7 +15,9 @@ install(TARGETS ordain RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 install(TARGETS ordain_archive EXPORT ordain ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR}
   INCLUDES DESTINATION ${headers})
 install(DIRECTORY tools/library/ordain sim protocols DESTINATION ${headers} FILES_MATCHING PATTERN "*.h")
-install(DIRECTORY tools/files DESTINATION ${headers}/tools FILES_MATCHING PATTERN "*.h")
+install(DIRECTORY tools/api tools/files tools/report DESTINATION ${headers}/tools
+  FILES_MATCHING PATTERN "*.h")
+install(FILES tools/library/in_process.h DESTINATION ${headers}/tools/library)
 install(FILES tools/cli/program.h tools/cli/typed_command.h DESTINATION ${headers}/tools/cli)
 
 set(config ${CMAKE_INSTALL_LIBDIR}/cmake/ordain)

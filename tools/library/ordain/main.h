@@ -1,7 +1,10 @@
-// The program of a project of one's own: every verb of `ordain`, for its protocols too.
+// A program with every subcommand of `ordain`, for your protocols and the bundled ones.
 //
-//   #include <ordain/main.h>
 //   int main(int argc, char** argv) { return ordain::program(argc, argv, my::register_protocol); }
+//
+// program() calls the registration function once, prints all errors itself, and returns the exit
+// status. It handles Ctrl-C, forks workers and starts its own executable for `live`, so call it
+// directly from main(), and only once. To get results as values, use api.h.
 #pragma once
 
 #include "tools/cli/program.h"  // IWYU pragma: export

@@ -1,14 +1,182 @@
-// All that a protocol of one's own is written with: nodes and what they keep on disk, properties,
-// planted bugs, and the tables that tell scenarios about them.
+// Registers a protocol, so that scenarios can name it. See also node.h, property.h and kv.h.
+//
+//   void register_protocol(Registry& registry) {
+//     Protocol protocol = make_protocol<Server>("my_kv", "One sentence about it.");
+//     kv::add_clients(protocol);
+//     add_property<OneLeader>(protocol);
+//     add_fact(protocol, [](const Elected& e) { return "leads term " + std::to_string(e.term); });
+//     add_mutant(protocol, Mutant::skips_quorum, {.about = "...", .violates = "one_leader"});
+//     protocol.declare_leader(&Elected::term);
+//     registry.add(std::move(protocol));     // the name must not be in the registry yet
+//   }
+//
+// SETTINGS
+//
+// A Table maps the keys of a scenario's "config" to members of Config, whose initialisers are the
+// defaults. A member's type decides its spelling, such as "150ms" for a Duration. at_least(),
+// at_most() and required() apply to the preceding field.
+//
+//   Table<Config>("my_kv")
+//       .field("heartbeat", &Config::heartbeat, "the time between heartbeats")
+//       .at_least(milliseconds(1))
+//       .range("timeout", &Config::timeout_low, &Config::timeout_high, "the election timeout")
+//
+// DECLARATIONS
+//
+// These members of Protocol are optional. Functions receive a ClusterPlan, which has `servers`,
+// `clients`, `operations`, `workload` and config_as<Config>().
+//
+//   declare_leader(&F::term)     The leader is the server that reported F with the highest term, or
+//   declare_leader<F>()          most recently. Faults can then target "leader" and "follower".
+//   declare_milestones<F...>()   Timelines highlight these facts.
+//   declare_recovered<F>()       A restarted server counts as down until it reports F. A protocol
+//                                that recovers from its peers needs this.
+//   declare_blocked(&B::id, &E::id)   A node is blocked from fact B until the matching fact E.
+//   core                         Returns how many healthy servers progress needs; default: a
+//                                majority. The liveness phase stops the others.
+//   can_progress                 Returns whether a particular set of servers suffices.
+//   tolerates                    The faults that "swarm": "default" injects. `loss`, `duplication`,
+//                                `reordering`, `long_delays`, `partitions`, `pauses` and `crashes`
+//                                are on; `corruption`, `slow_nodes`, `torn_writes`, `bit_rot`,
+//                                `clock_skew` and `clock_drift` are off. `max_down` limits the
+//                                servers that are down at once, by default to those that a quorum
+//                                can spare. `liveness_bound` is the time allowed after healing.
+//   adjust_tolerance             Changes a copy of `tolerates` for one configuration.
+//   min_servers, max_servers     Scenarios with other sizes are refused.
+//   check_config                 Returns a Problem for each invalid combination of settings.
+//   shrinkable                   The settings that the shrinker may lower.
+//   initial                      A register's value before its first write; default: nil.
+//   eventually_consistent        Histories need not be linearizable.
+//
+// The functions below fill `config`, `build`, `workloads`, `properties`, `mutants`, `facts` and
+// `tell`. A protocol with several kinds of server sets `build` itself: it calls add_nodes<N>() for
+// each kind, servers first, and must make exactly the plan's numbers of servers and clients.
 #pragma once
 
+// IWYU pragma: begin_exports
+#include <ordain/mutant.h>
+#include <ordain/node.h>
+#include <ordain/version.h>
+
 #include "sim/check/hears.h"
-#include "sim/core/context.h"
-#include "sim/core/durable.h"
-#include "sim/core/mutant.h"
-#include "sim/core/slip.h"
+#include "sim/core/told.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"
 #include "sim/scenario/properties.h"
 #include "sim/scenario/protocol.h"
+// IWYU pragma: end_exports
+
+namespace ordain {
+namespace detail {
+
+template <class Mutant>
+void enable_mutants(Planted<Mutant>& config, const std::string& protocol, const ClusterPlan& plan) {
+  boost::mp11::mp_for_each<boost::describe::describe_enumerators<Mutant>>([&](auto mutant) {
+    for (const std::string& enabled : plan.mutants) {
+      if (enabled == protocol + "." + mutant.name) config.mutants.add(mutant.value);
+    }
+  });
+}
+
+template <class Text, class F>
+F phrased_fact(Text (*phrase)(const F&));
+
+}  // namespace detail
+
+// Returns a protocol whose servers are all of the type Server. `settings` has the keys of "config".
+template <class Server>
+Protocol make_protocol(const std::string& name, const std::string& about,
+                       const Table<typename Server::Config>& settings) {
+  Protocol protocol;
+  protocol.name = name;
+  protocol.about = about;
+  protocol.config = settings.share();
+  protocol.build = [name](const ClusterPlan& plan) {
+    auto config = plan.config_as<typename Server::Config>();
+    if constexpr (requires { detail::enable_mutants(config, name, plan); }) {
+      detail::enable_mutants(config, name, plan);
+    }
+    std::vector<std::unique_ptr<NodeTable>> nodes;
+    add_nodes<Server>(std::move(config), plan.servers, nodes);
+    return nodes;
+  };
+  return protocol;
+}
+// Does the same for a protocol without settings.
+template <class Server>
+Protocol make_protocol(const std::string& name, const std::string& about) {
+  return make_protocol<Server>(name, about, Table<typename Server::Config>(name));
+}
+
+// Adds clients of your own type; kv.h has ready-made ones. `config_of(plan)` returns their Config.
+// Call it once, after `build` is set.
+template <class Client, class ConfigOf>
+void add_clients(Protocol& protocol, WorkloadEntry workload, ConfigOf config_of) {
+  protocol.workloads.push_back(std::move(workload));
+  protocol.build = [servers = protocol.build, config_of](const ClusterPlan& plan) {
+    std::vector<std::unique_ptr<NodeTable>> nodes = servers(plan);
+    add_nodes<Client>(config_of(plan), plan.clients, nodes);
+    return nodes;
+  };
+}
+
+// Adds a property (property.h). It is constructed from the ClusterPlan if it has such a constructor.
+template <class P>
+void add_property(Protocol& protocol) {
+  const auto make = [](const ClusterPlan& plan) -> std::unique_ptr<Property> {
+    if constexpr (std::is_constructible_v<P, const ClusterPlan&>) {
+      return std::make_unique<P>(plan);
+    } else {
+      return std::make_unique<P>();
+    }
+  };
+  protocol.properties.push_back(
+      {std::string(P::kText.name), std::string(P::kText.about), P::kText.kind, make});
+}
+
+// Adds a coverage probe that counts the facts of type F. The texts must be string literals.
+template <class F>
+void add_probe(Protocol& protocol, const char* name, const char* about) {
+  add_probes({{name, about, &kFactType<F>}}, protocol.properties);
+}
+
+// Adds a fact type, so that it can trigger faults. Only verbose timelines show it.
+template <class F>
+void add_fact(Protocol& protocol) {
+  protocol.facts.push_back(&kFactType<F>);
+}
+// Adds a fact type with its line in the timeline. `phrase` is a function, or a lambda without
+// captures, that takes the fact by const reference and returns the words after the node's name.
+template <class Phrase>
+void add_fact(Protocol& protocol, Phrase phrase) {
+  using F = decltype(detail::phrased_fact(+phrase));
+  add_fact<F>(protocol);
+  protocol.tell = [others = protocol.tell, phrase](const FactEvent& event) -> std::string {
+    if (event.fact.is<F>()) return phrase(event.fact.as<F>());
+    return others ? others(event) : "";
+  };
+}
+
+struct MutantText {
+  std::string about;     // what the mutated code does
+  std::string violates;  // the name of the property that detects it
+};
+
+// Adds an effect mutator (mutant.h) under the name "PROTOCOL.NAME".
+inline void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantText text) {
+  MutantEntry& entry = protocol.mutants.emplace_back();
+  entry.name = protocol.name + "." + std::string(name);
+  entry.about = std::move(text.about);
+  entry.violates = std::move(text.violates);
+  entry.refuse = [](const ClusterPlan& /*plan*/) { return std::string(); };
+  entry.slip = mutator;
+}
+// Adds an enumerator of the servers' Config under the name "PROTOCOL.ENUMERATOR". Requires a
+// protocol from make_protocol() that still has its name.
+template <DescribedEnum Mutant>
+void add_mutant(Protocol& protocol, Mutant mutant, MutantText text) {
+  add_mutant(protocol, enum_name(mutant), nullptr, std::move(text));
+}
+
+}  // namespace ordain

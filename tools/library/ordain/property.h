@@ -1,0 +1,69 @@
+// Facts, and the properties that check them.
+//
+// FACTS
+//
+// A fact is a described struct that a node reports with ctx.fact(). It has at most six members,
+// each an integer, bool, enum, NodeId, NodeBits, time or duration; report a hash of anything
+// larger. Scenarios name it in snake case: `ViewStarted` is "view_started". A fact that follows a
+// disk write is reported only once the write is durable.
+//
+// PROPERTIES
+//
+// A property receives facts in the order of the run and keeps ghost state. It never reads a node.
+// Each group of each run has its own instance, which survives crashes and must be copyable.
+//
+//   struct OneLeader : Hears<OneLeader, Elected> {
+//     static constexpr PropertyText kText{"one_leader", "a term has at most one leader"};
+//
+//     void on(const Elected& fact, const FactEvent& at, Report& report) {
+//       const NodeId first = leaders.emplace(fact.term, at.node).first->second;
+//       if (first != at.node) report.violated(name(), name_of(first) + " already leads", at);
+//     }
+//
+//     std::map<uint64_t, NodeId> leaders;
+//     BOOST_DESCRIBE_CLASS(OneLeader, (), (leaders), (), ())
+//   };
+//
+// Hears<P, Facts...> requires one handler for each fact type. The description must list all state
+// on which later verdicts depend, because the model checker merges states that are equal in it.
+// FactEvent has the reporting `node`, the true `time` and the `event` number.
+//
+// The third member of PropertyText is the kind:
+//
+//   always       The default: an invariant, which calls report.violated().
+//   sometimes    A coverage probe, which calls report.probe(name()). It never fails a run.
+//   eventually   A liveness property. It overrides `std::string pending() const` to say what is
+//                still missing, or "" if nothing is. After the scenario's duration, the faults end
+//                and a quorum is healed; the property is violated if it is still pending at the
+//                scenario's liveness bound.
+//
+// A property may also override:
+//
+//   void on_operation(const OpRecord&, Report&)
+//       Receives the client history, if `bool wants_operations() const` returns true.
+//   void on_lifecycle(NodeId, Lifecycle, const FactEvent&, Report&)
+//       Receives starts, crashes and restarts.
+//   void on_heal(const std::vector<NodeId>&)
+//       Receives the servers and clients that must make progress in the liveness phase.
+//   void finish(Report&)
+//       Runs at the end of the run.
+//
+// REPORT
+//
+//   violated(name, reason, at, signature = "")
+//       Records a violation; only a property's first one is kept. `reason` is a sentence. The
+//       signature separates kinds of failure for fuzzing and shrinking, so it must not contain node
+//       names, counts or anything else that depends on the schedule.
+//   undecided(name, why), decided(name)
+//       States that the property cannot check this run, which then does not pass; revokes that.
+//
+// name_of(NodeId) and names_of(NodeBits) name nodes in a sentence. ByNode<T> maps each node to a T,
+// which is value-initialised at its first use.
+#pragma once
+
+// IWYU pragma: begin_exports
+#include <ordain/state.h>
+
+#include "sim/check/by_node.h"
+#include "sim/check/hears.h"
+// IWYU pragma: end_exports

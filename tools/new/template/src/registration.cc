@@ -1,0 +1,52 @@
+#include "registration.h"
+
+#include "server.h"
+
+namespace app {
+namespace {
+
+// An invariant. It sees the facts of all servers, and keeps its state across their crashes.
+struct CommittedOnce : ordain::Hears<CommittedOnce, Committed> {
+  static constexpr ordain::PropertyText kText{"committed_once",
+                                              "each version of the store is committed only once"};
+
+  void on(const Committed& fact, const ordain::FactEvent& at, ordain::Report& report) {
+    const auto [first, is_new] = committers.emplace(fact.version, at.node);
+    if (is_new) return;
+    const std::string version = "version " + std::to_string(fact.version);
+    report.violated(name(), version + " was already committed by " + name_of(first->second), at);
+  }
+
+  std::map<uint64_t, NodeId> committers;  // by version
+  BOOST_DESCRIBE_CLASS(CommittedOnce, (), (committers), (), ())
+};
+
+}  // namespace
+
+void register_protocol(ordain::Registry& registry) {
+  ordain::Protocol protocol = ordain::make_protocol<Server>(
+      "my_protocol", "A replicated key-value store without a leader, after CASPaxos.",
+      ordain::Table<Config>("my_protocol")
+          .range("retry", &Config::retry_low, &Config::retry_high,
+                 "how long a proposer waits for a majority before it starts a new ballot")
+          .at_least(ordain::milliseconds(1)));
+  protocol.max_servers = ordain::NodeBits::kMost;
+
+  kv::add_clients(protocol);  // with the properties linearizable and operations_complete
+  ordain::add_property<CommittedOnce>(protocol);
+  ordain::add_fact(protocol, [](const Committed& fact) {
+    return "commits version " + std::to_string(fact.version) + " in round " +
+           std::to_string(fact.round);
+  });
+  ordain::add_mutant(protocol, Mutant::forgets_disk,
+                     {.about = "a restarted server forgets what it has promised and accepted",
+                      .violates = "committed_once"});
+
+  // "swarm": "default" injects these faults in addition to the usual ones.
+  protocol.tolerates.clock_skew = true;
+  protocol.tolerates.max_down = ordain::MaxDown::kUnlimited;
+
+  registry.add(std::move(protocol));
+}
+
+}  // namespace app

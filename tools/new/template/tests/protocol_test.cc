@@ -1,0 +1,28 @@
+#include <ordain/gtest.h>
+
+#include "../src/registration.h"
+
+namespace app {
+namespace {
+
+ordain::gtest::Simulation load(const std::string& scenario) {
+  return {register_protocol, "scenarios/" + scenario, {.program = "build/my_protocol"}};
+}
+
+TEST(Protocol, AnswersEveryOperationWithoutFaults) {
+  const auto run = load("happy.json").run(1);
+  ASSERT_TRUE(run.passed());
+  EXPECT_GT(run.result.operations.ok, 0U);
+  EXPECT_EQ(run.result.operations.indeterminate, 0U);
+}
+
+TEST(Protocol, PassesUnderTheDefaultSwarm) {
+  EXPECT_TRUE(load("swarm.json").run_seeds(1, 200).passed());
+}
+
+TEST(Protocol, TheDefaultSwarmFindsTheMutant) {
+  EXPECT_TRUE(load("mutant.json").fuzz(200).violates("committed_once"));
+}
+
+}  // namespace
+}  // namespace app
