@@ -63,8 +63,9 @@ endfunction()
 
 function(ordain_discover name)
   target_link_libraries(tests_${name} PRIVATE GTest::gtest_main)
+  # guide_test.cc must not change (tests/compat). guide/document_test.cc replaces one of its tests.
   gtest_discover_tests(
-    tests_${name} TEST_PREFIX ${name}. NO_PRETTY_VALUES
+    tests_${name} TEST_PREFIX ${name}. NO_PRETTY_VALUES TEST_FILTER -Guide.QuotesWhatRuns
     DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
     PROPERTIES LABELS ${name} TIMEOUT 600)
 endfunction()
@@ -113,6 +114,8 @@ add_test(NAME words.terms
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/words_test.py --program $<TARGET_FILE:ordain>)
 add_test(NAME words.self_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/words_test.py --self-test)
 set_tests_properties(words.terms words.self_test PROPERTIES LABELS words)
+add_test(NAME compat.library COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat/compat_test.py)
+set_tests_properties(compat.library PROPERTIES LABELS compat)
 add_subdirectory(fuzz)
 add_subdirectory(consumer)  # a project of its own, which .ci/run also builds against the package
 
@@ -160,8 +163,15 @@ if(CMAKE_BUILD_TYPE STREQUAL Release)
       list(APPEND alone ${CMAKE_CURRENT_BINARY_DIR}/alone/${source})
     endif()
   endforeach()
+  # One more unit includes all headers of earlier releases.
+  file(STRINGS compat/headers.txt released)
+  list(TRANSFORM released REPLACE "(.+)" "#include \"\\1\"\n")
+  list(JOIN released "" released)
+  file(CONFIGURE OUTPUT alone/released.cc CONTENT "${released}")
+  list(APPEND alone ${CMAKE_CURRENT_BINARY_DIR}/alone/released.cc)
   if(alone)
     add_library(headers_alone OBJECT ${alone})
+    target_include_directories(headers_alone PRIVATE ${PROJECT_SOURCE_DIR}/tools/library)
     set_target_properties(headers_alone PROPERTIES UNITY_BUILD OFF)
     target_compile_options(headers_alone PRIVATE -O0)
   endif()

@@ -1,5 +1,5 @@
-// The protocol of tools/docs/writing-a-protocol.md: it keeps its promises, its mutant is found, and
-// the guide quotes it as it is.
+// The protocol of protocols/README.md: it keeps what it promises, its planted bug is found, and the
+// guide quotes it as it is.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -81,12 +81,12 @@ TEST(Guide, EveryScheduleOfTwoTicketsAndACrashAgrees) {
 
 // Each block of code in the guide stands in one of the files, as it is.
 TEST(Guide, QuotesWhatRuns) {
-  std::string files = text_of("protocols/ping/ping.h") + text_of("scenarios/ping/happy.json");
+  std::string files = text_of("scenarios/groups/multi_raft.json");
   for (const char* name :
        {"tickets.h", "properties.h", "registration.cc", "crashes.json", "replicated.json"}) {
     files += text_of(std::string("tests/guide/tickets/") + name);
   }
-  const std::string guide = text_of("tools/docs/writing-a-protocol.md");
+  const std::string guide = text_of("protocols/README.md");
   int quotes = 0;
   for (const std::string fence : {"```cpp\n", "```json\n"}) {
     for (size_t at = guide.find(fence); at != std::string::npos; at = guide.find(fence, at)) {

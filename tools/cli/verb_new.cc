@@ -26,13 +26,14 @@ void print_new_project(const NewProject& project, const NewOptions& options) {
                                      .with("files", Value::strings(project.files))));
   } else if (!options.output.quiet) {
     const std::string program = "  build/" + project.name;
-    write_to(stdout, "Created the protocol " + project.name + " in " + options.folder +
-                         ". To build and test it:\n\n  cd " + shell_word(options.folder) +
-                         "\n  cmake -B build && cmake --build build -j 2\n"
-                         "  ctest --test-dir build\n" +
-                         program + " run scenarios/swarm.json --seed 7\n" + program +
-                         " fuzz scenarios/mutant.json --runs 100\n\n"
-                         "The protocol is in src/server.cc. README.md describes the other files.\n");
+    write_to(stdout,
+             "Created the protocol " + project.name + " in " + options.folder +
+                 ". To build and test it:\n\n  cd " + shell_word(options.folder) +
+                 "\n  cmake -B build && cmake --build build -j 2\n"
+                 "  ctest --test-dir build\n" +
+                 program + " run scenarios/swarm.json --seed 7\n" + program +
+                 " fuzz scenarios/mutant.json --runs 100\n\n"
+                 "The protocol is in src/server.cc. README.md describes the other files.\n");
   }
 }
 

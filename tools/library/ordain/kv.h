@@ -1,4 +1,4 @@
-// Clients, a state machine and properties for a replicated key-value store. With these, a protocol
+// Clients, a store and properties for a replicated key-value store. With these, a protocol
 // only has to handle kv::Request and send kv::Reply.
 //
 // MESSAGES
@@ -23,21 +23,6 @@
 // tries it records the operation as indeterminate. A server may therefore ignore any request, and
 // must expect the same command several times, at several servers and arbitrarily late.
 //
-// STATE MACHINE
-//
-// StateMachine is a described value that can be copied into snapshots and messages. Its sessions
-// execute each command at most once, however often it is applied.
-//
-//   apply(command)
-//       Executes a command, or looks up its earlier result. Returns `result` and `executed`.
-//       Replicas that apply the same commands in the same order have the same state and `hash`.
-//   answered(client, sequence)
-//       Returns the result of an applied or stale command, or null for a new one. The pointer is
-//       valid until the next apply().
-//   query(command)
-//       Answers a command for which reads() is true, and records nothing. The protocol must ensure
-//       that the state is current.
-//
 // PROPERTIES
 //
 //   linearizable          Each operation takes effect at one instant between call and response.
@@ -55,11 +40,58 @@
 
 namespace ordain::kv {
 
+// The replicated state: the keys' values, and a session for each client. It is a described value
+// that can be part of nodes, messages and disk records. Replicas that apply the same commands in
+// the same order have equal stores. All of its code is in the library, so it is cheap to compile.
+struct Store {
+  Store();
+  Store(const Store& other);
+  Store(Store&& other) noexcept;
+  Store& operator=(const Store& other);
+  Store& operator=(Store&& other) noexcept;
+  ~Store();
+
+  // Executes a command at most once, however often it is applied, and returns its result.
+  Result apply(const Command& command);
+  // Returns the result of an applied or stale command, or null for a new one. The pointer is valid
+  // until the store changes.
+  const Result* answered(const Command& command) const;
+  // Answers a command for which reads() is true, and records nothing. The protocol must ensure that
+  // this replica is current.
+  Result query(const Command& command) const { return machine.query(command); }
+  // Is equal for equal stores, and takes constant time.
+  uint64_t hash() const { return machine.hash; }
+
+  void encode(Encoder& out) const;
+  void write_json(JsonWriter& out) const;
+
+  StateMachine machine;
+  BOOST_DESCRIBE_CLASS(Store, (), (machine), (), ())
+};
+
+// The commands that a server has received and not yet answered, in the order of their arrival.
+struct Pending {
+  Pending();
+  Pending(const Pending& other);
+  Pending(Pending&& other) noexcept;
+  Pending& operator=(const Pending& other);
+  Pending& operator=(Pending&& other) noexcept;
+  ~Pending();
+
+  // Adds the command, unless it is a retry of one that is already here.
+  void add(const Command& command);
+  // Sends a Reply for each command that the store has answered, and removes that command.
+  void reply(const Store& committed, Ctx& ctx);
+
+  std::vector<Command> commands;
+  BOOST_DESCRIBE_CLASS(Pending, (), (commands), (), ())
+};
+
 enum class Workloads : uint8_t {
   registers,  // "kv" and "register"
   // Also "lock", "queue" and "bank", transactions and expiring sessions, with their properties.
   // The server that first orders a command must replace it with command.stamped(ctx.now()), and
-  // all replicas must apply that to a StateMachine.
+  // all replicas must apply that to a Store.
   all,
 };
 

@@ -1,4 +1,5 @@
-// Registers a protocol, so that scenarios can name it. See also node.h, property.h and kv.h.
+// Registers a protocol, so that scenarios can name it. It includes node.h and mutant.h. Include
+// property.h or kv.h as well for their helpers, whose short names could clash with a program's own.
 //
 //   void register_protocol(Registry& registry) {
 //     Protocol protocol = make_protocol<Server>("my_kv", "One sentence about it.");
@@ -121,7 +122,8 @@ void add_clients(Protocol& protocol, WorkloadEntry workload, ConfigOf config_of)
   };
 }
 
-// Adds a property (property.h). It is constructed from the ClusterPlan if it has such a constructor.
+// Adds a property (property.h). It is constructed from the ClusterPlan if it has such a
+// constructor.
 template <class P>
 void add_property(Protocol& protocol) {
   const auto make = [](const ClusterPlan& plan) -> std::unique_ptr<Property> {
@@ -164,14 +166,7 @@ struct MutantText {
 };
 
 // Adds an effect mutator (mutant.h) under the name "PROTOCOL.NAME".
-inline void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantText text) {
-  MutantEntry& entry = protocol.mutants.emplace_back();
-  entry.name = protocol.name + "." + std::string(name);
-  entry.about = std::move(text.about);
-  entry.violates = std::move(text.violates);
-  entry.refuse = [](const ClusterPlan& /*plan*/) { return std::string(); };
-  entry.slip = mutator;
-}
+void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantText text);
 // Adds an enumerator of the servers' Config under the name "PROTOCOL.ENUMERATOR". Requires a
 // protocol from make_protocol() that still has its name.
 template <DescribedEnum Mutant>

@@ -26,22 +26,38 @@ endif()
 add_library(my_protocol_lib OBJECT src/server.cc src/registration.cc)
 target_link_libraries(my_protocol_lib PUBLIC ordain::ordain)
 target_compile_options(my_protocol_lib PRIVATE -Wall -Wextra)
-target_precompile_headers(my_protocol_lib PRIVATE <ordain/kv.h>)
 
 add_executable(my_protocol src/main.cc)
 target_link_libraries(my_protocol PRIVATE my_protocol_lib)
+
+# These settings shorten the time from an edit to a run. Ordain itself stays fully optimised.
+target_precompile_headers(my_protocol_lib PRIVATE <ordain/kv.h>)
+target_precompile_headers(my_protocol REUSE_FROM my_protocol_lib)
+target_compile_options(my_protocol_lib PUBLIC $<$<CONFIG:Release>:-O1>)
+include(CheckLinkerFlag)
+foreach(linker lld gold)
+  check_linker_flag(CXX -fuse-ld=${linker} has_${linker})
+  if(has_${linker})
+    target_link_options(my_protocol_lib INTERFACE -fuse-ld=${linker})
+    break()
+  endif()
+endforeach()
 
 enable_testing()
 add_test(NAME fuzz COMMAND my_protocol fuzz scenarios/swarm.json --runs 200
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 
+# ctest builds the tests before it runs them, so an ordinary build links only one program.
 find_package(GTest)
 if(GTest_FOUND)
-  include(GoogleTest)
-  add_executable(my_protocol_test tests/protocol_test.cc)
+  add_executable(my_protocol_test EXCLUDE_FROM_ALL tests/protocol_test.cc)
   target_link_libraries(my_protocol_test PRIVATE my_protocol_lib GTest::gtest_main)
-  gtest_discover_tests(my_protocol_test WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
-    DISCOVERY_MODE PRE_TEST)
+  target_precompile_headers(my_protocol_test PRIVATE <ordain/gtest.h>)
+  add_test(NAME build_tests COMMAND ${CMAKE_COMMAND} --build ${CMAKE_BINARY_DIR}
+    --config $<CONFIG> --target my_protocol_test)
+  add_test(NAME protocol_test COMMAND my_protocol_test WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  set_tests_properties(build_tests PROPERTIES FIXTURES_SETUP built RUN_SERIAL ON)
+  set_tests_properties(protocol_test PROPERTIES FIXTURES_REQUIRED built)
 else()
   message(WARNING "tests/protocol_test.cc is left out: install GoogleTest (libgtest-dev)")
 endif()

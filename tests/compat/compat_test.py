@@ -1,0 +1,49 @@
+#!/usr/bin/env python3
+"""Guards the library's boundary: programs written for an earlier release keep compiling, and the
+public headers stay few and sufficient."""
+import hashlib
+import re
+import unittest
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+ROOT = HERE.parents[1]
+PUBLIC = ROOT / "tools/library/ordain"
+TEMPLATE = ROOT / "tools/new/template"
+
+
+class EarlierRelease(unittest.TestCase):
+    def test_its_programs_are_unchanged(self):
+        """tests/consumer and tests/guide compile and run these files, so an edit could hide a
+        break. Put new tests into new files, and filter outdated ones by name in CMake."""
+        for line in (HERE / "sources.sha256").read_text().splitlines():
+            digest, path = line.split()
+            self.assertEqual(hashlib.sha256((ROOT / path).read_bytes()).hexdigest(), digest, path)
+
+    def test_its_headers_exist(self):
+        """The release build also compiles them, in the target headers_alone."""
+        headers = (HERE / "headers.txt").read_text().split()
+        self.assertEqual([path for path in headers if not (ROOT / path).is_file()], [])
+
+
+class PublicHeaders(unittest.TestCase):
+    def test_are_at_most_twenty_and_all_documented(self):
+        names = [path.name for path in PUBLIC.rglob("*") if path.is_file()]
+        self.assertLessEqual(len(names), 20)
+        manual = (ROOT / "tools/docs/library.md").read_text()
+        self.assertEqual([name for name in names if f"/ordain/{name})" not in manual], [])
+
+    def test_suffice_for_the_project_template(self):
+        sources = [*TEMPLATE.glob("src/*"), *TEMPLATE.glob("tests/*")]
+        self.assertGreater(len(sources), 4)
+        for source in sources:
+            for form, name in re.findall(r'#include (["<])(.*)[">]', source.read_text()):
+                if form == '"':
+                    allowed = (source.parent / name).resolve() in sources
+                else:  # a standard header has no extension
+                    allowed = "." not in name or (PUBLIC.parent / name).parent == PUBLIC
+                self.assertTrue(allowed, f"{source} includes {name}")
+
+
+if __name__ == "__main__":
+    unittest.main()

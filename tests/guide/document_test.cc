@@ -1,0 +1,36 @@
+// Each block of code in the guide is a verbatim part of a file that is compiled or run.
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <string>
+
+#include "tests/support/paths.h"
+#include "tests/support/process.h"
+
+namespace ordain {
+namespace {
+
+TEST(GuideDocument, QuotesWorkingFiles) {
+  const std::string root = test::source_dir() + "/";
+  std::string files;
+  for (const char* folder : {"tools/new/template/src", "tools/new/template/scenarios",
+                             "tests/guide/tickets", "protocols/ping", "scenarios/ping"}) {
+    for (const auto& entry : std::filesystem::directory_iterator(root + folder)) {
+      files += test::read_text(entry.path().string());
+    }
+  }
+  const std::string guide = test::read_text(root + "tools/docs/writing-a-protocol.md");
+  int quotes = 0;
+  for (const std::string fence : {"```cpp\n", "```json\n"}) {
+    for (size_t at = guide.find(fence); at != std::string::npos; at = guide.find(fence, at)) {
+      at += fence.size();
+      const std::string quote = guide.substr(at, guide.find("```", at) - at);
+      EXPECT_NE(files.find(quote), std::string::npos) << quote;
+      ++quotes;
+    }
+  }
+  EXPECT_GE(quotes, 5);
+}
+
+}  // namespace
+}  // namespace ordain

@@ -1,0 +1,73 @@
+// The functions of <ordain/protocol.h> and <ordain/kv.h>.
+#include <ordain/kv.h>
+
+#include <algorithm>
+
+#include "protocols/kv/client.h"
+
+namespace ordain {
+
+void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantText text) {
+  MutantEntry& entry = protocol.mutants.emplace_back();
+  entry.name = protocol.name + "." + std::string(name);
+  entry.about = std::move(text.about);
+  entry.violates = std::move(text.violates);
+  entry.slip = mutator;
+}
+
+}  // namespace ordain
+
+namespace ordain::kv {
+
+Store::Store() = default;
+Store::Store(const Store& other) = default;
+Store::Store(Store&& other) noexcept = default;
+Store& Store::operator=(const Store& other) = default;
+Store& Store::operator=(Store&& other) noexcept = default;
+Store::~Store() = default;
+
+Result Store::apply(const Command& command) { return machine.apply(command).result; }
+
+const Result* Store::answered(const Command& command) const {
+  return machine.answered(command.client, command.sequence);
+}
+
+void Store::encode(Encoder& out) const { ordain::encode(out, machine); }
+void Store::write_json(JsonWriter& out) const { ordain::write_json(out, machine); }
+
+Pending::Pending() = default;
+Pending::Pending(const Pending& other) = default;
+Pending::Pending(Pending&& other) noexcept = default;
+Pending& Pending::operator=(const Pending& other) = default;
+Pending& Pending::operator=(Pending&& other) noexcept = default;
+Pending::~Pending() = default;
+
+void Pending::add(const Command& command) {
+  const auto is_same = [&](const Command& other) {
+    return other.client == command.client && other.sequence == command.sequence;
+  };
+  if (std::none_of(commands.begin(), commands.end(), is_same)) commands.push_back(command);
+}
+
+void Pending::reply(const Store& committed, Ctx& ctx) {
+  std::erase_if(commands, [&](const Command& command) {
+    const Result* result = committed.answered(command);
+    if (result != nullptr) ctx.send(command.client, Reply{command.sequence, *result, kNoNode});
+    return result != nullptr;
+  });
+}
+
+void add_clients(Protocol& protocol, Workloads offered) {
+  ordain::add_clients<Client>(protocol, {}, client_config);
+  if (offered == Workloads::all) {
+    // The state machine's own mutants need the protocol's help, so they are left out.
+    const size_t own_mutants = protocol.mutants.size();
+    add_machine(protocol, protocol.name);
+    protocol.mutants.resize(own_mutants);
+    return;
+  }
+  protocol.workloads = workloads();
+  for (PropertyEntry& entry : properties()) protocol.properties.push_back(std::move(entry));
+}
+
+}  // namespace ordain::kv
