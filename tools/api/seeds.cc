@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/scenario/in_vain.h"
 #include "tools/api/drive.h"
 #include "tools/api/run_steps.h"
 
@@ -12,7 +13,8 @@ namespace {
 constexpr size_t kMostKeptFailures = 1000;
 
 // Adds the run to the totals. Returns whether it was deterministic and ended as expected.
-bool add_seed(const PreparedRun& prepared, const SeedsOptions& options, SeedsOutcome& out) {
+bool add_seed(const PreparedRun& prepared, const SeedsOptions& options, SeedsOutcome& out,
+              UnhandledMessages& unhandled) {
   const uint64_t seed = prepared.scenario.seed;
   DriveOptions driving;
   driving.stop = options.control.stop;
@@ -20,6 +22,7 @@ bool add_seed(const PreparedRun& prepared, const SeedsOptions& options, SeedsOut
   ++out.runs;
   out.seeds.last = seed;
   out.events += result.events;
+  for (const auto& [names, times] : result.unhandled) unhandled[names] += times;
   for (const auto& [name, times] : result.probes) out.probes[name] += times > 0 ? 1 : 0;
   const bool expected = prepared.scenario.expect.met(result.verdict, result.violations);
   const auto divergence = options.verify ? verify(prepared.spec, seed) : std::nullopt;
@@ -60,13 +63,15 @@ SeedsOutcome run_seeds(const Registry& registry, const Scenario& scenario, Seeds
     throw InputError("seeds", Problem{"", "the first seed is above the last", "", ""});
   }
   SeedsOutcome out;
+  UnhandledMessages unhandled;
   out.seeds = {seeds.first, seeds.first};
   for_each_seed(registry, scenario, seeds, options.control, [&](const PreparedRun& prepared) {
-    const bool passed = add_seed(prepared, options, out);
+    const bool passed = add_seed(prepared, options, out, unhandled);
     options.control.report({"runs", out.runs, seeds.last - seeds.first + 1,
                             std::to_string(out.unexpected) + " failed"});
     return passed || !options.until_failure;
   });
+  out.warnings = unhandled_warnings(unhandled);
   out.interrupted = options.control.stopped();
   out.status =
       out.interrupted ? Status::interrupted : status_of_runs(out.unexpected, out.undecided);

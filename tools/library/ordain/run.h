@@ -57,7 +57,7 @@ struct RunOutcome {
   RunResult result;   // verdict, violations, digest, history, counts and a job's files
   Names names;        // of the nodes: names.node(id) is "n1" or "c2"
   Status status = Status::passed;
-  std::vector<Problem> warnings{};  // faults that had no effect, messages that nobody handled
+  std::vector<Problem> warnings{};  // faults that had no effect, messages that no handler took
   // The operations that failed at their client, before any request was sent. It is counted only if
   // RunOptions::on_event is set.
   uint64_t unsent_operations = 0;
@@ -142,7 +142,7 @@ struct SeedsOutcome {
   std::vector<FailedSeed> failures;        // the first 1,000 unexpected runs
   std::vector<uint64_t> nondeterministic;  // seeds
   std::map<std::string, uint64_t> probes;  // the number of runs that reached each
-  std::vector<Problem> warnings;           // each distinct one once
+  std::vector<Problem> warnings;           // about messages that no handler took
   bool interrupted = false;
 };
 
