@@ -163,8 +163,10 @@ if(CMAKE_BUILD_TYPE STREQUAL Release)
       list(APPEND alone ${CMAKE_CURRENT_BINARY_DIR}/alone/${source})
     endif()
   endforeach()
-  # One more unit includes all headers of earlier releases.
+  # One more unit includes the headers of earlier releases together. Those with sockets are slow to
+  # compile and were never installed.
   file(STRINGS compat/headers.txt released)
+  list(FILTER released EXCLUDE REGEX "^tools/(live|explorer)/")
   list(TRANSFORM released REPLACE "(.+)" "#include \"\\1\"\n")
   list(JOIN released "" released)
   file(CONFIGURE OUTPUT alone/released.cc CONTENT "${released}")

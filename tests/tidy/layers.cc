@@ -51,8 +51,9 @@ const std::map<std::string, std::vector<std::string>>& arrows() {
       {"tools/report", {"tools/api"}},
       {"tools/explorer", {"tools/api"}},
       {"tools/live", {"tools/api"}},
-      {"tools/cli", {"tools/explorer", "tools/live", "tools/report", "protocols"}},
-      {"tools/library", {"tools/cli"}},
+      {"tools/new", {"tools/files"}},
+      {"tools/cli", {"tools/explorer", "tools/live", "tools/report", "tools/new", "protocols"}},
+      {"tools/library", {"tools/cli", "protocols/kv"}},
       {"tools/wasm", {"tools/explorer", "protocols"}},
   };
   return table;

@@ -42,11 +42,11 @@ class Result : public Outcome {
   testing::AssertionResult passed() const {
     return assertion(findings_.status == api::Status::passed, "");
   }
-  // Succeeds if this property was violated, whatever the scenario expects.
-  testing::AssertionResult violates(const std::string& property) const {
+  // Succeeds if the named property was violated, whatever the scenario expects.
+  testing::AssertionResult violates(const std::string& wanted) const {
     bool found = false;
-    for (const Violation& each : violations()) found = found || each.property == property;
-    return assertion(found, "expected a violation of " + property);
+    for (const Violation& each : violations()) found = found || each.property == wanted;
+    return assertion(found, "expected a violation of " + wanted);
   }
   // Succeeds if no property was violated and the result is decided, whatever the scenario expects.
   // On a replay, this is the regression test for a fixed bug.
