@@ -74,8 +74,8 @@ std::string tell(const FactEvent& event) {
                " is chosen: " + names_of(chosen.voters) + " accepted it";
       },
       [](const CaughtUp& caught) {
-        return "catches up on the chosen values of slots " + number(caught.from) + " to " +
-               number(caught.to);
+        if (caught.from == caught.to) return "catches up on slot " + number(caught.to);
+        return "catches up on slots " + number(caught.from) + " to " + number(caught.to);
       },
       [](const SnapshotInstalled& installed) {
         return "installs a snapshot up to slot " + number(installed.slot);
