@@ -62,6 +62,10 @@ Protocol family(uint32_t (*core)(const ClusterPlan&)) {
                          FreshCommitted, LockListed>();
   out.max_servers = NodeBits::kMost;
   out.core = core;
+  out.declare_blocked(&InDoubt::txn, &DoubtEnded::txn, &DoubtEnded::lasted);
+  out.partitions_data = true;
+  out.tolerates = Tolerance::everything();
+  out.tolerates.bit_rot = false;  // no other site has a copy
   out.tell = tell;
   out.turns = fact_types<RolledBack, InDoubt, Halted>();
   out.summary = [] { return std::make_unique<DeadlockSummary>(); };

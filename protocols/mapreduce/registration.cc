@@ -261,6 +261,8 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
   out.shrinkable = {{"/text/lines", true}, {"/text/files", true}, {"/reduces"}};
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "mapreduce");
+  out.tolerates = Tolerance::everything();
+  out.tolerates.liveness_bound = seconds(120);  // the job may have to start again
   out.facts = fact_types<TaskStarted, AttemptGivenUp, MapCompleted, OutputCommitted, RoundEnded,
                          WorkerLost, RecordSkipped, MasterRecovered, BlockKept, Shuffled,
                          CountersRead, OutputRead, CopyReplaced, Computing, Serving, Halted>();

@@ -56,6 +56,7 @@ void register_protocol(Registry& registry) {
   ping.build = build;
   ping.demands = demands;
   ping.tell = tell;
+  ping.tolerates = Tolerance::everything();
   registry.add(std::move(ping));
 }
 

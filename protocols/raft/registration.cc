@@ -269,7 +269,12 @@ void register_protocol(Registry& registry) {
   };
   raft.tell = tell;
   raft.explain = explain;
-  raft.turns = fact_types<Elected, Halted, ConfigCommitted>();
+  raft.declare_milestones<Elected, Halted, ConfigCommitted>();
+  raft.declare_leader(&Elected::term);
+  raft.tolerates = Tolerance::everything();
+  raft.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {
+    if (config_of(plan).reads == Reads::lease) tolerance.clock_drift = false;
+  };
   registry.add(std::move(raft));
 }
 

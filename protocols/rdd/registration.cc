@@ -243,6 +243,8 @@ Protocol protocol(std::string name, const Functions& functions) {
   out.shrinkable = {{"/text/lines", true}, {"/text/files", true}, {"/partitions"}};
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "rdd");
+  out.tolerates = Tolerance::everything();
+  out.tolerates.liveness_bound = seconds(120);  // the job may have to start again
   out.facts =
       fact_types<DatasetDefined, StageDefined, ProgramStarted, TaskStarted, TaskGivenUp, TaskEnded,
                  OutputLost, ExecutorLost, FetchFailed, StageRolledBack, JobStarted, JobEnded,

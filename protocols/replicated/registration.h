@@ -23,6 +23,7 @@ Protocol role(const Registry& registry, std::string name, std::string about,
   out.workloads.clear();
   out.mutants.clear();
   out.servers_differ = nullptr;
+  out.role_only = true;
   out.build = [config_of](const ClusterPlan& plan) {
     auto config = std::make_shared<typename Server<N>::Config>();
     config->log = plan.config_as<raft::Config>();

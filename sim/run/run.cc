@@ -23,6 +23,11 @@ std::string too_much_waits(const World& world, uint64_t limit) {
          std::string(most->first);
 }
 
+std::string too_few_are_healthy(const std::string& group) {
+  return "liveness was not checked: the healthy servers" + (group.empty() ? "" : " of " + group) +
+         " cannot make progress; limit crashes with /max_down, or disk faults with /disk/budget";
+}
+
 }  // namespace
 
 void RunResult::count(const OpEvent& op) {
@@ -49,7 +54,9 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
       options_(options),
       world_(make_world(spec, seed)),
       monitor_(spec, world_) {
-  for (const GroupSpec& group : spec.groups) sizes_.push_back({group.clients, group.quorum});
+  for (const GroupSpec& group : spec.groups) {
+    sizes_.push_back({group.clients, group.quorum, group.awaits_recovery, group.can_progress});
+  }
   result_.seed = seed;
   world_.choices().set_strategy(options_.strategy);
   world_.choices().set_recording(options_.choices);
@@ -67,6 +74,7 @@ World Run::make_world(const RunSpec& spec, uint64_t seed) {
   WorldSpec world{std::move(cast.groups), spec.network,  spec.disk,
                   spec.machines,          spec.clocks,   spec.faults,
                   spec.overrides,         spec.max_down, spec.fault_semantics};
+  for (const GroupSpec& group : spec.groups) world.leader_facts.push_back(group.leader);
   if (!spec.swarm.empty()) {
     Choices choices(seed);
     choices.set_overrides(spec.overrides);
@@ -144,6 +152,22 @@ inline void Run::observe() {
   monitor_.observe(seen);
 }
 
+// Applies the protocol's declared test to the healthy servers among `nodes`.
+bool Run::can_progress(uint16_t group, const std::vector<NodeId>& nodes) const {
+  const Size& declared = sizes_[group];
+  if (!declared.can_progress) return true;
+  const Group& members = world_.groups()[group];
+  const auto is_healthy = [&](NodeId number) {
+    if (number.value >= members.servers) return false;
+    if (number.value < members.parties) return true;
+    const NodeId node = members.outside(number);
+    return declared.awaits_recovery ? !world_.is_unavailable(node) : !world_.is_damaged(node);
+  };
+  std::vector<NodeId> healthy;
+  std::copy_if(nodes.begin(), nodes.end(), std::back_inserter(healthy), is_healthy);
+  return declared.can_progress(healthy);
+}
+
 // A random set of a group's servers that holds a quorum, among those whose disks kept what they
 // promised, in the group's numbers. One that the properties know not to suffice is drawn again;
 // after a few draws everybody sound is in, and where that does not suffice either but all servers
@@ -160,6 +184,9 @@ std::vector<NodeId> Run::choose_core(uint16_t group) {
   }
   const auto most = static_cast<int64_t>(sound.size());
   const int64_t least = members.parties > 0 ? most : std::min<int64_t>(sizes_[group].quorum, most);
+  const auto suffices = [&](const std::vector<NodeId>& servers) {
+    return monitor_.core_suffices(group, servers) && can_progress(group, servers);
+  };
   std::optional<std::vector<NodeId>> found;
   for (uint32_t draw = group * kDraws; draw < (group + 1) * kDraws; ++draw) {
     const StrikeId id{kCoreChoice, draw};
@@ -168,12 +195,11 @@ std::vector<NodeId> Run::choose_core(uint16_t group) {
         choose_between(FaultAspect::amount, 0, most - least, id, world_.choices());
     std::vector<NodeId> drawn = choose_some(sound, static_cast<size_t>(most - left_out),
                                             FaultAspect::target, id, world_.choices());
-    if (!monitor_.core_suffices(group, drawn)) continue;
+    if (!suffices(drawn)) continue;
     found = std::move(drawn);
     break;
   }
-  if (!found && !monitor_.core_suffices(group, sound) && monitor_.core_suffices(group, all))
-    found = all;
+  if (!found && !suffices(sound) && suffices(all)) found = all;
   std::vector<NodeId> core = found.value_or(sound);
   widen_to_max_down(group, core);
   // Clients are in it; a node behind them, which a protocol has for its own ends (an operator), is
@@ -237,10 +263,14 @@ void Run::begin_liveness() {
     for (const NodeId node : cores[g])
       if (node.value >= group.parties) result_.core.push_back(group.outside(node));
     monitor_.heal(g, cores[g]);
+    if (!can_progress(g, cores[g])) no_progress_ = too_few_are_healthy(group.name);
   }
   world_.heal(result_.core);
   observe();
-  if (monitor_.goals_reached()) end();
+  if (monitor_.goals_reached()) return end();
+  if (no_progress_.empty()) return;
+  result_.undecided = no_progress_;
+  end();
 }
 
 void Run::end() { phase_ = Phase::ended; }

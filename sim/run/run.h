@@ -73,6 +73,8 @@ class Run {
   const World& world() const { return world_; }
   World& world() { return world_; }
   const std::vector<NodeId>& core() const { return result_.core; }  // empty until it heals
+  // Why liveness cannot be checked, once the run has healed; "" if it can.
+  const std::string& why_no_progress() const { return no_progress_; }
   const Report& report() const { return monitor_.report(); }
 
  private:
@@ -85,6 +87,7 @@ class Run {
   void check_faults();
   void abandon(const std::bad_alloc& error);
   void end();
+  bool can_progress(uint16_t group, const std::vector<NodeId>& nodes) const;
   std::vector<NodeId> choose_core(uint16_t group);
   void widen_to_max_down(uint16_t group, std::vector<NodeId>& core) const;
   std::vector<std::vector<NodeId>> choose_cores();  // by group
@@ -93,6 +96,8 @@ class Run {
   struct Size {
     uint32_t clients = 0;
     uint32_t quorum = 0;
+    bool awaits_recovery = false;
+    std::function<bool(const std::vector<NodeId>&)> can_progress;
   };
   std::vector<Size> sizes_;  // by group
   LivenessSpec liveness_;
@@ -104,6 +109,7 @@ class Run {
   Monitor monitor_;
   Phase phase_ = Phase::safety;
   RunResult result_;
+  std::string no_progress_;
   bool abandoned_ = false;  // in the middle of a step
 };
 

@@ -114,6 +114,10 @@ void Codec<Target>::read(const At& at, Target& out, const Limits&, Reading& read
       out = {TargetKind::nodes, {*node}};
       return;
     }
+    if (text == "clients") {
+      out.kind = TargetKind::nodes;
+      return Codec<std::vector<NodeId>>::read(at, out.nodes, {}, reading);
+    }
     if (auto group = members_of(text, reading.nodes())) {
       out = {TargetKind::nodes, std::move(*group)};
       return;

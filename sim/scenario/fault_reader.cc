@@ -80,9 +80,10 @@ void check_leader(const At& at, const Action& action, const FaultContext& contex
   };
   const bool elects = std::any_of(context.facts.begin(), context.facts.end(),
                                   [](const FactType* fact) { return fact->name == "elected"; });
-  if (!elects && (needs(action.target()) || needs(action.other()))) {
-    reading.problem(at, "this protocol elects no leader (it reports no fact `elected`)",
-                    "other targets: any, majority, minority, crashed, paused, all, or nodes");
+  if (!context.has_leader && !elects && (needs(action.target()) || needs(action.other()))) {
+    reading.problem(at, "this protocol elects no leader, or does not declare its leader fact",
+                    "other targets: any, majority, minority, crashed, paused, all, or nodes",
+                    "a custom protocol calls declare_leader() in its registration");
   }
 }
 

@@ -16,6 +16,7 @@ struct FaultContext {
   const NetworkConfig& network;
   const DiskConfig& disk;
   FaultSemantics semantics = FaultSemantics::current;
+  bool has_leader = false;  // declared by a protocol; a fact named `elected` counts without it
 };
 
 inline constexpr size_t kMaxFaults = 10'000;

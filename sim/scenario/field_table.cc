@@ -155,7 +155,7 @@ std::shared_ptr<const void> AnyTable::parse(const At& at, Reading& reading) cons
 Value AnyTable::schema_properties() const {
   Value out = Value::object();
   for (const Field& field : fields_) {
-    Value schema = field.nested ? field.nested->schema() : field.schema(field.limits);
+    Value schema = field.schema ? field.schema(field.limits) : field.nested->schema();
     if (field.nested && field.nested_as == NestedAs::list) {
       schema =
           Value::object().with("type", Value::string("array")).with("items", std::move(schema));

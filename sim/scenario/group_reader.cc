@@ -25,6 +25,7 @@ class GroupReader {
       read_config();
       read_mutants();
       out_.unused_steps = protocol_->unused_steps;
+      out_.partitions_data = protocol_->partitions_data;
     }
     return std::move(out_);
   }

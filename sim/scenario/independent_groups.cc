@@ -14,21 +14,20 @@ bool is_named_like_a_site(std::string_view group) {
   });
 }
 
-// A cluster of such a protocol partitions its data and replicates nothing.
-bool commits_across_sites(std::string_view protocol) {
-  return protocol.ends_with("_commit") || protocol == "sharded_store";
-}
-
 }  // namespace
 
 void warn_of_independent_groups(const Scenario& scenario, Reading& reading) {
   const Value* groups = scenario.tree.find("groups");
   if (groups == nullptr || scenario.groups.back().of_groups) return;
+  const bool partitions_data =
+      std::any_of(scenario.groups.begin(), scenario.groups.end(), [&](const ScenarioGroup& group) {
+        return group.protocol == scenario.protocol && group.partitions_data;
+      });
   const At all{*groups, nullptr, "/groups"};
   for (size_t i = 0; i < groups->items.size(); ++i) {
     if (groups->items[i].find("protocol") != nullptr) continue;
     const std::string& name = groups->keys[i].name;
-    if (!is_named_like_a_site(name) && !commits_across_sites(scenario.protocol)) continue;
+    if (!is_named_like_a_site(name) && !partitions_data) continue;
     reading.problem(all.key(i),
                     "these groups are independent clusters, not replicated sites: " +
                         scenario.protocol + " has no role \"" + name + "\"",

@@ -1,18 +1,16 @@
+#include "sim/scenario/loader.h"
+
 #include <algorithm>
 
 #include "sim/base/text.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/group_reader.h"
-#include "sim/scenario/json_reader.h"
 #include "sim/scenario/max_down.h"
 #include "sim/scenario/regions.h"
-#include "sim/scenario/repro.h"
 #include "sim/scenario/server_settings.h"
-#include "sim/scenario/settings.h"
 #include "sim/scenario/site_name.h"
 #include "sim/scenario/size_limits.h"
-#include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
 namespace {
@@ -21,16 +19,6 @@ using scenario_text::Top;
 
 // A name stands in one line of stories, traces and file names.
 bool is_control(char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7F; }
-
-// A run that was saved by an engine before 0.4 keeps that engine's fault semantics. The choice goes
-// into the tree, so that it survives when the run is shrunk or saved again.
-void keep_old_semantics(Value& tree) {
-  const Value* engine = tree.at_pointer("/repro/engine");
-  if (engine == nullptr || tree.find("fault_semantics") != nullptr) return;
-  if (engine->text == "0.1" || engine->text == "0.2" || engine->text == "0.3") {
-    tree.set("fault_semantics", Value::string("0.3"));
-  }
-}
 
 // Reads one scenario. The parts are read in the order in which they need each other: the groups,
 // then everything that names nodes or facts.
@@ -310,13 +298,15 @@ void Loader::read_configs() {
 
 void Loader::read_faults_and_swarm() {
   std::vector<const FactType*> facts;
+  bool has_leader = false;
   for (const Protocol* protocol : protocols_) {
+    has_leader = has_leader || protocol->has_leader();
     facts.insert(facts.end(), protocol->facts.begin(), protocol->facts.end());
   }
   const bool old = top_.fault_semantics.value != nullptr &&
                    codec::read_choice(top_.fault_semantics.at(), {"0.3", "0.4"}, reading_) == 0u;
   if (old) out_.fault_semantics = FaultSemantics::engine_0_3;
-  const FaultContext context{facts, out_.network, out_.disk, out_.fault_semantics};
+  const FaultContext context{facts, out_.network, out_.disk, out_.fault_semantics, has_leader};
   if (top_.faults.value != nullptr) {
     out_.faults = read_faults(top_.faults.at(), context, reading_);
   }
@@ -454,43 +444,13 @@ void Loader::read_explore() {
 
 }  // namespace
 
-std::string Expectation::text() const {
-  return violates.empty() ? std::string(enum_name(verdict)) : "violates " + violates;
-}
-
-bool Expectation::met(Verdict ended, const std::vector<Violation>& violations) const {
-  return ended == verdict && (violates.empty() || std::all_of(violations.begin(), violations.end(),
-                                                              [&](const Violation& v) {
-                                                                return v.property == violates;
-                                                              }));
-}
-
-Scenario read_scenario(Value tree, const std::string& source, const Registry& registry,
-                       const std::vector<std::string>& settings, InputSource* files) {
+Scenario decode_scenario(Value tree, const std::string& source, const Registry& registry,
+                         const std::vector<std::string>& settings, InputSource* files) {
   Scenario out;
   out.source = source;
   out.tree = std::move(tree);
-  if (!out.tree.is(Value::Kind::object)) {
-    throw InputError(source, Problem{"1:1", "expected an object, got " + describe(out.tree),
-                                     "a scenario is one JSON object", ""});
-  }
-  if (const Value* engine = out.tree.at_pointer("/repro/engine")) {
-    refuse_newer_engine(source, engine->text);  // before its unknown keys are reported
-  }
-  apply_settings(out.tree, settings);
-  keep_old_semantics(out.tree);
   Loader(out, registry, settings, files).load();
-  Reading reading(settings);
-  check_ranges(out, registry, reading);
-  if (!reading.clean()) throw InputError(source, reading.problems());
   return out;
 }
-
-Scenario load_scenario(std::string_view text, const std::string& source, const Registry& registry,
-                       const std::vector<std::string>& settings, InputSource* files) {
-  return read_scenario(read_json(text, source), source, registry, settings, files);
-}
-
-std::string write_scenario(const Value& tree) { return write_value(tree); }
 
 }  // namespace ordain

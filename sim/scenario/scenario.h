@@ -38,7 +38,8 @@ struct ScenarioGroup {
   std::vector<uint32_t> hosts;          // of each server; empty: each has a machine of its own
   std::vector<std::string> properties;  // names, in the protocol's order
   std::vector<ServerConfig> server_configs{};
-  UnusedSteps unused_steps{};  // the protocol's
+  UnusedSteps unused_steps{};    // the protocol's
+  bool partitions_data = false;  // likewise
 };
 
 struct Scenario {

@@ -175,6 +175,9 @@ void add_world(Table<Top>& table) {
       .later(
           "swarm", &Top::swarm, NestedAs::object, swarm_table(),
           "swarm testing: ranges from which each seed samples its faults, with each kind on or off")
+      .with_schema(Value::object().with("anyOf", Value::array({swarm_table()->schema(),
+                                                               codec::choice_schema({"default"})})),
+                   "object, or `\"default\"` for `{\"base\": \"default\"}`")
       .field("max_down", &Top::max_down,
              "how many servers of a group may be down or recovering at once; crashes and healing "
              "respect it")

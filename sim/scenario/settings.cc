@@ -65,6 +65,15 @@ Value& step_into(Value& at, const std::string& step, Place place, const std::str
   return made;
 }
 
+// "swarm": "default" is short for {"base": "default"}, which has room for further settings.
+void use_long_swarm_form(Value& tree) {
+  Value* swarm = tree.find("swarm");
+  if (swarm == nullptr || !swarm->is(Value::Kind::string)) return;
+  const Place place = swarm->place;
+  *swarm = Value::object().with("base", *swarm);
+  place_all(*swarm, place);
+}
+
 void apply(Value& tree, const std::string& setting, Place place) {
   const std::string option = "--set " + setting.substr(0, 80);
   const size_t equals = setting.find('=');
@@ -79,6 +88,7 @@ void apply(Value& tree, const std::string& setting, Place place) {
   Value value = parse_value(setting.substr(equals + 1), option);
   place_all(value, place);
   Value* at = &tree;
+  if (steps.size() > 1 && steps[0] == "swarm") use_long_swarm_form(tree);
   for (const std::string& step : steps) at = &step_into(*at, step, place, option);
   if (steps.back() != "-") respell_count(value, std::string_view(setting).substr(equals + 1), *at);
   *at = std::move(value);

@@ -1,5 +1,6 @@
 #include "sim/scenario/codec_model.h"
 #include "sim/scenario/config_tables.h"
+#include "sim/scenario/default_swarm.h"
 #include "sim/scenario/fault_reader.h"
 
 namespace ordain {
@@ -29,6 +30,8 @@ struct SwarmText {
   SwarmSpec spec;
   Raw faults;
   Raw config;
+  Raw base;
+  Raw without;
 };
 
 std::shared_ptr<const Table<SwarmSpec>> range_table() {
@@ -58,6 +61,15 @@ std::shared_ptr<const Table<SwarmSpec>> range_table() {
 std::shared_ptr<const Table<SwarmText>> text_table() {
   static const auto table =
       Table<SwarmText>("swarm")
+          .field("base", &SwarmText::base,
+                 "start from every fault that the protocol tolerates; other keys replace its "
+                 "ranges and add to its faults")
+          .with_schema(codec::choice_schema({"default"}), "`\"default\"`")
+          .field("without", &SwarmText::without, "kinds of fault to leave out of `base`")
+          .with_schema(Value::object()
+                           .with("type", Value::string("array"))
+                           .with("items", codec::choice_schema(default_swarm_kinds())),
+                       "list of names")
           .inlined(&SwarmText::spec, *range_table())
           .later("faults", &SwarmText::faults, NestedAs::list, fault_table(),
                  "recurring faults (with `every`, or `when` and `times` 0), each on or off as a "
@@ -77,6 +89,9 @@ std::shared_ptr<const AnyTable> swarm_table() { return text_table(); }
 SwarmSpec read_swarm(const At& at, const FaultContext& context, Reading& reading) {
   SwarmText text;
   text_table()->read(at, &text, reading);
+  if (text.without.value != nullptr) {  // the loader has expanded a swarm with a base
+    reading.problem(text.without.at(), "\"without\" needs a base", "", "add \"base\": \"default\"");
+  }
   if (text.faults.value == nullptr) return text.spec;
   const At list = text.faults.at();
   text.spec.rules = read_faults(list, context, reading);

@@ -315,7 +315,7 @@ class World {
   FaultLayers layers_;
   MaxDown max_down_;
   FaultSemantics semantics_;
-  std::vector<Time> recovered_at_;  // by node; max: at its fact. Empty without max_down
+  std::vector<Time> recovered_at_;  // by node; max: at its fact. Empty if not needed
   std::set<uint32_t> limited_rules_;
 
   Time now_;

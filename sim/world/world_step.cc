@@ -21,13 +21,16 @@ World::World(std::vector<std::unique_ptr<NodeTable>> tables, WorldSpec spec, uin
       semantics_(spec.semantics) {
   const uint32_t nodes = population_.size();
   leaders_.resize(groups_->size());
+  for (size_t i = 0; i < spec.leader_facts.size(); ++i) leaders_.at(i).fact = spec.leader_facts[i];
   choices_.set_overrides(std::move(spec.overrides));
   network_.reset(nodes, std::move(spec.network));
   connect_machines();
   faults_.reset(std::move(spec.faults));
   timers_.resize(nodes);
   damaged_.assign(nodes, 0);
-  if (max_down_.nodes != MaxDown::kUnlimited) recovered_at_.resize(nodes);
+  if (max_down_.nodes != MaxDown::kUnlimited || !max_down_.recovering_until.empty()) {
+    recovered_at_.resize(nodes);
+  }
   for (uint32_t i = 0; i < nodes; ++i) {
     if (!population_.table(NodeId(i)).uses_disk()) continue;
     if (disk_index_.empty()) disk_index_.assign(nodes, ~uint32_t{0});

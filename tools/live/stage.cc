@@ -91,6 +91,10 @@ bool Stage::over() {
   if (!scenario_.liveness.on) return judge_.settled() >= end;
   if (!judge_.healed()) return false;
   if (judge_.goals_reached()) return true;
+  if (!director_.why_no_progress().empty()) {
+    judge_.give_up(director_.why_no_progress());
+    return true;
+  }
   const Duration bound = scenario_.liveness.bound, waited = judge_.settled() - end;
   if (waited < bound || (machine_is_busy(waited) && waited < bound * kMostBounds)) return false;
   if (machine_is_busy(waited)) {

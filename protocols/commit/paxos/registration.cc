@@ -86,6 +86,9 @@ void register_protocol(Registry& registry) {
   out.build = build;
   out.check_config = check_config;
   out.tell = tell;
+  out.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {
+    tolerance.bit_rot = config_of(plan).faults >= (plan.servers - 1) / 2;
+  };
   registry.add(std::move(out));
 }
 

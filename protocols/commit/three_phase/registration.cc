@@ -73,6 +73,16 @@ void register_protocol(Registry& registry) {
     out.facts.push_back(type);
   out.tell = tell;
   out.build = build;
+  // Without a quorum, termination takes a silent site for a crashed one.
+  out.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {
+    if (termination_of(plan) != Termination::all) return;
+    tolerance = {.loss = false,
+                 .long_delays = false,
+                 .partitions = false,
+                 .pauses = false,
+                 .torn_writes = true,
+                 .max_down = MaxDown::kUnlimited};
+  };
   registry.add(std::move(out));
 }
 

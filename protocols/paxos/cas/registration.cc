@@ -122,6 +122,7 @@ void register_protocol(Registry& registry) {
   cas.build = build;
   cas.check_config = check_config;
   cas.tell = tell;
+  cas.tolerates = Tolerance::everything();
   registry.add(std::move(cas));
 }
 

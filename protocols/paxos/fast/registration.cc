@@ -89,6 +89,7 @@ void register_protocol(Registry& registry) {
   fast.check_config = check_config;
   fast.tell = paxos::tell;
   fast.initial = 0;  // until a value is chosen
+  fast.tolerates = Tolerance::everything();
   registry.add(std::move(fast));
 }
 

@@ -177,6 +177,11 @@ void register_protocol(Registry& registry) {
   multi.build = build;
   multi.check_config = check_config;
   multi.tell = tell;
+  multi.declare_leader(&Elected::ballot);
+  multi.tolerates = Tolerance::everything();
+  multi.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {
+    if (plan.config_as<Config>().leases()) tolerance.clock_drift = false;
+  };
   registry.add(std::move(multi));
 }
 

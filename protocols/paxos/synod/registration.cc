@@ -110,6 +110,7 @@ void register_protocol(Registry& registry) {
   paxos.check_config = check_config;
   paxos.tell = tell;
   paxos.initial = 0;  // until a value is chosen
+  paxos.tolerates = Tolerance::everything();
   registry.add(std::move(paxos));
 }
 

@@ -136,6 +136,7 @@ void register_protocol(Registry& registry) {
   out.check_config = check_config;
   out.demands = demands;
   out.tell = tell;
+  out.tolerates = Tolerance::everything();
   registry.add(std::move(out));
 }
 

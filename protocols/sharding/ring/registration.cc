@@ -207,6 +207,11 @@ void register_protocol(Registry& registry) {
   out.build = build;
   out.check_config = check_config;
   out.tell = tell;
+  out.eventually_consistent = true;
+  out.tolerates = Tolerance::everything();
+  out.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {
+    tolerance.bit_rot = config_of(plan).w > (plan.servers - 1) / 2;  // one copy must survive
+  };
   registry.add(std::move(out));
 }
 

@@ -139,6 +139,9 @@ void register_protocol(Registry& registry) {
   out.check_config = check_config;
   out.tell = tell;
   out.roles = {{"controller", "sharded_store_controller", 1}, {"shard", "sharded_store_shard"}};
+  out.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {
+    if (with_clocks(plan.config.get())) tolerance.clock_skew = tolerance.clock_drift = false;
+  };
   registry.add(std::move(out));
   registry.add(replicated::role<Controller>(
       registry, "sharded_store_controller",

@@ -163,6 +163,7 @@ Envelope::Envelope(const Scenario& original, Scenario start, const RunResult& re
   bool interchangeable = true;
   for (const ScenarioGroup& group : start_.groups) {
     const Protocol& protocol = *registry.find(group.protocol);
+    fragile_ = fragile_ || protocol.recovered != nullptr;
     job_ = job_ && protocol.workloads.empty();
     interchangeable = interchangeable && has_interchangeable_servers(protocol, group.plan);
     for (const Value* object : {&description_of(start_, group), &std::as_const(start_.tree)}) {

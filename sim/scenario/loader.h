@@ -1,0 +1,16 @@
+// Decodes a scenario's tree. Callers outside this layer use read_scenario() (scenario.h).
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/scenario/scenario.h"
+
+namespace ordain {
+
+// Throws InputError with every error of the tree. The tree must be an object to which `settings`
+// have been applied; they only give errors their places.
+Scenario decode_scenario(Value tree, const std::string& source, const Registry& registry,
+                         const std::vector<std::string>& settings, InputSource* files);
+
+}  // namespace ordain

@@ -1,0 +1,66 @@
+#include "sim/scenario/scenario.h"
+
+#include <algorithm>
+
+#include "sim/scenario/default_swarm.h"
+#include "sim/scenario/json_reader.h"
+#include "sim/scenario/loader.h"
+#include "sim/scenario/repro.h"
+#include "sim/scenario/settings.h"
+#include "sim/scenario/swarm_ranges.h"
+
+namespace ordain {
+namespace {
+
+// A run that was saved by an engine before 0.4 keeps that engine's fault semantics. The choice goes
+// into the tree, so that it survives when the run is shrunk or saved again.
+void keep_old_semantics(Value& tree) {
+  const Value* engine = tree.at_pointer("/repro/engine");
+  if (engine == nullptr || tree.find("fault_semantics") != nullptr) return;
+  if (engine->text == "0.1" || engine->text == "0.2" || engine->text == "0.3") {
+    tree.set("fault_semantics", Value::string("0.3"));
+  }
+}
+
+}  // namespace
+
+std::string Expectation::text() const {
+  return violates.empty() ? std::string(enum_name(verdict)) : "violates " + violates;
+}
+
+bool Expectation::met(Verdict ended, const std::vector<Violation>& violations) const {
+  return ended == verdict && (violates.empty() || std::all_of(violations.begin(), violations.end(),
+                                                              [&](const Violation& v) {
+                                                                return v.property == violates;
+                                                              }));
+}
+
+Scenario read_scenario(Value tree, const std::string& source, const Registry& registry,
+                       const std::vector<std::string>& settings, InputSource* files) {
+  if (!tree.is(Value::Kind::object)) {
+    throw InputError(source, Problem{"1:1", "expected an object, got " + describe(tree),
+                                     "a scenario is one JSON object", ""});
+  }
+  if (const Value* engine = tree.at_pointer("/repro/engine")) {
+    refuse_newer_engine(source, engine->text);  // before its unknown keys are reported
+  }
+  apply_settings(tree, settings);
+  keep_old_semantics(tree);
+  if (names_a_swarm(tree)) {
+    tree = with_default_swarm(std::move(tree), source, registry, settings, files);
+  }
+  Scenario out = decode_scenario(std::move(tree), source, registry, settings, files);
+  Reading reading(settings);
+  check_ranges(out, registry, reading);
+  if (!reading.clean()) throw InputError(source, reading.problems());
+  return out;
+}
+
+Scenario load_scenario(std::string_view text, const std::string& source, const Registry& registry,
+                       const std::vector<std::string>& settings, InputSource* files) {
+  return read_scenario(read_json(text, source), source, registry, settings, files);
+}
+
+std::string write_scenario(const Value& tree) { return write_value(tree); }
+
+}  // namespace ordain
