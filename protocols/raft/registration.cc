@@ -273,7 +273,10 @@ void register_protocol(Registry& registry) {
   raft.declare_leader(&Elected::term);
   raft.tolerates = Tolerance::everything();
   raft.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {
-    if (config_of(plan).reads == Reads::lease) tolerance.clock_drift = false;
+    const Config& config = config_of(plan);
+    if (config.reads == Reads::lease) tolerance.clock_drift = false;
+    // A minority of the servers can be a majority of the voters.
+    if (!config.admin.empty() || !config.membership.voters.empty()) tolerance.bit_rot = false;
   };
   registry.add(std::move(raft));
 }

@@ -180,7 +180,10 @@ void register_protocol(Registry& registry) {
   multi.declare_leader(&Elected::ballot);
   multi.tolerates = Tolerance::everything();
   multi.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {
-    if (plan.config_as<Config>().leases()) tolerance.clock_drift = false;
+    const auto& config = plan.config_as<Config>();
+    if (config.leases()) tolerance.clock_drift = false;
+    // A minority of the servers can be a majority of the members.
+    if (!config.reconfigure.empty() || !config.members.empty()) tolerance.bit_rot = false;
   };
   registry.add(std::move(multi));
 }
