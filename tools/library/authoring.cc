@@ -33,7 +33,17 @@ const Result* Store::answered(const Command& command) const {
 }
 
 void Store::encode(Encoder& out) const { ordain::encode(out, machine); }
-void Store::write_json(JsonWriter& out) const { ordain::write_json(out, machine); }
+
+// Leaves out the bookkeeping, which would fill a timeline's line before the values appear.
+void Store::write_json(JsonWriter& out) const {
+  out.begin_object();
+  for_each_field(machine, [&](std::string_view name, const auto& field) {
+    if constexpr (requires { field.empty(); }) {
+      if (!field.empty() || name == "values") out.field(name, field);
+    }
+  });
+  out.end_object();
+}
 
 Pending::Pending() = default;
 Pending::Pending(const Pending& other) = default;

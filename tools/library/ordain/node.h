@@ -74,10 +74,10 @@
 //
 // DISK
 //
-// Each Area holds one record, and a log whose indices start at 1.
+// Each Area holds one record, and a log with consecutive indices.
 //
 //   put(area, record)              Replaces the area's record.
-//   append(area, index, record)    Extends the log; `index` must be its next index.
+//   append(area, index, record)    Extends the log at its next index; an empty log takes any.
 //   truncate_from(area, index)     Removes the log's records from `index` on.
 //   truncate_before(area, index)   Removes those before `index`.
 //   flush()                        Ends a disk write. Adjacent writes are otherwise combined.

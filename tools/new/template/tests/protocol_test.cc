@@ -21,7 +21,9 @@ TEST(Protocol, PassesUnderTheDefaultSwarm) {
 }
 
 TEST(Protocol, TheDefaultSwarmFindsTheMutant) {
-  EXPECT_TRUE(load("mutant.json").fuzz(200).violates("committed_once"));
+  const auto found = load("mutant.json").fuzz(200);
+  EXPECT_TRUE(found.passed());  // the scenario expects a violation
+  EXPECT_EQ(found.violations().size(), 1U);
 }
 
 }  // namespace
