@@ -269,7 +269,15 @@ void register_protocol(Registry& registry) {
   };
   raft.tell = tell;
   raft.explain = explain;
-  raft.turns = fact_types<Elected, Halted, ConfigCommitted>();
+  raft.declare_milestones<Elected, Halted, ConfigCommitted>();
+  raft.declare_leader(&Elected::term);
+  raft.tolerates = Tolerance::everything();
+  raft.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {
+    const Config& config = config_of(plan);
+    if (config.reads == Reads::lease) tolerance.clock_drift = false;
+    // A minority of the servers can be a majority of the voters.
+    if (!config.admin.empty() || !config.membership.voters.empty()) tolerance.bit_rot = false;
+  };
   registry.add(std::move(raft));
 }
 
