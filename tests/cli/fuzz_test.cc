@@ -265,7 +265,7 @@ TEST(Fuzz, SaysTheSameWhateverTheNumberOfJobs) {
 
 TEST(Fuzz, TellsOfProbesThatNoRunHit) {
   const Finished run = ordain({"fuzz", kHappy, "--runs", "5", "--strategy", "random"});
-  EXPECT_TRUE(has(run.out, "never hit  someone_retried")) << run.out;
+  EXPECT_TRUE(has(run.out, "not reached: someone_retried")) << run.out;
 }
 
 TEST(Fuzz, WritesJunitXml) {

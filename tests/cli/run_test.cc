@@ -50,9 +50,9 @@ TEST(Run, TellsItsStoryOnStdoutWithTheCommandThatReplaysIt) {
   EXPECT_TRUE(run.out.starts_with("leader_crash: raft, 5 servers and 3 clients, seed 42\n"));
   EXPECT_TRUE(has(run.out, "is elected leader of term 1"));
   EXPECT_TRUE(has(run.out, "crashes"));
-  EXPECT_TRUE(has(run.out, "\nverdict    pass, as expected\n"));
+  EXPECT_TRUE(has(run.out, "\nPASSED: no property is violated\n"));
   EXPECT_TRUE(
-      run.out.ends_with("again      ordain run scenarios/raft/leader_crash.json --seed 42\n"));
+      run.out.ends_with("reproduce  ordain run scenarios/raft/leader_crash.json --seed 42\n"));
 }
 
 // Whoever tries the first command sees what the README has shown.
@@ -70,7 +70,7 @@ TEST(Run, FitsTheTerminal) {
   for (const ProcessOptions& options : {ProcessOptions{}, narrow}) {
     std::istringstream out(ordain({"run", kRaft}, options).out);
     for (std::string line; std::getline(out, line);) {
-      if (line.starts_with("again ")) continue;  // to be copied
+      if (line.starts_with("reproduce ")) continue;  // to be copied
       EXPECT_LE(line.size(), options.environment.empty() ? 80u : 60u) << line;
     }
   }
@@ -103,10 +103,10 @@ TEST(Run, WarnsOfNothingThatItHasSavedItself) {
   EXPECT_EQ(ordain({"run", repro, "--quiet"}).err, "");
 }
 
-TEST(Run, CallsARefusalNoFailure) {
+TEST(Run, DoesNotFailBecauseAnOperationFails) {
   const Finished run = ordain({"run", kRaft, "--seed", "7"});
-  EXPECT_TRUE(has(run.out, " refused")) << run.out;
-  EXPECT_FALSE(has(run.out, "fail")) << run.out;
+  EXPECT_TRUE(has(run.out, " cas operations failed")) << run.out;
+  EXPECT_FALSE(has(run.out, "FAILED")) << run.out;
 }
 
 TEST(Run, ShowsTheVotesThatSplit) {
@@ -120,8 +120,8 @@ TEST(Run, ShowsTheVotesThatSplit) {
 
 TEST(Run, TellsWhatKeepsACoreFromItsGoal) {
   const Finished run = ordain({"run", "scenarios/mutants/raft/nack_overwrites.json"});
-  EXPECT_TRUE(has(run.out, "What they told each other since then")) << run.out;
-  EXPECT_TRUE(has(run.out, " x AppendEntriesReply, the last: ")) << run.out;
+  EXPECT_TRUE(has(run.out, "most frequent messages of the liveness phase")) << run.out;
+  EXPECT_TRUE(has(run.out, "  AppendEntriesReply, ")) << run.out;
 }
 
 TEST(Run, TheCommandThatReplaysItQuotesWhatAShellWouldChange) {
@@ -171,7 +171,8 @@ TEST(Run, TextAndJsonAgreeOnTheDigestWhateverElseIsAsked) {
 TEST(Run, AnswersQuietlyInOneLine) {
   const Finished run = ordain({"run", kCorrupted, "--quiet"});
   EXPECT_EQ(std::count(run.out.begin(), run.out.end(), '\n'), 1);
-  EXPECT_TRUE(run.out.starts_with("corrupted, seed 7: violation, as expected; "));
+  EXPECT_TRUE(run.out.starts_with("PASSED: corrupted, seed 7: "));
+  EXPECT_TRUE(has(run.out, " is violated, as the scenario expects; "));
 }
 
 TEST(Run, DrawsASeedWhereNoneIsGivenAndSaysWhich) {
@@ -297,7 +298,8 @@ TEST(Run, NamesAFewProbesThatWereNeverHitAndTheJsonAll) {
   const auto probes = ordered_json::parse(report({"--format", "json"}))["probes"];
   const auto missed = std::count(probes.begin(), probes.end(), 0);
   const std::string rest = std::to_string(missed - 5) + R"( more \(--format json lists all\))";
-  EXPECT_TRUE(std::regex_search(told, std::regex("never hit( \\w+,){4} \\w+ and " + rest))) << told;
+  EXPECT_TRUE(std::regex_search(told, std::regex("not reached:( \\w+,){4} \\w+ and " + rest)))
+      << told;
   const std::string many = report({"--seeds", "1..2"});
   EXPECT_TRUE(has(many, "leader_elected in 2 runs")) << many;
   EXPECT_TRUE(std::regex_search(many, std::regex(R"(more\s+\(--format)"))) << many;

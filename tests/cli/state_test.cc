@@ -50,8 +50,8 @@ TEST(State, WithoutAnEventIsThatAtTheViolation) {
   const Finished run = ordain({"run", kFigure8, "--state", "n5"});
   EXPECT_EQ(run.status, 0);
   EXPECT_TRUE(has(run.out, "n5 in figure_8, seed 7, at event 4")) << run.out;
-  EXPECT_TRUE(has(run.out, "where leader_completeness is violated")) << run.out;
-  EXPECT_TRUE(has(run.out, "its last step, at 0.651s:")) << run.out;
+  EXPECT_TRUE(has(run.out, "\nleader_completeness is violated")) << run.out;
+  EXPECT_TRUE(has(run.out, "Last step, at 0.651s:")) << run.out;
   EXPECT_TRUE(has(run.out, "role: candidate -> leader")) << run.out;
 }
 

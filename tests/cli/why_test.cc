@@ -27,7 +27,7 @@ TEST(Why, IsToldInTheStoryWithTheCommandThatLeavesTheCauseOut) {
   const Finished run = ordain({"run", kFigure8, "--why"});
   EXPECT_NE(run.out.find("\nwhy        Without the "), std::string::npos) << run.out;
   EXPECT_NE(
-      run.out.find("\nwithout    ordain run scenarios/mutants/raft/fig8.json --seed 7 --set "),
+      run.out.find("\ncounterfactual ordain run scenarios/mutants/raft/fig8.json --seed 7 --set "),
       std::string::npos)
       << run.out;
   const Finished passing = ordain({"run", "scenarios/ping/happy.json", "--why"});

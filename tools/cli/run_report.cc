@@ -324,10 +324,10 @@ std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& 
 
 std::string report_text(const RunReport& report, const Palette& palette) {
   const std::string headline = result_line(word_of(report), verdict_text(report), palette);
-  const std::string result = headline + findings_text(report, palette);
-  if (report.timeline.empty()) return "\n" + result + "\n" + statistics_text(report, palette);
-  return result + "\n" + report.timeline + "\n" + statistics_text(report, palette) + "\n" +
-         headline;
+  const std::string result = headline + findings_text(report, palette) + "\n";
+  return (report.timeline.empty() ? "\n" + result : result + report.timeline + "\n") +
+         statistics_text(report, palette) + "\n" + headline +
+         labelled_command(palette, "reproduce", report.replay);
 }
 
 std::string quiet_text(const RunReport& report, const Palette& palette) {

@@ -36,8 +36,7 @@ struct RunReport {
   const Prediction* prediction = nullptr;  // of a live run, if that was asked
   std::vector<std::string> by_hand = {};   // faults of a live run, as --set takes them
   bool state_in_memory = false;            // a live run's folder is on tmpfs
-  // The timeline, unless it has been printed already. It follows the result, which is then repeated
-  // at the end.
+  // Follows the result; empty if the timeline was printed during the run.
   std::string timeline = {};
 
   bool expected() const { return scenario.expect.met(result.verdict, result.violations); }
@@ -57,6 +56,7 @@ void write_violation(JsonWriter& out, const Violation& violation, const Names& n
 void write_members(JsonWriter& out, const RunReport& report);
 
 std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& palette);
+// Opens with the result, and repeats it at the end, where a terminal leaves it in view.
 std::string report_text(const RunReport& report, const Palette& palette);
 std::string quiet_text(const RunReport& report, const Palette& palette);  // one line
 

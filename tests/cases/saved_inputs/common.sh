@@ -8,7 +8,7 @@ PATH=$PWD/bin:$PATH
 long() { python3 -c 'import sys; print((sys.argv[1] * 70000)[:999].join(["", " x\n"]) * 70, end="")' "$1"; }
 
 # again STATUS: runs the last command that `stdout` shows, as if it were pasted into a shell.
-again() { exits "$1" sh -c "$(sed -n 's/^again  *//p' stdout | tail -n 1)"; }
+again() { exits "$1" sh -c "$(sed -nE 's/^(again|reproduce) +//p' stdout | tail -n 1)"; }
 
 # same_again STATUS COMMAND...: the command in COMMAND's JSON gives the same digest.
 same_again() {

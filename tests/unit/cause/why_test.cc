@@ -70,8 +70,7 @@ TEST(Why, NamesTheOneMessageThatMattered) {
   EXPECT_FALSE(asked.why.cause->later);
   EXPECT_TRUE(asked.told.passes);
   EXPECT_EQ(asked.told.setting, "/overrides/n2>n3#1 drop=1");
-  EXPECT_EQ(asked.told.cause,
-            "Without the Poke from n2 to n3 at 0.201s, and all else the same, the run passes.");
+  EXPECT_EQ(asked.told.cause, "Without the Poke from n2 to n3 at 0.201s, the run passes.");
   EXPECT_EQ(asked.why.unavoidable, 0u) << "nothing is left to chance";
 }
 
@@ -82,8 +81,9 @@ TEST(Why, SaysSoWhereNothingSingleSavesTheRun) {
   EXPECT_EQ(asked.why.cause->later->time, test::at(milliseconds(201)));
   EXPECT_FALSE(asked.told.passes);
   EXPECT_EQ(asked.told.cause,
-            "No single message, fault or choice saves this run (tried: 2, one at a time). Without "
-            "the Poke from n1 to n2 at 0.101s it only fails later, at 0.201s.");
+            "Removing a single message, fault or random choice does not prevent the failure (2 "
+            "tried). Without "
+            "the Poke from n1 to n2 at 0.101s, the run fails later, at 0.201s.");
 }
 
 TEST(Why, SaysSoWhereNothingAtAllHasAPartInIt) {
@@ -92,7 +92,8 @@ TEST(Why, SaysSoWhereNothingAtAllHasAPartInIt) {
   const Asked asked = ask(watched_puppets(script));
   EXPECT_FALSE(asked.why.cause);
   EXPECT_EQ(asked.told.setting, "");
-  EXPECT_EQ(asked.told.cause, "No single message, fault or choice saves this run.");
+  EXPECT_EQ(asked.told.cause,
+            "Removing a single message, fault or random choice does not prevent the failure.");
 }
 
 // n2 notes something bad once it has not heard of n1 for 150 ms.
@@ -115,8 +116,7 @@ TEST(Why, NamesTheFaultRatherThanWhatItLedTo) {
       test::rule_at(milliseconds(420), test::action_on<faults::Crash>({n1}), milliseconds(300))};
   const Asked asked = ask(spec);
   EXPECT_EQ(asked.told.setting, "/overrides/fault 0#0 skip=1");
-  EXPECT_EQ(asked.told.cause,
-            "Without the crash of n1 at 0.420s, and all else the same, the run passes.");
+  EXPECT_EQ(asked.told.cause, "Without the crash of n1 at 0.420s, the run passes.");
 }
 
 // At 500 ms n1 tosses a coin; only one side leads to something bad, 100 ms later.
@@ -135,9 +135,8 @@ TEST(Why, FindsTheStepFromWhichChanceHelpsNoMore) {
   while (run(spec, seed).violations.empty()) ++seed;
   const Asked asked = ask(spec, seed);
   EXPECT_EQ(asked.told.setting, R"(/overrides/clock n1#1 late="3600s")");
-  EXPECT_EQ(asked.told.cause,
-            "Without n1's timer first at 0.500s, and all else the same, the run passes.");
-  EXPECT_NE(asked.told.avoidable.find("until n1's timer first fires at 0.500s"), std::string::npos)
+  EXPECT_EQ(asked.told.cause, "Without n1's first timer at 0.500s, the run passes.");
+  EXPECT_NE(asked.told.avoidable.find("at 0.500s, when n1's first timer fires"), std::string::npos)
       << asked.told.avoidable;
   for (const CurvePoint& point : asked.why.curve) {
     EXPECT_EQ(point.violated == point.continuations, point.step >= asked.why.unavoidable);

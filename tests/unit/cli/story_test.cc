@@ -93,7 +93,7 @@ TEST_F(StoryTest, SumsUpWhatHappensOftenAfterItsFirstFew) {
             "            1 operation ok\n"
             "    0.002s  n1 moves to 3\n"
             "            25 operations ok; 3 operations indeterminate\n"
-            "            27 x moved, the last: n1 moves to 30\n"
+            "            n1 moves to 30 (last of 27 similar)\n"
             "    0.003s  n1 crashes\n"
             "            n2 moves to 31\n");
 }
@@ -107,9 +107,9 @@ TEST_F(StoryTest, AKindOfFactThatStaysRareIsListedBesideOneThatDoesNot) {
             "    0.001s  n1 moves to 1\n"
             "    0.001s  n1 moves to 2\n"
             "    0.001s  n1 moves to 3\n"
-            "            57 x moved, the last: n1 moves to 60\n"
+            "            n1 moves to 60 (last of 57 similar)\n"
             "    0.002s  n2 is chosen in round 60\n"
-            "            60 x moved, the last: n1 moves to 120\n"
+            "            n1 moves to 120 (last of 60 similar)\n"
             "    0.002s  n2 is chosen in round 120\n");
 }
 
@@ -120,23 +120,34 @@ TEST_F(StoryTest, AShortStoryIsToldWhole) {
   EXPECT_TRUE(story_.text().ends_with("n1 moves to 40\n"));
 }
 
-TEST_F(StoryTest, ARefusalIsNoFailure) {
+TEST_F(StoryTest, CountsFailedOperationsByFunction) {
   at(0, EventKind::operation, 3).op.phase = OpPhase::failed;
   event_.op.function = Function::cas;
   story_.take(event_);
   story_.take(event_);
   event_.op.asked = false;
   story_.take(event_);
-  EXPECT_EQ(story_.text(), "            2 cas refused; 1 operation never sent\n");
+  EXPECT_EQ(story_.text(),
+            "            2 cas operations failed; 1 operation failed (never sent)\n");
 }
 
 TEST_F(StoryTest, ALongRunKeepsItsBeginningAndItsEnd) {
-  for (int64_t i = 0; i < 100'000; ++i) plain(i, EventKind::crash, 0);
+  for (int64_t i = 0; i < 100'000; ++i) plain(i, EventKind::phase, 0, 2);
   const std::string text = story_.text();
   EXPECT_LE(lines_in(text), 125u);
-  EXPECT_TRUE(text.starts_with("    0.000s  n1 crashes\n    0.001s  n1 crashes\n"));
-  EXPECT_TRUE(text.ends_with("   99.999s  n1 crashes\n"));
-  EXPECT_NE(text.find("99880 lines left out"), std::string::npos) << text;
+  EXPECT_TRUE(text.starts_with("    0.000s  the run ends\n    0.001s  the run ends\n"));
+  EXPECT_TRUE(text.ends_with("   99.999s  the run ends\n"));
+  EXPECT_NE(text.find("99880 lines omitted"), std::string::npos) << text;
+}
+
+TEST_F(StoryTest, SummarisesFrequentFaultsBetweenTheFirstAndTheLastFew) {
+  for (int64_t i = 0; i < 150; ++i) plain(i, EventKind::crash, 0);
+  const std::string text = story_.text();
+  EXPECT_EQ(lines_in(text), 7u);
+  EXPECT_NE(
+      text.find("0.002s  n1 crashes\n            n1 crashes (last of 144 similar)\n    0.147s"),
+      std::string::npos)
+      << text;
 }
 
 TEST_F(StoryTest, AVerboseLineHasNumberTimeNodeAndSentence) {

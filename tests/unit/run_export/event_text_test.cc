@@ -24,18 +24,18 @@ bool tells(const std::string& text) {
 }
 
 TEST(EventText, TellsEachKindInAPersonsWords) {
-  EXPECT_TRUE(tells("start"));
-  EXPECT_TRUE(tells("restart 1"));
+  EXPECT_TRUE(tells("starts"));
+  EXPECT_TRUE(tells("restarts"));
   EXPECT_TRUE(tells("timer election"));
   EXPECT_TRUE(tells("write 0: 2 records"));
-  EXPECT_TRUE(tells("crash: of its unsynced writes 1 record survive, 2 lost"));
+  EXPECT_TRUE(tells("crashes and loses 2 of 3 unsynced records"));
   EXPECT_TRUE(tells("drop Ask from n1 to n2 (receiver down)"));
-  EXPECT_TRUE(tells("partition 1: isolate, n1 on one side"));
-  EXPECT_TRUE(tells("hold 1"));
+  EXPECT_TRUE(tells("a partition isolates n1"));
+  EXPECT_TRUE(tells("messages from n1 are delayed"));
   EXPECT_TRUE(tells("hold Ask from n1 to n2"));
   EXPECT_TRUE(tells("corrupt Ask from n1 to n2"));
-  EXPECT_TRUE(tells("disk fault: torn write"));
-  EXPECT_TRUE(tells("heal all"));
+  EXPECT_TRUE(tells("has a disk fault: torn write"));
+  EXPECT_TRUE(tells("all partitions heal"));
   EXPECT_TRUE(tells("elected term=3"));
   EXPECT_TRUE(tells("invoke put k3 = 7"));
 }
@@ -67,6 +67,13 @@ TEST(EventText, AFactAndAMessageNameWhatTheySpeakOf) {
   EXPECT_EQ(event_text(event, names),
             "send Voted to left.n1: candidate=null others={right.n1} learners=[] why=asked "
             "sure=false");
+}
+
+TEST(EventText, RoundsADurationToThreeDigits) {
+  EXPECT_EQ(approximate_duration({1'055'055'132}), "1.06s");
+  EXPECT_EQ(approximate_duration({-151'578'042}), "-152ms");
+  EXPECT_EQ(approximate_duration({999'600'000}), "1s");
+  EXPECT_EQ(approximate_duration({999}), "999ns");
 }
 
 TEST(EventText, IsAlwaysOneLine) {

@@ -22,7 +22,7 @@ TEST(Mermaid, DrawsDeliveriesDropsAndNotes) {
   EXPECT_EQ(count_lines(text, "n1--xn2: Ask dropped, loss"), 1u);
   EXPECT_EQ(count_lines(text, "n1--xn2: Ask dropped, receiver down"), 1u);
   EXPECT_EQ(count_lines(text, "Note over n1: 0.005s timer election"), 1u);
-  EXPECT_EQ(count_lines(text, "left out"), 0u);
+  EXPECT_EQ(count_lines(text, "omitted"), 0u);
 }
 
 TEST(Mermaid, WhatEndsAStatementIsEscaped) {
@@ -44,7 +44,7 @@ TEST(Mermaid, StopsAtItsLimitAndSaysHowMuchIsMissing) {
   options.most_messages = 2;
   const std::string text = SampleRun().text(export_mermaid, options);
   EXPECT_EQ(count_lines(text, "->>") + count_lines(text, "--x"), 2u);
-  EXPECT_TRUE(text.ends_with("4 later messages left out\n")) << text;
+  EXPECT_TRUE(text.ends_with("4 later messages omitted\n")) << text;
 }
 
 TEST(Mermaid, StaysBelowTheLengthThatRenderersRefuse) {
@@ -57,7 +57,7 @@ TEST(Mermaid, StaysBelowTheLengthThatRenderersRefuse) {
   const std::string text = sample.text(export_mermaid);
   EXPECT_LT(text.size(), 50'000u);
   EXPECT_EQ(count_lines(text, "->>") + count_lines(text, "--x"), 150u);
-  EXPECT_TRUE(text.ends_with("4856 later messages left out\n"));
+  EXPECT_TRUE(text.ends_with("4856 later messages omitted\n"));
 }
 
 TEST(Mermaid, ADiagramOfAFailureEndsWithIt) {
@@ -67,7 +67,7 @@ TEST(Mermaid, ADiagramOfAFailureEndsWithIt) {
   options.most_messages = 2;
   const std::string text = sample.text(export_mermaid, options);
   EXPECT_EQ(count_lines(text, "->>") + count_lines(text, "--x"), 2u);
-  EXPECT_EQ(count_lines(text, "4 earlier messages left out"), 1u) << text;
+  EXPECT_EQ(count_lines(text, "4 earlier messages omitted"), 1u) << text;
   EXPECT_TRUE(text.ends_with(": 0.009s VIOLATED safe: n1#59; n2\n")) << text;
 }
 

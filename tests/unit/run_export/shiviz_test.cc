@@ -149,7 +149,7 @@ TEST(Shiviz, ASendSaysWhenItsMessageNeverArrived) {
   EXPECT_NE(text.find("round=2 text=\"line\\nbreak; {\\\"q\\\":#}\" (dropped: loss)"),
             std::string::npos);
   EXPECT_NE(text.find("(dropped: receiver down)"), std::string::npos);
-  EXPECT_NE(text.find("(still on its way)"), std::string::npos);
+  EXPECT_NE(text.find("(still in flight)"), std::string::npos);
 }
 
 TEST(Shiviz, AViolationIsShownByTheLastEventOfItsNode) {

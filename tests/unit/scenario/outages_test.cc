@@ -256,19 +256,19 @@ TEST(Warnings, OperatorStepsThatDidNothingAreReported) {
 
 TEST(Timelines, SayWhatHappened) {
   EXPECT_EQ(timeline(R"({"at": "1s", "partition": {"groups": [["n4"], ["n1", "n2"]]}})"),
-            "partition 1 separates n4 | n1 n2; n3 n5 reach every side\n");
+            "a partition separates n4 | n1 n2; n3 n5 reach every side\n");
   EXPECT_EQ(timeline(R"({"at": "1s", "partition": {"one_way": {"from": "n1", "to": "n2"}}})"),
-            "partition 1 drops messages from n1 to n2\n");
+            "a one-way partition drops messages from n1 to n2\n");
   EXPECT_EQ(
       timeline(R"({"at": "1ms", "pause": "n1"}, {"at": "3ms", "wipe": "n1"},
                         {"name": "power", "at": "2ms", "crash": "n1", "for": "5ms"})"),
-      "n1 pauses\nn1 crashes (\"power\")\nn1 disk is wiped\nn1 restarts (end of \"power\")\n");
+      "n1 pauses\nn1 crashes (\"power\")\nn1's disk is wiped\nn1 restarts (end of \"power\")\n");
   EXPECT_EQ(timeline(R"({"at": 0, "clock": {"target": "n2", "freeze": true}, "for": "1s"})"),
-            "n2 clock freezes\nn2 clock runs again, off by -1s\n");
+            "n2's clock freezes\nn2's clock resumes and is 1s behind\n");
   EXPECT_EQ(timeline(R"({"at": 0, "link": {"from": "n1", "to": "n2", "loss": "1%"}, "for": "1s"},
                         {"at": 0, "disk": {"target": "n3", "stall": "1%"}})"),
-            "link fault 1 changes the links from n1 to n2 (loss)\nn3 disk fault begins (stall)\n"
-            "link fault 1 ends\n");
+            "a link fault (loss) from n1 to n2 begins\na disk fault (stall) on n3 begins\n"
+            "the link fault (loss) from n1 to n2 ends\n");
 }
 
 TEST(GroupsOfAnUnknownProtocol, AreAnError) {
