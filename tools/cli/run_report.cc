@@ -177,7 +177,7 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
   const auto add = [&](const char* label, const std::string& text) {
     if (!text.empty()) out += labelled(palette, label, text);
   };
-  add("ran", approximate_duration({result.virtual_time.ns}) +
+  add("ran", format_seconds(result.virtual_time.ns) +
                  (report.live ? " of real time, " : " of virtual time, ") +
                  count(result.events, "event"));
   add("messages", messages_text(result.messages));
