@@ -29,9 +29,9 @@ std::string settings_phrase(const TraceEvent& event) {
 std::string partition_sentence(const TraceEvent& event, const Names& names) {
   const auto shape = static_cast<PartitionShape>(event.detail);
   const FaultNote* note = event.note.get();
-  if (shape == PartitionShape::ring) return "a ring partition leaves each server two neighbours";
+  if (shape == PartitionShape::ring) return "a partition arranges the servers in a ring";
   if (note != nullptr && !note->from.empty()) {
-    return "a one-way partition drops messages " + direction_phrase(*note, names);
+    return "a partition drops messages one way, " + direction_phrase(*note, names);
   }
   const bool has_sides = note != nullptr && !note->sides.empty();
   if (has_sides && shape != PartitionShape::isolate) {

@@ -26,9 +26,10 @@ std::string message_on_link(const TraceEvent& event, const Names& names) {
   return message_name(event) + " from " + names.node(id.from) + " to " + names.node(id.to);
 }
 
-// Returns the event's sentence without a leading "n1 " or "n1's ".
+// Returns the event's sentence without a leading "a ", "n1 " or "n1's ".
 std::string sentence_without_node(const TraceEvent& event, const Names& names) {
   std::string sentence = unnamed_event_sentence(event, names);
+  if (sentence.starts_with("a ")) return sentence.substr(2);
   if (!event.node.valid()) return sentence;
   for (const char* suffix : {" ", "'s "}) {
     const std::string subject = names.node(event.node) + suffix;

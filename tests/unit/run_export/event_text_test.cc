@@ -30,7 +30,7 @@ TEST(EventText, TellsEachKindInAPersonsWords) {
   EXPECT_TRUE(tells("write 0: 2 records"));
   EXPECT_TRUE(tells("crashes and loses 2 of 3 unsynced records"));
   EXPECT_TRUE(tells("drop Ask from n1 to n2 (receiver down)"));
-  EXPECT_TRUE(tells("a partition isolates n1"));
+  EXPECT_TRUE(tells("partition isolates n1"));
   EXPECT_TRUE(tells("messages from n1 are delayed"));
   EXPECT_TRUE(tells("hold Ask from n1 to n2"));
   EXPECT_TRUE(tells("corrupt Ask from n1 to n2"));

@@ -258,7 +258,7 @@ TEST(Timelines, SayWhatHappened) {
   EXPECT_EQ(timeline(R"({"at": "1s", "partition": {"groups": [["n4"], ["n1", "n2"]]}})"),
             "a partition separates n4 | n1 n2; n3 n5 reach every side\n");
   EXPECT_EQ(timeline(R"({"at": "1s", "partition": {"one_way": {"from": "n1", "to": "n2"}}})"),
-            "a one-way partition drops messages from n1 to n2\n");
+            "a partition drops messages one way, from n1 to n2\n");
   EXPECT_EQ(
       timeline(R"({"at": "1ms", "pause": "n1"}, {"at": "3ms", "wipe": "n1"},
                         {"name": "power", "at": "2ms", "crash": "n1", "for": "5ms"})"),
