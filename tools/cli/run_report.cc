@@ -177,7 +177,7 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
   const auto add = [&](const char* label, const std::string& text) {
     if (!text.empty()) out += labelled(palette, label, text);
   };
-  add("ran", approximate_duration({result.virtual_time.ns}) +
+  add("ran", format_seconds(result.virtual_time.ns) +
                  (report.live ? " of real time, " : " of virtual time, ") +
                  count(result.events, "event"));
   add("messages", messages_text(result.messages));
@@ -324,10 +324,10 @@ std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& 
 
 std::string report_text(const RunReport& report, const Palette& palette) {
   const std::string headline = result_line(word_of(report), verdict_text(report), palette);
-  const std::string result = headline + findings_text(report, palette);
-  if (report.timeline.empty()) return "\n" + result + "\n" + statistics_text(report, palette);
-  return result + "\n" + report.timeline + "\n" + statistics_text(report, palette) + "\n" +
-         headline;
+  const std::string result = headline + findings_text(report, palette) + "\n";
+  return (report.timeline.empty() ? "\n" + result : result + report.timeline + "\n") +
+         statistics_text(report, palette) + "\n" + headline +
+         labelled_command(palette, "reproduce", report.replay);
 }
 
 std::string quiet_text(const RunReport& report, const Palette& palette) {
