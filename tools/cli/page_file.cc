@@ -1,5 +1,6 @@
 #include "tools/cli/page_file.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 
@@ -18,6 +19,41 @@ namespace fs = std::filesystem;
 constexpr uint64_t kMostPageBytes = 20'000'000;
 constexpr std::string_view kPageHead = "</head>";
 
+// Escapes each '<', or text in the JSON could end the element.
+std::string json_element(std::string_view id, std::string_view json) {
+  std::string out = "<script type=\"application/json\" id=\"" + std::string(id) + "\">";
+  for (const char c : json) c == '<' ? out += "\\u003c" : out += c;
+  return out + "</script>\n";
+}
+
+void remove_simulator(std::string& page) {
+  constexpr std::string_view kEnd = "</script>";
+  const size_t begin = page.find(R"(<script type="application/octet-stream" id="ordain-core">)");
+  const size_t end = page.find(kEnd, begin);
+  if (end != page.npos) page.erase(begin, end + kEnd.size() - begin);
+}
+
+// Compares entries, not names: a custom protocol may have the name of a bundled one.
+bool is_bundled_entry(const std::string& protocol, const Registry& registry) {
+  return is_shipped(protocol) && registry.find(protocol) == builtin_registry().find(protocol);
+}
+
+bool has_only_bundled(const Scenario& scenario, const Registry& registry) {
+  return std::all_of(
+      scenario.groups.begin(), scenario.groups.end(),
+      [&](const ScenarioGroup& group) { return is_bundled_entry(group.protocol, registry); });
+}
+
+// A recording plays without its scenario, so it leaves out one whose inputs are too large.
+std::string embedded_scenario(const Scenario& scenario, PageContent content) {
+  try {
+    return self_contained_text(scenario.tree, "--trace");
+  } catch (const InputError&) {
+    if (content == PageContent::simulator) throw;
+    return "{}";
+  }
+}
+
 }  // namespace
 
 std::string page_folder(const std::string& option) {
@@ -34,21 +70,23 @@ std::string page_folder(const std::string& option) {
                                    "in the source tree, ./dev page builds it", ""});
 }
 
-std::string page_template(const std::string& option, const Scenario& scenario) {
-  for (const ScenarioGroup& group : scenario.groups) {
-    if (is_shipped(group.protocol)) continue;
-    throw InputError(option,
-                     Problem{"",
-                             "a page that is one file does not know " + group.protocol +
-                                 ", which is this program's own",
-                             "a trace of another format, such as .perfetto.json",
-                             "`serve` shows it on a page, as this program then simulates for it"});
+PageContent page_content(const Scenario& scenario, const Registry& registry) {
+  return has_only_bundled(scenario, registry) ? PageContent::simulator : PageContent::recording;
+}
+
+std::string page_template(const std::string& option, const Scenario& scenario,
+                          PageContent content) {
+  if (content == PageContent::simulator) {
+    self_contained_text(scenario.tree, option);  // refuses before the run starts
+  } else if (run_recorder() == nullptr) {
+    throw InputError(option, Problem{"", "this build cannot record a run for the explorer", "",
+                                     "build with -DORDAIN_RUN_ONLY=OFF"});
   }
-  self_contained_text(scenario.tree, option);  // refuses before the run starts
   return read_file(page_folder(option) + "/run.html", kMostPageBytes);
 }
 
-std::string page_of_run(std::string page, const Scenario& scenario, uint64_t seed) {
+std::string page_of_run(std::string page, const Scenario& scenario, uint64_t seed,
+                        const Registry& registry, PageContent content) {
   std::string run;
   JsonWriter out(run);
   out.begin_object();
@@ -56,7 +94,7 @@ std::string page_of_run(std::string page, const Scenario& scenario, uint64_t see
   out.begin_array();
   out.begin_object();
   out.field("file", scenario.source);
-  out.field("text", self_contained_text(scenario.tree, "--trace"));
+  out.field("text", embedded_scenario(scenario, content));
   out.end_object();
   out.end_array();
   out.key("open");
@@ -65,13 +103,25 @@ std::string page_of_run(std::string page, const Scenario& scenario, uint64_t see
   out.field("seed", std::to_string(seed));
   out.end_object();
   out.end_object();
-  for (size_t at = run.find('<'); at != run.npos; at = run.find('<', at)) {
-    run.replace(at, 1, "\\u003c");  // or a scenario's text could end the element
+  std::string elements = json_element("ordain-inside", run);
+  if (content == PageContent::recording) {
+    remove_simulator(page);
+    std::string recording = run_recorder()(scenario, seed, registry);
+    if (!has_only_bundled(scenario, registry)) recording.insert(1, "\"custom\":true,");
+    elements += json_element("ordain-recording", recording);
   }
   const size_t head = page.find(kPageHead);
-  page.insert(head == page.npos ? 0 : head,
-              "<script type=\"application/json\" id=\"ordain-inside\">" + run + "</script>\n");
+  page.insert(head == page.npos ? 0 : head, elements);
   return page;
+}
+
+std::string page_template(const std::string& option, const Scenario& scenario) {
+  return page_template(option, scenario, page_content(scenario, builtin_registry()));
+}
+
+std::string page_of_run(std::string page, const Scenario& scenario, uint64_t seed) {
+  const Registry& registry = builtin_registry();
+  return page_of_run(std::move(page), scenario, seed, registry, page_content(scenario, registry));
 }
 
 }  // namespace ordain::cli

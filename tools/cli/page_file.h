@@ -1,5 +1,5 @@
-// A run as one file: the explorer's page with the core and the scenario inside. It opens from disk,
-// without server or network, and runs the scenario again; there is no recording in it.
+// A run as one HTML file that opens from disk, without a server or a network: the explorer, with
+// either the simulator and the scenario, or a recording of the run.
 #pragma once
 
 #include <string>
@@ -12,9 +12,25 @@ namespace ordain::cli {
 // or where the package has it. Throws InputError, with `option` as its source, where there is none.
 std::string page_folder(const std::string& option);
 
-// The page as one file, for this scenario's runs; and with one. Throws like page_folder, and where
-// the page's core does not know the protocol, as it is of this program alone.
+enum class PageContent { simulator, recording };
+
+// Returns `recording` if the explorer's simulator lacks a protocol of the scenario. A caller may
+// also choose `recording` for any scenario.
+PageContent page_content(const Scenario& scenario, const Registry& registry);
+
+// Returns the page without a run. Throws like page_folder, and if the page cannot hold the
+// scenario's runs, so call it before the run starts.
+std::string page_template(const std::string& option, const Scenario& scenario, PageContent content);
+// Puts a run into a template that was made for the same content.
+std::string page_of_run(std::string page, const Scenario& scenario, uint64_t seed,
+                        const Registry& registry, PageContent content);
+
+// The same two, with the program's registry and the result of page_content().
 std::string page_template(const std::string& option, const Scenario& scenario);
 std::string page_of_run(std::string page, const Scenario& scenario, uint64_t seed);
+
+// Returns explorer::record_run, or null in a build without it. Defined in subcommands.cc.
+using RunRecorder = std::string (*)(const Scenario&, uint64_t seed, const Registry&);
+RunRecorder run_recorder();
 
 }  // namespace ordain::cli

@@ -1,5 +1,7 @@
 #include "tools/cli/subcommands.h"
 
+#include "tools/cli/page_file.h"
+
 #ifndef ORDAIN_RUN_ONLY
 #include "sim/base/error.h"
 #include "tools/cli/live_replay.h"
@@ -15,6 +17,7 @@
 #include "tools/cli/verb_serve.h"
 #include "tools/cli/verb_shrink.h"
 #include "tools/cli/verb_validate.h"
+#include "tools/explorer/recorder.h"
 #endif
 
 namespace ordain::cli {
@@ -36,6 +39,16 @@ void add_subcommands(CLI::App& app, int& status) {
 #endif
   add_complete_verb(app, status);
   add_manual_verb(app, status);
+#endif
+}
+
+RunRecorder run_recorder() {
+#ifdef ORDAIN_RUN_ONLY
+  return nullptr;
+#else
+  return [](const Scenario& scenario, uint64_t seed, const Registry& registry) {
+    return explorer::record_run(scenario, seed, registry);
+  };
 #endif
 }
 

@@ -25,6 +25,8 @@ void write_timers(const World& world, NodeId node, const Names& names, JsonWrite
   out.end_array();
 }
 
+}  // namespace
+
 void write_node(const World& world, NodeId node, const Names& names, std::string& text) {
   const GroupNames inside(world.groups(), world.groups().of(node));
   JsonWriter out(text, &inside, kLongest);
@@ -37,8 +39,6 @@ void write_node(const World& world, NodeId node, const Names& names, std::string
   world.table(node).write_json(world.slot(node), out);
   out.end_object();
 }
-
-}  // namespace
 
 void write_at(OpenedRun& run, uint32_t step, std::string& text) {
   const World& world = run.timeline().at(step).world();

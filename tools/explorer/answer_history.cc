@@ -44,7 +44,7 @@ class HistoryWriter {
     }
   }
 
-  void write(std::string& text) {
+  void write(uint64_t first_event, std::string& text) {
     Judged worst;
     for (uint16_t group = 0; group < run_.names().groups().size(); ++group) {
       Judged judged = judge(group);
@@ -56,7 +56,10 @@ class HistoryWriter {
     out.begin_object();
     out.key("operations");
     out.begin_array();
-    for (size_t i = 0; i < shown_.size(); ++i) write(i, out);
+    for (size_t i = 0; i < shown_.size(); ++i) {
+      const OpRecord* completed = shown_[i].completed;
+      if (completed == nullptr || completed->event >= first_event) write(i, out);
+    }
     out.end_array();
     out.field("verdict", worst.verdict);
     if (!worst.reason.empty()) out.field("reason", worst.reason);
@@ -155,11 +158,11 @@ void HistoryWriter::write(size_t number, JsonWriter& out) const {
 
 }  // namespace
 
-void write_history(const OpenedRun& run, std::string& out) {
+void write_history(const OpenedRun& run, std::string& out, uint64_t first_event) {
   RunOptions options;
   options.record_history = true;
   const RunResult again = ordain::run(run.spec(), run.seed(), options);
-  HistoryWriter(run, again.history).write(out);
+  HistoryWriter(run, again.history).write(first_event, out);
 }
 
 }  // namespace ordain::explorer

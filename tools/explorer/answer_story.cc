@@ -11,10 +11,11 @@ constexpr uint64_t kMostAlike = 1'000;  // and of a kind only so many are told
 
 }  // namespace
 
-void write_story(OpenedRun& run, std::string& text) {
+void write_story(OpenedRun& run, std::string& text, uint32_t first_step) {
   std::vector<Moment> moments;
   std::map<std::string_view, uint64_t> times;
-  run.timeline().replay(0, run.timeline().steps(), [&](const World& world, uint32_t step) {
+  const uint32_t last = run.timeline().steps();
+  run.timeline().replay(std::min(first_step, last), last, [&](const World& world, uint32_t step) {
     for (const TraceEvent& event : world.trace().events()) {
       std::optional<Moment> moment = run.narrator().moment(event, step);
       if (!moment) continue;

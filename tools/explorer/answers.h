@@ -21,7 +21,7 @@ class EverybodysNames final : public NodeNames {
 };
 
 void write_opened(OpenedRun& run, std::string& out);
-void write_story(OpenedRun& run, std::string& out);
+void write_story(OpenedRun& run, std::string& out, uint32_t first_step = 0);
 // One event, as they all are answered; `pair`: the other end of a message, or MessageFates::kNone.
 void write_event(const TraceEvent& event, const Names& names, uint32_t step, uint32_t pair,
                  std::string& out);
@@ -32,7 +32,10 @@ void write_events(OpenedRun& run, uint64_t first, uint64_t last,
 void write_at(OpenedRun& run, uint32_t step, std::string& out);
 void write_changes(OpenedRun& run, uint32_t first, uint32_t last,
                    const std::vector<std::string>& only, std::string& out);
-void write_history(const OpenedRun& run, std::string& out);
+// Appends one item of write_at's "nodes".
+void write_node(const World& world, NodeId node, const Names& names, std::string& out);
+// Leaves out the operations that completed before `first_event`.
+void write_history(const OpenedRun& run, std::string& out, uint64_t first_event = 0);
 // Goes on for a moment with the search, which is about this run, and says how far it is.
 void write_why(const OpenedRun& run, WhySearch& search, std::string& out);
 

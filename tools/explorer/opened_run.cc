@@ -7,23 +7,24 @@
 namespace ordain::explorer {
 namespace {
 
-RunSpec bounded_spec(const Scenario& scenario, const Registry& registry) {
+RunSpec bounded_spec(const Scenario& scenario, const Registry& registry, uint64_t most_events) {
   if (scenario.nodes.servers().size() + scenario.nodes.clients().size() >= EventColumns::kNobody) {
     throw InputError(scenario.source, Problem{"/nodes", "the explorer has no room for so many",
                                               "below 65535, clients included", ""});
   }
   RunSpec spec = prepare_run(scenario, registry).spec;
-  spec.limits.events = std::min(spec.limits.events, kMostEvents);
+  spec.limits.events = std::min(spec.limits.events, most_events);
   return spec;
 }
 
 }  // namespace
 
-OpenedRun::OpenedRun(Scenario scenario, uint64_t seed, const Registry& registry)
+OpenedRun::OpenedRun(Scenario scenario, uint64_t seed, const Registry& registry,
+                     uint64_t most_events)
     : registry_(registry),
       scenario_(std::move(scenario)),
       seed_(seed),
-      spec_(bounded_spec(scenario_, registry)),
+      spec_(bounded_spec(scenario_, registry, most_events)),
       names_(make_cast(spec_)),
       narrator_(scenario_, registry, names_),
       columns_(names_),

@@ -20,7 +20,8 @@ inline constexpr uint64_t kMostEvents = 10'000'000;
 class OpenedRun {
  public:
   // Runs it to its end. Throws InputError.
-  OpenedRun(Scenario scenario, uint64_t seed, const Registry& registry);
+  OpenedRun(Scenario scenario, uint64_t seed, const Registry& registry,
+            uint64_t most_events = kMostEvents);
   OpenedRun(const OpenedRun&) = delete;
   OpenedRun& operator=(const OpenedRun&) = delete;
 
