@@ -1,6 +1,7 @@
 // Cores for a page: each is a worker with one open run (protocol.ts, `Core`).
 import {parseAnswer} from './core_error';
 import type {Answer, Columns, Core, Question} from './protocol';
+import {RecordedCore, recordingInPage} from './recorded_core';
 import {isServed, ServedCore} from './served_core';
 import {unlzma} from './unlzma';
 import type {FromWorker, ToWorker} from './worker';
@@ -9,6 +10,8 @@ import type {FromWorker, ToWorker} from './worker';
 let module: Promise<WebAssembly.Module> | undefined;
 
 export async function startCore(): Promise<Core> {
+  const recorded = recordingInPage();
+  if (recorded) return new RecordedCore(recorded);
   if (isServed()) return new ServedCore();
   module ??= compileCore();
   const compiled = await module; // first, or nobody would hear a worker that cannot start

@@ -34,6 +34,12 @@ export interface Opened {
   mutants: {name: string; about: string; violates: string}[]; // switched on
   violations: Violation[];
   warnings: string[]; // settings that did nothing
+  recording?: { // present if the page plays a recording and cannot simulate (recorded_core.ts)
+    custom: boolean; // a protocol of the run is not a bundled one
+    start_ns: number;
+    skipped_events: number; // before `start_ns`
+    omitted: number; // message bodies and states that were too large
+  };
 }
 export interface Node {
   name: string; // "n3", "c1", "shard2.n1"

@@ -25,6 +25,7 @@ export const kShapes = {
   'hollow square': [{d: square(4.5, 2), fill: 'bg', stroke: 'tone', width: 1.6}],
   cell: [{d: square(10.5, 4.5), fill: 'tone', stroke: 'bg', width: 2}],
   'hollow cell': [{d: square(10, 4.5), fill: 'bg', stroke: 'tone', width: 1.8}],
+  'wide cell': [{d: 'M-10.5 -10h21q4.5 0 4.5 4.5v11q0 4.5 -4.5 4.5h-21q-4.5 0 -4.5 -4.5v-11q0 -4.5 4.5 -4.5Z', fill: 'bg', stroke: 'tone', width: 1.8}],
   ask: [{d: kDiamond, fill: 'bg', stroke: 'tone', width: 2}],
   yes: [
     {d: kDiamond, fill: 'tone', stroke: 'bg', width: 1.5},

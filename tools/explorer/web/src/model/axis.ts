@@ -17,9 +17,9 @@ export class Axis {
     this.length = places[places.length - 1];
   }
 
-  static honest(end: number): Axis {
-    const knots = Float64Array.of(0, Math.max(1, end));
-    return new Axis(knots, knots, []);
+  static honest(end: number, start = 0): Axis {
+    const length = Math.max(1, end - start);
+    return new Axis(Float64Array.of(start, start + length), Float64Array.of(0, length), []);
   }
 
   place(time: number): number {
@@ -33,10 +33,10 @@ export class Axis {
 const kShortened = 0.13; // what is left of quiet time beyond about one message's delay
 
 // `flights`: begin and end of each message in the order of their beginnings; `delay`: a usual one.
-export function quietAxis(flights: Iterable<readonly [number, number]>, end: number, delay: number): Axis {
-  const times = [0], places = [0], gaps: Gap[] = [];
+export function quietAxis(flights: Iterable<readonly [number, number]>, end: number, delay: number, start = 0): Axis {
+  const times = [start], places = [0], gaps: Gap[] = [];
   const longest = delay * 1.1;
-  let time = 0, place = 0;
+  let time = start, place = 0;
   const knot = (to: number, length: number) => {
     time = to;
     place += length;
@@ -56,7 +56,7 @@ export function quietAxis(flights: Iterable<readonly [number, number]>, end: num
     if (until > time) knot(until, until - time);
   }
   quiet(end);
-  if (times.length === 1) knot(1, 1);
+  if (times.length === 1) knot(start + 1, 1);
   return new Axis(Float64Array.from(times), Float64Array.from(places), gaps);
 }
 

@@ -2,8 +2,7 @@
 // may hold several, each with a core of its own.
 import {type Core, kNever, type NodeAt, type Timer} from '../core/protocol';
 import {familyOf} from '../views';
-import {legendOf} from '../views/generic';
-import type {Family, Legend, NodeLook} from '../views/family';
+import type {Family, NodeLook} from '../views/family';
 import type {Place} from './address';
 import {type Change, isMutants, mutants} from './changes';
 import {type CutSpan, loadCuts} from './cuts';
@@ -23,7 +22,7 @@ export class Explorer {
   readonly zoom = new Zoom(this.focus);
   lanes = $state.raw<Lanes>(new Map());
   cuts = $state.raw<CutSpan[]>([]);
-  readonly family: Family = $derived(familyOf(this.focus.run?.opened.protocol ?? ''));
+  readonly family: Family = $derived(familyOf(this.focus.run?.opened.protocol ?? '', this.focus.run ?? undefined));
   traced = $state(false); // only the exchange that the step belongs to
   hidden = $state(false); // what has not happened yet
 
@@ -63,10 +62,6 @@ export class Explorer {
   get groups(): string[] {
     const names = this.focus.run?.opened.nodes.flatMap(n => n.group ?? []) ?? [];
     return [...new Set(names)];
-  }
-  // The signs that messages of this protocol have; the generic view takes them from the run.
-  get legend(): Legend[] {
-    return this.family.legend.length ? this.family.legend : legendOf(this.focus.run!.opened.words);
   }
   toggleHonest(): void {
     this.focus.honest = !this.focus.honest;
@@ -171,7 +166,8 @@ export class Explorer {
     const run = this.experiment.run!;
     await this.focus.enter(run, time);
     if (this.group === undefined || !this.groups.includes(this.group)) this.group = this.groups[0];
-    this.zoom.enter(whole);
+    if (whole && this.family.opensWhole) this.zoom.fit();
+    else this.zoom.enter(whole);
     void this.loadRest(run);
   }
   private async loadRest(run: Run): Promise<void> {

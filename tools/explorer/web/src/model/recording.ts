@@ -1,9 +1,7 @@
 // A run of real processes as a source: what they have told so far. It grows, and so each look at it is
 // a source of its own. Of the nodes it knows what they were like now and then, not after each step.
-import {
-  type At, type Changes, type Columns, type Cut, type Json, kKinds, kNever, kNobody, type Moment, type Opened, type Told,
-  type TraceEvent, type Violation,
-} from '../core/protocol';
+import {columnsOf} from '../core/columns';
+import type {At, Changes, Cut, Json, Moment, Opened, Told, TraceEvent, Violation} from '../core/protocol';
 import type {Source} from './source';
 
 interface Look {
@@ -12,7 +10,6 @@ interface Look {
   paused: boolean;
   state: Json;
 }
-const kKindNumbers = new Map<string, number>(kKinds.map((kind, i) => [kind, i]));
 const kLives: {[kind: string]: Partial<Look>} = {
   start: {up: true, paused: false}, crash: {up: false, paused: false}, pause: {paused: true}, resume: {paused: false},
 };
@@ -24,12 +21,10 @@ export class Recording {
   private readonly looks: Map<string, Look[]>;
   private readonly cuts: {step: number; cuts: Cut[]}[] = [];
   private readonly words: string[] = [];
-  private readonly numbers = new Map<string, number>(); // of words and nodes
 
   // `twin`: of the same scenario, simulated; its nodes begin alike.
   constructor(private readonly twin: Opened, start: At) {
     this.looks = new Map(start.nodes.map(({node, state}) => [node, [{step: 0, up: true, paused: false, state}]]));
-    for (const [i, {name}] of twin.nodes.entries()) this.numbers.set(name, i);
   }
 
   get steps(): number {
@@ -59,7 +54,7 @@ export class Recording {
     return {
       opened,
       simulated: false,
-      columns: async (first, last) => this.columns(first, last),
+      columns: async (first, last) => columnsOf(this.events.slice(first, last + 1), first, this.twin.nodes, this.words),
       events: async (first, last, kinds) => this.events.slice(first, last + 1).filter(e => !kinds || kinds.includes(e.kind)),
       story: async () => this.story(violations),
       at: async step => this.at(step),
@@ -68,25 +63,6 @@ export class Recording {
     };
   }
 
-  private columns(first: number, last: number): Columns {
-    const events = this.events.slice(first, last + 1), node = (name?: string) => (name ? this.numbers.get(name)! : kNobody);
-    return {
-      first,
-      time: Float64Array.from(events, e => e.time_ns),
-      step: Uint32Array.from(events, e => e.step),
-      kind: Uint8Array.from(events, e => kKindNumbers.get(e.kind)!),
-      node: Uint16Array.from(events, e => node(e.node)),
-      peer: Uint16Array.from(events, e => node(e.peer)),
-      what: Uint16Array.from(events, e => this.word(e.fact ?? e.type)),
-      pair: new Uint32Array(events.length).fill(kNever),
-    };
-  }
-  private word(word?: string): number {
-    if (!word) return kNobody;
-    const known = this.numbers.get(`word ${word}`) ?? this.words.push(word) - 1;
-    this.numbers.set(`word ${word}`, known);
-    return known;
-  }
   private story(violations: Violation[]): Moment[] {
     const turns = this.moments.map((m): Moment => (m.weight < 3 ? {...m, weight: 1} : m)); // the rest goes by too quickly
     return [...turns, ...violations.flatMap(v => v.moments)];

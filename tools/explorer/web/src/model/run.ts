@@ -9,7 +9,8 @@ import type {Source} from './source';
 const kDeliver = kKinds.indexOf('deliver');
 
 export class Run {
-  readonly end: number; // ns
+  readonly start: number; // ns; above 0 in a recording that lacks its beginning
+  readonly end: number;
   readonly lastStep: number;
   readonly stepEvent: Uint32Array; // first event of each step
   readonly flights: Flights;
@@ -19,6 +20,7 @@ export class Run {
 
   constructor(readonly source: Source, readonly columns: Columns, readonly story: Moment[]) {
     const {step, time} = columns, events = time.length;
+    this.start = source.opened.recording?.start_ns ?? 0;
     this.end = Math.max(1, source.opened.end_ns, events ? time[events - 1] : 0);
     this.lastStep = events ? step[events - 1] : 0;
     this.stepEvent = new Uint32Array(this.lastStep + 2);
@@ -27,14 +29,15 @@ export class Run {
       this.stepEvent[s] = i;
     }
     this.flights = new Flights(columns, source.opened.nodes, this.end);
-    this.quiet = quietAxis(this.flights.spans(), this.end, this.flights.delay);
-    this.honest = Axis.honest(this.end);
+    this.quiet = quietAxis(this.flights.spans(), this.end, this.flights.delay, this.start);
+    this.honest = Axis.honest(this.end, this.start);
   }
 
   get opened(): Opened {
     return this.source.opened;
   }
   timeOf(step: number): number {
+    if (step <= 0) return this.start;
     const event = this.stepEvent[step];
     return event < this.columns.time.length ? this.columns.time[event] : this.end;
   }

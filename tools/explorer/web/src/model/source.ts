@@ -29,7 +29,7 @@ export async function simulate(core: Core, what: Omit<Open, 'do'>): Promise<Sour
     latest.get(core) === mine ? core.ask(question) : new Promise(() => {});
   return {
     opened,
-    simulated: true,
+    simulated: !opened.recording,
     columns: (first, last) => core.columns(first, last),
     events: async (first, last, kinds) => (await ask({do: 'events', first, last, kinds})).events,
     story: async () => (await ask({do: 'story'})).moments,

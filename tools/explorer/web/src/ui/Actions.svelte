@@ -23,12 +23,12 @@
 </script>
 
 <div class="under">
-  {#if !explorer.changeable}
-    <span>{explorer.live ? 'The processes have exited. You can still inspect their events.' : 'This run is a recording and is read-only.'}</span>
+  {#if explorer.live && !explorer.changeable}
+    <span>The processes have exited. You can still inspect their events.</span>
   {:else if message?.override}
     <b>{message.node} to {message.peer}: {explorer.family.message(message).says}</b>
     {#if lost}<span>dropped</span>
-    {:else}
+    {:else if explorer.changeable}
       <button class="act fault" onclick={() => change(make.lose(message.override!))}>Drop</button>
       <button class="act" onclick={() => change(make.double(message.override!))}>Duplicate</button>
       <span class="delay">
@@ -36,7 +36,7 @@
         by <input type="number" min="1" max="600000" aria-label="Delay in milliseconds" placeholder={String(usual)} bind:value={later} /> ms
       </span>
     {/if}
-  {:else if node && isServer}
+  {:else if node && isServer && explorer.changeable}
     {const {node: name, up, paused} = $derived(node)}
     {const timer = $derived(explorer.timerOf(node))}
     <b>{name}</b>
@@ -54,9 +54,10 @@
     {/if}
   {:else if explorer.live}<Hand {explorer} />
   {:else if !explorer.family.stage}
-    {#each explorer.legend as {shape, text, says} (says)}
+    {#each explorer.family.legend as {shape, text, says} (says)}
       <span>
-        <svg width="17" height="17" viewBox="-12.5 -12.5 25 25" aria-hidden="true">
+        {const half = $derived(shape === 'wide cell' ? 17 : 12.5)}
+        <svg height={text && text.length > 1 ? 21 : 17} viewBox="{-half} -12.5 {2 * half} 25" aria-hidden="true">
           <Mark {shape} {text} tone="var(--ink-2)" scale={shape.includes('dot') || shape.includes('square') ? 1.4 : 0.95} />
         </svg>{says}
       </span>

@@ -18,6 +18,13 @@ export interface NodeLook {
   role: string; // "Leader"
   label?: string; // inside, below its name: "term 2"
   note?: string; // below the role: "1 of 3 votes"
+  fields?: StateField[]; // instead of a note, as many as fit
+}
+export interface StateField {
+  key: string; // "durable.view_number"
+  name: string; // "durable view number"
+  text: string; // "3", "12 items"
+  value: Json;
 }
 export interface MessageLook {
   shape: Shape;
@@ -57,6 +64,8 @@ export interface Family {
   timer?: string; // drawn as an arc around its node
   legend: Legend[];
   facts(node: NodeAt, at: At): [name: string, value: string][]; // the panel's rows
+  stateFields?(node: NodeAt): StateField[]; // all, the most informative first
+  opensWhole?: boolean; // the timeline first shows the whole run
   step?(event: TraceEvent): string | undefined; // one step as a sentence; absent: as the trace says it
   log?: {of(state: Json): Log; number: string}; // for the table of logs; what a cell's number is
   below?: Component<{explorer: Explorer}>; // drawn under the leading sentence, such as the table of logs

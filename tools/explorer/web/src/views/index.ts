@@ -2,7 +2,7 @@
 import {kKinds} from '../core/protocol';
 import type {Run} from '../model/run';
 import type {Family, TimeView} from './family';
-import {generic} from './generic';
+import {genericFor} from './generic';
 import {commit} from './commit';
 import Clients from './history/Clients.svelte';
 import {jobs} from './jobs';
@@ -23,8 +23,10 @@ const kAlways: TimeView[] = [{
   leads: run => run.opened.violations[0]?.property === 'linearizable',
 }];
 
-export function familyOf(protocol: string): Family {
-  return kFamilies.find(f => f.protocols.includes(protocol)) ?? generic;
+export const ownFamilyOf = (protocol: string) => kFamilies.find(f => f.protocols.includes(protocol));
+// A custom protocol may have the name of a bundled one, but not its state.
+export function familyOf(protocol: string, run?: Run): Family {
+  return (run?.opened.recording?.custom ? undefined : ownFamilyOf(protocol)) ?? genericFor(run);
 }
 // In the order of their buttons; the first is shown until the reader chooses.
 export function timeViewsOf(family: Family, run: Run, messages: TimeView): TimeView[] {

@@ -8,15 +8,15 @@ export interface Place {
 }
 export interface Ring {
   radius: number; // of a server
-  words: boolean; // whether there is room for roles beside the servers
+  lines: number; // of text that fit beside each server: 0, or at least 2
   cx: number;
   cy: number;
   places: Map<string, Place>;
 }
 
-const kArc = 11, kWords = 38, kLeast = 9;
+const kArc = 11, kLine = 16, kLeast = 9;
 
-export function ring(servers: string[], clients: string[], width: number, height: number): Ring {
+export function ring(servers: string[], clients: string[], width: number, height: number, wanted = 2): Ring {
   const n = servers.length, usual = width < 480 ? 28 : 36, start = n === 2 ? Math.PI : -Math.PI / 2;
   const angles = servers.map((_, i) => start + (i * 2 * Math.PI) / Math.max(1, n));
   const top = Math.max(0.001, ...angles.map(a => -Math.sin(a))), bottom = Math.max(0.001, ...angles.map(Math.sin));
@@ -24,8 +24,11 @@ export function ring(servers: string[], clients: string[], width: number, height
   const fit = (r: number, words: number) => n < 2 ? 0 : Math.max(20, Math.min(
     (height - 2 * (r + kArc) - 2 * words - 4) / (top + bottom), (width / 2 - r - kArc - 16) / side));
   const room = (R: number) => (n < 2 ? usual : R * Math.sin(Math.PI / n) - kArc - 8);
-  const words = room(fit(usual, kWords)) >= usual * 0.9;
-  const around = words ? kWords : 4;
+  // More than two lines must also stay clear of the server above.
+  const fits = (lines: number) => room(fit(usual, lines * kLine + 6)) >= usual * 0.9 + (n > 3 ? (lines - 2) * kLine : 0);
+  let lines = Math.max(2, wanted);
+  while (lines && !fits(lines)) lines = lines > 2 ? lines - 1 : 0;
+  const around = lines ? lines * kLine + 6 : 4;
   const radius = Math.max(kLeast, Math.min(usual, room(fit(usual, around))));
   const R = fit(radius, around), cx = width / 2, cy = (height - (top + bottom) * R) / 2 + top * R;
   const places = new Map<string, Place>();
@@ -41,7 +44,7 @@ export function ring(servers: string[], clients: string[], width: number, height
     const x = cx + inner * Math.cos(a), y = cy + lower + inner * Math.sin(a);
     places.set(name, {x, y, below: false, lean: 0, client: true});
   });
-  return {radius, words, cx, cy, places};
+  return {radius, lines, cx, cy, places};
 }
 
 // The way of a message: it keeps to the right of the line, so that both directions can be seen.

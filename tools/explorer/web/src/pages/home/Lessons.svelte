@@ -29,8 +29,6 @@
           {:else}<span class="at">{lesson.minutes} min</span>{/if}
         </a>
       </li>
-    {:else}
-      <li class="none">No lessons found.</li>
     {/each}
   </ol>
 {/await}
@@ -50,7 +48,6 @@
   .at { font-size: 13px; color: var(--ink-2); white-space: nowrap; display: flex; gap: 6px; align-items: center; }
   .done :global(svg) { color: var(--good); width: 14px; height: 14px; }
   .here { color: var(--bg); background: var(--ink); border-radius: 7px; padding: 5px 11px; font-weight: 560; }
-  .none { color: var(--ink-2); padding: 12px 0; }
   @media (max-width: 1000px) {
     ol { margin-top: 10px; }
     a { grid-template-columns: 56px minmax(0, 1fr); gap: 0 14px; padding: 9px 0; margin: 0; }

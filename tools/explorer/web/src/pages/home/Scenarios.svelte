@@ -13,6 +13,8 @@
   };
   const named = (folder: string) => kNames[folder] ?? title(folder);
   let open = $state<{[folder: string]: boolean}>({});
+  const kFew = 30; // so many scenarios are listed without a click
+  const isOpen = (folder: string) => words.length > 0 || (open[folder] ?? (library.entries.length <= kFew || folders.length === 1));
   const words = $derived(wanted.toLowerCase().split(/\s+/).filter(Boolean));
   const found = $derived(library.entries.filter(e => words.every(w => `${e.file} ${e.about}`.toLowerCase().includes(w))));
   const folderOf = (file: string) => (file.includes('/') ? file.slice(0, file.indexOf('/')) : 'this folder');
@@ -27,9 +29,9 @@
 <h2>Scenarios <span>{found.length}</span></h2>
 <input type="search" placeholder="leader crash, lease, partition…" aria-label="Search scenarios" bind:value={wanted} />
 {#each folders as [folder, entries] (folder)}
-  <details bind:open={() => !!open[folder] || words.length > 0, value => (open[folder] = value)}>
+  <details bind:open={() => isOpen(folder), value => (open[folder] = value)}>
     <summary>{named(folder)}<span>{entries.length}</span></summary>
-    {#if open[folder] || words.length}<ul>
+    {#if isOpen(folder)}<ul>
       {#each entries as {file, name, about, expects}, i (file)}
         {#if insideOf(file) && (!i || insideOf(file) !== insideOf(entries[i - 1].file))}
           <li class="inside">{named(insideOf(file))}</li>

@@ -20,6 +20,7 @@
   import Transport from '../../ui/Transport.svelte';
   import {timeViewsOf} from '../../views';
   import {runKeys} from './keys';
+  import Recorded from './Recorded.svelte';
   import Seed from './Seed.svelte';
   import Setup from './Setup.svelte';
   import Tools from './Tools.svelte';
@@ -62,7 +63,7 @@
       <Sentence {explorer} />
       {#if Below}<div class="below"><Below {explorer} /></div>{/if}
     </section>
-    <aside class="panel" aria-label="Details"><Panel {explorer} /></aside>
+    <aside class="panel" aria-label="Details"><Recorded {explorer} /><Panel {explorer} /></aside>
     <section class="time" aria-label="Timeline">
       <Transport {explorer}>
         {#if views.length > 1}

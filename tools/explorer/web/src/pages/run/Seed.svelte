@@ -14,13 +14,16 @@
 </script>
 
 <div class="seed">
-  <label>seed <input inputmode="numeric" value={seed} size={Math.max(2, seed.length)} onchange={enter} /></label>
-  <button class="tool" title="Run the same scenario with the next random seed" onclick={() => explorer.sow(nextSeed(seed))}>Next seed</button>
+  {#if explorer.focus.run!.opened.recording}<span>Recording of seed {seed}</span>
+  {:else}
+    <label>seed <input inputmode="numeric" value={seed} size={Math.max(2, seed.length)} onchange={enter} /></label>
+    <button class="tool" title="Run the same scenario with the next random seed" onclick={() => explorer.sow(nextSeed(seed))}>Next seed</button>
+  {/if}
 </div>
 
 <style>
   .seed { display: flex; align-items: center; gap: 2px; white-space: nowrap; }
-  label { color: var(--ink-2); }
+  label, span { color: var(--ink-2); }
   input {
     height: 32px; padding: 0 8px; margin-left: 4px; border: 1px solid var(--line-2); border-radius: 7px;
     background: var(--surface); color: var(--ink); box-sizing: content-box; height: 30px; max-width: 12em;

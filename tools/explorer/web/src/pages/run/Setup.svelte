@@ -1,11 +1,14 @@
 <!-- What is run: the scenario, its seed, and the bugs that are planted in it. -->
 <script lang="ts">
+  import {isServed} from '../../core/served_core';
   import {writePlace} from '../../model/address';
   import type {Explorer} from '../../model/explorer.svelte';
   import type {Library} from '../../model/library';
   import Dialog from '../../ui/Dialog.svelte';
   import {savePage} from '../../ui/one_page';
   import {savePicture} from '../../ui/picture';
+  import {save} from '../../ui/save';
+  import {ownFamilyOf} from '../../views';
   import Bugs from './Bugs.svelte';
   import FindSeed from './FindSeed.svelte';
   import Machine from './Machine.svelte';
@@ -14,6 +17,9 @@
 
   const {explorer, library, close}: {explorer: Explorer; library: Library; close: () => void} = $props();
   const plan = $derived(explorer.experiment.plan!);
+  const {recording, nodes, name} = $derived(explorer.focus.run!.opened);
+  // A saved page simulates in the browser, which has only the bundled protocols.
+  const savable = $derived(!isServed() || nodes.every(node => ownFamilyOf(node.protocol)));
   const folders = $derived(Map.groupBy(library.entries, entry => entry.file.replace(/\/?[^/]*$/, '')));
 
   const edit = $derived(writePlace({scenario: plan.file, text: plan.packed, seed: plan.seed, changes: plan.changes}, 'edit'));
@@ -37,11 +43,11 @@
           </optgroup>
         {/each}
       </select>
-      <a class="act" href={edit} onclick={close}>Edit</a>
+      {#if !recording}<a class="act" href={edit} onclick={close}>Edit</a>{/if}
       <p>{explorer.focus.run!.opened.about}</p>
     </div>
     <span>Randomness</span>
-    <div class="chance"><Seed {explorer} /><FindSeed {explorer} {close} /></div>
+    <div class="chance"><Seed {explorer} />{#if !recording}<FindSeed {explorer} {close} />{/if}</div>
     {#if library.serves}
       <span>Search</span>
       <Machine {explorer} {close} />
@@ -49,13 +55,19 @@
     <span>Share</span>
     <div class="chance others">
       <Tools {explorer} {library} />
-      <button class="tool" onclick={() => savePage(explorer, library)}>Save as HTML</button>
+      {#if savable}<button class="tool" onclick={() => savePage(explorer, library)}>Save as HTML</button>{/if}
+      {#if recording && plan.scenario !== '{}'}
+        <button class="tool" onclick={() => save(`${name}.json`, new Blob([plan.scenario]))}>Save scenario</button>
+      {/if}
       <button class="tool" onclick={() => savePicture(explorer, 'svg')}>Export SVG</button>
       <button class="tool" onclick={() => savePicture(explorer, 'png')}>Export PNG</button>
       <span class="digest">The command reproduces this digest: <output>{explorer.focus.run!.opened.digest}</output></span>
+      {#if !savable}<span class="digest">For one HTML file, add <code>--trace run.html</code> to the command.</span>{/if}
     </div>
-    <span>Mutants</span>
-    <Bugs {explorer} {library} {close} />
+    {#if !recording}
+      <span>Mutants</span>
+      <Bugs {explorer} {library} {close} />
+    {/if}
   </div>
 </Dialog>
 

@@ -14,8 +14,9 @@
 
   let width = $state(0), height = $state(0);
   const run = $derived(focus.run!);
-  const ring = $derived(layOut(explorer.shown, explorer.clients, width, height));
+  const ring = $derived(layOut(explorer.shown, explorer.clients, width, height, explorer.family.stateFields ? 4 : 2));
   const nodes = $derived(new Map(focus.at!.nodes.map(n => [n.node, n])));
+  const before = $derived(new Map(focus.before!.nodes.map(n => [n.node, n])));
   const apart = $derived(new Set(apartBy(focus.at!.cuts)));
   const flying = $derived(run.flights.during(focus.time, focus.step).slice(-400));
 
@@ -100,8 +101,9 @@
         {name}
         place={ring.places.get(name)!}
         radius={ring.radius}
-        words={ring.words}
+        lines={ring.lines}
         look={explorer.look(node)}
+        before={explorer.family.stateFields?.(before.get(name)!)}
         up={node.up}
         paused={node.paused}
         cut={apart.has(name)}

@@ -3,15 +3,17 @@
 <script lang="ts">
   import {arc, type Place} from '../../draw/cluster/layout';
   import {inGroup} from '../../model/changes';
-  import type {NodeLook} from '../../views/family';
+  import type {NodeLook, StateField} from '../../views/family';
+  import {differ} from '../../views/generic/fields';
   import {toneVar} from '../theme.svelte';
 
   interface Props {
     name: string;
     place: Place;
     radius: number;
-    words: boolean; // room for them beside it
+    lines: number; // of text that fit beside it
     look: NodeLook | null;
+    before?: StateField[]; // its fields before this step
     up: boolean;
     paused: boolean;
     cut: boolean;
@@ -19,13 +21,17 @@
     chosen: boolean;
     choose: () => void;
   }
-  const {name, place, radius: r, words, look, up, paused, cut, patience, chosen, choose}: Props = $props();
+  const {name, place, radius: r, lines, look, before, up, paused, cut, patience, chosen, choose}: Props = $props();
 
   const tone = $derived(toneVar(look?.tone ?? 0));
   const full = $derived(up && look?.shape === 'full');
   const role = $derived(!up ? 'Crashed' : paused ? 'Paused' : (look?.role ?? ''));
   const note = $derived(cut ? 'isolated' : up ? look?.note : undefined);
-  const y = $derived(place.below ? r + 29 : -(r + (note ? 35 : 20)));
+  const heads = $derived(Number(!!role || !look?.fields) + Number(!!note)); // lines above the fields
+  const fields = $derived((up && look?.fields?.slice(0, Math.max(0, lines - heads))) || []);
+  const y = $derived(place.below ? r + 29 : -(r + 5 + 15 * (heads + fields.length)));
+  const kLongest = 24; // characters of a field's line
+  const clip = (text: string, most: number) => (text.length > most ? `${text.slice(0, most - 1)}…` : text);
   const big = $derived(r > 30);
 
   function key(event: KeyboardEvent) {
@@ -83,19 +89,29 @@
       >{' '}
     {/if}
   {/if}
-  {#if words}
+  {#if lines}
     <text text-anchor="middle" x={place.lean} {y} font-size="13" font-weight="560" fill={up ? 'var(--ink)' : 'var(--fault)'}
       >{role}</text
     >{' '}
     {#if note}
-      <text text-anchor="middle" x={place.lean} y={y + 16} font-size="12" fill={cut ? 'var(--fault)' : 'var(--ink-2)'}>{note}</text>
+      <text text-anchor="middle" x={place.lean} y={y + 16 * (heads - 1)} font-size="12" fill={cut ? 'var(--fault)' : 'var(--ink-2)'}>{note}</text>
     {/if}
+    {#each fields as field, i (field.key)}
+      {const changed = $derived(differ(field, before?.find(old => old.key === field.key)))}
+      {const text = $derived(clip(field.text, kLongest - 8))}
+      {' '}<text class={['field', {changed}]} text-anchor="middle" x={place.lean} y={y + 15 * (heads + i)}
+        >{clip(field.name, kLongest - text.length)} <tspan>{text}</tspan></text
+      >
+    {/each}
   {/if}
 </g>
 
 <style>
   .node, .node:focus-visible { cursor: pointer; outline: none; }
   .node:focus-visible .halo { stroke: var(--ink); stroke-width: 2; }
+  .field { font-size: 12px; fill: var(--ink-2); paint-order: stroke; stroke: var(--bg); stroke-width: 3; }
+  .field tspan, .changed { fill: var(--ink); }
+  .changed { font-weight: 700; text-decoration: underline; }
   .halo { fill: transparent; }
   .halo.chosen, .node:hover .halo { fill: var(--sunken); }
 </style>

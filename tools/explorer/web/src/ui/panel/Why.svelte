@@ -26,10 +26,12 @@
 {#if opened.mutants.length && experiment.plan}
   <div class="rule">
     This run has {planted.length > 1 ? 'mutants (deliberate bugs)' : 'a mutant (a deliberate bug)'}: {planted.join('; ')}.
-    <button class="act strong" title="Run the correct protocol with the same seed and faults" onclick={() => explorer.change(mutants([]))}>Rerun without mutants</button>
+    {#if explorer.changeable}
+      <button class="act strong" title="Run the correct protocol with the same seed and faults" onclick={() => explorer.change(mutants([]))}>Rerun without mutants</button>
+    {/if}
   </div>
 {/if}
-{#if explorer.experiment.plan}<Cause {explorer} />{/if}
+{#if experiment.plan && !opened.recording}<Cause {explorer} />{/if}
 
 <style>
   ol { list-style: none; padding: 0; }

@@ -1,45 +1,88 @@
-// Any protocol without a view of its own: what its described state and messages say by themselves.
-import {lengthOf} from '../../core/lists';
-import type {Json, NodeAt, TraceEvent} from '../../core/protocol';
-import type {Family, Fields, Legend, MessageLook, NodeLook} from '../family';
+// The view of a protocol that has none of its own. It is made for each run, from the run's message types
+// and states. Colour is the view number, term or epoch, if the state has one.
+import {kKinds, type Json, type NodeAt} from '../../core/protocol';
+import type {Run} from '../../model/run';
+import type {Family, Fields, LaneLook, Legend, NodeLook} from '../family';
+import {Asked} from '../picture/asked';
+import {badgesOf, wordsOf} from './badges';
+import {fieldsOf, membersOfState, type Path, rankFields} from './fields';
+import States from './States.svelte';
 
-const kMostFacts = 10;
-const words = (name: string) => name.replaceAll('_', ' ').replace(/(?<=[a-z])(?=[A-Z])/g, ' ').toLowerCase();
-const title = (name: string) => words(name).replace(/^./, c => c.toUpperCase());
+// Customary names of fields. They only choose shapes and colours.
+const kRoles = ['role', 'status', 'state', 'mode', 'phase'];
+const kEpochs = ['view', 'view_number', 'term', 'current_term', 'epoch', 'ballot', 'round', 'generation'];
+const kLeads = /^(leader|leading|primary|master|coordinator)$/i;
+const kUnsettled = /candidate|elect|change|recover/i;
+const kMostFacts = 10, kLongestBody = 60;
+const kSamples = 6; // moments of the run whose states rank the fields
 
-// A message is a cell with the initials of its type.
-const initials = (type: string) => type.replace(/[^A-Z]/g, '').slice(0, 2) || type[0].toUpperCase();
-function message({type = 'Message'}: TraceEvent): MessageLook {
-  return {shape: 'hollow cell', text: initials(type), loud: true, says: words(type)};
-}
-const kMostLegend = 6;
-export function legendOf(names: string[]): Legend[] {
-  return names.filter(name => /^[A-Z]/.test(name)).slice(0, kMostLegend)
-    .map(name => ({shape: 'hollow cell', text: initials(name), says: words(name)}));
-}
+const capital = (text: string) => text.replace(/^./, c => c.toUpperCase());
+const spellings = (name: string) => [...new Set([name, `${name}_`, name.replace(/_(.)/, (_, c) => c.toUpperCase())])];
+const kRoleFields = kRoles.flatMap(spellings), kEpochFields = kEpochs.flatMap(spellings);
 
-function node({state}: NodeAt): NodeLook {
-  const role = ((state ?? {}) as Fields).role;
-  return {shape: 'ring', tone: 0, role: typeof role === 'string' ? title(role) : ''};
-}
-
-export function short(value: Json): string {
-  if (value === null) return 'none';
-  if (Array.isArray(value)) return value.length <= 4 && value.every(isPlain) ? value.join(', ') || 'none' : `${lengthOf(value)} items`;
-  return typeof value === 'object' ? `${Object.keys(value).length} fields` : String(value);
-}
-const isPlain = (value: Json) => value === null || typeof value !== 'object';
-
-function facts({state}: NodeAt): [string, string][] {
-  return Object.entries((state ?? {}) as Fields).slice(0, kMostFacts)
-    .map(([name, value]) => [title(name), short(value)]);
+function summary(fields: Fields) {
+  const isWord = (value?: Json) => typeof value === 'string' && /^\p{L}\w{0,23}$/u.test(value);
+  const roleKey = kRoleFields.find(name => isWord(fields[name]));
+  const epochKey = kEpochFields.find(name => Number.isInteger(fields[name]) && Number(fields[name]) >= 0);
+  const role = roleKey ? capital(wordsOf(String(fields[roleKey])).join(' ').toLowerCase()) : '';
+  return {
+    roleKey, epochKey, role, leads: kLeads.test(role), unsettled: kUnsettled.test(role),
+    tone: epochKey ? Number(fields[epochKey]) : 0,
+    label: epochKey && `${wordsOf(epochKey).find(word => word !== 'current')!.toLowerCase()} ${fields[epochKey]}`,
+  };
 }
 
-export const generic: Family = {
-  name: 'Any protocol',
-  protocols: [],
-  fields: ['role'],
-  node, message, facts,
-  lane: () => ({shape: 'line', tone: 0}),
-  legend: [],
-};
+function lane(fields: Fields): LaneLook {
+  const {role, leads, unsettled, tone, label} = summary(fields);
+  if (leads) return {shape: 'bar', tone, label: label ? `${role}, ${label}` : role, short: label};
+  return {shape: unsettled ? 'dashed' : 'line', tone};
+}
+
+function node({state}: NodeAt, paths: Path[]): NodeLook {
+  const {roleKey, epochKey, role, leads, unsettled, tone, label} = summary(membersOfState(state));
+  const inside = label && label.length <= 10 ? label : undefined; // more does not fit into the circle
+  const fields = fieldsOf(state, paths).filter(({key}) => key !== roleKey && !(inside && key === epochKey));
+  return {shape: leads ? 'full' : unsettled ? 'dashed' : 'ring', tone, role, label: inside, fields};
+}
+
+// Makes "Prepare(view=1)" of "send Prepare to n2: view=1".
+function withBody(type: string, sentence: string): string {
+  const body = /: (.*=.*)/.exec(sentence)?.[1];
+  return body ? `${type}(${body.length > kLongestBody ? `${body.slice(0, kLongestBody)}…` : body})` : type;
+}
+
+function messageTypes({columns: {kind, what}, opened: {words}}: Run): string[] {
+  const kinds = [kKinds.indexOf('send'), kKinds.indexOf('deliver')], seen = new Set<number>();
+  for (let i = 0; i < kind.length; ++i) if (kind[i] === kinds[0] || kind[i] === kinds[1]) seen.add(what[i]);
+  return words.filter((_, i) => seen.has(i));
+}
+
+async function sample({source, lastStep}: Run): Promise<NodeAt[]> {
+  const steps = Array.from({length: kSamples}, (_, i) => Math.round((lastStep * i) / (kSamples - 1)));
+  return (await Promise.all(steps.map(step => source.at(step)))).flatMap(at => at.nodes);
+}
+
+export function genericFor(run?: Run): Family {
+  const types = run ? messageTypes(run) : [], badges = badgesOf(types);
+  const badge = (type: string): Legend => {
+    const text = badges.get(type) ?? '?';
+    return {shape: text.length > 2 ? 'wide cell' : 'hollow cell', text, says: type};
+  };
+  const ranked = new Asked<Path[] | null>(null, async more => {
+    if (run) more(rankFields(await sample(run)));
+  });
+  const paths = (of: NodeAt) => ranked.value ?? rankFields([of]);
+  const stateFields = (of: NodeAt) => fieldsOf(of.state, paths(of));
+  return {
+    name: 'Any protocol',
+    protocols: [],
+    fields: [...kRoleFields, ...kEpochFields],
+    node: of => node(of, paths(of)),
+    message: ({type = 'Message', text}) => ({...badge(type), loud: true, says: withBody(type, text)}),
+    facts: of => [...new Map(stateFields(of).slice(0, kMostFacts).map(({name, text}) => [capital(name), text]))],
+    lane, stateFields,
+    legend: types.map(badge),
+    below: States,
+    opensWhole: true,
+  };
+}

@@ -1,0 +1,69 @@
+// Which fields of a state say most about it, and their values as short text.
+import {lengthOf} from '../../core/lists';
+import type {Json, NodeAt} from '../../core/protocol';
+import type {Fields, StateField} from '../family';
+import {wordsOf} from './badges';
+
+export type Path = string[];
+
+const kDeepest = 3; // levels of nested structs that are shown field by field
+const kLongestText = 24, kLongestList = 16; // characters
+const kLarge = 1e6; // such a number is usually a time or a hash
+const kNeverTime = /^-?922337203685477580[78]$/;
+
+const isObject = (value: Json | undefined): value is Fields => !!value && typeof value === 'object' && !Array.isArray(value);
+const isPlain = (value: Json) => value === null || typeof value !== 'object';
+export const membersOfState = (state: Json): Fields => (isObject(state) ? state : {state});
+const valueAt = (state: Json, path: Path) =>
+  path.reduce<Json | undefined>((value, name) => (isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined), membersOfState(state));
+
+export function short(value: Json): string {
+  if (value === null) return 'none';
+  if (typeof value !== 'object') {
+    const letters = [...String(value).slice(0, 4 * kLongestText)];
+    if (kNeverTime.test(letters.join(''))) return 'never';
+    return letters.length > kLongestText ? `${letters.slice(0, kLongestText - 1).join('')}…` : letters.join('') || '""';
+  }
+  const size = lengthOf(value), list = Array.isArray(value) && value.every(isPlain) ? `[${value.map(short).join(', ')}]` : '';
+  if (!size) return 'empty';
+  return list && list.length <= kLongestList ? list : `${size} ${size === 1 ? 'item' : 'items'}`;
+}
+
+// Lower is better: enums and small numbers, sizes of containers, flags, and last long values.
+function cost(values: Json[]): number {
+  const known = values.filter(value => value !== null);
+  if (known.some(value => typeof value === 'object')) return 1;
+  if (known.some(value => Math.abs(Number(value)) >= kLarge || String(value).length > kLongestText)) return 3;
+  return known.length && known.every(value => typeof value !== 'boolean') ? 0 : 2;
+}
+
+// Ranks the fields of some states of a run. Fields that change over time come first; ties keep the order
+// of declaration.
+export function rankFields(samples: NodeAt[]): Path[] {
+  const nodes = new Set(samples.map(sample => sample.node)), found: {path: Path; cost: number}[] = [];
+  const visit = (path: Path) => {
+    const held = samples.map(({node, state}) => ({node, value: valueAt(state, path)!})).filter(({value}) => value !== undefined);
+    const values = held.map(({value}) => value), keys = values.map(value => (isObject(value) ? Object.keys(value) : []));
+    const names = [...new Set(keys.flat())];
+    // JSON does not tell a struct from a map, but a struct always has the same keys.
+    const isStruct = names.length > 0 && path.length < kDeepest
+      && keys.every(own => own.length === names.length) && !names.some(name => nodes.has(name));
+    if (!path.length || isStruct) return names.forEach(name => visit([...path, name]));
+    const changes = new Set(held.map(one => JSON.stringify(one))).size > new Set(held.map(({node}) => node)).size;
+    const isOwnName = held.every(({node, value}) => node === value);
+    found.push({path, cost: isOwnName ? 8 : cost(values) + (changes ? 0 : 4)});
+  };
+  visit([]);
+  return found.sort((a, b) => a.cost - b.cost).map(({path}) => path);
+}
+
+// Returns those of the fields that the state has.
+export function fieldsOf(state: Json, paths: Path[]): StateField[] {
+  return paths.flatMap(path => {
+    const value = valueAt(state, path), name = path.flatMap(wordsOf).join(' ').toLowerCase();
+    return value === undefined ? [] : [{key: path.join('.'), name, text: short(value), value}];
+  });
+}
+
+export const differ = (a?: StateField, b?: StateField): boolean =>
+  !!a && !!b && a.value !== b.value && JSON.stringify(a.value) !== JSON.stringify(b.value);
