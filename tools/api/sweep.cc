@@ -1,0 +1,172 @@
+#include <ordain/sweep.h>
+
+#include <set>
+
+#include "sim/base/text.h"
+#include "sim/scenario/in_vain.h"
+#include "sim/scenario/other_protocol.h"
+#include "tools/api/run_steps.h"
+
+namespace ordain::api {
+namespace {
+
+[[noreturn]] void refuse_sweep(const std::string& pointer, const std::string& message,
+                               const std::string& suggestion) {
+  throw InputError("--sweep " + pointer, Problem{"", message, "", suggestion});
+}
+
+// Returns the number of combinations.
+size_t check_sweep_keys(const std::vector<SweepKey>& keys) {
+  std::set<std::string> seen;
+  size_t points = 1;
+  for (const auto& [pointer, values] : keys) {
+    if (pointer == "/seed") refuse_sweep(pointer, "the seed cannot be swept", "use --seeds A..B");
+    if (values.empty()) refuse_sweep(pointer, "the key has no values", "");
+    if (!seen.insert(pointer).second) {
+      refuse_sweep(pointer, "the key is swept twice", "list all its values once, with commas");
+    }
+    points *= values.size();
+    if (points > kMaxSweepPoints) {
+      refuse_sweep(pointer, "more than " + std::to_string(kMaxSweepPoints) + " combinations",
+                   "sweep fewer keys or values");
+    }
+  }
+  return points;
+}
+
+// The swarm samples after settings are applied, so its range would replace a swept value.
+void drop_swept_ranges(const Scenario& scenario, const std::vector<SweepKey>& keys,
+                       SweepPoint& point) {
+  const Value* ranges = scenario.tree.at_pointer("/swarm/config");
+  if (ranges == nullptr) return;
+  Value kept = *ranges;
+  for (const Key& range : ranges->keys) {
+    for (const SweepKey& key : keys) {
+      const std::string sampled = range.name + "/", swept = key.pointer + "/";
+      if (sampled.starts_with(swept) || swept.starts_with(sampled)) kept.erase(range.name);
+    }
+  }
+  if (kept.keys.size() < ranges->keys.size()) {
+    point.settings.push_back("/swarm/config=" + write_value_inline(kept));
+  }
+}
+
+// Expresses compare()'s translation as settings, so that `run --set` can repeat it.
+void translate_protocol(const Registry& registry, const Scenario& scenario,
+                        const std::string& protocol, SweepPoint& point) {
+  if (scenario.groups.size() > 1 || registry.find(protocol) == nullptr) return;
+  const OtherProtocol other = with_protocol(scenario, protocol, {}, registry);
+  point.measured.left_out = other.left_out;
+  constexpr const char* kKeysWithDefaults[][2] = {
+      {"config", "{}"},  {"clients", "{}"},           {"servers", "{}"},
+      {"mutants", "[]"}, {"properties", "[\"all\"]"}, {"expect", R"({"verdict": "pass"})"}};
+  for (const auto& [key, absent] : kKeysWithDefaults) {
+    const Value* before = scenario.tree.find(key);
+    const Value* after = other.scenario.tree.find(key);
+    const std::string text = after == nullptr ? absent : write_value_inline(*after);
+    if (text != (before == nullptr ? absent : write_value_inline(*before))) {
+      point.settings.push_back(pointer_step(key) + "=" + text);
+    }
+  }
+}
+
+// The loader attributes a value's errors to --set.
+InputError as_sweep_error(const InputError& error, const std::vector<std::string>& swept) {
+  std::vector<Problem> problems = error.problems();
+  for (Problem& problem : problems) {
+    for (const std::string& setting : swept) {
+      const size_t at = problem.place.find("--set " + setting.substr(0, 40));
+      if (at != std::string::npos) problem.place.replace(at, 5, "--sweep");
+    }
+    if (problem.place.find("--sweep") == std::string::npos && !swept.empty()) {
+      problem.message += " (with --sweep " + join(swept, " ") + ")";
+    }
+  }
+  return {error.source(), std::move(problems)};
+}
+
+void load_point(const Registry& registry, const Scenario& scenario, const SweepOptions& options,
+                size_t index, SweepPoint& point) {
+  const std::vector<SweepKey>& keys = options.keys;
+  std::vector<std::string> swept(keys.size());
+  point.values.resize(keys.size());
+  for (size_t k = keys.size(); k-- > 0; index /= keys[k].values.size()) {
+    point.values[k] = keys[k].values[index % keys[k].values.size()];
+    swept[k] = keys[k].pointer + "=" + point.values[k];
+  }
+  try {
+    drop_swept_ranges(scenario, keys, point);
+    for (size_t k = 0; k < keys.size(); ++k) {
+      if (keys[k].pointer == "/protocol")
+        translate_protocol(registry, scenario, point.values[k], point);
+    }
+    point.settings.insert(point.settings.end(), swept.begin(), swept.end());
+    point.scenario = keys.empty() ? scenario
+                     : options.load
+                         ? options.load(point.settings)
+                         : read_scenario(scenario.tree, scenario.source, registry, point.settings);
+    prepare(registry, point.scenario, options.seeds.first);
+  } catch (const InputError& error) {
+    throw as_sweep_error(error, swept);
+  }
+  point.measured.heading = join(swept, " ");
+  point.measured.protocol = point.scenario.protocol;
+}
+
+void run_point(const Registry& registry, const SweepOptions& options, uint64_t total,
+               uint64_t& done, SweepPoint& point) {
+  SeedsOptions seeds;
+  seeds.verify = options.verify;
+  seeds.control.stop = options.control.stop;
+  point.runs =
+      run_seeds_with(registry, point.scenario, options.seeds, seeds, [&](const PreparedRun& run) {
+        const Scenario& sampled = run.scenario;
+        Measurements one;
+        RunResult result =
+            one.run(run.spec, sampled.expect, sampled.seed, options.outage, options.control);
+        point.measured.add(result, sampled.expect, one.measures);
+        point.measured.active_ns += one.active_ns;
+        if (options.on_run) {
+          one.sort();
+          options.on_run(sampled.seed, one);
+        }
+        options.control.report({"runs", ++done, total, point.measured.heading});
+        return result;
+      });
+  point.measured.sort();
+}
+
+}  // namespace
+
+SweepOutcome sweep(const Registry& registry, const Scenario& scenario,
+                   const SweepOptions& options) {
+  SweepOutcome out;
+  out.points = std::vector<SweepPoint>(check_sweep_keys(options.keys));
+  const Control& control = options.control;
+  for (size_t i = 0; i < out.points.size() && !control.stopped(); ++i) {
+    load_point(registry, scenario, options, i, out.points[i]);
+  }
+  std::set<std::string> warned;
+  for (const Problem& problem : in_vain(scenario)) warned.insert(problem.message);
+  const uint64_t total = (options.seeds.last - options.seeds.first + 1) * out.points.size();
+  uint64_t done = 0, unexpected = 0, undecided = 0;
+  bool diverged = false;
+  for (SweepPoint& point : out.points) {
+    if (control.stopped()) break;
+    run_point(registry, options, total, done, point);
+    unexpected += point.runs.unexpected;
+    undecided += point.runs.undecided;
+    diverged |= !point.runs.nondeterministic.empty();
+    for (const std::vector<Problem>& problems : {in_vain(point.scenario), point.runs.warnings}) {
+      for (const Problem& problem : problems) {
+        if (warned.insert(problem.message).second) out.warnings.push_back(problem);
+      }
+    }
+  }
+  while (!out.points.empty() && out.points.back().runs.runs == 0) out.points.pop_back();
+  out.status = control.stopped() ? Status::interrupted : status_of_runs(unexpected, undecided);
+  if (diverged) out.status = Status::nondeterministic;
+  return out;
+}
+
+}  // namespace ordain::api

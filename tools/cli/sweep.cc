@@ -1,0 +1,229 @@
+#include "tools/cli/sweep.h"
+
+#include "protocols/builtin.h"
+#include "sim/base/text.h"
+#include "sim/run/export/event_text.h"
+#include "tools/cli/compare.h"
+#include "tools/cli/compare_report.h"
+#include "tools/cli/paragraph.h"
+#include "tools/cli/progress.h"
+#include "tools/cli/scenario_files.h"
+#include "tools/report/seeds_junit.h"
+
+namespace ordain::cli {
+namespace {
+
+api::SweepKey parse_sweep_key(const std::string& text) {
+  const size_t equals = text.find('=');
+  const auto refuse = [&](const std::string& message) {
+    throw InputError("--sweep " + shortened(std::string_view(text), 60),
+                     Problem{"", message, "such as /network/loss=1%,5%,20% or /nodes=3,5", ""});
+  };
+  if (!text.starts_with('/') || equals == std::string::npos) {
+    refuse("expected /json/pointer=VALUE,VALUE,...");
+  }
+  api::SweepKey key{text.substr(0, equals), split_at_commas(text.substr(equals + 1))};
+  for (const std::string& value : key.values) {
+    if (value.empty()) refuse("a value is empty");
+  }
+  return key;
+}
+
+class SweepPrinter {
+ public:
+  SweepPrinter(const SweepCommand& command, const std::vector<api::SweepKey>& keys,
+               const api::SweepOutcome& outcome)
+      : command_(command), outcome_(outcome), palette_(command.output.palette()) {
+    for (const api::SweepKey& key : keys) rows_.keys.push_back(key.pointer);
+    for (const api::SweepPoint& point : outcome.points) {
+      rows_.values.push_back(point.values);
+      rows_.runs.push_back(&point.measured);
+    }
+    summary_ = runs_summary(command.scenario.name, command.seeds, rows_.runs);
+  }
+
+  // Returns the result, and how to repeat the first run that did not pass.
+  std::string result() const {
+    std::string out = status_line(outcome_.status, summary_, palette_);
+    const api::SweepPoint* point = first_failing();
+    if (point == nullptr) return out;
+    const std::string& heading = point->measured.heading;
+    out += labelled(palette_, "first", (heading.empty() ? "" : heading + ", ") + failure(*point));
+    return out + labelled_command(palette_, "reproduce", command(*point, failing_seed(*point)));
+  }
+
+  std::string text() const {
+    if (command_.output.quiet || outcome_.points.empty()) return result();
+    report::Rows table = report::summary_table(rows_);
+    std::string legend = number_long_values(table);
+    for (const std::string& note : notes()) legend += wrapped(palette_, note);
+    return result() + "\n" + table_text(with_two_line_heading(table), palette_) +
+           (legend.empty() ? "" : "\n" + legend);
+  }
+
+  std::string json(int64_t wall_ms) const {
+    std::string text;
+    JsonWriter out(text);
+    out.begin_object();
+    out.field("scenario", command_.scenario.name);
+    out.field("first_seed", std::to_string(command_.seeds.first));
+    out.field("last_seed", std::to_string(command_.seeds.last));
+    out.field("outage_ns", command_.outage);
+    out.field("keys", rows_.keys);
+    out.key("points");
+    out.begin_array();
+    for (const api::SweepPoint& point : outcome_.points) {
+      out.begin_object();
+      out.field("values", point.values);
+      write_measurements(out, point.measured);
+      write_failed_seeds(out, point.runs);
+      if (has_failure(point)) out.field("reproduce", command(point, failing_seed(point)));
+      out.end_object();
+    }
+    out.end_array();
+    out.field("interrupted", outcome_.status == api::Status::interrupted);
+    out.field("wall_ms", wall_ms);
+    out.end_object();
+    return text + "\n";
+  }
+
+  void write_files() const {
+    SummaryFiles& files = command_.files;
+    std::vector<std::string> more = notes();
+    if (const api::SweepPoint* point = files.wants_page() ? first_failing() : nullptr) {
+      more.push_back(point->measured.heading + ", " + failure(*point));
+      more.push_back("Reproduce: " + command(*point, failing_seed(*point)));
+    }
+    files.write_page(command_.scenario.name, outcome_.status, summary_, more, rows_);
+    if (!files.wants_junit()) return;
+    std::vector<JunitSuite> suites;
+    suites.reserve(outcome_.points.size());
+    for (const api::SweepPoint& point : outcome_.points) {
+      suites.push_back(report::junit_suite(point.scenario, point.runs,
+                                           [&](uint64_t seed) { return command(point, seed); }));
+      if (!point.values.empty()) suites.back().name += " " + point.measured.heading;
+    }
+    files.write_junit(suites);
+  }
+
+  const report::MeasuredRows& rows() const { return rows_; }
+
+ private:
+  static bool has_failure(const api::SweepPoint& point) {
+    return !point.runs.nondeterministic.empty() || !point.runs.failures.empty();
+  }
+
+  // Prefers a run that failed to one that is undecided.
+  static const RunResult& worst_run(const api::SweepPoint& point) {
+    for (const api::FailedSeed& failed : point.runs.failures) {
+      if (failed.result.verdict != Verdict::undecided) return failed.result;
+    }
+    return point.runs.failures.front().result;
+  }
+
+  static uint64_t failing_seed(const api::SweepPoint& point) {
+    const std::vector<uint64_t>& diverged = point.runs.nondeterministic;
+    return diverged.empty() ? worst_run(point).seed : diverged.front();
+  }
+
+  static std::string failure(const api::SweepPoint& point) {
+    if (point.runs.nondeterministic.empty()) return failed_seed_text(worst_run(point), point.scenario);
+    return "seed " + std::to_string(failing_seed(point)) + ": two runs of this seed differ";
+  }
+
+  // Returns a point that accounts for the exit status, or null.
+  const api::SweepPoint* first_failing() const {
+    const api::SweepPoint* any = nullptr;
+    for (const api::SweepPoint& point : outcome_.points) {
+      if (!has_failure(point)) continue;
+      if (point.runs.status == outcome_.status) return &point;
+      if (any == nullptr) any = &point;
+    }
+    return any;
+  }
+
+  std::string command(const api::SweepPoint& point, uint64_t seed) const {
+    std::string out =
+        command_.source.command("run", command_.scenario, " --seed " + std::to_string(seed));
+    for (const std::string& setting : point.settings) out += " --set " + shell_word(setting);
+    return out + (point.runs.nondeterministic.empty() ? "" : " --verify");
+  }
+
+  std::vector<std::string> notes() const {
+    std::vector<std::string> out;
+    for (const api::SweepPoint& point : outcome_.points) {
+      if (point.measured.left_out.empty()) continue;
+      const std::string note = left_out_text(point.measured.protocol, point.measured);
+      if (std::find(out.begin(), out.end(), note) == out.end()) out.push_back(note);
+    }
+    return out;
+  }
+
+  // Breaks each heading at its last blank or slash: "latency" above "p50".
+  static report::Rows with_two_line_heading(report::Rows table) {
+    std::vector<std::string> above;
+    for (std::string& heading : table[0]) {
+      const size_t cut = heading.find_last_of(" /");
+      const bool whole = cut == std::string::npos || cut == 0;
+      above.push_back(whole ? "" : heading.substr(0, cut));
+      if (!whole) heading.erase(0, heading[cut] == ' ' ? cut + 1 : cut);
+    }
+    table.insert(table.begin(), above);
+    return table;
+  }
+
+  // If the table is too wide, replaces the values with a row number and returns their list.
+  std::string number_long_values(report::Rows& table) const {
+    if (table_width(with_two_line_heading(table)) <= palette_.width()) return "";
+    std::string legend;
+    for (size_t i = 0; i < table.size(); ++i) {
+      table[i].erase(table[i].begin() + 1, table[i].begin() + rows_.keys.size());
+      table[i][0] = i == 0 ? "" : "#" + std::to_string(i);
+      if (i > 0) legend += hanging(palette_, table[i][0] + "  ", rows_.runs[i - 1]->heading, 4);
+    }
+    return legend;
+  }
+
+  const SweepCommand& command_;
+  const api::SweepOutcome& outcome_;
+  Palette palette_;
+  report::MeasuredRows rows_;
+  std::string summary_;
+};
+
+}  // namespace
+
+int run_sweep(const SweepCommand& command) {
+  const Stopwatch stopwatch;
+  const bool csv = command.output.format == "csv";
+  api::SweepOptions options{{}, command.seeds, command.outage, command.verify};
+  for (const std::string& text : command.keys) options.keys.push_back(parse_sweep_key(text));
+  options.load = [&](const std::vector<std::string>& more) {
+    std::vector<std::string> settings = command.source.settings;
+    settings.insert(settings.end(), more.begin(), more.end());
+    return load_scenario_file(command.source.path, settings, command.source.inputs);
+  };
+  const bool by_seed = options.keys.empty();
+  if (by_seed) {
+    options.on_run = [&](uint64_t seed, const api::Measurements& run) {
+      if (seed == command.seeds.first) write_csv(report::csv_heading({"seed"}));
+      write_csv(report::csv_row({std::to_string(seed)}, run));
+    };
+  }
+  ProgressDisplay display(command.output.quiet || (by_seed && is_terminal(stdout)));
+  options.control = display.control();
+  const api::SweepOutcome outcome = api::sweep(builtin_registry(), command.scenario, options);
+  display.finish();
+  const SweepPrinter printer(command, options.keys, outcome);
+  if (!csv) {
+    write_to(stdout, command.output.json() ? printer.json(stopwatch.ms()) : printer.text());
+  } else if (!by_seed) {
+    write_csv(printer.rows());
+  }
+  if (csv && outcome.status != api::Status::passed) write_to(stderr, printer.result());
+  warn(command.scenario, outcome.warnings);
+  printer.write_files();
+  return static_cast<int>(outcome.status);
+}
+
+}  // namespace ordain::cli

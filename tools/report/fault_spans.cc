@@ -1,0 +1,126 @@
+#include "tools/report/fault_spans.h"
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+#include "sim/run/export/event_sentence.h"
+#include "sim/run/export/event_text.h"
+#include "sim/world/liveness_stop.h"
+
+namespace ordain::report {
+namespace {
+
+constexpr uint64_t kEveryFaultId = ~uint64_t{0};  // as in a heal or a release of all faults
+constexpr uint64_t kMomentId = kEveryFaultId - 1;
+constexpr uint64_t kFreezeId = kEveryFaultId - 2;
+constexpr size_t kMostSeparateFaults = 500;
+constexpr int64_t kMostMergedFaults = 200;  // of one kind
+constexpr const char* kFaultKindNames[] = {"crash", "pause",     "partition", "delay",
+                                           "link",  "slow node", "clock",     "disk"};
+
+}  // namespace
+
+void FaultSpans::begin(Kind kind, NodeId node, uint64_t id, const TraceEvent& event,
+                       const Names& names) {
+  const bool lasts = id != kMomentId;
+  if (lasts) open_.push_back(spans_.size());
+  spans_.push_back({kind, node, id, event.time, lasts ? Time::max() : event.time,
+                    shortened(event_sentence(event, names), 200)});
+}
+
+void FaultSpans::end(Kind kind, NodeId node, uint64_t id, Time now) {
+  for (size_t i = open_.size(); i-- > 0;) {
+    Span& span = spans_[open_[i]];
+    if (span.kind != kind || span.node != node || (id != kEveryFaultId && span.id != id)) continue;
+    span.to = now;
+    open_[i] = open_.back();
+    open_.pop_back();
+  }
+}
+
+void FaultSpans::take_clock_or_disk(const TraceEvent& event, const Names& names) {
+  const Kind kind = event.kind == EventKind::clock ? clock : disk;
+  uint64_t id = event.note ? event.note->strike : 0;
+  bool ends = false;
+  if (kind == clock) {
+    const auto change = static_cast<ClockChange>(event.detail);
+    ends = change == ClockChange::thaw || (event.note && event.note->ends);
+    if (change != ClockChange::drift) id = change == ClockChange::jump ? kMomentId : kFreezeId;
+  } else {
+    const auto fault = static_cast<DiskFault>(event.detail);
+    ends = fault == DiskFault::restored;
+    if (!ends && fault != DiskFault::changed) id = kMomentId;
+  }
+  ends ? end(kind, event.node, id, event.time) : begin(kind, event.node, id, event, names);
+}
+
+void FaultSpans::take(const TraceEvent& event, const Names& names) {
+  if (!is_notable(event) || is_liveness_stop(event)) return;
+  const NodeId node = event.node;
+  switch (event.kind) {
+    case EventKind::crash:
+      end(pause, node, 0, event.time);
+      return begin(crash, node, 0, event, names);
+    case EventKind::start:
+      return end(crash, node, 0, event.time);
+    case EventKind::pause:
+      return begin(pause, node, 0, event, names);
+    case EventKind::resume:
+      return end(pause, node, 0, event.time);
+    case EventKind::partition:
+      return begin(partition, kNoNode, event.a, event, names);
+    case EventKind::heal:
+      return end(partition, kNoNode, event.a, event.time);
+    case EventKind::hold:
+      return begin(delay, kNoNode, event.a, event, names);
+    case EventKind::release:
+      return end(delay, kNoNode, event.a, event.time);
+    case EventKind::link:
+      if (event.detail == 1) return begin(link, kNoNode, event.a, event, names);
+      return end(link, kNoNode, event.a, event.time);
+    case EventKind::slow:
+      end(slow, node, 0, event.time);
+      if (event.a != 0 || event.b != 0) begin(slow, node, 0, event, names);
+      return;
+    case EventKind::phase:
+      if (event.a != 1) return;
+      liveness_ = event.time;
+      for (; !open_.empty(); open_.pop_back()) spans_[open_.back()].to = event.time;
+      return;
+    case EventKind::clock:
+    case EventKind::disk_fault:
+      return take_clock_or_disk(event, names);
+    default:
+      return;
+  }
+}
+
+void FaultSpans::write(JsonWriter& out, Time end) const {
+  if (liveness_) out.field("liveness", *liveness_);
+  out.key("faults");
+  out.begin_array();
+  const bool merges = spans_.size() > kMostSeparateFaults;
+  for (size_t kind = 0; kind < std::size(kFaultKindNames); ++kind) {
+    for (size_t i = 0; i < spans_.size();) {
+      const Span& first = spans_[i++];
+      if (first.kind != kind) continue;
+      int64_t to = std::min(first.to.ns, end.ns);
+      uint64_t faults = 1;
+      for (; merges && i < spans_.size(); ++i) {
+        if (spans_[i].from.ns > to + end.ns / kMostMergedFaults) break;
+        if (spans_[i].kind != kind) continue;
+        to = std::max(to, std::min(spans_[i].to.ns, end.ns));
+        ++faults;
+      }
+      out.begin_object();
+      out.field("kind", std::string(kFaultKindNames[kind]));
+      out.field("from", first.from);
+      out.field("to", to);
+      out.field("text", faults == 1 ? first.text : count(faults, "fault"));
+      out.end_object();
+    }
+  }
+  out.end_array();
+}
+
+}  // namespace ordain::report
