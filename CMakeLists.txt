@@ -87,6 +87,7 @@ if(ORDAIN_WASM)  # the preset `wasm`: the core for a page, and no command line
   return()
 endif()
 ordain_layer(tools_report tools/report tools_api)
+include(tools/cmake/report.cmake)
 ordain_layer(tools_explorer_server tools/explorer/server tools_explorer)
 ordain_layer(tools_live tools/live tools_api)
 ordain_cold_layers(tools_explorer_server tools_live)

@@ -27,7 +27,7 @@ TEST(Compare, PutsTwoConfigurationsOfOneProtocolSideBySide) {
   const Finished run =
       ordain({"run", kRaft, "--compare", R"(raft,raft:{"heartbeat":"20ms"})", "--runs", "2"});
   EXPECT_EQ(run.status, 0) << run.err;
-  EXPECT_TRUE(has(run.out, "leader_crash, seeds 7 to 8: the same faults for each\n")) << run.out;
+  EXPECT_TRUE(has(run.out, "leader_crash, seeds 7 to 8: 4 passed, 0 failed\n")) << run.out;
   EXPECT_TRUE(has(run.out, "raft#2 is raft with {\"heartbeat\": \"20ms\"}\n")) << run.out;
   EXPECT_TRUE(has(run.out, "\nlatency p50 ")) << run.out;
   EXPECT_TRUE(has(run.out, "\nround trips p50 ")) << run.out;
@@ -74,7 +74,7 @@ TEST(Compare, NamesWhatAnotherProtocolDoesNotKnow) {
   const Finished left = ordain({"run", "scenarios/ping/happy.json", "--set",
                                 R"(/config={"retry":"90ms"})", "--compare", "raft"});
   EXPECT_EQ(left.status, 0) << left.err;
-  EXPECT_TRUE(has(left.out, "raft does not know, and goes without: /config/retry\n")) << left.out;
+  EXPECT_TRUE(has(left.out, "raft ignores these settings: /config/retry\n")) << left.out;
 }
 
 TEST(Compare, RefusesWhatItCannotDo) {

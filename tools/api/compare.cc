@@ -55,14 +55,33 @@ void Measurements::add(const RunResult& result, const Expectation& expect,
   measures.add(measured);
 }
 
-void Measurements::run(const RunSpec& spec, const Expectation& expect, uint64_t seed,
-                       Duration outage, const Control& control) {
-  Meter meter({spec.group().servers, outage});
+RunResult Measurements::run(const RunSpec& spec, const Expectation& expect, uint64_t seed,
+                            Duration outage, const Control& control) {
+  Meter meter({spec.group().servers, outage, spec.group().leader, spec.group().blocked});
+  std::vector<NodeId> leaders(spec.groups.size(), kNoNode);  // the meter knows of one group only
+  uint64_t elections = 0, leader_changes = 0;
+  Time last_response;
   DriveOptions options;
   options.stop = control.stop;
-  options.see = [&](const TraceEvent& event) { meter.take(event); };
-  const RunResult result = drive(spec, seed, options);
-  add(result, expect, meter.finish());
+  options.see = [&](const TraceEvent& event) {
+    meter.take(event);
+    const bool responds = event.op.phase == OpPhase::ok || event.op.phase == OpPhase::failed;
+    if (event.kind == EventKind::operation && responds) last_response = event.time;
+    if (event.kind != EventKind::fact) return;
+    if (event.fact.type->tag != spec.groups[event.channel].leader.tag) return;
+    NodeId& leader = leaders[event.channel];
+    ++elections;
+    if (leader.valid() && leader != event.node) ++leader_changes;
+    leader = event.node;
+  };
+  RunResult result = drive(spec, seed, options);
+  RunMeasures measured = meter.finish();
+  measured.elections = elections;
+  measured.leader_changes = leader_changes;
+  if (spec.groups.size() > 1) measured.message_delays.clear();
+  add(result, expect, measured);
+  active_ns += last_response.ns;
+  return result;
 }
 
 void Measurements::sort() {

@@ -11,6 +11,11 @@ namespace ordain::api {
 // `undecided` counts the undecided runs among the `unexpected` ones.
 Status status_of_runs(uint64_t unexpected, uint64_t undecided);
 
+// Does what run_seeds() does, with `simulate` making each run.
+SeedsOutcome run_seeds_with(const Registry& registry, const Scenario& scenario, Seeds seeds,
+                            const SeedsOptions& options,
+                            const std::function<RunResult(const PreparedRun&)>& simulate);
+
 // Runs the scenario twice more for each of its mutants, up to the time `until`.
 std::vector<MutantActivity> find_mutant_activity(const Registry& registry, const Scenario& scenario,
                                                  const RunSpec& spec, uint64_t seed, Time until);

@@ -13,12 +13,9 @@ namespace {
 constexpr size_t kMostKeptFailures = 1000;
 
 // Adds the run to the totals. Returns whether it was deterministic and ended as expected.
-bool add_seed(const PreparedRun& prepared, const SeedsOptions& options, SeedsOutcome& out,
-              UnhandledMessages& unhandled) {
+bool add_seed(const PreparedRun& prepared, RunResult result, const SeedsOptions& options,
+              SeedsOutcome& out, UnhandledMessages& unhandled) {
   const uint64_t seed = prepared.scenario.seed;
-  DriveOptions driving;
-  driving.stop = options.control.stop;
-  RunResult result = drive(prepared.spec, seed, driving);
   ++out.runs;
   out.seeds.last = seed;
   out.events += result.events;
@@ -59,6 +56,16 @@ uint64_t for_each_seed(const Registry& registry, const Scenario& scenario, Seeds
 
 SeedsOutcome run_seeds(const Registry& registry, const Scenario& scenario, Seeds seeds,
                        const SeedsOptions& options) {
+  DriveOptions driving;
+  driving.stop = options.control.stop;
+  return run_seeds_with(registry, scenario, seeds, options, [&](const PreparedRun& prepared) {
+    return drive(prepared.spec, prepared.scenario.seed, driving);
+  });
+}
+
+SeedsOutcome run_seeds_with(const Registry& registry, const Scenario& scenario, Seeds seeds,
+                            const SeedsOptions& options,
+                            const std::function<RunResult(const PreparedRun&)>& simulate) {
   if (seeds.first > seeds.last) {
     throw InputError("seeds", Problem{"", "the first seed is above the last", "", ""});
   }
@@ -66,7 +73,7 @@ SeedsOutcome run_seeds(const Registry& registry, const Scenario& scenario, Seeds
   UnhandledMessages unhandled;
   out.seeds = {seeds.first, seeds.first};
   for_each_seed(registry, scenario, seeds, options.control, [&](const PreparedRun& prepared) {
-    const bool passed = add_seed(prepared, options, out, unhandled);
+    const bool passed = add_seed(prepared, simulate(prepared), options, out, unhandled);
     options.control.report({"runs", out.runs, seeds.last - seeds.first + 1,
                             std::to_string(out.unexpected) + " failed"});
     return passed || !options.until_failure;

@@ -6,25 +6,10 @@
 #include "sim/scenario/json_reader.h"
 #include "tools/cli/compare_report.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/run_many.h"
 
 namespace ordain::cli {
 namespace {
-
-// At the commas that stand outside of brackets and strings.
-std::vector<std::string> split_words(const std::string& text) {
-  std::vector<std::string> out(1);
-  int depth = 0;
-  bool quoted = false;
-  for (size_t i = 0; i < text.size(); ++i) {
-    const char c = text[i];
-    if (c == '"' && (i == 0 || text[i - 1] != '\\')) quoted = !quoted;
-    if (!quoted && (c == '{' || c == '[')) ++depth;
-    if (!quoted && (c == '}' || c == ']')) --depth;
-    c == ',' && depth == 0 && !quoted ? static_cast<void>(out.emplace_back())
-                                      : out.back().push_back(c);
-  }
-  return out;
-}
 
 ContenderName parse_contender(const std::string& word) {
   const size_t colon = word.find(':');
@@ -41,10 +26,29 @@ ContenderName parse_contender(const std::string& word) {
 
 }  // namespace
 
+std::vector<std::string> split_at_commas(const std::string& text) {
+  std::vector<std::string> out(1);
+  int depth = 0;
+  bool quoted = false, escaped = false;
+  for (const char c : text) {
+    if (c == '"' && !escaped) quoted = !quoted;
+    escaped = quoted && !escaped && c == '\\';
+    if (!quoted && (c == '{' || c == '[')) ++depth;
+    if (!quoted && (c == '}' || c == ']')) --depth;
+    if (c == ',' && depth == 0 && !quoted) {
+      out.emplace_back();
+    } else if (c != ' ' || !out.back().empty()) {
+      out.back() += c;
+    }
+  }
+  for (std::string& part : out) part.erase(part.find_last_not_of(' ') + 1);
+  return out;
+}
+
 std::vector<ContenderName> parse_contenders(const std::vector<std::string>& words) {
   std::vector<ContenderName> out;
   for (const std::string& word : words) {
-    for (const std::string& part : split_words(word)) out.push_back(parse_contender(part));
+    for (const std::string& part : split_at_commas(word)) out.push_back(parse_contender(part));
   }
   return out;
 }
@@ -65,8 +69,25 @@ int compare(const Comparison& comparison) {
                              outcome.variants,
                              outcome.status == api::Status::interrupted,
                              stopwatch.ms()};
-  write_to(stdout, comparison.output.json() ? compare_json(report)
-                                            : compare_text(report, comparison.output.palette()));
+  ordain::report::MeasuredRows rows{{"protocol"}, {}, {}};
+  for (const Contender& variant : outcome.variants) {
+    rows.values.push_back({variant.heading});
+    rows.runs.push_back(&variant);
+  }
+  const OutputOptions& output = comparison.output;
+  const std::string summary = runs_summary(report.scenario, {report.first, report.last}, rows.runs);
+  const std::string result = status_line(outcome.status, summary, output.palette());
+  if (output.format == "csv") {
+    write_csv(rows);
+    if (outcome.status != api::Status::passed) write_to(stderr, result);
+  } else {
+    write_to(stdout, output.json() ? compare_json(report)
+                                   : result + compare_text(report, output.palette()));
+  }
+  if (comparison.files != nullptr) {
+    comparison.files->write_page(report.scenario, outcome.status, summary, compare_notes(report),
+                                 rows);
+  }
   return static_cast<int>(outcome.status);
 }
 

@@ -9,11 +9,15 @@
 
 #include "sim/scenario/scenario.h"
 #include "tools/cli/options.h"
+#include "tools/cli/summary_files.h"
 
 namespace ordain::cli {
 
 // What --compare names: "raft", or with further settings "raft:{\"no_op\":false}".
 using ContenderName = api::Variant;
+
+// Splits at the commas outside JSON brackets and strings, and trims blanks.
+std::vector<std::string> split_at_commas(const std::string& text);
 
 // Each of the words holds one or more, with commas between; throws InputError.
 std::vector<ContenderName> parse_contenders(const std::vector<std::string>& words);
@@ -25,6 +29,7 @@ struct Comparison {
   uint64_t last = 0;  // the last seed, included
   Duration outage;    // silences that last longer count as unavailability
   const OutputOptions& output;
+  SummaryFiles* files = nullptr;
 };
 
 // The exit status: 1 if a run did not end as the scenario expects, 4 if all such runs are

@@ -1,7 +1,7 @@
 #include "tools/cli/compare_report.h"
 
-#include "sim/base/json_writer.h"
 #include "sim/base/text.h"
+#include "tools/cli/paragraph.h"
 
 namespace ordain::cli {
 namespace {
@@ -16,8 +16,9 @@ void write_percentiles(JsonWriter& out, std::string_view name, const std::vector
   out.end_object();
 }
 
-void write_contender(JsonWriter& out, const Contender& c) {
-  out.begin_object();
+}  // namespace
+
+void write_measurements(JsonWriter& out, const Contender& c) {
   out.field("name", c.heading);
   out.field("protocol", c.protocol);
   if (c.runs > 0) out.field("first_digest", c.first_digest.hex());
@@ -25,7 +26,9 @@ void write_contender(JsonWriter& out, const Contender& c) {
   out.field("left_out", c.left_out);
   out.field("runs", c.runs);
   out.field("expected", c.expected);
+  out.field("undecided", c.undecided);
   out.field("virtual_time_ns", c.virtual_time_ns);
+  out.field("active_ns", c.active_ns);
   out.key("operations");
   out.begin_object();
   out.field("invoked", c.invoked);
@@ -58,21 +61,25 @@ void write_contender(JsonWriter& out, const Contender& c) {
   out.field("longest_ns", c.measures.longest_doubt);
   out.field("total_ns", c.measures.in_doubt);
   out.end_object();
-  out.end_object();
 }
 
-}  // namespace
+std::string left_out_text(const std::string& name, const Contender& contender) {
+  return name + " ignores these settings: " + join(contender.left_out, ", ");
+}
+
+std::vector<std::string> compare_notes(const CompareReport& report) {
+  std::vector<std::string> out;
+  for (const Contender& c : report.contenders) {
+    if (!c.config.empty()) out.push_back(c.heading + " is " + c.protocol + " with " + c.config);
+    if (!c.left_out.empty()) out.push_back(left_out_text(c.heading, c));
+  }
+  return out;
+}
 
 std::string compare_text(const CompareReport& report, const Palette& palette) {
-  std::string out = report.scenario + ", seeds " + std::to_string(report.first) + " to " +
-                    std::to_string(report.last) + ": the same faults for each\n";
-  for (const Contender& c : report.contenders) {
-    if (!c.config.empty()) out += c.heading + " is " + c.protocol + " with " + c.config + "\n";
-    if (!c.left_out.empty()) {
-      out += c.heading + " does not know, and goes without: " + join(c.left_out, ", ") + "\n";
-    }
-  }
-  std::vector<std::vector<std::string>> table{{""}, {"runs as expected"}};
+  std::string out = "Each protocol ran with the same seeds and faults.\n";
+  for (const std::string& note : compare_notes(report)) out += wrapped(palette, note);
+  std::vector<std::vector<std::string>> table{{""}, {"runs passed"}};
   for (const Contender& c : report.contenders) {
     table[0].push_back(c.heading);
     table[1].push_back(std::to_string(c.expected) + " of " + std::to_string(c.runs));
@@ -80,10 +87,13 @@ std::string compare_text(const CompareReport& report, const Palette& palette) {
   for (const Figure& figure : figures_of(report.contenders, report.outage)) {
     std::vector<std::string>& row = table.emplace_back(1, figure.name);
     for (const Contender& c : report.contenders) row.push_back(figure.cell(c));
+    if (!figure.key.starts_with("silent")) continue;
+    std::vector<std::string> outages{"outages over " + format_duration(report.outage)};
+    for (const Contender& c : report.contenders)
+      outages.push_back(std::to_string(c.measures.outages));
+    table.insert(table.end() - 1, outages);
   }
-  out += table_text(table, palette);
-  if (report.interrupted) out += "interrupted before the last seed\n";
-  return out;
+  return out + "\n" + table_text(table, palette);
 }
 
 std::string compare_json(const CompareReport& report) {
@@ -96,7 +106,11 @@ std::string compare_json(const CompareReport& report) {
   out.field("outage_ns", report.outage);
   out.key("contenders");
   out.begin_array();
-  for (const Contender& c : report.contenders) write_contender(out, c);
+  for (const Contender& c : report.contenders) {
+    out.begin_object();
+    write_measurements(out, c);
+    out.end_object();
+  }
   out.end_array();
   out.field("interrupted", report.interrupted);
   out.field("wall_ms", report.wall_ms);

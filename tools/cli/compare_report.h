@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/json_writer.h"
 #include "tools/cli/figures.h"
 
 namespace ordain::cli {
@@ -17,6 +18,13 @@ struct CompareReport {
   bool interrupted = false;
   int64_t wall_ms = 0;
 };
+
+// Returns "raft ignores these settings: /config/retry".
+std::string left_out_text(const std::string& name, const Contender& contender);
+// Returns a sentence for each variant that has settings of its own or ignores some.
+std::vector<std::string> compare_notes(const CompareReport& report);
+// Writes the members of a contender's JSON object.
+void write_measurements(JsonWriter& out, const Contender& c);
 
 std::string compare_text(const CompareReport& report, const Palette& palette);
 std::string compare_json(const CompareReport& report);

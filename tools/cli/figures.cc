@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/run/export/event_text.h"
 
 namespace ordain::cli {
 namespace {
@@ -29,8 +30,10 @@ Figure time(std::string name, Duration RunMeasures::*span) {
   return {std::move(name), Unit::ns, [span](ContenderRef c) { return (c.measures.*span).ns; }};
 }
 Figure of_list(std::string name, std::vector<int64_t> RunMeasures::*list, uint32_t percent) {
-  return {std::move(name), Unit::ns,
-          [=](ContenderRef c) { return percentile(c.measures.*list, percent); }};
+  return {std::move(name), Unit::ns, [=](ContenderRef c) {
+            const std::vector<int64_t>& sorted = c.measures.*list;
+            return sorted.empty() ? std::nullopt : std::optional(percentile(sorted, percent));
+          }};
 }
 
 // Of programs that make files.
@@ -71,29 +74,40 @@ std::vector<Figure> of_operations(Duration outage) {
       of_list("latency p99", &RunMeasures::latencies_ns, 99),
       of_list("latency max", &RunMeasures::latencies_ns, 100),
       time("longest silence", &RunMeasures::longest_silence),
-      {"silent > " + format_duration(outage), Unit::ns,
-       [](ContenderRef c) { return c.measures.unavailable.ns; },
-       [](ContenderRef c) { return " in " + std::to_string(c.measures.outages); }},
+      time("silent > " + format_duration(outage), &RunMeasures::unavailable),
   };
 }
 
-// In milliseconds, with a microsecond's three decimals.
-std::string milliseconds_text(int64_t ns) {
-  const std::string micros = std::to_string(ns / 1000 % 1000);
-  return std::to_string(ns / 1'000'000) + "." + std::string(3 - micros.size(), '0') + micros +
-         " ms";
+// Returns the name for people of the figure with this JSON key.
+std::string figure_label(const std::string& key) {
+  constexpr const char* kLabels[][2] = {{"last output p50", "job time p50"},
+                                        {"last output max", "job time max"},
+                                        {"bytes a run", "bytes per run"},
+                                        {"operations answered", "completed operations"},
+                                        {"of these failed", "failed operations"},
+                                        {"messages an operation", "messages per operation"},
+                                        {"bytes an operation", "bytes per operation"},
+                                        {"longest silence", "longest outage"},
+                                        {"silent > ", "outage time in total"},
+                                        {"sites in doubt", "times in doubt"},
+                                        {"longest doubt", "longest time in doubt"},
+                                        {"doubt in all", "time in doubt in total"}};
+  for (const auto& [known, label] : kLabels) {
+    if (key.starts_with(known)) return label;
+  }
+  return key;
 }
 
 std::string padded(const std::string& text, size_t width) {
   return std::string(width > text.size() ? width - text.size() : 0, ' ') + text;
 }
 
-// "latency p90" below "latency p50" as "        p90".
-std::string below(const std::string& above, std::string name) {
-  const size_t last = name.rfind(' ');
-  if (last != name.npos && above.compare(0, last, name, 0, last) == 0)
-    std::fill_n(name.begin(), last, ' ');
-  return name;
+constexpr size_t kColumnGap = 2;
+
+size_t column_width(const std::vector<std::vector<std::string>>& rows, size_t column) {
+  size_t width = 0;
+  for (const std::vector<std::string>& row : rows) width = std::max(width, row[column].size());
+  return width;
 }
 
 }  // namespace
@@ -107,7 +121,7 @@ std::string text_of(Unit unit, int64_t value) {
     case Unit::halves:  // two message delays are one round trip
       return std::to_string(value / 2) + (value % 2 == 0 ? "" : ".5");
     case Unit::ns:
-      return milliseconds_text(value);
+      return approximate_duration({value});
   }
   return "";
 }
@@ -137,22 +151,34 @@ std::vector<Figure> figures_of(const std::vector<Contender>& contenders, Duratio
          time("longest doubt", &RunMeasures::longest_doubt),
          time("doubt in all", &RunMeasures::in_doubt)});
   }
+  for (Figure& figure : out) figure.name = figure_label(figure.key);
   return out;
 }
 
-std::string table_text(const std::vector<std::vector<std::string>>& rows, const Palette& palette) {
-  std::vector<size_t> widths(rows.front().size());
-  for (const std::vector<std::string>& row : rows) {
-    for (size_t i = 0; i < widths.size(); ++i) widths[i] = std::max(widths[i], row[i].size());
-  }
+size_t table_width(const std::vector<std::vector<std::string>>& rows) {
+  size_t width = 0;
+  for (size_t i = 0; i < rows.front().size(); ++i) width += kColumnGap + column_width(rows, i);
+  return width - kColumnGap;
+}
+
+std::string table_text(const std::vector<std::vector<std::string>>& rows, const Palette& palette,
+                       size_t heading_rows) {
+  const size_t columns = rows.front().size();
+  const size_t first_width = column_width(rows, 0);
   std::string out;
-  for (size_t i = 0; i < rows.size(); ++i) {
-    std::string line = i == 0 ? rows[i][0] : below(rows[i - 1][0], rows[i][0]);
-    line.resize(widths[0], ' ');
-    for (size_t column = 1; column < widths.size(); ++column)
-      line += "   " + padded(rows[i][column], widths[column]);
-    line.erase(line.find_last_not_of(' ') + 1);
-    out += (i == 0 ? palette.paint(Colour::bold, line) : line) + "\n";
+  for (size_t column = 1; column < columns;) {
+    std::vector<std::string> lines(rows.size());
+    for (size_t i = 0; i < rows.size(); ++i) (lines[i] = rows[i][0]).resize(first_width, ' ');
+    for (const size_t first = column; column < columns; ++column) {
+      const size_t width = kColumnGap + column_width(rows, column);
+      if (column > first && lines[0].size() + width > palette.width()) break;
+      for (size_t i = 0; i < rows.size(); ++i) lines[i] += padded(rows[i][column], width);
+    }
+    if (!out.empty()) out += "\n";
+    for (size_t i = 0; i < rows.size(); ++i) {
+      lines[i].erase(lines[i].find_last_not_of(' ') + 1);
+      out += (i < heading_rows ? palette.paint(Colour::bold, lines[i]) : lines[i]) + "\n";
+    }
   }
   return out;
 }

@@ -24,6 +24,7 @@ struct Figure {
   Unit unit = Unit::number;
   std::function<std::optional<int64_t>(const Contender&)> of;     // nothing: it cannot be told
   std::function<std::string(const Contender&)> beside = nullptr;  // behind the number: " of 300"
+  std::string key = name;                                         // in JSON, where it never changes
 
   std::string cell(const Contender& contender) const;
 };
@@ -32,8 +33,10 @@ struct Figure {
 // unavailability.
 std::vector<Figure> figures_of(const std::vector<Contender>& contenders, Duration outage);
 
-// Rows of cells: names to the left, without what they share with the one above, figures to the
-// right. The first row is the heading.
-std::string table_text(const std::vector<std::vector<std::string>>& rows, const Palette& palette);
+// Aligns the first column to the left and the others to the right. The first `heading_rows` rows
+// are bold. Columns that do not fit continue in a further table below.
+std::string table_text(const std::vector<std::vector<std::string>>& rows, const Palette& palette,
+                       size_t heading_rows = 1);
+size_t table_width(const std::vector<std::vector<std::string>>& rows);  // if it is not broken
 
 }  // namespace ordain::cli

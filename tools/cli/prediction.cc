@@ -58,7 +58,7 @@ Prediction::Simulated Prediction::simulate(const Scenario& scenario, uint64_t se
     if (values.empty()) continue;
     const auto [least, most] = std::minmax_element(values.begin(), values.end());
     if (*least != 0 || *most != 0 || *came != 0)
-      out.ranges.push_back({figure.name, figure.unit, *least, *most, *came});
+      out.ranges.push_back({figure.name, figure.unit, *least, *most, *came, figure.key});
   }
   return out;
 }
@@ -119,7 +119,7 @@ void Prediction::write(JsonWriter& out) const {
   out.begin_array();
   for (const Range& r : plain_.ranges) {
     out.begin_object();
-    out.field("name", r.name);
+    out.field("name", r.key);
     out.field("unit", r.unit);
     out.field("least", r.least);
     out.field("most", r.most);

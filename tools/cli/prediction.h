@@ -34,6 +34,7 @@ class Prediction {
     std::string name;
     Unit unit;
     int64_t least, most, real;
+    std::string key;  // the name in JSON
     int side() const { return real < least ? -1 : real > most ? 1 : 0; }
   };
   struct Simulated {

@@ -6,48 +6,45 @@
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/report/seeds_junit.h"
 
 namespace ordain::cli {
 namespace {
 
 constexpr uint64_t kMostPrinted = 20;  // failures, while the seeds run
 
-std::string failed_seed_text(const RunResult& result, const Scenario& scenario,
-                             const Palette& palette) {
-  std::string text = "seed " + std::to_string(result.seed) + ": ";
-  if (result.verdict == Verdict::undecided) text += "undecided: " + result.undecided;
-  if (result.verdict == Verdict::pass) text += "no violation";
-  for (const Violation& violation : result.violations) {
-    if (&violation != &result.violations.front()) text += "; ";
-    text += violation.property + " violated at " + format_seconds(violation.time.ns) + ": " +
-            violation.reason;
-  }
-  if (scenario.expect.verdict != Verdict::pass)
-    text += " (expected: " + scenario.expect.text() + ")";
-  return hanging(palette, "", text, 0);
+std::string counts_text(const std::string& name, api::Seeds seeds, uint64_t runs,
+                        uint64_t unexpected, uint64_t undecided) {
+  const std::string first = std::to_string(seeds.first);
+  return name +
+         (seeds.first == seeds.last ? ", seed " + first
+                                    : ", seeds " + first + " to " + std::to_string(seeds.last)) +
+         ": " + std::to_string(runs - unexpected) + " passed, " +
+         std::to_string(unexpected - undecided) + " failed" +
+         (undecided > 0 ? ", " + std::to_string(undecided) + " undecided" : "");
 }
 
 std::string seeds_text(const ManyRuns& many, const api::SeedsOutcome& outcome, int64_t wall_ms) {
   const Palette palette = many.output.palette();
-  std::string out = std::string(api::name_of(outcome.status)) + ": " + many.scenario.name +
-                    ", seeds " + std::to_string(outcome.seeds.first) + " to " +
-                    std::to_string(outcome.seeds.last) + ": " +
-                    std::to_string(outcome.runs - outcome.unexpected) + " passed, " +
-                    std::to_string(outcome.unexpected - outcome.undecided) + " failed";
-  if (outcome.undecided > 0) out += ", " + std::to_string(outcome.undecided) + " undecided";
-  out += "\n";
+  std::string out = status_line(outcome.status,
+                                counts_text(many.scenario.name, outcome.seeds, outcome.runs,
+                                            outcome.unexpected, outcome.undecided),
+                                palette);
   if (!outcome.failures.empty()) {
-    out += "reproduce  " + many.command(outcome.failures.front().result.seed) + "\n";
+    out +=
+        labelled_command(palette, "reproduce", many.command(outcome.failures.front().result.seed));
   }
   if (many.verify) {
     out += labelled(palette, "verified",
                     "determinism check: " + std::to_string(outcome.verified) + " of " +
                         count(outcome.runs, "run") + " repeated exactly");
   }
-  out += labelled(palette, "ran",
-                  count(outcome.events, "event") + " in " + std::to_string(wall_ms) + " ms");
+  out += labelled(
+      palette, "ran",
+      count(outcome.events, "event") + " in " + approximate_duration(milliseconds(wall_ms)));
   std::vector<std::string> hit;
   for (const auto& [name, runs] : outcome.probes) {
     if (runs > 0) hit.push_back(name + " in " + count(runs, "run"));
@@ -84,16 +81,7 @@ std::string seeds_json(const Scenario& scenario, const api::SeedsOutcome& outcom
   out.field("first_seed", std::to_string(outcome.seeds.first));
   out.field("last_seed", std::to_string(outcome.seeds.last));
   out.field("expected", outcome.runs - outcome.unexpected);
-  out.field("unexpected", outcome.unexpected);
-  out.key("failures");
-  out.begin_array();
-  for (const api::FailedSeed& failure : outcome.failures) write_failed_seed(out, failure);
-  out.end_array();
-  out.field("verified", outcome.verified);
-  out.key("nondeterministic");
-  out.begin_array();
-  for (const uint64_t seed : outcome.nondeterministic) out.string(std::to_string(seed));
-  out.end_array();
+  write_failed_seeds(out, outcome);
   out.field("events", outcome.events);
   out.key("probes");
   out.begin_object();
@@ -122,7 +110,8 @@ int run_many(const ManyRuns& many) {
     }
     if (many.output.quiet || many.scenario.expect.met(result.verdict, result.violations)) return;
     if (++printed > kMostPrinted) return;
-    write_to(many.output.people(), failed_seed_text(result, many.scenario, many.output.palette()));
+    write_to(many.output.people(),
+             wrapped(many.output.palette(), failed_seed_text(result, many.scenario)));
   };
   const api::SeedsOutcome outcome =
       api::run_seeds(builtin_registry(), many.scenario, {many.first, many.last}, options);
@@ -130,7 +119,55 @@ int run_many(const ManyRuns& many) {
   write_to(stdout, many.output.json() ? seeds_json(many.scenario, outcome, stopwatch.ms())
                                       : seeds_text(many, outcome, stopwatch.ms()));
   warn(many.scenario, outcome.warnings);
+  if (many.files != nullptr && many.files->wants_junit()) {
+    many.files->write_junit({report::junit_suite(many.scenario, outcome, many.command)});
+  }
   return static_cast<int>(outcome.status);
+}
+
+std::string status_line(api::Status status, const std::string& summary, const Palette& palette) {
+  if (status == api::Status::passed) return result_line(ResultWord::passed, summary, palette);
+  if (status == api::Status::failed) return result_line(ResultWord::failed, summary, palette);
+  if (status == api::Status::undecided) return result_line(ResultWord::undecided, summary, palette);
+  return wrapped(palette, std::string(api::name_of(status)) + ": " + summary);
+}
+
+std::string runs_summary(const std::string& name, api::Seeds seeds,
+                         const std::vector<const api::Measurements*>& groups) {
+  uint64_t runs = 0, expected = 0, undecided = 0;
+  for (const api::Measurements* group : groups) {
+    runs += group->runs;
+    expected += group->expected;
+    undecided += group->undecided;
+  }
+  return counts_text(name, seeds, runs, runs - expected, undecided);
+}
+
+std::string failed_seed_text(const RunResult& result, const Scenario& scenario) {
+  std::string text = "seed " + std::to_string(result.seed) + ": ";
+  if (result.verdict == Verdict::undecided) text += "undecided: " + result.undecided;
+  if (result.verdict == Verdict::pass) text += "no violation";
+  for (const Violation& violation : result.violations) {
+    if (&violation != &result.violations.front()) text += "; ";
+    text += violation.property + " violated at " + format_seconds(violation.time.ns) + ": " +
+            violation.reason;
+  }
+  if (scenario.expect.verdict != Verdict::pass)
+    text += " (expected: " + scenario.expect.text() + ")";
+  return text;
+}
+
+void write_failed_seeds(JsonWriter& out, const api::SeedsOutcome& outcome) {
+  out.field("unexpected", outcome.unexpected);
+  out.key("failures");
+  out.begin_array();
+  for (const api::FailedSeed& failure : outcome.failures) write_failed_seed(out, failure);
+  out.end_array();
+  out.field("verified", outcome.verified);
+  out.key("nondeterministic");
+  out.begin_array();
+  for (const uint64_t seed : outcome.nondeterministic) out.string(std::to_string(seed));
+  out.end_array();
 }
 
 std::string divergence_text(const Divergence& divergence, const Names& names) {

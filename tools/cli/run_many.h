@@ -1,6 +1,8 @@
 // Many seeds of one scenario: what is unusual, and a summary.
 #pragma once
 
+#include <ordain/compare.h>
+
 #include <functional>
 #include <string>
 
@@ -8,6 +10,7 @@
 #include "sim/run/verify.h"
 #include "sim/scenario/scenario.h"
 #include "tools/cli/options.h"
+#include "tools/cli/summary_files.h"
 
 namespace ordain::cli {
 
@@ -18,11 +21,22 @@ struct ManyRuns {
   bool verify = false;
   std::function<std::string(uint64_t seed)> command;  // that runs a seed again
   const OutputOptions& output;
+  SummaryFiles* files = nullptr;
 };
 
 // The exit status: 3 if a run was nondeterministic, 1 if one did not end as expected, 130 if
 // interrupted; what was done until then is reported.
 int run_many(const ManyRuns& many);
+
+// Returns "PASSED: SUMMARY" as result_line() does, for any status.
+std::string status_line(api::Status status, const std::string& summary, const Palette& palette);
+// Returns "NAME, seeds 1 to 20: 58 passed, 2 failed".
+std::string runs_summary(const std::string& name, api::Seeds seeds,
+                         const std::vector<const api::Measurements*>& groups);
+// Returns "seed 7: election_safety violated at ...".
+std::string failed_seed_text(const RunResult& result, const Scenario& scenario);
+// Writes the members "unexpected", "failures", "verified" and "nondeterministic".
+void write_failed_seeds(JsonWriter& out, const api::SeedsOutcome& outcome);
 
 std::string divergence_text(const Divergence& divergence, const Names& names);
 

@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
 #include "sim/run/export/history.h"
+#include "tools/api/run_steps.h"
 #include "tools/cli/page_file.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/files/path_claims.h"
@@ -56,40 +57,44 @@ std::pair<uint64_t, uint64_t> parse_span(const std::string& option, const std::s
       dots == text.npos ? std::nullopt : parse_count(std::string_view(text).substr(dots + 2));
   if (!first || !last || *first > *last) {
     throw InputError(
-        option, Problem{"", "\"" + text + "\" is no range", "FIRST..LAST, such as 1..1000", ""});
+        option, Problem{"", "\"" + text + "\" is not a range", "FIRST..LAST, such as 1..1000", ""});
   }
   return {*first, *last};
 }
 
 void add_run_output_options(CLI::App& verb, RunOutputOptions& options) {
-  verb.add_option(
-          "--trace", options.trace,
-          "write the trace: .ndjson, .perfetto.json, .shiviz.log, .mmd; .html: the explorer")
+  verb.add_option("--report", options.report,
+                  "write an HTML page that plots latency, throughput and faults over time")
+      ->option_text("FILE");
+  verb.add_option("--trace", options.trace,
+                  "write the trace as .ndjson, .perfetto.json, .shiviz.log or .mmd, or the "
+                  "explorer as .html")
       ->option_text("FILE");
   verb.add_option("--trace-format", options.trace_format, join(trace_format_names(), ", "))
       ->option_text("FORMAT");
-  verb.add_option("--trace-window", options.window, "of the trace, only events FIRST..LAST")
+  verb.add_option("--trace-window", options.window, "limit the trace to these event numbers")
       ->option_text("FIRST..LAST");
-  verb.add_option("--trace-nodes", options.nodes, "of the trace, only these nodes: n1,c1")
+  verb.add_option("--trace-nodes", options.nodes, "limit the trace to these nodes: n1,c1")
       ->delimiter(',')
       ->allow_extra_args(false)
       ->option_text("NODES");
-  verb.add_option("--trace-types", options.kinds, "of the trace, only these events: send,deliver")
+  verb.add_option("--trace-types", options.kinds,
+                  "limit the trace to these event types: send,deliver")
       ->delimiter(',')
       ->allow_extra_args(false)
       ->option_text("TYPES");
-  verb.add_flag("--trace-clocks", options.clocks, "with vector clocks (in .ndjson)");
+  verb.add_flag("--trace-clocks", options.clocks, "add vector clocks to an .ndjson trace");
   verb.add_option("--history", options.history,
-                  "write the clients' operations: .ndjson, .edn, .json (one array)")
+                  "write the clients' operations as .ndjson, .edn or .json (one array)")
       ->option_text("FILE");
   verb.add_option("--history-format", options.history_format,
-                  "ordain (default), or jepsen: the shape that Knossos and Elle read")
+                  "ordain (default), or jepsen: the format that Knossos and Elle read")
       ->check(CLI::IsMember({"ordain", "jepsen"}))
       ->needs("--history")
       ->option_text("FORMAT");
-  verb.add_option("--output", options.folder, "a folder for the files that a job makes")
+  verb.add_option("--output", options.folder, "write a job's output files into this folder")
       ->option_text("FOLDER");
-  verb.add_option("--save-repro", options.repro, "save the run as a scenario for ordain replay")
+  verb.add_option("--save-repro", options.repro, "save the run as a repro for `ordain replay`")
       ->option_text("FILE");
 }
 
@@ -105,6 +110,10 @@ RunOutputs::RunOutputs(const RunOutputOptions& options, const Scenario& scenario
     history_format_ = history_format(options.history);
     history_for_jepsen_ = options.history_format == "jepsen";
     history_.emplace("--history", options.history);
+  }
+  if (!options.report.empty()) {
+    report_.emplace("--report", options.report);
+    chart_library_ = report::read_chart_library();
   }
   // The repro is claimed before the folder is created, and tried afterwards: it may be inside.
   if (!options.repro.empty()) claim_output("--save-repro", options.repro, scenario.source);
@@ -125,11 +134,24 @@ void RunOutputs::write(const Scenario& scenario, const RunResult& result, const 
     trace_->close();
   }
   if (history_) write_history(scenario, result, names);
+  if (report_) write_report(scenario, result);
   if (!folder_) return;
   if (result.outputs.empty()) {
-    warn(scenario, {{"--output", "the run has made no files, so the folder is unchanged", "", ""}});
+    warn(scenario, {{"--output", "the run produced no files, so the folder is unchanged", "", ""}});
   }
   folder_->write(result.outputs);
+}
+
+void RunOutputs::write_report(const Scenario& scenario, const RunResult& result) {
+  const bool expected = scenario.expect.met(result.verdict, result.violations);
+  report::PlotPage page = plots_.finish(
+      scenario.name, scenario.protocol + ", seed " + std::to_string(result.seed), result,
+      api::status_of_runs(expected ? 0 : 1, result.verdict == Verdict::undecided ? 1 : 0));
+  if (scenario.expect.verdict != Verdict::pass) {
+    page.notes.insert(page.notes.begin(), "The scenario expects: " + scenario.expect.text() + ".");
+  }
+  report_->write(report::plot_page_html(page, chart_library_));
+  report_->close();
 }
 
 void RunOutputs::write_history(const Scenario& scenario, const RunResult& result,

@@ -13,6 +13,7 @@
 #include "tools/cli/ask_why.h"
 #include "tools/files/output_file.h"
 #include "tools/files/output_folder.h"
+#include "tools/report/run_plots.h"
 
 namespace ordain::cli {
 
@@ -28,8 +29,10 @@ struct RunOutputOptions {
   std::string repro;
   std::string folder;          // for what the run itself leaves
   std::string history_format;  // "jepsen"; anything else: Ordain's own
+  std::string report;          // the page with plots
 
-  bool any() const {
+  bool any() const { return any_but_report() || !report.empty(); }
+  bool any_but_report() const {
     return !trace.empty() || !history.empty() || !repro.empty() || !folder.empty();
   }
 };
@@ -44,6 +47,11 @@ class RunOutputs {
   bool wants_trace() const { return trace_.has_value() && page_.empty(); }
   bool wants_history() const { return history_.has_value(); }
   bool wants_repro() const { return repro_.has_value(); }
+  // If so, take() must get each event of the run.
+  bool wants_events() const { return report_.has_value(); }
+  void take(const TraceEvent& event, const Names& names) {
+    if (report_) plots_.take(event, names);
+  }
   void write(const Scenario& scenario, const RunResult& result, const Names& names);
   // `result`: of a run that ended with its violation, as a replay does.
   void write_repro(const Scenario& scenario, const RunResult& result,
@@ -51,8 +59,11 @@ class RunOutputs {
 
  private:
   void write_history(const Scenario& scenario, const RunResult& result, const Names& names);
+  void write_report(const Scenario& scenario, const RunResult& result);
 
-  std::optional<OutputFile> trace_, history_, repro_;
+  std::optional<OutputFile> trace_, history_, repro_, report_;
+  report::RunPlots plots_;
+  std::string chart_library_;
   std::optional<OutputFolder> folder_;
   TraceFormat trace_format_ = TraceFormat::ndjson;
   HistoryFormat history_format_ = HistoryFormat::ndjson;

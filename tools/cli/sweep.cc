@@ -7,6 +7,7 @@
 #include "tools/cli/compare_report.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/result_line.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/report/seeds_junit.h"
 
@@ -57,7 +58,7 @@ class SweepPrinter {
     report::Rows table = report::summary_table(rows_);
     std::string legend = number_long_values(table);
     for (const std::string& note : notes()) legend += wrapped(palette_, note);
-    return result() + "\n" + table_text(with_two_line_heading(table), palette_) +
+    return result() + "\n" + table_text(with_two_line_heading(table), palette_, 2) +
            (legend.empty() ? "" : "\n" + legend);
   }
 
@@ -127,7 +128,8 @@ class SweepPrinter {
   }
 
   static std::string failure(const api::SweepPoint& point) {
-    if (point.runs.nondeterministic.empty()) return failed_seed_text(worst_run(point), point.scenario);
+    if (point.runs.nondeterministic.empty())
+      return failed_seed_text(worst_run(point), point.scenario);
     return "seed " + std::to_string(failing_seed(point)) + ": two runs of this seed differ";
   }
 

@@ -41,11 +41,15 @@ api::RunOptions RunPrinter::run_options() {
     talk_.emplace(*names_);
     if (prints_) write_to(options_.output.people(), header_);
   };
-  if (prints_ || options_.verbose) out.on_event = [this](const TraceEvent& event) { take(event); };
+  if (prints_ || options_.verbose || files_.wants_events()) {
+    out.on_event = [this](const TraceEvent& event) { take(event); };
+  }
   return out;
 }
 
 void RunPrinter::take(const TraceEvent& event) {
+  files_.take(event, *names_);
+  if (!prints_ && !options_.verbose) return;
   if (prints_) summaries_.take(event, names_->groups());
   if (options_.verbose) {
     const std::string line = terminal_bytes(verbose_line(event, *names_, tell_, palette_));

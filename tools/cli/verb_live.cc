@@ -120,12 +120,16 @@ int LiveVerb::play(const ScenarioOptions& repeatable, const Scenario& loaded,
   options.command = [&](const std::string& node) { return node_command(repeatable, node, drawn); };
   options.folder = temporary ? temporary->path().string() : record;
   options.records = !record.empty();
-  options.tells_all = written.wants_trace();
+  options.tells_all = written.wants_trace() || written.wants_events();
   options.judge.keep_trace = written.wants_trace();
   options.judge.keep_history = written.wants_history();
   options.stopped = interrupted;
   options.hand = hand(faults);
   watching.attach(options);
+  options.judge.see = [&, print = options.judge.see](const TraceEvent& event) {
+    written.take(event, names);
+    print(event);
+  };
   if (!output.quiet) write_to(output.people(), header_text(loaded, drawn, output.palette()));
   const live::LiveResult real = live::run_live(loaded, builtin_registry(), drawn, options);
   const bool in_memory = platform::is_in_memory(options.folder);

@@ -58,6 +58,7 @@ void warn_of_unwritten(const RunOutputOptions& files, const std::string& reason)
   };
   warn_of(files.trace_option, files.trace);
   warn_of("--history", files.history);
+  warn_of("--report", files.report);
   warn_of("--output", files.folder);
   warn_of("--save-repro", files.repro);
 }

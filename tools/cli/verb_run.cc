@@ -12,27 +12,30 @@
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/sweep.h"
 #include "tools/cli/told_run.h"
 #include "tools/files/input_origins.h"
 #include "tools/files/typed_command.h"
 #include "tools/process/interrupt.h"
+#include "tools/report/seeds_junit.h"
 
 namespace ordain::cli {
 namespace {
 
 constexpr const char* kRunExamples = R"(Examples:
-  ordain run scenarios/raft/leader_crash.json               the story of the scenario's own seed
-  ordain run scenarios/raft/leader_crash.json --seed 0x2a   another seed
-  ordain run scenarios/raft/leader_crash.json --set /network/loss=20% --set /nodes=3
-  ordain run scenarios/raft/leader_crash.json --trace run.perfetto.json --history run.edn
-  ordain run scenarios/raft/leader_crash.json --state n3 --at 200     what n3 knew then
-  ordain run scenarios/mutants/raft/fig8.json --why         what the violation comes from
-  ordain run scenarios/raft/leader_crash.json --seeds 1..1000 --verify
+  ordain run scenarios/raft/leader_crash.json
+  ordain run scenarios/raft/leader_crash.json --seed 0x2a --set /nodes=3
+  ordain run scenarios/raft/leader_crash.json --report run.html
+  ordain run scenarios/raft/leader_crash.json --trace run.perfetto.json
+  ordain run scenarios/raft/leader_crash.json --state n3 --at 200
+  ordain run scenarios/mutants/raft/fig8.json --why
+  ordain run scenarios/raft/leader_crash.json --seeds 1..1000 --junit runs.xml
   ordain run scenarios/raft/leader_crash.json --format json | jq .verdict
-  ordain run scenarios/raft/leader_crash.json --compare 'raft,raft:{"heartbeat":"20ms"}' --runs 20
+  ordain run scenarios/raft/leader_crash.json --sweep /network/loss=1%,5%,20%
+  ordain run scenarios/raft/leader_crash.json --compare raft,multi_paxos
 
-Exit status: 0 as the scenario expects, 1 not, 2 bad input, 3 nondeterminism, 4 undecided,
-130 interrupted.)";
+Exit status: 0 passed (ended as the scenario expects), 1 failed, 2 bad input,
+3 nondeterministic, 4 undecided, 130 interrupted.)";
 
 struct RunVerb {
   ScenarioOptions scenario;
@@ -43,6 +46,8 @@ struct RunVerb {
   uint64_t runs = 0;
   bool verify = false;
   std::vector<std::string> contenders;
+  std::vector<std::string> sweep;
+  std::string junit;
   uint64_t outage_ms = 250;
 
   int execute() const;
@@ -50,6 +55,7 @@ struct RunVerb {
  private:
   uint64_t choose_seed(const Scenario& loaded) const;
   int one(const PreparedRun& prepared) const;
+  void require_no_single_run_options(const std::string& option) const;
   int many(const Scenario& loaded, uint64_t first) const;
   int side_by_side(const Scenario& loaded, uint64_t first) const;
   std::pair<uint64_t, uint64_t> span(uint64_t first) const;
@@ -66,7 +72,8 @@ uint64_t RunVerb::choose_seed(const Scenario& loaded) const {
 }
 
 std::string RunVerb::run_command(const Scenario& loaded, uint64_t first) const {
-  if (told.output.quiet && !told.output.json() && seeds.empty() && runs == 0) return "";  // unused
+  const bool one_run = seeds.empty() && runs == 0 && junit.empty();
+  if (told.output.quiet && !told.output.json() && one_run) return "";  // unused
   return scenario.command("run", loaded, " --seed " + std::to_string(first));
 }
 
@@ -79,6 +86,7 @@ std::string RunVerb::replay_command(const Scenario& loaded, uint64_t first) cons
 int RunVerb::one(const PreparedRun& prepared) const {
   const auto start = std::chrono::steady_clock::now();
   const Scenario& loaded = prepared.scenario;
+  SummaryFiles files("", junit);
   RunPrinter printer(loaded, loaded.seed, told);
   api::RunOptions options = printer.run_options();
   options.verify = verify;
@@ -98,6 +106,10 @@ int RunVerb::one(const PreparedRun& prepared) const {
   tell(report, told.output, std::chrono::steady_clock::now() - start);
   warn(loaded, run.warnings);
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
+  if (files.wants_junit()) {
+    const auto again = [&](uint64_t) { return replay_command(loaded, loaded.seed); };
+    files.write_junit({ordain::report::junit_suite(run, again)});
+  }
   return static_cast<int>(run.status);
 }
 
@@ -111,26 +123,52 @@ std::pair<uint64_t, uint64_t> RunVerb::span(uint64_t first) const {
   return {first, first + (runs - 1)};
 }
 
+void RunVerb::require_no_single_run_options(const std::string& option) const {
+  if (!told.files.any_but_report() && !told.verbose && !told.why && state.node.empty()) return;
+  throw InputError(option,
+                   Problem{"",
+                           "--trace, --history, --output, --save-repro, --state, --why and "
+                           "--verbose need a single run",
+                           "", "leave out " + option + ", and choose one seed with --seed"});
+}
+
 int RunVerb::many(const Scenario& loaded, uint64_t first) const {
-  if (told.files.any() || told.verbose || told.why || !state.node.empty()) {
-    throw InputError("", Problem{"", "many seeds have no story of their own",
-                                 "--trace, --history, --output, --save-repro, --state, --why and "
-                                 "--verbose go with one seed",
-                                 ""});
+  const std::string option = !sweep.empty()   ? "--sweep"
+                             : !seeds.empty() ? "--seeds"
+                             : runs > 0       ? "--runs"
+                                              : "--format csv";
+  require_no_single_run_options(option);
+  if (sweep.empty() && !told.files.report.empty()) {
+    throw InputError("--report", Problem{"", "the page plots a single run, a sweep or a comparison",
+                                         "", "leave out " + option + ", or add --sweep"});
   }
   const auto [from, to] = span(first);
+  SummaryFiles files(told.files.report, junit);
+  if (!sweep.empty() || told.output.format == "csv") {
+    return run_sweep({loaded,
+                      scenario,
+                      sweep,
+                      {from, to},
+                      milliseconds(static_cast<int64_t>(outage_ms)),
+                      verify,
+                      told.output,
+                      files});
+  }
   const auto again = [&](uint64_t failing) { return run_command(loaded, failing); };
-  return run_many({loaded, from, to, verify, again, told.output});
+  return run_many({loaded, from, to, verify, again, told.output, &files});
 }
 
 int RunVerb::side_by_side(const Scenario& loaded, uint64_t first) const {
-  if (told.files.any() || told.verbose || told.why || verify) {
-    throw InputError("--compare", Problem{"", "a comparison tells no story of its runs",
-                                          "it goes with --seed, --seeds, --runs and --format", ""});
+  require_no_single_run_options("--compare");
+  if (verify || !junit.empty() || !sweep.empty()) {
+    throw InputError("--compare",
+                     Problem{"", "it cannot be combined with --verify, --junit or --sweep", "",
+                             "use --sweep /protocol=A,B instead"});
   }
   const auto [from, to] = span(first);
+  SummaryFiles files(told.files.report, "");
   return compare({loaded, parse_contenders(contenders), from, to,
-                  milliseconds(static_cast<int64_t>(outage_ms)), told.output});
+                  milliseconds(static_cast<int64_t>(outage_ms)), told.output, &files});
 }
 
 int RunVerb::execute() const {
@@ -138,7 +176,9 @@ int RunVerb::execute() const {
   const uint64_t first = choose_seed(loaded);
   catch_interrupts();
   if (!contenders.empty()) return side_by_side(loaded, first);
-  if (runs > 0 || !seeds.empty()) return many(loaded, first);
+  if (runs > 0 || !seeds.empty() || !sweep.empty() || told.output.format == "csv") {
+    return many(loaded, first);
+  }
   const PreparedRun prepared = api::prepare(builtin_registry(), loaded, first);
   if (state.node.empty()) return one(prepared);
   if (told.files.any()) {
@@ -154,34 +194,49 @@ int RunVerb::execute() const {
 }  // namespace
 
 void add_run_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("run", "One run from a seed: its story and its verdict");
+  CLI::App* verb = app.add_subcommand("run", "Simulate a scenario and check its properties");
   verb->footer(kRunExamples);
   auto options = std::make_shared<RunVerb>();
   add_scenario_options(*verb, options->scenario, "SCENARIO", "the scenario file");
   CLI::Option* seed = add_seed_option(*verb, options->seed, "the scenario's, or a new one");
-  CLI::Option* seeds =
-      verb->add_option("--seeds", options->seeds, "every seed from A to B: only what is unusual")
-          ->option_text("A..B")
-          ->excludes(seed);
-  verb->add_option("--runs", options->runs, "as many seeds, from --seed on")
+  CLI::Option* seeds = verb->add_option("--seeds", options->seeds,
+                                        "run every seed from A to B, and list the failures")
+                           ->option_text("A..B")
+                           ->excludes(seed);
+  verb->add_option("--runs", options->runs, "run N seeds, starting at --seed")
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000}))
       ->option_text("N")
       ->excludes(seeds);
-  verb->add_flag("--verify", options->verify, "run twice more and compare event by event");
-  verb->add_flag("--verbose,-v", options->told.verbose, "tell every event");
+  verb->add_flag("--verify", options->verify,
+                 "check determinism: run twice more and compare the events");
+  verb->add_flag("--verbose,-v", options->told.verbose, "print every event");
   add_why_option(*verb, options->told.why);
   verb->add_option("--compare", options->contenders,
-                   "the same runs with each of these protocols, side by side; "
-                   "PROTOCOL:{...} sets more of its config")
+                   "measure these protocols under the same seeds and faults; "
+                   "PROTOCOL:{...} overrides its config")
       ->allow_extra_args(false)
       ->option_text("PROTOCOL,...");
+  verb->add_option(
+          "--sweep", options->sweep,
+          "measure the scenario with each of these values of a key; repeat it for all combinations")
+      ->allow_extra_args(false)
+      ->option_text("/POINTER=A,B,...");
   verb->add_option("--outage", options->outage_ms,
-                   "with --compare: a silence that lasts longer counts as unavailability")
+                   "a longer time without any response counts as an outage; default: 250")
       ->option_text("MS")
       ->check(CLI::Range(uint64_t{1}, uint64_t{3'600'000}));
   add_state_options(*verb, options->state);
   add_run_output_options(*verb, options->told.files);
+  verb->add_option("--junit", options->junit, "write JUnit XML")
+      ->option_text("FILE")
+      ->excludes("--state");
   add_output_options(*verb, options->told.output);
+  verb->remove_option(verb->get_option("--format"));
+  verb->add_option(
+          "--format", options->told.output.format,
+          "json prints one object; csv prints a row for each seed, protocol or swept value")
+      ->check(CLI::IsMember({"text", "json", "csv"}))
+      ->option_text("text|json|csv");
   verb->callback([options, &status] { status = options->execute(); });
 }
 

@@ -26,6 +26,10 @@ install(FILES tools/cmake/ordain-config.cmake ${PROJECT_BINARY_DIR}/ordain-confi
   DESTINATION ${config})
 
 install(DIRECTORY build/page/site/ DESTINATION ${CMAKE_INSTALL_DATADIR}/ordain/page OPTIONAL)
+foreach(prefix /usr ${ordain_unpacked})  # Chart.js, for --report
+  install(FILES ${prefix}/share/javascript/chart.js/chart.min.js
+    DESTINATION ${CMAKE_INSTALL_DATADIR}/ordain OPTIONAL)
+endforeach()
 install(FILES tools/completion/ordain.bash RENAME ordain
   DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
 install(FILES tools/completion/_ordain DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions)

@@ -60,7 +60,9 @@ std::string_view summary_keys(const MeasuredRows& rows) {
 
 std::string Metric::number() const {
   if (!known) return "";
-  return decimal_text(value, scale == Scale::whole ? 1 : scale == Scale::thousandths ? 1000 : 1'000'000);
+  return decimal_text(value, scale == Scale::whole         ? 1
+                             : scale == Scale::thousandths ? 1000
+                                                           : 1'000'000);
 }
 
 std::string Metric::text() const {
@@ -83,7 +85,8 @@ Metric quotient(const char* key, const char* label, uint64_t dividend, uint64_t 
 std::vector<Metric> metrics_of(const api::Measurements& runs) {
   const RunMeasures& m = runs.measures;
   const bool clients = runs.invoked > 0;
-  Metric trips = quotient("round_trips_p50", "round trips p50", percentile(m.message_delays, 50), 2);
+  Metric trips =
+      quotient("round_trips_p50", "round trips p50", percentile(m.message_delays, 50), 2);
   trips.known = !m.message_delays.empty();
   Metric throughput =
       quotient("throughput_ok_per_s", "ok per second", runs.ok * 1'000'000'000, runs.active_ns);

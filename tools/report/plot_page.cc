@@ -20,7 +20,7 @@ constexpr const char* kPlotStyle = R"(<style>
 th,td{padding:5px 0 5px 22px;text-align:right;border-bottom:1px solid var(--line)}
 td{white-space:nowrap}th{font-weight:600;vertical-align:bottom}
 th:first-child,td:first-child{padding-left:0;text-align:left}
-.hint{color:var(--ink-2);font-size:13px}pre{white-space:pre-wrap;font-size:12px;margin-top:8px}
+pre{white-space:pre-wrap;font-size:12px;margin-top:8px}
 </style>
 )";
 
@@ -32,6 +32,7 @@ std::string replace_all(std::string text, std::string_view from, std::string_vie
 }
 
 std::string table_html(const Rows& rows) {
+  if (rows.empty()) return "";
   std::string out = "<div class=\"table\" tabindex=\"0\"><table>\n";
   for (const std::vector<std::string>& row : rows) {
     const std::string tag = &row == &rows.front() ? "th>" : "td>";
@@ -74,8 +75,8 @@ std::string plot_page_html(const PlotPage& page, const std::string& chart_librar
       page.status == api::Status::failed || page.status == api::Status::nondeterministic;
   const std::string tone = page.status == api::Status::passed ? "good" : failed ? "bad" : "unsure";
   std::string body = kPlotStyle;
-  body += "<h1><span class=\"" + tone + "\">" + html(api::name_of(page.status)) + "</span>: " +
-          html(page.summary) + "</h1>\n";
+  body += "<h1><span class=\"" + tone + "\">" + html(api::name_of(page.status)) +
+          "</span>: " + html(page.summary) + "</h1>\n";
   for (const std::string& note : page.notes) body += "<p class=\"why\">" + html(note) + "</p>\n";
   body += table_html(page.table) +
           "<div id=\"plots\"><noscript>The plots need JavaScript.</noscript></div>\n"

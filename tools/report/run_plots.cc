@@ -219,8 +219,8 @@ PlotPage RunPlots::finish(const std::string& title, const std::string& about,
   write_intervals(out, end);
   out.end_object();
 
-  const Metric cost = quotient("", "", result.messages.sent,
-                               result.operations.ok + result.operations.failed);
+  const Metric cost =
+      quotient("", "", result.messages.sent, result.operations.ok + result.operations.failed);
   page.notes.push_back("In " + approximate_duration({end}) + ": " +
                        count(operations_.size(), "operation") + ", " +
                        count(result.messages.sent, "message") +

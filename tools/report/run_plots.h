@@ -14,7 +14,8 @@ namespace ordain::report {
 
 class RunPlots {
  public:
-  // Requires the events in their order. Keeps 24 bytes for each operation, and nothing of a message.
+  // Requires the events in their order. Keeps 24 bytes for each operation, and nothing of a
+  // message.
   void take(const TraceEvent& event, const Names& names);
 
   // Returns the page, whose size does not depend on the run's length. `about` describes the run in
@@ -39,7 +40,7 @@ class RunPlots {
 
   FaultSpans faults_;
   std::vector<std::string> functions_;
-  std::vector<Operation> operations_;                     // finish() sorts them by latency
+  std::vector<Operation> operations_;                       // finish() sorts them by latency
   std::map<std::pair<uint64_t, uint64_t>, uint64_t> open_;  // (client, number) to index
   std::vector<uint64_t> messages_;  // for each tick, the number sent and the number dropped
   int64_t tick_ = 1000;             // ns; grows tenfold whenever the run outgrows the ticks

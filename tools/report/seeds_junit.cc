@@ -19,7 +19,8 @@ class SuiteFailures {
     const uint64_t runs = ++runs_[name];
     cases_[i].failure = what + (partial_ ? " in at least " : " in ") + count(runs, "run");
     if (runs > 1) return;
-    cases_[i].details = reason + "; seed " + std::to_string(seed) + "; reproduce: " + command_(seed);
+    cases_[i].details =
+        reason + "; seed " + std::to_string(seed) + "; reproduce: " + command_(seed);
   }
 
   void add(const RunResult& result, const Expectation& expect) {
@@ -51,12 +52,14 @@ JunitSuite junit_suite(const Scenario& scenario, const api::SeedsOutcome& outcom
   JunitSuite suite{scenario.name, scenario.source,
                    property_cases(scenario, outcome.runs, outcome.probes)};
   SuiteFailures failures(suite, command, outcome.failures.size() < outcome.unexpected);
-  for (const api::FailedSeed& failed : outcome.failures) failures.add(failed.result, scenario.expect);
+  for (const api::FailedSeed& failed : outcome.failures)
+    failures.add(failed.result, scenario.expect);
   for (const uint64_t seed : outcome.nondeterministic) {
     failures.add("determinism", "nondeterminism", "runs of the same seed differ", seed);
   }
   if (outcome.interrupted) {
-    suite.cases.push_back({"completion", "interrupted after " + count(outcome.runs, "run"), "", ""});
+    suite.cases.push_back(
+        {"completion", "interrupted after " + count(outcome.runs, "run"), "", ""});
   }
   return suite;
 }

@@ -3,6 +3,7 @@
 # The caller sets $root and defines say().
 
 deps=${root:?}/build/deps # header-only packages that could not be installed
+chart_js=share/javascript/chart.js/chart.min.js
 
 # Runs the preprocessor on standard input, with the prefixes that CMake will search.
 preprocess() {
@@ -44,6 +45,7 @@ available() {
     lld) command -v wasm-ld >/dev/null ;;
     llvm) command -v llvm-ar >/dev/null ;;
     python3-jsonschema) python3 -c 'import jsonschema' 2>/dev/null || /usr/bin/python3 -c 'import jsonschema' 2>/dev/null ;;
+    libjs-chart.js) [ -e "${ORDAIN_CHART_JS:-/usr/$chart_js}" ] || [ -e "$deps/usr/$chart_js" ] ;;
     procps) command -v ps >/dev/null ;;
     xz-utils) command -v xz >/dev/null ;;
     dpkg-dev) command -v dpkg-shlibdeps >/dev/null ;;
@@ -97,6 +99,16 @@ unpack_headers() {
   (cd "$deps" && apt-get download -qq "$1" 2>/dev/null && dpkg -x "$1"_*.deb . && rm "$1"_*.deb) && return
   say "downloading $1 failed"
   exit 3
+}
+
+# Unpacks Chart.js, which `--report` copies into its page. Unlike installing, that needs no root.
+unpack_chart_js() {
+  ! available libjs-chart.js || return 0
+  [ -z "${ORDAIN_NO_INSTALL:-}" ] && command -v apt-get >/dev/null || return 1
+  say "unpacking libjs-chart.js into ${deps#"$root"/}"
+  mkdir -p "$deps"
+  (cd "$deps" && apt-get download -qq libjs-chart.js 2>/dev/null &&
+    dpkg -x libjs-chart.js_*.deb . && rm libjs-chart.js_*.deb)
 }
 
 # need NAME...: installs those that are not available. A name is Debian's, or "boost".

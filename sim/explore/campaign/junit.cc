@@ -36,13 +36,6 @@ std::string attribute(const char* name, const std::string& value) {
   return " " + std::string(name) + "=\"" + escaped(value) + "\"";
 }
 
-struct Case {
-  std::string name;
-  std::string failure;  // "" when there is none
-  std::string details;
-  std::string skipped;  // why; "" when it was judged
-};
-
 std::string runs_text(uint64_t count) {
   return std::to_string(count) + (count == 1 ? " run" : " runs");
 }
@@ -66,24 +59,17 @@ std::vector<std::string> properties_of(const Scenario& scenario) {
   return out;
 }
 
-std::vector<Case> cases_of(const CampaignScenario& scenario, const ScenarioOutcome& outcome) {
-  std::vector<Case> out;
-  for (const std::string& property : properties_of(scenario.scenario)) {
-    const auto probe = outcome.probes.find(property);
-    const bool missed = probe != outcome.probes.end() && probe->second == 0;
-    out.push_back({property, "", "",
-                   outcome.runs == 0 ? "no runs"
-                   : missed          ? "coverage: not reached"
-                                     : ""});
-  }
+std::vector<JunitCase> cases_of(const CampaignScenario& scenario, const ScenarioOutcome& outcome) {
+  std::vector<JunitCase> out = property_cases(scenario.scenario, outcome.runs, outcome.probes);
   for (const DistinctFailure& failure : outcome.failures) {
     if (failure.expected) continue;
     const std::string& property = failure.violation.property;
     const std::string what = property + " violated in " + runs_text(failure.count);
-    const auto same = std::find_if(out.begin(), out.end(), [&](const Case& c) {
+    const auto same = std::find_if(out.begin(), out.end(), [&](const JunitCase& c) {
       return c.name == property && c.failure.empty();
     });
-    Case& failed = same != out.end() ? *same : out.emplace_back(Case{property, "", "", ""});
+    JunitCase& failed =
+        same != out.end() ? *same : out.emplace_back(JunitCase{property, "", "", ""});
     failed.failure = what;
     failed.details = details_of(failure);
   }
@@ -99,7 +85,7 @@ std::vector<Case> cases_of(const CampaignScenario& scenario, const ScenarioOutco
   return out;
 }
 
-std::string case_xml(const std::string& suite, const Case& each) {
+std::string case_xml(const std::string& suite, const JunitCase& each) {
   const std::string open =
       "    <testcase" + attribute("classname", suite) + attribute("name", each.name);
   if (!each.failure.empty()) {
@@ -112,30 +98,52 @@ std::string case_xml(const std::string& suite, const Case& each) {
 
 }  // namespace
 
+std::vector<JunitCase> property_cases(const Scenario& scenario, uint64_t runs,
+                                      const std::map<std::string, uint64_t>& probes) {
+  std::vector<JunitCase> out;
+  for (const std::string& property : properties_of(scenario)) {
+    const auto probe = probes.find(property);
+    const bool missed = probe != probes.end() && probe->second == 0;
+    out.push_back({property, "", "",
+                   runs == 0 ? "no runs"
+                   : missed  ? "coverage: not reached"
+                             : ""});
+  }
+  return out;
+}
+
 std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
                       const CampaignOutcome& outcome) {
-  std::string suites;
-  size_t tests = 0, failures = 0;
+  std::vector<JunitSuite> suites;
   for (size_t i = 0; i < scenarios.size(); ++i) {
-    const std::vector<Case> cases = cases_of(scenarios[i], outcome.scenarios[i]);
-    const auto failed =
-        std::count_if(cases.begin(), cases.end(), [](const Case& c) { return !c.failure.empty(); });
-    const auto skipped = std::count_if(cases.begin(), cases.end(), [](const Case& c) {
+    suites.push_back({scenarios[i].scenario.name, scenarios[i].path,
+                      cases_of(scenarios[i], outcome.scenarios[i])});
+  }
+  return junit_xml("ordain fuzz", suites);
+}
+
+std::string junit_xml(const std::string& name, const std::vector<JunitSuite>& suites) {
+  std::string xml;
+  size_t tests = 0, failures = 0;
+  for (const JunitSuite& suite : suites) {
+    const std::vector<JunitCase>& cases = suite.cases;
+    const auto failed = std::count_if(cases.begin(), cases.end(),
+                                      [](const JunitCase& c) { return !c.failure.empty(); });
+    const auto skipped = std::count_if(cases.begin(), cases.end(), [](const JunitCase& c) {
       return c.failure.empty() && !c.skipped.empty();
     });
     tests += cases.size();
     failures += static_cast<size_t>(failed);
-    const std::string& name = scenarios[i].scenario.name;
-    suites += "  <testsuite" + attribute("name", name) + attribute("file", scenarios[i].path) +
-              attribute("tests", std::to_string(cases.size())) +
-              attribute("failures", std::to_string(failed)) + attribute("errors", "0") +
-              attribute("skipped", std::to_string(skipped)) + ">\n";
-    for (const Case& each : cases) suites += case_xml(name, each);
-    suites += "  </testsuite>\n";
+    xml += "  <testsuite" + attribute("name", suite.name) + attribute("file", suite.file) +
+           attribute("tests", std::to_string(cases.size())) +
+           attribute("failures", std::to_string(failed)) + attribute("errors", "0") +
+           attribute("skipped", std::to_string(skipped)) + ">\n";
+    for (const JunitCase& each : cases) xml += case_xml(suite.name, each);
+    xml += "  </testsuite>\n";
   }
-  return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites" +
-         attribute("name", "ordain fuzz") + attribute("tests", std::to_string(tests)) +
-         attribute("failures", std::to_string(failures)) + ">\n" + suites + "</testsuites>\n";
+  return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites" + attribute("name", name) +
+         attribute("tests", std::to_string(tests)) +
+         attribute("failures", std::to_string(failures)) + ">\n" + xml + "</testsuites>\n";
 }
 
 }  // namespace ordain

@@ -22,5 +22,6 @@
 #include <ordain/load.h>
 #include <ordain/replay.h>
 #include <ordain/run.h>
+#include <ordain/sweep.h>
 
 #include "protocols/builtin.h"

@@ -24,12 +24,14 @@ struct Measurements {
   RunMeasures measures;    // latencies, outages and elections; see percentile()
   uint64_t undecided = 0;  // among the runs that did not end as expected
   Digest128 first_digest;
+  int64_t active_ns = 0;  // from the start of each run to its last response, for throughput
 
   uint64_t answered() const { return ok + failed; }
   void add(const RunResult& result, const Expectation& expect, const RunMeasures& measured);
-  // Simulates and adds one run of a single group. Throws Interrupted.
-  void run(const RunSpec& spec, const Expectation& expect, uint64_t seed, Duration outage,
-           const Control& control = {});
+  // Simulates and adds one run. With several groups it leaves out message_delays. Throws
+  // Interrupted.
+  RunResult run(const RunSpec& spec, const Expectation& expect, uint64_t seed, Duration outage,
+                const Control& control = {});
   void sort();  // sorts the lists in `measures`, as percentile() requires
 };
 
