@@ -5,7 +5,6 @@
 #include "sim/base/text.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
-#include "sim/world/liveness_stop.h"
 
 namespace ordain::report {
 namespace {
@@ -55,10 +54,11 @@ void FaultSpans::take_clock_or_disk(const TraceEvent& event, const Names& names)
 }
 
 void FaultSpans::take(const TraceEvent& event, const Names& names) {
-  if (!is_notable(event) || is_liveness_stop(event)) return;
+  if (!is_notable(event)) return;
   const NodeId node = event.node;
   switch (event.kind) {
     case EventKind::crash:
+      if (liveness_ == event.time) return;  // the liveness phase stops this node
       end(pause, node, 0, event.time);
       return begin(crash, node, 0, event, names);
     case EventKind::start:

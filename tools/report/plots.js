@@ -122,7 +122,8 @@ function addTimeChart(title, {type = 'scatter', datasets, y, label, plugin = sha
     },
   }, height);
   let start = null;
-  const at = event => Math.min(Math.max(chart.scales.x.getValueForPixel(event.offsetX), 0), data.end);
+  const at = event =>
+    Math.min(Math.max(chart.scales.x.getValueForPixel(event.offsetX), 0), data.end);
   chart.canvas.onmousedown = event => { start = {pixel: event.offsetX, time: at(event)}; };
   chart.canvas.onmouseup = event => {
     if (start && Math.abs(event.offsetX - start.pixel) > 8 && at(event) !== start.time) {
@@ -178,11 +179,12 @@ function drawFaults() {
 function drawLatencies() {
   const y = logAxis(data.points.map(point => point[1]), ns => duration(ns));
   const point = (x, ns) => ({x, y: ns === undefined ? NaN : Math.max(ns, y.min), ns});
-  const label = ({dataset, raw}) => `${dataset.label}: ${duration(raw.ns)} at ${duration(raw.x, 5)}`;
+  const label = ({dataset, raw}) =>
+    `${dataset.label}: ${duration(raw.ns)} at ${duration(raw.x, 5)}`;
   const datasets = data.functions.flatMap((name, f) => OUTCOMES.map((outcome, o) => line(
     `${name} ${outcome}`, outcomeColour(o),
     data.points.filter(p => p[2] === f && p[3] === o).map(p => point(p[0], p[1])),
-    {showLine: false, pointStyle: SHAPES[f % SHAPES.length], order: -o, borderWidth: 1.2,
+    {showLine: false, pointStyle: SHAPES[f % SHAPES.length], order: -o, borderWidth: 1.2, clip: 5,
      pointRadius: data.points.length > 2000 ? 2 : 3.5, backgroundColor: `${outcomeColour(o)}44`},
   ))).filter(dataset => dataset.data.length > 0);
   const part = data.points.length < data.operations ?
@@ -211,7 +213,7 @@ function drawRates(title, keys) {
 
 function drawRun() {
   append(plots, 'p', {className: 'key', textContent:
-    'Drag across a plot to zoom in, and double-click to zoom out. Click a legend entry to hide it.'});
+    'Drag across a plot to zoom in; double-click to zoom out. Click a legend entry to hide it.'});
   if (data.faults.length > 0) drawFaults();
   if (data.operations > 0) {
     drawLatencies();
