@@ -15,8 +15,9 @@ HistoryStore history_store(const Registry& registry, const ScenarioGroup& group)
   const Protocol& protocol = *registry.find(group.protocol);
   store.bank = group.plan.workload == "bank";
   bool strong = false;
+  store.eventual = protocol.eventually_consistent;
   for (const PropertyEntry& entry : protocol.properties) {
-    store.eventual |= entry.name == "replicas_equal";
+    store.eventual |= entry.name == "replicas_equal";  // the fallback
     const std::unique_ptr<Property> property = entry.make(group.plan);
     if (const auto* own = dynamic_cast<const check::lin::RunProperty*>(property.get())) {
       const check::lin::OnlineOptions& options = own->online_options();

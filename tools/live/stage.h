@@ -26,11 +26,12 @@ class Stage {
 
  private:
   struct Actor {
-    std::shared_ptr<Process> process;  // null: there is none
-    bool wanted = true;                // up
-    bool killed = false;               // its process is about to end
-    bool began = false;                // and has said so
-    uint32_t lives = 0;                // that began
+    std::shared_ptr<Process> process;            // null: there is none
+    bool wanted = true;                          // up
+    bool killed = false;                         // its process is about to end
+    std::shared_ptr<const FaultNote> stop_note;  // of the crash that is ending its process
+    bool began = false;                          // and has said so
+    uint32_t lives = 0;                          // that began
     DiskState disk = DiskState::none;
     Reached last{};  // of this life
     // What faults have made of its machine, for every life.
