@@ -7,6 +7,7 @@
 #include "sim/explore/campaign/same_campaign.h"
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/in_vain.h"
 #include "sim/scenario/prepare_groups.h"
 #include "tools/api/save_failures.h"
 #include "tools/files/given_inputs.h"
@@ -67,9 +68,28 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
   return run_campaign(scenarios, registry, campaign);
 }
 
+// Turns the probes that stand for unhandled messages into warnings.
+std::vector<Problem> take_unhandled(CampaignOutcome& campaign) {
+  std::vector<Problem> out;
+  for (ScenarioOutcome& scenario : campaign.scenarios) {
+    std::erase_if(scenario.probes, [&](const auto& probe) {
+      const std::string& name = probe.first;
+      if (!name.starts_with(kUnhandledMark)) return false;
+      const size_t second = name.rfind(kUnhandledMark);
+      const std::string node = name.substr(1, second - 1), message = name.substr(second + 1);
+      out.push_back(unhandled_warnings({{{node, message}, 1}}).front());
+      out.back().message = node + " received " + message + " messages that no handler took, in " +
+                           count(probe.second, "run");
+      return true;
+    });
+  }
+  return out;
+}
+
 void conclude_campaign(const Registry& registry, ReproOptions repros, const Control& control,
                        FuzzOutcome& out) {
   repros.workers = out.options.workers;
+  out.warnings = take_unhandled(out.campaign);
   if (out.options.report.empty()) {
     control.report({"failures"});
     out.failures = save_failures(out.scenarios, registry, out.campaign, repros, control);

@@ -62,6 +62,7 @@ int CampaignEnd::tell(const api::FuzzOutcome& outcome) {
   write_to(stdout, output.json()  ? fuzz_json(report)
                    : output.quiet ? fuzz_quiet_text(report)
                                   : fuzz_text(report, output.palette()));
+  for (const Problem& warning : outcome.warnings) write_lines(stderr, "warning", warning.text());
   if (junit_) {
     junit_->write(junit_xml(outcome.scenarios, outcome.campaign));
     junit_->close();

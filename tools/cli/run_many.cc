@@ -51,7 +51,7 @@ std::string seeds_text(const ManyRuns& many, const api::SeedsOutcome& outcome, i
   }
   if (!hit.empty()) out += labelled(palette, "probes", join(hit, ", "));
   const std::string missed = missed_probes(outcome.probes);
-  if (!missed.empty()) out += labelled(palette, "coverage", "not reached: " + missed);
+  if (!missed.empty()) out += labelled(palette, "coverage", missed);
   return out;
 }
 

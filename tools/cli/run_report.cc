@@ -208,13 +208,17 @@ void write_counts(JsonWriter& out, std::string_view key,
   out.end_object();
 }
 
-void write_messages(JsonWriter& out, const MessageCounts& messages) {
+void write_messages(JsonWriter& out, const RunResult& result) {
+  const MessageCounts& messages = result.messages;
+  uint64_t unhandled = 0;
+  for (const auto& [names, times] : result.unhandled) unhandled += times;
   out.key("messages");
   out.begin_object();
   out.field("sent", messages.sent);
   out.field("delivered", messages.delivered);
   out.field("dropped", messages.dropped);
   out.field("duplicated", messages.duplicated);
+  out.field("unhandled", unhandled);
   out.end_object();
 }
 
@@ -288,7 +292,7 @@ void write_members(JsonWriter& out, const RunReport& report) {
   }
   out.field("virtual_time_ns", result.virtual_time);
   out.field("events", result.events);
-  write_messages(out, result.messages);
+  write_messages(out, result);
   write_operations(out, result);
   if (report.live) out.field("fdatasyncs", report.fdatasyncs);
   if (report.live) out.field("on_tmpfs", report.state_in_memory);

@@ -1,6 +1,7 @@
 #include "tools/cli/told_run.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "protocols/builtin.h"
 #include "sim/scenario/teller.h"
@@ -60,20 +61,21 @@ void RunPrinter::take(const TraceEvent& event) {
   }
 }
 
-void RunPrinter::finish(const api::RunOutcome& run) {
+std::string RunPrinter::finish(const api::RunOutcome& run) {
   display_.finish();
-  std::FILE* people = options_.output.people();
-  if (prints_ && !options_.verbose) {
-    write_to(people, story_->text());
-    if (missed_a_goal(run.result)) write_to(people, talk_->text(palette_));
+  std::string timeline = prints_ ? summaries_.text(*names_, palette_) : "";
+  if (prints_ && options_.verbose) {
+    write_to(options_.output.people(), std::exchange(timeline, ""));
+  } else if (prints_) {
+    timeline = story_->text() + (missed_a_goal(run.result) ? talk_->text(palette_) : "") + timeline;
   }
-  if (prints_) write_to(people, summaries_.text(*names_, palette_));
   files_.write(run.scenario, run.result, run.names);
-  if (!files_.wants_repro()) return;
+  if (!files_.wants_repro()) return timeline;
   // A repro ends at its first violation, but a lenient replay goes on after it.
   const RunResult ended =
       run.violation() ? api::run(builtin_registry(), run.scenario).result : run.result;
   files_.write_repro(run.scenario, ended, run.cause);
+  return timeline;
 }
 
 ToldRun run_and_tell(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
@@ -88,9 +90,9 @@ ToldRun run_and_tell(const Scenario& scenario, const RunSpec& spec, uint64_t see
     if (print) print(event);
   };
   api::RunOutcome run = api::run(builtin_registry(), prepared, running);
-  printer.finish(run);
-  return {std::move(run.result), std::move(run.names), std::move(heeded),
-          run.unsent_operations, std::move(run.cause), std::move(run.mutants)};
+  std::string timeline = printer.finish(run);
+  return {std::move(run.result), std::move(run.names),   std::move(heeded),  run.unsent_operations,
+          std::move(run.cause),  std::move(run.mutants), std::move(timeline)};
 }
 
 }  // namespace ordain::cli

@@ -33,6 +33,7 @@ struct ToldRun {
   uint64_t unasked = 0;  // operations that failed before anybody was asked
   std::optional<ToldWhy> why = {};
   std::vector<Planted> planted = {};
+  std::string timeline = {};  // for RunReport::timeline
 };
 
 // Prints a run's timeline and writes the files that were asked for. The result is left to the
@@ -43,7 +44,8 @@ class RunPrinter {
   RunPrinter(const Scenario& scenario, uint64_t seed, const ToldRunOptions& options);
 
   api::RunOptions run_options();  // refer to this printer
-  void finish(const api::RunOutcome& run);
+  // Returns the timeline for RunReport; "" if it was printed during the run, or is not wanted.
+  std::string finish(const api::RunOutcome& run);
 
  private:
   void take(const TraceEvent& event);

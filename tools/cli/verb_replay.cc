@@ -47,8 +47,12 @@ struct ReplayVerb {
   int execute() const;
 
  private:
-  api::ReplayOutcome replay(const Scenario& loaded, const ToldRunOptions& printing) const;
-  void print(const api::ReplayOutcome& outcome, int64_t wall_ms) const;
+  struct Replayed {
+    api::ReplayOutcome outcome;
+    std::string timeline{};
+  };
+  Replayed replay(const Scenario& loaded, const ToldRunOptions& printing) const;
+  void print(const Replayed& replayed, int64_t wall_ms) const;
 };
 
 void warn_of_unwritten(const RunOutputOptions& files, const std::string& reason) {
@@ -94,21 +98,22 @@ std::string lenient_outcome(const api::ReplayOutcome& outcome) {
          " in this one";
 }
 
-api::ReplayOutcome ReplayVerb::replay(const Scenario& loaded,
-                                      const ToldRunOptions& printing) const {
+ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
+                                        const ToldRunOptions& printing) const {
   api::ReplayOptions options;
   if (lenient) options.mode = api::ReplayMode::lenient;
   if (strict) options.mode = api::ReplayMode::strict;
   options.run.control.stop = interrupted;
-  if (api::needs_worker(loaded)) return api::replay(builtin_registry(), loaded, options);
+  if (api::needs_worker(loaded)) return {api::replay(builtin_registry(), loaded, options)};
   RunPrinter printer(loaded, loaded.seed, printing);
   options.run = printer.run_options();
   api::ReplayOutcome outcome = api::replay(builtin_registry(), loaded, options);
-  printer.finish(outcome.run);
-  return outcome;
+  std::string timeline = printer.finish(outcome.run);
+  return {std::move(outcome), std::move(timeline)};
 }
 
-void ReplayVerb::print(const api::ReplayOutcome& outcome, int64_t wall_ms) const {
+void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
+  const api::ReplayOutcome& outcome = replayed.outcome;
   const api::RunOutcome& run = outcome.run;
   const char* mode = lenient ? " --lenient" : strict ? " --strict" : "";
   RunReport report{run.scenario,
@@ -118,6 +123,7 @@ void ReplayVerb::print(const api::ReplayOutcome& outcome, int64_t wall_ms) const
                    scenario.command("replay", run.scenario, mode),
                    run.unsent_operations};
   report.planted = run.mutants;
+  report.timeline = replayed.timeline;
   if (run.cause) {
     report.why = &*run.cause;
     report.without = without_command(*run.cause, scenario.command("run", run.scenario));
@@ -184,11 +190,11 @@ int ReplayVerb::execute() const {
     tell_state(loaded, prepared.spec, loaded.seed, state, told.output);
     return 0;
   }
-  const api::ReplayOutcome outcome = replay(loaded, told);
-  print(outcome, stopwatch.ms());
-  const api::RunOutcome& run = outcome.run;
+  const Replayed replayed = replay(loaded, told);
+  print(replayed, stopwatch.ms());
+  const api::RunOutcome& run = replayed.outcome.run;
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
-  return static_cast<int>(outcome.status);
+  return static_cast<int>(replayed.outcome.status);
 }
 
 }  // namespace

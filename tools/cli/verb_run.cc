@@ -91,7 +91,7 @@ int RunVerb::one(const PreparedRun& prepared) const {
   api::RunOptions options = printer.run_options();
   options.verify = verify;
   const api::RunOutcome run = api::run(builtin_registry(), prepared, options);
-  printer.finish(run);
+  const std::string timeline = printer.finish(run);
   RunReport report{loaded,
                    run.result,
                    run.names,
@@ -103,6 +103,7 @@ int RunVerb::one(const PreparedRun& prepared) const {
     report.without = without_command(*run.cause, run_command(loaded, loaded.seed));
   }
   report.planted = run.mutants;
+  report.timeline = timeline;
   tell(report, told.output, std::chrono::steady_clock::now() - start);
   warn(loaded, run.warnings);
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));

@@ -36,7 +36,7 @@ Value to_value(const Problem& problem) {
 
 // Returns the scenario as loaded, or "" for a lesson. Throws InputError with every error.
 std::string validate_file(const std::string& file, const std::vector<std::string>& settings,
-                   GivenInputs& inputs) {
+                          GivenInputs& inputs) {
   if (is_lesson(file)) {
     const std::vector<Problem> problems = check_lesson(read_text_file(file, kMaxFileBytes), file);
     if (!problems.empty()) throw InputError(file, problems);

@@ -98,6 +98,9 @@ RunSummary summary_of(const RunOrder& order, const GuidedRun& guided, const RunR
   out.counts = {result.events, result.struck.size(), result.operations.invoked,
                 guided.spec().group().servers};
   out.probes = result.probes;
+  for (const auto& [names, times] : result.unhandled) {
+    out.probes[kUnhandledMark + names.first + kUnhandledMark + names.second] = times;
+  }
   out.swarm = guided.scenario().drawn;
   out.swarm.insert(out.swarm.end(), result.swarm.on.begin(), result.swarm.on.end());
   return out;

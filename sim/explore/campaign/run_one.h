@@ -15,6 +15,10 @@ struct CampaignScenario {
 // One passing run in so many is verified too; a failing one always is.
 inline constexpr uint64_t kVerifyEach = 100;
 
+// A run that leaves a message unhandled reports the probe "\tNODE\tMESSAGE", so that workers,
+// resume files and shard reports carry it like any other count. No real probe has such a name.
+inline constexpr char kUnhandledMark = '\t';
+
 struct RunOrder {
   const Scenario& scenario;
   const Registry& registry;

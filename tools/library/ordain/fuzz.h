@@ -52,6 +52,7 @@ struct FuzzOutcome {
   CampaignOptions options;   // without callbacks
   CampaignOutcome campaign;  // the counts and probes of each scenario
   std::vector<SavedFailure> failures;
+  std::vector<Problem> warnings{};  // about messages that no handler took
 };
 
 // Both throw InputError, and do so before the first run if a file cannot be read or written.
