@@ -1,6 +1,7 @@
 // Nodes starting, crashing, restarting, pausing; and the healing that begins the liveness phase.
 #include <algorithm>
 
+#include "sim/world/liveness_stop.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -262,7 +263,9 @@ void World::heal(const std::vector<NodeId>& core) {
     network_.cuts().add({0, CutMode::drop, out, in});
   }
   for (NodeId node : outside) {
+    const uint64_t event = trace_.count();
     crash(node);
+    if (trace_.recording()) trace_.annotate(event, liveness_stop_note());
     ++population_.status(node).incarnation;  // a restart that was under way comes to nothing
   }
   DiskConfig sound;

@@ -19,7 +19,9 @@ LiveWatch::LiveWatch(const Scenario& scenario, const Names& names, const LiveWat
              [this](const std::string& text) { write_to(output_.people(), text); }) {
   if (options.compare) {
     require_one_group(scenario, "a comparison");
-    meter_.emplace(MeasureOptions{scenario.group().plan.servers, kOutage});
+    const Protocol& protocol = *builtin_registry().find(scenario.group().protocol);
+    meter_.emplace(
+        MeasureOptions{scenario.group().plan.servers, kOutage, protocol.leader, protocol.blocked});
   }
   if (options.feed.empty()) return;
   file_.emplace("--feed", options.feed).write_in_place();

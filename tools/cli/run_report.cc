@@ -177,7 +177,7 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
   const auto add = [&](const char* label, const std::string& text) {
     if (!text.empty()) out += labelled(palette, label, text);
   };
-  add("ran", approximate_duration({result.virtual_time.ns}) +
+  add("ran", format_seconds(result.virtual_time.ns) +
                  (report.live ? " of real time, " : " of virtual time, ") +
                  count(result.events, "event"));
   add("messages", messages_text(result.messages));
@@ -208,13 +208,17 @@ void write_counts(JsonWriter& out, std::string_view key,
   out.end_object();
 }
 
-void write_messages(JsonWriter& out, const MessageCounts& messages) {
+void write_messages(JsonWriter& out, const RunResult& result) {
+  const MessageCounts& messages = result.messages;
+  uint64_t unhandled = 0;
+  for (const auto& [names, times] : result.unhandled) unhandled += times;
   out.key("messages");
   out.begin_object();
   out.field("sent", messages.sent);
   out.field("delivered", messages.delivered);
   out.field("dropped", messages.dropped);
   out.field("duplicated", messages.duplicated);
+  out.field("unhandled", unhandled);
   out.end_object();
 }
 
@@ -288,7 +292,7 @@ void write_members(JsonWriter& out, const RunReport& report) {
   }
   out.field("virtual_time_ns", result.virtual_time);
   out.field("events", result.events);
-  write_messages(out, result.messages);
+  write_messages(out, result);
   write_operations(out, result);
   if (report.live) out.field("fdatasyncs", report.fdatasyncs);
   if (report.live) out.field("on_tmpfs", report.state_in_memory);
@@ -324,10 +328,10 @@ std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& 
 
 std::string report_text(const RunReport& report, const Palette& palette) {
   const std::string headline = result_line(word_of(report), verdict_text(report), palette);
-  const std::string result = headline + findings_text(report, palette);
-  if (report.timeline.empty()) return "\n" + result + "\n" + statistics_text(report, palette);
-  return result + "\n" + report.timeline + "\n" + statistics_text(report, palette) + "\n" +
-         headline;
+  const std::string result = headline + findings_text(report, palette) + "\n";
+  return (report.timeline.empty() ? "\n" + result : result + report.timeline + "\n") +
+         statistics_text(report, palette) + "\n" + headline +
+         labelled_command(palette, "reproduce", report.replay);
 }
 
 std::string quiet_text(const RunReport& report, const Palette& palette) {

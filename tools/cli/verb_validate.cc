@@ -23,6 +23,7 @@ struct ValidateOptions {
   std::vector<std::string> settings;
   std::vector<std::string> inputs;
   OutputOptions output;
+  bool print = false;
 };
 
 Value to_value(const Problem& problem) {
@@ -33,16 +34,17 @@ Value to_value(const Problem& problem) {
       .with("suggestion", Value::string(problem.suggestion));
 }
 
-// Throws InputError with every error of the file.
-void validate_file(const std::string& file, const std::vector<std::string>& settings,
-                   GivenInputs& inputs) {
+// Returns the scenario as loaded, or "" for a lesson. Throws InputError with every error.
+std::string validate_file(const std::string& file, const std::vector<std::string>& settings,
+                          GivenInputs& inputs) {
   if (is_lesson(file)) {
     const std::vector<Problem> problems = check_lesson(read_text_file(file, kMaxFileBytes), file);
     if (!problems.empty()) throw InputError(file, problems);
-    return;
+    return "";
   }
   const Scenario scenario = inputs.load_file(file, settings);
   warn(scenario, api::warnings(scenario));
+  return write_scenario(scenario.tree);
 }
 
 int validate(const ValidateOptions& options) {
@@ -53,8 +55,12 @@ int validate(const ValidateOptions& options) {
   for (const std::string& file : options.files) {
     Value problems = Value::array();
     try {
-      validate_file(file, options.settings, inputs);
-      if (!options.output.quiet && !json) write_to(stdout, file + ": ok\n");
+      const std::string loaded = validate_file(file, options.settings, inputs);
+      if (options.print && !loaded.empty()) {
+        write_to(stdout, loaded);
+      } else if (!options.output.quiet && !json) {
+        write_to(stdout, file + ": ok\n");
+      }
     } catch (const InputError& error) {
       status = 2;
       write_to(stderr, std::string(error.what()) + "\n");
@@ -81,6 +87,8 @@ void add_validate_verb(CLI::App& app, int& status) {
       ->allow_extra_args(false);
   add_input_option(*verb, options->inputs);
   add_output_options(*verb, options->output);
+  verb->add_flag("--print", options->print, "print the scenario with --set and its swarm expanded")
+      ->excludes("--format");
   verb->get_option("--quiet")->description("say nothing about files that are fine");
   verb->footer(
       "Examples:\n"

@@ -94,6 +94,7 @@ void Stage::act(const TraceEvent& event) {
       if (event.a > 0) restart(event.node);
       return;
     case EventKind::crash:
+      actor->stop_note = event.note;
       return kill(event.node);
     case EventKind::pause:
     case EventKind::resume:

@@ -267,6 +267,7 @@ void Stage::ended(NodeId node, const std::string& error) {
     TraceEvent event;
     event.time = now();
     event.kind = EventKind::crash;
+    event.note = std::exchange(actor.stop_note, nullptr);
     event.node = node;
     judge_.hear(std::move(event));
   }
