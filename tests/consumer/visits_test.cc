@@ -2,9 +2,6 @@
 
 #include <ordain/gtest.h>
 
-#include <fstream>
-#include <sstream>
-
 TEST(Visits, OneSeed) { EXPECT_TRUE(ordain::run_seed("crashes.json", 7)); }
 TEST(Visits, AThousandSeeds) { EXPECT_TRUE(ordain::run_seeds("crashes.json", 1, 1000)); }
 TEST(Visits, EverySchedule) { EXPECT_TRUE(ordain::run_every_schedule("crashes.json")); }
@@ -25,18 +22,13 @@ TEST(Visits, AFailureTellsItsStoryAndHowToReplayIt) {
   EXPECT_NE(told.find("visits_test replay "), told.npos) << told;
 }
 
-// The explorer's simulator lacks this protocol, so the file holds a recording of the run.
-TEST(Visits, APageHoldsARecording) {
-  const std::string file = testing::TempDir() + "run.html";
-  const testing::AssertionResult written = ordain::run_verb("run forgets.json --trace " + file);
-  if (std::string(written.message()).find("has not been built") != std::string::npos) {
-    GTEST_SKIP() << "the explorer has not been built";
-  }
-  ASSERT_TRUE(written);
-  std::ostringstream page;
-  page << std::ifstream(file).rdbuf();
-  EXPECT_NE(page.str().find("id=\"ordain-recording\""), std::string::npos);
-  EXPECT_NE(page.str().find("\"property\":\"counted_once\""), std::string::npos);
+// The explorer's page as a file has the simulator inside, without this protocol.
+TEST(Visits, APageThatCannotShowThemSaysWhatCan) {
+  const testing::AssertionResult refused =
+      ordain::run_verb("run crashes.json --trace " + testing::TempDir() + "run.html");
+  ASSERT_FALSE(refused);
+  const std::string told = refused.message();
+  EXPECT_NE(told.find("`serve` shows it"), told.npos) << told;
 }
 
 int main(int argc, char** argv) {

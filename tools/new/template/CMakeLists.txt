@@ -27,7 +27,8 @@ add_library(my_protocol_lib OBJECT src/server.cc src/registration.cc)
 target_link_libraries(my_protocol_lib PUBLIC ordain::ordain)
 target_compile_options(my_protocol_lib PRIVATE -Wall -Wextra)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)  # these warnings have false positives in std::string
-  target_compile_options(my_protocol_lib PRIVATE -Wno-array-bounds -Wno-restrict)
+  target_compile_options(my_protocol_lib PRIVATE
+    -Wno-array-bounds -Wno-restrict -Wno-stringop-overflow -Wno-stringop-overread)
 endif()
 
 add_executable(my_protocol src/main.cc)
