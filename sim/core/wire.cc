@@ -7,7 +7,7 @@ void ByteWriter::put_payload(const Payload& payload) {
   const uint64_t tag = catalogue_.tag_of(payload.type());
   if (tag == 0) {
     throw InternalError("a node sends or keeps a " + std::string(payload.name()) +
-                        ", which is in nobody's Messages or Records");
+                        ", which is in no node's Messages or Records");
   }
   out_.word(tag);
   catalogue_.find(tag)->put(*this, payload);

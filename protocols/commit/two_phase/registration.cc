@@ -14,7 +14,7 @@ std::shared_ptr<const AnyTable> config_table() {
       .field("presumption", &Config::presumption,
              "the outcome that the coordinator presumes for a transaction that is not in its log")
       .field("cooperative", &Config::cooperative,
-             "cooperative termination: a participant in doubt also asks the other participants")
+             "cooperative termination: a participant in doubt also queries the other participants")
       .field("vote_timeout", &Config::vote_timeout, "how long a coordinator waits for all votes")
       .at_least(milliseconds(1))
       .field("decision_timeout", &Config::decision_timeout,

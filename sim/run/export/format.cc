@@ -52,7 +52,7 @@ TraceFormat trace_format(std::string_view name, const std::string& path) {
   }
   if (name.empty()) {
     throw InputError("--trace",
-                     Problem{"", "cannot tell the format of \"" + path + "\" from its extension",
+                     Problem{"", "cannot infer the format of \"" + path + "\" from its extension",
                              "extensions: " + join(endings(), ", ") + "; or give --trace-format",
                              did_you_mean(ending_of(path), endings())});
   }
@@ -66,7 +66,7 @@ HistoryFormat history_format(const std::string& path) {
   if (path.ends_with(".edn")) return HistoryFormat::edn;
   if (path.ends_with(".json")) return HistoryFormat::json;
   throw InputError("--history",
-                   Problem{"", "cannot tell the format of \"" + path + "\" from its extension",
+                   Problem{"", "cannot infer the format of \"" + path + "\" from its extension",
                            "extensions: .ndjson, .edn, .json",
                            did_you_mean(ending_of(path), {".ndjson", ".edn", ".json"})});
 }

@@ -24,7 +24,7 @@ async function compileCore(): Promise<WebAssembly.Module> {
   const inlined = document.getElementById('ordain-core');
   if (inlined) return WebAssembly.compile(unlzma(Uint8Array.from(atob(inlined.textContent!), letter => letter.charCodeAt(0))));
   const answer = await fetch(new URL('ordain_core.bin', document.baseURI));
-  if (!answer.ok) throw new Error(`the page lacks its core: ${answer.url} gives ${answer.status}`);
+  if (!answer.ok) throw new Error(`the simulator could not be loaded: ${answer.url} gives ${answer.status}`);
   const unpacked = answer.body!.pipeThrough(new DecompressionStream('gzip'));
   return WebAssembly.compileStreaming(new Response(unpacked, {headers: {'Content-Type': 'application/wasm'}}));
 }
