@@ -6,9 +6,9 @@
 #include <cstdlib>
 
 #include "sim/base/text.h"
-#include "sim/check/verdict/check_judgement.h"
 #include "sim/check/workload/workload.h"
 #include "tests/property/reference_stores.h"
+#include "tools/cli/check_judgement.h"
 
 namespace ordain::check::testing {
 namespace {

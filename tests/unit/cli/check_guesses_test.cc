@@ -4,7 +4,7 @@
 #include "sim/base/error.h"
 #include "sim/check/import/edn.h"
 #include "sim/check/model/initial.h"
-#include "sim/check/verdict/check_judgement.h"
+#include "tools/cli/check_judgement.h"
 
 namespace ordain::cli {
 namespace {
