@@ -34,7 +34,7 @@ Counterexample counterexample_of(const Registry& registry, const Scenario& scena
   out.story = tell_path(search.model(), found.path, teller(scenario, registry));
   const auto timed = timed_repro(scenario, registry, search.model(), found, out.no_repro);
   if (!timed) {
-    out.no_repro = "no timed run follows this path: " + out.no_repro;
+    out.no_repro = "this path cannot be replayed as a simulated run: " + out.no_repro;
     return out;
   }
   for (const Violation& violation : timed->result.violations) {

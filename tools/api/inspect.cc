@@ -51,7 +51,7 @@ uint64_t find_step(Walk& walk, std::optional<uint64_t> at, NodeState& out) {
   } while (walk.step());
   if (at && out.event < last) {
     throw InputError("--at", Problem{"", "the run has no event " + std::to_string(last),
-                                     "0 to " + std::to_string(out.event), ""});
+                                     "its events are 0 to " + std::to_string(out.event), ""});
   }
   const auto& violations = walk.run().report().violations();
   if (!violations.empty()) out.violation = violations.front();

@@ -57,7 +57,7 @@ class Saver {
       saved.repro = saved.original_repro = path;
       std::error_code none;
       fs::remove(original_of(path), none);  // it belonged to the file that was replaced
-      if (!why.empty()) saved.trouble = "it does not replay: " + why;
+      if (!why.empty()) saved.trouble = "the repro does not replay: " + why;
     } catch (const InputError& error) {
       saved.trouble = error.what();
     }
@@ -114,9 +114,9 @@ class Saver {
         file.close();
         return true;
       }
-      saved.trouble = "saved as it was found, since the shrunk story does not replay: " + why;
+      saved.trouble = "saved without shrinking, because the shrunk run does not replay: " + why;
     } catch (const InputError& error) {
-      saved.trouble = "saved as it was found: " + std::string(error.what());
+      saved.trouble = "saved without shrinking: " + std::string(error.what());
     }
     return false;
   }
@@ -138,7 +138,7 @@ ReproFolder::ReproFolder(const std::string& path) {
   fs::create_directories(path, error);
   if (error) {
     throw InputError("--out",
-                     Problem{"", "\"" + path + "\" cannot be made: " + error.message(), "", ""});
+                     Problem{"", "\"" + path + "\" cannot be created: " + error.message(), "", ""});
   }
   const OutputFile tried("--out", path + "/.ordain");
 }

@@ -7,7 +7,7 @@ namespace ordain::cli {
 
 void add_why_option(CLI::App& verb, bool& why) {
   verb.add_flag("--why", why,
-                "of a violation: what saves the run, and when it could still be avoided");
+                "find the cause of a violation, and the last point at which it was avoidable");
 }
 
 ToldWhy ask_why(const RunSpec& spec, uint64_t seed, bool quiet) {

@@ -18,21 +18,21 @@ int campaign_status(const CampaignOutcome& outcome, const std::vector<SavedFailu
   }
   const int status = fuzz_status(outcome);
   if (trouble.empty()) return status;
-  write_to(stderr, "error: " + trouble + "\n");
+  write_lines(stderr, "error", trouble);
   return status == 0 ? 2 : status;
 }
 
 }  // namespace
 
 void add_end_options(CLI::App& verb, EndOptions& options) {
-  verb.add_option("--out", options.repros.folder, "where failures go; default: ordain-failures")
+  verb.add_option("--out", options.repros.folder, "save repros here; default: ordain-failures")
       ->option_text("FOLDER");
-  verb.add_flag("--no-shrink", options.no_shrink, "save failures as they were found");
+  verb.add_flag("--no-shrink", options.no_shrink, "save failures without shrinking them");
   verb.add_option("--shrink-time", options.shrink_time,
-                  "for each failure; default: " + options.shrink_time)
+                  "time limit for shrinking each failure; default: " + options.shrink_time)
       ->option_text("TIME");
   verb.add_option("--shrink-replays", options.repros.shrink_replays,
-                  "likewise, in runs: the same on every machine; default: " +
+                  "the same limit in replays, which does not depend on the machine; default: " +
                       std::to_string(ShrinkOptions{}.max_replays))
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000}))
       ->option_text("N");
@@ -60,7 +60,7 @@ int CampaignEnd::tell(const api::FuzzOutcome& outcome) {
   const FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
   const OutputOptions& output = options_.output;
   write_to(stdout, output.json()  ? fuzz_json(report)
-                   : output.quiet ? fuzz_quiet_text(report)
+                   : output.quiet ? fuzz_quiet_text(report, output.palette())
                                   : fuzz_text(report, output.palette()));
   for (const Problem& warning : outcome.warnings) write_lines(stderr, "warning", warning.text());
   if (junit_) {

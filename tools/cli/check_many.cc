@@ -1,5 +1,7 @@
 #include "tools/cli/check_many.h"
 
+#include <ordain/control.h>
+
 #include <array>
 #include <new>
 
@@ -58,7 +60,7 @@ std::string summary_of_checks(const HistoryFiles& found, const FilesByStatus& fi
                     " not checked\n";
   if (found.skipped > 0) {
     out += "note: skipped " + count(found.skipped, "file") +
-           " (other endings, or the other files of a Jepsen test)\n";
+           " (other extensions, or other files of a Jepsen test)\n";
   }
   if (files[1] + files[4] > 0) out += "note: check one file alone to see the explanation\n";
   return out;
@@ -71,11 +73,15 @@ int check_many(const std::vector<std::string>& arguments, const HistoryLoader& l
   const HistoryFiles found = find_history_files(arguments);
   FilesByStatus files{};
   for (const HistoryFile& file : found.files) ++files.at(check_one_of_many(file, load, output));
-  if (!output.quiet) write_to(stderr, summary_of_checks(found, files));
-  for (const int status : {3, 1, 2, 4}) {
-    if (files.at(status) > 0) return status;
+  int status = 0;
+  for (const int worse : {4, 2, 1, 3}) {
+    if (files.at(worse) > 0) status = worse;
   }
-  return 0;
+  const std::string word = status == 2 || status == 3
+                               ? "error"
+                               : std::string(api::name_of(static_cast<api::Status>(status)));
+  if (!output.quiet) write_to(stderr, word + ": " + summary_of_checks(found, files));
+  return status;
 }
 
 }  // namespace ordain::cli

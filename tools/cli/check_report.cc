@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/run/export/event_text.h"
+#include "tools/cli/result_line.h"
 
 namespace ordain::cli {
 namespace {
@@ -34,20 +35,9 @@ std::string dump_check_object(const ordered_json& object, int indent) {
   return object.dump(indent, ' ', false, ordered_json::error_handler_t::replace) + "\n";
 }
 
-std::string indented_explanation(const std::string& text) {
-  std::string out = "  ";
-  for (const char c : text) {
-    out += c;
-    if (c == '\n') out += "  ";
-  }
-  return out + "\n";
-}
-
-std::string check_headline(const CheckRequest& request, const Judgement& judgement) {
-  std::string out = request.path + ": " + count(judgement.operations, "operation");
-  if (!judgement.model.empty()) out += " as " + judgement.model;
-  if (!judgement.verdict.empty()) out += ": " + words(judgement.verdict);
-  return out;
+std::string history_text(const CheckRequest& request, const Judgement& judgement) {
+  return request.path + ": " + count(judgement.operations, "operation") +
+         (judgement.model.empty() ? "" : " as " + judgement.model);
 }
 
 // Sums up a table of levels: by the first, and so the weakest, that is violated.
@@ -66,6 +56,10 @@ std::string levels_in_brief(const CheckRequest& request, const Judgement& judgem
   return request.property.empty() ? "holds" : request.property + " holds";
 }
 
+std::string verdict_words(const CheckRequest& request, const Judgement& judgement) {
+  return judgement.verdict.empty() ? levels_in_brief(request, judgement) : words(judgement.verdict);
+}
+
 }  // namespace
 
 CheckResult timed_check(const CheckRequest& request) {
@@ -78,14 +72,26 @@ CheckResult timed_check(const CheckRequest& request) {
 
 int check_status(Answer answer) { return static_cast<int>(api::status_of(answer)); }
 
-std::string check_text(const CheckRequest& request, const Judgement& judgement, bool quiet) {
-  std::string out = check_headline(request, judgement) + "\n";
+std::string check_text(const CheckRequest& request, const Judgement& judgement,
+                       const OutputOptions& output) {
+  const std::string verdict = verdict_words(request, judgement);
+  const std::string history = history_text(request, judgement);
+  const Palette palette = output.palette();
+  std::string out = unwrapped_result(api::status_of(judgement.answer),
+                                     output.quiet ? history + ": " + verdict : verdict, palette);
   for (const auto& [level, answer] : judgement.levels)
     out += "  " + level + ": " + name_of(answer) + "\n";
-  if (quiet) return out;
-  for (const std::string& note : judgement.history.notes) out += "note: " + note + "\n";
-  for (const auto& anomaly : judgement.anomalies)
-    out += anomaly.name + "\n" + indented_explanation(anomaly.explanation);
+  if (output.quiet) return out;
+  for (const auto& anomaly : judgement.anomalies) {
+    const bool repeats_result =
+        judgement.levels.empty() && (anomaly.name == verdict || anomaly.name == "undecided");
+    if (!repeats_result) out += "\n" + palette.paint(Colour::bold, anomaly.name) + "\n";
+    out += message_lines(stdout, "  ", anomaly.explanation);
+  }
+  if (!judgement.anomalies.empty()) out += "\n";
+  out += message_lines(stdout, "checked ", history);
+  for (const std::string& note : judgement.history.notes)
+    out += message_lines(stdout, "note: ", note);
   return out;
 }
 
@@ -94,9 +100,10 @@ std::string check_json(const CheckRequest& request, const CheckResult& result) {
 }
 
 std::string check_text_line(const CheckRequest& request, const Judgement& judgement) {
-  std::string out = check_headline(request, judgement);
-  if (judgement.verdict.empty()) out += ": " + levels_in_brief(request, judgement);
-  return single_line(out) + "\n";
+  return unwrapped_result(
+      api::status_of(judgement.answer),
+      single_line(history_text(request, judgement) + ": " + verdict_words(request, judgement)),
+      Palette());
 }
 
 std::string check_json_line(const CheckRequest& request, const CheckResult& result) {

@@ -5,6 +5,8 @@
 
 #include <string>
 
+#include "tools/cli/options.h"
+
 namespace ordain::cli {
 
 using api::Answer, api::CheckRequest, api::Judgement;
@@ -18,7 +20,8 @@ CheckResult timed_check(const CheckRequest& request);
 int check_status(Answer answer);  // 0, 1 or 4
 
 // The report on a single file.
-std::string check_text(const CheckRequest& request, const Judgement& judgement, bool quiet);
+std::string check_text(const CheckRequest& request, const Judgement& judgement,
+                       const OutputOptions& output);
 std::string check_json(const CheckRequest& request, const CheckResult& result);
 
 // The line for one of many files. Each JSON object has the file's own exit status as "status".

@@ -5,6 +5,8 @@
 #include "sim/base/text.h"
 #include "sim/scenario/codec.h"
 #include "tools/api/explore_verdict.h"
+#include "tools/cli/result_line.h"
+#include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/files/typed_command.h"
 
@@ -24,62 +26,71 @@ std::string bounds_text(const Scenario& scenario) {
          ", depth " + bound_text(spec.depth);
   const uint64_t operations = spec.operations.value_or(scenario.group().plan.operations);
   if (scenario.group().plan.clients > 0) out += ", operations " + std::to_string(operations);
-  if (spec.picks > 1) out += ", picks among up to " + std::to_string(spec.picks);
+  if (spec.picks > 1) out += ", random choices of up to " + count(spec.picks, "value");
   if (spec.reduction != Reduction::none) {
-    out += "; left out: " + std::string(enum_name(spec.reduction));
+    out += "; reduction: " + std::string(enum_name(spec.reduction));
   }
-  if (spec.symmetry) out += "; alike servers are one";
+  if (spec.symmetry) out += "; symmetry reduction";
   return out;
 }
 
 std::string completeness(const ExploreResult& result) {
   switch (result.cut) {
     case CutBy::none:
-      return result.complete() ? "complete: every schedule within the bounds was looked at"
-                               : "not complete: every schedule was looked at, not all were judged";
+      return result.complete()
+                 ? "complete: every schedule within the bounds was explored"
+                 : "not complete: every schedule was explored, but not all were checked";
     case CutBy::violation:
-      return "not complete: ended at the violation";
+      return "not complete: stopped at the first violation";
     case CutBy::depth:
-      return "not complete: longer paths than the bound on depth were not looked at";
+      return "not complete: paths beyond the depth bound were not explored";
     case CutBy::max_states:
-      return "not complete: ended at the limit of states (--max-states)";
+      return "not complete: stopped at the state limit (--max-states)";
     case CutBy::interrupted:
       return "not complete: interrupted";
     case CutBy::memory:
-      return "not complete: ended at the limit of memory";
+      return "not complete: stopped at the memory limit";
   }
   return "";
 }
 
-std::string verdict(const ExploreReport& report, const Palette& palette) {
-  std::string said =
-      report.result.cut == CutBy::depth ? "no violation up to the depth bound" : "no violation";
-  if (!report.undecided().empty()) said = "undecided";
-  if (!report.violations.empty()) said = "violation";
-  const bool expected = report.expected();
-  said += expected ? ", as expected" : ", but expected: " + report.scenario.expect.text();
-  return palette.paint(expected ? Colour::green : Colour::red, said);
+api::Status search_status(const ExploreReport& report) {
+  if (report.result.cut == CutBy::interrupted) return api::Status::interrupted;
+  return api::status_of(report.scenario, report.result, report.violations);
+}
+
+// Returns the text that follows PASSED, FAILED or UNDECIDED.
+std::string search_summary(const ExploreReport& report) {
+  std::vector<Violation> violations;
+  for (const ToldViolation& told : report.violations) violations.push_back(told.violation);
+  const Expectation& expect = report.scenario.expect;
+  if (!violations.empty()) return verdict_text(expect, Verdict::violation, violations, "");
+  const std::string undecided = report.undecided();
+  if (!undecided.empty()) return verdict_text(expect, Verdict::undecided, {}, undecided);
+  return verdict_text(expect, Verdict::pass, {},
+                      report.result.cut == CutBy::depth ? "no violation up to the depth bound"
+                                                        : "no violation within the bounds");
+}
+
+std::string reproduce_text(const ToldViolation& told, const Palette& palette) {
+  if (told.repro.empty()) return labelled(palette, "no repro", told.no_repro);
+  return labelled_command(palette, "reproduce", command_of("replay") + shell_word(told.repro));
 }
 
 std::string violation_text(const ToldViolation& told, const Palette& palette) {
-  std::string out =
-      labelled(palette, "violated",
-               palette.paint(Colour::bold, told.violation.property) + " after " +
-                   std::to_string(told.steps) + (told.steps == 1 ? " step" : " steps"));
-  out += labelled(palette, "", told.violation.reason);
+  std::string out = labelled(
+      palette, "violated",
+      palette.paint(Colour::bold, told.violation.property) + " after " + count(told.steps, "step"));
+  out += labelled(palette, "", told.violation.reason) + reproduce_text(told, palette);
+  if (!told.story.empty()) out += "\nCounterexample:\n";
   for (const StoryLine& line : told.story) {
-    std::string number = line.fact ? "" : std::to_string(line.step);
-    number.insert(0, 6 - std::min<size_t>(6, number.size()), ' ');
-    const std::string text = number + "  " + (line.fact ? "  " : "") + line.text;
-    out += (line.fact ? palette.paint(Colour::cyan, text) : text) + "\n";
+    std::string head = line.fact ? "" : std::to_string(line.step);
+    head.insert(0, 6 - std::min<size_t>(6, head.size()), ' ');
+    head += line.fact ? "    " : "  ";
+    out += hanging(palette, head,
+                   palette.paint(line.fact ? Colour::cyan : Colour::plain, line.text), head.size());
   }
-  if (!told.repro.empty()) {
-    out += palette.paint(Colour::dim, "again      ") + command_of("replay") +
-           shell_word(told.repro) + "\n";
-  } else {
-    out += labelled(palette, "no repro", told.no_repro);
-  }
-  return out;
+  return out + "\n";
 }
 
 std::vector<std::string> probe_names(const ExploreResult& result, bool hit) {
@@ -168,46 +179,53 @@ std::string explore_json(const ExploreReport& report, const Names& names) {
 
 std::string explore_text(const ExploreReport& report, const Palette& palette) {
   const ExploreResult& result = report.result;
-  std::string out = labelled(palette, "verdict", verdict(report, palette));
-  if (!report.undecided().empty()) out += labelled(palette, "undecided", report.undecided());
-  for (const ToldViolation& told : report.violations) out += violation_text(told, palette);
+  const std::string headline = status_line(search_status(report), search_summary(report), palette);
+  std::string out = headline, reproduce;
+  for (const ToldViolation& told : report.violations) {
+    out += violation_text(told, palette);
+    if (!told.repro.empty()) reproduce += reproduce_text(told, palette);
+  }
+  if (!report.violations.empty() && !report.undecided().empty()) {
+    out += labelled(palette, "undecided", report.undecided());
+  }
   out += labelled(palette, "explored",
-                  std::to_string(result.states) + " distinct states, " +
-                      std::to_string(result.transitions) + " transitions, depth " +
+                  count(result.states, "distinct state") + ", " +
+                      count(result.transitions, "transition") + ", depth " +
                       std::to_string(result.depth));
   out += labelled(palette, "", completeness(result));
   out += labelled(palette, "bounds", bounds_text(report.scenario));
-  out += labelled(palette, "made of",
-                  std::to_string(result.local_states) + " states of single nodes, " +
-                      std::to_string(result.message_kinds) + " messages, " +
-                      std::to_string(result.ledgers) + " ledgers");
+  out += labelled(palette, "stored",
+                  count(result.local_states, "local state") + ", " +
+                      count(result.message_kinds, "distinct message") + ", " +
+                      count(result.ledgers, "monitor state"));
   if (!result.by_history.empty()) {
-    out += labelled(
-        palette, "note",
-        "known by their whole history, which keeps states apart: " + join(result.by_history, ", "));
+    out +=
+        labelled(palette, "note",
+                 "these are identified by their whole history, so equal states are not merged: " +
+                     join(result.by_history, ", "));
   }
   const std::vector<std::string> hit = probe_names(result, true);
   const std::vector<std::string> missed = probe_names(result, false);
-  if (!hit.empty()) out += labelled(palette, "possible", join(hit, ", "));
+  if (!hit.empty()) out += labelled(palette, "probes", "reached: " + join(hit, ", "));
   // That something cannot be is a finding; that it was not seen says little.
   if (!missed.empty()) {
-    out += result.complete() ? labelled(palette, "impossible", join(missed, ", "))
-                             : labelled(palette, "not seen", some_of(missed));
+    out += labelled(palette, "coverage",
+                    result.complete() ? "unreachable within the bounds: " + join(missed, ", ")
+                                      : "not reached: " + some_of(missed));
   }
-  return out + labelled(palette, "speed",
-                        std::to_string(report.states_per_second()) + " states a second, " +
-                            std::to_string(report.bytes_per_state()) + " bytes a state");
+  out += labelled(palette, "speed",
+                  std::to_string(report.states_per_second()) + " states per second, " +
+                      std::to_string(report.bytes_per_state()) + " bytes per state");
+  return report.violations.empty() ? out : out + "\n" + headline + reproduce;
 }
 
 std::string explore_quiet_text(const ExploreReport& report, const Palette& palette) {
-  std::string out = report.scenario.name + ": " + verdict(report, palette) + "; " +
-                    std::to_string(report.result.states) + " states, " +
-                    completeness(report.result);
-  if (!report.undecided().empty()) out += "; " + report.undecided();
+  std::string out = report.scenario.name + ": " + search_summary(report) + "; " +
+                    count(report.result.states, "state") + ", " + completeness(report.result);
   for (const ToldViolation& told : report.violations) {
     out += "; " + told.violation.property + ": " + told.violation.reason;
   }
-  return out + "\n";
+  return unwrapped_result(search_status(report), out, palette);
 }
 
 }  // namespace ordain::cli

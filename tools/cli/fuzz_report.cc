@@ -1,11 +1,14 @@
 #include "tools/cli/fuzz_report.h"
 
 #include <algorithm>
+#include <span>
 
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "tools/api/save_failures.h"
+#include "tools/cli/result_line.h"
+#include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/files/typed_command.h"
 #include "tools/process/interrupt.h"
@@ -39,71 +42,139 @@ std::string sizes(const StoryCounts& counts) {
          count(counts.operations, "operation") + ", " + count(counts.nodes, "node");
 }
 
-// The seed alone shows a failure only where no strategy had a hand in it.
-std::string seed_text(const DistinctFailure& failure, const std::string& strategy) {
-  const std::string seed = "seed " + std::to_string(failure.first.seed());
-  const size_t answered = failure.first.answered.size();
-  if (answered == 0) return seed;
-  return seed + " and " + count(answered, "choice") + " of strategy " + strategy +
-         " that `ordain run` does not make";
+bool is_undecided(const DistinctFailure& failure) {
+  return failure.violation.property == "undecided";
 }
 
-std::string failure_text(const SavedFailure& saved, const std::string& strategy,
+// Returns whether the scenario ran without any failure, although it expects a violation.
+bool missed_its_violation(const ScenarioOutcome& outcome) {
+  return outcome.runs > 0 && !outcome.as_expected && outcome.failures.empty();
+}
+
+// Returns the text that follows PASSED, FAILED or UNDECIDED, for one scenario or for all.
+std::string campaign_summary(std::span<const ScenarioOutcome> outcomes) {
+  uint64_t runs = 0, failures = 0, expected = 0, undecided = 0, missed = 0, idle = 0, differed = 0;
+  for (const ScenarioOutcome& each : outcomes) {
+    runs += each.runs;
+    missed += missed_its_violation(each) ? 1 : 0;
+    idle += each.runs == 0 ? 1 : 0;
+    differed += each.nondeterministic.size();
+    for (const DistinctFailure& failure : each.failures) {
+      if (is_undecided(failure)) {
+        undecided += failure.count;
+      } else {
+        ++(failure.expected ? expected : failures);
+      }
+    }
+  }
+  if (runs == 0) return "no run finished, so nothing was checked";
+  const bool one = outcomes.size() == 1;
+  const std::string in_runs = " in " + count(runs, "run");
+  std::vector<std::string> parts;
+  if (differed > 0) parts.push_back(count(differed, "run") + " differed when repeated");
+  if (failures > 0) parts.push_back(count(failures, "distinct failure") + in_runs);
+  if (undecided > 0) {
+    parts.push_back(std::to_string(undecided) + " of " + count(runs, "run") + " undecided");
+  }
+  if (missed > 0) {
+    parts.push_back(one ? "no violation" + in_runs + ", but the scenario expects one"
+                        : "the expected violation was not found in " + count(missed, "scenario"));
+  }
+  if (idle > 0) parts.push_back("no run finished in " + count(idle, "scenario"));
+  if (!parts.empty()) return join(parts, "; ");
+  if (expected == 0) return std::to_string(runs) + " passed, 0 failed";
+  return count(expected, "distinct violation") + in_runs +
+         (one ? ", as the scenario expects" : ", as the scenarios expect");
+}
+
+std::string headline_text(const CampaignOutcome& outcome) {
+  return (outcome.interrupted ? "partial results: " : "") + campaign_summary(outcome.scenarios);
+}
+
+std::string seed_text(const DistinctFailure& failure, const std::string& strategy) {
+  const std::string seed = std::to_string(failure.first.seed());
+  const size_t answered = failure.first.answered.size();
+  if (answered == 0) return seed;
+  return seed + ", with " + count(answered, "choice") + " by the " + strategy +
+         " strategy; the seed alone does not reproduce this, so use the file";
+}
+
+std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
                          const Palette& palette) {
   const DistinctFailure& failure = saved.failure;
   const Violation& violation = failure.violation;
-  std::string out = "\n" + palette.paint(failure.expected ? Colour::green : Colour::red,
-                                         failure.expected ? "expected   " : "failure    ");
-  out += palette.paint(Colour::bold, violation.property) + " in " + count(failure.count, "run") +
-         ", first in run " + std::to_string(failure.first.index() + 1) + ", fingerprint " +
-         hex64(violation.fingerprint) + "\n";
+  std::string runs = "in " + count(failure.count, "run");
+  if (report.scenarios.size() > 1) runs += " of " + report.scenarios[saved.scenario].scenario.name;
+  runs += ", first in run " + std::to_string(failure.first.index() + 1);
+  if (failure.expected) runs += " (expected)";
+  std::string out = is_undecided(failure)
+                        ? labelled(palette, "undecided", runs)
+                        : labelled(palette, "violated",
+                                   palette.paint(Colour::bold, violation.property) + " " + runs);
   out += labelled(palette, "", violation.reason);
-  out += labelled(palette, "from", seed_text(failure, strategy));
+  out += labelled(palette, "",
+                  palette.paint(Colour::dim, "fingerprint " + hex64(violation.fingerprint)));
+  if (!saved.repro.empty()) out += labelled_command(palette, "reproduce", failure.again);
+  if (!saved.repro.empty() && saved.original_repro != saved.repro) {
+    out += labelled_command(palette, "original",
+                            command_of("replay") + shell_word(saved.original_repro));
+  }
+  if (!saved.trouble.empty()) out += labelled(palette, "warning", saved.trouble);
+  out += labelled(palette, "seed", seed_text(failure, report.options.strategy));
   if (!failure.first.swarm.empty())
-    out += labelled(palette, "swarm", join(failure.first.swarm, ", "));
+    out += labelled(palette, "swarm", with_rounded_durations(join(failure.first.swarm, ", ")));
   if (!is_lost(failure.first))
     out += labelled(palette, "size", sizes(saved.original.value_or(failure.first.counts)));
-  if (saved.shrunk) out += labelled(palette, "shrunk", sizes(*saved.shrunk));
-  if (!saved.story.empty()) out += "\n" + retold(palette, saved.story) + "\n";
-  if (!saved.trouble.empty()) out += labelled(palette, "saving", saved.trouble);
-  if (saved.repro.empty()) return out;
-  if (saved.original_repro != saved.repro) {
-    out += palette.paint(Colour::dim, "original   ") + command_of("replay") +
-           shell_word(saved.original_repro) + "\n";
-  }
-  return out + palette.paint(Colour::dim, "again      ") + failure.again + "\n";  // never wrapped
+  if (saved.shrunk) out += labelled(palette, "shrunk to", sizes(*saved.shrunk));
+  if (!saved.story.empty()) out += "\nCounterexample:\n" + retold(palette, saved.story);
+  return out;
 }
 
 std::string scenario_text(const FuzzReport& report, size_t i, const Palette& palette) {
   const ScenarioOutcome& outcome = report.outcome.scenarios[i];
   const Scenario& scenario = report.scenarios[i].scenario;
-  std::string out = palette.paint(Colour::bold, scenario.name) + ", " + scenario.protocol + ": " +
-                    count(outcome.runs, "run");
-  if (outcome.runs == 0) return out + " in the time given: nothing was judged\n";
-  out += ", seeds " + std::to_string(report.options.first_seed) + " to " +
-         std::to_string(report.options.first_seed + outcome.span - 1) +
-         (outcome.span > outcome.runs ? " with gaps: " : ": ") +
-         palette.paint(outcome.as_expected ? Colour::green : Colour::red,
-                       outcome.as_expected ? "as expected (" + scenario.expect.text() + ")"
-                                           : "not as expected (" + scenario.expect.text() + ")") +
-         ", " + count(outcome.failures.size(), "distinct failure") + "\n";
-  std::vector<std::string> hit;
-  for (const auto& [name, runs] : outcome.probes) {
-    if (runs > 0) hit.push_back(name + " " + std::to_string(runs));
+  std::string about = palette.paint(Colour::bold, scenario.name) + ", " + scenario.protocol + ": " +
+                      count(outcome.runs, "run");
+  if (outcome.runs > 0) {
+    about += ", seeds " + std::to_string(report.options.first_seed) + " to " +
+             std::to_string(report.options.first_seed + outcome.span - 1) +
+             (outcome.span > outcome.runs ? " with gaps" : "");
   }
-  if (!hit.empty()) out += labelled(palette, "probes", join(hit, ", "));
-  const std::string missed = missed_probes(outcome.probes);
-  if (!missed.empty()) {
-    out += labelled(palette, "coverage", missed);
+  std::string out = labelled(palette, "scenario", about);
+  if (report.scenarios.size() > 1) {
+    out += labelled(palette, "result", campaign_summary({&outcome, 1}));
   }
   for (const auto& [seed, what] : outcome.nondeterministic) {
     out +=
         labelled(palette, "differs", "nondeterminism: seed " + std::to_string(seed) + ", " + what);
   }
-  for (const SavedFailure& saved : report.failures) {
-    if (saved.scenario == i) out += failure_text(saved, report.options.strategy, palette);
+  std::vector<std::string> hit;
+  for (const auto& [name, runs] : outcome.probes) {
+    if (runs > 0) hit.push_back(name + " " + std::to_string(runs));
   }
-  return out;
+  if (!hit.empty())
+    out += labelled(palette, "probes", "runs that reached each: " + join(hit, ", "));
+  const std::string missed = missed_probes(outcome.probes);
+  return missed.empty() ? out : out + labelled(palette, "coverage", missed);
+}
+
+std::string totals_text(const FuzzReport& report, const Palette& palette) {
+  const Totals totals = totals_of(report.outcome);
+  const int64_t ms = report.outcome.wall_ms;
+  const std::string out =
+      labelled(palette, "ran",
+               count(totals.runs, "run") + " and " + count(totals.events, "event") + " in " +
+                   approximate_duration(milliseconds(ms)) + " (" +
+                   std::to_string(per_second(totals.runs, ms)) + " runs/s), strategy " +
+                   report.options.strategy);
+  uint64_t repeated = totals.verified;
+  for (const ScenarioOutcome& each : report.outcome.scenarios) {
+    repeated += each.nondeterministic.size();
+  }
+  if (repeated == 0) return out;
+  return out + labelled(palette, "verified",
+                        "determinism check: " + std::to_string(totals.verified) + " of " +
+                            count(repeated, "sampled run") + " repeated exactly");
 }
 
 void write_counts(JsonWriter& out, std::string_view key, const std::optional<StoryCounts>& counts) {
@@ -159,24 +230,29 @@ void write_scenario_member(JsonWriter& out, const CampaignScenario& scenario,
 }  // namespace
 
 std::string fuzz_text(const FuzzReport& report, const Palette& palette) {
-  std::string out;
-  for (size_t i = 0; i < report.scenarios.size(); ++i) {
-    out += scenario_text(report, i, palette) + (i + 1 < report.scenarios.size() ? "\n" : "");
+  const std::string headline =
+      status_line(api::status_of(report.outcome), headline_text(report.outcome), palette);
+  std::string out = headline, reproduce;
+  for (const bool expected : {false, true}) {
+    for (const SavedFailure& saved : report.failures) {
+      if (saved.failure.expected != expected) continue;
+      out += (out == headline ? "" : "\n") + failure_text(report, saved, palette);
+      if (expected || saved.repro.empty()) continue;
+      reproduce += labelled_command(palette, "reproduce", saved.failure.again);
+    }
   }
-  const Totals totals = totals_of(report.outcome);
-  out +=
-      "\n" +
-      labelled(palette, "ran",
-               count(totals.runs, "run") + " with strategy " + report.options.strategy + ", " +
-                   count(totals.events, "event") + " in " + std::to_string(report.outcome.wall_ms) +
-                   " ms, " + std::to_string(per_second(totals.runs, report.outcome.wall_ms)) +
-                   " runs/s; " + std::to_string(totals.verified) + " run again and the same");
-  if (report.outcome.interrupted) out += "interrupted: these are partial results\n";
-  return out;
+  const bool several = report.scenarios.size() > 1;
+  for (size_t i = 0; i < report.scenarios.size(); ++i) {
+    out += "\n" + scenario_text(report, i, palette);
+  }
+  out += (several ? "\n" : "") + totals_text(report, palette);
+  // A long report repeats its result at the end, where a terminal leaves it in view.
+  return several || !report.failures.empty() ? out + "\n" + headline + reproduce : out;
 }
 
-std::string fuzz_quiet_text(const FuzzReport& report) {
-  std::string out;
+std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
+  std::string out =
+      unwrapped_result(api::status_of(report.outcome), headline_text(report.outcome), palette);
   for (const SavedFailure& saved : report.failures) {
     const DistinctFailure& failure = saved.failure;
     out += report.scenarios[saved.scenario].scenario.name + ": " + failure.violation.property +
@@ -186,9 +262,8 @@ std::string fuzz_quiet_text(const FuzzReport& report) {
   for (size_t i = 0; i < report.scenarios.size(); ++i) {
     const ScenarioOutcome& outcome = report.outcome.scenarios[i];
     const Scenario& scenario = report.scenarios[i].scenario;
-    if (!outcome.as_expected && outcome.failures.empty()) {
-      out += scenario.name + ": " + count(outcome.runs, "run") + ", not as expected (" +
-             scenario.expect.text() + ")\n";
+    if (report.scenarios.size() > 1 && !outcome.as_expected && outcome.failures.empty()) {
+      out += scenario.name + ": " + campaign_summary({&outcome, 1}) + "\n";
     }
     for (const auto& [seed, what] : outcome.nondeterministic) {
       out += scenario.name + ": nondeterminism, seed " + std::to_string(seed) + "\n";

@@ -22,7 +22,8 @@ struct FuzzReport {
 };
 
 std::string fuzz_text(const FuzzReport& report, const Palette& palette);
-std::string fuzz_quiet_text(const FuzzReport& report);  // a line for each failure
+// Returns the result, and a line for each failure.
+std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette);
 std::string fuzz_json(const FuzzReport& report);
 
 // 3 if a run was nondeterministic, 1 if a scenario did not come out as expected, 130 if

@@ -8,10 +8,10 @@ namespace ordain::cli {
 void add_state_options(CLI::App& verb, StateOptions& options) {
   CLI::Option* state =
       verb.add_option("--state", options.node,
-                      "instead of the story: this node's state, and what its last step changed")
+                      "print this node's state and its last change instead of the timeline")
           ->option_text("NODE");
   verb.add_option("--at", options.at,
-                  "with --state: at this event; default: at the violation, or the end")
+                  "the event for --state; default: the violation, or the end of the run")
       ->option_text("EVENT")
       ->needs(state);
 }

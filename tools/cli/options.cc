@@ -19,22 +19,21 @@ Palette OutputOptions::palette() const {
 }
 
 void add_output_options(CLI::App& verb, OutputOptions& options) {
-  verb.add_option("--format", options.format, "text, or json: one object on stdout, alone")
+  verb.add_option("--format", options.format, "json prints one object, and nothing else, on stdout")
       ->check(CLI::IsMember({"text", "json"}))
       ->option_text("text|json");
   verb.add_option("--color", options.colour, "auto, always or never (NO_COLOR also means never)")
       ->check(CLI::IsMember({"auto", "always", "never"}))
       ->option_text("WHEN");
-  verb.add_flag("--quiet,-q", options.quiet, "only the verdict");
+  verb.add_flag("--quiet,-q", options.quiet, "print only the result");
 }
 
 void add_scenario_options(CLI::App& verb, ScenarioOptions& options, const std::string& what,
                           const std::string& about) {
   verb.add_option(what, options.path, about)->required()->option_text("FILE");
-  verb.add_option(
-          "--set", options.settings,
-          "change a field of the scenario: /json/pointer=VALUE, or =@FILE for the list of a "
-          "file's lines; repeatable")
+  verb.add_option("--set", options.settings,
+                  "override a scenario key, given as a JSON pointer; =@FILE uses the file's lines "
+                  "as a list; repeatable")
       ->allow_extra_args(false)
       ->option_text("/POINTER=VALUE");
   add_input_option(verb, options.inputs);
@@ -42,7 +41,7 @@ void add_scenario_options(CLI::App& verb, ScenarioOptions& options, const std::s
 
 void add_input_option(CLI::App& verb, std::vector<std::string>& inputs) {
   verb.add_option("--input", inputs,
-                  "a file or folder for one of the scenario's inputs: NAME=PATH; repeatable")
+                  "read the scenario's input NAME from this file or folder; repeatable")
       ->allow_extra_args(false)
       ->option_text("NAME=PATH");
 }
@@ -92,7 +91,8 @@ std::string ScenarioOptions::command(const std::string& verb, const Scenario& lo
 
 CLI::Option* add_seed_option(CLI::App& verb, std::string& seed, const std::string& otherwise) {
   return verb
-      .add_option("--seed", seed, "decimal or 0x; default: " + otherwise)
+      .add_option("--seed", seed,
+                  "the random seed, decimal or 0x hexadecimal; default: " + otherwise)
       // An empty word, of an unset variable in a script, must not mean the default.
       ->check([](const std::string& text) {
         return text.empty() ? std::string("the seed is empty; leave --seed out for the default")
@@ -104,8 +104,8 @@ CLI::Option* add_seed_option(CLI::App& verb, std::string& seed, const std::strin
 uint64_t parse_seed(const std::string& text) {
   const std::optional<uint64_t> seed = parse_count(text);
   if (!seed) {
-    throw InputError("--seed", Problem{"", "\"" + text + "\" is no seed",
-                                       "a number of 64 bits, decimal or 0x hexadecimal", ""});
+    throw InputError("--seed", Problem{"", "\"" + text + "\" is not a seed",
+                                       "expected a 64-bit number, decimal or 0x hexadecimal", ""});
   }
   return *seed;
 }
@@ -113,8 +113,8 @@ uint64_t parse_seed(const std::string& text) {
 Duration read_duration(const std::string& option, const std::string& text) {
   const std::optional<Duration> read = parse_duration(text);
   if (!read || read->ns <= 0) {
-    throw InputError(option,
-                     Problem{"", "\"" + text + "\" is no duration", "such as 90s or 10m", ""});
+    throw InputError(option, Problem{"", "\"" + text + "\" is not a duration",
+                                     "use a form such as 90s or 10m", ""});
   }
   return *read;
 }

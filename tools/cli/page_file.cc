@@ -66,8 +66,8 @@ std::string page_folder(const std::string& option) {
     const fs::path path = (program / place).lexically_normal();
     if (fs::exists(path / "index.html", error)) return path.string();
   }
-  throw InputError(option, Problem{"", "the explorer's page has not been built",
-                                   "in the source tree, ./dev page builds it", ""});
+  throw InputError(option, Problem{"", "the explorer has not been built",
+                                   "run `./dev page` in the source tree", ""});
 }
 
 PageContent page_content(const Scenario& scenario, const Registry& registry) {

@@ -18,6 +18,42 @@ size_t columns_of(std::string_view text) {
   return columns;
 }
 
+// Returns the length of the part at the start of `text` that must stay on one line.
+size_t unbreakable_length(std::string_view text) {
+  const size_t word = std::min(text.find(' '), text.size());
+  if (const size_t open = text.find_first_not_of("(["); open < word) {
+    const bool quoted = text[open] == '"' || text[open] == '`' || text[open] == '\'';
+    const size_t close = quoted ? text.find(text[open], open + 1) : text.npos;
+    if (close != text.npos) return std::min(text.find(' ', close), text.size());
+  }
+  if (text.starts_with("ordain ") || text.starts_with("./dev ")) {
+    return std::min({text.find("; "), text.find(", "), text.size() - 1}) + 1;
+  }
+  const bool has_value = text.starts_with("--") && word + 1 < text.size() &&
+                         std::string_view(":;,.").find(text[word - 1]) == text.npos &&
+                         !text.substr(word + 1).starts_with("--");
+  return has_value ? word + 1 + unbreakable_length(text.substr(word + 1)) : word;
+}
+
+// Stands for a space at which no line may end. harmless() text does not contain it.
+constexpr char kUnbreakableSpace = '\x01';
+
+std::string with_unbreakable_spaces(std::string line) {
+  const size_t colon = line.find(": ");
+  const bool has_path = colon != line.npos && line.find_first_of("/.") < colon &&
+                        line.find_first_of(",;\"") > colon && line.find(". ") > colon;
+  for (size_t at = 0; at < line.size();) {
+    const size_t end = at == 0 && has_path
+                           ? colon + 1
+                           : at + unbreakable_length(std::string_view(line).substr(at));
+    for (; at < end; ++at) {
+      if (line[at] == ' ') line[at] = kUnbreakableSpace;
+    }
+    ++at;
+  }
+  return line;
+}
+
 }  // namespace
 
 std::string wrapped(const Palette& palette, std::string_view text, std::string_view indent) {
@@ -66,16 +102,24 @@ std::string retold(const Palette& palette, std::string_view story) {
   return out;
 }
 
-std::string shortened(std::string_view text, size_t columns) {
-  if (columns_of(text) <= columns) return std::string(text);
-  size_t end = 0;
-  for (size_t used = 0; used + 3 < columns && end < text.size();) {
-    ++end;
-    if (end == text.size() || (static_cast<unsigned char>(text[end]) & 0xC0) != 0x80) ++used;
+std::string message_lines(std::FILE* stream, const std::string& head, std::string_view text) {
+  const bool wraps = wraps_messages(stream);
+  const Palette palette(ColourMode::never, stream);
+  std::string out;
+  for (size_t at = 0; at <= text.size();) {
+    const size_t end = std::min(text.find('\n', at), text.size());
+    const std::string line = harmless(text.substr(at, end - at));
+    at = end + 1;
+    if (!wraps || head.size() + columns_of(line) <= palette.width()) {
+      out.append(head).append(line) += '\n';
+      continue;
+    }
+    std::string lines =
+        hanging(palette, head, with_unbreakable_spaces(line), std::max<size_t>(head.size(), 2));
+    std::replace(lines.begin(), lines.end(), kUnbreakableSpace, ' ');
+    out += lines;
   }
-  const size_t blank = text.rfind(' ', end);
-  if (blank != text.npos && blank > end / 2) end = blank;
-  return std::string(text.substr(0, end)) + "...";
+  return out;
 }
 
 }  // namespace ordain::cli

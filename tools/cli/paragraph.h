@@ -23,7 +23,8 @@ std::string labelled(const Palette& palette, std::string label, std::string_view
 // A story that was written down, a line for each event that begins with its time.
 std::string retold(const Palette& palette, std::string_view story);
 
-// The text's beginning where it has more than `columns`, with "..." for the rest.
-std::string shortened(std::string_view text, size_t columns);
+// Returns each line of `text` after `head`. If wraps_messages(stream), long lines are wrapped, but
+// never inside a command, an option with its value, a quoted name or a leading path.
+std::string message_lines(std::FILE* stream, const std::string& head, std::string_view text);
 
 }  // namespace ordain::cli

@@ -35,7 +35,11 @@ const CLI::App* verb_named(const CLI::App& app, const std::string& name) {
 
 Problem unknown_verb(const CLI::App& app, const std::string& word) {
   const std::vector<std::string> verbs = verbs_of(app);
-  return {"", "unknown verb \"" + word + "\"", "one of: " + join(verbs, ", "),
+  if (word == "serve" || word == "live") {
+    return {"", "this build has no subcommand \"" + word + "\"", "",
+            "build with -DORDAIN_WHOLE=ON"};
+  }
+  return {"", "unknown subcommand \"" + word + "\"", "one of: " + join(verbs, ", "),
           did_you_mean(word, verbs)};
 }
 
@@ -56,7 +60,8 @@ std::string unknown_option(const CLI::App& verb, const std::vector<std::string>&
 std::string explain(const CLI::App& app, const CLI::ParseError& error,
                     const std::vector<std::string>& arguments) {
   if (arguments.empty()) {
-    return Problem{"", "no verb given", "one of: " + join(verbs_of(app), ", "), "see ordain --help"}
+    return Problem{"", "no subcommand given", "one of: " + join(verbs_of(app), ", "),
+                   "see ordain --help"}
         .text();
   }
   const CLI::App* verb = verb_named(app, arguments.front());

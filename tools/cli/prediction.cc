@@ -69,11 +69,13 @@ Prediction::Prediction(const Scenario& scenario, uint64_t seed, const Reality& r
       remark_(remark(scenario, reality, quiet)) {}
 
 std::string Prediction::remark(const Scenario& scenario, const Reality& reality, bool quiet) const {
-  const std::string all = count(plain_.ranges.size(), "figure");
-  if (plain_.outside() == 0) return "Reality lies within what was simulated, in all " + all + ".";
+  const std::string all = count(plain_.ranges.size(), "metric");
+  if (plain_.outside() == 0)
+    return "The live run is within the simulated range in all " + all + ".";
   const std::string some = std::to_string(plain_.outside()) + " of " + all +
-                           (plain_.outside() == 1 ? " lies" : " lie") + " outside";
-  if (plain_.holds()) return some + ": chance alone puts as many there.";
+                           (plain_.outside() == 1 ? " is" : " are") +
+                           " outside the simulated range";
+  if (plain_.holds()) return some + ", which is no more than expected by chance.";
   const bool slow = std::any_of(plain_.ranges.begin(), plain_.ranges.end(), [](const Range& r) {
     return r.name.starts_with("latency") && r.side() > 0;
   });
@@ -84,26 +86,26 @@ std::string Prediction::remark(const Scenario& scenario, const Reality& reality,
   const Simulated slower =
       simulate(read_scenario(scenario.tree, scenario.source, builtin_registry(), {setting}), seed_,
                reality.run, quiet);
-  const std::string tried = some + ". A write to disk took " + format_duration(each) +
-                            "; simulated like that (`" + setting + "`) ";
-  if (slower.holds()) return tried + "all fits: it is the model's `disk` to look at.";
-  return tried + std::to_string(slower.outside()) +
-         " still do. Look at `network`, too: sockets, and processes that wait for a processor, "
-         "take time beside the scenario's delays.";
+  const std::string tried = some + ". A disk write took " + approximate_duration(each) +
+                            " on average. With `--set " + setting + "`, ";
+  if (slower.holds()) return tried + "the simulation matches, so adjust the scenario's `disk`.";
+  return tried + std::to_string(slower.outside()) + (slower.outside() == 1 ? " is" : " are") +
+         " still outside. Check `network` too: sockets and CPU scheduling add to the scenario's "
+         "delays.";
 }
 
 std::string Prediction::text(const Palette& palette) const {
-  std::vector<std::vector<std::string>> table{{"", "simulated", "for real", ""}};
+  std::vector<std::vector<std::string>> table{{"", "simulated", "live", ""}};
   for (const Range& r : plain_.ranges) {
     table.push_back({r.name, range_text(r.unit, r.least, r.most), text_of(r.unit, r.real),
                      r.side() < 0   ? "below"
                      : r.side() > 0 ? "above"
                                     : ""});
   }
-  std::string about = std::to_string(plain_.runs) + " runs of the same scenario, seeds " +
+  std::string about = count(plain_.runs, "run") + " of the same scenario, seeds " +
                       std::to_string(seed_) + " to " + std::to_string(seed_ + plain_.runs - 1);
   if (plain_.expected < plain_.runs) {
-    about += "; " + std::to_string(plain_.runs - plain_.expected) + " did not end as expected";
+    about += "; " + std::to_string(plain_.runs - plain_.expected) + " did not pass";
   }
   return labelled(palette, "simulated", about) + "\n" + table_text(table, palette) + "\n" +
          wrapped(palette, remark_);

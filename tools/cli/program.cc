@@ -38,17 +38,18 @@ constexpr int kInternalError = 3;
 constexpr int kOutOfBudget = 4;
 
 constexpr const char* kProgramExamples = R"(Examples:
-  ordain run scenarios/raft/leader_crash.json --seed 7   a story and its verdict
-  ordain run --help                                      what else a verb takes
+  ordain run scenarios/raft/leader_crash.json --seed 7   simulate one run
+  ordain fuzz scenarios/raft/swarm.json --runs 100       search for failures
+  ordain help run                                        list the options of run
 )";
 
 // Names the documents where they really are, which outside a checkout is in the package.
 std::string program_footer() {
   std::string out = std::string(kProgramExamples) + "\n";
   if (const std::string folder = scenarios_folder(); !folder.empty()) {
-    out += "Where to begin: " + folder + "/README.md\nGlossary: " + folder + "/GLOSSARY.md\n";
+    out += "Scenarios: " + folder + "/README.md\nGlossary: " + folder + "/GLOSSARY.md\n";
   }
-  return out + "Same scenario, same seed, same run, to the byte.";
+  return out + "The same scenario and seed always give the same run.";
 }
 
 int complain(const std::string& message, int status) {
@@ -71,8 +72,18 @@ void occupy_standard_descriptors() {
   }
 }
 
+// Rewrites `help [SUBCOMMAND]` as `[SUBCOMMAND] --help`. An unknown subcommand stays an error.
+std::vector<std::string> with_help_as_option(const CLI::App& app, std::vector<std::string> words) {
+  if (words.empty() || words.front() != "help") return words;
+  if (words.size() == 1 || words[1] == "help" || words[1].starts_with('-')) return {"--help"};
+  const auto named =
+      app.get_subcommands([&](const CLI::App* each) { return each->get_name() == words[1]; });
+  if (named.empty()) return {words[1]};
+  return {words[1], "--help"};
+}
+
 int run_verb(int argc, char** argv, std::string_view built_from) {
-  CLI::App app("A deterministic simulator of distributed systems.", "ordain");
+  CLI::App app("Deterministic simulation testing for distributed systems", "ordain");
   int status = 0;
   app.formatter(help_format());  // verbs take it over
   app.require_subcommand(1);
@@ -83,7 +94,8 @@ int run_verb(int argc, char** argv, std::string_view built_from) {
   app.set_version_flag("--version", version);
   add_subcommands(app, status);
   use_decimal_numbers(app);
-  const std::vector<std::string> words = with_shipped_paths(app, {argv + 1, argv + argc});
+  const std::vector<std::string> words =
+      with_shipped_paths(app, with_help_as_option(app, {argv + 1, argv + argc}));
   try {
     app.parse(std::vector<std::string>(words.rbegin(), words.rend()));  // CLI11 reads from the back
   } catch (const CLI::Success& success) {                               // --help, --version

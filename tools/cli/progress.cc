@@ -36,7 +36,7 @@ std::string Progress::line(uint64_t done, const std::string& note) const {
   const uint64_t ms = static_cast<uint64_t>(spent.count()) + 1;
   std::string out = std::to_string(done);
   if (total_ > 0) out += " of " + std::to_string(total_);
-  out += " " + noun_ + ", " + std::to_string(done * 1000 / ms) + " a second";
+  out += " " + noun_ + ", " + std::to_string(done * 1000 / ms) + " per second";
   if (!note.empty()) out += ", " + note;
   if (done > 0 && total_ > 0)
     out += ", " + std::to_string((total_ - done) * ms / done / 1000) + " s left";

@@ -1,6 +1,8 @@
 // The line that states a command's result: "FAILED: election_safety is violated".
 #pragma once
 
+#include <ordain/control.h>
+
 #include <algorithm>
 #include <string>
 #include <string_view>
@@ -30,6 +32,15 @@ inline std::string painted(ResultWord word, const Palette& palette) {
 inline std::string result_line(ResultWord word, std::string_view summary, const Palette& palette) {
   const size_t column = painted(word, Palette()).size() + 2;
   return hanging(palette, painted(word, palette) + ": ", summary, column);
+}
+
+// Returns "PASSED: SUMMARY" as one line, for --quiet.
+inline std::string unwrapped_result(api::Status status, const std::string& summary,
+                                    const Palette& palette) {
+  const Colour colour = status == api::Status::passed   ? Colour::green
+                        : status == api::Status::failed ? Colour::red
+                                                        : Colour::yellow;
+  return palette.paint(colour, api::name_of(status)) + ": " + summary + "\n";
 }
 
 // Returns "reproduce  COMMAND" with a line end. A command is never wrapped, so it can be copied.

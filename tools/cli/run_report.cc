@@ -16,32 +16,21 @@ namespace {
 constexpr size_t kAllListed = 7;
 constexpr size_t kListedOfMore = 5;
 
-// Returns "election_safety is violated", or the like for several properties or none.
+// Returns "election_safety is violated", or the like for several properties.
 std::string violated_text(const std::vector<Violation>& violations) {
   std::vector<std::string> properties;
   for (const Violation& violation : violations) {
     if (std::count(properties.begin(), properties.end(), violation.property) > 0) continue;
     properties.push_back(violation.property);
   }
-  if (properties.empty()) return "no property is violated";
   return join(properties, ", ") + (properties.size() == 1 ? " is violated" : " are violated");
 }
 
-// Returns the text that follows PASSED, FAILED or UNDECIDED.
-std::string verdict_text(const RunReport& report) {
+std::string run_verdict_text(const RunReport& report) {
   const RunResult& result = report.result;
-  const Expectation& expect = report.scenario.expect;
-  const bool undecided = result.verdict == Verdict::undecided;
-  std::string out = undecided ? result.undecided : violated_text(result.violations);
-  if (expect.verdict == Verdict::pass) return out;
-  if (report.expected()) {
-    return undecided ? "the run is undecided, as the scenario expects: " + out
-                     : out + ", as the scenario expects";
-  }
-  out += undecided ? "; the scenario expects " : ", but the scenario expects ";
-  if (expect.verdict == Verdict::undecided) return out + "an undecided run";
-  if (expect.violates.empty()) return out + "a violation";
-  return out + (result.violations.empty() ? "" : "only ") + "a violation of " + expect.violates;
+  return verdict_text(
+      report.scenario.expect, result.verdict, result.violations,
+      result.verdict == Verdict::undecided ? result.undecided : "no property is violated");
 }
 
 ResultWord word_of(const RunReport& report) {
@@ -124,19 +113,6 @@ std::string core_text(const RunReport& report) {
   if (stopped.empty()) return "checked with all servers healed";
   return "checked with " + node_list(healed, report.names, ", ") + " healed and " +
          node_list(stopped, report.names, ", ") + " stopped";
-}
-
-// Rounds each duration in the text: "every 1.808767865s" becomes "every 1.81s".
-std::string with_rounded_durations(std::string text) {
-  for (size_t at = 0; (at = text.find_first_of("0123456789", at)) != text.npos;) {
-    const size_t end = std::min(text.find_first_not_of("0123456789.mnsu", at), text.size());
-    std::string word = text.substr(at, end - at);
-    const std::optional<Duration> duration = parse_duration(word);
-    if (duration && word.find('.') != word.npos) word = approximate_duration(*duration);
-    text.replace(at, end - at, word);
-    at += word.size();
-  }
-  return text;
 }
 
 // What the swarm drew: ranges of the scenario, then faults.
@@ -234,6 +210,33 @@ void write_operations(JsonWriter& out, const RunResult& result) {
 
 }  // namespace
 
+std::string with_rounded_durations(std::string text) {
+  for (size_t at = 0; (at = text.find_first_of("0123456789", at)) != text.npos;) {
+    const size_t end = std::min(text.find_first_not_of("0123456789.mnsu", at), text.size());
+    std::string word = text.substr(at, end - at);
+    const std::optional<Duration> duration = parse_duration(word);
+    if (duration && word.find('.') != word.npos) word = approximate_duration(*duration);
+    text.replace(at, end - at, word);
+    at += word.size();
+  }
+  return text;
+}
+
+std::string verdict_text(const Expectation& expect, Verdict verdict,
+                         const std::vector<Violation>& violations, const std::string& otherwise) {
+  const bool undecided = verdict == Verdict::undecided;
+  std::string out = undecided || violations.empty() ? otherwise : violated_text(violations);
+  if (expect.verdict == Verdict::pass) return out;
+  if (expect.met(verdict, violations)) {
+    return undecided ? "the run is undecided, as the scenario expects: " + out
+                     : out + ", as the scenario expects";
+  }
+  out += undecided ? "; the scenario expects " : ", but the scenario expects ";
+  if (expect.verdict == Verdict::undecided) return out + "an undecided run";
+  if (expect.violates.empty()) return out + "a violation";
+  return out + (violations.empty() ? "" : "only ") + "a violation of " + expect.violates;
+}
+
 std::string some_of(const std::vector<std::string>& names) {
   if (names.size() <= kAllListed) return join(names, ", ");
   return join({names.begin(), names.begin() + kListedOfMore}, ", ") + " and " +
@@ -327,7 +330,9 @@ std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& 
 }
 
 std::string report_text(const RunReport& report, const Palette& palette) {
-  const std::string headline = result_line(word_of(report), verdict_text(report), palette);
+  const std::string headline = report.headline.empty()
+                                   ? result_line(word_of(report), run_verdict_text(report), palette)
+                                   : report.headline;
   const std::string result = headline + findings_text(report, palette) + "\n";
   return (report.timeline.empty() ? "\n" + result : result + report.timeline + "\n") +
          statistics_text(report, palette) + "\n" + headline +
@@ -338,7 +343,7 @@ std::string quiet_text(const RunReport& report, const Palette& palette) {
   std::string out = painted(word_of(report), palette) + ": " + report.scenario.name + ", seed " +
                     std::to_string(report.result.seed);
   const bool plain_pass = report.expected() && report.result.verdict == Verdict::pass;
-  if (!plain_pass) out += ": " + verdict_text(report);
+  if (!plain_pass) out += ": " + run_verdict_text(report);
   for (const Violation& violation : report.result.violations) {
     const bool several = report.result.violations.size() > 1;
     out += "; " + (several ? violation.property + ": " : "") + violation.reason;

@@ -38,6 +38,7 @@ struct RunReport {
   bool state_in_memory = false;            // a live run's folder is on tmpfs
   // Follows the result; empty if the timeline was printed during the run.
   std::string timeline = {};
+  std::string headline = {};  // replaces the result line, if the result is not the run's verdict
 
   bool expected() const { return scenario.expect.met(result.verdict, result.violations); }
 };
@@ -54,6 +55,13 @@ void write_violation(JsonWriter& out, const Violation& violation, const Names& n
 
 // The members of `run --format json`, inside of an object that is open.
 void write_members(JsonWriter& out, const RunReport& report);
+
+// Returns the text that follows PASSED, FAILED or UNDECIDED. `otherwise` describes an undecided
+// outcome, or one without violations.
+std::string verdict_text(const Expectation& expect, Verdict verdict,
+                         const std::vector<Violation>& violations, const std::string& otherwise);
+// Rounds each duration in the text: "every 1.808767865s" becomes "every 1.81s".
+std::string with_rounded_durations(std::string text);
 
 std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& palette);
 // Opens with the result, and repeats it at the end, where a terminal leaves it in view.

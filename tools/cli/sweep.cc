@@ -17,7 +17,7 @@ namespace {
 api::SweepKey parse_sweep_key(const std::string& text) {
   const size_t equals = text.find('=');
   const auto refuse = [&](const std::string& message) {
-    throw InputError("--sweep " + shortened(std::string_view(text), 60),
+    throw InputError("--sweep " + shortened(text, 60),
                      Problem{"", message, "such as /network/loss=1%,5%,20% or /nodes=3,5", ""});
   };
   if (!text.starts_with('/') || equals == std::string::npos) {

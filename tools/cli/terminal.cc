@@ -10,6 +10,7 @@
 #include <cstring>
 
 #include "sim/base/text.h"
+#include "tools/cli/paragraph.h"
 
 namespace ordain::cli {
 namespace {
@@ -48,9 +49,13 @@ std::string_view code(Colour colour) {
 constexpr size_t kNarrowest = 40;
 constexpr size_t kWidest = 100;
 
-size_t columns_of(std::FILE* stream) {
+uint64_t columns_variable() {
   const char* told = std::getenv("COLUMNS");
-  uint64_t columns = parse_u64(told != nullptr ? told : "").value_or(0);
+  return parse_u64(told != nullptr ? told : "").value_or(0);
+}
+
+size_t columns_of(std::FILE* stream) {
+  uint64_t columns = columns_variable();
   winsize size{};
   if (columns == 0 && ::ioctl(::fileno(stream), TIOCGWINSZ, &size) == 0) columns = size.ws_col;
   return columns == 0 ? 80 : std::clamp<size_t>(columns, kNarrowest, kWidest);
@@ -97,6 +102,8 @@ bool begins_with_control(std::string_view text) {
 
 bool is_terminal(std::FILE* stream) { return ::isatty(::fileno(stream)) == 1; }
 
+bool wraps_messages(std::FILE* stream) { return is_terminal(stream) || columns_variable() != 0; }
+
 Palette::Palette(ColourMode mode, std::FILE* stream)
     : on_(mode == ColourMode::always ||
           (mode == ColourMode::automatic && is_terminal(stream) && !declined())),
@@ -141,13 +148,7 @@ std::string lost_output() {
 }
 
 void write_lines(std::FILE* stream, std::string_view what, std::string_view text) {
-  std::string out;
-  for (size_t at = 0; at <= text.size();) {
-    const size_t end = std::min(text.find('\n', at), text.size());
-    out.append(what).append(": ").append(text.substr(at, end - at)) += '\n';
-    at = end + 1;
-  }
-  write_to(stream, out);
+  write_to(stream, message_lines(stream, std::string(what) + ": ", text));
 }
 
 }  // namespace ordain::cli

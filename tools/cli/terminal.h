@@ -30,6 +30,10 @@ class Palette {
 
 bool is_terminal(std::FILE* stream);
 
+// Returns whether the stream is a terminal, or COLUMNS is set. Otherwise a message stays on one
+// line, for grep and for logs.
+bool wraps_messages(std::FILE* stream);
+
 // The text with its control characters spelt out, as \u001b: names and values come from files, and
 // a terminal would obey them. Line ends, tabs and the colours above stay. JSON stays the same JSON.
 std::string harmless(std::string_view text);

@@ -118,8 +118,8 @@ CheckRequest with_history(CheckRequest request, const std::string& path,
 
 int run_on_many(const Arguments& arguments) {
   if (!arguments.html.empty())
-    throw InputError("", Problem{"--html", "a page explains one history, not several or a folder",
-                                 "", "check them without --html, then one file with it"});
+    throw InputError("", Problem{"--html", "an HTML report covers only one history", "",
+                                 "check them without --html, then one file with it"});
   CheckRequest options = request_of(arguments);
   options.explain = arguments.output.json();
   const auto load = [&](const std::string& path) { return with_history(options, path, arguments); };
@@ -134,9 +134,8 @@ int run(const Arguments& arguments) {
   const CheckRequest request = with_history(request_of(arguments), history, arguments);
   const CheckResult result = timed_check(request);
   const Judgement& judgement = result.judgement;
-  write_to(stdout, arguments.output.json()
-                       ? check_json(request, result)
-                       : check_text(request, judgement, arguments.output.quiet));
+  write_to(stdout, arguments.output.json() ? check_json(request, result)
+                                           : check_text(request, judgement, arguments.output));
   if (page) {
     page->write(report::check_page(judgement));
     page->close();
@@ -146,78 +145,96 @@ int run(const Arguments& arguments) {
 
 // Adds the options that say what a record leaves open about its objects and fields.
 void add_record_options(CLI::App& verb, Arguments& arguments) {
-  CLI::Option* initial = verb.add_option(
-      "--initial", arguments.initial,
-      "the initial state of every object, in EDN or JSON: 0, \"\", [1 2], a bank's {0 50, 1 50}");
+  CLI::Option* initial = verb.add_option("--initial", arguments.initial,
+                                         "the initial state of every object, in EDN or JSON, such "
+                                         "as 0, [1 2], or {0 50, 1 50} for a bank")
+                             ->option_text("VALUE");
   verb.add_option("--initial-by-key", arguments.initial_by_key,
-                  "the initial state of each key: {:x 1, :y 2}")
+                  "the initial state of each key, such as {:x 1, :y 2}")
+      ->option_text("MAP")
       ->excludes(initial);
-  verb.add_flag("--negative-balances", arguments.negative_balances, "a bank allows overdrafts");
+  verb.add_flag("--negative-balances", arguments.negative_balances,
+                "allow overdrafts in the bank model");
   verb.add_option("--responses", arguments.responses,
-                  "what an update's completion holds: ignored: nothing to check; after, before: a "
-                  "counter's "
-                  "value after or before the update; default: unknown where that decides")
+                  "whether an update's response is ignored, or is the counter's value after or "
+                  "before the update; default: undecided if it matters")
+      ->option_text("ignored|after|before")
       ->check(CLI::IsMember({"ignored", "after", "before"}));
   verb.add_option(
-      "--value-field", arguments.value_field,
-      "the field of an event that holds its value, or several: input,output; default: value");
+          "--value-field", arguments.value_field,
+          "the event field that holds the value, or several, such as input,output; default: value")
+      ->option_text("NAME");
   verb.add_option("--key-field", arguments.key_field,
-                  "the field of an event that holds its key; default: key");
+                  "the event field that holds the key; default: key")
+      ->option_text("NAME");
 }
 
 }  // namespace
 
 void add_check_verb(CLI::App& app, int& status) {
   auto arguments = std::make_shared<Arguments>();
-  CLI::App* verb = app.add_subcommand("check", "Judge a history that any system recorded");
+  CLI::App* verb = app.add_subcommand("check", "Check a recorded history for consistency");
   verb->add_option("history", arguments->histories, "files or folders; - for standard input")
+      ->option_text("FILE...")
       ->required();
   verb->add_option("--property", arguments->property,
-                   "default: isolation of transactions, workload if there are final reads or no "
-                   "model fits, else linearizable; one of: " +
-                       join(check::verdict::property_names(), ", "));
+                   "the property to check; default: isolation for transactions, workload if there "
+                   "are final reads or no model fits, else linearizable; one of: " +
+                       join(check::verdict::property_names(), ", "))
+      ->option_text("NAME");
+  verb->add_option("--model", arguments->model,
+                   "the data type; default: inferred from the operations; one of: " +
+                       join(check::model_names(), ", ") +
+                       "; or a workload: " + join(check::workload::workload_names(), ", "))
+      ->option_text("NAME");
   verb->add_option(
-      "--model", arguments->model,
-      "default: what the operations suggest; one of: " + join(check::model_names(), ", ") +
-          "; or a workload: " + join(check::workload::workload_names(), ", "));
-  verb->add_option("--input", arguments->input,
-                   "the file's format, default: recognised from its content; one of: " +
-                       join(check::format_names(), ", "));
+          "--input", arguments->input,
+          "the file format; default: detected; one of: " + join(check::format_names(), ", "))
+      ->option_text("FORMAT");
   add_record_options(*verb, *arguments);
   verb->add_option(
           "--keys", arguments->keys,
-          "pairs: each :value is [key value], as jepsen.independent writes it; none: it is "
-          "not; default: recognised")
+          "whether each :value is a pair [key value], as in jepsen.independent; default: detected")
+      ->option_text("pairs|none")
       ->check(CLI::IsMember({"pairs", "none"}));
-  verb->add_option(
-          "--nil", arguments->nil,
-          "what an ok read of nil says: observed: nothing was there; unrecorded: nothing at "
-          "all, as Knossos takes it; default: unknown where that decides")
+  verb->add_option("--nil", arguments->nil,
+                   "whether a read of nil observed an empty register, or its result was not "
+                   "recorded, as Knossos assumes; default: undecided if it matters")
+      ->option_text("observed|unrecorded")
       ->check(CLI::IsMember({"observed", "unrecorded"}));
   verb->add_option("--order", arguments->order,
-                   "of the events: file, index or time; default: the file's, unless it shows that "
-                   "they are not in order")
+                   "how to order the events; default: file, unless they are evidently out of order")
+      ->option_text("file|index|time")
       ->check(CLI::IsMember({"file", "index", "time"}));
-  verb->add_option("--html", arguments->html, "write a page with time lines and the explanation");
-  verb->add_option("--jobs", arguments->jobs, "objects judged at once; changes no verdict")
+  verb->add_option("--html", arguments->html,
+                   "write an HTML report with a timeline and the explanation")
+      ->option_text("FILE");
+  verb->add_option("--jobs", arguments->jobs,
+                   "keys to check in parallel; does not change the result")
+      ->option_text("N")
       ->check(CLI::Range(1U, 1024U));
-  verb->add_option("--max-steps", arguments->max_steps, "steps for each object; then: unknown");
-  verb->add_option("--max-memory", arguments->max_memory, "for each object; then: unknown");
+  verb->add_option("--max-steps", arguments->max_steps,
+                   "search steps per key before the result is undecided; default: " +
+                       std::to_string(arguments->max_steps))
+      ->option_text("N");
+  verb->add_option(
+          "--max-memory", arguments->max_memory,
+          "memory per key before the result is undecided; default: " + arguments->max_memory)
+      ->option_text("SIZE");
   add_output_options(*verb, arguments->output);
   verb->footer(
-      "examples:\n"
+      "Examples:\n"
       "  ordain check history.edn --model register\n"
       "  ordain check jepsen.log --html why.html\n"
       "  ordain check store/ more/*.edn    one line for each file\n"
       "  ordain check history.ndjson --property sequential --format json\n"
       "  ordain check history.edn --property workload --model bank --initial 100\n"
-      "  zstd -dc history.edn.zst | ordain check -\n"
-      "reads what Jepsen (history.edn, history.txt, jepsen.log), Knossos, Elle, Porcupine and "
-      "PolySI "
-      "write\n"
-      "exit status: 0 holds, 1 does not, 2 bad input, 4 unknown within the limits, or nothing to "
-      "judge\n"
-      "with many files: the first of 1, 2 and 4 that any file has");
+      "  zstd -dc history.edn.zst | ordain check -\n\n"
+      "Reads histories from Jepsen (history.edn, history.txt, jepsen.log), Knossos,\n"
+      "Elle, Porcupine and PolySI.\n\n"
+      "Exit status: 0 the property holds, 1 it is violated, 2 bad input, 4 undecided\n"
+      "(a limit was reached, or the history is ambiguous or has nothing to check).\n"
+      "With several files, it is the first of 1, 2 and 4 that any file has.");
   verb->callback([arguments, &status] { status = run(*arguments); });
 }
 

@@ -107,7 +107,7 @@ std::vector<Candidate> complete(const CLI::App& app, const std::vector<std::stri
 }
 
 void add_complete_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("complete", "What a shell offers for the last word");
+  CLI::App* verb = app.add_subcommand("complete", "Print shell completions for the last word");
   verb->group("");  // for shells, not for people
   auto words = std::make_shared<std::vector<std::string>>();
   verb->add_option("WORD", *words);

@@ -16,16 +16,17 @@ namespace ordain::cli {
 namespace {
 
 constexpr const char* kExploreExamples = R"(Examples:
-  ordain explore scenarios/explore/raft_election.json       to the end: exact counts
-  ordain explore scenarios/mutants/raft/revote.json --set /nodes=3 --operations 0
-  ordain explore scenarios/raft/happy_path.json --set /nodes=3 --timeouts 3 --crashes 1 --depth 12
+  ordain explore scenarios/explore/raft_election.json
+  ordain explore scenarios/mutants/raft/revote.json --set /nodes=3
+  ordain explore scenarios/explore/raft_election.json --crashes 1 --depth 12
   ordain explore scenarios/explore/raft_election.json --format json | jq .states
 
-A scenario's "explore" holds the bounds; options change them. Its faults, delays and clocks have no
-part: messages arrive in any order, timers fire at any moment, each as often as the bounds allow.
+The scenario's "explore" object sets the bounds, and the options override them.
+The search ignores the scenario's faults, delays and clocks: messages arrive in
+any order and timers fire at any time, as often as the bounds allow.
 
-Exit status: 0 as the scenario expects, 1 not, 2 bad input, 3 internal error, 4 undecided,
-130 interrupted.)";
+Exit status: 0 passed (ended as the scenario expects), 1 failed, 2 bad input,
+3 internal error, 4 undecided, 130 interrupted.)";
 
 struct ExploreVerb {
   ScenarioOptions scenario;
@@ -75,8 +76,7 @@ int ExploreVerb::execute() const {
 }  // namespace
 
 void add_explore_verb(CLI::App& app, int& status) {
-  CLI::App* verb =
-      app.add_subcommand("explore", "Every schedule up to a bound: exact counts of states");
+  CLI::App* verb = app.add_subcommand("explore", "Model-check every schedule within bounds");
   verb->footer(kExploreExamples);
   auto options = std::make_shared<ExploreVerb>();
   add_scenario_options(*verb, options->scenario, "SCENARIO", "the scenario file");
@@ -84,28 +84,32 @@ void add_explore_verb(CLI::App& app, int& status) {
     const char* flag;
     const char* key;
     const char* about;
+    const char* value = "N";
   };
   static constexpr Option kBounds[] = {
-      {"--order", "order", "breadth_first or depth_first"},
-      {"--depth", "depth", "steps of a path"},
-      {"--timeouts", "timeouts", "timers that fire on a path"},
-      {"--crashes", "crashes", "servers that crash"},
-      {"--restarts", "restarts", "servers that start again"},
-      {"--drops", "drops", "messages that are lost"},
-      {"--duplications", "duplications", "messages that arrive again; any: again and again"},
-      {"--operations", "operations", "operations of all clients"},
-      {"--picks", "picks", "try every value of picks among at most so many"},
-      {"--reduction", "reduction", "none or idle_deliveries"},
-      {"--max-states", "max_states", "distinct states before the search gives up"},
+      {"--order", "order", "the search order", "breadth_first|depth_first"},
+      {"--depth", "depth", "maximum steps on a path"},
+      {"--timeouts", "timeouts", "maximum timeouts on a path"},
+      {"--crashes", "crashes", "maximum crashes on a path"},
+      {"--restarts", "restarts", "maximum restarts on a path"},
+      {"--drops", "drops", "maximum lost messages on a path"},
+      {"--duplications", "duplications", "maximum duplicated messages on a path, or any"},
+      {"--operations", "operations", "total operations of all clients"},
+      {"--picks", "picks", "try every value of a random choice that has at most N values"},
+      {"--reduction", "reduction", "idle_deliveries skips deliveries that change nothing",
+       "none|idle_deliveries"},
+      {"--max-states", "max_states", "stop as undecided after N distinct states"},
   };
   options->bounds.resize(std::size(kBounds));
   for (size_t i = 0; i < std::size(kBounds); ++i) {
     options->bounds[i].first = kBounds[i].key;
     verb->add_option(kBounds[i].flag, options->bounds[i].second, kBounds[i].about)
-        ->option_text("N");
+        ->option_text(kBounds[i].value);
   }
-  verb->add_flag("--all", options->all, "go on after a violation: the first of each property");
-  verb->add_option("--save-repro", options->repro, "where a violation's scenario goes")
+  verb->add_flag("--all", options->all,
+                 "continue after a violation, to find the first one of each property");
+  verb->add_option("--save-repro", options->repro,
+                   "save the first counterexample here; default: SCENARIO-PROPERTY.repro.json")
       ->option_text("FILE");
   add_output_options(*verb, options->output);
   verb->callback([options, &status] { status = options->execute(); });

@@ -21,17 +21,18 @@ namespace ordain::cli {
 namespace {
 
 constexpr const char* kFuzzExamples = R"(Examples:
-  ordain fuzz scenarios/raft/swarm.json                   a thousand runs, strategies taking turns
-  ordain fuzz scenarios/raft/*.json --time 5m --jobs 2    five minutes on two processors
+  ordain fuzz scenarios/raft/swarm.json
+  ordain fuzz scenarios/raft/*.json --time 5m --jobs 2
   ordain fuzz scenarios/raft/swarm.json --runs 1000000 --resume raft.campaign
-  ordain fuzz scenarios/mutants/raft/no_uptodate.json --strategy pct --until-failure
-  ordain fuzz scenarios/raft/swarm.json --junit fuzz.xml --format json | jq .failures
-  ordain fuzz scenarios/raft/swarm.json --runs 1000000 --shard 3/8 --report reports/
+  ordain fuzz scenarios/mutants/raft/fig8.json --strategy pct --until-failure
+  ordain fuzz scenarios/raft/swarm.json --junit fuzz.xml --format json
+  ordain fuzz scenarios/raft/swarm.json --runs 80000 --shard 3/8 --report out/
 
-Each distinct failure is saved in --out as a scenario that stands alone: ordain replay FILE.
-FILE is the shrunk run; the run as it was found stays beside it, as NAME.original.json.
-Exit status: 0 as the scenarios expect, 1 not, 2 bad input, 3 nondeterminism, 4 undecided,
-130 interrupted.)";
+Each distinct failure is shrunk and saved in --out as a self-contained repro for
+`ordain replay`. The run before shrinking is kept as NAME.original.json.
+
+Exit status: 0 passed (ended as the scenarios expect), 1 failed, 2 bad input,
+3 nondeterministic, 4 undecided, 130 interrupted.)";
 
 constexpr uint64_t kDefaultRuns = 1000;
 
@@ -72,8 +73,8 @@ void FuzzVerb::read_options() {
   api::require_valid(campaign);
   if (!campaign.report.empty() || shard == "0/1") return;
   if (shard.empty()) return warn_if_launched_in_parallel();
-  throw InputError("--shard", Problem{"", "a shard needs a place for its report", "",
-                                      "add --report FOLDER/, which ordain merge reads"});
+  throw InputError("--shard", Problem{"", "a shard must write a report", "",
+                                      "add --report FOLDER/, which `ordain merge` reads"});
 }
 
 api::FuzzOutcome FuzzVerb::run() const {
@@ -106,7 +107,7 @@ std::string shard_text(const CampaignOutcome& outcome, const CampaignOptions& op
   if (!json) {
     return "shard " + std::to_string(shard.number) + "/" + std::to_string(shard.of) + ": " +
            count(runs, "run") + ", " + count(failures, "distinct failure") +
-           "; the report for `merge` is " + options.report + "\n" +
+           "\n  report for `merge`: " + options.report + "\n" +
            (variables.empty() ? "" : "  chosen by " + join(variables, " and ") + "\n") +
            (empty ? "  this shard is empty: the campaign has fewer blocks of runs than shards\n"
                   : "");
@@ -135,7 +136,7 @@ int FuzzVerb::run_shard() {
   campaign.shard = job.shard;
   campaign.report = job.report;
   if (!end.junit.empty()) {
-    write_lines(stderr, "warning", "--junit: a shard has no verdict; give the option to merge");
+    write_lines(stderr, "warning", "--junit: a shard has no result; pass this option to `merge`");
   }
   const CampaignOutcome outcome = run().campaign;
   write_to(stdout, shard_text(outcome, campaign, job.variables, end.output.json()));
@@ -153,7 +154,7 @@ int FuzzVerb::execute() {
 }  // namespace
 
 void add_fuzz_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("fuzz", "Many seeds: distinct failures, each saved");
+  CLI::App* verb = app.add_subcommand("fuzz", "Run many seeds, and save each distinct failure");
   verb->footer(kFuzzExamples);
   auto options = std::make_shared<FuzzVerb>();
   options->campaign.runs = 0;
@@ -162,7 +163,7 @@ void add_fuzz_verb(CLI::App& app, int& status) {
       ->required()
       ->option_text("FILE...");
   verb->add_option("--set", options->settings,
-                   "change a field of each scenario: /json/pointer=VALUE; repeatable")
+                   "override a key of each scenario, given as a JSON pointer; repeatable")
       ->allow_extra_args(false)
       ->option_text("/POINTER=VALUE");
   add_input_option(*verb, options->inputs);
@@ -170,33 +171,36 @@ void add_fuzz_verb(CLI::App& app, int& status) {
                    "runs of each scenario; default: 1000, or as many as --time allows")
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000'000}))
       ->option_text("N");
-  verb->add_option("--time", options->time, "stop after so long, shared by the scenarios: 90s, 10m")
+  verb->add_option("--time", options->time,
+                   "time limit for all scenarios together, such as 90s or 10m")
       ->option_text("TIME");
-  add_seed_option(*verb, options->seed, "1, and one more with each run");
+  add_seed_option(*verb, options->seed, "1; each further run uses the next seed");
   verb->add_option("--strategy", campaign.strategy,
-                   "who makes the choices (ordain list strategies); default: portfolio")
+                   "the search strategy (see `ordain list strategies`); default: portfolio")
       ->option_text("NAME");
-  verb->add_option("--jobs,-j", campaign.workers.jobs, "worker processes; the outcome is the same")
+  verb->add_option("--jobs,-j", campaign.workers.jobs,
+                   "worker processes; does not change the result")
       ->check(CLI::Range(1U, 256U))
       ->option_text("N");
   verb->add_flag("--until-failure", campaign.until_failure,
-                 "a scenario ends with its first failure");
-  CLI::Option* resume =
-      verb->add_option("--resume", campaign.resume, "remember runs here, and go on from there")
-          ->option_text("FILE");
+                 "stop each scenario at its first failure");
+  CLI::Option* resume = verb->add_option("--resume", campaign.resume,
+                                         "save progress in this file, and resume from it")
+                            ->option_text("FILE");
   verb->add_option("--shard", options->shard,
-                   "only the K-th of N equal parts, from 0; K, or both, may be left to the job's "
-                   "variables: of Slurm, MPI, Kubernetes, CI")
+                   "run part K of N, counted from 0; K, or both, can come from the variables of "
+                   "Slurm, MPI, Kubernetes or CI")
       ->option_text("K/N");
-  verb->add_option("--report", campaign.report,
-                   "only find, and write here what `merge` reads; a folder: a file for each shard")
+  verb->add_option(
+          "--report", campaign.report,
+          "write a report for `merge` instead of saving failures; a folder gets one file per shard")
       ->option_text("FILE")
       ->excludes(resume);
   verb->add_option("--run-time", options->run_time,
-                   "processor time after which a run counts as hanging; default: 60s")
+                   "CPU time after which a run counts as hung; default: 60s")
       ->option_text("TIME");
   verb->add_option("--run-memory", options->memory_mb,
-                   "memory that a run may take; default: 2048, or less in a smaller cgroup")
+                   "memory limit for a run; default: 2048, or less in a smaller cgroup")
       ->check(CLI::Range(uint64_t{64}, uint64_t{1} << 20))
       ->option_text("MB");
   add_end_options(*verb, options->end);

@@ -6,7 +6,9 @@
 #include <filesystem>
 #include <map>
 #include <memory>
+#include <utility>
 
+#include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "tools/cli/catalogue.h"
@@ -63,35 +65,41 @@ std::string plain(std::string text) {
   return text;
 }
 
-bool has_all(const std::string& text, const std::vector<std::string>& words) {
+enum class Match : uint8_t { word_start, anywhere };
+
+bool has_all(const std::string& text, const std::vector<std::string>& words, Match match) {
   const std::string searched = plain(text);
   return std::all_of(words.begin(), words.end(), [&](const std::string& word) {
-    return searched.find(plain(word)) != searched.npos;
+    const std::string wanted = plain(word);
+    for (size_t at = 0; (at = searched.find(wanted, at)) != searched.npos; ++at) {
+      if (match == Match::anywhere || at == 0) return true;
+      if (std::isalpha(static_cast<unsigned char>(searched[at - 1])) == 0) return true;
+    }
+    return false;
   });
 }
 
-// The rows in whose names, paths and protocols all the words stand; where there are none, those
-// whose descriptions have them.
-std::vector<Value> chosen(std::vector<Value> rows, const ListOptions& options) {
-  std::vector<Value> named, told;
-  std::vector<std::string> names;
-  for (Value& row : rows) {
-    const std::string name = heading(row) + ' ' + text_of(row, "protocol");
-    names.push_back(text_of(row, "name"));
-    if (has_all(name, options.words)) {
-      named.push_back(std::move(row));
-    } else if (has_all(name + ' ' + description(row), options.words)) {
-      told.push_back(std::move(row));
+// Returns the rows whose names, paths and protocols have words that begin with all the given ones.
+// If there are none, descriptions count too, and at last parts of words.
+std::vector<Value> chosen(const std::vector<Value>& rows, const ListOptions& options) {
+  for (const auto& [described, match] :
+       {std::pair{false, Match::word_start}, std::pair{true, Match::word_start},
+        std::pair{true, Match::anywhere}}) {
+    std::vector<Value> found;
+    for (const Value& row : rows) {
+      const std::string name = heading(row) + ' ' + text_of(row, "protocol");
+      if (has_all(described ? name + ' ' + description(row) : name, options.words, match)) {
+        found.push_back(row);
+      }
     }
+    if (!found.empty() || options.words.empty()) return found;
   }
-  if (named.empty()) named = std::move(told);
-  if (named.empty() && !options.words.empty()) {
-    const std::string words = join(options.words, " ");
-    throw InputError("list", Problem{"", "no " + options.what + " with \"" + words + "\"",
-                                     command_of("list") + options.what + " has all",
-                                     did_you_mean(words, names)});
-  }
-  return named;
+  std::vector<std::string> names;
+  for (const Value& row : rows) names.push_back(text_of(row, "name"));
+  const std::string words = join(options.words, " ");
+  throw InputError("list", Problem{"", "no " + options.what + " match \"" + words + "\"",
+                                   "`" + command_of("list") + options.what + "` prints all",
+                                   did_you_mean(words, names)});
 }
 
 // "leader_crash" of "scenarios/raft/leader_crash.json": beside a folder's heading it is enough.
@@ -100,8 +108,7 @@ std::string short_heading(const Value& row) {
   return path.empty() ? text_of(row, "name") : "  " + path.stem().string();
 }
 
-// A line each; scenarios by their folders, each with columns of its own. The few names that are
-// much longer than the others push their text to the right.
+// Groups scenarios by folder, each with its own columns. Very long names get a line to themselves.
 std::string brief_text(const std::vector<Value>& rows, const Palette& palette) {
   std::map<std::string, size_t> columns;
   const auto folder_of = [](const Value& row) {
@@ -115,9 +122,10 @@ std::string brief_text(const std::vector<Value>& rows, const Palette& palette) {
   for (const Value& row : rows) {
     if (folder_of(row) != folder) out += (folder = folder_of(row)) + "/\n";
     std::string line = short_heading(row);
-    line.resize(std::max(columns[folder], line.size() + 1), ' ');
-    const size_t room = palette.width() - std::min(line.size(), palette.width() - 20);
-    out += line + shortened(description(row), room) + "\n";
+    const size_t column = columns[folder];
+    if (line.size() >= column) out += std::exchange(line, "") + "\n";
+    line.resize(column, ' ');
+    out += hanging(palette, line, description(row), column);
   }
   return out;
 }
@@ -143,11 +151,16 @@ int list(const ListOptions& options) {
   const std::vector<std::string> known = catalogue_names();
   if (std::find(known.begin(), known.end(), options.what) == known.end()) {
     throw InputError("list",
-                     Problem{"", "there are no \"" + options.what.substr(0, 40) + "\"",
+                     Problem{"", "cannot list \"" + options.what.substr(0, 40) + "\"",
                              "one of: " + join(known, ", "), did_you_mean(options.what, known)});
   }
   Value rows = catalogue(options.what);
-  rows.items = chosen(std::move(rows.items), options);
+  if (options.what == "protocols" && !options.output.json()) {
+    std::erase_if(rows.items, [](const Value& row) {
+      return builtin_registry().find(text_of(row, "name"))->role_only;
+    });
+  }
+  rows.items = chosen(rows.items, options);
   if (options.output.json()) {
     write_to(stdout, write_value(rows));
     return 0;
@@ -157,7 +170,7 @@ int list(const ListOptions& options) {
   write_to(stdout, whole ? whole_text(rows.items, palette) : brief_text(rows.items, palette));
   if (!whole && !options.output.quiet) {
     write_to(stderr, std::to_string(rows.items.size()) + " " + options.what +
-                         "; a word more shows fewer, --long all that is said of them\n");
+                         "; add words to filter them\n");
   }
   return 0;
 }
@@ -166,13 +179,13 @@ int list(const ListOptions& options) {
 
 void add_list_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<ListOptions>();
-  CLI::App* verb = app.add_subcommand("list", "Scenarios, protocols, properties, mutants, ...");
+  CLI::App* verb = app.add_subcommand("list", "List scenarios, protocols, mutants and more");
   verb->add_option("WHAT", options->what, "one of: " + join(catalogue_names(), ", "))->required();
-  verb->add_option("WORD", options->words,
-                   "only those in whose names, paths or protocols all these words stand");
-  verb->add_flag("--long,-l", options->whole, "the whole description of each");
+  verb->add_option("WORD", options->words, "list only entries that match all these words");
+  verb->add_flag("--long,-l", options->whole,
+                 "print full paths, and descriptions below long names");
   add_output_options(*verb, options->output);
-  verb->get_option("--quiet")->description("the list alone, without the hint behind it");
+  verb->get_option("--quiet")->description("omit the count after the list");
   verb->footer(
       "Examples:\n"
       "  ordain list scenarios\n"

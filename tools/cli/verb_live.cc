@@ -28,18 +28,20 @@ namespace ordain::cli {
 namespace {
 
 constexpr const char* kLiveExamples = R"(Examples:
-  ordain live scenarios/raft/leader_crash.json            servers and clients, killed for real
-  ordain live scenarios/raft/leader_crash.json --set /duration=3s --history run.edn
-  ordain live scenarios/raft/leader_crash.json --verbose  every message
-  ordain live scenarios/raft/leader_crash.json --compare  beside what the simulator gives
-  ordain live scenarios/raft/happy_path.json --by-hand    type `crash leader`, `restart crashed`
-  ordain live scenarios/raft/leader_crash.json --record run && ordain replay run --state n2 --at 500
+  ordain live scenarios/raft/leader_crash.json
+  ordain live scenarios/raft/leader_crash.json --history run.edn
+  ordain live scenarios/raft/leader_crash.json --compare
+  ordain live scenarios/raft/happy_path.json --by-hand    type `crash leader`
+  ordain live scenarios/raft/leader_crash.json --record run
+  ordain replay run --state n2 --at 500
 
-The nodes are the simulated ones, as processes over TCP on this machine, with their state in files.
-It is a laboratory, not a database. Killing a process does not test fsync: what it had written stays
-in the system's memory. `ordain run` with a disk that loses writes does.
+The nodes run the same code as in simulation, as processes on this machine that
+communicate over TCP and store their state in files. Live mode is for testing,
+not for production. Killing a process does not test fsync, because its writes
+stay in the page cache. To test fsync, use `ordain run` with disk faults.
 
-Exit status: as of `ordain run`.)";
+Exit status: 0 passed (ended as the scenario expects), 1 failed, 2 bad input,
+4 undecided, 130 interrupted.)";
 
 // Claims and creates the folder of a recording, which must be empty.
 void make_record_folder(const std::string& path) {
@@ -53,8 +55,8 @@ void make_record_folder(const std::string& path) {
   std::filesystem::create_directories(path, error);
   if (!error && std::filesystem::is_empty(path, error) && !error) return;
   const std::string cause = error ? error.message() : "it is not empty";
-  throw InputError("--record",
-                   Problem{"", path + " cannot be used: " + cause, "a new or empty folder", ""});
+  throw InputError(
+      "--record", Problem{"", path + " cannot be used: " + cause, "use a new or empty folder", ""});
 }
 
 struct LiveVerb {
@@ -172,23 +174,21 @@ int LiveVerb::execute() const {
 }  // namespace
 
 void add_live_verb(CLI::App& app, int& status) {
-  CLI::App* verb =
-      app.add_subcommand("live", "The same nodes as real processes over TCP, judged alike");
+  CLI::App* verb = app.add_subcommand("live", "Run and check the nodes as real processes");
   verb->footer(kLiveExamples);
   auto options = std::make_shared<LiveVerb>();
   add_scenario_options(*verb, options->scenario, "SCENARIO", "the scenario file");
-  add_seed_option(*verb, options->seed, "the scenario's");
-  verb->add_flag("--verbose,-v", options->watch.verbose, "tell every event");
+  add_seed_option(*verb, options->seed, "the scenario's seed");
+  verb->add_flag("--verbose,-v", options->watch.verbose, "print every event");
   verb->add_flag("--compare", options->watch.compare,
-                 "put elections, latencies and silences beside what the simulator gives");
-  verb->add_option("--record", options->record,
-                   "keep what each node is given, for `ordain replay FOLDER --state NODE --at N`")
+                 "compare elections, latencies and outages with simulated runs");
+  verb->add_option("--record", options->record, "record each node's inputs, for `ordain replay`")
       ->option_text("FOLDER");
   verb->add_flag("--by-hand", options->by_hand,
-                 "strike as standard input says, a fault a line, such as `crash leader`; the run "
-                 "ends with it");
+                 "inject faults from standard input, one per line, such as `crash leader`; the run "
+                 "ends when the input ends");
   verb->add_option("--feed", options->watch.feed,
-                   "write what happens while it happens, a JSON object a line")
+                   "stream events to this file, one JSON object per line")
       ->option_text("FILE");
   verb->add_option("--as", options->as)->group("");  // a node's own process
   add_run_output_options(*verb, options->files);

@@ -16,7 +16,7 @@ The prefix is /usr for the Debian package, and the unpacked folder for the tarba
 .TP
 .I PREFIX/share/ordain
 The files that the examples name. A path that begins with scenarios/ or tests/ is looked up here
-if the working directory does not have it.
+if it does not exist in the working directory.
 .TP
 .I PREFIX/share/doc/ordain/README.md
 The manual.
@@ -112,7 +112,7 @@ std::string man_page(const CLI::App& app, const CLI::App& subject) {
 }  // namespace
 
 void add_manual_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("manual", "The man page of ordain or of a subcommand");
+  CLI::App* verb = app.add_subcommand("manual", "Print the man page of ordain or of a subcommand");
   verb->group("");  // for packagers
   auto name = std::make_shared<std::string>();
   verb->add_option("--of", *name, "the subcommand");

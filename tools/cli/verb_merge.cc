@@ -11,12 +11,15 @@ namespace ordain::cli {
 namespace {
 
 constexpr const char* kMergeExamples = R"(Examples:
-  ordain fuzz scenarios/raft/swarm.json --runs 8000 --shard 0/2 --report reports/
-  ordain fuzz scenarios/raft/swarm.json --runs 8000 --shard 1/2 --report reports/
-  ordain merge reports                what `ordain fuzz` without --shard would have reported
+  ordain fuzz scenarios/raft/swarm.json --runs 8000 --shard 0/2 --report out/
+  ordain fuzz scenarios/raft/swarm.json --runs 8000 --shard 1/2 --report out/
+  ordain merge out
 
-Shards only find; the first failure of each kind is saved and shrunk here.
-Exit status: as of ordain fuzz; 2 also where a shard is missing.)";
+The result is that of the same `ordain fuzz` without --shard. Shards only search
+for failures; merge saves and shrinks the first run of each distinct failure.
+
+Exit status: 0 passed, 1 failed, 2 bad input or a missing shard,
+3 nondeterministic, 4 undecided, 130 interrupted.)";
 
 struct MergeVerb {
   std::vector<std::string> paths;
@@ -37,15 +40,16 @@ int MergeVerb::execute() {
 }  // namespace
 
 void add_merge_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("merge", "A campaign's shards: the report of them all");
+  CLI::App* verb = app.add_subcommand("merge", "Combine the shard reports of a fuzz campaign");
   verb->footer(kMergeExamples);
   auto options = std::make_shared<MergeVerb>();
   options->end.shrink_time = "1h";  // the budget is in replays
   verb->add_option("FILE", options->paths,
-                   "reports of fuzz --report, or folders to search for them")
+                   "files from `fuzz --report`, or folders that contain them")
       ->required()
       ->option_text("FILE...");
-  verb->add_option("--jobs,-j", options->jobs, "processes that shrink; the outcome is the same")
+  verb->add_option("--jobs,-j", options->jobs,
+                   "processes for shrinking; does not change the result")
       ->check(CLI::Range(1U, 256U))
       ->option_text("N");
   add_input_option(*verb, options->inputs);

@@ -12,6 +12,7 @@
 #include "sim/run/engine_version.h"
 #include "tools/cli/live_replay.h"
 #include "tools/cli/node_state.h"
+#include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/told_run.h"
@@ -22,18 +23,20 @@ namespace {
 
 constexpr const char* kReplayExamples = R"(Examples:
   ordain run scenarios/ping/corrupted.json --save-repro corrupted.repro.json
-  ordain replay corrupted.repro.json              the same run, to the last digit of its digest
-  ordain replay corrupted.repro.json --lenient    after a change of the code: the same violation
-  ordain replay corrupted.repro.json --strict     demand the digest, even from an older engine
+  ordain replay corrupted.repro.json
+  ordain replay corrupted.repro.json --lenient      after a code change
   ordain replay corrupted.repro.json --verbose --trace corrupted.shiviz.log
-  ordain replay corrupted.repro.json --html page.html      the explorer, at its violation
-  ordain replay corrupted.repro.json --why        what the violation comes from
-  ordain replay corrupted.repro.json --state n1   what n1 knew at the violation, and its last step
-  ordain replay recorded --state n2 --at 500      of `ordain live --record recorded`
+  ordain replay corrupted.repro.json --html page.html
+  ordain replay corrupted.repro.json --why          find the cause
+  ordain replay corrupted.repro.json --state n1     n1's state at the violation
+  ordain replay recorded --state n2 --at 500        a recording of a live run
 
-A repro of an older engine version is checked for the same violation, not the same digest.
+By default the digest must match. For a repro from an older engine version, only
+the violation must recur. PASSED means that the saved run was reproduced,
+including its violation. After a fix, expect FAILED.
 
-Exit status: 0 it recurs, 1 it does not, 2 bad input, 3 nondeterminism, 130 interrupted.)";
+Exit status: 0 reproduced, 1 not reproduced, 2 bad input, 3 nondeterministic,
+130 interrupted.)";
 
 struct ReplayVerb {
   ScenarioOptions scenario;
@@ -67,34 +70,43 @@ void warn_of_unwritten(const RunOutputOptions& files, const std::string& reason)
   warn_of("--save-repro", files.repro);
 }
 
-std::string version_text(const Repro& repro) {
+std::string version_text(const api::ReplayOutcome& outcome) {
+  const Repro& repro = outcome.repro;
   if (repro.engine == kEngineVersion) return "";
-  return "; it was saved by engine " + repro.engine + ", this is " + std::string(kEngineVersion) +
-         ": without --strict only the violation must recur";
+  const std::string versions =
+      "; saved by engine " + repro.engine + " and replayed by " + std::string(kEngineVersion);
+  if (outcome.lenient || outcome.in_worker) return versions + ", so the digest was not compared";
+  if (outcome.status == api::Status::passed) return "";
+  return versions + "; without --strict only the violation must recur";
 }
 
-std::string version_note(const Repro& repro) {
-  if (repro.engine == kEngineVersion) return "";
-  return "saved by engine " + repro.engine + ", replayed by " + std::string(kEngineVersion) +
-         ": checked the " + (repro.fingerprint ? "violation" : "verdict") + ", not the digest\n";
+std::string saved_text(const Repro& repro) {
+  return repro.fingerprint ? "the saved violation of " + repro.property : "the saved run";
 }
 
 std::string strict_outcome(const api::ReplayOutcome& outcome) {
   const Repro& repro = outcome.repro;
-  if (outcome.status == api::Status::passed) return "replayed: the digest is the same";
-  return "not replayed: the digest was " + repro.digest + " and now is " + outcome.run.digest() +
-         (outcome.same_verdict ? ", though the verdict is the same" : "") + version_text(repro);
+  if (outcome.status == api::Status::passed) {
+    return "reproduced " + saved_text(repro) + "; the digest is the same";
+  }
+  const std::string digests =
+      "the digest was " + repro.digest + " and is now " + outcome.run.digest();
+  if (!outcome.same_verdict) return "did not reproduce " + saved_text(repro) + "; " + digests;
+  return "did not reproduce the saved run exactly; " + digests +
+         "; the verdict is the same, which --lenient accepts";
 }
 
 std::string lenient_outcome(const api::ReplayOutcome& outcome) {
   const Repro& repro = outcome.repro;
-  const std::string what = repro.fingerprint
-                               ? repro.property + ", fingerprint " + hex64(*repro.fingerprint)
-                               : std::string("no violation");
-  if (!outcome.same_verdict) return "does not recur: " + what;
+  if (!repro.fingerprint) {
+    return outcome.same_verdict ? "reproduced the saved result: no property is violated"
+                                : "did not reproduce the saved result, which had no violation";
+  }
+  const std::string what = saved_text(repro) + ", fingerprint " + hex64(*repro.fingerprint);
+  if (!outcome.same_verdict) return "did not reproduce " + what;
   const Violation* now = recurrence(repro, outcome.run.result);
-  if (now == nullptr || now->fingerprint == repro.fingerprint) return "recurs: " + what;
-  return "recurs: " + what + " in engine " + repro.engine + ", " + hex64(now->fingerprint) +
+  if (now == nullptr || now->fingerprint == repro.fingerprint) return "reproduced " + what;
+  return "reproduced " + what + " in engine " + repro.engine + ", " + hex64(now->fingerprint) +
          " in this one";
 }
 
@@ -130,15 +142,14 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   }
   const bool recurs = outcome.status == api::Status::passed;
   const Palette palette = told.output.palette();
-  const std::string line =
-      palette.paint(recurs ? Colour::green : Colour::red,
-                    outcome.lenient || outcome.in_worker
-                        ? version_note(outcome.repro) + lenient_outcome(outcome)
-                        : strict_outcome(outcome)) +
-      "\n";
+  const std::string summary =
+      (outcome.lenient || outcome.in_worker ? lenient_outcome(outcome) : strict_outcome(outcome)) +
+      version_text(outcome);
+  const std::string line = unwrapped_result(outcome.status, summary, palette);
   if (!told.output.json()) {
-    if (!told.output.quiet && !outcome.in_worker) write_to(stdout, report_text(report, palette));
-    return write_to(stdout, line);
+    if (told.output.quiet) return write_to(stdout, line);
+    report.headline = status_line(outcome.status, summary, palette);
+    return write_to(stdout, outcome.in_worker ? report.headline : report_text(report, palette));
   }
   std::string text;
   JsonWriter out(text);
@@ -156,7 +167,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
 void ReplayVerb::use_page() {
   if (!told.files.trace.empty()) {
     throw InputError("--html",
-                     Problem{"", "goes without --trace: the page is a trace, too", "", ""});
+                     Problem{"", "it cannot be combined with --trace", "", "use one of them"});
   }
   told.files.trace = page;
   told.files.trace_option = "--html";
@@ -177,8 +188,8 @@ int ReplayVerb::execute() const {
   if (lost) warn_of_unwritten(told.files, "this run hangs or crashes");
   if (!state.node.empty()) {
     if (lost && !state.at) {
-      throw InputError("--state", Problem{"", "this run never ends, or takes its process along",
-                                          "--at EVENT says how far to go", ""});
+      throw InputError("--state", Problem{"", "this run hangs or crashes the process",
+                                          "choose an earlier event with --at EVENT", ""});
     }
     if (!lost && told.files.any()) {
       parse_node("--state", state.node, loaded.nodes);  // before any file is replaced
@@ -200,19 +211,21 @@ int ReplayVerb::execute() const {
 }  // namespace
 
 void add_replay_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("replay", "A saved run again: strict, or --lenient");
+  CLI::App* verb = app.add_subcommand("replay", "Reproduce a saved run");
   verb->footer(kReplayExamples);
   auto options = std::make_shared<ReplayVerb>();
-  add_scenario_options(*verb, options->scenario, "REPRO", "the saved run");
-  CLI::Option* lenient =
-      verb->add_flag("--lenient", options->lenient, "the same violation, not the same digest");
-  verb->add_flag("--strict", options->strict, "the same digest, even if an older engine saved it")
+  add_scenario_options(*verb, options->scenario, "REPRO",
+                       "a saved run, or the folder of a live recording");
+  CLI::Option* lenient = verb->add_flag("--lenient", options->lenient,
+                                        "require the same violation, but not the same digest");
+  verb->add_flag("--strict", options->strict,
+                 "require the same digest, even from an older engine version")
       ->excludes(lenient);
-  verb->add_flag("--verbose,-v", options->told.verbose, "tell every event");
+  verb->add_flag("--verbose,-v", options->told.verbose, "print every event");
   add_why_option(*verb, options->told.why);
   add_state_options(*verb, options->state);
   add_run_output_options(*verb, options->told.files);
-  verb->add_option("--html", options->page, "write the explorer's page with this run inside")
+  verb->add_option("--html", options->page, "write the run as one HTML file for the explorer")
       ->option_text("FILE");
   add_output_options(*verb, options->told.output);
   verb->callback([options, &status] {

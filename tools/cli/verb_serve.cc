@@ -12,6 +12,7 @@
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/platform/platform.h"
+#include "sim/run/export/event_text.h"
 #include "tools/cli/fuzz_repros.h"
 #include "tools/cli/page_file.h"
 #include "tools/cli/scenario_files.h"
@@ -24,12 +25,12 @@ namespace ordain::cli {
 namespace {
 
 constexpr const char* kServeExamples = R"(Examples:
-  ordain serve                          the explorer over ./scenarios, for this machine alone
-  ordain serve my_course --port 8000    over another folder
-  ordain serve --listen 0.0.0.0         for a class in the same network: others read, only you save
-  ordain serve --write public           the same page as static files, for any web host
+  ordain serve                         serve ./scenarios to this machine only
+  ordain serve my_course --port 8000   serve another folder
+  ordain serve --listen 0.0.0.0        share on the network; only you can save
+  ordain serve --write public          write static files for any web host
 
-Ctrl-C ends it.)";
+Press Ctrl-C to stop the server.)";
 
 constexpr uint16_t kPort = 8090;
 
@@ -62,8 +63,8 @@ void ServeVerb::serve(const std::string& page, const std::string& scenarios) con
   explorer::HttpServer server(
       address, port, [&](const explorer::Request& request) { return site.start(request); });
   const std::string host = address.find(':') == address.npos ? address : "[" + address + "]";
-  write_to(stdout, "http://" + host + ":" + std::to_string(server.port()) + "/ shows " + scenarios +
-                       "; Ctrl-C ends it\n");
+  write_to(stdout, "http://" + host + ":" + std::to_string(server.port()) + "/ serves " +
+                       scenarios + "; press Ctrl-C to stop\n");
   server.run();
   if (!server.busy()) return;
   // A thread that reads or runs a posted scenario cannot be stopped, except with the process.
@@ -77,31 +78,32 @@ void ServeVerb::execute() const {
   const std::string scenarios = folder.empty() ? scenarios_folder() : folder;
   if (target.empty()) return serve(page, scenarios);
   if (knows_more_than_the_page()) {
-    throw InputError(
-        "--write",
-        Problem{"",
-                "static files simulate by themselves, and do not know this program's own protocols",
-                "`ordain serve --write`, for those that ship",
-                "`serve` without --write shows them all"});
+    throw InputError("--write",
+                     Problem{"", "a static site cannot simulate this program's custom protocols",
+                             "use `ordain serve --write` for the built-in protocols",
+                             "use `serve` without --write for all protocols"});
   }
   const size_t files = explorer::publish(page, scenarios, target);
-  write_to(stdout, "the explorer with " + std::to_string(files) + " files of " + scenarios +
-                       " is in " + target + "\n");
+  write_to(stdout, "wrote the explorer and " + count(files, "file") + " from " + scenarios +
+                       " to " + target + "\n");
 }
 
 }  // namespace
 
 void add_serve_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("serve", "The explorer: a page over a folder's scenarios");
+  CLI::App* verb = app.add_subcommand("serve", "Start the explorer, a web UI for scenarios");
   verb->footer(kServeExamples);
   auto options = std::make_shared<ServeVerb>();
-  verb->add_option("FOLDER", options->folder, "the scenarios; default: ./scenarios")
+  verb->add_option("FOLDER", options->folder, "the folder of scenarios; default: ./scenarios")
       ->option_text(" ");
-  verb->add_option("--port,-p", options->port, "default: " + std::to_string(kPort) + "; 0: any")
+  verb->add_option("--port,-p", options->port,
+                   "the port, or 0 for any free one; default: " + std::to_string(kPort))
       ->option_text("N");
-  verb->add_option("--listen", options->address, "default: 127.0.0.1, this machine alone")
+  verb->add_option("--listen", options->address,
+                   "the address to listen on; default: 127.0.0.1 (this machine only)")
       ->option_text("ADDRESS");
-  verb->add_option("--write", options->target, "write static files there instead")
+  verb->add_option("--write", options->target,
+                   "write a static site to this folder instead of serving")
       ->option_text("FOLDER");
   verb->callback([options, &status] {
     options->execute();

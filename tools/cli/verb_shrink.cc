@@ -6,10 +6,13 @@
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/run/export/event_text.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/result_line.h"
+#include "tools/cli/run_many.h"
 #include "tools/files/typed_command.h"
 #include "tools/files/write_repro.h"
 #include "tools/process/interrupt.h"
@@ -18,14 +21,15 @@ namespace ordain::cli {
 namespace {
 
 constexpr const char* kShrinkExamples = R"(Examples:
-  ordain shrink found.repro.json                      writes NAME.shrunk.json, here
+  ordain shrink found.repro.json
   ordain shrink found.repro.json --out scenarios/regressions/raft_lost_vote.json
   ordain shrink scenarios/mutants/raft/fig8.json --seed 7 --diagram
   ordain shrink found.repro.json --time 5s --replays 200 --jobs 2
 
-The outcome does not depend on --jobs; it does on --time, when that runs out.
-Exit status: 0 shrunk, 1 the violation does not recur, 2 bad input, 130 interrupted (the best so far
-is written).)";
+The result does not depend on --jobs, unless --time runs out.
+
+Exit status: 0 shrunk, 1 the violation does not recur, 2 bad input,
+130 interrupted (the smallest counterexample so far is saved).)";
 
 using api::size_text;
 
@@ -79,22 +83,34 @@ ShrinkOutcome ShrinkVerb::work(const Scenario& failing) const {
 
 void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) const {
   const Palette palette = output.palette();
-  const std::string effort = std::to_string(outcome.replays) + " replays, " +
-                             (outcome.minimal     ? "nothing more can go"
-                              : outcome.in_budget ? "more may be possible"
-                                                  : "stopped by its budget");
-  std::string text = palette.paint(Colour::bold, outcome.violation.property) + ", fingerprint " +
-                     hex64(outcome.violation.fingerprint) + "\n";
-  text += labelled(palette, "", outcome.violation.reason);
+  const std::string effort = count(outcome.replays, "replay") + "; " +
+                             (outcome.minimal     ? "no single part can be removed"
+                              : outcome.in_budget ? "a smaller counterexample may exist"
+                                                  : "stopped early (see --time and --replays)");
+  const Violation& violation = outcome.violation;
+  const std::string result = status_line(
+      interrupted() ? api::Status::interrupted : api::Status::passed,
+      "reproduced the violation and shrank it from " + std::to_string(outcome.original.events) +
+          " to " + count(outcome.shrunk.events, "event"),
+      palette);
+  const std::string reproduce =
+      labelled_command(palette, "reproduce", command_of("replay") + shell_word(path));
+  std::string text = result;
+  text += labelled(palette, "violated", palette.paint(Colour::bold, violation.property));
+  text += labelled(palette, "", violation.reason);
+  text += labelled(palette, "",
+                   palette.paint(Colour::dim, "fingerprint " + hex64(violation.fingerprint)));
+  text += reproduce;
+  if (!output.quiet) text += "\nCounterexample:\n" + retold(palette, outcome.story) + "\n";
+  if (diagram) text += "```mermaid\n" + outcome.mermaid + "```\n\n";
   text += labelled(palette, "before", size_text(outcome.original));
   text += labelled(palette, "after", size_text(outcome.shrunk));
-  text += labelled(palette, "by", effort);
-  for (const std::string& other : outcome.slipped) text += labelled(palette, "also met", other);
-  if (!output.quiet) text += "\n" + retold(palette, outcome.story) + "\n";
-  if (diagram) text += "```mermaid\n" + outcome.mermaid + "```\n\n";
-  text += labelled(palette, "written", path);
-  text +=
-      palette.paint(Colour::dim, "again      ") + command_of("replay") + shell_word(path) + "\n";
+  text += labelled(palette, "search", effort);
+  if (!outcome.slipped.empty()) {
+    text += labelled(palette, "also seen",
+                     "other violations, with their fingerprints: " + join(outcome.slipped, ", "));
+  }
+  if (!output.quiet) text += "\n" + result + reproduce;
   write_to(output.people(), text);
 }
 
@@ -135,8 +151,11 @@ int ShrinkVerb::execute() const {
   if (output.json()) tell_json(outcome, failing, path, stopwatch.ms());
   if (outcome.recurs && !output.json()) tell(outcome, path);
   if (!outcome.recurs) {
-    write_to(stderr, "error: the violation does not recur, so there is nothing to shrink: " +
-                         outcome.found + "\n");
+    if (!output.json()) {
+      write_to(stdout,
+               result_line(ResultWord::failed, "there is nothing to shrink", output.palette()));
+    }
+    write_lines(stderr, "error", "the violation does not recur: " + outcome.found);
     return 1;
   }
   return interrupted() ? kInterruptedStatus : 0;
@@ -145,19 +164,22 @@ int ShrinkVerb::execute() const {
 }  // namespace
 
 void add_shrink_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("shrink", "The smallest story with the same violation");
+  CLI::App* verb = app.add_subcommand("shrink", "Reduce a failing run to a small counterexample");
   verb->footer(kShrinkExamples);
   auto options = std::make_shared<ShrinkVerb>();
   add_scenario_options(*verb, options->scenario, "REPRO", "a saved run, or a scenario that fails");
-  add_seed_option(*verb, options->seed, "the file's");
-  verb->add_option("--out", options->file, "where the shrunk repro goes")->option_text("FILE");
-  verb->add_option("--time", options->time, "after which the best so far counts")
+  add_seed_option(*verb, options->seed, "the file's seed");
+  verb->add_option("--out", options->file, "save the shrunk repro here; default: NAME.shrunk.json")
+      ->option_text("FILE");
+  verb->add_option("--time", options->time, "time limit; default: " + options->time)
       ->option_text("TIME");
-  verb->add_option("--replays", options->replays, "runs of candidates at most")->option_text("N");
-  verb->add_option("--jobs,-j", options->jobs, "candidates tried side by side")
+  verb->add_option("--replays", options->replays,
+                   "maximum candidates to replay; default: " + std::to_string(options->replays))
+      ->option_text("N");
+  verb->add_option("--jobs,-j", options->jobs, "candidates to replay in parallel")
       ->check(CLI::Range(1, 256))
       ->option_text("N");
-  verb->add_flag("--diagram", options->diagram, "also a Mermaid sequence diagram");
+  verb->add_flag("--diagram", options->diagram, "also print a Mermaid sequence diagram");
   add_output_options(*verb, options->output);
   verb->callback([options, &status] { status = options->execute(); });
 }

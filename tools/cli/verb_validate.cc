@@ -10,6 +10,7 @@
 #include "sim/scenario/json_reader.h"
 #include "tools/cli/lesson_file.h"
 #include "tools/cli/options.h"
+#include "tools/cli/paragraph.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/given_inputs.h"
@@ -63,7 +64,7 @@ int validate(const ValidateOptions& options) {
       }
     } catch (const InputError& error) {
       status = 2;
-      write_to(stderr, std::string(error.what()) + "\n");
+      write_to(stderr, message_lines(stderr, "", error.what()));
       for (const Problem& problem : error.problems()) problems.items.push_back(to_value(problem));
     }
     report.items.push_back(Value::object()
@@ -80,23 +81,27 @@ int validate(const ValidateOptions& options) {
 
 void add_validate_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<ValidateOptions>();
-  CLI::App* verb = app.add_subcommand("validate", "Scenarios and lessons: every error at once");
-  verb->add_option("FILE", options->files, "scenarios, repros, or lessons (.md), which are run")
+  CLI::App* verb = app.add_subcommand("validate", "Report every error in scenarios and lessons");
+  verb->add_option("FILE", options->files,
+                   "scenarios, repros or lessons (.md); lessons are also run")
+      ->option_text("FILE...")
       ->required();
-  verb->add_option("--set", options->settings, "/json/pointer=VALUE: change a field (repeatable)")
+  verb->add_option("--set", options->settings,
+                   "override a key of each scenario, given as a JSON pointer; repeatable")
+      ->option_text("/POINTER=VALUE")
       ->allow_extra_args(false);
   add_input_option(*verb, options->inputs);
   add_output_options(*verb, options->output);
   verb->add_flag("--print", options->print, "print the scenario with --set and its swarm expanded")
       ->excludes("--format");
-  verb->get_option("--quiet")->description("say nothing about files that are fine");
+  verb->get_option("--quiet")->description("print only errors and warnings");
   verb->footer(
       "Examples:\n"
       "  ordain validate scenarios/ping/lossy.json\n"
       "  ordain validate scenarios/*/*.json --quiet\n"
       "  ordain validate scenarios/ping/happy.json --set /nodes=5\n"
-      "  ordain validate scenarios/lessons/election.md\n"
-      "Exit status: 0 when every file is fine, 2 otherwise.");
+      "  ordain validate scenarios/lessons/election.md\n\n"
+      "Exit status: 0 if every file is valid, 2 otherwise.");
   verb->callback([options, &status] { status = validate(*options); });
 }
 

@@ -82,11 +82,11 @@ class GivenInputs::Source : public InputSource {
 
   InputError mismatch(const Value& entry, const std::string& name) const {
     const std::string path = path_in_reference(entry, file_);
-    return {file_,
-            Problem{"/inputs" + pointer_step(name),
-                    "these are not the files that the saved run has read: --input " +
-                        join(all_.typed_for(name), " --input "),
-                    "the same contents in the same order", path.empty() ? "" : "it read " + path}};
+    return {file_, Problem{"/inputs" + pointer_step(name),
+                           "these are not the files that the saved run read: --input " +
+                               join(all_.typed_for(name), " --input "),
+                           "they must have the same contents, in the same order",
+                           path.empty() ? "" : "it read " + path}};
   }
 
   GivenInputs& all_;

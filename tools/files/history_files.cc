@@ -117,9 +117,10 @@ HistoryFiles find_history_files(const std::vector<std::string>& arguments) {
     const size_t before = out.files.size();
     add_histories_below(argument, FolderKind::plain, out);
     if (out.files.size() > before) continue;
-    out.files.push_back({argument, Problem{"", "this directory holds no history",
-                                           "endings: .edn, .json, .ndjson, .jsonl, .log, .txt",
-                                           "give other files by name"}});
+    out.files.push_back(
+        {argument, Problem{"", "this directory holds no history",
+                           "expected extensions: .edn, .json, .ndjson, .jsonl, .log, .txt",
+                           "name other files explicitly"}});
   }
   return out;
 }

@@ -18,7 +18,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr size_t kMostEntries = 200'000;  // looked at in a folder
-constexpr const char* kElsewhere = "a path from there; for other files: --input NAME=PATH";
+constexpr const char* kElsewhere = "use a path relative to that folder, or --input NAME=PATH";
 
 enum class HiddenFiles : uint8_t { skip, keep };
 
@@ -160,8 +160,9 @@ InputFiles::InputFiles(const std::string& scenario, const std::vector<std::strin
   for (const std::string& one : typed) {
     const size_t equals = one.find('=');
     if (equals == std::string::npos || equals == 0 || equals + 1 == one.size()) {
-      throw InputError("--input", Problem{"", "\"" + one + "\" names no file",
-                                          "NAME=PATH, such as text=/usr/share/dict/words", ""});
+      throw InputError("--input",
+                       Problem{"", "\"" + one + "\" names no file",
+                               "expected NAME=PATH, such as text=/usr/share/dict/words", ""});
     }
     typed_.push_back({one.substr(0, equals), one.substr(equals + 1)});
   }

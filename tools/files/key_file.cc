@@ -33,7 +33,7 @@ std::string with_key_file(const std::string& setting) {
   }
   json.end_array();
   if (count == 0) {
-    throw InputError(path, Problem{"", "the file is empty", "it must hold one value a line", ""});
+    throw InputError(path, Problem{"", "the file is empty", "it must hold one value per line", ""});
   }
   if (count > kMaxValues || list.size() > kMaxFileBytes) {
     report_warning(path + ": too large to be saved in a repro, report or page");

@@ -27,8 +27,8 @@ void make_folder(const fs::path& path) {
   std::error_code error;
   fs::create_directories(path, error);
   if (fs::is_directory(path, error)) return;
-  throw InputError(kOption, {"", "\"" + path.string() + "\" is no folder, nor can it be made one",
-                             "a folder that may be written", ""});
+  throw InputError(kOption, {"", "\"" + path.string() + "\" is not a folder and cannot be created",
+                             "choose a writable folder", ""});
 }
 
 std::vector<fs::path> sorted_entries(const fs::path& folder) {
@@ -104,7 +104,7 @@ std::vector<fs::path> stale_results_in(const fs::path& folder) {
 
 void warn_of_kept_files(const std::vector<fs::path>& files) {
   if (files.empty()) return;
-  report_warning(std::string(kOption) + ": the files of an earlier job stay, such as \"" +
+  report_warning(std::string(kOption) + ": files from an earlier job remain, such as \"" +
                  files.front().string() + "\"");
 }
 
@@ -141,8 +141,8 @@ void OutputFolder::write(const std::map<std::string, Bytes>& files) const {
   for (const auto& [name, contents] : files) {
     const fs::path path = root / name;
     if (!is_path_inside(name) || !lies_in(real_root, resolved_path(path))) {
-      throw InputError(
-          kOption, {"", "the run's file \"" + name + "\" would lie outside of the folder", "", ""});
+      throw InputError(kOption,
+                       {"", "the run's file \"" + name + "\" would be outside the folder", "", ""});
     }
     require_outside_inputs(kOption, path);
     claim_output(kOption, path.string());
@@ -168,10 +168,10 @@ void OutputFolder::write(const std::map<std::string, Bytes>& files) const {
   for (const fs::path& file : stale) {
     std::error_code error;
     if (fs::remove(file, error) || !error) continue;
-    throw InputError(
-        kOption,
-        {"", "\"" + file.string() + "\", of an earlier job, cannot be removed: " + error.message(),
-         "", ""});
+    throw InputError(kOption, {"",
+                               "\"" + file.string() +
+                                   "\", from an earlier job, cannot be removed: " + error.message(),
+                               "", ""});
   }
 }
 

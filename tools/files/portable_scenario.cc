@@ -107,17 +107,18 @@ std::string self_contained_text(Value tree, const std::string& option) {
   for (size_t i = 0; i < inputs->items.size(); ++i) {
     Value& entry = inputs->items[i];
     if (entry.files == nullptr || room.carry(entry)) continue;
-    throw InputError(option,
-                     Problem{"", "a page cannot hold the input \"" + inputs->keys[i].name + "\"",
-                             "at most 3 MB of UTF-8 text in 10,000 files, for all inputs together",
-                             "use a smaller input, or a trace such as run.perfetto.json"});
+    throw InputError(
+        option, Problem{"", "an HTML file cannot hold the input \"" + inputs->keys[i].name + "\"",
+                        "at most 3 MB of UTF-8 text in 10,000 files, for all inputs together",
+                        "use a smaller input, or a trace such as run.perfetto.json"});
   }
   std::string text = readable_text(tree);
   // The page hands the text to its core as a JSON string, which escapes it once more.
   constexpr size_t kRoomForSettings = 50'000;
   if (write_value_inline(Value::string(text)).size() + kRoomForSettings > kMaxFileBytes) {
-    throw InputError(option, Problem{"", "the scenario with its inputs is too large for a page", "",
-                                     "use a smaller input, or a trace such as run.perfetto.json"});
+    throw InputError(option,
+                     Problem{"", "the scenario with its inputs is too large for an HTML file", "",
+                             "use a smaller input, or a trace such as run.perfetto.json"});
   }
   return text;
 }

@@ -75,7 +75,7 @@ class ReportSearch {
       return report_warning(path.string() + ": skipped, because it is damaged");
     }
     if (records.bytes < fs::file_size(path, none)) {
-      report_warning(path.string() + ": damaged or cut off after " +
+      report_warning(path.string() + ": damaged or truncated after " +
                      count(records.items.size(), "block") + "; the rest is ignored");
     }
     reports_.push_back(path.string());
@@ -116,7 +116,7 @@ std::string report_in_folder(const std::string& folder, const Shard& shard) {
   if (!fs::is_directory(folder, none)) {
     throw InputError(
         "--report",
-        Problem{"", "the folder \"" + folder + "\" cannot be made: " + error.message(), "", ""});
+        Problem{"", "the folder \"" + folder + "\" cannot be created: " + error.message(), "", ""});
   }
   const std::string name =
       "shard-" + std::to_string(shard.number) + "-of-" + std::to_string(shard.of);
@@ -167,7 +167,7 @@ std::vector<std::string> find_shard_reports(const std::vector<std::string>& path
   }
   search.warn_of_packed_files();
   if (search.reports().empty()) {
-    throw InputError(join(paths, ", "), Problem{"", "no shard's report was found",
+    throw InputError(join(paths, ", "), Problem{"", "no shard report was found",
                                                 "merge reads the files that fuzz --report writes",
                                                 "unpack archives first"});
   }

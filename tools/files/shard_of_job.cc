@@ -70,7 +70,8 @@ void require_whole_array(const Launcher& array, uint64_t shards, const std::stri
 // Makes the launchers' sizes multiply to `shards`, by changing the one whose size is least certain.
 void fit_launchers(std::vector<Launcher>& launchers, uint64_t shards, const std::string& report) {
   const std::string total = std::to_string(shards);
-  if (launchers.empty()) refuse_shard("no variable says which of " + total + " shards this is");
+  if (launchers.empty())
+    refuse_shard("no environment variable says which of " + total + " shards this is");
   auto open = std::find_if(launchers.begin(), launchers.end(),
                            [](const Launcher& launcher) { return launcher.numbering.count == 0; });
   if (open == launchers.end()) open = std::find_if(launchers.begin(), launchers.end(), is_array);

@@ -44,17 +44,16 @@ std::string replayed(const Scenario& saved, const Registry& registry) {
   if (is_lost(repro.property)) {
     const auto again = replay_lost(saved, registry, repro, interrupted);
     const bool same = interrupted() || (again && again->property == repro.property);
-    return same ? "" : "the run has an end when it is made again";
+    return same ? "" : "the run does not hang or crash when it is replayed";
   }
   if (repro.engine != kEngineVersion) {  // from the resume file or shard of an older engine
     const RunResult result = prepare_run(saved, registry).run({.stop_at_violation = false});
     const bool recurs = !repro.fingerprint || recurrence(repro, result) != nullptr;
-    return recurs ? "" : "engine " + repro.engine + " found it, and this one does not";
+    return recurs ? "" : "engine " + repro.engine + " found it, but this engine version does not";
   }
   const std::string digest = prepare_run(saved, registry).run().digest.hex();
-  return digest == repro.digest
-             ? ""
-             : "its digest is " + digest + " when it is made again, not " + repro.digest;
+  return digest == repro.digest ? ""
+                                : "its digest on replay is " + digest + ", not " + repro.digest;
 }
 
 }  // namespace

@@ -41,7 +41,7 @@ class OperationLanes {
     if (left_out_ > 0)
       out += "<p class=\"why\">" + std::to_string(left_out_) +
              (marked_.empty() ? " more operations follow.</p>"
-                              : " other operations are not drawn: these are the nearest.</p>");
+                              : " other operations are omitted; the nearest are shown.</p>");
     return out + draw(lanes_);
   }
 
@@ -104,8 +104,8 @@ std::string OperationLanes::about(uint32_t i) const {
   std::string out = shortened(history_.describe(i), 1000);
   if (op.line != 0) out += ", line " + std::to_string(op.line);
   if (const auto mark = marked_.find(i); mark != marked_.end())
-    out +=
-        mark->second == LaneBox::Mark::Fails ? "\nIt fits nowhere." : "\nThe proof speaks of it.";
+    out += mark->second == LaneBox::Mark::Fails ? "\nIt cannot be linearized."
+                                                : "\nThe explanation refers to it.";
   return out;
 }
 
@@ -157,26 +157,26 @@ std::string order_list(const Judgement& judgement) {
   const std::vector<check::lin::Placed>& placed = judgement.explanation->placed;
   const size_t begin = placed.size() > kMostShown ? placed.size() - kMostShown : 0;
   std::string out =
-      "<details><summary>The longest order that fits, as a list</summary><ol start=\"" +
+      "<details><summary>The longest partial linearization, as a list</summary><ol start=\"" +
       std::to_string(begin + 1) + "\">\n";
   for (size_t i = begin; i < placed.size(); ++i)
     out += "<li>" + html(shortened(judgement.history.describe(placed[i].operation), 200)) +
-           ", then " + html(shortened(placed[i].state.edn(), 200)) + "</li>\n";
+           "; state: " + html(shortened(placed[i].state.edn(), 200)) + "</li>\n";
   return out + "</ol></details>\n";
 }
 
 std::string legend(const Judgement& judgement) {
   std::string out = "<div class=\"key\">" + legend_box("fill:var(--ink-2)", "changes the state") +
                     legend_box("stroke:var(--ink-2)", "reads") +
-                    legend_box("stroke:var(--ink-2);stroke-dasharray:3 3", "nobody knows its end") +
-                    legend_box("stroke:var(--fault);stroke-width:2.4", "fits nowhere");
+                    legend_box("stroke:var(--ink-2);stroke-dasharray:3 3", "indeterminate") +
+                    legend_box("stroke:var(--fault);stroke-width:2.4", "violates the property");
   if (judgement.explanation)
     out +=
-        legend_box("stroke:var(--ink);stroke-width:2.4", "shows why") +
+        legend_box("stroke:var(--ink);stroke-width:2.4", "part of the explanation") +
         "<span><svg width=\"22\" height=\"14\" aria-hidden=\"true\"><path d=\"M1 12L11 5L21 12\" "
         "style=\"fill:none;stroke:var(--ink)\"/><circle cx=\"11\" cy=\"6\" r=\"5\" "
-        "style=\"fill:var(--ink)\"/></svg>where each takes effect in the longest order that "
-        "fits</span>";
+        "style=\"fill:var(--ink)\"/></svg>linearization points of the longest partial "
+        "linearization</span>";
   return out + "<span>colour: the value</span></div>\n";
 }
 
@@ -192,18 +192,18 @@ std::string operations_view(const Judgement& judgement) {
     const Anomaly& first = judgement.anomalies.front();
     out += "<h1>" + html(first.name) + "</h1>\n" + paragraph("why say", first.explanation);
   } else {
-    out += "<h1>Every answer can be explained</h1>\n";
+    out += "<h1>No violation was found</h1>\n";
   }
   const bool fails = judgement.answer == Answer::Violated;
   if (judgement.history.operations.empty()) return out;
-  if (fails) out += "<button class=\"act\" id=\"jump\">Go to what fits nowhere</button>\n";
+  if (fails) out += "<button class=\"act\" id=\"jump\">Go to the violation</button>\n";
   out += OperationLanes(judgement).run() + legend(judgement);
   out +=
-      "<p id=\"detail\" aria-live=\"polite\">Point at an operation, or reach it with the tab "
+      "<p id=\"detail\" aria-live=\"polite\">Hover over an operation, or select it with the Tab "
       "key.</p>\n";
   if (judgement.explanation) out += order_list(judgement);
   if (judgement.anomalies.size() < 2) return out;
-  out += "<h2>And</h2>\n";
+  out += "<h2>Other anomalies</h2>\n";
   for (size_t i = 1; i < judgement.anomalies.size(); ++i)
     out += paragraph("why say",
                      judgement.anomalies[i].name + ": " + judgement.anomalies[i].explanation);
@@ -242,7 +242,7 @@ std::string check_page(const Judgement& judgement) {
   body += transactions ? isolation_view(judgement) : operations_view(judgement);
   body += "<p class=\"key\">" + std::to_string(judgement.operations) +
           (transactions ? " transaction" : " operation") + (judgement.operations == 1 ? "" : "s") +
-          " as " + html(judgement.model) + "</p>\n";
+          " checked as " + html(judgement.model) + "</p>\n";
   const std::string& source =
       transactions ? judgement.transactions.source : judgement.history.source;
   return html_page(source, body);

@@ -127,7 +127,7 @@ std::string View::finding(const Finding& finding, size_t drawn) const {
   if (finding.cycles.size() > 1)
     out += "<p class=\"why\">" +
            html(finding.explanation.substr(0, finding.explanation.find(';'))) +
-           ": one cycle for either order.</p>\n";
+           ": each order gives a cycle.</p>\n";
   for (const auto& cycle : finding.cycles) out += ring(cycle);
   return out;
 }
@@ -183,7 +183,8 @@ std::string View::lanes() const {
     lanes.boxes.push_back(std::move(box));
   }
   const char* untimed =
-      "<p class=\"why\">The record has no real time: each session goes by itself.</p>";
+      "<p class=\"why\">The history has no real-time order, so each session has its own time "
+      "axis.</p>";
   return (transactions_.has_real_time ? "" : untimed) + draw(lanes);
 }
 
@@ -203,29 +204,29 @@ std::string View::run() {
   const std::vector<Finding>& all = judgement_.findings;
   std::string out;
   if (all.empty()) {
-    out += judgement_.answer == Answer::Holds ? "<h1>Some order explains every read</h1>\n"
-                                              : "<h1>The limits were reached first</h1>\n";
+    out += judgement_.answer == Answer::Holds ? "<h1>No anomaly was found</h1>\n"
+                                              : "<h1>The check is undecided</h1>\n";
   } else if (all.front().cycles.size() == 1) {
     std::string names;
     for (const uint32_t t : all.front().transactions) names += name(t) + " → ";
-    out += "<h1>" + names + name(all.front().transactions.front()) +
-           ": each must come before the next</h1>\n";
+    out += "<h1>" + names + name(all.front().transactions.front()) + ": a dependency cycle</h1>\n";
   } else {
     out += "<h1>" + html(all.front().explanation.substr(0, all.front().explanation.find(';'))) +
            "</h1>\n";
   }
   out += levels();
   for (size_t i = 0; i < all.size(); ++i) out += finding(all[i], i);
-  out += "<h2>What lies around it</h2>\n";
-  if (!all.empty()) out += "<button class=\"act\" id=\"jump\">Go to the first of them</button>\n";
+  out += "<h2>Timeline</h2>\n";
+  if (!all.empty()) out += "<button class=\"act\" id=\"jump\">Go to the first anomaly</button>\n";
   out += lanes();
   out += "<div class=\"key\">";
   out += legend_box("fill:var(--ink-2)", "writes");
   out += legend_box("stroke:var(--ink-2)", "only reads");
-  out += legend_box("stroke:var(--fault);stroke-width:2.4", "of the first anomaly");
+  out += legend_box("stroke:var(--fault);stroke-width:2.4", "part of the first anomaly");
   out +=
-      "<span>colour: the key</span><span>wr: read what the other wrote</span>"
-      "<span>ww: overwrote it</span><span>rw: read what the other then overwrote</span></div>\n";
+      "<span>colour: the key</span><span>wr: write-read dependency</span>"
+      "<span>ww: write-write dependency</span><span>rw: anti-dependency (read, then "
+      "overwritten)</span></div>\n";
   return out + "<p id=\"detail\" aria-live=\"polite\"></p>\n";
 }
 

@@ -39,9 +39,11 @@ char parse_separator(const std::string& text) {
                              did_you_mean(text, {"comma", "semicolon", "tab", "pipe", "space"})});
 }
 
-std::string quoted_row(const Row& row) {
+// Shows the row with its own separator, and a tab as \t.
+std::string quoted_row(const Row& row, char separator) {
   const std::vector<std::string> fields(row.fields.begin(), row.fields.begin() + row.width());
-  return "\"" + shortened(ordain::join(fields, ", "), 60) + "\"";
+  const std::string between = separator == '\t' ? "\\t" : std::string(1, separator);
+  return "\"" + shortened(ordain::join(fields, between), 60) + "\"";
 }
 
 std::string fields_text(size_t count) {
@@ -149,7 +151,8 @@ class TableReader {
   void choose_header() {
     const Row& first = sample_[0];
     if (!format_.header && !format_.skip && starts_with_title()) {
-      refuse(first.line, "skip", quoted_row(first) + " looks like a title above the table",
+      refuse(first.line, "skip",
+             quoted_row(first, separator_) + " looks like a title above the table",
              "set \"skip\" to " + std::to_string(sample_[1].line - 1) + ", or to 0 if it is not");
     }
     has_header_ = format_.header.value_or(
@@ -157,13 +160,14 @@ class TableReader {
     if (format_.header || has_header_ || separator_ == ' ') return;
     const HeaderGuess guess = guess_header(sample_);
     if (guess == HeaderGuess::ambiguous)
-      refuse(first.line, "header", quoted_row(first) + " may be a header or data", kSetHeader);
+      refuse(first.line, "header", quoted_row(first, separator_) + " may be a header or data",
+             kSetHeader);
     has_header_ = guess >= HeaderGuess::probably_yes;
     if (guess == HeaderGuess::yes || guess == HeaderGuess::no) return;
-    warnings_.push_back(problem_at(
-        first.line, "header",
-        quoted_row(first) + " is read as " + (has_header_ ? "a header" : "data") + ", by a guess",
-        kSetHeader));
+    warnings_.push_back(problem_at(first.line, "header",
+                                   quoted_row(first, separator_) + " is read as " +
+                                       (has_header_ ? "a header" : "data") + ", which is a guess",
+                                   kSetHeader));
   }
 
   size_t find_column(const std::string& column) const {
@@ -179,13 +183,14 @@ class TableReader {
     if (width_ == 1 && names.size() == 1) {
       refuse(sample_[0].line, "columns",
              "there is no column \"" + column + "\", because the separator " +
-                 separator_name(separator_) + " leaves " + quoted_row(sample_[0]) + " in one field",
+                 separator_name(separator_) + " leaves " + quoted_row(sample_[0], separator_) +
+                 " in one field",
              "check \"separator\"");
     }
     refuse(sample_[0].line, "columns",
            (matches > 1 ? "several columns are named \"" : "there is no column \"") + column + "\"",
            "give a number from 1 to " + std::to_string(width_) +
-               (has_header_ ? ", or one of " + quoted_row(sample_[0]) : ""));
+               (has_header_ ? ", or one of " + quoted_row(sample_[0], separator_) : ""));
   }
 
   // Returns where this file has each column of the input's first header; empty: at the same place.
@@ -209,7 +214,7 @@ class TableReader {
     }
     if (moved && out.size() == first.size() && out.size() == names.size()) return out;
     const std::string message =
-        "the header " + quoted_row(row) + " differs from that of " + first_header_.file;
+        "the header " + quoted_row(row, separator_) + " differs from that of " + first_header_.file;
     const std::string remedy = "set \"columns\" to names that all files have";
     if (moved) refuse(row.line, "columns", message, remedy);
     if (renamed) {

@@ -39,8 +39,10 @@ void undecided(Judgement& out, std::string why) {
 }
 
 void hangs_on(Judgement& out, const std::vector<std::string>& differs) {
-  std::string why = "the default reading shows a violation, but the history holds in another: " +
-                    join(differs, " and ");
+  std::string why =
+      "the history is ambiguous: the default interpretation shows a violation, but the property "
+      "holds with " +
+      join(differs, " and ");
   if (differs.back().starts_with("--"))
     why += "\nTo get a verdict, give the option with the value that describes your test.";
   undecided(out, std::move(why));

@@ -96,7 +96,7 @@ void doubt_levels(const CheckRequest& request, Judgement& out) {
           out.levels[i].second == Answer::Violated && other->levels[i].second != Answer::Violated;
     if (!depends && guess.state == unwritten.value)
       out.history.notes.push_back("nothing writes " + as_argument(guess.state) +
-                                  "; if it is the initial value, say " + as_option(guess));
+                                  "; if it is the initial value, use " + as_option(guess));
     if (!depends) continue;
     if (other->answer == Answer::Holds && other->anomalies.empty())
       return hangs_on(out, {against_default(guess, out)});
@@ -163,7 +163,8 @@ void note_unadded_elements(const CheckRequest& request, Judgement& out) {
   if (entries.empty() || is_violated(request, std::move(rest))) return;
   const bool keyed = entries.size() > 2 || !entries.front().is_nil();
   out.history.notes.push_back(
-      "only elements that no operation adds refute the history; if they were there at first, say " +
+      "the violation involves only elements that no operation adds; if they were present "
+      "initially, use " +
       as_option({keyed ? check::Value::map(entries) : entries.back(), keyed}));
 }
 

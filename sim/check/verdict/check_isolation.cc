@@ -36,8 +36,8 @@ Level asked_for(const CheckRequest& request, const Result& result) {
   if (result.judged[index_of(*named)]) return *named;
   throw InputError(
       request.path,
-      Problem{"", "has no real-time order of transactions, which " + request.property + " is about",
-              "", "strong-session-serializable needs the sessions' order alone"});
+      Problem{"", "the history has no real-time order, which " + request.property + " requires", "",
+              "strong-session-serializable needs only the session order"});
 }
 
 void count_observations(const Transactions& transactions, Judgement& out) {

@@ -46,11 +46,11 @@ check::lin::Options lin_options(const CheckRequest& request, const History& hist
 const char* spent_text(check::lin::Spent spent) {
   switch (spent) {
     case check::lin::Spent::Steps:
-      return "its budget of steps ran out (--max-steps)";
+      return "the search reached its step limit (--max-steps)";
     case check::lin::Spent::Memory:
-      return "its memory ran out (--max-memory)";
+      return "the search reached its memory limit (--max-memory)";
     case check::lin::Spent::Width:
-      return "more operations are open at once than the search can hold";
+      return "there are more concurrent operations than the search supports";
     case check::lin::Spent::Nothing:
       break;
   }

@@ -50,7 +50,7 @@ bool holds_otherwise(const CheckRequest& request, const Judgement& refuted, cons
   const Unwritten unwritten = unwritten_value(history);
   if (unwritten.spelt_alike) {
     choice.differs.push_back(
-        "numbers and texts that are spelt alike as one value (write them alike)");
+        "numbers and strings with the same digits treated as equal (record them with one type)");
     return holds(request, with_numbers(history));
   }
   return holds_from_other_state(request, refuted, history,
@@ -91,7 +91,7 @@ Judgement judge_likeliest(const CheckRequest& request, const Reading& reading) {
   } catch (const InputError& error) {
     if (!may_have_keys || !error.problems().front().place.starts_with("line")) throw;
     std::vector<Problem> problems = error.problems();
-    problems.front().suggestion = "if each value is a pair [key value], say --keys pairs";
+    problems.front().suggestion = "if each value is a pair [key value], use --keys pairs";
     throw InputError(error.source(), std::move(problems));
   }
 }
@@ -109,7 +109,8 @@ void try_other_readings(const CheckRequest& request, const Reading& reading, Jud
     return undecided(
         first,
         "0 is read before it is written, so it may be the initial value, and this property needs "
-        "writes that differ from that value; --initial nil says that the registers began empty");
+        "writes that differ from that value; use --initial nil if the registers were initially "
+        "empty");
   }
 }
 
@@ -138,9 +139,10 @@ Judgement judge_every_reading(const CheckRequest& request) {
   if (first.answer == Answer::Unknown && refute_by_totals(request, first)) return first;
   if (first.answer == Answer::Holds) doubt_responses(request, first);
   if (first.answer == Answer::Holds && first.observed == 0)
-    undecided(first, "nothing to judge: of " + std::to_string(first.operations) + " operations " +
-                         std::to_string(first.completed) +
-                         " completed, and none tells what it found");
+    undecided(first, "nothing to check: " + std::to_string(first.completed) + " of " +
+                         std::to_string(first.operations) +
+                         (first.operations == 1 ? " operation" : " operations") +
+                         " completed, and none returned a value that it observed");
   doubt_opening_balances(request, first);
   if (first.answer != Answer::Violated || request.format == check::Format::PlumeText) return first;
   if (first.history.eventual && request.property.empty() && first.property == "linearizable") {

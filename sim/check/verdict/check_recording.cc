@@ -20,17 +20,17 @@ std::string at_line(const History& history, uint32_t i) {
 void doubt_updates(const CheckRequest& request, const Reading& reading, Judgement& out) {
   if (const auto update = check::update_of_unknown_value(out.history))
     return undecided(out,
-                     "refuted as it stands, but " + at_line(out.history, *update) +
+                     "the history shows a violation, but " + at_line(out.history, *update) +
                          " may have taken effect and has no value: record values in the :invoke");
   if (out.state_model && request.responses == Responses::Recognised &&
       check::first_ignored_response(out.history, *out.state_model)) {
     History history = out.history;
     if (check::fail_refused_updates(history, *out.state_model) &&
         holds(request, std::move(history)))
-      return undecided(
-          out,
-          "refuted as it stands, but it holds if the updates that returned false did not happen: "
-          "record them as :fail, or count them with --responses ignored");
+      return undecided(out,
+                       "the history shows a violation, but the property holds if the updates that "
+                       "returned false did not happen: "
+                       "record them as :fail, or count them with --responses ignored");
   }
   const std::string_view whole_lines = check::without_cut_line(request.text);
   if (request.format != check::Format::JepsenLog || whole_lines.size() == request.text.size())
@@ -39,7 +39,7 @@ void doubt_updates(const CheckRequest& request, const Reading& reading, Judgemen
       request, check::import_history(whole_lines, request.path, request.format, reading));
   if (!without || without->answer != Answer::Violated)
     undecided(out,
-              "only the last line refutes the history, and the file may have been cut within it: "
+              "only the last line causes a violation, and it may be truncated: "
               "remove that line, or end it with a line break if it is complete");
 }
 
@@ -83,8 +83,8 @@ void doubt_lock_names(CheckRequest request, Reading reading, Judgement& out) {
   } catch (const InputError&) {  // it cannot be read so
     return;
   }
-  undecided(out, std::string("the history is violated as one lock, but it holds if each value ") +
-                     "names a lock: say --key-field value" +
+  undecided(out, std::string("one lock shows a violation, but the property holds if each value ") +
+                     "names a lock: use --key-field value" +
                      (guessed_tokens ? " --model lock" : "") +
                      ", or --key-field key if there is only one lock");
 }

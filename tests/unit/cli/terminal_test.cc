@@ -76,12 +76,5 @@ TEST(Paragraph, CountsWhatIsSeen) {
   EXPECT_EQ(lines(wrapped(colours, plain)), lines(wrapped(colours, painted)));
 }
 
-TEST(Paragraph, ShortensAtABlank) {
-  EXPECT_EQ(shortened("one two three", 13), "one two three");
-  EXPECT_EQ(shortened("one two three", 12), "one two...");
-  EXPECT_EQ(shortened("\xc3\xb6\xc3\xb6\xc3\xb6\xc3\xb6\xc3\xb6\xc3\xb6", 6).size(), 12u);
-  EXPECT_EQ(shortened(std::string(50, 'x'), 10), "xxxxxxx...");
-}
-
 }  // namespace
 }  // namespace ordain::cli

@@ -32,7 +32,7 @@ pid_t start(const Errand& errand, const fs::path& folder, int input) {
                   {"nice", "-n", errand.in_time ? "0" : "10", "timeout", "--kill-after=10",
                    std::to_string(errand.seconds), errand.program.string()},
                   folder,
-                  {"ORDAIN_PROGRESS_MS=250"},
+                  {"ORDAIN_PROGRESS_MS=250", "COLUMNS="},  // an error stays on one line
                   {{0, input, ""}, {1, -1, kOut}, {2, -1, kErr}}};
   command.words.insert(command.words.end(), errand.words.begin(), errand.words.end());
   command.words.insert(command.words.end(), {"--format", "json"});
