@@ -15,9 +15,9 @@ explored() {
 splits() {
   local file=scenarios/three_phase_commit/swarm_split.json told seeds
   seeds=$(share 10000)
-  told=$("$ordain" run $file --seeds "1..$seeds" --quiet | grep 'as expected')
+  told=$("$ordain" run $file --seeds "1..$seeds" --quiet | grep ' passed, ')
   echo "$told"
-  [ "$(sed 's/.*: \([0-9]*\) as expected.*/\1/' <<<"$told")" -ge $((seeds * 3 / 4)) ] &&
+  [ "$(sed 's/.*: \([0-9]*\) passed.*/\1/' <<<"$told")" -ge $((seeds * 3 / 4)) ] &&
     "$ordain" fuzz $file --runs "$seeds" --strategy random --no-shrink --quiet --out build/splits
 }
 

@@ -38,19 +38,21 @@ TEST_P(BadCommandLine, IsRefusedHelpfully) {
 INSTANTIATE_TEST_SUITE_P(
     Rows, BadCommandLine,
     testing::Values(
-        BadLine{"no_verb", {}, {"no verb given", "run, replay", "ordain --help"}},
-        BadLine{
-            "mistyped_verb", {"rnu", kHappy}, {"unknown verb \"rnu\"", "did you mean \"run\"?"}},
+        BadLine{"no_verb", {}, {"no subcommand given", "run, replay", "ordain --help"}},
+        BadLine{"mistyped_verb",
+                {"rnu", kHappy},
+                {"unknown subcommand \"rnu\"", "did you mean \"run\"?"}},
         BadLine{"mistyped_option",
                 {"run", kHappy, "--verbos"},
                 {"unknown option \"--verbos\"", "did you mean \"--verbose\"?"}},
         BadLine{"mistyped_option_before_a_verb", {"--verson"}, {"did you mean \"--version\"?"}},
         BadLine{"no_scenario", {"run"}, {"SCENARIO is required", "ordain run --help"}},
         BadLine{"a_second_scenario", {"run", kHappy, kHappy}, {"not expected"}},
-        BadLine{"no_seed", {"run", kHappy, "--seed", "seven"}, {"--seed", "\"seven\" is no seed"}},
+        BadLine{
+            "no_seed", {"run", kHappy, "--seed", "seven"}, {"--seed", "\"seven\" is not a seed"}},
         BadLine{"a_large_seed",
                 {"run", kHappy, "--seed", "18446744073709551616"},
-                {"is no seed", "64 bits"}},
+                {"is not a seed", "64-bit"}},
         BadLine{"an_empty_seed", {"run", kHappy, "--seed", ""}, {"--seed", "the seed is empty"}},
         BadLine{"a_seed_beside_seeds",
                 {"run", kHappy, "--seed", "1", "--seeds", "1..9"},

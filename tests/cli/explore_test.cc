@@ -52,7 +52,7 @@ TEST(Explore, SavesAShortestViolationThatReplays) {
       ordain({"explore", kElection, "--set", R"(/mutants=["rf.revote"])", "--save-repro", repro});
   EXPECT_EQ(found.status, 1) << "a violation that was not expected";
   EXPECT_TRUE(has(found.out, "vote_once after 3 steps")) << found.out;
-  EXPECT_TRUE(has(found.out, "not complete: ended at the violation"));
+  EXPECT_TRUE(has(found.out, "not complete: stopped at the first violation"));
   EXPECT_TRUE(has(found.out, "ordain replay " + repro));
   const Finished replayed = ordain({"replay", repro});
   EXPECT_EQ(replayed.status, 0) << replayed.out;

@@ -112,7 +112,7 @@ TEST(Fuzz, SavesEachDistinctFailureAsARunThatReplays) {
   EXPECT_TRUE(repro.starts_with(folder.path("out")));
   const Finished replay = ordain({"replay", repro});
   EXPECT_EQ(replay.status, 0) << replay.out << replay.err;
-  EXPECT_TRUE(has(replay.out, "replayed: the digest is the same")) << replay.out;
+  EXPECT_TRUE(has(replay.out, "PASSED: reproduced the saved violation")) << replay.out;
 }
 
 TEST(Fuzz, KeepsTheRunThatItFoundBesideTheShrunkOne) {
@@ -228,7 +228,7 @@ TEST(Fuzz, SavesARunThatHangs) {
   const std::string repro = report["failures"][0]["repro"];
   const Finished replay = ordain({"replay", repro});
   EXPECT_EQ(replay.status, 0) << replay.err;
-  EXPECT_TRUE(has(replay.out, "recurs: no_hang")) << replay.out;
+  EXPECT_TRUE(has(replay.out, "PASSED: reproduced the saved violation of no_hang")) << replay.out;
   EXPECT_EQ(ordain({"replay", repro, "--set", "/duration=1ms"}).status, 1);
   EXPECT_EQ(ordain({"shrink", repro, "--out", folder.path("small.json")}).status, 1);
 }
@@ -240,13 +240,13 @@ TEST(Fuzz, SaysWhatShowsAFailureThatAStrategyFound) {
                    "--out", folder.path("out"), more})
         .out;
   };
-  EXPECT_TRUE(has(told("random", "--until-failure"), "\nfrom       seed "));
-  EXPECT_FALSE(has(told("random", "--until-failure"), "of strategy"));
-  EXPECT_TRUE(has(told("pos", "--until-failure"), " of strategy pos that"));
+  EXPECT_TRUE(has(told("random", "--until-failure"), "\nseed       "));
+  EXPECT_FALSE(has(told("random", "--until-failure"), "by the random strategy"));
+  EXPECT_TRUE(has(told("pos", "--until-failure"), " by the pos strategy"));
   const std::string quiet = told("pos", "--quiet");
-  EXPECT_TRUE(quiet.starts_with("corrupted: answers_are_prompted in ")) << quiet;
+  EXPECT_TRUE(has(quiet, "expects\ncorrupted: answers_are_prompted in ")) << quiet;
   EXPECT_TRUE(has(quiet, ": ordain replay " + folder.path("out/"))) << quiet;
-  EXPECT_EQ(std::count(quiet.begin(), quiet.end(), '\n'), 1) << quiet;
+  EXPECT_EQ(std::count(quiet.begin(), quiet.end(), '\n'), 2) << quiet;
 }
 
 TEST(Fuzz, SaysTheSameWhateverTheNumberOfJobs) {
@@ -290,7 +290,7 @@ TEST(Fuzz, AnInterruptEndsItWithWhatWasDone) {
   const Finished run = ordain(
       {"fuzz", kHappy, "--runs", "1000000000", "--resume", folder.path("campaign")}, options);
   EXPECT_EQ(run.status, 130);
-  EXPECT_TRUE(has(run.out, "interrupted: these are partial results")) << run.out;
+  EXPECT_TRUE(has(run.out, "partial results: ")) << run.out;
 }
 
 TEST(Fuzz, GoesOnFromItsResumeFile) {

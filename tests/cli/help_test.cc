@@ -66,14 +66,15 @@ size_t lines_in(const std::string& text) {
   return static_cast<size_t>(std::count(text.begin(), text.end(), '\n'));
 }
 
-TEST(List, IsShortUnlessItIsAskedForMore) {
+TEST(List, PrintsFullPathsOnlyWithLong) {
   const size_t scenarios =
       json::parse(ordain({"list", "scenarios", "--format", "json"}).out).size();
   const Finished brief = ordain({"list", "scenarios"});
-  EXPECT_LE(lines_in(brief.out), 2 * scenarios);
-  EXPECT_NE(brief.err.find("--long"), std::string::npos) << brief.err;
+  EXPECT_EQ(brief.out.find("leader_crash.json\n"), std::string::npos);
+  EXPECT_NE(brief.err.find("filter"), std::string::npos) << brief.err;
   const Finished whole = ordain({"list", "scenarios", "--long"});
   EXPECT_GT(lines_in(whole.out), 4 * scenarios);
+  EXPECT_NE(whole.out.find("leader_crash.json\n"), std::string::npos);
   EXPECT_EQ(whole.err, "");
 }
 

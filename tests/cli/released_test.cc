@@ -109,7 +109,7 @@ TEST(ReleasedRepros, ShowTheirViolation) {
     const Finished replay = ordain({"replay", entry.path().string(), "--quiet"});
     EXPECT_EQ(replay.status, 0) << entry.path() << replay.out << replay.err;
     const bool older = entry.path().parent_path().parent_path().filename() != kEngineVersion;
-    EXPECT_EQ(has(replay.out, "checked the violation, not the digest"), older) << replay.out;
+    EXPECT_EQ(has(replay.out, "the digest was not compared"), older) << replay.out;
   }
   EXPECT_GE(repros, 64);
 }

@@ -38,7 +38,7 @@ TEST_F(Replay, GivesTheSameDigestAgain) {
   const Finished replay = ordain({"replay", path});
   EXPECT_EQ(replay.status, 0) << replay.err;
   EXPECT_TRUE(has(replay.out, json::parse(read_text(path))["repro"]["digest"]));
-  EXPECT_TRUE(replay.out.ends_with("replayed: the digest is the same\n"));
+  EXPECT_TRUE(has(replay.out, "PASSED: reproduced the saved violation of answers_are_prompted"));
 }
 
 TEST_F(Replay, TheSavedRunStandsAlone) {
@@ -64,12 +64,13 @@ TEST_F(Replay, SaysWhenTheDigestDiffersAndWhichEngineSavedIt) {
   const std::string path = saved("scenarios/ping/corrupted.json");
   const Finished other = ordain({"replay", changed(path, "digest", std::string(32, '0'))});
   EXPECT_EQ(other.status, 1);
-  EXPECT_TRUE(has(other.out, "not replayed: the digest was 00000000"));
+  EXPECT_TRUE(has(other.out, "FAILED: did not reproduce the saved run exactly"));
   json repro = json::parse(read_text(changed(path, "digest", std::string(32, '0'))));
   repro["repro"]["engine"] = "0.0.1";
   const std::string old = folder_.file("old.json", repro.dump());
   for (const bool strict : {false, true}) {
-    const Finished replay = strict ? ordain({"replay", old, "--strict"}) : ordain({"replay", old});
+    const Finished replay =
+        strict ? ordain({"replay", old, "-q", "--strict"}) : ordain({"replay", old, "-q"});
     EXPECT_EQ(replay.status, strict ? 1 : 0);
     EXPECT_TRUE(has(replay.out, "saved by engine 0.0.1")) << replay.out;
   }
@@ -81,11 +82,12 @@ TEST_F(Replay, LenientAsksForTheSameViolationOnly) {
   EXPECT_EQ(ordain({"replay", path, "--set", "/nodes=4"}).status, 1);
   const Finished lenient = ordain({"replay", path, "--set", "/nodes=4", "--lenient"});
   EXPECT_EQ(lenient.status, 0);
-  EXPECT_TRUE(has(lenient.out, "recurs: answers_are_prompted, fingerprint "));
+  EXPECT_TRUE(has(lenient.out, "PASSED: reproduced the saved violation of answers_are_prompted"));
   const Finished gone =
       ordain({"replay", path, "--lenient", "--set", "/network/corruption=detected"});
   EXPECT_EQ(gone.status, 1);
-  EXPECT_TRUE(has(gone.out, "does not recur: answers_are_prompted"));
+  EXPECT_TRUE(
+      has(gone.out, "FAILED: did not reproduce the saved violation of answers_are_prompted"));
 }
 
 // Engine 0.2 had one fingerprint for all violations of `linearizable`. Its repros were said not to
@@ -95,7 +97,7 @@ TEST_F(Replay, LenientKnowsThatAnotherEngineMayHaveHadOtherFingerprints) {
       changed(saved("scenarios/ping/corrupted.json"), "fingerprint", "00000000000000ff");
   EXPECT_EQ(ordain({"replay", path, "--lenient"}).status, 1);
   const std::string older = changed(path, "engine", "0.2");
-  const Finished lenient = ordain({"replay", older, "--lenient"});
+  const Finished lenient = ordain({"replay", older, "--lenient", "-q"});
   EXPECT_EQ(lenient.status, 0);
   EXPECT_TRUE(has(lenient.out, "00000000000000ff in engine 0.2")) << lenient.out;
   EXPECT_EQ(ordain({"shrink", older, "--out", folder_.path("small.json")}).status, 0);

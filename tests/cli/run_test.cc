@@ -240,8 +240,8 @@ TEST(Run, RefusesAFileThatItCannotWriteBeforeItRuns) {
 TEST(Run, RunsManySeedsAndReportsOnlyWhatIsUnusual) {
   const Finished run = ordain({"run", kHappy, "--seeds", "1..50", "--verify"});
   EXPECT_EQ(run.status, 0);
-  EXPECT_TRUE(has(run.out, "50 runs, seeds 1 to 50: 50 as expected (pass), 0 not"));
-  EXPECT_TRUE(has(run.out, "50 run again twice, event by event; 0 differed"));
+  EXPECT_TRUE(has(run.out, "PASSED: happy, seeds 1 to 50: 50 passed, 0 failed"));
+  EXPECT_TRUE(has(run.out, "determinism check: 50 of 50 runs"));
   const json report =
       json::parse(ordain({"run", kCorrupted, "--runs", "20", "--seed", "100", "--format", "json",
                           "--set", R"(/expect={"verdict":"pass"})"})
@@ -258,8 +258,8 @@ TEST(Run, ManySeedsEndWithOneWhenASingleOneDisappoints) {
   const Finished run =
       ordain({"run", kCorrupted, "--seeds", "1..20", "--set", R"(/expect={"verdict":"pass"})"});
   EXPECT_EQ(run.status, 1);
-  EXPECT_TRUE(has(run.out, "answers_are_prompted at "));
-  const size_t again = run.out.find("\nagain      ordain run ");
+  EXPECT_TRUE(has(run.out, "answers_are_prompted violated at "));
+  const size_t again = run.out.find("\nreproduce  ordain run ");
   ASSERT_NE(again, std::string::npos);
   const std::string line = run.out.substr(again + 1, run.out.find('\n', again + 1) - again);
   EXPECT_TRUE(std::regex_search(line, std::regex(R"( --seed [1-9][0-9]* --set )"))) << line;

@@ -29,7 +29,7 @@ TEST_F(ShrinkVerb, WritesAReproThatReplaysStrictly) {
   const std::string file = folder_.path("small.json");
   const Finished shrink = ordain({"shrink", found, "--out", file, "--diagram"});
   EXPECT_EQ(shrink.status, 0) << shrink.err;
-  EXPECT_TRUE(has(shrink.out, "vote_once, fingerprint ")) << shrink.out;
+  EXPECT_TRUE(has(shrink.out, "\nviolated   vote_once\n")) << shrink.out;
   EXPECT_TRUE(has(shrink.out, "vote_once is violated: ")) << shrink.out;
   EXPECT_TRUE(has(shrink.out, "```mermaid\nsequenceDiagram\n")) << shrink.out;
   EXPECT_TRUE(has(shrink.out, "ordain replay " + file)) << shrink.out;
@@ -85,7 +85,7 @@ TEST_F(ShrinkVerb, RefusesWhatItCannotUnderstand) {
   const Finished time = ordain({"shrink", "scenarios/mutants/raft/revote.json", "--time", "soon",
                                 "--out", folder_.path("x.json")});
   EXPECT_EQ(time.status, 2);
-  EXPECT_TRUE(has(time.err, "\"soon\" is no duration")) << time.err;
+  EXPECT_TRUE(has(time.err, "\"soon\" is not a duration")) << time.err;
   EXPECT_EQ(ordain({"shrink", "scenarios/mutants/raft/revote.json", "--seed", "x"}).status, 2);
   EXPECT_EQ(ordain({"shrink", "scenarios/mutants/raft/revote.json", "--out",
                     folder_.path("no/such/folder.json")})

@@ -41,6 +41,7 @@ Pipe make_pipe(bool terminal) {
   ::dup2(out, STDOUT_FILENO);
   ::dup2(err, STDERR_FILENO);
   if (!options.folder.empty() && ::chdir(options.folder.c_str()) != 0) ::_exit(127);
+  ::unsetenv("COLUMNS");  // it would wrap messages
   for (const std::string& variable : options.environment) {
     ::putenv(const_cast<char*>(variable.c_str()));
   }

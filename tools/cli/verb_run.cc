@@ -140,7 +140,7 @@ int RunVerb::many(const Scenario& loaded, uint64_t first) const {
                                               : "--format csv";
   require_no_single_run_options(option);
   if (sweep.empty() && !told.files.report.empty()) {
-    throw InputError("--report", Problem{"", "the page plots a single run, a sweep or a comparison",
+    throw InputError("--report", Problem{"", "a report plots a single run, a sweep or a comparison",
                                          "", "leave out " + option + ", or add --sweep"});
   }
   const auto [from, to] = span(first);

@@ -39,7 +39,7 @@ set(CPACK_GENERATOR DEB TGZ)
 set(CPACK_VERBATIM_VARIABLES ON)
 set(CPACK_PACKAGE_FILE_NAME ordain-${PROJECT_VERSION}-linux-${processor})
 set(CPACK_PACKAGE_VERSION ${PROJECT_VERSION})
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "deterministic simulator of distributed systems")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "deterministic simulation testing for distributed systems")
 set(CPACK_PACKAGE_DESCRIPTION "Ordain runs protocols such as Raft and Paxos under faults, from a seed,
 and checks their safety and liveness. This package has the program, the
 explorer, scenarios, documents, and the library for custom protocols.")

@@ -28,9 +28,9 @@ class ExploreReportTest : public testing::Test {
 };
 
 TEST_F(ExploreReportTest, ASearchThatSawAndJudgedAllIsComplete) {
-  EXPECT_TRUE(says("no violation, as expected")) << text();
+  EXPECT_TRUE(says("PASSED: no violation within the bounds")) << text();
   EXPECT_TRUE(says("complete: every schedule within the bounds"));
-  EXPECT_TRUE(says("impossible leader_deposed"));
+  EXPECT_TRUE(says("unreachable within the bounds: leader_deposed"));
   EXPECT_EQ(json()["complete"], true);
   EXPECT_FALSE(json().contains("undecided"));
 }
@@ -38,10 +38,9 @@ TEST_F(ExploreReportTest, ASearchThatSawAndJudgedAllIsComplete) {
 TEST_F(ExploreReportTest, OneOfWhichAPropertyCouldNotJudgeAllIsUndecided) {
   result_.undecided = "linearizable: too many orders";
   EXPECT_FALSE(report().expected()) << "no more than a run that is undecided";
-  EXPECT_TRUE(says("undecided, but expected: pass")) << text();
-  EXPECT_TRUE(says("undecided  linearizable: too many orders"));
-  EXPECT_TRUE(says("not complete: every schedule was looked at, not all were judged"));
-  EXPECT_TRUE(says("not seen   leader_deposed"));
+  EXPECT_TRUE(says("UNDECIDED: linearizable: too many orders")) << text();
+  EXPECT_TRUE(says("not complete: every schedule was explored, but not all were checked"));
+  EXPECT_TRUE(says("not reached: leader_deposed"));
   EXPECT_EQ(json()["complete"], false);
   EXPECT_EQ(json()["undecided"], "linearizable: too many orders");
   EXPECT_EQ(json()["expected"], false);
@@ -50,8 +49,8 @@ TEST_F(ExploreReportTest, OneOfWhichAPropertyCouldNotJudgeAllIsUndecided) {
 
 TEST_F(ExploreReportTest, ABoundThatCutItIsNoLackOfJudgement) {
   result_.cut = CutBy::depth;
-  EXPECT_TRUE(says("no violation up to the depth bound, as expected")) << text();
-  EXPECT_TRUE(says("not complete: longer paths"));
+  EXPECT_TRUE(says("PASSED: no violation up to the depth bound")) << text();
+  EXPECT_TRUE(says("not complete: paths beyond the depth bound"));
 }
 
 }  // namespace

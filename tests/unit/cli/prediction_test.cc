@@ -30,7 +30,7 @@ bool has(const std::string& text, const std::string& part) {
 
 TEST(Prediction, OneOfItsOwnRunsLiesWithin) {
   const std::string text = beside({});
-  EXPECT_TRUE(has(text, "Reality lies within what was simulated")) << text;
+  EXPECT_TRUE(has(text, "The live run is within the simulated range")) << text;
   EXPECT_TRUE(has(text, "\nlatency p50 ")) << text;
   EXPECT_TRUE(has(text, "\nelections ")) << text;
   EXPECT_FALSE(has(text, "above")) << text;
@@ -44,12 +44,12 @@ TEST(Prediction, NamesTheDiskWhereThatExplainsIt) {
   const std::string text = beside({"/disk/latency=30ms"}, milliseconds(30));
   EXPECT_TRUE(has(text, "above")) << text;
   EXPECT_TRUE(has(text, "/disk/latency=30ms")) << text;
-  EXPECT_TRUE(has(text, "it is the model's `disk`")) << text;
+  EXPECT_TRUE(has(text, "`disk`.")) << text;
 }
 
 TEST(Prediction, DoesNotBlameADiskForWhatItCannotHaveDone) {
   const std::string text = beside({"/network/delay=30ms"}, microseconds(100));
-  EXPECT_TRUE(has(text, "Look at `network`")) << text;
+  EXPECT_TRUE(has(text, "`network`")) << text;
 }
 
 }  // namespace
