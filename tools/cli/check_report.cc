@@ -35,8 +35,8 @@ std::string dump_check_object(const ordered_json& object, int indent) {
   return object.dump(indent, ' ', false, ordered_json::error_handler_t::replace) + "\n";
 }
 
-std::string history_text(const CheckRequest& request, const Judgement& judgement) {
-  return request.path + ": " + count(judgement.operations, "operation") +
+std::string operations_as_model(const Judgement& judgement) {
+  return count(judgement.operations, "operation") +
          (judgement.model.empty() ? "" : " as " + judgement.model);
 }
 
@@ -75,10 +75,11 @@ int check_status(Answer answer) { return static_cast<int>(api::status_of(answer)
 std::string check_text(const CheckRequest& request, const Judgement& judgement,
                        const OutputOptions& output) {
   const std::string verdict = verdict_words(request, judgement);
-  const std::string history = history_text(request, judgement);
+  const std::string checked = operations_as_model(judgement);
   const Palette palette = output.palette();
-  std::string out = unwrapped_result(api::status_of(judgement.answer),
-                                     output.quiet ? history + ": " + verdict : verdict, palette);
+  std::string out = unwrapped_result(
+      api::status_of(judgement.answer),
+      output.quiet ? request.path + ": " + checked + ": " + verdict : verdict, palette);
   for (const auto& [level, answer] : judgement.levels)
     out += "  " + level + ": " + name_of(answer) + "\n";
   if (output.quiet) return out;
@@ -89,7 +90,7 @@ std::string check_text(const CheckRequest& request, const Judgement& judgement,
     out += message_lines(stdout, "  ", anomaly.explanation);
   }
   if (!judgement.anomalies.empty()) out += "\n";
-  out += message_lines(stdout, "checked ", history);
+  out += labelled_command(palette, "history", request.path) + labelled(palette, "checked", checked);
   for (const std::string& note : judgement.history.notes)
     out += message_lines(stdout, "note: ", note);
   return out;
@@ -100,10 +101,10 @@ std::string check_json(const CheckRequest& request, const CheckResult& result) {
 }
 
 std::string check_text_line(const CheckRequest& request, const Judgement& judgement) {
-  return unwrapped_result(
-      api::status_of(judgement.answer),
-      single_line(history_text(request, judgement) + ": " + verdict_words(request, judgement)),
-      Palette());
+  const std::string summary =
+      operations_as_model(judgement) + ": " + verdict_words(request, judgement);
+  return single_line(request.path) + ": " +
+         unwrapped_result(api::status_of(judgement.answer), summary, Palette());
 }
 
 std::string check_json_line(const CheckRequest& request, const CheckResult& result) {

@@ -150,7 +150,7 @@ void add_record_options(CLI::App& verb, Arguments& arguments) {
                                          "as 0, [1 2], or {0 50, 1 50} for a bank")
                              ->option_text("VALUE");
   verb.add_option("--initial-by-key", arguments.initial_by_key,
-                  "the initial state of each key, such as {:x 1, :y 2}")
+                  "each key's initial state, such as {:x 1, :y 2}")
       ->option_text("MAP")
       ->excludes(initial);
   verb.add_flag("--negative-balances", arguments.negative_balances,
@@ -230,8 +230,8 @@ void add_check_verb(CLI::App& app, int& status) {
       "  ordain check history.ndjson --property sequential --format json\n"
       "  ordain check history.edn --property workload --model bank --initial 100\n"
       "  zstd -dc history.edn.zst | ordain check -\n\n"
-      "Reads histories from Jepsen (history.edn, history.txt, jepsen.log), Knossos,\n"
-      "Elle, Porcupine and PolySI.\n\n"
+      "Reads histories from Jepsen (history.edn, history.txt, jepsen.log), and from\n"
+      "the checkers Knossos, Elle, Porcupine and PolySI.\n\n"
       "Exit status: 0 the property holds, 1 it is violated, 2 bad input, 4 undecided\n"
       "(a limit was reached, or the history is ambiguous or has nothing to check).\n"
       "With several files, it is the first of 1, 2 and 4 that any file has.");

@@ -46,7 +46,7 @@ std::string remark(const Value& row) {
   std::vector<std::string> parts;
   for (const auto& [key, before] :
        {std::pair{"protocol", ""}, std::pair{"kind", ""}, std::pair{"violates", "violates "},
-        std::pair{"armed_by", "armed by: "}}) {
+        std::pair{"armed_by", "requires "}}) {
     if (const std::string text = text_of(row, key); !text.empty()) parts.push_back(before + text);
   }
   return join(parts, "; ");

@@ -116,7 +116,7 @@ std::string report_in_folder(const std::string& folder, const Shard& shard) {
   if (!fs::is_directory(folder, none)) {
     throw InputError(
         "--report",
-        Problem{"", "the folder \"" + folder + "\" cannot be created: " + error.message(), "", ""});
+        Problem{"", "cannot create the folder \"" + folder + "\": " + error.message(), "", ""});
   }
   const std::string name =
       "shard-" + std::to_string(shard.number) + "-of-" + std::to_string(shard.of);

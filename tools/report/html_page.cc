@@ -89,7 +89,7 @@ h1{font-size:20px;line-height:26px}.why{font-size:14px;line-height:20px}.act{hei
 <span class="file">)";
 
 constexpr const char* kMain = R"(</span>
-<button id="theme" aria-label="Switch between light and dark theme"><svg width="16" height="16" viewBox="0 0 16 16">
+<button id="theme" aria-label="Switch theme"><svg width="16" height="16" viewBox="0 0 16 16">
 <circle cx="8" cy="8" r="6.2" fill="none" stroke="currentColor" stroke-width="1.5"/>
 <path d="M8 2a6 6 0 0 1 0 12z" fill="currentColor"/></svg></button></header>
 <main>
