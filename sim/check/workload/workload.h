@@ -1,5 +1,5 @@
 // The properties of Jepsen's and Maelstrom's workloads: weaker than linearizability, and cheap.
-// Each key of a history is checked separately. ../README.md says what each workload requires.
+// Each key of a history is checked separately. tools/docs/checking-histories.md has the rules.
 #pragma once
 
 #include <optional>

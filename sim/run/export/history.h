@@ -1,5 +1,5 @@
 // Writes the clients' operations as a history of invocations and completions, one event a line: as
-// EDN, as NDJSON or as one JSON array. README.md describes the fields.
+// EDN, as NDJSON or as one JSON array. tools/docs/checking-histories.md describes the fields.
 #pragma once
 
 #include <vector>

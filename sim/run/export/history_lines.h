@@ -1,5 +1,5 @@
 // Turns the operations that a run recorded into the events of a history, in Ordain's own shape or
-// in the shape that Jepsen's checkers read. README.md describes both; history.h writes them as
+// in the shape that Jepsen's checkers read. The manual describes both; history.h writes them as
 // text.
 #pragma once
 
