@@ -168,7 +168,8 @@ Reported<api::ReplayOutcome> Runner::replay(api::ReplayOptions options) const {
 Reported<api::Judgement> check_history(const api::CheckRequest& request) {
   api::Judgement judgement = api::check(request);
   const api::Status status = api::status_of(judgement.answer);
-  Findings findings{status, {}, is_conclusive(status), cli::check_text(request, judgement, false)};
+  Findings findings{
+      status, {}, is_conclusive(status), cli::check_text(request, judgement, {.colour = "never"})};
   if (status == api::Status::failed) {
     Violation& violation = findings.violations.emplace_back();
     violation.property = request.property.empty() ? judgement.property : request.property;

@@ -32,16 +32,16 @@ BOOST_DESCRIBE_STRUCT(Answer, (), ())
 BOOST_DESCRIBE_STRUCT(ViewStarted, (), (server, view))
 BOOST_DESCRIBE_STRUCT(Rejoining, (), (job))
 BOOST_DESCRIBE_STRUCT(Rejoined, (), (answers, job))
-BOOST_DEFINE_ENUM_CLASS(Timer, retry)
+BOOST_DEFINE_ENUM_CLASS(ReplicaTimer, retry)
 
-struct Config {};
+struct ReplicaConfig {};
 
 // Recovers as in Viewstamped Replication without disks: from a majority that is not recovering.
 struct Replica {
   using Ctx = Context<Replica>;
-  using Config = declarations_test::Config;
+  using Config = ReplicaConfig;
   using Messages = std::variant<Probe, Answer>;
-  using Timer = declarations_test::Timer;
+  using Timer = ReplicaTimer;
 
   bool recovering = false;
   std::set<NodeId> answers;
@@ -98,7 +98,7 @@ class Declarations : public testing::Test {
     protocol_.facts = fact_types<Rejoining, Rejoined>();
     protocol_.build = [](const ClusterPlan& plan) {
       std::vector<std::unique_ptr<NodeTable>> tables;
-      add_nodes<Replica>(std::make_shared<Config>(), plan.servers, tables);
+      add_nodes<Replica>(std::make_shared<ReplicaConfig>(), plan.servers, tables);
       return tables;
     };
   }
