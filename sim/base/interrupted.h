@@ -1,8 +1,8 @@
+// The exception for work that is stopped before it has any result.
 #pragma once
 
 namespace ordain {
 
-// Thrown when work that has no partial result is asked to stop.
 struct Interrupted {};
 
 }  // namespace ordain

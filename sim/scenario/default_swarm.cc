@@ -276,6 +276,15 @@ void overlay(const Value& request, Value& swarm) {
   }
 }
 
+// Without clients, most protocols would do nothing, and so pass whatever the faults are.
+void add_clients(Value& tree, const Registry& registry) {
+  const Value* name = tree.find("protocol");
+  const Protocol* protocol = name == nullptr ? nullptr : registry.find(name->text);
+  if (protocol == nullptr || protocol->workloads.empty()) return;
+  if (tree.find("clients") != nullptr || tree.find("groups") != nullptr) return;
+  tree.set("clients", Value::object().with("count", Value::number(3)));
+}
+
 }  // namespace
 }  // namespace default_swarm
 
@@ -287,6 +296,7 @@ bool names_a_swarm(const Value& tree) {
 Value with_default_swarm(Value tree, const std::string& source, const Registry& registry,
                          const std::vector<std::string>& settings, InputSource* files) {
   const Value request = std::exchange(*tree.find("swarm"), Value::object());
+  default_swarm::add_clients(tree, registry);
   const Scenario scenario = decode_scenario(std::move(tree), source, registry, settings, files);
   Reading reading(settings);
   const At at{request, nullptr, "/swarm"};

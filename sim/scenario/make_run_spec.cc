@@ -109,8 +109,8 @@ std::string why_nothing_is_checked(const Scenario& scenario, const Registry& reg
 
 void require_one_group(const Scenario& scenario, const std::string& what) {
   if (scenario.groups.size() == 1) return;
-  throw InputError(scenario.source, Problem{"/groups", what + " takes a scenario of one group",
-                                            "\"nodes\" instead of \"groups\"", ""});
+  throw InputError(scenario.source, Problem{"/groups", what + " supports only one group",
+                                            "use \"nodes\" instead of \"groups\"", ""});
 }
 
 RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {

@@ -63,8 +63,9 @@ INSTANTIATE_TEST_SUITE_P(
                 {"/groups", "supports only one group"}},
         BadLine{"comparing_many_groups",
                 {"run", "scenarios/groups/multi_raft.json", "--compare", "raft"},
-                {"/groups", "a comparison takes a scenario of one group"}},
-        BadLine{"seeds_backwards", {"run", kHappy, "--seeds", "9..1"}, {"--seeds", "is no range"}},
+                {"/groups", "a comparison supports only one group"}},
+        BadLine{
+            "seeds_backwards", {"run", kHappy, "--seeds", "9..1"}, {"--seeds", "is not a range"}},
         BadLine{"seeds_twice",
                 {"run", kHappy, "--seeds", "1..9", "--runs", "3"},
                 {"--seeds excludes --runs"}},

@@ -17,7 +17,7 @@ std::string offered(std::vector<std::string> words) {
 bool has(const std::string& text, const std::string& part) { return text.find(part) != text.npos; }
 
 TEST(Complete, OffersWhatThereIs) {
-  EXPECT_TRUE(has(offered({"fu"}), "\nfuzz\tMany seeds"));
+  EXPECT_TRUE(has(offered({"fu"}), "\nfuzz\tRun many seeds"));
   EXPECT_FALSE(has(offered({""}), "\ncomplete\t")) << "it is for shells alone";
   EXPECT_TRUE(has(offered({"list", "mu"}), "\nmutants\t"));
   EXPECT_TRUE(has(offered({"run", "x.json", "--ver"}), "\n--verify\t"));

@@ -58,7 +58,7 @@ TEST(Merge, NamesTheShardThatIsMissingAndWhoIsAStranger) {
   const Finished mixed = ordain({"merge", first, other});
   EXPECT_EQ(mixed.status, 2);
   EXPECT_TRUE(has(mixed.err, "a different campaign")) << mixed.err;
-  EXPECT_TRUE(has(ordain({"merge", source_dir() + "/README.md"}).err, "not a shard report"));
+  EXPECT_TRUE(has(ordain({"merge", source_dir() + "/README.md"}).err, "no shard report"));
   EXPECT_EQ(ordain(fuzz({"--shard", "1/2"})).status, 2) << "where would it tell what it found?";
 }
 

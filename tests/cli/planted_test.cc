@@ -15,7 +15,7 @@ constexpr const char* kVoteVolatile = "scenarios/mutants/raft/vote_volatile.json
 TEST(Planted, IsToldWithTheStepInWhichItActedFirst) {
   const Finished run = ordain({"run", kVoteVolatile});
   EXPECT_NE(run.out.find(
-                "\nmutant     rf.vote_volatile: acted 7 times, first at 0.151s, event 28, on n3\n"),
+                "\nmutant     rf.vote_volatile: took effect 7 times, first at 0.151s, event 28,"),
             std::string::npos)
       << run.out;
   const json object = json::parse(ordain({"run", kVoteVolatile, "--format", "json"}).out);
@@ -29,7 +29,8 @@ TEST(Planted, IsToldWhereItDidNotAct) {
   const std::vector<std::string> command = {"run", "scenarios/raft/happy_path.json", "--set",
                                             R"(/mutants=["rf.dup_votes"])"};
   const Finished run = ordain(command);
-  EXPECT_NE(run.out.find("\nmutant     rf.dup_votes: did not act in this run\n"), std::string::npos)
+  EXPECT_NE(run.out.find("\nmutant     rf.dup_votes: had no effect in this run\n"),
+            std::string::npos)
       << run.out;
 }
 
@@ -53,7 +54,8 @@ TEST(Planted, EachIsJudgedForItself) {
 
 TEST(Planted, IsNamedWithItsGroup) {
   const Finished run = ordain({"run", "scenarios/groups/planted_in_one.json"});
-  EXPECT_NE(run.out.find("\nmutant     rf.revote in odd: acted "), std::string::npos) << run.out;
+  EXPECT_NE(run.out.find("\nmutant     rf.revote in odd: took effect "), std::string::npos)
+      << run.out;
 }
 
 TEST(Planted, NothingIsSaidOfACorrectProtocol) {

@@ -143,7 +143,7 @@ TEST(Run, WritesOneJsonObjectWithTheFixedKeysInOrder) {
             (std::vector<std::string>{"property", "reason", "event", "virtual_time_ns", "node",
                                       "fingerprint"}));
   EXPECT_EQ(keys_of(report["messages"]),
-            (std::vector<std::string>{"sent", "delivered", "dropped", "duplicated"}));
+            (std::vector<std::string>{"sent", "delivered", "dropped", "duplicated", "unhandled"}));
   EXPECT_EQ(keys_of(report["operations"]),
             (std::vector<std::string>{"invoked", "ok", "failed", "indeterminate"}));
   EXPECT_EQ(report["seed"], "7");
@@ -314,7 +314,7 @@ TEST(Run, ASettingTakesTheLinesOfAFile) {
         {"run", "scenarios/ring_store/given_keys.json", "--set", "/config/given=" + given});
   };
   const Finished run = report("@" + words);
-  EXPECT_TRUE(has(run.out, "has 3 requests")) << run.out << run.err;
+  EXPECT_TRUE(has(run.out, "places 3 requests")) << run.out << run.err;
   const std::string digest = run.out.substr(run.out.find("digest"), 43);
   EXPECT_TRUE(has(report(R"(["ada","\"grace\"","turing"])").out, digest)) << run.out;
   const Finished missing = report("@" + words + "x");
@@ -329,7 +329,7 @@ TEST(Run, AnInterruptEndsManySeedsWithWhatWasDone) {
       {"run", kHappy, "--seeds", "1..1000000000", "--set", R"(/expect={"verdict":"undecided"})"},
       options);
   EXPECT_EQ(run.status, 130);
-  EXPECT_TRUE(has(run.out, "interrupted before the last seed")) << run.out;
+  EXPECT_TRUE(has(run.out, "INTERRUPTED: ")) << run.out;
 }
 
 TEST(Run, AnInterruptEndsALongRun) {

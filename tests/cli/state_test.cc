@@ -77,7 +77,7 @@ TEST(State, NamesTheNodesAndEventsThatThereAre) {
   EXPECT_TRUE(has(node.err, "no node \"n9\"; n1 to n5, c1")) << node.err;
   const Finished event = ordain({"run", kFigure8, "--state", "n1", "--at", "100000"});
   EXPECT_EQ(event.status, 2);
-  EXPECT_TRUE(has(event.err, "no event 100000; 0 to 4")) << event.err;
+  EXPECT_TRUE(has(event.err, "no event 100000; its events are 0 to 4")) << event.err;
 }
 
 }  // namespace

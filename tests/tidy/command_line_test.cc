@@ -14,17 +14,13 @@ namespace {
 
 // The engine's entry points, and the means to do its work by hand.
 const std::set<std::string_view> kEngineNames{
-    "Run",           "World",         "Search",
-    "WhySearch",     "Timeline",      "prepare_run",
-    "make_run_spec", "run_campaign",  "run_one",
-    "merge_shards",  "replay_lost",   "planted_steps",
-    "timed_repro",   "with_protocol", "load_scenario",
-    "judge",         "judge_as_read", "import_history",
-    "play_tape",     "make_repro",    "make_campaign_repro",
-    "fopen",         "ifstream",      "ofstream",
-    "fork",          "thread"};
-// Functions of the engine that have the name of one in the library.
-const std::set<std::string_view> kLibraryNames{"shrink", "explore", "verify", "drive"};
+    "Run",           "World",          "Search",       "WhySearch",     "Timeline",
+    "prepare_run",   "make_run_spec",  "run_campaign", "run_one",       "merge_shards",
+    "replay_lost",   "planted_steps",  "timed_repro",  "with_protocol", "load_scenario",
+    "judge_as_read", "import_history", "play_tape",    "make_repro",    "make_campaign_repro",
+    "fopen",         "ifstream",       "ofstream",     "fork",          "thread"};
+// Functions of the engine whose names also have other uses. Only calls count.
+const std::set<std::string_view> kLibraryNames{"shrink", "explore", "verify", "drive", "judge"};
 
 std::vector<Finding> check_command_line(const SourceFile& file) {
   std::vector<Finding> out;

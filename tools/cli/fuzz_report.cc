@@ -126,6 +126,9 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
   if (!is_lost(failure.first))
     out += labelled(palette, "size", sizes(saved.original.value_or(failure.first.counts)));
   if (saved.shrunk) out += labelled(palette, "shrunk to", sizes(*saved.shrunk));
+  if (saved.shrinking_cut_short) {
+    out += labelled(palette, "", "shrinking stopped early; `shrink` can continue from the repro");
+  }
   if (!saved.story.empty())
     out += "\nCounterexample (shrunk, so its nodes and values may differ):\n" +
            retold(palette, saved.story);

@@ -132,7 +132,12 @@ std::string findings_text(const RunReport& report, const Palette& palette) {
   }
   out += labelled_command(palette, "reproduce", report.replay);
   if (report.why != nullptr) out += labelled(palette, "why", report.why->text());
-  if (!report.without.empty()) out += labelled_command(palette, "counterfactual", report.without);
+  if (!report.without.empty()) {
+    const bool expects_pass = report.scenario.expect.verdict == Verdict::pass;
+    out += labelled_command(
+        palette, "counterfactual",
+        report.without + (expects_pass ? "" : R"( --set '/expect={"verdict":"pass"}')"));
+  }
   const bool history = std::any_of(violations.begin(), violations.end(), [](const Violation& v) {
     return v.property == "linearizable" || v.property == "strict_serializable";
   });

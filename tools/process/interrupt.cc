@@ -58,7 +58,9 @@ void catch_all_signals() {
 void survive_failed_writes() {
   for (const int signal : {SIGPIPE, SIGXFSZ}) {
     struct sigaction before {};
-    if (::sigaction(signal, nullptr, &before) == 0 && before.sa_handler == SIG_DFL) {
+    if (::sigaction(signal, nullptr, &before) != 0) continue;
+    // A handler of the program that uses the library stays.
+    if (before.sa_handler == SIG_DFL || before.sa_sigaction == on_any_signal) {
       std::signal(signal, on_failed_write);
     }
   }

@@ -93,7 +93,7 @@ const shading = {
     });
   },
   afterDatasetsDraw(chart) {
-    if ('liveness' in data) drawMarker(chart, data.liveness, 'liveness phase', colour('ink-2'), 0);
+    if ('liveness' in data) drawMarker(chart, data.liveness, 'liveness phase begins', colour('ink-2'), 0);
     data.violations.slice(0, 5).forEach(({time, property}, i) =>
       drawMarker(chart, time, `${property} violated`, colour('fault'), i + 1));
   },

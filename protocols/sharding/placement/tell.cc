@@ -17,7 +17,8 @@ std::string hundredths(uint64_t value) {
 std::string tell_placed(const Placed& placed) {
   std::string moved = placed.moved == 0 ? "" : number(placed.moved) + " moved";
   if (placed.needless > 0) moved += " (" + number(placed.needless) + " needlessly)";
-  return "tries " + std::string(enum_name(placed.method)) + ": " + moved +
+  const std::string method(enum_name(placed.method));
+  return "tries " + (method == "remainder" ? "modulo hashing" : method) + ": " + moved +
          (moved.empty() ? "" : ", ") + "max load " + number(placed.most) + ", " +
          hundredths(placed.steps) + " steps/lookup";
 }

@@ -260,7 +260,7 @@ TEST(CheckGuesses, ADamagedTextFileDoesNotChangeTheVerdict) {
   const std::string mark = "\xEF\xBB\xBF";
   const std::string write = "0\t:invoke\t:write\t120\n0\t:ok\t:write\t120\n";
   const std::string read = "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t12";
-  EXPECT_TRUE(Checked(write + read).is("unknown", "cut"));
+  EXPECT_TRUE(Checked(write + read).is("unknown", "truncated"));
   EXPECT_TRUE(Checked(write + read + "\n").is("violated"));
   EXPECT_TRUE(Checked(write + read + "\n" + read).is("violated"));
   const std::string stale = "1\t:invoke\t:read\tnil\n1\t:ok\t:read\t120\n";

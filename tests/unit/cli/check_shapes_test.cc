@@ -75,7 +75,7 @@ TEST(CheckShapes, SaysWhatToDoAboutWhatItCannotJudge) {
       {"an old unreadable object", "{:type :info :process :nemesis :error #<Foo x>}", "refused",
        "put it in quotes"},
       {"a nameless operation", "{:type :invoke :process 0 :value 1}", "refused", "read, write"},
-      {"an empty file", "", "unknown", "of 0 operations 0 completed"},
+      {"an empty file", "", "unknown", "0 of 0 operations completed"},
       {"a client that acts after an unknown outcome",
        "{:type :invoke :process 0 :f :write :value 7}{:type :info :process 0 :f :write :value 7}" +
            write + "{:type :invoke :process 0 :f :read}{:type :ok :process 0 :f :read :value 7}",

@@ -47,7 +47,7 @@ TEST(Placement, EachMethodIsALineOfTheStory) {
   EXPECT_EQ(told({Method::ring, 0, 0, true, 1104, 149}),
             "tries ring: max load 1104, 1.49 steps/lookup");
   EXPECT_EQ(told({Method::remainder, 9102, 8172, false, 957, 100}),
-            "tries remainder: 9102 moved (8172 needlessly), max load 957, 1.00 steps/lookup");
+            "tries modulo hashing: 9102 moved (8172 needlessly), max load 957, 1.00 steps/lookup");
 }
 
 TEST(Placement, JumpHashPromisesItWhenTheLastServerGoes) {

@@ -44,6 +44,7 @@ struct SavedFailure {
   std::string story;                            // the counterexample, as lines of text
   std::string trouble;                          // why it was not saved or not shrunk
   std::string original_repro{};                 // the file with the run as it was found
+  bool shrinking_cut_short = false;             // by its budget
 };
 
 struct FuzzOutcome {
