@@ -8,6 +8,7 @@
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
 #include "sim/platform/platform.h"
+#include "tools/files/data_folder.h"
 #include "tools/files/portable_scenario.h"
 #include "tools/files/read_file.h"
 
@@ -60,14 +61,18 @@ std::string page_folder(const std::string& option) {
   std::error_code error;
   const fs::path program = fs::path(platform::own_executable()).parent_path();
   const char* told = std::getenv("ORDAIN_PAGE");
-  // The last two are for programs of other projects, which lie anywhere.
-  for (const char* place : {told == nullptr ? "../page/site" : told, "../share/ordain/page",
-                            "/usr/local/share/ordain/page", "/usr/share/ordain/page"}) {
+  std::vector<std::string> places{told == nullptr ? "../page/site" : told, "../share/ordain/page"};
+  if (const std::string& data = data_folder(); !data.empty()) {
+    places.insert(places.end(), {data + "/page", data + "/page/site"});
+  }
+  places.insert(places.end(), {"/usr/local/share/ordain/page", "/usr/share/ordain/page"});
+  for (const std::string& place : places) {
     const fs::path path = (program / place).lexically_normal();
     if (fs::exists(path / "index.html", error)) return path.string();
   }
-  throw InputError(option, Problem{"", "the explorer has not been built",
-                                   "run `./dev page` in the source tree", ""});
+  throw InputError(
+      option, Problem{"", "the explorer has not been built", "run `./dev page` in the source tree",
+                      "or set ORDAIN_PAGE to its folder"});
 }
 
 PageContent page_content(const Scenario& scenario, const Registry& registry) {

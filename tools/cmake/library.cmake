@@ -15,6 +15,7 @@ add_library(ordain::ordain ALIAS ordain_library)
 set(system "")
 if(NOT PROJECT_IS_TOP_LEVEL)  # as when it is installed: a consumer's warnings skip Ordain's headers
   set(system SYSTEM)
+  target_compile_definitions(ordain_library INTERFACE ORDAIN_DATA_FOLDER="${PROJECT_SOURCE_DIR}/build")
 endif()
 target_include_directories(ordain_library ${system} INTERFACE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/tools/library)
 target_compile_features(ordain_library INTERFACE cxx_std_20)

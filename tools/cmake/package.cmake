@@ -8,6 +8,8 @@ list(TRANSFORM layers REPLACE "(.+)" "$<TARGET_OBJECTS:\\1>")
 add_library(ordain_archive STATIC ${layers})
 set_target_properties(ordain_archive PROPERTIES OUTPUT_NAME ordain EXPORT_NAME ordain LINKER_LANGUAGE CXX)
 target_compile_features(ordain_archive INTERFACE cxx_std_20)
+target_compile_definitions(ordain_archive INTERFACE
+  "$<INSTALL_INTERFACE:ORDAIN_DATA_FOLDER=\"$<INSTALL_PREFIX>/${CMAKE_INSTALL_DATADIR}/ordain\">")
 target_link_libraries(ordain_archive INTERFACE Boost::headers Threads::Threads)
 
 set(headers ${CMAKE_INSTALL_INCLUDEDIR}/ordain)  # as in the source tree, below one folder

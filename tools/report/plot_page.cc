@@ -5,6 +5,7 @@
 #include <cstdlib>
 
 #include "sim/platform/platform.h"
+#include "tools/files/data_folder.h"
 #include "tools/files/read_file.h"
 #include "tools/report/html_page.h"
 
@@ -56,6 +57,10 @@ std::string read_chart_library() {
       up + "share/ordain/chart.min.js", up + "deps/usr/share/javascript/chart.js/chart.min.js",
       "/usr/local/share/ordain/chart.min.js", "/usr/share/ordain/chart.min.js",
       "/usr/share/javascript/chart.js/chart.min.js"};
+  if (const std::string& data = data_folder(); !data.empty()) {
+    places.insert(places.begin(), {data + "/chart.min.js",
+                                   data + "/deps/usr/share/javascript/chart.js/chart.min.js"});
+  }
   if (given != nullptr && *given != '\0') places = {given};
   for (const std::string& path : places) {
     if (access(path.c_str(), R_OK) != 0) continue;

@@ -8,3 +8,10 @@
 #pragma once
 
 #include "tools/cli/program.h"  // IWYU pragma: export
+#include "tools/files/data_folder.h"
+
+#ifdef ORDAIN_DATA_FOLDER
+namespace ordain::detail {
+inline const bool kHasDataFolder = !(data_folder() = ORDAIN_DATA_FOLDER).empty();
+}  // namespace ordain::detail
+#endif

@@ -35,7 +35,7 @@
 //   declare_blocked(&B::id, &E::id)   A node is blocked from fact B until the matching fact E.
 //   core                         Returns how many healthy servers progress needs; default: a
 //                                majority. The liveness phase stops the others.
-//   can_progress                 Returns whether a particular set of servers suffices.
+//   can_progress                 Returns whether the servers in a std::vector<NodeId> suffice.
 //   tolerates                    The faults that "swarm": "default" injects. `loss`, `duplication`,
 //                                `reordering`, `long_delays`, `partitions`, `pauses` and `crashes`
 //                                are on; `corruption`, `slow_nodes`, `torn_writes`, `bit_rot`,
@@ -44,8 +44,10 @@
 //                                can spare. `liveness_bound` is the time allowed after healing.
 //   adjust_tolerance             Changes a copy of `tolerates` for one configuration.
 //   min_servers, max_servers     Scenarios with other sizes are refused.
-//   check_config                 Returns a Problem for each invalid combination of settings.
-//   shrinkable                   The settings that the shrinker may lower.
+//   check_config                 Returns a std::vector<Problem> of invalid combinations, each as
+//                                {"/key", "message", "what is allowed", "suggestion"}.
+//   shrinkable                   The settings that the shrinker may lower: {{"/key"}, {"/other"}}.
+//   cluster_settings             The keys that single servers may not override: {"key"}.
 //   initial                      A register's value before its first write; default: nil.
 //   eventually_consistent        Histories need not be linearizable.
 //
