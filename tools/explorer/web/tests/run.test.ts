@@ -102,6 +102,13 @@ it('opens a failing run at its violation, and passes with the bug taken out', as
   expect(here).toBe(command);
 });
 
+it('does not call a node that the liveness phase stops crashed', async () => {
+  const page = await reader.open(kCrash);
+  await page.keyboard.press('End');
+  await page.getByText('Stopped', {exact: true}).first().waitFor();
+  expect(await page.getByText('Crashed', {exact: true}).count()).toBe(0);
+});
+
 it('plants a bug and finds a seed that shows it', async () => {
   const page = await reader.open('#/run?scenario=raft/swarm.json');
   await page.locator('h1 button').click();

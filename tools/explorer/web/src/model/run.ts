@@ -6,7 +6,7 @@ import {Details} from './details.svelte';
 import {Flights} from './flights';
 import type {Source} from './source';
 
-const kDeliver = kKinds.indexOf('deliver');
+const kDeliver = kKinds.indexOf('deliver'), kCrash = kKinds.indexOf('crash'), kPhase = kKinds.indexOf('phase');
 
 export class Run {
   readonly start: number; // ns; above 0 in a recording that lacks its beginning
@@ -17,6 +17,7 @@ export class Run {
   readonly quiet: Axis;
   readonly honest: Axis;
   readonly details = new Details(this);
+  private readonly stops = new Map<string, number>(); // the step at which the liveness phase stops a node
 
   constructor(readonly source: Source, readonly columns: Columns, readonly story: Moment[]) {
     const {step, time} = columns, events = time.length;
@@ -31,10 +32,17 @@ export class Run {
     this.flights = new Flights(columns, source.opened.nodes, this.end);
     this.quiet = quietAxis(this.flights.spans(), this.end, this.flights.delay, this.start);
     this.honest = Axis.honest(this.end, this.start);
+    const healed = columns.kind.indexOf(kPhase);
+    for (let i = healed; i >= 0 && i < events && time[i] === time[healed]; ++i)
+      if (columns.kind[i] === kCrash) this.stops.set(this.name(columns.node[i]), step[i]);
   }
 
   get opened(): Opened {
     return this.source.opened;
+  }
+  // Says why a node that is down at this step is down.
+  whyDown(node: string, step: number): 'stopped' | 'crashed' {
+    return step >= (this.stops.get(node) ?? Infinity) ? 'stopped' : 'crashed';
   }
   timeOf(step: number): number {
     if (step <= 0) return this.start;

@@ -16,7 +16,7 @@ export function drawPresent(pen: Pen, scene: Scene, at: Layout, explorer: Explor
   }
   for (const node of focus.at!.nodes) {
     const y = at.y(node.node);
-    if (y !== undefined) drawName(pen, scene, at, node.node, y, explorer.look(node), node.up);
+    if (y !== undefined) drawName(pen, scene, at, node.node, y, explorer.look(node), node.up, focus.step);
   }
   if (scene.mark !== undefined) {
     const parting = at.x(scene.mark);
@@ -31,13 +31,14 @@ export function drawPresent(pen: Pen, scene: Scene, at: Layout, explorer: Explor
 }
 
 function drawName(
-  pen: Pen, {palette}: Scene, at: Layout, name: string, y: number, look: NodeLook | null, up: boolean,
+  pen: Pen, {palette, run}: Scene, at: Layout, name: string, y: number, look: NodeLook | null, up: boolean,
+  step: number,
 ): void {
   drawGlyph(pen, palette[toneName(look?.tone ?? 0)], palette.fault, y, look, up);
   const size = Math.min(13.5, at.row * 0.8), type = {size, weight: 620};
   const said = inGroup(name), width = pen.measure(said, type);
   pen.text(said, 24, y + 0.5, type, {fill: palette.ink});
-  const role = up ? (look?.role.toLowerCase() ?? '') : 'crashed', small = {size: Math.min(12.5, size)};
+  const role = up ? (look?.role.toLowerCase() ?? '') : run.whyDown(name, step), small = {size: Math.min(12.5, size)};
   const room = at.left - 24 - width - 14;
   if (!at.small && pen.measure(role, small) < room)
     pen.text(role, 24 + width + 7, y + 0.5, small, {fill: up ? palette['ink-2'] : palette.fault});

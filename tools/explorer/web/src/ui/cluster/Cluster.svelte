@@ -105,6 +105,7 @@
         look={explorer.look(node)}
         before={explorer.family.stateFields?.(before.get(name)!)}
         up={node.up}
+        stopped={focus.run!.whyDown(name, focus.step) === 'stopped'}
         paused={node.paused}
         cut={apart.has(name)}
         patience={patience(name)}

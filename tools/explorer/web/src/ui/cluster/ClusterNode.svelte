@@ -15,18 +15,19 @@
     look: NodeLook | null;
     before?: StateField[]; // its fields before this step
     up: boolean;
+    stopped: boolean; // for the liveness phase
     paused: boolean;
     cut: boolean;
     patience: number | null; // share that is left of its timer
     chosen: boolean;
     choose: () => void;
   }
-  const {name, place, radius: r, lines, look, before, up, paused, cut, patience, chosen, choose}: Props = $props();
+  const {name, place, radius: r, lines, look, before, up, stopped, paused, cut, patience, chosen, choose}: Props = $props();
 
   const tone = $derived(toneVar(look?.tone ?? 0));
   const full = $derived(up && look?.shape === 'full');
-  const role = $derived(!up ? 'Crashed' : paused ? 'Paused' : (look?.role ?? ''));
-  const note = $derived(cut ? 'isolated' : up ? look?.note : undefined);
+  const role = $derived(!up ? (stopped ? 'Stopped' : 'Crashed') : paused ? 'Paused' : (look?.role ?? ''));
+  const note = $derived(!up && stopped ? 'liveness check' : cut ? 'isolated' : up ? look?.note : undefined);
   const heads = $derived(Number(!!role || !look?.fields) + Number(!!note)); // lines above the fields
   const fields = $derived((up && look?.fields?.slice(0, Math.max(0, lines - heads))) || []);
   const y = $derived(place.below ? r + 29 : -(r + 5 + 15 * (heads + fields.length)));

@@ -59,7 +59,7 @@
           <tr>
             <th scope="row">{part.site}</th>
             <td>{voted ? votes[part.vote!] : part.site === txn.coordinator && !part.vote ? '\u2013' : 'not yet'}</td>
-            {#if isDown(part.site)}<td class="down">crashed</td>
+            {#if isDown(part.site)}<td class="down">down</td>
             {:else}
               <td style:color={look && look.tone !== 't0' ? `var(--${look.tone})` : undefined}
                 >{look?.bar ? look.texts.at(-1) : phase === 'asks' ? 'collecting votes' : phase ? 'executing' : 'no record'}</td

@@ -52,7 +52,7 @@ export function drawNames(pen: Pen, {palette, rows}: Scene, at: Layout, job: Job
     const y = at.y(name)!, type = {size: 13.5, weight: 620}, down = isDown(name);
     const now = job.attempts.filter(a => a.worker === name && runsAt(a, time)).map(a => a.name);
     pen.text(name, 4, y + 0.5, type, {fill: palette.ink});
-    if (!at.small) pen.text(down ? 'crashed' : now[0] ?? 'idle', 4 + pen.measure(name, type) + 8, y + 0.5, {size: 12.5},
+    if (!at.small) pen.text(down ? 'down' : now[0] ?? 'idle', 4 + pen.measure(name, type) + 8, y + 0.5, {size: 12.5},
       {fill: down ? palette.fault : palette['ink-2']});
   }
 }

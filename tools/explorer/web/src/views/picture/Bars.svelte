@@ -24,7 +24,7 @@
     return `${percent > 0 ? '+' : percent < 0 ? '\u2212' : ''}${Math.abs(percent)}%`;
   };
   const says = ({count, up, without}: Bar) =>
-    !up ? 'crashed' : !without ? `${count} (${off(count)})` : count ? `${count}, ${without}` : without;
+    !up ? 'down' : !without ? `${count} (${off(count)})` : count ? `${count}, ${without}` : without;
 </script>
 
 <div class="head"><h2>{title}</h2><span>mean {Math.round(mean)}</span></div>
