@@ -95,7 +95,7 @@ it('cuts the cluster along a stroke, and heals when the change is taken back', a
 it('opens a failing run at its violation, and passes with the bug taken out', async () => {
   const page = await reader.open(kLost);
   expect(await page.locator('.when').textContent()).toBe('Violated: Leader completeness');
-  expect(await sentence(page)).toMatch(/^Entry\s2 was committed, but n5 leads term\s4/);
+  expect(await sentence(page)).toMatch(/^Entry\s2 was committed, but n5 became leader of term\s4/);
   await press(page, 'Rerun without mutants');
   await page.getByText('Violated: Leader completeness').waitFor({state: 'detached'});
   const {page: here, command} = await digests(page);
