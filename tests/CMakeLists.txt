@@ -119,6 +119,7 @@ add_test(NAME compat.library COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat/compat_t
 set_tests_properties(compat.library PROPERTIES LABELS compat)
 add_subdirectory(fuzz)
 add_subdirectory(consumer)  # a project of its own, which .ci/run also builds against the package
+target_compile_definitions(visits PRIVATE ORDAIN_DATA_FOLDER="${PROJECT_SOURCE_DIR}/build")
 
 # One test for each case in cases/*/cases.json. The runner limits address space, which sanitizers need.
 file(GLOB areas CONFIGURE_DEPENDS cases/*/cases.json)
