@@ -26,7 +26,7 @@ check() {
   [ $status = 0 ] || printf '%s: run: %s\n' "$1" "$(grep -m1 -E '^(seed|error)' <<<"$told")"
   status=0
   told=$("$ORDAIN" fuzz "$1" --runs "$runs" --no-shrink --out "$out" 2>&1) || status=$?
-  [ $status = 0 ] || printf '%s: fuzz: %s\n' "$1" "$(grep -m1 -A1 -E '^(failure|error)' <<<"$told" | tr -s ' \n' ' ')"
+  [ $status = 0 ] || printf '%s: fuzz: %s\n' "$1" "$(grep -m1 -A1 -E '^(violated|UNDECIDED|error)' <<<"$told" | tr -s ' \n' ' ')"
   rm -r "$out"
 }
 export -f check
