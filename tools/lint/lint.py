@@ -71,10 +71,19 @@ def concatenated(files: list[str]) -> str:
         if file.endswith("_test.cc"):
             text = re.sub(r"(?m)^namespace ordain[\w:]* {$", rf"\g<0> namespace f{number} {{", text)
             text = text.replace("\n}  // namespace ordain", "\n}}  // namespace ordain")
+        relative = r'(?m)^#include "(\.\./.+|[\w.]+)"'
+        text = re.sub(relative, rf'#include "{Path(file).parent}/\1"', text)
         lines = text.splitlines(keepends=True)
         parts += [line for line in lines if line not in included]
         included.update(line for line in lines if line.startswith("#include "))
     return "".join(parts)
+
+
+def batch_of(file: str) -> tuple[str, ...]:
+    """Names the files that are checked as one unit, since each unit pays for the same headers."""
+    parts = Path(file).parent.parts
+    stands_alone = is_test(file) or parts[:2] in [("tools", "new"), ("tools", "package")]
+    return parts[:2] if stands_alone else parts[:1]
 
 
 def clang_tidy(files: list[str]) -> str:
@@ -89,8 +98,9 @@ def clang_tidy(files: list[str]) -> str:
 
     def flags(file: str) -> list[str]:
         # In tests the analyzer does not follow calls: GoogleTest's macros have too many paths.
-        shallow = ["-Xclang", "-analyzer-config", "-Xclang", "ipa=none"]
-        return CXX_FLAGS + (shallow if is_test(file) else [])
+        # Elsewhere its limit for each function is that of Clang's shallow mode.
+        limit = "ipa=none" if is_test(file) else "max-nodes=75000"
+        return [*CXX_FLAGS, "-Xclang", "-analyzer-config", "-Xclang", limit]
 
     def stamp(file: str) -> Path:
         key = hashlib.sha256((setup + " ".join(flags(file))).encode())
@@ -106,7 +116,7 @@ def clang_tidy(files: list[str]) -> str:
             return not findings_of([*command, unit.name, "--", *flags(batch[0])])
 
     def check(batch: list[str]) -> str:
-        """Most of a file's time goes into the headers, so a folder's files are tried as one."""
+        """Most of a file's time goes into the headers, so a batch's files are tried as one."""
         stamps = {file: passed for file in batch if not (passed := stamp(file)).exists()}
         clean = len(stamps) > 1 and pass_together(list(stamps))
         findings = ""
@@ -120,7 +130,7 @@ def clang_tidy(files: list[str]) -> str:
     batches: dict[tuple[str, ...], list[str]] = {}
     for file in files:
         if not (file.endswith(".h") and file.removesuffix("h") + "cc" in files):
-            batches.setdefault(Path(file).parent.parts[:2], []).append(file)
+            batches.setdefault(batch_of(file), []).append(file)
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         return "".join(pool.map(check, sorted(batches.values(), key=len, reverse=True)))
 
