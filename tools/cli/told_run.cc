@@ -61,7 +61,7 @@ void RunPrinter::take(const TraceEvent& event) {
   }
 }
 
-std::string RunPrinter::finish(const api::RunOutcome& run) {
+std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_violation) {
   display_.finish();
   std::string timeline = prints_ ? summaries_.text(*names_, palette_) : "";
   if (prints_ && options_.verbose) {
@@ -72,9 +72,11 @@ std::string RunPrinter::finish(const api::RunOutcome& run) {
   files_.write(run.scenario, run.result, run.names);
   if (!files_.wants_repro()) return timeline;
   // A repro ends at its first violation, but a lenient replay goes on after it.
-  const RunResult ended =
-      run.violation() ? api::run(builtin_registry(), run.scenario).result : run.result;
-  files_.write_repro(run.scenario, ended, run.cause);
+  if (run.violation() && !stopped_at_violation) {
+    files_.write_repro(run.scenario, api::run(builtin_registry(), run.scenario).result, run.cause);
+  } else {
+    files_.write_repro(run.scenario, run.result, run.cause);
+  }
   return timeline;
 }
 
@@ -90,7 +92,7 @@ ToldRun run_and_tell(const Scenario& scenario, const RunSpec& spec, uint64_t see
     if (print) print(event);
   };
   api::RunOutcome run = api::run(builtin_registry(), prepared, running);
-  std::string timeline = printer.finish(run);
+  std::string timeline = printer.finish(run, running.stop_at_violation);
   return {std::move(run.result), std::move(run.names),   std::move(heeded),  run.unsent_operations,
           std::move(run.cause),  std::move(run.mutants), std::move(timeline)};
 }

@@ -45,7 +45,7 @@ class RunPrinter {
 
   api::RunOptions run_options();  // refer to this printer
   // Returns the timeline for RunReport; "" if it was printed during the run, or is not wanted.
-  std::string finish(const api::RunOutcome& run);
+  std::string finish(const api::RunOutcome& run, bool stopped_at_violation);
 
  private:
   void take(const TraceEvent& event);

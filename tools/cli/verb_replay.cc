@@ -120,7 +120,7 @@ ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
   RunPrinter printer(loaded, loaded.seed, printing);
   options.run = printer.run_options();
   api::ReplayOutcome outcome = api::replay(builtin_registry(), loaded, options);
-  std::string timeline = printer.finish(outcome.run);
+  std::string timeline = printer.finish(outcome.run, !outcome.lenient);
   return {std::move(outcome), std::move(timeline)};
 }
 

@@ -91,7 +91,7 @@ int RunVerb::one(const PreparedRun& prepared) const {
   api::RunOptions options = printer.run_options();
   options.verify = verify;
   const api::RunOutcome run = api::run(builtin_registry(), prepared, options);
-  const std::string timeline = printer.finish(run);
+  const std::string timeline = printer.finish(run, options.stop_at_violation);
   RunReport report{loaded,
                    run.result,
                    run.names,
