@@ -62,6 +62,11 @@ void JsonWriter::integer(int64_t value) {
   out_ += std::to_string(value);
 }
 
+void JsonWriter::number(std::string_view digits) {
+  separate();
+  out_ += digits;
+}
+
 void JsonWriter::unsigned_integer(uint64_t value) {
   separate();
   out_ += std::to_string(value);

@@ -40,8 +40,9 @@ class JsonWriter {
   void unsigned_integer(uint64_t value);
   void boolean(bool value);
   void null();
-  void string(std::string_view text);  // escaped; bytes that are not UTF-8 become U+FFFD
-  void node(NodeId node);              // null for none
+  void string(std::string_view text);    // escaped; bytes that are not UTF-8 become U+FFFD
+  void number(std::string_view digits);  // a JSON number, as it is spelled
+  void node(NodeId node);                // null for none
 
   template <class T>
   void field(std::string_view name, const T& value);

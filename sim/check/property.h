@@ -92,6 +92,9 @@ class Property {
   // they fall, so strategies leave these alone: where all election timeouts are equal nobody ever
   // leads.
   virtual bool asks_for_progress() const { return false; }
+  // Whether its verdict depends on how long something takes in the safety phase. The shrinker then
+  // does not reorder steps, which would violate it in correct code too.
+  virtual bool measures_time() const { return false; }
   // Whether these nodes could make progress by themselves: asked of a core before it is taken, for
   // protocols whose quorums change.
   virtual bool core_suffices(const std::vector<NodeId>& /*core*/) const { return true; }

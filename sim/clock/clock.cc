@@ -11,12 +11,18 @@ constexpr int64_t kMillion = 1'000'000;
 
 }  // namespace
 
-LocalTime Clock::read(Time now) const {
-  if (frozen_) return base_local_;
+int64_t Clock::ticks_since_base(Time now) const {
   const int64_t elapsed = now.ns - base_virtual_.ns;
-  if (drift_ppm_ == 0) return {base_local_.ns + elapsed};
-  const int128 gained = static_cast<int128>(elapsed) * drift_ppm_ / kMillion;
-  return {base_local_.ns + elapsed + static_cast<int64_t>(gained)};
+  if (drift_ppm_ == 0) return elapsed;
+  return elapsed + static_cast<int64_t>(static_cast<int128>(elapsed) * drift_ppm_ / kMillion);
+}
+
+LocalTime Clock::read(Time now) const {
+  return frozen_ ? base_local_ : LocalTime{base_local_.ns + ticks_since_base(now)};
+}
+
+Duration Clock::steps(Time now) const {
+  return {base_local_.ns - base_monotonic_ - (frozen_ ? ticks_since_base(now) : 0)};
 }
 
 Duration Clock::to_virtual(Duration local) const {
@@ -33,6 +39,7 @@ Duration Clock::rescaled(Duration rest, int64_t ppm) const {
 
 void Clock::rebase(Time now) {
   base_local_ = read(now);
+  base_monotonic_ += ticks_since_base(now);
   base_virtual_ = now;
 }
 
@@ -53,7 +60,7 @@ void Clock::freeze(Time now) {
 
 void Clock::thaw(Time now) {
   if (!frozen_) return;
-  base_virtual_ = now;
+  rebase(now);
   frozen_ = false;
 }
 

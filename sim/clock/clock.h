@@ -35,14 +35,18 @@ class Clock {
   void thaw(Time now);  // the reading goes on from where it stood
 
   Duration offset(Time now) const { return {read(now).ns - now.ns}; }
+  // What skew, jumps and freezes have added to the reading; drift does not count.
+  Duration steps(Time now) const;
   int64_t drift_ppm() const { return drift_ppm_; }
   bool frozen() const { return frozen_; }
 
  private:
   void rebase(Time now);
+  int64_t ticks_since_base(Time now) const;
 
   Time base_virtual_;
   LocalTime base_local_;
+  int64_t base_monotonic_ = 0;
   int64_t drift_ppm_ = 0;
   int64_t usual_drift_ppm_ = 0;
   bool frozen_ = false;

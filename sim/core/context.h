@@ -21,10 +21,11 @@ struct CtxSource {
   const Choices* choices = nullptr;
   uint32_t* picks = nullptr;  // how often the node has made each of its named picks
   const Groups* groups = nullptr;
-  LocalTime now;       // on the node's clock
-  NodeId node;         // in the world
-  uint16_t group = 0;  // for which it acts: that it belongs to, or one that it takes part in
-  uint16_t heard = 0;  // the group in which the message at hand was sent
+  LocalTime now;            // on the node's clock
+  NodeId node;              // in the world
+  uint16_t group = 0;       // for which it acts: that it belongs to, or one that it takes part in
+  uint16_t heard = 0;       // the group in which the message at hand was sent
+  Duration clock_offset{};  // what skew, jumps and freezes have added to `now`
 };
 
 class Ctx {
@@ -37,6 +38,8 @@ class Ctx {
   const CtxSource& source() const { return source_; }
   NodeId self() const { return self_; }
   LocalTime now() const { return source_.now; }  // on this node's clock, which may be wrong
+  // Like a kernel's monotonic clock and the node's timers, it drifts but never jumps or freezes.
+  LocalTime monotonic() const { return {source_.now.ns - source_.clock_offset.ns}; }
   // Of the node's group: nodes 0 .. servers-1; clients come after them.
   uint32_t servers() const { return group_->servers; }
   // The group in which the message at hand was sent: the own one, or one that was asked something.
@@ -170,6 +173,9 @@ class Ctx {
     record(EffectKind::output, source_.node).payload =
         Payload::make(Output{std::move(name), std::move(contents)});
   }
+
+  // Adds a line to the node's log, which timelines show. It does not wait for pending writes.
+  void log(std::string line);
 
   // --- named random choices: the n-th pick of this name by this node, in [0, bound)
   template <class Pick>

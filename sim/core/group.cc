@@ -24,8 +24,12 @@ std::string Groups::name(NodeId node) const {
   const Group& group = groups_[of(node)];
   const uint32_t number = group.inside(node).value;
   const std::string prefix = group.name.empty() ? "" : group.name + '.';
-  return number < group.servers ? prefix + 'n' + std::to_string(number + 1)
-                                : prefix + 'c' + std::to_string(number - group.servers + 1);
+  if (number < group.servers) {
+    return prefix + 'n' + std::to_string(group.naming.from_zero ? number : number + 1);
+  }
+  const uint32_t service = number - group.servers - group.clients;
+  if (service < group.naming.services.size()) return prefix + group.naming.services[service];
+  return prefix + 'c' + std::to_string(number - group.servers + 1);
 }
 
 std::optional<uint16_t> Groups::find_group(std::string_view name) const {
@@ -40,13 +44,19 @@ std::optional<NodeId> Groups::find(std::string_view name) const {
   const auto group = find_group(point == name.npos ? "" : name.substr(0, point));
   if (!group) return std::nullopt;
   if (point != name.npos) name.remove_prefix(point + 1);
-  if (name.size() < 2 || name[1] < '1' || name[1] > '9') return std::nullopt;
-  const std::optional<uint64_t> number = parse_u64(name.substr(1));
   const Group& members = groups_[*group];
+  const std::vector<std::string>& services = members.naming.services;
+  for (uint32_t i = 0; i < services.size(); ++i) {
+    if (services[i] == name) return members.outside(NodeId(members.servers + members.clients + i));
+  }
+  if (name.size() < 2 || name[1] < '0' || name[1] > '9') return std::nullopt;
+  if (name[1] == '0' && name.size() > 2) return std::nullopt;
+  std::optional<uint64_t> number = parse_u64(name.substr(1));
+  if (number && name[0] == 'n' && members.naming.from_zero) ++*number;
   const uint32_t count = name[0] == 'n'   ? members.own_servers()
                          : name[0] == 'c' ? members.clients
                                           : 0;
-  if (!number || *number > count) return std::nullopt;
+  if (!number || *number == 0 || *number > count) return std::nullopt;
   const uint32_t before = name[0] == 'n' ? 0 : members.servers;
   return members.outside(NodeId(before + static_cast<uint32_t>(*number) - 1));
 }

@@ -23,6 +23,13 @@
 
 namespace ordain {
 
+// The names of a group's nodes, for protocols whose nodes already have names of their own.
+struct NodeNaming {
+  bool from_zero = false;  // the servers are n0, n1, ...; sentences use these names as they are
+  // The nodes behind the clients. No fault targets them, and the liveness phase keeps them.
+  std::vector<std::string> services{};
+};
+
 struct Group {
   static constexpr uint32_t kEverybody = uint32_t{1} << 30;
 
@@ -33,6 +40,7 @@ struct Group {
   uint32_t size = kEverybody;  // nodes of its own: servers, clients and others
   uint32_t parties = 0;        // so many of its servers are groups: the first of the world
   std::vector<uint32_t> party_begins{};  // the first node of each
+  NodeNaming naming{};
 
   bool has(NodeId node) const { return node.value - first < size; }
   // The group's number for a node of the world, and the node that it calls so (of a party, its

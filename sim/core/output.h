@@ -13,4 +13,10 @@ struct Output {
 };
 BOOST_DESCRIBE_STRUCT(Output, (), (name, contents))
 
+// A line of a node's log (Ctx::log).
+struct LogLine {
+  std::string text;
+};
+BOOST_DESCRIBE_STRUCT(LogLine, (), (text))
+
 }  // namespace ordain

@@ -32,6 +32,7 @@ struct MessageType {
   void (*write_json)(JsonWriter& out, const void* body);
   void (*encode)(Encoder& out, const void* body);
   Payload (*corrupted)(const void* body, uint64_t random);
+  std::string_view (*name_of)(const void* body) = nullptr;  // null: every body is called `name`
 };
 
 namespace detail {
@@ -81,7 +82,13 @@ class Payload {
 
   explicit operator bool() const { return header_ != nullptr; }
   const MessageType* type() const { return header_ == nullptr ? nullptr : header_->type; }
-  std::string_view name() const { return header_ == nullptr ? "" : header_->type->name; }
+  // The name of its type, or what its member message_name() returns, which lives as long as it
+  // does.
+  std::string_view name() const {
+    if (header_ == nullptr) return "";
+    const MessageType& kind = *header_->type;
+    return kind.name_of != nullptr ? kind.name_of(body()) : kind.name;
+  }
   uint64_t hash() const { return header_ == nullptr ? 0 : header_->hash; }
   // Of its encoding and of all that it carries inside: what it takes to send. At most 4 GB.
   uint32_t bytes() const { return header_ == nullptr ? 0 : header_->bytes; }
@@ -158,6 +165,17 @@ void body_encoding(Encoder& out, const void* body) {
 }
 
 template <class M>
+constexpr auto body_namer() -> std::string_view (*)(const void*) {
+  if constexpr (requires(const M& message) { message.message_name(); }) {
+    return [](const void* body) -> std::string_view {
+      return static_cast<const M*>(body)->message_name();
+    };
+  } else {
+    return nullptr;
+  }
+}
+
+template <class M>
 Payload corrupted_body(const void* body, uint64_t random) {
   M copy = *static_cast<const M*>(body);
   corrupt(copy, random);
@@ -199,7 +217,8 @@ inline constexpr MessageType kMessageType{
     std::is_trivially_destructible_v<M> ? nullptr : &detail::destroy_body<M>,
     &detail::body_json<M>,
     &detail::body_encoding<M>,
-    &detail::corrupted_body<M>};
+    &detail::corrupted_body<M>,
+    detail::body_namer<M>()};
 
 template <class M>
 Payload Payload::make(M message) {

@@ -24,6 +24,7 @@
 //   disk_fault  detail = DiskFault, a = n of the write or record; b = 1: the disk was wiped
 //   phase       a = 0 safety, 1 liveness, 2 end
 //   output      a file of the run (sim/core/output.h) as payload
+//   log         a LogLine (sim/core/output.h) as payload
 #pragma once
 
 #include <cstdint>
@@ -40,7 +41,8 @@ namespace ordain {
 
 BOOST_DEFINE_FIXED_ENUM_CLASS(EventKind, uint8_t, start, send, deliver, drop, duplicate, corrupt,
                               timer, write, durable, disk_fault, crash, pause, resume, slow, clock,
-                              partition, heal, hold, release, link, fact, operation, phase, output)
+                              partition, heal, hold, release, link, fact, operation, phase, output,
+                              log)
 
 BOOST_DEFINE_FIXED_ENUM_CLASS(DropCause, uint8_t, loss, burst, partition, queue_full, checksum,
                               receiver_down, sender_down)

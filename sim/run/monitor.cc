@@ -56,10 +56,17 @@ void Monitor::observe(Observations& seen) {
 }
 
 void Monitor::broken(NodeId node, const std::string& what, uint64_t event, Time time) {
+  broken({node, what, time, event});
+}
+
+void Monitor::broken(const NodeFailure& failure) {
+  NodeId node = failure.node;
   const uint16_t group = node.valid() ? members_->of(node) : 0;
   if (node.valid()) node = (*members_)[group].inside(node);
   listeners(group);
-  report_.violated("no_exception", what, event, time, node, failure_signature(what));
+  const bool named = !failure.property.empty();
+  report_.violated(named ? failure.property : "no_exception", failure.what, failure.event,
+                   failure.time, node, named ? failure.signature : failure_signature(failure.what));
 }
 
 void Monitor::finish() {

@@ -24,6 +24,7 @@ class Monitor {
 
   // A node's code threw; no node: the run itself did.
   void broken(NodeId node, const std::string& what, uint64_t event, Time time);
+  void broken(const NodeFailure& failure);
 
   bool goals_reached();  // every `eventually` property holds
   // Reports each goal that was missed as a violation, with what is still pending.

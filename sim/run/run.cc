@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/over_budget.h"
+#include "sim/core/node_error.h"
 #include "sim/fault/targets.h"
 
 namespace ordain {
@@ -99,6 +100,8 @@ bool Run::step() {
     if (!world_.step(deadline_)) return end_phase();
   } catch (const std::bad_alloc&) {
     throw;
+  } catch (const RunAborted&) {
+    throw;
   } catch (const std::exception& error) {  // not a node's doing, and still a finding
     monitor_.broken(kNoNode, error.what(), world_.trace().count(), world_.now());
   }
@@ -143,7 +146,7 @@ bool Run::step() {
 inline void Run::observe() {
   Observations& seen = world_.observations();
   for (const NodeFailure& failure : seen.failures) {
-    monitor_.broken(failure.node, failure.what, failure.event, failure.time);
+    monitor_.broken(failure);
   }
   for (const OpRecord& record : seen.operations) {
     result_.count(record.op);
@@ -206,7 +209,8 @@ std::vector<NodeId> Run::choose_core(uint16_t group) {
   // not: what it asks for is over with the safety phase.
   const uint32_t clients = sizes_[group].clients;
   const uint32_t nodes = std::min(members.size, world_.size() - members.first);
-  const uint32_t end = clients == 0 ? members.parties + nodes : members.servers + clients;
+  const bool all_stay = clients == 0 || !members.naming.services.empty();
+  const uint32_t end = all_stay ? members.parties + nodes : members.servers + clients;
   for (uint32_t i = members.servers; i < end; ++i) core.push_back(NodeId(i));
   return core;
 }

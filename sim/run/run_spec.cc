@@ -6,7 +6,7 @@ Cast make_cast(const RunSpec& spec) {
   Cast out;
   std::vector<GroupSize> sizes;
   for (const GroupSpec& group : spec.groups) {
-    GroupSize size{group.name, group.servers, 0, 0, group.of_groups, group.hosts};
+    GroupSize size{group.name, group.servers, 0, 0, group.of_groups, group.hosts, group.naming};
     uint32_t unbuilt = group.of_groups ? group.servers : 0;
     for (auto& table : group.build()) {
       if (unbuilt > 0) {
@@ -17,6 +17,7 @@ Cast make_cast(const RunSpec& spec) {
       out.tables.push_back(std::move(table));
     }
     size.clients = size.size - (group.of_groups ? 0 : group.servers);
+    size.clients -= static_cast<uint32_t>(group.naming.services.size());
     sizes.push_back(std::move(size));
   }
   out.groups = number_nodes(sizes);
@@ -29,6 +30,7 @@ Groups number_nodes(const std::vector<GroupSize>& sizes) {
   uint32_t first = 0;
   for (const GroupSize& size : sizes) {
     Group group{size.name, first, size.servers, size.clients, size.size};
+    group.naming = size.naming;
     if (size.of_groups) {
       group.parties = size.servers;
       for (const Group& party : groups) group.party_begins.push_back(party.first);

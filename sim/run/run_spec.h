@@ -55,6 +55,9 @@ struct GroupSpec {
   BlockedFacts blocked{};
   bool awaits_recovery = false;  // a server is not healthy while it is down or recovering
   std::function<bool(const std::vector<NodeId>&)> can_progress{};  // null: any `quorum` servers
+  NodeNaming naming{};
+  // Like `build`, with ClusterPlan::cold_start. Null unless the servers are programs.
+  std::function<std::vector<std::unique_ptr<NodeTable>>()> build_cold{};
 };
 
 struct RunSpec {
@@ -94,6 +97,7 @@ struct GroupSize {
   uint32_t size = 0;
   bool of_groups = false;
   std::vector<uint32_t> hosts;
+  NodeNaming naming{};
 };
 Groups number_nodes(const std::vector<GroupSize>& sizes);
 

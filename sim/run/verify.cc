@@ -124,7 +124,11 @@ std::optional<Divergence> verify(const RunSpec& spec, uint64_t seed) {
   RunOptions options;
   options.record_trace = true;
   Run a(spec, seed, options);
-  Run b(spec, seed, options);
+  RunSpec cold = spec;  // two copies of one started program would hide what differs at its start
+  for (GroupSpec& group : cold.groups) {
+    if (group.build_cold) group.build = group.build_cold;
+  }
+  Run b(cold, seed, options);
   for (bool more = true;;) {
     if (std::optional<Divergence> found = compare_new_events(a, b)) return found;
     if (!more) return state_difference(a, b);

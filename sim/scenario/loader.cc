@@ -243,13 +243,15 @@ void Loader::number_nodes() {
   for (const ScenarioGroup& group : out_.groups) {
     const ClusterPlan& plan = group.plan;
     const uint32_t unbuilt = group.of_groups ? plan.servers : 0;
-    uint32_t size = plan.servers + plan.clients;
+    const Protocol* protocol = registry_.find(group.protocol);
+    const NodeNaming naming = protocol != nullptr ? protocol->naming : NodeNaming{};
+    auto size = static_cast<uint32_t>(plan.servers + plan.clients + naming.services.size());
     if (out_.groups.size() > 1 && reading_.clean()) {
       size = 0;
-      for (const auto& table : registry_.find(group.protocol)->build(plan)) size += table->size();
+      for (const auto& table : protocol->build(plan)) size += table->size();
     }
-    sizes.push_back(
-        {group.name, plan.servers, plan.clients, size - unbuilt, group.of_groups, group.hosts});
+    sizes.push_back({group.name, plan.servers, plan.clients, size - unbuilt, group.of_groups,
+                     group.hosts, naming});
   }
   out_.nodes = ordain::number_nodes(sizes);
   reading_.set_nodes(out_.nodes);

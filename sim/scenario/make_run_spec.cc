@@ -63,6 +63,14 @@ GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
     for (const auto& table : tables) table->plant(slips);
     return tables;
   };
+  out.naming = protocol.naming;
+  if (protocol.runs_programs) {
+    ClusterPlan cold = group.plan;
+    cold.cold_start = true;
+    out.build_cold = [build = protocol.build, cold, configs = group.server_configs] {
+      return build_with_server_configs(build, cold, configs);
+    };
+  }
   for (const PropertyEntry& property : protocol.properties) {
     // A probe that this configuration rules out is not there, rather than never hit.
     if (property.kind == PropertyKind::sometimes && !property.make(group.plan)) continue;

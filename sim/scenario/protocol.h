@@ -19,6 +19,8 @@
 
 namespace ordain {
 
+class ProgramLauncher;
+
 // What the loader knows when a protocol builds its nodes.
 struct ClusterPlan {
   uint32_t servers = 0;
@@ -38,6 +40,7 @@ struct ClusterPlan {
   // them this one is.
   std::shared_ptr<const ClusterPlan> whole;
   uint16_t party = 0;
+  bool cold_start = false;  // start each program anew, instead of copying a started one
 };
 
 struct NamedEntry {
@@ -172,6 +175,15 @@ struct Protocol {
   bool partitions_data = false;        // its servers are sites with different data, not replicas
   bool eventually_consistent = false;  // its histories need not be linearizable
 
+  // Returns whether this configuration is safe only if messages and timers keep their timing, as
+  // in three-phase commit. The shrinker then does not reorder steps. Null: it never is.
+  std::function<bool(const ClusterPlan&)> assumes_synchrony{};
+  NodeNaming naming{};
+  // Its servers are unmodified programs (sim/core/program.h). A run takes a thousand times longer,
+  // and there is no model checking, live mode or simulation in a browser.
+  bool runs_programs = false;
+  std::shared_ptr<ProgramLauncher> launcher{};  // null until the user names the program
+
   // The functions below set these. Registry::add() adds declared facts to `facts`.
   LeaderFact leader{};
   BlockedFacts blocked{};
@@ -226,6 +238,7 @@ std::vector<std::string> names_of(const std::vector<Entry>& entries) {
 class Registry {
  public:
   void add(Protocol protocol);
+  void replace(Protocol protocol);  // the one of the same name, if there is one
   const Protocol* find(std::string_view name) const;
   std::vector<std::string> names() const;  // sorted
   const std::vector<Protocol>& protocols() const { return protocols_; }

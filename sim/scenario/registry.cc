@@ -23,6 +23,11 @@ void Registry::add(Protocol protocol) {
   protocols_.push_back(std::move(protocol));
 }
 
+void Registry::replace(Protocol protocol) {
+  std::erase_if(protocols_, [&](const Protocol& known) { return known.name == protocol.name; });
+  add(std::move(protocol));
+}
+
 const Protocol* Registry::find(std::string_view name) const {
   for (const Protocol& protocol : protocols_) {
     if (protocol.name == name) return &protocol;

@@ -71,6 +71,7 @@ struct Scenario {
   std::vector<std::string> drawn;  // by the swarm's ranges: "nodes 7" (swarm_ranges.h)
   MaxDown max_down{};
   FaultSemantics fault_semantics = FaultSemantics::current;
+  std::vector<std::string> reach{};  // the probes that a campaign must hit
 
   // The `repro` object of a saved failure, or null.
   const Value* repro() const { return tree.find("repro"); }

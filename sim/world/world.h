@@ -59,6 +59,8 @@ struct NodeFailure {
   std::string what;
   Time time;
   uint64_t event = 0;
+  std::string property{};  // these two are a NodeError's, and otherwise empty
+  std::string signature{};
 };
 
 // What observers see of the steps since the last take: in each list, in the order of the trace.
@@ -225,7 +227,7 @@ class World {
   CtxSource window(NodeId node, uint16_t heard);
   template <class Handle>
   void handle(NodeId node, Handle&& handler);
-  void fail(NodeId node, const char* what);
+  void fail(NodeId node, const std::exception& error);  // in a catch block
 
   // world_exploration.cc
   std::vector<Enabled> waiting() const;  // what is under way, of paused nodes too, in no order
@@ -428,8 +430,13 @@ inline LocalTime World::local_time(NodeId node) const {
 // What a node does is its own group's, whoever it heard from.
 [[gnu::always_inline]] inline CtxSource World::window(NodeId node, uint16_t heard) {
   const Population::Means means = population_.means(node);
-  return {&effects_,        &choices_, means.picks, groups_.get(),
-          local_time(node), node,      means.group, heard};
+  CtxSource out{&effects_,          &choices_, means.picks, groups_.get(),
+                LocalTime{now_.ns}, node,      means.group, heard};
+  if (!clocks_.empty()) {
+    out.now = clocks_[node.value].read(now_);
+    out.clock_offset = clocks_[node.value].steps(now_);
+  }
+  return out;
 }
 
 // Lets a node's code run and carries out what it asks for. A node that throws stops.
@@ -441,7 +448,7 @@ void World::handle(NodeId node, Handle&& handler) {
   } catch (const std::bad_alloc&) {
     throw;  // no failure of the node: the run is undecided
   } catch (const std::exception& error) {
-    fail(node, error.what());
+    fail(node, error);
   }
 }
 

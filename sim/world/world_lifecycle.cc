@@ -1,6 +1,7 @@
 // Nodes starting, crashing, restarting, pausing; and the healing that begins the liveness phase.
 #include <algorithm>
 
+#include "sim/core/node_error.h"
 #include "sim/world/liveness_stop.h"
 #include "sim/world/world.h"
 
@@ -85,9 +86,18 @@ void World::boot(NodeId node) {
   });
 }
 
-void World::fail(NodeId node, const char* what) {
+void World::fail(NodeId node, const std::exception& error) {
+  if (dynamic_cast<const RunAborted*>(&error) != nullptr) throw;
+  for (const Effect& effect : effects_.effects) {
+    if (effect.payload.is<LogLine>()) output(node, effect);
+  }
   effects_.clear();
-  observations_.failures.push_back({node, what, now_, trace_.count()});
+  NodeFailure failure{node, error.what(), now_, trace_.count()};
+  if (const auto* named = dynamic_cast<const NodeError*>(&error)) {
+    failure.property = named->property();
+    failure.signature = named->signature();
+  }
+  observations_.failures.push_back(std::move(failure));
   stop(node);
 }
 

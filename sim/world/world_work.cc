@@ -85,6 +85,10 @@ void World::read(NodeId node, const Effect& effect) {
 }
 
 void World::output(NodeId node, const Effect& effect) {
+  if (effect.payload.is<LogLine>()) {
+    return trace_.message(now_, EventKind::log, 0, effect.channel, node, kNoNode, 0, 0,
+                          effect.payload);
+  }
   const Output& made = effect.payload.as<Output>();
   if (!JobResultName::parse(made.name))
     trace_.message(now_, EventKind::output, 0, effect.channel, node, kNoNode, 0, 0, effect.payload);

@@ -14,6 +14,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
 #include "sim/base/over_budget.h"
+#include "sim/core/node_error.h"
 #include "sim/platform/platform.h"
 #include "tools/cli/help_format.h"
 #include "tools/cli/numeric_options.h"
@@ -134,6 +135,8 @@ int ordain::program(int argc, char** argv, Registration more, std::string_view b
     return complain(
         "undecided: " + reason_of(error) + "; use a smaller input, or allow more memory",
         kOutOfBudget);
+  } catch (const RunAborted& error) {
+    return complain(error.what(), kInternalError);
   } catch (const std::exception& error) {
     return complain(std::string("internal error: ") + error.what(), kInternalError);
   }

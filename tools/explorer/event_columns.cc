@@ -21,6 +21,7 @@ uint16_t EventColumns::what(const TraceEvent& event) {
   const bool fact = event.kind == EventKind::fact;
   const void* type = fact ? static_cast<const void*>(event.fact.type) : event.payload.type();
   if (type == nullptr) return kNobody;
+  if (!fact && event.payload.type()->name_of != nullptr) return words_.number(event.payload.name());
   const auto [at, fresh] = types_.try_emplace(type);
   if (fresh) at->second = words_.number(fact ? event.fact.type->name : event.payload.name());
   return at->second;

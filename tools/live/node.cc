@@ -197,6 +197,7 @@ void Node::release(Effect& effect, const EffectList& list) {
     case EffectKind::operation:
       return reporter_.tell(Did{now(), effect.channel, list.operations[effect.number]});
     case EffectKind::output:
+      if (effect.payload.is<LogLine>()) return;  // live mode records no log lines
       return tell(EventKind::output, 0, effect.channel, kNoNode, 0, 0, effect.payload);
     default:
       SIM_ASSERT(!is_write(effect.kind));

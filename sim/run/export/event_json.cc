@@ -47,6 +47,8 @@ void EventWriter::details(const TraceEvent& event) {
     case EventKind::output:
       out_.field("file", event.payload.as<Output>().name);
       return out_.field("bytes", event.payload.as<Output>().contents.size());
+    case EventKind::log:
+      return out_.field("text", event.payload.as<LogLine>().text);
     case EventKind::write:
     case EventKind::durable:
     case EventKind::disk_fault:

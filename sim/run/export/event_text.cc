@@ -246,6 +246,8 @@ std::string unnamed_event_text(const TraceEvent& event, const Names& names) {
       return "write " + std::to_string(event.a) + " durable";
     case EventKind::output:
       return output_text(event);
+    case EventKind::log:
+      return "log: " + event.payload.as<LogLine>().text;
     case EventKind::fact:
       return fact_text(event, names);
     case EventKind::operation:

@@ -1,0 +1,94 @@
+// An unmodified program as a deterministic function from inputs to outputs.
+//
+// tools/runner implements Program for Linux processes, and tools/programs starts them. Protocols
+// see only these interfaces, so they make no system call. All times are in nanoseconds.
+#pragma once
+
+#include <cstdint>
+#include <limits>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace ordain {
+
+// The contents of a node's folder, by relative path. A path that ends with "/" is a directory.
+using ProgramFiles = std::map<std::string, std::string>;
+
+struct ProgramInput {
+  int64_t now = 0;          // on the monotonic clock, since the program started; never decreases
+  int64_t wall_offset = 0;  // the wall clock shows a fixed date plus `now` plus this
+  std::string text{};       // for standard input
+  uint64_t schedule = 0;    // seeds the order and preemptions of threads; 0: they take turns
+};
+
+// Why a program has stopped. The last four are limits of the runner, and prove no bug.
+enum class ProgramEnd : uint8_t {
+  running,
+  exited,
+  killed,  // by a signal
+  busy_loop,
+  too_much_memory,
+  too_much_output,   // to its standard streams in one step, or to files
+  too_many_threads,  // or processes
+};
+
+struct ProgramOutput {
+  static constexpr int64_t kNever = std::numeric_limits<int64_t>::max();
+
+  struct Piece {
+    std::string text;  // from standard output
+    // Set if the program called fsync after that text: all that now survives a power loss.
+    std::optional<ProgramFiles> synced{};
+    friend bool operator==(const Piece&, const Piece&) = default;
+  };
+  std::vector<Piece> pieces{};
+  std::string log{};         // from standard error
+  int64_t wake_at = kNever;  // the earliest deadline of a thread or timer; later than `now`
+  ProgramEnd end = ProgramEnd::running;
+  std::string why_ended{};  // a predicate: "exited with status 1", "was killed by SIGSEGV"
+  // What the runner refused for the first time in this step: "socket(AF_INET): there is no
+  // network".
+  std::vector<std::string> refused{};
+  uint64_t calls = 0;  // a hash of the system calls that the runner has handled so far
+};
+
+class Program {
+ public:
+  virtual ~Program() = default;
+  // Runs the program until all its threads wait. Requires that it has not ended.
+  virtual ProgramOutput step(const ProgramInput& input) = 0;
+  // Returns another program in the same state, or null if the state cannot be copied.
+  virtual std::unique_ptr<Program> copy() = 0;
+};
+
+struct ProgramStart {
+  uint64_t seed = 0;        // of all random bytes and process ids
+  int64_t wall_offset = 0;  // as in ProgramInput
+  ProgramFiles files{};
+  bool cold = false;  // start a new process, even if a started one could be copied
+};
+
+// Starts the program that the user has named. A scenario never names one.
+class ProgramLauncher {
+ public:
+  // A program has run for this long when its node starts, so that runs can share its start-up.
+  static constexpr int64_t kHeadStart = 20'000'000;
+
+  struct Started {
+    std::unique_ptr<Program> program;
+    ProgramOutput output;  // everything up to kHeadStart
+  };
+
+  virtual ~ProgramLauncher() = default;
+  virtual Started start(const ProgramStart& how) = 0;
+  // Returns the likely reason why the same inputs gave two outputs, as a clause.
+  virtual std::string likely_nondeterminism() = 0;
+  // Returns a hash of the executable and of each file that this process's programs have read
+  // outside their folders, by path.
+  virtual std::map<std::string, std::string> files_read() = 0;
+};
+
+}  // namespace ordain
