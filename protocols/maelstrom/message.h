@@ -1,0 +1,57 @@
+// The messages of Maelstrom's protocol, and the names of those who exchange them.
+#pragma once
+
+#include <array>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "sim/base/json_writer.h"
+#include "sim/scenario/value.h"
+
+namespace ordain::maelstrom {
+
+// In the order of their nodes, which follow the clients.
+inline constexpr std::array<std::string_view, 4> kServices{"lin-kv", "seq-kv", "lww-kv", "lin-tso"};
+
+// Names the nodes: servers n0, n1, ..., clients c1, c2, ..., and then the services.
+struct Roster {
+  uint32_t servers = 0;
+  uint32_t clients = 0;
+
+  std::string name(NodeId node) const;
+  std::optional<NodeId> find(std::string_view name) const;
+  bool is_client(NodeId node) const { return node.value - servers < clients; }
+};
+
+// Returns a member of an object, or JSON's null if there is none.
+const Value& member(const Value& object, std::string_view key);
+// Returns the value if it is an integer of at most 64 bits.
+std::optional<int64_t> integer_of(const Value& value);
+
+// One line of JSON: an object with `src`, `dest` and `body`.
+class Message {
+ public:
+  Message(std::string_view src, std::string_view dest, Value body);
+  // Reads a line that a program wrote. Throws NodeError if the line breaks the protocol.
+  static Message parse(std::string line);
+
+  const std::string& line() const { return line_; }  // without its end
+  const std::string& src() const { return member(*tree_, "src").text; }
+  const std::string& dest() const { return member(*tree_, "dest").text; }
+  const Value& body() const { return member(*tree_, "body"); }
+  const std::string& type() const { return member(body(), "type").text; }  // empty if it has none
+
+  std::string_view message_name() const;
+  void encode(Encoder& out) const;
+  void write_json(JsonWriter& out) const;  // the body, without its type
+
+ private:
+  Message(std::string line, Value tree);
+
+  std::string line_;
+  std::shared_ptr<const Value> tree_;
+};
+
+}  // namespace ordain::maelstrom

@@ -1,0 +1,23 @@
+// What a server needs to know to run a program.
+#pragma once
+
+#include <memory>
+
+#include "protocols/maelstrom/message.h"
+#include "sim/core/program.h"
+
+namespace ordain::maelstrom {
+
+struct ServerConfig {
+  // Runs share started programs, so a program's random seed is one of few.
+  uint32_t start_seeds = 4;
+  bool shuffle_threads = true;  // false: threads take turns, and none is preempted
+
+  Roster roster{};
+  // The body of a request that follows each `init`, without its msg_id: `topology`. Null: none.
+  std::shared_ptr<const Value> setup{};
+  std::shared_ptr<ProgramLauncher> launcher{};
+  bool cold_start = false;  // ClusterPlan's
+};
+
+}  // namespace ordain::maelstrom
