@@ -52,7 +52,8 @@ const std::map<std::string, std::vector<std::string>>& arrows() {
       {"tools/explorer", {"tools/api"}},
       {"tools/live", {"tools/api"}},
       {"tools/new", {"tools/files"}},
-      {"tools/cli", {"tools/explorer", "tools/live", "tools/report", "tools/new", "protocols"}},
+      {"tools/programs", {"tools/report", "tools/runner", "protocols/maelstrom"}},
+      {"tools/cli", {"tools/explorer", "tools/live", "tools/programs", "tools/new", "protocols"}},
       {"tools/library", {"tools/cli", "protocols/kv"}},
       {"tools/wasm", {"tools/explorer", "protocols"}},
   };

@@ -42,7 +42,7 @@ RunOptions replay_options(const ReplayOptions& options, const PreparedRun& prepa
 
 }  // namespace
 
-bool needs_worker(const Scenario& repro) { return is_lost(read_repro(repro).property); }
+bool needs_worker(const Scenario& repro) { return is_lost(read_repro(repro)); }
 
 ReplayOutcome replay(const Registry& registry, const Scenario& repro,
                      const ReplayOptions& options) {
@@ -50,7 +50,7 @@ ReplayOutcome replay(const Registry& registry, const Scenario& repro,
   const Repro saved = read_repro(prepared.scenario);
   const bool lenient = options.mode == ReplayMode::automatic ? saved.engine != kEngineVersion
                                                              : options.mode == ReplayMode::lenient;
-  const bool in_worker = is_lost(saved.property);
+  const bool in_worker = is_lost(saved);
   ReplayOutcome out{
       Status::passed,
       in_worker ? replay_in_worker(registry, prepared, saved, options.run.control)

@@ -1,10 +1,10 @@
 #include "tools/cli/campaign_end.h"
 
-#include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/junit.h"
 #include "tools/cli/fuzz_report.h"
+#include "tools/cli/program_options.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
@@ -51,7 +51,7 @@ CampaignEnd::CampaignEnd(EndOptions& options, const WorkerLimits& workers) : opt
 int CampaignEnd::tell(const std::vector<CampaignScenario>& scenarios,
                       const CampaignOptions& campaign, CampaignOutcome& outcome) {
   std::vector<SavedFailure> failures =
-      save_failures(scenarios, builtin_registry(), outcome, options_.repros);
+      save_failures(scenarios, bound_registry(), outcome, options_.repros);
   outcome.interrupted |= interrupted();
   return tell({api::status_of(outcome), scenarios, campaign, outcome, std::move(failures)});
 }

@@ -1,10 +1,10 @@
 #include "tools/cli/compare.h"
 
-#include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/cli/compare_report.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_many.h"
 
@@ -56,7 +56,7 @@ std::vector<ContenderName> parse_contenders(const std::vector<std::string>& word
 int compare(const Comparison& comparison) {
   const Stopwatch stopwatch;
   ProgressDisplay display(comparison.output.quiet);
-  const api::CompareOutcome outcome = api::compare(builtin_registry(), comparison.scenario,
+  const api::CompareOutcome outcome = api::compare(bound_registry(), comparison.scenario,
                                                    {comparison.contenders,
                                                     {comparison.first, comparison.last},
                                                     comparison.outage,

@@ -8,6 +8,7 @@
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
 #include "sim/platform/platform.h"
+#include "tools/cli/program_options.h"
 #include "tools/files/data_folder.h"
 #include "tools/files/portable_scenario.h"
 #include "tools/files/read_file.h"
@@ -36,7 +37,8 @@ void remove_simulator(std::string& page) {
 
 // Compares entries, not names: a custom protocol may have the name of a bundled one.
 bool is_bundled_entry(const std::string& protocol, const Registry& registry) {
-  return is_shipped(protocol) && registry.find(protocol) == builtin_registry().find(protocol);
+  const Protocol* bundled = builtin_registry().find(protocol);
+  return is_shipped(protocol) && registry.find(protocol) == bundled && !bundled->runs_programs;
 }
 
 bool has_only_bundled(const Scenario& scenario, const Registry& registry) {
@@ -125,8 +127,8 @@ std::string page_template(const std::string& option, const Scenario& scenario) {
 }
 
 std::string page_of_run(std::string page, const Scenario& scenario, uint64_t seed) {
-  const Registry& registry = builtin_registry();
-  return page_of_run(std::move(page), scenario, seed, registry, page_content(scenario, registry));
+  const PageContent content = page_content(scenario, builtin_registry());
+  return page_of_run(std::move(page), scenario, seed, bound_registry(), content);
 }
 
 }  // namespace ordain::cli

@@ -35,7 +35,7 @@ const CLI::App* verb_named(const CLI::App& app, const std::string& name) {
 
 Problem unknown_verb(const CLI::App& app, const std::string& word) {
   const std::vector<std::string> verbs = verbs_of(app);
-  if (word == "serve" || word == "live") {
+  if (word == "test" || word == "serve" || word == "live") {
     return {"", "this build has no subcommand \"" + word + "\"", "",
             "build with -DORDAIN_WHOLE=ON"};
   }
@@ -70,6 +70,12 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
   }
   const CLI::App& at = verb != nullptr ? *verb : app;
   const std::string option = unknown_option(at, arguments);
+  if (!option.empty() && at.get_name() == "test") {  // too many options to list
+    const std::string similar = did_you_mean(option, options_of(at));
+    return Problem{"", "unknown option \"" + option + "\"", similar,
+                   "put the program's own options after --"}
+        .text();
+  }
   if (!option.empty()) {
     const std::vector<std::string> known = options_of(at);
     return Problem{"", "unknown option \"" + option + "\"", "one of: " + join(known, ", "),

@@ -19,6 +19,7 @@
 #include "tools/cli/help_format.h"
 #include "tools/cli/numeric_options.h"
 #include "tools/cli/parse_error.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shipped_paths.h"
 #include "tools/cli/subcommands.h"
@@ -41,6 +42,7 @@ constexpr int kOutOfBudget = 4;
 constexpr const char* kProgramExamples = R"(Examples:
   ordain run scenarios/raft/leader_crash.json --seed 7   simulate one run
   ordain fuzz scenarios/raft/swarm.json --runs 100       search for failures
+  ordain test -w echo --bin ./node --time-limit 10       test your own program
   ordain help run                                        list the options of run
 )";
 
@@ -95,8 +97,8 @@ int run_verb(int argc, char** argv, std::string_view built_from) {
   app.set_version_flag("--version", version);
   add_subcommands(app, status);
   use_decimal_numbers(app);
-  const std::vector<std::string> words =
-      with_shipped_paths(app, with_help_as_option(app, {argv + 1, argv + argc}));
+  const std::vector<std::string> words = with_shipped_paths(
+      app, with_program_arguments(app, with_help_as_option(app, {argv + 1, argv + argc})));
   try {
     app.parse(std::vector<std::string>(words.rbegin(), words.rend()));  // CLI11 reads from the back
   } catch (const CLI::Success& success) {                               // --help, --version

@@ -2,9 +2,9 @@
 
 #include <map>
 
-#include "protocols/builtin.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
@@ -114,7 +114,7 @@ int run_many(const ManyRuns& many) {
              wrapped(many.output.palette(), failed_seed_text(result, many.scenario)));
   };
   const api::SeedsOutcome outcome =
-      api::run_seeds(builtin_registry(), many.scenario, {many.first, many.last}, options);
+      api::run_seeds(bound_registry(), many.scenario, {many.first, many.last}, options);
   display.finish();
   write_to(stdout, many.output.json() ? seeds_json(many.scenario, outcome, stopwatch.ms())
                                       : seeds_text(many, outcome, stopwatch.ms()));

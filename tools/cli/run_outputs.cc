@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
 #include "sim/run/export/history.h"
 #include "tools/api/run_steps.h"
 #include "tools/cli/page_file.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/write_repro.h"
@@ -158,7 +158,7 @@ void RunOutputs::write_history(const Scenario& scenario, const RunResult& result
                                const Names& names) {
   HistoryOptions options;
   if (history_for_jepsen_) options.dialect = HistoryDialect::jepsen;
-  options.stores = api::history_stores(builtin_registry(), scenario);
+  options.stores = api::history_stores(bound_registry(), scenario);
   TextSink sink(into(*history_));
   export_history(history_format_, result.history, names.groups(), options, sink);
   history_->close();
@@ -179,7 +179,7 @@ void RunOutputs::write_history(const Scenario& scenario, const RunResult& result
 
 void RunOutputs::write_repro(const Scenario& scenario, const RunResult& result,
                              const std::optional<ToldWhy>& why) {
-  save_repro(*repro_, api::repro_tree(scenario, result, why), scenario.source, builtin_registry());
+  save_repro(*repro_, api::repro_tree(scenario, result, why), scenario.source, bound_registry());
 }
 
 }  // namespace ordain::cli

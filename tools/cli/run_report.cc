@@ -166,6 +166,7 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
   if (const std::map<std::string, Bytes> files = saved_files(result.outputs); !files.empty())
     add("output", outputs_text(files));
   if (result.operations.invoked > 0) add("operations", operations_text(report));
+  out += report.workload_statistics;
   if (report.fdatasyncs > 0) add("disks", disks_text(report));
   if (report.state_in_memory) {
     add("storage", "on tmpfs, where fdatasync does nothing; set TMPDIR to a disk");

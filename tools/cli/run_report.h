@@ -39,6 +39,7 @@ struct RunReport {
   // Follows the result; empty if the timeline was printed during the run.
   std::string timeline = {};
   std::string headline = {};  // replaces the result line, if the result is not the run's verdict
+  std::string workload_statistics = {};  // lines that follow the count of operations
 
   bool expected() const { return scenario.expect.met(result.verdict, result.violations); }
 };

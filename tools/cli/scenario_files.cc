@@ -2,14 +2,14 @@
 
 #include <ordain/load.h>
 
-#include "protocols/builtin.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {
 
 Scenario load_scenario_file(const std::string& path, const std::vector<std::string>& settings,
                             const std::vector<std::string>& inputs) {
-  return api::load(builtin_registry(), path, {settings, inputs});
+  return api::load(bound_registry(), path, {settings, inputs});
 }
 
 void warn(const Scenario& scenario, const std::vector<Problem>& problems) {

@@ -1,6 +1,7 @@
 #include "tools/cli/subcommands.h"
 
 #include "tools/cli/page_file.h"
+#include "tools/cli/program_options.h"
 
 #ifndef ORDAIN_RUN_ONLY
 #include "sim/base/error.h"
@@ -21,10 +22,18 @@
 #include "tools/explorer/recorder.h"
 #endif
 
+#ifdef ORDAIN_PROGRAMS
+#include "tools/cli/verb_test.h"
+#include "tools/programs/binding.h"
+#endif
+
 namespace ordain::cli {
 
 void add_subcommands(CLI::App& app, int& status) {
   add_run_verb(app, status);
+#ifdef ORDAIN_PROGRAMS
+  add_test_verb(app, status);
+#endif
 #ifndef ORDAIN_RUN_ONLY
   add_replay_verb(app, status);
   add_explore_verb(app, status);
@@ -41,6 +50,14 @@ void add_subcommands(CLI::App& app, int& status) {
 #endif
   add_complete_verb(app, status);
   add_manual_verb(app, status);
+#endif
+}
+
+ProgramBinder program_binder() {
+#ifdef ORDAIN_PROGRAMS
+  return programs::bind_program;
+#else
+  return nullptr;
 #endif
 }
 

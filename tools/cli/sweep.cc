@@ -1,11 +1,11 @@
 #include "tools/cli/sweep.h"
 
-#include "protocols/builtin.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/compare.h"
 #include "tools/cli/compare_report.h"
 #include "tools/cli/paragraph.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/scenario_files.h"
@@ -214,7 +214,7 @@ int run_sweep(const SweepCommand& command) {
   }
   ProgressDisplay display(command.output.quiet || (by_seed && is_terminal(stdout)));
   options.control = display.control();
-  const api::SweepOutcome outcome = api::sweep(builtin_registry(), command.scenario, options);
+  const api::SweepOutcome outcome = api::sweep(bound_registry(), command.scenario, options);
   display.finish();
   const SweepPrinter printer(command, options.keys, outcome);
   if (!csv) {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "protocols/builtin.h"
 #include "sim/scenario/teller.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/run_report.h"
 
 namespace ordain::cli {
@@ -22,7 +22,7 @@ RunPrinter::RunPrinter(const Scenario& scenario, uint64_t seed, const ToldRunOpt
     : options_(options),
       prints_(!options.output.quiet && !options.output.json()),
       palette_(options.output.palette()),
-      tell_(teller(scenario, builtin_registry())),
+      tell_(teller(scenario, bound_registry())),
       header_(header_text(scenario, seed, palette_)),
       files_(options.files, scenario),
       display_(options.output.quiet || options.verbose),
@@ -73,7 +73,7 @@ std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_viola
   if (!files_.wants_repro()) return timeline;
   // A repro ends at its first violation, but a lenient replay goes on after it.
   if (run.violation() && !stopped_at_violation) {
-    files_.write_repro(run.scenario, api::run(builtin_registry(), run.scenario).result, run.cause);
+    files_.write_repro(run.scenario, api::run(bound_registry(), run.scenario).result, run.cause);
   } else {
     files_.write_repro(run.scenario, run.result, run.cause);
   }
@@ -91,7 +91,7 @@ ToldRun run_and_tell(const Scenario& scenario, const RunSpec& spec, uint64_t see
     heeded.take(event);
     if (print) print(event);
   };
-  api::RunOutcome run = api::run(builtin_registry(), prepared, running);
+  api::RunOutcome run = api::run(bound_registry(), prepared, running);
   std::string timeline = printer.finish(run, running.stop_at_violation);
   return {std::move(run.result), std::move(run.names),   std::move(heeded),  run.unsent_operations,
           std::move(run.cause),  std::move(run.mutants), std::move(timeline)};

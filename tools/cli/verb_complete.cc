@@ -73,7 +73,16 @@ Candidates values_of(const CLI::Option& option, const std::vector<std::string>& 
   if (name == "set") return places_of(words);
   if (name == "format") return {{"text", ""}, {"json", ""}};
   if (name == "color") return {{"auto", ""}, {"always", ""}, {"never", ""}};
-  if (name == "strategy") {
+  if (name == "latency-dist") return {{"constant", ""}, {"uniform", ""}, {"exponential", ""}};
+  if (name == "nemesis") return {{"partition", ""}, {"kill", ""}, {"pause", ""}, {"clock", ""}};
+  const Protocol* maelstrom = builtin_registry().find("maelstrom");
+  if (name == "workload" && maelstrom != nullptr) {
+    for (const WorkloadEntry& each : maelstrom->workloads) out.push_back({each.name, each.about});
+  } else if (name == "topology") {
+    for (const char* each : {"grid", "line", "total", "tree", "tree2", "tree3", "tree4"}) {
+      out.push_back({each, ""});
+    }
+  } else if (name == "strategy") {
     for (const StrategyEntry& each : strategies()) out.push_back({each.name, each.about});
   } else if (name == "compare") {
     for (const Protocol& each : builtin_registry().protocols()) {
@@ -100,7 +109,8 @@ std::vector<Candidate> complete(const CLI::App& app, const std::vector<std::stri
   Candidates out;
   if (words.front() == "list" && words.size() == 2) {
     for (const std::string& name : catalogue_names()) out.push_back({name, ""});
-  } else if (verb->get_option_no_throw("--set") != nullptr) {  // the verb reads scenarios
+  } else if (verb->get_option_no_throw("--set") != nullptr &&
+             words.front() != "test") {  // the verb reads scenarios
     for (const std::string& path : shipped_completions(words.back())) out.push_back({path, ""});
   }
   return out;

@@ -8,8 +8,10 @@
 #include "sim/run/export/event_text.h"
 #include "tools/cli/explore_report.h"
 #include "tools/cli/options.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_report.h"
+#include "tools/files/program_files.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
@@ -111,6 +113,7 @@ void add_explore_verb(CLI::App& app, int& status) {
   verb->add_option("--save-repro", options->repro,
                    "save the first counterexample here; default: SCENARIO-PROPERTY.repro.json")
       ->option_text("FILE");
+  refuse_program_option(*verb, kWhyProgramsAreNotExplored);
   add_output_options(*verb, options->output);
   verb->callback([options, &status] { status = options->execute(); });
 }

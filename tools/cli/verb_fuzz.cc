@@ -5,7 +5,6 @@
 #include <memory>
 #include <optional>
 
-#include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
@@ -13,6 +12,7 @@
 #include "sim/run/export/event_text.h"
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/fuzz_report.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/files/shard_of_job.h"
 #include "tools/process/interrupt.h"
@@ -35,16 +35,18 @@ Exit status: 0 passed (ended as the scenarios expect), 1 failed, 2 bad input,
 3 nondeterministic, 4 undecided, 130 interrupted.)";
 
 constexpr uint64_t kDefaultRuns = 1000;
+constexpr uint64_t kDefaultProgramRuns = 100;
 
 struct FuzzVerb {
   std::vector<std::string> paths;
   std::vector<std::string> settings;
   std::vector<std::string> inputs;
   std::string seed;
-  std::string time, run_time = "60s";
+  std::string time, run_time;
   uint64_t memory_mb = 0;  // 0: the default
   std::string shard;
   CampaignOptions campaign;
+  ProgramOptions program;
   EndOptions end;
 
   int execute();
@@ -66,7 +68,10 @@ uint64_t default_run_memory(unsigned jobs) {
 void FuzzVerb::read_options() {
   if (!seed.empty()) campaign.first_seed = parse_seed(seed);
   if (!time.empty()) campaign.time = read_duration("--time", time);
-  if (campaign.runs == 0 && time.empty()) campaign.runs = kDefaultRuns;
+  if (campaign.runs == 0 && time.empty()) {
+    campaign.runs = program.bin.empty() ? kDefaultRuns : kDefaultProgramRuns;
+  }
+  if (run_time.empty()) run_time = program.bin.empty() ? "60s" : "10m";
   campaign.workers.time = read_duration("--run-time", run_time);
   campaign.workers.memory =
       memory_mb != 0 ? memory_mb << 20 : default_run_memory(campaign.workers.jobs);
@@ -80,7 +85,7 @@ void FuzzVerb::read_options() {
 api::FuzzOutcome FuzzVerb::run() const {
   ProgressDisplay display(end.output.quiet);
   catch_interrupts();
-  return api::fuzz(builtin_registry(), paths, {settings, inputs},
+  return api::fuzz(bound_registry(), paths, {settings, inputs},
                    {campaign, end.repros, display.control()});
 }
 
@@ -146,6 +151,7 @@ int FuzzVerb::run_shard() {
 
 int FuzzVerb::execute() {
   read_options();
+  const BoundProgram bound(program);
   if (!campaign.report.empty()) return run_shard();
   CampaignEnd ending(end, campaign.workers);
   return ending.tell(run());
@@ -167,8 +173,9 @@ void add_fuzz_verb(CLI::App& app, int& status) {
       ->allow_extra_args(false)
       ->option_text("/POINTER=VALUE");
   add_input_option(*verb, options->inputs);
-  verb->add_option("--runs", campaign.runs,
-                   "runs of each scenario; default: 1000, or as many as --time allows")
+  verb->add_option(
+          "--runs", campaign.runs,
+          "runs of each scenario; default: 1000 (100 with --bin), or as many as --time allows")
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000'000}))
       ->option_text("N");
   verb->add_option("--time", options->time,
@@ -197,12 +204,13 @@ void add_fuzz_verb(CLI::App& app, int& status) {
       ->option_text("FILE")
       ->excludes(resume);
   verb->add_option("--run-time", options->run_time,
-                   "CPU time after which a run counts as hung; default: 60s")
+                   "CPU time after which a run counts as hung; default: 60s (10m with --bin)")
       ->option_text("TIME");
   verb->add_option("--run-memory", options->memory_mb,
                    "memory limit for a run; default: 2048, or less in a smaller cgroup")
       ->check(CLI::Range(uint64_t{64}, uint64_t{1} << 20))
       ->option_text("MB");
+  add_program_options(*verb, options->program);
   add_end_options(*verb, options->end);
   verb->callback([options, &status] { status = options->execute(); });
 }

@@ -14,11 +14,13 @@
 #include "tools/cli/live_replay.h"
 #include "tools/cli/live_watch.h"
 #include "tools/cli/options.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/run_outputs.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/explorer/by_hand.h"
 #include "tools/files/path_claims.h"
+#include "tools/files/program_files.h"
 #include "tools/live/be_node.h"
 #include "tools/live/live.h"
 #include "tools/process/interrupt.h"
@@ -161,6 +163,7 @@ int LiveVerb::execute() const {
   Scenario loaded = as.empty()
                         ? scenario.load()
                         : load_scenario_file(scenario.path, scenario.settings, scenario.inputs);
+  require_no_programs(loaded, builtin_registry(), kWhyProgramsAreNotLive);
   // The nodes cannot read this process's pipes, so all of them use a copy.
   const ScenarioOptions repeatable = scenario.repeatable(loaded);
   if (repeatable.path != scenario.path) loaded = load_scenario_file(repeatable.path);
@@ -194,6 +197,7 @@ void add_live_verb(CLI::App& app, int& status) {
   add_run_output_options(*verb, options->files);
   verb->get_option("--save-repro")
       ->description("writes nothing: a live run has no repro; use --record");
+  refuse_program_option(*verb, kWhyProgramsAreNotLive);
   add_output_options(*verb, options->output);
   verb->callback([options, &status] { status = options->execute(); });
 }

@@ -3,8 +3,8 @@
 #include <CLI/CLI.hpp>
 #include <memory>
 
-#include "protocols/builtin.h"
 #include "tools/cli/campaign_end.h"
+#include "tools/cli/program_options.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
@@ -25,16 +25,18 @@ struct MergeVerb {
   std::vector<std::string> paths;
   std::vector<std::string> inputs;
   unsigned jobs = 1;
+  ProgramOptions program;
   EndOptions end;
 
   int execute();
 };
 
 int MergeVerb::execute() {
+  const BoundProgram bound(program);
   CampaignEnd ending(end, {});
   catch_interrupts();
   return ending.tell(
-      api::merge(builtin_registry(), paths, {inputs, jobs, end.repros, {interrupted}}));
+      api::merge(bound_registry(), paths, {inputs, jobs, end.repros, {interrupted}}));
 }
 
 }  // namespace
@@ -53,6 +55,7 @@ void add_merge_verb(CLI::App& app, int& status) {
       ->check(CLI::Range(1U, 256U))
       ->option_text("N");
   add_input_option(*verb, options->inputs);
+  add_program_options(*verb, options->program);
   add_end_options(*verb, options->end);
   verb->callback([options, &status] { status = options->execute(); });
 }

@@ -6,16 +6,17 @@
 #include <filesystem>
 #include <memory>
 
-#include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/run/engine_version.h"
 #include "tools/cli/live_replay.h"
 #include "tools/cli/node_state.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/told_run.h"
+#include "tools/files/program_files.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
@@ -40,6 +41,7 @@ Exit status: 0 reproduced, 1 not reproduced, 2 bad input, 3 nondeterministic,
 
 struct ReplayVerb {
   ScenarioOptions scenario;
+  ProgramOptions program;
   ToldRunOptions told;
   StateOptions state;
   bool lenient = false;
@@ -110,16 +112,34 @@ std::string lenient_outcome(const api::ReplayOutcome& outcome) {
          " in this one";
 }
 
+// Warns of the program's files that differ from those of the saved run, and returns them.
+std::vector<std::string> report_changed_files(const api::ReplayOutcome& outcome) {
+  const Scenario& repro = outcome.run.scenario;
+  ProgramLauncher* launcher = launcher_of(bound_registry(), repro.protocol);
+  if (launcher == nullptr || outcome.in_worker) return {};
+  ChangedFiles files = changed_program_files(repro, *launcher);
+  if (!files.changed.empty()) {
+    write_lines(stderr, "warning", "changed since the run was saved: " + some_of(files.changed));
+  }
+  // A repro may also list files that other runs of its campaign have read.
+  if (!files.unread.empty() && outcome.repro.digest != outcome.run.digest()) {
+    write_lines(stderr, "warning",
+                "read when the run was saved, but not now: " + some_of(files.unread));
+    files.changed.insert(files.changed.end(), files.unread.begin(), files.unread.end());
+  }
+  return files.changed;
+}
+
 ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
                                         const ToldRunOptions& printing) const {
   api::ReplayOptions options;
   if (lenient) options.mode = api::ReplayMode::lenient;
   if (strict) options.mode = api::ReplayMode::strict;
   options.run.control.stop = interrupted;
-  if (api::needs_worker(loaded)) return {api::replay(builtin_registry(), loaded, options)};
+  if (api::needs_worker(loaded)) return {api::replay(bound_registry(), loaded, options)};
   RunPrinter printer(loaded, loaded.seed, printing);
   options.run = printer.run_options();
-  api::ReplayOutcome outcome = api::replay(builtin_registry(), loaded, options);
+  api::ReplayOutcome outcome = api::replay(bound_registry(), loaded, options);
   std::string timeline = printer.finish(outcome.run, !outcome.lenient);
   return {std::move(outcome), std::move(timeline)};
 }
@@ -140,6 +160,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
     report.why = &*run.cause;
     report.without = without_command(*run.cause, scenario.command("run", run.scenario));
   }
+  const std::vector<std::string> changed_files = report_changed_files(outcome);
   const bool recurs = outcome.status == api::Status::passed;
   const Palette palette = told.output.palette();
   const std::string summary =
@@ -158,6 +179,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   out.field("recurs", recurs);
   out.field("mode", outcome.lenient ? "lenient" : "strict");
   out.field("saved_by_engine", outcome.repro.engine);
+  if (!program.bin.empty()) out.field("changed_files", changed_files);
   out.field("wall_ms", wall_ms);
   out.end_object();
   write_to(stdout, text + "\n");
@@ -181,7 +203,8 @@ int ReplayVerb::execute() const {
     return 0;
   }
   const Stopwatch stopwatch;
-  const PreparedRun prepared = api::prepare(builtin_registry(), scenario.load());
+  const BoundProgram bound(program);
+  const PreparedRun prepared = api::prepare(bound_registry(), scenario.load());
   const Scenario& loaded = prepared.scenario;
   const bool lost = api::needs_worker(loaded);
   catch_interrupts();
@@ -223,6 +246,7 @@ void add_replay_verb(CLI::App& app, int& status) {
       ->excludes(lenient);
   verb->add_flag("--verbose,-v", options->told.verbose, "print every event");
   add_why_option(*verb, options->told.why);
+  add_program_options(*verb, options->program);
   add_state_options(*verb, options->state);
   add_run_output_options(*verb, options->told.files);
   verb->add_option("--html", options->page, "write the run as one HTML file for the explorer")

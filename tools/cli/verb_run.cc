@@ -5,10 +5,10 @@
 #include <memory>
 #include <random>
 
-#include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "tools/cli/compare.h"
 #include "tools/cli/node_state.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
@@ -39,6 +39,7 @@ Exit status: 0 passed (ended as the scenario expects), 1 failed, 2 bad input,
 
 struct RunVerb {
   ScenarioOptions scenario;
+  ProgramOptions program;
   ToldRunOptions told;
   StateOptions state;
   std::string seed;
@@ -90,7 +91,7 @@ int RunVerb::one(const PreparedRun& prepared) const {
   RunPrinter printer(loaded, loaded.seed, told);
   api::RunOptions options = printer.run_options();
   options.verify = verify;
-  const api::RunOutcome run = api::run(builtin_registry(), prepared, options);
+  const api::RunOutcome run = api::run(bound_registry(), prepared, options);
   const std::string timeline = printer.finish(run, options.stop_at_violation);
   RunReport report{loaded,
                    run.result,
@@ -173,6 +174,7 @@ int RunVerb::side_by_side(const Scenario& loaded, uint64_t first) const {
 }
 
 int RunVerb::execute() const {
+  const BoundProgram bound(program);
   const Scenario loaded = scenario.load();
   const uint64_t first = choose_seed(loaded);
   catch_interrupts();
@@ -180,7 +182,7 @@ int RunVerb::execute() const {
   if (runs > 0 || !seeds.empty() || !sweep.empty() || told.output.format == "csv") {
     return many(loaded, first);
   }
-  const PreparedRun prepared = api::prepare(builtin_registry(), loaded, first);
+  const PreparedRun prepared = api::prepare(bound_registry(), loaded, first);
   if (state.node.empty()) return one(prepared);
   if (told.files.any()) {
     parse_node("--state", state.node, prepared.scenario.nodes);  // before any file is replaced
@@ -226,6 +228,7 @@ void add_run_verb(CLI::App& app, int& status) {
                    "a longer time without any response counts as an outage; default: 250")
       ->option_text("MS")
       ->check(CLI::Range(uint64_t{1}, uint64_t{3'600'000}));
+  add_program_options(*verb, options->program);
   add_state_options(*verb, options->state);
   add_run_output_options(*verb, options->told.files);
   verb->add_option("--junit", options->junit, "write JUnit XML")

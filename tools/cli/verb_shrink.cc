@@ -3,13 +3,13 @@
 #include <CLI/CLI.hpp>
 #include <memory>
 
-#include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
@@ -35,6 +35,7 @@ using api::size_text;
 
 struct ShrinkVerb {
   ScenarioOptions scenario;
+  ProgramOptions program;
   OutputOptions output;
   std::string seed;
   std::string file;
@@ -77,7 +78,7 @@ std::string ShrinkVerb::file_for(const Scenario& failing) const {
 ShrinkOutcome ShrinkVerb::work(const Scenario& failing) const {
   ProgressDisplay display(output.quiet);
   return api::shrink(
-      builtin_registry(), failing,
+      bound_registry(), failing,
       {replays, read_duration("--time", time), jobs, file_for(failing), display.control()});
 }
 
@@ -144,6 +145,7 @@ void ShrinkVerb::tell_json(const ShrinkOutcome& outcome, const Scenario& failing
 
 int ShrinkVerb::execute() const {
   const Stopwatch stopwatch;
+  const BoundProgram bound(program);
   const Scenario failing = load();
   const std::string path = file_for(failing);
   catch_interrupts();
@@ -180,6 +182,7 @@ void add_shrink_verb(CLI::App& app, int& status) {
       ->check(CLI::Range(1, 256))
       ->option_text("N");
   verb->add_flag("--diagram", options->diagram, "also print a Mermaid sequence diagram");
+  add_program_options(*verb, options->program);
   add_output_options(*verb, options->output);
   verb->callback([options, &status] { status = options->execute(); });
 }

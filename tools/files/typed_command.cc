@@ -12,6 +12,11 @@ std::string& program_name() {
   return name;
 }
 
+std::string& program_option_words() {
+  static std::string words;
+  return words;
+}
+
 // Returns `text` as a format of printf(1), or "" if it has only printable characters.
 std::string printf_format(std::string_view text) {
   std::string out;
@@ -37,8 +42,13 @@ std::string printf_format(std::string_view text) {
 
 void set_program_name(const std::string& name) { program_name() = shell_word(name); }
 
+void set_program_options(const std::string& words) { program_option_words() = words; }
+
 std::string command_of(const std::string& verb) {
-  return program_name() + " " + (verb.empty() ? "" : verb + " ");
+  const bool runs =
+      verb == "test" || verb == "run" || verb == "replay" || verb == "shrink" || verb == "fuzz";
+  return program_name() + " " + (verb.empty() ? "" : verb + " ") +
+         (runs ? program_option_words() : "");
 }
 
 std::string shell_word(const std::string& text) {

@@ -7,6 +7,8 @@
 namespace ordain {
 
 void set_program_name(const std::string& name);
+// Sets the options that name the user's program, "--bin ./node ", for the commands that run it.
+void set_program_options(const std::string& words);
 
 // "ordain replay "; of no verb "ordain ".
 std::string command_of(const std::string& verb);

@@ -12,6 +12,7 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"
 #include "tools/files/portable_scenario.h"
+#include "tools/files/program_files.h"
 #include "tools/files/read_file.h"
 #include "tools/process/interrupt.h"
 
@@ -41,7 +42,7 @@ std::string read_back(OutputFile& file, const std::string& text) {
 
 std::string replayed(const Scenario& saved, const Registry& registry) {
   const Repro repro = read_repro(saved);
-  if (is_lost(repro.property)) {
+  if (is_lost(repro)) {
     const auto again = replay_lost(saved, registry, repro, interrupted);
     const bool same = interrupted() || (again && again->property == repro.property);
     return same ? "" : "the run does not hang or crash when it is replayed";
@@ -54,6 +55,16 @@ std::string replayed(const Scenario& saved, const Registry& registry) {
   const std::string digest = prepare_run(saved, registry).run().digest.hex();
   return digest == repro.digest ? ""
                                 : "its digest on replay is " + digest + ", not " + repro.digest;
+}
+
+std::string replayed_text(const std::string& text, const Value& tree, const OutputFile& file,
+                          const Registry& registry) {
+  KnownInputs inputs(tree);
+  try {
+    return replayed(load_scenario(text, file.path(), registry, {}, &inputs), registry);
+  } catch (const InputError& error) {
+    return error.what();
+  }
 }
 
 }  // namespace
@@ -77,15 +88,17 @@ std::string safe_file_name(const std::string& name) {
 std::string write_repro(OutputFile& file, Value tree, const std::string& source,
                         const Registry& registry) {
   move_schema(tree, source, file.path());
+  if (ProgramLauncher* launcher = launcher_of(registry, tree.find("protocol")->text)) {
+    // The replay comes first, since it shows which files the program reads.
+    std::string why = replayed_text(portable_text(tree, file.path()), tree, file, registry);
+    record_program_files(tree, *launcher);
+    file.write(portable_text(tree, file.path()));
+    return why;
+  }
   const std::string text = portable_text(tree, file.path());
   file.write(text);
   const std::string found = text.size() > kMaxFileBytes ? text : read_back(file, text);
-  KnownInputs inputs(tree);
-  try {
-    return replayed(load_scenario(found, file.path(), registry, {}, &inputs), registry);
-  } catch (const InputError& error) {
-    return error.what();
-  }
+  return replayed_text(found, tree, file, registry);
 }
 
 void save_repro(OutputFile& file, Value tree, const std::string& source, const Registry& registry) {

@@ -8,6 +8,7 @@ namespace ordain {
 namespace {
 
 volatile std::sig_atomic_t pressed = 0;
+bool catches_all = false;
 
 void on_interrupt(int signal) {
   pressed = 1;
@@ -34,6 +35,7 @@ void on_failed_write(int /*signal*/) {}
 }  // namespace
 
 void catch_interrupts() {
+  if (catches_all) return;
   std::signal(SIGINT, on_interrupt);
   std::signal(SIGTERM, on_interrupt);
 }
@@ -42,6 +44,7 @@ bool interrupted() { return pressed != 0; }
 
 void catch_all_signals() {
   constexpr std::array kHarmless{SIGCHLD, SIGCONT, SIGTSTP, SIGTTIN, SIGTTOU, SIGURG, SIGWINCH};
+  catches_all = true;
   std::signal(SIGXFSZ, on_failed_write);
   struct sigaction action {};
   action.sa_sigaction = on_any_signal;

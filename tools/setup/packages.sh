@@ -46,6 +46,7 @@ available() {
     llvm) command -v llvm-ar >/dev/null ;;
     python3-jsonschema) python3 -c 'import jsonschema' 2>/dev/null || /usr/bin/python3 -c 'import jsonschema' 2>/dev/null ;;
     libjs-chart.js) [ -e "${ORDAIN_CHART_JS:-/usr/$chart_js}" ] || [ -e "$deps/usr/$chart_js" ] ;;
+    golang-go) command -v go >/dev/null ;;
     procps) command -v ps >/dev/null ;;
     xz-utils) command -v xz >/dev/null ;;
     dpkg-dev) command -v dpkg-shlibdeps >/dev/null ;;

@@ -12,8 +12,11 @@ bool is_lost(std::string_view property) {
 }
 
 bool is_lost(const RunSummary& summary) {
-  return !summary.violations.empty() && is_lost(summary.violations.front().property);
+  return summary.counts.events == 0 && !summary.violations.empty() &&
+         is_lost(summary.violations.front().property);
 }
+
+bool is_lost(const Repro& repro) { return repro.digest.empty() && is_lost(repro.property); }
 
 Violation violation_of(const WorkResult& result) {
   const std::string_view property = result.end == WorkResult::End::hung        ? kNoHang

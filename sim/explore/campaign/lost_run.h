@@ -17,7 +17,9 @@ inline constexpr std::string_view kNoExhaustion = "no_exhaustion";  // it takes 
 
 // Whether a violation of the property leaves no process, and so neither a digest nor a trace.
 bool is_lost(std::string_view property);
+// A program that crashes violates no_crash too, but its run has events and a digest.
 bool is_lost(const RunSummary& summary);
+bool is_lost(const Repro& repro);
 
 // requires that the work was not answered
 Violation violation_of(const WorkResult& result);

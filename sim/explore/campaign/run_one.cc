@@ -110,11 +110,13 @@ RunSummary summary_of(const RunOrder& order, const GuidedRun& guided, const RunR
 void verify_run(const Scenario& scenario, const Registry& registry, RunSummary& summary) {
   RunSpec spec = prepare_run(scenario, registry).spec;
   if (!summary.answered.empty()) spec.overrides = merged(spec.overrides, summary.answered);
-  if (run(spec, summary.seed()).digest == summary.digest) {
-    summary.verified = true;
-    return;
-  }
-  const std::optional<Divergence> divergence = verify(spec, summary.seed());
+  // Copies of one started program agree even if two starts of it do not.
+  const bool compares_starts = spec.group().build_cold && summary.verdict != Verdict::undecided;
+  const bool same = run(spec, summary.seed()).digest == summary.digest;
+  const std::optional<Divergence> divergence =
+      same && !compares_starts ? std::nullopt : verify(spec, summary.seed());
+  summary.verified = same && !divergence;
+  if (summary.verified) return;
   summary.divergence = divergence
                            ? "event " + std::to_string(divergence->event) + ": " + divergence->what
                            : "a second run had a different digest";

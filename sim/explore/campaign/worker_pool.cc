@@ -17,6 +17,7 @@
 #include <stdexcept>
 
 #include "sim/base/text.h"
+#include "sim/core/node_error.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_watch.h"
 #include "sim/platform/platform.h"
@@ -26,7 +27,8 @@ namespace {
 
 constexpr int kOutOfMemory = 77;
 constexpr uint32_t kNone = ~uint32_t{0};
-constexpr int kMostKills = 5;  // of the workers of one number, from outside
+constexpr uint64_t kAbortedMark = uint64_t{1} << 32;  // in place of a number; a reason follows
+constexpr int kMostKills = 5;                         // of the workers of one number, from outside
 
 // Signals that a run does not raise against itself: the OOM killer's, or an operator's.
 bool is_from_outside(int signal) {
@@ -152,11 +154,16 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
     if (number >= tasks_.count) _exit(0);
     shared_->at[worker.slot] = number;
     set_alarm(limits_.time);
-    const std::string answer = tasks_.work(number);
-    set_alarm({});
     WireWriter message;
-    message.number(number);
-    message.text(answer);
+    try {
+      const std::string answer = tasks_.work(number);
+      message.number(number);
+      message.text(answer);
+    } catch (const RunAborted& error) {
+      message.number(kAbortedMark);
+      message.text(error.what());
+    }
+    set_alarm({});
     write_all(pipe, message.take());
     shared_->at[worker.slot] = kNone;
   }
@@ -194,6 +201,7 @@ void Pool::take_answers(Worker& worker) {
     const uint64_t number = in.number();
     const uint64_t size = in.number();
     if (worker.received.size() - used - 16 < size) break;
+    if (number == kAbortedMark) throw RunAborted(worker.received.substr(used + 16, size));
     done_[static_cast<uint32_t>(number)].answer = worker.received.substr(used + 16, size);
     used += 16 + size;
   }

@@ -32,13 +32,13 @@ struct WorkResult {
 
 struct PoolTasks {
   uint32_t count = 0;
-  std::function<std::string(uint32_t number)> work;  // in a worker; throws nothing
+  std::function<std::string(uint32_t number)> work;  // in a worker; throws only RunAborted
   std::function<bool()> stop;                        // asked now and then: true ends it early
   std::function<void(uint32_t done)> progress;       // likewise
 };
 
 // The results in the order of their numbers: all of them, or those that there were when it was
-// stopped.
+// stopped. Throws the first RunAborted of any worker.
 std::vector<WorkResult> run_forked(const PoolTasks& tasks, const WorkerLimits& limits);
 
 }  // namespace ordain

@@ -154,7 +154,7 @@ Value shrunk_repro(const Scenario& failing, const shrinking::Search& search,
 ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
                            const ShrinkOptions& options) {
   ShrinkOutcome out;
-  if (failing.repro() != nullptr && is_lost(read_repro(failing).property)) {
+  if (failing.repro() != nullptr && is_lost(read_repro(failing))) {
     out.found = "this run crashes or hangs the simulator process";
     return out;
   }

@@ -1,0 +1,118 @@
+#include "tools/cli/test_options.h"
+
+#include <array>
+
+namespace ordain::cli {
+namespace {
+
+// Jepsen's options for real machines.
+constexpr std::array kIgnoredFlags{"--no-ssh", "--leave-db-running", "--logging-json",
+                                   "--strict-host-key-checking"};
+constexpr std::array kIgnoredOptions{"--username", "--password", "--ssh-private-key"};
+
+void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
+  const auto value = [&](const char* name, std::string& target, const char* word,
+                         const std::string& about) {
+    verb.add_option(name, target, about + (target.empty() ? "" : "; default: " + target))
+        ->check([](const std::string& text) { return text.empty() ? "the value is empty" : ""; })
+        ->multi_option_policy(CLI::MultiOptionPolicy::TakeLast)
+        ->group(kTestFlagsGroup)
+        ->option_text(word);
+  };
+  const auto list = [&](const char* name, std::vector<std::string>& target, const char* word,
+                        const char* about) {
+    verb.add_option(name, target, about)
+        ->allow_extra_args(false)
+        ->group(kTestFlagsGroup)
+        ->option_text(word);
+  };
+  value("--workload,-w", flags.workload, "NAME",
+        "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, txn-list-append, "
+        "txn-rw-register or kafka");
+  value("--node-count", flags.node_count, "N", "the number of nodes: n0, n1, ...; default: 5");
+  list("--nodes,--node,-n", flags.nodes, "NAMES", "run one node for each name");
+  value("--nodes-file", flags.nodes_file, "FILE", "run one node for each line");
+  value("--time-limit", flags.time_limit, "SECONDS", "how long clients send, in virtual time");
+  value("--rate", flags.rate, "R", "requests per second, of all clients together");
+  value("--concurrency", flags.concurrency, "N", "the number of clients; 2n means two per node");
+  value("--latency", flags.latency, "MS", "the mean delay between servers, at least 0.1 ms");
+  value("--latency-dist", flags.latency_dist, "KIND", "constant, uniform or exponential");
+  list("--nemesis", flags.nemesis, "FAULTS",
+       "the faults to inject, with commas: partition, kill, pause, clock");
+  value("--nemesis-interval", flags.nemesis_interval, "SECONDS",
+        "the mean time between a fault's start and end");
+  value("--topology", flags.topology, "KIND",
+        "for broadcast: grid (default), line, total, tree, tree2, tree3 or tree4");
+  value("--availability", flags.availability, "SHARE",
+        "the share of requests that must succeed: total, or 0 to 1");
+  list("--consistency-models", flags.consistency_models, "LIST",
+       "for transactions, with commas; default: strict-serializable");
+  value("--key-count", flags.key_count, "N", "the number of keys in use at a time");
+  value("--max-txn-length", flags.max_txn_length, "N", "operations per transaction; default: 4");
+  value("--max-writes-per-key", flags.max_writes_per_key, "N",
+        "writes before a key is retired; default: 16");
+}
+
+void add_repetition_options(CLI::App& verb, TestOptions& options) {
+  const CLI::Range run_count(uint64_t{1}, uint64_t{1'000'000'000});
+  add_seed_option(verb, options.seed, "a new one, or 1 with --runs");
+  CLI::Option* runs = verb.add_option("--runs", options.runs, "run N seeds, starting at --seed")
+                          ->check(run_count)
+                          ->option_text("N");
+  verb.add_flag("--until-failure", options.until_failure, "stop --runs at the first failure");
+  verb.add_option("--test-count", options.test_count, "the same as --runs N --until-failure")
+      ->check(run_count)
+      ->excludes(runs)
+      ->option_text("N");
+  verb.add_option("--jobs,-j", options.jobs, "worker processes; does not change the result")
+      ->check(CLI::Range(1U, 256U))
+      ->option_text("N");
+  verb.add_flag("--verify", options.verify, "check determinism even if the run passes");
+}
+
+void add_result_options(CLI::App& verb, TestOptions& options) {
+  add_why_option(verb, options.why);
+  verb.add_flag("--log-stderr", options.log_stderr, "print the nodes' log lines");
+  verb.add_flag("--log-net-send", options.log_net_send, "print each message when it is sent");
+  verb.add_flag("--log-net-recv", options.log_net_recv, "print each message when it arrives");
+  CLI::Option* store =
+      verb.add_option("--store", options.store, "keep results below this folder; default: store")
+          ->option_text("FOLDER");
+  verb.add_flag("--no-store", options.no_store, "write no results folder")->excludes(store);
+  verb.add_option("--save-scenario", options.saved_scenario,
+                  "write the test as a scenario, for `run` and `fuzz` with --bin")
+      ->option_text("FILE");
+  add_run_output_options(verb, options.files);
+  verb.remove_option(verb.get_option("--output"));
+  options.end.repros.folder.clear();
+  options.end.shrink_time = "60s";
+  add_end_options(verb, options.end);
+  verb.get_option("--out")->description("save repros here; default: the results folder");
+}
+
+}  // namespace
+
+void add_test_options(CLI::App& verb, TestOptions& options) {
+  add_program_options(verb, options.program);
+  verb.get_option("--bin")->required();
+  add_maelstrom_options(verb, options.flags);
+  verb.add_option("--set", options.settings,
+                  "override a key of the scenario, such as /network/loss=5%; repeatable")
+      ->allow_extra_args(false)
+      ->group(kTestFlagsGroup)
+      ->option_text("/POINTER=VALUE");
+  add_repetition_options(verb, options);
+  add_result_options(verb, options);
+  for (const char* name : kIgnoredFlags) verb.add_flag(name)->group("");
+  for (const char* name : kIgnoredOptions) verb.add_option(name)->group("");
+}
+
+void warn_of_ignored_options(const CLI::App& verb) {
+  for (const CLI::Option* option : verb.get_options()) {
+    if (!option->get_group().empty() || option->count() == 0) continue;
+    write_lines(stderr, "warning",
+                "--" + option->get_lnames().front() + " is ignored: the cluster is simulated");
+  }
+}
+
+}  // namespace ordain::cli

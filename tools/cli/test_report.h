@@ -1,0 +1,24 @@
+// The text and JSON that `ordain test` adds to the reports of `run` and `fuzz`.
+#pragma once
+
+#include <string>
+
+#include "tools/cli/terminal.h"
+#include "tools/programs/test_run.h"
+
+namespace ordain::cli {
+
+// Returns the lines for operations by function, messages per operation and stable latencies.
+std::string workload_lines(const programs::TestRun& test, const Palette& palette);
+
+// Returns the sizes before and after shrinking, and the counterexample; "" if it was not shrunk.
+std::string shrunk_lines(const api::SavedFailure& saved, const Palette& palette);
+
+// Write members of an open object. `results` is the folder, or empty.
+void write_test_members(JsonWriter& out, const programs::TestRun& test, const std::string& results);
+void write_repro_members(JsonWriter& out, const api::SavedFailure& saved);
+
+// Returns the line of --log-stderr, --log-net-send or --log-net-recv for the event.
+std::string logged_line(const TraceEvent& event, const Names& names);
+
+}  // namespace ordain::cli

@@ -1,0 +1,62 @@
+#include "tools/files/program_files.h"
+
+#include <algorithm>
+#include <set>
+
+#include "sim/base/error.h"
+#include "sim/core/program.h"
+
+namespace ordain {
+namespace {
+
+std::string_view last_component(std::string_view path) { return path.substr(path.rfind('/') + 1); }
+
+}  // namespace
+
+ProgramLauncher* launcher_of(const Registry& registry, const std::string& protocol) {
+  const Protocol* found = registry.find(protocol);
+  return found != nullptr ? found->launcher.get() : nullptr;
+}
+
+void require_no_programs(const Scenario& scenario, const Registry& registry, const char* reason) {
+  for (const ScenarioGroup& group : scenario.groups) {
+    const Protocol* protocol = registry.find(group.protocol);
+    if (protocol == nullptr || !protocol->runs_programs) continue;
+    throw InputError(scenario.source, Problem{"", reason, "", ""});
+  }
+}
+
+void record_program_files(Value& tree, ProgramLauncher& launcher) {
+  Value files = Value::object();
+  for (const auto& [path, hash] : launcher.files_read()) files.set(path, Value::string(hash));
+  tree.find("repro")->set("files", std::move(files));
+}
+
+ChangedFiles changed_program_files(const Scenario& repro, ProgramLauncher& launcher) {
+  const Value* saved = repro.tree.at_pointer("/repro/files");
+  if (saved == nullptr) return {};
+  const std::map<std::string, std::string> now = launcher.files_read();
+  std::set<std::string> hashes_now, hashes_saved;
+  for (const auto& [path, hash] : now) hashes_now.insert(hash);
+  for (const Value& hash : saved->items) hashes_saved.insert(hash.text);
+  ChangedFiles out;
+  for (size_t i = 0; i < saved->keys.size(); ++i) {
+    const std::string &path = saved->keys[i].name, &hash = saved->items[i].text;
+    auto same = now.find(path);
+    if (same != now.end() ? same->second == hash : hashes_now.contains(hash)) continue;
+    if (same == now.end()) {
+      same = std::find_if(now.begin(), now.end(), [&](const auto& file) {
+        return last_component(file.first) == last_component(path) &&
+               !hashes_saved.contains(file.second);
+      });
+    }
+    if (same == now.end()) {
+      out.unread.push_back(path);
+    } else {
+      out.changed.push_back(same->first);
+    }
+  }
+  return out;
+}
+
+}  // namespace ordain

@@ -1,0 +1,35 @@
+// Scenarios whose servers are a program, and the hashes that a repro keeps of its files. A repro's
+// paths are only compared with those that a run reports, and are never opened.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/scenario/scenario.h"
+
+namespace ordain {
+
+// Returns null unless the scenario's servers are a program, and the user has named it.
+ProgramLauncher* launcher_of(const Registry& registry, const std::string& protocol);
+
+inline constexpr const char* kWhyProgramsAreNotExplored =
+    "a program cannot be model-checked, because its states cannot be compared; use `fuzz` or "
+    "`test --runs` with --bin";
+inline constexpr const char* kWhyProgramsAreNotLive =
+    "a program runs only in virtual time; use `run` or `test` with --bin, or Maelstrom itself";
+
+// Throws InputError with the reason if the scenario's servers are programs.
+void require_no_programs(const Scenario& scenario, const Registry& registry, const char* reason);
+
+// Sets "files" in the tree's `repro` object. Requires that the program has run in this process.
+void record_program_files(Value& tree, ProgramLauncher& launcher);
+
+struct ChangedFiles {
+  std::vector<std::string> changed;  // read with other contents, by their present paths
+  std::vector<std::string> unread;   // recorded, but not read now
+};
+
+// Compares a repro with what its replay has read. A file that has only moved is unchanged.
+ChangedFiles changed_program_files(const Scenario& repro, ProgramLauncher& launcher);
+
+}  // namespace ordain

@@ -1,0 +1,37 @@
+#include "tools/programs/binding.h"
+
+#include <cstdlib>
+
+#include "protocols/maelstrom/registration.h"
+#include "sim/base/error.h"
+#include "tools/files/warnings.h"
+#include "tools/programs/launcher.h"
+#include "tools/runner/runner.h"
+
+namespace ordain::programs {
+namespace {
+
+std::string assignment_of(const std::string& variable) {
+  const size_t equals = variable.find('=');
+  if (equals != std::string::npos && equals > 0) return variable;
+  if (const char* value = std::getenv(variable.c_str())) return variable + "=" + value;
+  throw InputError("--env", Problem{"", "\"" + variable + "\" has no value",
+                                    "NAME=VALUE, or the name of a variable that is set", ""});
+}
+
+}  // namespace
+
+Protocol bind_program(const std::string& bin, const std::vector<std::string>& arguments,
+                      const std::vector<std::string>& variables) {
+  ProgramCommand command{bin, arguments, {}};
+  for (const std::string& each : variables) command.environment.push_back(assignment_of(each));
+  Protocol out = maelstrom::protocol(make_launcher(command));
+  if (!runner::traps_cpuid()) {
+    report_warning(
+        "this machine cannot trap CPUID, so a program that uses the processor's random numbers "
+        "(such as C++'s std::random_device) is not deterministic; check yours with --verify");
+  }
+  return out;
+}
+
+}  // namespace ordain::programs

@@ -1,0 +1,94 @@
+#include "tools/programs/nemesis.h"
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+#include "tools/files/warnings.h"
+
+namespace ordain::programs {
+namespace {
+
+// Builds the rules. Its times are in tenths of the interval.
+class NemesisRules {
+ public:
+  explicit NemesisRules(const Nemesis& nemesis)
+      : tenth_(std::min(nemesis.interval, nemesis.time_limit / 2) / 10),
+        time_limit_(nemesis.time_limit) {}
+
+  Value tenths(int64_t lowest, int64_t highest) const {
+    return range_value(tenth_ * lowest, tenth_ * highest);
+  }
+
+  // Injects the action at about `first`, and then about once in each `period`.
+  void add(const Value& action, int64_t first, int64_t period) {
+    Value once = Value::object().with("at", duration_value({}));
+    once.set("after", tenths(first - 4, first + 4));
+    add_rule(std::move(once), action);
+    if (tenth_ * (first + period * 3 / 4) >= time_limit_) return;
+    add_rule(Value::object()
+                 .with("from", duration_value(tenth_ * first))
+                 .with("every", tenths(period * 3 / 4, period * 5 / 4)),
+             action);
+  }
+
+  // Stops one node at a time, and less often the nodes of `many`.
+  void add_stops(const char* kind, const char* many) {
+    add(Value::object().with(kind, Value::string("any")).with("for", tenths(1, 5)), 5, 16);
+    add(Value::object().with(kind, Value::string(many)).with("for", tenths(1, 3)), 12, 32);
+  }
+
+  Value take() { return std::move(rules_); }
+
+ private:
+  void add_rule(Value trigger, const Value& action) {
+    for (size_t i = 0; i < action.keys.size(); ++i) {
+      trigger.set(action.keys[i].name, action.items[i]);
+    }
+    rules_.items.push_back(std::move(trigger));
+  }
+
+  Duration tenth_;
+  Duration time_limit_;
+  Value rules_ = Value::array();
+};
+
+}  // namespace
+
+std::vector<std::string> nemesis_names() { return {"partition", "kill", "pause", "clock"}; }
+
+Value duration_value(Duration duration) { return Value::string(format_duration(duration)); }
+
+Value range_value(Duration lowest, Duration highest) {
+  return Value::array({duration_value(lowest), duration_value(highest)});
+}
+
+void add_nemesis(Value& scenario, const Nemesis& nemesis) {
+  const auto wants = [&](const char* fault) {
+    return std::find(nemesis.faults.begin(), nemesis.faults.end(), fault) != nemesis.faults.end();
+  };
+  NemesisRules rules(nemesis);
+  if (wants("partition") && nemesis.nodes < 2) {
+    report_warning("--nemesis partition has no effect on a single node");
+  } else if (wants("partition")) {
+    rules.add(
+        Value::object().with("partition", Value::string("random")).with("for", rules.tenths(5, 15)),
+        5, 20);
+  }
+  if (wants("kill")) {
+    rules.add_stops("crash", "all");
+    // A crash can interrupt an fsync only if that takes time.
+    const Value latency = range_value(milliseconds(1), milliseconds(10));
+    scenario.set("disk", Value::object().with("latency", Value::object().with("uniform", latency)));
+  }
+  if (wants("pause")) rules.add_stops("pause", "majority");
+  if (wants("clock")) {
+    const Value jump =
+        Value::object().with("target", Value::string("any")).with("jump", rules.tenths(-10, 10));
+    rules.add(Value::object().with("clock", jump), 5, 8);
+    scenario.set("clocks",
+                 Value::object().with("skew", range_value(milliseconds(-500), milliseconds(500))));
+  }
+  scenario.set("faults", rules.take());
+}
+
+}  // namespace ordain::programs

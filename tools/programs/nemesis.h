@@ -1,0 +1,29 @@
+// The fault rules that --nemesis stands for. Jepsen's nemesis starts or ends a fault once in each
+// interval, on average. These rules do too, and give even a short run at least one fault of a kind.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/base/time.h"
+#include "sim/scenario/value.h"
+
+namespace ordain::programs {
+
+struct Nemesis {
+  std::vector<std::string> faults;  // of nemesis_names()
+  Duration interval;
+  Duration time_limit;
+  uint64_t nodes = 0;
+};
+
+std::vector<std::string> nemesis_names();
+
+// Sets the scenario's "faults", and the "disk" and "clocks" that they need.
+void add_nemesis(Value& scenario, const Nemesis& nemesis);
+
+// Return "1s" and ["1s", "2s"], as a scenario spells them.
+Value duration_value(Duration duration);
+Value range_value(Duration lowest, Duration highest);
+
+}  // namespace ordain::programs

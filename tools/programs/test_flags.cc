@@ -1,0 +1,224 @@
+#include "tools/programs/test_flags.h"
+
+#include <ordain/load.h>
+
+#include <algorithm>
+
+#include "sim/base/error.h"
+#include "sim/base/text.h"
+#include "sim/base/typed_number.h"
+#include "sim/scenario/json_reader.h"
+#include "tools/files/read_file.h"
+#include "tools/programs/nemesis.h"
+
+namespace ordain::programs {
+namespace {
+
+constexpr uint64_t kDefaultNodeCount = 5;
+// Without a delay, two nodes that answer each other would stop the virtual clock.
+constexpr Duration kLeastLatency = microseconds(100);
+constexpr Duration kRecoveryBound = seconds(60);
+
+[[noreturn]] void refuse_flag(const std::string& flag, const std::string& text,
+                              const std::string& expected, const std::string& suggestion = "") {
+  throw InputError(flag, Problem{"", "\"" + text + "\" is not allowed", expected, suggestion});
+}
+
+// Splits "a, b" and Clojure's "#{:a :b}" into words.
+std::vector<std::string> list_words(const std::vector<std::string>& lists) {
+  constexpr const char* kSeparators = ", \t\r\n:#{}[]";
+  const std::string text = join(lists, ",");
+  std::vector<std::string> out;
+  for (size_t at = 0; (at = text.find_first_not_of(kSeparators, at)) != std::string::npos;) {
+    out.push_back(text.substr(at, text.find_first_of(kSeparators, at) - at));
+    at += out.back().size();
+  }
+  return out;
+}
+
+void require_one_of(const std::string& flag, const std::string& word,
+                    const std::vector<std::string>& known) {
+  if (std::find(known.begin(), known.end(), word) != known.end()) return;
+  refuse_flag(flag, word, "one of: " + join(known, ", "), did_you_mean(word, known));
+}
+
+// Reads a number of `unit`s, or a duration with a unit of its own.
+Duration flag_duration(const std::string& flag, const std::string& text, const std::string& unit,
+                       Duration least) {
+  std::optional<Duration> out = parse_duration(text);
+  if (!out) out = parse_duration(text + unit);
+  if (out && *out >= least && *out <= kMaxDuration) return *out;
+  refuse_flag(flag, text,
+              std::string("a number of ") + (unit == "s" ? "seconds" : "milliseconds") + ", from " +
+                  format_duration(least) + " to " + format_duration(kMaxDuration));
+}
+
+uint64_t count_of_nodes(const TestFlags& flags, const Protocol& protocol) {
+  if (!flags.node_count.empty()) {
+    const uint64_t count = parse_count(flags.node_count).value_or(0);
+    if (count >= 1 && count <= protocol.max_servers) return count;
+    refuse_flag("--node-count", flags.node_count,
+                "a whole number from 1 to " + std::to_string(protocol.max_servers));
+  }
+  std::vector<std::string> lists = flags.nodes;
+  if (!flags.nodes_file.empty()) lists.push_back(read_text_file(flags.nodes_file, kMaxFileBytes));
+  if (lists.empty()) return kDefaultNodeCount;
+  const std::vector<std::string> names = list_words(lists);
+  if (names.empty() || (names.size() == 1 && parse_count(names.front()))) {
+    refuse_flag("--nodes", join(names, ","), "a list of names, such as n0,n1,n2",
+                "use --node-count for a number of nodes");
+  }
+  for (size_t i = 0; i < names.size(); ++i) {
+    if (names[i] == "n" + std::to_string(i)) continue;
+    report_warning("--nodes: only their number is used; the nodes are named n0, n1, ...");
+    break;
+  }
+  return names.size();
+}
+
+uint64_t count_of_clients(const std::string& text, uint64_t nodes) {
+  const bool for_each_node = text.ends_with('n');
+  const uint64_t count =
+      parse_count(text.substr(0, text.size() - (for_each_node ? 1 : 0))).value_or(0);
+  const uint64_t factor = for_each_node ? nodes : 1;
+  if (count >= 1 && count <= kMaxClients / factor) return count * factor;
+  refuse_flag("--concurrency", text,
+              "a number of clients, such as 10, or 2n for two per node; from 1 to " +
+                  std::to_string(kMaxClients) + " in all");
+}
+
+uint64_t count_of_operations(const std::string& rate, Duration time_limit) {
+  const std::optional<Duration> parsed = parse_duration(rate + "s");  // as a fixed-point number
+  if (!parsed || parsed->ns < 0 || rate.find_first_not_of("0123456789.eE+-") != std::string::npos) {
+    refuse_flag("--rate", rate, "a number of requests per second, such as 5 or 0.5");
+  }
+  constexpr int64_t kScale = 1'000'000'000'000'000'000;
+  const int128 count = (static_cast<int128>(parsed->ns) * time_limit.ns + kScale - 1) / kScale;
+  if (count <= kMaxOperations) return static_cast<uint64_t>(count);
+  refuse_flag("--rate", rate, "at most " + std::to_string(kMaxOperations) + " requests in a run",
+              "lower --rate or --time-limit");
+}
+
+Value whole_number(uint64_t number) { return Value::number(std::to_string(number)); }
+
+// Returns a JSON number if the text is one, and otherwise a string for the loader to read.
+Value number_or_text(const std::string& text) {
+  try {
+    const Value value = read_json(text, "");
+    if (value.is(Value::Kind::number)) return Value::number(value.text);
+  } catch (const InputError&) {
+  }
+  return Value::string(text);
+}
+
+Value network_of(const TestFlags& flags) {
+  require_one_of("--latency-dist", flags.latency_dist, {"constant", "uniform", "exponential"});
+  const Duration mean = flag_duration("--latency", flags.latency, "ms", Duration{});
+  Value delay = duration_value(std::max(mean, kLeastLatency));
+  if (mean > kLeastLatency && flags.latency_dist == "uniform") {
+    delay = Value::object().with("uniform", range_value(kLeastLatency, mean * 2 - kLeastLatency));
+  } else if (mean > kLeastLatency && flags.latency_dist == "exponential") {
+    delay =
+        Value::object().with("exponential", Value::object()
+                                                .with("mean", duration_value(mean - kLeastLatency))
+                                                .with("min", duration_value(kLeastLatency)));
+  }
+  // A client's link stays reliable when --set makes the network unreliable.
+  Value links = Value::array();
+  for (const char* end : {"from", "to"}) {
+    links.items.push_back(Value::object()
+                              .with(end, Value::string("clients"))
+                              .with("delay", duration_value({}))
+                              .with("loss", whole_number(0))
+                              .with("duplicate", whole_number(0))
+                              .with("corrupt", whole_number(0)));
+  }
+  return Value::object().with("delay", std::move(delay)).with("links", std::move(links));
+}
+
+Value config_of(const TestFlags& flags) {
+  Value out = Value::object();
+  for (const auto& [key, text] : {std::pair{"rate", &flags.rate},
+                                  {"topology", &flags.topology},
+                                  {"availability", &flags.availability},
+                                  {"key_count", &flags.key_count},
+                                  {"max_txn_length", &flags.max_txn_length},
+                                  {"max_writes_per_key", &flags.max_writes_per_key}}) {
+    if (!text->empty()) out.set(key, number_or_text(*text));
+  }
+  if (!flags.consistency_models.empty()) {
+    out.set("consistency_models", Value::strings(list_words(flags.consistency_models)));
+  }
+  return out;
+}
+
+// The limit on events allows a node to flood each request to all others and to wake up every
+// millisecond, with a log line for each message.
+Value limits_of(uint64_t nodes, uint64_t operations, Duration time_limit) {
+  const auto span = static_cast<uint64_t>((time_limit + seconds(15)).ns / seconds(1).ns);
+  const uint64_t for_requests = operations * nodes * (nodes + 10) * 8;
+  const uint64_t events = 100'000 + for_requests + nodes * span * 2500;
+  return Value::object()
+      .with("events", whole_number(std::min<uint64_t>(events, kMaxEvents)))
+      .with("waiting", whole_number(std::min<uint64_t>(20'000 + for_requests / 8, 1'000'000)));
+}
+
+Value test_tree(const Protocol& protocol, const TestFlags& flags) {
+  require_one_of("--workload", flags.workload, names_of(protocol.workloads));
+  const uint64_t nodes = count_of_nodes(flags, protocol);
+  const Duration time_limit = flag_duration("--time-limit", flags.time_limit, "s", milliseconds(1));
+  const uint64_t operations = count_of_operations(flags.rate, time_limit);
+  Value tree =
+      Value::object()
+          .with("name", Value::string(flags.workload))
+          .with("protocol", Value::string(protocol.name))
+          .with("nodes", whole_number(nodes))
+          .with("config", config_of(flags))
+          .with("clients",
+                Value::object()
+                    .with("count", whole_number(count_of_clients(flags.concurrency, nodes)))
+                    .with("workload", Value::string(flags.workload))
+                    .with("operations", whole_number(operations)))
+          .with("network", network_of(flags))
+          .with("duration", duration_value(time_limit))
+          .with("liveness", Value::object().with("bound", duration_value(kRecoveryBound)))
+          .with("limits", limits_of(nodes, operations, time_limit));
+  const Duration interval =
+      flag_duration("--nemesis-interval", flags.nemesis_interval, "s", milliseconds(1));
+  const std::vector<std::string> faults = list_words(flags.nemesis);
+  for (const std::string& fault : faults) require_one_of("--nemesis", fault, nemesis_names());
+  add_nemesis(tree, {faults, interval, time_limit, nodes});
+  return tree;
+}
+
+// Replaces a place in the generated scenario with the flag that set it.
+Problem with_flag_as_place(Problem problem) {
+  if (problem.place.starts_with("--set")) return problem;
+  const size_t pointer = problem.place.find('/');
+  problem.place.erase(0, pointer);
+  const std::vector<std::string> steps = pointer_steps(problem.place);
+  if (steps.size() >= 2 && steps.front() == "config") {
+    problem.place = "--" + steps[1];
+    std::replace(problem.place.begin(), problem.place.end(), '_', '-');
+  }
+  return problem;
+}
+
+}  // namespace
+
+Scenario load_test_scenario(const Registry& registry, const TestFlags& flags,
+                            const std::vector<std::string>& settings) {
+  const std::string text = write_scenario(test_tree(*registry.find("maelstrom"), flags));
+  try {
+    Scenario out = api::load_text(registry, text, {settings});
+    out.source = "";
+    return out;
+  } catch (const InputError& error) {
+    if (error.source() != "scenario.json") throw;
+    std::vector<Problem> problems;
+    for (const Problem& problem : error.problems()) problems.push_back(with_flag_as_place(problem));
+    throw InputError("", std::move(problems));
+  }
+}
+
+}  // namespace ordain::programs

@@ -1,0 +1,37 @@
+// The flags of Maelstrom's `test` command, and the scenario that they describe.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/scenario/scenario.h"
+
+namespace ordain::programs {
+
+// The values as the user typed them, with Maelstrom's defaults. Empty: the flag was not given.
+struct TestFlags {
+  std::string workload = "lin-kv";
+  std::string node_count;
+  std::vector<std::string> nodes;  // names, of which only the number matters
+  std::string nodes_file;
+  std::string concurrency = "1n";
+  std::string time_limit = "60";
+  std::string rate = "5";
+  std::string latency = "0";
+  std::string latency_dist = "constant";
+  std::vector<std::string> nemesis;
+  std::string nemesis_interval = "10";
+  std::string topology;
+  std::string availability;
+  std::vector<std::string> consistency_models;
+  std::string key_count;
+  std::string max_txn_length;
+  std::string max_writes_per_key;
+};
+
+// Returns the scenario, with `settings` applied as by --set. Throws InputError, which names the
+// flag.
+Scenario load_test_scenario(const Registry& registry, const TestFlags& flags,
+                            const std::vector<std::string>& settings);
+
+}  // namespace ordain::programs

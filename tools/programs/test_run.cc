@@ -1,0 +1,239 @@
+#include "tools/programs/test_run.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/base/text.h"
+#include "sim/core/output.h"
+#include "tools/api/save_failures.h"
+#include "tools/report/run_plots.h"
+
+namespace ordain::programs {
+namespace {
+
+constexpr std::string_view kRemarkPrefix = "ordain: ";
+constexpr size_t kMostRemarks = 20;
+constexpr size_t kMostMessageTypes = 1000;
+// A message makes a few events: its sending, its delivery, log lines and timers.
+constexpr uint64_t kEventsPerStormMessage = 10;
+
+// Counts a run's messages, and writes its logs and plots.
+class TestObserver {
+ public:
+  TestObserver(const ClusterPlan& plan, ResultsFolder& results, TestRun& out)
+      : servers_(plan.servers), clients_(plan.clients), results_(results), out_(out) {}
+
+  void start(const Names& names) {
+    names_.emplace(names);
+    for (uint32_t i = 0; i < servers_; ++i) results_.append(log_file(NodeId(i)), "");
+  }
+
+  void take(const TraceEvent& event) {
+    plots_.take(event, *names_);
+    if (event.kind == EventKind::send) count_message(event);
+    if (event.kind == EventKind::log) add_log_line(event.node, event.payload.as<LogLine>().text);
+  }
+
+  // Adds the likely cause to the reason of a run that has reached its limit of events.
+  void explain_limit(RunResult& result, const RunLimits& limits) const {
+    const bool of_events = result.undecided.find("limit of events") != std::string::npos;
+    if (!of_events && result.undecided.find("/limits/waiting") == std::string::npos) return;
+    const auto most =
+        std::max_element(sent_.begin(), sent_.end(),
+                         [](const auto& a, const auto& b) { return a.second < b.second; });
+    const bool storm =
+        most != sent_.end() &&
+        (!of_events || result.messages.sent * kEventsPerStormMessage > result.events);
+    result.undecided =
+        (storm ? "message storm: " + std::to_string(most->second) + " of the " +
+                     std::to_string(result.messages.sent) + " messages were \"" + most->first + "\""
+               : "the nodes woke up or logged too often") +
+        ", and the run reached its limit of " + (of_events ? "events" : "pending messages") +
+        " at " + format_seconds(result.virtual_time.ns) + "; to allow more, add --set /limits/" +
+        (of_events ? "events=" + std::to_string(limits.events * 10)
+                   : "waiting=" + std::to_string(limits.waiting * 10));
+  }
+
+  void write_plots(const api::RunOutcome& run) {
+    std::string library;
+    try {
+      library = report::read_chart_library();
+    } catch (const InputError& error) {
+      return results_.append("plots.txt", "No plots: " + error.problems().front().text() + "\n");
+    }
+    const std::string about = "seed " + std::to_string(run.result.seed);
+    const report::PlotPage page = plots_.finish(run.scenario.name, about, run.result, run.status);
+    results_.append("plots.html", report::plot_page_html(page, library));
+  }
+
+ private:
+  std::string log_file(NodeId node) const { return "node-logs/" + names_->node(node) + ".log"; }
+  bool is_client(NodeId node) const { return node.value - servers_ < clients_; }
+
+  void count_message(const TraceEvent& event) {
+    ++(is_client(event.node) || is_client(event.peer) ? out_.client_messages
+                                                      : out_.server_messages);
+    const std::string type = shortened(std::string(event.payload.name()), 60);
+    if (sent_.size() < kMostMessageTypes || sent_.contains(type)) ++sent_[type];
+  }
+
+  void add_log_line(NodeId node, const std::string& line) {
+    results_.append(log_file(node), line + "\n");
+    std::vector<std::string>& remarks = out_.remarks;
+    if (!line.starts_with(kRemarkPrefix) || remarks.size() == kMostRemarks) return;
+    std::string remark = shortened(line.substr(kRemarkPrefix.size()), 200);
+    if (std::count(remarks.begin(), remarks.end(), remark) == 0)
+      remarks.push_back(std::move(remark));
+  }
+
+  uint32_t servers_;
+  uint32_t clients_;
+  ResultsFolder& results_;
+  TestRun& out_;
+  std::optional<Names> names_;
+  report::RunPlots plots_;
+  std::map<std::string, uint64_t> sent_;  // by type
+};
+
+void write_outcome_counts(JsonWriter& out, std::string_view key,
+                          const maelstrom::OutcomeCounts& counts) {
+  out.key(key);
+  out.begin_object();
+  out.field("invoked", counts.invoked);
+  out.field("ok", counts.ok);
+  out.field("failed", counts.failed);
+  out.field("indeterminate", counts.indeterminate);
+  out.end_object();
+}
+
+void write_set_statistics(JsonWriter& out, const maelstrom::SetStatistics& set) {
+  out.key("elements");
+  out.begin_object();
+  out.field("attempted", set.attempted);
+  out.field("stable", set.stable);
+  out.field("lost", set.lost);
+  out.field("stale", set.stale);
+  out.field("never_read", set.never_read);
+  out.end_object();
+  out.key("stable_latencies_ms");
+  out.begin_object();
+  for (size_t i = 0; i < set.stable_latencies.size(); ++i) {
+    out.field("p" + std::to_string(maelstrom::SetStatistics::kPercentiles.at(i)),
+              set.stable_latencies[i].ns / milliseconds(1).ns);
+  }
+  out.end_object();
+}
+
+}  // namespace
+
+std::string TestRun::per_operation(uint64_t messages) const {
+  const uint64_t operations = statistics.total.invoked;
+  const uint64_t hundredths = operations == 0 ? 0 : (messages * 100 + operations / 2) / operations;
+  return std::to_string(hundredths / 100) + "." + std::to_string(hundredths % 100 + 100).substr(1);
+}
+
+void TestRun::write_statistics(JsonWriter& out) const {
+  out.begin_object();
+  out.field("seed", std::to_string(run.result.seed));
+  write_outcome_counts(out, "operations", statistics.total);
+  out.key("by_function");
+  out.begin_object();
+  for (const auto& [name, counts] : statistics.by_function) write_outcome_counts(out, name, counts);
+  out.end_object();
+  out.key("messages_per_operation");
+  out.begin_object();
+  for (const auto& [key, messages] : {std::pair{"all", client_messages + server_messages},
+                                      {"clients", client_messages},
+                                      {"servers", server_messages}}) {
+    out.key(key);
+    out.number(per_operation(messages));
+  }
+  out.end_object();
+  if (statistics.set) write_set_statistics(out, *statistics.set);
+  out.end_object();
+}
+
+TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOptions options,
+                 ResultsFolder& results) {
+  const PreparedRun prepared = api::prepare(registry, scenario);
+  const ClusterPlan& plan = prepared.scenario.group().plan;
+  TestRun out{{scenario, {}, Names(Groups(), {})}};
+  TestObserver observer(plan, results, out);
+  options.on_start = [&, also = options.on_start](const Names& names) {
+    observer.start(names);
+    if (also) also(names);
+  };
+  options.on_event = [&, also = options.on_event](const TraceEvent& event) {
+    observer.take(event);
+    if (also) also(event);
+  };
+  options.keep_history = true;
+  const bool verifies = std::exchange(options.verify, false);
+  const bool explains = std::exchange(options.explain, false);
+  api::RunOutcome& run = out.run;
+  run = api::run(registry, prepared, options);
+  observer.explain_limit(run.result, prepared.scenario.limits);
+  if (verifies || run.violation() != nullptr) {
+    run.divergence = verify(prepared.spec, scenario.seed);
+    out.verified = !run.divergence;
+    if (run.divergence) run.status = api::Status::nondeterministic;
+  }
+  if (explains && out.verified && run.violation() != nullptr) {
+    run.cause = api::explain(prepared, options.control);
+  }
+  out.statistics = maelstrom::statistics(plan.workload, run.result.history);
+  results.append("scenario.json", text_with_seed(scenario));
+  results.append("history.edn", api::history_text(registry, run));
+  observer.write_plots(run);
+  return out;
+}
+
+api::SavedFailure save_test_failure(const Registry& registry, const api::RunOutcome& run,
+                                    const api::ReproOptions& options, const api::Control& control) {
+  const RunResult& result = run.result;
+  DistinctFailure failure;
+  failure.violation = *run.violation();
+  failure.count = 1;
+  failure.first.learned.seed = result.seed;
+  failure.first.verdict = result.verdict;
+  failure.first.violations = result.violations;
+  failure.first.digest = result.digest;
+  failure.first.counts = {result.events, result.struck.size(), result.operations.invoked,
+                          run.scenario.group().plan.servers};
+  CampaignOutcome outcome;
+  outcome.scenarios.emplace_back().failures.push_back(std::move(failure));
+  return api::save_failures({{run.scenario, ""}}, registry, outcome, options, control).front();
+}
+
+void verify_all_runs(const Registry& registry, api::FuzzOutcome& outcome,
+                     const api::Control& control) {
+  ScenarioOutcome& tally = outcome.campaign.scenarios.front();
+  if (tally.span == 0 || !tally.nondeterministic.empty()) return;
+  const uint64_t first = outcome.options.first_seed;
+  tally.verified = 0;
+  const auto verify_one = [&](const PreparedRun& prepared) {
+    const uint64_t seed = prepared.scenario.seed;
+    control.report({"verified runs", seed - first, tally.span});
+    if (const std::optional<Divergence> found = verify(prepared.spec, seed)) {
+      tally.nondeterministic.emplace_back(seed, found->what);
+      return false;
+    }
+    ++tally.verified;
+    return true;
+  };
+  api::for_each_seed(registry, outcome.scenarios.front().scenario,
+                     {first, first + (tally.span - 1)}, control, verify_one);
+  outcome.campaign.interrupted |= control.stopped();
+  outcome.status = api::status_of(outcome.campaign);
+}
+
+std::string text_with_seed(const Scenario& scenario) {
+  Value tree = scenario.tree;
+  // A JSON number is exact only up to 2^53 for most readers.
+  const bool exact = scenario.seed < (uint64_t{1} << 53);
+  tree.set("seed", exact ? Value::number(std::to_string(scenario.seed))
+                         : Value::string("0x" + hex64(scenario.seed)));
+  return write_scenario(tree);
+}
+
+}  // namespace ordain::programs
