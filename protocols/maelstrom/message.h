@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "sim/base/json_writer.h"
+#include "sim/core/node_error.h"
 #include "sim/scenario/value.h"
 
 namespace ordain::maelstrom {
@@ -38,20 +39,29 @@ class Message {
   static Message parse(std::string line);
 
   const std::string& line() const { return line_; }  // without its end
-  const std::string& src() const { return member(*tree_, "src").text; }
-  const std::string& dest() const { return member(*tree_, "dest").text; }
-  const Value& body() const { return member(*tree_, "body"); }
-  const std::string& type() const { return member(body(), "type").text; }  // empty if it has none
+  const std::string& src() const { return src_; }
+  const std::string& dest() const { return dest_; }
+  const std::string& type() const { return type_; }  // empty if the body has none
+  // Throws NodeError if the body is too large to inspect, or has a key twice.
+  const Value& body() const;
+  // Returns the line for a program's input. Like Maelstrom, it adds an `id` if there is none.
+  std::string input_line(uint64_t id) const;
 
   std::string_view message_name() const;
   void encode(Encoder& out) const;
   void write_json(JsonWriter& out) const;  // the body, without its type
 
  private:
-  Message(std::string line, Value tree);
+  Message() = default;
+  class EnvelopeReader;
 
-  std::string line_;
-  std::shared_ptr<const Value> tree_;
+  std::string line_, src_, dest_, type_;
+  bool has_id_ = false;
+  // Parsed on demand: a tree takes fifty times the memory, and servers only pass lines on.
+  mutable std::shared_ptr<const Value> tree_;
 };
+
+// Returns the error for a program that breaks the protocol. `kind` is the violation's signature.
+NodeError malformed(const std::string& reason, std::string kind);
 
 }  // namespace ordain::maelstrom

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/core/group_names.h"
+#include "sim/core/node_error.h"
 
 namespace ordain {
 namespace {
@@ -118,17 +119,31 @@ std::optional<Divergence> compare_new_events(Run& a, Run& b) {
   return std::nullopt;
 }
 
+// In this run each server compares a cold start of its program with a copy, step by step.
+std::optional<Divergence> verify_programs(RunSpec spec, uint64_t seed) {
+  for (GroupSpec& group : spec.groups) {
+    if (group.build_cold) group.build = group.build_cold;
+  }
+  std::optional<Run> running;
+  try {
+    for (running.emplace(spec, seed); running->step();) {
+    }
+  } catch (const NondeterminismError& error) {
+    if (!running) return Divergence{0, kNoNode, Time{}, error.what()};
+    return Divergence{running->world().trace().count(), kNoNode, running->world().now(),
+                      error.what()};
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::optional<Divergence> verify(const RunSpec& spec, uint64_t seed) {
+  if (spec.group().build_cold) return verify_programs(spec, seed);
   RunOptions options;
   options.record_trace = true;
   Run a(spec, seed, options);
-  RunSpec cold = spec;  // two copies of one started program would hide what differs at its start
-  for (GroupSpec& group : cold.groups) {
-    if (group.build_cold) group.build = group.build_cold;
-  }
-  Run b(cold, seed, options);
+  Run b(spec, seed, options);
   for (bool more = true;;) {
     if (std::optional<Divergence> found = compare_new_events(a, b)) return found;
     if (!more) return state_difference(a, b);

@@ -1,0 +1,206 @@
+#include "protocols/maelstrom/message.h"
+
+#include <charconv>
+#include <nlohmann/json.hpp>
+
+#include "sim/base/error.h"
+#include "sim/base/text.h"
+#include "sim/scenario/json_reader.h"
+
+namespace ordain::maelstrom {
+namespace {
+
+constexpr size_t kQuotedLineBytes = 160;
+
+std::string quoted_line(const std::string& line) {
+  std::string out = shortened(line, kQuotedLineBytes);
+  for (char& c : out) {
+    if (static_cast<unsigned char>(c) < ' ') c = '?';
+  }
+  return out;
+}
+
+// Writes the value, and leaves out the member `omitted` of an object.
+void write_tree(JsonWriter& out, const Value& value, const Value* omitted = nullptr) {
+  switch (value.kind) {
+    case Value::Kind::null:
+      return out.null();
+    case Value::Kind::boolean:
+      return out.boolean(value.flag);
+    case Value::Kind::number:
+      return out.number(value.text);
+    case Value::Kind::string:
+      return out.string(value.text);
+    case Value::Kind::array:
+      for (size_t i = out.begin_list(value.items.size()); i < value.items.size(); ++i) {
+        write_tree(out, value.items[i]);
+      }
+      return out.end_array();
+    case Value::Kind::object:
+      out.begin_object();
+      for (size_t i = 0; i < value.items.size(); ++i) {
+        if (&value.items[i] == omitted) continue;
+        out.key(value.keys[i].name);
+        write_tree(out, value.items[i]);
+      }
+      return out.end_object();
+  }
+}
+
+}  // namespace
+
+std::string Roster::name(NodeId node) const {
+  if (node.value < servers) return "n" + std::to_string(node.value);
+  if (is_client(node)) return "c" + std::to_string(node.value - servers + 1);
+  return std::string(kServices.at(node.value - servers - clients));
+}
+
+std::optional<NodeId> Roster::find(std::string_view wanted) const {
+  for (uint32_t i = 0; i < kServices.size(); ++i) {
+    if (kServices[i] == wanted) return NodeId(servers + clients + i);
+  }
+  const std::optional<uint64_t> number =
+      wanted.empty() ? std::nullopt : parse_u64(wanted.substr(1));
+  if (!number) return std::nullopt;
+  const uint64_t node = wanted[0] == 'n' ? *number : *number + servers - 1;
+  if (node >= servers + clients) return std::nullopt;
+  const NodeId found(static_cast<uint32_t>(node));
+  return name(found) == wanted ? std::optional(found) : std::nullopt;
+}
+
+const Value& member(const Value& object, std::string_view key) {
+  static const Value null;
+  const Value* found = object.find(key);
+  return found != nullptr ? *found : null;
+}
+
+std::optional<int64_t> integer_of(const Value& value) {
+  if (!value.is(Value::Kind::number)) return std::nullopt;
+  int64_t out = 0;
+  const char* end = value.text.data() + value.text.size();
+  const auto [stop, error] = std::from_chars(value.text.data(), end, out);
+  return error == std::errc{} && stop == end ? std::optional(out) : std::nullopt;
+}
+
+NodeError malformed(const std::string& reason, std::string kind) {
+  return {"well_formed", reason, std::move(kind)};
+}
+
+// Checks that a line is strict JSON, and takes the envelope's fields without building a tree.
+class Message::EnvelopeReader {
+ public:
+  explicit EnvelopeReader(Message& out) : out_(out) {}
+  bool has_body() const { return has_body_; }
+
+  bool key(std::string& name) {
+    if (depth_ == 1) {
+      outer_ = name;
+      has_body_ = has_body_ || name == "body";
+      out_.has_id_ = out_.has_id_ || name == "id";
+    }
+    if (depth_ <= 2) at_type_ = depth_ == 2 && outer_ == "body" && name == "type";
+    return true;
+  }
+  bool string(std::string& text) {
+    if (depth_ == 1 && outer_ == "src") out_.src_ = text;
+    if (depth_ == 1 && outer_ == "dest") out_.dest_ = text;
+    if (depth_ == 2 && at_type_) out_.type_ = text;
+    return true;
+  }
+  bool start_object(size_t /*size*/) { return ++depth_ > 0; }
+  bool start_array(size_t /*size*/) { return ++depth_ > 0; }
+  bool end_object() { return depth_-- > 0; }
+  bool end_array() { return depth_-- > 0; }
+  static bool null() { return true; }
+  static bool boolean(bool /*value*/) { return true; }
+  static bool number_integer(int64_t /*value*/) { return true; }
+  static bool number_unsigned(uint64_t /*value*/) { return true; }
+  static bool number_float(nlohmann::json::number_float_t /*value*/, const std::string& /*text*/) {
+    return true;
+  }
+  static bool binary(nlohmann::json::binary_t& /*value*/) { return false; }
+  static bool parse_error(size_t /*position*/, const std::string& /*token*/,
+                          const nlohmann::detail::exception& /*error*/) {
+    return false;
+  }
+
+ private:
+  Message& out_;
+  size_t depth_ = 0;
+  std::string outer_;  // the current key of the envelope
+  bool at_type_ = false;
+  bool has_body_ = false;
+};
+
+Message::Message(std::string_view src, std::string_view dest, Value body)
+    : src_(src), dest_(dest), type_(member(body, "type").text) {
+  tree_ = std::make_shared<const Value>(Value::object()
+                                            .with("src", Value::string(src_))
+                                            .with("dest", Value::string(dest_))
+                                            .with("body", std::move(body)));
+  JsonWriter out(line_);
+  write_tree(out, *tree_);
+}
+
+Message Message::parse(std::string line) {
+  Message out;
+  EnvelopeReader reader(out);
+  if (line.find('\0') != std::string::npos || !nlohmann::json::sax_parse(line, &reader)) {
+    const char* hint = line.starts_with('{') ? "Write each message as one line of JSON"
+                                             : "Write log lines to standard error";
+    throw malformed(
+        "wrote a line that is not JSON to standard output: " + quoted_line(line) + "\n" + hint,
+        "not_json");
+  }
+  const char* missing = out.src_.empty()     ? "the string \"src\""
+                        : out.dest_.empty()  ? "the string \"dest\""
+                        : !reader.has_body() ? "a \"body\""
+                                             : nullptr;
+  if (missing != nullptr) {
+    throw malformed("sent a message without " + std::string(missing) + ": " + quoted_line(line),
+                    "envelope");
+  }
+  out.line_ = std::move(line);
+  return out;
+}
+
+const Value& Message::body() const {
+  try {
+    if (!tree_) tree_ = std::make_shared<const Value>(read_json(line_, "message"));
+  } catch (const InputError& error) {
+    throw malformed("sent a message that cannot be read (" + error.problems().front().message +
+                        "): " + quoted_line(line_),
+                    "unreadable");
+  }
+  return member(*tree_, "body");
+}
+
+std::string Message::input_line(uint64_t id) const {
+  if (has_id_) return line_ + '\n';
+  return "{\"id\":" + std::to_string(id) + ',' + line_.substr(line_.find('{') + 1) + '\n';
+}
+
+std::string_view Message::message_name() const {
+  constexpr size_t kLongestName = 64;
+  const auto printable = [](char c) { return static_cast<unsigned char>(c) >= ' '; };
+  const bool usable = !type_.empty() && type_.size() <= kLongestName &&
+                      std::all_of(type_.begin(), type_.end(), printable);
+  return usable ? std::string_view(type_) : "message";
+}
+
+void Message::encode(Encoder& out) const { out.bytes(line_); }
+
+void Message::write_json(JsonWriter& out) const {
+  try {
+    const Message parsed = *this;  // this one keeps no tree
+    const Value& fields = parsed.body();
+    if (fields.is(Value::Kind::object)) {
+      return write_tree(out, fields, message_name() == type_ ? fields.find("type") : nullptr);
+    }
+    write_tree(out, Value::object().with("body", fields));
+  } catch (const NodeError&) {
+    write_tree(out, Value::object().with("line", Value::string(quoted_line(line_))));
+  }
+}
+
+}  // namespace ordain::maelstrom

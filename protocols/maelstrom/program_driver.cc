@@ -1,0 +1,78 @@
+#include "protocols/maelstrom/program_driver.h"
+
+#include <algorithm>
+
+#include "sim/base/hash.h"
+#include "sim/base/over_budget.h"
+#include "sim/base/text.h"
+#include "sim/core/node_error.h"
+
+namespace ordain::maelstrom {
+namespace {
+
+void check_runner_limits(const ProgramOutput& output, const std::string& node) {
+  if (output.end > ProgramEnd::killed) throw OverBudget(node + " " + output.why_ended);
+}
+
+void describe_lines(std::string_view verb, std::string_view text, std::string& out) {
+  while (!text.empty()) {
+    const size_t end = std::min(text.find('\n'), text.size() - 1) + 1;
+    out.append(verb).append(text.substr(0, end));
+    if (out.back() != '\n') out += " (no newline)\n";
+    text.remove_prefix(end);
+  }
+}
+
+// Returns the line of `text` that contains the offset, without distant parts.
+std::string line_around(const std::string& text, size_t offset) {
+  constexpr size_t kContext = 100;
+  const size_t begin = offset == 0 ? 0 : text.rfind('\n', offset - 1) + 1;
+  std::string line = text.substr(begin, text.find('\n', offset) - begin);
+  if (size_t cut = offset - begin; cut > 2 * kContext) {
+    for (cut -= kContext; (line[cut] & 0xC0) == 0x80;) --cut;  // to the start of a character
+    line = line.substr(0, line.find(' ')) + " ..." + line.substr(cut);
+  }
+  return shortened(line, 3 * kContext);
+}
+
+}  // namespace
+
+std::unique_ptr<Program> ProgramDriver::start(ProgramOutput& output) const {
+  ProgramLauncher::Started started = launcher->start(how);
+  output = std::move(started.output);
+  check_runner_limits(output, node);
+  return std::move(started.program);
+}
+
+ProgramOutput ProgramDriver::step(Program& program, const ProgramInput& input) const {
+  ProgramOutput output = program.step(input);
+  check_runner_limits(output, node);
+  return output;
+}
+
+std::string ProgramDriver::describe(const ProgramOutput& output) {
+  std::string out;
+  for (const ProgramOutput::Piece& piece : output.pieces) {
+    describe_lines("wrote ", piece.text, out);
+    if (piece.synced) out += "synced files with the hash " + hex64(hash_of(*piece.synced)) + '\n';
+  }
+  describe_lines("logged ", output.log, out);
+  if (output.end != ProgramEnd::running) return out + output.why_ended;
+  out += output.wake_at == ProgramOutput::kNever
+             ? "waited for input"
+             : "waited until " + format_duration(Duration{output.wake_at});
+  return out + " (system calls " + hex64(output.calls) + ')';
+}
+
+void ProgramDriver::diverged(uint64_t step, const std::string& first,
+                             const std::string& second) const {
+  const auto differs = std::mismatch(first.begin(), first.end(), second.begin(), second.end());
+  const auto offset = static_cast<size_t>(differs.first - first.begin());
+  throw NondeterminismError(
+      "the program is not deterministic: with the same inputs, " + node + " gave two outputs " +
+      (step == 0 ? "while it started" : "in its step " + std::to_string(step)) + "\n  once it " +
+      line_around(first, offset) + "\n  then it " + line_around(second, offset) +
+      "\nLikely cause: " + launcher->likely_nondeterminism());
+}
+
+}  // namespace ordain::maelstrom

@@ -1,0 +1,212 @@
+#include "protocols/maelstrom/server.h"
+
+#include <algorithm>
+
+#include "sim/base/over_budget.h"
+#include "sim/base/rng.h"
+#include "sim/base/text.h"
+
+namespace ordain::maelstrom {
+namespace {
+
+constexpr Duration kInitTimeout = seconds(10);
+constexpr std::string_view kIntroducer = "c0";  // the client that sends `init`; it is no node
+constexpr uint64_t kThreadOrders = uint64_t{1} << 16;
+// A run keeps its programs' inputs and outputs, so each server gets a share of this budget.
+constexpr uint64_t kClusterMegabytes = 600;
+constexpr uint64_t kLeastServerMegabytes = 50;
+
+std::string own_name(const Server::Ctx& ctx) { return ctx.config().roster.name(ctx.self()); }
+
+NodeError unknown_node(const Message& message, const std::string& field, const Roster& roster) {
+  const std::string& name = field == "src" ? message.src() : message.dest();
+  return malformed("sent " + std::string(message.message_name()) + " with the " + field + " " +
+                       to_json(shortened(name, 40)) +
+                       ", which is no node\nThe servers are n0 to n" +
+                       std::to_string(roster.servers - 1) + ", and the services " +
+                       join({kServices.begin(), kServices.end()}, ", "),
+                   "unknown_" + field);
+}
+
+}  // namespace
+
+Server Server::recover(const Config& config, NodeId self, const Durable& disk) {
+  Server out(config, self);
+  out.restarted_ = true;
+  if (const auto* synced = disk.find<SyncedFiles>(Area::files))
+    out.recovered_files_ = synced->files;
+  return out;
+}
+
+void Server::on_start(Ctx& ctx) {
+  const Config& config = ctx.config();
+  if (!config.launcher) throw RunAborted("no program was named for the servers; use --bin");
+  started_ = ctx.monotonic();
+  const uint64_t drawn = ctx.pick(Pick::start_seed, config.start_seeds);
+  if (config.shuffle_threads) thread_seed_ = ctx.pick(Pick::thread_order, kThreadOrders);
+  // Each node and each restart gets other random numbers.
+  const uint64_t seed =
+      mix64(mix64((drawn << 32) + ctx.self().value + 1) + static_cast<uint64_t>(started_.ns));
+  ProgramDriver driver{
+      config.launcher, {seed, ctx.now().ns, std::move(recovered_files_)}, own_name(ctx)};
+  const ProgramOutput output = program_.start(driver);
+  if (config.cold_start) {
+    driver.how.cold = true;
+    cold_twin_.start(driver);
+    program_.expect_same_output(cold_twin_);
+  }
+  carry_out(output, ctx);
+
+  std::vector<std::string> names;
+  for (uint32_t i = 0; i < ctx.servers(); ++i) names.push_back(config.roster.name(NodeId(i)));
+  ctx.set_timer(Timer::init_timeout, kInitTimeout);
+  introduce(Value::object()
+                .with("type", Value::string("init"))
+                .with("node_id", Value::string(own_name(ctx)))
+                .with("node_ids", Value::strings(names)),
+            ctx);
+  advance(ctx);
+}
+
+void Server::on(const Message& message, NodeId from, Ctx& ctx) {
+  // An init handler may wait for a service or a peer, so only clients have to wait.
+  if (!initialized_ && ctx.config().roster.is_client(from)) return held_.push_back(message);
+  feed(message, ctx);
+  advance(ctx);
+}
+
+void Server::on_timer(Timer timer, Ctx& ctx) {
+  if (timer == Timer::wake) {
+    step("", ctx);
+    return advance(ctx);
+  }
+  const std::string late =
+      own_name(ctx) + " did not answer " + awaited_ + " within " + format_duration(kInitTimeout);
+  // A restarted program may rightly wait for peers that a fault has cut off.
+  if (restarted_) return ctx.log("ordain: " + late);
+  std::string reason = late + '\n';
+  reason += partial_line_.empty()
+                ? "Reply with " + awaited_ +
+                      "_ok and in_reply_to, and flush standard output after each line"
+                : "It wrote " + shortened(partial_line_, 100) + " without a newline";
+  if (!stderr_.lines().empty()) reason += "\n" + stderr_.text();
+  throw NodeError(std::string(AllInitialize::kName), reason, awaited_);
+}
+
+void Server::introduce(Value body, Ctx& ctx) {
+  awaited_ = member(body, "type").text;
+  body.set("msg_id", Value::number(int64_t{++introductions_}));
+  feed({kIntroducer, own_name(ctx), std::move(body)}, ctx);
+}
+
+// Continues the introduction once the program has answered.
+void Server::advance(Ctx& ctx) {
+  if (initialized_ || !awaited_.empty()) return;
+  if (introductions_ == 1 && ctx.config().setup) {
+    introduce(*ctx.config().setup, ctx);
+    if (!awaited_.empty()) return;
+  }
+  initialized_ = true;
+  ctx.cancel_timer(Timer::init_timeout);
+  ctx.fact(Initialized{restarted_});
+  for (const Message& message : std::exchange(held_, {})) feed(message, ctx);
+}
+
+void Server::feed(const Message& message, Ctx& ctx) {
+  step(message.input_line(program_.steps() * ctx.servers() + ctx.self().value), ctx);
+}
+
+void Server::step(std::string text, Ctx& ctx) {
+  count_bytes(text.size(), ctx);
+  const Duration uptime = ctx.monotonic() - started_;
+  now_ = std::max(now_, ProgramLauncher::kHeadStart + uptime.ns);
+  const uint64_t schedule = thread_seed_ == 0 ? 0 : mix64((thread_seed_ << 32) + program_.steps());
+  ProgramInput input{now_, ctx.now().ns - uptime.ns, std::move(text), schedule};
+  input_hash_ = mix64(input_hash_ + static_cast<uint64_t>(now_)) ^
+                hash_bytes(input.text.data(), input.text.size());
+  if (cold_twin_.started()) cold_twin_.step(input);
+  const ProgramOutput output = program_.step(std::move(input));
+  if (cold_twin_.started()) program_.expect_same_output(cold_twin_);
+  carry_out(output, ctx);
+}
+
+void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
+  const bool ended = output.end != ProgramEnd::running;
+  count_bytes(output.log.size(), ctx);
+  for (const std::string& call : output.refused) ctx.log("ordain: refused " + call);
+  for (std::string& line : stderr_.take(output.log, ended)) ctx.log(std::move(line));
+  if (ended) {
+    const std::string when =
+        initialized_ || awaited_.empty() ? "" : " after it was sent " + awaited_;
+    throw stderr_.crash(own_name(ctx) + " " + output.why_ended + when, output.why_ended);
+  }
+  for (const ProgramOutput::Piece& piece : output.pieces) {
+    count_bytes(piece.text.size(), ctx);
+    try {
+      for (std::string& line : complete_lines(partial_line_, piece.text))
+        route(std::move(line), ctx);
+    } catch (const NodeError& error) {
+      throw NodeError(error.property(), own_name(ctx) + " " + error.what(), error.signature());
+    }
+    // The messages that follow wait for this write, and a crash loses them with it.
+    if (piece.synced) ctx.put(Area::files, SyncedFiles{*piece.synced});
+  }
+  if (output.wake_at == ProgramOutput::kNever) return ctx.cancel_timer(Timer::wake);
+  ctx.set_timer(Timer::wake, Duration{output.wake_at - now_});
+}
+
+void Server::route(std::string line, Ctx& ctx) {
+  if (line.find_first_not_of(" \t") == std::string::npos) return;
+  Message message = Message::parse(std::move(line));
+  if (message.dest() == kIntroducer) return take_answer(message);
+  const Roster& roster = ctx.config().roster;
+  const std::optional<NodeId> to = roster.find(message.dest());
+  if (!to) throw unknown_node(message, "dest", roster);
+  // A proxy may forward a request under the client's name.
+  if (!roster.find(message.src())) throw unknown_node(message, "src", roster);
+  if (to->value >= roster.servers) message.body();  // blames the sender if it cannot be read
+  ctx.send(*to, std::move(message));
+}
+
+void Server::take_answer(const Message& answer) {
+  const std::optional<int64_t> request = integer_of(member(answer.body(), "in_reply_to"));
+  const bool repeated = request && *request > 0 && *request < int64_t{introductions_};
+  if (awaited_.empty() || repeated) return;
+  if (request != int64_t{introductions_} || answer.type() != awaited_ + "_ok") {
+    throw malformed("answered " + awaited_ + " with " + shortened(answer.line(), 200) +
+                        "\nThe body needs \"type\": \"" + awaited_ +
+                        "_ok\" and \"in_reply_to\": " + std::to_string(introductions_),
+                    awaited_);
+  }
+  awaited_.clear();
+}
+
+void Server::count_bytes(size_t bytes, const Ctx& ctx) {
+  const uint64_t megabytes = std::max(kClusterMegabytes / ctx.servers(), kLeastServerMegabytes);
+  bytes_ += bytes;
+  if (bytes_ <= megabytes * 1'000'000) return;
+  throw OverBudget(own_name(ctx) + " has read and written more than " + std::to_string(megabytes) +
+                   " MB of messages and log lines; log less, or shorten the test");
+}
+
+void Server::encode(Encoder& out) const {
+  out.word(input_hash_);
+  out.word(held_.size());
+}
+
+void Server::write_json(JsonWriter& out) const {
+  out.begin_object();
+  out.field("initialized", initialized_);
+  out.field("last_log_lines", stderr_.lines());
+  out.end_object();
+}
+
+std::string AllInitialize::pending() const {
+  for (const NodeId node : core_) {
+    if (node.value >= servers_ || ready_.contains(node)) continue;
+    return "n" + std::to_string(node.value) + " has not answered init";
+  }
+  return "";
+}
+
+}  // namespace ordain::maelstrom

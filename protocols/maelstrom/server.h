@@ -1,0 +1,107 @@
+// A server whose code is an unmodified program that speaks Maelstrom's protocol.
+//
+// The server introduces the program to the cluster, passes messages in and out as lines, wakes the
+// program at its deadlines, and keeps its synced files on the node's disk.
+#pragma once
+
+#include <set>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "protocols/maelstrom/program_driver.h"
+#include "protocols/maelstrom/server_config.h"
+#include "protocols/maelstrom/stderr_tail.h"
+#include "sim/check/property.h"
+#include "sim/core/node_table.h"
+#include "sim/core/replayed.h"
+
+namespace ordain::maelstrom {
+
+// The program has answered `init`, and `topology` if the workload has one.
+struct Initialized {
+  bool after_restart = false;
+};
+BOOST_DESCRIBE_STRUCT(Initialized, (), (after_restart))
+
+// What survives a power loss in a node's folder.
+struct SyncedFiles {
+  ProgramFiles files;
+};
+BOOST_DESCRIBE_STRUCT(SyncedFiles, (), (files))
+
+class Server {
+ public:
+  using Config = ServerConfig;
+  using Ctx = Context<Server>;
+  using Messages = std::variant<Message>;
+  enum class Timer : uint8_t { wake, init_timeout };
+  enum class Pick : uint8_t { start_seed, thread_order };
+  enum class Area : uint8_t { files };
+  BOOST_DESCRIBE_NESTED_ENUM(Timer, wake, init_timeout)
+  BOOST_DESCRIBE_NESTED_ENUM(Pick, start_seed, thread_order)
+  BOOST_DESCRIBE_NESTED_ENUM(Area, files)
+
+  Server(const Config& /*config*/, NodeId /*self*/) {}
+  static Server recover(const Config& config, NodeId self, const Durable& disk);
+
+  void on_start(Ctx& ctx);
+  void on(const Message& message, NodeId from, Ctx& ctx);
+  void on_timer(Timer timer, Ctx& ctx);
+
+  void encode(Encoder& out) const;
+  void write_json(JsonWriter& out) const;
+
+ private:
+  void introduce(Value body, Ctx& ctx);
+  void advance(Ctx& ctx);
+  void feed(const Message& message, Ctx& ctx);
+  void step(std::string text, Ctx& ctx);
+  void carry_out(const ProgramOutput& output, Ctx& ctx);
+  void route(std::string line, Ctx& ctx);
+  void take_answer(const Message& answer);
+  void count_bytes(size_t bytes, const Ctx& ctx);
+
+  Replayed<ProgramDriver> program_;
+  Replayed<ProgramDriver> cold_twin_;  // started only to verify a run; it gets the same inputs
+  ProgramFiles recovered_files_;
+  bool restarted_ = false;
+  LocalTime started_;                          // on the monotonic clock
+  int64_t now_ = ProgramLauncher::kHeadStart;  // on the program's
+  uint64_t thread_seed_ = 0;
+  uint64_t input_hash_ = 0;
+  uint64_t bytes_ = 0;  // that the program has read and written
+
+  uint32_t introductions_ = 0;  // requests sent before the workload: `init`, then `setup`
+  std::string awaited_;         // the type of the one that is unanswered
+  bool initialized_ = false;
+  std::vector<Message> held_;  // clients' requests, until then
+  std::string partial_line_;
+  StderrTail stderr_;
+};
+
+// Keeps a short run going until every server has initialized, or its timeout has expired.
+class AllInitialize final : public PropertyOf<AllInitialize> {
+ public:
+  static constexpr std::string_view kName = "initializes";
+  static constexpr std::string_view kAbout = "every program answers init within 10 s of its start";
+
+  explicit AllInitialize(uint32_t servers) : servers_(servers) {}
+  std::string_view name() const override { return kName; }
+  PropertyKind kind() const override { return PropertyKind::eventually; }
+  std::vector<const FactType*> facts() const override { return fact_types<Initialized>(); }
+  void on_fact(const FactEvent& event, Report& /*report*/) override { ready_.insert(event.node); }
+  void on_lifecycle(NodeId node, Lifecycle /*change*/, const FactEvent& /*place*/,
+                    Report& /*report*/) override {
+    ready_.erase(node);
+  }
+  void on_heal(const std::vector<NodeId>& core) override { core_ = core; }
+  std::string pending() const override;
+
+ private:
+  uint32_t servers_;
+  std::set<NodeId> ready_;
+  std::vector<NodeId> core_;
+};
+
+}  // namespace ordain::maelstrom

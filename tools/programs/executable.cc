@@ -1,0 +1,135 @@
+#include "tools/programs/executable.h"
+
+#include <unistd.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+
+#include "sim/base/error.h"
+#include "sim/base/text.h"
+
+namespace ordain::programs {
+namespace {
+
+namespace fs = std::filesystem;
+
+fs::file_type type_of_file(const fs::path& path) {
+  std::error_code ignored;
+  return fs::status(path, ignored).type();
+}
+
+bool is_executable(const fs::path& path) {
+  return type_of_file(path) == fs::file_type::regular && access(path.c_str(), X_OK) == 0;
+}
+
+// Keeps symbolic links, since a virtual environment's interpreter is found by its own path.
+std::string absolute_path(const fs::path& path) {
+  fs::path out;
+  for (const fs::path& part : fs::absolute(path)) {
+    if (part != ".") out /= part;
+  }
+  return out.string();
+}
+
+// Returns an empty path if PATH has no such program.
+fs::path find_in_path(const std::string& name) {
+  const char* path = std::getenv("PATH");
+  std::istringstream folders(path != nullptr ? path : "/usr/bin:/bin");
+  for (std::string folder; std::getline(folders, folder, ':');) {
+    if (is_executable(fs::path(folder) / name)) return fs::path(folder) / name;
+  }
+  return {};
+}
+
+[[noreturn]] void refuse_program(const std::string& bin, const std::string& why,
+                                 const std::string& suggestion) {
+  throw InputError("--bin " + bin, Problem{"", why, "", suggestion});
+}
+
+std::string similar_file(const fs::path& missing) {
+  std::vector<std::string> names;
+  std::error_code ignored;
+  const fs::path folder = missing.has_parent_path() ? missing.parent_path() : ".";
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder, ignored)) {
+    names.push_back(entry.path().filename().string());
+  }
+  std::sort(names.begin(), names.end());
+  return did_you_mean(missing.filename().string(), names);
+}
+
+void check_interpreter(const std::string& bin, const std::string& first_line) {
+  if (first_line.ends_with('\r')) {
+    refuse_program(bin, "its #! line ends with a carriage return",
+                   "save the file with Unix line endings");
+  }
+  std::istringstream words(first_line.substr(2));
+  std::string interpreter, argument;
+  words >> interpreter >> argument;
+  const bool searched = interpreter.ends_with("/env") && !argument.empty() && argument[0] != '-';
+  if (is_executable(interpreter) && (!searched || !find_in_path(argument).empty())) return;
+  refuse_program(bin,
+                 "its #! line names the interpreter \"" + (searched ? argument : interpreter) +
+                     "\", which was not found",
+                 "install it, or correct the first line");
+}
+
+void check_contents(const std::string& bin, const fs::path& path) {
+  constexpr size_t kLongestFirstLine = 256;
+  std::string start(kLongestFirstLine, '\0');
+  std::ifstream file(path, std::ios::binary);
+  if (!file) refuse_program(bin, "the file cannot be read", "run chmod +r " + bin);
+  start.resize(static_cast<size_t>(file.read(start.data(), kLongestFirstLine).gcount()));
+  const bool script = start.starts_with("#!");
+  if (!script && !start.starts_with("\177ELF")) {
+    refuse_program(bin, "the file is neither a Linux executable nor a script with a #! line",
+                   "build it for Linux, or name its interpreter: --bin python3 " + bin);
+  }
+  if (!is_executable(path))
+    refuse_program(bin, "the file is not executable", "run chmod +x " + bin);
+  if (script) return check_interpreter(bin, start.substr(0, start.find('\n')));
+  constexpr size_t kMachineField = 18;
+  constexpr char kAmd64 = 62;
+  if (start.size() <= kMachineField || start[kMachineField] != kAmd64) {
+    refuse_program(bin, "the executable is not for x86-64", "build it for linux/amd64");
+  }
+}
+
+fs::path find_program(const std::string& bin) {
+  const fs::file_type type = type_of_file(bin);
+  if (type == fs::file_type::regular) return bin;
+  if (bin.find('/') == std::string::npos) {
+    if (fs::path found = find_in_path(bin); !found.empty()) return found;
+  }
+  if (type == fs::file_type::directory) {
+    refuse_program(bin, "this is a folder", "name the executable file or script");
+  }
+  if (type != fs::file_type::not_found)
+    refuse_program(bin, "this is not a readable, regular file", "");
+  std::string hint = similar_file(bin);
+  if (bin.find(' ') != std::string::npos) hint = "give the program's arguments as separate words";
+  refuse_program(bin, "there is no such file",
+                 hint.empty() ? "build the program first, or correct the path" : hint);
+}
+
+// A plain word that happens to name a folder, such as "data", stays as it is.
+bool names_a_path(const std::string& argument) {
+  const fs::file_type type = type_of_file(argument);
+  return type == fs::file_type::regular ||
+         (type == fs::file_type::directory && argument.find_first_of("./") != std::string::npos);
+}
+
+}  // namespace
+
+std::vector<std::string> absolute_arguments(const ProgramCommand& command) {
+  const fs::path path = find_program(command.bin);
+  check_contents(command.bin, path);
+  std::vector<std::string> out{absolute_path(path)};
+  for (const std::string& argument : command.arguments) {
+    out.push_back(names_a_path(argument) ? absolute_path(argument) : argument);
+  }
+  return out;
+}
+
+}  // namespace ordain::programs

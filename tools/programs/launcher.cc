@@ -1,0 +1,201 @@
+#include "tools/programs/launcher.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <mutex>
+
+#include "sim/base/error.h"
+#include "sim/base/hash.h"
+#include "tools/process/temporary_folder.h"
+#include "tools/programs/executable.h"
+#include "tools/runner/runner.h"
+
+namespace ordain::programs {
+namespace {
+
+// Each process takes some file descriptors. Beyond these limits, runs start or replay programs.
+constexpr size_t kMostModels = 32;
+constexpr long kMostForks = 32;
+
+using Started = ProgramLauncher::Started;
+
+// The temporary folder, which only the process that made it removes.
+class NodeFolders {
+ public:
+  NodeFolders() : folder_(std::make_unique<TemporaryFolder>("nodes")) {}
+  NodeFolders(const NodeFolders&) = delete;
+  NodeFolders& operator=(const NodeFolders&) = delete;
+  ~NodeFolders() {
+    if (getpid() != owner_) static_cast<void>(folder_.release());
+  }
+  std::string path() const { return std::filesystem::absolute(folder_->path()).string(); }
+
+ private:
+  std::unique_ptr<TemporaryFolder> folder_;
+  pid_t owner_ = getpid();
+};
+
+// A program that keeps the temporary folder alive, and limits the forks that copies of runs make.
+class LaunchedProgram final : public Program {
+ public:
+  LaunchedProgram(std::shared_ptr<const NodeFolders> folders, std::unique_ptr<Program> process)
+      : folders_(std::move(folders)), process_(std::move(process)) {}
+
+  ProgramOutput step(const ProgramInput& input) override { return process_->step(input); }
+  std::unique_ptr<Program> copy() override {
+    thread_local const auto forks = std::make_shared<char>();
+    if (forks.use_count() > kMostForks) return nullptr;
+    std::unique_ptr<LaunchedProgram> out = fork();
+    if (out) out->counted_in_ = forks;
+    return out;
+  }
+  std::unique_ptr<LaunchedProgram> fork() {
+    std::unique_ptr<Program> other = process_->copy();
+    return other ? std::make_unique<LaunchedProgram>(folders_, std::move(other)) : nullptr;
+  }
+
+ private:
+  std::shared_ptr<const NodeFolders> folders_;
+  std::unique_ptr<Program> process_;
+  std::shared_ptr<char> counted_in_;
+};
+
+// A started program that is only ever copied.
+struct Model {
+  std::unique_ptr<LaunchedProgram> program;  // null: it has ended, or cannot be copied
+  ProgramOutput output;
+};
+
+// By launcher and seed. A traced process belongs to one thread, and a forked worker inherits none.
+using Models = std::map<std::pair<const NodeFolders*, uint64_t>, Model>;
+
+Models& models_of_this_thread() {
+  thread_local Models models;
+  thread_local pid_t owner = getpid();
+  if (std::exchange(owner, getpid()) != getpid()) models.clear();
+  return models;
+}
+
+void append_output(ProgramOutput& all, ProgramOutput more) {
+  more.pieces.insert(more.pieces.begin(), all.pieces.begin(), all.pieces.end());
+  more.refused.insert(more.refused.begin(), all.refused.begin(), all.refused.end());
+  more.log.insert(0, all.log);
+  all = std::move(more);
+}
+
+class ProcessLauncher final : public ProgramLauncher {
+ public:
+  ProcessLauncher(std::vector<std::string> arguments, std::vector<std::string> environment)
+      : command_{std::move(arguments), std::move(environment), folders_->path()} {}
+  ProcessLauncher(const ProcessLauncher&) = delete;
+  ProcessLauncher& operator=(const ProcessLauncher&) = delete;
+  ~ProcessLauncher() override {
+    std::erase_if(models_of_this_thread(),
+                  [&](const auto& entry) { return entry.first.first == folders_.get(); });
+  }
+
+  Started start(const ProgramStart& how) override {
+    if (!how.cold && how.wall_offset == 0 && how.files.empty()) {
+      if (Started copied = copy_model(how); copied.program) return copied;
+    }
+    Model cold = start_cold(how);
+    return {std::move(cold.program), std::move(cold.output)};
+  }
+
+  std::string likely_nondeterminism() override {
+    for (const std::string& path : runner::files_opened()) {
+      std::error_code missing;
+      const auto changed = std::filesystem::last_write_time(path, missing);
+      if (missing || changed > created_) return "the file " + path + " changed during the test.";
+    }
+    if (!runner::traps_cpuid()) {
+      return "this processor cannot hide its random number instructions (RDRAND and RDSEED), which "
+             "std::random_device and some libraries use. Seed generators from getrandom() or "
+             "/dev/urandom instead.";
+    }
+    return "the program uses something that Ordain does not control: the instruction RDRAND or "
+           "RDSEED without asking CPUID first, or the metadata of files outside its folder.";
+  }
+
+  std::map<std::string, std::string> files_read() override {
+    const std::lock_guard lock(mutex_);
+    std::set<std::string> paths = runner::files_opened();
+    paths.insert(command_.arguments.front());
+    paths.erase("/etc/ld.so.cache");  // it changes with every installed library
+    for (const std::string& path : paths) {
+      if (!hashes_.contains(path)) hashes_[path] = hash_of_file(path);
+    }
+    return hashes_;
+  }
+
+ private:
+  Model start_cold(const ProgramStart& how) const {
+    Model out{std::make_unique<LaunchedProgram>(folders_, runner::launch(command_, how)),
+              {.wake_at = 0}};
+    while (out.output.wake_at <= kHeadStart && out.output.end == ProgramEnd::running) {
+      append_output(out.output, out.program->step({out.output.wake_at, how.wall_offset}));
+    }
+    return out;
+  }
+
+  // Returns no program if the caller has to start one.
+  Started copy_model(const ProgramStart& how) const {
+    Models& models = models_of_this_thread();
+    const Models::key_type key{folders_.get(), how.seed};
+    auto found = models.find(key);
+    if (found == models.end()) {
+      if (models.size() >= kMostModels) return {};
+      found = models.emplace(key, start_cold(how)).first;
+    }
+    Model& model = found->second;
+    if (model.program && model.output.end == ProgramEnd::running) {
+      if (auto copy = model.program->fork()) return {std::move(copy), model.output};
+    }
+    return {std::move(model.program), model.output};
+  }
+
+  std::shared_ptr<const NodeFolders> folders_ = std::make_shared<const NodeFolders>();
+  runner::Command command_;
+  std::filesystem::file_time_type created_ = std::filesystem::file_time_type::clock::now();
+  std::mutex mutex_;
+  std::map<std::string, std::string> hashes_;
+};
+
+}  // namespace
+
+std::string hash_of_file(const std::string& path) {
+  std::error_code ignored;
+  std::ifstream file;
+  if (std::filesystem::is_regular_file(path, ignored)) file.open(path, std::ios::binary);
+  if (!file.is_open()) return "";
+  RunningDigest digest;
+  std::string block(size_t{1} << 16, '\0');
+  // Only as many bytes as it has now: a file in /proc has none, and a log may keep growing.
+  for (uintmax_t left = std::filesystem::file_size(path, ignored); left > 0 && file;) {
+    file.read(block.data(), static_cast<std::streamsize>(std::min<uintmax_t>(left, block.size())));
+    digest.append(block.data(), static_cast<uint64_t>(file.gcount()));
+    left -= static_cast<uintmax_t>(file.gcount());
+  }
+  return digest.value().hex().substr(0, 16);
+}
+
+std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command) {
+  if (const std::string why = runner::why_unavailable(); !why.empty()) {
+    throw InputError("--bin", Problem{"", "programs cannot run here: " + why, "", ""});
+  }
+  std::vector<std::string> arguments = absolute_arguments(command);
+  std::vector<std::string> environment = command.environment;
+  const auto sets_path = [](const std::string& entry) { return entry.starts_with("PATH="); };
+  const char* path = std::getenv("PATH");  // scripts find their interpreters there
+  if (path != nullptr && std::none_of(environment.begin(), environment.end(), sets_path)) {
+    environment.push_back(std::string("PATH=") + path);
+  }
+  return std::make_shared<ProcessLauncher>(std::move(arguments), std::move(environment));
+}
+
+}  // namespace ordain::programs
