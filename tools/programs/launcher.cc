@@ -74,11 +74,18 @@ struct Model {
 // By launcher and seed. A traced process belongs to one thread, and a forked worker inherits none.
 using Models = std::map<std::pair<const NodeFolders*, uint64_t>, Model>;
 
-Models& models_of_this_thread() {
-  thread_local Models models;
-  thread_local pid_t owner = getpid();
-  if (std::exchange(owner, getpid()) != getpid()) models.clear();
-  return models;
+// Returns null once the thread is ending, when a static launcher may still be destroyed.
+Models* models_of_this_thread() {
+  thread_local bool ended = false;
+  struct Owned {
+    Models models;
+    pid_t process = getpid();
+    ~Owned() { ended = true; }
+  };
+  if (ended) return nullptr;
+  thread_local Owned owned;
+  if (std::exchange(owned.process, getpid()) != getpid()) owned.models.clear();
+  return &owned.models;
 }
 
 void append_output(ProgramOutput& all, ProgramOutput more) {
@@ -95,8 +102,9 @@ class ProcessLauncher final : public ProgramLauncher {
   ProcessLauncher(const ProcessLauncher&) = delete;
   ProcessLauncher& operator=(const ProcessLauncher&) = delete;
   ~ProcessLauncher() override {
-    std::erase_if(models_of_this_thread(),
-                  [&](const auto& entry) { return entry.first.first == folders_.get(); });
+    Models* models = models_of_this_thread();
+    if (models == nullptr) return;
+    std::erase_if(*models, [&](const auto& entry) { return entry.first.first == folders_.get(); });
   }
 
   Started start(const ProgramStart& how) override {
@@ -145,7 +153,7 @@ class ProcessLauncher final : public ProgramLauncher {
 
   // Returns no program if the caller has to start one.
   Started copy_model(const ProgramStart& how) const {
-    Models& models = models_of_this_thread();
+    Models& models = *models_of_this_thread();
     const Models::key_type key{folders_.get(), how.seed};
     auto found = models.find(key);
     if (found == models.end()) {

@@ -105,5 +105,19 @@ TEST(Clock, ALongTimerOnASlowClockIsFarAwayNotInThePast) {
   EXPECT_GT(slow.to_virtual(Duration{std::numeric_limits<int64_t>::max()}), seconds(1'000'000));
 }
 
+TEST(Clock, WithoutItsStepsItOnlyDrifts) {
+  Clock clock(milliseconds(-40), 100'000);
+  const auto monotonic = [&](int64_t ms) { return clock.read(at(ms)).ns - clock.steps(at(ms)).ns; };
+  EXPECT_EQ(monotonic(1'000), local(1'100).ns);
+  clock.jump(at(1'000), seconds(-5));
+  EXPECT_EQ(monotonic(2'000), local(2'200).ns);
+  clock.freeze(at(2'000));
+  EXPECT_EQ(monotonic(3'000), local(3'300).ns);
+  clock.thaw(at(3'000));
+  clock.set_drift(at(4'000), 0);
+  EXPECT_EQ(monotonic(5'000), local(5'400).ns);
+  EXPECT_EQ(clock.read(at(5'000)), local(5'400 - 40 - 5'000 - 1'100));
+}
+
 }  // namespace
 }  // namespace ordain

@@ -28,5 +28,20 @@ TEST(GroupNames, ASentenceSpellsThem) {
   EXPECT_EQ(GroupNames(kOne, 0).sentence(""), "");
 }
 
+TEST(GroupNames, ServersMayCountFromZeroAndServicesHaveNames) {
+  Group group{"", 0, 3, 2, 7};
+  group.naming = {true, {"lin-kv", "seq-kv"}};
+  const Groups groups({group});
+  const std::vector<std::string> names{"n0", "n1", "n2", "c1", "c2", "lin-kv", "seq-kv"};
+  for (uint32_t i = 0; i < names.size(); ++i) {
+    EXPECT_EQ(groups.name(NodeId(i)), names[i]);
+    EXPECT_EQ(groups.find(names[i]), NodeId(i));
+  }
+  for (const char* name : {"n3", "n00", "c0", "c3", "lww-kv"})
+    EXPECT_FALSE(groups.find(name)) << name;
+  EXPECT_EQ(GroupNames(groups, 0).sentence("n1 answers n0"), "n1 answers n0");
+  EXPECT_FALSE(Groups(3).find("n0"));
+}
+
 }  // namespace
 }  // namespace ordain
