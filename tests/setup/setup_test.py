@@ -125,6 +125,10 @@ class Families(unittest.TestCase):
                 file = "happy" if name == "ping" else "swarm"
                 self.assertEqual(self.families("fuzz", f"{name}/{file}.json"), family, name)
 
+    def test_a_program_needs_only_its_own_family(self):
+        for words in (["test", "--help"], ["replay", "x.json", "--bin", "/bin/sh"]):
+            self.assertEqual(self.families(*words), "maelstrom")
+
     def test_adds_up_files_and_takes_everything_in_doubt(self):
         self.assertEqual(self.families("fuzz", "rdd/swarm.json", "paxos/swarm.json"), "paxos rdd")
         for words in (["serve"], ["fuzz", "raft"], ["run", "x.json", "--set", "/protocol=paxos"]):

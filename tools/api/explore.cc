@@ -9,14 +9,12 @@
 #include "tools/api/explore_verdict.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/path_claims.h"
-#include "tools/files/program_files.h"
 #include "tools/files/write_repro.h"
 
 namespace ordain::api {
 namespace {
 
 Scenario explorable(const Registry& registry, const Scenario& scenario) {
-  require_no_programs(scenario, registry, kWhyProgramsAreNotExplored);
   Scenario out = prepare(registry, scenario).scenario;
   require_one_group(out, "exploration");
   require_explorable_size(out);

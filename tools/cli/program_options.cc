@@ -17,7 +17,7 @@ const Registry* current_binding = nullptr;
 void make_unusable(Registry& registry, const Protocol& protocol, const Problem& problem) {
   Protocol refusing = protocol;
   refusing.prepare = [problem](const ClusterPlan&) -> std::vector<Problem> {
-    throw InputError("--bin", problem);
+    throw InputError("", problem);
   };
   registry.replace(std::move(refusing));
 }
@@ -113,6 +113,13 @@ BoundProgram::BoundProgram(const ProgramOptions& options) : registry_(builtin_re
     survive_failed_writes();
     registry_.replace(program_binder()(options.bin, options.arguments, options.environment));
     set_program_options(typed_options(options));
+  }
+  current_binding = &registry_;
+}
+
+BoundProgram::BoundProgram(const char* refusal) : registry_(builtin_registry()) {
+  for (const Protocol& protocol : builtin_registry().protocols()) {
+    if (protocol.runs_programs) make_unusable(registry_, protocol, {"", refusal, "", ""});
   }
   current_binding = &registry_;
 }

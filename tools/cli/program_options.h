@@ -29,6 +29,7 @@ std::vector<std::string> with_program_arguments(const CLI::App& app,
 class BoundProgram {
  public:
   explicit BoundProgram(const ProgramOptions& options);  // throws InputError
+  explicit BoundProgram(const char* refusal);            // for a subcommand that never runs one
   ~BoundProgram();
   BoundProgram(const BoundProgram&) = delete;
   BoundProgram& operator=(const BoundProgram&) = delete;

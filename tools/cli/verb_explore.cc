@@ -11,7 +11,6 @@
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_report.h"
-#include "tools/files/program_files.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
@@ -29,6 +28,10 @@ any order and timers fire at any time, as often as the bounds allow.
 
 Exit status: 0 passed (ended as the scenario expects), 1 failed, 2 bad input,
 3 internal error, 4 undecided, 130 interrupted.)";
+
+constexpr const char* kWhyProgramsAreNotExplored =
+    "a program cannot be model-checked, because its states cannot be compared; use `fuzz` or `test "
+    "--runs` with --bin";
 
 struct ExploreVerb {
   ScenarioOptions scenario;
@@ -53,6 +56,7 @@ Scenario ExploreVerb::load() const {
 }
 
 int ExploreVerb::execute() const {
+  const BoundProgram none(kWhyProgramsAreNotExplored);
   const Scenario loaded = load();
   const Palette palette = output.palette();
   const auto print_header = [&](const Scenario& explored) {

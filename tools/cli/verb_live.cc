@@ -20,7 +20,6 @@
 #include "tools/cli/scenario_files.h"
 #include "tools/explorer/by_hand.h"
 #include "tools/files/path_claims.h"
-#include "tools/files/program_files.h"
 #include "tools/live/be_node.h"
 #include "tools/live/live.h"
 #include "tools/process/interrupt.h"
@@ -60,6 +59,9 @@ void make_record_folder(const std::string& path) {
   throw InputError(
       "--record", Problem{"", path + " cannot be used: " + cause, "use a new or empty folder", ""});
 }
+
+constexpr const char* kWhyProgramsAreNotLive =
+    "a program runs only in virtual time; use `run` or `test` with --bin, or Maelstrom itself";
 
 struct LiveVerb {
   ScenarioOptions scenario;
@@ -160,10 +162,10 @@ int LiveVerb::play(const ScenarioOptions& repeatable, const Scenario& loaded,
 }
 
 int LiveVerb::execute() const {
+  const BoundProgram none(kWhyProgramsAreNotLive);
   Scenario loaded = as.empty()
                         ? scenario.load()
                         : load_scenario_file(scenario.path, scenario.settings, scenario.inputs);
-  require_no_programs(loaded, builtin_registry(), kWhyProgramsAreNotLive);
   // The nodes cannot read this process's pipes, so all of them use a copy.
   const ScenarioOptions repeatable = scenario.repeatable(loaded);
   if (repeatable.path != scenario.path) loaded = load_scenario_file(repeatable.path);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/base/error.h"
 #include "sim/core/program.h"
 
 namespace ordain {
@@ -16,14 +15,6 @@ std::string_view last_component(std::string_view path) { return path.substr(path
 ProgramLauncher* launcher_of(const Registry& registry, const std::string& protocol) {
   const Protocol* found = registry.find(protocol);
   return found != nullptr ? found->launcher.get() : nullptr;
-}
-
-void require_no_programs(const Scenario& scenario, const Registry& registry, const char* reason) {
-  for (const ScenarioGroup& group : scenario.groups) {
-    const Protocol* protocol = registry.find(group.protocol);
-    if (protocol == nullptr || !protocol->runs_programs) continue;
-    throw InputError(scenario.source, Problem{"", reason, "", ""});
-  }
 }
 
 void record_program_files(Value& tree, ProgramLauncher& launcher) {

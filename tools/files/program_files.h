@@ -1,5 +1,5 @@
-// Scenarios whose servers are a program, and the hashes that a repro keeps of its files. A repro's
-// paths are only compared with those that a run reports, and are never opened.
+// The hashes that a repro keeps of its program and of the files that the program has read. A
+// repro's paths are only compared with those that a run reports, and are never opened.
 #pragma once
 
 #include <string>
@@ -11,15 +11,6 @@ namespace ordain {
 
 // Returns null unless the scenario's servers are a program, and the user has named it.
 ProgramLauncher* launcher_of(const Registry& registry, const std::string& protocol);
-
-inline constexpr const char* kWhyProgramsAreNotExplored =
-    "a program cannot be model-checked, because its states cannot be compared; use `fuzz` or "
-    "`test --runs` with --bin";
-inline constexpr const char* kWhyProgramsAreNotLive =
-    "a program runs only in virtual time; use `run` or `test` with --bin, or Maelstrom itself";
-
-// Throws InputError with the reason if the scenario's servers are programs.
-void require_no_programs(const Scenario& scenario, const Registry& registry, const char* reason);
 
 // Sets "files" in the tree's `repro` object. Requires that the program has run in this process.
 void record_program_files(Value& tree, ProgramLauncher& launcher);

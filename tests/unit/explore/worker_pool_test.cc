@@ -8,6 +8,8 @@
 #include <csignal>
 #include <thread>
 
+#include "sim/core/node_error.h"
+
 namespace ordain {
 namespace {
 
@@ -35,6 +37,17 @@ TEST(WorkerPool, RepeatsTheWorkOfAWorkerThatIsKilledFromOutside) {
   for (const WorkResult& result : results) EXPECT_EQ(result.answer, std::to_string(result.number));
   close(killed[0]);
   close(killed[1]);
+}
+
+TEST(WorkerPool, PassesOnTheReasonOfAnAbortedRun) {
+  PoolTasks tasks;
+  tasks.work = [](uint32_t) -> std::string { throw NondeterminismError("n0 wrote two lines"); };
+  try {
+    the_one(tasks);
+    FAIL() << "the pool returned a result";
+  } catch (const RunAborted& error) {
+    EXPECT_STREQ(error.what(), "n0 wrote two lines");
+  }
 }
 
 TEST(WorkerPool, GivesUpOnWorkThatIsKilledEveryTime) {
