@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/check/import/edn.h"
+#include "sim/check/named_call.h"
 
 namespace ordain::check {
 namespace {
@@ -25,6 +26,7 @@ Value parts_of(const OpEvent& op, bool with_reads) {
 // [:Add {"amount" 7}]
 Value described(const Payload& body) {
   if (!body) return {};
+  if (body.is<NamedCall>()) return body.as<NamedCall>().history_value();
   const std::string fields = "[" + to_json(body) + "]";
   FormReader reader(fields, std::string(body.name()), FormReader::Dialect::Json);
   return Value::vector({Value::keyword(body.name()), reader.next()->value});

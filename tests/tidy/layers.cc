@@ -107,7 +107,8 @@ std::vector<std::string> allowed_layers(const SourceFile& file) {
   const std::string layer = layer_of(file.path);
   if (!layer.starts_with("protocols/")) return layers_below(layer);
   std::vector<std::string> out = layers_below("sim/check");
-  if (is_registration(file.path)) out.push_back("sim/scenario");
+  const bool speaks_json = layer == "protocols/maelstrom";
+  if (is_registration(file.path) || speaks_json) out.push_back("sim/scenario");
   return out;
 }
 

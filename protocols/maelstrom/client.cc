@@ -1,0 +1,272 @@
+#include "protocols/maelstrom/client.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "protocols/maelstrom/requests.h"
+#include "sim/base/text.h"
+#include "sim/core/node_error.h"
+
+namespace ordain::maelstrom {
+namespace {
+
+using LogOffsets = std::map<std::string, int64_t>;
+
+constexpr uint32_t kFinalAttempts = 3;
+constexpr uint32_t kMostFinalPolls = 1000;
+constexpr Duration kFinalRetryPause = seconds(1);
+constexpr size_t kMostAssignedKeys = 4;
+
+Duration uptime_of(const Ctx& ctx) { return {ctx.monotonic().ns}; }
+
+Value offsets_object(const LogOffsets& offsets) {
+  Value out = Value::object();
+  for (const auto& [key, offset] : offsets) {
+    out.keys.push_back({key, {}});
+    out.items.push_back(Value::number(offset));
+  }
+  return out;
+}
+
+// Returns the highest offset of each key for which a poll has returned messages.
+LogOffsets highest_offsets(const Datum& polled) {
+  LogOffsets out;
+  for (size_t i = 0; i < polled.items().size(); i += 2) {
+    for (const Datum& record : polled.items()[i + 1].items()) {
+      int64_t& highest = out[std::string(polled.items()[i].text())];
+      highest = std::max(highest, record.items()[0].number());
+    }
+  }
+  return out;
+}
+
+// Returns the keys to assign: the wanted one, and the newest of the current ones.
+Datum assignment_with(const Datum& wanted, const LogOffsets& current) {
+  std::vector<Datum> keys;
+  for (const auto& [key, offset] : current) keys.emplace_back(std::string_view(key));
+  std::stable_sort(keys.begin(), keys.end(), [](const Datum& a, const Datum& b) {
+    return a.text().size() < b.text().size();
+  });
+  if (keys.size() >= kMostAssignedKeys)
+    keys.erase(keys.begin(), keys.end() - (kMostAssignedKeys - 1));
+  keys.push_back(wanted);
+  return Datum::vector(std::move(keys));
+}
+
+// A key that stays assigned keeps its offset, and a new one starts at its committed offset.
+LogOffsets assigned_offsets(const Datum& keys, const LogOffsets& current, const Datum& committed) {
+  LogOffsets out;
+  for (const Datum& key : keys.items()) {
+    const std::string name(key.text());
+    const Datum* known = committed.is_map() ? committed.find(key) : nullptr;
+    const auto kept = current.find(name);
+    out[name] = kept != current.end() ? kept->second
+                : known != nullptr    ? std::max<int64_t>(known->number(), 0)
+                                      : 0;
+  }
+  return out;
+}
+
+}  // namespace
+
+// A restarted client skips the rounds that have begun, and so repeats no number, id or value.
+void Client::on_start(Ctx& ctx) {
+  const Settings& settings = ctx.config();
+  if (settings.rate_per_1000s > 0) {
+    while (round_start(settings, rounds_) < uptime_of(ctx) && draw_slot(settings, rounds_, ctx))
+      ++rounds_;
+  }
+  number_ = rounds_;
+  msg_id_ = 2 * static_cast<int64_t>(rounds_);
+  schedule_next(ctx);
+}
+
+void Client::on_timer(Timer timer, Ctx& ctx) {
+  if (timer == Timer::next_operation) return invoke_slot(ctx);
+  if (timer == Timer::final_read) {
+    stage_ = Stage::final_reads;
+    if (awaited_.empty()) invoke_final(ctx);
+    return;
+  }
+  if (reply_lacked_id_) {
+    const std::string server = ctx.config().roster.name(ctx.config().server_of(ctx.self()));
+    throw NodeError("well_formed",
+                    "the field \"in_reply_to\" of " + server + "'s reply to " + awaited_ +
+                        " is missing or no integer; expected the request's msg_id, " +
+                        std::to_string(msg_id_),
+                    awaited_ + "_ok.in_reply_to");
+  }
+  give_up(Datum::keyword("net-timeout"), ctx);
+}
+
+void Client::on_liveness_phase(Ctx& ctx) {
+  ctx.cancel_timer(Timer::next_operation);
+  stage_ = Stage::converging;
+  if (has_final_reads(ctx.config().workload))
+    return ctx.set_timer(Timer::final_read, kTimeToConverge);
+  if (awaited_.empty()) finish(ctx);
+}
+
+void Client::on(const Message& reply, NodeId from, Ctx& ctx) {
+  if (awaited_.empty()) return;
+  const std::optional<int64_t> id = integer_of(member(reply.body(), "in_reply_to"));
+  if (!id && from == ctx.config().server_of(ctx.self()) && reply.type() == awaited_ + "_ok") {
+    reply_lacked_id_ = true;
+  }
+  if (id != msg_id_) return;
+  if (reply.type() == "error") return take_error(reply.body(), ctx);
+  take_result(checked_result(ctx.config().workload, awaited_, call_, reply), ctx);
+}
+
+// Skips the slots whose rounds are over.
+void Client::schedule_next(Ctx& ctx) {
+  const Settings& settings = ctx.config();
+  const Duration now = uptime_of(ctx);
+  while ((slot_ = draw_slot(settings, rounds_, ctx))) {
+    if (round_start(settings, ++rounds_) <= now) continue;
+    return ctx.set_timer(Timer::next_operation, std::max(slot_->due - now, Duration{}));
+  }
+}
+
+void Client::invoke_slot(Ctx& ctx) {
+  if (!slot_) return;
+  check::NamedCall call = std::move(slot_->call);
+  slot_.reset();
+  if (call.f == "poll") {
+    const Datum wanted = std::exchange(call.key, {});
+    if (!offsets_.contains(std::string(wanted.text())))
+      call = {"assign", {}, assignment_with(wanted, offsets_)};
+  }
+  invoke(std::move(call), ctx);
+}
+
+void Client::invoke_final(Ctx& ctx) {
+  const Settings& settings = ctx.config();
+  if (settings.workload != Workload::kafka) return invoke({.f = "read", .is_final = true}, ctx);
+  if (final_reads_ == 0) {  // rewinds every log, which takes no request
+    // Another client may be one round ahead.
+    call_ = {.f = "assign",
+             .value = Datum::vector(kafka_keys_before(settings, rounds_ + 1)),
+             .is_final = true};
+    offsets_ = assigned_offsets(call_.value, {}, {});
+    ++number_;
+    record(OpPhase::invoke, ctx);
+    record(OpPhase::ok, ctx);
+  }
+  invoke({.f = "poll",
+          .value = Datum::vector({Datum::vector({Datum::keyword("poll")})}),
+          .is_final = true},
+         ctx);
+}
+
+void Client::invoke(check::NamedCall call, Ctx& ctx) {
+  call_ = std::move(call);
+  polled_ = {};
+  ++number_;
+  record(OpPhase::invoke, ctx);
+  Value body = request_body(ctx.config().workload, call_);
+  if (call_.f == "poll") body.set("offsets", offsets_object(offsets_));
+  request(std::move(body), ctx);
+}
+
+void Client::request(Value body, Ctx& ctx) {
+  const Settings& settings = ctx.config();
+  const NodeId server = settings.server_of(ctx.self());
+  awaited_ = member(body, "type").text;
+  reply_lacked_id_ = false;
+  body.set("msg_id", Value::number(++msg_id_));
+  ctx.send(server, Message(settings.roster.name(ctx.self()), settings.roster.name(server),
+                           std::move(body)));
+  ctx.set_timer(Timer::request_timeout, settings.request_timeout());
+}
+
+// A poll that returns messages commits their offsets, and succeeds only if the commit does.
+void Client::take_result(const Datum& result, Ctx& ctx) {
+  if (awaited_ == "poll") {
+    polled_ = result.is_nil() ? Datum::map({}) : result;
+    const LogOffsets highest = highest_offsets(polled_);
+    if (!highest.empty()) {
+      return request(typed_body("commit_offsets").with("offsets", offsets_object(highest)), ctx);
+    }
+  }
+  if (call_.f == "assign") offsets_ = assigned_offsets(call_.value, offsets_, result);
+  for (const auto& [key, highest] : highest_offsets(polled_)) {
+    offsets_[key] =
+        std::max(offsets_[key], std::min(highest, std::numeric_limits<int64_t>::max() - 1) + 1);
+  }
+  const bool empty_set = is_set(ctx.config().workload) && result.is_nil();
+  call_.value = completed_value(call_, call_.f == "poll" ? polled_
+                                       : empty_set       ? Datum::vector({})
+                                                         : result);
+  complete(OpPhase::ok, ctx);
+}
+
+void Client::take_error(const Value& body, Ctx& ctx) {
+  const ErrorCode error = error_code_of(body);
+  Datum described = Datum::vector(
+      {Datum::keyword(error.name), std::string_view(shortened(member(body, "text").text, 200))});
+  if (!error.definite) return give_up(std::move(described), ctx);
+  call_.error = std::move(described);
+  // This error is the only way to say that a register is empty, so it is an observation.
+  const bool found_nothing =
+      error.code == kKeyDoesNotExist && call_.f == "read" && !call_.key.is_nil();
+  complete(found_nothing ? OpPhase::ok : OpPhase::failed, ctx);
+}
+
+// An operation that changes nothing has failed, whatever became of its request.
+void Client::give_up(Datum error, Ctx& ctx) {
+  call_.error = std::move(error);
+  complete(call_.f == "read" || call_.f == "assign" ? OpPhase::failed : OpPhase::indeterminate,
+           ctx);
+}
+
+void Client::complete(OpPhase phase, Ctx& ctx) {
+  awaited_.clear();
+  ctx.cancel_timer(Timer::request_timeout);
+  call_.exact = phase == OpPhase::ok && call_.f == "read" && call_.value.is_nil();
+  record(phase, ctx);
+  if (stage_ == Stage::generating) return schedule_next(ctx);
+  if (call_.is_final) return continue_final_reads(phase, ctx);
+  if (stage_ == Stage::final_reads) return invoke_final(ctx);
+  if (!has_final_reads(ctx.config().workload)) finish(ctx);
+}
+
+void Client::record(OpPhase phase, Ctx& ctx) {
+  call_.text = call_summary(call_, phase);
+  OpEvent op = own_operation(phase, number_, call_);
+  op.key = static_cast<uint64_t>(call_.key.number());
+  ctx.operation(op);
+}
+
+// A final read is repeated until it succeeds, and a final poll until it finds nothing new.
+void Client::continue_final_reads(OpPhase phase, Ctx& ctx) {
+  const bool ok = phase == OpPhase::ok;
+  if (ok && call_.f == "read") return finish(ctx);
+  const bool progressed = ok && !highest_offsets(polled_).empty();
+  fruitless_reads_ = progressed ? 0 : fruitless_reads_ + 1;
+  if (++final_reads_ == kMostFinalPolls || fruitless_reads_ == kFinalAttempts) return finish(ctx);
+  ctx.set_timer(Timer::final_read, progressed ? Duration{} : kFinalRetryPause);
+}
+
+void Client::finish(Ctx& ctx) {
+  stage_ = Stage::finished;
+  ctx.fact(ClientFinished{number_});
+}
+
+void Client::encode(Encoder& out) const {
+  for (const uint64_t word :
+       {static_cast<uint64_t>(stage_), rounds_, number_, static_cast<uint64_t>(msg_id_)})
+    out.word(word);
+  out.bytes(awaited_);
+  ordain::encode(out, offsets_);
+}
+
+void Client::write_json(JsonWriter& out) const {
+  out.begin_object();
+  out.field("operations", number_);
+  out.field("open", awaited_.empty() ? "" : call_.text);
+  if (!offsets_.empty()) out.field("offsets", offsets_);
+  out.end_object();
+}
+
+}  // namespace ordain::maelstrom

@@ -1,0 +1,72 @@
+// A client of any workload. It keeps to one server and has one operation open at a time.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <variant>
+
+#include "protocols/maelstrom/generator.h"
+
+namespace ordain::maelstrom {
+
+// The faults have ended, and the client has nothing left to do.
+struct ClientFinished {
+  uint64_t operations = 0;
+};
+BOOST_DESCRIBE_STRUCT(ClientFinished, (), (operations))
+
+class Client {
+ public:
+  using Config = Settings;
+  using Ctx = Context<Client>;
+  using Messages = std::variant<Message>;
+  using Pick = SlotPick;
+  enum class Timer : uint8_t { next_operation, request_timeout, final_read };
+  BOOST_DESCRIBE_NESTED_ENUM(Timer, next_operation, request_timeout, final_read)
+
+  static constexpr Duration kTimeToConverge = seconds(10);  // between healing and the final reads
+
+  Client(const Config& /*config*/, NodeId /*self*/) {}
+
+  void on_start(Ctx& ctx);
+  void on(const Message& reply, NodeId from, Ctx& ctx);
+  void on_timer(Timer timer, Ctx& ctx);
+  void on_liveness_phase(Ctx& ctx);
+
+  void encode(Encoder& out) const;
+  void write_json(JsonWriter& out) const;
+
+ private:
+  enum class Stage : uint8_t { generating, converging, final_reads, finished };
+
+  void schedule_next(Ctx& ctx);
+  void invoke_slot(Ctx& ctx);
+  void invoke_final(Ctx& ctx);
+  void invoke(check::NamedCall call, Ctx& ctx);
+  void request(Value body, Ctx& ctx);
+  void take_result(const Datum& result, Ctx& ctx);
+  void take_error(const Value& body, Ctx& ctx);
+  void give_up(Datum error, Ctx& ctx);
+  void complete(OpPhase phase, Ctx& ctx);
+  void record(OpPhase phase, Ctx& ctx);
+  void continue_final_reads(OpPhase phase, Ctx& ctx);
+  void finish(Ctx& ctx);
+
+  Stage stage_ = Stage::generating;
+  uint64_t rounds_ = 0;       // that have been drawn
+  std::optional<Slot> slot_;  // the next operation
+  uint64_t number_ = 0;       // of the last operation
+  check::NamedCall call_;
+  int64_t msg_id_ = 0;
+  std::string awaited_;           // the type of the unanswered request; empty: none
+  bool reply_lacked_id_ = false;  // a message looked like its reply, but had no in_reply_to
+  uint32_t final_reads_ = 0;
+  uint32_t fruitless_reads_ = 0;  // final ones in a row that failed or, in kafka, found nothing
+
+  // Of kafka: the offset to poll from for each assigned key, and the result of the open poll.
+  std::map<std::string, int64_t> offsets_;
+  Datum polled_;
+};
+
+}  // namespace ordain::maelstrom

@@ -1,0 +1,74 @@
+// The settings of a test, with Maelstrom's names and defaults.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "protocols/maelstrom/message.h"
+#include "sim/base/ratio.h"
+
+namespace ordain::maelstrom {
+
+enum class Workload : uint8_t {
+  lin_kv,
+  echo,
+  unique_ids,
+  broadcast,
+  g_set,
+  g_counter,
+  pn_counter,
+  txn_list_append,
+  txn_rw_register,
+  kafka
+};
+// In the order of the enumerators.
+inline constexpr std::array<std::string_view, 10> kWorkloadNames{
+    "lin-kv",    "echo",       "unique-ids",      "broadcast",       "g-set",
+    "g-counter", "pn-counter", "txn-list-append", "txn-rw-register", "kafka"};
+
+constexpr bool is_set(Workload w) { return w == Workload::broadcast || w == Workload::g_set; }
+constexpr bool is_counter(Workload w) {
+  return w == Workload::g_counter || w == Workload::pn_counter;
+}
+constexpr bool is_transactional(Workload w) {
+  return w == Workload::txn_list_append || w == Workload::txn_rw_register;
+}
+constexpr bool has_final_reads(Workload w) {
+  return is_set(w) || is_counter(w) || w == Workload::kafka;
+}
+
+BOOST_DEFINE_ENUM_CLASS(Topology, grid, line, total, tree, tree2, tree3, tree4)
+
+// The scenario's "config".
+struct Config {
+  int64_t rate_per_1000s = 5000;  // operations of all clients together
+  Topology topology = Topology::grid;
+  Ratio availability{};  // the share of operations that must succeed
+  std::vector<std::string> consistency_models{"strict-serializable"};
+  std::optional<uint32_t> key_count{};  // default: by workload
+  uint32_t max_txn_length = 4;
+  uint32_t max_writes_per_key = 16;
+  std::optional<Duration> timeout{};  // default: by workload
+  uint32_t start_seeds = 4;
+  bool shuffle_threads = true;
+};
+
+// All that clients, services and checkers know about a test.
+struct Settings : Config {
+  Workload workload = Workload::lin_kv;
+  Roster roster{};
+  uint64_t operations = 0;  // at most, in the safety phase
+  Duration start{};         // of the first operation, at the earliest
+
+  uint32_t keys() const { return key_count.value_or(workload == Workload::lin_kv ? 2 : 10); }
+  Duration request_timeout() const {
+    return timeout.value_or(seconds(workload == Workload::lin_kv ? 1 : 5));
+  }
+  NodeId server_of(NodeId client) const { return NodeId(client.value % roster.servers); }
+};
+
+}  // namespace ordain::maelstrom

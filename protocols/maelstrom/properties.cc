@@ -1,0 +1,163 @@
+#include "protocols/maelstrom/properties.h"
+
+#include <set>
+
+#include "protocols/maelstrom/checkers.h"
+#include "protocols/maelstrom/client.h"
+#include "sim/base/text.h"
+#include "sim/check/lin/run_property.h"
+
+namespace ordain::maelstrom {
+namespace {
+
+struct HistoryCheck {
+  PropertyText text;
+  bool (*applies)(const Settings&) = [](const Settings&) { return false; };
+  Judgement (*check)(const Recording&, const Settings&) = nullptr;
+};
+
+template <Workload kWorkload>
+bool runs_workload(const Settings& settings) {
+  return settings.workload == kWorkload;
+}
+
+// Nodes report the first two by throwing NodeError.
+constexpr HistoryCheck kHistoryChecks[] = {
+    {{"no_crash", "no program exits or is killed by a signal"}},
+    {{"well_formed",
+      "every message is JSON with a known destination, and every reply matches its schema"}},
+    {{"operations_succeed", "operations end and some succeed; otherwise the run is undecided",
+      PropertyKind::eventually},
+     [](const Settings&) { return true; },
+     check_progress},
+    {{"available", "the share of operations that succeed is at least `availability`"},
+     [](const Settings& settings) { return !settings.availability.zero(); },
+     check_availability},
+    {{"echo_matches", "echo: each reply carries its request's payload"},
+     runs_workload<Workload::echo>,
+     check_echo},
+    {{"unique_ids", "unique-ids: no id is generated twice"},
+     runs_workload<Workload::unique_ids>,
+     check_ids},
+    {{"set_converges",
+      "broadcast, g-set: final reads have every acknowledged element, and no read invents one",
+      PropertyKind::eventually},
+     [](const Settings& settings) { return is_set(settings.workload); },
+     check_final_sets},
+    {{"counter_converges",
+      "g-counter, pn-counter: a final read is the sum of the acknowledged and some indeterminate "
+      "adds",
+      PropertyKind::eventually},
+     [](const Settings& settings) { return is_counter(settings.workload); },
+     check_final_counts},
+    {{"isolation", "txn-list-append, txn-rw-register: the history satisfies `consistency_models`"},
+     [](const Settings& settings) { return is_transactional(settings.workload); },
+     check_transactions},
+    {{"log_consistent",
+      "kafka: offsets and messages match one to one, offsets increase, and polls skip nothing"},
+     runs_workload<Workload::kafka>,
+     check_logs},
+};
+
+// Checks the history when the run ends. As a goal, it keeps the run going until every client has
+// finished.
+class HistoryProperty final : public PropertyOf<HistoryProperty> {
+ public:
+  HistoryProperty(const HistoryCheck& row, const Settings& settings)
+      : row_(&row), settings_(settings), applies_(row.applies(settings)) {}
+
+  std::string_view name() const override { return row_->text.name; }
+  PropertyKind kind() const override { return row_->text.kind; }
+  std::vector<const FactType*> facts() const override { return fact_types<ClientFinished>(); }
+  void on_fact(const FactEvent& event, Report& /*report*/) override {
+    finished_.insert(event.node);
+  }
+  bool wants_operations() const override { return applies_; }
+  void on_operation(const OpRecord& record, Report& /*report*/) override { recording_.add(record); }
+  bool measures_time() const override { return applies_ && row_->check == check_availability; }
+
+  std::string pending() const override {
+    return applies_ && finished_.size() < settings_.roster.clients ? "the clients have not finished"
+                                                                   : "";
+  }
+  // Every request has a timeout, so clients always finish if the bound is long enough.
+  std::string progress(Time /*now*/) const override { return pending(); }
+
+  void finish(Report& report) override {
+    if (!applies_ || (measures_time() && !report.violations().empty())) return;
+    const Judgement judged = row_->check(recording_, settings_);
+    if (judged.kind == Judgement::Kind::undecided) report.undecided(name(), judged.reason);
+    if (judged.kind != Judgement::Kind::violated) return;
+    const OpRecord& at = recording_.last_record(judged.operation);
+    report.violated(name(), judged.reason, at.event, at.time, at.client, judged.signature);
+  }
+
+ private:
+  const HistoryCheck* row_;
+  Settings settings_;
+  bool applies_;
+  Recording recording_;
+  std::set<NodeId> finished_;
+};
+
+class LinearizableRegisters final
+    : public PropertyOf<LinearizableRegisters, check::lin::RunProperty> {
+ public:
+  static constexpr PropertyText kText{"linearizable", "lin-kv: each key is an atomic register"};
+
+  explicit LinearizableRegisters(const Settings& settings)
+      : PropertyOf(check::lin::OnlineOptions{.model = check::Model::Register}),
+        applies_(settings.workload == Workload::lin_kv),
+        nodes_(std::make_shared<const Groups>(settings.roster.servers)) {
+    own_report_.speak_for(*nodes_, 0);
+  }
+
+  bool wants_operations() const override { return applies_; }
+  void on_operation(const OpRecord& record, Report& report) override {
+    RunProperty::on_operation(record, own_report_);
+    forward_violation(report);
+  }
+  void finish(Report& report) override {
+    RunProperty::finish(own_report_);
+    forward_violation(report);
+    const std::string why = own_report_.undecided();
+    if (!why.empty()) report.undecided(name(), why.substr(why.find(' ') + 1));
+  }
+
+ private:
+  Said said_by(const OpRecord& record) const override {
+    const auto& call = record.op.body.as<check::NamedCall>();
+    const bool swapped = call.f == "cas" && record.op.phase == OpPhase::ok;
+    return {record.op.phase, call.f, call.key, swapped ? Datum::boolean(true) : call.value};
+  }
+
+  void forward_violation(Report& report) const {
+    for (const Violation& found : own_report_.violations()) {
+      report.violated(name(), found.reason, found.event, found.time, found.node,
+                      hex64(found.fingerprint));
+    }
+  }
+
+  bool applies_;
+  // The checker calls clients by their node numbers. A run's report leaves names as they are in a
+  // group that counts from n0, so a report of a plain group translates them first.
+  std::shared_ptr<const Groups> nodes_;
+  Report own_report_;
+};
+
+}  // namespace
+
+std::vector<WorkloadProperty> workload_properties() {
+  std::vector<WorkloadProperty> out;
+  for (const HistoryCheck& row : kHistoryChecks) {
+    out.push_back({row.text, [&row](const Settings& settings) {
+                     return std::make_unique<HistoryProperty>(row, settings);
+                   }});
+  }
+  out.push_back({LinearizableRegisters::kText, [](const Settings& settings) {
+                   return std::make_unique<LinearizableRegisters>(settings);
+                 }});
+  return out;
+}
+
+}  // namespace ordain::maelstrom

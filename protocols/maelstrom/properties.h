@@ -1,0 +1,20 @@
+// The properties of all workloads. One that does not apply to a test's workload observes nothing.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+#include "protocols/maelstrom/config.h"
+#include "sim/check/hears.h"
+
+namespace ordain::maelstrom {
+
+struct WorkloadProperty {
+  PropertyText text;
+  std::function<std::unique_ptr<Property>(const Settings&)> make;
+};
+
+std::vector<WorkloadProperty> workload_properties();
+
+}  // namespace ordain::maelstrom

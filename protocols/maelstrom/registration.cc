@@ -1,0 +1,249 @@
+#include "protocols/maelstrom/registration.h"
+
+#include <algorithm>
+
+#include "protocols/maelstrom/checkers.h"
+#include "protocols/maelstrom/client.h"
+#include "protocols/maelstrom/properties.h"
+#include "protocols/maelstrom/server.h"
+#include "protocols/maelstrom/service.h"
+#include "protocols/maelstrom/topology.h"
+#include "sim/base/decimal.h"
+
+namespace ordain {
+namespace maelstrom {
+
+// The spellings of two settings.
+struct RateText {
+  int64_t value = 0;
+};
+struct AvailabilityText {
+  Ratio value;
+};
+
+}  // namespace maelstrom
+
+template <>
+struct Codec<maelstrom::RateText> {
+  static constexpr int64_t kMost = 1'000'000;
+
+  static void read(const At& at, maelstrom::RateText& out, const Limits&, Reading& reading) {
+    const std::optional<FixedPoint> rate =
+        at.value.is(Value::Kind::number) ? parse_fixed_point(at.value.text, 3) : std::nullopt;
+    if (!rate || rate->value < (rate->exact ? 0 : 1) || rate->value > kMost * 1000) {
+      return reading.expected(at, "0, or a number from 0.001 to " + std::to_string(kMost));
+    }
+    out.value = rate->value;
+  }
+  static Value write(maelstrom::RateText rate) {
+    const std::string whole = std::to_string(rate.value / 1000);
+    const int64_t thousandths = rate.value % 1000;
+    return Value::number(
+        thousandths == 0 ? whole : whole + '.' + std::to_string(1000 + thousandths).substr(1));
+  }
+  static Value schema(const Limits&) {
+    return Value::object()
+        .with("type", Value::string("number"))
+        .with("minimum", Value::number(0))
+        .with("maximum", Value::number(kMost));
+  }
+  static std::string words() { return "number"; }
+};
+
+template <>
+struct Codec<maelstrom::AvailabilityText> {
+  static void read(const At& at, maelstrom::AvailabilityText& out, const Limits&,
+                   Reading& reading) {
+    const std::optional<Ratio> share =
+        at.value.text == "total" ? Ratio{1, 1} : parse_ratio(at.value.text);
+    if (!share) return reading.expected(at, "\"total\" or a number from 0 to 1");
+    out.value = *share;
+  }
+  static Value write(maelstrom::AvailabilityText share) { return Codec<Ratio>::write(share.value); }
+  static Value schema(const Limits& limits) {
+    return Value::object().with(
+        "anyOf", Value::array({codec::choice_schema({"total"}), Codec<Ratio>::schema(limits)}));
+  }
+  static std::string words() { return "\"total\" or a ratio"; }
+};
+
+namespace maelstrom {
+namespace {
+
+// The keys of "clients" beside count, operations and workload.
+struct ClientOptions {
+  Duration start{};
+};
+
+// In the order of kWorkloadNames.
+constexpr std::array<const char*, kWorkloadNames.size()> kWorkloadTexts{
+    "read, write and cas on linearizable registers",
+    "a server returns each request's payload",
+    "servers generate ids that all differ",
+    "every message reaches every server",
+    "an eventually consistent set that only grows",
+    "an eventually consistent counter that only grows",
+    "an eventually consistent counter that grows and shrinks",
+    "transactions that read lists and append to them",
+    "transactions that read and write registers",
+    "append-only logs with offsets, polls and commits"};
+
+std::shared_ptr<const AnyTable> config_table() {
+  return Table<Config>("maelstrom")
+      .field_as<RateText>("rate", &Config::rate_per_1000s,
+                          "operations per second of all clients together")
+      .field("topology", &Config::topology, "broadcast: the neighbours suggested to each server")
+      .field_as<AvailabilityText>("availability", &Config::availability,
+                                  "the share of operations that must succeed")
+      .field("consistency_models", &Config::consistency_models,
+             "the models that transactions must satisfy")
+      .field("key_count", &Config::key_count,
+             "how many keys are in use at a time; default: 2 for lin-kv, otherwise 10")
+      .at_least(1)
+      .field("max_txn_length", &Config::max_txn_length,
+             "the most micro-operations in a transaction")
+      .at_least(1)
+      .at_most(1000)
+      .field("max_writes_per_key", &Config::max_writes_per_key,
+             "transactions and kafka: the mean number of writes after which a key is replaced")
+      .at_least(1)
+      .field("timeout", &Config::timeout,
+             "how long a client waits for a reply; default: 1s for lin-kv, otherwise 5s")
+      .at_least(milliseconds(1))
+      .field("start_seeds", &Config::start_seeds,
+             "how many random seeds a program may start with; runs share started programs")
+      .at_least(1)
+      .field("shuffle_threads", &Config::shuffle_threads,
+             "whether the seed orders and preempts a program's threads")
+      .share();
+}
+
+std::vector<WorkloadEntry> workload_entries() {
+  const auto options = Table<ClientOptions>("maelstrom clients")
+                           .field("start", &ClientOptions::start, "when the clients begin")
+                           .at_least(0)
+                           .share();
+  std::vector<WorkloadEntry> out;
+  for (size_t i = 0; i < kWorkloadNames.size(); ++i)
+    out.push_back({std::string(kWorkloadNames[i]), kWorkloadTexts[i], options});
+  return out;
+}
+
+Settings settings_of(const ClusterPlan& plan) {
+  Settings out{plan.config_as<Config>()};
+  for (size_t i = 0; i < kWorkloadNames.size(); ++i) {
+    if (kWorkloadNames[i] == plan.workload) out.workload = static_cast<Workload>(i);
+  }
+  out.roster = {plan.servers, plan.clients};
+  out.operations = plan.operations;
+  if (plan.workload_config)
+    out.start = static_cast<const ClientOptions*>(plan.workload_config.get())->start;
+  return out;
+}
+
+std::vector<Problem> check_config(const ClusterPlan& plan) {
+  const std::vector<std::string> known = consistency_model_names();
+  const std::vector<std::string>& models = plan.config_as<Config>().consistency_models;
+  const std::string allowed = "one of: " + join(known, ", ");
+  std::vector<Problem> out;
+  if (models.empty())
+    out.push_back({"/consistency_models", "no consistency model is named", allowed, ""});
+  for (size_t i = 0; i < models.size(); ++i) {
+    if (std::find(known.begin(), known.end(), models[i]) != known.end()) continue;
+    out.push_back({"/consistency_models/" + std::to_string(i),
+                   "Ordain cannot check the consistency model " + to_json(shortened(models[i], 60)),
+                   allowed, did_you_mean(models[i], known)});
+  }
+  return out;
+}
+
+std::vector<PropertyEntry> property_entries() {
+  std::vector<PropertyEntry> out;
+  out.push_back({std::string(AllInitialize::kName), std::string(AllInitialize::kAbout),
+                 PropertyKind::eventually, [](const ClusterPlan& plan) {
+                   return std::make_unique<AllInitialize>(plan.servers);
+                 }});
+  for (const WorkloadProperty& property : workload_properties()) {
+    out.push_back(
+        {std::string(property.text.name), std::string(property.text.about), property.text.kind,
+         [make = property.make](const ClusterPlan& plan) { return make(settings_of(plan)); }});
+  }
+  return out;
+}
+
+// Does not use add_nodes(), which needs a wire format for live mode.
+std::vector<std::unique_ptr<NodeTable>> build_cluster(
+    const ClusterPlan& plan, const std::shared_ptr<ProgramLauncher>& launcher) {
+  const auto settings = std::make_shared<const Settings>(settings_of(plan));
+  ServerConfig server;
+  server.start_seeds = settings->start_seeds;
+  server.shuffle_threads = settings->shuffle_threads;
+  server.roster = settings->roster;
+  server.launcher = launcher;
+  server.cold_start = plan.cold_start;
+  if (settings->workload == Workload::broadcast) {
+    server.setup = std::make_shared<const Value>(
+        typed_body("topology").with("topology", topology_map(settings->topology, plan.servers)));
+  }
+  std::vector<std::unique_ptr<NodeTable>> out;
+  out.push_back(std::make_unique<TypedNodes<Server>>(
+      std::make_shared<const ServerConfig>(std::move(server)), plan.servers));
+  if (plan.clients > 0) out.push_back(std::make_unique<TypedNodes<Client>>(settings, plan.clients));
+  out.push_back(
+      std::make_unique<TypedNodes<Service>>(settings, static_cast<uint32_t>(kServices.size())));
+  return out;
+}
+
+// Maelstrom never restarts a node, duplicates a message, or cuts a node off from its clients and
+// services. A workload gets such faults only if a program that passes there can be expected to
+// cope.
+void adjust_tolerance(const ClusterPlan& plan, Tolerance& tolerance) {
+  const Settings settings = settings_of(plan);
+  const Workload workload = settings.workload;
+  const bool may_time_out = settings.availability.zero();
+  const bool retries_are_unsafe = is_counter(workload) || workload == Workload::kafka;
+  tolerance.crashes = workload == Workload::echo && may_time_out;
+  tolerance.duplication = workload == Workload::echo || is_set(workload);
+  tolerance.loss = tolerance.long_delays = may_time_out && !retries_are_unsafe;
+  tolerance.pauses = may_time_out;
+}
+
+std::string tell(const FactEvent& event) {
+  const bool restarted = event.fact.is<Initialized>() && event.fact.as<Initialized>().after_restart;
+  return restarted ? "has initialized again" : "";
+}
+
+}  // namespace
+
+Protocol protocol(std::shared_ptr<ProgramLauncher> launcher) {
+  Protocol out;
+  out.name = "maelstrom";
+  out.about = "Maelstrom's workloads: each server is an unmodified program, named with --bin.";
+  out.config = config_table();
+  out.workloads = workload_entries();
+  out.properties = property_entries();
+  out.facts = fact_types<Initialized, ClientFinished>();
+  out.core = [](const ClusterPlan& plan) { return plan.servers; };
+  out.build = [launcher](const ClusterPlan& plan) { return build_cluster(plan, launcher); };
+  out.check_config = check_config;
+  out.tell = tell;
+  out.cluster_settings = {"rate",      "topology",       "availability",       "consistency_models",
+                          "key_count", "max_txn_length", "max_writes_per_key", "timeout"};
+  out.shrinkable = {{"/rate", true}, {"/key_count"}, {"/max_txn_length", true}};
+  out.prepare = [bound = launcher != nullptr](const ClusterPlan&) -> std::vector<Problem> {
+    if (bound) return {};
+    return {{"", "this scenario's servers are programs, and no program is named", "",
+             "name the program with --bin PATH"}};
+  };
+  out.tolerates.liveness_bound = seconds(60);
+  out.adjust_tolerance = adjust_tolerance;
+  out.naming = {true, {kServices.begin(), kServices.end()}};
+  out.runs_programs = true;
+  out.launcher = std::move(launcher);
+  return out;
+}
+
+void register_protocol(Registry& registry) { registry.add(protocol(nullptr)); }
+
+}  // namespace maelstrom
+}  // namespace ordain

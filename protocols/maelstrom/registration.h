@@ -1,0 +1,16 @@
+// Registers the protocol "maelstrom", whose servers are unmodified programs.
+#pragma once
+
+#include <memory>
+
+#include "sim/scenario/protocol.h"
+
+namespace ordain::maelstrom {
+
+// Without a launcher, scenarios can be loaded and validated, but not run.
+Protocol protocol(std::shared_ptr<ProgramLauncher> launcher);
+
+// Registers it without a launcher. Registry::replace() binds a program later.
+void register_protocol(Registry& registry);
+
+}  // namespace ordain::maelstrom

@@ -1,0 +1,33 @@
+// The body of an operation (Function::call) that brings its own :f and :value, as those of Jepsen's
+// workloads do. Histories and timelines show it under that name.
+#pragma once
+
+#include <string>
+
+#include "sim/check/value.h"
+#include "sim/core/operation.h"
+
+namespace ordain::check {
+
+struct NamedCall {
+  std::string f;          // "broadcast"
+  Value key{};            // nil: it has none; otherwise histories show the pair [key value]
+  Value value{};          // the argument, or the result once the operation is ok
+  Value error{};          // nil: the operation met none
+  bool is_final = false;  // it was made after the system had time to converge
+  bool exact = false;     // its nil result is an observation
+  std::string text{};     // for timelines: "read k3 = 4"
+
+  Value history_value() const { return key.is_nil() ? value : Value::vector({key, value}); }
+
+  std::string_view message_name() const { return f; }
+  void encode(Encoder& out) const;
+  void write_json(JsonWriter& out) const;
+};
+
+// Returns null if the operation has another body.
+inline const NamedCall* named_call(const OpEvent& op) {
+  return op.body.is<NamedCall>() ? &op.body.as<NamedCall>() : nullptr;
+}
+
+}  // namespace ordain::check
