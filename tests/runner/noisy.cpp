@@ -1,0 +1,32 @@
+// Answers each line with hardware randomness, clocks, ids, addresses and the outcome of a race.
+// The line "spin" waits for a thread in a loop without system calls.
+#include <unistd.h>
+#include <x86intrin.h>
+
+#include <atomic>
+#include <chrono>
+#include <cstdio>
+#include <random>
+#include <thread>
+
+int main() {
+  std::random_device entropy;
+  char line[256];
+  while (std::fgets(line, sizeof line, stdin) != nullptr) {
+    std::atomic<int> winner = 0;
+    const auto racer = [&winner](int name, unsigned delay) {
+      usleep(delay % 2000);
+      int nobody = 0;
+      winner.compare_exchange_strong(nobody, name);
+    };
+    std::thread first(racer, 1, entropy()), second(racer, 2, entropy());
+    while (line[0] == 's' && winner == 0) {
+    }
+    first.join();
+    second.join();
+    const long now = std::chrono::system_clock::now().time_since_epoch().count();
+    std::fprintf(stderr, "%d %llu\n", gettid(), __rdtsc());
+    std::printf("%d %u %ld %p %s", winner.load(), entropy(), now, static_cast<void*>(line), line);
+    std::fflush(stdout);
+  }
+}

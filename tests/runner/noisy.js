@@ -1,0 +1,15 @@
+// Answers each line after a timer and a job in the thread pool.
+const { randomBytes } = require('crypto');
+const { createInterface } = require('readline');
+
+let beats = 0;
+setInterval(() => (beats += 1), 50);
+
+createInterface({ input: process.stdin }).on('line', async (line) => {
+  await new Promise((resolve) => setTimeout(resolve, Math.random() * 3));
+  randomBytes(4, (error, secret) => {
+    const litter = new Array(2000).fill(0).map((zero, index) => ({ index }));
+    console.error(process.pid, process.hrtime.bigint(), beats, litter.length, error);
+    console.log(secret.toString('hex'), Math.random(), Date.now(), line);
+  });
+});

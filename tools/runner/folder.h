@@ -1,0 +1,73 @@
+// A node's own files, and the part of them that survives a power loss.
+//
+// The program uses real files, in a real folder that is created on first use. A file's contents are
+// durable as of its last fsync. Names are durable as of the last fsync of anything, as in a file
+// system with one journal. A crash therefore undoes each creation, rename and removal that no fsync
+// has followed, and a file that was never synced comes back empty. Links and modes do not survive.
+//
+// An `inner` path is relative to the folder, and is either empty or starts with "/".
+#pragma once
+
+#include <sys/stat.h>
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "sim/core/program.h"
+#include "tools/runner/janitor.h"
+
+namespace ordain::runner {
+
+class Folder {
+ public:
+  // What the program sees in place of the real inode's details.
+  struct Inode {
+    uint64_t number = 1;
+    int64_t modified = 0;  // on the wall clock
+    std::shared_ptr<const std::string> durable{};
+  };
+  struct Usage {
+    size_t bytes = 0, entries = 0;
+  };
+
+  explicit Folder(std::string scratch) : scratch_(std::move(scratch)) {}
+  Folder(const Folder& original);  // copies the files
+  Folder& operator=(const Folder&) = delete;
+  ~Folder();
+
+  void restore(const ProgramFiles& files, int64_t now);
+
+  bool exists() const { return !root_.empty(); }
+  std::string real_path(const std::string& inner);  // creates the folder if necessary
+  std::optional<std::string> inner_path(const std::string& real) const;
+
+  Inode* find(const struct stat& status);  // null for a file that is not the node's
+  Inode& note_created(const std::string& real, int64_t now);
+  void note_modified(const std::string& real, int64_t now);
+  // Creates the directories above `inner`.
+  void make_parents(const std::string& inner, int64_t now);
+
+  // Makes the contents of the regular file at `real` durable.
+  void sync(const std::string& real);
+  void sync_all();
+  ProgramFiles durable_image();
+
+  // Adds to an upper bound of the usage, and measures it only if the bound is above `limit`.
+  Usage grow(Usage by, Usage limit);
+
+ private:
+  using Visitor = std::function<void(const std::string& inner, const struct stat&)>;
+  void walk(const Visitor& visit, const std::string& inner = "") const;
+
+  std::string scratch_, root_;
+  std::shared_ptr<Janitor> janitor_;
+  dev_t device_ = 0;
+  std::map<ino_t, Inode> inodes_;
+  uint64_t last_number_ = 1;
+  Usage bound_;
+};
+
+}  // namespace ordain::runner

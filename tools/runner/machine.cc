@@ -1,0 +1,102 @@
+#include "tools/runner/machine.h"
+
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+
+namespace ordain::runner {
+
+Deadline VirtualClock::after(int64_t duration) const {
+  return {now + std::max<int64_t>(duration, 0) + vdso::kLead};
+}
+
+Deadline VirtualClock::when(int64_t reading, bool on_wall) const {
+  return {after(reading - (on_wall ? wall() : monotonic())).at, on_wall};
+}
+
+Descriptor Process::file(int number) const {
+  const long copy = syscall(SYS_pidfd_getfd, handle.get(), number, 0);
+  if (copy < 0 && errno != EBADF) checked(copy, "inspect a program's file");
+  return Descriptor(copy);
+}
+
+// The ids lie above every real process id, so a call that is not translated reaches no process.
+Machine::Machine(const std::string& scratch, const ProgramStart& start, const Limits& chosen)
+    : limits(chosen),
+      clock{.wall_offset = start.wall_offset},
+      random(start.seed),
+      folder(scratch),
+      first_id(5'000'000 + static_cast<int>(random.next() % 4'000'000)),
+      next_id(first_id) {
+  folder.restore(start.files, clock.wall());
+}
+
+void Machine::finish(ProgramEnd how, const std::string& why) {
+  if (has_ended()) return;
+  end = how;
+  why_ended = why;
+}
+
+void Machine::refuse(const std::string& call, const std::string& why) {
+  constexpr size_t kMostRefusals = 100;
+  const std::string text = call + ": " + why;
+  if (refusals.size() < kMostRefusals && refusals.insert(text).second) new_refusals.push_back(text);
+}
+
+void Machine::note_growth(Folder::Usage by) {
+  const Folder::Usage used = folder.grow(by, {limits.folder_bytes, limits.folder_entries});
+  disk_bytes_in_step += by.bytes;
+  if (used.bytes > limits.folder_bytes) {
+    finish(ProgramEnd::too_much_output,
+           "stored more than " + in_mebibytes(limits.folder_bytes) + " in files");
+  } else if (used.entries > limits.folder_entries) {
+    finish(ProgramEnd::too_much_output,
+           "created more than " + std::to_string(limits.folder_entries) + " files");
+  } else if (disk_bytes_in_step > limits.disk_bytes_per_step) {
+    finish(ProgramEnd::too_much_output, "wrote or synced more than " +
+                                            in_mebibytes(limits.disk_bytes_per_step) +
+                                            " of files without waiting");
+  }
+}
+
+void Machine::publish_durable_image() {
+  constexpr size_t kEntryOverhead = 128;
+  ProgramFiles image = folder.durable_image();
+  for (const auto& [name, contents] : image) {
+    disk_bytes_in_step += kEntryOverhead + name.size() + contents.size();
+  }
+  streams.mark_synced(std::move(image));
+  note_growth({});
+}
+
+void Machine::kill(Process& process, int status) {
+  if (process.status) return;
+  process.status = status;
+  if (process.handle) {
+    syscall(SYS_pidfd_send_signal, process.handle.get(), SIGKILL, nullptr, 0);
+  } else if (process.real > 0) {
+    ::kill(process.real, SIGKILL);
+  }
+  // The first thread has the lowest id, and can only be reaped last.
+  for (auto entry = threads.rbegin(); entry != threads.rend(); ++entry) {
+    Thread& thread = entry->second;
+    if (thread.process != process.id || thread.gone) continue;
+    thread.tracee.reap();
+    thread.gone = true;
+    thread.wait.files.clear();
+  }
+  process.handle = {};
+  process.timers.clear();
+  process.timer_files.clear();
+}
+
+void Machine::kill_all() {
+  for (auto& [id, process] : processes) kill(process, SIGKILL);
+}
+
+std::string in_mebibytes(size_t bytes) { return std::to_string(bytes / kMebibyte) + " MiB"; }
+
+}  // namespace ordain::runner

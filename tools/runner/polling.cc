@@ -1,0 +1,184 @@
+#include "tools/runner/polling.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/select.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <sys/sysmacros.h>
+#include <sys/uio.h>
+#include <unistd.h>
+
+#include <algorithm>
+
+#include "tools/runner/call.h"
+
+namespace ordain::runner {
+namespace {
+
+constexpr long kEpollPwait2 = 441;  // missing from older headers
+
+struct PollRequest {
+  std::vector<WatchedFile> files{};
+  int64_t timeout = -1;       // negative: none
+  uint64_t mask_address = 0;  // of the signal mask for the wait
+};
+
+bool is_random_device(const Descriptor& file) {
+  struct stat status {};
+  return fstat(file.get(), &status) == 0 && S_ISCHR(status.st_mode) &&
+         (status.st_rdev == makedev(1, 8) || status.st_rdev == makedev(1, 9));
+}
+
+Outcome read_random_device(Call& call) {
+  iovec buffer{reinterpret_cast<void*>(call.arguments[1]), call.arguments[2]};
+  if (call.number == SYS_readv) buffer = call.tracee.get<iovec>(call.arguments[1]);
+  const std::string bytes = call.machine.random.bytes(std::min(buffer.iov_len, kMebibyte));
+  const bool stored = call.tracee.write(reinterpret_cast<uint64_t>(buffer.iov_base), bytes);
+  return call.answer(stored ? static_cast<long>(bytes.size()) : -EFAULT);
+}
+
+Outcome read_when_ready(Call& call) {
+  const int number = call.integer(0);
+  if (number == 0) call.machine.input_reader = call.thread.id;
+  if (call.waited)
+    return any_ready(call.process, call.waited->files) ? call.pass() : call.interrupt();
+  call.machine.streams.feed();
+  std::vector<WatchedFile> files{{number, POLLIN}};
+  if (any_ready(call.process, files)) {
+    return is_random_device(files[0].file) ? read_random_device(call) : call.pass();
+  }
+  const int status = fcntl(files[0].file.get(), F_GETFL);
+  const int flags = call.number == SYS_recvfrom  ? call.integer(3)
+                    : call.number == SYS_recvmsg ? call.integer(2)
+                                                 : 0;
+  if ((status & O_NONBLOCK) != 0 || (flags & MSG_DONTWAIT) != 0) return call.answer_idle(-EAGAIN);
+  const bool is_empty_read = call.number == SYS_read && call.arguments[2] == 0;
+  if (is_empty_read || (status & O_ACCMODE) == O_WRONLY) return call.pass();
+  call.thread.idle_calls = 0;
+  return call.park({.what = Wait::For::files, .deadline = {}, .files = std::move(files)});
+}
+
+std::vector<pollfd> poll_entries(const Call& call) {
+  std::vector<pollfd> entries(std::min<uint32_t>(call.arguments[1], FD_SETSIZE));
+  call.tracee.read(call.arguments[0], entries.data(), entries.size() * sizeof(pollfd));
+  return entries;
+}
+
+size_t select_set_size(const Call& call) {
+  return (std::clamp(call.integer(0), 0, FD_SETSIZE) + 7) / 8;
+}
+
+std::vector<WatchedFile> selected_files(const Call& call) {
+  std::vector<WatchedFile> files;
+  size_t argument = 1;
+  for (const short events : std::array<short, 3>{POLLIN, POLLOUT, POLLPRI}) {
+    fd_set set{};
+    const uint64_t address = call.arguments[argument++];
+    if (address == 0 || !call.tracee.read(address, &set, select_set_size(call))) continue;
+    for (int number = 0; number < std::min(call.integer(0), FD_SETSIZE); ++number) {
+      if (FD_ISSET(number, &set)) files.push_back({number, events});
+    }
+  }
+  return files;
+}
+
+PollRequest decode_poll(const Call& call) {
+  const auto timeout_at = [&](size_t index, int64_t unit) {
+    const uint64_t address = call.arguments[index];
+    return address == 0 ? -1 : std::max<int64_t>(call.duration_at(address, unit), 0);
+  };
+  switch (call.number) {
+    case SYS_select:
+      return {selected_files(call), timeout_at(4, 1000)};
+    case SYS_pselect6:
+      return {selected_files(call), timeout_at(4, 1),
+              call.arguments[5] == 0 ? 0 : call.tracee.get<uint64_t>(call.arguments[5])};
+    case SYS_poll:
+    case SYS_ppoll: {
+      PollRequest request{.timeout = call.integer(2) * kMillisecond};
+      if (call.number == SYS_ppoll) request = {{}, timeout_at(2, 1), call.arguments[3]};
+      for (const pollfd& entry : poll_entries(call)) {
+        if (entry.fd >= 0) request.files.push_back({entry.fd, entry.events});
+      }
+      return request;
+    }
+    default:
+      return {{{call.integer(0), POLLIN}},
+              call.number == kEpollPwait2 ? timeout_at(3, 1) : call.integer(3) * kMillisecond,
+              call.number == SYS_epoll_wait ? 0 : call.arguments[4]};
+  }
+}
+
+Outcome answer_nothing_ready(Call& call) {
+  if (call.number == SYS_poll || call.number == SYS_ppoll) {
+    std::vector<pollfd> entries = poll_entries(call);
+    for (pollfd& entry : entries) entry.revents = 0;
+    call.tracee.write(call.arguments[0], {reinterpret_cast<const char*>(entries.data()),
+                                          entries.size() * sizeof(pollfd)});
+  } else if (call.number == SYS_select || call.number == SYS_pselect6) {
+    const std::string none(select_set_size(call), '\0');
+    for (size_t set = 1; set <= 3; ++set) {
+      if (call.arguments[set] != 0) call.tracee.write(call.arguments[set], none);
+    }
+    call.put_duration(call.arguments[4], 0);
+  }
+  return call.answer(0);
+}
+
+Outcome poll_when_ready(Call& call) {
+  if (call.waited) {
+    if (any_ready(call.process, call.waited->files)) return call.pass();
+    if (call.has_timed_out()) return answer_nothing_ready(call);
+    if (!call.waited->mask) return call.answer(-EINTR);
+    // Only the kernel can run a handler under the temporary mask. It returns at once.
+    call.thread.queued |= call.thread.raised & ~*call.waited->mask;
+    return call.pass();
+  }
+  call.machine.streams.feed();
+  PollRequest request = decode_poll(call);
+  if (any_ready(call.process, request.files)) return call.pass();
+  Wait wait{.what = Wait::For::files, .deadline = {}, .files = std::move(request.files)};
+  if (request.mask_address != 0) wait.mask = call.tracee.get<SignalSet>(request.mask_address);
+  if (request.timeout == 0) {
+    const std::optional<Deadline> nap = count_idle_call(call.machine, call.thread);
+    if (!nap) return answer_nothing_ready(call);
+    wait.deadline = *nap;
+  } else {
+    call.thread.idle_calls = 0;
+    if (request.timeout > 0) wait.deadline = call.machine.clock.after(request.timeout);
+  }
+  return call.park(std::move(wait));
+}
+
+}  // namespace
+
+bool any_ready(const Process& process, std::vector<WatchedFile>& files) {
+  for (WatchedFile& watched : files) {
+    if (!watched.file) watched.file = process.file(watched.number);
+    if (!watched.file || watched.file.is_ready(watched.events)) return true;
+  }
+  return false;
+}
+
+Outcome handle_polling_call(Call& call) {
+  switch (call.number) {
+    case SYS_read:
+    case SYS_readv:
+    case SYS_recvfrom:
+    case SYS_recvmsg:
+      return read_when_ready(call);
+    case SYS_poll:
+    case SYS_ppoll:
+    case SYS_select:
+    case SYS_pselect6:
+    case SYS_epoll_wait:
+    case SYS_epoll_pwait:
+    case kEpollPwait2:
+      return poll_when_ready(call);
+    default:
+      return Outcome::unknown;
+  }
+}
+
+}  // namespace ordain::runner

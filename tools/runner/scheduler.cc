@@ -1,0 +1,130 @@
+#include "tools/runner/scheduler.h"
+
+#include <sys/ptrace.h>
+#include <sys/wait.h>
+
+#include <climits>
+
+#include "tools/runner/call.h"
+#include "tools/runner/polling.h"
+#include "tools/runner/processes.h"
+#include "tools/runner/signals.h"
+#include "tools/runner/timers.h"
+
+namespace ordain::runner {
+namespace {
+
+constexpr int64_t kLongestStall = 3 * kMillisecond;
+constexpr size_t kLongestTurn = 1000;  // calls
+constexpr uint64_t kStepsBetweenMemoryChecks = 64;
+
+}  // namespace
+
+Scheduler::Scheduler(Machine& machine, uint64_t seed, int cpu)
+    : machine_(machine), watchdog_(machine), cpu_(cpu) {
+  if (seed != 0) order_.emplace(seed);
+}
+
+void Scheduler::run_until_idle() {
+  while (!machine_.has_ended()) {
+    forget_the_dead();
+    machine_.streams.feed();
+    if (Thread* thread = choose()) {
+      run(*thread);
+      continue;
+    }
+    const bool was_maybe_full = machine_.streams.drain() >= PIPE_BUF / 2;
+    watchdog_.check_output();
+    if (!was_maybe_full) break;  // otherwise a thread may now be able to write
+  }
+  if (++machine_.steps % kStepsBetweenMemoryChecks == 0) watchdog_.check_memory();
+}
+
+bool Scheduler::is_ready(Thread& thread) {
+  Wait& wait = thread.wait;
+  const Process& process = machine_.process_of(thread);
+  if (process.stopped) return false;
+  if (wait.woken || wait.deadline.at <= machine_.clock.now) return true;
+  if (wait.what == Wait::For::turn || wait.what == Wait::For::vfork ||
+      wait.what == Wait::For::ever) {
+    return false;
+  }
+  return has_deliverable_signal(thread) || any_ready(process, wait.files);
+}
+
+Thread* Scheduler::choose() {
+  std::map<int, Thread>& threads = machine_.threads;
+  ready_.clear();
+  auto next = threads.upper_bound(machine_.last_scheduled);
+  for (size_t left = threads.size(); left > 0 && (order_ || ready_.empty()); --left, ++next) {
+    if (next == threads.end()) next = threads.begin();
+    if (is_ready(next->second)) ready_.push_back(&next->second);
+  }
+  if (ready_.empty()) return nullptr;
+  Thread* chosen = ready_[order_ ? order_->next() % ready_.size() : 0];
+  machine_.last_scheduled = chosen->id;
+  return chosen;
+}
+
+// Runs the thread until it is parked or gone.
+void Scheduler::run(Thread& thread) {
+  thread.tracee.move_to_cpu(cpu_);
+  publish_clock(machine_, thread);
+  if (thread.wait.what == Wait::For::turn || !thread.tracee.is_in_call()) thread.wait = {};
+  const bool has_signal = (thread.queued | thread.raised) != 0;
+  if (thread.spinning_since && !has_signal && watchdog_.still_spins(thread)) return;
+  thread.spinning_since.reset();
+  for (size_t calls = 1;; ++calls) {
+    if (thread.tracee.is_in_call() && handle_call(machine_, thread) == Outcome::suspend) return;
+    if (thread.gone || machine_.has_ended() || machine_.process_of(thread).stopped) return;
+    if (!run_to_next_call(thread) || preempts(thread, calls)) return;
+  }
+}
+
+// Returns false if the thread is parked or gone instead.
+bool Scheduler::run_to_next_call(Thread& thread) {
+  Process& process = machine_.process_of(thread);
+  raise_queued_signals(process, thread);
+  for (int signal = 0; !thread.gone && !machine_.has_ended();) {
+    thread.tracee.resume(std::exchange(signal, 0));
+    const std::optional<int> status = watchdog_.await_stop(thread);
+    if (!status) return false;
+    const int event = *status >> 16;
+    if (!WIFSTOPPED(*status)) {
+      end_process(machine_, process, *status);
+    } else if (event == PTRACE_EVENT_SECCOMP) {
+      count_stop();
+      thread.tracee.load_registers();
+      thread.interrupted_call.reset();
+      return true;
+    } else if (event == 0) {
+      count_stop();
+      signal = on_signal_stop(machine_, thread, WSTOPSIG(*status));
+    }
+  }
+  return false;
+}
+
+bool Scheduler::preempts(Thread& thread, size_t calls_in_turn) {
+  if (machine_.has_ended() || calls_in_turn >= kLongestTurn) return true;
+  if (!order_ || machine_.threads.size() == 1 || order_->next() % 8 != 0) return false;
+  if (order_->next() % 4 == 0) {
+    thread.wait.deadline.at = machine_.clock.now + int64_t(order_->next() % kLongestStall);
+  }
+  return true;
+}
+
+void Scheduler::count_stop() {
+  if (++stops_ <= machine_.limits.calls_per_step) return;
+  machine_.finish(ProgramEnd::busy_loop,
+                  "made " + std::to_string(machine_.limits.calls_per_step) +
+                      " system calls without waiting; it may be in an endless loop");
+}
+
+void Scheduler::forget_the_dead() {
+  std::erase_if(machine_.threads, [](const auto& entry) { return entry.second.gone; });
+  std::erase_if(machine_.processes,
+                [](const auto& entry) { return entry.second.status && entry.second.parent == 0; });
+}
+
+}  // namespace ordain::runner

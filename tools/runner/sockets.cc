@@ -1,0 +1,69 @@
+// Sockets. A program may use socket pairs, but nothing that has an address.
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <sys/un.h>
+
+#include <cstddef>
+
+#include "tools/runner/call.h"
+
+namespace ordain::runner {
+namespace {
+
+constexpr char kNoNetwork[] = "there is no network";
+
+std::string family_name(int family) {
+  if (family == AF_INET) return "AF_INET";
+  if (family == AF_INET6) return "AF_INET6";
+  return family == AF_NETLINK ? "AF_NETLINK" : "family " + std::to_string(family);
+}
+
+// Remembers the two ends, so that a copy of the program can get a new pair.
+Outcome create_socket_pair(Call& call) {
+  const long result = call.tracee.call(call.number, call.arguments);
+  if (result != 0) return call.answer(result);
+  const auto ends = call.tracee.get<std::array<int, 2>>(call.arguments[3]);
+  std::array<struct stat, 2> status{};
+  for (const int end : {0, 1}) fstat(call.process.file(ends[end]).get(), &status[end]);
+  for (const int end : {0, 1})
+    call.machine.socket_peers[status[end].st_ino] = status[1 - end].st_ino;
+  return call.answer(0);
+}
+
+Outcome refuse_address(Call& call, uint64_t address) {
+  std::string path = call.tracee.read_path(address + offsetof(sockaddr_un, sun_path)).value_or("");
+  // glibc tries its name service cache for every lookup of a user, and does without it.
+  if (path.ends_with("/nscd/socket")) return call.answer(-ENOENT);
+  if (call.tracee.get<sa_family_t>(address) != AF_UNIX) path.clear();
+  return call.refuse(EACCES, path.substr(0, sizeof(sockaddr_un::sun_path)), kNoNetwork);
+}
+
+}  // namespace
+
+Outcome handle_socket_call(Call& call) {
+  switch (call.number) {
+    case SYS_socket:
+    case SYS_socketpair:
+      if (call.integer(0) != AF_UNIX) {
+        return call.refuse(EACCES, family_name(call.integer(0)), kNoNetwork);
+      }
+      return call.number == SYS_socket ? call.pass() : create_socket_pair(call);
+    case SYS_connect:
+    case SYS_bind:
+      return refuse_address(call, call.arguments[1]);
+    case SYS_listen:
+    case SYS_accept:
+    case SYS_accept4:
+      return call.refuse(EACCES, "", kNoNetwork);
+    case SYS_sendto:
+      return call.arguments[4] == 0 ? call.pass() : refuse_address(call, call.arguments[4]);
+    case SYS_sendmsg: {
+      const auto address = call.tracee.get<uint64_t>(call.arguments[1]);  // msg_name
+      return address == 0 ? call.pass() : refuse_address(call, address);
+    }
+    default:
+      return Outcome::unknown;
+  }
+}
+
+}  // namespace ordain::runner

@@ -1,0 +1,16 @@
+// Starts a program's first process, and prepares each image that a process executes.
+#pragma once
+
+#include "tools/runner/machine.h"
+#include "tools/runner/runner.h"
+
+namespace ordain::runner {
+
+// Leaves the first thread resting before its first instruction, or ends the program with the reason
+// why it cannot be started.
+void spawn(Machine& machine, const Command& command);
+
+// Installs the vDSO and the instruction traps. Requires that the thread has just stopped in execve.
+void prepare_image(Machine& machine, Thread& thread);
+
+}  // namespace ordain::runner

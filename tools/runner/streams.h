@@ -1,0 +1,45 @@
+// The runner's ends of a program's standard input, output and error.
+#pragma once
+
+#include <array>
+#include <string>
+#include <vector>
+
+#include "sim/core/program.h"
+#include "tools/runner/os.h"
+
+namespace ordain::runner {
+
+class Streams {
+ public:
+  // Creates new pipes, and returns the three of them. Input that has not been fed is kept.
+  std::array<Pipe, 3> connect();
+  // Returns the runner's end of the pipe for descriptor 0, 1 or 2.
+  const Descriptor& end(int number) const { return ends_[number]; }
+
+  void add_input(const std::string& text) { backlog_ += text; }
+  size_t unread_input() const { return backlog_.size() - fed_; }
+  // Passes on the next block of input, if the program has read the last one.
+  void feed();
+
+  // Empties both output pipes, and returns the number of bytes that they held.
+  size_t drain();
+  size_t drained_in_step() const { return drained_; }
+  // Ends the current piece of output with a durable image.
+  void mark_synced(ProgramFiles files);
+  // Moves this step's output to `output`.
+  void take_output(ProgramOutput& output);
+
+ private:
+  std::string& open_piece();
+
+  std::array<Descriptor, 3> ends_;
+  Descriptor input_reader_;  // keeps SIGPIPE from Ordain if the program closes its input
+  std::string backlog_;
+  size_t fed_ = 0;
+  std::vector<ProgramOutput::Piece> pieces_;
+  std::string log_;
+  size_t drained_ = 0;
+};
+
+}  // namespace ordain::runner

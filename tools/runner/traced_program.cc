@@ -1,0 +1,84 @@
+#include "tools/runner/traced_program.h"
+
+#include <unistd.h>
+
+#include <utility>
+
+#include "sim/core/node_error.h"
+#include "tools/runner/copying.h"
+#include "tools/runner/scheduler.h"
+#include "tools/runner/spawn.h"
+#include "tools/runner/timers.h"
+
+namespace ordain::runner {
+
+TracedProgram::TracedProgram(const Command& command, const ProgramStart& start,
+                             const Limits& limits)
+    : machine_(command.scratch, start, limits),
+      unstarted_(command),
+      owning_process_(getpid()),
+      owning_thread_(gettid()) {}
+
+TracedProgram::TracedProgram(const Machine& machine)
+    : machine_(machine), owning_process_(getpid()), owning_thread_(gettid()) {}
+
+TracedProgram::~TracedProgram() {
+  if (owning_process_ == getpid()) machine_.kill_all();
+}
+
+ProgramOutput TracedProgram::step(const ProgramInput& input) {
+  if (owning_thread_ != gettid()) {
+    throw RunAborted("a program can be run only by the thread that has started it");
+  }
+  const uint64_t calls_before = machine_.call_hash;
+  if (machine_.has_ended()) return collect_output(calls_before);
+  const Supervision supervision;
+  if (unstarted_) spawn(machine_, *unstarted_);
+  unstarted_.reset();
+  machine_.disk_bytes_in_step = 0;
+  machine_.streams.add_input(input.text);
+  advance_clock(machine_, input.now, input.wall_offset);
+  Scheduler(machine_, input.schedule, supervision.cpu()).run_until_idle();
+  if (machine_.streams.unread_input() > machine_.limits.unread_input) {
+    machine_.finish(ProgramEnd::too_much_memory, "left more than " +
+                                                     in_mebibytes(machine_.limits.unread_input) +
+                                                     " of its standard input unread");
+  }
+  return collect_output(calls_before);
+}
+
+ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
+  ProgramOutput output;
+  if (machine_.has_ended()) {
+    machine_.kill_all();
+    machine_.streams.drain();
+  } else {
+    output.wake_at = next_deadline(machine_);
+  }
+  machine_.streams.take_output(output);
+  output.end = machine_.end;
+  output.why_ended = machine_.why_ended;
+  output.refused = std::exchange(machine_.new_refusals, {});
+  output.calls = machine_.call_hash;
+  // How far a program gets before it hits a limit depends on real time. The start of its log does
+  // not, and helps to find the cause.
+  if (output.end > ProgramEnd::killed) {
+    constexpr size_t kKeptLog = 4096;
+    output.pieces.clear();
+    output.log.resize(std::min(output.log.size(), kKeptLog));
+    output.calls = calls_before;
+  }
+  return output;
+}
+
+std::unique_ptr<Program> TracedProgram::copy() {
+  if (owning_thread_ != gettid() || !may_be_copied(machine_)) return nullptr;
+  const Supervision supervision;
+  if (!unstarted_) machine_.threads.at(machine_.first_id).tracee.move_to_cpu(supervision.cpu());
+  auto other = std::make_unique<TracedProgram>(machine_);
+  other->unstarted_ = unstarted_;
+  if (!unstarted_ && !fork_machine(machine_, other->machine_)) return nullptr;
+  return other;
+}
+
+}  // namespace ordain::runner

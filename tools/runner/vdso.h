@@ -1,0 +1,38 @@
+// The memory that the runner maps into every process.
+//
+// Its first page replaces the kernel's vDSO, so that a program reads virtual time without a stop.
+// It also holds the stubs through which a stopped thread makes system calls for the runner.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+namespace ordain::runner::vdso {
+
+inline constexpr uint64_t kBase = 0x7000'0000;
+inline constexpr uint64_t kCallStub = kBase + 0x400;  // reports rax in kStubDone's first argument
+inline constexpr uint64_t kCallStubSize = 16;
+inline constexpr uint64_t kBatchStub = kCallStub + kCallStubSize;  // runs the batch at rbx
+inline constexpr uint64_t kClock = kBase + 0x1000;
+inline constexpr uint64_t kScratch = kClock + 0x40;  // for the arguments of the runner's calls
+inline constexpr uint64_t kSize = 0x20000;
+
+// System call numbers that only the runner knows.
+inline constexpr int kStubDone = 4000;
+inline constexpr int kClockExhausted = 4001;
+
+// Each reading of a clock is kTick later than the last, and at most kLead ahead of the simulation.
+// Every timeout is kLead late, like Linux's timer slack, so that none appears to fire early.
+inline constexpr int64_t kTick = 100;
+inline constexpr int64_t kLead = 50'000;
+
+struct ClockData {
+  int64_t monotonic;             // written by the runner
+  int64_t wall_minus_monotonic;  // written by the runner
+  int64_t last_reading;          // written by the process
+};
+
+// Returns the contents of the first page.
+const std::string& image();
+
+}  // namespace ordain::runner::vdso

@@ -1,0 +1,227 @@
+#include "tools/runner/watchdog.h"
+
+#include <poll.h>
+#include <sys/ptrace.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <ctime>
+
+#include "tools/runner/processes.h"
+#include "tools/runner/spins.h"
+
+namespace ordain::runner {
+namespace {
+
+constexpr int64_t kLookEvery = 4 * kMillisecond;          // real time
+constexpr int64_t kLongestKernelWait = 30 * kSecond;      // real time
+constexpr int64_t kFirstSpinSearch = 100 * kMillisecond;  // CPU time
+constexpr int64_t kLongestSpin = kSecond;                 // virtual time
+constexpr int64_t kLongestSpinNap = 20 * kMillisecond;    // virtual time
+
+// One for each thread. Timers do not survive fork().
+class LookTimer {
+ public:
+  ~LookTimer() {
+    if (owner_ == gettid()) timer_delete(timer_);
+  }
+
+  void set(int64_t period) {
+    if (period != 0 && owner_ != gettid()) create();
+    const itimerspec setting{{0, period}, {0, period}};
+    timer_settime(timer_, 0, &setting, nullptr);
+  }
+
+ private:
+  void create() {
+    const int signal = SIGRTMIN + 5;
+    struct sigaction action {};
+    action.sa_handler = [](int) {};
+    sigaction(signal, &action, nullptr);
+    sigaddset(&action.sa_mask, signal);
+    pthread_sigmask(SIG_UNBLOCK, &action.sa_mask, nullptr);
+    sigevent event{};
+    event.sigev_notify = SIGEV_THREAD_ID;
+    event.sigev_signo = signal;
+    event._sigev_un._tid = gettid();
+    checked(timer_create(CLOCK_MONOTONIC, &event, &timer_), "create a timer");
+    owner_ = gettid();
+  }
+
+  timer_t timer_{};
+  pid_t owner_ = 0;
+};
+
+LookTimer& look_timer() {
+  thread_local LookTimer timer;
+  return timer;
+}
+
+int64_t cpu_time_of(pid_t process) {
+  clockid_t clock = 0;
+  timespec used{};
+  if (clock_getcpuclockid(process, &clock) == 0) clock_gettime(clock, &used);
+  return used.tv_sec * kSecond + used.tv_nsec;
+}
+
+std::string in_seconds(int64_t time) {
+  return time % kSecond == 0 ? std::to_string(time / kSecond) + " s"
+                             : std::to_string(time / kMillisecond) + " ms";
+}
+
+// Returns whether the kernel has left a call with the intention to restart it.
+bool is_restarting(const Tracee& tracee) {
+  const auto result = static_cast<long>(tracee.registers().rax);
+  return tracee.is_in_call() && result <= -512 && result >= -516;
+}
+
+bool is_write_call(uint64_t number) {
+  return number == SYS_write || number == SYS_writev || number == SYS_sendto ||
+         number == SYS_sendmsg;
+}
+
+}  // namespace
+
+Supervision::Supervision() {
+  look_timer().set(kLookEvery);
+  if (sched_getaffinity(0, sizeof allowed_, &allowed_) != 0) return;
+  cpu_ = sched_getcpu();
+  if (cpu_ < 0 || CPU_COUNT(&allowed_) == 1) return;
+  cpu_set_t only{};
+  CPU_SET(cpu_, &only);
+  sched_setaffinity(0, sizeof only, &only);
+}
+
+Supervision::~Supervision() {
+  if (cpu_ >= 0 && CPU_COUNT(&allowed_) > 1) sched_setaffinity(0, sizeof allowed_, &allowed_);
+  look_timer().set(0);
+}
+
+std::optional<int> Watchdog::await_stop(Thread& thread) {
+  Tracee& tracee = thread.tracee;
+  cpu_since_stop_ = asleep_ = 0;
+  has_sample_ = false;
+  next_spin_search_ = thread.has_spun ? 0 : kFirstSpinSearch;
+  while (!machine_.has_ended() && !thread.gone) {
+    if (const std::optional<int> status = tracee.try_wait()) return status;
+    const Finding finding = examine(thread);
+    if (finding == Finding::none) continue;
+    ptrace(PTRACE_INTERRUPT, tracee.id(), 0, 0);
+    const int status = tracee.wait();
+    if (status >> 16 != PTRACE_EVENT_STOP) return status;
+    tracee.load_registers();
+    if (finding == Finding::blocked ? park_if_blocked(thread) : park_if_spinning(thread)) break;
+    if (cpu_since_stop_ > machine_.limits.cpu_between_calls) {
+      machine_.finish(ProgramEnd::busy_loop, "computed for " +
+                                                 in_seconds(machine_.limits.cpu_between_calls) +
+                                                 " without waiting; it may be in an endless loop");
+    }
+    tracee.resume();
+    sampled_cpu_ = cpu_time_of(sampled_process_);  // single steps are not the program's work
+  }
+  return std::nullopt;
+}
+
+Watchdog::Finding Watchdog::examine(Thread& thread) {
+  Process& process = machine_.process_of(thread);
+  const int64_t cpu = cpu_time_of(process.real);
+  const int64_t used = sampled_process_ == process.real ? cpu - sampled_cpu_ : 0;
+  sampled_process_ = process.real;
+  sampled_cpu_ = cpu;
+  cpu_in_step_ += used;
+  if (std::exchange(has_sample_, true)) cpu_since_stop_ += used;
+  if (cpu_in_step_ > machine_.limits.cpu_per_step) {
+    machine_.finish(ProgramEnd::busy_loop, "computed for " +
+                                               in_seconds(machine_.limits.cpu_per_step) +
+                                               " without waiting; it may be in an endless loop");
+  }
+  check_memory();
+
+  const char state = thread.tracee.state();
+  if (state == 'Z') end_process(machine_, process, SIGKILL);
+  // A thread that sleeps has probably filled a pipe, and one that is busy may be retrying a write.
+  const bool may_drain = state == 'S' || cpu_since_stop_ > kFirstSpinSearch;
+  if (may_drain && machine_.streams.drain() > 0) {
+    do {
+      check_output();
+      sched_yield();
+    } while (!machine_.has_ended() && thread.tracee.state() == 'S' && machine_.streams.drain() > 0);
+    if (state == 'S') return Finding::none;
+  }
+  if (machine_.has_ended() || thread.gone) return Finding::none;
+  if (state == 'S') {
+    const std::string call = contents_of(proc_entry(thread.tracee.id(), "syscall"));
+    if (is_write_call(number_after(call, "", 10))) return Finding::blocked;
+    if ((asleep_ += kLookEvery) > kLongestKernelWait) {
+      machine_.finish(ProgramEnd::busy_loop, "hung in a system call that the runner cannot park");
+    }
+  }
+  if (state != 'R' || cpu_since_stop_ < next_spin_search_) return Finding::none;
+  next_spin_search_ = std::min(std::max(4 * cpu_since_stop_, kFirstSpinSearch),
+                               machine_.limits.cpu_between_calls + 1);
+  return Finding::busy;
+}
+
+// The thread has filled a pipe that another thread must empty. If it has written some bytes, it
+// sees a short write. Otherwise it repeats the call when there is room.
+bool Watchdog::park_if_blocked(Thread& thread) {
+  Tracee& tracee = thread.tracee;
+  if (!is_restarting(tracee)) return false;
+  user_regs_struct& registers = tracee.edit_registers();
+  registers.rax = registers.orig_rax;
+  registers.rip -= 2;
+  tracee.come_to_rest();
+  thread.wait = {.what = Wait::For::files,
+                 .deadline = {},
+                 .files = {{static_cast<int>(registers.rdi), POLLOUT}}};
+  return true;
+}
+
+// A spin is an endless loop if it lasts long and no other thread serves the program's input.
+bool Watchdog::park_if_spinning(Thread& thread) {
+  if (is_restarting(thread.tracee) || !stop_in_spin(thread.tracee)) return false;
+  thread.tracee.come_to_rest();
+  const int64_t now = machine_.clock.now, since = thread.spinning_since.value_or(now);
+  thread.spinning_since = since;
+  thread.has_spun = true;
+  thread.wait = {.deadline = {now + std::clamp((now - since) / 2, vdso::kLead, kLongestSpinNap)}};
+  const bool is_served = machine_.input_reader != 0 && machine_.input_reader != thread.id;
+  const bool is_alone = machine_.threads.size() == 1 && machine_.process_of(thread).timers.empty();
+  if (is_alone || (!is_served && now - since > kLongestSpin)) {
+    machine_.finish(ProgramEnd::busy_loop, "is stuck in an endless loop");
+  }
+  return true;
+}
+
+bool Watchdog::still_spins(Thread& thread) {
+  // The first single step only leaves the call at which the thread rests.
+  return thread.tracee.single_step() && park_if_spinning(thread);
+}
+
+void Watchdog::check_memory() {
+  size_t kibibytes = 0;
+  for (const auto& [id, process] : machine_.processes) {
+    if (process.status || process.vfork_parent != 0) continue;
+    const std::string status = contents_of(proc_entry(process.real, "status"));
+    for (const char* kind : {"RssAnon:", "RssShmem:", "VmSwap:", "VmPTE:"}) {
+      kibibytes += number_after(status, kind, 10);
+    }
+  }
+  if (kibibytes * 1024 > machine_.limits.memory) {
+    machine_.finish(ProgramEnd::too_much_memory,
+                    "used more than " + in_mebibytes(machine_.limits.memory) + " of memory");
+  }
+}
+
+void Watchdog::check_output() {
+  if (machine_.streams.drained_in_step() <= machine_.limits.output_per_step) return;
+  machine_.finish(ProgramEnd::too_much_output, "wrote more than " +
+                                                   in_mebibytes(machine_.limits.output_per_step) +
+                                                   " to stdout and stderr without waiting");
+}
+
+}  // namespace ordain::runner

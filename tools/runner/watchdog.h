@@ -1,0 +1,59 @@
+// Looks after a thread that runs for long without a stop, and enforces the limits of a step.
+//
+// Real time decides only when the runner looks, and never what a program within its limits sees.
+#pragma once
+
+#include <sched.h>
+
+#include <optional>
+
+#include "tools/runner/machine.h"
+
+namespace ordain::runner {
+
+// While one exists, a timer signal interrupts the calling thread's waitpid() every few
+// milliseconds, and the thread stays on one processor. The runner and the program take turns, and
+// a turn on the same processor is several times cheaper.
+class Supervision {
+ public:
+  Supervision();
+  Supervision(const Supervision&) = delete;
+  Supervision& operator=(const Supervision&) = delete;
+  ~Supervision();
+
+  int cpu() const { return cpu_; }  // negative if unknown
+
+ private:
+  cpu_set_t allowed_{};
+  int cpu_ = -1;
+};
+
+class Watchdog {
+ public:
+  explicit Watchdog(Machine& machine) : machine_(machine) {}
+
+  // Returns the wait status of the running thread's next stop. Returns nothing if the thread has
+  // been parked instead, or if it or the program has ended.
+  std::optional<int> await_stop(Thread& thread);
+
+  // Continues a thread that was parked in a spin loop. Returns whether it still spins.
+  bool still_spins(Thread& thread);
+
+  void check_memory();
+  void check_output();
+
+ private:
+  enum class Finding : uint8_t { none, blocked, busy };
+  Finding examine(Thread& thread);
+  bool park_if_blocked(Thread& thread);
+  bool park_if_spinning(Thread& thread);
+
+  Machine& machine_;
+  pid_t sampled_process_ = 0;
+  int64_t sampled_cpu_ = 0, cpu_in_step_ = 0;
+  // Since the thread's last stop:
+  int64_t cpu_since_stop_ = 0, next_spin_search_ = 0, asleep_ = 0;
+  bool has_sample_ = false;
+};
+
+}  // namespace ordain::runner
