@@ -1,0 +1,26 @@
+// The hashes that a repro keeps of its program and of the files that the program has read. A
+// repro's paths are only compared with those that a run reports, and are never opened.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/scenario/scenario.h"
+
+namespace ordain {
+
+// Returns null unless the scenario's servers are a program, and the user has named it.
+ProgramLauncher* launcher_of(const Registry& registry, const std::string& protocol);
+
+// Sets "files" in the tree's `repro` object. Requires that the program has run in this process.
+void record_program_files(Value& tree, ProgramLauncher& launcher);
+
+struct ChangedFiles {
+  std::vector<std::string> changed;  // read with other contents, by their present paths
+  std::vector<std::string> unread;   // recorded, but not read now
+};
+
+// Compares a repro with what its replay has read. A file that has only moved is unchanged.
+ChangedFiles changed_program_files(const Scenario& repro, ProgramLauncher& launcher);
+
+}  // namespace ordain
