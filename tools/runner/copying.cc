@@ -43,9 +43,6 @@ bool fork_machine(Machine& original, Machine& copy) {
   constexpr uint64_t kThreadFlags =
       CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_SIGHAND | CLONE_THREAD | CLONE_SYSVSEM;
   const int id = original.first_id;
-  copy.threads.clear();
-  copy.processes.erase(id);
-
   Thread& old_first = original.threads.at(id);
   const std::optional<Tracee> forked = old_first.tracee.clone(0);
   if (!forked) return false;

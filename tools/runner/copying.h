@@ -11,8 +11,8 @@ namespace ordain::runner {
 // Returns false for a program with several processes or with shared memory.
 bool may_be_copied(const Machine& machine);
 
-// Gives `copy`, a memberwise copy of `original`, a real process of its own. Returns false if that
-// is not possible. Afterwards, even after an exception, `copy` refers to no process of `original`.
+// Gives `copy` the process and threads of `original`, whose other state it already has. Returns
+// false if that is not possible.
 bool fork_machine(Machine& original, Machine& copy);
 
 }  // namespace ordain::runner

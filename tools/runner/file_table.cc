@@ -12,6 +12,7 @@
 #include <cerrno>
 #include <cstddef>
 #include <cstring>
+#include <utility>
 
 namespace ordain::runner {
 namespace {
@@ -231,8 +232,9 @@ bool replace_open_files(const Machine& original, Machine& copy) {
   if (!tracee.call_all(std::move(*calls))) return false;
   // The original has already consumed the edges that the new interests report.
   std::array<epoll_event, kMostOpenFiles> edges{};
-  for (const Descriptor& epoll : idle_epolls)
+  for (const Descriptor& epoll : idle_epolls) {
     epoll_wait(epoll.get(), edges.data(), edges.size(), 0);
+  }
 
   for (auto& [number, timer] : process.timer_files) {
     const bool is_open = timer.file.shares_description_with(old.file(number));

@@ -67,7 +67,7 @@ std::vector<sock_filter> build_main_filter() {
   filter.on({SYS_write, SYS_writev, SYS_pwrite64, SYS_pwritev, SYS_pread64, SYS_preadv, SYS_lseek,
              SYS_close, SYS_close_range, SYS_dup, SYS_dup2, SYS_dup3, SYS_fadvise64},
             kAllow);
-  filter.on({SYS_munmap, SYS_mprotect, SYS_mremap, SYS_brk, SYS_msync, SYS_arch_prctl}, kAllow);
+  filter.on({SYS_munmap, SYS_mprotect, SYS_mremap, SYS_brk, SYS_arch_prctl}, kAllow);
   filter.on(
       {SYS_rt_sigprocmask, SYS_rt_sigaction, SYS_rt_sigreturn, SYS_rt_sigpending, SYS_sigaltstack},
       kAllow);

@@ -3,7 +3,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include <cerrno>
+#include <set>
 
 #include "sim/core/node_error.h"
 
@@ -129,16 +129,16 @@ void Folder::sync_all() {
 
 ProgramFiles Folder::durable_image() {
   ProgramFiles image;
-  std::map<Inode*, std::shared_ptr<const std::string>> named;
+  std::set<ino_t> named;
   walk([&](const std::string& inner, const struct stat& status) {
     if (S_ISDIR(status.st_mode)) image[inner.substr(1) + "/"];
     Inode* inode = find(status);
     if (!S_ISREG(status.st_mode) || inode == nullptr) return;
     image[inner.substr(1)] = inode->durable ? *inode->durable : "";
-    named[inode] = inode->durable;
+    named.insert(status.st_ino);
   });
   for (auto& [real, inode] : inodes_) {
-    if (!named.contains(&inode)) inode.durable.reset();  // it can never get a name again
+    if (!named.contains(real)) inode.durable.reset();  // it can never get a name again
   }
   return image;
 }

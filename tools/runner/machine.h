@@ -77,6 +77,7 @@ struct Thread {
   SignalSet raised = 0;                     // signals that wait in the kernel
   std::optional<long> interrupted_call{};   // SA_RESTART decides whether it is repeated
   std::optional<int64_t> spinning_since{};  // it is parked in a loop without system calls
+  std::optional<int64_t> first_spin{};      // since it last looked for input
   bool has_spun = false;
 };
 

@@ -100,6 +100,7 @@ Place walk_path(Call& call, const std::string& path, Links links, bool is_direct
     at = descend(call, at, names.back());
     names.pop_back();
     const bool is_last = names.empty();
+    is_direct &= at != kHome;
     if (!is_last && (at == kHome || at == kTmp)) continue;  // without creating the folder
     Place place = locate(call, at);
     is_direct &= place.area != Area::own && !is_within(at, "/proc");
@@ -139,8 +140,6 @@ Place resolve(Call& call, int directory, uint64_t address, Links links) {
     if (!base.starts_with('/')) return {.error = base.empty() ? EBADF : ENOTDIR};
   }
   Place place = walk_path(call, base + "/" + *path, links, base.empty());
-  // The real /tmp has no kHome beside it.
-  place.is_direct &= path->find(kHome) == path->npos;
   const bool needs_directory = path->ends_with('/') && place.exists;
   if (needs_directory && S_ISLNK(place.status.st_mode)) {
     place = walk_path(call, base + "/" + *path, Links::follow, false);

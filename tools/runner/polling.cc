@@ -12,6 +12,7 @@
 #include <algorithm>
 
 #include "tools/runner/call.h"
+#include "tools/runner/timers.h"
 
 namespace ordain::runner {
 namespace {
@@ -40,7 +41,10 @@ Outcome read_random_device(Call& call) {
 
 Outcome read_when_ready(Call& call) {
   const int number = call.integer(0);
-  if (number == 0) call.machine.input_reader = call.thread.id;
+  if (number == 0) {
+    call.machine.input_reader = call.thread.id;
+    call.thread.first_spin.reset();
+  }
   if (call.waited)
     return any_ready(call.process, call.waited->files) ? call.pass() : call.interrupt();
   call.machine.streams.feed();
@@ -136,6 +140,7 @@ Outcome poll_when_ready(Call& call) {
     return call.pass();
   }
   call.machine.streams.feed();
+  forget_closed_timers(call.process);
   PollRequest request = decode_poll(call);
   if (any_ready(call.process, request.files)) return call.pass();
   Wait wait{.what = Wait::For::files, .deadline = {}, .files = std::move(request.files)};
@@ -146,6 +151,7 @@ Outcome poll_when_ready(Call& call) {
     wait.deadline = *nap;
   } else {
     call.thread.idle_calls = 0;
+    call.thread.first_spin.reset();
     if (request.timeout > 0) wait.deadline = call.machine.clock.after(request.timeout);
   }
   return call.park(std::move(wait));

@@ -4,6 +4,7 @@
 #include <sys/wait.h>
 
 #include <climits>
+#include <utility>
 
 #include "tools/runner/call.h"
 #include "tools/runner/polling.h"

@@ -92,6 +92,11 @@ Outcome handle_storage_call(Call& call) {
       call.machine.folder.sync_all();
       call.machine.publish_durable_image();
       return call.answer(0);
+    case SYS_msync:
+      if ((call.integer(2) & MS_SYNC) != 0) {
+        call.machine.refuse("msync", "it makes nothing durable here; use fsync");
+      }
+      return call.answer(0);
     case SYS_flock:
       if ((call.integer(1) & LOCK_NB) != 0) return call.pass();
       return wait_for_lock(call, call.arguments[1] | LOCK_NB);

@@ -53,9 +53,14 @@ Outcome sleep_until_due(Call& call, size_t request_argument, bool absolute) {
   }
   const int64_t time = call.duration_at(call.arguments[request_argument]);
   if (time < 0) return call.answer(-EINVAL);
-  call.thread.idle_calls = 0;
   const Deadline end =
       absolute ? clock.when(time, is_wall_clock(call.integer(0))) : clock.after(time);
+  if (end.at == clock.after(0).at) {  // a sleep of no length is a way to poll
+    call.answer(0);
+    return call.park(
+        {.deadline = count_idle_call(call.machine, call.thread).value_or(Deadline{end.at})});
+  }
+  call.thread.idle_calls = 0;
   return call.park({.what = Wait::For::time, .deadline = end});
 }
 
@@ -163,12 +168,10 @@ int64_t expire(Timer& timer, int64_t now) {
 }
 
 void fire_timers(Machine& machine, Process& process) {
+  forget_closed_timers(process);
   for (auto& [number, timer] : process.timer_files) {
     const int64_t count = expire(timer, machine.clock.now);
-    if (count == 0) continue;
-    eventfd_write(timer.file.get(), count);
-    const bool is_closed = !timer.file.shares_description_with(process.file(number));
-    if (is_closed) timer.deadline = {};
+    if (count > 0) eventfd_write(timer.file.get(), count);
   }
   std::vector<Timer> due;  // a signal may end the process, which removes its timers
   for (auto& [id, timer] : process.timers) {
@@ -210,6 +213,12 @@ void publish_clock(Machine& machine, const Thread& thread) {
   if (published == current) return;
   published = current;
   thread.tracee.put(vdso::kClock, std::array{current.first, current.second});
+}
+
+void forget_closed_timers(Process& process) {
+  std::erase_if(process.timer_files, [&](const auto& entry) {
+    return !entry.second.file.shares_description_with(process.file(entry.first));
+  });
 }
 
 int64_t next_deadline(const Machine& machine) {

@@ -20,7 +20,10 @@ TracedProgram::TracedProgram(const Command& command, const ProgramStart& start,
       owning_thread_(gettid()) {}
 
 TracedProgram::TracedProgram(const Machine& machine)
-    : machine_(machine), owning_process_(getpid()), owning_thread_(gettid()) {}
+    : machine_(machine), owning_process_(getpid()), owning_thread_(gettid()) {
+  machine_.threads.clear();
+  machine_.processes.erase(machine_.first_id);
+}
 
 TracedProgram::~TracedProgram() {
   if (owning_process_ == getpid()) machine_.kill_all();

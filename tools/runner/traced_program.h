@@ -12,7 +12,7 @@ namespace ordain::runner {
 class TracedProgram final : public Program {
  public:
   TracedProgram(const Command& command, const ProgramStart& start, const Limits& limits = {});
-  explicit TracedProgram(const Machine& machine);  // for copy()
+  explicit TracedProgram(const Machine& machine);  // for copy(); takes all but the real process
   TracedProgram(const TracedProgram&) = delete;
   TracedProgram& operator=(const TracedProgram&) = delete;
   ~TracedProgram() override;

@@ -6,6 +6,7 @@
 #include <sys/syscall.h>
 #include <sys/uio.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
 #include <cerrno>
 #include <climits>
@@ -96,6 +97,7 @@ void Tracee::copy_processor_state(const Tracee& from) {
 }
 
 void Tracee::resume(int signal) {
+  if (unreported_stop_) return;
   if (std::exchange(edited_, false)) control(PTRACE_SETREGS, id_, 0, &registers_);
   control(PTRACE_CONT, id_, 0, reinterpret_cast<void*>(static_cast<intptr_t>(signal)));
 }
@@ -108,17 +110,19 @@ bool Tracee::single_step() {
     status = wait();
   } while (status >> 16 == PTRACE_EVENT_STOP);
   load_registers();
-  return WSTOPSIG(status) == SIGTRAP;  // a fault is raised again when the thread resumes
+  if (WSTOPSIG(status) != SIGTRAP) unreported_stop_ = status;
+  return !unreported_stop_;
 }
 
-std::optional<int> Tracee::try_wait() const {
+std::optional<int> Tracee::try_wait() {
+  if (unreported_stop_) return std::exchange(unreported_stop_, std::nullopt);
   int status = 0;
   if (waitpid(id_, &status, __WALL) >= 0) return status;
   if (errno != EINTR) checked(-1, "wait for a program");
   return std::nullopt;
 }
 
-int Tracee::wait() const {
+int Tracee::wait() {
   for (;;) {
     const std::optional<int> status = try_wait();
     if (status && WIFSTOPPED(*status)) return *status;
@@ -129,8 +133,8 @@ int Tracee::wait() const {
 
 void Tracee::reap() const {
   int status = 0;
-  while (waitpid(id_, &status, __WALL) < 0 ? errno == EINTR : WIFSTOPPED(status)) {
-    if (WIFSTOPPED(std::exchange(status, 0))) ptrace(PTRACE_CONT, id_, 0, 0);
+  while (TEMP_FAILURE_RETRY(waitpid(id_, &status, __WALL)) > 0 && WIFSTOPPED(status)) {
+    ptrace(PTRACE_CONT, id_, 0, 0);
   }
 }
 

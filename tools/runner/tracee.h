@@ -65,10 +65,11 @@ class Tracee {
   void copy_processor_state(const Tracee& from);  // all registers, and the signal mask
 
   void resume(int signal = 0);
-  bool single_step();  // returns false if the instruction has raised a signal
+  // Returns false if a signal has arrived instead. The next resume() and wait report that stop.
+  bool single_step();
   // Returns the next stop's wait status, or nothing if a signal has interrupted the wait.
-  std::optional<int> try_wait() const;
-  int wait() const;
+  std::optional<int> try_wait();
+  int wait();
   void reap() const;   // waits until the thread is gone
   char state() const;  // as in /proc: 'R', 'S', 'Z' and so on
   void move_to_cpu(int cpu);
@@ -92,6 +93,7 @@ class Tracee {
   pid_t id_;
   user_regs_struct registers_{};
   bool edited_ = false;
+  std::optional<int> unreported_stop_;
   SignalSet held_ = 0;
   int cpu_ = -1;
 };

@@ -10,6 +10,7 @@
 #include <cerrno>
 #include <csignal>
 #include <ctime>
+#include <utility>
 
 #include "tools/runner/processes.h"
 #include "tools/runner/spins.h"
@@ -68,9 +69,11 @@ int64_t cpu_time_of(pid_t process) {
   return used.tv_sec * kSecond + used.tv_nsec;
 }
 
-std::string in_seconds(int64_t time) {
-  return time % kSecond == 0 ? std::to_string(time / kSecond) + " s"
-                             : std::to_string(time / kMillisecond) + " ms";
+void end_for_cpu(Machine& machine, int64_t limit) {
+  const std::string time = limit % kSecond == 0 ? std::to_string(limit / kSecond) + " s"
+                                                : std::to_string(limit / kMillisecond) + " ms";
+  machine.finish(ProgramEnd::busy_loop,
+                 "computed for " + time + " without waiting; it may be in an endless loop");
 }
 
 // Returns whether the kernel has left a call with the intention to restart it.
@@ -105,7 +108,7 @@ std::optional<int> Watchdog::await_stop(Thread& thread) {
   Tracee& tracee = thread.tracee;
   cpu_since_stop_ = asleep_ = 0;
   has_sample_ = false;
-  next_spin_search_ = thread.has_spun ? 0 : kFirstSpinSearch;
+  next_spin_search_ = thread.has_spun ? kMillisecond : kFirstSpinSearch;
   while (!machine_.has_ended() && !thread.gone) {
     if (const std::optional<int> status = tracee.try_wait()) return status;
     const Finding finding = examine(thread);
@@ -116,9 +119,7 @@ std::optional<int> Watchdog::await_stop(Thread& thread) {
     tracee.load_registers();
     if (finding == Finding::blocked ? park_if_blocked(thread) : park_if_spinning(thread)) break;
     if (cpu_since_stop_ > machine_.limits.cpu_between_calls) {
-      machine_.finish(ProgramEnd::busy_loop, "computed for " +
-                                                 in_seconds(machine_.limits.cpu_between_calls) +
-                                                 " without waiting; it may be in an endless loop");
+      end_for_cpu(machine_, machine_.limits.cpu_between_calls);
     }
     tracee.resume();
     sampled_cpu_ = cpu_time_of(sampled_process_);  // single steps are not the program's work
@@ -133,13 +134,13 @@ Watchdog::Finding Watchdog::examine(Thread& thread) {
   sampled_process_ = process.real;
   sampled_cpu_ = cpu;
   cpu_in_step_ += used;
-  if (std::exchange(has_sample_, true)) cpu_since_stop_ += used;
-  if (cpu_in_step_ > machine_.limits.cpu_per_step) {
-    machine_.finish(ProgramEnd::busy_loop, "computed for " +
-                                               in_seconds(machine_.limits.cpu_per_step) +
-                                               " without waiting; it may be in an endless loop");
-  }
-  check_memory();
+  if (cpu_in_step_ > machine_.limits.cpu_per_step)
+    end_for_cpu(machine_, machine_.limits.cpu_per_step);
+  // A loop that allocates should run into the memory limit, however slow page faults are.
+  const size_t memory = check_memory();
+  const bool has_grown = memory > most_memory_ + kMebibyte / 4;
+  most_memory_ = std::max(most_memory_, memory);
+  if (std::exchange(has_sample_, true) && !has_grown) cpu_since_stop_ += used;
 
   const char state = thread.tracee.state();
   if (state == 'Z') end_process(machine_, process, SIGKILL);
@@ -187,11 +188,12 @@ bool Watchdog::park_if_spinning(Thread& thread) {
   thread.tracee.come_to_rest();
   const int64_t now = machine_.clock.now, since = thread.spinning_since.value_or(now);
   thread.spinning_since = since;
+  thread.first_spin = thread.first_spin.value_or(now);
   thread.has_spun = true;
   thread.wait = {.deadline = {now + std::clamp((now - since) / 2, vdso::kLead, kLongestSpinNap)}};
   const bool is_served = machine_.input_reader != 0 && machine_.input_reader != thread.id;
   const bool is_alone = machine_.threads.size() == 1 && machine_.process_of(thread).timers.empty();
-  if (is_alone || (!is_served && now - since > kLongestSpin)) {
+  if (is_alone || (!is_served && now - *thread.first_spin > kLongestSpin)) {
     machine_.finish(ProgramEnd::busy_loop, "is stuck in an endless loop");
   }
   return true;
@@ -202,7 +204,7 @@ bool Watchdog::still_spins(Thread& thread) {
   return thread.tracee.single_step() && park_if_spinning(thread);
 }
 
-void Watchdog::check_memory() {
+size_t Watchdog::check_memory() {
   size_t kibibytes = 0;
   for (const auto& [id, process] : machine_.processes) {
     if (process.status || process.vfork_parent != 0) continue;
@@ -215,6 +217,7 @@ void Watchdog::check_memory() {
     machine_.finish(ProgramEnd::too_much_memory,
                     "used more than " + in_mebibytes(machine_.limits.memory) + " of memory");
   }
+  return kibibytes * 1024;
 }
 
 void Watchdog::check_output() {

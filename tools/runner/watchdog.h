@@ -39,7 +39,7 @@ class Watchdog {
   // Continues a thread that was parked in a spin loop. Returns whether it still spins.
   bool still_spins(Thread& thread);
 
-  void check_memory();
+  size_t check_memory();  // returns the bytes in use
   void check_output();
 
  private:
@@ -50,6 +50,7 @@ class Watchdog {
 
   Machine& machine_;
   pid_t sampled_process_ = 0;
+  size_t most_memory_ = 0;
   int64_t sampled_cpu_ = 0, cpu_in_step_ = 0;
   // Since the thread's last stop:
   int64_t cpu_since_stop_ = 0, next_spin_search_ = 0, asleep_ = 0;

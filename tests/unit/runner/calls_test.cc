@@ -1,0 +1,138 @@
+// Time, signals, child processes and copies, as a program sees them.
+#include <sys/resource.h>
+
+#include "sim/core/node_error.h"
+#include "tests/unit/runner/driver.h"
+
+namespace ordain::runner {
+namespace {
+
+using Calls = RunnerTest;
+
+TEST_F(Calls, SleepsEndInVirtualTime) {
+  Driver node =
+      python("a = time.monotonic(); time.sleep(3600); print(round(time.monotonic() - a))");
+  EXPECT_EQ(node.wake_at / kSecond, 3600);
+  EXPECT_EQ(node.run_for(4000 * kSecond).seen.out, "3600\n");
+  EXPECT_EQ(node.end, ProgramEnd::exited);
+  EXPECT_EQ(node.why_ended, "exited with status 0");
+}
+
+TEST_F(Calls, TheWallClockJumpsAndMovesItsDeadlines) {
+  Driver node = python(R"(
+import ctypes
+wall, steady = time.time(), time.monotonic()
+print(int(wall))
+ctypes.CDLL(None).clock_nanosleep(0, 1, (ctypes.c_long * 2)(int(wall) + 100, 0), None)
+print(round(time.time() - wall), round(time.monotonic() - steady)))",
+                       {.wall_offset = -5 * kSecond});
+  node.wall_offset += 90 * kSecond;
+  EXPECT_EQ(node.send("").run_for(20 * kSecond).seen.out, "1749999995\n100 10\n");
+}
+
+TEST_F(Calls, TimersAndSignalsInterruptWaits) {
+  Driver node = python(R"(
+import ctypes, select, signal, struct
+since = lambda start=time.monotonic(): round(time.monotonic() - start)
+signal.signal(signal.SIGALRM, lambda *_: print('alarm', since()))
+signal.alarm(1)
+select.select([0], [], [], 2)
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGALRM])
+signal.setitimer(signal.ITIMER_REAL, 1)
+print(signal.sigwait([signal.SIGALRM]) == signal.SIGALRM, since())
+libc = ctypes.CDLL(None)
+timer = libc.timerfd_create(1, 0)
+libc.timerfd_settime(timer, 0, struct.pack('4q', 1, 0, 1, 0), None)
+time.sleep(3.25)
+print(struct.unpack('q', os.read(timer, 8)), struct.unpack('q', os.read(timer, 8)), since())
+os.close(timer)
+input())");
+  EXPECT_EQ(node.run_for(20 * kSecond).seen.out, "alarm 1\nTrue 3\n(3,) (1,) 7\n") << node.seen.log;
+  EXPECT_EQ(node.wake_at, ProgramOutput::kNever);
+}
+
+TEST_F(Calls, ChildrenAreWaitedForAndSignalled) {
+  Driver node = shell("(sleep 1; exit 3) & wait $!; echo $?; sleep 9 & kill $!; wait $!; echo $?");
+  EXPECT_EQ(node.run_for(2 * kSecond).seen.out, "3\n143\n");
+  EXPECT_EQ(node.why_ended, "exited with status 0");
+}
+
+TEST_F(Calls, AnyThreadCanExecute) {
+  const Driver node = python(R"(
+import threading
+threading.Thread(target=time.sleep, args=[9]).start()
+threading.Thread(target=os.execv, args=['/bin/sh', ['sh', '-c', 'exit 7']]).start()
+input())");
+  EXPECT_EQ(node.why_ended, "exited with status 7");
+}
+
+TEST_F(Calls, LargeMessagesPassThroughFullPipes) {
+  Driver node = shell("cat | cat");
+  std::string text;
+  for (int i = 0; i < 50'000; ++i) text += std::to_string(i) + "\n";
+  EXPECT_TRUE(node.send(text).seen.out == text);
+}
+
+TEST_F(Calls, TheEnvironmentIsFixedButCanBeOverridden) {
+  Command custom = command({"/bin/sh", "-c", "echo $TZ $LANG $EXTRA $(uname -n) $(nproc) $PWD"});
+  custom.environment = {"TZ=CET", "EXTRA=a=b"};
+  EXPECT_EQ(Driver(launch(custom, {})).send("").seen.out, "CET C.UTF-8 a=b node 1 /ordain-node\n");
+}
+
+TEST_F(Calls, ACopyHasOpenFilesOfItsOwn) {
+  Driver original = python(R"(
+import select, socket
+reader, writer = os.pipe()
+os.write(writer, b'abc')
+near, far = socket.socketpair()
+counter, poller = os.eventfd(5), select.epoll()
+twin = select.epoll.fromfd(os.dup(poller.fileno()))
+file = os.open('file', os.O_RDWR | os.O_CREAT)
+same = os.dup(file)
+os.write(file, b'12')
+word = input().encode()
+os.write(same, word), os.write(file, b'!'), near.send(word), poller.register(far, select.EPOLLIN)
+print(os.read(reader, 9), os.eventfd_read(counter), len(twin.poll(0)), far.recv(9), open('file').read()))");
+  std::optional<Driver> copy = original.copy();
+  ASSERT_TRUE(copy);
+  std::optional<Driver> second = copy->copy();
+  ASSERT_TRUE(second);
+  EXPECT_EQ(copy->send("x\n").seen.out, "b'abc' 5 1 b'x' 12x!\n");
+  EXPECT_EQ(original.send("y\n").seen.out, "b'abc' 5 1 b'y' 12y!\n");
+  EXPECT_EQ(second->send("z\n").seen.out, "b'abc' 5 1 b'z' 12z!\n");
+}
+
+TEST_F(Calls, ACopyKeepsUnreadInput) {
+  Driver original = shell(
+      "sleep 0.01; exec sh -c 'exec \"$0\" -Sc \"import time; time.sleep(1); "
+      "print(len(input()))\"' " +
+      find_python());
+  std::optional<Driver> copy = original.send(std::string(20'000, 'x') + "\n").copy();
+  ASSERT_TRUE(copy);
+  EXPECT_EQ(copy->run_for(2 * kSecond).seen.out, "20000\n");
+  EXPECT_EQ(original.run_for(2 * kSecond).seen, copy->seen);
+}
+
+TEST_F(Calls, SharedStateIsNotCopied) {
+  EXPECT_FALSE(shell("cat; true").copy());
+  EXPECT_FALSE(python("import mmap; m = mmap.mmap(-1, 9); input()").copy());
+  EXPECT_FALSE(python("f = open('f', 'w'); os.lockf(f.fileno(), os.F_LOCK, 0); input()").copy());
+}
+
+TEST_F(Calls, ManyProgramsFitALowSoftLimitOfDescriptors) {
+  rlimit limit{};
+  getrlimit(RLIMIT_NOFILE, &limit);
+  limit.rlim_cur = 64;
+  setrlimit(RLIMIT_NOFILE, &limit);
+  std::vector<Driver> nodes{Driver(launch(command({"/bin/cat"}), {})).send("")};
+  while (nodes.size() < 50) nodes.push_back(nodes.back().copy().value());
+  for (Driver& node : nodes) EXPECT_EQ(node.send("hello").seen.out, "hello");
+}
+
+TEST_F(Calls, AMissingScratchFolderAbortsTheRun) {
+  EXPECT_THROW(launch({{"/bin/cat"}, {}, scratch.path("missing")}, {.files = {{"a", ""}}}),
+               RunAborted);
+}
+
+}  // namespace
+}  // namespace ordain::runner
