@@ -48,6 +48,7 @@ bool fork_machine(Machine& original, Machine& copy) {
   if (!forked) return false;
   Process process = original.processes.at(id);
   process.handle = {};
+  process.cpu_seen = 0;
   Thread& first = add_process(copy, std::move(process), *forked);
   take_over(first, old_first, *forked);
   if (!replace_open_files(original, copy)) return false;

@@ -28,11 +28,7 @@ struct OpenFile {
   bool is_duplicate = false;  // of an earlier one
 };
 
-ino_t inode_of(const Descriptor& file) {
-  struct stat status {};
-  fstat(file.get(), &status);
-  return status.st_ino;
-}
+ino_t inode_of(const Descriptor& file) { return file.identity().second; }
 
 // Creates the replacements in the runner's process.
 class FileCloner {

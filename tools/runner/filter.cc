@@ -84,11 +84,11 @@ std::vector<sock_filter> build_main_filter() {
   filter.on_argument(SYS_madvise, 2, {MADV_DONTFORK}, fail_with(0), kUndecided);
   filter.on_argument(SYS_madvise, 2, {MADV_WIPEONFORK}, fail_with(EINVAL), kAllow);
   filter.on_argument(SYS_fcntl, 1,
-                     {F_GETFD, F_SETFD, F_GETFL, F_SETFL, F_DUPFD, F_DUPFD_CLOEXEC, F_GETLK,
-                      F_SETLK, F_OFD_GETLK, F_OFD_SETLK, F_GETPIPE_SZ},
+                     {F_GETFD, F_SETFD, F_GETFL, F_DUPFD, F_DUPFD_CLOEXEC, F_GETLK, F_SETLK,
+                      F_OFD_GETLK, F_OFD_SETLK, F_GETPIPE_SZ},
                      kAllow, kTrace);
-  filter.on_argument(SYS_ioctl, 1, {FIONBIO, FIONREAD, FIOCLEX, FIONCLEX}, kAllow,
-                     fail_with(ENOTTY));
+  filter.on_argument(SYS_ioctl, 1, {FIONBIO}, kTrace, kUndecided);
+  filter.on_argument(SYS_ioctl, 1, {FIONREAD, FIOCLEX, FIONCLEX}, kAllow, fail_with(ENOTTY));
   filter.on_argument(SYS_prctl, 0, {PR_SET_NAME, PR_GET_NAME, PR_SET_PDEATHSIG}, kAllow,
                      fail_with(EINVAL));
   filter.on({SYS_mlock, SYS_munlock, SYS_mlockall, SYS_munlockall, SYS_sync_file_range,

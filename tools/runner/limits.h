@@ -12,7 +12,9 @@ inline constexpr size_t kMebibyte = size_t{1} << 20;
 
 struct Limits {
   int64_t cpu_between_calls = 3 * kSecond;
-  int64_t cpu_per_step = 20 * kSecond;
+  // Each virtual second pays off two seconds of CPU time. This limit catches an endless loop whose
+  // garbage collector reads the clock, and which therefore spreads over many steps.
+  int64_t cpu_debt = 15 * kSecond;
   size_t calls_per_step = 200'000;
   size_t memory = 1024 * kMebibyte;  // really used, by all processes together
   size_t output_per_step = 16 * kMebibyte;

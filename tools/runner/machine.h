@@ -110,6 +110,7 @@ struct Process {
   pid_t real = 0;
   Descriptor handle{};          // a pidfd
   std::optional<int> status{};  // for wait(), once it has ended
+  int64_t cpu_seen = 0;         // its real CPU time at the last look
   int vfork_parent = 0;         // the thread that waits for its exec or exit
   bool stopped = false, shares_memory = false, traces_writes = false;
   std::optional<std::pair<int64_t, int64_t>> published_clock{};
@@ -151,6 +152,7 @@ struct Machine {
   int last_scheduled = 0, input_reader = 0;  // threads
   uint64_t futex_tickets = 0, call_hash = 0, steps = 0;
   size_t disk_bytes_in_step = 0;
+  int64_t cpu_debt = 0, cpu_debt_paid_at = 0;  // see Limits
   std::map<ino_t, ino_t> socket_peers;
   std::set<std::string> borrowed_directories;  // in the real /tmp, with a file that was opened
   std::set<std::string> refusals;

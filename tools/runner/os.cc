@@ -3,6 +3,7 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -49,6 +50,12 @@ bool Descriptor::shares_description_with(const Descriptor& other) const {
 bool Descriptor::is_ready(short events) const {
   pollfd entry{get(), events, 0};
   return TEMP_FAILURE_RETRY(poll(&entry, 1, 0)) > 0;
+}
+
+std::pair<dev_t, ino_t> Descriptor::identity() const {
+  struct stat status {};
+  fstat(get(), &status);
+  return {status.st_dev, status.st_ino};
 }
 
 Pipe Pipe::open() {

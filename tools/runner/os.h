@@ -7,6 +7,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace ordain::runner {
@@ -29,6 +30,7 @@ class Descriptor {
   // Returns whether both refer to one open file description, as after dup().
   bool shares_description_with(const Descriptor& other) const;
   bool is_ready(short events) const;
+  std::pair<dev_t, ino_t> identity() const;
 
  private:
   struct Owner {

@@ -16,8 +16,8 @@ namespace ordain::runner {
 namespace {
 
 constexpr int64_t kLongestStall = 3 * kMillisecond;
-constexpr size_t kLongestTurn = 1000;  // calls
-constexpr uint64_t kStepsBetweenMemoryChecks = 64;
+constexpr size_t kLongestTurn = 1000;         // calls
+constexpr uint64_t kStepsBetweenChecks = 64;  // short steps escape the watchdog's timer
 
 }  // namespace
 
@@ -38,7 +38,9 @@ void Scheduler::run_until_idle() {
     watchdog_.check_output();
     if (!was_maybe_full) break;  // otherwise a thread may now be able to write
   }
-  if (++machine_.steps % kStepsBetweenMemoryChecks == 0) watchdog_.check_memory();
+  if (++machine_.steps % kStepsBetweenChecks != 0) return;
+  watchdog_.check_memory();
+  watchdog_.check_cpu();
 }
 
 bool Scheduler::is_ready(Thread& thread) {
@@ -117,9 +119,7 @@ bool Scheduler::preempts(Thread& thread, size_t calls_in_turn) {
 
 void Scheduler::count_stop() {
   if (++stops_ <= machine_.limits.calls_per_step) return;
-  machine_.finish(ProgramEnd::busy_loop,
-                  "made " + std::to_string(machine_.limits.calls_per_step) +
-                      " system calls without waiting; it may be in an endless loop");
+  watchdog_.end_as_busy("made " + std::to_string(machine_.limits.calls_per_step) + " system calls");
 }
 
 void Scheduler::forget_the_dead() {

@@ -23,10 +23,10 @@ Outcome create_socket_pair(Call& call) {
   const long result = call.tracee.call(call.number, call.arguments);
   if (result != 0) return call.answer(result);
   const auto ends = call.tracee.get<std::array<int, 2>>(call.arguments[3]);
-  std::array<struct stat, 2> status{};
-  for (const int end : {0, 1}) fstat(call.process.file(ends[end]).get(), &status[end]);
-  for (const int end : {0, 1})
-    call.machine.socket_peers[status[end].st_ino] = status[1 - end].st_ino;
+  const ino_t first = call.process.file(ends[0]).identity().second;
+  const ino_t second = call.process.file(ends[1]).identity().second;
+  call.machine.socket_peers[first] = second;
+  call.machine.socket_peers[second] = first;
   return call.answer(0);
 }
 

@@ -51,9 +51,18 @@ Outcome wait_for_lock(Call& call, uint64_t nonblocking_command) {
   return result == -EAGAIN || result == -EACCES ? call.nap() : call.answer(result);
 }
 
+// Standard output and error stay blocking. The runner empties them only when they are full, and a
+// program must not notice that.
+Outcome set_status_flags(Call& call) {
+  const bool is_output = call.machine.streams.is_output(call.process.file(call.integer(0)));
+  return is_output ? call.answer(0) : call.pass();
+}
+
 // The filter passes the harmless commands.
 Outcome control_file(Call& call) {
   switch (const int command = call.integer(1)) {
+    case F_SETFL:
+      return set_status_flags(call);
     case F_SETLKW:
       return wait_for_lock(call, F_SETLK);
     case F_OFD_SETLKW:
@@ -102,6 +111,8 @@ Outcome handle_storage_call(Call& call) {
       return wait_for_lock(call, call.arguments[1] | LOCK_NB);
     case SYS_fcntl:
       return control_file(call);
+    case SYS_ioctl:  // only FIONBIO is traced
+      return set_status_flags(call);
     case SYS_mmap:
       return map_shared(call);
     default:

@@ -25,6 +25,10 @@ std::array<Pipe, 3> Streams::connect() {
   return pipes;
 }
 
+bool Streams::is_output(const Descriptor& file) const {
+  return file.identity() == ends_[1].identity() || file.identity() == ends_[2].identity();
+}
+
 void Streams::feed() {
   if (backlog_.empty() || input_reader_.is_ready(POLLIN)) return;
   const size_t size = std::min(unread_input(), kInputBlock);

@@ -17,6 +17,8 @@ class Streams {
   // Returns the runner's end of the pipe for descriptor 0, 1 or 2.
   const Descriptor& end(int number) const { return ends_[number]; }
 
+  bool is_output(const Descriptor& file) const;
+
   void add_input(const std::string& text) { backlog_ += text; }
   size_t unread_input() const { return backlog_.size() - fed_; }
   // Passes on the next block of input, if the program has read the last one.

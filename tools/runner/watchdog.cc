@@ -69,11 +69,9 @@ int64_t cpu_time_of(pid_t process) {
   return used.tv_sec * kSecond + used.tv_nsec;
 }
 
-void end_for_cpu(Machine& machine, int64_t limit) {
-  const std::string time = limit % kSecond == 0 ? std::to_string(limit / kSecond) + " s"
-                                                : std::to_string(limit / kMillisecond) + " ms";
-  machine.finish(ProgramEnd::busy_loop,
-                 "computed for " + time + " without waiting; it may be in an endless loop");
+std::string computed_for(int64_t time) {
+  return "computed for " + (time % kSecond == 0 ? std::to_string(time / kSecond) + " s"
+                                                : std::to_string(time / kMillisecond) + " ms");
 }
 
 // Returns whether the kernel has left a call with the intention to restart it.
@@ -119,23 +117,17 @@ std::optional<int> Watchdog::await_stop(Thread& thread) {
     tracee.load_registers();
     if (finding == Finding::blocked ? park_if_blocked(thread) : park_if_spinning(thread)) break;
     if (cpu_since_stop_ > machine_.limits.cpu_between_calls) {
-      end_for_cpu(machine_, machine_.limits.cpu_between_calls);
+      end_as_busy(computed_for(machine_.limits.cpu_between_calls));
     }
     tracee.resume();
-    sampled_cpu_ = cpu_time_of(sampled_process_);  // single steps are not the program's work
+    has_sample_ = false;  // single steps are not the program's work
   }
   return std::nullopt;
 }
 
 Watchdog::Finding Watchdog::examine(Thread& thread) {
   Process& process = machine_.process_of(thread);
-  const int64_t cpu = cpu_time_of(process.real);
-  const int64_t used = sampled_process_ == process.real ? cpu - sampled_cpu_ : 0;
-  sampled_process_ = process.real;
-  sampled_cpu_ = cpu;
-  cpu_in_step_ += used;
-  if (cpu_in_step_ > machine_.limits.cpu_per_step)
-    end_for_cpu(machine_, machine_.limits.cpu_per_step);
+  const int64_t used = check_cpu();
   // A loop that allocates should run into the memory limit, however slow page faults are.
   const size_t memory = check_memory();
   const bool has_grown = memory > most_memory_ + kMebibyte / 4;
@@ -144,15 +136,7 @@ Watchdog::Finding Watchdog::examine(Thread& thread) {
 
   const char state = thread.tracee.state();
   if (state == 'Z') end_process(machine_, process, SIGKILL);
-  // A thread that sleeps has probably filled a pipe, and one that is busy may be retrying a write.
-  const bool may_drain = state == 'S' || cpu_since_stop_ > kFirstSpinSearch;
-  if (may_drain && machine_.streams.drain() > 0) {
-    do {
-      check_output();
-      sched_yield();
-    } while (!machine_.has_ended() && thread.tracee.state() == 'S' && machine_.streams.drain() > 0);
-    if (state == 'S') return Finding::none;
-  }
+  if (state == 'S' && relieve_output(thread)) return Finding::none;
   if (machine_.has_ended() || thread.gone) return Finding::none;
   if (state == 'S') {
     const std::string call = contents_of(proc_entry(thread.tracee.id(), "syscall"));
@@ -165,6 +149,17 @@ Watchdog::Finding Watchdog::examine(Thread& thread) {
   next_spin_search_ = std::min(std::max(4 * cpu_since_stop_, kFirstSpinSearch),
                                machine_.limits.cpu_between_calls + 1);
   return Finding::busy;
+}
+
+// Empties the output pipes for as long as the thread fills them. Returns whether they held
+// anything.
+bool Watchdog::relieve_output(const Thread& thread) {
+  if (machine_.streams.drain() == 0) return false;
+  do {
+    check_output();
+    sched_yield();
+  } while (!machine_.has_ended() && thread.tracee.state() == 'S' && machine_.streams.drain() > 0);
+  return true;
 }
 
 // The thread has filled a pipe that another thread must empty. If it has written some bytes, it
@@ -220,11 +215,39 @@ size_t Watchdog::check_memory() {
   return kibibytes * 1024;
 }
 
+int64_t Watchdog::check_cpu() {
+  int64_t used = 0;
+  for (auto& [id, process] : machine_.processes) {
+    if (process.status) continue;
+    const int64_t total = std::max(cpu_time_of(process.real), process.cpu_seen);
+    used += total - std::exchange(process.cpu_seen, total);
+  }
+  const int64_t now = machine_.clock.now;
+  const int64_t elapsed = now - std::exchange(machine_.cpu_debt_paid_at, now);
+  machine_.cpu_debt = std::max<int64_t>(machine_.cpu_debt + used - 2 * elapsed, 0);
+  if (machine_.cpu_debt > machine_.limits.cpu_debt) {
+    end_as_busy(computed_for(machine_.limits.cpu_debt));
+  }
+  return used;
+}
+
 void Watchdog::check_output() {
-  if (machine_.streams.drained_in_step() <= machine_.limits.output_per_step) return;
-  machine_.finish(ProgramEnd::too_much_output, "wrote more than " +
-                                                   in_mebibytes(machine_.limits.output_per_step) +
-                                                   " to stdout and stderr without waiting");
+  if (machine_.streams.drained_in_step() > machine_.limits.output_per_step) end_as_flooding();
+}
+
+// Whether a loop that prints first reaches the limit of time or of output depends on the computer's
+// speed, so both end alike.
+void Watchdog::end_as_busy(const std::string& activity) {
+  constexpr size_t kFlood = kMebibyte / 4;
+  if (machine_.streams.drained_in_step() > kFlood) end_as_flooding();
+  machine_.finish(ProgramEnd::busy_loop,
+                  activity + " without waiting; it may be in an endless loop");
+}
+
+void Watchdog::end_as_flooding() {
+  machine_.finish(ProgramEnd::too_much_output,
+                  "kept writing to stdout or stderr without waiting (the limit is " +
+                      in_mebibytes(machine_.limits.output_per_step) + " at a time)");
 }
 
 }  // namespace ordain::runner

@@ -40,18 +40,21 @@ class Watchdog {
   bool still_spins(Thread& thread);
 
   size_t check_memory();  // returns the bytes in use
+  int64_t check_cpu();    // returns the CPU time since the last check
   void check_output();
+  // Ends the program because it does not wait. `activity` says what it has done instead.
+  void end_as_busy(const std::string& activity);
 
  private:
   enum class Finding : uint8_t { none, blocked, busy };
   Finding examine(Thread& thread);
+  bool relieve_output(const Thread& thread);
+  void end_as_flooding();
   bool park_if_blocked(Thread& thread);
   bool park_if_spinning(Thread& thread);
 
   Machine& machine_;
-  pid_t sampled_process_ = 0;
   size_t most_memory_ = 0;
-  int64_t sampled_cpu_ = 0, cpu_in_step_ = 0;
   // Since the thread's last stop:
   int64_t cpu_since_stop_ = 0, next_spin_search_ = 0, asleep_ = 0;
   bool has_sample_ = false;

@@ -73,6 +73,11 @@ TEST_F(Calls, LargeMessagesPassThroughFullPipes) {
   EXPECT_TRUE(node.send(text).seen.out == text);
 }
 
+TEST_F(Calls, StandardOutputIsNeverFull) {
+  const Driver node = python("os.set_blocking(1, False); os.write(1, bytes(300000))");
+  EXPECT_EQ(node.seen.out.size(), 300000U);
+}
+
 TEST_F(Calls, TheEnvironmentIsFixedButCanBeOverridden) {
   Command custom = command({"/bin/sh", "-c", "echo $TZ $LANG $EXTRA $(uname -n) $(nproc) $PWD"});
   custom.environment = {"TZ=CET", "EXTRA=a=b"};

@@ -57,7 +57,10 @@ TEST_F(BadPrograms, ThatLoop) {
              ProgramEnd::busy_loop, "is stuck in an endless loop");
   limits.cpu_between_calls = 200 * kMillisecond;
   expect_end(python("i = 0\nwhile True: i += 1"), ProgramEnd::busy_loop, "computed for 200 ms");
-  limits.calls_per_step = 5000;
+  limits.cpu_debt = 400 * kMillisecond;
+  expect_end(python("while True: sum(range(500000)); time.sleep(1e-6)").run_for(kSecond),
+             ProgramEnd::busy_loop, "computed for 400 ms");
+  limits = {.calls_per_step = 5000};
   expect_end(python("while True: os.getpid()"), ProgramEnd::busy_loop, "made 5000 system calls");
 }
 
@@ -85,8 +88,8 @@ TEST_F(BadPrograms, ThatWriteTooMuch) {
   limits.disk_bytes_per_step = 4 * kMebibyte;
   limits.folder_entries = 50;
   constexpr ProgramEnd kEnd = ProgramEnd::too_much_output;
-  expect_end(shell("yes"), kEnd, "wrote more than 1 MiB to stdout and stderr");
-  expect_end(shell("yes >&2"), kEnd, "wrote more than 1 MiB to stdout and stderr");
+  expect_end(shell("yes"), kEnd, "kept writing to stdout or stderr");
+  expect_end(shell("yes >&2"), kEnd, "kept writing to stdout or stderr");
   expect_end(shell("yes > file"), kEnd, "stored more than 1 MiB in files");
   expect_end(shell("for f in a b; do head -c 600000 /dev/zero > $f; done"), kEnd, "stored more");
   expect_end(shell("while :; do : > $((i += 1)); done"), kEnd, "created more than 50 files");

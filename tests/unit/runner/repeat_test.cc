@@ -67,7 +67,7 @@ class Repeats : public RunnerTest {
   }
 
   static void build(std::vector<std::string> compiler) {
- compiler[0] = find_program(compiler[0]);
+    compiler[0] = find_program(compiler[0]);
     const std::string cache = "GOCACHE=" + test::ordain_program() + "-go-cache";
     const test::Finished built =
         test::run_process(compiler, {{cache, "GOPROXY=off", "GOFLAGS=", "CGO_ENABLED=0"}, ""});
