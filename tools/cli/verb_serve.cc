@@ -15,11 +15,13 @@
 #include "sim/run/export/event_text.h"
 #include "tools/cli/fuzz_repros.h"
 #include "tools/cli/page_file.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/terminal.h"
 #include "tools/explorer/server/http.h"
 #include "tools/explorer/server/publish.h"
 #include "tools/explorer/server/site.h"
+#include "tools/programs/executable.h"
 
 namespace ordain::cli {
 namespace {
@@ -28,6 +30,7 @@ constexpr const char* kServeExamples = R"(Examples:
   ordain serve                         serve ./scenarios to this machine only
   ordain serve my_course --port 8000   serve another folder
   ordain serve --listen 0.0.0.0        share on the network; only you can save
+  ordain serve store --bin ./node      open the runs of `ordain test`
   ordain serve --write public          write static files for any web host
 
 Press Ctrl-C to stop the server.)";
@@ -39,6 +42,7 @@ struct ServeVerb {
   std::string address = "127.0.0.1";
   uint16_t port = kPort;
   std::string target;
+  ProgramOptions program;
 
   void execute() const;
 
@@ -56,12 +60,32 @@ std::string machine_name() {
   return gethostname(name, sizeof name - 1) == 0 ? name : "";
 }
 
+// Jobs run in folders of their own, so they get absolute paths.
+std::vector<std::string> options_for_jobs(const ProgramOptions& program) {
+  std::vector<std::string> out;
+  if (program.bin.empty()) return out;
+  for (const std::string& word : programs::absolute_arguments({program.bin, program.arguments})) {
+    out.insert(out.end(), {out.empty() ? "--bin" : "--arg", word});
+  }
+  for (const std::string& variable : program.environment)
+    out.insert(out.end(), {"--env", variable});
+  return out;
+}
+
 void ServeVerb::serve(const std::string& page, const std::string& scenarios) const {
+  Registry registry = builtin_registry();
+  explorer::HttpLimits limits;
+  const bool runs_program = !program.bin.empty();
+  if (runs_program) {
+    registry.replace(program_binder()(program.bin, program.arguments, program.environment));
+    limits.threads = 1;  // only the thread that has started a process can trace it
+  }
   explorer::Site site({page, scenarios, platform::own_executable(), machine_name(),
-                       knows_more_than_the_page(), ReproOptions().folder},
-                      builtin_registry());
+                       runs_program || knows_more_than_the_page(), ReproOptions().folder,
+                       options_for_jobs(program)},
+                      registry);
   explorer::HttpServer server(
-      address, port, [&](const explorer::Request& request) { return site.start(request); });
+      address, port, [&](const explorer::Request& request) { return site.start(request); }, limits);
   const std::string host = address.find(':') == address.npos ? address : "[" + address + "]";
   write_to(stdout, "http://" + host + ":" + std::to_string(server.port()) + "/ serves " +
                        scenarios + "; press Ctrl-C to stop\n");
@@ -77,6 +101,10 @@ void ServeVerb::execute() const {
   const std::string page = page_folder("serve");
   const std::string scenarios = folder.empty() ? scenarios_folder() : folder;
   if (target.empty()) return serve(page, scenarios);
+  if (!program.bin.empty()) {
+    throw InputError("--write", Problem{"", "a static site cannot run a program", "",
+                                        "record a run with `ordain replay FILE --html run.html`"});
+  }
   if (knows_more_than_the_page()) {
     throw InputError("--write",
                      Problem{"", "a static site cannot simulate this program's custom protocols",
@@ -105,6 +133,7 @@ void add_serve_verb(CLI::App& app, int& status) {
   verb->add_option("--write", options->target,
                    "write a static site to this folder instead of serving")
       ->option_text("FOLDER");
+  add_program_options(*verb, options->program);
   verb->callback([options, &status] {
     options->execute();
     status = 0;

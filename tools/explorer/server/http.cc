@@ -21,8 +21,7 @@ namespace ordain::explorer {
 
 // Runs the deferred parts of replies.
 struct HttpBackground {
-  static constexpr size_t kThreads = 8;
-  boost::asio::thread_pool threads{kThreads};
+  boost::asio::thread_pool threads;
   uint32_t pending = 0;  // used by the server's thread only
 };
 
@@ -227,7 +226,8 @@ struct HttpServer::Sockets {
   tcp::acceptor acceptor{context};
   asio::steady_timer pause{context};
   asio::signal_set signals{context};
-  HttpBackground background;  // last, so that its threads end first
+  HttpBackground background{
+      asio::thread_pool(limits.threads)};  // last, so that its threads end first
 };
 
 HttpServer::HttpServer(const std::string& address, uint16_t port, Answer answer, HttpLimits limits)

@@ -18,6 +18,7 @@ struct HttpLimits {
   uint64_t body_bytes = 4'000'000;
   uint32_t seconds = 30;  // for a whole request, and for a reply to be taken
   uint32_t connections = 1'000;
+  uint32_t threads = 8;  // for deferred work
 };
 
 class HttpServer {

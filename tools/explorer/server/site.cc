@@ -55,7 +55,7 @@ Site::Site(const Options& options, const Registry& registry)
       page_(options.page),
       shelf_(options.scenarios),
       findings_(options.findings),
-      work_(options.program, registry) {
+      work_(options.program, registry, options.program_options) {
   if (options.own_protocols) cores_.emplace(registry);
 }
 

@@ -29,6 +29,8 @@ class Site {
     std::string machine;                  // its name on the network
     bool own_protocols = false;           // which the page's core does not know
     std::filesystem::path findings = {};  // where campaigns save failures
+    // The options that name the user's program, for jobs. No request supplies or sees them.
+    std::vector<std::string> program_options = {};
   };
   Site(const Options& options, const Registry& registry);  // throws InputError
 

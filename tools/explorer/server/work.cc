@@ -103,6 +103,9 @@ Reply Work::start_job(const std::string& text) {
 Reply Work::launch(Errand errand, const Scenario& scenario) {
   if (!make_room()) return failed(429, "too many jobs are running; stop one first");
   errand.program = program_;
+  if (registry_.find(scenario.protocol)->runs_programs) {
+    errand.words.insert(errand.words.end(), program_options_.begin(), program_options_.end());
+  }
   const std::string number = std::to_string(++begun_);
   try {
     jobs_.emplace(number, std::make_unique<Job>(errand));

@@ -26,8 +26,12 @@ namespace ordain::explorer {
 
 class Work {
  public:
-  Work(std::filesystem::path program, const Registry& registry)  // neither is owned
-      : program_(std::move(program)), registry_(registry) {}
+  // The registry is not owned. Jobs on scenarios that run programs get `program_options`.
+  Work(std::filesystem::path program, const Registry& registry,
+       std::vector<std::string> program_options = {})
+      : program_(std::move(program)),
+        registry_(registry),
+        program_options_(std::move(program_options)) {}
 
   Reply begin(const std::string& question) { return completed(start_job(question)); }
   Reply look(const std::string& number);
@@ -50,6 +54,7 @@ class Work {
 
   std::filesystem::path program_;
   const Registry& registry_;
+  std::vector<std::string> program_options_;
   Jobs jobs_;
   std::map<std::string, ByHand> hands_;  // of runs for real
   uint64_t begun_ = 0;

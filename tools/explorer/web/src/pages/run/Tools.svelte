@@ -14,8 +14,9 @@
     setTimeout(() => (copied = ''), 1600);
   }
   const line = () => {
-    const {file, changes} = explorer.experiment.plan!, {name, seed} = explorer.focus.run!.opened;
-    return command(file ? library.path(file) : `${name}.json`, seed, changes);
+    const {file, changes} = explorer.experiment.plan!, {name, seed, nodes} = explorer.focus.run!.opened;
+    const program = nodes.some(node => node.protocol === 'maelstrom') ? ' --bin PROGRAM' : '';
+    return command(file ? library.path(file) : `${name}.json`, seed, changes) + program;
   };
 </script>
 
