@@ -21,7 +21,7 @@ const check::NamedCall& call_of(const Recording& recording, size_t operation) {
   return recording.last_record(operation).op.body.as<check::NamedCall>();
 }
 
-// Returns ", such as n0's ..." for an operation that met an error, and otherwise "".
+// Returns a clause about the operation's error, which starts with "; ", or "" if it met none.
 std::string failure_example(const Recording& recording, const Settings& settings,
                             size_t operation) {
   const Datum& error = call_of(recording, operation).error;
