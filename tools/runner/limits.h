@@ -12,7 +12,7 @@ inline constexpr size_t kMebibyte = size_t{1} << 20;
 
 struct Limits {
   int64_t cpu_between_calls = 3 * kSecond;
-  // Each virtual second pays off two seconds of CPU time. This limit catches an endless loop whose
+  // Each virtual second pays off one second of CPU time. This limit catches an endless loop whose
   // garbage collector reads the clock, and which therefore spreads over many steps.
   int64_t cpu_debt = 15 * kSecond;
   size_t calls_per_step = 200'000;

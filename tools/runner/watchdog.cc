@@ -224,7 +224,7 @@ int64_t Watchdog::check_cpu() {
   }
   const int64_t now = machine_.clock.now;
   const int64_t elapsed = now - std::exchange(machine_.cpu_debt_paid_at, now);
-  machine_.cpu_debt = std::max<int64_t>(machine_.cpu_debt + used - 2 * elapsed, 0);
+  machine_.cpu_debt = std::max<int64_t>(machine_.cpu_debt + used - elapsed, 0);
   if (machine_.cpu_debt > machine_.limits.cpu_debt) {
     end_as_busy(computed_for(machine_.limits.cpu_debt));
   }
