@@ -64,8 +64,8 @@ class FilterBuilder {
 std::vector<sock_filter> build_main_filter() {
   FilterBuilder filter;
   filter.on({SYS_futex, SYS_read, SYS_nanosleep, SYS_epoll_pwait}, kTrace);  // the most frequent
-  filter.on({SYS_write, SYS_writev, SYS_pwrite64, SYS_pwritev, SYS_pread64, SYS_preadv, SYS_lseek,
-             SYS_close, SYS_close_range, SYS_dup, SYS_dup2, SYS_dup3, SYS_fadvise64},
+  filter.on({SYS_write, SYS_writev, SYS_pwrite64, SYS_pwritev, SYS_preadv, SYS_lseek, SYS_close,
+             SYS_close_range, SYS_dup, SYS_dup2, SYS_dup3, SYS_fadvise64},
             kAllow);
   filter.on({SYS_munmap, SYS_mprotect, SYS_mremap, SYS_brk, SYS_arch_prctl}, kAllow);
   filter.on(

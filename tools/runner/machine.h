@@ -63,6 +63,7 @@ struct Wait {
   uint64_t address = 0, ticket = 0;  // of a futex, and the position in its queue
   uint32_t bits = 0;
   std::vector<WatchedFile> files{};
+  bool has_ready_file = false;      // when the scheduler last looked
   std::optional<SignalSet> mask{};  // replaces the thread's signal mask while it waits
 };
 

@@ -3,6 +3,7 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <pthread.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -62,6 +63,13 @@ Pipe Pipe::open() {
   int ends[2];
   checked(pipe2(ends, O_CLOEXEC), "create a pipe");
   return {Descriptor(ends[0]), Descriptor(ends[1])};
+}
+
+pid_t this_thread_id() {
+  thread_local pid_t id = 0;
+  [[maybe_unused]] static const int registered = pthread_atfork(nullptr, nullptr, [] { id = 0; });
+  if (id == 0) id = gettid();
+  return id;
 }
 
 std::string proc_entry(pid_t id, const std::string& name) {

@@ -45,6 +45,9 @@ struct Pipe {
   Descriptor reader, writer;
 };
 
+// Like gettid(), but usually without a system call.
+pid_t this_thread_id();
+
 std::string proc_entry(pid_t id, const std::string& name);
 // These three return an empty result on an error.
 std::string contents_of(const std::string& path, size_t at_most = SIZE_MAX);

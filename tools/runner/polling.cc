@@ -45,8 +45,7 @@ Outcome read_when_ready(Call& call) {
     call.machine.input_reader = call.thread.id;
     call.thread.first_spin.reset();
   }
-  if (call.waited)
-    return any_ready(call.process, call.waited->files) ? call.pass() : call.interrupt();
+  if (call.waited) return call.waited->has_ready_file ? call.pass() : call.interrupt();
   call.machine.streams.feed();
   std::vector<WatchedFile> files{{number, POLLIN}};
   if (any_ready(call.process, files)) {
@@ -58,7 +57,8 @@ Outcome read_when_ready(Call& call) {
                                                  : 0;
   if ((status & O_NONBLOCK) != 0 || (flags & MSG_DONTWAIT) != 0) return call.answer_idle(-EAGAIN);
   const bool is_empty_read = call.number == SYS_read && call.arguments[2] == 0;
-  if (is_empty_read || (status & O_ACCMODE) == O_WRONLY) return call.pass();
+  if (is_empty_read || call.number == SYS_pread64 || (status & O_ACCMODE) == O_WRONLY)
+    return call.pass();
   call.thread.idle_calls = 0;
   return call.park({.what = Wait::For::files, .deadline = {}, .files = std::move(files)});
 }
@@ -132,7 +132,7 @@ Outcome answer_nothing_ready(Call& call) {
 
 Outcome poll_when_ready(Call& call) {
   if (call.waited) {
-    if (any_ready(call.process, call.waited->files)) return call.pass();
+    if (call.waited->has_ready_file) return call.pass();
     if (call.has_timed_out()) return answer_nothing_ready(call);
     if (!call.waited->mask) return call.answer(-EINTR);
     // Only the kernel can run a handler under the temporary mask. It returns at once.
@@ -171,6 +171,7 @@ Outcome handle_polling_call(Call& call) {
   switch (call.number) {
     case SYS_read:
     case SYS_readv:
+    case SYS_pread64:
     case SYS_recvfrom:
     case SYS_recvmsg:
       return read_when_ready(call);

@@ -77,7 +77,7 @@ std::string probe_child(pid_t child, const Pipe& pipe) {
   }
   if (report.feature != nullptr) return forbidden(report.feature, report.error);
   if (link_target("/proc/self") != std::to_string(getpid())) {
-    return "/proc is missing or belongs to another PID namespace. Mount it anew";
+    return "/proc is missing or belongs to another PID namespace. Mount it again";
   }
   return "";
 }

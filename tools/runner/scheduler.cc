@@ -3,6 +3,7 @@
 #include <sys/ptrace.h>
 #include <sys/wait.h>
 
+#include <algorithm>
 #include <climits>
 #include <utility>
 
@@ -27,9 +28,13 @@ Scheduler::Scheduler(Machine& machine, uint64_t seed, int cpu)
 }
 
 void Scheduler::run_until_idle() {
-  while (!machine_.has_ended()) {
+  // Since the last step, only input and timers can have made a file ready.
+  files_may_differ_ = std::any_of(
+      machine_.processes.begin(), machine_.processes.end(),
+      [](const auto& entry) { return entry.second.status || !entry.second.timer_files.empty(); });
+  for (; !machine_.has_ended(); files_may_differ_ = true) {
     forget_the_dead();
-    machine_.streams.feed();
+    if (machine_.streams.feed()) files_may_differ_ = true;
     if (Thread* thread = choose()) {
       run(*thread);
       continue;
@@ -47,12 +52,13 @@ bool Scheduler::is_ready(Thread& thread) {
   Wait& wait = thread.wait;
   const Process& process = machine_.process_of(thread);
   if (process.stopped) return false;
-  if (wait.woken || wait.deadline.at <= machine_.clock.now) return true;
+  if (files_may_differ_) wait.has_ready_file = any_ready(process, wait.files);
+  if (wait.woken || wait.has_ready_file || wait.deadline.at <= machine_.clock.now) return true;
   if (wait.what == Wait::For::turn || wait.what == Wait::For::vfork ||
       wait.what == Wait::For::ever) {
     return false;
   }
-  return has_deliverable_signal(thread) || any_ready(process, wait.files);
+  return has_deliverable_signal(thread);
 }
 
 Thread* Scheduler::choose() {

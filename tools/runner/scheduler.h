@@ -32,6 +32,7 @@ class Scheduler {
   std::optional<SplitMix> order_;
   int cpu_;
   size_t stops_ = 0;
+  bool files_may_differ_ = true;
   std::vector<Thread*> ready_;
 };
 

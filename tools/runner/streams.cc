@@ -29,11 +29,12 @@ bool Streams::is_output(const Descriptor& file) const {
   return file.identity() == ends_[1].identity() || file.identity() == ends_[2].identity();
 }
 
-void Streams::feed() {
-  if (backlog_.empty() || input_reader_.is_ready(POLLIN)) return;
+bool Streams::feed() {
+  if (backlog_.empty() || input_reader_.is_ready(POLLIN)) return false;
   const size_t size = std::min(unread_input(), kInputBlock);
   fed_ += std::max<ssize_t>(write(ends_[0].get(), &backlog_[fed_], size), 0);
   if (2 * fed_ >= backlog_.size()) backlog_.erase(0, std::exchange(fed_, 0));
+  return true;
 }
 
 // A single read empties a pipe atomically, so a writer that it wakes cannot race with it.

@@ -21,8 +21,9 @@ class Streams {
 
   void add_input(const std::string& text) { backlog_ += text; }
   size_t unread_input() const { return backlog_.size() - fed_; }
-  // Passes on the next block of input, if the program has read the last one.
-  void feed();
+  // Passes on the next block of input, if the program has read the last one. Returns whether
+  // it did.
+  bool feed();
 
   // Empties both output pipes, and returns the number of bytes that they held.
   size_t drain();

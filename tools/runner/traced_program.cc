@@ -17,10 +17,10 @@ TracedProgram::TracedProgram(const Command& command, const ProgramStart& start,
     : machine_(command.scratch, start, limits),
       unstarted_(command),
       owning_process_(getpid()),
-      owning_thread_(gettid()) {}
+      owning_thread_(this_thread_id()) {}
 
 TracedProgram::TracedProgram(const Machine& machine)
-    : machine_(machine), owning_process_(getpid()), owning_thread_(gettid()) {
+    : machine_(machine), owning_process_(getpid()), owning_thread_(this_thread_id()) {
   machine_.threads.clear();
   machine_.processes.erase(machine_.first_id);
 }
@@ -30,7 +30,7 @@ TracedProgram::~TracedProgram() {
 }
 
 ProgramOutput TracedProgram::step(const ProgramInput& input) {
-  if (owning_thread_ != gettid()) {
+  if (owning_thread_ != this_thread_id()) {
     throw RunAborted("a program can be run only by the thread that has started it");
   }
   const uint64_t calls_before = machine_.call_hash;
@@ -75,7 +75,7 @@ ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
 }
 
 std::unique_ptr<Program> TracedProgram::copy() {
-  if (owning_thread_ != gettid() || !may_be_copied(machine_)) return nullptr;
+  if (owning_thread_ != this_thread_id() || !may_be_copied(machine_)) return nullptr;
   const Supervision supervision;
   if (!unstarted_) machine_.threads.at(machine_.first_id).tracee.move_to_cpu(supervision.cpu());
   auto other = std::make_unique<TracedProgram>(machine_);

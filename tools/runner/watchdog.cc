@@ -28,11 +28,11 @@ constexpr int64_t kLongestSpinNap = 20 * kMillisecond;    // virtual time
 class LookTimer {
  public:
   ~LookTimer() {
-    if (owner_ == gettid()) timer_delete(timer_);
+    if (owner_ == this_thread_id()) timer_delete(timer_);
   }
 
   void set(int64_t period) {
-    if (period != 0 && owner_ != gettid()) create();
+    if (period != 0 && owner_ != this_thread_id()) create();
     const itimerspec setting{{0, period}, {0, period}};
     timer_settime(timer_, 0, &setting, nullptr);
   }
@@ -48,9 +48,9 @@ class LookTimer {
     sigevent event{};
     event.sigev_notify = SIGEV_THREAD_ID;
     event.sigev_signo = signal;
-    event._sigev_un._tid = gettid();
+    event._sigev_un._tid = this_thread_id();
     checked(timer_create(CLOCK_MONOTONIC, &event, &timer_), "create a timer");
-    owner_ = gettid();
+    owner_ = this_thread_id();
   }
 
   timer_t timer_{};
