@@ -1,6 +1,6 @@
 // Answers each line with hardware randomness, clocks, ids, addresses and the outcome of a race.
 // The line "spin" waits for a thread in a loop without system calls.
-// The compiler's command line defines ENTROPY as a token for std::random_device.
+// An argument selects the source of std::random_device.
 #include <unistd.h>
 #include <x86intrin.h>
 
@@ -10,8 +10,8 @@
 #include <random>
 #include <thread>
 
-int main() {
-  std::random_device entropy(ENTROPY);
+int main(int count, char** arguments) {
+  std::random_device entropy(count > 1 ? arguments[1] : "default");
   char line[256];
   while (std::fgets(line, sizeof line, stdin) != nullptr) {
     std::atomic<int> winner = 0;

@@ -78,6 +78,24 @@ TEST_F(Calls, StandardOutputIsNeverFull) {
   EXPECT_EQ(node.seen.out.size(), 300000U);
 }
 
+TEST_F(Calls, RandomDevicesFollowTheSeed) {
+  const std::string script = R"(
+device, buffer = os.open('/dev/urandom', os.O_RDONLY), bytearray(8)
+os.readv(device, [buffer])
+print(buffer, os.read(device, 8), os.pread(device, 8, 0)))";
+  const std::string first = python(script, {.seed = 1}).seen.out;
+  EXPECT_EQ(python(script, {.seed = 1}).seen.out, first);
+  EXPECT_NE(python(script, {.seed = 2}).seen.out, first);
+}
+
+TEST_F(Calls, AnUnsupportedCallIsReportedOnceByName) {
+  const Driver node =
+      python("import ctypes\nfor _ in 1, 2: print(ctypes.CDLL(None).inotify_init1(0))");
+  EXPECT_EQ(node.seen.out, "-1\n-1\n");
+  EXPECT_EQ(node.refused,
+            std::vector<std::string>{"inotify_init1: the runner does not support this call"});
+}
+
 TEST_F(Calls, TheEnvironmentIsFixedButCanBeOverridden) {
   Command custom = command({"/bin/sh", "-c", "echo $TZ $LANG $EXTRA $(uname -n) $(nproc) $PWD"});
   custom.environment = {"TZ=CET", "EXTRA=a=b"};
@@ -97,7 +115,8 @@ same = os.dup(file)
 os.write(file, b'12')
 word = input().encode()
 os.write(same, word), os.write(file, b'!'), near.send(word), poller.register(far, select.EPOLLIN)
-print(os.read(reader, 9), os.eventfd_read(counter), len(twin.poll(0)), far.recv(9), open('file').read()))");
+print(os.read(reader, 9), os.eventfd_read(counter), len(twin.poll(0)), far.recv(9),
+      open('file').read()))");
   std::optional<Driver> copy = original.copy();
   ASSERT_TRUE(copy);
   std::optional<Driver> second = copy->copy();

@@ -139,16 +139,17 @@ TEST_F(Repeats, Cpp) {
   REQUIRE_PROGRAM("c++");
   const std::string program = outside.path("noisy");
   // Without CPUID faulting, std::random_device would use RDSEED.
-  const char* source = traps_cpuid() ? "-DENTROPY=\"default\"" : "-DENTROPY=\"/dev/urandom\"";
-  build({"c++", "-std=c++17", "-pthread", source, subject("noisy.cpp"), "-o", program});
-  expect_identical({program});
+  const char* source = traps_cpuid() ? "default" : "/dev/urandom";
+  build({"c++", "-std=c++17", "-pthread", subject("noisy.cpp"), "-o", program});
+  expect_identical({program, source});
   repeats = lines = 2;
-  expect_identical({"/bin/sh", "-c", "cd \"$(dirname \"$0\")\" && exec ./noisy", program});
+  expect_identical(
+      {"/bin/sh", "-c", "cd \"$(dirname \"$0\")\" && exec ./noisy $1", program, source});
   copies = false;
-  expect_identical({"/bin/sh", "-c", "\"$0\" | cat", program});
+  expect_identical({"/bin/sh", "-c", "\"$0\" $1 | cat", program, source});
   copies = true;
   line = "spin\n";
-  expect_identical({program});
+  expect_identical({program, source});
 }
 
 TEST_F(Repeats, Go) {
@@ -163,7 +164,7 @@ TEST_F(Repeats, PythonAsyncio) { expect_identical({find_python(), subject("noisy
 
 TEST_F(Repeats, Node) {
   REQUIRE_PROGRAM("node");
-  expect_identical({find_program("node"), subject("noisy.js")});
+  expect_identical({find_program("node"), subject("noisy.mjs")});
 }
 
 // tests/acceptance/14-runner.sh also runs these three, which take longer.

@@ -1,6 +1,6 @@
 // Answers each line after a timer and a job in the thread pool.
-const { randomBytes } = require('crypto');
-const { createInterface } = require('readline');
+import { randomBytes } from 'node:crypto';
+import { createInterface } from 'node:readline';
 
 let beats = 0;
 setInterval(() => (beats += 1), 50);
