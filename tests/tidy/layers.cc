@@ -53,7 +53,8 @@ const std::map<std::string, std::vector<std::string>>& arrows() {
       {"tools/explorer", {"tools/api"}},
       {"tools/live", {"tools/api"}},
       {"tools/new", {"tools/files"}},
-      {"tools/cli", {"tools/explorer", "tools/live", "tools/report", "tools/new", "protocols"}},
+      {"tools/programs", {"tools/report", "tools/runner", "protocols/maelstrom"}},
+      {"tools/cli", {"tools/explorer", "tools/live", "tools/programs", "tools/new", "protocols"}},
       {"tools/library", {"tools/cli", "protocols/kv"}},
       {"tools/wasm", {"tools/explorer", "protocols"}},
   };
@@ -108,7 +109,8 @@ std::vector<std::string> allowed_layers(const SourceFile& file) {
   const std::string layer = layer_of(file.path);
   if (!layer.starts_with("protocols/")) return layers_below(layer);
   std::vector<std::string> out = layers_below("sim/check");
-  if (is_registration(file.path)) out.push_back("sim/scenario");
+  const bool speaks_json = layer == "protocols/maelstrom";
+  if (is_registration(file.path) || speaks_json) out.push_back("sim/scenario");
   return out;
 }
 
