@@ -15,6 +15,10 @@ constexpr uint64_t kThreadOrders = uint64_t{1} << 16;
 // A run keeps its programs' inputs and outputs, so each server gets a share of this budget.
 constexpr uint64_t kClusterMegabytes = 600;
 constexpr uint64_t kLeastServerMegabytes = 50;
+// The messages that a server may send in a virtual second. More are a storm, which would take
+// minutes to reach a limit on events that also allows frequent timers.
+constexpr uint64_t kMessagesPerSecond = 5000, kMessagesPerPeer = 1000;
+constexpr uint64_t kMessagesPerPeerAndReply = 100;
 
 std::string own_name(const Server::Ctx& ctx) { return ctx.config().roster.name(ctx.self()); }
 
@@ -165,6 +169,7 @@ void Server::route(std::string line, Ctx& ctx) {
   // A proxy may forward a request under the client's name.
   if (!roster.find(message.src())) throw unknown_node(message, "src", roster);
   if (to->value >= roster.servers) message.body();  // blames the sender if it cannot be read
+  count_message(message, *to, ctx);
   ctx.send(*to, std::move(message));
 }
 
@@ -187,6 +192,28 @@ void Server::count_bytes(size_t bytes, const Ctx& ctx) {
   if (bytes_ <= megabytes * 1'000'000) return;
   throw OverBudget(own_name(ctx) + " has read and written more than " + std::to_string(megabytes) +
                    " MB of messages and log lines; log less, or shorten the test");
+}
+
+void Server::count_message(const Message& message, NodeId to, const Ctx& ctx) {
+  const int64_t second = now_ / seconds(1).ns;
+  if (second != traffic_.second) traffic_ = {second};
+  if (ctx.config().roster.is_client(to)) {
+    ++traffic_.to_clients;
+    return;
+  }
+  ++traffic_.by_type[shortened(std::string(message.message_name()), 60)];
+  const uint64_t most =
+      kMessagesPerSecond +
+      ctx.servers() * (kMessagesPerPeer + traffic_.to_clients * kMessagesPerPeerAndReply);
+  if (++traffic_.to_others <= most) return;
+  const auto commonest =
+      std::max_element(traffic_.by_type.begin(), traffic_.by_type.end(),
+                       [](const auto& a, const auto& b) { return a.second < b.second; });
+  throw OverBudget("message storm: " + own_name(ctx) + " sent " +
+                   std::to_string(traffic_.to_others) + " messages within a second, " +
+                   std::to_string(commonest->second) + " of them " + to_json(commonest->first) +
+                   "; check for nodes that answer replies, forward a message more than once or "
+                   "retry without a pause");
 }
 
 void Server::encode(Encoder& out) const {

@@ -4,6 +4,7 @@
 // program at its deadlines, and keeps its synced files on the node's disk.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <variant>
@@ -61,6 +62,7 @@ class Server {
   void route(std::string line, Ctx& ctx);
   void take_answer(const Message& answer);
   void count_bytes(size_t bytes, const Ctx& ctx);
+  void count_message(const Message& message, NodeId to, const Ctx& ctx);
 
   Replayed<ProgramDriver> program_;
   Replayed<ProgramDriver> cold_twin_;  // started only to verify a run; it gets the same inputs
@@ -71,6 +73,13 @@ class Server {
   uint64_t thread_seed_ = 0;
   uint64_t input_hash_ = 0;
   uint64_t bytes_ = 0;  // that the program has read and written
+  // The traffic in the current second of the program's clock.
+  struct Traffic {
+    int64_t second = 0;
+    uint64_t to_clients = 0;
+    uint64_t to_others = 0;
+    std::map<std::string, uint64_t> by_type{};  // of those to others
+  } traffic_;
 
   uint32_t introductions_ = 0;  // requests sent before the workload: `init`, then `setup`
   std::string awaited_;         // the type of the one that is unanswered
