@@ -57,6 +57,18 @@ std::string with_unbreakable_spaces(std::string line) {
 }  // namespace
 
 std::string wrapped(const Palette& palette, std::string_view text, std::string_view indent) {
+  if (size_t end = text.find('\n'); end != text.npos) {
+    std::string lines = wrapped(palette, text.substr(0, end), indent);
+    while (end != text.npos) {
+      text.remove_prefix(end + 1);
+      end = text.find('\n');
+      const std::string_view line = text.substr(0, end);
+      // An indented line is quoted output, such as a stack trace.
+      lines += line.starts_with(' ') ? std::string(indent) + std::string(line) + "\n"
+                                     : wrapped(palette, line, indent);
+    }
+    return lines;
+  }
   const size_t room = palette.width() - std::min(palette.width() - 20, indent.size());
   std::string out;
   size_t used = 0;

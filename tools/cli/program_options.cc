@@ -61,7 +61,10 @@ void add_program_options(CLI::App& verb, ProgramOptions& options) {
 }
 
 void refuse_program_option(CLI::App& verb, const std::string& reason) {
-  verb.add_option("--bin")->group("")->check([reason](const std::string&) { return reason; });
+  const auto refuse = [reason](const std::string&) {
+    throw InputError("--bin", Problem{"", reason, "", ""});
+  };
+  verb.add_option_function<std::string>("--bin", refuse)->group("");
 }
 
 std::vector<std::string> with_program_arguments(const CLI::App& app,

@@ -177,7 +177,11 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
   add("probes", counts_text(result.probes));
   add("coverage", missed_probes(result.probes));
   if (!report.live) add("digest", result.digest.hex());
-  if (report.verified) add("verified", "determinism check: 2 of 2 reruns match event by event");
+  if (report.verified) {
+    add("verified", report.scenario.protocol == "maelstrom"
+                        ? "determinism check: a cold start and a copy match step by step"
+                        : "determinism check: 2 of 2 reruns match event by event");
+  }
   if (report.prediction != nullptr) out += report.prediction->text(palette);
   return out;
 }

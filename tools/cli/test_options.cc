@@ -75,10 +75,9 @@ void add_result_options(CLI::App& verb, TestOptions& options) {
   verb.add_flag("--log-stderr", options.log_stderr, "print the nodes' log lines");
   verb.add_flag("--log-net-send", options.log_net_send, "print each message when it is sent");
   verb.add_flag("--log-net-recv", options.log_net_recv, "print each message when it arrives");
-  CLI::Option* store =
-      verb.add_option("--store", options.store, "keep results below this folder; default: store")
-          ->option_text("FOLDER");
-  verb.add_flag("--no-store", options.no_store, "write no results folder")->excludes(store);
+  verb.add_option("--store", options.store, "keep results below this folder; default: store")
+      ->option_text("FOLDER");
+  verb.add_flag("--no-store", options.no_store, "write no results folder");
   verb.add_option("--save-scenario", options.saved_scenario,
                   "write the test as a scenario, for `run` and `fuzz` with --bin")
       ->option_text("FILE");
@@ -87,6 +86,7 @@ void add_result_options(CLI::App& verb, TestOptions& options) {
   options.end.repros.folder.clear();
   options.end.shrink_time = "60s";
   add_end_options(verb, options.end);
+  verb.get_option("--shrink-replays")->description("the same limit in replays");
   verb.get_option("--out")->description("save repros here; default: the results folder");
 }
 
@@ -101,6 +101,7 @@ void add_test_options(CLI::App& verb, TestOptions& options) {
       ->allow_extra_args(false)
       ->group(kTestFlagsGroup)
       ->option_text("/POINTER=VALUE");
+  verb.option_defaults()->group("Seeds and results");
   add_repetition_options(verb, options);
   add_result_options(verb, options);
   for (const char* name : kIgnoredFlags) verb.add_flag(name)->group("");

@@ -19,6 +19,8 @@ def misbehave():
         print("Hello, world", flush=True)
     if MODE == "storm":
         send(peers[0], {"type": "ping"})
+    for _ in range(8000 if MODE == "gush" else 0):
+        send(peers[0], {"type": "noise"})
     if MODE == "socket":
         import socket
         try:
@@ -29,7 +31,7 @@ def misbehave():
     while MODE in ("spin", "hoard", "flood"):
         count += 1
         if MODE == "hoard":
-            hoard.append(bytes(1 << 28))
+            hoard.append(b"x" * (1 << 26))
         if MODE == "flood":
             sys.stdout.write("x" * (1 << 20))
 
