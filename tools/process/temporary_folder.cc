@@ -28,8 +28,11 @@ TemporaryFolder::TemporaryFolder(const std::string& purpose) {
 }
 
 TemporaryFolder::~TemporaryFolder() {
-  std::error_code ignored;
-  fs::remove_all(path_, ignored);
+  // remove_all() gives up if another process, such as a dead worker's janitor, removes a file
+  // first.
+  constexpr int kAttempts = 1000;
+  std::error_code error;
+  for (int i = 0; i < kAttempts && fs::exists(path_, error); ++i) fs::remove_all(path_, error);
 }
 
 }  // namespace ordain
