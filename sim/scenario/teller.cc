@@ -31,15 +31,18 @@ Teller explainer(const Scenario& scenario, const Registry& registry) {
 
 FactPhrases fact_phrases(const Scenario& scenario, const Registry& registry) {
   std::vector<std::vector<const FactType*>> by_group;
+  bool programs = false;
   for (const ScenarioGroup& group : scenario.groups) {
     const Protocol* protocol = registry.find(group.protocol);
+    programs = programs || (protocol != nullptr && protocol->runs_programs);
     by_group.push_back(protocol == nullptr ? std::vector<const FactType*>() : protocol->turns);
   }
   return {teller(scenario, registry), explainer(scenario, registry),
           [by_group = std::move(by_group)](const FactEvent& event) {
             const std::vector<const FactType*>& types = by_group[event.group];
             return std::find(types.begin(), types.end(), event.fact.type) != types.end();
-          }};
+          },
+          programs};
 }
 
 }  // namespace ordain

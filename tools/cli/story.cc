@@ -13,11 +13,15 @@ namespace {
 
 constexpr int kTimeWidth = 10;
 constexpr size_t kColumn = kTimeWidth + 2;  // where text begins
+constexpr size_t kLastEntries = 20;
 
 Colour colour_of(EventKind kind, bool liveness_stop) {
   if (kind == EventKind::fact) return Colour::cyan;
   if (kind == EventKind::phase) return Colour::bold;
-  if (liveness_stop) return Colour::plain;
+  if (kind == EventKind::log) return Colour::dim;
+  if (liveness_stop || kind == EventKind::deliver || kind == EventKind::operation) {
+    return Colour::plain;
+  }
   if (kind == EventKind::crash || kind == EventKind::disk_fault) return Colour::red;
   return is_recovery(kind) ? Colour::green : Colour::yellow;
 }
@@ -25,7 +29,12 @@ Colour colour_of(EventKind kind, bool liveness_stop) {
 }  // namespace
 
 void Story::take(const TraceEvent& event) {
-  if (auto entry = narrator_.take(event, Importance::routine)) condenser_.add(std::move(*entry));
+  std::optional<TimelineEntry> entry = narrator_.take(event, Importance::routine);
+  if (!entry) return;
+  last_.push_back(std::move(*entry));
+  if (shows_messages_ && last_.size() <= kLastEntries) return;
+  condenser_.add(std::move(last_.front()));
+  last_.pop_front();
 }
 
 std::string Story::text() const {
@@ -38,14 +47,15 @@ std::string Story::text() const {
              " omitted; --verbose prints every event ...\n";
     }
   }
+  for (const TimelineEntry& entry : last_) out += entry_lines(entry, palette_);
   return out;
 }
 
 std::string entry_lines(const TimelineEntry& entry, const Palette& palette) {
   const std::string time = format_seconds(entry.time.ns, kTimeWidth) + "  ";
   const Colour colour = colour_of(entry.kind, entry.topic == kLivenessStopTopic);
-  return hanging(palette, palette.paint(Colour::dim, time), palette.paint(colour, entry.text),
-                 kColumn);
+  return hanging(palette, palette.paint(Colour::dim, time),
+                 palette.paint(colour, entry.text_with_fields()), kColumn);
 }
 
 // Puts the parts on as few lines as hold them, and breaks between parts where that is possible.

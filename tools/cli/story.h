@@ -13,8 +13,11 @@ class Story {
  public:
   using Tell = FactPhrases::Phrase;
 
-  Story(const Names& names, Tell tell, Palette palette)
-      : narrator_(names, {std::move(tell)}), palette_(palette) {}
+  // With `shows_messages` (FactPhrases), the last entries are never summarised.
+  Story(const Names& names, Tell tell, Palette palette, bool shows_messages = false)
+      : narrator_(names, {std::move(tell), nullptr, nullptr, shows_messages}),
+        palette_(palette),
+        shows_messages_(shows_messages) {}
 
   void take(const TraceEvent& event);
   // The lines, indented. Call once, after the last event.
@@ -24,6 +27,8 @@ class Story {
   Narrator narrator_;
   TimelineCondenser condenser_;
   Palette palette_;
+  bool shows_messages_;
+  std::deque<TimelineEntry> last_;
 };
 
 std::string entry_lines(const TimelineEntry& entry, const Palette& palette);

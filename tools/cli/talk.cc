@@ -17,7 +17,7 @@ void Talk::take(const TraceEvent& event) {
   if (event.kind == EventKind::phase) healed_ = event.a == 1;
   if (!healed_ || event.kind != EventKind::deliver || !event.payload) return;
   if (event.peer == event.node) return;  // a note to itself
-  Said& said = said_[{event.peer, event.node, event.payload.name()}];
+  Said& said = said_[{event.peer, event.node, std::string(event.payload.name())}];
   ++said.times;
   said.last = event;
 }
@@ -34,10 +34,10 @@ std::string Talk::text(const Palette& palette) const {
     const auto& [from, to, type] = entry->first;
     const std::string head = "  " + names_.node(from) + " to " + names_.node(to) + "  ";
     const std::string last = payload_text(entry->second.last, names_);
-    out += hanging(palette, head,
-                   std::string(type) + ", " + count(entry->second.times, "time") +
-                       (last.empty() ? "" : "; last: " + last),
-                   head.size());
+    out += hanging(
+        palette, head,
+        type + ", " + count(entry->second.times, "time") + (last.empty() ? "" : "; last: " + last),
+        head.size());
   }
   return out;
 }

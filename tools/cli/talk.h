@@ -29,7 +29,7 @@ class Talk {
 
   const Names& names_;
   bool healed_ = false;
-  std::map<std::tuple<NodeId, NodeId, std::string_view>, Said> said_;  // from, to, type
+  std::map<std::tuple<NodeId, NodeId, std::string>, Said> said_;  // from, to, type
 };
 
 }  // namespace ordain::cli

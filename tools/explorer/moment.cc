@@ -3,6 +3,7 @@
 namespace ordain::explorer {
 
 std::optional<Moment> Narrator::moment(const TraceEvent& event, uint32_t step) const {
+  if (event.kind == EventKind::deliver) return std::nullopt;  // the page draws messages
   std::optional<TimelineEntry> entry = narrator_.entry(event, Importance::notable);
   if (!entry) return std::nullopt;
   return Moment{entry->event,
@@ -13,7 +14,9 @@ std::optional<Moment> Narrator::moment(const TraceEvent& event, uint32_t step) c
                 entry->kind == EventKind::fact ? entry->topic : "",
                 std::move(entry->text),
                 std::move(entry->explanation),
-                entry->importance == Importance::major ? 3 : 2};
+                entry->importance == Importance::major ? 3
+                : entry->kind == EventKind::log        ? 1
+                                                       : 2};
 }
 
 Moment moment_of(const Violation& violation, uint32_t step) {

@@ -143,6 +143,11 @@ std::string message_sentence(const TraceEvent& event, const Names& names) {
   }
 }
 
+std::string log_text(const TraceEvent& event) {
+  constexpr size_t kLongestLogLine = 300;
+  return single_line(shortened(event.payload.as<LogLine>().text, kLongestLogLine));
+}
+
 std::string operation_predicate(const OpEvent& op) {
   if (op.phase == OpPhase::invoke) return "invokes " + operation_text(op);
   return "completes " + operation_text(op) + " (" + std::string(enum_name(op.phase)) + ")";
@@ -213,6 +218,8 @@ std::string unnamed_event_sentence(const TraceEvent& event, const Names& names) 
       return node + "'s disk write becomes durable";
     case EventKind::operation:
       return node + " " + operation_predicate(event.op);
+    case EventKind::log:
+      return node + " logs: " + log_text(event);
     case EventKind::phase:
       if (event.a != 1) return event.a == 0 ? "the safety phase begins" : "the run ends";
       return "liveness phase: faults end and a healed quorum must make progress";

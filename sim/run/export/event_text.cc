@@ -247,7 +247,7 @@ std::string unnamed_event_text(const TraceEvent& event, const Names& names) {
     case EventKind::output:
       return output_text(event);
     case EventKind::log:
-      return "log: " + event.payload.as<LogLine>().text;
+      return "log: " + single_line(event.payload.as<LogLine>().text);
     case EventKind::fact:
       return fact_text(event, names);
     case EventKind::operation:

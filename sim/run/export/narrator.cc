@@ -10,8 +10,10 @@ namespace ordain {
 namespace {
 
 // Returns the highest importance that the event can have, without formatting it.
-Importance importance_at_most(const TraceEvent& event) {
+Importance importance_at_most(const TraceEvent& event, bool shows_messages) {
   if (event.kind == EventKind::fact || is_notable(event)) return Importance::major;
+  if (event.kind == EventKind::log) return Importance::notable;
+  if (event.kind == EventKind::deliver && shows_messages) return Importance::notable;
   const bool completes = event.kind == EventKind::operation && event.op.phase != OpPhase::invoke;
   return completes ? Importance::routine : Importance::detail;
 }
@@ -19,6 +21,7 @@ Importance importance_at_most(const TraceEvent& event) {
 std::string_view topic_of(const TraceEvent& event) {
   if (event.kind == EventKind::fact) return event.fact.type->name;
   if (event.kind == EventKind::operation) return enum_name(event.op.function);
+  if (event.kind == EventKind::deliver && event.payload) return event.payload.name();
   if (is_liveness_stop(event)) return kLivenessStopTopic;
   const bool named = event.note && !event.note->name.empty();
   return named || event.kind == EventKind::phase ? "" : enum_name(event.kind);
@@ -36,7 +39,7 @@ std::optional<TimelineEntry> Narrator::take(const TraceEvent& event, Importance 
 }
 
 std::optional<TimelineEntry> Narrator::entry(const TraceEvent& event, Importance least) const {
-  const Importance importance = importance_at_most(event);
+  const Importance importance = importance_at_most(event, phrases_.shows_messages);
   if (importance < least) return std::nullopt;
   TimelineEntry out;
   out.time = event.time;
@@ -65,6 +68,12 @@ void Narrator::describe_fact(const TraceEvent& event, TimelineEntry& entry) cons
   entry.importance = milestone ? Importance::major : Importance::notable;
   entry.text = names_.node(event.node) + " " + predicate;
   if (phrases_.explanation) entry.explanation = phrases_.explanation(fact);
+}
+
+bool is_effect_of_timer(const TraceEvent& timer, const TraceEvent& next) {
+  if (next.node != timer.node || next.time != timer.time) return false;
+  return next.kind != EventKind::timer && next.kind != EventKind::deliver &&
+         next.kind != EventKind::drop;
 }
 
 std::string violation_sentence(const Violation& violation) {

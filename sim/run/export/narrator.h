@@ -16,7 +16,7 @@ namespace ordain {
 enum class Importance : uint8_t {
   detail,   // messages, timers, disk writes, invocations, and facts without a sentence
   routine,  // completed operations, which timelines count
-  notable,  // facts with a sentence
+  notable,  // facts with a sentence, log lines, and the messages that programs receive
   major,    // faults, recoveries, phases, and the protocol's milestones
 };
 
@@ -32,7 +32,8 @@ struct TimelineEntry {
   Importance importance = Importance::detail;
   TimelinePhase phase = TimelinePhase::safety;
   // Entries with the same topic may be summarised together. It is the name of a fact, of an
-  // operation's function or of a kind of fault; it is empty for an entry that must stand alone.
+  // operation's function, of a delivered message or of a kind of fault; it is empty for an entry
+  // that must stand alone. It lives as long as the entry.
   std::string_view topic;
   std::string text;                   // a sentence: "n2 receives RequestVote from n1"
   std::string fields;                 // of a message, abbreviated: "term=1 last_log_index=0"
@@ -51,6 +52,7 @@ struct FactPhrases {
   Phrase predicate;  // the sentence after the node's name; "" makes the fact a detail
   Phrase explanation = nullptr;
   std::function<bool(const FactEvent&)> is_milestone = nullptr;
+  bool shows_messages = false;  // the servers are programs, which report no facts
 };
 
 class Narrator {
@@ -73,6 +75,9 @@ class Narrator {
   FactPhrases phrases_;
   uint64_t liveness_from_ = ~uint64_t{0};  // an event number
 };
+
+// Returns whether `next`, the event after a timer event, is an effect of that timer's handler.
+bool is_effect_of_timer(const TraceEvent& timer, const TraceEvent& next);
 
 // Returns "election_safety is violated: REASON".
 std::string violation_sentence(const Violation& violation);

@@ -14,6 +14,11 @@ constexpr uint64_t kKeptOfTopic = 3;
 constexpr uint64_t kMostFactsOfTopic = 100;  // further facts are only counted
 constexpr size_t kRowsAtEachEnd = 400;       // in memory
 constexpr size_t kMostRows = 120;
+constexpr size_t kSummarisedFields = 60;  // bytes
+
+bool is_from_protocol(EventKind kind) {
+  return kind == EventKind::fact || kind == EventKind::deliver || kind == EventKind::log;
+}
 
 TimelineRow gap_row(uint64_t omitted) {
   TimelineRow gap;
@@ -26,8 +31,8 @@ TimelineRow gap_row(uint64_t omitted) {
 
 void RoutineSummary::add(const TimelineEntry& entry) {
   if (entry.kind != EventKind::operation) {
-    Repeats& repeats = repeats_[entry.topic];
-    repeats = {repeats.times + 1, entry.event, entry.text};
+    Repeats& repeats = repeats_[std::string(entry.topic)];
+    repeats = {repeats.times + 1, entry.event, entry.text_with_fields(kSummarisedFields)};
   } else if (entry.outcome == OpPhase::failed) {
     ++(entry.sent ? failed_[entry.topic] : unsent_);
   } else {
@@ -64,9 +69,9 @@ std::vector<std::string> RoutineSummary::parts() const {
 }
 
 void TimelineCondenser::add(TimelineEntry entry) {
-  const bool fact = entry.kind == EventKind::fact;
+  const bool fact = is_from_protocol(entry.kind);
   const bool routine = entry.importance == Importance::routine;
-  const uint64_t ordinal = routine || entry.topic.empty() ? 0 : ++counts_[{fact, entry.topic}];
+  const uint64_t ordinal = routine || entry.topic.empty() ? 0 : ++counts_[Topic(fact, entry.topic)];
   if (routine || (fact && ordinal > kMostFactsOfTopic)) {
     const bool open = !rows_.empty() && rows_.back().kind == TimelineRow::Kind::summary;
     return (open ? rows_.back() : append_row()).summary.add(entry);
@@ -88,7 +93,7 @@ TimelineRow& TimelineCondenser::append_row() {
 std::vector<TimelineRow> TimelineCondenser::summarise(const std::set<Topic>& topics) const {
   const auto is_summarised = [&](const TimelineRow& row) {
     if (row.kind == TimelineRow::Kind::summary) return true;
-    const Topic topic{row.entry.kind == EventKind::fact, row.entry.topic};
+    const Topic topic(is_from_protocol(row.entry.kind), row.entry.topic);
     if (row.ordinal <= kKeptOfTopic || topics.count(topic) == 0) return false;
     return topic.first || row.ordinal + kKeptOfTopic <= counts_.at(topic);
   };

@@ -30,7 +30,7 @@ class RoutineSummary {
   };
   uint64_t ok_ = 0, unsent_ = 0, indeterminate_ = 0;
   std::map<std::string_view, uint64_t> failed_;  // by function
-  std::map<std::string_view, Repeats> repeats_;  // by topic
+  std::map<std::string, Repeats> repeats_;       // by topic
 };
 
 struct TimelineRow {
@@ -51,7 +51,7 @@ class TimelineCondenser {
   std::vector<TimelineRow> rows() const;
 
  private:
-  using Topic = std::pair<bool, std::string_view>;  // true for a fact, which may have any name
+  using Topic = std::pair<bool, std::string>;  // true for a fact, a message or a log line
   std::vector<TimelineRow> summarise(const std::set<Topic>& topics) const;
   std::vector<TimelineRow> summarise_frequent_topics() const;
   TimelineRow& append_row();
