@@ -32,15 +32,17 @@ include(tools/cmake/dependencies.cmake)
 include(tools/cmake/layers.cmake)
 
 # The files that partial builds leave out: those that `run` does not need, and those with sockets.
-set(ordain_beyond_run "/sim/(explore/(exhaustive|shrink)|check/(order|verdict|workload))/|\
-/tools/api/(catalogue|check|explore|fuzz|load_history|replay|save_failures|shrink)\\.cc$|\
+# Of cause/ and counterexample/, `run` needs only the results' types. CMake allows nine groups.
+set(ordain_beyond_run "/sim/explore/(exhaustive|shrink|steps)/|/sim/check/(order|verdict|workload)/|\
+/sim/explore/(cause/[cfw]|cause/trials|counterexample/[lr]|counterexample/step_)|\
+/tools/api/(catalogue|check|explain|explore|fuzz|load_history|replay|save_failures|shrink)\\.cc$|\
 /tools/files/(history_files|launchers|report_folder|shard_of_job)\\.cc$|\
 /tools/report/(check_.*|lanes)\\.cc$|\
 /tools/cli/(verb_(check|complete|explore|fuzz|list|manual|merge|new|replay|shrink|validate)|\
 (check|fuzz|explore)_.*|campaign_end)\\.cc$")
 # The files that need processes or a file system, which the WebAssembly module does not have.
-set(ordain_beyond_page "/sim/(explore/campaign|platform)/|/lesson_file\\.cc$|\
-/tools/api/(catalogue|explore|fuzz|load|load_history|replay|save|save_failures|shrink)\\.cc$")
+set(ordain_beyond_page "/sim/(explore/(campaign|exhaustive|shrink|steps)|platform)/|/lesson_file\\.cc$|\
+/tools/api/(catalogue|explain|explore|fuzz|load|load_history|replay|save|save_failures|shrink)\\.cc$")
 set(ordain_with_sockets "/tools/cli/(verb_serve|verb_live|live_.*)\\.cc$")
 if(ORDAIN_RUN_ONLY AND (ORDAIN_WHOLE OR NOT ORDAIN_PROTOCOLS STREQUAL default))
   message(STATUS "ORDAIN_RUN_ONLY is ignored: it needs ORDAIN_WHOLE=OFF and the default protocols")

@@ -15,7 +15,7 @@ one_file() {
 }
 page_tests() { ORDAIN_PROGRAM=$(realpath "$ordain") tests/page.sh "$1"; }
 
-line 'the cause that --why names is the planted bug, or led to it' \
+line '--why shows a step in which the mutant acted' \
   ./dev bench mutants --causes "$(share 1000)" --jobs "$(nproc)"
 line 'a run as one file is smaller than 2 MB' one_file
 [ "$part" = 1 ] || exit # what follows is among the tests, or needs a machine at rest

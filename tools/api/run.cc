@@ -89,16 +89,6 @@ PreparedRun prepare(const Registry& registry, const Scenario& scenario,
   return prepare_run(scenario, registry, seed.value_or(scenario.seed));
 }
 
-ToldWhy explain(const PreparedRun& failing, const Control& control) {
-  Timeline timeline(failing.spec, failing.scenario.seed, [](const World&, uint32_t) {});
-  WhySearch search(failing.spec, failing.scenario.seed, timeline);
-  while (search.advance()) {
-    if (control.stopped()) throw Interrupted{};
-    control.report({"runs", search.found().runs, 0, "searching for the cause"});
-  }
-  return tell(search, failing.spec);
-}
-
 RunOutcome run(const Registry& registry, const Scenario& scenario, const RunOptions& options) {
   return run(registry, prepare(registry, scenario, options.seed), options);
 }
@@ -133,7 +123,12 @@ RunOutcome run(const Registry& registry, const PreparedRun& prepared, const RunO
   out.status = status_of_runs(!scenario.expect.met(result.verdict, result.violations),
                               result.verdict == Verdict::undecided);
   out.warnings = in_vain(scenario, result, heeded);
-  if (options.explain && out.violation()) out.cause = explain(prepared, options.control);
+  if (const Violation* violation = out.violation()) {
+    if (options.explain) out.cause = explain(registry, prepared, options.control);
+    if (options.number_steps) {
+      out.steps = counterexample(registry, prepared, *violation, options.control);
+    }
+  }
   if (options.find_mutant_steps && result.events <= kMostComparedEvents) {
     out.mutants =
         find_mutant_activity(registry, scenario, prepared.spec, scenario.seed, result.virtual_time);

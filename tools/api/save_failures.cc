@@ -79,6 +79,7 @@ class Saver {
     saved.original = counts_of(outcome.original);
     saved.shrunk = counts_of(outcome.shrunk);
     saved.story = outcome.story;
+    saved.steps = outcome.steps;
     saved.shrinking_cut_short = !outcome.in_budget;
   }
 

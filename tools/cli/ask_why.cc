@@ -6,8 +6,7 @@
 namespace ordain::cli {
 
 void add_why_option(CLI::App& verb, bool& why) {
-  verb.add_flag("--why", why,
-                "find the cause of a violation, and the last point at which it was avoidable");
+  verb.add_flag("--why", why, "shrink a failure, and show the steps to check first");
 }
 
 ToldWhy ask_why(const RunSpec& spec, uint64_t seed, bool quiet) {
@@ -18,7 +17,7 @@ ToldWhy ask_why(const RunSpec& spec, uint64_t seed, bool quiet) {
 }
 
 std::string without_command(const ToldWhy& why, const std::string& command) {
-  return why.setting.empty() ? "" : command + " --set " + shell_word(why.setting);
+  return why.in_counterexample ? command + " --set " + shell_word(why.setting) : "";
 }
 
 }  // namespace ordain::cli

@@ -16,7 +16,7 @@ ToldWhy ask_why(const RunSpec& spec, uint64_t seed, bool quiet);
 
 using api::cause_value;
 
-// The command that makes the run without its cause, from the one that makes it; "" without a cause.
+// Extends the command of the run so that it passes. Returns "" unless ToldWhy::in_counterexample.
 std::string without_command(const ToldWhy& why, const std::string& command);
 
 }  // namespace ordain::cli

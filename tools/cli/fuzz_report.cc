@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "tools/api/save_failures.h"
+#include "tools/cli/counterexample_text.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
@@ -129,9 +130,10 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
   if (saved.shrinking_cut_short) {
     out += labelled(palette, "", "shrinking stopped early; `shrink` can continue from the repro");
   }
-  if (!saved.story.empty())
-    out += "\nCounterexample (shrunk, so its nodes and values may differ):\n" +
-           retold(palette, saved.story);
+  if (!saved.steps.empty()) {
+    out += "\n" +
+           counterexample_text(saved.steps, "shrunk, so its nodes and values may differ", palette);
+  }
   return out;
 }
 
@@ -216,6 +218,10 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   out.key("original_repro");
   saved.original_repro.empty() ? out.null() : out.string(saved.original_repro);
   if (!saved.trouble.empty()) out.field("trouble", saved.trouble);
+  if (!saved.steps.empty()) {
+    out.key("counterexample");
+    saved.steps.write(out, "virtual_time_ns");
+  }
   out.end_object();
 }
 

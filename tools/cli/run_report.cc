@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "tools/cli/counterexample_text.h"
 #include "tools/cli/job_results.h"
 #include "tools/cli/prediction.h"
 #include "tools/cli/result_line.h"
@@ -131,7 +132,7 @@ std::string findings_text(const RunReport& report, const Palette& palette) {
     out += violation_text(violation, report.names, palette);
   }
   out += labelled_command(palette, "reproduce", report.replay);
-  if (report.why != nullptr) out += labelled(palette, "why", report.why->text());
+  if (report.why != nullptr) out += labelled(palette, "why", report.why->cause);
   if (!report.without.empty()) {
     const bool expects_pass = report.scenario.expect.verdict == Verdict::pass;
     out += labelled_command(
@@ -150,6 +151,13 @@ std::string findings_text(const RunReport& report, const Palette& palette) {
     out += labelled(palette, "mutant", planted.text(report.names));
   }
   return out;
+}
+
+std::string why_text(const ToldWhy& why, const Palette& palette) {
+  const char* source =
+      why.shrunk ? "from the shrunk run, whose nodes and values may differ" : "from this run";
+  return wrapped(palette, std::string("Steps to check first (") + source + "):") +
+         steps_text(why.counterexample.highlights(), palette);
 }
 
 std::string statistics_text(const RunReport& report, const Palette& palette) {
@@ -339,8 +347,9 @@ std::string report_text(const RunReport& report, const Palette& palette) {
                                    ? result_line(word_of(report), run_verdict_text(report), palette)
                                    : report.headline;
   const std::string result = headline + findings_text(report, palette) + "\n";
+  const std::string why = report.why == nullptr ? "" : why_text(*report.why, palette) + "\n";
   return (report.timeline.empty() ? "\n" + result : result + report.timeline + "\n") +
-         statistics_text(report, palette) + "\n" + headline +
+         statistics_text(report, palette) + "\n" + why + headline +
          labelled_command(palette, "reproduce", report.replay);
 }
 
@@ -353,7 +362,7 @@ std::string quiet_text(const RunReport& report, const Palette& palette) {
     const bool several = report.result.violations.size() > 1;
     out += "; " + (several ? violation.property + ": " : "") + violation.reason;
   }
-  if (report.why != nullptr) out += "; why: " + report.why->text();
+  if (report.why != nullptr) out += "; why: " + report.why->cause;
   return out + (report.live ? "" : "; digest " + report.result.digest.hex()) + "\n";
 }
 

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/base/text.h"
+#include "sim/explore/counterexample/state_changes.h"
 #include "sim/run/export/brief.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/export/narrator.h"
@@ -22,25 +23,10 @@ bool is_nothing(const ordered_json& value) {
          (value.is_structured() && value.empty());
 }
 
-// Returns "1st", "2nd", ... for index 0, 1, ...: protocols count from 0 or from 1.
-std::string ordinal_of(size_t index) {
-  constexpr const char* kSuffixes[] = {"th", "st", "nd", "rd"};
-  const size_t n = index + 1;
-  return std::to_string(n) + kSuffixes[n % 10 > 3 || n % 100 / 10 == 1 ? 0 : n % 10];
-}
-
-// JSON gives times as plain nanoseconds. Returns the value with a unit if its key names a time and
-// it is at least a millisecond, which a counter with such a name will not reach.
 ordered_json with_time_unit(std::string_view key, const ordered_json& value) {
-  constexpr int64_t kLeast = 1'000'000, kMost = int64_t{1} << 62;
-  if (!value.is_number_integer() || value < kLeast || value > kMost) return value;
-  for (const char* suffix : {"timeout", "interval", "delay"}) {
-    if (key.ends_with(suffix)) return approximate_duration({value.get<int64_t>()});
-  }
-  for (const char* suffix : {"_at", "until", "since", "deadline"}) {
-    if (key.ends_with(suffix)) return format_seconds(value.get<int64_t>());
-  }
-  return value;
+  const std::string time =
+      value.is_number_integer() ? time_with_unit(key, value.get<int64_t>()) : "";
+  return time.empty() ? value : ordered_json(time);
 }
 
 // What is 0, false or empty inside of an object says little, and there is much of it.
@@ -79,12 +65,12 @@ std::string value_text(const ordered_json& value) {
 }
 
 // Of a list of objects each has a line.
-std::string list_text(const ordered_json& list, size_t first = 0) {
+std::string list_text(const ordered_json& list) {
   if (list.empty()) return "empty";
-  const size_t size = list.size() - first;
-  const size_t left_out = size > kMostElements ? list.size() - kMostElements : first;
+  const size_t size = list.size();
+  const size_t left_out = size > kMostElements ? list.size() - kMostElements : 0;
   const bool lines = list.back().is_structured() && list.size() > 1;
-  std::string out = left_out > first ? count(size, "element") + ", ending with:" : "";
+  std::string out = left_out > 0 ? count(size, "element") + ", ending with:" : "";
   for (size_t i = left_out; i < list.size(); ++i) {
     if (!out.empty()) out += lines ? "\n" : " ";
     out += (lines ? ordinal_of(i) + " " : "") + value_text(list[i]);
@@ -121,50 +107,6 @@ std::string field_lines(const Palette& palette, std::string head, const std::str
   }
   return out;
 }
-
-// Lines "path: old -> new". Lists that have grown or shrunk at their end say by what.
-class Changes {
- public:
-  std::vector<std::string> between(const ordered_json& before, const ordered_json& now) {
-    compare("", before, now);
-    return std::move(lines_);
-  }
-
- private:
-  void add(const std::string& path, const std::string& text) { lines_.push_back(path + text); }
-
-  void compare(const std::string& path, const ordered_json& before, const ordered_json& now) {
-    if (before == now) return;
-    if (before.is_object() && now.is_object()) {
-      const std::string prefix = path.empty() ? "" : path + ".";
-      for (const auto& [key, value] : now.items()) {
-        compare(prefix + key, before.value(key, ordered_json()), value);
-      }
-      for (const auto& [key, value] : before.items()) {
-        if (!now.contains(key)) add(prefix + key, " is removed; it was " + field_text(value));
-      }
-    } else if (before.is_array() && now.is_array()) {
-      compare_lists(path, before, now);
-    } else {
-      add(path, ": " + field_text(with_time_unit(path, before)) + " -> " +
-                    field_text(with_time_unit(path, now)));
-    }
-  }
-
-  void compare_lists(const std::string& path, const ordered_json& before, const ordered_json& now) {
-    const size_t common = std::min(before.size(), now.size());
-    if (common == 0 && before.size() != now.size()) {
-      return add(path, ": " + list_text(before) + " ->\n" + list_text(now));
-    }
-    for (size_t i = 0; i < common; ++i) {
-      compare(path + "[" + ordinal_of(i) + "]", before[i], now[i]);
-    }
-    if (now.size() > common) add(path, " gains " + list_text(now, common));
-    if (before.size() > common) add(path, " loses " + list_text(before, common));
-  }
-
-  std::vector<std::string> lines_;
-};
 
 std::string fields_text(const ordered_json& state, const Palette& palette) {
   if (!state.is_object()) return wrapped(palette, field_text(state), "  ");
@@ -210,11 +152,9 @@ std::string state_text(const NodeState& state, const Scenario& scenario, uint64_
                  "  ");
   out += fields_text(now, palette) + step_text(state, names, palette);
   if (state.before.empty()) return out;
-  const auto changes = Changes().between(ordered_json::parse(state.before), now);
+  const auto changes = state_changes(state.before, state.now, kMostBytes);
   out += changes.empty() ? "\nThe step changed nothing.\n" : "\nThe step changed:\n";
-  for (const std::string& change : changes) {
-    out += field_lines(palette, "  ", change, 4);
-  }
+  for (const FieldChange& change : changes) out += hanging(palette, "  ", change.text(), 4);
   return out;
 }
 

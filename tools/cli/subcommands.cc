@@ -2,7 +2,9 @@
 
 #include "tools/cli/page_file.h"
 
-#ifndef ORDAIN_RUN_ONLY
+#ifdef ORDAIN_RUN_ONLY
+#include "tools/api/without_explain.h"
+#else
 #include "sim/base/error.h"
 #include "tools/cli/live_replay.h"
 #include "tools/cli/verb_check.h"

@@ -5,6 +5,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/scenario/teller.h"
+#include "tools/cli/counterexample_text.h"
 #include "tools/cli/run_report.h"
 
 namespace ordain::cli {
@@ -22,7 +23,7 @@ RunPrinter::RunPrinter(const Scenario& scenario, uint64_t seed, const ToldRunOpt
     : options_(options),
       prints_(!options.output.quiet && !options.output.json()),
       palette_(options.output.palette()),
-      tell_(teller(scenario, builtin_registry())),
+      phrases_(fact_phrases(scenario, builtin_registry())),
       header_(header_text(scenario, seed, palette_)),
       files_(options.files, scenario),
       display_(options.output.quiet || options.verbose),
@@ -34,11 +35,12 @@ api::RunOptions RunPrinter::run_options() {
   out.keep_history = files_.wants_history();
   out.stop_at_violation = options_.stop_at_violation;
   out.explain = options_.why;
+  out.number_steps = options_.counterexample;
   out.find_mutant_steps = !options_.output.quiet;
   out.control = display_.control();
   out.on_start = [this](const Names& names) {
     names_.emplace(names);
-    story_.emplace(*names_, tell_, palette_);
+    story_.emplace(*names_, phrases_.predicate, palette_, phrases_.shows_messages);
     talk_.emplace(*names_);
     if (prints_) write_to(options_.output.people(), header_);
   };
@@ -52,22 +54,40 @@ void RunPrinter::take(const TraceEvent& event) {
   files_.take(event, *names_);
   if (!prints_ && !options_.verbose) return;
   if (prints_) summaries_.take(event, names_->groups());
-  if (options_.verbose) {
-    const std::string line = terminal_bytes(verbose_line(event, *names_, tell_, palette_));
-    std::fwrite(line.data(), 1, line.size(), options_.output.people());
-  } else {
+  if (!options_.verbose) {
     story_->take(event);
-    talk_->take(event);
+    return talk_->take(event);
   }
+  if (const std::optional<TraceEvent> timer = std::exchange(timer_, std::nullopt)) {
+    if (is_effect_of_timer(*timer, event)) {
+      print_event(*timer);
+    } else {
+      ++idle_timers_;
+    }
+  }
+  if (phrases_.shows_messages && event.kind == EventKind::timer) {
+    timer_ = event;
+  } else {
+    print_event(event);
+  }
+}
+
+void RunPrinter::print_event(const TraceEvent& event) {
+  const std::string line =
+      terminal_bytes(verbose_line(event, *names_, phrases_.predicate, palette_));
+  std::fwrite(line.data(), 1, line.size(), options_.output.people());
 }
 
 std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_violation) {
   display_.finish();
   std::string timeline = prints_ ? summaries_.text(*names_, palette_) : "";
   if (prints_ && options_.verbose) {
-    write_to(options_.output.people(), std::exchange(timeline, ""));
+    const std::string idle = idle_timers_text(idle_timers_ + (timer_ ? 1 : 0), palette_);
+    write_to(options_.output.people(), idle + std::exchange(timeline, ""));
   } else if (prints_) {
-    timeline = story_->text() + (missed_a_goal(run.result) ? talk_->text(palette_) : "") + timeline;
+    const std::string events =
+        run.steps.empty() ? story_->text() : counterexample_text(run.steps, "", palette_);
+    timeline = events + (missed_a_goal(run.result) ? talk_->text(palette_) : "") + timeline;
   }
   files_.write(run.scenario, run.result, run.names);
   if (!files_.wants_repro()) return timeline;

@@ -23,7 +23,8 @@ struct ToldRunOptions {
   RunOutputOptions files;
   bool verbose = false;
   bool stop_at_violation = true;
-  bool why = false;  // asks what a violation comes from
+  bool why = false;             // asks what a violation comes from
+  bool counterexample = false;  // prints a violation's numbered steps instead of the timeline
 };
 
 struct ToldRun {
@@ -49,11 +50,12 @@ class RunPrinter {
 
  private:
   void take(const TraceEvent& event);
+  void print_event(const TraceEvent& event);
 
   const ToldRunOptions& options_;
   const bool prints_;
   const Palette palette_;
-  const Story::Tell tell_;
+  const FactPhrases phrases_;
   const std::string header_;
   RunOutputs files_;
   ProgressDisplay display_;
@@ -61,6 +63,8 @@ class RunPrinter {
   std::optional<Names> names_;
   std::optional<Story> story_;
   std::optional<Talk> talk_;
+  std::optional<TraceEvent> timer_;  // of a program; it is printed only if it has an effect
+  uint64_t idle_timers_ = 0;
 };
 
 // Runs the scenario, tells the story as it goes and writes what was asked for. The verdict is left

@@ -9,6 +9,7 @@
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/explore/counterexample/record_steps.h"
 #include "sim/run/engine_version.h"
 #include "tools/cli/live_replay.h"
 #include "tools/cli/node_state.h"
@@ -27,7 +28,7 @@ constexpr const char* kReplayExamples = R"(Examples:
   ordain replay corrupted.repro.json --lenient      after a code change
   ordain replay corrupted.repro.json --verbose --trace corrupted.shiviz.log
   ordain replay corrupted.repro.json --html page.html
-  ordain replay corrupted.repro.json --why          find the cause
+  ordain replay corrupted.repro.json --why          the steps to check first
   ordain replay corrupted.repro.json --state n1     n1's state at the violation
   ordain replay recorded --state n2 --at 500        a recording of a live run
 
@@ -44,6 +45,7 @@ struct ReplayVerb {
   StateOptions state;
   bool lenient = false;
   bool strict = false;
+  bool timeline = false;
   std::string page;
 
   void use_page();  // it is one of the formats of a trace
@@ -120,8 +122,8 @@ ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
   RunPrinter printer(loaded, loaded.seed, printing);
   options.run = printer.run_options();
   api::ReplayOutcome outcome = api::replay(builtin_registry(), loaded, options);
-  std::string timeline = printer.finish(outcome.run, !outcome.lenient);
-  return {std::move(outcome), std::move(timeline)};
+  std::string text = printer.finish(outcome.run, !outcome.lenient);
+  return {std::move(outcome), std::move(text)};
 }
 
 void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
@@ -158,6 +160,10 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   out.field("recurs", recurs);
   out.field("mode", outcome.lenient ? "lenient" : "strict");
   out.field("saved_by_engine", outcome.repro.engine);
+  if (!run.steps.empty()) {
+    out.key("counterexample");
+    run.steps.write(out, "virtual_time_ns");
+  }
   out.field("wall_ms", wall_ms);
   out.end_object();
   write_to(stdout, text + "\n");
@@ -201,7 +207,10 @@ int ReplayVerb::execute() const {
     tell_state(loaded, prepared.spec, loaded.seed, state, told.output);
     return 0;
   }
-  const Replayed replayed = replay(loaded, told);
+  ToldRunOptions printing = told;
+  const bool shows_steps = told.output.json() || !(told.output.quiet || told.verbose || timeline);
+  printing.counterexample = shows_steps && is_shrunk(loaded);
+  const Replayed replayed = replay(loaded, printing);
   print(replayed, stopwatch.ms());
   const api::RunOutcome& run = replayed.outcome.run;
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
@@ -222,6 +231,8 @@ void add_replay_verb(CLI::App& app, int& status) {
                  "require the same digest, even from an older engine version")
       ->excludes(lenient);
   verb->add_flag("--verbose,-v", options->told.verbose, "print every event");
+  verb->add_flag("--timeline", options->timeline,
+                 "print a shrunk repro's timeline instead of its numbered steps");
   add_why_option(*verb, options->told.why);
   add_state_options(*verb, options->state);
   add_run_output_options(*verb, options->told.files);

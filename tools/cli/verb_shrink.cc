@@ -8,6 +8,7 @@
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/save_failures.h"
+#include "tools/cli/counterexample_text.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/progress.h"
@@ -101,7 +102,7 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
   text += labelled(palette, "",
                    palette.paint(Colour::dim, "fingerprint " + hex64(violation.fingerprint)));
   text += reproduce;
-  if (!output.quiet) text += "\nCounterexample:\n" + retold(palette, outcome.story) + "\n";
+  if (!output.quiet) text += "\n" + counterexample_text(outcome.steps, "", palette) + "\n";
   if (diagram) text += "```mermaid\n" + outcome.mermaid + "```\n\n";
   text += labelled(palette, "before", size_text(outcome.original));
   text += labelled(palette, "after", size_text(outcome.shrunk));
@@ -134,6 +135,8 @@ void ShrinkVerb::tell_json(const ShrinkOutcome& outcome, const Scenario& failing
     out.field("repro", path);
     out.field("story", outcome.story);
     out.field("mermaid", outcome.mermaid);
+    out.key("counterexample");
+    outcome.steps.write(out, "virtual_time_ns");
   } else {
     out.field("found", outcome.found);
   }

@@ -4,8 +4,10 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/explore/counterexample/record_steps.h"
 #include "sim/scenario/teller.h"
 #include "tools/cli/check_report.h"
+#include "tools/cli/counterexample_text.h"
 #include "tools/cli/explore_report.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/paragraph.h"
@@ -32,9 +34,10 @@ bool is_conclusive(api::Status status) {
 class RunRecorder {
  public:
   RunRecorder(const Registry& registry, const Scenario& scenario, api::RunOptions& options) {
-    options.on_start = [this, tell = teller(scenario, registry),
+    options.on_start = [this, phrases = fact_phrases(scenario, registry),
                         own = options.on_start](const Names& names) {
-      story_.emplace(names_.emplace(names), tell, cli::Palette());
+      story_.emplace(names_.emplace(names), phrases.predicate, cli::Palette(),
+                     phrases.shows_messages);
       if (own) own(names);
     };
     options.on_event = [this, own = options.on_event](const TraceEvent& event) {
@@ -50,6 +53,7 @@ class RunRecorder {
     report.why = run.cause ? &*run.cause : nullptr;
     report.planted = run.mutants;
     report.timeline = story_ ? story_->text() : "";
+    if (!run.steps.empty()) report.timeline = cli::counterexample_text(run.steps, "", plain);
     std::string text =
         cli::header_text(run.scenario, run.result.seed, plain) + cli::report_text(report, plain);
     for (const Problem& warning : run.warnings) text += "warning: " + warning.text() + "\n";
@@ -153,6 +157,7 @@ Reported<api::ExploreOutcome> Runner::explore(const api::ExploreOptions& options
 }
 
 Reported<api::ReplayOutcome> Runner::replay(api::ReplayOptions options) const {
+  options.run.number_steps = options.run.number_steps || is_shrunk(scenario_);
   RunRecorder recorder(registry_, scenario_, options.run);
   api::ReplayOutcome outcome = api::replay(registry_, scenario_, options);
   Findings findings =

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "protocols/builtin.h"
+#include "tools/api/without_explain.h"
 #include "tools/explorer/session.h"
 
 namespace {

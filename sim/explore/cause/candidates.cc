@@ -5,12 +5,12 @@
 #include <tuple>
 
 #include "sim/core/vector_clock.h"
+#include "sim/explore/counterexample/late_messages.h"
 
 namespace ordain {
 namespace {
 
-constexpr Duration kNever = seconds(3600);                // no run is longer
-constexpr size_t kMostOfAKind[] = {64, 256, 64, 64, 64};  // by CauseKind
+constexpr size_t kMostOfAKind = 64;
 
 template <class Aspect>
 Site site(Stream stream, Aspect aspect, uint32_t a, uint32_t b, uint64_t ordinal) {
@@ -19,8 +19,8 @@ Site site(Stream stream, Aspect aspect, uint32_t a, uint32_t b, uint64_t ordinal
 
 class Collector {
  public:
-  Collector(const FailedRun& failed, uint32_t turn, Timeline& timeline)
-      : failed_(failed), turn_(turn), timeline_(timeline), past_(causal_past(failed.events)) {}
+  Collector(const FailedRun& failed, uint32_t turn)
+      : failed_(failed), turn_(turn), past_(causal_past(failed.events)) {}
 
   std::vector<Candidate> collect() {
     for (const FailedRun::Strike& strike : failed_.strikes) {
@@ -32,14 +32,8 @@ class Collector {
     for (size_t i = 0; i < failed_.choices.size(); ++i) choice(i);
     std::stable_sort(out_.begin(), out_.end(),
                      [&](const Candidate& a, const Candidate& b) { return rank(a) < rank(b); });
-    size_t taken[std::size(kMostOfAKind)] = {};
-    std::erase_if(out_, [&](const Candidate& candidate) {
-      const auto kind = static_cast<size_t>(candidate.kind);
-      return ++taken[kind] > kMostOfAKind[kind];
-    });
-    std::erase_if(out_, [&](Candidate& candidate) {
-      return candidate.kind == CauseKind::timer && !name_timer(candidate);
-    });
+    std::map<CauseKind, size_t> taken;
+    std::erase_if(out_, [&](const Candidate& one) { return ++taken[one.kind] > kMostOfAKind; });
     return std::move(out_);
   }
 
@@ -58,37 +52,15 @@ class Collector {
     out_.push_back({kind, site, value, made, event, in_past});
   }
 
-  // One that was heard, by somebody else than its sender.
   void message(size_t i) {
     const TraceEvent& event = failed_.events[i];
     if (event.kind == EventKind::send) sent_[message_of(event)] = i;
-    if (event.kind == EventKind::timer && past_[i] && failed_.event_steps[i] > 0) {
-      add(CauseKind::timer, {}, 0, 0, event.number);
-    }
-    if (event.kind != EventKind::deliver || event.node == event.peer || !past_[i]) return;
+    if (!journeys_.take(event, failed_.event_steps[i]).is_late() || !past_[i]) return;
     const MessageId id = message_of(event);
     const auto sent = sent_.find(id);
     if (sent == sent_.end()) return;
     add(CauseKind::message, site(Stream::link, LinkAspect::drop, id.from.value, id.to.value, id.n),
         1, failed_.event_steps[sent->second], event.number);
-  }
-
-  // A timer's choices are named by how many its node had set before. False: it ends work.
-  bool name_timer(Candidate& candidate) {
-    const TraceEvent& event = *failed_.event(candidate.event);
-    const World& before = timeline_.at(failed_.step_of(candidate.event) - 1).world();
-    const NodeTimers& timers = before.timers(event.node);
-    const uint32_t place = timers.find(event.detail, event.a, event.channel);
-    if (place == TimerSlot::kNone) return false;
-    const TimerSlot& timer = timers.slots()[place];
-    if (timer.state != TimerSlot::State::armed) return false;
-    const auto set =
-        std::partition_point(failed_.events.begin(), failed_.events.end(),
-                             [&](const TraceEvent& earlier) { return earlier.time < timer.set; });
-    candidate.site = site(Stream::clock, ClockAspect::late, event.node.value, 0, timer.nth);
-    candidate.value = static_cast<uint64_t>(kNever.ns);
-    candidate.made = failed_.event_steps[static_cast<size_t>(set - failed_.events.begin())];
-    return true;
   }
 
   // A draw that was not benign. Faults are candidates as a whole.
@@ -101,17 +73,18 @@ class Collector {
                        site.aspect == static_cast<uint8_t>(LinkAspect::duplicate_delay);
     const bool latency = site.aspect == static_cast<uint8_t>(DiskAspect::latency);
     const bool loss = (link && !delay) || (site.stream == Stream::disk && !latency);
+    if (!loss) return;
     const uint32_t step = failed_.choice_steps[i];
     const auto sent =
         link ? sent_.find({NodeId(site.a), NodeId(site.b), site.ordinal}) : sent_.end();
-    add(loss ? CauseKind::loss : CauseKind::draw, site, 0, step,
+    add(CauseKind::loss, site, 0, step,
         sent == sent_.end() ? failed_.first_event(step).number
                             : failed_.events[sent->second].number);
   }
 
   const FailedRun& failed_;
   uint32_t turn_;
-  Timeline& timeline_;
+  LateMessages journeys_;
   std::vector<bool> past_;
   std::map<MessageId, size_t> sent_;  // places of events
   std::vector<Candidate> out_;
@@ -119,8 +92,8 @@ class Collector {
 
 }  // namespace
 
-std::vector<Candidate> candidates(const FailedRun& failed, uint32_t turn, Timeline& timeline) {
-  return Collector(failed, turn, timeline).collect();
+std::vector<Candidate> candidates(const FailedRun& failed, uint32_t turn, Timeline& /*timeline*/) {
+  return Collector(failed, turn).collect();
 }
 
 }  // namespace ordain

@@ -14,10 +14,28 @@ constexpr uint32_t kFewest = 2;
 
 bool avoided(const CurvePoint& point) { return point.violated < point.continuations; }
 
+// Partitions, pauses and losses only shape the schedule, so they never count.
+bool resembles_a_step(const Candidate& candidate, const TraceEvent& event,
+                      const NumberedSteps& shrunk) {
+  const auto resembles = [&](const NumberedStep& step) {
+    if (candidate.kind == CauseKind::message) {
+      return !step.late.empty() && step.message == event.payload.name();
+    }
+    if (candidate.kind != CauseKind::fault || !step.numbered) return false;
+    // A crash matters if the node comes back with less than it had.
+    return step.kind == (event.kind == EventKind::crash ? EventKind::start : event.kind);
+  };
+  return std::any_of(shrunk.steps.begin(), shrunk.steps.end(), resembles);
+}
+
 }  // namespace
 
-WhySearch::WhySearch(const RunSpec& spec, uint64_t seed, Timeline& timeline)
-    : failed_(record_failed_run(spec, seed)), trials_(spec, seed, timeline), timeline_(timeline) {
+WhySearch::WhySearch(const RunSpec& spec, uint64_t seed, Timeline& timeline,
+                     const NumberedSteps* shrunk)
+    : failed_(record_failed_run(spec, seed)),
+      trials_(spec, seed, timeline),
+      timeline_(timeline),
+      shrunk_(shrunk) {
   const uint32_t points = std::min(kPoints, failed_.last_step);
   for (uint32_t i = points; i-- > 0;) {
     ahead_.push_back(static_cast<uint32_t>(uint64_t{failed_.last_step} * i / points));
@@ -57,6 +75,13 @@ void WhySearch::narrow_down() {
 
 void WhySearch::plan_trials() {
   candidates_ = candidates(failed_, found_.unavoidable, timeline_);
+  for (Candidate& candidate : candidates_) {
+    const TraceEvent* event = failed_.event(candidate.event);
+    candidate.in_counterexample =
+        shrunk_ != nullptr && event != nullptr && resembles_a_step(candidate, *event, *shrunk_);
+  }
+  std::stable_partition(candidates_.begin(), candidates_.end(),
+                        [](const Candidate& candidate) { return candidate.in_counterexample; });
   events_before_ = trials_.events();
 }
 

@@ -1,5 +1,5 @@
-// Why a run failed: the step from which on it could not be avoided any more, and the one message,
-// fault or choice without which it passes.
+// Counterfactuals of a failing run: the step from which on the failure could not be avoided, and
+// one fault, loss or late message without which the run passes. Neither need be near the bug.
 //
 //   WhySearch search(spec, seed, timeline);
 //   while (search.advance()) {}
@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/explore/cause/trials.h"
+#include "sim/explore/counterexample/numbered_steps.h"
 
 namespace ordain {
 
@@ -43,8 +44,10 @@ struct Why {
 class WhySearch {
  public:
   // requires that the run violates something, that the timeline is this run's, and that `spec` and
-  // `timeline` outlive it
-  WhySearch(const RunSpec& spec, uint64_t seed, Timeline& timeline);
+  // `timeline` outlive it. So must `shrunk`, the steps of the shrunk run: candidates that resemble
+  // its faults and late messages are tried first.
+  WhySearch(const RunSpec& spec, uint64_t seed, Timeline& timeline,
+            const NumberedSteps* shrunk = nullptr);
 
   // One run more; false when everything is known.
   bool advance();
@@ -63,6 +66,7 @@ class WhySearch {
   FailedRun failed_;
   Trials trials_;
   Timeline& timeline_;
+  const NumberedSteps* shrunk_;
   std::vector<uint32_t> ahead_;        // steps of the curve still to come, the next one last
   std::vector<Candidate> candidates_;  // once the curve is there
   uint64_t events_before_ = 0;         // of the trials

@@ -1,24 +1,24 @@
-// Why it happened, told so that a person can read it in a minute.
-//
-// Of all deliveries in the causal past of the violation (Lamport 1978; DEMi's provenance, Scott et
-// al., NSDI'16) those matter without which it does not happen: each is dropped once, by itself. The
-// story is made of these, of what went wrong, and of what the nodes reported on the way.
+// Describes the shrunk run: as numbered steps, as plain lines for its repro, and as a diagram.
 #pragma once
 
 #include <string>
 #include <vector>
 
+#include "sim/explore/counterexample/numbered_steps.h"
 #include "sim/explore/shrink/search.h"
 
 namespace ordain::shrinking {
 
 struct Explanation {
-  std::vector<std::string> lines;
+  std::vector<std::string> lines;  // each begins with a time; the last one has the violation
   std::string mermaid;
-  uint64_t deliveries = 0;  // in the causal past
-  uint64_t needed = 0;      // of these, those that matter
+  uint64_t deliveries = 0;  // among the steps that are shown
+  uint64_t needed = 0;      // no longer computed; always 0
+  NumberedSteps steps{};
 };
 
 Explanation explain(Search& search, const Registry& registry);
+// Requires that `violation` is one of the scenario's run.
+Explanation explain(const Scenario& scenario, const Violation& violation, const Registry& registry);
 
 }  // namespace ordain::shrinking

@@ -192,6 +192,7 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   const Explanation explanation = explain(search, registry);
   out.story = join(explanation.lines, "\n") + "\n";
   out.mermaid = explanation.mermaid;
+  out.steps = explanation.steps;
   out.scenario = shrunk_repro(failing, search, registry, out, explanation);
   return out;
 }

@@ -21,6 +21,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/explore/counterexample/numbered_steps.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {
@@ -67,6 +68,7 @@ struct ShrinkOutcome {
   std::string story;                 // lines, a minute's reading
   std::string mermaid;               // the same as a sequence diagram
   Digest128 original_digest;         // of the run that shrinking started from
+  NumberedSteps steps{};             // of the shrunk run
 };
 
 // `failing`: a repro (its `repro` object says which violation), or any scenario whose run with its

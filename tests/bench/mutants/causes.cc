@@ -1,84 +1,59 @@
 #include "tests/bench/mutants/causes.h"
 
+#include <algorithm>
 #include <cstdio>
-#include <filesystem>
 
 #include "protocols/builtin.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_pool.h"
-#include "sim/explore/cause/told_why.h"
 #include "sim/explore/shrink/shrink.h"
-#include "tests/support/led_to.h"
+#include "sim/run/planted_steps.h"
+#include "sim/scenario/prepared_run.h"
+#include "tests/support/hidden_mutant.h"
 #include "tests/support/paths.h"
 #include "tools/cli/scenario_files.h"
 
 namespace ordain::bench {
 namespace {
 
-constexpr uint64_t kReplays = 300;  // for shrinking a run: what matters most goes early
+constexpr uint64_t kWhyReplays = 2000;  // as in --why
 
-constexpr size_t kMany = 50;  // mutants; of fewer, two more may be the odd ones
-
-struct Judged {
-  bool saved = false;    // the run without the cause passes, and
-  bool planted = false;  // the cause has to do with the bug
-  uint64_t runs = 0;     // that the answer took
-  std::string text;
-};
-
-RunSpec spec_of(const Scenario& scenario, const std::vector<std::string>& settings = {}) {
-  return make_run_spec(read_scenario(scenario.tree, scenario.source, builtin_registry(), settings),
-                       builtin_registry());
+// A step lasts until the next one begins. A bug that acts at the start counts only if that is
+// shown.
+bool shows_event(const NumberedSteps& steps, const PlantedStep& acted) {
+  const std::vector<NumberedStep>& all = steps.steps;
+  const auto next = std::find_if(
+      all.begin(), all.end(), [&](const NumberedStep& step) { return step.event > acted.event; });
+  return next != all.begin() && std::prev(next)->highlighted && std::prev(next)->time == acted.time;
 }
 
-// " The bug acted at 0.018s, 0.020s."
-std::string where(const std::vector<PlantedStep>& acted) {
-  std::string out;
-  for (const PlantedStep& step : acted) {
-    const std::string time = format_seconds(step.time.ns);
-    if (!out.ends_with(time)) out += (out.empty() ? " The bug acted at " : ", ") + time;
-    if (out.size() > 100) return out + ", ...";
-  }
-  return out.empty() ? " The bug did not act." : out + ".";
-}
-
-Judged judge(const Scenario& scenario) {
-  const RunSpec spec = spec_of(scenario);
-  const uint64_t seed = scenario.seed;
-  Timeline timeline(spec, seed, [](const World&, uint32_t) {});
-  WhySearch search(spec, seed, timeline);
-  while (search.advance()) {
-  }
-  const ToldWhy why = tell(search, spec);
-  Judged out{false, false, why.why.runs, why.text()};
-  if (!why.why.cause) return out;
-  const RunSpec without = spec_of(scenario, {why.setting});  // as a person would try it
-  out.saved = run(without, seed).verdict == Verdict::pass;
-  const RunSpec correct = spec_of(scenario, {"/mutants=[]"});
-  const Time until = search.failed().violation.time;
-  const auto acted = planted_steps(spec, correct, seed, until);
-  out.planted = test::led_to(why.why.cause->candidate, acted, search.failed()) ||
-                planted_steps(without, correct, seed, until).size() < acted.size();
-  if (!out.planted) out.text += where(acted);
-  return out;
-}
-
-// The run that the mutant's scenario is about, shrunk.
 std::string judge_mutant(const Row& row) {
-  Scenario scenario = cli::load_scenario_file(test::source_dir() + "/" + row.scenario);
+  const Scenario given = cli::load_scenario_file(test::source_dir() + "/" + row.scenario);
+  const Registry hidden = test::with_hidden_mutant(builtin_registry(), row.mutant);
+  Value tree = given.tree;
+  tree.erase("mutants");
   ShrinkOptions options;
-  options.max_replays = kReplays;
+  options.max_replays = kWhyReplays;
   options.time = seconds(3600);
-  ShrinkOutcome shrunk = shrink(scenario, builtin_registry(), options);
+  const ShrinkOutcome shrunk =
+      shrink(read_scenario(std::move(tree), given.source, hidden), hidden, options);
+  bool shown = false;
   if (shrunk.recurs) {
-    scenario = read_scenario(std::move(shrunk.scenario), scenario.source, builtin_registry());
+    const auto spec_in = [&](const Registry& registry) {
+      return prepare_run(read_scenario(shrunk.scenario, given.source, registry), registry);
+    };
+    const PreparedRun faulty = spec_in(hidden), correct = spec_in(builtin_registry());
+    for (const PlantedStep& acted :
+         planted_steps(faulty.spec, correct.spec, faulty.scenario.seed, shrunk.violation.time)) {
+      shown = shown || shows_event(shrunk.steps, acted);
+    }
   }
-  const Judged judged = judge(scenario);
+  const std::vector<NumberedStep> highlights = shrunk.steps.highlights().steps;
   WireWriter out;
-  out.number(judged.saved ? 1 : 0);
-  out.number(judged.planted ? 1 : 0);
-  out.number(judged.runs);
-  out.text(judged.text);
+  out.number(shown ? 1 : 0);
+  out.number(std::count_if(highlights.begin(), highlights.end(),
+                           [](const NumberedStep& step) { return step.numbered; }));
+  out.number(shrunk.steps.count);
   return out.take();
 }
 
@@ -99,7 +74,7 @@ bool judge_causes(const std::vector<Row>& rows, const Plan& plan) {
   WorkerLimits limits;
   limits.jobs = plan.jobs;
   limits.time = seconds(600);
-  uint64_t good = 0, runs = 0;
+  size_t good = 0, highlighted = 0;
   for (const WorkResult& result : run_forked(tasks, limits)) {
     const char* mutant = chosen[result.number].mutant.c_str();
     if (result.end != WorkResult::End::answered) {
@@ -107,19 +82,15 @@ bool judge_causes(const std::vector<Row>& rows, const Plan& plan) {
       continue;
     }
     WireReader in(result.answer);
-    const bool saved = in.number() != 0, planted = in.number() != 0;
-    runs += in.number();
-    good += saved && planted ? 1 : 0;
-    const char* wrong = !saved ? " (not saved)" : !planted ? " (not the bug's)" : "";
-    std::printf("%s%s: %s\n", mutant, wrong, in.text().c_str());
+    const bool shown = in.number() != 0;
+    const size_t some = in.number(), all = in.number();
+    good += shown ? 1 : 0;
+    highlighted += some;
+    std::printf("%s  %s: %zu of %zu steps\n", shown ? "shown " : "MISSED", mutant, some, all);
   }
-  std::printf(
-      "%llu of %zu planted bugs: the cause led to them, and the run passes without it; %llu "
-      "runs for each\n",
-      static_cast<unsigned long long>(good), chosen.size(),
-      static_cast<unsigned long long>(runs / std::max<size_t>(chosen.size(), 1)));
-  const uint64_t missed = chosen.size() - good;
-  return missed <= chosen.size() / 10 + (chosen.size() < kMany ? 2 : 0);
+  std::printf("a faulty step is shown for %zu of %zu mutants, among %zu steps in all\n", good,
+              chosen.size(), highlighted);
+  return 4 * good >= 3 * chosen.size();
 }
 
 }  // namespace ordain::bench

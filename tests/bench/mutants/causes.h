@@ -1,15 +1,13 @@
-// The acceptance test of `--why`: planted bugs make runs fail, and what it names has to have to do
-// with them.
+// Measures how often the steps that `--why` shows include one in which the bug acted.
 #pragma once
 
 #include "tests/bench/mutants/campaigns.h"
 
 namespace ordain::bench {
 
-// So many mutants, spread evenly, each in the run that its scenario is about, shrunk as `ordain
-// fuzz` saves it. The cause has to be a step in which the bug acted, or to have led to one (it
-// happened before, or the bug acts less often without it), and the run without it has to pass.
-// Prints each answer; whether nine of ten are so.
+// Takes plan.causes mutants, spread evenly, each in its own scenario and hidden from the shrinker.
+// A step is faulty if it goes otherwise without the mutant (planted_steps.h). Prints each result,
+// and returns whether a faulty step is shown for three of four mutants.
 bool judge_causes(const std::vector<Row>& rows, const Plan& plan);
 
 }  // namespace ordain::bench

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/explore/cause/told_why.h"
+#include "sim/explore/counterexample/record_steps.h"
 #include "tests/support/lab.h"
 
 namespace ordain {
@@ -41,9 +42,9 @@ struct Asked {
   ToldWhy told;
 };
 
-Asked ask(const RunSpec& spec, uint64_t seed = 1) {
+Asked ask(const RunSpec& spec, uint64_t seed = 1, const NumberedSteps* shrunk = nullptr) {
   Timeline timeline(spec, seed, [](const World&, uint32_t) {});
-  WhySearch search(spec, seed, timeline);
+  WhySearch search(spec, seed, timeline, shrunk);
   while (search.advance()) {
   }
   EXPECT_EQ(search.percent(), 100u);
@@ -64,26 +65,40 @@ Puppet::Config passing_on(std::vector<NodeId> bad) {
   return script;
 }
 
-TEST(Why, NamesTheOneMessageThatMattered) {
+TEST(Why, OffersNoTimerAndNoPunctualMessage) {
   const Asked asked = ask(watched_puppets(passing_on({n2})));
-  ASSERT_TRUE(asked.why.cause);
-  EXPECT_FALSE(asked.why.cause->later);
-  EXPECT_TRUE(asked.told.passes);
-  EXPECT_EQ(asked.told.setting, "/overrides/n2>n3#1 drop=1");
-  EXPECT_EQ(asked.told.cause, "Without the Poke from n2 to n3 at 0.201s, the run passes.");
+  EXPECT_FALSE(asked.why.cause) << "the run needs n2's timer and its Poke, but any run has those";
+  EXPECT_EQ(asked.why.tried, 0u);
+  EXPECT_FALSE(asked.told.passes);
   EXPECT_EQ(asked.why.unavoidable, 0u) << "nothing is left to chance";
 }
 
-TEST(Why, SaysSoWhereNothingSingleSavesTheRun) {
-  const Asked asked = ask(watched_puppets(passing_on({n1, n2})));
-  ASSERT_TRUE(asked.why.cause);
-  ASSERT_TRUE(asked.why.cause->later);
-  EXPECT_EQ(asked.why.cause->later->time, test::at(milliseconds(201)));
-  EXPECT_FALSE(asked.told.passes);
-  EXPECT_EQ(asked.told.cause,
-            "Removing a single message, fault or random choice does not prevent the failure (2 "
-            "tried). Without "
-            "the Poke from n1 to n2 at 0.101s, the run fails later, at 0.201s.");
+// n1 sends 1 and then 2. n2 notes something bad if they arrive in the other order.
+TEST(Why, OffersALateMessageOnlyIfTheShrunkRunHasOne) {
+  Puppet::Config script;
+  script.start = [](Puppet& self, Ctx& ctx) {
+    if (self.self != n1) return;
+    ctx.send(n2, Poke{1});
+    ctx.send(n2, Poke{2});
+  };
+  script.poke = [](Puppet& self, const Poke& poke, NodeId, Ctx& ctx) {
+    if (std::exchange(self.number, poke.number) > poke.number) ctx.fact(Noted{kBad});
+  };
+  RunSpec spec = watched_puppets(script);
+  spec.network.all.delay = Distribution::uniform(milliseconds(1), milliseconds(9));
+  uint64_t seed = 1;
+  while (run(spec, seed).violations.empty()) ++seed;
+  const Asked alone = ask(spec, seed);
+  EXPECT_EQ(alone.told.setting, "/overrides/n1>n2#1 drop=1");
+  EXPECT_FALSE(alone.told.in_counterexample);
+
+  const NumberedSteps steps = record_steps(spec, seed, run(spec, seed).violations.front());
+  ToldWhy told = ask(spec, seed, &steps).told;
+  told.conclude(steps, StepsOrigin::shrunk);
+  EXPECT_TRUE(told.cause.starts_with(
+      "The failure shrinks to 2 steps. Ordain cannot tell which step is faulty. Check the last "
+      "steps and the late message of step 2 first. This run passes without the late Poke"))
+      << told.cause;
 }
 
 TEST(Why, SaysSoWhereNothingAtAllHasAPartInIt) {
@@ -93,7 +108,7 @@ TEST(Why, SaysSoWhereNothingAtAllHasAPartInIt) {
   EXPECT_FALSE(asked.why.cause);
   EXPECT_EQ(asked.told.setting, "");
   EXPECT_EQ(asked.told.cause,
-            "Removing a single message, fault or random choice does not prevent the failure.");
+            "Ordain found no single fault or late message without which the run passes.");
 }
 
 // n2 notes something bad once it has not heard of n1 for 150 ms.
@@ -116,7 +131,13 @@ TEST(Why, NamesTheFaultRatherThanWhatItLedTo) {
       test::rule_at(milliseconds(420), test::action_on<faults::Crash>({n1}), milliseconds(300))};
   const Asked asked = ask(spec);
   EXPECT_EQ(asked.told.setting, "/overrides/fault 0#0 skip=1");
-  EXPECT_EQ(asked.told.cause, "Without the crash of n1 at 0.420s, the run passes.");
+  EXPECT_EQ(asked.told.thing, "the crash of n1 at 0.420s");
+
+  NumberedSteps timers{{NumberedStep{}}, 1, 0, false, "never_bad is violated"};
+  timers.steps.front().kind = EventKind::timer;
+  ToldWhy told = ask(spec, 1, &timers).told;
+  told.conclude(timers, StepsOrigin::shrunk);
+  EXPECT_EQ(told.cause.find("crash"), std::string::npos) << "the shrunk run does without one";
 }
 
 // At 500 ms n1 tosses a coin; only one side leads to something bad, 100 ms later.
@@ -134,8 +155,7 @@ TEST(Why, FindsTheStepFromWhichChanceHelpsNoMore) {
   uint64_t seed = 1;
   while (run(spec, seed).violations.empty()) ++seed;
   const Asked asked = ask(spec, seed);
-  EXPECT_EQ(asked.told.setting, R"(/overrides/clock n1#1 late="3600s")");
-  EXPECT_EQ(asked.told.cause, "Without n1's first timer at 0.500s, the run passes.");
+  EXPECT_EQ(asked.told.setting, "");
   EXPECT_NE(asked.told.avoidable.find("at 0.500s, when n1's first timer fires"), std::string::npos)
       << asked.told.avoidable;
   for (const CurvePoint& point : asked.why.curve) {

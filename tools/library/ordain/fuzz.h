@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/explore/campaign/campaign.h"
+#include "sim/explore/counterexample/numbered_steps.h"
 #include "sim/explore/shrink/shrink.h"
 
 namespace ordain::api {
@@ -45,6 +46,7 @@ struct SavedFailure {
   std::string trouble;                          // why it was not saved or not shrunk
   std::string original_repro{};                 // the file with the run as it was found
   bool shrinking_cut_short = false;             // by its budget
+  NumberedSteps steps{};                        // of the shrunk run; empty if it was not shrunk
 };
 
 struct FuzzOutcome {

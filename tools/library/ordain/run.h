@@ -33,12 +33,13 @@ struct RunOptions {
   bool keep_trace = false;         // fills RunResult::trace; InputError above 5 million events
   bool stop_at_violation = true;
   bool verify = false;             // runs twice more and compares the runs event by event
-  bool explain = false;            // searches for the cause of a violation, as explain() does
+  bool explain = false;            // fills RunOutcome::cause, as explain() does
   bool find_mutant_steps = false;  // fills RunOutcome::mutants, for runs of at most 100,000 events
   // Called once before the first event, and then with each event in order.
   std::function<void(const Names&)> on_start{};
   std::function<void(const TraceEvent&)> on_event{};
   Control control{};
+  bool number_steps = false;  // fills RunOutcome::steps, as counterexample() does
 };
 
 // The steps in which an enabled mutant behaved differently from the correct code. A run without
@@ -64,6 +65,7 @@ struct RunOutcome {
   std::optional<Divergence> divergence{};  // with `verify`: the first difference between runs
   std::optional<ToldWhy> cause{};          // with `explain`, if a property was violated
   std::vector<MutantActivity> mutants{};
+  NumberedSteps steps{};  // with `number_steps`, if a property was violated
 
   // Returns the first violation, or null.
   const Violation* violation() const {
@@ -84,9 +86,16 @@ std::string history_text(const Registry& registry, const RunOutcome& run,
                          HistoryFormat format = HistoryFormat::edn,
                          HistoryDialect dialect = HistoryOptions{}.dialect);
 
-// Searches for the fault or message without which the run passes, and for the last step at which
-// the violation could still be avoided. Requires a run that violates a property. Throws
-// Interrupted.
+// Returns the run's steps up to one of its violations, each with its message, state changes and
+// facts. It does not shrink the run, and omits the middle of a long one. Throws Interrupted.
+NumberedSteps counterexample(const Registry& registry, const PreparedRun& failing,
+                             const Violation& violation, const Control& control = {});
+
+// Shrinks the run within a budget, unless it is a short shrunk repro, and highlights the steps to
+// check first. It also searches for a fault or late message without which the run passes. Requires
+// a run that violates a property. Throws Interrupted.
+ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Control& control = {});
+// Does the same without shrinking, and without the protocol's sentences for facts.
 ToldWhy explain(const PreparedRun& failing, const Control& control = {});
 
 // A node's state at one event, with its last step up to that event.

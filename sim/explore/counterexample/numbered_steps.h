@@ -1,0 +1,59 @@
+// A failing run as a list of numbered steps, in the manner of TLC's error traces: each step has its
+// message, the fields that it changed and the facts that it reported. record_steps.h makes one.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "sim/base/json_writer.h"
+#include "sim/core/trace.h"
+#include "sim/explore/counterexample/state_changes.h"
+
+namespace ordain {
+
+struct StepReport {
+  std::string kind;  // "fact", "op", "log", "self" (a message to itself), "lost", "fault" or "more"
+  std::string text;
+};
+
+// A step is a delivery, a timer, a durable write, a crash, a restart, a wiped disk or a clock
+// change. The start of the nodes and other faults, such as partitions, have no number of their own.
+struct NumberedStep {
+  uint64_t number = 0;  // from 1; without `numbered`, the number of the step before
+  bool numbered = true;
+  bool follows_gap = false;  // entries before this one are omitted
+  bool highlighted = false;  // --why shows it
+  EventKind kind = EventKind::start;
+  uint64_t event = 0;  // the number of its first trace event
+  Time time;
+  std::string node;  // empty for an event of the whole cluster
+  std::string text;  // "n2 receives RequestVote from n1"
+
+  std::string message;   // of a delivery: the type,
+  std::string fields;    // the abbreviated fields,
+  uint64_t sent_in = 0;  // the sending step (0 is the start),
+  std::string late;      // and "sent in step 4, overtaken" if it is late. That need not be a cause
+
+  std::vector<FieldChange> changes;  // empty for programs, whose state is opaque
+  uint64_t omitted_changes = 0;
+  std::vector<StepReport> reports;
+
+  std::string headline() const { return fields.empty() ? text : text + ": " + fields; }
+};
+
+struct NumberedSteps {
+  std::vector<NumberedStep> steps;  // of a long run, only some. The last one is always there
+  uint64_t count = 0;               // of numbered steps, including omitted ones
+  uint64_t idle_timers = 0;  // timer steps of programs without any effect; they have no entry
+  bool liveness = false;     // no step violates the property; a goal is never reached
+  std::string ending;        // the violation as a sentence; empty if nothing was recorded
+
+  bool empty() const { return ending.empty(); }
+  NumberedSteps highlights() const;  // omits the steps that are not highlighted
+
+  // Writes an object. `time_name` is the key for virtual time.
+  void write(JsonWriter& out, std::string_view time_name) const;
+};
+
+}  // namespace ordain

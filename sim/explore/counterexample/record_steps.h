@@ -1,0 +1,31 @@
+// Computes the numbered steps of any timed run, shrunk or not. It simulates the run once for the
+// events, and once more for the states around the steps that it keeps. It never copies a run.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "sim/explore/counterexample/numbered_steps.h"
+#include "sim/run/export/narrator.h"
+#include "sim/scenario/prepared_run.h"
+
+namespace ordain {
+
+struct RecordStepsOptions {
+  // With `shows_messages` the servers are programs: their state is not compared, and their timer
+  // steps without any effect are only counted.
+  FactPhrases phrases{};
+  std::vector<TraceEvent>* events = nullptr;  // receives the events of the kept steps, in order
+  std::function<bool()> stop{};               // if it returns true, Interrupted is thrown
+};
+
+// Requires that `violation` is one of this run's.
+NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& violation,
+                           const RecordStepsOptions& options = {});
+
+// Returns whether the shrinker has written the scenario.
+inline bool is_shrunk(const Scenario& scenario) {
+  return scenario.repro() != nullptr && scenario.repro()->find("shrunk") != nullptr;
+}
+
+}  // namespace ordain

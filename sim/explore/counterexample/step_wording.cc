@@ -1,0 +1,136 @@
+#include "sim/explore/counterexample/step_wording.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/base/text.h"
+#include "sim/run/export/event_sentence.h"
+#include "sim/run/export/event_text.h"
+
+namespace ordain {
+namespace {
+
+constexpr size_t kLongestStepText = 240;  // bytes of a message's fields, or of a report
+constexpr size_t kFirstReports = 4, kLastReports = 8;
+
+class StepWording {
+ public:
+  StepWording(const TracedStep& step, const Names& names, const FactPhrases& phrases)
+      : step_(step), names_(names), narrator_(names, phrases), verbatim_(phrases.shows_messages) {}
+
+  NumberedStep word() {
+    const TraceEvent& event = step_.trigger;
+    const bool is_start = step_.first_call == 0;
+    out_.number = step_.number;
+    out_.numbered = step_.numbered;
+    out_.kind = is_start ? EventKind::start : event.kind;
+    out_.event = event.number;
+    out_.time = event.time;
+    if (event.node.valid() && !is_start) out_.node = names_.node(event.node);
+    out_.text = is_start ? "the nodes start" : single_line(event_sentence(event, names_));
+    if (event.kind == EventKind::deliver) {
+      out_.message = single_line(event.payload.name());
+      out_.fields = fields_of(event);
+      out_.sent_in = step_.journey.sent_in;
+      out_.late = step_.journey.text(names_);
+    }
+    for (const TraceEvent& effect : step_.effects) add_effect(effect);
+    cut_reports();
+    add_drops();
+    return std::move(out_);
+  }
+
+ private:
+  // The numbers in a program's messages may mean anything.
+  std::string readable(const std::string& fields) const {
+    return shortened(single_line(verbatim_ ? fields : with_readable_numbers(fields)),
+                     kLongestStepText);
+  }
+  std::string fields_of(const TraceEvent& event) const {
+    return readable(payload_text(event, names_, 2 * kLongestStepText));
+  }
+  void report(const char* kind, const std::string& text) {
+    out_.reports.push_back({kind, shortened(single_line(text), kLongestStepText)});
+  }
+
+  void add_effect(const TraceEvent& event) {
+    const bool extends = std::exchange(open_facts_, false);
+    const std::string node = event.node.valid() ? names_.node(event.node) : "";
+    const std::string subject = node == out_.node ? "" : node + ": ";
+    if (event.kind == EventKind::log) {
+      report("log", subject + event.payload.as<LogLine>().text);
+    } else if (event.kind == EventKind::operation) {
+      report("op", event_sentence(event, names_));
+    } else if (event.kind == EventKind::deliver) {
+      const std::string fields = fields_of(event);
+      report("self",
+             subject + std::string(event.payload.name()) + (fields.empty() ? "" : ": ") + fields);
+    } else if (event.kind != EventKind::fact && event.kind != EventKind::output) {
+      report("fault", event_sentence(event, names_));
+    } else if (const auto entry = narrator_.entry(event, Importance::notable)) {
+      report("fact", entry->text);
+    } else {
+      add_plain_fact(subject + readable(event_text(event, names_)), extends);
+    }
+  }
+
+  // Facts without a sentence share a report.
+  void add_plain_fact(const std::string& text, bool extends) {
+    open_facts_ = true;
+    if (extends && out_.reports.back().text.size() + text.size() < kLongestStepText) {
+      out_.reports.back().text += "; " + text;
+    } else {
+      report("fact", text);
+    }
+  }
+
+  void cut_reports() {
+    std::vector<StepReport>& reports = out_.reports;
+    if (reports.size() > kFirstReports + kLastReports + 1) {
+      reports.erase(reports.begin() + kFirstReports, reports.end() - kLastReports);
+    } else if (step_.omitted_effects == 0) {
+      return;
+    }
+    const auto place = static_cast<ptrdiff_t>(std::min(kFirstReports, reports.size() - 1));
+    reports.insert(reports.begin() + place, {"more", "further reports are omitted"});
+  }
+
+  // Reports "RequestVote to n2, n3 (partition)" for each type and cause.
+  void add_drops() {
+    std::vector<std::string> parts;
+    std::vector<TraceEvent> left = step_.drops;
+    while (!left.empty()) {
+      const TraceEvent first = left.front();
+      std::vector<NodeId> receivers;
+      std::erase_if(left, [&](const TraceEvent& drop) {
+        const bool alike = drop.payload.name() == first.payload.name() &&
+                           drop.detail == first.detail && drop.peer == first.peer;
+        if (alike) receivers.push_back(drop.node);
+        return alike;
+      });
+      const std::string sender = names_.node(first.peer);
+      const auto cause = static_cast<DropCause>(first.detail);
+      parts.push_back(std::string(first.payload.name()) +
+                      (sender == out_.node ? "" : " from " + sender) + " to " +
+                      node_list(receivers, names_, ", ") +
+                      (cause == DropCause::loss ? "" : " (" + words(enum_name(cause)) + ")"));
+    }
+    if (step_.omitted_drops > 0) parts.push_back(count(step_.omitted_drops, "more message"));
+    if (!parts.empty()) report("lost", join(parts, "; "));
+  }
+
+  const TracedStep& step_;
+  const Names& names_;
+  Narrator narrator_;
+  bool verbatim_;
+  bool open_facts_ = false;  // the last report consists of facts without a sentence
+  NumberedStep out_;
+};
+
+}  // namespace
+
+NumberedStep word_step(const TracedStep& step, const Names& names, const FactPhrases& phrases) {
+  return StepWording(step, names, phrases).word();
+}
+
+}  // namespace ordain

@@ -1,0 +1,13 @@
+// Puts a step's trace events into words.
+#pragma once
+
+#include "sim/explore/counterexample/numbered_steps.h"
+#include "sim/explore/counterexample/step_window.h"
+#include "sim/run/export/narrator.h"
+
+namespace ordain {
+
+// Fills in everything but the state changes, the gap and the highlight.
+NumberedStep word_step(const TracedStep& step, const Names& names, const FactPhrases& phrases);
+
+}  // namespace ordain

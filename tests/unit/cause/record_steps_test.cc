@@ -1,0 +1,142 @@
+#include "sim/explore/counterexample/record_steps.h"
+
+#include <gtest/gtest.h>
+
+#include <sstream>
+
+#include "tests/support/lab.h"
+#include "tools/cli/counterexample_text.h"
+#include "tools/cli/story.h"
+
+namespace ordain {
+namespace {
+
+using test::Noted;
+using test::Poke;
+using test::Puppet;
+using Timer = Puppet::Timer;
+
+constexpr NodeId kFirst(0), kSecond(1), kThird(2);
+constexpr uint64_t kForbidden = 666;
+
+struct NeverForbidden : PropertyOf<NeverForbidden> {
+  std::string_view name() const override { return "safe"; }
+  std::vector<const FactType*> facts() const override { return {&kFactType<Noted>}; }
+  void on_fact(const FactEvent& event, Report& report) override {
+    if (event.fact.as<Noted>().number == kForbidden) report.violated(name(), "666", event);
+  }
+};
+
+// Each message takes 1 ms, except that n1's first message to n2 takes `late` more.
+RunSpec spec_of(Puppet::Config script, Duration late = {}) {
+  RunSpec out = test::puppets(std::move(script));
+  out.group().properties = {[] { return std::make_unique<NeverForbidden>(); }};
+  out.network.all.delay = Distribution::constant(milliseconds(1));
+  out.liveness.on = false;
+  const Site site{Stream::link, static_cast<uint8_t>(LinkAspect::delay), 0, 1, 1};
+  out.overrides =
+      std::make_shared<const Overrides>(Overrides{{site, static_cast<uint64_t>(late.ns)}});
+  return out;
+}
+
+NumberedSteps steps_of(const RunSpec& spec, bool programs = false) {
+  RecordStepsOptions options;
+  options.phrases.shows_messages = programs;
+  return record_steps(spec, 1, run(spec, 1).violations.at(0), options);
+}
+
+// n1 sends the forbidden number after 1 ms, and then counts up to `last`, once a millisecond.
+Puppet::Config counting(uint64_t last) {
+  Puppet::Config script;
+  script.start = [](Puppet& self, Ctx& ctx) {
+    if (self.self == kFirst) ctx.set_timer(Timer::first, milliseconds(1));
+  };
+  script.timer = [last](Puppet& self, Timer, uint64_t, Ctx& ctx) {
+    ctx.send(kSecond, Poke{self.number == 0 ? kForbidden : self.number});
+    if (self.number++ < last) ctx.set_timer(Timer::first, milliseconds(1));
+  };
+  script.poke = [](Puppet&, const Poke& poke, NodeId, Ctx& ctx) { ctx.fact(Noted{poke.number}); };
+  return script;
+}
+
+TEST(RecordSteps, MarkAnOvertakenMessageWithItsSendingStep) {
+  const NumberedSteps steps = steps_of(spec_of(counting(1), milliseconds(50)));
+  ASSERT_EQ(steps.count, 4U);
+  ASSERT_EQ(steps.steps.size(), 4U);
+  EXPECT_EQ(steps.steps[1].changes.back().text(), "number: 1 -> 2");
+  EXPECT_EQ(steps.steps[2].late, "");
+  EXPECT_EQ(steps.steps[2].sent_in, 2U);
+  EXPECT_EQ(steps.steps[3].headline(), "n2 receives Poke from n1: number=666");
+  EXPECT_EQ(steps.steps[3].late, "sent in step 1, overtaken");
+  EXPECT_EQ(steps.steps[3].reports.at(0).text, "noted number=666");
+  EXPECT_EQ(steps.ending, "safe is violated: 666");
+}
+
+TEST(RecordSteps, MarkAMessageWhoseReceiverRestarted) {
+  RunSpec spec = spec_of(counting(0), milliseconds(50));
+  spec.faults = {
+      test::rule_at(milliseconds(10), test::action_on<faults::Crash>({kSecond}), milliseconds(5))};
+  const NumberedSteps steps = steps_of(spec);
+  ASSERT_EQ(steps.count, 4U);
+  EXPECT_EQ(steps.steps[2].text, "n2 restarts");
+  EXPECT_EQ(steps.steps[2].changes.at(0).text(), "recovered: false -> true");
+  EXPECT_EQ(steps.steps[3].late, "sent in step 1, in flight when n2 restarted");
+}
+
+TEST(RecordSteps, CutALongRunAndKeepItsFaultsAndItsLastStep) {
+  RunSpec spec = spec_of(counting(400), milliseconds(500));
+  spec.faults = {test::rule_at(milliseconds(200), test::action_on<faults::Crash>({kThird}))};
+  const NumberedSteps steps = steps_of(spec);
+  EXPECT_EQ(steps.count, 2 * 401U + 1);
+  EXPECT_LE(steps.steps.size(), 60U);
+  EXPECT_EQ(steps.steps.back().number, steps.count);
+  const std::string text = cli::steps_text(steps, {});
+  EXPECT_NE(text.find("...  steps 10 to "), text.npos) << text;
+  EXPECT_NE(text.find("n3 crashes"), text.npos) << text;
+  EXPECT_TRUE(text.ends_with("failure  safe is violated: 666\n")) << text;
+  EXPECT_EQ(steps.highlights().steps.size(), 4U) << "the crash and the last three steps";
+}
+
+TEST(RecordSteps, EndWithAHandlerThatThrows) {
+  Puppet::Config script = counting(9);
+  script.poke = [](Puppet&, const Poke&, NodeId, Ctx&) { throw std::runtime_error("no room"); };
+  const NumberedSteps steps = steps_of(spec_of(script));
+  EXPECT_EQ(steps.steps.back().text, "n2 receives Poke from n1");
+  EXPECT_NE(steps.ending.find("no room"), std::string::npos);
+}
+
+// n1's timer fires every millisecond, and has an effect only the tenth time.
+Puppet::Config mostly_idle() {
+  Puppet::Config script = counting(0);
+  script.timer = [](Puppet& self, Timer, uint64_t, Ctx& ctx) {
+    if (++self.number < 10) return ctx.set_timer(Timer::first, milliseconds(1));
+    ctx.log("sending " + std::string(200, 'x'));
+    ctx.send(kSecond, Poke{kForbidden});
+  };
+  return script;
+}
+
+TEST(RecordSteps, FoldTheIdleTimersOfProgramsAndHideTheirState) {
+  EXPECT_EQ(steps_of(spec_of(mostly_idle())).count, 11U);
+  const NumberedSteps steps = steps_of(spec_of(mostly_idle()), true);
+  EXPECT_EQ(steps.count, 2U);
+  EXPECT_EQ(steps.idle_timers, 9U);
+  EXPECT_EQ(steps.steps.at(0).reports.at(0).kind, "log");
+  EXPECT_TRUE(steps.steps[0].changes.empty());
+  std::istringstream lines(cli::counterexample_text(steps, "", {}));
+  for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 80U) << line;
+}
+
+TEST(RecordSteps, TheTimelineOfProgramsHasMessagesAndLogLines) {
+  const RunSpec spec = spec_of(mostly_idle());
+  const Names names(make_cast(spec));
+  cli::Story story(names, nullptr, {}, true);
+  for (const TraceEvent& event : run(spec, 1, {.record_trace = true}).trace) story.take(event);
+  const std::string text = story.text();
+  EXPECT_NE(text.find("n1 logs: sending"), text.npos) << text;
+  EXPECT_NE(text.find("n2 receives Poke from n1: number=666"), text.npos) << text;
+  EXPECT_EQ(text.find("timer"), text.npos) << text;
+}
+
+}  // namespace
+}  // namespace ordain

@@ -1,0 +1,93 @@
+#include <ordain/run.h>
+
+#include <algorithm>
+
+#include "sim/explore/counterexample/record_steps.h"
+#include "sim/explore/shrink/shrink.h"
+#include "sim/scenario/teller.h"
+#include "tools/api/drive.h"
+
+namespace ordain::api {
+namespace {
+
+constexpr uint64_t kShortRepro = 40;  // steps; a shrunk repro up to this length is not shrunk again
+constexpr uint64_t kWhyReplays = 2000, kWhyReplaysOfPrograms = 150;
+constexpr Duration kWhyTime = seconds(30);
+
+bool has_programs(const RunSpec& spec) {
+  return std::any_of(spec.groups.begin(), spec.groups.end(),
+                     [](const GroupSpec& group) { return group.build_cold != nullptr; });
+}
+
+NumberedSteps steps_to_first_violation(const PreparedRun& failing, FactPhrases phrases,
+                                       const Control& control) {
+  DriveOptions driving;
+  driving.stop = control.stop;
+  const RunResult result = drive(failing.spec, failing.scenario.seed, driving);
+  SIM_ASSERT(!result.violations.empty());
+  phrases.shows_messages = phrases.shows_messages || has_programs(failing.spec);
+  return record_steps(failing.spec, failing.scenario.seed, result.violations.front(),
+                      {std::move(phrases), nullptr, control.stop});
+}
+
+// The search copies the run hundreds of times, which programs cannot afford.
+ToldWhy search_counterfactual(const PreparedRun& failing, const NumberedSteps& steps,
+                              const Control& control) {
+  if (has_programs(failing.spec)) return {};
+  Timeline timeline(failing.spec, failing.scenario.seed, [](const World&, uint32_t) {});
+  WhySearch search(failing.spec, failing.scenario.seed, timeline, &steps);
+  while (search.advance()) {
+    if (control.stopped()) throw Interrupted{};
+    control.report({"runs", search.found().runs, 0, "trying the run without single faults"});
+  }
+  return tell(search, failing.spec);
+}
+
+ShrinkOutcome shrink_for_why(const Registry& registry, const PreparedRun& failing,
+                             const Control& control) {
+  Scenario scenario = failing.scenario;
+  scenario.tree.erase("repro");  // the first violation counts, even if another one was saved
+  ordain::ShrinkOptions limits;
+  limits.max_replays = has_programs(failing.spec) ? kWhyReplaysOfPrograms : kWhyReplays;
+  limits.time = kWhyTime;
+  limits.stop = control.stop;
+  limits.progress = [&](const ShrinkProgress& now) {
+    control.report({"replays", now.replays, 0, "shrinking"});
+  };
+  ShrinkOutcome out = ordain::shrink(scenario, registry, limits);
+  if (control.stopped()) throw Interrupted{};
+  return out;
+}
+
+}  // namespace
+
+NumberedSteps counterexample(const Registry& registry, const PreparedRun& failing,
+                             const Violation& violation, const Control& control) {
+  return record_steps(failing.spec, failing.scenario.seed, violation,
+                      {fact_phrases(failing.scenario, registry), nullptr, control.stop});
+}
+
+ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Control& control) {
+  NumberedSteps steps =
+      steps_to_first_violation(failing, fact_phrases(failing.scenario, registry), control);
+  StepsOrigin origin = StepsOrigin::already_shrunk;
+  if (!is_shrunk(failing.scenario) || steps.count > kShortRepro) {
+    ShrinkOutcome outcome = shrink_for_why(registry, failing, control);
+    origin = outcome.recurs ? StepsOrigin::shrunk : StepsOrigin::not_shrunk;
+    if (outcome.recurs) steps = std::move(outcome.steps);
+  }
+  const NumberedSteps none;
+  ToldWhy out =
+      search_counterfactual(failing, origin == StepsOrigin::not_shrunk ? none : steps, control);
+  out.conclude(std::move(steps), origin);
+  return out;
+}
+
+ToldWhy explain(const PreparedRun& failing, const Control& control) {
+  NumberedSteps steps = steps_to_first_violation(failing, {}, control);
+  ToldWhy out = search_counterfactual(failing, {}, control);
+  out.conclude(std::move(steps), StepsOrigin::not_shrunk);
+  return out;
+}
+
+}  // namespace ordain::api
