@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/explore/counterexample/record_steps.h"
 #include "tools/explorer/answers.h"
 #include "tools/explorer/key_moments.h"
 
@@ -67,6 +68,14 @@ void write_violations(OpenedRun& run, JsonWriter& out) {
   out.end_array();
 }
 
+// The page finds each step's place in the run by its event.
+void write_counterexample(const OpenedRun& run, JsonWriter& out) {
+  if (!is_shrunk(run.scenario()) || run.result().violations.empty()) return;
+  out.key("counterexample");
+  record_steps(run.spec(), run.seed(), run.result().violations.front(), {run.phrases()})
+      .write(out, "time_ns");
+}
+
 }  // namespace
 
 void write_opened(OpenedRun& run, std::string& text) {
@@ -89,6 +98,7 @@ void write_opened(OpenedRun& run, std::string& text) {
   out.field("words", run.columns().words());
   write_mutants(run, out);
   write_violations(run, out);
+  write_counterexample(run, out);
   out.key("warnings");
   out.begin_array();
   for (const Problem& warning : run.warnings()) out.string(warning.text());

@@ -32,6 +32,7 @@ class OpenedRun {
   uint32_t nodes() const { return nodes_; }
   const Names& names() const { return names_; }
   const Narrator& narrator() const { return narrator_; }
+  FactPhrases phrases() const { return fact_phrases(scenario_, registry_); }
   const EventColumns& columns() const { return columns_; }
   Timeline& timeline() { return timeline_; }
   const Timeline& timeline() const { return timeline_; }

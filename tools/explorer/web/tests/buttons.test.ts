@@ -15,8 +15,8 @@ const chips = (page: Page, count: number) => expect.poll(() => page.locator('.ch
 
 it('names what a violation would not have happened without, and runs without it', async () => {
   const page = await reader.open('#/run?scenario=mutants/raft/figure_8.json');
-  await press(page, 'Find the cause');
-  await page.getByText('The violation does not occur without this event:').waitFor();
+  await press(page, 'Try without single faults');
+  await page.getByText('That event may only expose the bug').waitFor();
   await press(page, 'Run without it');
   await page.getByText('Violated: Leader completeness').waitFor({state: 'detached'});
   const {page: here, command} = await digests(page);

@@ -33,6 +33,7 @@ export interface Opened {
   words: string[]; // types of messages, names of facts and timers, by the numbers of `Columns.what`
   mutants: {name: string; about: string; violates: string}[]; // switched on
   violations: Violation[];
+  counterexample?: Counterexample; // of a shrunk repro's first violation
   warnings: string[]; // settings that did nothing
   recording?: { // present if the page plays a recording and cannot simulate (recorded_core.ts)
     custom: boolean; // a protocol of the run is not a bundled one
@@ -57,6 +58,32 @@ export interface Violation {
   node?: string;
   fingerprint: string;
   moments: Moment[]; // the few events that matter, in order; the last is the violation itself
+}
+
+// The numbered steps that `ordain replay` prints (sim/explore/counterexample/numbered_steps.h).
+export interface Counterexample {
+  count: number; // of numbered steps, including omitted ones
+  idle_timers: number; // timer steps of programs without any effect, which are not listed
+  steps: NumberedStep[];
+  liveness: boolean; // no step violates the property; a goal is never reached
+  ending: string;
+}
+export interface NumberedStep {
+  number?: number; // absent for the start, and for faults such as partitions
+  follows_gap?: boolean;
+  highlighted: boolean; // `--why` shows it
+  kind: string;
+  event: number; // its first; below 0 if it precedes a recording
+  time_ns: number;
+  node?: string;
+  text: string; // "n2 receives RequestVote from n1"
+  message?: string;
+  fields?: string;
+  sent_in?: number; // the number of the sending step; 0 is the start
+  late?: string; // "sent in step 4, overtaken"
+  changes: {path: string; before?: string; after?: string; text: string}[];
+  omitted_changes?: number;
+  reports: {kind: string; text: string}[];
 }
 
 // ---- story: what a person would tell of the run, in order ----
@@ -122,7 +149,7 @@ export const kNever = 0xffffffff;
 export const kKinds = [
   'start', 'send', 'deliver', 'drop', 'duplicate', 'corrupt', 'timer', 'write', 'durable',
   'disk_fault', 'crash', 'pause', 'resume', 'slow', 'clock', 'partition', 'heal', 'hold', 'release',
-  'link', 'fact', 'operation', 'phase', 'output',
+  'link', 'fact', 'operation', 'phase', 'output', 'log',
 ] as const;
 
 // ---- at: all nodes after a step ----
@@ -248,7 +275,7 @@ export interface Searched {
   property?: string;
 }
 export interface AskWhy {
-  do: 'why'; // of the open run's first violation: when it could not be avoided any more, and what saves it
+  do: 'why'; // of the open run's first violation: when it became unavoidable, and a fault that it needs
   more?: boolean; // false begins anew
 }
 export interface Why {
@@ -257,7 +284,7 @@ export interface Why {
   curve: {step: number; time_ns: number; continuations: number; violated: number}[];
   text?: string; // both answers in a sentence or two, once they are there, also where nothing single saves the run
   unavoidable_step?: number; // all that went on from behind it failed; 0: chance does not avoid it at all
-  cause?: {text: string; event: number; step: number; setting: string}; // "the crash of n2 at 1.204s"; with the setting the run passes
+  cause?: {text: string; event: number; step: number; setting: string}; // "the crash of n2 at 1.204s"; with the setting the run passes. It may only expose the bug
 }
 
 // ---- lessons: Markdown with live blocks (scenarios/lessons/README.md); they need no open run ----

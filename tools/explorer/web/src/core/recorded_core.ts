@@ -51,6 +51,8 @@ export class RecordedCore implements Core {
     this.opened = {
       ...opened, steps: opened.steps - first_step, events: this.events.length,
       violations: opened.violations.map(v => ({...this.renumber(v), moments: v.moments.map(m => this.renumber(note(m)))})),
+      counterexample: opened.counterexample &&
+        {...opened.counterexample, steps: opened.counterexample.steps.map(s => ({...s, event: s.event - first_event}))},
       recording: {custom, start_ns, skipped_events: first_event, omitted},
     };
   }

@@ -1,5 +1,6 @@
 // What moves with the present moment: its line, names and roles, the pale future, numbered moments.
 import {inGroup} from '../../model/changes';
+import {badges} from '../../model/counterexample';
 import type {Explorer} from '../../model/explorer.svelte';
 import {toneName} from '../../ui/theme.svelte';
 import type {NodeLook} from '../../views/family';
@@ -57,14 +58,13 @@ function drawGlyph(pen: Pen, tone: string, fault: string, y: number, look: NodeL
 
 // The few events that matter for a violation, numbered as in the panel.
 function drawMoments(pen: Pen, {palette}: Scene, at: Layout, {focus, hidden}: Explorer): void {
-  const moments = focus.run!.opened.violations[0]?.moments ?? [];
-  for (const [i, moment] of moments.entries()) {
+  for (const moment of badges(focus.run!, focus.step)) {
     const x = at.x(moment.time_ns), row = moment.node === undefined ? undefined : at.y(moment.node);
     const reached = moment.step <= focus.step;
     if (x < at.left || x > at.right + 2 || (hidden && !reached)) continue;
-    const y = (row ?? kTop + at.row / 2) - at.row / 2 + 2, ink = reached ? palette.ink : palette['line-2'];
-    pen.dot(x, y, 8.5, {fill: reached ? palette.ink : palette.bg, stroke: reached ? palette.bg : ink, width: 1.5});
-    pen.text(String(i + 1), x, y + 0.5, {size: 11, weight: 700, align: 'center'},
+    const y = (row ?? kTop + at.row / 2) - at.row / 2 + 2, ink = moment.late ? palette.fault : reached ? palette.ink : palette['line-2'];
+    pen.dot(x, y, 8.5, {fill: reached ? ink : palette.bg, stroke: reached ? palette.bg : ink, width: 1.5});
+    pen.text(moment.label, x, y + 0.5, {size: 11, weight: 700, align: 'center'},
       {fill: reached ? palette.bg : palette['ink-2']});
   }
 }

@@ -1,4 +1,4 @@
-<!-- What a violation would not have happened without, and since when it could not be avoided any more. -->
+<!-- A fault or late message without which the run passes, and when the violation became unavoidable. -->
 <script lang="ts">
   import {onDestroy} from 'svelte';
   import {change, seconds} from '../../model/changes';
@@ -32,13 +32,14 @@
     <p>Rerunning with other seeds: {found?.progress ?? 0}%</p>
     <button class="act" onclick={() => inquiry.stop()}>Stop</button>
   {:else if !found}
-    <button class="act" onclick={ask}>Find the cause</button>
+    <button class="act" onclick={ask}>Try without single faults</button>
   {/if}
   {#if found?.cause}
     {const {cause} = found}
-    <p class="cause">The violation does not occur without this event: <button onclick={() => player.toStep(cause.step)}>{cause.text}</button></p>
+    <p class="cause">The run passes without <button onclick={() => player.toStep(cause.step)}>{cause.text}</button>.
+      That event may only expose the bug or shift the schedule.</p>
     <button class="act" onclick={() => explorer.change(change(cause.setting))}>Run without it</button>
-  {:else if found?.done}<p>No change to a single message, fault or choice prevents the violation.</p>{/if}
+  {:else if found?.done}<p>Ordain found no single fault or late message without which the run passes.</p>{/if}
   {#if curve && late !== 0}
     <svg viewBox="0 0 {kWide} {kHigh}" role="img" aria-label="Share of reruns that fail, by the time at which they branch from this run">
       <path d="M0 {kHigh - 1}H{kWide}" stroke="var(--line)" />

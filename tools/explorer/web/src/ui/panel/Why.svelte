@@ -1,9 +1,10 @@
-<!-- The few events that led to a violation, numbered as on the time line, and the run without its bug. -->
+<!-- A shrunk repro's steps, or else the last key events before a violation, numbered as on the time line, and the run without its bug. -->
 <script lang="ts">
   import {mutants} from '../../model/changes';
   import type {Explorer} from '../../model/explorer.svelte';
   import {sentence} from '../../model/story';
   import Cause from './Cause.svelte';
+  import Counterexample from './Counterexample.svelte';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus, player, experiment} = explorer;
@@ -13,16 +14,21 @@
   const planted = $derived(opened.mutants.map(m => m.about));
 </script>
 
-<ol>
-  {#each moments as moment, i (i)}
-    <li>
-      <button aria-current={i === reached ? 'step' : undefined} onclick={() => player.toStep(moment.step)}>
-        <span class="num">{i + 1}</span>
-        <span>{sentence(moment.text)}.</span>
-      </button>
-    </li>
-  {/each}
-</ol>
+{#if opened.counterexample}
+  <Counterexample {explorer} />
+{:else}
+  <ol>
+    {#each moments as moment, i (i)}
+      <li>
+        <button aria-current={i === reached ? 'step' : undefined} onclick={() => player.toStep(moment.step)}>
+          <span class="num">{i + 1}</span>
+          <span>{sentence(moment.text)}.</span>
+        </button>
+      </li>
+    {/each}
+  </ol>
+  <p class="note">These events precede the violation, but need not be its cause. A shrunk repro shows the steps that it needs.</p>
+{/if}
 {#if opened.mutants.length && experiment.plan}
   <div class="rule">
     This run has {planted.length > 1 ? 'mutants (deliberate bugs)' : 'a mutant (a deliberate bug)'}: {planted.join('; ')}.
@@ -45,6 +51,7 @@
     line-height: 17px; text-align: center; font-weight: 650; background: var(--bg); color: var(--ink);
   }
   [aria-current] .num { background: var(--ink); border-color: var(--ink); color: var(--bg); }
+  .note { margin-top: 6px; font-size: 13px; line-height: 18px; color: var(--ink-2); text-wrap: pretty; }
   .rule { margin-top: 12px; padding-top: 14px; border-top: 1px solid var(--line); font-size: 13.5px; color: var(--ink-2); }
   .rule .act { margin-top: 10px; width: 100%; height: 38px; font-size: 14px; }
 </style>
