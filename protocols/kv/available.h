@@ -43,6 +43,7 @@ struct AvailableTo : Hears<P, Facts...> {
   }
   bool wants_operations() const override { return asks_for_progress(); }
   bool asks_for_progress() const override { return most > Duration{}; }
+  bool measures_time() const override { return asks_for_progress(); }
   void on_operation(const OpRecord& record, Report& report) override {
     judge(record.event, record.time, record.client, report);
     outage.on_operation(record);

@@ -68,6 +68,7 @@ struct EndsInTime : Hears<EndsInTime, RoundEnded> {
       "ends_in_time", "the job finishes within the time that `within` sets, despite stragglers"};
   explicit EndsInTime(const Config& config) : within(config.within) {}
   bool asks_for_progress() const override { return within > Duration{}; }
+  bool measures_time() const override { return asks_for_progress(); }
   void on(const RoundEnded& ended, const FactEvent& at, Report& report);
 
   Duration within;

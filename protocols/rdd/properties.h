@@ -152,6 +152,7 @@ struct EndsInTime : Hears<EndsInTime, ProgramEnded> {
       "the program finishes within the time that `within` sets, despite stragglers"};
   explicit EndsInTime(const Config& config) : within(config.within) {}
   bool asks_for_progress() const override { return within > Duration{}; }
+  bool measures_time() const override { return asks_for_progress(); }
   void on(const ProgramEnded& ended, const FactEvent& at, Report& report);
 
   Duration within;

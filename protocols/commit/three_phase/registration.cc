@@ -74,6 +74,9 @@ void register_protocol(Registry& registry) {
   out.tell = tell;
   out.build = build;
   // Without a quorum, termination takes a silent site for a crashed one.
+  out.assumes_synchrony = [](const ClusterPlan& plan) {
+    return termination_of(plan) == Termination::all;
+  };
   out.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {
     if (termination_of(plan) != Termination::all) return;
     tolerance = {.loss = false,

@@ -21,6 +21,7 @@ struct LeaderStable : Hears<LeaderStable, Elected> {
   explicit LeaderStable(const Setting& setting) : most(setting.config->demand.max_leaders) {}
   std::vector<const FactType*> facts() const override;
   bool asks_for_progress() const override { return most > 0; }
+  bool measures_time() const override { return asks_for_progress(); }
   void on(const Elected&, const FactEvent& at, Report& report);
   void on_heal(const std::vector<NodeId>&) override { healed = true; }
 
