@@ -32,7 +32,7 @@ include(tools/cmake/dependencies.cmake)
 include(tools/cmake/layers.cmake)
 
 # The files that partial builds leave out: those that `run` does not need, and those with sockets.
-set(ordain_beyond_run "/sim/(explore/(exhaustive|shrink)|check/(order|verdict|workload))/|\
+set(ordain_beyond_run "/sim/(explore/(exhaustive|shrink|steps)|check/(order|verdict|workload))/|\
 /tools/api/(catalogue|check|explore|fuzz|load_history|replay|save_failures|shrink)\\.cc$|\
 /tools/files/(history_files|launchers|report_folder|shard_of_job)\\.cc$|\
 /tools/report/(check_.*|lanes)\\.cc$|\

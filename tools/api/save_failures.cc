@@ -78,6 +78,8 @@ class Saver {
     if (!outcome.recurs || !replace(scenario, found, outcome.scenario, saved)) return;
     saved.original = counts_of(outcome.original);
     saved.shrunk = counts_of(outcome.shrunk);
+    saved.original_steps = outcome.original.steps;
+    saved.shrunk_steps = outcome.shrunk.steps;
     saved.story = outcome.story;
     saved.shrinking_cut_short = !outcome.in_budget;
   }

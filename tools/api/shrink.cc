@@ -9,8 +9,9 @@
 namespace ordain::api {
 
 std::string size_text(const StorySize& size) {
-  return count(size.events, "event") + ", " + count(size.faults, "fault") + ", " +
-         count(size.operations, "operation") + ", " + count(size.nodes, "node");
+  return (size.steps > 0 ? count(size.steps, "step") + ", " : "") + count(size.events, "event") +
+         ", " + count(size.faults, "fault") + ", " + count(size.operations, "operation") + ", " +
+         count(size.nodes, "node");
 }
 
 ShrinkOutcome shrink(const Registry& registry, const Scenario& failing,
@@ -20,6 +21,7 @@ ShrinkOutcome shrink(const Registry& registry, const Scenario& failing,
   if (!options.save_as.empty()) file.emplace("--out", options.save_as, failing.source);
   ordain::ShrinkOptions limits;
   limits.max_replays = options.max_replays;
+  limits.max_steps = options.max_steps;
   limits.time = options.time;
   limits.jobs = options.jobs;
   limits.stop = options.control.stop;

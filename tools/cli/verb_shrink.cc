@@ -40,6 +40,7 @@ struct ShrinkVerb {
   std::string file;
   std::string time = "60s";
   uint64_t replays = ShrinkOptions{}.max_replays;
+  std::optional<uint64_t> steps;
   unsigned jobs = 1;
   bool diagram = false;
 
@@ -57,6 +58,7 @@ struct ShrinkVerb {
 void write_size(JsonWriter& out, std::string_view key, const StorySize& size) {
   out.key(key);
   out.begin_object();
+  out.field("steps", size.steps);
   out.field("events", size.events);
   out.field("faults", size.faults);
   out.field("operations", size.operations);
@@ -78,7 +80,7 @@ ShrinkOutcome ShrinkVerb::work(const Scenario& failing) const {
   ProgressDisplay display(output.quiet);
   return api::shrink(
       builtin_registry(), failing,
-      {replays, read_duration("--time", time), jobs, file_for(failing), display.control()});
+      {replays, read_duration("--time", time), jobs, file_for(failing), display.control(), steps});
 }
 
 void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) const {
@@ -128,6 +130,8 @@ void ShrinkVerb::tell_json(const ShrinkOutcome& outcome, const Scenario& failing
     out.field("original_digest", outcome.original_digest.hex());
     write_size(out, "shrunk", outcome.shrunk);
     out.field("replays", outcome.replays);
+    out.field("by_steps", outcome.by_steps);
+    out.field("steps_replayed", outcome.steps_replayed);
     out.field("slips", outcome.slips);
     out.field("minimal", outcome.minimal);
     out.field("in_budget", outcome.in_budget);
@@ -175,6 +179,9 @@ void add_shrink_verb(CLI::App& app, int& status) {
       ->option_text("TIME");
   verb->add_option("--replays", options->replays,
                    "maximum candidates to replay; default: " + std::to_string(options->replays))
+      ->option_text("N");
+  verb->add_option("--steps", options->steps,
+                   "maximum steps to replay; 0: do not shrink by steps; default: 1000 per replay")
       ->option_text("N");
   verb->add_option("--jobs,-j", options->jobs, "candidates to replay in parallel")
       ->check(CLI::Range(1, 256))

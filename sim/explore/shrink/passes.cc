@@ -1,5 +1,7 @@
 #include "sim/explore/shrink/passes.h"
 
+#include <algorithm>
+
 namespace ordain::shrinking {
 namespace {
 
@@ -8,10 +10,11 @@ constexpr uint64_t kShare = 8;  // of what is left of the budget, for a pass tha
 constexpr uint64_t kHalf = 2;   // for others, which come when there is little to take away
 
 // Once through these; false: the budget is used up.
-bool run_once(Search& search, const std::vector<Pass>& some, uint64_t share) {
+bool run_once(Search& search, const std::vector<Pass>& some, uint64_t share,
+              uint64_t most = ~uint64_t{0}) {
   for (const Pass& pass : some) {
     if (search.exhausted()) return false;
-    search.begin_pass(pass.name, share);
+    search.begin_pass(pass.name, share, most);
     pass.run(search);
   }
   return !search.exhausted();
@@ -93,6 +96,28 @@ bool run_passes(Search& search) {
     if (!run_once(search, making_plain(), kHalf)) return false;
   }
   return true;
+}
+
+bool run_removing_passes(Search& search) {
+  return run_out(search, {{"truncate", &truncate},
+                          {"drop faults", &drop_faults},
+                          {"fewer nodes", &fewer_nodes},
+                          {"fewer operations", &fewer_operations},
+                          {"quiet network", &quiet_network},
+                          {"drop overrides", &drop_overrides}});
+}
+
+void run_cluster_passes(Search& search) {
+  constexpr uint64_t kEventsOfAPass = 300'000, kFewest = 12, kMost = 60;
+  const Pass passes[] = {
+      {"fewer groups", &fewer_groups},       {"truncate", &truncate},
+      {"fewer nodes", &fewer_nodes},         {"shorter lists", &shorter_lists},
+      {"smaller numbers", &smaller_numbers}, {"fewer operations", &fewer_operations},
+      {"fewer nodes", &fewer_nodes},         {"to defaults", &to_defaults}};
+  for (const Pass& pass : passes) {
+    const uint64_t affordable = kEventsOfAPass / (search.trial().size.events + 1);
+    run_once(search, {pass}, kHalf, std::clamp(affordable, kFewest, kMost));
+  }
 }
 
 }  // namespace ordain::shrinking

@@ -43,5 +43,9 @@ const std::vector<Pass>& making_plain();  // of what is left
 
 // Runs them all until none finds anything more, or the budget is used up; whether the former.
 bool run_passes(Search& search);
+// The same with only the passes that remove nodes, faults, operations and time, for costly runs.
+bool run_removing_passes(Search& search);
+// Briefly runs the passes that shrinking by steps cannot replace: they change the cluster.
+void run_cluster_passes(Search& search);
 
 }  // namespace ordain::shrinking

@@ -38,11 +38,11 @@ Search::Search(Judge judge, Value start, Trial trial, const ShrinkOptions& optio
   for (const char* kind : {"partition", "pause"}) kinds_.insert(kind);
 }
 
-void Search::begin_pass(std::string name, uint64_t share) {
+void Search::begin_pass(std::string name, uint64_t share, uint64_t most) {
   pass_ = std::move(name);
   pass_over_ = false;
   const uint64_t left = options_.max_replays - std::min(replays_, options_.max_replays);
-  pass_replays_ = replays_ + (left + share - 1) / share;
+  pass_replays_ = replays_ + std::min((left + share - 1) / share, most);
   const Clock::time_point now = Clock::now();
   pass_end_ = now + (end_ - now) / static_cast<int64_t>(share);
 }

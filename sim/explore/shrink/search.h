@@ -65,8 +65,9 @@ class Search {
   // The run of the best once more, with what the options ask to be recorded.
   RunResult replay(const RunOptions& options) const { return judge_.run(best_, options); }
 
-  // One in so many of the replays and of the time that are left is what the pass may use.
-  void begin_pass(std::string name, uint64_t share);
+  // One in so many of the replays and of the time that are left is what the pass may use, up to
+  // `most` replays.
+  void begin_pass(std::string name, uint64_t share, uint64_t most = ~uint64_t{0});
   // The pass has used up its part, or there is no budget left.
   bool over();
   // No budget is left, or somebody has called it off.

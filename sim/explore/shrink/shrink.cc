@@ -7,6 +7,7 @@
 #include "sim/explore/shrink/concretise.h"
 #include "sim/explore/shrink/explain.h"
 #include "sim/explore/shrink/passes.h"
+#include "sim/explore/shrink/step_stage.h"
 #include "sim/explore/shrink/tree.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
@@ -24,6 +25,7 @@ std::string what(const Violation& violation) {
 
 Value size_value(const StorySize& size) {
   return Value::object()
+      .with("steps", count_value(size.steps))
       .with("events", count_value(size.events))
       .with("faults", count_value(size.faults))
       .with("operations", count_value(size.operations))
@@ -151,6 +153,55 @@ Value shrunk_repro(const Scenario& failing, const shrinking::Search& search,
   return ordered(std::move(out));
 }
 
+bool has_programs(const Scenario& scenario, const Registry& registry) {
+  return std::any_of(scenario.groups.begin(), scenario.groups.end(), [&](const auto& group) {
+    return registry.find(group.protocol)->runs_programs;
+  });
+}
+
+// Returns the result of shrinking by steps, unless the search's best is at least as small.
+std::optional<StepStage::Result> run_stages(const Scenario& failing, const Registry& registry,
+                                            const Value& first, StepStage& stage,
+                                            shrinking::Search& search, ShrinkOutcome& out) {
+  constexpr uint64_t kReadable = 20;  // steps; above that, the original run is tried as well
+  std::optional<StepStage::Result> stepped;
+  if (stage.applies()) {
+    run_cluster_passes(search);
+    stepped = stage.shrink(search.best());
+    if (search.improvements() > 0 && (!stepped || stepped->trial.size.steps > kReadable)) {
+      std::optional<StepStage::Result> other = stage.shrink(first);
+      if (other && (!stepped || other->trial.size.steps < stepped->trial.size.steps)) {
+        stepped = std::move(other);
+      }
+    }
+  }
+  if (!stepped) {
+    out.minimal =
+        has_programs(failing, registry) ? run_removing_passes(search) : run_passes(search);
+  }
+  // The envelope has checked the run up to its violation only. Fixed code would run on from there.
+  if (!search.trial().in_liveness) {
+    search.insist(ending_after(search.best(), search.trial().violation.time));
+  }
+  out.shrunk = search.trial().size;
+  out.shrunk.steps = stage.count_steps(search.best());
+  out.in_budget = !search.cut_short();
+  if (!stepped) return stepped;
+  out.in_budget = out.minimal = stepped->minimal;
+  if (stepped->trial.size.steps >= out.shrunk.steps) return std::nullopt;
+  out.shrunk = stepped->trial.size;
+  return stepped;
+}
+
+void describe_best(const Scenario& failing, const Registry& registry, shrinking::Search& search,
+                   ShrinkOutcome& out) {
+  out.violation = search.trial().violation;
+  const Explanation explanation = explain(search, registry);
+  out.story = join(explanation.lines, "\n") + "\n";
+  out.mermaid = explanation.mermaid;
+  out.scenario = shrunk_repro(failing, search, registry, out, explanation);
+}
+
 ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
                            const ShrinkOptions& options) {
   ShrinkOutcome out;
@@ -173,26 +224,26 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   out.recurs = true;
   out.original_digest = found.digest;
   out.original = size_of(found, static_cast<uint32_t>(failing.nodes.servers().size()));
+  StepStage stage(failing, registry, wanted, options);
+  out.original.steps = stage.count_steps(start.tree);
 
-  Judge judge = guarded_judge(failing, start.tree, registry, wanted, timing);
-  shrinking::Search search(std::move(judge), std::move(start.tree), std::move(start.trial), options,
-                           start.replays);
-  out.minimal = run_passes(search);
-  // The envelope has checked the run up to its violation only. Fixed code would run on from there.
-  if (!search.trial().in_liveness) {
-    search.insist(ending_after(search.best(), search.trial().violation.time));
-  }
-  out.in_budget = !search.cut_short();
+  const Value first = start.tree;
+  shrinking::Search search(guarded_judge(failing, first, registry, wanted, timing),
+                           std::move(start.tree), std::move(start.trial), options, start.replays);
+  std::optional<StepStage::Result> stepped =
+      run_stages(failing, registry, first, stage, search, out);
   out.replays = search.replays();
   out.slips = search.slips();
   out.slipped.assign(search.slipped().begin(), search.slipped().end());
-  out.violation = search.trial().violation;
-  out.shrunk = search.trial().size;
-
-  const Explanation explanation = explain(search, registry);
-  out.story = join(explanation.lines, "\n") + "\n";
-  out.mermaid = explanation.mermaid;
-  out.scenario = shrunk_repro(failing, search, registry, out, explanation);
+  out.steps_replayed = stage.work();
+  out.by_steps = stepped.has_value();
+  if (!stepped) {
+    describe_best(failing, registry, search, out);
+    return out;
+  }
+  shrinking::Search last(judge_of(registry, wanted), std::move(stepped->tree),
+                         std::move(stepped->trial), options);
+  describe_best(failing, registry, last, out);
   return out;
 }
 
@@ -200,7 +251,12 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
 
 ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
                      const ShrinkOptions& options) {
-  return shrink_drawn(prepare_run(failing, registry).scenario, registry, options);
+  ShrinkOptions limits = options;
+  if (has_programs(failing, registry)) {
+    limits.jobs = 1;  // the candidates of several jobs would fork from threads
+    if (limits.max_replays == ShrinkOptions{}.max_replays) limits.max_replays = kProgramReplays;
+  }
+  return shrink_drawn(prepare_run(failing, registry).scenario, registry, limits);
 }
 
 }  // namespace ordain

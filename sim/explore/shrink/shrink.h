@@ -8,6 +8,9 @@
 // NSDI'16) have to work for. Last, the few deliveries without which nothing would happen are found
 // and told (explain.h).
 //
+// Where it is sound, only a few passes run, and the run is then shrunk by its steps
+// (sim/explore/steps/shrink_steps.h).
+//
 // No candidate may be harsher than the scenario (envelope.h), so that the result does not fail for
 // a reason that correct code has too.
 //
@@ -18,6 +21,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -33,6 +37,7 @@ struct StorySize {
   uint64_t faults = 0;
   uint64_t operations = 0;
   uint64_t nodes = 0;
+  uint64_t steps = 0;  // as count_steps() has them; 0 in the progress of a pass
   friend bool operator==(const StorySize&, const StorySize&) = default;
 };
 
@@ -42,13 +47,19 @@ struct ShrinkProgress {
   StorySize best;
 };
 
+inline constexpr uint64_t kProgramReplays = 150;
+
 struct ShrinkOptions {
-  uint64_t max_replays = 5000;  // of the passes; the explanation takes a few hundred more
+  // Of the passes; the explanation takes a few hundred more. With this default, a protocol that
+  // runs programs gets kProgramReplays.
+  uint64_t max_replays = 5000;
   Duration time =
       seconds(60);  // of the wall clock; then the best so far is explained, in a quarter more
   unsigned jobs = 1;
   std::function<bool()> stop;  // asked between replays: true ends it with the best so far
   std::function<void(const ShrinkProgress&)> progress;  // after each improvement
+  // Steps to replay while shrinking by steps; 0 turns that off. Unset: 1000 for each replay.
+  std::optional<uint64_t> max_steps{};
 };
 
 struct ShrinkOutcome {
@@ -67,6 +78,8 @@ struct ShrinkOutcome {
   std::string story;                 // lines, a minute's reading
   std::string mermaid;               // the same as a sequence diagram
   Digest128 original_digest;         // of the run that shrinking started from
+  bool by_steps = false;             // the result comes from shrinking by steps
+  uint64_t steps_replayed = 0;
 };
 
 // `failing`: a repro (its `repro` object says which violation), or any scenario whose run with its

@@ -55,22 +55,6 @@ bool has_signature(const Violation& violation) {
   return plain.violations().front().fingerprint != violation.fingerprint;
 }
 
-// Within one program the shrinker can compare more than the fingerprint holds: the place of a
-// failed assertion, and the text of a goal that has no signature. That goal may wait for less than
-// the original did, but for nothing else.
-bool is_wanted(const Wanted& wanted, const Violation& violation) {
-  if (violation.property != wanted.property || violation.fingerprint != wanted.fingerprint) {
-    return false;
-  }
-  if (is_failed_assertion(wanted.reason)) return violation.reason == wanted.reason;
-  if (!wanted.is_goal || has_signature(violation)) return true;
-  const std::vector<std::string> before = pending_clauses(wanted.reason);
-  const std::vector<std::string> now = pending_clauses(violation.reason);
-  return std::all_of(now.begin(), now.end(), [&](const std::string& clause) {
-    return std::find(before.begin(), before.end(), clause) != before.end();
-  });
-}
-
 // Whether the goal is still missed when the run gets much more time. `events`: of the usual run.
 bool is_still_missed(const Scenario& scenario, const Registry& registry, const std::string& goal,
                      uint64_t events) {
@@ -149,6 +133,22 @@ RunResult run_tree(const Value& tree, const Registry& registry, const RunOptions
 }
 
 }  // namespace
+
+// Within one program the shrinker can compare more than the fingerprint holds: the place of a
+// failed assertion, and the text of a goal that has no signature. That goal may wait for less than
+// the original did, but for nothing else.
+bool is_wanted(const Wanted& wanted, const Violation& violation) {
+  if (violation.property != wanted.property || violation.fingerprint != wanted.fingerprint) {
+    return false;
+  }
+  if (is_failed_assertion(wanted.reason)) return violation.reason == wanted.reason;
+  if (!wanted.is_goal || has_signature(violation)) return true;
+  const std::vector<std::string> before = pending_clauses(wanted.reason);
+  const std::vector<std::string> now = pending_clauses(violation.reason);
+  return std::all_of(now.begin(), now.end(), [&](const std::string& clause) {
+    return std::find(before.begin(), before.end(), clause) != before.end();
+  });
+}
 
 Wanted wanted_from(const Scenario& scenario, const Registry& registry, const RunResult& result,
                    const Violation& violation) {

@@ -27,6 +27,9 @@ struct Wanted {
 Wanted wanted_from(const Scenario& scenario, const Registry& registry, const RunResult& result,
                    const Violation& violation);
 
+// Whether the violation is the wanted one.
+bool is_wanted(const Wanted& wanted, const Violation& violation);
+
 enum class Ending : uint8_t {
   same,     // the violation that is wanted, whatever else came with it
   other,    // a slip: something else is violated first, or without the planted bug, too

@@ -45,6 +45,7 @@ struct SavedFailure {
   std::string trouble;                          // why it was not saved or not shrunk
   std::string original_repro{};                 // the file with the run as it was found
   bool shrinking_cut_short = false;             // by its budget
+  uint64_t original_steps = 0, shrunk_steps = 0;  // if it was shrunk
 };
 
 struct FuzzOutcome {
@@ -80,6 +81,7 @@ struct ShrinkOptions {
   unsigned jobs = 1;
   std::string save_as{};  // the file for the shrunk repro; empty: it is not saved
   Control control{};
+  std::optional<uint64_t> max_steps{};  // to replay while shrinking by steps; 0 turns that off
 };
 
 // Returns the smallest run found that has the same violation as `failing`, which is a repro or a

@@ -1,0 +1,60 @@
+#include "sim/explore/shrink/step_stage.h"
+
+#include <algorithm>
+
+#include "sim/explore/steps/shrink_steps.h"
+
+namespace ordain::shrinking {
+namespace {
+
+uint64_t step_budget(const ShrinkOptions& options) {
+  constexpr uint64_t kStepsPerReplay = 1000, kLargest = uint64_t{1} << 40;
+  const uint64_t usual = std::min(options.max_replays, kLargest) * kStepsPerReplay;
+  return std::min(options.max_steps.value_or(usual), kLargest);
+}
+
+}  // namespace
+
+StepStage::StepStage(const Scenario& original, const Registry& registry, const Wanted& wanted,
+                     const ShrinkOptions& options)
+    : original_(original),
+      registry_(registry),
+      wanted_(wanted),
+      options_(options),
+      budget_(step_budget(options)),
+      end_(std::chrono::steady_clock::now() + std::chrono::nanoseconds(options.time.ns)) {}
+
+// A goal that is merely late is about time as well.
+bool StepStage::applies() const {
+  return budget_ > 0 && !wanted_.is_late &&
+         stepwise::may_shrink_steps(original_, registry_, wanted_.property);
+}
+
+uint64_t StepStage::count_steps(const Value& tree) const {
+  return stepwise::count_steps(read_scenario(tree, original_.source, registry_), registry_,
+                               wanted_.is_goal);
+}
+
+std::optional<StepStage::Result> StepStage::shrink(const Value& tree) {
+  const auto stop = [&] {
+    return (options_.stop && options_.stop()) || std::chrono::steady_clock::now() >= end_;
+  };
+  if (work_ >= budget_ || stop()) return std::nullopt;
+  const stepwise::StepTask task{
+      [&](const Violation& violation) { return is_wanted(wanted_, violation); }, wanted_.is_goal,
+      budget_ - work_, stop};
+  stepwise::StepResult found = stepwise::shrink_steps(
+      original_, read_scenario(tree, original_.source, registry_), registry_, task);
+  work_ += found.work;
+  if (!found.scenario) return std::nullopt;
+
+  const Judge judge = judge_of(registry_, wanted_);
+  Result out{std::move(*found.scenario), {}, found.minimal};
+  out.trial = judge.try_out(out.tree, ~uint64_t{0});
+  if (out.trial.ending != Ending::same) return std::nullopt;
+  if (judge.confirms && !judge.confirms(out.tree, out.trial)) return std::nullopt;
+  out.trial.size.steps = count_steps(out.tree);
+  return out;
+}
+
+}  // namespace ordain::shrinking

@@ -1,0 +1,41 @@
+// Shrinking by steps as a stage of the shrinker: it has its own budget, and a result counts only
+// after its scenario has been run and has shown the same violation.
+#pragma once
+
+#include <chrono>
+#include <optional>
+
+#include "sim/explore/shrink/trial.h"
+
+namespace ordain::shrinking {
+
+class StepStage {
+ public:
+  struct Result {
+    Value tree;
+    Trial trial;  // its size has the steps
+    bool minimal = false;
+  };
+
+  // Requires that all arguments outlive the stage.
+  StepStage(const Scenario& original, const Registry& registry, const Wanted& wanted,
+            const ShrinkOptions& options);
+
+  // Whether the method is sound for this failure, and has a budget.
+  bool applies() const;
+  // `tree` is the explicit form of the original, or a candidate that the passes have accepted.
+  std::optional<Result> shrink(const Value& tree);
+  uint64_t count_steps(const Value& tree) const;
+  uint64_t work() const { return work_; }
+
+ private:
+  const Scenario& original_;
+  const Registry& registry_;
+  const Wanted& wanted_;
+  const ShrinkOptions& options_;
+  uint64_t budget_;
+  uint64_t work_ = 0;
+  std::chrono::steady_clock::time_point end_;
+};
+
+}  // namespace ordain::shrinking

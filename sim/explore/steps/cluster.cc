@@ -1,0 +1,333 @@
+#include "sim/explore/steps/cluster.h"
+
+#include <algorithm>
+
+#include "sim/core/node_error.h"
+
+namespace ordain::stepwise {
+
+SteppedCluster::SteppedCluster(const RunSpec& spec) : SteppedCluster(spec, make_cast(spec)) {}
+
+SteppedCluster::SteppedCluster(const RunSpec& spec, Cast cast)
+    : groups_(std::move(cast.groups)),
+      population_(std::move(cast.tables), groups_),
+      first_clocks_(size()),
+      nodes_(size()),
+      links_(size_t{size()} * size()) {
+  disk_.budget = spec.disk.budget;
+  disk_.lying_for = spec.disk.lying_for;
+  disk_.torn = disk_.lying = Ratio{1, 2};  // only an uncertain fault is a choice
+  if (!spec.disk.bit_rot.zero()) disk_.bit_rot = Ratio{1, 2};
+  for (const ClockSetting& setting : spec.clocks.nodes) {
+    for (const NodeId id : groups_.whole_hosts({setting.node})) {
+      first_clocks_[id.value] = Clock(setting.skew, setting.drift_ppm);
+    }
+  }
+  Network network;
+  network.reset(size(), spec.network);
+  for (uint32_t i = 0; i < links_.size(); ++i) {
+    links_[i].shortest = network.link(NodeId(i / size()), NodeId(i % size())).delay.shortest();
+  }
+  choices_.set_strategy(this);
+}
+
+bool SteppedCluster::answer(const Site& site, uint64_t bound, uint64_t& value) {
+  value = 0;
+  if (step_->picks) {
+    const StepPick& asked = next_pick(asked_, site, step_->node);
+    for (const StepPick& pick : *step_->picks) {
+      if (pick.stream == asked.stream && pick.aspect == asked.aspect && pick.node == asked.node &&
+          pick.nth == asked.nth) {
+        value = bound == 0 ? pick.value : pick.value % bound;
+      }
+    }
+  }
+  if (timetable_ != nullptr && bound != 1) timetable_->chooses(site, value);
+  return true;
+}
+
+void SteppedCluster::begin(const Step& step, Time at) {
+  step_ = &step;
+  now_ = at;
+  asked_.clear();
+}
+
+void SteppedCluster::start(const Step& first, Timetable* timetable) {
+  timetable_ = timetable;
+  has_worked_ = false;
+  events_ = 0;
+  seen_.clear();
+  effects_.clear();
+  own_messages_.clear();
+  for (Link& link : links_) {
+    link.sent = 0;
+    link.in_flight.clear();
+  }
+  for (NodeId id(0); id.value < size(); ++id.value) {
+    Node& node = nodes_[id.value];
+    node.damaged = false;
+    node.starts = 0;
+    node.timers_set = 0;
+    node.timers.clear();
+    node.clock = first_clocks_[id.value];
+    if (population_.table(id).uses_disk()) node.barrier.emplace();
+    std::fill_n(population_.means(id).picks, population_.table(id).pick_count(), 0);
+  }
+  begin(first, Time{});
+  for (NodeId id(0); id.value < size(); ++id.value) boot(id);
+  handle_own_messages();
+}
+
+template <class Handler>
+void SteppedCluster::handle(NodeId id, uint16_t heard, Handler&& handler) {
+  Node& node = nodes_[id.value];
+  const Population::Means means = population_.means(id);
+  const CtxSource window{
+      &effects_,   &choices_, means.picks,           &groups_, node.clock.read(now_), id,
+      means.group, heard,     node.clock.steps(now_)};
+  const auto let_go = [&](Effect& effect, const EffectList& list) { release(id, effect, list); };
+  try {
+    handler(population_.table(id), population_.slot(id), window);
+    if (node.barrier) {
+      node.barrier->carry_out(effects_, let_go, [&] { submit_write(id); });
+    } else {
+      for (Effect& effect : effects_.effects) let_go(effect, effects_);
+    }
+  } catch (const std::bad_alloc&) {
+    throw;
+  } catch (const RunAborted&) {
+    throw;
+  } catch (const std::exception& error) {
+    NodeFailure& failure =
+        seen_.failures.emplace_back(NodeFailure{id, error.what(), now_, events_});
+    if (const auto* named = dynamic_cast<const NodeError*>(&error)) {
+      failure.property = named->property();
+      failure.signature = named->signature();
+    }
+    stop(id);
+  }
+  effects_.clear();
+}
+
+void SteppedCluster::receive(NodeId id, NodeId from, uint16_t channel, const Payload& payload) {
+  handle(id, channel, [&](NodeTable& table, uint32_t slot, const CtxSource& window) {
+    table.deliver(slot, payload, groups_[channel].inside(from), window);
+  });
+}
+
+// A node that never stops sending to itself is cut short. The timed run then differs.
+void SteppedCluster::handle_own_messages() {
+  constexpr size_t kMostInOneStep = 10'000;
+  for (size_t i = 0; i < std::min(own_messages_.size(), kMostInOneStep); ++i) {
+    const OwnMessage own = std::move(own_messages_[i]);
+    ++events_;
+    if (nodes_[own.node.value].up) receive(own.node, own.node, own.channel, own.payload);
+  }
+  own_messages_.clear();
+}
+
+void SteppedCluster::deliver(const Step& step, Time at, size_t place) {
+  begin(step, at);
+  std::vector<Message>& in_flight = links_[step.from.value * size() + step.node.value].in_flight;
+  const Message message = in_flight[place];
+  if (step.duplicates && !message.copy) {
+    in_flight[place].copy = true;
+  } else {
+    in_flight.erase(in_flight.begin() + static_cast<ptrdiff_t>(place));
+  }
+  if (timetable_ != nullptr) {
+    timetable_->arrives({step.from, step.node, message.number}, message.copy,
+                        at - message.earliest);
+  }
+  receive(step.node, step.from, message.channel, message.payload);
+  handle_own_messages();
+}
+
+void SteppedCluster::lose(NodeId from, NodeId to, size_t count) {
+  std::vector<Message>& in_flight = links_[from.value * size() + to.value].in_flight;
+  for (size_t i = 0; timetable_ != nullptr && i < count; ++i) {
+    if (!in_flight[i].copy) timetable_->is_lost({from, to, in_flight[i].number});
+  }
+  in_flight.erase(in_flight.begin(), in_flight.begin() + static_cast<ptrdiff_t>(count));
+}
+
+void SteppedCluster::fire(const Step& step, Time at, size_t place) {
+  begin(step, at);
+  std::vector<Timer>& timers = nodes_[step.node.value].timers;
+  const Timer timer = timers[place];
+  timers.erase(timers.begin() + static_cast<ptrdiff_t>(place));
+  if (timetable_ != nullptr) timetable_->fires(step.node, timer.nth, at - timer.deadline);
+  handle(step.node, timer.channel, [&](NodeTable& table, uint32_t slot, const CtxSource& window) {
+    table.timer(slot, timer.name, timer.key, window);
+  });
+  handle_own_messages();
+}
+
+void SteppedCluster::finish_write(const Step& step, Time at) {
+  begin(step, at);
+  const Node& node = nodes_[step.node.value];
+  if (timetable_ != nullptr) {
+    timetable_->becomes_durable(step.node, node.write, at - node.write_began);
+  }
+  complete_write(step.node);
+  submit_write(step.node);
+  handle_own_messages();
+}
+
+void SteppedCluster::inject(const Step& fault, Time at) {
+  begin(fault, at);
+  if (timetable_ != nullptr) timetable_->injects(fault, at);
+  for (const NodeId id : groups_.whole_hosts({fault.node})) {
+    Node& node = nodes_[id.value];
+    if (fault.kind == Step::Kind::crash && node.up) stop(id);
+    if (fault.kind == Step::Kind::restart && !node.up) restart(id);
+    if (fault.kind == Step::Kind::clock) change_clock(node.clock, fault, at);
+    if (fault.kind == Step::Kind::wipe && !node.up && node.barrier && may_damage(id)) {
+      node.barrier->disk.wipe();
+      node.damaged = true;
+    }
+  }
+  handle_own_messages();
+}
+
+bool SteppedCluster::may_damage(NodeId id) const {
+  const Group& group = groups_[population_.group(id)];
+  uint32_t damaged = 0;
+  for (NodeId other(0); other.value < size(); ++other.value) {
+    damaged += group.has(other) && node(other).damaged ? 1 : 0;
+  }
+  const bool minority = disk_.budget == DiskConfig::kMinority;
+  return node(id).damaged || damaged < (minority ? (group.servers - 1) / 2 : disk_.budget);
+}
+
+void SteppedCluster::boot(NodeId id) {
+  Node& node = nodes_[id.value];
+  const bool again = node.starts > 0;
+  node.up = true;
+  seen_.lifecycle.push_back({id, true, now_, events_++, node.starts++});
+  handle(id, population_.group(id), [&](NodeTable& table, uint32_t slot, const CtxSource& window) {
+    const Durable& disk = node.barrier ? node.barrier->disk.contents() : Durable::none();
+    table.boot(slot, groups_[window.group].inside(id), again ? &disk : nullptr);
+    table.start(slot, window);
+  });
+}
+
+void SteppedCluster::stop(NodeId id) {
+  Node& node = nodes_[id.value];
+  abandon_pending(id);
+  node.up = false;
+  node.timers.clear();
+  if (node.barrier) {
+    const Disk::CrashLoss loss =
+        node.barrier->disk.crash(id, now_, disk_, choices_, may_damage(id));
+    node.damaged = node.damaged || loss.lost_acknowledged > 0;
+    node.barrier->forget();
+  }
+  seen_.lifecycle.push_back({id, false, now_, events_++, node.starts});
+}
+
+void SteppedCluster::restart(NodeId id) {
+  Node& node = nodes_[id.value];
+  if (node.barrier) {
+    Disk& disk = node.barrier->disk;
+    disk.read_fails(id, disk_, choices_);  // never, but it numbers the recovery
+    if (may_damage(id) && disk.rot(id, disk_, choices_) > 0) node.damaged = true;
+  }
+  boot(id);
+}
+
+void SteppedCluster::release(NodeId id, Effect& effect, const EffectList& list) {
+  Node& node = nodes_[id.value];
+  const uint16_t channel = effect.channel;
+  switch (effect.kind) {
+    case EffectKind::send:
+      return send(id, effect);
+    case EffectKind::cancel_timer:
+      return cancel_timer(id, effect);
+    case EffectKind::set_timer: {
+      cancel_timer(id, effect);
+      const Duration after = std::clamp(node.clock.to_virtual(effect.delay), Duration{}, kForever);
+      return node.timers.push_back(
+          {effect.number, ++node.timers_set, now_ + after, channel, effect.name});
+    }
+    case EffectKind::fact:
+      return seen_.facts.push_back(
+          {list.facts[effect.number], groups_[channel].inside(id), now_, events_++, channel, id});
+    case EffectKind::operation:
+      return seen_.operations.push_back(
+          {list.operations[effect.number], groups_[channel].inside(id), now_, events_++, channel});
+    case EffectKind::work:
+    case EffectKind::read:
+      has_worked_ = true;
+      return;
+    default:
+      SIM_ASSERT(!is_write(effect.kind));  // a node that writes declares its Area
+  }
+}
+
+void SteppedCluster::send(NodeId id, Effect& effect) {
+  SIM_ASSERT(effect.to.value < size());
+  ++events_;
+  if (effect.to == id) {
+    return own_messages_.push_back({id, effect.channel, std::move(effect.payload)});
+  }
+  Link& link = links_[id.value * size() + effect.to.value];
+  const uint32_t life = std::max(node(effect.to).starts, 1U);
+  link.in_flight.push_back({std::move(effect.payload), now_ + link.shortest, ++link.sent, step_->id,
+                            life, effect.channel});
+}
+
+void SteppedCluster::cancel_timer(NodeId id, const Effect& effect) {
+  std::vector<Timer>& timers = nodes_[id.value].timers;
+  const auto found = std::find_if(timers.begin(), timers.end(), [&](const Timer& timer) {
+    return timer.name == effect.name && timer.key == effect.number &&
+           timer.channel == effect.channel;
+  });
+  if (found == timers.end()) return;
+  if (timetable_ != nullptr) timetable_->does_not_fire(id, found->nth, now_ - found->deadline);
+  timers.erase(found);
+}
+
+// Notes that the node's timers and its write have not ended by now.
+void SteppedCluster::abandon_pending(NodeId id) {
+  if (timetable_ == nullptr) return;
+  const Node& node = nodes_[id.value];
+  for (const Timer& timer : node.timers) {
+    timetable_->does_not_fire(id, timer.nth, now_ - timer.deadline);
+  }
+  if (node.writing()) timetable_->stays_unsynced(id, node.write, now_ - node.write_began);
+}
+
+void SteppedCluster::close_timetable(Time end) {
+  now_ = end;
+  timetable_->duration = end - Time{};
+  for (NodeId from(0); from.value < size(); ++from.value) {
+    abandon_pending(from);
+    for (NodeId to(0); to.value < size(); ++to.value) {
+      for (const Message& message : link(from, to).in_flight) {
+        if (message.copy || message.earliest > end) continue;
+        timetable_->stays_in_flight({from, to, message.number});
+      }
+    }
+  }
+}
+
+void SteppedCluster::submit_write(NodeId id) {
+  Node& node = nodes_[id.value];
+  Disk& disk = node.barrier->disk;
+  while (!disk.writing() && !disk.idle()) {
+    const Disk::Batch batch = disk.begin_write(id, disk_, choices_);
+    node.write = batch.number;
+    node.writer = step_->id;
+    node.write_began = now_;
+    if (batch.latency.ns == 0 || batch.lied) complete_write(id);
+  }
+}
+
+void SteppedCluster::complete_write(NodeId id) {
+  Barrier& barrier = *nodes_[id.value].barrier;
+  barrier.release_up_to(barrier.disk.end_write(now_, disk_),
+                        [&](Effect& effect, const EffectList& list) { release(id, effect, list); });
+}
+
+}  // namespace ordain::stepwise

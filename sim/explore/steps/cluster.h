@@ -1,0 +1,127 @@
+// The nodes of a run with their timers, disks, clocks and links, where nothing happens until the
+// caller says so. It follows the rules of sim/world, but has no event queue and no trace, and it is
+// reset instead of rebuilt: a short list of steps replays in microseconds.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "sim/explore/steps/timetable.h"
+#include "sim/run/run_spec.h"
+#include "sim/world/world.h"
+
+namespace ordain::stepwise {
+
+class SteppedCluster : private Strategy {
+ public:
+  struct Timer {
+    uint64_t key = 0;
+    uint64_t nth = 0;
+    Time deadline;
+    uint16_t channel = 0;
+    uint8_t name = 0;
+  };
+  struct Message {
+    Payload payload;
+    Time earliest;  // of its arrival
+    uint32_t number = 0;
+    uint32_t cause = 0;
+    uint32_t life = 0;  // how often the receiver had started when it was sent
+    uint16_t channel = 0;
+    bool copy = false;
+  };
+  struct Link {
+    Duration shortest;
+    uint32_t sent = 0;
+    std::vector<Message> in_flight;  // oldest first
+  };
+  struct Node {
+    bool up = false;
+    bool damaged = false;
+    uint32_t starts = 0;
+    uint64_t timers_set = 0;
+    std::vector<Timer> timers;
+    Clock clock;
+    std::optional<Barrier> barrier;  // none: it has no disk
+    uint64_t write = 0;              // the number of the write in progress
+    uint32_t writer = 0;             // the step that began that write
+    Time write_began;
+
+    bool writing() const { return barrier && barrier->disk.writing(); }
+  };
+
+  // Requires a spec whose clocks have no ranges.
+  explicit SteppedCluster(const RunSpec& spec);
+  SteppedCluster(const SteppedCluster&) = delete;
+  SteppedCluster& operator=(const SteppedCluster&) = delete;
+
+  // Starts all nodes at time 0. From then on `timetable`, if not null, notes what happens.
+  void start(const Step& first, Timetable* timetable);
+  // Each of these takes one step, which must be possible, at `at`. `place` is the index of the
+  // message in its link, or of the timer in its node.
+  void deliver(const Step& step, Time at, size_t place);
+  void fire(const Step& step, Time at, size_t place);
+  void finish_write(const Step& step, Time at);
+  void inject(const Step& fault, Time at);
+  // Loses the link's oldest messages.
+  void lose(NodeId from, NodeId to, size_t count);
+  // Completes the timetable, for a run that ends at `end`.
+  void close_timetable(Time end);
+
+  uint32_t size() const { return population_.size(); }
+  const Groups& groups() const { return groups_; }
+  Time now() const { return now_; }
+  const Node& node(NodeId id) const { return nodes_[id.value]; }
+  const Link& link(NodeId from, NodeId to) const { return links_[from.value * size() + to.value]; }
+  const Clock& faultless_clock(NodeId id) const { return first_clocks_[id.value]; }
+  bool may_damage(NodeId id) const;
+  // A node has used a processor or read its disk. No override can move the end of that.
+  bool has_worked() const { return has_worked_; }
+  Observations& observations() { return seen_; }
+  uint64_t events() const { return events_; }
+
+ private:
+  struct OwnMessage {
+    NodeId node;
+    uint16_t channel = 0;
+    Payload payload;
+  };
+
+  SteppedCluster(const RunSpec& spec, Cast cast);
+  bool answer(const Site& site, uint64_t bound, uint64_t& value) override;
+  void begin(const Step& step, Time at);
+  template <class Handler>
+  void handle(NodeId id, uint16_t heard, Handler&& handler);
+  void receive(NodeId id, NodeId from, uint16_t channel, const Payload& payload);
+  void handle_own_messages();
+  void boot(NodeId id);
+  void stop(NodeId id);
+  void restart(NodeId id);
+  void release(NodeId id, Effect& effect, const EffectList& list);
+  void send(NodeId id, Effect& effect);
+  void cancel_timer(NodeId id, const Effect& effect);
+  void abandon_pending(NodeId id);
+  void submit_write(NodeId id);
+  void complete_write(NodeId id);
+
+  Groups groups_;
+  Population population_;
+  DiskConfig disk_;
+  std::vector<Clock> first_clocks_;
+  Choices choices_;
+
+  Time now_;
+  std::vector<Node> nodes_;
+  std::vector<Link> links_;  // by sender, then receiver
+  bool has_worked_ = false;
+  uint64_t events_ = 0;
+  Observations seen_;
+  Timetable* timetable_ = nullptr;
+
+  const Step* step_ = nullptr;  // in progress
+  StepPicks asked_;             // in that step
+  EffectList effects_;
+  std::vector<OwnMessage> own_messages_;
+};
+
+}  // namespace ordain::stepwise

@@ -1,0 +1,257 @@
+#include "sim/explore/steps/minimiser.h"
+
+#include <algorithm>
+#include <set>
+
+namespace ordain::stepwise {
+namespace {
+
+constexpr size_t kShortList = 150;  // passes that try each single step need a list this short
+
+void move_step(StepList& steps, size_t from, size_t to) {
+  Step step = std::move(steps[from]);
+  step.at = Time{};
+  steps.erase(steps.begin() + static_cast<ptrdiff_t>(from));
+  steps.insert(steps.begin() + static_cast<ptrdiff_t>(to), std::move(step));
+}
+
+// Returns whether the step had such a pick.
+template <class Goes>
+bool erase_picks(Step& step, Goes goes) {
+  if (!step.picks || std::none_of(step.picks->begin(), step.picks->end(), goes)) return false;
+  StepPicks left = *step.picks;
+  std::erase_if(left, goes);
+  step.picks = left.empty() ? nullptr : std::make_shared<const StepPicks>(std::move(left));
+  return true;
+}
+
+}  // namespace
+
+Minimiser::Minimiser(Replayer& replayer, StepList steps, std::function<bool()> is_over)
+    : replayer_(replayer), best_(std::move(steps)), is_over_(std::move(is_over)) {
+  for (const Step& step : best_) next_id_ = std::max(next_id_, step.id + 1);
+}
+
+bool Minimiser::attempt(StepList steps, Fallback fallback, size_t longest) {
+  if (is_over_() || !replayer_.fails(steps, fallback) || steps.size() > longest) return false;
+  best_ = std::move(steps);
+  return true;
+}
+
+bool Minimiser::attempt_without(const Selects& goes) {
+  StepList rest{best_.front()};
+  std::remove_copy_if(best_.begin() + 1, best_.end(), std::back_inserter(rest), goes);
+  const size_t longest = best_.size() - 1;
+  return attempt(rest, Fallback::newest, longest) ||
+         attempt(std::move(rest), Fallback::none, longest);
+}
+
+// A timer and its effects are a round of heartbeats, an election or a client's operation.
+bool Minimiser::remove() {
+  for (size_t before = best_.size() + 1; best_.size() < before;) {
+    before = best_.size();
+    make_writes_instant();
+    remove_in_halves([](const Step& step) { return !step.has_cause(); }, true);
+    remove_in_halves([](const Step&) { return true; }, false);
+  }
+  return !is_over_();
+}
+
+// An instant write needs no step. Tries all writes, then those of each node, then single ones.
+void Minimiser::make_writes_instant() {
+  const auto try_instant = [&](const Selects& begins) {
+    StepList steps = best_;
+    bool any = false;
+    for (Step& step : steps) {
+      if (begins(step) && erase_picks(step, std::mem_fn(&StepPick::is_slow_write))) any = true;
+    }
+    return any && attempt(std::move(steps), Fallback::newest, best_.size());
+  };
+  if (try_instant([](const Step&) { return true; })) return;
+  std::set<NodeId> nodes;
+  for (const Step& step : best_) nodes.insert(step.node);
+  for (const NodeId node : nodes) try_instant([&](const Step& step) { return step.node == node; });
+  for (size_t i = 0; i < best_.size() && best_.size() <= kShortList; ++i) {
+    try_instant([id = best_[i].id](const Step& step) { return step.id == id; });
+  }
+}
+
+void Minimiser::mark(uint32_t id) {
+  if (id >= marks_.size()) marks_.resize(next_id_);
+  marks_[id] = mark_;
+}
+
+// Marks the deliveries and writes that follow from marked steps, and the restart after a crash.
+void Minimiser::mark_effects(const StepList& steps) {
+  std::set<NodeId> spared;
+  for (const Step& step : steps) {
+    if (step.has_cause() && is_marked(step.cause)) mark(step.id);
+    if (step.kind == Step::Kind::crash && is_marked(step.id)) spared.insert(step.node);
+    if (step.kind == Step::Kind::restart && spared.erase(step.node) > 0) mark(step.id);
+  }
+}
+
+// Removes chunks of units from the end, with chunks of half the size in each sweep.
+void Minimiser::remove_in_halves(const Selects& is_unit, bool with_effects) {
+  std::vector<uint32_t> units;
+  const auto list_units = [&] {
+    units.clear();
+    for (size_t i = 1; i < best_.size(); ++i) {
+      if (is_unit(best_[i])) units.push_back(best_[i].id);
+    }
+  };
+  list_units();
+  for (size_t chunk = units.size(); chunk > 0; chunk = chunk == 1 ? 0 : (chunk + 1) / 2) {
+    for (size_t end = units.size(); end > 0 && !is_over_();) {
+      const size_t begin = end - std::min(end, chunk);
+      ++mark_;
+      for (size_t i = begin; i < end; ++i) mark(units[i]);
+      if (with_effects) mark_effects(best_);
+      if (attempt_without([&](const Step& step) { return is_marked(step.id); })) list_units();
+      end = std::min(begin, units.size());
+    }
+  }
+}
+
+uint64_t Minimiser::random(uint64_t bound) {
+  constexpr uint64_t kStream = 0x73746570732e7731;
+  return below(draw(kStream, draws_++), bound);
+}
+
+void Minimiser::walk(uint64_t patience) {
+  constexpr size_t kDetour = 3;  // steps beyond the best
+  StepList here = best_;
+  for (uint64_t gained = replayer_.work(); replayer_.work() - gained < patience && !is_over_();) {
+    if (best_.size() <= 2) return;
+    StepList next = here;
+    for (uint64_t edits = 1 + random(3); edits > 0 && next.size() > 2; --edits) edit(next);
+    if (!replayer_.fails(next, random(4) == 0 ? Fallback::oldest : Fallback::newest)) continue;
+    const bool longer = next.size() > here.size();
+    if (longer && (next.size() > best_.size() + kDetour || random(8) != 0)) continue;
+    here = std::move(next);
+    if (here.size() >= best_.size()) continue;
+    best_ = here;
+    gained = replayer_.work();
+  }
+}
+
+void Minimiser::edit(StepList& steps) {
+  const size_t i = 1 + random(steps.size() - 1), j = 1 + random(steps.size() - 1);
+  const auto place = [&](size_t index) { return steps.begin() + static_cast<ptrdiff_t>(index); };
+  const auto other_event = [&] {
+    return Step{
+        .kind = Step::Kind::any, .id = next_id_++, .node = steps[i].node, .key = random(1U << 30)};
+  };
+  switch (random(9)) {
+    case 0:
+      steps.erase(place(i));
+      return;
+    case 1:
+      steps.erase(place(i), place(std::min<size_t>(steps.size(), i + 1 + random(12))));
+      return;
+    case 2:
+      ++mark_;
+      mark(steps[i].id);
+      mark_effects(steps);
+      std::erase_if(steps, [&](const Step& step) { return is_marked(step.id); });
+      return;
+    case 3:
+      steps[i] = other_event();
+      return;
+    case 4:
+      steps.insert(place(j), other_event());
+      return;
+    case 5:
+      return random(2) == 0 ? swap_servers(steps, 1, i) : swap_servers(steps, i, steps.size());
+    case 6:
+      return change_pick(steps[random(steps.size())]);
+    default:
+      return move_step(steps, i, j);
+  }
+}
+
+// Two servers of a group change places. Clock faults stay where they are.
+void Minimiser::swap_servers(StepList& steps, size_t begin, size_t end) {
+  const Groups& groups = replayer_.groups();
+  const Group& group = groups[static_cast<uint16_t>(random(groups.size()))];
+  if (group.own_servers() < 2) return;
+  const NodeId a(group.first + static_cast<uint32_t>(random(group.own_servers())));
+  const NodeId b(group.first + static_cast<uint32_t>(random(group.own_servers())));
+  for (size_t i = begin; i < end; ++i) {
+    if (steps[i].kind == Step::Kind::clock || steps[i].kind == Step::Kind::wipe) continue;
+    for (NodeId* node : {&steps[i].node, &steps[i].from}) {
+      *node = *node == a ? b : *node == b ? a : *node;
+    }
+  }
+}
+
+// Changes a choice of a node, such as the server that a client asks.
+void Minimiser::change_pick(Step& step) {
+  if (!step.picks) return;
+  StepPicks picks = *step.picks;
+  StepPick& pick = picks[random(picks.size())];
+  if (pick.stream != Stream::node) return;
+  pick.value = random(2) == 0 ? random(8) : random(~uint64_t{0});
+  step.picks = std::make_shared<const StepPicks>(std::move(picks));
+}
+
+void Minimiser::tidy() {
+  if (best_.size() > kShortList) return;
+  zero_picks();
+  deliver_early();
+  remove_waits();
+}
+
+// The value 0 is the shortest timeout, the first server and the first key.
+void Minimiser::zero_picks() {
+  for (size_t i = 0; i < best_.size(); ++i) {
+    for (size_t left = best_[i].picks ? best_[i].picks->size() : 0; left-- > 0;) {
+      if (i >= best_.size()) return;
+      StepList steps = best_;
+      const StepPick one = (*steps[i].picks)[left];
+      erase_picks(steps[i], [&](const StepPick& pick) {
+        return pick.stream == one.stream && pick.aspect == one.aspect && pick.node == one.node &&
+               pick.nth == one.nth;
+      });
+      const size_t size = best_.size();
+      if (attempt(std::move(steps), Fallback::none, size) && best_.size() < size) break;
+    }
+  }
+}
+
+// Moves each delivery as close to its sending as the failure allows. One that stays late must be.
+void Minimiser::deliver_early() {
+  for (size_t i = 2; i < best_.size(); ++i) {
+    if (!best_[i].has_cause()) continue;
+    size_t to = i;
+    while (to > 1 && best_[to - 1].id != best_[i].cause) --to;
+    for (; to < i && !is_over_(); ++to) {
+      if (best_[to].has_cause() && best_[to].cause == best_[i].cause) continue;
+      StepList steps = best_;
+      move_step(steps, i, to);
+      if (attempt(std::move(steps), Fallback::none, best_.size())) break;
+    }
+  }
+}
+
+// Lets each step happen as soon as it can, and then spaces the steps by round durations.
+void Minimiser::remove_waits() {
+  StepList prompt = best_;
+  for (Step& step : prompt) step.at = Time{};
+  if (!attempt(std::move(prompt), Fallback::none, best_.size())) {
+    for (size_t i = 1; i < best_.size(); ++i) {
+      const int64_t exact = best_[i].at.ns, grain = milliseconds(1).ns;
+      for (const int64_t rounder : {int64_t{0}, exact / grain * grain}) {
+        StepList steps = best_;
+        steps[i].at = Time{rounder};
+        if (rounder == exact || attempt(std::move(steps), Fallback::none, best_.size())) break;
+      }
+    }
+  }
+  for (const Duration gap : {milliseconds(1), microseconds(1), nanoseconds(1)}) {
+    replayer_.set_gap(gap);
+    if (attempt(best_, Fallback::none, best_.size())) return;
+  }
+}
+
+}  // namespace ordain::stepwise

@@ -1,0 +1,53 @@
+// Makes a failing list of steps shorter. Every candidate is replayed, and kept as it was executed.
+#pragma once
+
+#include <functional>
+
+#include "sim/explore/steps/replayer.h"
+
+namespace ordain::stepwise {
+
+class Minimiser {
+ public:
+  // Requires that the steps fail. `is_over` is asked before each replay, and ends the search.
+  Minimiser(Replayer& replayer, StepList steps, std::function<bool()> is_over);
+
+  // Removes steps by delta debugging. Returns true once no single one can go.
+  bool remove();
+  // Leaves a local minimum by random edits, until `patience` units of work have gained nothing.
+  void walk(uint64_t patience);
+  // Makes the steps easier to read, and no longer.
+  void tidy();
+
+  const StepList& best() const { return best_; }
+
+ private:
+  using Selects = std::function<bool(const Step&)>;
+
+  bool attempt(StepList steps, Fallback fallback, size_t longest);
+  bool attempt_without(const Selects& goes);
+  void make_writes_instant();
+  void remove_in_halves(const Selects& is_unit, bool with_effects);
+  void mark(uint32_t id);
+  bool is_marked(uint32_t id) const { return id < marks_.size() && marks_[id] == mark_; }
+  void mark_effects(const StepList& steps);
+
+  uint64_t random(uint64_t bound);
+  void edit(StepList& steps);
+  void swap_servers(StepList& steps, size_t begin, size_t end);
+  void change_pick(Step& step);
+
+  void deliver_early();
+  void zero_picks();
+  void remove_waits();
+
+  Replayer& replayer_;
+  StepList best_;
+  std::function<bool()> is_over_;
+  uint32_t next_id_ = 0;
+  uint64_t draws_ = 0;
+  std::vector<uint32_t> marks_;  // by id: a step is marked if its entry equals mark_
+  uint32_t mark_ = 0;
+};
+
+}  // namespace ordain::stepwise

@@ -1,0 +1,184 @@
+#include "sim/explore/steps/quiet_scenario.h"
+
+#include <algorithm>
+
+#include "sim/scenario/codec.h"
+#include "sim/scenario/fault_writer.h"
+#include "sim/scenario/prepared_run.h"
+#include "sim/scenario/site_name.h"
+
+namespace ordain::stepwise {
+namespace {
+
+std::vector<FaultRule> every_rule_of(const Scenario& scenario) {
+  std::vector<FaultRule> out = scenario.faults;
+  out.insert(out.end(), scenario.swarm.rules.begin(), scenario.swarm.rules.end());
+  return out;
+}
+
+LinkRules rules_of_config(const LinkConfig& link) {
+  const bool detected = !link.corrupt.zero() && link.corruption == Corruption::detected;
+  return {!link.loss.zero() || !link.bursts.loss.zero() || detected || link.queue != 0,
+          link.delay.shortest() != link.delay.longest()};
+}
+
+// Returns what the scenario may do to any link. A rule that names its nodes is not counted here.
+LinkRules rules_of_every_link(const Scenario& scenario) {
+  LinkRules out{scenario.swarm.loss.has_value(), scenario.swarm.delay.has_value()};
+  for (const FaultRule& rule : every_rule_of(scenario)) {
+    if (const auto* partition = rule.action.as<faults::Partition>()) {
+      const bool named = !partition->groups.empty() || partition->target.kind == TargetKind::nodes;
+      out.loses = out.loses || !named;
+    }
+    const auto* link = rule.action.as<faults::Link>();
+    if (link == nullptr || link->target.kind == TargetKind::nodes ||
+        link->other.kind == TargetKind::nodes) {
+      continue;
+    }
+    out.loses = out.loses || rules_of_config(link->config).loses;
+    out.reorders = out.reorders || (link->settings & setting_bit<LinkConfig>("delay")) != 0;
+  }
+  return out;
+}
+
+NetworkConfig quiet_links(NetworkConfig network, bool keep_jitter) {
+  const auto quieten = [&](LinkConfig& link) {
+    const Distribution delay = Distribution::constant(link.delay.shortest());
+    link = {.delay = keep_jitter ? link.delay : delay,
+            .loss = {},
+            .duplicate = {},
+            .corrupt = {},
+            .bursts = {},
+            .fifo = link.fifo};
+  };
+  quieten(network.all);
+  for (LinkRule& rule : network.links) quieten(rule.config);
+  const auto is_usual = [&](const LinkRule& rule) { return rule.config == network.all; };
+  if (std::all_of(network.links.begin(), network.links.end(), is_usual)) network.links.clear();
+  return network;
+}
+
+DiskConfig quiet_disk(const DiskConfig& disk, const StepList& steps) {
+  const auto has = [&](DiskAspect aspect) {
+    return std::any_of(steps.begin(), steps.end(), [&](const Step& step) {
+      return step.picks && std::any_of(step.picks->begin(), step.picks->end(), [&](auto& pick) {
+               return pick.stream == Stream::disk && pick.aspect == static_cast<uint8_t>(aspect);
+             });
+    });
+  };
+  DiskConfig out;
+  out.budget = disk.budget;
+  if (has(DiskAspect::lying)) out.lying_for = disk.lying_for;
+  if (has(DiskAspect::rot)) out.bit_rot = Ratio{1, 1'000'000};  // at 0, no override is read
+  return out;
+}
+
+void set_unless_empty(Value& tree, const char* key, Value value) {
+  tree.erase(key);
+  if (!value.items.empty()) tree.set(key, std::move(value));
+}
+
+void exclude_properties(Value& tree, const std::set<std::string>& names) {
+  Value list = tree.find("properties") != nullptr ? *tree.find("properties") : Value::array();
+  std::erase_if(list.items, [&](const Value& item) { return names.count(item.text) > 0; });
+  for (const std::string& name : names) list.items.push_back(Value::string("-" + name));
+  set_unless_empty(tree, "properties", std::move(list));
+}
+
+}  // namespace
+
+Tolerance tolerance_of(const Protocol& protocol, const ClusterPlan& plan) {
+  Tolerance out = protocol.tolerates;
+  if (protocol.adjust_tolerance) protocol.adjust_tolerance(plan, out);
+  return out;
+}
+
+std::set<std::string> timed_properties(const Scenario& scenario, const Registry& registry) {
+  std::set<std::string> out;
+  for (const ScenarioGroup& group : scenario.groups) {
+    for (const PropertyEntry& entry : registry.find(group.protocol)->properties) {
+      const bool on = std::count(group.properties.begin(), group.properties.end(), entry.name) > 0;
+      if (!on || entry.kind == PropertyKind::sometimes) continue;
+      const std::unique_ptr<Property> property = entry.make(group.plan);
+      if (property->measures_time() || property->asks_for_progress()) out.insert(entry.name);
+    }
+  }
+  return out;
+}
+
+bool has_free_crashes(const Scenario& scenario) {
+  const std::vector<FaultRule> rules = every_rule_of(scenario);
+  return std::any_of(rules.begin(), rules.end(), [](const FaultRule& rule) {
+    return rule.action.as<faults::Crash>() != nullptr && rule.trigger.kind == TriggerKind::every;
+  });
+}
+
+std::vector<LinkRules> link_rules(const Scenario& original, const Scenario& failing,
+                                  const Recording& recording, const Registry& registry) {
+  uint32_t nodes = 0;
+  for (const auto& table : make_cast(prepare_run(failing, registry).spec).tables) {
+    nodes += table->size();
+  }
+  LinkRules everywhere = rules_of_every_link(original);
+  if (original.network.links.empty()) {
+    everywhere.loses = everywhere.loses || rules_of_config(original.network.all).loses;
+    everywhere.reorders = everywhere.reorders || rules_of_config(original.network.all).reorders;
+  }
+  Network network;
+  network.reset(nodes, failing.network);
+  std::vector<LinkRules> out(size_t{nodes} * nodes);
+  for (uint32_t i = 0; i < out.size(); ++i) {
+    const std::pair link{NodeId(i / nodes), NodeId(i % nodes)};
+    const LinkConfig& config = network.link(link.first, link.second);
+    const LinkRules own = rules_of_config(config);
+    out[i].loses = everywhere.loses || own.loses || recording.lost.count(link) > 0;
+    out[i].reorders =
+        !config.fifo && (everywhere.reorders || own.reorders || recording.overtook.count(link) > 0);
+  }
+  return out;
+}
+
+Scenario quiet_scenario(const Scenario& failing, const Recording& recording, bool heals,
+                        const Registry& registry) {
+  Value tree = failing.tree;
+  for (const char* key : {"faults", "overrides", "machines", "fault_semantics", "explore", "reach",
+                          "about", "expect", "repro"}) {
+    tree.erase(key);
+  }
+  if (Value* regions = tree.find("regions")) {
+    for (Value& region : regions->items) region.erase("latency");
+  }
+  ClockConfig clocks;
+  clocks.nodes = recording.clocks;
+  set_unless_empty(tree, "network",
+                   write_network(quiet_links(failing.network, heals), failing.nodes));
+  set_unless_empty(tree, "disk", write_disk(quiet_disk(failing.disk, recording.steps)));
+  set_unless_empty(tree, "clocks", write_clocks(clocks, failing.nodes));
+  exclude_properties(tree, timed_properties(failing, registry));
+  if (!heals) {
+    tree.set("liveness", Value::boolean(false));
+    return read_scenario(std::move(tree), failing.source, registry);
+  }
+  // The steps may end before the protocol has started up, or before a job has done any work.
+  const bool is_job = registry.find(failing.group().protocol)->workloads.empty();
+  const Duration total = failing.duration + failing.liveness.bound;
+  const Duration bound = is_job ? total : std::min(total, LivenessSpec{}.bound);
+  if (bound > failing.liveness.bound) {
+    tree.set("liveness", Value::object().with("bound", Codec<Duration>::write(bound)));
+  }
+  return read_scenario(std::move(tree), failing.source, registry);
+}
+
+Value timed_scenario(const Scenario& quiet, const Timetable& timetable, const RunSpec& spec) {
+  Value tree = quiet.tree, faults = Value::array();
+  for (const FaultRule& rule : timetable.faults) {
+    faults.items.push_back(write_fault(rule, {quiet.nodes, quiet.network, quiet.disk}));
+  }
+  set_unless_empty(tree, "faults", std::move(faults));
+  set_unless_empty(tree, "overrides",
+                   write_overrides(timetable.overrides, SiteNames(make_cast(spec))));
+  tree.set("duration", Codec<Duration>::write(timetable.duration));
+  return tree;
+}
+
+}  // namespace ordain::stepwise

@@ -1,0 +1,35 @@
+// From a failing scenario to the setting in which its steps are replayed, and back to a scenario.
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "sim/explore/steps/recording.h"
+#include "sim/explore/steps/replayer.h"
+#include "sim/scenario/scenario.h"
+
+namespace ordain::stepwise {
+
+Tolerance tolerance_of(const Protocol& protocol, const ClusterPlan& plan);
+
+// Returns the selected properties that measure time or demand progress under faults.
+std::set<std::string> timed_properties(const Scenario& scenario, const Registry& registry);
+
+// Whether a rule crashes nodes again and again without waiting for a fact. A crash that does wait
+// for one is then only aimed, and not restricted.
+bool has_free_crashes(const Scenario& scenario);
+
+// Returns for each link of `failing` whether `original`, or the recorded run, loses or reorders.
+std::vector<LinkRules> link_rules(const Scenario& original, const Scenario& failing,
+                                  const Recording& recording, const Registry& registry);
+
+// Returns the scenario without faults, overrides and timed properties, with instant disks and the
+// recorded clocks. Its links have their shortest delay, unless it `heals`: progress may need
+// jitter.
+Scenario quiet_scenario(const Scenario& failing, const Recording& recording, bool heals,
+                        const Registry& registry);
+
+// `spec` is that of `quiet`.
+Value timed_scenario(const Scenario& quiet, const Timetable& timetable, const RunSpec& spec);
+
+}  // namespace ordain::stepwise

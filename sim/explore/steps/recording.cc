@@ -1,0 +1,209 @@
+#include "sim/explore/steps/recording.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <tuple>
+
+#include "sim/run/run.h"
+
+namespace ordain::stepwise {
+namespace {
+
+// Returns the kind of step that the event begins, if any. `first`: the world's step began with it.
+std::optional<Step::Kind> step_begun_by(const TraceEvent& event, bool first) {
+  switch (event.kind) {
+    case EventKind::deliver:
+      return event.peer != event.node ? std::optional(Step::Kind::deliver) : std::nullopt;
+    case EventKind::timer:
+      return Step::Kind::timer;
+    case EventKind::durable:
+      return first ? std::optional(Step::Kind::write) : std::nullopt;
+    case EventKind::crash:
+      return Step::Kind::crash;
+    case EventKind::start:
+      return Step::Kind::restart;
+    case EventKind::disk_fault:
+      return event.b == 1 ? std::optional(Step::Kind::wipe) : std::nullopt;
+    case EventKind::clock:
+      return Step::Kind::clock;
+    default:
+      return std::nullopt;
+  }
+}
+
+class StepRecorder {
+ public:
+  StepRecorder(const RunSpec& spec, uint64_t seed, uint64_t most)
+      : spec_(spec),
+        most_(most),
+        run_(spec, seed, {.record_trace = true, .choices = most > 0 ? &choices_ : nullptr}),
+        latest_(run_.world().size()),
+        writer_(run_.world().size()),
+        clocks_(run_.world().size()) {}
+
+  Recording record(Until until) {
+    take_start();
+    World& world = run_.world();
+    for (bool more = true; more;) {
+      if (run_.core().empty()) out_.before_healing = out_.steps.size();
+      world.trace().forget_events();
+      choices_.clear();
+      more = run_.step();
+      if (until == Until::healing && !run_.core().empty()) break;
+      take_events();
+    }
+    if (run_.core().empty()) out_.before_healing = out_.steps.size();
+    if (out_.count > most_) out_.steps.clear();
+    for (Step& step : out_.steps) {
+      StepPicks& picks = picks_[step.id];
+      std::erase_if(picks, [](const StepPick& pick) { return pick.value == 0; });
+      if (!picks.empty()) step.picks = std::make_shared<const StepPicks>(std::move(picks));
+    }
+    return std::move(out_);
+  }
+
+ private:
+  using Link = std::pair<NodeId, NodeId>;
+  struct Sent {
+    uint32_t by = 0;
+    uint32_t delivered = 0;  // the step; 0: not yet
+  };
+
+  void take_start() {
+    out_.steps.emplace_back();
+    picks_.emplace_back();
+    for (const TraceEvent& event : run_.world().trace().events()) {
+      if (event.kind == EventKind::clock && (event.a != 0 || event.b != 0)) {
+        const ClockSetting& clock = out_.clocks.emplace_back(ClockSetting{
+            event.node, {static_cast<int64_t>(event.a)}, static_cast<int64_t>(event.b)});
+        clocks_[event.node.value] = Clock(clock.skew, clock.drift_ppm);
+      }
+      take_effect(event);
+    }
+    take_choices();
+  }
+
+  void take_events() {
+    const std::vector<TraceEvent>& events = run_.world().trace().events();
+    for (const TraceEvent& event : events) {
+      const std::optional<Step::Kind> kind = step_begun_by(event, &event == events.data());
+      out_.count += kind ? 1 : 0;
+      if (out_.count > most_) continue;
+      kind ? add_step(*kind, event) : take_effect(event);
+    }
+    if (out_.count <= most_) take_choices();
+  }
+
+  void add_step(Step::Kind kind, const TraceEvent& event) {
+    Step step{.kind = kind,
+              .channel = event.channel,
+              .id = static_cast<uint32_t>(out_.steps.size()),
+              .node = event.node,
+              .at = event.time};
+    if (kind == Step::Kind::deliver) describe_delivery(event, step);
+    if (kind == Step::Kind::clock) describe_clock(event, step);
+    if (kind == Step::Kind::write) step.cause = writer_[event.node.value];
+    if (kind == Step::Kind::crash && event.note) step.awaits = trigger_of_latest_fault();
+    if (kind == Step::Kind::timer) {
+      step.timer = event.detail;
+      step.key = event.a;
+    }
+    // A clock fault has an event for each node of a machine, and is one step.
+    const bool repeats =
+        kind == Step::Kind::clock && run_.world().groups().first_on_host(event.node) != event.node;
+    if (repeats) return;
+    latest_[event.node.value] = step.id;
+    out_.steps.push_back(std::move(step));
+    picks_.emplace_back();
+  }
+
+  void describe_delivery(const TraceEvent& event, Step& step) {
+    const Link link{event.peer, event.node};
+    Sent& sent = sent_[{link, event.a}];
+    if (sent.delivered != 0) out_.steps[sent.delivered].duplicates = true;
+    sent.delivered = step.id;
+    uint64_t& newest = newest_[link];
+    if (event.a < newest) out_.overtook.insert(link);
+    newest = std::max(newest, event.a);
+    step.cause = sent.by;
+    step.from = event.peer;
+    step.type = event.payload.type();
+    step.key = event.payload.hash();
+  }
+
+  // The event has the new offset, so a copy of the clock gives the length of a jump.
+  void describe_clock(const TraceEvent& event, Step& step) {
+    Clock& clock = clocks_[event.node.value];
+    step.change = static_cast<ClockChange>(event.detail);
+    step.key = step.change == ClockChange::jump
+                   ? event.a - static_cast<uint64_t>(clock.offset(event.time).ns)
+                   : event.b;
+    change_clock(clock, step, event.time);
+  }
+
+  const FactType* trigger_of_latest_fault() const {
+    const uint32_t id = run_.world().struck().back().id.rule;
+    for (uint32_t i = 0; i < spec_.faults.size(); ++i) {
+      const FaultRule& rule = spec_.faults[i];
+      const bool struck = (rule.id == kByPlace ? i : rule.id) == id;
+      if (struck && rule.trigger.kind == TriggerKind::fact) return rule.trigger.fact.type;
+    }
+    return nullptr;
+  }
+
+  void take_effect(const TraceEvent& event) {
+    if (event.kind == EventKind::send) {
+      sent_[{{event.node, event.peer}, event.a}] = {latest_[event.node.value]};
+    } else if (event.kind == EventKind::write) {
+      writer_[event.node.value] = latest_[event.node.value];
+    } else if (event.kind == EventKind::drop &&
+               static_cast<DropCause>(event.detail) != DropCause::receiver_down) {
+      out_.lost.insert({event.peer, event.node});
+    }
+  }
+
+  // Gives each choice to the latest step of its node. Stalls and errors become slow writes and
+  // crashes, and only a node's last write can still be in progress.
+  void take_choices() {
+    for (auto choice = choices_.begin(); choice != choices_.end(); ++choice) {
+      const Site& site = choice->site;
+      const auto is = [&](DiskAspect aspect) {
+        return site.stream == Stream::disk && site.aspect == static_cast<uint8_t>(aspect);
+      };
+      if (site.stream != Stream::node && site.stream != Stream::disk) continue;
+      if (is(DiskAspect::stall) || is(DiskAspect::write_error) || is(DiskAspect::read_error)) {
+        continue;
+      }
+      uint64_t value = choice->value;
+      if (is(DiskAspect::latency)) {
+        const bool last = std::none_of(choice + 1, choices_.end(), [&](const ChoiceRecord& later) {
+          return std::tie(later.site.stream, later.site.aspect, later.site.a) ==
+                 std::tie(site.stream, site.aspect, site.a);
+        });
+        value = last ? run_.world().view(kAnyGroup).writing[site.a] : 0;
+      }
+      const Step& step = out_.steps[latest_[site.a]];
+      next_pick(picks_[step.id], site, step.node).value = value;
+    }
+  }
+
+  const RunSpec& spec_;
+  uint64_t most_;
+  std::vector<ChoiceRecord> choices_;  // of the world's latest step
+  Run run_;
+  Recording out_;
+  std::vector<StepPicks> picks_;           // by step
+  std::vector<uint32_t> latest_, writer_;  // by node: its latest step, and the latest that wrote
+  std::vector<Clock> clocks_;
+  std::map<std::pair<Link, uint64_t>, Sent> sent_;  // by link and number
+  std::map<Link, uint64_t> newest_;                 // the highest number that has arrived
+};
+
+}  // namespace
+
+Recording record_steps(const RunSpec& spec, uint64_t seed, Until until, uint64_t most) {
+  return StepRecorder(spec, seed, most).record(until);
+}
+
+}  // namespace ordain::stepwise

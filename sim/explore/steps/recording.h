@@ -1,0 +1,27 @@
+// Turns a timed run into a list of steps (step.h). A message that a node sends to itself belongs to
+// the step that sent it.
+#pragma once
+
+#include <set>
+#include <utility>
+
+#include "sim/clock/clock_config.h"
+#include "sim/explore/steps/step.h"
+#include "sim/run/run_spec.h"
+
+namespace ordain::stepwise {
+
+enum class Until : uint8_t { healing, end };
+
+struct Recording {
+  StepList steps;                    // empty if the run has more steps than were asked for
+  uint64_t count = 0;                // of the run's steps
+  size_t before_healing = 0;         // the length of that part of `steps`
+  std::vector<ClockSetting> clocks;  // those that are wrong from the start
+  std::set<std::pair<NodeId, NodeId>> lost, overtook;  // the links on which a message did so
+};
+
+// Requires a spec without a swarm, unless `most` is 0 and the steps are only counted.
+Recording record_steps(const RunSpec& spec, uint64_t seed, Until until, uint64_t most);
+
+}  // namespace ordain::stepwise

@@ -1,0 +1,219 @@
+#include "sim/explore/steps/replayer.h"
+
+#include <algorithm>
+
+#include "sim/run/run.h"
+
+namespace ordain::stepwise {
+namespace {
+
+// Probes cannot fail, and would be a large part of each replay.
+Monitor monitor_without_probes(RunSpec spec, uint64_t seed) {
+  for (GroupSpec& group : spec.groups) {
+    std::erase_if(group.properties,
+                  [](const auto& make) { return make()->kind() == PropertyKind::sometimes; });
+  }
+  return Monitor(spec, Run(spec, seed).world());
+}
+
+}  // namespace
+
+RunSpec with_timetable(RunSpec spec, Timetable timetable) {
+  spec.faults = std::move(timetable.faults);
+  spec.duration = timetable.duration;
+  spec.overrides = std::make_shared<const Overrides>(std::move(timetable.overrides));
+  return spec;
+}
+
+Replayer::Replayer(ReplaySetting setting)
+    : setting_(std::move(setting)),
+      cluster_(setting_.spec),
+      limits_(setting_.spec.max_down, cluster_),
+      first_monitor_(monitor_without_probes(setting_.spec, setting_.seed)) {}
+
+bool Replayer::fails(StepList& steps, Fallback fallback) {
+  const bool heals = setting_.spec.liveness.on;
+  Timetable timetable(heals);
+  play(steps, fallback, heals ? &timetable : nullptr);
+  limits_.fix();
+  if (cluster_.has_worked()) return false;
+  const std::vector<Violation>& violations = monitor_->report().violations();
+  if (heals) return violations.empty() && fails_after_healing(std::move(timetable));
+  if (violations.empty()) monitor_->finish();
+  return has_wanted(violations);
+}
+
+Timetable Replayer::timetable(StepList steps) {
+  Timetable out(setting_.spec.liveness.on);
+  play(steps, Fallback::none, &out);
+  return out;
+}
+
+bool Replayer::is_about_time(StepList steps) {
+  timeless_ = true;
+  const bool still_fails = fails(steps, Fallback::none);
+  timeless_ = false;
+  return !still_fails;
+}
+
+bool Replayer::has_wanted(const std::vector<Violation>& violations) const {
+  return std::any_of(violations.begin(), violations.end(), setting_.is_wanted);
+}
+
+bool Replayer::fails_after_healing(Timetable timetable) {
+  constexpr uint64_t kEventsPerStep = 4;
+  work_ += timetable.overrides.size();
+  const RunResult result = run(with_timetable(setting_.spec, std::move(timetable)), setting_.seed);
+  work_ += result.events / kEventsPerStep;
+  return has_wanted(result.violations);
+}
+
+void Replayer::play(StepList& steps, Fallback fallback, Timetable* timetable) {
+  monitor_.emplace(first_monitor_);
+  limits_.begin_replay();
+  cluster_.start(steps.front(), timetable);
+  observe();
+  size_t kept = 1, next = 1;
+  for (; next < steps.size() && monitor_->report().violations().empty(); ++next) {
+    if (!take(steps[next], fallback)) continue;
+    observe();
+    if (kept != next) steps[kept] = std::move(steps[next]);
+    ++kept;
+  }
+  steps.resize(kept);
+  work_ += cluster_.size() + std::max<uint64_t>(next, cluster_.events() / 4);
+  if (timetable != nullptr) close_timetable();
+}
+
+// A run that heals would deliver everything that is in flight, so its lossy links are emptied.
+void Replayer::close_timetable() {
+  for (NodeId from(0); setting_.spec.liveness.on && from.value < cluster_.size(); ++from.value) {
+    for (NodeId to(0); to.value < cluster_.size(); ++to.value) {
+      if (rules(from, to).loses) cluster_.lose(from, to, cluster_.link(from, to).in_flight.size());
+    }
+  }
+  cluster_.close_timetable(std::max(cluster_.now(), Time{} + milliseconds(1)));
+}
+
+void Replayer::observe() {
+  Observations& seen = cluster_.observations();
+  if (seen.empty()) return;
+  for (const NodeFailure& failure : seen.failures) monitor_->broken(failure);
+  for (const FactEvent& fact : seen.facts) limits_.see(fact);
+  if (timeless_) {
+    const auto squeeze = [](auto& list) {
+      for (auto& entry : list) entry.time = Time{static_cast<int64_t>(entry.event)};
+    };
+    squeeze(seen.facts);
+    squeeze(seen.operations);
+    squeeze(seen.lifecycle);
+  }
+  monitor_->observe(seen);
+}
+
+std::optional<Time> Replayer::moment(const Step& step, Time earliest) {
+  const Time at = std::max({cluster_.now() + gap_, step.at, earliest});
+  return at <= setting_.horizon && limits_.admit_clocks(at) ? std::optional(at) : std::nullopt;
+}
+
+bool Replayer::take(Step& step, Fallback fallback) {
+  const SteppedCluster::Node& node = cluster_.node(step.node);
+  const bool needs_down = step.kind == Step::Kind::restart || step.kind == Step::Kind::wipe;
+  if (step.kind != Step::Kind::clock && node.up == needs_down) return false;
+  if (step.kind == Step::Kind::any && !choose_enabled(step)) return false;
+  if (step.kind == Step::Kind::deliver) return deliver(step, fallback);
+  if (step.kind == Step::Kind::timer) return fire(step, fallback);
+  if (step.kind == Step::Kind::write && !node.writing()) return false;
+  const std::optional<Time> at = moment(step, Time{});
+  if (!at || (step.is_fault() && !limits_.admit(step, *at))) return false;
+  if (step.is_fault()) {
+    cluster_.inject(step, *at);
+  } else {
+    step.cause = node.writer;
+    cluster_.finish_write(step, *at);
+  }
+  return true;
+}
+
+bool Replayer::choose_enabled(Step& step) const {
+  const SteppedCluster::Node& node = cluster_.node(step.node);
+  size_t enabled = node.timers.size() + (node.writing() ? 1 : 0);
+  for (NodeId from(0); from.value < cluster_.size(); ++from.value) {
+    enabled += cluster_.link(from, step.node).in_flight.size();
+  }
+  if (enabled == 0) return false;
+  size_t place = step.key % enabled;
+  if (place < node.timers.size()) {
+    step.kind = Step::Kind::timer;
+    step.timer = node.timers[place].name;
+    step.channel = node.timers[place].channel;
+    step.key = node.timers[place].key;
+    return true;
+  }
+  place -= node.timers.size();
+  step.kind = Step::Kind::write;
+  for (NodeId from(0); from.value < cluster_.size(); ++from.value) {
+    const auto& in_flight = cluster_.link(from, step.node).in_flight;
+    if (place < in_flight.size()) {
+      step.kind = Step::Kind::deliver;
+      step.from = from;
+      step.type = in_flight[place].payload.type();
+      step.channel = in_flight[place].channel;
+      step.cause = in_flight[place].cause;
+      step.key = in_flight[place].payload.hash();
+      break;
+    }
+    place -= in_flight.size();
+  }
+  return true;
+}
+
+// Prefers the message that the same step sent, then one with the same content.
+bool Replayer::deliver(Step& step, Fallback fallback) {
+  constexpr int kExact = 4;
+  const auto& in_flight = cluster_.link(step.from, step.node).in_flight;
+  const LinkRules& link = rules(step.from, step.node);
+  size_t reachable = in_flight.size(), place = 0;
+  if (!link.loses && !link.reorders) {  // only a copy, or what met a crash, may be passed over
+    const uint32_t life = cluster_.node(step.node).starts;
+    const auto due = std::find_if(in_flight.begin(), in_flight.end(),
+                                  [&](const auto& one) { return !one.copy && one.life == life; });
+    if (due != in_flight.end()) reachable = static_cast<size_t>(due - in_flight.begin()) + 1;
+  }
+  int best = 0;
+  for (size_t i = reachable; i-- > 0 && best < kExact;) {
+    const SteppedCluster::Message& message = in_flight[i];
+    if (message.payload.type() != step.type || message.channel != step.channel) continue;
+    const int score =
+        1 + (message.cause == step.cause ? 2 : 0) + (message.payload.hash() == step.key ? 1 : 0);
+    if (score > best || (score == best && fallback == Fallback::oldest)) {
+      best = score;
+      place = i;
+    }
+  }
+  if (best < kExact) work_ += reachable / 64;
+  if (best < (fallback == Fallback::none ? 2 : 1)) return false;
+  const std::optional<Time> at = moment(step, in_flight[place].earliest);
+  if (!at) return false;
+  step.cause = in_flight[place].cause;
+  step.key = in_flight[place].payload.hash();
+  if (!link.reorders) cluster_.lose(step.from, step.node, std::exchange(place, 0));
+  cluster_.deliver(step, *at, place);
+  return true;
+}
+
+bool Replayer::fire(Step& step, Fallback fallback) {
+  const std::vector<SteppedCluster::Timer>& timers = cluster_.node(step.node).timers;
+  std::optional<size_t> place;
+  for (size_t i = 0; i < timers.size(); ++i) {
+    if (timers[i].name != step.timer || timers[i].channel != step.channel) continue;
+    if (timers[i].key == step.key || (!place && fallback != Fallback::none)) place = i;
+  }
+  const std::optional<Time> at = place ? moment(step, timers[*place].deadline) : std::nullopt;
+  if (!at) return false;
+  step.key = timers[*place].key;
+  cluster_.fire(step, *at, *place);
+  return true;
+}
+
+}  // namespace ordain::stepwise

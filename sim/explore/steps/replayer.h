@@ -1,0 +1,79 @@
+// Replays a list of steps leniently, as in DEMi (Scott et al., NSDI 2016): a step that matches
+// nothing is skipped. Every replay is a legal timed run. Time increases, no timer fires early, no
+// message is faster than its link, and links lose or reorder only where their rules allow it.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "sim/explore/steps/fault_limits.h"
+#include "sim/run/monitor.h"
+
+namespace ordain::stepwise {
+
+struct LinkRules {
+  bool loses = false;
+  bool reorders = false;
+};
+
+// What the replays of one failure share.
+struct ReplaySetting {
+  RunSpec spec;  // without faults or overrides; with liveness, the run heals after the steps
+  uint64_t seed = 0;
+  std::vector<LinkRules> links;  // by sender, then receiver
+  Time horizon;                  // no step is later
+  std::function<bool(const Violation&)> is_wanted;
+};
+
+// The message that a delivery takes if none has its content or comes from the same step.
+enum class Fallback : uint8_t { none, newest, oldest };
+
+class Replayer {
+ public:
+  explicit Replayer(ReplaySetting setting);
+
+  // Returns whether the steps cause the wanted violation, and rewrites them to what has happened.
+  // The first call sets the limits of faults (fault_limits.h).
+  bool fails(StepList& steps, Fallback fallback);
+  // Requires steps that fails() has accepted.
+  Timetable timetable(StepList steps);
+  // Whether the violation disappears if the properties see the same steps without any delays.
+  bool is_about_time(StepList steps);
+
+  // Sets the least time between two steps.
+  void set_gap(Duration gap) { gap_ = gap; }
+  const ReplaySetting& setting() const { return setting_; }
+  const Groups& groups() const { return cluster_.groups(); }
+  const FaultLimits& limits() const { return limits_; }
+  uint64_t work() const { return work_; }  // in steps, of all replays
+
+ private:
+  void play(StepList& steps, Fallback fallback, Timetable* timetable);
+  bool take(Step& step, Fallback fallback);
+  bool choose_enabled(Step& step) const;
+  bool deliver(Step& step, Fallback fallback);
+  bool fire(Step& step, Fallback fallback);
+  std::optional<Time> moment(const Step& step, Time earliest);
+  void observe();
+  void close_timetable();
+  bool fails_after_healing(Timetable timetable);
+  bool has_wanted(const std::vector<Violation>& violations) const;
+  const LinkRules& rules(NodeId from, NodeId to) const {
+    return setting_.links[from.value * cluster_.size() + to.value];
+  }
+
+  ReplaySetting setting_;
+  SteppedCluster cluster_;
+  FaultLimits limits_;
+  Monitor first_monitor_;
+  std::optional<Monitor> monitor_;
+  Duration gap_ = nanoseconds(1);
+  bool timeless_ = false;
+  uint64_t work_ = 0;
+};
+
+// Returns the spec of the timed run.
+RunSpec with_timetable(RunSpec spec, Timetable timetable);
+
+}  // namespace ordain::stepwise

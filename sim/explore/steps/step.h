@@ -1,0 +1,76 @@
+// A run as an explicit list of steps. Partitions, pauses and lost messages leave no steps: they
+// only explain why the others happened in this order.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "sim/clock/clock.h"
+#include "sim/core/choice.h"
+#include "sim/core/fact.h"
+#include "sim/core/payload.h"
+#include "sim/fault/action.h"
+
+namespace ordain::stepwise {
+
+// A random choice, named by its place within a step. It moves with the step, so removing one client
+// operation changes no other. A choice that a step does not list has the value 0.
+struct StepPick {
+  Stream stream = Stream::node;
+  uint8_t aspect = 0;
+  uint32_t node = 0;  // relative to the step's node
+  uint32_t nth = 0;   // among the step's choices with the same stream, aspect and node
+  uint64_t value = 0;
+
+  // A write with this pick becomes durable in a step of its own. Any other write is instant.
+  bool is_slow_write() const {
+    return stream == Stream::disk && aspect == static_cast<uint8_t>(DiskAspect::latency);
+  }
+};
+using StepPicks = std::vector<StepPick>;
+
+// Returns the pick for the next choice at `site` in a step of `node`, and adds it to `made`.
+inline StepPick& next_pick(StepPicks& made, const Site& site, NodeId node) {
+  StepPick pick{site.stream, site.aspect, site.a - node.value};
+  for (const StepPick& old : made) {
+    if (old.stream == pick.stream && old.aspect == pick.aspect && old.node == pick.node) ++pick.nth;
+  }
+  return made.emplace_back(pick);
+}
+
+struct Step {
+  // A replay replaces `any` by the event number `key` of those that are enabled at the node.
+  enum class Kind : uint8_t { start, any, deliver, timer, write, crash, restart, wipe, clock };
+
+  Kind kind = Kind::start;
+  uint8_t timer = 0;
+  bool duplicates = false;  // the delivery leaves a copy of the message in flight
+  ClockChange change = ClockChange::jump;
+  uint16_t channel = 0;
+  uint32_t id = 0;     // survives edits of the list
+  uint32_t cause = 0;  // the id of the step that sent the message or began the write
+  NodeId node{0};
+  NodeId from{};
+  Time at{};         // it happens no earlier, which preserves what nodes read from their clocks
+  uint64_t key = 0;  // a timer's key, a message's hash, or the amount of a clock change
+  const MessageType* type = nullptr;
+  const FactType* awaits = nullptr;  // the fact that triggered the crash
+  std::shared_ptr<const StepPicks> picks{};
+
+  bool is_fault() const { return kind >= Kind::crash; }
+  bool has_cause() const { return kind == Kind::deliver || kind == Kind::write; }
+};
+
+inline void change_clock(Clock& clock, const Step& step, Time now) {
+  const auto amount = static_cast<int64_t>(step.key);
+  if (step.change == ClockChange::jump) clock.jump(now, Duration{amount});
+  if (step.change == ClockChange::drift) clock.set_drift(now, amount);
+  if (step.change == ClockChange::freeze) clock.freeze(now);
+  if (step.change == ClockChange::thaw) clock.thaw(now);
+}
+
+// The first step starts all nodes, and is not counted.
+using StepList = std::vector<Step>;
+
+}  // namespace ordain::stepwise

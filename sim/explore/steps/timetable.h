@@ -1,0 +1,44 @@
+// The overrides and faults that make a timed run follow a replay, step by step. Each step of a
+// replay has a moment of its own, so the timed run has no ties to break.
+#pragma once
+
+#include <vector>
+
+#include "sim/explore/steps/step.h"
+#include "sim/fault/fault_spec.h"
+
+namespace ordain::stepwise {
+
+class Timetable {
+ public:
+  // A run that `heals` continues after the steps, so its timers and writes are only postponed.
+  explicit Timetable(bool heals) : heals_(heals) {}
+
+  struct MessageName {
+    NodeId from, to;
+    uint32_t number = 0;
+  };
+  void arrives(const MessageName& message, bool copy, Duration late);
+  void is_lost(const MessageName& message);
+  void stays_in_flight(const MessageName& message);
+
+  // `nth` counts the timers that the node has set, or its writes.
+  void fires(NodeId node, uint64_t nth, Duration late);
+  void does_not_fire(NodeId node, uint64_t nth, Duration overdue);
+  void becomes_durable(NodeId node, uint64_t nth, Duration latency);
+  void stays_unsynced(NodeId node, uint64_t nth, Duration waited);
+
+  void chooses(const Site& site, uint64_t value);
+  void injects(const Step& fault, Time at);
+
+  Overrides overrides;
+  std::vector<FaultRule> faults;
+  Duration duration;
+
+ private:
+  Duration beyond(Duration waited) const;
+
+  bool heals_;
+};
+
+}  // namespace ordain::stepwise
