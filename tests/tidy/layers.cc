@@ -46,13 +46,15 @@ const std::map<std::string, std::vector<std::string>>& arrows() {
       {"sim/explore", {"sim/scenario", "sim/platform"}},
       {"protocols", {"sim/scenario"}},
       {"tools/process", {"sim/platform"}},
+      {"tools/runner", {"sim/core"}},
       {"tools/files", {"sim/explore", "tools/process"}},
       {"tools/api", {"tools/files"}},
       {"tools/report", {"tools/api"}},
       {"tools/explorer", {"tools/api"}},
       {"tools/live", {"tools/api"}},
       {"tools/new", {"tools/files"}},
-      {"tools/cli", {"tools/explorer", "tools/live", "tools/report", "tools/new", "protocols"}},
+      {"tools/programs", {"tools/report", "tools/runner", "protocols/maelstrom"}},
+      {"tools/cli", {"tools/explorer", "tools/live", "tools/programs", "tools/new", "protocols"}},
       {"tools/library", {"tools/cli", "protocols/kv"}},
       {"tools/wasm", {"tools/explorer", "protocols"}},
   };
@@ -107,7 +109,8 @@ std::vector<std::string> allowed_layers(const SourceFile& file) {
   const std::string layer = layer_of(file.path);
   if (!layer.starts_with("protocols/")) return layers_below(layer);
   std::vector<std::string> out = layers_below("sim/check");
-  if (is_registration(file.path)) out.push_back("sim/scenario");
+  const bool speaks_json = layer == "protocols/maelstrom";
+  if (is_registration(file.path) || speaks_json) out.push_back("sim/scenario");
   return out;
 }
 

@@ -8,6 +8,7 @@
 #include "sim/run/export/event_text.h"
 #include "tools/cli/explore_report.h"
 #include "tools/cli/options.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_report.h"
 #include "tools/process/interrupt.h"
@@ -27,6 +28,10 @@ any order and timers fire at any time, as often as the bounds allow.
 
 Exit status: 0 passed (ended as the scenario expects), 1 failed, 2 bad input,
 3 internal error, 4 undecided, 130 interrupted.)";
+
+constexpr const char* kWhyProgramsAreNotExplored =
+    "a program cannot be model-checked, because its states cannot be compared; use `fuzz` or `test "
+    "--runs` with --bin";
 
 struct ExploreVerb {
   ScenarioOptions scenario;
@@ -51,6 +56,7 @@ Scenario ExploreVerb::load() const {
 }
 
 int ExploreVerb::execute() const {
+  const BoundProgram none(kWhyProgramsAreNotExplored);
   const Scenario loaded = load();
   const Palette palette = output.palette();
   const auto print_header = [&](const Scenario& explored) {
@@ -111,6 +117,7 @@ void add_explore_verb(CLI::App& app, int& status) {
   verb->add_option("--save-repro", options->repro,
                    "save the first counterexample here; default: SCENARIO-PROPERTY.repro.json")
       ->option_text("FILE");
+  refuse_program_option(*verb, kWhyProgramsAreNotExplored);
   add_output_options(*verb, options->output);
   verb->callback([options, &status] { status = options->execute(); });
 }

@@ -206,7 +206,7 @@ void describe_best(const Scenario& failing, const Registry& registry, shrinking:
 ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
                            const ShrinkOptions& options) {
   ShrinkOutcome out;
-  if (failing.repro() != nullptr && is_lost(read_repro(failing).property)) {
+  if (failing.repro() != nullptr && is_lost(read_repro(failing))) {
     out.found = "this run crashes or hangs the simulator process";
     return out;
   }
