@@ -11,7 +11,6 @@ namespace ordain::api {
 namespace {
 
 constexpr uint64_t kShortRepro = 40;  // steps; a shrunk repro up to this length is not shrunk again
-constexpr uint64_t kWhyReplays = 2000, kWhyReplaysOfPrograms = 150;
 constexpr Duration kWhyTime = seconds(30);
 
 bool has_programs(const RunSpec& spec) {
@@ -47,8 +46,7 @@ ShrinkOutcome shrink_for_why(const Registry& registry, const PreparedRun& failin
                              const Control& control) {
   Scenario scenario = failing.scenario;
   scenario.tree.erase("repro");  // the first violation counts, even if another one was saved
-  ordain::ShrinkOptions limits;
-  limits.max_replays = has_programs(failing.spec) ? kWhyReplaysOfPrograms : kWhyReplays;
+  ordain::ShrinkOptions limits;  // the default budget, which is small for programs
   limits.time = kWhyTime;
   limits.stop = control.stop;
   limits.progress = [&](const ShrinkProgress& now) {
@@ -71,7 +69,7 @@ ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Cont
   NumberedSteps steps =
       steps_to_first_violation(failing, fact_phrases(failing.scenario, registry), control);
   StepsOrigin origin = StepsOrigin::already_shrunk;
-  if (!is_shrunk(failing.scenario) || steps.count > kShortRepro) {
+  if (!is_shrunk(failing.scenario) || steps.count - steps.after_healing > kShortRepro) {
     ShrinkOutcome outcome = shrink_for_why(registry, failing, control);
     origin = outcome.recurs ? StepsOrigin::shrunk : StepsOrigin::not_shrunk;
     if (outcome.recurs) steps = std::move(outcome.steps);

@@ -41,7 +41,8 @@ class StepPrinter {
     const std::string what = first > last ? "entries without a number are"
                              : first == last
                                  ? "step " + from + " is"
-                                 : "steps " + from + " to " + std::to_string(last) + " are";
+                                 : "steps " + from + (first + 1 == last ? " and " : " to ") +
+                                       std::to_string(last) + " are";
     row("", "...", what + " omitted", Colour::dim);
   }
 
@@ -58,11 +59,22 @@ class StepPrinter {
     }
     if (step.omitted_changes > 0) changes.push_back(count(step.omitted_changes, "more change"));
     if (!changes.empty()) row("", "state", join(changes, "; "), Colour::plain);
-    for (const StepReport& report : step.reports) {
-      const Colour colour =
-          report.kind == "fact" || report.kind == "op" ? Colour::cyan : Colour::dim;
-      row("", report.kind, report.text, colour);
+    for (const StepReport& report : merged(step.reports)) {
+      const bool checked = report.kind == "fact" || report.kind == "op";
+      row("", report.kind, report.text, checked ? Colour::cyan : Colour::dim);
     }
+  }
+
+  static std::vector<StepReport> merged(const std::vector<StepReport>& reports) {
+    std::vector<StepReport> out;
+    for (const StepReport& report : reports) {
+      if (!out.empty() && out.back().kind == report.kind && report.kind != "log") {
+        out.back().text += "; " + report.text;
+      } else {
+        out.push_back(report);
+      }
+    }
+    return out;
   }
 
   void row(const std::string& number, const std::string& label, const std::string& text,
@@ -107,7 +119,7 @@ class StepPrinter {
 
 std::string counterexample_text(const NumberedSteps& steps, const std::string& remark,
                                 const Palette& palette) {
-  const std::string about = count(steps.count, "step") + (remark.empty() ? "" : "; " + remark);
+  const std::string about = steps.length() + (remark.empty() ? "" : "; " + remark);
   return wrapped(palette, "Counterexample (" + about + "):") + steps_text(steps, palette);
 }
 

@@ -8,6 +8,8 @@
 
 namespace ordain::cli {
 
+inline constexpr const char* kShrunkRemark = "shrunk, so its nodes and values may differ";
+
 // Returns the steps under a heading with their number and the `remark`, which may be empty.
 std::string counterexample_text(const NumberedSteps& steps, const std::string& remark,
                                 const Palette& palette);

@@ -131,8 +131,7 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
     out += labelled(palette, "", "shrinking stopped early; `shrink` can continue from the repro");
   }
   if (!saved.steps.empty()) {
-    out += "\n" +
-           counterexample_text(saved.steps, "shrunk, so its nodes and values may differ", palette);
+    out += "\n" + counterexample_text(saved.steps, kShrunkRemark, palette);
   }
   return out;
 }

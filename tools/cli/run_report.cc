@@ -154,8 +154,7 @@ std::string findings_text(const RunReport& report, const Palette& palette) {
 }
 
 std::string why_text(const ToldWhy& why, const Palette& palette) {
-  const char* source =
-      why.shrunk ? "from the shrunk run, whose nodes and values may differ" : "from this run";
+  const char* source = why.shrunk ? kShrunkRemark : "of this run";
   return wrapped(palette, std::string("Steps to check first (") + source + "):") +
          steps_text(why.counterexample.highlights(), palette);
 }

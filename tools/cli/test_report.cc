@@ -5,6 +5,7 @@
 #include "sim/core/output.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/save_failures.h"
+#include "tools/cli/counterexample_text.h"
 #include "tools/cli/result_line.h"
 #include "tools/files/typed_command.h"
 
@@ -55,8 +56,7 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
 
 std::string shrunk_lines(const api::SavedFailure& saved, const Palette& palette) {
   if (!saved.shrunk || !saved.original) return "";
-  std::string out = "Counterexample (shrunk, so its nodes and values may differ):\n" +
-                    retold(palette, saved.story) + "\n";
+  std::string out = counterexample_text(saved.steps, kShrunkRemark, palette) + "\n";
   out += labelled(palette, "before", story_size_text(*saved.original));
   out += labelled(palette, "after", story_size_text(*saved.shrunk));
   if (saved.shrinking_cut_short) {

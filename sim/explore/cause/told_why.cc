@@ -1,7 +1,6 @@
 #include "sim/explore/cause/told_why.h"
 
 #include "sim/base/text.h"
-#include "sim/run/export/event_text.h"
 
 namespace ordain {
 namespace {
@@ -35,11 +34,11 @@ std::string advice_text(const NumberedSteps& steps) {
 void ToldWhy::conclude(NumberedSteps steps, StepsOrigin origin) {
   counterexample = std::move(steps);
   shrunk = origin == StepsOrigin::shrunk;
-  const std::string length = count(counterexample.count, "step");
+  const std::string length = counterexample.length();
   const std::string counterfactual = in_counterexample ? " " + cause : "";
   if (origin == StepsOrigin::not_shrunk) {
     cause = "The run has " + length + " and was not shrunk, so most may be irrelevant. ";
-  } else if (counterexample.count > kReadableSteps && !counterexample.liveness) {
+  } else if (counterexample.count - counterexample.after_healing > kReadableSteps) {
     cause = "The shrunk run still has " + length + ", so many may be irrelevant. ";
   } else {
     cause = (shrunk ? "The failure shrinks to " : "The counterexample has ") + length + ". ";

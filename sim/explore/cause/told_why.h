@@ -32,7 +32,8 @@ struct ToldWhy {
 
   // Sets the counterexample, and the summary from it and the counterfactual.
   void conclude(NumberedSteps steps, StepsOrigin origin);
-  std::string text() const { return avoidable.empty() ? cause : cause + " " + avoidable; }
+  // Leaves out `avoidable`, whose step may be any that the failure needs, such as a timer.
+  std::string text() const { return cause; }
 
   // The same members for the command line, repros and the page, inside of an object that is open:
   // text, avoidable, passes; without, setting, event, step and time where there is a cause;

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "sim/run/export/event_text.h"
+
 namespace ordain {
 namespace {
 
@@ -51,8 +53,15 @@ void write_numbered_step(const NumberedStep& step, std::string_view time_name, J
 
 }  // namespace
 
+std::string NumberedSteps::length() const {
+  if (after_healing == 0) return ordain::count(count, "step");
+  if (after_healing == count) return ordain::count(count, "step") + " of the liveness phase";
+  return ordain::count(count - after_healing, "step") + ", then " + std::to_string(after_healing) +
+         " in the liveness phase";
+}
+
 NumberedSteps NumberedSteps::highlights() const {
-  NumberedSteps out{{}, count, idle_timers, liveness, ending};
+  NumberedSteps out{{}, count, idle_timers, liveness, ending, after_healing};
   bool gap = false;
   for (const NumberedStep& step : steps) {
     gap = gap || step.follows_gap || !step.highlighted;
@@ -66,6 +75,7 @@ NumberedSteps NumberedSteps::highlights() const {
 void NumberedSteps::write(JsonWriter& out, std::string_view time_name) const {
   out.begin_object();
   out.field("count", count);
+  out.field("after_healing", after_healing);
   out.field("idle_timers", idle_timers);
   out.key("steps");
   out.begin_array();

@@ -45,10 +45,12 @@ struct NumberedStep {
 struct NumberedSteps {
   std::vector<NumberedStep> steps;  // of a long run, only some. The last one is always there
   uint64_t count = 0;               // of numbered steps, including omitted ones
-  uint64_t idle_timers = 0;  // timer steps of programs without any effect; they have no entry
-  bool liveness = false;     // no step violates the property; a goal is never reached
-  std::string ending;        // the violation as a sentence; empty if nothing was recorded
+  uint64_t idle_timers = 0;    // timer steps of programs without any effect; they have no entry
+  bool liveness = false;       // no step violates the property; a goal is never reached
+  std::string ending;          // the violation as a sentence; empty if nothing was recorded
+  uint64_t after_healing = 0;  // of `count`, the steps of the liveness phase if `liveness` is set
 
+  std::string length() const;  // "17 steps", "4 steps, then 528 after healing"
   bool empty() const { return ending.empty(); }
   NumberedSteps highlights() const;  // omits the steps that are not highlighted
 

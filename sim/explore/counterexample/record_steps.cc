@@ -30,9 +30,12 @@ class StepCollector {
   StepCollector(bool misses_goal, bool folds_timers)
       : misses_goal_(misses_goal), folds_timers_(folds_timers) {}
 
-  void take_call(const std::vector<TraceEvent>& events, uint64_t call) {
+  void take_call(const std::vector<TraceEvent>& events, uint64_t call, bool violates) {
     call_ = call;
-    if (folds_timers_ && events.size() == 1 && events.front().kind == EventKind::timer) {
+    violates_ = violates;
+    current_ = nullptr;
+    if (folds_timers_ && !violates && events.size() == 1 &&
+        events.front().kind == EventKind::timer) {
       ++idle_timers_;
       return;
     }
@@ -40,6 +43,7 @@ class StepCollector {
   }
 
   uint64_t count() const { return count_; }
+  uint64_t after_healing() const { return healed_ ? count_ - before_healing_ : 0; }
   uint64_t idle_timers() const { return idle_timers_; }
   std::vector<TracedStep> finish() {
     std::vector<TracedStep> out = before_.take();
@@ -49,46 +53,51 @@ class StepCollector {
 
  private:
   void take(const TraceEvent& event) {
-    if (event.kind == EventKind::phase && event.a == 1) healed_ = misses_goal_;
-    StepWindow& window = healed_ ? after_ : before_;
-    TracedStep* step = window.last();
-    const bool is_drop = event.kind == EventKind::drop;
-    const bool begins = !is_drop && (step == nullptr || !continues(*step, event));
-    if (begins) {
-      step = &window.add({});
-      step->index = entries_++;
-      step->numbered = call_ > 0 && is_numbered(event);
-      step->number = count_ += step->numbered ? 1 : 0;
-      step->first_call = call_;
-      step->trigger = event;
+    if (event.kind == EventKind::drop) return add_drop(event);
+    if (event.kind == EventKind::phase && misses_goal_) {
+      healed_ = true;
+      before_healing_ = count_;
     }
-    const MessageJourney journey = messages_.take(event, count_);
-    if (is_drop) return add_drop(event, journey);
-    step->last_call = call_;
-    step->last_event = event.number;
-    if (event.kind == EventKind::send && event.node == event.peer) self_sent_[event.node] = count_;
-    if (begins) step->journey = journey;
-    if (begins && event.node == event.peer) step->journey.sent_in = self_sent_[event.node];
-    if ((!begins || call_ == 0) && is_reported(event)) step->add_effect(event);
+    StepWindow& window = healed_ ? after_ : before_;
+    const bool to_itself = event.kind == EventKind::deliver && event.node == event.peer;
+    if (to_itself) {  // it arrives at once, and is part of the step that sent it
+      current_ = window.current_of(event.node, event.time);
+      if (violates_ && current_ != window.last()) current_ = nullptr;
+    }
+    const bool begins = current_ == nullptr || !(to_itself || continues(*current_, event));
+    if (begins) {
+      current_ = &window.add({});
+      current_->index = entries_++;
+      current_->numbered = call_ > 0 && is_numbered(event);
+      count_ += current_->numbered ? 1 : 0;
+      current_->number = count_;
+      current_->first_call = call_;
+      current_->trigger = event;
+    }
+    TracedStep& step = *current_;
+    const MessageJourney journey = messages_.take(event, step.number);
+    step.last_call = call_;
+    step.last_event = event.number;
+    if (event.kind == EventKind::send && event.node == event.peer)
+      self_sent_[event.node] = step.number;
+    if (begins) step.journey = journey;
+    if (begins && to_itself) step.journey.sent_in = self_sent_[event.node];
+    if ((!begins || call_ == 0) && is_reported(event)) step.add_effect(event);
   }
 
-  void add_drop(const TraceEvent& event, const MessageJourney& journey) {
+  void add_drop(const TraceEvent& event) {
     if (event.node == event.peer) return;
-    TracedStep* sender = after_.find(journey.sent_event);
-    if (sender == nullptr) sender = before_.find(journey.sent_event);
+    const uint64_t sent = messages_.take(event, count_).sent_event;
+    TracedStep* sender = after_.find(event.peer, sent);
+    if (sender == nullptr) sender = before_.find(event.peer, sent);
     if (sender != nullptr) sender->add_drop(event);
   }
 
-  // Returns whether the event belongs to the step before it.
+  // Returns whether the event belongs to the step that has begun earlier in this call.
   bool continues(const TracedStep& step, const TraceEvent& event) const {
     if (call_ == 0) return true;
     const TraceEvent& trigger = step.trigger;
     const bool own = step.numbered && trigger.node == event.node;
-    if (event.kind == EventKind::deliver) {  // a message to itself arrives at once
-      return event.node == event.peer && trigger.time == event.time &&
-             (own || step.first_call == 0);
-    }
-    if (step.last_call != call_) return false;
     switch (event.kind) {
       case EventKind::start:
       case EventKind::clock:
@@ -121,10 +130,12 @@ class StepCollector {
 
   const bool misses_goal_, folds_timers_;
   bool healed_ = false;
+  bool violates_ = false;          // this call does, so its step must come last
+  TracedStep* current_ = nullptr;  // the step that this call has last added to
   StepWindow before_{kUntilViolation}, after_{kAfterHealing};
   LateMessages messages_;
   std::map<NodeId, uint64_t> self_sent_;  // the last step that sent a message to its own node
-  uint64_t call_ = 0, entries_ = 0, count_ = 0, idle_timers_ = 0;
+  uint64_t call_ = 0, entries_ = 0, count_ = 0, before_healing_ = 0, idle_timers_ = 0;
 };
 
 void throw_if_stopped(const RecordStepsOptions& options) {
@@ -140,10 +151,11 @@ void collect_steps(Run& run, const Violation& violation, const RecordStepsOption
   Trace& trace = run.world().trace();
   bool more = true;
   for (uint64_t call = 0;; ++call) {
-    collector.take_call(trace.events(), call);
     const std::vector<Violation>& found = run.report().violations();
-    if (!more || trace.count() > violation.event) return;
-    if (std::any_of(found.begin(), found.end(), is_wanted)) return;
+    const bool violates =
+        trace.count() > violation.event || std::any_of(found.begin(), found.end(), is_wanted);
+    collector.take_call(trace.events(), call, violates);
+    if (violates || !more) return;
     throw_if_stopped(options);
     trace.forget_events();
     more = run.step();
@@ -162,10 +174,7 @@ void add_state_changes(Run run, const std::vector<TracedStep>& traced,
                        const RecordStepsOptions& options, std::vector<NumberedStep>& out) {
   std::multimap<uint64_t, size_t> looks;  // by call: the steps that begin after it or end with it
   for (size_t i = 0; i < traced.size(); ++i) {
-    const EventKind kind = traced[i].trigger.kind;
-    const bool handled =
-        kind == EventKind::deliver || kind == EventKind::timer || kind == EventKind::start;
-    if (!traced[i].numbered || !handled) continue;
+    if (!traced[i].numbered || traced[i].trigger.kind == EventKind::crash) continue;
     looks.emplace(traced[i].first_call - 1, i);
     looks.emplace(traced[i].last_call, i);
   }
@@ -244,6 +253,7 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
   StepCollector collector(out.liveness, programs);
   collect_steps(run, violation, options, collector);
   out.count = collector.count();
+  out.after_healing = collector.after_healing();
   out.idle_timers = collector.idle_timers();
 
   std::vector<TracedStep> traced = collector.finish();
@@ -255,7 +265,9 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
     next = 1;
   }
   for (TracedStep& step : traced) {
-    if (out.count > kBusySteps && !step.journey.slow) step.journey.timed_out = kNoNode;
+    const bool busy =
+        out.count - out.after_healing > kBusySteps || step.number > out.count - out.after_healing;
+    if (busy && !step.journey.slow) step.journey.timed_out = kNoNode;
     out.steps.push_back(word_step(step, names, options.phrases));
     out.steps.back().follows_gap = std::exchange(next, step.index + 1) != step.index;
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "sim/base/text.h"
 #include "sim/run/export/brief.h"
@@ -11,7 +12,7 @@ namespace ordain {
 namespace {
 
 constexpr size_t kDeepestPath = 16;
-constexpr size_t kShortList = 30;  // bytes of JSON; such a list is shown whole, before and after
+constexpr size_t kSmallValue = 40;  // bytes of JSON
 
 using JsonParts = std::vector<std::string_view>;
 using JsonMembers = std::vector<std::pair<std::string_view, std::string_view>>;
@@ -47,10 +48,10 @@ bool read_members(std::string_view json, JsonMembers& out) {
     for (size_t i = 0; i + 1 < parts.size(); i += 2) out.emplace_back(parts[i], parts[i + 1]);
     return true;
   }
-  std::map<std::string_view, bool> keys;
+  std::set<std::string_view> keys;
   for (const std::string_view part : parts) {
     const JsonParts pair = part.starts_with('[') ? json_parts(part) : JsonParts();
-    if (pair.size() != 2 || !keys.emplace(pair[0], true).second) return false;
+    if (pair.size() != 2 || !keys.insert(pair[0]).second) return false;
     out.emplace_back(pair[0], pair[1]);
   }
   return true;
@@ -64,13 +65,16 @@ class StateDiff {
                size_t depth) {
     if (before == after) return;
     const auto both = [&](char c) { return before.starts_with(c) && after.starts_with(c); };
-    const bool flat = before.find('{') == before.npos && after.find('{') == after.npos;
-    const bool whole = both('[') && flat && std::max(before.size(), after.size()) <= kShortList &&
-                       !before.starts_with("[[") && !after.starts_with("[[");
-    if (whole || depth == kDeepestPath || !(both('{') || both('['))) {
-      changes_.push_back({path, value_text(path, before), value_text(path, after)});
+    if (depth == kDeepestPath || !(both('{') || both('[')) ||
+        (both('[') && is_small(before) && is_small(after))) {
+      replace(path, before, after);
     } else if (JsonMembers old, now; read_members(before, old) && read_members(after, now)) {
+      const size_t known = changes_.size();
       compare_members(path, old, now, both('{'), depth + 1);
+      if (depth == 0 || changes_.size() < known + 2 || !is_small(before) || !is_small(after))
+        return;
+      changes_.resize(known);  // a small record, such as a ballot, reads better as a whole
+      replace(path, before, after);
     } else {
       compare_lists(path, json_parts(before), json_parts(after), depth + 1);
     }
@@ -79,6 +83,17 @@ class StateDiff {
   std::vector<FieldChange> take() { return std::move(changes_); }
 
  private:
+  static bool is_small(std::string_view json) {
+    return json.size() <= kSmallValue && json.find_first_of("{[", 1) == json.npos;
+  }
+
+  void replace(const std::string& path, std::string_view before, std::string_view after) {
+    FieldChange change{path, value_text(path, before), value_text(path, after)};
+    if (change.before == "[]" && change.after.starts_with('{')) change.before = "{}";  // a set
+    if (change.after == "[]" && change.before.starts_with('{')) change.after = "{}";
+    changes_.push_back(std::move(change));
+  }
+
   void compare_members(const std::string& path, const JsonMembers& before, const JsonMembers& after,
                        bool named, size_t depth) {
     const auto path_of = [&](std::string_view key) {
@@ -199,6 +214,7 @@ std::string with_readable_numbers(std::string_view fields) {
     const std::string_view sign = fields.substr(end, fields.substr(end, 1) == "\\" ? 2 : 1);
     key = sign == "=" ? word : "";
     quoted = quoted != (sign == "\"");
+    if (!quoted && sign == "}" && out.ends_with(' ')) out.pop_back();
     out += sign;
     at = end + std::max<size_t>(sign.size(), 1);
   }

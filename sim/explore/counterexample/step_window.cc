@@ -41,9 +41,17 @@ TracedStep& StepWindow::add(TracedStep step) {
   return recent_.emplace_back(std::move(step));
 }
 
-TracedStep* StepWindow::find(uint64_t event) {
+TracedStep* StepWindow::current_of(NodeId node, Time now) {
+  for (auto step = recent_.rbegin(); step != recent_.rend() && step->trigger.time == now; ++step) {
+    if (step->first_call == 0 || (step->numbered && step->trigger.node == node)) return &*step;
+  }
+  return nullptr;
+}
+
+TracedStep* StepWindow::find(NodeId node, uint64_t event) {
   const auto has = [&](const TracedStep& step) {
-    return step.trigger.number <= event && event <= step.last_event;
+    const bool others = step.numbered && step.trigger.node != node;
+    return !others && step.trigger.number <= event && event <= step.last_event;
   };
   const auto recent = std::find_if(recent_.rbegin(), recent_.rend(), has);
   if (recent != recent_.rend()) return &*recent;

@@ -39,8 +39,11 @@ class StepWindow {
 
   TracedStep& add(TracedStep step);
   TracedStep* last() { return recent_.empty() ? nullptr : &recent_.back(); }
-  TracedStep* find(uint64_t event);  // the step with this event, or null if it was not kept
-  std::vector<TracedStep> take();    // call once
+  // Returns the node's last step if that happened at `now`, or else the start if that did, or null.
+  TracedStep* current_of(NodeId node, Time now);
+  // Returns the step in which the node had this event, or null if it was not kept.
+  TracedStep* find(NodeId node, uint64_t event);
+  std::vector<TracedStep> take();  // call once
 
  private:
   void evict_oldest();

@@ -16,8 +16,6 @@
 namespace ordain::bench {
 namespace {
 
-constexpr uint64_t kWhyReplays = 2000;  // as in --why
-
 // A step lasts until the next one begins. A bug that acts at the start counts only if that is
 // shown.
 bool shows_event(const NumberedSteps& steps, const PlantedStep& acted) {
@@ -33,7 +31,6 @@ std::string judge_mutant(const Row& row) {
   Value tree = given.tree;
   tree.erase("mutants");
   ShrinkOptions options;
-  options.max_replays = kWhyReplays;
   options.time = seconds(3600);
   const ShrinkOutcome shrunk =
       shrink(read_scenario(std::move(tree), given.source, hidden), hidden, options);
@@ -53,7 +50,7 @@ std::string judge_mutant(const Row& row) {
   out.number(shown ? 1 : 0);
   out.number(std::count_if(highlights.begin(), highlights.end(),
                            [](const NumberedStep& step) { return step.numbered; }));
-  out.number(shrunk.steps.count);
+  out.number(shrunk.steps.count - shrunk.steps.after_healing);
   return out.take();
 }
 

@@ -63,6 +63,7 @@ export interface Violation {
 // The numbered steps that `ordain replay` prints (sim/explore/counterexample/numbered_steps.h).
 export interface Counterexample {
   count: number; // of numbered steps, including omitted ones
+  after_healing: number; // of these, the steps of the liveness phase if `liveness` is set
   idle_timers: number; // timer steps of programs without any effect, which are not listed
   steps: NumberedStep[];
   liveness: boolean; // no step violates the property; a goal is never reached
