@@ -84,7 +84,7 @@ Value renamed(Value tree, const Renaming& renaming) {
 
 }  // namespace
 
-std::vector<uint64_t> by_mentions(const Value& tree, char kind, uint64_t count) {
+std::vector<uint64_t> by_mentions(const Value& tree, char kind, uint64_t count, uint64_t first) {
   std::map<std::string, uint64_t> counts;
   for (const char* key : kNamers) {
     if (const Value* inner = tree.find(key)) count_names(*inner, counts);
@@ -93,19 +93,20 @@ std::vector<uint64_t> by_mentions(const Value& tree, char kind, uint64_t count) 
     for (const Key& key : overrides->keys) count_words(key.name, counts);
   }
   std::vector<uint64_t> out(count);
-  std::iota(out.begin(), out.end(), uint64_t{1});
+  std::iota(out.begin(), out.end(), first);
   std::stable_sort(out.begin(), out.end(), [&](uint64_t a, uint64_t b) {
     return counts[kind + std::to_string(a)] > counts[kind + std::to_string(b)];
   });
   return out;
 }
 
-Value with_nodes(Value tree, char kind, uint64_t count, std::vector<uint64_t> kept) {
+Value with_nodes(Value tree, char kind, uint64_t count, std::vector<uint64_t> kept,
+                 uint64_t first) {
   std::sort(kept.begin(), kept.end());
   Renaming renaming;
-  for (uint64_t old = 1; old <= count; ++old) renaming[kind + std::to_string(old)] = "";
+  for (uint64_t old = first; old < first + count; ++old) renaming[kind + std::to_string(old)] = "";
   for (size_t i = 0; i < kept.size(); ++i) {
-    renaming[kind + std::to_string(kept[i])] = kind + std::to_string(i + 1);
+    renaming[kind + std::to_string(kept[i])] = kind + std::to_string(first + i);
   }
   return renamed(std::move(tree), renaming);
 }

@@ -9,11 +9,12 @@
 namespace ordain::shrinking {
 
 // The numbers of the servers ('n') or clients ('c'), those that the story names most first; among
-// equals in their order.
-std::vector<uint64_t> by_mentions(const Value& tree, char kind, uint64_t count);
+// equals in their order. `first` is the lowest number of the kind.
+std::vector<uint64_t> by_mentions(const Value& tree, char kind, uint64_t count, uint64_t first = 1);
 
 // Of `count` nodes of the kind those in `kept` stay and get the first names, in their order. What
 // was only about others goes with them: faults, settings of their clocks, overrides.
-Value with_nodes(Value tree, char kind, uint64_t count, std::vector<uint64_t> kept);
+Value with_nodes(Value tree, char kind, uint64_t count, std::vector<uint64_t> kept,
+                 uint64_t first = 1);
 
 }  // namespace ordain::shrinking

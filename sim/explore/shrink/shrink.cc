@@ -167,9 +167,9 @@ std::optional<StepStage::Result> run_stages(const Scenario& failing, const Regis
   std::optional<StepStage::Result> stepped;
   if (stage.applies()) {
     run_cluster_passes(search);
-    stepped = stage.shrink(search.best());
+    stepped = stage.shrink(search.best(), search);
     if (search.improvements() > 0 && (!stepped || stepped->trial.size.steps > kReadable)) {
-      std::optional<StepStage::Result> other = stage.shrink(first);
+      std::optional<StepStage::Result> other = stage.shrink(first, search);
       if (other && (!stepped || other->trial.size.steps < stepped->trial.size.steps)) {
         stepped = std::move(other);
       }
@@ -188,8 +188,10 @@ std::optional<StepStage::Result> run_stages(const Scenario& failing, const Regis
   out.in_budget = !search.cut_short();
   if (!stepped) return stepped;
   out.in_budget = out.minimal = stepped->minimal;
-  if (stepped->trial.size.steps >= out.shrunk.steps) return std::nullopt;
-  out.shrunk = stepped->trial.size;
+  const StorySize& size = stepped->trial.size;
+  if (std::pair(size.steps, size.nodes) >= std::pair(out.shrunk.steps, out.shrunk.nodes))
+    return std::nullopt;
+  out.shrunk = size;
   return stepped;
 }
 

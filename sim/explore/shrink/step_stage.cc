@@ -35,14 +35,14 @@ uint64_t StepStage::count_steps(const Value& tree) const {
                                wanted_.is_goal);
 }
 
-std::optional<StepStage::Result> StepStage::shrink(const Value& tree) {
+std::optional<StepStage::Result> StepStage::shrink(const Value& tree, const Search& search) {
   const auto stop = [&] {
     return (options_.stop && options_.stop()) || std::chrono::steady_clock::now() >= end_;
   };
   if (work_ >= budget_ || stop()) return std::nullopt;
   const stepwise::StepTask task{
       [&](const Violation& violation) { return is_wanted(wanted_, violation); }, wanted_.is_goal,
-      budget_ - work_, stop};
+      budget_ - work_, stop, [&](const Value& smaller) { return search.allows(smaller); }};
   stepwise::StepResult found = stepwise::shrink_steps(
       original_, read_scenario(tree, original_.source, registry_), registry_, task);
   work_ += found.work;

@@ -5,7 +5,7 @@
 #include <chrono>
 #include <optional>
 
-#include "sim/explore/shrink/trial.h"
+#include "sim/explore/shrink/search.h"
 
 namespace ordain::shrinking {
 
@@ -23,8 +23,8 @@ class StepStage {
 
   // Whether the method is sound for this failure, and has a budget.
   bool applies() const;
-  // `tree` is the explicit form of the original, or a candidate that the passes have accepted.
-  std::optional<Result> shrink(const Value& tree);
+  // `tree` is the explicit form of the original, or the best of `search`.
+  std::optional<Result> shrink(const Value& tree, const Search& search);
   uint64_t count_steps(const Value& tree) const;
   uint64_t work() const { return work_; }
 

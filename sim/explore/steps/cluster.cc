@@ -54,8 +54,9 @@ void SteppedCluster::begin(const Step& step, Time at) {
 
 void SteppedCluster::start(const Step& first, Timetable* timetable) {
   timetable_ = timetable;
-  has_worked_ = false;
-  events_ = 0;
+  processors_.clear();
+  exact_timers_set_ = 0;
+  events_ = bytes_sent_ = 0;
   seen_.clear();
   effects_.clear();
   own_messages_.clear();
@@ -156,6 +157,7 @@ void SteppedCluster::fire(const Step& step, Time at, size_t place) {
   std::vector<Timer>& timers = nodes_[step.node.value].timers;
   const Timer timer = timers[place];
   timers.erase(timers.begin() + static_cast<ptrdiff_t>(place));
+  if (timer.works) processors_of(step.node).finish(step.node, static_cast<uint32_t>(timer.nth));
   if (timetable_ != nullptr) timetable_->fires(step.node, timer.nth, at - timer.deadline);
   handle(step.node, timer.channel, [&](NodeTable& table, uint32_t slot, const CtxSource& window) {
     table.timer(slot, timer.name, timer.key, window);
@@ -217,6 +219,10 @@ void SteppedCluster::stop(NodeId id) {
   abandon_pending(id);
   node.up = false;
   node.timers.clear();
+  if (!processors_.empty()) {
+    processors_of(id).give_up_all(now_, id);
+    follow_plan(processors_of(id));
+  }
   if (node.barrier) {
     const Disk::CrashLoss loss =
         node.barrier->disk.crash(id, now_, disk_, choices_, may_damage(id));
@@ -237,29 +243,23 @@ void SteppedCluster::restart(NodeId id) {
 }
 
 void SteppedCluster::release(NodeId id, Effect& effect, const EffectList& list) {
-  Node& node = nodes_[id.value];
   const uint16_t channel = effect.channel;
   switch (effect.kind) {
     case EffectKind::send:
       return send(id, effect);
     case EffectKind::cancel_timer:
       return cancel_timer(id, effect);
-    case EffectKind::set_timer: {
-      cancel_timer(id, effect);
-      const Duration after = std::clamp(node.clock.to_virtual(effect.delay), Duration{}, kForever);
-      return node.timers.push_back(
-          {effect.number, ++node.timers_set, now_ + after, channel, effect.name});
-    }
+    case EffectKind::set_timer:
+    case EffectKind::work:
+    case EffectKind::read:
+      return set_timer(id, effect);
     case EffectKind::fact:
       return seen_.facts.push_back(
           {list.facts[effect.number], groups_[channel].inside(id), now_, events_++, channel, id});
     case EffectKind::operation:
       return seen_.operations.push_back(
           {list.operations[effect.number], groups_[channel].inside(id), now_, events_++, channel});
-    case EffectKind::work:
-    case EffectKind::read:
-      has_worked_ = true;
-      return;
+
     default:
       SIM_ASSERT(!is_write(effect.kind));  // a node that writes declares its Area
   }
@@ -268,6 +268,7 @@ void SteppedCluster::release(NodeId id, Effect& effect, const EffectList& list) 
 void SteppedCluster::send(NodeId id, Effect& effect) {
   SIM_ASSERT(effect.to.value < size());
   ++events_;
+  bytes_sent_ += effect.payload.bytes();
   if (effect.to == id) {
     return own_messages_.push_back({id, effect.channel, std::move(effect.payload)});
   }
@@ -277,6 +278,27 @@ void SteppedCluster::send(NodeId id, Effect& effect) {
                             life, effect.channel});
 }
 
+void SteppedCluster::set_timer(NodeId id, const Effect& effect) {
+  cancel_timer(id, effect);
+  Node& node = nodes_[id.value];
+  Timer timer{effect.number,
+              0,
+              now_,
+              effect.channel,
+              effect.name,
+              effect.kind != EffectKind::set_timer,
+              effect.kind == EffectKind::work};
+  timer.nth = timer.exact ? ++exact_timers_set_ : ++node.timers_set;
+  if (timer.works) {
+    Processors& processors = processors_of(id);
+    timer.deadline =
+        processors.done_at(now_, processors.add(now_, id, exact_timers_set_, effect.delay));
+  } else if (!timer.exact) {
+    timer.deadline = now_ + std::clamp(node.clock.to_virtual(effect.delay), Duration{}, kForever);
+  }
+  node.timers.push_back(timer);
+}
+
 void SteppedCluster::cancel_timer(NodeId id, const Effect& effect) {
   std::vector<Timer>& timers = nodes_[id.value].timers;
   const auto found = std::find_if(timers.begin(), timers.end(), [&](const Timer& timer) {
@@ -284,8 +306,43 @@ void SteppedCluster::cancel_timer(NodeId id, const Effect& effect) {
            timer.channel == effect.channel;
   });
   if (found == timers.end()) return;
-  if (timetable_ != nullptr) timetable_->does_not_fire(id, found->nth, now_ - found->deadline);
+  const Timer timer = *found;
   timers.erase(found);
+  if (timer.works) {
+    processors_of(id).give_up(now_, id, static_cast<uint32_t>(timer.nth));
+    follow_plan(processors_of(id));
+  }
+  if (timetable_ != nullptr && !timer.exact) {
+    timetable_->does_not_fire(id, timer.nth, now_ - timer.deadline);
+  }
+}
+
+Processors& SteppedCluster::processors_of(NodeId id) {
+  return processors_.try_emplace(groups_.first_on_host(id), 1).first->second;
+}
+
+void SteppedCluster::follow_plan(const Processors& processors) {
+  for (const Processors::Work& work : processors.work()) {
+    for (Timer& timer : nodes_[work.node.value].timers) {
+      if (timer.works && timer.nth == work.number) timer.deadline = processors.done_at(now_, work);
+    }
+  }
+}
+
+std::pair<const SteppedCluster::Timer*, NodeId> SteppedCluster::first_exact_timer() const {
+  const Timer* first = nullptr;
+  NodeId owner;
+  for (NodeId id(0); exact_timers_set_ > 0 && id.value < size(); ++id.value) {
+    for (const Timer& timer : node(id).timers) {
+      if (!timer.exact) continue;
+      if (first == nullptr ||
+          std::pair(timer.deadline, timer.nth) < std::pair(first->deadline, first->nth)) {
+        first = &timer;
+        owner = id;
+      }
+    }
+  }
+  return {first, owner};
 }
 
 // Notes that the node's timers and its write have not ended by now.
@@ -293,7 +350,7 @@ void SteppedCluster::abandon_pending(NodeId id) {
   if (timetable_ == nullptr) return;
   const Node& node = nodes_[id.value];
   for (const Timer& timer : node.timers) {
-    timetable_->does_not_fire(id, timer.nth, now_ - timer.deadline);
+    if (!timer.exact) timetable_->does_not_fire(id, timer.nth, now_ - timer.deadline);
   }
   if (node.writing()) timetable_->stays_unsynced(id, node.write, now_ - node.write_began);
 }

@@ -3,7 +3,9 @@
 // reset instead of rebuilt: a short list of steps replays in microseconds.
 #pragma once
 
+#include <map>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "sim/explore/steps/timetable.h"
@@ -16,10 +18,12 @@ class SteppedCluster : private Strategy {
  public:
   struct Timer {
     uint64_t key = 0;
-    uint64_t nth = 0;
+    uint64_t nth = 0;  // among the node's timers, or among all exact ones
     Time deadline;
     uint16_t channel = 0;
     uint8_t name = 0;
+    bool exact = false;  // it ends work or a read, which no override can postpone
+    bool works = false;
   };
   struct Message {
     Payload payload;
@@ -50,7 +54,7 @@ class SteppedCluster : private Strategy {
     bool writing() const { return barrier && barrier->disk.writing(); }
   };
 
-  // Requires a spec whose clocks have no ranges.
+  // Requires a spec whose clocks have no ranges, and whose machines are the default.
   explicit SteppedCluster(const RunSpec& spec);
   SteppedCluster(const SteppedCluster&) = delete;
   SteppedCluster& operator=(const SteppedCluster&) = delete;
@@ -75,10 +79,13 @@ class SteppedCluster : private Strategy {
   const Link& link(NodeId from, NodeId to) const { return links_[from.value * size() + to.value]; }
   const Clock& faultless_clock(NodeId id) const { return first_clocks_[id.value]; }
   bool may_damage(NodeId id) const;
-  // A node has used a processor or read its disk. No override can move the end of that.
-  bool has_worked() const { return has_worked_; }
+  // Returns the exact timer that is due first, and its node; or null.
+  std::pair<const Timer*, NodeId> first_exact_timer() const;
   Observations& observations() { return seen_; }
-  uint64_t events() const { return events_; }
+  // Estimates what the handlers have cost since the start, in steps of a usual protocol.
+  uint64_t cost() const {
+    return events_ / 4 + bytes_sent_ / 256 + uint64_t{exact_timers_set_} * 16;
+  }
 
  private:
   struct OwnMessage {
@@ -99,7 +106,10 @@ class SteppedCluster : private Strategy {
   void restart(NodeId id);
   void release(NodeId id, Effect& effect, const EffectList& list);
   void send(NodeId id, Effect& effect);
+  void set_timer(NodeId id, const Effect& effect);
   void cancel_timer(NodeId id, const Effect& effect);
+  Processors& processors_of(NodeId id);
+  void follow_plan(const Processors& processors);
   void abandon_pending(NodeId id);
   void submit_write(NodeId id);
   void complete_write(NodeId id);
@@ -112,9 +122,10 @@ class SteppedCluster : private Strategy {
 
   Time now_;
   std::vector<Node> nodes_;
-  std::vector<Link> links_;  // by sender, then receiver
-  bool has_worked_ = false;
-  uint64_t events_ = 0;
+  std::vector<Link> links_;                  // by sender, then receiver
+  std::map<NodeId, Processors> processors_;  // by the first node of each machine that has worked
+  uint32_t exact_timers_set_ = 0;
+  uint64_t events_ = 0, bytes_sent_ = 0;
   Observations seen_;
   Timetable* timetable_ = nullptr;
 

@@ -19,6 +19,18 @@ void FaultLimits::begin_replay() {
   reported_.clear();
 }
 
+void FaultLimits::continue_from(const FaultLimits& larger, const std::vector<NodeId>& old_ids) {
+  fixed_ = true;
+  clock_error_ = larger.clock_error_;
+  most_ = larger.most_;
+  for (size_t i = 0; i < old_ids.size(); ++i) may_crash_[i] = larger.may_crash_[old_ids[i].value];
+  may_crash_[0] = may_crash_[0] && larger.may_crash_[0];  // the first server may have a role
+  for (uint32_t* most : {&most_[0].down, &most_[0].unavailable}) {
+    const bool minority = 2 * *most < larger.cluster_.groups()[0].servers;
+    if (minority) *most = std::min(*most, (cluster_.groups()[0].servers - 1) / 2);
+  }
+}
+
 const FactType* FaultLimits::recovery_fact(NodeId node) const {
   const uint16_t group = cluster_.groups().of(node);
   return group < max_down_.recovering_until.size() ? max_down_.recovering_until[group] : nullptr;

@@ -27,10 +27,8 @@ bool erase_picks(Step& step, Goes goes) {
 
 }  // namespace
 
-Minimiser::Minimiser(Replayer& replayer, StepList steps, std::function<bool()> is_over)
-    : replayer_(replayer), best_(std::move(steps)), is_over_(std::move(is_over)) {
-  for (const Step& step : best_) next_id_ = std::max(next_id_, step.id + 1);
-}
+Minimiser::Minimiser(Replayer& replayer, StepList& steps, std::function<bool()> is_over)
+    : replayer_(replayer), best_(steps), is_over_(std::move(is_over)) {}
 
 bool Minimiser::attempt(StepList steps, Fallback fallback, size_t longest) {
   if (is_over_() || !replayer_.fails(steps, fallback) || steps.size() > longest) return false;
@@ -77,7 +75,7 @@ void Minimiser::make_writes_instant() {
 }
 
 void Minimiser::mark(uint32_t id) {
-  if (id >= marks_.size()) marks_.resize(next_id_);
+  if (id >= marks_.size()) marks_.resize(2 * size_t{id} + 1);
   marks_[id] = mark_;
 }
 
@@ -118,20 +116,32 @@ uint64_t Minimiser::random(uint64_t bound) {
   return below(draw(kStream, draws_++), bound);
 }
 
+// A walk that is stuck seldom frees itself, while another from the same start often ends lower.
 void Minimiser::walk(uint64_t patience) {
-  constexpr size_t kDetour = 3;  // steps beyond the best
-  StepList here = best_;
-  for (uint64_t gained = replayer_.work(); replayer_.work() - gained < patience && !is_over_();) {
-    if (best_.size() <= 2) return;
+  constexpr size_t kReadable = 16, kMostWalks = 5;
+  const StepList start = best_;
+  draws_ = replayer_.work() << 24;
+  for (size_t walks = 0; walks < kMostWalks && best_.size() > 2; ++walks) {
+    walk_from(start, patience);
+    if (best_.size() - 1 <= kReadable) return;
+  }
+}
+
+void Minimiser::walk_from(StepList here, uint64_t patience) {
+  constexpr size_t kDetour = 4;  // steps beyond the shortest list of this walk
+  size_t shortest = here.size();
+  for (uint64_t gained = replayer_.work(); !is_over_();) {
+    if (shortest <= 2 || replayer_.work() - gained >= patience * shortest * shortest) return;
     StepList next = here;
-    for (uint64_t edits = 1 + random(3); edits > 0 && next.size() > 2; --edits) edit(next);
+    for (uint64_t edits = 1 + random(2); edits > 0 && next.size() > 2; --edits) edit(next);
     if (!replayer_.fails(next, random(4) == 0 ? Fallback::oldest : Fallback::newest)) continue;
     const bool longer = next.size() > here.size();
-    if (longer && (next.size() > best_.size() + kDetour || random(8) != 0)) continue;
+    if (longer && (next.size() > shortest + kDetour || random(3) != 0)) continue;
     here = std::move(next);
-    if (here.size() >= best_.size()) continue;
-    best_ = here;
+    if (here.size() >= shortest) continue;
+    shortest = here.size();
     gained = replayer_.work();
+    if (shortest < best_.size()) best_ = here;
   }
 }
 
@@ -139,10 +149,12 @@ void Minimiser::edit(StepList& steps) {
   const size_t i = 1 + random(steps.size() - 1), j = 1 + random(steps.size() - 1);
   const auto place = [&](size_t index) { return steps.begin() + static_cast<ptrdiff_t>(index); };
   const auto other_event = [&] {
-    return Step{
-        .kind = Step::Kind::any, .id = next_id_++, .node = steps[i].node, .key = random(1U << 30)};
+    return Step{.kind = Step::Kind::any,
+                .id = replayer_.new_id(),
+                .node = steps[i].node,
+                .key = random(1U << 30)};
   };
-  switch (random(9)) {
+  switch (random(10)) {
     case 0:
       steps.erase(place(i));
       return;
@@ -162,7 +174,8 @@ void Minimiser::edit(StepList& steps) {
       steps.insert(place(j), other_event());
       return;
     case 5:
-      return random(2) == 0 ? swap_servers(steps, 1, i) : swap_servers(steps, i, steps.size());
+    case 9:
+      return swap_servers(steps, i, j);
     case 6:
       return change_pick(steps[random(steps.size())]);
     default:
@@ -170,15 +183,25 @@ void Minimiser::edit(StepList& steps) {
   }
 }
 
-// Two servers of a group change places. Clock faults stay where they are.
-void Minimiser::swap_servers(StepList& steps, size_t begin, size_t end) {
+// The server of step `one` changes places with another of its group: in that step's effects, from
+// there to step `other`, or in all steps before or after it. Clock faults and wipes stay.
+void Minimiser::swap_servers(StepList& steps, size_t one, size_t other) {
   const Groups& groups = replayer_.groups();
-  const Group& group = groups[static_cast<uint16_t>(random(groups.size()))];
-  if (group.own_servers() < 2) return;
-  const NodeId a(group.first + static_cast<uint32_t>(random(group.own_servers())));
-  const NodeId b(group.first + static_cast<uint32_t>(random(group.own_servers())));
-  for (size_t i = begin; i < end; ++i) {
+  const NodeId a = groups.is_server(steps[one].node) ? steps[one].node : steps[one].from;
+  if (!a.valid() || !groups.is_server(a)) return;
+  const Group& group = groups[groups.of(a)];
+  const uint64_t shift = 1 + random(std::max(group.own_servers(), 2U) - 1);
+  const NodeId b(group.first +
+                 static_cast<uint32_t>((a.value - group.first + shift) % group.own_servers()));
+  const uint64_t scope = random(5);
+  const size_t begin = scope == 0 ? 1 : one;
+  const size_t last = scope == 0 ? one : scope == 1 ? std::max(one, other) : steps.size() - 1;
+  ++mark_;
+  mark(steps[one].id);
+  mark_effects(steps);
+  for (size_t i = begin; i <= last; ++i) {
     if (steps[i].kind == Step::Kind::clock || steps[i].kind == Step::Kind::wipe) continue;
+    if (scope > 2 && !is_marked(steps[i].id)) continue;
     for (NodeId* node : {&steps[i].node, &steps[i].from}) {
       *node = *node == a ? b : *node == b ? a : *node;
     }

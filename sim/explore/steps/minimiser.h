@@ -9,17 +9,16 @@ namespace ordain::stepwise {
 
 class Minimiser {
  public:
-  // Requires that the steps fail. `is_over` is asked before each replay, and ends the search.
-  Minimiser(Replayer& replayer, StepList steps, std::function<bool()> is_over);
+  // Changes `steps`, which must fail. `is_over` is asked before each replay, and ends the search.
+  Minimiser(Replayer& replayer, StepList& steps, std::function<bool()> is_over);
 
   // Removes steps by delta debugging. Returns true once no single one can go.
   bool remove();
-  // Leaves a local minimum by random edits, until `patience` units of work have gained nothing.
+  // Leaves a local minimum by random edits, until they have gained nothing in `patience` units of
+  // work for each squared step.
   void walk(uint64_t patience);
   // Makes the steps easier to read, and no longer.
   void tidy();
-
-  const StepList& best() const { return best_; }
 
  private:
   using Selects = std::function<bool(const Step&)>;
@@ -33,8 +32,9 @@ class Minimiser {
   void mark_effects(const StepList& steps);
 
   uint64_t random(uint64_t bound);
+  void walk_from(StepList here, uint64_t patience);
   void edit(StepList& steps);
-  void swap_servers(StepList& steps, size_t begin, size_t end);
+  void swap_servers(StepList& steps, size_t one, size_t other);
   void change_pick(Step& step);
 
   void deliver_early();
@@ -42,9 +42,9 @@ class Minimiser {
   void remove_waits();
 
   Replayer& replayer_;
-  StepList best_;
+  StepList& best_;
   std::function<bool()> is_over_;
-  uint32_t next_id_ = 0;
+
   uint64_t draws_ = 0;
   std::vector<uint32_t> marks_;  // by id: a step is marked if its entry equals mark_
   uint32_t mark_ = 0;

@@ -149,7 +149,10 @@ Scenario quiet_scenario(const Scenario& failing, const Recording& recording, boo
     for (Value& region : regions->items) region.erase("latency");
   }
   ClockConfig clocks;
-  clocks.nodes = recording.clocks;
+  for (const ClockSetting& clock : recording.clocks) {  // a node behind the clients has no name
+    if (failing.nodes.find(failing.nodes.name(clock.node)) == clock.node)
+      clocks.nodes.push_back(clock);
+  }
   set_unless_empty(tree, "network",
                    write_network(quiet_links(failing.network, heals), failing.nodes));
   set_unless_empty(tree, "disk", write_disk(quiet_disk(failing.disk, recording.steps)));

@@ -7,6 +7,8 @@
 namespace ordain::stepwise {
 namespace {
 
+constexpr size_t kMostInserted = 100;
+
 // Probes cannot fail, and would be a large part of each replay.
 Monitor monitor_without_probes(RunSpec spec, uint64_t seed) {
   for (GroupSpec& group : spec.groups) {
@@ -33,10 +35,11 @@ Replayer::Replayer(ReplaySetting setting)
 
 bool Replayer::fails(StepList& steps, Fallback fallback) {
   const bool heals = setting_.spec.liveness.on;
+  if (next_id_ == 0) next_id_ = steps.back().id + 1;
   Timetable timetable(heals);
   play(steps, fallback, heals ? &timetable : nullptr);
   limits_.fix();
-  if (cluster_.has_worked()) return false;
+
   const std::vector<Violation>& violations = monitor_->report().violations();
   if (heals) return violations.empty() && fails_after_healing(std::move(timetable));
   if (violations.empty()) monitor_->finish();
@@ -56,6 +59,15 @@ bool Replayer::is_about_time(StepList steps) {
   return !still_fails;
 }
 
+void Replayer::continue_from(const Replayer& larger, const std::vector<NodeId>& old_ids) {
+  setting_.links.clear();
+  for (const NodeId from : old_ids) {
+    for (const NodeId to : old_ids) setting_.links.push_back(larger.rules(from, to));
+  }
+  limits_.continue_from(larger.limits_, old_ids);
+  next_id_ = larger.next_id_;
+}
+
 bool Replayer::has_wanted(const std::vector<Violation>& violations) const {
   return std::any_of(violations.begin(), violations.end(), setting_.is_wanted);
 }
@@ -73,16 +85,43 @@ void Replayer::play(StepList& steps, Fallback fallback, Timetable* timetable) {
   limits_.begin_replay();
   cluster_.start(steps.front(), timetable);
   observe();
-  size_t kept = 1, next = 1;
-  for (; next < steps.size() && monitor_->report().violations().empty(); ++next) {
-    if (!take(steps[next], fallback)) continue;
+  taken_.assign(1, steps.front());
+  const size_t longest = 2 * steps.size() + kMostInserted;
+  size_t next = 1;
+  while (next < steps.size() && taken_.size() < longest &&
+         monitor_->report().violations().empty()) {
+    blocked_ = false;
+    if (take(steps[next], fallback)) {
+      taken_.push_back(std::move(steps[next++]));
+    } else if (!blocked_) {
+      ++next;
+    } else {
+      fire(taken_.emplace_back(exact_step(steps, next + 1)), Fallback::none);
+    }
     observe();
-    if (kept != next) steps[kept] = std::move(steps[next]);
-    ++kept;
   }
-  steps.resize(kept);
-  work_ += cluster_.size() + std::max<uint64_t>(next, cluster_.events() / 4);
+  steps.swap(taken_);
+  work_ += cluster_.size() + std::max<uint64_t>({next, steps.size(), cluster_.cost()});
   if (timetable != nullptr) close_timetable();
+}
+
+// Returns the step for the exact timer that is due: one of the next few in the list, or a new one.
+Step Replayer::exact_step(StepList& steps, size_t from) {
+  constexpr size_t kLookAhead = 200;
+  const auto [timer, node] = cluster_.first_exact_timer();
+  for (size_t i = from; i < std::min(steps.size(), from + kLookAhead); ++i) {
+    Step& step = steps[i];
+    if (step.kind == Step::Kind::timer && step.node == node && step.timer == timer->name &&
+        step.key == timer->key && step.channel == timer->channel) {
+      return std::exchange(step, Step{});
+    }
+  }
+  return {.kind = Step::Kind::timer,
+          .timer = timer->name,
+          .channel = timer->channel,
+          .id = new_id(),
+          .node = node,
+          .key = timer->key};
 }
 
 // A run that heals would deliver everything that is in flight, so its lossy links are emptied.
@@ -113,10 +152,14 @@ void Replayer::observe() {
 
 std::optional<Time> Replayer::moment(const Step& step, Time earliest) {
   const Time at = std::max({cluster_.now() + gap_, step.at, earliest});
-  return at <= setting_.horizon && limits_.admit_clocks(at) ? std::optional(at) : std::nullopt;
+  if (at > setting_.horizon) return std::nullopt;
+  const SteppedCluster::Timer* exact = cluster_.first_exact_timer().first;
+  blocked_ = exact != nullptr && exact->deadline <= at;
+  return !blocked_ && limits_.admit_clocks(at) ? std::optional(at) : std::nullopt;
 }
 
 bool Replayer::take(Step& step, Fallback fallback) {
+  if (step.kind == Step::Kind::start) return false;  // exact_step() has taken it
   const SteppedCluster::Node& node = cluster_.node(step.node);
   const bool needs_down = step.kind == Step::Kind::restart || step.kind == Step::Kind::wipe;
   if (step.kind != Step::Kind::clock && node.up == needs_down) return false;
@@ -209,9 +252,12 @@ bool Replayer::fire(Step& step, Fallback fallback) {
     if (timers[i].name != step.timer || timers[i].channel != step.channel) continue;
     if (timers[i].key == step.key || (!place && fallback != Fallback::none)) place = i;
   }
-  const std::optional<Time> at = place ? moment(step, timers[*place].deadline) : std::nullopt;
-  if (!at) return false;
-  step.key = timers[*place].key;
+  if (!place) return false;
+  const SteppedCluster::Timer& timer = timers[*place];
+  const bool is_due = &timer == cluster_.first_exact_timer().first;
+  const std::optional<Time> at = is_due ? timer.deadline : moment(step, timer.deadline);
+  if (!at || *at > setting_.horizon) return false;
+  step.key = timer.key;
   cluster_.fire(step, *at, *place);
   return true;
 }

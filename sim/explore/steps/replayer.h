@@ -1,6 +1,7 @@
 // Replays a list of steps leniently, as in DEMi (Scott et al., NSDI 2016): a step that matches
 // nothing is skipped. Every replay is a legal timed run. Time increases, no timer fires early, no
-// message is faster than its link, and links lose or reorder only where their rules allow it.
+// message is faster than its link, and links lose or reorder only where their rules allow it. The
+// end of work or of a read cannot wait: its step is moved forward, or inserted, when it is due.
 #pragma once
 
 #include <functional>
@@ -41,9 +42,14 @@ class Replayer {
   // Whether the violation disappears if the properties see the same steps without any delays.
   bool is_about_time(StepList steps);
 
+  // Takes over the rules of a cluster with more nodes. `old_ids` has each node's number there.
+  void continue_from(const Replayer& larger, const std::vector<NodeId>& old_ids);
+  // Returns an id for a new step.
+  uint32_t new_id() { return next_id_++; }
   // Sets the least time between two steps.
   void set_gap(Duration gap) { gap_ = gap; }
   const ReplaySetting& setting() const { return setting_; }
+  uint32_t size() const { return cluster_.size(); }
   const Groups& groups() const { return cluster_.groups(); }
   const FaultLimits& limits() const { return limits_; }
   uint64_t work() const { return work_; }  // in steps, of all replays
@@ -51,6 +57,7 @@ class Replayer {
  private:
   void play(StepList& steps, Fallback fallback, Timetable* timetable);
   bool take(Step& step, Fallback fallback);
+  Step exact_step(StepList& steps, size_t from);
   bool choose_enabled(Step& step) const;
   bool deliver(Step& step, Fallback fallback);
   bool fire(Step& step, Fallback fallback);
@@ -70,6 +77,9 @@ class Replayer {
   std::optional<Monitor> monitor_;
   Duration gap_ = nanoseconds(1);
   bool timeless_ = false;
+  bool blocked_ = false;  // the latest step has to wait for an exact timer
+  uint32_t next_id_ = 0;
+  StepList taken_;
   uint64_t work_ = 0;
 };
 

@@ -5,6 +5,7 @@
 #include "sim/base/error.h"
 #include "sim/explore/steps/minimiser.h"
 #include "sim/explore/steps/quiet_scenario.h"
+#include "sim/explore/steps/smaller_cluster.h"
 #include "sim/scenario/prepared_run.h"
 
 namespace ordain::stepwise {
@@ -32,77 +33,128 @@ class StepShrinker {
                                 task.is_goal ? Until::healing : Until::end,
                                 task.budget / kFewestReplays)) {}
 
-  // A safety violation after healing often needs no healing. It is cheaper to replay without.
+  // A safety violation after healing often needs no healing, and is cheaper to replay without it.
+  // Progress may depend on the scenario's machines, which replays do not have.
   StepResult shrink() {
     if (recording_.steps.empty()) return {};
     const bool healed = task_.is_goal || recording_.before_healing < recording_.steps.size();
-    if (!task_.is_goal && shrink_as(false)) return std::move(out_);
-    recording_.steps.resize(recording_.before_healing);
-    if (healed) shrink_as(true);
+    const bool done = !task_.is_goal && shrink_as(false);
+    if (!done && healed && failing_.tree.find("machines") == nullptr) {
+      recording_.steps.resize(recording_.before_healing);
+      shrink_as(true);
+    }
+    out_.work = work();
     return std::move(out_);
   }
 
  private:
-  bool is_over(uint64_t work, uint64_t budget) {
+  uint64_t work() const { return out_.work + (replayer_ ? replayer_->work() : 0); }
+
+  bool is_over(uint64_t budget) {
     constexpr uint64_t kBetweenQuestions = 2'000;  // steps
-    work += out_.work;
-    if (work >= next_question_ && !stopped_) {
-      next_question_ = work + kBetweenQuestions;
+    if (work() >= next_question_ && !stopped_) {
+      next_question_ = work() + kBetweenQuestions;
       stopped_ = task_.stop && task_.stop();
     }
-    return stopped_ || work >= budget;
+    return stopped_ || work() >= budget;
   }
 
+  std::unique_ptr<Replayer> replayer_for(const Scenario& quiet,
+                                         std::vector<LinkRules> links) const {
+    const Time horizon = std::min(Time{} + kMaxDuration, recording_.steps.back().at + seconds(2));
+    ReplaySetting setting{prepare_run(quiet, registry_).spec, failing_.seed, std::move(links),
+                          horizon, task_.is_wanted};
+    setting.spec.limits.events = std::min(setting.spec.limits.events, task_.budget);
+    return std::make_unique<Replayer>(std::move(setting));
+  }
+
+  void use(Scenario quiet, std::unique_ptr<Replayer> replayer, StepList steps) {
+    out_.work = work();
+    quiet_ = std::move(quiet);
+    replayer_ = std::move(replayer);
+    steps_ = std::move(steps);
+  }
+
+  // Returns whether the recorded steps reproduce the failure in this way.
   bool shrink_as(bool heals) {
     const Scenario quiet = quiet_scenario(failing_, recording_, heals, registry_);
-    ReplaySetting setting{prepare_run(quiet, registry_).spec, failing_.seed,
-                          link_rules(original_, failing_, recording_, registry_),
-                          std::min(Time{} + kMaxDuration, recording_.steps.back().at + seconds(2)),
-                          task_.is_wanted};
-    setting.spec.limits.events = std::min(setting.spec.limits.events, task_.budget);
-    Replayer replayer(std::move(setting));
-    StepList steps = recording_.steps;
+    use(quiet, replayer_for(quiet, link_rules(original_, failing_, recording_, registry_)),
+        recording_.steps);
     if (has_free_crashes(original_)) {
-      for (Step& step : steps) step.awaits = nullptr;
+      for (Step& step : steps_) step.awaits = nullptr;
     }
-    const bool applies =
-        replayer.fails(steps, Fallback::none) && (heals || !replayer.is_about_time(steps));
-    if (applies) steps = minimise(replayer, std::move(steps));
-    if (applies && replayer.limits().is_recovery_known(steps)) {
-      Timetable timetable = replayer.timetable(std::move(steps));
-      remove_idle_overrides(replayer, timetable);
-      out_.scenario = timed_scenario(quiet, timetable, replayer.setting().spec);
-    }
-    out_.work += replayer.work();
-    return applies;
+    if (!replayer_->fails(steps_, Fallback::none)) return false;
+    if (!heals && replayer_->is_about_time(steps_)) return true;
+    minimise();
+    if (!replayer_->limits().is_recovery_known(steps_)) return true;
+    Timetable timetable = replayer_->timetable(steps_);
+    remove_idle_overrides(timetable);
+    out_.scenario = timed_scenario(quiet_, timetable, replayer_->setting().spec);
+    return true;
   }
 
-  // Most of the budget is for removal, and some is always left for tidying.
-  StepList minimise(Replayer& replayer, StepList steps) {
-    constexpr uint64_t kPatiencePerStep = 400;  // a share of the budget
-    uint64_t budget = task_.budget / 8 * 6;
-    Minimiser minimiser(replayer, std::move(steps),
-                        [&] { return is_over(replayer.work(), budget); });
-    out_.minimal = minimiser.remove();
-    const size_t removed = minimiser.best().size();
-    minimiser.walk(task_.budget / kPatiencePerStep * removed * removed / 20);
-    budget = task_.budget / 8 * 7;
-    if (minimiser.best().size() < removed) out_.minimal = minimiser.remove();
-    minimiser.tidy();
-    return minimiser.best();
+  // Returns a minimiser that may work until so many eighths of the budget are used.
+  Minimiser minimiser(uint64_t eighths) {
+    return {*replayer_, steps_, [this, eighths] { return is_over(task_.budget / 8 * eighths); }};
+  }
+
+  void minimise() {
+    constexpr uint64_t kPatienceShare = 20'000;
+    do {
+      do {
+        out_.minimal = minimiser(7).remove();
+      } while (use_smaller_cluster());
+      minimiser(6).walk(task_.budget / kPatienceShare);
+      out_.minimal = minimiser(7).remove();
+    } while (use_smaller_cluster());
+    minimiser(8).tidy();
+  }
+
+  bool use_smaller_cluster() {
+    if (is_over(task_.budget / 8 * 7)) return false;
+    for (const SmallerCluster& smaller : smaller_clusters(quiet_, replayer_->size(), steps_)) {
+      try {
+        if (try_cluster(smaller)) return true;
+      } catch (const InputError&) {
+        continue;  // the protocol, or a setting, needs those nodes
+      }
+    }
+    return false;
+  }
+
+  bool try_cluster(const SmallerCluster& smaller) {
+    Value settings = failing_.tree;
+    for (const char* key : {"faults", "overrides", "clocks"}) settings.erase(key);
+    for (const char* key : {"nodes", "clients"}) {
+      const Value* value = smaller.tree.find(key);
+      value != nullptr ? static_cast<void>(settings.set(key, *value)) : settings.erase(key);
+    }
+    if (smaller.kept.front().size() < replayer_->size() && !task_.allows(settings)) return false;
+    Scenario quiet = read_scenario(smaller.tree, failing_.source, registry_);
+    std::unique_ptr<Replayer> replayer = replayer_for(quiet, {});
+    for (const std::vector<NodeId>& kept : smaller.kept) {
+      if (kept.size() != replayer->size()) break;
+      replayer->continue_from(*replayer_, kept);
+      StepList steps = steps_among(steps_, kept);
+      if (!replayer->fails(steps, Fallback::newest) || steps.size() > steps_.size()) continue;
+      use(std::move(quiet), std::move(replayer), std::move(steps));
+      return true;
+    }
+    out_.work += replayer->work();
+    return false;
   }
 
   // Removes each override without which the timed run takes the same steps and still fails.
-  void remove_idle_overrides(const Replayer& replayer, Timetable& timetable) {
+  void remove_idle_overrides(Timetable& timetable) {
     constexpr size_t kMostTried = 200;
-    const ReplaySetting& setting = replayer.setting();
+    const ReplaySetting& setting = replayer_->setting();
     if (timetable.overrides.size() > kMostTried) return;
     const auto schedule = [&](const RunSpec& spec) {
       return record_steps(spec, setting.seed, Until::healing, recording_.steps.size()).steps;
     };
     const StepList wanted = schedule(with_timetable(setting.spec, timetable));
     for (const auto& [site, value] : Overrides(timetable.overrides)) {
-      if (is_over(replayer.work(), task_.budget)) return;
+      if (is_over(task_.budget)) return;
       timetable.overrides.erase(site);
       const RunSpec spec = with_timetable(setting.spec, timetable);
       bool idle = is_same_schedule(schedule(spec), wanted);
@@ -121,6 +173,9 @@ class StepShrinker {
   const Registry& registry_;
   const StepTask& task_;
   Recording recording_;
+  Scenario quiet_;
+  std::unique_ptr<Replayer> replayer_;  // of quiet_
+  StepList steps_;
   StepResult out_;
   uint64_t next_question_ = 0;
   bool stopped_ = false;

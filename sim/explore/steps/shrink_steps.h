@@ -18,6 +18,8 @@ struct StepTask {
   bool is_goal = false;        // the property is a liveness property
   uint64_t budget = 0;         // steps to replay
   std::function<bool()> stop;  // asked between replays
+  // Whether the original allows the settings of this scenario, which has fewer nodes.
+  std::function<bool(const Value& tree)> allows;
 };
 
 struct StepResult {

@@ -1,0 +1,98 @@
+#include "sim/explore/steps/smaller_cluster.h"
+
+#include <algorithm>
+
+namespace ordain::stepwise {
+namespace {
+
+std::vector<NodeId> nodes_except(uint32_t nodes, NodeId one, NodeId other) {
+  std::vector<NodeId> out;
+  for (NodeId node(0); node.value < nodes; ++node.value) {
+    if (node != one && node != other) out.push_back(node);
+  }
+  return out;
+}
+
+void add_fewer_servers(const Scenario& quiet, uint32_t nodes, std::vector<SmallerCluster>& out) {
+  constexpr uint32_t kMostPaired = 9;
+  const uint32_t servers = quiet.group().plan.servers;
+  SmallerCluster two_fewer{quiet.tree, {}}, one_fewer{quiet.tree, {}};
+  two_fewer.tree.set("nodes", Value::number(int64_t{servers} - 2));
+  one_fewer.tree.set("nodes", Value::number(int64_t{servers} - 1));
+  for (uint32_t i = servers; i-- > 0 && servers > 2;) {
+    one_fewer.kept.push_back(nodes_except(nodes, NodeId(i), kNoNode));
+    for (uint32_t j = i; j-- > 0 && servers > 3 && servers <= kMostPaired;) {
+      two_fewer.kept.push_back(nodes_except(nodes, NodeId(i), NodeId(j)));
+    }
+  }
+  if (!two_fewer.kept.empty()) out.push_back(std::move(two_fewer));
+  if (!one_fewer.kept.empty()) out.push_back(std::move(one_fewer));
+}
+
+// A client's number often decides which server it asks first, so several orders are tried.
+void add_fewer_clients(const Scenario& quiet, uint32_t nodes, const StepList& steps,
+                       std::vector<SmallerCluster>& out) {
+  constexpr size_t kMostOrders = 24;
+  constexpr uint32_t kMostIdle = 3;
+  const uint32_t first = quiet.group().plan.servers, clients = quiet.group().plan.clients;
+  if (quiet.tree.find("clients") == nullptr) return;
+  std::vector<NodeId> all = nodes_except(nodes, kNoNode, kNoNode);
+  const auto is_active = [&](NodeId client) {
+    return std::any_of(steps.begin(), steps.end(), [&](const Step& step) {
+      return step.node == client || step.from == client;
+    });
+  };
+  const auto begin = all.begin() + first;
+  const auto active =
+      static_cast<uint32_t>(std::stable_partition(begin, begin + clients, is_active) - begin);
+  for (uint32_t count = active; count < std::min(clients, active + kMostIdle + 1); ++count) {
+    SmallerCluster& smaller = out.emplace_back(SmallerCluster{quiet.tree, {}});
+    smaller.tree.find("clients")->set("count", Value::number(int64_t{count}));
+    if (count == 0) smaller.tree.erase("clients");
+    std::vector<NodeId> kept = all;
+    kept.erase(kept.begin() + first + count, kept.begin() + first + clients);
+    while (smaller.kept.size() < kMostOrders && (smaller.kept.empty() || kept != smaller.kept[0])) {
+      smaller.kept.push_back(kept);
+      std::next_permutation(kept.begin() + first, kept.begin() + first + count);
+    }
+  }
+}
+
+}  // namespace
+
+std::vector<SmallerCluster> smaller_clusters(const Scenario& quiet, uint32_t nodes,
+                                             const StepList& steps) {
+  std::vector<SmallerCluster> out;
+  if (quiet.tree.find("groups") != nullptr) return out;
+  if (!quiet.clocks.nodes.empty()) {
+    out.push_back({quiet.tree, {nodes_except(nodes, kNoNode, kNoNode)}});
+    out.back().tree.erase("clocks");
+  } else if (quiet.network.links.empty()) {
+    add_fewer_servers(quiet, nodes, out);
+    add_fewer_clients(quiet, nodes, steps, out);
+  }
+  return out;
+}
+
+StepList steps_among(const StepList& steps, const std::vector<NodeId>& kept) {
+  const auto renumber = [&](uint32_t& number) {
+    const auto found = std::find(kept.begin(), kept.end(), NodeId(number));
+    number = static_cast<uint32_t>(found - kept.begin());
+    return found != kept.end();
+  };
+  StepList out{steps.front()};
+  StepPicks first;
+  for (StepPick pick : steps.front().picks ? *steps.front().picks : StepPicks{}) {
+    if (renumber(pick.node)) first.push_back(pick);
+  }
+  out.front().picks = first.empty() ? nullptr : std::make_shared<const StepPicks>(std::move(first));
+  for (size_t i = 1; i < steps.size(); ++i) {
+    Step step = steps[i];
+    const bool stays =
+        renumber(step.node.value) && (!step.from.valid() || renumber(step.from.value));
+    if (stays) out.push_back(std::move(step));
+  }
+  return out;
+}
+
+}  // namespace ordain::stepwise
