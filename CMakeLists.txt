@@ -32,16 +32,24 @@ include(tools/cmake/dependencies.cmake)
 include(tools/cmake/layers.cmake)
 
 # The files that partial builds leave out: those that `run` does not need, and those with sockets.
-set(ordain_beyond_run "/sim/(explore/(exhaustive|shrink|steps)|check/(order|verdict|workload))/|\
-/tools/api/(catalogue|check|explore|fuzz|load_history|replay|save_failures|shrink)\\.cc$|\
+# Of cause/ and counterexample/, `run` needs only the results' types. CMake allows nine groups.
+set(ordain_beyond_run "/sim/explore/(exhaustive|shrink|steps)/|/sim/check/(order|verdict|workload)/|\
+/sim/explore/(cause/[cfw]|cause/trials|counterexample/[lr]|counterexample/step_)|\
+/tools/api/(catalogue|check|explain|explore|fuzz|load_history|replay|save_failures|shrink)\\.cc$|\
 /tools/files/(history_files|launchers|report_folder|shard_of_job)\\.cc$|\
 /tools/report/(check_.*|lanes)\\.cc$|\
 /tools/cli/(verb_(check|complete|explore|fuzz|list|manual|merge|new|replay|shrink|validate)|\
 (check|fuzz|explore)_.*|campaign_end)\\.cc$")
 # The files that need processes or a file system, which the WebAssembly module does not have.
-set(ordain_beyond_page "/sim/(explore/campaign|platform)/|/lesson_file\\.cc$|\
-/tools/api/(catalogue|explore|fuzz|load|load_history|replay|save|save_failures|shrink)\\.cc$")
+set(ordain_beyond_page "/sim/(explore/(campaign|exhaustive|shrink|steps)|platform)/|/lesson_file\\.cc$|\
+/tools/api/(catalogue|explain|explore|fuzz|load|load_history|replay|save|save_failures|shrink)\\.cc$")
 set(ordain_with_sockets "/tools/cli/(verb_serve|verb_live|live_.*)\\.cc$")
+# The files of `ordain test`, which are built only with the family maelstrom.
+set(ordain_with_programs "/tools/cli/(verb_test|test_.*)\\.cc$")
+set(ordain_programs OFF)
+if(ORDAIN_PROTOCOLS MATCHES maelstrom OR (ORDAIN_WHOLE AND ORDAIN_PROTOCOLS STREQUAL default))
+  set(ordain_programs ON)
+endif()
 if(ORDAIN_RUN_ONLY AND (ORDAIN_WHOLE OR NOT ORDAIN_PROTOCOLS STREQUAL default))
   message(STATUS "ORDAIN_RUN_ONLY is ignored: it needs ORDAIN_WHOLE=OFF and the default protocols")
   set(ORDAIN_RUN_ONLY OFF)
@@ -79,6 +87,11 @@ if(NOT ORDAIN_WASM)
   ordain_layer(tools_process tools/process sim_platform)
   ordain_layer(tools_files tools/files sim_explore tools_process)
   set(ordain_files tools_files)
+  if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
+    ordain_layer(tools_runner tools/runner sim_core)
+  else()  # it only says why it is unavailable
+    ordain_library(tools_runner SOURCES ${PROJECT_SOURCE_DIR}/tools/runner/runner.cc ON sim_core)
+  endif()
 endif()
 ordain_layer(tools_api tools/api sim_explore ${ordain_files} Threads::Threads)
 target_include_directories(tools_api PUBLIC tools/library)
@@ -91,9 +104,10 @@ ordain_layer(tools_report tools/report tools_api)
 include(tools/cmake/report.cmake)
 ordain_layer(tools_explorer_server tools/explorer/server tools_explorer)
 ordain_layer(tools_live tools/live tools_api)
+ordain_layer(tools_programs tools/programs tools_report tools_runner protocols_maelstrom_registration)
 ordain_cold_layers(tools_explorer_server tools_live)
 if(ordain_release)  # it answers one question at a time, mostly in the page
-  ordain_cold_layers(tools_explorer tools_files tools_report)
+  ordain_cold_layers(tools_explorer tools_files tools_programs tools_report)
 endif()
 if(ORDAIN_SANITIZE MATCHES undefined)  # Clang 14 cannot put its check of functions' types into coroutines
   target_compile_options(tools_live PRIVATE -fno-sanitize=function)
@@ -106,6 +120,10 @@ elseif(ORDAIN_RUN_ONLY)
 else()
   ordain_program(ordain tools/cli ON tools_explorer tools_report protocols)
   set_source_files_properties(tools/cli/subcommands.cc PROPERTIES COMPILE_DEFINITIONS ORDAIN_NOT_WHOLE)
+endif()
+if(ordain_programs)
+  target_link_libraries(ordain_lib PUBLIC tools_programs)
+  set_property(SOURCE tools/cli/subcommands.cc APPEND PROPERTY COMPILE_DEFINITIONS ORDAIN_PROGRAMS)
 endif()
 set_source_files_properties(tools/cli/subcommands.cc PROPERTIES
   SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)

@@ -81,6 +81,7 @@ class Saver {
     saved.original_steps = outcome.original.steps;
     saved.shrunk_steps = outcome.shrunk.steps;
     saved.story = outcome.story;
+    saved.steps = outcome.steps;
     saved.shrinking_cut_short = !outcome.in_budget;
   }
 

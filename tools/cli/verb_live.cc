@@ -14,6 +14,7 @@
 #include "tools/cli/live_replay.h"
 #include "tools/cli/live_watch.h"
 #include "tools/cli/options.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/run_outputs.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
@@ -58,6 +59,9 @@ void make_record_folder(const std::string& path) {
   throw InputError(
       "--record", Problem{"", path + " cannot be used: " + cause, "use a new or empty folder", ""});
 }
+
+constexpr const char* kWhyProgramsAreNotLive =
+    "a program runs only in virtual time; use `run` or `test` with --bin, or Maelstrom itself";
 
 struct LiveVerb {
   ScenarioOptions scenario;
@@ -158,6 +162,7 @@ int LiveVerb::play(const ScenarioOptions& repeatable, const Scenario& loaded,
 }
 
 int LiveVerb::execute() const {
+  const BoundProgram none(kWhyProgramsAreNotLive);
   Scenario loaded = as.empty()
                         ? scenario.load()
                         : load_scenario_file(scenario.path, scenario.settings, scenario.inputs);
@@ -194,6 +199,7 @@ void add_live_verb(CLI::App& app, int& status) {
   add_run_output_options(*verb, options->files);
   verb->get_option("--save-repro")
       ->description("writes nothing: a live run has no repro; use --record");
+  refuse_program_option(*verb, kWhyProgramsAreNotLive);
   add_output_options(*verb, options->output);
   verb->callback([options, &status] { status = options->execute(); });
 }

@@ -3,13 +3,14 @@
 #include <CLI/CLI.hpp>
 #include <memory>
 
-#include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/save_failures.h"
+#include "tools/cli/counterexample_text.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
@@ -35,6 +36,7 @@ using api::size_text;
 
 struct ShrinkVerb {
   ScenarioOptions scenario;
+  ProgramOptions program;
   OutputOptions output;
   std::string seed;
   std::string file;
@@ -79,7 +81,7 @@ std::string ShrinkVerb::file_for(const Scenario& failing) const {
 ShrinkOutcome ShrinkVerb::work(const Scenario& failing) const {
   ProgressDisplay display(output.quiet);
   return api::shrink(
-      builtin_registry(), failing,
+      bound_registry(), failing,
       {replays, read_duration("--time", time), jobs, file_for(failing), display.control(), steps});
 }
 
@@ -103,7 +105,7 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
   text += labelled(palette, "",
                    palette.paint(Colour::dim, "fingerprint " + hex64(violation.fingerprint)));
   text += reproduce;
-  if (!output.quiet) text += "\nCounterexample:\n" + retold(palette, outcome.story) + "\n";
+  if (!output.quiet) text += "\n" + counterexample_text(outcome.steps, "", palette) + "\n";
   if (diagram) text += "```mermaid\n" + outcome.mermaid + "```\n\n";
   text += labelled(palette, "before", size_text(outcome.original));
   text += labelled(palette, "after", size_text(outcome.shrunk));
@@ -138,6 +140,8 @@ void ShrinkVerb::tell_json(const ShrinkOutcome& outcome, const Scenario& failing
     out.field("repro", path);
     out.field("story", outcome.story);
     out.field("mermaid", outcome.mermaid);
+    out.key("counterexample");
+    outcome.steps.write(out, "virtual_time_ns");
   } else {
     out.field("found", outcome.found);
   }
@@ -148,6 +152,7 @@ void ShrinkVerb::tell_json(const ShrinkOutcome& outcome, const Scenario& failing
 
 int ShrinkVerb::execute() const {
   const Stopwatch stopwatch;
+  const BoundProgram bound(program);
   const Scenario failing = load();
   const std::string path = file_for(failing);
   catch_interrupts();
@@ -187,6 +192,7 @@ void add_shrink_verb(CLI::App& app, int& status) {
       ->check(CLI::Range(1, 256))
       ->option_text("N");
   verb->add_flag("--diagram", options->diagram, "also print a Mermaid sequence diagram");
+  add_program_options(*verb, options->program);
   add_output_options(*verb, options->output);
   verb->callback([options, &status] { status = options->execute(); });
 }

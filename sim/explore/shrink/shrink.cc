@@ -201,13 +201,14 @@ void describe_best(const Scenario& failing, const Registry& registry, shrinking:
   const Explanation explanation = explain(search, registry);
   out.story = join(explanation.lines, "\n") + "\n";
   out.mermaid = explanation.mermaid;
+  out.steps = explanation.steps;
   out.scenario = shrunk_repro(failing, search, registry, out, explanation);
 }
 
 ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
                            const ShrinkOptions& options) {
   ShrinkOutcome out;
-  if (failing.repro() != nullptr && is_lost(read_repro(failing).property)) {
+  if (failing.repro() != nullptr && is_lost(read_repro(failing))) {
     out.found = "this run crashes or hangs the simulator process";
     return out;
   }

@@ -25,6 +25,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/explore/counterexample/numbered_steps.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {
@@ -80,6 +81,7 @@ struct ShrinkOutcome {
   Digest128 original_digest;         // of the run that shrinking started from
   bool by_steps = false;             // the result comes from shrinking by steps
   uint64_t steps_replayed = 0;
+  NumberedSteps steps{};  // of the shrunk run
 };
 
 // `failing`: a repro (its `repro` object says which violation), or any scenario whose run with its

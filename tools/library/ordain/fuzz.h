@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/explore/campaign/campaign.h"
+#include "sim/explore/counterexample/numbered_steps.h"
 #include "sim/explore/shrink/shrink.h"
 
 namespace ordain::api {
@@ -46,6 +47,7 @@ struct SavedFailure {
   std::string original_repro{};                 // the file with the run as it was found
   bool shrinking_cut_short = false;             // by its budget
   uint64_t original_steps = 0, shrunk_steps = 0;  // if it was shrunk
+  NumberedSteps steps{};                          // of the shrunk run; empty if it was not shrunk
 };
 
 struct FuzzOutcome {
