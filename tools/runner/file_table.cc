@@ -12,6 +12,7 @@
 #include <cerrno>
 #include <cstddef>
 #include <cstring>
+#include <utility>
 
 namespace ordain::runner {
 namespace {
@@ -27,11 +28,7 @@ struct OpenFile {
   bool is_duplicate = false;  // of an earlier one
 };
 
-ino_t inode_of(const Descriptor& file) {
-  struct stat status {};
-  fstat(file.get(), &status);
-  return status.st_ino;
-}
+ino_t inode_of(const Descriptor& file) { return file.identity().second; }
 
 // Creates the replacements in the runner's process.
 class FileCloner {
@@ -231,8 +228,9 @@ bool replace_open_files(const Machine& original, Machine& copy) {
   if (!tracee.call_all(std::move(*calls))) return false;
   // The original has already consumed the edges that the new interests report.
   std::array<epoll_event, kMostOpenFiles> edges{};
-  for (const Descriptor& epoll : idle_epolls)
+  for (const Descriptor& epoll : idle_epolls) {
     epoll_wait(epoll.get(), edges.data(), edges.size(), 0);
+  }
 
   for (auto& [number, timer] : process.timer_files) {
     const bool is_open = timer.file.shares_description_with(old.file(number));

@@ -67,7 +67,7 @@ std::vector<sock_filter> build_main_filter() {
   filter.on({SYS_write, SYS_writev, SYS_pwrite64, SYS_pwritev, SYS_pread64, SYS_preadv, SYS_lseek,
              SYS_close, SYS_close_range, SYS_dup, SYS_dup2, SYS_dup3, SYS_fadvise64},
             kAllow);
-  filter.on({SYS_munmap, SYS_mprotect, SYS_mremap, SYS_brk, SYS_msync, SYS_arch_prctl}, kAllow);
+  filter.on({SYS_munmap, SYS_mprotect, SYS_mremap, SYS_brk, SYS_arch_prctl}, kAllow);
   filter.on(
       {SYS_rt_sigprocmask, SYS_rt_sigaction, SYS_rt_sigreturn, SYS_rt_sigpending, SYS_sigaltstack},
       kAllow);
@@ -84,11 +84,11 @@ std::vector<sock_filter> build_main_filter() {
   filter.on_argument(SYS_madvise, 2, {MADV_DONTFORK}, fail_with(0), kUndecided);
   filter.on_argument(SYS_madvise, 2, {MADV_WIPEONFORK}, fail_with(EINVAL), kAllow);
   filter.on_argument(SYS_fcntl, 1,
-                     {F_GETFD, F_SETFD, F_GETFL, F_SETFL, F_DUPFD, F_DUPFD_CLOEXEC, F_GETLK,
-                      F_SETLK, F_OFD_GETLK, F_OFD_SETLK, F_GETPIPE_SZ},
+                     {F_GETFD, F_SETFD, F_GETFL, F_DUPFD, F_DUPFD_CLOEXEC, F_GETLK, F_SETLK,
+                      F_OFD_GETLK, F_OFD_SETLK, F_GETPIPE_SZ},
                      kAllow, kTrace);
-  filter.on_argument(SYS_ioctl, 1, {FIONBIO, FIONREAD, FIOCLEX, FIONCLEX}, kAllow,
-                     fail_with(ENOTTY));
+  filter.on_argument(SYS_ioctl, 1, {FIONBIO}, kTrace, kUndecided);
+  filter.on_argument(SYS_ioctl, 1, {FIONREAD, FIOCLEX, FIONCLEX}, kAllow, fail_with(ENOTTY));
   filter.on_argument(SYS_prctl, 0, {PR_SET_NAME, PR_GET_NAME, PR_SET_PDEATHSIG}, kAllow,
                      fail_with(EINVAL));
   filter.on({SYS_mlock, SYS_munlock, SYS_mlockall, SYS_munlockall, SYS_sync_file_range,
