@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/save_failures.h"
+#include "tools/cli/counterexample_text.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
@@ -41,6 +42,7 @@ struct ShrinkVerb {
   std::string file;
   std::string time = "60s";
   uint64_t replays = ShrinkOptions{}.max_replays;
+  std::optional<uint64_t> steps;
   unsigned jobs = 1;
   bool diagram = false;
 
@@ -58,6 +60,7 @@ struct ShrinkVerb {
 void write_size(JsonWriter& out, std::string_view key, const StorySize& size) {
   out.key(key);
   out.begin_object();
+  out.field("steps", size.steps);
   out.field("events", size.events);
   out.field("faults", size.faults);
   out.field("operations", size.operations);
@@ -79,7 +82,7 @@ ShrinkOutcome ShrinkVerb::work(const Scenario& failing) const {
   ProgressDisplay display(output.quiet);
   return api::shrink(
       bound_registry(), failing,
-      {replays, read_duration("--time", time), jobs, file_for(failing), display.control()});
+      {replays, read_duration("--time", time), jobs, file_for(failing), display.control(), steps});
 }
 
 void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) const {
@@ -102,7 +105,7 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
   text += labelled(palette, "",
                    palette.paint(Colour::dim, "fingerprint " + hex64(violation.fingerprint)));
   text += reproduce;
-  if (!output.quiet) text += "\nCounterexample:\n" + retold(palette, outcome.story) + "\n";
+  if (!output.quiet) text += "\n" + counterexample_text(outcome.steps, "", palette) + "\n";
   if (diagram) text += "```mermaid\n" + outcome.mermaid + "```\n\n";
   text += labelled(palette, "before", size_text(outcome.original));
   text += labelled(palette, "after", size_text(outcome.shrunk));
@@ -129,12 +132,16 @@ void ShrinkVerb::tell_json(const ShrinkOutcome& outcome, const Scenario& failing
     out.field("original_digest", outcome.original_digest.hex());
     write_size(out, "shrunk", outcome.shrunk);
     out.field("replays", outcome.replays);
+    out.field("by_steps", outcome.by_steps);
+    out.field("steps_replayed", outcome.steps_replayed);
     out.field("slips", outcome.slips);
     out.field("minimal", outcome.minimal);
     out.field("in_budget", outcome.in_budget);
     out.field("repro", path);
     out.field("story", outcome.story);
     out.field("mermaid", outcome.mermaid);
+    out.key("counterexample");
+    outcome.steps.write(out, "virtual_time_ns");
   } else {
     out.field("found", outcome.found);
   }
@@ -177,6 +184,9 @@ void add_shrink_verb(CLI::App& app, int& status) {
       ->option_text("TIME");
   verb->add_option("--replays", options->replays,
                    "maximum candidates to replay; default: " + std::to_string(options->replays))
+      ->option_text("N");
+  verb->add_option("--steps", options->steps,
+                   "maximum steps to replay; 0: do not shrink by steps; default: 1000 per replay")
       ->option_text("N");
   verb->add_option("--jobs,-j", options->jobs, "candidates to replay in parallel")
       ->check(CLI::Range(1, 256))
