@@ -182,6 +182,12 @@ void add_permitted(const Scenario& scenario, Exposure& exposure) {
     const std::string action(rule.action.text().name);
     exposure.longest[action] = std::max(exposure.longest[action], rule.for_high);
     exposure.never_undone.erase(std::string(undone_by(rule.action, rule.for_high.ns == 0)));
+    const auto* partition = rule.action.as<faults::Partition>();
+    if (partition != nullptr && partition->shape == PartitionShape::random) {  // it may isolate one
+      for (const char* kind : {"partition", "partition in a group"}) {
+        exposure.at_once[kind] = std::max<uint64_t>(exposure.at_once[kind], 1);
+      }
+    }
     if (!stops_a_node(rule.action)) continue;
     for (const TargetKind kind : {TargetKind::any, TargetKind::all, TargetKind::majority,
                                   TargetKind::minority, TargetKind::leader}) {

@@ -51,7 +51,6 @@ const std::vector<Pass>& taking_away() {
       // Who takes part
       {"patient clients", &patient_clients},
       {"fewer operations", &fewer_operations},
-      {"late start", &late_start},
       {"fewer nodes", &fewer_nodes},
       // What is left, bit by bit
       {"shorter lists", &shorter_lists},
@@ -66,7 +65,6 @@ const std::vector<Pass>& taking_away() {
 const std::vector<Pass>& jumping() {
   static const std::vector<Pass> all = {
       {"walk", &walk},
-      {"rare seeds", &rare_seeds},
       {"new seeds", &fresh_draws},
   };
   return all;
@@ -101,6 +99,7 @@ bool run_passes(Search& search) {
 bool run_removing_passes(Search& search) {
   return run_out(search, {{"truncate", &truncate},
                           {"drop faults", &drop_faults},
+                          {"isolate one server", &isolate_one_server},
                           {"fewer nodes", &fewer_nodes},
                           {"fewer operations", &fewer_operations},
                           {"quiet network", &quiet_network},

@@ -9,25 +9,24 @@
 
 namespace ordain::shrinking {
 
-void fewer_groups(Search& search);      // groups go, all but the one that is broken
-void truncate(Search& search);          // the run ends with its violation
-void drop_faults(Search& search);       // whole faults go
-void quiet_network(Search& search);     // noise goes
-void shorter_story(Search& search);     // another seed gets there sooner
-void fewer_operations(Search& search);  // clients ask for less
-void late_start(Search& search);        // clients begin shortly before the violation
-void patient_clients(Search& search);   // one operation waits for a cluster that is stuck
-void fewer_nodes(Search& search);       // servers go
-void name_noise(Search& search);        // noise that has to stay becomes single named faults
-void drop_overrides(Search& search);    // answered choices go back to the generator
-void to_defaults(Search& search);       // configuration goes back to what is usual
-void shorter_lists(Search& search);     // lists in the configuration lose elements
-void smaller_numbers(Search& search);   // less has to happen before something does
-void earlier(Search& search);           // what happens, happens sooner
-void rare_seeds(Search& search);        // many seeds, where many operations are left
-void fresh_draws(Search& search);       // jumps to a story nearby, where much is left
-void walk(Search& search);              // from story to story, where one is still hard to follow
-void plainer(Search& search);           // values that are easier to read
+void fewer_groups(Search& search);        // groups go, all but the one that is broken
+void truncate(Search& search);            // the run ends with its violation
+void drop_faults(Search& search);         // whole faults go
+void quiet_network(Search& search);       // noise goes
+void shorter_story(Search& search);       // another seed gets there sooner
+void fewer_operations(Search& search);    // clients ask for less
+void patient_clients(Search& search);     // one operation waits for a cluster that is stuck
+void fewer_nodes(Search& search);         // servers go
+void name_noise(Search& search);          // noise that has to stay becomes single named faults
+void drop_overrides(Search& search);      // answered choices go back to the generator
+void to_defaults(Search& search);         // configuration goes back to what is usual
+void shorter_lists(Search& search);       // lists in the configuration lose elements
+void smaller_numbers(Search& search);     // less has to happen before something does
+void earlier(Search& search);             // what happens, happens sooner
+void fresh_draws(Search& search);         // jumps to a story nearby, where much is left
+void walk(Search& search);                // from story to story, where one is still hard to follow
+void isolate_one_server(Search& search);  // in place of a larger partition
+void plainer(Search& search);             // values that are easier to read
 
 inline bool is_hard_to_follow(const StorySize& size) {
   return size.faults > 5 || size.operations > 8;

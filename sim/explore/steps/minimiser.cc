@@ -154,7 +154,7 @@ void Minimiser::edit(StepList& steps) {
                 .node = steps[i].node,
                 .key = random(1U << 30)};
   };
-  switch (random(10)) {
+  switch (random(13)) {
     case 0:
       steps.erase(place(i));
       return;
@@ -162,10 +162,12 @@ void Minimiser::edit(StepList& steps) {
       steps.erase(place(i), place(std::min<size_t>(steps.size(), i + 1 + random(12))));
       return;
     case 2:
-      ++mark_;
-      mark(steps[i].id);
-      mark_effects(steps);
-      std::erase_if(steps, [&](const Step& step) { return is_marked(step.id); });
+      return erase_effects(steps, i, j > i ? j : steps.size() - 1, 0);
+    case 10:
+    case 11:
+      return erase_effects(steps, i, j > i ? j : steps.size() - 1, 1 + random(3));
+    case 12:  // the delivery takes another message of its type
+      if (steps[i].kind == Step::Kind::deliver) steps[i].key = steps[i].cause = ~uint32_t{0};
       return;
     case 3:
       steps[i] = other_event();
@@ -181,6 +183,31 @@ void Minimiser::edit(StepList& steps) {
     default:
       return move_step(steps, i, j);
   }
+}
+
+// Erases a step and its effects up to `last`, and lets timers fire in the place of one of them. A
+// timer may advance a node in one step as far as a whole operation does.
+void Minimiser::erase_effects(StepList& steps, size_t cause, size_t last, uint64_t timers) {
+  ++mark_;
+  mark(steps[cause].id);
+  mark_effects(steps);
+  const auto end = steps.begin() + static_cast<ptrdiff_t>(last) + 1;
+  const auto goes = [&](const Step& step) { return is_marked(step.id); };
+  uint64_t replaced = random(static_cast<uint64_t>(std::count_if(steps.begin(), end, goes)));
+  StepList out;
+  for (auto step = steps.begin(); step != steps.end(); ++step) {
+    if (step >= end || !goes(*step)) {
+      out.push_back(std::move(*step));
+    } else if (replaced-- == 0) {
+      for (; timers > 0; --timers) {
+        out.push_back({.kind = Step::Kind::any_timer,
+                       .id = replayer_.new_id(),
+                       .node = step->node,
+                       .key = random(1U << 30)});
+      }
+    }
+  }
+  steps = std::move(out);
 }
 
 // The server of step `one` changes places with another of its group: in that step's effects, from

@@ -34,6 +34,7 @@ class Minimiser {
   uint64_t random(uint64_t bound);
   void walk_from(StepList here, uint64_t patience);
   void edit(StepList& steps);
+  void erase_effects(StepList& steps, size_t cause, size_t last, uint64_t timers);
   void swap_servers(StepList& steps, size_t one, size_t other);
   void change_pick(Step& step);
 

@@ -104,7 +104,8 @@ class StepRecorder {
     if (kind == Step::Kind::deliver) describe_delivery(event, step);
     if (kind == Step::Kind::clock) describe_clock(event, step);
     if (kind == Step::Kind::write) step.cause = writer_[event.node.value];
-    if (kind == Step::Kind::crash && event.note) step.awaits = trigger_of_latest_fault();
+    const bool by_rule = event.note && run_.core().empty();  // healing stops nodes too
+    if (kind == Step::Kind::crash && by_rule) step.awaits = trigger_of_latest_fault();
     if (kind == Step::Kind::timer) {
       step.timer = event.detail;
       step.key = event.a;

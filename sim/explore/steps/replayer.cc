@@ -163,7 +163,8 @@ bool Replayer::take(Step& step, Fallback fallback) {
   const SteppedCluster::Node& node = cluster_.node(step.node);
   const bool needs_down = step.kind == Step::Kind::restart || step.kind == Step::Kind::wipe;
   if (step.kind != Step::Kind::clock && node.up == needs_down) return false;
-  if (step.kind == Step::Kind::any && !choose_enabled(step)) return false;
+  const bool open = step.kind == Step::Kind::any || step.kind == Step::Kind::any_timer;
+  if (open && !choose_enabled(step)) return false;
   if (step.kind == Step::Kind::deliver) return deliver(step, fallback);
   if (step.kind == Step::Kind::timer) return fire(step, fallback);
   if (step.kind == Step::Kind::write && !node.writing()) return false;
@@ -184,6 +185,7 @@ bool Replayer::choose_enabled(Step& step) const {
   for (NodeId from(0); from.value < cluster_.size(); ++from.value) {
     enabled += cluster_.link(from, step.node).in_flight.size();
   }
+  if (step.kind == Step::Kind::any_timer) enabled = node.timers.size();
   if (enabled == 0) return false;
   size_t place = step.key % enabled;
   if (place < node.timers.size()) {

@@ -40,8 +40,20 @@ inline StepPick& next_pick(StepPicks& made, const Site& site, NodeId node) {
 }
 
 struct Step {
-  // A replay replaces `any` by the event number `key` of those that are enabled at the node.
-  enum class Kind : uint8_t { start, any, deliver, timer, write, crash, restart, wipe, clock };
+  // A replay replaces `any` by the event number `key` of those that are enabled at the node, and
+  // `any_timer` likewise by a timer.
+  enum class Kind : uint8_t {
+    start,
+    any,
+    any_timer,
+    deliver,
+    timer,
+    write,
+    crash,
+    restart,
+    wipe,
+    clock
+  };
 
   Kind kind = Kind::start;
   uint8_t timer = 0;

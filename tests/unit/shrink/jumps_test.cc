@@ -12,59 +12,6 @@ using namespace shrinking;
 using test::names;
 using test::Toy;
 
-// Fails as it was found, under seed 3; without the member under another seed, in so much time.
-test::Fails with_or_without(const char* member, uint64_t seed, const char* duration) {
-  return [=](const Value& tree) {
-    return tree.find(member) != nullptr ? seed_of(tree) == 3
-                                        : seed_of(tree) == seed && names(tree, duration);
-  };
-}
-
-TEST(RareSeeds, FindsTheScheduleThatNeedsNoClients) {
-  const char* story = R"({"seed": 3, "duration": "1s", "clients": {"operations": 5}})";
-  const Value tree = Toy(story, with_or_without("clients", 37, "2s")).after(rare_seeds);
-  EXPECT_EQ(tree.find("clients"), nullptr);
-  EXPECT_EQ(seed_of(tree), 37u);
-}
-
-TEST(RareSeeds, LeavesShortStoriesAlone) {
-  const Toy toy(R"({"seed": 3, "clients": {"operations": 2}})", [](const Value&) { return true; });
-  EXPECT_EQ(toy.replays_of(rare_seeds), 0u);
-}
-
-// Without messages that are lost it takes eight times as long, and a seed of forty.
-TEST(RareSeeds, FindsTheScheduleThatNeedsNoNamedMessages) {
-  const char* story = R"({"seed": 3, "duration": "1s",
-                          "overrides": {"n1>n2#1 drop": 1, "n2>n1#4 drop": 1}})";
-  const Value tree = Toy(story, with_or_without("overrides", 33, "8s")).after(rare_seeds);
-  EXPECT_EQ(tree.find("overrides"), nullptr);
-  EXPECT_EQ(seed_of(tree), 33u);
-}
-
-// Where the schedule alone can do it, it is a rare one.
-TEST(RareSeeds, FindsTheScheduleThatNeedsNothingAtAll) {
-  const char* story = R"({"seed": 3, "duration": "1s", "clients": {"operations": 1},
-                          "faults": [{"at": "1ms", "crash": "n1"}],
-                          "overrides": {"n1>n2#1 drop": 1, "n2>n1#4 drop": 1}})";
-  const Value tree = Toy(story, with_or_without("overrides", 171, "8s")).after(rare_seeds);
-  EXPECT_EQ(write_value_inline(tree), R"({"seed": 171, "duration": "8s"})");
-}
-
-// As many operations in another schedule are no gain, and would be looked for for ever.
-TEST(RareSeeds, TakesNothingThatIsNoSmaller) {
-  const Toy toy(R"({"seed": 3, "clients": {"operations": 5}})", [](const Value&) { return true; });
-  Judge judge = toy.judge();
-  judge.try_out = [&](const Value& tree, uint64_t) {
-    Trial out = toy.trial(tree);
-    out.size.operations = 5;  // whatever was asked for
-    return out;
-  };
-  const ShrinkOptions options;
-  Search search(judge, toy.start, toy.trial(toy.start), options);
-  rare_seeds(search);
-  EXPECT_EQ(search.improvements(), 0u);
-}
-
 constexpr const char* kLossyStory = R"({"nodes": 3, "seed": 70, "duration": "1s",
   "clients": {"operations": 5, "think": ["0ms", "20ms"]},
   "overrides": {"n1>n2#1 drop": 1, "n1>n2#2 drop": 1, "n2>n1#5 drop": 1, "n3>n1#6 drop": 1,

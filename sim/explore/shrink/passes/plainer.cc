@@ -108,6 +108,25 @@ void small_seed(Search& search) {
 
 }  // namespace
 
+// A ring or a bridge needs many servers, and may do no more than the isolation of one does.
+void isolate_one_server(Search& search) {
+  constexpr size_t kMostTried = 3;
+  for (size_t i = 0; i < faults_of(search.best()).size(); ++i) {
+    Value fault = faults_of(search.best())[i];
+    const Value* isolated = fault.at_pointer("/partition/isolate");
+    if (fault.find("partition") == nullptr) continue;
+    if (isolated != nullptr && isolated->is(Value::Kind::string)) continue;
+    std::vector<Value> candidates = isolations(search.best(), i);
+    const Groups& nodes = search.trial().nodes;
+    for (const NodeId server : nodes.servers()) {
+      fault.set("partition", Value::object().with("isolate", Value::string(nodes.name(server))));
+      if (candidates.size() < kMostTried) candidates.push_back(with_fault(search.best(), i, fault));
+    }
+    candidates.resize(std::min(candidates.size(), kMostTried));
+    search.first_of(candidates);
+  }
+}
+
 void plainer(Search& search) {
   for (size_t i = 0; i < faults_of(search.best()).size(); ++i) plainer_fault(search, i);
   constant_delay(search);
