@@ -126,7 +126,9 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
     out += labelled(palette, "swarm", with_rounded_durations(join(failure.first.swarm, ", ")));
   if (!is_lost(failure.first))
     out += labelled(palette, "size", sizes(saved.original.value_or(failure.first.counts)));
-  if (saved.shrunk) out += labelled(palette, "shrunk to", sizes(*saved.shrunk));
+  if (saved.shrunk)
+    out += labelled(palette, "shrunk to",
+                    count(saved.shrunk_steps, "step") + ", " + sizes(*saved.shrunk));
   if (saved.shrinking_cut_short) {
     out += labelled(palette, "", "shrinking stopped early; `shrink` can continue from the repro");
   }
@@ -184,10 +186,12 @@ std::string totals_text(const FuzzReport& report, const Palette& palette) {
                             count(repeated, "sampled run") + " repeated exactly");
 }
 
-void write_counts(JsonWriter& out, std::string_view key, const std::optional<StoryCounts>& counts) {
+void write_counts(JsonWriter& out, std::string_view key, const std::optional<StoryCounts>& counts,
+                  std::optional<uint64_t> steps) {
   out.key(key);
   if (!counts) return out.null();
   out.begin_object();
+  if (steps) out.field("steps", *steps);
   out.field("events", counts->events);
   out.field("faults", counts->faults);
   out.field("operations", counts->operations);
@@ -207,8 +211,9 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   out.key("repro");
   saved.repro.empty() ? out.null() : out.string(saved.repro);
   const StoryCounts counts = saved.original.value_or(failure.first.counts);
-  write_counts(out, "original", lost ? std::nullopt : std::optional(counts));
-  write_counts(out, "shrunk", saved.shrunk);
+  write_counts(out, "original", lost ? std::nullopt : std::optional(counts),
+               saved.shrunk ? std::optional(saved.original_steps) : std::nullopt);
+  write_counts(out, "shrunk", saved.shrunk, saved.shrunk_steps);
   out.field("scenario", report.scenarios[saved.scenario].scenario.name);
   out.field("reason", failure.violation.reason);
   out.field("expected", failure.expected);

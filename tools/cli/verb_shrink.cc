@@ -87,10 +87,11 @@ ShrinkOutcome ShrinkVerb::work(const Scenario& failing) const {
 
 void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) const {
   const Palette palette = output.palette();
-  const std::string effort = count(outcome.replays, "replay") + "; " +
-                             (outcome.minimal     ? "no single part can be removed"
-                              : outcome.in_budget ? "a smaller counterexample may exist"
-                                                  : "stopped early (see --time and --replays)");
+  const std::string effort =
+      count(outcome.replays, "replay") + "; " +
+      (outcome.minimal     ? "no single part can be removed"
+       : outcome.in_budget ? "a smaller counterexample may exist"
+                           : "stopped early (see --time, --replays and --steps)");
   const Violation& violation = outcome.violation;
   const std::string result = status_line(
       interrupted() ? api::Status::interrupted : api::Status::passed,
@@ -110,6 +111,11 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
   text += labelled(palette, "before", size_text(outcome.original));
   text += labelled(palette, "after", size_text(outcome.shrunk));
   text += labelled(palette, "search", effort);
+  if (outcome.by_steps) {
+    text += labelled(palette, "timing",
+                     "messages and timers were delayed freely; if the protocol is safe only with "
+                     "bounded delays, use --steps 0");
+  }
   if (!outcome.slipped.empty()) {
     text += labelled(palette, "also seen",
                      "other violations, with their fingerprints: " + join(outcome.slipped, ", "));
