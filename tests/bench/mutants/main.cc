@@ -14,7 +14,7 @@
 //
 // With --failures it judges what `ordain fuzz` saves, in N campaigns: failures.h. With --causes it
 // judges what --why says of N mutants: causes.h. With --hidden it checks that shrinking keeps the
-// cause of N failures: hidden.h.
+// cause of N failures: hidden.h. `--hidden all` measures shrinking by steps: steps.h.
 #include <cstdio>
 #include <fstream>
 
@@ -23,6 +23,7 @@
 #include "tests/bench/mutants/causes.h"
 #include "tests/bench/mutants/failures.h"
 #include "tests/bench/mutants/hidden.h"
+#include "tests/bench/mutants/steps.h"
 
 namespace ordain::bench {
 namespace {
@@ -46,7 +47,7 @@ bool parse(int argc, char** argv, Plan& plan) {
     } else if (option == "--causes") {
       plan.causes = number;
     } else if (option == "--hidden") {
-      plan.hidden = number;
+      plan.hidden = value == "all" ? kEveryMutant : number;
     } else if (option == "--replays") {
       plan.replays = number;
     } else if (option == "--median-events") {
@@ -77,6 +78,7 @@ int run(int argc, char** argv) {
     std::fprintf(stderr, "no mutant has '%s' in its name\n", plan.only.c_str());
     return 2;
   }
+  if (plan.hidden == kEveryMutant) return judge_steps(rows, plan) ? 0 : 1;
   if (plan.hidden > 0) return judge_hidden(rows, plan) ? 0 : 1;
   if (plan.causes > 0) return judge_causes(rows, plan) ? 0 : 1;
   if (plan.failures > 0) return judge_failures(rows, plan) ? 0 : 1;
