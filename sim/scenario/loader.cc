@@ -7,6 +7,7 @@
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/group_reader.h"
 #include "sim/scenario/max_down.h"
+#include "sim/scenario/reach_reader.h"
 #include "sim/scenario/regions.h"
 #include "sim/scenario/server_settings.h"
 #include "sim/scenario/site_name.h"
@@ -352,11 +353,16 @@ void Loader::read_properties() {
     if (items.empty() || items.front().text.substr(0, 1) != "-") chosen_.clear();
     for (size_t i = 0; i < items.size(); ++i) read_property(list.element(i));
   }
+  if (top_.reach.value != nullptr) out_.reach = read_reach(top_.reach.at(), protocols_, reading_);
+  chosen_.insert(chosen_.end(), out_.reach.begin(), out_.reach.end());
   for (ScenarioGroup& group : out_.groups) {
     const Protocol* protocol = registry_.find(group.protocol);
     if (protocol == nullptr) continue;
-    for (std::string& name : names_of(protocol->properties)) {
-      if (is_chosen(name)) group.properties.push_back(std::move(name));
+    for (const PropertyEntry& property : protocol->properties) {
+      if (!is_chosen(property.name)) continue;
+      const bool probe = property.kind == PropertyKind::sometimes;
+      if (probe && reading_.clean() && !property.make(group.plan)) continue;  // it is ruled out
+      group.properties.push_back(property.name);
     }
   }
 }

@@ -27,6 +27,7 @@ class Translation {
     std::vector<std::string> properties = names_of(protocol_.properties);
     properties.emplace_back("all");
     keep_known_names("properties", properties);
+    tree_.erase("reach");  // the probes are those of the first protocol
     keep_known_expectation();
     return std::move(tree_);
   }

@@ -120,6 +120,7 @@ Value make_repro(const Scenario& scenario, const RunResult& result, uint64_t fin
   repro.set("digest", Value::string(result.digest.hex()));
   repro.set("engine", Value::string(std::string(kEngineVersion)));
   Value tree = with_known_inputs(scenario.tree);
+  tree.erase("reach");  // it describes a campaign, and this is one run
   // A JSON number is exact only up to 2^53 for most readers.
   const bool exact = result.seed < (uint64_t{1} << 53);
   tree.set("seed", exact ? Value::number(std::to_string(result.seed))

@@ -22,6 +22,14 @@ void keep_old_semantics(Value& tree) {
   }
 }
 
+// The probes that a file must reach are its own protocol's, not those of one given with --set.
+void drop_foreign_reach(Value& tree) {
+  const Value* protocol = tree.find("protocol");
+  const Value* reach = tree.find("reach");
+  if (protocol == nullptr || reach == nullptr) return;
+  if (protocol->place.line == 0 && reach->place.line != 0) tree.erase("reach");
+}
+
 }  // namespace
 
 std::string Expectation::text() const {
@@ -46,6 +54,7 @@ Scenario read_scenario(Value tree, const std::string& source, const Registry& re
   }
   apply_settings(tree, settings);
   keep_old_semantics(tree);
+  drop_foreign_reach(tree);
   if (names_a_swarm(tree)) {
     tree = with_default_swarm(std::move(tree), source, registry, settings, files);
   }

@@ -193,6 +193,9 @@ void add_world(Table<Top>& table) {
 void add_run(Table<Top>& table) {
   table.field("properties", &Top::properties, "the properties to check; \"-name\" excludes one")
       .with_schema(strings_schema(), "list: `all`, names, `-name`; default `[\"all\"]`")
+      .field("reach", &Top::reach,
+             "the probes that a campaign of `fuzz` must reach; if it misses one, it is undecided")
+      .with_schema(strings_schema(), "list of names")
       .field("duration", &Top::duration,
              "the length of the safety phase, in which faults are injected")
       .at_least(milliseconds(1))

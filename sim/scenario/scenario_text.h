@@ -59,7 +59,7 @@ struct Top {
   Raw inputs;
   Raw network, disk, machines, clocks, faults, swarm;
   Raw regions, servers, max_down, fault_semantics;
-  Raw properties;
+  Raw properties, reach;
   Duration duration = seconds(10);
   Liveness liveness;
   RunLimits limits;

@@ -1,5 +1,6 @@
 #include "sim/scenario/codec_model.h"
 #include "sim/scenario/documents.h"
+#include "sim/scenario/reach_reader.h"
 #include "sim/scenario/scenario_text.h"
 
 namespace ordain {
@@ -55,6 +56,9 @@ Value protocol_rules(const Protocol& protocol) {
   if (!protocol.properties.empty()) {
     own.find("properties")
         ->set("expect", about_key("violates", one_of_names(names_of(protocol.properties))));
+  }
+  if (const std::vector<std::string> probes = probe_names(protocol); !probes.empty()) {
+    own.find("properties")->set("reach", list_of_names(probes));
   }
   // Groups may run other protocols, which bring their own properties.
   Value grouped = Value::object().with("required", Value::strings({"groups"}));
