@@ -108,6 +108,7 @@ FuzzOutcome fuzz_scenarios(const Registry& registry, Scenarios scenarios,
   if (campaign.report.empty()) folder.emplace(options.repros.folder);
   FuzzOutcome out{Status::passed, std::move(scenarios), campaign, {}, {}};
   out.campaign = run_or_continue(registry, out.scenarios, options, load_raw);
+  out.options.strategy = out.campaign.strategy;
   conclude_campaign(registry, options.repros, options.control, out);
   return out;
 }
@@ -139,7 +140,7 @@ Status status_of(const CampaignOutcome& outcome) {
                          std::all_of(each.failures.begin(), each.failures.end(), [](const auto& f) {
                            return f.expected || f.violation.property == "undecided";
                          });
-    return each.runs == 0 || (!each.as_expected && gave_up);
+    return each.runs == 0 || each.reach_missed || (!each.as_expected && gave_up);
   };
   if (any([&](const ScenarioOutcome& each) { return !each.as_expected && !undecided(each); })) {
     return Status::failed;

@@ -48,15 +48,28 @@ bool is_undecided(const DistinctFailure& failure) {
 
 // Returns whether the scenario ran without any failure, although it expects a violation.
 bool missed_its_violation(const ScenarioOutcome& outcome) {
-  return outcome.runs > 0 && !outcome.as_expected && outcome.failures.empty();
+  return outcome.runs > 0 && !outcome.as_expected && !outcome.reach_missed &&
+         outcome.failures.empty();
+}
+
+std::string reach_text(const ScenarioOutcome& outcome) {
+  const std::string missed = "required, but not reached: " + join(outcome.unreached, ", ");
+  if (outcome.reach_missed) {
+    return missed + "; try more runs, add the faults or settings that they need, or edit /reach";
+  }
+  if (!outcome.as_expected) return missed;
+  return missed + "; a campaign of " + std::to_string(kRunsToReach) +
+         " or more runs would be undecided";
 }
 
 // Returns the text that follows PASSED, FAILED or UNDECIDED, for one scenario or for all.
 std::string campaign_summary(std::span<const ScenarioOutcome> outcomes) {
   uint64_t runs = 0, failures = 0, expected = 0, undecided = 0, missed = 0, idle = 0, differed = 0;
+  uint64_t unreached = 0;
   for (const ScenarioOutcome& each : outcomes) {
     runs += each.runs;
     missed += missed_its_violation(each) ? 1 : 0;
+    unreached += each.reach_missed ? 1 : 0;
     idle += each.runs == 0 ? 1 : 0;
     differed += each.nondeterministic.size();
     for (const DistinctFailure& failure : each.failures) {
@@ -80,6 +93,10 @@ std::string campaign_summary(std::span<const ScenarioOutcome> outcomes) {
     parts.push_back(one ? "no violation" + in_runs + ", but the scenario expects one"
                         : "the expected violation was not found in " + count(missed, "scenario"));
   }
+  if (unreached > 0) {
+    parts.push_back(one ? count(runs, "run") + " did not reach " + join(outcomes[0].unreached, ", ")
+                        : "required probes were not reached in " + count(unreached, "scenario"));
+  }
   if (idle > 0) parts.push_back("no run finished in " + count(idle, "scenario"));
   if (!parts.empty()) return join(parts, "; ");
   if (expected == 0) return std::to_string(runs) + " passed, 0 failed";
@@ -94,8 +111,10 @@ std::string headline_text(const CampaignOutcome& outcome) {
 std::string seed_text(const DistinctFailure& failure, const std::string& strategy) {
   const std::string seed = std::to_string(failure.first.seed());
   const size_t answered = failure.first.answered.size();
-  if (answered == 0) return seed;
-  return seed + ", with " + count(answered, "choice") + " by the " + strategy +
+  const bool aimed = !failure.first.settings.empty();
+  if (answered == 0 && !aimed) return seed;
+  const std::string with = aimed ? "faults chosen" : count(answered, "choice");
+  return seed + ", with " + with + " by the " + strategy +
          " strategy; the seed alone does not reproduce this, so use the file";
 }
 
@@ -160,7 +179,9 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
   if (!hit.empty())
     out += labelled(palette, "probes", "runs that reached each: " + join(hit, ", "));
   const std::string missed = missed_probes(outcome.probes);
-  return missed.empty() ? out : out + labelled(palette, "coverage", missed);
+  if (!missed.empty()) out += labelled(palette, "coverage", missed);
+  if (!outcome.unreached.empty()) out += labelled(palette, "reach", reach_text(outcome));
+  return out;
 }
 
 std::string totals_text(const FuzzReport& report, const Palette& palette) {
@@ -213,6 +234,7 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   out.field("swarm", failure.first.swarm);
   out.field("again", failure.again);
   out.field("strategy_choices", static_cast<uint64_t>(failure.first.answered.size()));
+  if (!failure.first.settings.empty()) out.field("strategy_settings", failure.first.settings);
   out.key("original_repro");
   saved.original_repro.empty() ? out.null() : out.string(saved.original_repro);
   if (!saved.trouble.empty()) out.field("trouble", saved.trouble);
@@ -229,6 +251,10 @@ void write_scenario_member(JsonWriter& out, const CampaignScenario& scenario,
   out.field("failures", static_cast<uint64_t>(outcome.failures.size()));
   out.field("as_expected", outcome.as_expected);
   if (outcome.span > outcome.runs) out.field("skipped_seeds", outcome.span - outcome.runs);
+  if (!scenario.scenario.reach.empty()) {
+    out.field("unreached", outcome.unreached);
+    out.field("reach_missed", outcome.reach_missed);
+  }
   out.end_object();
 }
 
@@ -267,7 +293,8 @@ std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
   for (size_t i = 0; i < report.scenarios.size(); ++i) {
     const ScenarioOutcome& outcome = report.outcome.scenarios[i];
     const Scenario& scenario = report.scenarios[i].scenario;
-    if (report.scenarios.size() > 1 && !outcome.as_expected && outcome.failures.empty()) {
+    if (report.scenarios.size() > 1 && !outcome.as_expected &&
+        (outcome.failures.empty() || outcome.reach_missed)) {
       out += scenario.name + ": " + campaign_summary({&outcome, 1}) + "\n";
     }
     for (const auto& [seed, what] : outcome.nondeterministic) {

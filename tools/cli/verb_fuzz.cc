@@ -176,7 +176,7 @@ void add_fuzz_verb(CLI::App& app, int& status) {
       ->option_text("TIME");
   add_seed_option(*verb, options->seed, "1; each further run uses the next seed");
   verb->add_option("--strategy", campaign.strategy,
-                   "the search strategy (see `ordain list strategies`); default: portfolio")
+                   "a search strategy other than the default (see `ordain list strategies`)")
       ->option_text("NAME");
   verb->add_option("--jobs,-j", campaign.workers.jobs,
                    "worker processes; does not change the result")

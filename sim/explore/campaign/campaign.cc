@@ -67,7 +67,7 @@ std::string identity_of(const std::vector<CampaignScenario>& scenarios,
 struct ResumeHeader {
   explicit ResumeHeader(const std::string& text) {
     std::istringstream in(text);
-    std::string mark, strategy, seed;
+    std::string mark, seed;
     for (std::string* line : {&mark, &strategy, &seed, &engine}) std::getline(in, *line);
     is_resume_file = mark.starts_with("ordain campaign ") && in.good();
     campaign = strategy + "\n" + seed;
@@ -79,7 +79,7 @@ struct ResumeHeader {
   }
 
   bool is_resume_file = false;
-  std::string engine;
+  std::string strategy, engine;
   std::string campaign;  // what must be equal to resume it
   std::vector<std::string> scenarios;
 };
@@ -89,6 +89,13 @@ void keep_new(std::vector<Covered>& coverage, const KnownStates& seen) {
   coverage.erase(std::remove_if(coverage.begin(), coverage.end(),
                                 [&](const Covered& c) { return seen.has(c.state); }),
                  coverage.end());
+}
+
+// Returns the strategy that the campaign's resume file or report was made with, or "".
+std::string saved_strategy(const CampaignOptions& options) {
+  if (options.report.empty()) return ResumeHeader(read_records(options.resume).head).strategy;
+  const auto header = read_shard_header(options.report, read_records(options.report).head);
+  return header ? WireReader(header->campaign).text() : "";
 }
 
 class Campaign {
@@ -121,6 +128,7 @@ class Campaign {
     CampaignOutcome out;
     out.interrupted = options_.stop && options_.stop();
     out.trouble = trouble_;
+    out.strategy = options_.strategy;
     for (Track& track : tracks_) out.scenarios.push_back(track.tally.finish());
     out.wall_ms = elapsed_ms();
     return out;
@@ -255,6 +263,12 @@ void Campaign::batch(Track& track, const CampaignTurn& turn) {
     return encode_summary(summary);
   };
   tasks.stop = [&] { return stopped() || elapsed_ms() - batch_began_ms_ >= turn.deadline_ms; };
+  if (options_.until_failure) {
+    tasks.is_last = [&](const WorkResult& result) {
+      return result.end != WorkResult::End::answered ||
+             track.tally.is_failure(decode_summary(result.answer));
+    };
+  }
   tasks.progress = [&](uint32_t done) { tell(done); };
   for (const WorkResult& result : run_forked(tasks, options_.workers)) {
     // Once stopped, what lies beyond a run that had no time to end counts, but is not remembered:
@@ -332,6 +346,7 @@ void Campaign::count(Track& track, RunSummary summary, bool record) {
 
 RunSummary Campaign::lost(const Track& track, uint64_t index, const WorkResult& result) const {
   RunSummary out = lost_run(index, seed_of_run(order(track, index)), result);
+  out.settings = settings_of_run(order(track, index));
   const auto& known = track.block.outcome().failures;
   const bool first = std::none_of(known.begin(), known.end(), [&](const DistinctFailure& f) {
     return f.violation.property == out.violations.front().property;
@@ -344,7 +359,11 @@ RunSummary Campaign::lost(const Track& track, uint64_t index, const WorkResult& 
 
 CampaignOutcome run_campaign(const std::vector<CampaignScenario>& scenarios,
                              const Registry& registry, const CampaignOptions& options) {
-  return Campaign(scenarios, registry, options).run();
+  CampaignOptions continued = options;
+  if (options.strategy == kDefaultStrategy && saved_strategy(options) == "portfolio") {
+    continued.strategy = "portfolio";
+  }
+  return Campaign(scenarios, registry, continued).run();
 }
 
 }  // namespace ordain

@@ -23,7 +23,8 @@ struct CampaignProgress {
 };
 
 struct CampaignOptions {
-  std::string strategy = "portfolio";
+  // The default continues a resume file or report of `portfolio`, the earlier default, with that.
+  std::string strategy = kDefaultStrategy;
   uint64_t runs = 1000;        // of each scenario; 0: without limit
   Duration time;               // of the wall clock, for all together; 0: without limit
   uint64_t first_seed = 1;     // run i has seed first_seed + i
@@ -59,13 +60,20 @@ struct ScenarioOutcome {
   // Nothing was violated but what the scenario expects, and that was.
   bool as_expected = false;
   uint64_t span = 0;  // the last run's number plus one; more than `runs` if there are gaps
+  // The probes of the scenario's "reach" that no run hit, and whether that makes it undecided.
+  std::vector<std::string> unreached{};
+  bool reach_missed = false;
 };
+
+// A shorter campaign is not required to hit the probes of "reach", unless it cannot hit them.
+inline constexpr uint64_t kRunsToReach = 200;
 
 struct CampaignOutcome {
   std::vector<ScenarioOutcome> scenarios;  // one for each that was given
   bool interrupted = false;
   std::string trouble;  // the resume file could not be written any more, which ended the campaign
   int64_t wall_ms = 0;
+  std::string strategy{};  // that it ran with; empty in a merged campaign
 };
 
 // Throws InputError when the file to resume or report to cannot be used or belongs to another

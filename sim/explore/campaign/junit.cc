@@ -78,6 +78,16 @@ std::vector<JunitCase> cases_of(const CampaignScenario& scenario, const Scenario
     out.push_back({"determinism", "runs of the same seed differ",
                    "seed " + std::to_string(seed) + ": " + what, ""});
   }
+  if (!scenario.scenario.reach.empty()) {
+    const std::string missed = "no run reached " + join(outcome.unreached, ", ");
+    JunitCase& reach = out.emplace_back(JunitCase{"reach", "", "", ""});
+    if (outcome.reach_missed) {
+      reach.failure = "undecided: " + missed;
+      reach.details = "the scenario's \"reach\" requires these probes; " + runs_text(outcome.runs);
+    } else if (!outcome.unreached.empty()) {
+      reach.skipped = missed + " in " + runs_text(outcome.runs);
+    }
+  }
   const Expectation& expect = scenario.scenario.expect;
   if (expect.verdict == Verdict::violation && outcome.failures.empty() && outcome.runs > 0) {
     out.push_back({"expectation", "the expected violation did not occur", expect.text(), ""});
@@ -100,8 +110,13 @@ std::string case_xml(const std::string& suite, const JunitCase& each) {
 
 std::vector<JunitCase> property_cases(const Scenario& scenario, uint64_t runs,
                                       const std::map<std::string, uint64_t>& probes) {
+  std::vector<std::string> names = properties_of(scenario);
+  for (const auto& probe : probes) {  // a swarm's settings may allow more than the file's own
+    const bool listed = std::find(names.begin(), names.end(), probe.first) != names.end();
+    if (!listed && !probe.first.starts_with(kUnhandledMark)) names.push_back(probe.first);
+  }
   std::vector<JunitCase> out;
-  for (const std::string& property : properties_of(scenario)) {
+  for (const std::string& property : names) {
     const auto probe = probes.find(property);
     const bool missed = probe != probes.end() && probe->second == 0;
     out.push_back({property, "", "",

@@ -1,23 +1,32 @@
 #include "sim/explore/campaign/run_one.h"
 
 #include "sim/explore/campaign/lost_run.h"
+#include "sim/explore/strategy/aimed_faults.h"
 #include "sim/explore/strategy/guide.h"
 #include "sim/run/verify.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/repro.h"
+#include "sim/scenario/settings.h"
 #include "sim/scenario/site_name.h"
 
 namespace ordain {
 namespace {
 
-bool asks_for_progress(const RunSpec& spec) {
-  for (const GroupSpec& group : spec.groups) {
-    for (const auto& make : group.properties) {
-      if (make()->asks_for_progress()) return true;
+// Whether a property demands progress or speed while faults are injected. Such a demand is met
+// under random timing, but not against an adversary.
+struct TimingDemands {
+  explicit TimingDemands(const RunSpec& spec) {
+    for (const GroupSpec& group : spec.groups) {
+      for (const auto& make : group.properties) {
+        const std::unique_ptr<Property> property = make();
+        progress |= property->asks_for_progress();
+        speed |= property->measures_time();
+      }
     }
   }
-  return false;
-}
+  bool progress = false;
+  bool speed = false;
+};
 
 // A scenario as a seed and a strategy make it.
 class GuidedRun {
@@ -28,8 +37,15 @@ class GuidedRun {
     PreparedRun prepared = prepare_run(order.scenario, order.registry, start_.seed);
     scenario_ = std::move(prepared.scenario);
     spec_ = std::move(prepared.spec);
+    const TimingDemands demands(spec_);
+    leaves_picks_ = demands.progress;
+    if (!demands.progress && !demands.speed) aims_ = order.strategy.aim(scenario_, order.registry);
+    if (aims_ != nullptr) {
+      aims_->change(spec_);
+      aims_->listen(spec_);
+    }
     setting_ = {spec_.group().servers, spec_.network};
-    draw_network();
+    if (order.strategy.answers_after_start()) draw_network();
     if (!order.strategy.wants_coverage()) return;
     const Protocol* protocol = order.registry.find(order.scenario.protocol);
     spec_.group().properties.push_back(
@@ -43,19 +59,27 @@ class GuidedRun {
   const Scenario& scenario() const { return scenario_; }
   const RunSpec& spec() const { return spec_; }
   const CoverageLog& log() const { return log_; }
+  AimedFaults* aims() const { return aims_; }  // null: the strategy adds no faults
 
-  RunResult run(const Guide::Note& note) {
-    log_ = {};
+  // `note` is told of the strategy's answers, and `note_skip` of the aims that must not fire.
+  RunResult run(const Guide::Note& note, const Guide::Note& note_skip = {}) {
     Guide guide(order_.strategy, spec_.overrides, log_);
     guide.set_note(note);
-    if (asks_for_progress(spec_)) guide.leave_picks();
+    if (leaves_picks_) guide.leave_picks();
+    if (aims_ != nullptr && note) {
+      for (const auto& [site, value] : aims_->switched_off()) note(site, value);
+    }
     RunOptions options;
     options.strategy = &guide;
     options.record_trace = order_.strategy.wants_deliveries();
     Run run(spec_, start_.seed, options);
-    if (options.record_trace) guide.follow(run.world().trace());
+    World& world = run.world();
+    if (options.record_trace) guide.follow(world.trace());
+    if (!order_.strategy.answers_after_start()) world.choices().set_strategy(nullptr);
+    if (aims_ != nullptr) world.choices().set_overrides(nullptr);  // the swarm has been drawn
     do {
       guide.forget();
+      if (aims_ != nullptr) aims_->before_step(world, note_skip);
     } while (run.step());
     return run.finish();
   }
@@ -78,6 +102,8 @@ class GuidedRun {
   Scenario scenario_;
   RunSpec spec_;
   CoverageLog log_;
+  bool leaves_picks_ = false;
+  AimedFaults* aims_ = nullptr;
 };
 
 std::shared_ptr<const Overrides> merged(const std::shared_ptr<const Overrides>& fixed,
@@ -107,8 +133,9 @@ RunSummary summary_of(const RunOrder& order, const GuidedRun& guided, const RunR
 }
 
 // The same run without the strategy: same digest, or where the two come apart.
-void verify_run(const Scenario& scenario, const Registry& registry, RunSummary& summary) {
-  RunSpec spec = prepare_run(scenario, registry).spec;
+void verify_run(const GuidedRun& guided, const Registry& registry, RunSummary& summary) {
+  RunSpec spec = make_run_spec(guided.scenario(), registry);
+  if (guided.aims() != nullptr) guided.aims()->change(spec);
   if (!summary.answered.empty()) spec.overrides = merged(spec.overrides, summary.answered);
   if (run(spec, summary.seed()).digest == summary.digest) {
     summary.verified = true;
@@ -123,21 +150,36 @@ void verify_run(const Scenario& scenario, const Registry& registry, RunSummary& 
 }  // namespace
 
 RunSummary run_one(const RunOrder& order) {
+  Overrides answered;
+  const Guide::Note note = [&](const Site& site, uint64_t value) { answered[site] = value; };
   GuidedRun guided(order);
-  RunSummary summary = summary_of(order, guided, guided.run({}));
+  // Noting an answer for each message is slow, so such a strategy repeats the few runs that need it.
+  const bool repeats = order.strategy.answers_after_start();
+  const RunResult result = guided.run(repeats ? Guide::Note{} : note);
+  RunSummary summary = summary_of(order, guided, result);
   const bool failed = summary.verdict != Verdict::pass;
   if (!failed && order.index % kVerifyEach != kVerifyEach - 1) return summary;
-  GuidedRun noted(order);  // the same beginning gives the same answers
-  noted.run([&](const Site& site, uint64_t value) { summary.answered[site] = value; });
-  verify_run(guided.scenario(), order.registry, summary);
+  if (repeats) GuidedRun(order).run(note);  // the same beginning gives the same answers
+  summary.answered = std::move(answered);
+  if (AimedFaults* aims = guided.aims()) {
+    SIM_ASSERT(!repeats);  // a second beginning would have replaced them
+    aims->keep_fired(result);
+    if (failed) summary.settings = aims->settings();
+  }
+  verify_run(guided, order.registry, summary);
   if (!failed) summary.answered.clear();
   return summary;
 }
 
 uint64_t seed_of_run(const RunOrder& order) { return GuidedRun(order).seed(); }
 
+std::vector<std::string> settings_of_run(const RunOrder& order) {
+  const GuidedRun guided(order);
+  return guided.aims() != nullptr ? guided.aims()->settings() : std::vector<std::string>{};
+}
+
 void note_answers(const RunOrder& order, const std::function<void(const Site&, uint64_t)>& note) {
-  GuidedRun(order).run(note);
+  GuidedRun(order).run(note, note);
 }
 
 Value make_campaign_repro(const Scenario& original, const Registry& registry,
@@ -152,6 +194,7 @@ Value make_campaign_repro(const Scenario& original, const Registry& registry,
   result.undecided = summary.undecided;
   result.violations = summary.violations;
   Value tree = make_repro(scenario, result, fingerprint);
+  apply_settings(tree, summary.settings);
   Overrides overrides = summary.answered;
   overrides.insert(scenario.overrides.begin(), scenario.overrides.end());
   if (!overrides.empty()) {

@@ -34,6 +34,9 @@ RunSummary run_one(const RunOrder& order);
 // The seed that the strategy gives to the run.
 uint64_t seed_of_run(const RunOrder& order);
 
+// How the strategy changes the scenario before the run (RunSummary::settings).
+std::vector<std::string> settings_of_run(const RunOrder& order);
+
 // Calls `note` with each answer of the strategy that differs from what was drawn, as it is given:
 // for a run that no process survives.
 void note_answers(const RunOrder& order, const std::function<void(const Site&, uint64_t)>& note);

@@ -32,6 +32,8 @@ struct RunSummary {
   bool verified = false;   // it was run again and was the same
   std::string divergence;  // or what was not
   std::string engine;      // the version that made the run; empty: this one
+  // Of a failing run: how its strategy changed the scenario, as `--set` options.
+  std::vector<std::string> settings{};
 
   uint64_t index() const { return learned.index; }
   uint64_t seed() const { return learned.seed; }

@@ -14,6 +14,16 @@ Violation undecided(const RunSummary& summary) {
 
 }  // namespace
 
+Tally::Tally(const Scenario& scenario)
+    : expect_(scenario.expect),
+      reach_(scenario.reach),
+      draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr) {}
+
+bool Tally::is_failure(const RunSummary& summary) const {
+  return !summary.violations.empty() ||
+         (summary.verdict == Verdict::undecided && expect_.verdict != Verdict::undecided);
+}
+
 void Tally::add(RunSummary summary) {
   ++outcome_.runs;
   outcome_.span = std::max(outcome_.span, summary.index() + 1);
@@ -55,12 +65,28 @@ void Tally::add_failure(const Violation& violation, const RunSummary& summary, u
   outcome_.failures.push_back({violation, summary, count, expected, ""});
 }
 
+// A run counts only the probes that its configuration allows. A failure outranks a missed probe,
+// and may be the reason for it.
+void Tally::check_reach() {
+  bool ruled_out = false;
+  for (const std::string& name : reach_) {
+    const auto probe = outcome_.probes.find(name);
+    if (probe != outcome_.probes.end() && probe->second > 0) continue;
+    outcome_.unreached.push_back(name);
+    ruled_out |= probe == outcome_.probes.end() && !draws_settings_;
+  }
+  outcome_.reach_missed = outcome_.as_expected && !outcome_.unreached.empty() &&
+                          (outcome_.runs >= kRunsToReach || ruled_out);
+  outcome_.as_expected &= !outcome_.reach_missed;
+}
+
 ScenarioOutcome Tally::finish() {
   const auto& failures = outcome_.failures;
   const bool nothing_else =
       std::all_of(failures.begin(), failures.end(), [](const auto& f) { return f.expected; });
   outcome_.as_expected = outcome_.runs > 0 && nothing_else &&
                          (expect_.verdict != Verdict::violation || !failures.empty());
+  check_reach();
   return std::move(outcome_);
 }
 

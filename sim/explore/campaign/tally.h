@@ -7,7 +7,7 @@ namespace ordain {
 
 class Tally {
  public:
-  explicit Tally(const Scenario& scenario) : expect_(scenario.expect) {}
+  explicit Tally(const Scenario& scenario);
 
   // requires that runs come in the order of their numbers
   void add(RunSummary summary);
@@ -15,11 +15,15 @@ class Tally {
   void add(const ScenarioOutcome& block);
   const ScenarioOutcome& outcome() const { return outcome_; }
   ScenarioOutcome finish();
+  bool is_failure(const RunSummary& summary) const;
 
  private:
   void add_failure(const Violation& violation, const RunSummary& summary, uint64_t count);
+  void check_reach();
 
   Expectation expect_;
+  std::vector<std::string> reach_;
+  bool draws_settings_;
   ScenarioOutcome outcome_;
 };
 

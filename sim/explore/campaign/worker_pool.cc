@@ -75,7 +75,7 @@ class Pool {
   std::vector<WorkResult> run() {
     const auto jobs = std::min<uint32_t>({limits_.jobs, tasks_.count, 256});
     for (uint32_t i = 0; i < jobs; ++i) start(workers_.emplace_back(), i);
-    while (done_.size() < tasks_.count && !(tasks_.stop && tasks_.stop())) {
+    while (done_.size() < tasks_.count && !has_last() && !(tasks_.stop && tasks_.stop())) {
       listen();
       watch();
       if (tasks_.progress) tasks_.progress(static_cast<uint32_t>(done_.size()));
@@ -102,6 +102,7 @@ class Pool {
   // The worker begins with the number `retry`, if there is one.
   void start(Worker& worker, uint32_t slot, uint32_t retry = kNone);
   [[noreturn]] void serve(const Worker& worker, int pipe) noexcept;  // what escapes is a crash
+  bool has_last();
   void listen();
   void receive(Worker& worker);
   void take_answers(Worker& worker);
@@ -117,7 +118,15 @@ class Pool {
   std::vector<Worker> workers_;
   std::map<uint32_t, WorkResult> done_;
   std::map<uint32_t, int> kills_;  // by number
+  uint32_t asked_ = 0;  // how many results are known not to be the last
 };
+
+bool Pool::has_last() {
+  for (; tasks_.is_last && done_.contains(asked_); ++asked_) {
+    if (tasks_.is_last(done_[asked_])) return true;
+  }
+  return false;
+}
 
 void Pool::start(Worker& worker, uint32_t slot, uint32_t retry) {
   const std::array<int, 2> pipe = platform::make_pipe();

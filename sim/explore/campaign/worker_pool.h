@@ -35,6 +35,8 @@ struct PoolTasks {
   std::function<std::string(uint32_t number)> work;  // in a worker; throws nothing
   std::function<bool()> stop;                        // asked now and then: true ends it early
   std::function<void(uint32_t done)> progress;       // likewise
+  // Asked of the results in their order: true means that those after this one are not needed.
+  std::function<bool(const WorkResult&)> is_last{};
 };
 
 // The results in the order of their numbers: all of them, or those that there were when it was

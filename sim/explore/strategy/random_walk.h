@@ -10,6 +10,7 @@ class RandomWalk final : public SearchStrategy {
  public:
   void begin(RunStart&) override {}
   bool answer(const Site&, uint64_t, uint64_t&) override { return false; }
+  bool answers_after_start() const override { return false; }
 };
 
 }  // namespace ordain

@@ -1,3 +1,4 @@
+#include "sim/explore/strategy/aimed.h"
 #include "sim/explore/strategy/delay_bounded.h"
 #include "sim/explore/strategy/guided.h"
 #include "sim/explore/strategy/pct.h"
@@ -14,11 +15,10 @@ std::unique_ptr<SearchStrategy> make() {
   return std::make_unique<S>();
 }
 
+template <class... Members>
 std::unique_ptr<SearchStrategy> make_portfolio() {
   std::vector<std::unique_ptr<SearchStrategy>> members;
-  for (const StrategyEntry& entry : strategies()) {
-    if (entry.make != make_portfolio) members.push_back(entry.make());
-  }
+  (members.push_back(make<Members>()), ...);
   return std::make_unique<Portfolio>(std::move(members));
 }
 
@@ -26,7 +26,8 @@ std::unique_ptr<SearchStrategy> make_portfolio() {
 
 const std::vector<StrategyEntry>& strategies() {
   static const std::vector<StrategyEntry> all{
-      {"portfolio", "all other strategies in turn", make_portfolio},
+      {kDefaultStrategy, "aimed", make<Aimed>},
+      {"aimed", "injects the scenario's faults right after facts", make<Aimed>},
       {"random", "a random walk: every choice is sampled from the seed", make<RandomWalk>},
       {"guided", "mutates runs that reached new abstract states (ModelFuzz, OOPSLA'25)",
        make<Guided>},
@@ -34,7 +35,10 @@ const std::vector<StrategyEntry>& strategies() {
       {"pctcp", "PCT over causal chains of messages (PCTCP, OOPSLA'18)", make<Pctcp>},
       {"pos", "a random priority for each message (POS, CAV'18)", make<Pos>},
       {"delay", "minimum delay for all but a few messages (delay-bounded, POPL'11)",
-       make<DelayBounded>}};
+       make<DelayBounded>},
+      // Saved campaigns depend on these members and their order.
+      {"portfolio", "random, guided, pct, pctcp, pos and delay in turn",
+       make_portfolio<RandomWalk, Guided, Pct, Pctcp, Pos, DelayBounded>}};
   return all;
 }
 

@@ -1,6 +1,7 @@
 // A search strategy: who answers the choices of a campaign's runs in place of the generator.
 //
 //   begin(start)        a run begins
+//   aim(scenario, ...)  its settings are drawn, and the strategy may add faults to it
 //   answer(site, ...)   one of its choices is to be made (from sim/core/choice.h)
 //   learn(learned)      what came of a run, told in the order of the campaign's runs
 //
@@ -19,6 +20,10 @@
 #include "sim/run/run_spec.h"
 
 namespace ordain {
+
+class AimedFaults;
+class Registry;
+struct Scenario;
 
 // What the run's seed has made of the scenario.
 struct RunSetting {
@@ -61,6 +66,13 @@ class SearchStrategy : public Strategy {
   virtual bool wants_coverage() const { return false; }
   // What it needs to know later about the run begun last, when it learns what came of it.
   virtual std::vector<uint64_t> plan() const { return {}; }
+  // Returns the faults that it adds to the run begun last (aimed_faults.h), or null. It owns them
+  // until the next run begins. `scenario` has the seed's settings, and outlives the run.
+  virtual AimedFaults* aim(const Scenario& /*scenario*/, const Registry& /*registry*/) {
+    return nullptr;
+  }
+  // If false, it is asked only until the nodes have started, and the run is faster.
+  virtual bool answers_after_start() const { return true; }
 };
 
 struct StrategyEntry {
@@ -68,6 +80,8 @@ struct StrategyEntry {
   const char* about;
   std::unique_ptr<SearchStrategy> (*make)();
 };
+
+inline constexpr const char* kDefaultStrategy = "default";
 
 // All there are, the default first.
 const std::vector<StrategyEntry>& strategies();

@@ -1,5 +1,7 @@
 #include "tests/bench/mutants/campaigns.h"
 
+#include <sys/resource.h>
+
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
@@ -7,205 +9,112 @@
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/explore/campaign/campaign.h"
-#include "sim/explore/campaign/wire.h"
-#include "sim/explore/shrink/shrink.h"
-#include "tests/bench/figures.h"
+#include "sim/scenario/json_reader.h"
 #include "tests/support/paths.h"
+#include "tests/support/process.h"
 #include "tools/cli/scenario_files.h"
 
 namespace ordain::bench {
 namespace {
 
-std::string only_mutant(const std::string& name) { return "/mutants=[\"" + name + "\"]"; }
+Scenario load_with_mutant(const std::string& file, const Row& row) {
+  std::vector<std::string> settings = row.settings;
+  settings.push_back("/mutants=[\"" + row.mutant + "\"]");
+  return cli::load_scenario_file(file, settings);
+}
 
-// scenarios/*/swarm*.json, by path.
-std::vector<std::string> swarm_files() {
-  std::vector<std::string> out = cli::scenario_files();
-  std::erase_if(out, [](const std::string& file) {
-    return std::filesystem::path(file).filename().string().rfind("swarm", 0) != 0;
-  });
+// Returns the first of the protocol's swarms that arms the mutant, or "".
+std::string first_swarm(const Row& row) {
+  for (const std::string& file : cli::scenario_files()) {
+    if (!std::filesystem::path(file).filename().string().starts_with("swarm")) continue;
+    const Value tree = read_json(test::read_text(file), file);
+    if (tree.find("protocol")->text != row.protocol) continue;
+    try {
+      load_with_mutant(file, row);
+      return file;
+    } catch (const InputError&) {
+      continue;  // its configuration does not arm the mutant
+    }
+  }
+  return "";
+}
+
+// An entry of swarms.json is a list: the swarm's file name, and then its settings.
+void choose_swarm(const Value& exceptions, Row& row) {
+  const Value* entry = exceptions.find(row.protocol + ":" + row.mutant);
+  if (entry == nullptr) {
+    row.swarm = first_swarm(row);
+    return;
+  }
+  row.swarm = test::source_dir() + "/scenarios/" + entry->items.front().text;
+  for (size_t i = 1; i < entry->items.size(); ++i) row.settings.push_back(entry->items[i].text);
+}
+
+double seconds_with_workers() {
+  double out = 0;
+  for (const auto who : {RUSAGE_SELF, RUSAGE_CHILDREN}) {
+    rusage usage{};
+    getrusage(who, &usage);
+    for (const timeval& time : {usage.ru_utime, usage.ru_stime}) {
+      out += static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
+    }
+  }
   return out;
 }
 
-bool arms(const std::string& file, const std::string& protocol, const std::string& mutant) {
-  try {
-    return cli::load_scenario_file(file, {only_mutant(mutant)}).protocol == protocol;
-  } catch (const InputError&) {
-    return false;
-  }
-}
-
-bool has_violation(const std::vector<Violation>& violations, const std::string& property) {
-  if (property.empty()) return !violations.empty();
-  return std::any_of(violations.begin(), violations.end(),
-                     [&](const Violation& v) { return v.property == property; });
-}
-
-std::string encoded(const Found& found) {
-  WireWriter out;
-  out.number(found.runs);
-  out.number(found.events);
-  out.number(found.ms);
-  return out.take();
-}
-
-// One campaign, in this process: runs until the first detection, the budget or the time is over.
-// `property` is what has to be violated; empty: anything.
-std::string campaign(const Scenario& scenario, const StrategyEntry& entry,
-                     const std::string& property, uint64_t number, const Plan& plan) {
-  const auto strategy = entry.make();
-  std::vector<Learned> to_learn;
+// As `ordain fuzz --until-failure`, without saving. An undecided run is not a detection.
+Found first_detection(const Scenario& scenario, CampaignOptions options) {
   Found out;
-  const double start = cpu_seconds();
-  const uint64_t first_seed = 1 + number * 1'000'000;
-  for (uint64_t i = 0; i < plan.budget && cpu_seconds() - start < plan.seconds; ++i) {
-    RunSummary summary = run_one({scenario, builtin_registry(), *strategy, i, first_seed + i});
-    out.events += summary.counts.events;
-    if (has_violation(summary.violations, property)) {
-      out.runs = i + 1;
-      break;
-    }
-    to_learn.push_back(std::move(summary.learned));
-    if (i + 1 < batch_end(i)) continue;
-    for (const Learned& learned : to_learn) strategy->learn(learned);
-    to_learn.clear();
+  const double start = seconds_with_workers();
+  options.until_failure = true;
+  while (!out.found && options.runs > 0) {
+    const ScenarioOutcome outcome =
+        run_campaign({{scenario, scenario.source}}, builtin_registry(), options).scenarios.front();
+    out.found = !outcome.failures.empty() && !outcome.failures.front().first.violations.empty();
+    out.runs += outcome.runs;
+    options.runs -= outcome.runs;
+    options.first_seed += outcome.runs;
   }
-  out.ms = static_cast<uint64_t>((cpu_seconds() - start) * 1000);
-  return encoded(out);
-}
-
-// What shrinking leaves of the first seed under which the property is violated.
-std::string shrunk(Scenario scenario, const std::string& property, const Plan& plan) {
-  const RunSpec spec = make_run_spec(scenario, builtin_registry());
-  WireWriter out;
-  for (uint64_t seed = 1; seed <= plan.budget; ++seed) {
-    if (!has_violation(run(spec, seed).violations, property)) continue;
-    scenario.seed = seed;
-    const StorySize size = shrink(scenario, builtin_registry(), {}).shrunk;
-    out.number(1);
-    out.number(size.faults);
-    out.number(size.operations);
-    return out.take();
-  }
-  out.number(0);
-  return out.take();
-}
-
-// What a row's campaigns run.
-struct Arenas {
-  Scenario own, correct;
-  std::optional<Scenario> swarm;
-};
-
-Arenas arenas_of(const Row& row) {
-  const std::string own = test::source_dir() + "/" + row.scenario;
-  Arenas out{cli::load_scenario_file(own), cli::load_scenario_file(own, {"/mutants=[]"}), {}};
-  if (!row.swarm.empty()) out.swarm = cli::load_scenario_file(row.swarm, {only_mutant(row.mutant)});
+  out.seconds = seconds_with_workers() - start;
   return out;
-}
-
-// The work of a row: its columns' campaigns, column by column, then the correct protocol, and then
-// shrinking.
-std::string work(const Row& row, const Arenas& arenas, uint64_t within, const Plan& plan) {
-  const uint64_t number = within % plan.campaigns;
-  const std::vector<Column> all = columns();
-  if (within == all.size() * plan.campaigns) {
-    Plan clean = plan;
-    clean.budget = plan.clean;
-    return campaign(arenas.correct, strategies().front(), row.property, 0, clean);
-  }
-  if (within > all.size() * plan.campaigns) return shrunk(arenas.own, row.property, plan);
-  const Column& column = all[within / plan.campaigns];
-  const StrategyEntry& entry = *find_strategy(column.strategy);
-  if (!column.swarm) return campaign(arenas.own, entry, row.property, number, plan);
-  if (!arenas.swarm) return encoded({});
-  return campaign(*arenas.swarm, entry, "", number, plan);
-}
-
-// A campaign whose worker died has not found it.
-Found found_in(const WorkResult& result) {
-  Found found;
-  if (result.end != WorkResult::End::answered) return found;
-  WireReader in(result.answer);
-  found.runs = in.number();
-  found.events = in.number();
-  found.ms = in.number();
-  return found;
-}
-
-std::optional<Left> left_in(const WorkResult& result) {
-  if (result.end != WorkResult::End::answered) return std::nullopt;
-  WireReader in(result.answer);
-  if (in.number() == 0) return std::nullopt;
-  Left left;
-  left.faults = in.number();
-  left.operations = in.number();
-  return left;
-}
-
-void take(const std::vector<WorkResult>& results, uint64_t campaigns, std::vector<Row>& rows) {
-  const uint64_t per_row = results.size() / rows.size();
-  for (size_t task = 0; task < results.size(); ++task) {
-    Row& row = rows[task / per_row];
-    const WorkResult& result = results[task];
-    const uint64_t within = task % per_row;
-    if (within < row.cells.size() * campaigns) {
-      row.cells[within / campaigns].push_back(found_in(result));
-    } else if (within + 1 < per_row) {
-      row.silent = result.end == WorkResult::End::answered && found_in(result).runs == 0;
-    } else {
-      row.shrunk = left_in(result);
-    }
-  }
 }
 
 }  // namespace
 
-std::vector<Column> columns() {
-  std::vector<Column> out;
-  for (const StrategyEntry& entry : strategies()) out.push_back({std::string(entry.name), false});
-  out.push_back({std::string(strategies().front().name), true});
-  return out;
-}
-
 std::vector<Row> rows_of(const Plan& plan) {
+  const std::string path = test::source_dir() + "/tests/bench/mutants/swarms.json";
+  const Value exceptions = read_json(test::read_text(path), path);
   std::vector<Row> out;
-  const std::vector<std::string> swarms = swarm_files();
   for (const std::string& name : builtin_registry().names()) {
     for (const MutantEntry& mutant : builtin_registry().find(name)->mutants) {
       if (mutant.scenario.empty() || mutant.name.find(plan.only) == std::string::npos) continue;
-      Row& row = out.emplace_back();
-      row.mutant = mutant.name;
-      row.property = mutant.violates;
-      row.scenario = mutant.scenario;
-      const auto swarm = std::find_if(swarms.begin(), swarms.end(), [&](const std::string& file) {
-        return arms(file, name, mutant.name);
-      });
-      if (swarm != swarms.end()) row.swarm = *swarm;
-      row.cells.resize(columns().size());
+      out.push_back({mutant.name, name, mutant.violates, mutant.scenario, "", {}, {}});
+      choose_swarm(exceptions, out.back());
     }
   }
   return out;
 }
 
 void measure(std::vector<Row>& rows, const Plan& plan) {
-  std::vector<Arenas> arenas;
-  for (const Row& row : rows) arenas.push_back(arenas_of(row));
-  const uint64_t per_row = columns().size() * plan.campaigns + 2;
-  PoolTasks tasks;
-  tasks.count = static_cast<uint32_t>(rows.size() * per_row);
-  tasks.work = [&](uint32_t task) {
-    return work(rows[task / per_row], arenas[task / per_row], task % per_row, plan);
-  };
-  tasks.progress = [&, told = 0u](uint32_t done) mutable {
-    if (done < told + 200) return;
-    told = done;
-    std::fprintf(stderr, "%u of %u campaigns\n", done, tasks.count);
-  };
-  WorkerLimits limits;
-  limits.jobs = plan.jobs;
-  limits.time = seconds(static_cast<int64_t>(plan.seconds) * 10 + 60);
-  take(run_forked(tasks, limits), plan.campaigns, rows);
+  CampaignOptions options;
+  options.runs = plan.budget;
+  for (Row& row : rows) {
+    row.cells.resize(plan.strategies.size());
+    if (row.swarm.empty()) continue;
+    const Scenario scenario = load_with_mutant(row.swarm, row);
+    std::fprintf(stderr, "%s:%s", row.protocol.c_str(), row.mutant.c_str());
+    for (size_t column = 0; column < plan.strategies.size(); ++column) {
+      options.strategy = plan.strategies[column];
+      for (uint64_t campaign = 0; campaign < plan.campaigns; ++campaign) {
+        options.first_seed = 1 + campaign * 1'000'000;
+        const Found found = first_detection(scenario, options);
+        std::fprintf(stderr, "  %s %s %.2f s", options.strategy.c_str(),
+                     found.found ? std::to_string(found.runs).c_str() : "missed", found.seconds);
+        row.cells[column].push_back(found);
+      }
+    }
+    std::fprintf(stderr, "\n");
+  }
 }
 
 }  // namespace ordain::bench

@@ -10,10 +10,10 @@
 namespace ordain::bench {
 
 struct Plan {
-  uint64_t campaigns = 20;
+  uint64_t campaigns = 1;
+  std::vector<std::string> strategies{"default", "random"};
   uint64_t budget = 1000;  // runs of a campaign
-  double seconds = 10;     // of processor time, of a campaign
-  uint64_t clean = 200;    // runs of the correct protocol
+  double seconds = 10;     // of a campaign whose failures are checked
   unsigned jobs = 2;
   uint64_t failures = 0;    // campaigns whose saved failures are judged instead (failures.h)
   uint64_t causes = 0;      // mutants whose causes are judged instead (causes.h)
@@ -24,14 +24,11 @@ struct Plan {
   std::string write;
 };
 
-// Every strategy in the mutants' own scenarios, and the portfolio in the swarms.
-std::vector<Column> columns();
-
-// Every mutant with a scenario whose name contains plan.only; its swarm is the first of its
-// protocol's scenarios/*/swarm*.json that arms it.
+// Returns every mutant with a scenario whose name contains plan.only. Its swarm is the one that
+// swarms.json names, or else the first of its protocol's scenarios/*/swarm*.json that arms it.
 std::vector<Row> rows_of(const Plan& plan);
 
-// Runs all campaigns in forked workers.
+// Runs the campaigns one after another, with one worker, so that they do not disturb each other.
 void measure(std::vector<Row>& rows, const Plan& plan);
 
 }  // namespace ordain::bench

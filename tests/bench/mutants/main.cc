@@ -1,24 +1,22 @@
-// ordain_mutants: how many runs each strategy takes to find each planted bug. `./dev bench
-// mutants`.
+// ordain_mutants: the CPU time that each strategy needs to find each mutant. `./dev bench mutants`.
 //
-//   ordain_mutants [--campaigns N] [--budget RUNS] [--seconds N] [--clean RUNS] [--jobs N]
-//                  [--only TEXT] [--write FILE]
+//   ordain_mutants [--strategies A,B] [--campaigns N] [--budget RUNS] [--only TEXT] [--write FILE]
 //   ordain_mutants --failures N [--budget RUNS] [--seconds N] [--jobs N] [--only TEXT]
 //   ordain_mutants --causes N [--jobs N] [--only TEXT]
 //   ordain_mutants --hidden N [--replays N] [--median-events N] [--jobs N] [--only TEXT]
 //
-// In a mutant's own scenario a campaign ends with the first violation of the property that names
-// the mutant; in its protocol's swarm, where the correct protocol is silent, with any. It also ends
-// with its budget of runs, or its time. The correct protocol runs the own scenario, with the
-// portfolio, and has to be silent.
+// A campaign runs a general swarm with one mutant, until the first violation or for 10,000 runs. A
+// mutant's own scenario is written to show it at once, and would measure nothing.
 //
 // With --failures it judges what `ordain fuzz` saves, in N campaigns: failures.h. With --causes it
 // judges what --why says of N mutants: causes.h. With --hidden it checks that shrinking keeps the
 // cause of N failures: hidden.h.
 #include <cstdio>
 #include <fstream>
+#include <sstream>
 
 #include "sim/base/text.h"
+#include "sim/explore/strategy/strategy.h"
 #include "tests/bench/mutants/campaigns.h"
 #include "tests/bench/mutants/causes.h"
 #include "tests/bench/mutants/failures.h"
@@ -27,7 +25,19 @@
 namespace ordain::bench {
 namespace {
 
+// Returns nothing if one of the names is unknown.
+std::vector<std::string> strategies_in(const std::string& names) {
+  std::vector<std::string> out;
+  std::istringstream in(names);
+  for (std::string name; std::getline(in, name, ',');) {
+    if (find_strategy(name) == nullptr) return {};
+    out.push_back(name);
+  }
+  return out;
+}
+
 bool parse(int argc, char** argv, Plan& plan) {
+  bool has_budget = false;
   for (int i = 1; i + 1 < argc; i += 2) {
     const std::string option = argv[i], value = argv[i + 1];
     const uint64_t number = parse_u64(value).value_or(0);
@@ -35,10 +45,11 @@ bool parse(int argc, char** argv, Plan& plan) {
       plan.campaigns = number;
     } else if (option == "--budget") {
       plan.budget = number;
+      has_budget = true;
     } else if (option == "--seconds") {
       plan.seconds = static_cast<double>(number);
-    } else if (option == "--clean") {
-      plan.clean = number;
+    } else if (option == "--strategies") {
+      plan.strategies = strategies_in(value);
     } else if (option == "--jobs") {
       plan.jobs = static_cast<unsigned>(number);
     } else if (option == "--failures") {
@@ -59,7 +70,8 @@ bool parse(int argc, char** argv, Plan& plan) {
       return false;
     }
   }
-  return argc % 2 == 1 && plan.campaigns > 0 && plan.budget > 0 && plan.jobs > 0;
+  if (!has_budget && plan.hidden + plan.causes + plan.failures == 0) plan.budget = 10'000;
+  return argc % 2 == 1 && !plan.strategies.empty() && plan.campaigns > 0 && plan.budget > 0 && plan.jobs > 0;
 }
 
 int run(int argc, char** argv) {
@@ -67,7 +79,7 @@ int run(int argc, char** argv) {
   if (!parse(argc, argv, plan)) {
     std::fprintf(
         stderr,
-        "usage: ordain_mutants [--campaigns N] [--budget RUNS] [--seconds N] [--clean RUNS]"
+        "usage: ordain_mutants [--campaigns N] [--budget RUNS] [--seconds N] [--strategies A,B]"
         " [--jobs N] [--only TEXT] [--write FILE] [--failures N] [--causes N]"
         " [--hidden N] [--replays N] [--median-events N]\n");
     return 2;
@@ -82,7 +94,7 @@ int run(int argc, char** argv) {
   if (plan.failures > 0) return judge_failures(rows, plan) ? 0 : 1;
   measure(rows, plan);
   const std::string text =
-      mutants_table(rows, columns(), {plan.campaigns, plan.budget, plan.seconds, plan.clean});
+      mutants_table(rows, plan.strategies, plan.budget);
   std::printf("%s", text.c_str());
   if (!plan.write.empty()) std::ofstream(plan.write) << text;
   return 0;

@@ -1,8 +1,7 @@
-// The table of mutants and strategies, as Markdown.
+// The results of the bug-finding benchmark, as Markdown.
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -10,38 +9,19 @@ namespace ordain::bench {
 
 // How one campaign ended.
 struct Found {
-  uint64_t runs = 0;    // to the first detection; 0: not found within the budget
-  uint64_t events = 0;  // in all runs up to there
-  uint64_t ms = 0;      // of processor time
-};
-
-// What shrinking left of a failing run.
-struct Left {
-  uint64_t faults = 0;
-  uint64_t operations = 0;
+  bool found = false;
+  uint64_t runs = 0;   // up to the first violation, or the whole budget
+  double seconds = 0;  // of CPU time, for those runs
 };
 
 struct Row {
-  std::string mutant, property, scenario, swarm;  // swarm: the file, or empty if none arms it
-  std::vector<std::vector<Found>> cells;          // by column, then by campaign
-  bool silent = false;                            // the correct protocol was
-  std::optional<Left> shrunk;                     // the first seed that fails
+  std::string mutant, protocol, property, scenario;
+  std::string swarm;                      // the file, or empty if no swarm arms the mutant
+  std::vector<std::string> settings;      // that the swarm needs for it, as for --set
+  std::vector<std::vector<Found>> cells;  // by strategy, then by campaign
 };
 
-// What one column stands for: a strategy, in the mutant's own scenario or in its protocol's swarm.
-struct Column {
-  std::string strategy;
-  bool swarm = false;
-};
-
-struct Budgets {
-  uint64_t campaigns = 0;
-  uint64_t runs = 0;
-  double seconds = 0;
-  uint64_t clean = 0;
-};
-
-std::string mutants_table(const std::vector<Row>& rows, const std::vector<Column>& columns,
-                          const Budgets& budgets);
+std::string mutants_table(const std::vector<Row>& rows, const std::vector<std::string>& strategies,
+                          uint64_t budget);
 
 }  // namespace ordain::bench

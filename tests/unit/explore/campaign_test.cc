@@ -103,10 +103,9 @@ TEST(Campaign, SavesRunsThatReplayWithoutTheStrategy) {
     EXPECT_EQ(saved.overrides.size(), first.answered.size()) << strategy.name;
     const RunResult again = run(make_run_spec(saved, builtin_registry()), saved.seed);
     EXPECT_EQ(again.digest.hex(), read_repro(saved).digest) << strategy.name;
-    const bool idle = std::string(strategy.name) == "random";
-    EXPECT_TRUE(idle || std::string(strategy.name) == "portfolio" ||
-                std::string(strategy.name) == "guided" || !first.answered.empty())
-        << strategy.name << " answers nothing";
+    const std::string name = strategy.name;
+    const bool delays = name == "pct" || name == "pctcp" || name == "pos" || name == "delay";
+    EXPECT_TRUE(!delays || !first.answered.empty()) << name << " answers nothing";
   }
 }
 

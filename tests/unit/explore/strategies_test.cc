@@ -38,14 +38,14 @@ uint64_t answer(SearchStrategy& strategy, const Site& site, uint64_t bound = 0) 
   return value;
 }
 
-TEST(Strategies, HaveTheirNamesAndAPortfolioOfAllOthers) {
+TEST(Strategies, HaveTheirNamesAndTheDefaultFirst) {
   std::set<std::string> names;
   for (const StrategyEntry& entry : strategies()) {
     EXPECT_TRUE(names.insert(entry.name).second);
     EXPECT_EQ(find_strategy(entry.name), &entry);
   }
-  EXPECT_EQ(std::string(strategies().front().name), "portfolio");
-  for (const char* name : {"random", "pct", "pctcp", "pos", "delay", "guided"}) {
+  EXPECT_EQ(std::string(strategies().front().name), kDefaultStrategy);
+  for (const char* name : {"aimed", "portfolio", "random", "pct", "pctcp", "pos", "delay", "guided"}) {
     EXPECT_EQ(names.count(name), 1u) << name;
   }
   EXPECT_EQ(find_strategy("no_such"), nullptr);

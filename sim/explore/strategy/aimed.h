@@ -1,0 +1,33 @@
+// Injects faults right after facts. Many bugs need a fault in the few milliseconds between a rare
+// event, such as an election or a change of members, and its acknowledgement. A fault at a random
+// time seldom lands there.
+//
+// An aim is a kind of fact, one report of it, and one of the scenario's own fault rules. All kinds
+// are equally likely, which favours the rare ones. The strategy knows nothing about the protocol.
+// It learns how often each kind is reported, but it aims from the first run on.
+#pragma once
+
+#include <optional>
+
+#include "sim/explore/strategy/aimed_faults.h"
+#include "sim/explore/strategy/strategy.h"
+
+namespace ordain {
+
+class Aimed final : public SearchStrategy {
+ public:
+  void begin(RunStart& start) override;
+  AimedFaults* aim(const Scenario& scenario, const Registry& registry) override;
+  bool answer(const Site& site, uint64_t bound, uint64_t& value) override;
+  bool answers_after_start() const override { return false; }
+  void learn(const Learned& learned) override;
+  std::vector<uint64_t> plan() const override;
+
+ private:
+  std::vector<uint64_t> most_reports_;  // in one run, by kind of fact
+  // Of the run begun last:
+  uint64_t key_ = 0;
+  std::optional<AimedFaults> faults_;
+};
+
+}  // namespace ordain

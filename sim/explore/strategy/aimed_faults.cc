@@ -1,0 +1,206 @@
+#include "sim/explore/strategy/aimed_faults.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "sim/base/text.h"
+#include "sim/scenario/fault_writer.h"
+
+namespace ordain {
+namespace {
+
+constexpr uint32_t kFirstAimId = 5000;
+constexpr uint32_t kFirstSwarmRuleKind = 100;  // as draw_swarm() numbers the kinds
+
+uint32_t id_of_rule(const FaultRule& rule, uint32_t place) {
+  return rule.id == kByPlace ? place : rule.id;
+}
+
+}  // namespace
+
+class AimedFaults::Listener final : public PropertyOf<Listener> {
+ public:
+  explicit Listener(AimedFaults* aims) : aims_(aims) {}
+  std::string_view name() const override { return "aimed_faults"; }
+  std::vector<const FactType*> facts() const override { return aims_->plan_.kinds; }
+  void on_fact(const FactEvent& event, Report& /*report*/) override { aims_->hear(event); }
+
+ private:
+  AimedFaults* aims_;
+};
+
+std::vector<const FactType*> fact_kinds(const Scenario& scenario, const Registry& registry) {
+  std::vector<const Protocol*> protocols;
+  std::vector<const FactType*> out;
+  for (const ScenarioGroup& group : scenario.groups) {
+    const Protocol* protocol = registry.find(group.protocol);
+    if (std::find(protocols.begin(), protocols.end(), protocol) != protocols.end()) continue;
+    protocols.push_back(protocol);
+    for (const FactType* kind : protocol->facts) {  // of equal names, a rule means the last
+      std::erase_if(out, [&](const FactType* other) { return other->tag == kind->tag; });
+      out.push_back(kind);
+    }
+  }
+  return out;
+}
+
+AimedFaults::AimedFaults(const Scenario& scenario, AimPlan plan)
+    : scenario_(scenario),
+      plan_(std::move(plan)),
+      reports_(plan_.kinds.size()),
+      waiting_(plan_.kinds.size()),
+      firings_(plan_.sources.size()) {
+  const auto is_taken = [&](uint32_t id) {
+    return id < scenario.faults.size() ||
+           std::any_of(scenario.faults.begin(), scenario.faults.end(),
+                       [&](const FaultRule& rule) { return rule.id == id; });
+  };
+  for (uint32_t id = kFirstAimId; ids_.size() < plan_.aims.size() && id < kFirstSwarmRule; ++id) {
+    if (!is_taken(id)) ids_.push_back(id);
+  }
+  plan_.aims.resize(ids_.size());
+  const std::vector<Aim>& aims = plan_.aims;
+  for (size_t aim = 0; aim < aims.size(); ++aim) waiting_[aims[aim].kind].push_back(aim);
+  for (std::vector<size_t>& waiting : waiting_) {
+    std::sort(waiting.begin(), waiting.end(), [&](size_t a, size_t b) {
+      return std::pair(aims[a].nth, a) > std::pair(aims[b].nth, b);
+    });
+  }
+  for (size_t source = 0; source < plan_.sources.size(); ++source) {
+    const bool aimed =
+        std::any_of(aims.begin(), aims.end(), [&](const Aim& aim) { return aim.source == source; });
+    if (aimed && plan_.sources[source].is_limited()) replaced_.push_back(plan_.sources[source]);
+  }
+}
+
+FaultRule AimedFaults::rule_of(size_t aim) const {
+  const Aim& planned = plan_.aims[aim];
+  FaultRule out{ids_[aim], "", {}, planned.action, planned.lasts, planned.lasts};
+  out.trigger.kind = TriggerKind::fact;
+  out.trigger.fact.type = plan_.kinds[planned.kind];
+  out.trigger.nth = planned.nth;
+  out.trigger.after_low = out.trigger.after_high = planned.after;
+  return out;
+}
+
+bool AimedFaults::is_replaced(uint32_t place) const {
+  return std::any_of(replaced_.begin(), replaced_.end(), [&](const FaultSource& source) {
+    return !source.of_swarm && source.place == place;
+  });
+}
+
+LivenessSpec AimedFaults::liveness() const {
+  return {scenario_.liveness.on, scenario_.liveness.bound + scenario_.duration - plan_.duration};
+}
+
+Overrides AimedFaults::switched_off() const {
+  Overrides out;
+  for (const FaultSource& source : replaced_) {
+    if (!source.of_swarm) continue;
+    out[{Stream::fault, static_cast<uint8_t>(FaultAspect::swarm), kSwarmRule,
+         kFirstSwarmRuleKind + source.place, 0}] = 0;
+  }
+  return out;
+}
+
+void AimedFaults::change(RunSpec& spec) const {
+  spec.faults.clear();
+  spec.faults.reserve(scenario_.faults.size() + plan_.aims.size());
+  for (uint32_t place = 0; place < scenario_.faults.size(); ++place) {
+    if (is_replaced(place)) continue;
+    FaultRule& rule = spec.faults.emplace_back(scenario_.faults[place]);
+    rule.id = id_of_rule(rule, place);
+  }
+  for (size_t aim = 0; aim < plan_.aims.size(); ++aim) spec.faults.push_back(rule_of(aim));
+  spec.duration = plan_.duration;
+  spec.liveness = liveness();
+  if (Overrides off = switched_off(); !off.empty()) {
+    spec.overrides = std::make_shared<const Overrides>(std::move(off));
+  }
+}
+
+std::vector<std::string> AimedFaults::settings() const {
+  const WriteContext context{scenario_.nodes, scenario_.network, scenario_.disk};
+  Value faults = Value::array();
+  for (uint32_t place = 0; place < scenario_.faults.size(); ++place) {
+    if (is_replaced(place)) continue;
+    const FaultRule& rule = scenario_.faults[place];
+    const Value* written = scenario_.tree.at_pointer("/faults/" + std::to_string(place));
+    faults.items.push_back(written != nullptr ? *written : write_fault(rule, context));
+    if (faults.items.size() == place + 1) continue;
+    faults.items.back().set("id", Value::number(int64_t{id_of_rule(rule, place)}));
+  }
+  const bool same = plan_.aims.empty() && faults.items.size() == scenario_.faults.size();
+  for (size_t aim = 0; aim < plan_.aims.size(); ++aim) {
+    faults.items.push_back(write_fault(rule_of(aim), context));
+  }
+  std::vector<std::string> out;
+  if (!same) out.push_back("/faults=" + write_value_inline(faults));
+  if (plan_.duration == scenario_.duration) return out;
+  out.push_back("/duration=" + format_duration(plan_.duration));
+  if (scenario_.liveness.on) {
+    out.push_back(R"(/liveness={"bound": ")" + format_duration(liveness().bound) + "\"}");
+  }
+  return out;
+}
+
+void AimedFaults::listen(RunSpec& spec) {
+  for (GroupSpec& group : spec.groups) {
+    group.properties.emplace_back([this] { return std::make_unique<Listener>(this); });
+  }
+}
+
+void AimedFaults::hear(const FactEvent& event) {
+  const auto found = std::find(plan_.kinds.begin(), plan_.kinds.end(), event.fact.type);
+  const auto kind = static_cast<size_t>(found - plan_.kinds.begin());
+  const uint64_t nth = ++reports_[kind];
+  for (std::vector<size_t>& waiting = waiting_[kind];
+       !waiting.empty() && plan_.aims[waiting.back()].nth == nth; waiting.pop_back()) {
+    due_.push_back({waiting.back(), event.speaker, event.time + plan_.aims[waiting.back()].after});
+  }
+}
+
+bool AimedFaults::admit(const Due& due, const Groups& nodes) {
+  const Aim& aim = plan_.aims[due.aim];
+  const FaultSource& source = plan_.sources[aim.source];
+  if (aim.at_reporter && !may_choose(source.rule->action, due.reporter, nodes)) return false;
+  std::vector<Time> firings = firings_[aim.source];
+  firings.insert(std::upper_bound(firings.begin(), firings.end(), due.time), due.time);
+  if (!source.spacing.allows(firings)) return false;
+  firings_[aim.source] = std::move(firings);
+  return true;
+}
+
+// Overrides slow every choice down, so the world has them only until the skipped aims have passed.
+void AimedFaults::check_due(World& world, const Note& note) {
+  const size_t before = skipped_.size();
+  for (const Due& due : due_) {
+    if (admit(due, world.groups())) continue;
+    const Site skip{Stream::fault, static_cast<uint8_t>(FaultAspect::skip), ids_[due.aim], 0, 0};
+    skipped_[skip] = 1;
+    skipped_until_ = std::max(skipped_until_, due.time);
+    if (note) note(skip, 1);
+  }
+  due_.clear();
+  if (skipped_.size() > before) {
+    world.choices().set_overrides(std::make_shared<const Overrides>(skipped_));
+  } else if (world.now() > skipped_until_) {
+    skipped_.clear();
+    world.choices().set_overrides(nullptr);
+  }
+}
+
+void AimedFaults::keep_fired(const RunResult& result) {
+  size_t kept = 0;
+  for (size_t aim = 0; aim < ids_.size(); ++aim) {
+    const auto is_aim = [&](const StruckFault& fault) { return fault.id.rule == ids_[aim]; };
+    if (std::none_of(result.struck.begin(), result.struck.end(), is_aim)) continue;
+    plan_.aims[kept] = plan_.aims[aim];
+    ids_[kept++] = ids_[aim];
+  }
+  plan_.aims.resize(kept);
+  ids_.resize(kept);
+}
+
+}  // namespace ordain
