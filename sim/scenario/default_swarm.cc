@@ -296,6 +296,8 @@ bool names_a_swarm(const Value& tree) {
 Value with_default_swarm(Value tree, const std::string& source, const Registry& registry,
                          const std::vector<std::string>& settings, InputSource* files) {
   const Value request = std::exchange(*tree.find("swarm"), Value::object());
+  // The ranges stay, because they decide which mutants the scenario may name.
+  if (const Value* ranges = request.find("config")) tree.find("swarm")->set("config", *ranges);
   default_swarm::add_clients(tree, registry);
   const Scenario scenario = decode_scenario(std::move(tree), source, registry, settings, files);
   Reading reading(settings);

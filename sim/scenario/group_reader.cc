@@ -161,7 +161,7 @@ void GroupReader::read_mutants() {
   if (text_.mutants.value == nullptr) return;
   const At list = text_.mutants.at();
   if (!codec::is_list(list, reading_)) return;
-  const bool plan_is_sound = reading_.clean();
+  const bool plan_is_final = reading_.clean() && !text_.has_ranges;
   for (size_t i = 0; i < list.value.items.size(); ++i) {
     const At at = list.element(i);
     if (!at.value.is(Value::Kind::string)) {
@@ -172,7 +172,7 @@ void GroupReader::read_mutants() {
         known_entry(at, at.value.text, protocol_->mutants, "mutant", protocol_->name, reading_);
     if (mutant == nullptr) continue;
     const std::string reason =
-        plan_is_sound && mutant->refuse ? mutant->refuse(plan()) : std::string();
+        plan_is_final && mutant->refuse ? mutant->refuse(plan()) : std::string();
     if (!reason.empty()) {
       reading_.problem(at,
                        "this scenario cannot trigger the mutant " + mutant->name + ": " + reason,

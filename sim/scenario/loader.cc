@@ -11,6 +11,7 @@
 #include "sim/scenario/server_settings.h"
 #include "sim/scenario/site_name.h"
 #include "sim/scenario/size_limits.h"
+#include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
 namespace {
@@ -92,6 +93,7 @@ void Loader::take_plain_values() {
   out_.liveness = top_.liveness.spec;
   out_.limits = top_.limits;
   out_.seed = top_.seed;
+  top_.group.has_ranges = has_ranges(out_.tree);
   if (Value* inputs = out_.tree.find("inputs")) {
     top_.group.inputs = read_inputs(*inputs, files_, reading_);
   }
@@ -151,6 +153,7 @@ void Loader::read_alike_groups(const At& at, const std::string& name) {
   scenario_text::AlikeGroups text;
   text.group.protocol = out_.protocol;
   text.group.inputs = top_.group.inputs;
+  text.group.has_ranges = top_.group.has_ranges;
   const RoleEntry* role = role_of(name);
   if (role != nullptr) text.group.protocol = role->protocol;
   scenario_text::groups_table()->read(at, &text, reading_);

@@ -53,6 +53,7 @@ Scenario read_scenario(Value tree, const std::string& source, const Registry& re
   Reading reading(settings);
   check_ranges(out, registry, reading);
   if (!reading.clean()) throw InputError(source, reading.problems());
+  require_armed_draw(out, registry, settings);
   return out;
 }
 

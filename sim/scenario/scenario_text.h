@@ -34,6 +34,8 @@ struct GroupText {
   uint32_t nodes = 0;
   Raw config, mutants, clients;
   Inputs inputs;  // the scenario's, which all groups see
+  // The swarm may draw what a mutant needs, so require_armed_draw() checks the mutants instead.
+  bool has_ranges = false;
 };
 
 // One of "groups", or several that are alike: shard1, shard2, ...

@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/fault/targets.h"
 #include "sim/scenario/codec.h"
+#include "sim/scenario/loader.h"
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/settings.h"
 
@@ -14,6 +15,7 @@ namespace {
 constexpr const char* kPlace = "/swarm/config";
 constexpr uint32_t kFirstRange = 1000;  // ranges are named after the kinds of fault
 constexpr uint64_t kAttempts = 20;
+constexpr uint64_t kArmingAttempts = 500;  // if only a draw can trigger the mutants
 constexpr size_t kMostRanges = 100;
 constexpr size_t kMostValues = 50;  // of one `any`: each is tried when the file is read
 constexpr int64_t kRatioSteps = 10'000;
@@ -151,6 +153,9 @@ std::optional<Problem> refusal(const Scenario& scenario, const Registry& registr
   std::optional<Problem> first;
   Value tree = without_ranges(scenario);
   tree.erase("mutants");
+  if (Value* groups = tree.find("groups")) {
+    for (Value& group : groups->items) group.erase("mutants");
+  }
   for (uint64_t attempt = 0; attempt <= kAttempts; ++attempt) {
     std::vector<std::string> settings;
     if (attempt > 0) {
@@ -167,18 +172,12 @@ std::optional<Problem> refusal(const Scenario& scenario, const Registry& registr
   return first;
 }
 
-}  // namespace
-
-std::optional<Scenario> draw_ranges(const Scenario& scenario, const Registry& registry,
-                                    uint64_t seed) {
-  const Value* ranges = scenario.tree.at_pointer(kPlace);
-  if (ranges == nullptr || !ranges->is(Value::Kind::object)) return std::nullopt;
-  Choices choices(seed);
-  if (!scenario.overrides.empty()) {
-    choices.set_overrides(std::make_shared<const Overrides>(scenario.overrides));
-  }
-  for (uint64_t attempt = 0; attempt < kAttempts; ++attempt) {
-    Drawn drawn = draw_settings(scenario, *ranges, choices, attempt);
+// The first valid draw among the attempts from `first` to before `end`.
+std::optional<Scenario> valid_draw(const Scenario& scenario, const Registry& registry,
+                                   const Choices& choices, uint64_t first, uint64_t end) {
+  const Value& ranges = *scenario.tree.at_pointer(kPlace);
+  for (uint64_t attempt = first; attempt < end; ++attempt) {
+    Drawn drawn = draw_settings(scenario, ranges, choices, attempt);
     try {
       Scenario out =
           read_scenario(without_ranges(scenario), scenario.source, registry, drawn.settings);
@@ -188,12 +187,55 @@ std::optional<Scenario> draw_ranges(const Scenario& scenario, const Registry& re
     } catch (const InputError&) {  // these do not go together: others
     }
   }
-  return read_scenario(without_ranges(scenario), scenario.source, registry);
+  return std::nullopt;
+}
+
+// A draw that does not depend on the seed. If reading a scenario finds it, every seed has a run.
+std::optional<Scenario> spare_draw(const Scenario& scenario, const Registry& registry) {
+  return valid_draw(scenario, registry, Choices(0), 0, kArmingAttempts);
+}
+
+}  // namespace
+
+bool has_ranges(const Value& tree) {
+  const Value* ranges = tree.at_pointer(kPlace);
+  return ranges != nullptr && ranges->is(Value::Kind::object);
+}
+
+std::optional<Scenario> draw_ranges(const Scenario& scenario, const Registry& registry,
+                                    uint64_t seed) {
+  if (!has_ranges(scenario.tree)) return std::nullopt;
+  Choices choices(seed);
+  if (!scenario.overrides.empty()) {
+    choices.set_overrides(std::make_shared<const Overrides>(scenario.overrides));
+  }
+  if (auto out = valid_draw(scenario, registry, choices, 0, kAttempts)) return out;
+  try {
+    return read_scenario(without_ranges(scenario), scenario.source, registry);
+  } catch (const InputError&) {  // a mutant needs a setting that only a draw provides
+    if (auto out = valid_draw(scenario, registry, choices, kAttempts, kArmingAttempts)) return out;
+    if (auto out = spare_draw(scenario, registry)) return out;
+    throw;
+  }
+}
+
+void require_armed_draw(const Scenario& scenario, const Registry& registry,
+                        const std::vector<std::string>& settings) {
+  const auto has_mutants = [](const ScenarioGroup& group) { return !group.plan.mutants.empty(); };
+  if (!has_ranges(scenario.tree) ||
+      std::none_of(scenario.groups.begin(), scenario.groups.end(), has_mutants)) {
+    return;
+  }
+  try {
+    decode_scenario(without_ranges(scenario), scenario.source, registry, settings, nullptr);
+  } catch (const InputError&) {
+    if (!spare_draw(scenario, registry)) throw;
+  }
 }
 
 void check_ranges(const Scenario& scenario, const Registry& registry, Reading& reading) {
+  if (!has_ranges(scenario.tree)) return;
   const Value* ranges = scenario.tree.at_pointer(kPlace);
-  if (ranges == nullptr || !ranges->is(Value::Kind::object)) return;
   const At at{*ranges, nullptr, kPlace};
   if (ranges->items.size() > kMostRanges) {
     return reading.problem(at, "too many ranges", "at most " + std::to_string(kMostRanges));

@@ -8,16 +8,21 @@
 // Each is drawn for a seed with the swarm's `chance`, or else stays as the scenario has it, before
 // the scenario is read; what was drawn stands in the tree from then on, so that a saved run has
 // nothing left to draw. A draw that makes no valid scenario (a heartbeat beyond the election
-// timeout, a configuration in which a planted bug cannot show) is drawn again.
+// timeout, a configuration in which a planted bug cannot show) is drawn again. A scenario may
+// therefore name a mutant that only some of its draws can trigger.
 #pragma once
 
 #include <cstdint>
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "sim/scenario/reading.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {
+
+bool has_ranges(const Value& tree);
 
 // The scenario as `seed` draws it, with what was drawn in its `drawn`; nothing where the scenario
 // has no ranges.
@@ -27,5 +32,10 @@ std::optional<Scenario> draw_ranges(const Scenario& scenario, const Registry& re
 // Requires of each range that it is one, and that both ends (each of `any`) make a valid scenario,
 // be it together with some of the other ranges.
 void check_ranges(const Scenario& scenario, const Registry& registry, Reading& reading);
+
+// Throws InputError unless the scenario or one of its draws can trigger all its mutants. `settings`
+// only give the error its place.
+void require_armed_draw(const Scenario& scenario, const Registry& registry,
+                        const std::vector<std::string>& settings);
 
 }  // namespace ordain

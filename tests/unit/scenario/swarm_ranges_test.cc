@@ -97,6 +97,35 @@ TEST(SwarmRanges, WhatWouldHideAPlantedBugIsNeverDrawn) {
   EXPECT_GT(pre_votes, 30u) << "the others are drawn as ever";
 }
 
+Scenario raft_with_mutant(const std::string& mutant, const std::string& swarm) {
+  return load_scenario(R"({"name": "s", "protocol": "raft", "nodes": 3, "clients": {"count": 1},
+                           "mutants": [")" +
+                           mutant + R"("], "swarm": )" + swarm + "}",
+                       "s.json", builtin_registry());
+}
+
+// With a chance of 2%, most seeds need more attempts than a draw usually gets.
+TEST(SwarmRanges, AMutantMayNeedWhatOnlyADrawProvides) {
+  for (const std::string start : {"{", R"({"chance": "2%", )", R"({"base": "default", )"}) {
+    const Scenario scenario = raft_with_mutant(
+        "rf.next_le_match",
+        start + R"("config": {"/config/pipeline": {"any": [false]}, "/nodes": [3, 5]}})");
+    for (uint64_t seed = 1; seed <= 10; ++seed) {
+      const auto drawn = draw_ranges(scenario, builtin_registry(), seed);
+      EXPECT_NE(drawn->tree.at_pointer("/config/pipeline"), nullptr) << start << seed;
+    }
+  }
+}
+
+TEST(SwarmRanges, AMutantThatNoDrawTriggersIsRefused) {
+  try {
+    raft_with_mutant("rf.next_le_match", R"({"config": {"/nodes": [3, 5]}})");
+    FAIL() << "accepted";
+  } catch (const InputError& error) {
+    EXPECT_NE(std::string(error.what()).find("set pipeline to false"), std::string::npos);
+  }
+}
+
 TEST(SwarmRanges, MistakesAreFoundWhenTheFileIsRead) {
   const auto message = [](const std::string& swarm) {
     try {
