@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/fault/targets.h"
 #include "sim/scenario/codec.h"
+#include "sim/scenario/drawn_reader.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/settings.h"
@@ -127,8 +128,6 @@ Drawn draw_settings(const Scenario& scenario, const Value& ranges, const Choices
                     uint64_t attempt) {
   Drawn out;
   for (uint32_t i = 0; i < ranges.items.size(); ++i) {
-    const std::optional<RangeValues> values = RangeValues::of(ranges.items[i]);
-    if (!values) continue;
     const StrikeId id{kSwarmRule, kFirstRange + i};
     const Site on{Stream::fault, static_cast<uint8_t>(FaultAspect::swarm), id.rule, id.strike,
                   attempt};
@@ -136,6 +135,8 @@ Drawn draw_settings(const Scenario& scenario, const Value& ranges, const Choices
     if (!choices.strikes(on, Choices::aspect_bits(bits, on.aspect), scenario.swarm.chance)) {
       continue;
     }
+    const std::optional<RangeValues> values = RangeValues::of(ranges.items[i]);
+    if (!values) continue;
     const Value value = values->at(
         choose_between(FaultAspect::amount, values->low(), values->high(), id, choices, attempt));
     const std::string& pointer = ranges.keys[i].name;
@@ -146,16 +147,10 @@ Drawn draw_settings(const Scenario& scenario, const Value& ranges, const Choices
 }
 
 // What is wrong with a scenario that has this value; nothing if some draw goes with it ("reads"
-// through the log, where "follower_reads" is off too). Planted bugs are left out: what would hide
-// them is never drawn, and no mistake of the file.
-std::optional<Problem> refusal(const Scenario& scenario, const Registry& registry,
+// through the log, where "follower_reads" is off too).
+std::optional<Problem> refusal(const Scenario& scenario, const DrawnReader& reader,
                                const Value& ranges, const std::string& value) {
   std::optional<Problem> first;
-  Value tree = without_ranges(scenario);
-  tree.erase("mutants");
-  if (Value* groups = tree.find("groups")) {
-    for (Value& group : groups->items) group.erase("mutants");
-  }
   for (uint64_t attempt = 0; attempt <= kAttempts; ++attempt) {
     std::vector<std::string> settings;
     if (attempt > 0) {
@@ -163,7 +158,7 @@ std::optional<Problem> refusal(const Scenario& scenario, const Registry& registr
     }
     settings.push_back(value);
     try {
-      read_scenario(tree, scenario.source, registry, settings);
+      reader.read(settings);
       return std::nullopt;
     } catch (const InputError& error) {
       if (!first) first = error.problems().front();
@@ -176,11 +171,11 @@ std::optional<Problem> refusal(const Scenario& scenario, const Registry& registr
 std::optional<Scenario> valid_draw(const Scenario& scenario, const Registry& registry,
                                    const Choices& choices, uint64_t first, uint64_t end) {
   const Value& ranges = *scenario.tree.at_pointer(kPlace);
+  const DrawnReader reader(scenario, registry);
   for (uint64_t attempt = first; attempt < end; ++attempt) {
     Drawn drawn = draw_settings(scenario, ranges, choices, attempt);
     try {
-      Scenario out =
-          read_scenario(without_ranges(scenario), scenario.source, registry, drawn.settings);
+      Scenario out = reader.read(drawn.settings);
       prepare_groups(out, registry);
       out.drawn = std::move(drawn.told);
       return out;
@@ -240,6 +235,12 @@ void check_ranges(const Scenario& scenario, const Registry& registry, Reading& r
   if (ranges->items.size() > kMostRanges) {
     return reading.problem(at, "too many ranges", "at most " + std::to_string(kMostRanges));
   }
+  Scenario correct = scenario;  // a value that hides a mutant is never drawn, and is no mistake
+  correct.tree.erase("mutants");
+  if (Value* groups = correct.tree.find("groups")) {
+    for (Value& group : groups->items) group.erase("mutants");
+  }
+  const DrawnReader reader(correct, registry);
   for (size_t i = 0; i < ranges->items.size(); ++i) {
     const std::optional<RangeValues> values = RangeValues::of(ranges->items[i]);
     if (!values) {
@@ -255,7 +256,7 @@ void check_ranges(const Scenario& scenario, const Registry& registry, Reading& r
     }
     for (const int64_t end : values->places()) {
       const Value value = values->at(end);
-      const auto wrong = refusal(scenario, registry, *ranges, setting(pointer, value));
+      const auto wrong = refusal(scenario, reader, *ranges, setting(pointer, value));
       if (!wrong) continue;
       reading.problem(at.key(i),
                       write_value_inline(value) + " makes the scenario invalid: " + wrong->message,

@@ -153,7 +153,8 @@ RunSummary run_one(const RunOrder& order) {
   Overrides answered;
   const Guide::Note note = [&](const Site& site, uint64_t value) { answered[site] = value; };
   GuidedRun guided(order);
-  // Noting an answer for each message is slow, so such a strategy repeats the few runs that need it.
+  // Noting an answer for each message is slow, so such a strategy repeats the few runs that need
+  // it.
   const bool repeats = order.strategy.answers_after_start();
   const RunResult result = guided.run(repeats ? Guide::Note{} : note);
   RunSummary summary = summary_of(order, guided, result);

@@ -118,7 +118,7 @@ class Pool {
   std::vector<Worker> workers_;
   std::map<uint32_t, WorkResult> done_;
   std::map<uint32_t, int> kills_;  // by number
-  uint32_t asked_ = 0;  // how many results are known not to be the last
+  uint32_t asked_ = 0;             // how many results are known not to be the last
 };
 
 bool Pool::has_last() {

@@ -1,22 +1,18 @@
 #include "sim/explore/strategy/aimed.h"
 
 #include <algorithm>
+#include <array>
 #include <bit>
-#include <cstdlib>
 
 #include "sim/base/rng.h"
 
 namespace ordain {
 namespace {
 
-uint64_t tune(const char* name, uint64_t usual) {
-  const char* text = std::getenv(name);
-  return text != nullptr ? std::strtoull(text, nullptr, 10) : usual;
-}
-const uint64_t kMostAims = tune("AIMS", 32), kReporter = tune("REP", 66), kAtOnce = tune("NOW", 50),
-               kFocus = tune("FOCUS", 50), kStreak = tune("STREAK", 30), kLogFor = tune("LOGFOR", 50),
-               kCut = tune("CUT", 0), kCutMax = tune("CUTMAX", 8), kCutMin = tune("CUTMIN", 2), kCalm = tune("CALM", 0), kStorm = tune("STORM", 0),
-               kExtreme = tune("EXT", 0), kLogNth = tune("LOGNTH", 100), kFewSources = tune("FEWSRC", 50);
+constexpr uint64_t kMostAims = 32;
+constexpr uint64_t kRareReports = 64;     // of one kind in one run, at most
+constexpr uint64_t kGuessedReports = 32;  // before anything is learned
+constexpr uint64_t kMostReports = 1'000'000;
 
 class AimDice {
  public:
@@ -24,112 +20,158 @@ class AimDice {
   uint64_t under(uint64_t bound) { return below(draw(key_, rolls_++), bound); }
   bool percent(uint64_t chance) { return under(100) < chance; }
   uint64_t between(uint64_t low, uint64_t high) { return low + under(high - low + 1); }
-  // Each power of two in the range is equally likely. Requires 1 <= low <= high.
+  // Each doubling in the range is equally likely. Requires 1 <= low <= high.
   uint64_t logarithmic(uint64_t low, uint64_t high) {
-    const auto doublings = static_cast<uint64_t>(std::bit_width(high / low));
-    const uint64_t from = low << under(doublings);
+    const uint64_t from = low << under(static_cast<uint64_t>(std::bit_width(high / low)));
     return between(from, std::min(high, 2 * from - 1));
   }
-  template <class T>
-  std::vector<T> some(std::vector<T> all, uint64_t count) {
-    count = std::min<uint64_t>(count, all.size());
-    for (size_t i = 0; i < count; ++i) std::swap(all[i], all[between(i, all.size() - 1)]);
-    all.resize(count);
-    return all;
-  }
+  size_t one_of(const std::vector<size_t>& all) { return all[under(all.size())]; }
 
  private:
   uint64_t key_;
   uint64_t rolls_ = 0;
 };
 
-// Draws the aims of one run.
+// The time scale of the scenario: the longest delay of a message that is not late.
+Duration usual_delay(const Scenario& scenario) {
+  const Distribution& delay = scenario.network.all.delay;
+  const Duration longest = delay.kind == Distribution::Kind::bimodal ? delay.high : delay.longest();
+  return std::clamp(longest, milliseconds(1), seconds(1));
+}
+
+// A scripted fault must still have its time, and a program's start costs the same in a short run.
+bool may_heal_early(const Scenario& scenario, const Registry& registry) {
+  const auto waits = [](const FaultRule& rule) { return rule.trigger.at.ns > 0; };
+  return std::none_of(scenario.faults.begin(), scenario.faults.end(), waits) &&
+         std::none_of(scenario.swarm.rules.begin(), scenario.swarm.rules.end(), waits) &&
+         scenario.liveness.bound + scenario.duration <= kMaxDuration &&
+         !registry.find(scenario.groups.back().protocol)->runs_programs;
+}
+
+// Draws the plan of one run. No single way to aim suits all bugs, so each run draws its way first.
 class AimDrawer {
  public:
-  AimDrawer(uint64_t key, const Scenario& scenario, const std::vector<uint64_t>& most_reports)
-      : dice_(key), scenario_(scenario), most_reports_(most_reports) {}
+  AimDrawer(uint64_t key, const Scenario& scenario, const std::vector<uint64_t>& most_reports,
+            AimPlan& plan)
+      : dice_(key), scenario_(scenario), most_reports_(most_reports), plan_(plan) {}
 
-  void draw_into(AimPlan& plan) {
-    plan.duration = duration();
-    std::vector<size_t> kinds, sources;
-    for (size_t kind = 0; kind < plan.kinds.size(); ++kind) {
-      if (reports(kind) > 0 || dice_.percent(25)) kinds.push_back(kind);
-    }
-    if (kinds.empty()) return;
-    for (size_t source = 0; source < plan.sources.size(); ++source) sources.push_back(source);
-    if (dice_.percent(kFocus)) kinds = dice_.some(kinds, dice_.between(1, 4));
-    if (dice_.percent(kFewSources)) sources = dice_.some(sources, dice_.between(1, 3));
-    for (const uint64_t count = dice_.between(0, kMostAims); plan.aims.size() < count;) {
-      Aim aim;
-      aim.source = sources[dice_.under(sources.size())];
-      aim.kind = kinds[dice_.under(kinds.size())];
-      const uint64_t most = std::clamp<uint64_t>(reports(aim.kind) * static_cast<uint64_t>(plan.duration.ns / 1000) / static_cast<uint64_t>(scenario_.duration.ns / 1000), 2, 1'000'000);
-      aim.nth = static_cast<uint32_t>(dice_.percent(kLogNth) ? dice_.logarithmic(1, most) : dice_.between(1, most));
-      const FaultRule& rule = *plan.sources[aim.source].rule;
-      const std::optional<Action> aimed = aimed_at_reporter(rule.action, dice_.under(4));
-      aim.at_reporter = aimed && dice_.percent(kReporter);
-      aim.action = aim.at_reporter ? *aimed : rule.action;
-      aim.after = dice_.percent(kAtOnce) ? Duration{} : reaction_time();
-      for (uint64_t n = dice_.percent(kStreak) ? dice_.between(2, 6) : 1; n > 0; --n, ++aim.nth) {
-        aim.lasts = length(rule);
-        plan.aims.push_back(aim);
+  // Each length gets a similar share of the CPU time, because the depth of a bug is not known.
+  void draw_duration() {
+    constexpr std::array<int64_t, 10> kDivisors{1, 2, 2, 4, 4, 4, 4, 8, 8, 8};
+    const Duration shortest = usual_delay(scenario_) * 75;
+    const auto allowed = std::count_if(kDivisors.begin(), kDivisors.end(), [&](int64_t divisor) {
+      return divisor == 1 || scenario_.duration / divisor >= shortest;
+    });
+    divisor_ = kDivisors.at(dice_.under(static_cast<uint64_t>(allowed)));
+    plan_.duration = scenario_.duration / divisor_;
+  }
+
+  void draw_aims() {
+    const std::vector<size_t> kinds = draw_kinds(), sources = weighted_sources();
+    const uint64_t count = kinds.empty() ? 0 : dice_.between(0, kMostAims);
+    while (plan_.aims.size() < count) {
+      const size_t kind = dice_.one_of(kinds);
+      Aim aim = draw_aim(kind, dice_.one_of(sources));
+      // A streak hits successive reports, such as one leader after another.
+      for (uint64_t left = dice_.percent(40) ? dice_.between(2, 6) : 1; left > 0; --left) {
+        aim.lasts = draw_length(*plan_.sources[aim.source].rule);
+        plan_.aims.push_back(aim);
+        ++aim.nth;
       }
     }
   }
 
  private:
   uint64_t reports(size_t kind) const {
-    return most_reports_.empty() ? 32 : kind < most_reports_.size() ? most_reports_[kind] : 0;
+    return kind < most_reports_.size() ? most_reports_[kind] : kGuessedReports;
   }
-  Duration duration() {
-    const Duration whole = scenario_.duration;
-    if (!dice_.percent(kCut)) return whole;
-    return whole / static_cast<int64_t>(dice_.between(kCutMin, kCutMax));
+
+  // A kind that was never reported gets a small share, because an aim may bring it about.
+  std::vector<size_t> draw_kinds() {
+    const bool only_rare = dice_.percent(50);
+    std::vector<size_t> all, rare;
+    for (size_t kind = 0; kind < plan_.kinds.size(); ++kind) {
+      if (reports(kind) == 0 && !dice_.percent(25)) continue;
+      all.push_back(kind);
+      if (reports(kind) <= kRareReports) rare.push_back(kind);
+    }
+    if (only_rare && !rare.empty()) all = rare;
+    if (all.empty() || dice_.percent(50)) return all;
+    std::vector<size_t> few(dice_.between(1, 4));
+    for (size_t& kind : few) kind = dice_.one_of(all);
+    return few;
   }
-  Duration reaction_time() {
-    const Distribution& delay = scenario_.network.all.delay;
-    const Duration usual = delay.kind == Distribution::Kind::bimodal ? delay.high : delay.longest();
-    const auto most = static_cast<uint64_t>(std::clamp(usual, milliseconds(1), seconds(1)).ns) * 3;
-    return {static_cast<int64_t>(dice_.between(1, most / 1000) * 1000)};
+
+  // Partitions and crashes lose work, so the moment matters most for them.
+  std::vector<size_t> weighted_sources() const {
+    std::vector<size_t> out;
+    for (size_t source = 0; source < plan_.sources.size(); ++source) {
+      const Action& action = plan_.sources[source].rule->action;
+      size_t weight = action.as<faults::Crash>() != nullptr ? 2 : 1;
+      if (action.as<faults::Partition>() != nullptr) weight = 4;
+      out.insert(out.end(), weight, source);
+    }
+    return out;
   }
-  Duration length(const FaultRule& rule) {
+
+  Aim draw_aim(size_t kind, size_t source) {
+    const uint64_t expected = reports(kind) / static_cast<uint64_t>(divisor_);
+    const uint64_t nth = dice_.logarithmic(1, std::clamp<uint64_t>(expected, 2, kMostReports));
+    const Action& own = plan_.sources[source].rule->action;
+    Aim out{source, kind, static_cast<uint32_t>(nth), {}, own, false, {}};
+    const std::optional<Action> aimed = aimed_at_reporter(own, dice_.under(4));
+    out.at_reporter = aimed && dice_.percent(66);
+    if (out.at_reporter) out.action = *aimed;
+    if (dice_.percent(40)) {  // within the next few messages, in whole microseconds
+      const auto most = static_cast<uint64_t>(usual_delay(scenario_).ns) * 3 / 1000;
+      out.after = {static_cast<int64_t>(dice_.between(1, most) * 1000)};
+    }
+    return out;
+  }
+
+  Duration draw_length(const FaultRule& rule) {
     if (rule.for_high.ns == 0) return {};
     const auto low = static_cast<uint64_t>(std::max<int64_t>(rule.for_low.ns, 1));
     const auto high = static_cast<uint64_t>(rule.for_high.ns);
-    return {static_cast<int64_t>(dice_.percent(kLogFor) ? dice_.logarithmic(low, high)
-                                                        : dice_.between(low, high))};
+    return {static_cast<int64_t>(dice_.percent(50) ? dice_.logarithmic(low, high)
+                                                   : dice_.between(low, high))};
   }
 
   AimDice dice_;
   const Scenario& scenario_;
   const std::vector<uint64_t>& most_reports_;
+  AimPlan& plan_;
+  int64_t divisor_ = 1;  // of the scenario's duration
 };
 
 }  // namespace
 
 void Aimed::begin(RunStart& start) {
   key_ = derive_key(mix64(start.seed), name_tag("aimed"));
+  plain_ = plain_every_ != 0 && start.index % plain_every_ == 0;
   faults_.reset();
 }
 
 AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
-  AimPlan plan{fact_kinds(scenario, registry), fault_sources(scenario, registry), {}, {}};
+  if (plain_) return nullptr;
+  AimPlan plan{
+      fact_kinds(scenario, registry), fault_sources(scenario, registry), {}, scenario.duration};
   if (plan.sources.empty()) return nullptr;
-  AimDrawer(derive_key(key_, 1), scenario, most_reports_).draw_into(plan);
+  AimDrawer drawer(derive_key(key_, 1), scenario, most_reports_, plan);
+  if (may_heal_early(scenario, registry)) drawer.draw_duration();
+  drawer.draw_aims();
   return &faults_.emplace(scenario, std::move(plan));
 }
 
-bool Aimed::answer(const Site& site, uint64_t bound, uint64_t& value) {
-  if (site.stream != Stream::fault || site.a != kSwarmRule) return false;
-  const uint64_t mood = below(draw(key_, 2), 100);
-  AimDice dice(derive_key(derive_key(key_, 3 + site.aspect), site.b));
-  if (site.aspect == static_cast<uint8_t>(FaultAspect::swarm)) {
-    if (mood < kCalm && dice.percent(66)) return value = 0, true;
-    if (mood >= 100 - kStorm && dice.percent(50)) return value = 1, true;
-    return false;
-  }
-  if (!dice.percent(kExtreme)) return false;
-  value = site.b >= 100 ? 0 : bound - 1;
+// Some bugs need steady progress, and others many kinds of fault at once. A third of the runs
+// therefore enable fewer of the swarm's kinds than the seed does, and a third enable more.
+bool Aimed::answer(const Site& site, uint64_t /*bound*/, uint64_t& value) {
+  const bool enables_a_kind = site.stream == Stream::fault && site.a == kSwarmRule &&
+                              site.aspect == static_cast<uint8_t>(FaultAspect::swarm);
+  if (plain_ || !enables_a_kind) return false;
+  const uint64_t intensity = below(draw(key_, 2), 3);
+  if (intensity == 2 || !AimDice(derive_key(derive_key(key_, 3), site.b)).percent(60)) return false;
+  value = intensity;
   return true;
 }
 

@@ -5,6 +5,9 @@
 // An aim is a kind of fact, one report of it, and one of the scenario's own fault rules. All kinds
 // are equally likely, which favours the rare ones. The strategy knows nothing about the protocol.
 // It learns how often each kind is reported, but it aims from the first run on.
+//
+// Runs also differ in their length and in how many of the swarm's kinds of fault they enable. That
+// is all that is left for a protocol without facts.
 #pragma once
 
 #include <optional>
@@ -16,6 +19,9 @@ namespace ordain {
 
 class Aimed final : public SearchStrategy {
  public:
+  // One run in `plain_every` is left to its seed, beginning with the first; 0: none is.
+  explicit Aimed(uint64_t plain_every = 0) : plain_every_(plain_every) {}
+
   void begin(RunStart& start) override;
   AimedFaults* aim(const Scenario& scenario, const Registry& registry) override;
   bool answer(const Site& site, uint64_t bound, uint64_t& value) override;
@@ -24,9 +30,11 @@ class Aimed final : public SearchStrategy {
   std::vector<uint64_t> plan() const override;
 
  private:
+  uint64_t plain_every_;
   std::vector<uint64_t> most_reports_;  // in one run, by kind of fact
   // Of the run begun last:
   uint64_t key_ = 0;
+  bool plain_ = false;
   std::optional<AimedFaults> faults_;
 };
 

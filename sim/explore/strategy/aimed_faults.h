@@ -75,7 +75,7 @@ class AimedFaults {
 
   const Scenario& scenario_;
   AimPlan plan_;
-  std::vector<uint32_t> ids_;         // by aim
+  std::vector<uint32_t> ids_;          // by aim
   std::vector<FaultSource> replaced_;  // the limited sources that have aims
 
   std::vector<uint64_t> reports_;

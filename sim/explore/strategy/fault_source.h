@@ -21,8 +21,8 @@ namespace ordain {
 // The times at which a rule may fire, if any of its firings may be left out.
 struct FaultSpacing {
   Time from;
-  Duration shortest;  // interval; 0: the rule may fire at any time and any number of times
-  Duration longest;   // 0: no limit
+  Duration shortest;   // interval; 0: the rule may fire at any time and any number of times
+  Duration longest;    // 0: no limit
   uint32_t times = 0;  // 0: no limit
 
   // Whether the rule may fire at all of these times, which are in increasing order.

@@ -22,12 +22,17 @@ std::unique_ptr<SearchStrategy> make_portfolio() {
   return std::make_unique<Portfolio>(std::move(members));
 }
 
+std::unique_ptr<SearchStrategy> make_default() { return std::make_unique<Aimed>(6); }
+
 }  // namespace
 
 const std::vector<StrategyEntry>& strategies() {
   static const std::vector<StrategyEntry> all{
-      {kDefaultStrategy, "aimed", make<Aimed>},
+      {kDefaultStrategy, "aimed, with one run in six left to random", make_default},
       {"aimed", "injects the scenario's faults right after facts", make<Aimed>},
+      // Saved campaigns depend on these members and their order.
+      {"portfolio", "random, guided, pct, pctcp, pos and delay in turn",
+       make_portfolio<RandomWalk, Guided, Pct, Pctcp, Pos, DelayBounded>},
       {"random", "a random walk: every choice is sampled from the seed", make<RandomWalk>},
       {"guided", "mutates runs that reached new abstract states (ModelFuzz, OOPSLA'25)",
        make<Guided>},
@@ -35,10 +40,7 @@ const std::vector<StrategyEntry>& strategies() {
       {"pctcp", "PCT over causal chains of messages (PCTCP, OOPSLA'18)", make<Pctcp>},
       {"pos", "a random priority for each message (POS, CAV'18)", make<Pos>},
       {"delay", "minimum delay for all but a few messages (delay-bounded, POPL'11)",
-       make<DelayBounded>},
-      // Saved campaigns depend on these members and their order.
-      {"portfolio", "random, guided, pct, pctcp, pos and delay in turn",
-       make_portfolio<RandomWalk, Guided, Pct, Pctcp, Pos, DelayBounded>}};
+       make<DelayBounded>}};
   return all;
 }
 

@@ -71,7 +71,8 @@ bool parse(int argc, char** argv, Plan& plan) {
     }
   }
   if (!has_budget && plan.hidden + plan.causes + plan.failures == 0) plan.budget = 10'000;
-  return argc % 2 == 1 && !plan.strategies.empty() && plan.campaigns > 0 && plan.budget > 0 && plan.jobs > 0;
+  return argc % 2 == 1 && !plan.strategies.empty() && plan.campaigns > 0 && plan.budget > 0 &&
+         plan.jobs > 0;
 }
 
 int run(int argc, char** argv) {
@@ -93,8 +94,7 @@ int run(int argc, char** argv) {
   if (plan.causes > 0) return judge_causes(rows, plan) ? 0 : 1;
   if (plan.failures > 0) return judge_failures(rows, plan) ? 0 : 1;
   measure(rows, plan);
-  const std::string text =
-      mutants_table(rows, plan.strategies, plan.budget);
+  const std::string text = mutants_table(rows, plan.strategies, plan.budget);
   std::printf("%s", text.c_str());
   if (!plan.write.empty()) std::ofstream(plan.write) << text;
   return 0;

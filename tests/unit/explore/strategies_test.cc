@@ -45,7 +45,8 @@ TEST(Strategies, HaveTheirNamesAndTheDefaultFirst) {
     EXPECT_EQ(find_strategy(entry.name), &entry);
   }
   EXPECT_EQ(std::string(strategies().front().name), kDefaultStrategy);
-  for (const char* name : {"aimed", "portfolio", "random", "pct", "pctcp", "pos", "delay", "guided"}) {
+  for (const char* name :
+       {"aimed", "portfolio", "random", "pct", "pctcp", "pos", "delay", "guided"}) {
     EXPECT_EQ(names.count(name), 1u) << name;
   }
   EXPECT_EQ(find_strategy("no_such"), nullptr);
