@@ -30,8 +30,10 @@ void Server::expect_readers(Ctx& ctx) {
   for (Pulse& pulse : pulses) pulse.reads_to = ctx.now() + config.longest_lease();
 }
 
+// An earlier leader may have acknowledged the slots that phase 1 reported, and a replica need not
+// have accepted them. A new leader therefore grants no read lease until it has executed them.
 void Server::send_heartbeats_to_readers(Ctx& ctx) {
-  const bool leased = lease_holds(ctx);
+  const bool leased = lease_holds(ctx) && slot_out > reported_to;
   for (uint32_t i = 0; i < ctx.servers(); ++i) {
     if (NodeId(i) == self) continue;
     const Pulse& pulse = pulses[i];
