@@ -39,8 +39,11 @@ void LogConfigurations::configured(const Configured& fact, NodeId server) {
   if (!held.unreported) return;
   held.unreported = false;
   drop_from(held.entries, fact.index + 1);
-  const bool known = !held.entries.empty() && held.entries.back().index == fact.index;
+  // A snapshot may replace an uncommitted configuration by another one at the same index.
+  const bool known = !held.entries.empty() && held.entries.back().index == fact.index &&
+                     held.entries.back().configuration == now.configuration;
   if (known || fact.index == 0) return;
+  drop_from(held.entries, fact.index);
   now.assumed = true;
   held.entries.push_back(now);
 }
