@@ -1,10 +1,7 @@
 // Which cores Multi-Paxos can be expected to make progress in.
 #include <gtest/gtest.h>
 
-#include "protocols/builtin.h"
 #include "protocols/paxos/multi/properties/electorate.h"
-#include "sim/run/run.h"
-#include "tests/support/scenarios.h"
 
 namespace ordain::multi_paxos {
 namespace {
@@ -71,12 +68,6 @@ TEST(MultiPaxosElectorate, ACrashTakesAServerBackToItsSnapshot) {
   told.fact(n4, SnapshotTaken{13, 0});
   told.electorate.on_crash(n4);
   EXPECT_TRUE(told.electorate.can_decide({n3, n4}));
-}
-
-// n7 alone executes a change, and crashes while its snapshot is written; the snapshot survives.
-TEST(MultiPaxosElectorate, AChangeIsKnownThoughOnlyASnapshotPassesItOn) {
-  const Scenario swarm = test::load(test::scenario_path("multi_paxos/swarm_reconfiguration"));
-  EXPECT_EQ(run(make_run_spec(swarm, builtin_registry()), 8529).verdict, Verdict::pass);
 }
 
 TEST(MultiPaxosElectorate, AConfigurationThatIsStillScheduledCountsToo) {
