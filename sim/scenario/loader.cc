@@ -7,10 +7,12 @@
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/group_reader.h"
 #include "sim/scenario/max_down.h"
+#include "sim/scenario/reach_reader.h"
 #include "sim/scenario/regions.h"
 #include "sim/scenario/server_settings.h"
 #include "sim/scenario/site_name.h"
 #include "sim/scenario/size_limits.h"
+#include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
 namespace {
@@ -92,6 +94,7 @@ void Loader::take_plain_values() {
   out_.liveness = top_.liveness.spec;
   out_.limits = top_.limits;
   out_.seed = top_.seed;
+  top_.group.has_ranges = has_ranges(out_.tree);
   if (Value* inputs = out_.tree.find("inputs")) {
     top_.group.inputs = read_inputs(*inputs, files_, reading_);
   }
@@ -151,6 +154,7 @@ void Loader::read_alike_groups(const At& at, const std::string& name) {
   scenario_text::AlikeGroups text;
   text.group.protocol = out_.protocol;
   text.group.inputs = top_.group.inputs;
+  text.group.has_ranges = top_.group.has_ranges;
   const RoleEntry* role = role_of(name);
   if (role != nullptr) text.group.protocol = role->protocol;
   scenario_text::groups_table()->read(at, &text, reading_);
@@ -352,11 +356,16 @@ void Loader::read_properties() {
     if (items.empty() || items.front().text.substr(0, 1) != "-") chosen_.clear();
     for (size_t i = 0; i < items.size(); ++i) read_property(list.element(i));
   }
+  if (top_.reach.value != nullptr) out_.reach = read_reach(top_.reach.at(), protocols_, reading_);
+  chosen_.insert(chosen_.end(), out_.reach.begin(), out_.reach.end());
   for (ScenarioGroup& group : out_.groups) {
     const Protocol* protocol = registry_.find(group.protocol);
     if (protocol == nullptr) continue;
-    for (std::string& name : names_of(protocol->properties)) {
-      if (is_chosen(name)) group.properties.push_back(std::move(name));
+    for (const PropertyEntry& property : protocol->properties) {
+      if (!is_chosen(property.name)) continue;
+      const bool probe = property.kind == PropertyKind::sometimes;
+      if (probe && reading_.clean() && !property.make(group.plan)) continue;  // it is ruled out
+      group.properties.push_back(property.name);
     }
   }
 }
