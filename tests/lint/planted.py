@@ -8,6 +8,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 WEB = "tools/explorer/web/"
+GO_VET_FAULT = 'package main\n\nimport "fmt"\n\nfunc main() { fmt.Printf("%d", "text") }\n'
 FAULTS = {
     "sim/{}.h": "#pragma once\nint BadName();\n",
     "tests/{}_test.cc": "int BadName() { return 0; }\n",
@@ -15,6 +16,9 @@ FAULTS = {
     "tools/{}.py": "def untyped(x):\n    return x\n",
     "tools/{}_script": "#!/bin/sh\nrm $1\n",
     "tests/{}.mjs": "const unused = 1;\n",
+    "tests/{}_format.go": "package main\nfunc main()  {}\n",
+    "tests/{}_vet.go": GO_VET_FAULT,
+    "tools/module/{}/main.go": GO_VET_FAULT,
     WEB + "src/{}.ts": "export const count: number = 'text';\n",
 }
 
@@ -28,6 +32,8 @@ class Lint(unittest.TestCase):
             files["tests/clean_test.cc"] = "int good_name() { return 0; }\n"
             files["sim/clean.cc"] = '#include "sim/exempt.h"\n'
             files["tests/clean.py"] = FAULTS["tools/{}.py"]  # tests need no types
+            files["tests/clean.go"] = "package main\n\nfunc main() {}\n"
+            files["tools/module/go.mod"] = "module planted\n"
             files[WEB + "tsconfig.json"] = '{"include": ["src"], "compilerOptions": {"types": []}}'
             files[WEB + "package.json"] = "{}"
             for name, text in files.items():

@@ -19,6 +19,7 @@ CXX_FLAGS = ["-x", "c++", "-std=c++20", "-I.", "-Itools/library", "-Wno-pragma-o
 LANGUAGES = {
     ".h": "c++", ".cc": "c++", ".cpp": "c++", ".hpp": "c++", ".py": "python", ".sh": "shell",
     ".bash": "shell", ".js": "web", ".mjs": "web", ".cjs": "web", ".ts": "web", ".svelte": "web",
+    ".go": "go",
 }
 
 # A check takes files and returns its findings, or "" if it has none.
@@ -149,6 +150,26 @@ def svelte_check(files: list[str]) -> str:
     return "".join(findings)
 
 
+def gofmt(files: list[str]) -> str:
+    """gofmt lists the unformatted files, but exits with 0."""
+    report = run(["gofmt", "-l", *files]).stdout
+    return "".join(f"{line}: not as gofmt formats it\n" for line in report.splitlines())
+
+
+def go_vet(files: list[str]) -> str:
+    """Checks the package of each file that is in a module, and any other file alone."""
+    units: set[tuple[str, str]] = set()
+    for path in map(Path, files):
+        in_module = any((folder / "go.mod").exists() for folder in path.parents)
+        units.add((str(path.parent), "." if in_module else path.name))
+    findings = ""
+    for folder, unit in sorted(units):
+        done = run(["go", "vet", unit], folder)
+        if done.returncode != 0:
+            findings += f"{folder}: " + done.stdout.replace("./", f"{folder}/")
+    return findings
+
+
 def tool(*command: str) -> Check:
     return lambda files: findings_of([*command, *files])
 
@@ -168,6 +189,8 @@ def main() -> int:
         ("ESLint", eslint, files["web"]),
         ("svelte-check", svelte_check,
          [f for f in files["web"] if f.endswith((".ts", ".svelte")) and not is_test(f)]),
+        ("gofmt", gofmt, files["go"]),
+        ("go vet", go_vet, files["go"]),
         ("clang-tidy", clang_tidy, files["c++"]),
     ]
     failed = False
