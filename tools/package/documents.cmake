@@ -22,9 +22,9 @@ function(install_entry entry home other)
 endfunction()
 
 # The examples' inputs are data, because minimal systems do not install share/doc.
-set(inputs scenarios tests/histories tests/released tests/cases)
-file(GLOB entries RELATIVE "${source}" "${source}/*.md" "${source}/tests/*")
-list(APPEND entries sim protocols tools LICENSE CMakeLists.txt CMakePresets.json dev .ci .clang-tidy)
+set(inputs scenarios tests/histories tests/released tests/cases tools/examples)
+file(GLOB entries RELATIVE "${source}" "${source}/*.md" "${source}/tests/*" "${source}/tools/*")
+list(APPEND entries sim protocols LICENSE CMakeLists.txt CMakePresets.json dev .ci .clang-tidy)
 list(REMOVE_ITEM entries ${inputs})
 list(FILTER entries EXCLUDE REGEX "__pycache__")
 foreach(entry IN LISTS inputs)
