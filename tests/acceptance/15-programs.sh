@@ -1,0 +1,14 @@
+#!/usr/bin/env bash
+# Programs as nodes: correct nodes pass, typical bugs are found and shrunk, and runs are fast.
+# shellcheck source=tests/acceptance/lines.sh
+. "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
+
+nodes() { tests/programs/programs_test.py "$ordain" "$1" --seeds "$(share 20)"; }
+
+line 'the examples in Python' nodes python
+line 'the examples in Go' nodes go
+line 'the examples in JavaScript' nodes javascript
+line 'the other workloads' nodes workloads
+line 'a missing fsync is found within 8 seeds' nodes fsync
+line 'a broadcast without retries shrinks to 3 nodes and one partition' nodes shrink
+line 'virtual seconds per CPU second' tests/programs/speed.py "$ordain"

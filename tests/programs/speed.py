@@ -1,0 +1,56 @@
+#!/usr/bin/env python3
+"""Prints the virtual seconds that `ordain test` simulates per CPU second, for broadcast nodes.
+
+The CPU time is that of the whole command, with the nodes and their start. Only the 20 s in which
+clients send count as virtual time, although the nodes run 10 s more before the final reads.
+Exits with 1 if a single run is slower than required.
+"""
+import argparse
+import resource
+import statistics
+import sys
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+from harness import example, ordain  # noqa: E402
+
+VIRTUAL_SECONDS = 20
+SMALL = "--node-count 3 --rate 10"
+LARGE = "--node-count 25 --rate 100 --latency 100"
+# The language, the cluster, the least speed, and the seeds of one command with --runs.
+BENCHMARKS = [("c++", SMALL, 20, 20), ("go", SMALL, 20, 20), ("python", SMALL, 20, 20),
+              ("javascript", SMALL, 20, 20), ("go", LARGE, 3, 0)]
+
+
+def cpu_seconds():
+    used = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return used.ru_utime + used.ru_stime
+
+
+def speed(program, node, flags, runs=1):
+    before = cpu_seconds()
+    status, report = ordain(
+        program, f"test -w broadcast --time-limit {VIRTUAL_SECONDS} --no-store {flags}", node)
+    assert status == 0, report
+    return runs * VIRTUAL_SECONDS / (cpu_seconds() - before)
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program", type=lambda path: Path(path).resolve(), help="ordain")
+    program = parser.parse_args().program
+    too_slow = False
+    for language, cluster, least, runs in BENCHMARKS:
+        node = example(language, "broadcast")
+        single = statistics.median(speed(program, node, f"{cluster} --seed {seed}")
+                                   for seed in (1, 2, 3))
+        line = f"{language} {cluster}: {single:.1f} in one run (required: {least})"
+        if runs:
+            line += f", {speed(program, node, f'{cluster} --runs {runs}', runs):.1f} in {runs}"
+        print(line, flush=True)
+        too_slow |= single < least
+    return int(too_slow)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
