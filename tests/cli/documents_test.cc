@@ -82,8 +82,7 @@ std::string made_short(std::string command) {
     command = std::regex_replace(command, std::regex(what), by);
   };
   const auto has = [&](const char* what) { return command.find(what) != command.npos; };
-  replace(R"(^\./dev )", "ordain ");
-  replace(R"(\./dev )", "ordain ");
+  replace(R"(\./dev (ordain )?)", "ordain ");
   replace(R"(--runs \d+)", "--runs 20");
   replace(R"(--time \w+)", "--runs 5");
   replace(R"(--seeds (\d+)\.\.\d+)", "--seeds $1..9");
@@ -101,6 +100,8 @@ void furnish(const std::string& folder) {
   fs::create_directory(folder + "/tests");
   fs::copy(source_dir() + "/tests/histories", folder + "/tests/histories");
   fs::create_directory_symlink(source_dir() + "/tests/released", folder + "/tests/released");
+  fs::create_directory(folder + "/tools");
+  fs::create_directory_symlink(source_dir() + "/tools/examples", folder + "/tools/examples");
   fs::copy(folder + "/scenarios/raft/leader_crash.json", folder + "/my_scenario.json");
   fs::create_directory(folder + "/bin");
   fs::create_symlink(ordain_program(), folder + "/bin/ordain");
@@ -133,6 +134,7 @@ TEST_P(Documents, HaveCommandsThatWork) {
       continue;
     }
     const Finished run = run_process({"/bin/bash", "-c", made_short(shown)}, options);
+    if (run.err.find("programs cannot run here") != run.err.npos) GTEST_SKIP() << run.err;
     EXPECT_EQ(run.status, status) << shown << "\n" << run.err;
   }
   if (!without_page.empty()) GTEST_SKIP() << "needs ./dev page: " << without_page;

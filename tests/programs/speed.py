@@ -7,7 +7,6 @@ Exits with 1 if a single run is slower than required.
 """
 import argparse
 import resource
-import statistics
 import sys
 from pathlib import Path
 
@@ -42,8 +41,7 @@ def main():
     too_slow = False
     for language, cluster, least, runs in BENCHMARKS:
         node = example(language, "broadcast")
-        single = statistics.median(speed(program, node, f"{cluster} --seed {seed}")
-                                   for seed in (1, 2, 3))
+        single = speed(program, node, f"{cluster} --seed 1")
         line = f"{language} {cluster}: {single:.1f} in one run (required: {least})"
         if runs:
             line += f", {speed(program, node, f'{cluster} --runs {runs}', runs):.1f} in {runs}"

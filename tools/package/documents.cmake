@@ -43,6 +43,7 @@ foreach(path IN LISTS CMAKE_INSTALL_MANIFEST_FILES)
   if(path MATCHES "\\.md$" AND NOT path MATCHES "/(CONTRIBUTING|CHANGELOG|installing)\\.md$"
       AND NOT IS_SYMLINK "$ENV{DESTDIR}${path}")
     file(READ "$ENV{DESTDIR}${path}" text)
+    string(REGEX REPLACE "(\n|^)\\./dev ordain " "\\1ordain " text "${text}")
     string(REGEX REPLACE "\\./dev (${any_verb})([ `\n])" "ordain \\1\\2" text "${text}")
     string(REGEX REPLACE "ordain ([a-z]+ protocols/)" "./dev \\1" text "${text}")
     file(WRITE "$ENV{DESTDIR}${path}" "${text}")
