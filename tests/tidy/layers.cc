@@ -80,7 +80,7 @@ const std::vector<Library>& libraries() {
       {"boost/mp11", {"sim/", "protocols/", "tools/"}},
       {"CLI/", {"tools/cli/"}},
       {"ordain/", {"tools/"}},
-      {"nlohmann/", {"sim/scenario/", "sim/explore/", "tools/"}},
+      {"nlohmann/", {"sim/scenario/", "sim/explore/", "tools/", "protocols/maelstrom/message.cc"}},
       {"xxhash.h", {"sim/base/"}},
       {"gtest/", {"tools/library/"}},
       {"gmock/", {}},
@@ -109,8 +109,8 @@ std::vector<std::string> allowed_layers(const SourceFile& file) {
   const std::string layer = layer_of(file.path);
   if (!layer.starts_with("protocols/")) return layers_below(layer);
   std::vector<std::string> out = layers_below("sim/check");
-  const bool speaks_json = layer == "protocols/maelstrom";
-  if (is_registration(file.path) || speaks_json) out.push_back("sim/scenario");
+  if (layer == "protocols/maelstrom") return layers_below("sim/scenario");  // it reads JSON
+  if (is_registration(file.path)) out.push_back("sim/scenario");
   return out;
 }
 

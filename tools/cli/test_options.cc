@@ -55,7 +55,7 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
 
 void add_repetition_options(CLI::App& verb, TestOptions& options) {
   const CLI::Range run_count(uint64_t{1}, uint64_t{1'000'000'000});
-  add_seed_option(verb, options.seed, "a new one, or 1 with --runs");
+  add_seed_option(verb, options.seed, "1");
   CLI::Option* runs = verb.add_option("--runs", options.runs, "run N seeds, starting at --seed")
                           ->check(run_count)
                           ->option_text("N");

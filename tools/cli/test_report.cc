@@ -79,11 +79,17 @@ void write_repro_members(JsonWriter& out, const api::SavedFailure& saved) {
   if (saved.repro.empty()) return;
   out.field("repro", saved.repro);
   out.field("original_repro", saved.original_repro);
+  if (!saved.steps.empty()) {
+    out.key("counterexample");
+    saved.steps.write(out, "virtual_time_ns");
+  }
   for (const auto& [key, counts] :
        {std::pair{"original", saved.original}, {"shrunk", saved.shrunk}}) {
     if (!counts) continue;
     out.key(key);
     out.begin_object();
+    out.field("steps",
+              key == std::string_view("shrunk") ? saved.shrunk_steps : saved.original_steps);
     out.field("events", counts->events);
     out.field("faults", counts->faults);
     out.field("operations", counts->operations);

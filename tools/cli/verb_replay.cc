@@ -88,6 +88,13 @@ std::string saved_text(const Repro& repro) {
   return repro.fingerprint ? "the saved violation of " + repro.property : "the saved run";
 }
 
+// Says so if a saved violation is gone, which is what a user hopes for after a fix.
+std::string passes_now(const api::ReplayOutcome& outcome) {
+  const bool fixed = outcome.repro.fingerprint && !outcome.in_worker &&
+                     outcome.run.result.verdict == Verdict::pass;
+  return fixed ? "; no property is violated now" : "";
+}
+
 std::string strict_outcome(const api::ReplayOutcome& outcome) {
   const Repro& repro = outcome.repro;
   if (outcome.status == api::Status::passed) {
@@ -167,7 +174,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   const Palette palette = told.output.palette();
   const std::string summary =
       (outcome.lenient || outcome.in_worker ? lenient_outcome(outcome) : strict_outcome(outcome)) +
-      version_text(outcome);
+      passes_now(outcome) + version_text(outcome);
   const std::string line = unwrapped_result(outcome.status, summary, palette);
   if (!told.output.json()) {
     if (told.output.quiet) return write_to(stdout, line);

@@ -3,7 +3,6 @@
 #include <ordain/load.h>
 
 #include <memory>
-#include <random>
 
 #include "sim/base/error.h"
 #include "sim/scenario/teller.h"
@@ -43,11 +42,7 @@ constexpr Duration kProgramRunTime = seconds(600);
 Scenario scenario_of_test(const TestOptions& options) {
   Scenario out = programs::load_test_scenario(bound_registry(), options.flags, options.settings);
   if (!options.settings.empty()) warn(out, api::warnings(out));
-  if (!options.seed.empty()) {
-    out.seed = parse_seed(options.seed);
-  } else if (options.runs == 0 && out.tree.find("seed") == nullptr) {
-    out.seed = std::random_device()();
-  }
+  if (!options.seed.empty()) out.seed = parse_seed(options.seed);
   return out;
 }
 

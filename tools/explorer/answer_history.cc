@@ -6,6 +6,7 @@
 #include "sim/check/import/format.h"
 #include "sim/check/isolation/import.h"
 #include "sim/check/lin/explain.h"
+#include "sim/check/named_call.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/export/history.h"
 #include "tools/explorer/answers.h"
@@ -96,6 +97,10 @@ Judged HistoryWriter::judge(uint16_t group) {
   }
   Judged out;
   if (own.empty()) return out;
+  if (const check::NamedCall* call = check::named_call(own[0].op); call && call->key.is_nil()) {
+    out.reason = "this workload is checked by the run's own properties";
+    return out;
+  }
   std::string text;
   TextSink sink(text);
   export_history_edn(own, run_.names().groups(), sink);

@@ -149,6 +149,10 @@ Value config_of(const TestFlags& flags) {
   if (!flags.consistency_models.empty()) {
     out.set("consistency_models", Value::strings(list_words(flags.consistency_models)));
   }
+  // Maelstrom's lin-kv clients wait for ten latencies, and at least the default of one second.
+  const Duration timeout = flag_duration("--latency", flags.latency, "ms", Duration{}) * 10;
+  if (flags.workload == "lin-kv" && timeout > seconds(1))
+    out.set("timeout", duration_value(timeout));
   return out;
 }
 

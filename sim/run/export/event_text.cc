@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/base/utf8.h"
+#include "sim/check/named_call.h"
 #include "sim/core/vector_clock.h"
 #include "sim/run/export/brief.h"
 #include "sim/run/export/event_sentence.h"
@@ -200,6 +201,7 @@ bool is_wipe(const TraceEvent& event) {
 }
 
 std::string operation_text(const OpEvent& op) {
+  if (const check::NamedCall* call = check::named_call(op)) return call->text;
   const std::string name(enum_name(op.function));
   const std::string key = " k" + std::to_string(op.key);
   const std::string value = std::to_string(op.value);

@@ -31,6 +31,8 @@ void write_edn(const HistoryLine& line, std::string& out) {
   if (!line.group.empty()) out += ", :group " + check::Value(line.group).edn();
   if (line.key) out += ", :key " + std::to_string(*line.key);
   out += ", :value " + line.value.edn();
+  if (line.is_final) out += ", :final? true";
+  if (!line.error.is_nil()) out += ", :error " + line.error.edn();
   if (line.exact) out += ", :exact true";
   if (line.initial) out += ", :initial " + line.initial->edn();
   if (line.eventual) out += ", :consistency :eventual";
@@ -69,6 +71,11 @@ void write_json_line(const HistoryLine& line, std::string& text) {
   if (line.key) out.field("key", *line.key);
   out.key("value");
   write_value(out, line.value);
+  if (line.is_final) out.field("final?", true);
+  if (!line.error.is_nil()) {
+    out.key("error");
+    write_value(out, line.error);
+  }
   if (line.exact) out.field("exact", true);
   if (line.initial) {
     out.key("initial");

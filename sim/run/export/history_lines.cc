@@ -4,6 +4,7 @@
 #include <set>
 #include <string>
 
+#include "sim/check/named_call.h"
 #include "sim/check/recorded.h"
 #include "sim/core/group_names.h"
 
@@ -182,6 +183,12 @@ class HistoryLines {
       line.value = op.phase == OpPhase::ok ? check::result_of(op) : check::argument_of(op);
     }
     line.exact = store.observes(op);
+    if (const check::NamedCall* call = check::named_call(record.op)) {
+      line.function = call->f;
+      line.exact = call->exact;
+      line.is_final = call->is_final;
+      line.error = call->error;
+    }
     if (!called && store.introduced.insert(line.key).second) {
       line.initial = store.initial;
       line.eventual = store.eventual;

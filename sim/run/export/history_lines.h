@@ -43,6 +43,9 @@ struct HistoryLine {
   // These two are set on the first event of each object.
   std::optional<check::Value> initial;
   bool eventual = false;
+  // These two are set only for a check::NamedCall.
+  bool is_final = false;
+  check::Value error{};
 };
 
 // Calls `write` for each event in order. The line's views are valid during the call only.
