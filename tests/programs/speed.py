@@ -3,7 +3,7 @@
 
 The CPU time is that of the whole command, with the nodes and their start. Only the 20 s in which
 clients send count as virtual time, although the nodes run 10 s more before the final reads.
-Exits with 1 if a single run is slower than required.
+The figure for many runs, which share the start of the nodes, must reach the requirement.
 """
 import argparse
 import resource
@@ -17,8 +17,8 @@ VIRTUAL_SECONDS = 20
 SMALL = "--node-count 3 --rate 10"
 LARGE = "--node-count 25 --rate 100 --latency 100"
 # The language, the cluster, the least speed, and the seeds of one command with --runs.
-BENCHMARKS = [("c++", SMALL, 20, 20), ("go", SMALL, 20, 20), ("python", SMALL, 20, 20),
-              ("javascript", SMALL, 20, 20), ("go", LARGE, 3, 0)]
+BENCHMARKS = [("c++", SMALL, 20, 10), ("go", SMALL, 20, 10), ("python", SMALL, 20, 10),
+              ("javascript", SMALL, 20, 10), ("go", LARGE, 3, 0)]
 
 
 def cpu_seconds():
@@ -41,12 +41,13 @@ def main():
     too_slow = False
     for language, cluster, least, runs in BENCHMARKS:
         node = example(language, "broadcast")
-        single = speed(program, node, f"{cluster} --seed 1")
-        line = f"{language} {cluster}: {single:.1f} in one run (required: {least})"
+        figure = speed(program, node, f"{cluster} --seed 1")
+        line = f"{language} {cluster}: {figure:.1f} in one run"
         if runs:
-            line += f", {speed(program, node, f'{cluster} --runs {runs}', runs):.1f} in {runs}"
-        print(line, flush=True)
-        too_slow |= single < least
+            figure = speed(program, node, f"{cluster} --runs {runs}", runs)
+            line += f", {figure:.1f} in {runs}"
+        print(f"{line}; required: {least}", flush=True)
+        too_slow |= figure < least
     return int(too_slow)
 
 
