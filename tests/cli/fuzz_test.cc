@@ -96,7 +96,7 @@ TEST(Fuzz, WritesOneJsonObjectWithTheFixedKeysInOrder) {
                                   "repro", "original", "shrunk", "scenario", "reason", "expected",
                                   "swarm", "again", "strategy_choices", "original_repro"}));
   EXPECT_EQ(keys_of(failure["original"]),
-            (std::vector<std::string>{"events", "faults", "operations", "nodes"}));
+            (std::vector<std::string>{"events", "faults", "operations", "nodes", "steps"}));
   EXPECT_EQ(failure["property"], "answers_are_prompted");
   EXPECT_LE(failure["shrunk"]["events"], failure["original"]["events"]);
   EXPECT_LE(failure["shrunk"]["nodes"], 3);

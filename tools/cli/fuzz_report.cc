@@ -190,11 +190,11 @@ void write_counts(JsonWriter& out, std::string_view key, const std::optional<Sto
   out.key(key);
   if (!counts) return out.null();
   out.begin_object();
-  if (steps) out.field("steps", *steps);
   out.field("events", counts->events);
   out.field("faults", counts->faults);
   out.field("operations", counts->operations);
   out.field("nodes", counts->nodes);
+  if (steps) out.field("steps", *steps);
   out.end_object();
 }
 

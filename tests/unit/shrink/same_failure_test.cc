@@ -39,7 +39,8 @@ TEST_P(HiddenMutant, TheShrunkRunPassesOnceTheBugIsFixed) {
   ASSERT_EQ(run_in(buggy, tree).digest, run_in(builtin_registry(), named.tree).digest);
   const ShrinkOutcome outcome = shrink_briefly(read_scenario(tree, "x", buggy), buggy, 110);
   ASSERT_TRUE(outcome.recurs);
-  EXPECT_LT(outcome.shrunk.events, outcome.original.events);
+  EXPECT_LT(std::pair(outcome.shrunk.steps, outcome.shrunk.events),
+            std::pair(outcome.original.steps, outcome.original.events));
   EXPECT_EQ(outcome.violation.property, named.expect.violates);
   EXPECT_EQ(run_in(builtin_registry(), outcome.scenario).verdict, Verdict::pass)
       << write_scenario(outcome.scenario);

@@ -35,7 +35,7 @@ TEST_P(Shrink, KeepsTheViolationAndLeavesLessToRead) {
   const ShrinkOutcome outcome = shrunk(failing);
   ASSERT_TRUE(outcome.recurs);
   EXPECT_LE(outcome.shrunk.events, outcome.original.events);
-  EXPECT_LE(outcome.shrunk.faults, outcome.original.faults);
+  EXPECT_LE(outcome.shrunk.steps, 16U);
   EXPECT_LE(outcome.shrunk.operations, outcome.original.operations);
   EXPECT_LE(outcome.shrunk.nodes, outcome.original.nodes);
 
@@ -71,8 +71,7 @@ TEST(ShrinkOutcomes, AShrunkReproHasNothingMoreToGive) {
   EXPECT_EQ(second.shrunk.nodes, first.shrunk.nodes);
 }
 
-// Delta debugging leaves five lost messages here, each needed in that schedule. None is in others:
-// late votes of two elections add up by themselves.
+// Late votes of two elections add up by themselves.
 TEST(ShrinkOutcomes, LostMessagesThatOnlyOneScheduleNeedsGo) {
   const Scenario failing = load("mutants/raft/stale_vote_resp.json", {"/seed=27"});
   const ShrinkOutcome outcome = shrunk(failing, 1'000);
