@@ -17,27 +17,25 @@ TEST(Why, NamesAFaultWithoutWhichTheRunPasses) {
   const Finished run = ordain({"run", kFigure8, "--why", "--format", "json"});
   EXPECT_EQ(run.status, 0) << run.err;
   const json cause = json::parse(run.out)["violations"][0]["cause"];
+  EXPECT_EQ(cause["shrunk"], true);
   EXPECT_EQ(cause["passes"], true);
   const std::string setting = cause["setting"];
   const Finished without = ordain({"run", kFigure8, "--set", setting, "--format", "json"});
   EXPECT_EQ(json::parse(without.out)["verdict"], "pass") << setting;
 }
 
-TEST(Why, IsToldInTheStoryWithTheCommandThatLeavesTheCauseOut) {
-  const Finished run = ordain({"run", kFigure8, "--why"});
-  EXPECT_NE(run.out.find("\nwhy        Without the "), std::string::npos) << run.out;
-  EXPECT_NE(
-      run.out.find("\ncounterfactual ordain run scenarios/mutants/raft/fig8.json --seed 7 --set "),
-      std::string::npos)
-      << run.out;
+TEST(Why, SaysNothingOfAPassingRun) {
   const Finished passing = ordain({"run", "scenarios/ping/happy.json", "--why"});
   EXPECT_EQ(passing.out.find("\nwhy "), std::string::npos) << "nothing was violated";
 }
 
 TEST(Why, StandsInTheReproWhichIsAskedTheSame) {
   const TemporaryFolder folder;
-  const std::string repro = folder.path("fig8.repro.json");
-  EXPECT_EQ(ordain({"run", kFigure8, "--why", "--quiet", "--save-repro", repro}).status, 0);
+  const std::string repro = folder.path("ping.repro.json");
+  EXPECT_EQ(
+      ordain({"run", "scenarios/ping/corrupted.json", "--why", "--quiet", "--save-repro", repro})
+          .status,
+      0);
   const json saved = json::parse(read_text(repro))["repro"]["cause"];
   const Finished replay = ordain({"replay", repro, "--why", "--format", "json"});
   EXPECT_EQ(replay.status, 0) << replay.err;

@@ -57,7 +57,7 @@ TEST_P(Transcript, IsWhatTheSessionAnswers) {
 
 INSTANTIATE_TEST_SUITE_P(Explorer, Transcript,
                          testing::Values("ping", "leader_crash", "partition", "not_linearizable",
-                                         "groups", "mistakes"),
+                                         "groups", "mistakes", "shrunk"),
                          [](const auto& row) { return row.param; });
 
 }  // namespace
