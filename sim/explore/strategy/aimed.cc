@@ -55,20 +55,22 @@ class AimDrawer {
             AimPlan& plan)
       : dice_(key), scenario_(scenario), most_reports_(most_reports), plan_(plan) {}
 
-  // Each length gets a similar share of the CPU time, because the depth of a bug is not known.
-  void draw_duration() {
-    constexpr std::array<int64_t, 10> kDivisors{1, 2, 2, 4, 4, 4, 4, 8, 8, 8};
+  // A short run is cheaper, but some bugs need a long one.
+  // Returns what the duration is divided by.
+  int64_t draw_duration() {
+    constexpr std::array<int64_t, 4> kDivisors{1, 2, 2, 4};
     const Duration shortest = usual_delay(scenario_) * 75;
     const auto allowed = std::count_if(kDivisors.begin(), kDivisors.end(), [&](int64_t divisor) {
       return divisor == 1 || scenario_.duration / divisor >= shortest;
     });
     divisor_ = kDivisors.at(dice_.under(static_cast<uint64_t>(allowed)));
     plan_.duration = scenario_.duration / divisor_;
+    return divisor_;
   }
 
   void draw_aims() {
     const std::vector<size_t> kinds = draw_kinds(), sources = weighted_sources();
-    const uint64_t count = kinds.empty() ? 0 : dice_.between(0, kMostAims);
+    const uint64_t count = kinds.empty() || sources.empty() ? 0 : dice_.between(0, kMostAims);
     while (plan_.aims.size() < count) {
       const size_t kind = dice_.one_of(kinds);
       Aim aim = draw_aim(kind, dice_.one_of(sources));
@@ -149,6 +151,7 @@ class AimDrawer {
 void Aimed::begin(RunStart& start) {
   key_ = derive_key(mix64(start.seed), name_tag("aimed"));
   plain_ = plain_every_ != 0 && start.index % plain_every_ == 0;
+  divisor_ = 1;
   faults_.reset();
 }
 
@@ -157,21 +160,42 @@ AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
   AimPlan plan{
       fact_kinds(scenario, registry), fault_sources(scenario, registry), {}, scenario.duration};
   if (plan.sources.empty()) return nullptr;
+  // Aims take the place of a limited rule's own faults, which would mostly leave fewer faults.
+  AimDice dice(derive_key(key_, 4));
+  std::erase_if(plan.sources, [&](const FaultSource& source) {
+    if (!source.is_limited() || !is_enabled(source, scenario)) return false;
+    return !dice.percent(source.of_swarm ? 25 : 50);
+  });
   AimDrawer drawer(derive_key(key_, 1), scenario, most_reports_, plan);
-  if (may_heal_early(scenario, registry)) drawer.draw_duration();
+  if (may_heal_early(scenario, registry)) divisor_ = drawer.draw_duration();
   drawer.draw_aims();
   return &faults_.emplace(scenario, std::move(plan));
 }
 
-// Some bugs need steady progress, and others many kinds of fault at once. A third of the runs
-// therefore enable fewer of the swarm's kinds than the seed does, and a third enable more.
+// Some bugs need steady progress, and others many kinds of fault at once. Some runs therefore
+// enable fewer of the swarm's kinds than the seed does, and some enable more.
+bool Aimed::enables(uint32_t kind, bool drawn) const {
+  const uint64_t intensity = below(draw(key_, 2), 4);
+  const bool changed = AimDice(derive_key(derive_key(key_, 3), kind)).percent(60);
+  return intensity >= 2 || !changed ? drawn : intensity == 1;
+}
+
+bool Aimed::is_enabled(const FaultSource& source, const Scenario& scenario) const {
+  const Ratio chance = scenario.swarm.chance;
+  if (!source.of_swarm || chance.certain()) return true;
+  const Site site = source.switch_site();
+  const uint64_t bits = Choices(scenario.seed).bits(site.stream, site.a, site.b, site.ordinal);
+  return enables(site.b, chance.hit(Choices::aspect_bits(bits, site.aspect)));
+}
+
 bool Aimed::answer(const Site& site, uint64_t /*bound*/, uint64_t& value) {
-  const bool enables_a_kind = site.stream == Stream::fault && site.a == kSwarmRule &&
-                              site.aspect == static_cast<uint8_t>(FaultAspect::swarm);
-  if (plain_ || !enables_a_kind) return false;
-  const uint64_t intensity = below(draw(key_, 2), 3);
-  if (intensity == 2 || !AimDice(derive_key(derive_key(key_, 3), site.b)).percent(60)) return false;
-  value = intensity;
+  if (plain_ || site.stream != Stream::fault || site.a != kSwarmRule) return false;
+  if (site.aspect == static_cast<uint8_t>(FaultAspect::swarm)) {
+    value = enables(site.b, value != 0) ? 1 : 0;
+    return true;
+  }
+  if (site.b < kFirstRuleKind) return false;
+  value /= static_cast<uint64_t>(divisor_);  // a shorter run gets the shorter periods of a rule
   return true;
 }
 

@@ -30,11 +30,15 @@ class Aimed final : public SearchStrategy {
   std::vector<uint64_t> plan() const override;
 
  private:
+  bool enables(uint32_t kind, bool drawn) const;
+  bool is_enabled(const FaultSource& source, const Scenario& scenario) const;
+
   uint64_t plain_every_;
   std::vector<uint64_t> most_reports_;  // in one run, by kind of fact
   // Of the run begun last:
   uint64_t key_ = 0;
   bool plain_ = false;
+  int64_t divisor_ = 1;  // of its duration
   std::optional<AimedFaults> faults_;
 };
 

@@ -11,7 +11,6 @@ namespace ordain {
 namespace {
 
 constexpr uint32_t kFirstAimId = 5000;
-constexpr uint32_t kFirstSwarmRuleKind = 100;  // as draw_swarm() numbers the kinds
 
 uint32_t id_of_rule(const FaultRule& rule, uint32_t place) {
   return rule.id == kByPlace ? place : rule.id;
@@ -97,9 +96,7 @@ LivenessSpec AimedFaults::liveness() const {
 Overrides AimedFaults::switched_off() const {
   Overrides out;
   for (const FaultSource& source : replaced_) {
-    if (!source.of_swarm) continue;
-    out[{Stream::fault, static_cast<uint8_t>(FaultAspect::swarm), kSwarmRule,
-         kFirstSwarmRuleKind + source.place, 0}] = 0;
+    if (source.of_swarm) out[source.switch_site()] = 0;
   }
   return out;
 }

@@ -29,6 +29,9 @@ struct FaultSpacing {
   bool allows(const std::vector<Time>& firings) const;
 };
 
+// The number of a swarm's first rule among the kinds that draw_swarm() enables.
+inline constexpr uint32_t kFirstRuleKind = 100;
+
 struct FaultSource {
   const FaultRule* rule = nullptr;  // in the scenario
   bool of_swarm = false;
@@ -37,6 +40,11 @@ struct FaultSource {
 
   // Whether aimed faults take the place of the rule's own, which they could otherwise crowd.
   bool is_limited() const { return spacing.shortest.ns > 0; }
+  // The choice that enables a rule of the swarm.
+  Site switch_site() const {
+    return {Stream::fault, static_cast<uint8_t>(FaultAspect::swarm), kSwarmRule,
+            kFirstRuleKind + place, 0};
+  }
 };
 
 // Returns none for a scenario that fixes choices, because its rules describe one particular run.
