@@ -112,7 +112,9 @@ class SlotDrawer {
 
 Duration round_start(const Settings& settings, uint64_t round) {
   const int128 since = int128{round_length(settings)} * round;
-  return settings.start + Duration{static_cast<int64_t>(std::min<int128>(since, kForever.ns))};
+  constexpr Duration kTimeToInitialize = milliseconds(50);
+  return kTimeToInitialize + settings.start +
+         Duration{static_cast<int64_t>(std::min<int128>(since, kForever.ns))};
 }
 
 std::optional<Slot> draw_slot(const Settings& settings, uint64_t round, Ctx& ctx) {

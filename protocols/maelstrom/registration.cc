@@ -119,10 +119,12 @@ std::shared_ptr<const AnyTable> config_table() {
 }
 
 std::vector<WorkloadEntry> workload_entries() {
-  const auto options = Table<ClientOptions>("maelstrom clients")
-                           .field("start", &ClientOptions::start, "when the clients begin")
-                           .at_least(0)
-                           .share();
+  const auto options =
+      Table<ClientOptions>("maelstrom clients")
+          .field("start", &ClientOptions::start,
+                 "how much longer than 50ms the clients wait for the servers to initialize")
+          .at_least(0)
+          .share();
   std::vector<WorkloadEntry> out;
   for (size_t i = 0; i < kWorkloadNames.size(); ++i)
     out.push_back({std::string(kWorkloadNames[i]), kWorkloadTexts[i], options});

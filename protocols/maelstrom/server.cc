@@ -10,6 +10,7 @@ namespace ordain::maelstrom {
 namespace {
 
 constexpr Duration kInitTimeout = seconds(10);
+constexpr Duration kLongestPeerHold = seconds(1);
 constexpr std::string_view kIntroducer = "c0";  // the client that sends `init`; it is no node
 constexpr uint64_t kThreadOrders = uint64_t{1} << 16;
 // A run keeps its programs' inputs and outputs, so each server gets a share of this budget.
@@ -64,6 +65,7 @@ void Server::on_start(Ctx& ctx) {
   std::vector<std::string> names;
   for (uint32_t i = 0; i < ctx.servers(); ++i) names.push_back(config.roster.name(NodeId(i)));
   ctx.set_timer(Timer::init_timeout, kInitTimeout);
+  ctx.set_timer(Timer::release_peers, kLongestPeerHold);
   introduce(Value::object()
                 .with("type", Value::string("init"))
                 .with("node_id", Value::string(own_name(ctx)))
@@ -73,8 +75,10 @@ void Server::on_start(Ctx& ctx) {
 }
 
 void Server::on(const Message& message, NodeId from, Ctx& ctx) {
-  // An init handler may wait for a service or a peer, so only clients have to wait.
+  // Maelstrom initializes all servers before the workload, so programs rely on that. An init
+  // handler may wait for a service, though, and in the end also for a peer.
   if (!initialized_ && ctx.config().roster.is_client(from)) return held_.push_back(message);
+  if (holds_peers_ && from.value < ctx.servers()) return held_from_peers_.push_back(message);
   feed(message, ctx);
   advance(ctx);
 }
@@ -82,6 +86,10 @@ void Server::on(const Message& message, NodeId from, Ctx& ctx) {
 void Server::on_timer(Timer timer, Ctx& ctx) {
   if (timer == Timer::wake) {
     step("", ctx);
+    return advance(ctx);
+  }
+  if (timer == Timer::release_peers) {
+    release_peers(ctx);
     return advance(ctx);
   }
   const std::string late =
@@ -113,7 +121,14 @@ void Server::advance(Ctx& ctx) {
   initialized_ = true;
   ctx.cancel_timer(Timer::init_timeout);
   ctx.fact(Initialized{restarted_});
+  release_peers(ctx);
   for (const Message& message : std::exchange(held_, {})) feed(message, ctx);
+}
+
+void Server::release_peers(Ctx& ctx) {
+  holds_peers_ = false;
+  ctx.cancel_timer(Timer::release_peers);
+  for (const Message& message : std::exchange(held_from_peers_, {})) feed(message, ctx);
 }
 
 void Server::feed(const Message& message, Ctx& ctx) {
@@ -218,7 +233,7 @@ void Server::count_message(const Message& message, NodeId to, const Ctx& ctx) {
 
 void Server::encode(Encoder& out) const {
   out.word(input_hash_);
-  out.word(held_.size());
+  out.word(held_.size() + held_from_peers_.size());
 }
 
 void Server::write_json(JsonWriter& out) const {

@@ -36,10 +36,10 @@ class Server {
   using Config = ServerConfig;
   using Ctx = Context<Server>;
   using Messages = std::variant<Message>;
-  enum class Timer : uint8_t { wake, init_timeout };
+  enum class Timer : uint8_t { wake, init_timeout, release_peers };
   enum class Pick : uint8_t { start_seed, thread_order };
   enum class Area : uint8_t { files };
-  BOOST_DESCRIBE_NESTED_ENUM(Timer, wake, init_timeout)
+  BOOST_DESCRIBE_NESTED_ENUM(Timer, wake, init_timeout, release_peers)
   BOOST_DESCRIBE_NESTED_ENUM(Pick, start_seed, thread_order)
   BOOST_DESCRIBE_NESTED_ENUM(Area, files)
 
@@ -56,6 +56,7 @@ class Server {
  private:
   void introduce(Value body, Ctx& ctx);
   void advance(Ctx& ctx);
+  void release_peers(Ctx& ctx);
   void feed(const Message& message, Ctx& ctx);
   void step(std::string text, Ctx& ctx);
   void carry_out(const ProgramOutput& output, Ctx& ctx);
@@ -85,6 +86,8 @@ class Server {
   std::string awaited_;         // the type of the one that is unanswered
   bool initialized_ = false;
   std::vector<Message> held_;  // clients' requests, until then
+  bool holds_peers_ = true;    // until then, but for one second at most
+  std::vector<Message> held_from_peers_;
   std::string partial_line_;
   StderrTail stderr_;
 };

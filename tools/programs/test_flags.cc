@@ -172,6 +172,8 @@ Value test_tree(const Protocol& protocol, const TestFlags& flags) {
   const uint64_t nodes = count_of_nodes(flags, protocol);
   const Duration time_limit = flag_duration("--time-limit", flags.time_limit, "s", milliseconds(1));
   const uint64_t operations = count_of_operations(flags.rate, time_limit);
+  // An init handler may need a few round trips to a service before the first request.
+  const Duration start = flag_duration("--latency", flags.latency, "ms", Duration{}) * 10;
   Value tree =
       Value::object()
           .with("name", Value::string(flags.workload))
@@ -184,9 +186,10 @@ Value test_tree(const Protocol& protocol, const TestFlags& flags) {
                     .with("workload", Value::string(flags.workload))
                     .with("operations", whole_number(operations)))
           .with("network", network_of(flags))
-          .with("duration", duration_value(time_limit))
+          .with("duration", duration_value(time_limit + start))
           .with("liveness", Value::object().with("bound", duration_value(kRecoveryBound)))
           .with("limits", limits_of(nodes, operations, time_limit));
+  if (start.ns > 0) tree.find("clients")->set("start", duration_value(start));
   const Duration interval =
       flag_duration("--nemesis-interval", flags.nemesis_interval, "s", milliseconds(1));
   const std::vector<std::string> faults = list_words(flags.nemesis);

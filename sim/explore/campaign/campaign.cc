@@ -22,7 +22,7 @@
 namespace ordain {
 namespace {
 
-using Clock = std::chrono::steady_clock;
+using WallClock = std::chrono::steady_clock;
 
 // One scenario on its way.
 struct Track {
@@ -102,7 +102,7 @@ class Campaign {
  public:
   Campaign(const std::vector<CampaignScenario>& scenarios, const Registry& registry,
            const CampaignOptions& options)
-      : registry_(registry), options_(options), start_(Clock::now()) {
+      : registry_(registry), options_(options), start_(WallClock::now()) {
     const StrategyEntry* entry = find_strategy(options.strategy);
     SIM_ASSERT(entry != nullptr);
     for (const CampaignScenario& each : scenarios) {
@@ -136,7 +136,7 @@ class Campaign {
 
  private:
   int64_t elapsed_ms() const {
-    return std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - start_).count();
+    return std::chrono::duration_cast<std::chrono::milliseconds>(WallClock::now() - start_).count();
   }
   bool stopped() const {
     return !trouble_.empty() || (options_.stop && options_.stop()) ||
@@ -159,7 +159,7 @@ class Campaign {
 
   const Registry& registry_;
   const CampaignOptions& options_;
-  Clock::time_point start_;
+  WallClock::time_point start_;
   int64_t batch_began_ms_ = 0;
   std::vector<Track> tracks_;
   std::unique_ptr<RecordFile> resume_, report_;  // where asked for
