@@ -14,6 +14,8 @@
 
 namespace ordain::stepwise {
 
+using ordain::Clock;  // files of the same unity build have a Clock of their own
+
 // A random choice, named by its place within a step. It moves with the step, so removing one client
 // operation changes no other. A choice that a step does not list has the value 0.
 struct StepPick {

@@ -87,7 +87,7 @@ struct ShrinkOptions {
 };
 
 // Returns the smallest run found that has the same violation as `failing`, which is a repro or a
-// scenario whose seed fails. The result is never larger than the original, and has no fault that
+// scenario whose seed fails. The result has no more steps than the original, and no fault that
 // the scenario does not allow. Its `recurs` is false if `failing` does not fail. Throws InputError.
 ShrinkOutcome shrink(const Registry& registry, const Scenario& failing,
                      const ShrinkOptions& options = {});

@@ -47,6 +47,7 @@
 //   check_config                 Returns a std::vector<Problem> of invalid combinations, each as
 //                                {"/key", "message", "what is allowed", "suggestion"}.
 //   shrinkable                   The settings that the shrinker may lower: {{"/key"}, {"/other"}}.
+//   assumes_synchrony            Returns whether a configuration is safe only with bounded delays.
 //   cluster_settings             The keys that single servers may not override: {"key"}.
 //   initial                      A register's value before its first write; default: nil.
 //   eventually_consistent        Histories need not be linearizable.
