@@ -130,13 +130,14 @@ TEST(StepStage, NoticesAPropertyThatMeasuresTimeWithoutDeclaringIt) {
 TEST(StepStage, AnInterruptLeavesAReproOfTheStepsSoFar) {
   ShrinkOptions options;
   options.max_replays = 1;
-  options.max_steps = 1'000'000;
-  options.stop = [asked = 0]() mutable { return ++asked > 3; };
-  const Scenario failing = test::load(test::scenario_path("mutants/raft/stale_refusal"));
+  options.max_steps = 100'000'000;
+  options.stop = [asked = 0]() mutable { return ++asked > 30; };
+  const Scenario failing =
+      test::load(test::scenario_path("mutants/raft/stale_vote_resp"), {"/seed=27"});
   const ShrinkOutcome outcome = shrink(failing, builtin_registry(), options);
   EXPECT_TRUE(outcome.by_steps);
   EXPECT_FALSE(outcome.in_budget);
-  EXPECT_LT(outcome.steps_replayed, 100'000U);
+  EXPECT_LT(outcome.steps_replayed, 300'000U);
 }
 
 }  // namespace
