@@ -123,7 +123,9 @@ void Client::schedule_next(Ctx& ctx) {
   const Settings& settings = ctx.config();
   const Duration now = uptime_of(ctx);
   while ((slot_ = draw_slot(settings, rounds_, ctx))) {
+    const uint64_t number = rounds_ * settings.roster.clients + ctx.self().value - ctx.servers();
     if (round_start(settings, ++rounds_) <= now) continue;
+    if (!settings.only.empty() && !settings.only.contains(number)) continue;
     return ctx.set_timer(Timer::next_operation, std::max(slot_->due - now, Duration{}));
   }
 }

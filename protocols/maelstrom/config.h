@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -61,8 +62,9 @@ struct Config {
 struct Settings : Config {
   Workload workload = Workload::lin_kv;
   Roster roster{};
-  uint64_t operations = 0;  // at most, in the safety phase
-  Duration start{};         // of the first operation, at the earliest
+  uint64_t operations = 0;    // at most, in the safety phase
+  Duration start{};           // of the first operation, at the earliest
+  std::set<uint64_t> only{};  // the numbers of the operations to invoke; empty: all
 
   uint32_t keys() const { return key_count.value_or(workload == Workload::lin_kv ? 2 : 10); }
   Duration request_timeout() const {

@@ -73,6 +73,7 @@ namespace {
 // The keys of "clients" beside count, operations and workload.
 struct ClientOptions {
   Duration start{};
+  std::vector<uint64_t> only{};
 };
 
 // In the order of kWorkloadNames.
@@ -124,6 +125,8 @@ std::vector<WorkloadEntry> workload_entries() {
           .field("start", &ClientOptions::start,
                  "how much longer than 50ms the clients wait for the servers to initialize")
           .at_least(0)
+          .field("only", &ClientOptions::only,
+                 "the numbers, from 0, of the operations to invoke; default: all")
           .share();
   std::vector<WorkloadEntry> out;
   for (size_t i = 0; i < kWorkloadNames.size(); ++i)
@@ -138,8 +141,10 @@ Settings settings_of(const ClusterPlan& plan) {
   }
   out.roster = {plan.servers, plan.clients};
   out.operations = plan.operations;
-  if (plan.workload_config)
-    out.start = static_cast<const ClientOptions*>(plan.workload_config.get())->start;
+  if (const auto* options = static_cast<const ClientOptions*>(plan.workload_config.get())) {
+    out.start = options->start;
+    out.only = {options->only.begin(), options->only.end()};
+  }
   return out;
 }
 

@@ -81,6 +81,7 @@ def shrink():
     scenario = json.loads(Path(scratch.name, report["repro"]).read_text())
     assert report["original"]["faults"] > 1 and report["shrunk"]["faults"] == 1
     assert scenario["nodes"] <= 3 and ["partition" in rule for rule in scenario["faults"]] == [True]
+    assert len(scenario["clients"]["only"]) == 1, "one lost broadcast is enough"
     status, _ = ordain(options.program, f"replay {report['repro']}", node)
     assert status == 0, "the repro does not reproduce the failure"
 

@@ -239,7 +239,7 @@ bool Envelope::allows_group(const Scenario& candidate, const ScenarioGroup& grou
 bool Envelope::allows_clients(const Value* before, const Value& after, const Protocol& protocol,
                               const ScenarioGroup& group, Duration duration) const {
   const auto may_change = [&](const std::string& pointer, const Value*, const Value*) {
-    if (pointer == "/workload" || pointer == "/operations") return true;
+    if (pointer == "/workload" || pointer == "/operations" || pointer == "/only") return true;
     if (timing_ == Timing::deadline) return false;
     if (pointer == "/think") return timing_ == Timing::none;
     return is_one_of(

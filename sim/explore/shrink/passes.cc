@@ -1,6 +1,7 @@
 #include "sim/explore/shrink/passes.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ordain::shrinking {
 namespace {
@@ -96,14 +97,24 @@ bool run_passes(Search& search) {
   return true;
 }
 
+// Single operations go last, since removing a node or a client renumbers them.
 bool run_removing_passes(Search& search) {
-  return run_out(search, {{"truncate", &truncate},
-                          {"drop faults", &drop_faults},
-                          {"isolate one server", &isolate_one_server},
+  constexpr uint64_t kReplaysForTheCluster = 80;
+  const std::vector<Pass> cluster{{"truncate", &truncate},
+                                  {"drop faults", &drop_faults},
+                                  {"isolate one server", &isolate_one_server},
+                                  {"fewer nodes", &fewer_nodes},
+                                  {"fewer operations", &fewer_operations},
+                                  {"quiet network", &quiet_network},
+                                  {"drop overrides", &drop_overrides}};
+  for (uint64_t before = ~uint64_t{0}; search.replays() < kReplaysForTheCluster;) {
+    const uint64_t progress = search.improvements() + search.unfinished();
+    if (std::exchange(before, progress) == progress || !run_once(search, cluster, kShare)) break;
+  }
+  if (!run_once(search, {{"drop operations", &drop_operations}}, 1)) return false;
+  return run_out(search, {{"drop faults", &drop_faults},
                           {"fewer nodes", &fewer_nodes},
-                          {"fewer operations", &fewer_operations},
-                          {"quiet network", &quiet_network},
-                          {"drop overrides", &drop_overrides}});
+                          {"drop operations", &drop_operations}});
 }
 
 void run_cluster_passes(Search& search) {

@@ -25,6 +25,7 @@ void smaller_numbers(Search& search);     // less has to happen before something
 void earlier(Search& search);             // what happens, happens sooner
 void fresh_draws(Search& search);         // jumps to a story nearby, where much is left
 void walk(Search& search);                // from story to story, where one is still hard to follow
+void drop_operations(Search& search);     // of clients that have the key `only`
 void isolate_one_server(Search& search);  // in place of a larger partition
 void plainer(Search& search);             // values that are easier to read
 
