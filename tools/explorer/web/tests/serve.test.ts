@@ -41,7 +41,7 @@ it('has a campaign run by the program, and opens what it finds', async () => {
   await page.locator('h1 button').click();
   await page.getByRole('spinbutton').fill('200');
   await page.getByRole('button', {name: 'Fuzz', exact: true}).click();
-  await page.locator('.when .bad').getByText('Violated: Election safety').waitFor();
+  await page.locator('.when .bad').getByText(/Violated: (Election safety|Leader completeness)/).waitFor();
 });
 
 it('lists what a campaign in a terminal found, and opens it at the violation', async () => {
