@@ -33,6 +33,12 @@ bool answers_with_value(Function function) {
 
 }  // namespace
 
+void Lane::encode(Encoder& out) const {
+  for_each_field(*this, [&](std::string_view name, const auto& field) {
+    if (resent || name != "resent") ordain::encode(out, field);
+  });
+}
+
 Client::Client(const Config& config, NodeId id)
     : self(id), server(NodeId(0)), lanes(config.outstanding) {}
 
@@ -72,6 +78,9 @@ void Client::answer(uint64_t lane, const Reply& reply, NodeId from, Ctx& ctx) {
       return complete(lane, OpPhase::ok, reply.result, ctx);
     case Status::aborted:
       if (static_cast<uint64_t>(reply.result.value) != lanes[lane].command.session) return;
+      server = from;
+      // The site speaks only for its current incarnation.
+      if (lanes[lane].resent) return complete(lane, OpPhase::indeterminate, {}, ctx);
       [[fallthrough]];
     case Status::mismatch:
       server = from;
@@ -82,6 +91,7 @@ void Client::answer(uint64_t lane, const Reply& reply, NodeId from, Ctx& ctx) {
       return;
     case Status::confirm:
       session = lanes[lane].command.session = static_cast<uint64_t>(reply.result.value);
+      lanes[lane].resent = true;
       return ctx.send(from, Request{lanes[lane].command});
     case Status::session_expired:
       server = from;

@@ -55,7 +55,11 @@ struct Lane {
   bool followed = false;  // a hint, in this try
   bool sent = false;      // to anybody
   Hold hold;
-  BOOST_DESCRIBE_CLASS(Lane, (), (command, server, attempts, followed, sent, hold), (), ())
+  bool resent = false;  // to a restarted site, which may have executed it before its crash
+  BOOST_DESCRIBE_CLASS(Lane, (), (command, server, attempts, followed, sent, hold, resent), (), ())
+
+  // Adds `resent` only if it is set, so that it changes no digest of other protocols.
+  void encode(Encoder& out) const;
 };
 
 struct Client {
