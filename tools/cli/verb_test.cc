@@ -142,11 +142,11 @@ programs::TestRun TestCommand::simulate(uint64_t seed) {
   how.explain = options_.why;
   how.control = display_.control();
   how.on_start = [&](const Names& names) {
-    story_.emplace(names_.emplace(names), teller(seeded, bound_registry()), palette_);
+    story_.emplace(names_.emplace(names), teller(seeded, bound_registry()), palette_, true);
   };
   how.on_event = [&](const TraceEvent& event) {
     files_.take(event, *names_);
-    if (event.kind != EventKind::log) story_->take(event);
+    story_->take(event);
     if (is_logged(event.kind)) write_to(stderr, logged_line(event, *names_));
   };
   programs::TestRun test = programs::run_test(bound_registry(), seeded, how, *results_);
