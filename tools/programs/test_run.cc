@@ -179,7 +179,7 @@ TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOpt
     if (run.divergence) run.status = api::Status::nondeterministic;
   }
   if (explains && out.verified && run.violation() != nullptr) {
-    run.cause = api::explain(prepared, options.control);
+    run.cause = api::explain(registry, prepared, options.control);
   }
   out.statistics = maelstrom::statistics(plan.workload, run.result.history);
   results.append("scenario.json", text_with_seed(scenario));

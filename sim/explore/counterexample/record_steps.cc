@@ -199,7 +199,9 @@ void add_state_changes(Run run, const std::vector<TracedStep>& traced,
 
 // Highlights the last steps, also those before healing, and the latest late messages and faults.
 // Steps of clients only pass on what servers did, so they do not count towards the last steps.
-void highlight(const std::vector<TracedStep>& traced, const Groups& groups, NumberedSteps& out) {
+// With `losses`, a lost message counts as a fault.
+void highlight(const std::vector<TracedStep>& traced, const Groups& groups, bool losses,
+               NumberedSteps& out) {
   size_t servers = 0, all = 0, out_of_order = 0, timed_out = 0, faults = 0;
   for (size_t i = traced.size(); i-- > 0;) {
     const TracedStep& step = traced[i];
@@ -215,7 +217,7 @@ void highlight(const std::vector<TracedStep>& traced, const Groups& groups, Numb
       shown = ++out_of_order <= kHighlightedOfAKind || shown;
     } else if (!out.steps[i].late.empty()) {
       shown = ++timed_out + out_of_order <= kHighlightedOfAKind || shown;
-    } else if (step.numbered && is_notable(step.trigger)) {
+    } else if ((step.numbered && is_notable(step.trigger)) || (losses && !step.drops.empty())) {
       shown = ++faults <= kHighlightedOfAKind || shown;
     }
     out.steps[i].highlighted = shown;
@@ -271,7 +273,7 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
     out.steps.push_back(word_step(step, names, options.phrases));
     out.steps.back().follows_gap = std::exchange(next, step.index + 1) != step.index;
   }
-  highlight(traced, names.groups(), out);
+  highlight(traced, names.groups(), programs, out);
   if (!programs) {
     add_state_changes(Run(spec, seed, {.stop_at_violation = false}), traced, options, out.steps);
   }

@@ -36,10 +36,13 @@ std::string judge_mutant(const Row& row) {
       shrink(read_scenario(std::move(tree), given.source, hidden), hidden, options);
   bool shown = false;
   if (shrunk.recurs) {
-    const auto spec_in = [&](const Registry& registry) {
-      return prepare_run(read_scenario(shrunk.scenario, given.source, registry), registry);
+    const auto with_mutants = [&](const std::string& list) {
+      const Registry& registry = builtin_registry();
+      return prepare_run(
+          read_scenario(shrunk.scenario, given.source, registry, {"/mutants=" + list}), registry);
     };
-    const PreparedRun faulty = spec_in(hidden), correct = spec_in(builtin_registry());
+    const PreparedRun faulty = with_mutants("[\"" + row.mutant + "\"]"),
+                      correct = with_mutants("[]");
     for (const PlantedStep& acted :
          planted_steps(faulty.spec, correct.spec, faulty.scenario.seed, shrunk.violation.time)) {
       shown = shown || shows_event(shrunk.steps, acted);
