@@ -34,6 +34,8 @@ struct GroupText {
   uint32_t nodes = 0;
   Raw config, mutants, clients;
   Inputs inputs;  // the scenario's, which all groups see
+  // The swarm may draw what a mutant needs, so require_armed_draw() checks the mutants instead.
+  bool has_ranges = false;
 };
 
 // One of "groups", or several that are alike: shard1, shard2, ...
@@ -59,7 +61,7 @@ struct Top {
   Raw inputs;
   Raw network, disk, machines, clocks, faults, swarm;
   Raw regions, servers, max_down, fault_semantics;
-  Raw properties;
+  Raw properties, reach;
   Duration duration = seconds(10);
   Liveness liveness;
   RunLimits limits;

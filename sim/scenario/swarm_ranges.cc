@@ -5,6 +5,8 @@
 #include "sim/base/text.h"
 #include "sim/fault/targets.h"
 #include "sim/scenario/codec.h"
+#include "sim/scenario/drawn_reader.h"
+#include "sim/scenario/loader.h"
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/settings.h"
 
@@ -14,6 +16,7 @@ namespace {
 constexpr const char* kPlace = "/swarm/config";
 constexpr uint32_t kFirstRange = 1000;  // ranges are named after the kinds of fault
 constexpr uint64_t kAttempts = 20;
+constexpr uint64_t kArmingAttempts = 500;  // if only a draw can trigger the mutants
 constexpr size_t kMostRanges = 100;
 constexpr size_t kMostValues = 50;  // of one `any`: each is tried when the file is read
 constexpr int64_t kRatioSteps = 10'000;
@@ -125,8 +128,6 @@ Drawn draw_settings(const Scenario& scenario, const Value& ranges, const Choices
                     uint64_t attempt) {
   Drawn out;
   for (uint32_t i = 0; i < ranges.items.size(); ++i) {
-    const std::optional<RangeValues> values = RangeValues::of(ranges.items[i]);
-    if (!values) continue;
     const StrikeId id{kSwarmRule, kFirstRange + i};
     const Site on{Stream::fault, static_cast<uint8_t>(FaultAspect::swarm), id.rule, id.strike,
                   attempt};
@@ -134,6 +135,8 @@ Drawn draw_settings(const Scenario& scenario, const Value& ranges, const Choices
     if (!choices.strikes(on, Choices::aspect_bits(bits, on.aspect), scenario.swarm.chance)) {
       continue;
     }
+    const std::optional<RangeValues> values = RangeValues::of(ranges.items[i]);
+    if (!values) continue;
     const Value value = values->at(
         choose_between(FaultAspect::amount, values->low(), values->high(), id, choices, attempt));
     const std::string& pointer = ranges.keys[i].name;
@@ -144,13 +147,10 @@ Drawn draw_settings(const Scenario& scenario, const Value& ranges, const Choices
 }
 
 // What is wrong with a scenario that has this value; nothing if some draw goes with it ("reads"
-// through the log, where "follower_reads" is off too). Planted bugs are left out: what would hide
-// them is never drawn, and no mistake of the file.
-std::optional<Problem> refusal(const Scenario& scenario, const Registry& registry,
+// through the log, where "follower_reads" is off too).
+std::optional<Problem> refusal(const Scenario& scenario, const DrawnReader& reader,
                                const Value& ranges, const std::string& value) {
   std::optional<Problem> first;
-  Value tree = without_ranges(scenario);
-  tree.erase("mutants");
   for (uint64_t attempt = 0; attempt <= kAttempts; ++attempt) {
     std::vector<std::string> settings;
     if (attempt > 0) {
@@ -158,7 +158,7 @@ std::optional<Problem> refusal(const Scenario& scenario, const Registry& registr
     }
     settings.push_back(value);
     try {
-      read_scenario(tree, scenario.source, registry, settings);
+      reader.read(settings);
       return std::nullopt;
     } catch (const InputError& error) {
       if (!first) first = error.problems().front();
@@ -167,37 +167,80 @@ std::optional<Problem> refusal(const Scenario& scenario, const Registry& registr
   return first;
 }
 
-}  // namespace
-
-std::optional<Scenario> draw_ranges(const Scenario& scenario, const Registry& registry,
-                                    uint64_t seed) {
-  const Value* ranges = scenario.tree.at_pointer(kPlace);
-  if (ranges == nullptr || !ranges->is(Value::Kind::object)) return std::nullopt;
-  Choices choices(seed);
-  if (!scenario.overrides.empty()) {
-    choices.set_overrides(std::make_shared<const Overrides>(scenario.overrides));
-  }
-  for (uint64_t attempt = 0; attempt < kAttempts; ++attempt) {
-    Drawn drawn = draw_settings(scenario, *ranges, choices, attempt);
+// The first valid draw among the attempts from `first` to before `end`.
+std::optional<Scenario> valid_draw(const Scenario& scenario, const Registry& registry,
+                                   const Choices& choices, uint64_t first, uint64_t end) {
+  const Value& ranges = *scenario.tree.at_pointer(kPlace);
+  const DrawnReader reader(scenario, registry);
+  for (uint64_t attempt = first; attempt < end; ++attempt) {
+    Drawn drawn = draw_settings(scenario, ranges, choices, attempt);
     try {
-      Scenario out =
-          read_scenario(without_ranges(scenario), scenario.source, registry, drawn.settings);
+      Scenario out = reader.read(drawn.settings);
       prepare_groups(out, registry);
       out.drawn = std::move(drawn.told);
       return out;
     } catch (const InputError&) {  // these do not go together: others
     }
   }
-  return read_scenario(without_ranges(scenario), scenario.source, registry);
+  return std::nullopt;
+}
+
+// A draw that does not depend on the seed. If reading a scenario finds it, every seed has a run.
+std::optional<Scenario> spare_draw(const Scenario& scenario, const Registry& registry) {
+  return valid_draw(scenario, registry, Choices(0), 0, kArmingAttempts);
+}
+
+}  // namespace
+
+bool has_ranges(const Value& tree) {
+  const Value* ranges = tree.at_pointer(kPlace);
+  return ranges != nullptr && ranges->is(Value::Kind::object);
+}
+
+std::optional<Scenario> draw_ranges(const Scenario& scenario, const Registry& registry,
+                                    uint64_t seed) {
+  if (!has_ranges(scenario.tree)) return std::nullopt;
+  Choices choices(seed);
+  if (!scenario.overrides.empty()) {
+    choices.set_overrides(std::make_shared<const Overrides>(scenario.overrides));
+  }
+  if (auto out = valid_draw(scenario, registry, choices, 0, kAttempts)) return out;
+  try {
+    return read_scenario(without_ranges(scenario), scenario.source, registry);
+  } catch (const InputError&) {  // a mutant needs a setting that only a draw provides
+    if (auto out = valid_draw(scenario, registry, choices, kAttempts, kArmingAttempts)) return out;
+    if (auto out = spare_draw(scenario, registry)) return out;
+    throw;
+  }
+}
+
+void require_armed_draw(const Scenario& scenario, const Registry& registry,
+                        const std::vector<std::string>& settings) {
+  const auto has_mutants = [](const ScenarioGroup& group) { return !group.plan.mutants.empty(); };
+  if (!has_ranges(scenario.tree) ||
+      std::none_of(scenario.groups.begin(), scenario.groups.end(), has_mutants)) {
+    return;
+  }
+  try {
+    decode_scenario(without_ranges(scenario), scenario.source, registry, settings, nullptr);
+  } catch (const InputError&) {
+    if (!spare_draw(scenario, registry)) throw;
+  }
 }
 
 void check_ranges(const Scenario& scenario, const Registry& registry, Reading& reading) {
+  if (!has_ranges(scenario.tree)) return;
   const Value* ranges = scenario.tree.at_pointer(kPlace);
-  if (ranges == nullptr || !ranges->is(Value::Kind::object)) return;
   const At at{*ranges, nullptr, kPlace};
   if (ranges->items.size() > kMostRanges) {
     return reading.problem(at, "too many ranges", "at most " + std::to_string(kMostRanges));
   }
+  Scenario correct = scenario;  // a value that hides a mutant is never drawn, and is no mistake
+  correct.tree.erase("mutants");
+  if (Value* groups = correct.tree.find("groups")) {
+    for (Value& group : groups->items) group.erase("mutants");
+  }
+  const DrawnReader reader(correct, registry);
   for (size_t i = 0; i < ranges->items.size(); ++i) {
     const std::optional<RangeValues> values = RangeValues::of(ranges->items[i]);
     if (!values) {
@@ -213,7 +256,7 @@ void check_ranges(const Scenario& scenario, const Registry& registry, Reading& r
     }
     for (const int64_t end : values->places()) {
       const Value value = values->at(end);
-      const auto wrong = refusal(scenario, registry, *ranges, setting(pointer, value));
+      const auto wrong = refusal(scenario, reader, *ranges, setting(pointer, value));
       if (!wrong) continue;
       reading.problem(at.key(i),
                       write_value_inline(value) + " makes the scenario invalid: " + wrong->message,

@@ -28,11 +28,11 @@ constexpr int64_t kLongestSpinNap = 20 * kMillisecond;    // virtual time
 class LookTimer {
  public:
   ~LookTimer() {
-    if (owner_ == gettid()) timer_delete(timer_);
+    if (owner_ == this_thread_id()) timer_delete(timer_);
   }
 
   void set(int64_t period) {
-    if (period != 0 && owner_ != gettid()) create();
+    if (period != 0 && owner_ != this_thread_id()) create();
     const itimerspec setting{{0, period}, {0, period}};
     timer_settime(timer_, 0, &setting, nullptr);
   }
@@ -48,9 +48,9 @@ class LookTimer {
     sigevent event{};
     event.sigev_notify = SIGEV_THREAD_ID;
     event.sigev_signo = signal;
-    event._sigev_un._tid = gettid();
+    event._sigev_un._tid = this_thread_id();
     checked(timer_create(CLOCK_MONOTONIC, &event, &timer_), "create a timer");
-    owner_ = gettid();
+    owner_ = this_thread_id();
   }
 
   timer_t timer_{};
@@ -224,7 +224,7 @@ int64_t Watchdog::check_cpu() {
   }
   const int64_t now = machine_.clock.now;
   const int64_t elapsed = now - std::exchange(machine_.cpu_debt_paid_at, now);
-  machine_.cpu_debt = std::max<int64_t>(machine_.cpu_debt + used - 2 * elapsed, 0);
+  machine_.cpu_debt = std::max<int64_t>(machine_.cpu_debt + used - elapsed, 0);
   if (machine_.cpu_debt > machine_.limits.cpu_debt) {
     end_as_busy(computed_for(machine_.limits.cpu_debt));
   }

@@ -1,3 +1,4 @@
+#include "sim/explore/strategy/aimed.h"
 #include "sim/explore/strategy/delay_bounded.h"
 #include "sim/explore/strategy/guided.h"
 #include "sim/explore/strategy/pct.h"
@@ -14,19 +15,24 @@ std::unique_ptr<SearchStrategy> make() {
   return std::make_unique<S>();
 }
 
+template <class... Members>
 std::unique_ptr<SearchStrategy> make_portfolio() {
   std::vector<std::unique_ptr<SearchStrategy>> members;
-  for (const StrategyEntry& entry : strategies()) {
-    if (entry.make != make_portfolio) members.push_back(entry.make());
-  }
+  (members.push_back(make<Members>()), ...);
   return std::make_unique<Portfolio>(std::move(members));
 }
+
+std::unique_ptr<SearchStrategy> make_default() { return std::make_unique<Aimed>(6); }
 
 }  // namespace
 
 const std::vector<StrategyEntry>& strategies() {
   static const std::vector<StrategyEntry> all{
-      {"portfolio", "all other strategies in turn", make_portfolio},
+      {kDefaultStrategy, "aimed, with one run in six left to random", make_default},
+      {"aimed", "injects the scenario's faults right after facts", make<Aimed>},
+      // Saved campaigns depend on these members and their order.
+      {"portfolio", "random, guided, pct, pctcp, pos and delay in turn",
+       make_portfolio<RandomWalk, Guided, Pct, Pctcp, Pos, DelayBounded>},
       {"random", "a random walk: every choice is sampled from the seed", make<RandomWalk>},
       {"guided", "mutates runs that reached new abstract states (ModelFuzz, OOPSLA'25)",
        make<Guided>},

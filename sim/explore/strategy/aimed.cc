@@ -1,0 +1,213 @@
+#include "sim/explore/strategy/aimed.h"
+
+#include <algorithm>
+#include <array>
+#include <bit>
+
+#include "sim/base/rng.h"
+
+namespace ordain {
+namespace {
+
+constexpr uint64_t kMostAims = 32;
+constexpr uint64_t kRareReports = 64;     // of one kind in one run, at most
+constexpr uint64_t kGuessedReports = 32;  // before anything is learned
+constexpr uint64_t kMostReports = 1'000'000;
+
+class AimDice {
+ public:
+  explicit AimDice(uint64_t key) : key_(key) {}
+  uint64_t under(uint64_t bound) { return below(draw(key_, rolls_++), bound); }
+  bool percent(uint64_t chance) { return under(100) < chance; }
+  uint64_t between(uint64_t low, uint64_t high) { return low + under(high - low + 1); }
+  // Each doubling in the range is equally likely. Requires 1 <= low <= high.
+  uint64_t logarithmic(uint64_t low, uint64_t high) {
+    const uint64_t from = low << under(static_cast<uint64_t>(std::bit_width(high / low)));
+    return between(from, std::min(high, 2 * from - 1));
+  }
+  size_t one_of(const std::vector<size_t>& all) { return all[under(all.size())]; }
+
+ private:
+  uint64_t key_;
+  uint64_t rolls_ = 0;
+};
+
+// The time scale of the scenario: the longest delay of a message that is not late.
+Duration usual_delay(const Scenario& scenario) {
+  const Distribution& delay = scenario.network.all.delay;
+  const Duration longest = delay.kind == Distribution::Kind::bimodal ? delay.high : delay.longest();
+  return std::clamp(longest, milliseconds(1), seconds(1));
+}
+
+// A scripted fault must still have its time, and a program's start costs the same in a short run.
+bool may_heal_early(const Scenario& scenario, const Registry& registry) {
+  const auto waits = [](const FaultRule& rule) { return rule.trigger.at.ns > 0; };
+  return std::none_of(scenario.faults.begin(), scenario.faults.end(), waits) &&
+         std::none_of(scenario.swarm.rules.begin(), scenario.swarm.rules.end(), waits) &&
+         scenario.liveness.bound + scenario.duration <= kMaxDuration &&
+         !registry.find(scenario.groups.back().protocol)->runs_programs;
+}
+
+// Draws the plan of one run. No single way to aim suits all bugs, so each run draws its way first.
+class AimDrawer {
+ public:
+  AimDrawer(uint64_t key, const Scenario& scenario, const std::vector<uint64_t>& most_reports,
+            AimPlan& plan)
+      : dice_(key), scenario_(scenario), most_reports_(most_reports), plan_(plan) {}
+
+  // A short run is cheaper, but some bugs need a long one.
+  // Returns what the duration is divided by.
+  int64_t draw_duration() {
+    constexpr std::array<int64_t, 4> kDivisors{1, 2, 2, 4};
+    const Duration shortest = usual_delay(scenario_) * 75;
+    const auto allowed = std::count_if(kDivisors.begin(), kDivisors.end(), [&](int64_t divisor) {
+      return divisor == 1 || scenario_.duration / divisor >= shortest;
+    });
+    divisor_ = kDivisors.at(dice_.under(static_cast<uint64_t>(allowed)));
+    plan_.duration = scenario_.duration / divisor_;
+    return divisor_;
+  }
+
+  void draw_aims() {
+    const std::vector<size_t> kinds = draw_kinds(), sources = weighted_sources();
+    const uint64_t count = kinds.empty() || sources.empty() ? 0 : dice_.between(0, kMostAims);
+    while (plan_.aims.size() < count) {
+      const size_t kind = dice_.one_of(kinds);
+      Aim aim = draw_aim(kind, dice_.one_of(sources));
+      // A streak hits successive reports, such as one leader after another.
+      for (uint64_t left = dice_.percent(40) ? dice_.between(2, 6) : 1; left > 0; --left) {
+        aim.lasts = draw_length(*plan_.sources[aim.source].rule);
+        plan_.aims.push_back(aim);
+        ++aim.nth;
+      }
+    }
+  }
+
+ private:
+  uint64_t reports(size_t kind) const {
+    return kind < most_reports_.size() ? most_reports_[kind] : kGuessedReports;
+  }
+
+  // A kind that was never reported gets a small share, because an aim may bring it about.
+  std::vector<size_t> draw_kinds() {
+    const bool only_rare = dice_.percent(50);
+    std::vector<size_t> all, rare;
+    for (size_t kind = 0; kind < plan_.kinds.size(); ++kind) {
+      if (reports(kind) == 0 && !dice_.percent(25)) continue;
+      all.push_back(kind);
+      if (reports(kind) <= kRareReports) rare.push_back(kind);
+    }
+    if (only_rare && !rare.empty()) all = rare;
+    if (all.empty() || dice_.percent(50)) return all;
+    std::vector<size_t> few(dice_.between(1, 4));
+    for (size_t& kind : few) kind = dice_.one_of(all);
+    return few;
+  }
+
+  // Partitions and crashes lose work, so the moment matters most for them.
+  std::vector<size_t> weighted_sources() const {
+    std::vector<size_t> out;
+    for (size_t source = 0; source < plan_.sources.size(); ++source) {
+      const Action& action = plan_.sources[source].rule->action;
+      size_t weight = action.as<faults::Crash>() != nullptr ? 2 : 1;
+      if (action.as<faults::Partition>() != nullptr) weight = 4;
+      out.insert(out.end(), weight, source);
+    }
+    return out;
+  }
+
+  Aim draw_aim(size_t kind, size_t source) {
+    const uint64_t expected = reports(kind) / static_cast<uint64_t>(divisor_);
+    const uint64_t nth = dice_.logarithmic(1, std::clamp<uint64_t>(expected, 2, kMostReports));
+    const Action& own = plan_.sources[source].rule->action;
+    Aim out{source, kind, static_cast<uint32_t>(nth), {}, own, false, {}};
+    const std::optional<Action> aimed = aimed_at_reporter(own, dice_.under(4));
+    out.at_reporter = aimed && dice_.percent(66);
+    if (out.at_reporter) out.action = *aimed;
+    if (dice_.percent(40)) {  // within the next few messages, in whole microseconds
+      const auto most = static_cast<uint64_t>(usual_delay(scenario_).ns) * 3 / 1000;
+      out.after = {static_cast<int64_t>(dice_.between(1, most) * 1000)};
+    }
+    return out;
+  }
+
+  Duration draw_length(const FaultRule& rule) {
+    if (rule.for_high.ns == 0) return {};
+    const auto low = static_cast<uint64_t>(std::max<int64_t>(rule.for_low.ns, 1));
+    const auto high = static_cast<uint64_t>(rule.for_high.ns);
+    return {static_cast<int64_t>(dice_.percent(50) ? dice_.logarithmic(low, high)
+                                                   : dice_.between(low, high))};
+  }
+
+  AimDice dice_;
+  const Scenario& scenario_;
+  const std::vector<uint64_t>& most_reports_;
+  AimPlan& plan_;
+  int64_t divisor_ = 1;  // of the scenario's duration
+};
+
+}  // namespace
+
+void Aimed::begin(RunStart& start) {
+  key_ = derive_key(mix64(start.seed), name_tag("aimed"));
+  plain_ = plain_every_ != 0 && start.index % plain_every_ == 0;
+  divisor_ = 1;
+  faults_.reset();
+}
+
+AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
+  if (plain_) return nullptr;
+  AimPlan plan{
+      fact_kinds(scenario, registry), fault_sources(scenario, registry), {}, scenario.duration};
+  if (plan.sources.empty()) return nullptr;
+  // Aims take the place of a limited rule's own faults, which would mostly leave fewer faults.
+  AimDice dice(derive_key(key_, 4));
+  std::erase_if(plan.sources, [&](const FaultSource& source) {
+    if (!source.is_limited() || !is_enabled(source, scenario)) return false;
+    return !dice.percent(source.of_swarm ? 25 : 50);
+  });
+  AimDrawer drawer(derive_key(key_, 1), scenario, most_reports_, plan);
+  if (may_heal_early(scenario, registry)) divisor_ = drawer.draw_duration();
+  drawer.draw_aims();
+  return &faults_.emplace(scenario, std::move(plan));
+}
+
+// Some bugs need steady progress, and others many kinds of fault at once. Some runs therefore
+// enable fewer of the swarm's kinds than the seed does, and some enable more.
+bool Aimed::enables(uint32_t kind, bool drawn) const {
+  const uint64_t intensity = below(draw(key_, 2), 4);
+  const bool changed = AimDice(derive_key(derive_key(key_, 3), kind)).percent(60);
+  return intensity >= 2 || !changed ? drawn : intensity == 1;
+}
+
+bool Aimed::is_enabled(const FaultSource& source, const Scenario& scenario) const {
+  const Ratio chance = scenario.swarm.chance;
+  if (!source.of_swarm || chance.certain()) return true;
+  const Site site = source.switch_site();
+  const uint64_t bits = Choices(scenario.seed).bits(site.stream, site.a, site.b, site.ordinal);
+  return enables(site.b, chance.hit(Choices::aspect_bits(bits, site.aspect)));
+}
+
+bool Aimed::answer(const Site& site, uint64_t /*bound*/, uint64_t& value) {
+  if (plain_ || site.stream != Stream::fault || site.a != kSwarmRule) return false;
+  if (site.aspect == static_cast<uint8_t>(FaultAspect::swarm)) {
+    value = enables(site.b, value != 0) ? 1 : 0;
+    return true;
+  }
+  if (site.b < kFirstRuleKind) return false;
+  value /= static_cast<uint64_t>(divisor_);  // a shorter run gets the shorter periods of a rule
+  return true;
+}
+
+void Aimed::learn(const Learned& learned) {
+  most_reports_.resize(std::max(most_reports_.size(), learned.plan.size()));
+  for (size_t kind = 0; kind < learned.plan.size(); ++kind) {
+    most_reports_[kind] = std::max(most_reports_[kind], learned.plan[kind]);
+  }
+}
+
+std::vector<uint64_t> Aimed::plan() const {
+  return faults_ ? faults_->reports() : std::vector<uint64_t>{};
+}
+
+}  // namespace ordain
