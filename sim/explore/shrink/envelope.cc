@@ -25,7 +25,7 @@ bool is_changeable(std::string_view key) {
 bool is_understood(std::string_view key) {
   return is_changeable(key) ||
          is_one_of(key, {"$schema", "name", "inputs", "properties", "limits", "explore", "configs",
-                         "hosts", "fault_semantics", "count", "on"});
+                         "hosts", "fault_semantics", "count", "on", "reach"});
 }
 
 bool is_same_value(const Value* a, const Value* b) {
