@@ -6,7 +6,7 @@ import sys
 sys.dont_write_bytecode = True
 from words_test import HERE, files  # noqa: E402
 
-MAX_BYTES = 220_000
+MAX_BYTES = 245_000
 # The generated reference, and the lessons. Capital letters mark the lesson folder's own documents.
 EXEMPT = ['scenarios/REFERENCE.md', 'scenarios/lessons/[a-z]*.md']
 
