@@ -28,6 +28,9 @@ void walk(Search& search);                // from story to story, where one is s
 void drop_operations(Search& search);     // of clients that have the key `only`
 void isolate_one_server(Search& search);  // in place of a larger partition
 void plainer(Search& search);             // values that are easier to read
+// The shrinker no longer runs these two. For existing callers they are the most similar pass.
+inline void late_start(Search& search) { fewer_operations(search); }
+inline void rare_seeds(Search& search) { fresh_draws(search); }
 
 inline bool is_hard_to_follow(const StorySize& size) {
   return size.faults > 5 || size.operations > 8;
