@@ -11,6 +11,8 @@ namespace {
 
 constexpr Duration kInitTimeout = seconds(10);
 constexpr Duration kLongestPeerHold = seconds(1);
+// No real program handles two messages in one microsecond, and ids made from clocks rely on that.
+constexpr Duration kMessageTime = microseconds(10);
 constexpr std::string_view kIntroducer = "c0";  // the client that sends `init`; it is no node
 constexpr uint64_t kThreadOrders = uint64_t{1} << 16;
 // A run keeps its programs' inputs and outputs, so each server gets a share of this budget.
@@ -33,6 +35,18 @@ NodeError unknown_node(const Message& message, const std::string& field, const R
                    "unknown_" + field);
 }
 
+std::string recovered_text(const ProgramFiles& files) {
+  std::vector<std::string> names;
+  for (const auto& [name, contents] : files) {
+    if (!name.ends_with('/'))
+      names.push_back(name + " (" + std::to_string(contents.size()) + " bytes)");
+  }
+  return "(after the power loss, the node's folder has " +
+         (names.empty() ? "no files: none were synced"
+                        : "only what was synced: " + shortened(join(names, ", "), 300)) +
+         ')';
+}
+
 }  // namespace
 
 Server Server::recover(const Config& config, NodeId self, const Durable& disk) {
@@ -47,6 +61,7 @@ void Server::on_start(Ctx& ctx) {
   const Config& config = ctx.config();
   if (!config.launcher) throw RunAborted("no program was named for the servers; use --bin");
   started_ = ctx.monotonic();
+  if (restarted_) ctx.log(recovered_text(recovered_files_));
   const uint64_t drawn = ctx.pick(Pick::start_seed, config.start_seeds);
   if (config.shuffle_threads) thread_seed_ = ctx.pick(Pick::thread_order, kThreadOrders);
   // Each node and each restart gets other random numbers.
@@ -138,7 +153,8 @@ void Server::feed(const Message& message, Ctx& ctx) {
 void Server::step(std::string text, Ctx& ctx) {
   count_bytes(text.size(), ctx);
   const Duration uptime = ctx.monotonic() - started_;
-  now_ = std::max(now_, ProgramLauncher::kHeadStart + uptime.ns);
+  now_ = std::max(now_ + (text.empty() ? 0 : kMessageTime.ns),
+                  ProgramLauncher::kHeadStart + uptime.ns);
   const uint64_t schedule = thread_seed_ == 0 ? 0 : mix64((thread_seed_ << 32) + program_.steps());
   ProgramInput input{now_, ctx.now().ns - uptime.ns, std::move(text), schedule};
   input_hash_ = mix64(input_hash_ + static_cast<uint64_t>(now_)) ^
@@ -171,7 +187,8 @@ void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
     if (piece.synced) ctx.put(Area::files, SyncedFiles{*piece.synced});
   }
   if (output.wake_at == ProgramOutput::kNever) return ctx.cancel_timer(Timer::wake);
-  ctx.set_timer(Timer::wake, Duration{output.wake_at - now_});
+  const Duration uptime = ctx.monotonic() - started_;
+  ctx.set_timer(Timer::wake, Duration{output.wake_at - ProgramLauncher::kHeadStart} - uptime);
 }
 
 void Server::route(std::string line, Ctx& ctx) {

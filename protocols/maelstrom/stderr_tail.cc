@@ -56,6 +56,10 @@ std::string StderrTail::text() const {
 NodeError StderrTail::crash(const std::string& what, const std::string& signature) const {
   std::string reason = error_line_.empty() ? what : what + ": " + error_line_;
   if (!lines_.empty()) reason += '\n' + text();
+  if (reason.find("No such file") != std::string::npos ||
+      reason.find("Cannot find module") != std::string::npos) {
+    reason += "\nA node runs in an empty folder of its own, so scripts need absolute paths";
+  }
   return {"no_crash", reason, signature + ": " + failure_signature(error_line_)};
 }
 

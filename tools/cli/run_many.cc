@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
+#include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/result_line.h"
@@ -171,9 +172,11 @@ void write_failed_seeds(JsonWriter& out, const api::SeedsOutcome& outcome) {
 }
 
 std::string divergence_text(const Divergence& divergence, const Names& names) {
-  return "nondeterminism: two runs of the same seed differ first at event " +
-         std::to_string(divergence.event) + ", " + names.node(divergence.node) + ", " +
-         format_seconds(divergence.time.ns) + ": " + divergence.what + "\n";
+  const std::string node = divergence.node.valid() ? names.node(divergence.node) + ", " : "";
+  return message_lines(stderr, "",
+                       "nondeterminism: two runs of the same seed differ first at event " +
+                           std::to_string(divergence.event) + ", " + node +
+                           format_seconds(divergence.time.ns) + ": " + divergence.what);
 }
 
 }  // namespace ordain::cli

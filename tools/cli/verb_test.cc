@@ -67,7 +67,7 @@ class TestCommand {
   int many_runs();
 
  private:
-  programs::TestRun simulate(uint64_t seed);
+  programs::TestRun simulate(uint64_t seed, bool explain);
   bool is_logged(EventKind kind) const;
   std::string seed_command(uint64_t seed) const;
   std::string results_line() const;
@@ -128,13 +128,13 @@ std::string TestCommand::results_line() const {
   return results_->path().empty() ? "" : labelled_command(palette_, "results", results_->path());
 }
 
-programs::TestRun TestCommand::simulate(uint64_t seed) {
+programs::TestRun TestCommand::simulate(uint64_t seed, bool explain) {
   Scenario seeded = scenario_;
   seeded.seed = seed;
   api::RunOptions how;
   how.keep_trace = files_.wants_trace();
   how.verify = options_.verify && options_.runs == 0;
-  how.explain = options_.why;
+  how.explain = explain;
   how.control = display_.control();
   how.on_start = [&](const Names& names) {
     story_.emplace(names_.emplace(names), teller(seeded, bound_registry()), palette_, true);
@@ -164,8 +164,9 @@ void TestCommand::finish(const std::string& json, const std::string& text) {
 }
 
 int TestCommand::one_run() {
-  const programs::TestRun test = simulate(scenario_.seed);
-  const api::RunOutcome& run = test.run;
+  const bool shrinks = repros_.shrink && !repros_.folder.empty();
+  programs::TestRun test = simulate(scenario_.seed, options_.why && !shrinks);
+  api::RunOutcome& run = test.run;
   api::SavedFailure saved;
   if (run.violation() != nullptr && test.verified && !repros_.folder.empty()) {
     if (repros_.shrink && !output_.quiet && is_terminal(stderr)) {
@@ -173,6 +174,11 @@ int TestCommand::one_run() {
     }
     saved = programs::save_test_failure(bound_registry(), run, repros_, display_.control());
     if (!saved.trouble.empty()) write_lines(stderr, "warning", saved.trouble);
+    if (options_.why && shrinks && !interrupted()) {  // explains the run that the report shows
+      const Registry& registry = bound_registry();
+      const Scenario shown = saved.shrunk ? api::load(registry, saved.repro) : run.scenario;
+      run.cause = api::explain(registry, api::prepare(registry, shown), display_.control());
+    }
   }
   const std::string again = seed_command(scenario_.seed);
   RunReport report{run.scenario, run.result, run.names, test.verified,
@@ -220,7 +226,7 @@ int TestCommand::many_runs() {
   try {
     const uint64_t seed =
         outcome.failures.empty() ? scenario_.seed : outcome.failures.front().failure.first.seed();
-    const programs::TestRun test = simulate(seed);
+    const programs::TestRun test = simulate(seed, options_.why);
     std::string members;
     JsonWriter out(members);
     out.begin_object();

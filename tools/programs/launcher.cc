@@ -11,6 +11,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
+#include "sim/base/text.h"
 #include "tools/process/temporary_folder.h"
 #include "tools/programs/executable.h"
 #include "tools/runner/runner.h"
@@ -97,8 +98,10 @@ void append_output(ProgramOutput& all, ProgramOutput more) {
 
 class ProcessLauncher final : public ProgramLauncher {
  public:
-  ProcessLauncher(std::vector<std::string> arguments, std::vector<std::string> environment)
-      : command_{std::move(arguments), std::move(environment), folders_->path()} {}
+  ProcessLauncher(std::vector<std::string> arguments, std::vector<std::string> environment,
+                  uint64_t settings_hash)
+      : command_{std::move(arguments), std::move(environment), folders_->path()},
+        hashes_{{"the arguments or --env", hex64(settings_hash)}} {}
   ProcessLauncher(const ProcessLauncher&) = delete;
   ProcessLauncher& operator=(const ProcessLauncher&) = delete;
   ~ProcessLauncher() override {
@@ -203,7 +206,11 @@ std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command) {
   if (path != nullptr && std::none_of(environment.begin(), environment.end(), sets_path)) {
     environment.push_back(std::string("PATH=") + path);
   }
-  return std::make_shared<ProcessLauncher>(std::move(arguments), std::move(environment));
+  std::vector<std::string> settings = command.environment;  // files may move, and are hashed anyway
+  std::copy_if(arguments.begin(), arguments.end(), std::back_inserter(settings),
+               [](const std::string& word) { return !word.starts_with('/'); });
+  return std::make_shared<ProcessLauncher>(std::move(arguments), std::move(environment),
+                                           hash_of(settings));
 }
 
 }  // namespace ordain::programs

@@ -149,10 +149,14 @@ Value config_of(const TestFlags& flags) {
   if (!flags.consistency_models.empty()) {
     out.set("consistency_models", Value::strings(list_words(flags.consistency_models)));
   }
-  // Maelstrom's lin-kv clients wait for ten latencies, and at least the default of one second.
+  // Maelstrom's lin-kv clients wait for ten latencies, and at least one second. So do all clients
+  // if servers crash, or a short test would send no request to a restarted server.
+  const std::vector<std::string> faults = list_words(flags.nemesis);
   const Duration timeout = flag_duration("--latency", flags.latency, "ms", Duration{}) * 10;
-  if (flags.workload == "lin-kv" && timeout > seconds(1))
-    out.set("timeout", duration_value(timeout));
+  if (std::count(faults.begin(), faults.end(), "kill") > 0 ||
+      (flags.workload == "lin-kv" && timeout > seconds(1))) {
+    out.set("timeout", duration_value(std::max(timeout, seconds(1))));
+  }
   return out;
 }
 
