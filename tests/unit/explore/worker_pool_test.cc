@@ -19,17 +19,6 @@ WorkResult the_one(PoolTasks tasks) {
   return run_forked(tasks, kBrief).at(0);
 }
 
-TEST(WorkerPool, DoesNotWaitForWorkAfterTheLastResult) {
-  PoolTasks tasks;
-  tasks.count = 100;
-  tasks.work = [](uint32_t number) {
-    if (number > 2) pause();
-    return std::to_string(number);
-  };
-  tasks.is_last = [](const WorkResult& result) { return result.answer == "2"; };
-  EXPECT_EQ(run_forked(tasks, kBrief).size(), 3u);
-}
-
 // Each number's first worker is killed, as by the OOM killer; a byte in a pipe says "not again".
 TEST(WorkerPool, RepeatsTheWorkOfAWorkerThatIsKilledFromOutside) {
   int killed[2];
@@ -102,6 +91,17 @@ TEST(WorkerPool, BlamesNoWorkerForTheTimeThatTheCampaignWasAway) {
   };
   EXPECT_EQ(the_one(tasks).answer, "done");
   for (const int end : wake) close(end);
+}
+
+TEST(WorkerPool, DoesNotWaitForWorkAfterTheLastResult) {
+  PoolTasks tasks;
+  tasks.count = 100;
+  tasks.work = [](uint32_t number) {
+    if (number > 2) pause();
+    return std::to_string(number);
+  };
+  tasks.is_last = [](const WorkResult& result) { return result.answer == "2"; };
+  EXPECT_EQ(run_forked(tasks, kBrief).size(), 3u);
 }
 
 }  // namespace
