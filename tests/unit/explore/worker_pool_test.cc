@@ -37,6 +37,17 @@ TEST(WorkerPool, RepeatsTheWorkOfAWorkerThatIsKilledFromOutside) {
   close(killed[1]);
 }
 
+TEST(WorkerPool, DoesNotWaitForWorkAfterTheLastResult) {
+  PoolTasks tasks;
+  tasks.count = 100;
+  tasks.work = [](uint32_t number) {
+    if (number > 2) pause();
+    return std::to_string(number);
+  };
+  tasks.is_last = [](const WorkResult& result) { return result.answer == "2"; };
+  EXPECT_EQ(run_forked(tasks, kBrief).size(), 3u);
+}
+
 TEST(WorkerPool, GivesUpOnWorkThatIsKilledEveryTime) {
   PoolTasks tasks;
   tasks.work = [](uint32_t) { return std::to_string(raise(SIGKILL)); };
@@ -91,17 +102,6 @@ TEST(WorkerPool, BlamesNoWorkerForTheTimeThatTheCampaignWasAway) {
   };
   EXPECT_EQ(the_one(tasks).answer, "done");
   for (const int end : wake) close(end);
-}
-
-TEST(WorkerPool, DoesNotWaitForWorkAfterTheLastResult) {
-  PoolTasks tasks;
-  tasks.count = 100;
-  tasks.work = [](uint32_t number) {
-    if (number > 2) pause();
-    return std::to_string(number);
-  };
-  tasks.is_last = [](const WorkResult& result) { return result.answer == "2"; };
-  EXPECT_EQ(run_forked(tasks, kBrief).size(), 3u);
 }
 
 }  // namespace
