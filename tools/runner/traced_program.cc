@@ -8,6 +8,7 @@
 #include "tools/runner/copying.h"
 #include "tools/runner/scheduler.h"
 #include "tools/runner/spawn.h"
+#include "tools/runner/supervision.h"
 #include "tools/runner/timers.h"
 
 namespace ordain::runner {
@@ -27,6 +28,7 @@ TracedProgram::TracedProgram(const Machine& machine)
 
 TracedProgram::~TracedProgram() {
   if (owning_process_ == getpid()) machine_.kill_all();
+  restore_affinity();
 }
 
 ProgramOutput TracedProgram::step(const ProgramInput& input) {

@@ -14,53 +14,15 @@
 
 #include "tools/runner/processes.h"
 #include "tools/runner/spins.h"
+#include "tools/runner/supervision.h"
 
 namespace ordain::runner {
 namespace {
 
-constexpr int64_t kLookEvery = 4 * kMillisecond;          // real time
 constexpr int64_t kLongestKernelWait = 30 * kSecond;      // real time
 constexpr int64_t kFirstSpinSearch = 100 * kMillisecond;  // CPU time
 constexpr int64_t kLongestSpin = kSecond;                 // virtual time
 constexpr int64_t kLongestSpinNap = 20 * kMillisecond;    // virtual time
-
-// One for each thread. Timers do not survive fork().
-class LookTimer {
- public:
-  ~LookTimer() {
-    if (owner_ == this_thread_id()) timer_delete(timer_);
-  }
-
-  void set(int64_t period) {
-    if (period != 0 && owner_ != this_thread_id()) create();
-    const itimerspec setting{{0, period}, {0, period}};
-    timer_settime(timer_, 0, &setting, nullptr);
-  }
-
- private:
-  void create() {
-    const int signal = SIGRTMIN + 5;
-    struct sigaction action {};
-    action.sa_handler = [](int) {};
-    sigaction(signal, &action, nullptr);
-    sigaddset(&action.sa_mask, signal);
-    pthread_sigmask(SIG_UNBLOCK, &action.sa_mask, nullptr);
-    sigevent event{};
-    event.sigev_notify = SIGEV_THREAD_ID;
-    event.sigev_signo = signal;
-    event._sigev_un._tid = this_thread_id();
-    checked(timer_create(CLOCK_MONOTONIC, &event, &timer_), "create a timer");
-    owner_ = this_thread_id();
-  }
-
-  timer_t timer_{};
-  pid_t owner_ = 0;
-};
-
-LookTimer& look_timer() {
-  thread_local LookTimer timer;
-  return timer;
-}
 
 int64_t cpu_time_of(pid_t process) {
   clockid_t clock = 0;
@@ -87,21 +49,6 @@ bool is_write_call(uint64_t number) {
 
 }  // namespace
 
-Supervision::Supervision() {
-  look_timer().set(kLookEvery);
-  if (sched_getaffinity(0, sizeof allowed_, &allowed_) != 0) return;
-  cpu_ = sched_getcpu();
-  if (cpu_ < 0 || CPU_COUNT(&allowed_) == 1) return;
-  cpu_set_t only{};
-  CPU_SET(cpu_, &only);
-  sched_setaffinity(0, sizeof only, &only);
-}
-
-Supervision::~Supervision() {
-  if (cpu_ >= 0 && CPU_COUNT(&allowed_) > 1) sched_setaffinity(0, sizeof allowed_, &allowed_);
-  look_timer().set(0);
-}
-
 std::optional<int> Watchdog::await_stop(Thread& thread) {
   Tracee& tracee = thread.tracee;
   cpu_since_stop_ = asleep_ = 0;
@@ -109,6 +56,8 @@ std::optional<int> Watchdog::await_stop(Thread& thread) {
   next_spin_search_ = thread.has_spun ? kMillisecond : kFirstSpinSearch;
   while (!machine_.has_ended() && !thread.gone) {
     if (const std::optional<int> status = tracee.try_wait()) return status;
+    // The timer runs across steps, so its first signal does not show that this step is long.
+    if (!std::exchange(was_interrupted_, true)) continue;
     const Finding finding = examine(thread);
     if (finding == Finding::none) continue;
     ptrace(PTRACE_INTERRUPT, tracee.id(), 0, 0);

@@ -3,30 +3,11 @@
 // Real time decides only when the runner looks, and never what a program within its limits sees.
 #pragma once
 
-#include <sched.h>
-
 #include <optional>
 
 #include "tools/runner/machine.h"
 
 namespace ordain::runner {
-
-// While one exists, a timer signal interrupts the calling thread's waitpid() every few
-// milliseconds, and the thread stays on one processor. The runner and the program take turns, and
-// a turn on the same processor is several times cheaper.
-class Supervision {
- public:
-  Supervision();
-  Supervision(const Supervision&) = delete;
-  Supervision& operator=(const Supervision&) = delete;
-  ~Supervision();
-
-  int cpu() const { return cpu_; }  // negative if unknown
-
- private:
-  cpu_set_t allowed_{};
-  int cpu_ = -1;
-};
 
 class Watchdog {
  public:
@@ -55,6 +36,7 @@ class Watchdog {
 
   Machine& machine_;
   size_t most_memory_ = 0;
+  bool was_interrupted_ = false;  // in this step
   // Since the thread's last stop:
   int64_t cpu_since_stop_ = 0, next_spin_search_ = 0, asleep_ = 0;
   bool has_sample_ = false;

@@ -1,5 +1,8 @@
 // Time, signals, child processes and copies, as a program sees them.
+#include <poll.h>
+#include <sched.h>
 #include <sys/resource.h>
+#include <unistd.h>
 
 #include "sim/core/node_error.h"
 #include "tests/unit/runner/driver.h"
@@ -156,6 +159,26 @@ TEST_F(Calls, ManyProgramsFitALowSoftLimitOfDescriptors) {
 TEST_F(Calls, AMissingScratchFolderAbortsTheRun) {
   EXPECT_THROW(launch({{"/bin/cat"}, {}, scratch.path("missing")}, {.files = {{"a", ""}}}),
                RunAborted);
+}
+
+int allowed_cpus() {
+  cpu_set_t allowed{};
+  sched_getaffinity(0, sizeof allowed, &allowed);
+  return CPU_COUNT(&allowed);
+}
+
+TEST_F(Calls, OrdainIsBoundToOneProcessorOnlyDuringARun) {
+  const int before = allowed_cpus();
+  {
+    const Driver node = shell("read line");
+    EXPECT_EXIT(_exit(allowed_cpus() == before ? 0 : 1), ::testing::ExitedWithCode(0), "");
+  }
+  EXPECT_EQ(allowed_cpus(), before);
+}
+
+TEST_F(Calls, TheWatchdogInterruptsNothingBetweenSteps) {
+  const Driver node = shell("read line");
+  EXPECT_EQ(poll(nullptr, 0, 20), 0);
 }
 
 }  // namespace
