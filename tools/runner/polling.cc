@@ -1,5 +1,6 @@
-#include "tools/runner/polling.h"
-
+// Calls that wait for files: read, poll, select and epoll_wait.
+//
+// The kernel gets such a call only when a file is ready, and therefore never blocks in it.
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/select.h>
@@ -24,6 +25,16 @@ struct PollRequest {
   int64_t timeout = -1;       // negative: none
   uint64_t mask_address = 0;  // of the signal mask for the wait
 };
+
+// Polls the runner's copies of the files, so the thread need not run. An epoll instance loses no
+// event by that. A closed descriptor counts as ready: the kernel then reports the error.
+bool any_ready(const Process& process, std::vector<WatchedFile>& files) {
+  for (WatchedFile& watched : files) {
+    if (!watched.file) watched.file = process.file(watched.number);
+    if (!watched.file || watched.file.is_ready(watched.events)) return true;
+  }
+  return false;
+}
 
 bool is_random_device(const Descriptor& file) {
   struct stat status {};
@@ -158,14 +169,6 @@ Outcome poll_when_ready(Call& call) {
 }
 
 }  // namespace
-
-bool any_ready(const Process& process, std::vector<WatchedFile>& files) {
-  for (WatchedFile& watched : files) {
-    if (!watched.file) watched.file = process.file(watched.number);
-    if (!watched.file || watched.file.is_ready(watched.events)) return true;
-  }
-  return false;
-}
 
 Outcome handle_polling_call(Call& call) {
   switch (call.number) {

@@ -2,13 +2,14 @@
 
 #include <sys/ptrace.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <climits>
 #include <utility>
 
 #include "tools/runner/call.h"
-#include "tools/runner/polling.h"
 #include "tools/runner/processes.h"
 #include "tools/runner/signals.h"
 #include "tools/runner/timers.h"
@@ -35,10 +36,12 @@ void Scheduler::run_until_idle() {
   for (; !machine_.has_ended(); files_may_differ_ = true) {
     forget_the_dead();
     if (machine_.streams.feed()) files_may_differ_ = true;
+    const bool may_have_output = !files_may_differ_ || poll_files();
     if (Thread* thread = choose()) {
       run(*thread);
       continue;
     }
+    if (!may_have_output) break;
     const bool was_maybe_full = machine_.streams.drain() >= PIPE_BUF / 2;
     watchdog_.check_output();
     if (!was_maybe_full) break;  // otherwise a thread may now be able to write
@@ -48,11 +51,30 @@ void Scheduler::run_until_idle() {
   watchdog_.check_cpu();
 }
 
-bool Scheduler::is_ready(Thread& thread) {
-  Wait& wait = thread.wait;
-  const Process& process = machine_.process_of(thread);
-  if (process.stopped) return false;
-  if (files_may_differ_) wait.has_ready_file = any_ready(process, wait.files);
+// Finds the threads whose files are ready, with one system call. Returns whether the output pipes
+// hold anything.
+bool Scheduler::poll_files() {
+  polled_ = {{machine_.streams.end(1).get(), POLLIN, 0},
+             {machine_.streams.end(2).get(), POLLIN, 0}};
+  for (auto& [id, thread] : machine_.threads) {
+    for (WatchedFile& watched : thread.wait.files) {
+      if (!watched.file) watched.file = machine_.process_of(thread).file(watched.number);
+      polled_.push_back({watched.file.get(), watched.events, 0});
+    }
+  }
+  checked(TEMP_FAILURE_RETRY(poll(polled_.data(), polled_.size(), 0)), "poll a program's files");
+  auto entry = polled_.begin() + 2;
+  for (auto& [id, thread] : machine_.threads) {
+    const auto first = std::exchange(entry, entry + std::ssize(thread.wait.files));
+    thread.wait.has_ready_file = std::any_of(
+        first, entry, [](const pollfd& file) { return file.fd < 0 || file.revents != 0; });
+  }
+  return ((polled_[0].revents | polled_[1].revents) & POLLIN) != 0;
+}
+
+bool Scheduler::is_ready(const Thread& thread) {
+  const Wait& wait = thread.wait;
+  if (machine_.process_of(thread).stopped) return false;
   if (wait.woken || wait.has_ready_file || wait.deadline.at <= machine_.clock.now) return true;
   if (wait.what == Wait::For::turn || wait.what == Wait::For::vfork ||
       wait.what == Wait::For::ever) {

@@ -4,7 +4,10 @@
 // thread, and one in 32 stalls it for up to 3 ms, so that the handling of two inputs can overlap.
 #pragma once
 
+#include <poll.h>
+
 #include <optional>
+#include <vector>
 
 #include "tools/runner/machine.h"
 #include "tools/runner/watchdog.h"
@@ -19,7 +22,8 @@ class Scheduler {
   void run_until_idle();
 
  private:
-  bool is_ready(Thread& thread);
+  bool poll_files();
+  bool is_ready(const Thread& thread);
   Thread* choose();
   void run(Thread& thread);
   bool run_to_next_call(Thread& thread);
@@ -34,6 +38,7 @@ class Scheduler {
   size_t stops_ = 0;
   bool files_may_differ_ = true;
   std::vector<Thread*> ready_;
+  std::vector<pollfd> polled_;
 };
 
 }  // namespace ordain::runner
