@@ -1,6 +1,7 @@
-// Broadcast forwards each new message to its neighbours, and repeats it until they acknowledge it.
+// Broadcast forwards new messages to its neighbours in batches. It repeats a batch until the
+// neighbour acknowledges it, and meanwhile collects the next one.
 //
-// The argument no_retries adds a bug: a message is forwarded only once, so a partition loses it.
+// The argument no_retries adds a bug: a batch is sent only once, so a partition loses it.
 package main
 
 import (
@@ -16,16 +17,25 @@ var noRetries = len(os.Args) > 1 && os.Args[1] == "no_retries"
 
 type server struct {
 	*node.Node
-	mu         sync.Mutex
-	neighbours []string
-	seen       map[int]bool
-	messages   []int
+	mu       sync.Mutex
+	changed  *sync.Cond
+	seen     map[int]bool
+	messages []int
+	unsent   map[string][]int // by neighbour
 }
 
-func (s *server) topology(_ string, r struct{ Topology map[string][]string }) (node.Body, error) {
+// topology ignores the suggested neighbours, and forms a star: any path has at most two hops.
+func (s *server) topology(string, struct{}) (node.Body, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.neighbours = r.Topology[s.ID]
+	neighbours := s.NodeIDs[:1]
+	if s.ID == s.NodeIDs[0] {
+		neighbours = s.NodeIDs[1:]
+	}
+	for _, peer := range neighbours {
+		s.unsent[peer] = nil
+		go s.forward(peer)
+	}
 	return nil, nil
 }
 
@@ -36,36 +46,59 @@ func (s *server) read(string, struct{}) (node.Body, error) {
 }
 
 func (s *server) broadcast(src string, r struct{ Message int }) (node.Body, error) {
+	return s.gossip(src, struct{ Messages []int }{[]int{r.Message}})
+}
+
+func (s *server) gossip(src string, r struct{ Messages []int }) (node.Body, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.seen[r.Message] {
-		return nil, nil
-	}
-	s.seen[r.Message] = true
-	s.messages = append(s.messages, r.Message)
-	for _, peer := range s.neighbours {
-		if peer != src {
-			go s.forward(peer, r.Message)
+	for _, message := range r.Messages {
+		if s.seen[message] {
+			continue
+		}
+		s.seen[message] = true
+		s.messages = append(s.messages, message)
+		for peer := range s.unsent {
+			if peer != src {
+				s.unsent[peer] = append(s.unsent[peer], message)
+			}
 		}
 	}
+	s.changed.Broadcast()
 	return nil, nil
 }
 
-func (s *server) forward(peer string, message int) {
-	request := node.Body{"type": "broadcast", "message": message}
+// nextBatch waits until there are messages for the peer, and takes them.
+func (s *server) nextBatch(peer string) []int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for len(s.unsent[peer]) == 0 {
+		s.changed.Wait()
+	}
+	batch := s.unsent[peer]
+	s.unsent[peer] = nil
+	return batch
+}
+
+func (s *server) forward(peer string) {
 	for {
-		_, err := node.Call[struct{}](s.Node, peer, request, time.Second)
-		if err == nil || noRetries {
-			return
+		request := node.Body{"type": "gossip", "messages": s.nextBatch(peer)}
+		for {
+			_, err := node.Call[struct{}](s.Node, peer, request, time.Second)
+			if err == nil || noRetries {
+				break
+			}
+			log.Printf("retrying: %v", err)
 		}
-		log.Printf("retrying %d: %v", message, err)
 	}
 }
 
 func main() {
-	s := &server{Node: node.New(), seen: map[int]bool{}}
+	s := &server{Node: node.New(), seen: map[int]bool{}, unsent: map[string][]int{}}
+	s.changed = sync.NewCond(&s.mu)
 	node.On(s.Node, "topology", s.topology)
 	node.On(s.Node, "read", s.read)
 	node.On(s.Node, "broadcast", s.broadcast)
+	node.On(s.Node, "gossip", s.gossip)
 	s.Run()
 }
