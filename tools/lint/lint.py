@@ -82,6 +82,8 @@ def concatenated(files: list[str]) -> str:
 
 def batch_of(file: str) -> tuple[str, ...]:
     """Names the files that are checked as one unit, since each unit pays for the same headers."""
+    if file == "tools/api/without_explain.h":  # defines the same functions as explain.cc
+        return (file,)
     parts = Path(file).parent.parts
     stands_alone = is_test(file) or parts[:2] in [("tools", "new"), ("tools", "package")]
     return parts[:2] if stands_alone else parts[:1]
