@@ -91,10 +91,11 @@ TEST(Fuzz, WritesOneJsonObjectWithTheFixedKeysInOrder) {
   EXPECT_EQ(report["last_seed"], "20");
   ASSERT_EQ(report["failures"].size(), 1u);
   const ordered_json& failure = report["failures"][0];
-  EXPECT_EQ(keys_of(failure), (std::vector<std::string>{
-                                  "property", "fingerprint", "seed", "count", "runs_to_first",
-                                  "repro", "original", "shrunk", "scenario", "reason", "expected",
-                                  "swarm", "again", "strategy_choices", "original_repro"}));
+  EXPECT_EQ(keys_of(failure),
+            (std::vector<std::string>{"property", "fingerprint", "seed", "count", "runs_to_first",
+                                      "repro", "original", "shrunk", "scenario", "reason",
+                                      "expected", "swarm", "again", "strategy_choices",
+                                      "original_repro", "counterexample"}));
   EXPECT_EQ(keys_of(failure["original"]),
             (std::vector<std::string>{"events", "faults", "operations", "nodes", "steps"}));
   EXPECT_EQ(failure["property"], "answers_are_prompted");

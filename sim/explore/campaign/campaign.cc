@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <filesystem>
 #include <set>
 #include <sstream>
 
@@ -91,10 +92,28 @@ void keep_new(std::vector<Covered>& coverage, const KnownStates& seen) {
                  coverage.end());
 }
 
-// Returns the strategy that the campaign's resume file or report was made with, or "".
+// Returns the report of this shard or, if it has none yet, that of another shard of its campaign.
+std::string existing_report(const std::string& report) {
+  namespace fs = std::filesystem;
+  const std::string name = fs::path(report).filename().string();
+  std::error_code error;
+  if (fs::exists(report, error) || !name.starts_with("shard-")) return report;
+  std::set<std::string> others;
+  for (const auto& entry : fs::directory_iterator(fs::absolute(report).parent_path(), error)) {
+    const std::string other = entry.path().filename().string();
+    if (other.starts_with("shard-") && other.ends_with(name.substr(name.rfind('-'))) &&
+        entry.is_regular_file(error)) {
+      others.insert(entry.path().string());
+    }
+  }
+  return others.empty() ? report : *others.begin();
+}
+
+// Returns the strategy that the campaign's resume file or reports were made with, or "".
 std::string saved_strategy(const CampaignOptions& options) {
   if (options.report.empty()) return ResumeHeader(read_records(options.resume).head).strategy;
-  const auto header = read_shard_header(options.report, read_records(options.report).head);
+  const std::string report = existing_report(options.report);
+  const auto header = read_shard_header(report, read_records(report).head);
   return header ? WireReader(header->campaign).text() : "";
 }
 

@@ -133,8 +133,8 @@ RunSummary summary_of(const RunOrder& order, const GuidedRun& guided, const RunR
 }
 
 // The same run without the strategy: same digest, or where the two come apart.
-void verify_run(const GuidedRun& guided, const Registry& registry, RunSummary& summary) {
-  RunSpec spec = make_run_spec(guided.scenario(), registry);
+void verify_run(const GuidedRun& guided, const RunOrder& order, RunSummary& summary) {
+  RunSpec spec = prepare_run(order.scenario, order.registry, guided.seed()).spec;
   if (guided.aims() != nullptr) guided.aims()->change(spec);
   if (!summary.answered.empty()) spec.overrides = merged(spec.overrides, summary.answered);
   // Copies of one started program agree even if two starts of it do not.
@@ -169,7 +169,7 @@ RunSummary run_one(const RunOrder& order) {
     aims->keep_fired(result);
     if (failed) summary.settings = aims->settings();
   }
-  verify_run(guided, order.registry, summary);
+  verify_run(guided, order, summary);
   if (!failed) summary.answered.clear();
   return summary;
 }

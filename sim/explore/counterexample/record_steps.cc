@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "sim/base/interrupted.h"
@@ -266,11 +267,18 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
     traced.erase(traced.begin());
     next = 1;
   }
+  std::set<uint64_t> late_steps;
   for (TracedStep& step : traced) {
     const bool busy =
         out.count - out.after_healing > kBusySteps || step.number > out.count - out.after_healing;
     if (busy && !step.journey.slow) step.journey.timed_out = kNoNode;
     out.steps.push_back(word_step(step, names, options.phrases));
+    if (step.journey.is_late()) late_steps.insert(step.number);
+    if (std::string& late = out.steps.back().late;
+        late.empty() && step.journey.slow && late_steps.contains(step.journey.sent_in)) {
+      late = "sent in step " + std::to_string(step.journey.sent_in) +
+             " in response to a late message, and delayed";
+    }
     out.steps.back().follows_gap = std::exchange(next, step.index + 1) != step.index;
   }
   highlight(traced, names.groups(), programs, out);
