@@ -57,7 +57,8 @@ class LaunchedProgram final : public Program {
   }
   std::unique_ptr<LaunchedProgram> fork() {
     std::unique_ptr<Program> other = process_->copy();
-    return other ? std::make_unique<LaunchedProgram>(folders_, std::move(other)) : nullptr;
+    if (!other) return nullptr;
+    return std::make_unique<LaunchedProgram>(folders_, std::move(other));
   }
 
  private:

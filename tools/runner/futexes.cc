@@ -41,7 +41,7 @@ Outcome wait_on_futex(Call& call, int command) {
   if (timeout != 0) {
     const int64_t time = call.duration_at(timeout);
     if (time < 0) return call.answer(-EINVAL);
-    const VirtualClock& clock = call.machine.clock;
+    const MachineClock& clock = call.machine.clock;
     const bool on_wall = (operation & FUTEX_CLOCK_REALTIME) != 0;
     deadline = command == FUTEX_WAIT ? clock.after(time) : clock.when(time, on_wall);
   }

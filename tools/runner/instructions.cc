@@ -41,7 +41,7 @@ CpuidResult cached_cpuid(uint32_t leaf, uint32_t subleaf) {
 
 }  // namespace
 
-bool emulate_instruction(VirtualClock& clock, Tracee& tracee) {
+bool emulate_instruction(MachineClock& clock, Tracee& tracee) {
   constexpr uint16_t kCpuid = 0xA20F, kRdtsc = 0x310F, kGroup7 = 0x010F;
   const uint64_t at = tracee.registers().rip;
   const auto opcode = tracee.get<uint16_t>(at);

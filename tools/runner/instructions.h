@@ -6,6 +6,6 @@
 namespace ordain::runner {
 
 // Executes the instruction at which the thread has faulted. Returns false if it is another one.
-bool emulate_instruction(VirtualClock& clock, Tracee& tracee);
+bool emulate_instruction(MachineClock& clock, Tracee& tracee);
 
 }  // namespace ordain::runner

@@ -29,7 +29,7 @@ struct stat visible_status(Machine& machine, const Place& place) {
   const bool is_stable = is_host && !is_within(place.path, "/proc");
   const Folder::Inode* own = place.area == Place::Area::own ? machine.folder.find(status) : nullptr;
   if (!is_stable || !S_ISREG(status.st_mode)) {
-    const int64_t time = own != nullptr && own->modified != 0 ? own->modified : VirtualClock::kDate;
+    const int64_t time = own != nullptr && own->modified != 0 ? own->modified : MachineClock::kDate;
     status.st_mtim = {time / kSecond, time % kSecond};
   }
   if (!is_stable) {

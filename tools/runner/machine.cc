@@ -9,11 +9,11 @@
 
 namespace ordain::runner {
 
-Deadline VirtualClock::after(int64_t duration) const {
+Deadline MachineClock::after(int64_t duration) const {
   return {now + std::max<int64_t>(duration, 0) + vdso::kLead};
 }
 
-Deadline VirtualClock::when(int64_t reading, bool on_wall) const {
+Deadline MachineClock::when(int64_t reading, bool on_wall) const {
   return {after(reading - (on_wall ? wall() : monotonic())).at, on_wall};
 }
 

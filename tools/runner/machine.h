@@ -27,7 +27,7 @@ struct Deadline {
   bool on_wall = false;  // moves when the wall clock jumps
 };
 
-struct VirtualClock {
+struct MachineClock {
   static constexpr int64_t kUptime = 1'000 * kSecond;
   static constexpr int64_t kDate = 1'750'000'000 * kSecond;
 
@@ -143,7 +143,7 @@ struct Machine {
   void kill_all();
 
   Limits limits;
-  VirtualClock clock;
+  MachineClock clock;
   SplitMix random;
   Streams streams;
   Folder folder;

@@ -26,7 +26,7 @@ bool is_wall_clock(int clock) {
 
 // Does what the vDSO does, for programs that make the system call.
 Outcome read_clock(Call& call) {
-  const VirtualClock& clock = call.machine.clock;
+  const MachineClock& clock = call.machine.clock;
   const uint64_t last = vdso::kClock + offsetof(vdso::ClockData, last_reading);
   int64_t reading = std::max(call.tracee.get<int64_t>(last) + vdso::kTick, clock.monotonic());
   if (reading > clock.monotonic() + vdso::kLead) return call.nap();
@@ -44,7 +44,7 @@ Outcome read_clock(Call& call) {
 }
 
 Outcome sleep_until_due(Call& call, size_t request_argument, bool absolute) {
-  const VirtualClock& clock = call.machine.clock;
+  const MachineClock& clock = call.machine.clock;
   if (call.has_timed_out()) return call.answer(0);
   if (call.waited) {
     const int64_t left = std::max<int64_t>(call.waited->deadline.at - clock.now - vdso::kLead, 0);
@@ -84,7 +84,7 @@ Outcome arm_timer(Call& call, Timer& timer, size_t setting, bool absolute, int64
   const int64_t first = call.duration_at(call.arguments[setting] + sizeof(timespec), unit);
   if (interval < 0 || first < 0) return call.answer(-EINVAL);
   report_timer(call, timer, call.arguments[setting + 1], unit);
-  const VirtualClock& clock = call.machine.clock;
+  const MachineClock& clock = call.machine.clock;
   timer.interval = interval;
   timer.deadline = first == 0 ? Deadline{}
                    : absolute ? clock.when(first, timer.wall_clock)
@@ -207,7 +207,7 @@ void advance_clock(Machine& machine, int64_t now, int64_t wall_offset) {
 }
 
 void publish_clock(Machine& machine, const Thread& thread) {
-  const VirtualClock& clock = machine.clock;
+  const MachineClock& clock = machine.clock;
   const std::pair current{clock.monotonic(), clock.wall() - clock.monotonic()};
   auto& published = machine.process_of(thread).published_clock;
   if (published == current) return;

@@ -143,7 +143,7 @@ TEST_F(Owners, AnotherThreadCanOnlyDestroyAProgram) {
 TEST_F(Owners, NothingSurvivesAKilledOwner) {
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   if (fork() == 0) {
-    const Driver node = shell("echo x > file; sleep 99 & sleep 99");
+    [[maybe_unused]] const Driver node = shell("echo x > file; sleep 99 & sleep 99");
     if (!std::filesystem::is_empty(scratch.path(""))) raise(SIGKILL);
     _exit(1);
   }
