@@ -87,6 +87,8 @@ def check_traces():
     runs = [(path, "--set", '/limits={"events":600}') for path in by_workload.values()]
     runs += [("every_fault.json",), ("keyword_groups.json",), ("small_job.json",),
              (SCENARIOS / "ping/corrupted.json",)]
+    Path("program.json").write_text('{"name": "logs", "protocol": "maelstrom", "nodes": 1}')
+    runs += [("program.json", "--bin", "/bin/sh", "--", "-c", "echo a log line >&2")]
     samples = {shape_of(event): (run[0], event) for run in runs for event in trace_of(*run)}
     for path, event in samples.values():
         expect_valid(schema, event, path)

@@ -14,6 +14,8 @@ namespace {
 // How many of the table's probes this scenario's configuration rules out; none of them may be hit.
 size_t judge(const std::vector<ProbeInfo>& table, const std::string& path) {
   const Scenario scenario = load(path);
+  // A server that has lost its disk is sent a snapshot in any configuration.
+  if (write_scenario(scenario.tree).find("\"wipe\"") != std::string::npos) return 0;
   RunSpec spec = make_run_spec(scenario, builtin_registry());
   spec.group().properties.clear();
   for (const ProbeInfo& info : table) {

@@ -52,6 +52,8 @@ SampleRun::SampleRun() : names_(2, {{2, {"election", "heartbeat"}}, {1, {"retry"
   message(EventKind::send, kC1, kN2, 1, 10);
   trace_.message(Time{now_}, EventKind::output, 0, 0, kN1, kNoNode, 0, 0,
                  Payload::make(Output{"counts/1", Bytes("ordain 1\n")}));
+  trace_.message(Time{now_}, EventKind::log, 0, 0, kN1, kNoNode, 0, 0,
+                 Payload::make(LogLine{"done"}));
   plain(EventKind::phase, kNoNode, 2);
 }
 

@@ -175,7 +175,10 @@ TEST(SameFailure, ACrashThatWaitsForARecoveryKeepsWaitingForIt) {
         {"at": "1ms", "crash": "n1", "for": "400ms"},
         {"when": {"fact": "recovered", "times": 0}, "crash": "leader", "for": "50ms"}]})",
                                          "x", builtin_registry());
-  const ShrinkOutcome outcome = shrink_briefly(failing, builtin_registry(), 1);
+  ShrinkOptions options;
+  options.max_replays = 1;
+  options.max_steps = 0;  // shrinking by steps would remove the second crash
+  const ShrinkOutcome outcome = shrink(failing, builtin_registry(), options);
   ASSERT_TRUE(outcome.recurs) << outcome.found;
   EXPECT_NE(write_scenario(*outcome.scenario.find("faults")).find("recovered"), std::string::npos);
 }
