@@ -18,7 +18,7 @@ using test::scenario_path;
 TEST(MultiPaxosScenarios, RaftsScenariosRunOverMultiPaxosToo) {
   for (const char* name :
        {"happy_path", "leader_crash", "minority_partition", "one_way_partition", "lossy_network",
-        "slow_disk", "clock_drift", "leader_pause", "swarm", "swarm_sessions"}) {
+        "slow_disk", "clock_drift", "leader_pause", "default_swarm", "swarm_sessions"}) {
     const std::string file = scenario_path(std::string("raft/") + name);
     const Scenario scenario = load(file, {"/protocol=multi_paxos"});
     EXPECT_EQ(scenario.protocol, "multi_paxos");
