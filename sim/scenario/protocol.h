@@ -40,7 +40,7 @@ struct ClusterPlan {
   // them this one is.
   std::shared_ptr<const ClusterPlan> whole;
   uint16_t party = 0;
-  bool cold_start = false;  // start each program anew, instead of copying a started one
+  bool cold_start = false;  // start a new process, instead of copying a started one
 };
 
 struct NamedEntry {

@@ -101,7 +101,7 @@ Folder::Inode& Folder::note_created(const std::string& real, int64_t now) {
 
 void Folder::note_modified(const std::string& real, int64_t now) {
   struct stat status {};
-  if (real == root_ || stat(real.c_str(), &status) != 0) return;  // copies create the root anew
+  if (real == root_ || stat(real.c_str(), &status) != 0) return;  // a copy has a new root
   if (Inode* inode = find(status)) inode->modified = now;
 }
 

@@ -268,7 +268,7 @@ void Campaign::share_time() {
 void Campaign::batch(Track& track, const CampaignTurn& turn) {
   const uint64_t last = options_.runs != 0 ? options_.runs : UINT64_MAX;
   while (track.next < last && is_elsewhere(track)) track.next = block_of(track.next).end;
-  // New workers start their programs anew. A random walk learns nothing at the end of a batch, so
+  // New workers restart their programs. A random walk learns nothing at the end of a batch, so
   // its workers can run the whole block.
   const bool whole_block = options_.strategy == "random" && !options_.until_failure &&
                            registry_.find(track.scenario.protocol)->runs_programs;
