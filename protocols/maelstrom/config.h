@@ -43,6 +43,7 @@ constexpr bool has_final_reads(Workload w) {
 }
 
 BOOST_DEFINE_ENUM_CLASS(Topology, grid, line, total, tree, tree2, tree3, tree4)
+BOOST_DEFINE_ENUM_CLASS(Reports, none, raft, commit)
 
 // The scenario's "config".
 struct Config {
@@ -56,6 +57,7 @@ struct Config {
   std::optional<Duration> timeout{};  // default: by workload
   uint32_t start_seeds = 4;
   bool shuffle_threads = true;
+  Reports reports = Reports::none;  // the facts whose liveness goals apply
 };
 
 // All that clients, services and checkers know about a test.

@@ -4,6 +4,8 @@
 
 #include "protocols/maelstrom/checkers.h"
 #include "protocols/maelstrom/client.h"
+#include "protocols/maelstrom/commit_ledger.h"
+#include "protocols/maelstrom/raft_ledger.h"
 #include "sim/base/text.h"
 #include "sim/check/lin/run_property.h"
 
@@ -145,6 +147,46 @@ class LinearizableRegisters final
   Report own_report_;
 };
 
+// One of a ledger's properties. A goal applies only if the scenario expects the ledger's facts.
+template <class Ledger>
+class LedgerProperty final : public PropertyOf<LedgerProperty<Ledger>> {
+ public:
+  LedgerProperty(PropertyText text, uint32_t servers, bool expected)
+      : text_(text),
+        ledger_(servers),
+        is_goal_(expected && text.kind == PropertyKind::eventually) {}
+
+  std::string_view name() const override { return text_.name; }
+  PropertyKind kind() const override { return text_.kind; }
+  std::vector<const FactType*> facts() const override { return Ledger::facts(); }
+  void on_fact(const FactEvent& event, Report& report) override {
+    const Breach breach = ledger_.hear(event.fact, event.node);
+    if (breach.property != name()) return;
+    report.violated(name(), server_name(event.node) + ' ' + breach.reason, event, breach.signature);
+  }
+  void on_lifecycle(NodeId node, Lifecycle change, const FactEvent& /*place*/,
+                    Report& /*report*/) override {
+    if (change == Lifecycle::crashed) ledger_.crash(node);
+  }
+  void on_heal(const std::vector<NodeId>& /*core*/) override { ledger_.heal(); }
+  std::string pending() const override { return is_goal_ ? ledger_.pending(name()) : ""; }
+
+ private:
+  PropertyText text_;
+  Ledger ledger_;
+  bool is_goal_;
+};
+
+template <class Ledger>
+void add_ledger(Reports reports, std::vector<WorkloadProperty>& out) {
+  for (const PropertyText& text : Ledger::properties()) {
+    out.push_back({text, [text, reports](const Settings& settings) {
+                     return std::make_unique<LedgerProperty<Ledger>>(text, settings.roster.servers,
+                                                                     settings.reports == reports);
+                   }});
+  }
+}
+
 }  // namespace
 
 std::vector<WorkloadProperty> workload_properties() {
@@ -157,6 +199,8 @@ std::vector<WorkloadProperty> workload_properties() {
   out.push_back({LinearizableRegisters::kText, [](const Settings& settings) {
                    return std::make_unique<LinearizableRegisters>(settings);
                  }});
+  add_ledger<RaftLedger>(Reports::raft, out);
+  add_ledger<CommitLedger>(Reports::commit, out);
   return out;
 }
 

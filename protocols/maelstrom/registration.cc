@@ -116,6 +116,8 @@ std::shared_ptr<const AnyTable> config_table() {
       .at_least(1)
       .field("shuffle_threads", &Config::shuffle_threads,
              "whether the seed orders and preempts a program's threads")
+      .field("reports", &Config::reports,
+             "the protocol whose facts the programs report; adds its liveness goals")
       .share();
 }
 
@@ -217,7 +219,7 @@ void adjust_tolerance(const ClusterPlan& plan, Tolerance& tolerance) {
 
 std::string tell(const FactEvent& event) {
   const bool restarted = event.fact.is<Initialized>() && event.fact.as<Initialized>().after_restart;
-  return restarted ? "has initialized again" : "";
+  return restarted ? "has initialized again" : tell_reported(event.fact);
 }
 
 }  // namespace
@@ -230,12 +232,17 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher) {
   out.workloads = workload_entries();
   out.properties = property_entries();
   out.facts = fact_types<Initialized, ClientFinished>();
+  for (const auto& reported : {raft_facts(), commit_facts()})
+    out.facts.insert(out.facts.end(), reported.begin(), reported.end());
+  out.declare_leader(&Elected::term);
+  out.declare_milestones<Elected>();
   out.core = [](const ClusterPlan& plan) { return plan.servers; };
   out.build = [launcher](const ClusterPlan& plan) { return build_cluster(plan, launcher); };
   out.check_config = check_config;
   out.tell = tell;
   out.cluster_settings = {"rate",      "topology",       "availability",       "consistency_models",
-                          "key_count", "max_txn_length", "max_writes_per_key", "timeout"};
+                          "key_count", "max_txn_length", "max_writes_per_key", "timeout",
+                          "reports"};
   out.shrinkable = {{"/rate", true}, {"/key_count"}, {"/max_txn_length", true}};
   out.prepare = [bound = launcher != nullptr](const ClusterPlan&) -> std::vector<Problem> {
     if (bound) return {};

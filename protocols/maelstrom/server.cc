@@ -61,6 +61,7 @@ void Server::on_start(Ctx& ctx) {
   const Config& config = ctx.config();
   if (!config.launcher) throw RunAborted("no program was named for the servers; use --bin");
   started_ = ctx.monotonic();
+  facts_ = {config.roster, ctx.self(), restarted_};
   if (restarted_) ctx.log(recovered_text(recovered_files_));
   const uint64_t drawn = ctx.pick(Pick::start_seed, config.start_seeds);
   if (config.shuffle_threads) thread_seed_ = ctx.pick(Pick::thread_order, kThreadOrders);
@@ -147,6 +148,7 @@ void Server::release_peers(Ctx& ctx) {
 }
 
 void Server::feed(const Message& message, Ctx& ctx) {
+  if (message.src() != kIntroducer) facts_.end_recovery();
   step(message.input_line(program_.steps() * ctx.servers() + ctx.self().value), ctx);
 }
 
@@ -166,29 +168,55 @@ void Server::step(std::string text, Ctx& ctx) {
 }
 
 void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
-  const bool ended = output.end != ProgramEnd::running;
   count_bytes(output.log.size(), ctx);
   for (const std::string& call : output.refused) ctx.log("ordain: refused " + call);
-  for (std::string& line : stderr_.take(output.log, ended)) ctx.log(std::move(line));
-  if (ended) {
+  const std::vector<std::vector<std::string>> reported = take_log(output, ctx);
+  if (output.end != ProgramEnd::running) {
     const std::string when =
         initialized_ || awaited_.empty() ? "" : " after it was sent " + awaited_;
     throw stderr_.crash(own_name(ctx) + " " + output.why_ended + when, output.why_ended);
   }
-  for (const ProgramOutput::Piece& piece : output.pieces) {
-    count_bytes(piece.text.size(), ctx);
-    try {
+  try {
+    for (size_t i = 0; i < output.pieces.size(); ++i) {
+      const ProgramOutput::Piece& piece = output.pieces[i];
+      count_bytes(piece.text.size(), ctx);
+      for (const std::string& line : reported[i]) facts_.read(line);
+      // A fact waits for the next message, so a program may report a vote before it syncs it.
+      if (!piece.text.empty()) facts_.release(ctx);
       for (std::string& line : complete_lines(partial_line_, piece.text))
         route(std::move(line), ctx);
-    } catch (const NodeError& error) {
-      throw NodeError(error.property(), own_name(ctx) + " " + error.what(), error.signature());
+      // The messages that follow wait for this write, and a crash loses them with it.
+      if (piece.synced) ctx.put(Area::files, SyncedFiles{*piece.synced});
     }
-    // The messages that follow wait for this write, and a crash loses them with it.
-    if (piece.synced) ctx.put(Area::files, SyncedFiles{*piece.synced});
+    for (const std::string& line : reported.back()) facts_.read(line);
+  } catch (const NodeError& error) {
+    throw NodeError(error.property(), own_name(ctx) + " " + error.what(), error.signature());
   }
+  facts_.release(ctx);
   if (output.wake_at == ProgramOutput::kNever) return ctx.cancel_timer(Timer::wake);
   const Duration uptime = ctx.monotonic() - started_;
   ctx.set_timer(Timer::wake, Duration{output.wake_at - ProgramLauncher::kHeadStart} - uptime);
+}
+
+// Logs the lines of standard error, except facts. Returns those for each piece, and for the rest.
+std::vector<std::vector<std::string>> Server::take_log(const ProgramOutput& output, Ctx& ctx) {
+  std::vector<std::vector<std::string>> reported(output.pieces.size() + 1);
+  size_t begin = 0;
+  for (size_t i = 0; i < reported.size(); ++i) {
+    const bool last = i == output.pieces.size();
+    const bool ended = output.end != ProgramEnd::running;
+    // The error line of a crash may precede an fsync, so the whole log is one part then.
+    const size_t end = last ? output.log.size() : ended ? 0 : output.pieces[i].log_end;
+    for (std::string& line : stderr_.take(output.log.substr(begin, end - begin), last && ended)) {
+      if (line.starts_with(kFactPrefix)) {
+        reported[i].push_back(std::move(line));
+      } else {
+        ctx.log(std::move(line));
+      }
+    }
+    begin = end;
+  }
+  return reported;
 }
 
 void Server::route(std::string line, Ctx& ctx) {
@@ -256,6 +284,7 @@ void Server::encode(Encoder& out) const {
 void Server::write_json(JsonWriter& out) const {
   out.begin_object();
   out.field("initialized", initialized_);
+  facts_.write_state(out);
   out.field("last_log_lines", stderr_.lines());
   out.end_object();
 }

@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "protocols/maelstrom/fact_reader.h"
 #include "protocols/maelstrom/program_driver.h"
 #include "protocols/maelstrom/server_config.h"
 #include "protocols/maelstrom/stderr_tail.h"
@@ -60,6 +61,7 @@ class Server {
   void feed(const Message& message, Ctx& ctx);
   void step(std::string text, Ctx& ctx);
   void carry_out(const ProgramOutput& output, Ctx& ctx);
+  std::vector<std::vector<std::string>> take_log(const ProgramOutput& output, Ctx& ctx);
   void route(std::string line, Ctx& ctx);
   void take_answer(const Message& answer);
   void count_bytes(size_t bytes, const Ctx& ctx);
@@ -90,6 +92,7 @@ class Server {
   std::vector<Message> held_from_peers_;
   std::string partial_line_;
   StderrTail stderr_;
+  FactReader facts_;
 };
 
 // Keeps a short run going until every server has initialized, or its timeout has expired.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "protocols/maelstrom/fact_reader.h"
 #include "sim/base/text.h"
 #include "sim/run/signature.h"
 
@@ -41,7 +42,7 @@ std::vector<std::string> StderrTail::take(const std::string& text, bool last) {
   std::vector<std::string> out = complete_lines(partial_, text);
   if (last && !partial_.empty()) out.push_back(std::exchange(partial_, {}));
   for (const std::string& line : out) {
-    if (line.empty()) continue;
+    if (line.empty() || line.starts_with(kFactPrefix)) continue;
     if (lines_.size() == kTailLines) lines_.erase(lines_.begin());
     lines_.push_back(shortened(line, kTailLineBytes));
     if (last && names_an_error(line)) error_line_ = lines_.back();

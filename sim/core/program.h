@@ -42,6 +42,7 @@ struct ProgramOutput {
     std::string text;  // from standard output
     // Set if the program called fsync after that text: all that now survives a power loss.
     std::optional<ProgramFiles> synced{};
+    size_t log_end = 0;  // how much of `log` the program had written by then
     friend bool operator==(const Piece&, const Piece&) = default;
   };
   std::vector<Piece> pieces{};

@@ -163,7 +163,8 @@ class Expansion {
       if (protocol.adjust_tolerance) protocol.adjust_tolerance(group.plan, own);
       for (const Kind& kind : kKinds) common_.*kind.tolerated &= own.*kind.tolerated;
       common_.liveness_bound = std::max(common_.liveness_bound, own.liveness_bound);
-      leader_ = leader_ || protocol.has_leader();
+      // A program need not report its elections.
+      leader_ = leader_ || (protocol.has_leader() && !protocol.runs_programs);
       clients_ = clients_ || group.plan.clients > 0;
       if (group.of_groups) continue;
       const uint32_t limit = max_down_of(protocol, group.plan, own);

@@ -91,6 +91,7 @@ Models* models_of_this_thread() {
 }
 
 void append_output(ProgramOutput& all, ProgramOutput more) {
+  for (ProgramOutput::Piece& piece : more.pieces) piece.log_end += all.log.size();
   more.pieces.insert(more.pieces.begin(), all.pieces.begin(), all.pieces.end());
   more.refused.insert(more.refused.begin(), all.refused.begin(), all.refused.end());
   more.log.insert(0, all.log);

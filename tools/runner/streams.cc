@@ -57,9 +57,11 @@ void Streams::mark_synced(ProgramFiles files) {
   drain();
   open_piece();
   pieces_.back().synced = std::move(files);
+  pieces_.back().log_end = log_.size();
 }
 
 void Streams::take_output(ProgramOutput& output) {
+  if (!pieces_.empty() && !pieces_.back().synced) pieces_.back().log_end = log_.size();
   output.pieces = std::exchange(pieces_, {});
   output.log = std::exchange(log_, {});
   drained_ = 0;

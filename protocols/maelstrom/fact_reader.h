@@ -1,0 +1,71 @@
+// Turns one program's `ordain-fact` lines into facts, and keeps the Raft state that they describe.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "protocols/maelstrom/facts.h"
+#include "protocols/maelstrom/message.h"
+#include "protocols/maelstrom/reported_log.h"
+#include "sim/core/context.h"
+
+namespace ordain::maelstrom {
+
+inline constexpr std::string_view kFactPrefix = "ordain-fact ";
+
+class FactReader {
+ public:
+  FactReader() = default;
+  FactReader(Roster roster, NodeId self, bool restarted)
+      : roster_(roster), self_(self), recovering_(restarted) {}
+
+  // Reads a line that starts with kFactPrefix. Throws NodeError if it is malformed.
+  void read(const std::string& line);
+  // Notes that the program has got a message, so that a later snapshot is not from its disk.
+  void end_recovery() { recovering_ = false; }
+  // Reports the facts of the lines that were read since the last call.
+  void release(Ctx& ctx);
+  // Writes the fields for the explorer's Raft view, if the program has reported a Raft fact.
+  void write_state(JsonWriter& out) const;
+
+ private:
+  class Fields;
+  struct Entry {
+    uint64_t term = 0;
+    uint64_t hash = 0;
+    std::string text;
+  };
+
+  bool read_raft(const Fields& fields);
+  bool read_commit(const Fields& fields);
+  void enter_term(uint64_t term);
+  void vote(uint64_t term, NodeId candidate);
+  void append(const Fields& fields);
+  void compact(uint64_t index, uint64_t term);
+  void truncate();
+  template <class F>
+  void add(const F& fact) {
+    held_.emplace_back([fact](Ctx& ctx) { ctx.fact(fact); });
+  }
+
+  Roster roster_;
+  NodeId self_;
+  bool recovering_ = false;
+  std::vector<std::function<void(Ctx&)>> held_;
+
+  bool reports_raft_ = false;
+  std::string_view role_ = "follower";
+  uint64_t term_ = 0;
+  std::optional<NodeId> voted_for_;
+  uint64_t commit_index_ = 0;
+  uint64_t last_applied_ = 0;
+  ReportedLog<Entry> log_;
+  // A program that truncates its log and appends the same entries again has removed nothing. This
+  // is the first index that it has not restored yet.
+  std::optional<uint64_t> removed_from_;
+};
+
+}  // namespace ordain::maelstrom

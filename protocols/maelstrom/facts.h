@@ -1,0 +1,103 @@
+// The facts that programs report on standard error, for Raft and for two-phase commit.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/core/fact.h"
+
+namespace ordain::maelstrom {
+
+struct TermAdvanced {
+  uint64_t term = 0;
+  BOOST_DESCRIBE_CLASS(TermAdvanced, (), (term), (), ())
+};
+struct BecameCandidate {
+  uint64_t term = 0;
+  BOOST_DESCRIBE_CLASS(BecameCandidate, (), (term), (), ())
+};
+struct Voted {
+  uint64_t term = 0;
+  NodeId candidate;
+  BOOST_DESCRIBE_CLASS(Voted, (), (term, candidate), (), ())
+};
+struct Elected {
+  uint64_t term = 0;
+  BOOST_DESCRIBE_CLASS(Elected, (), (term), (), ())
+};
+struct Appended {
+  uint64_t index = 0;
+  uint64_t term = 0;
+  uint64_t entry_hash = 0;
+  BOOST_DESCRIBE_CLASS(Appended, (), (index, term, entry_hash), (), ())
+};
+struct Truncated {
+  uint64_t from = 0;
+  BOOST_DESCRIBE_CLASS(Truncated, (), (from), (), ())
+};
+struct Committed {
+  uint64_t index = 0;
+  bool leading = false;
+  BOOST_DESCRIBE_CLASS(Committed, (), (index, leading), (), ())
+};
+struct Applied {
+  uint64_t index = 0;
+  uint64_t entry_hash = 0;  // 0: the program does not say which entry
+  BOOST_DESCRIBE_CLASS(Applied, (), (index, entry_hash), (), ())
+};
+// A snapshot of the server's own state, one from the leader, and one from the server's disk.
+struct SnapshotTaken {
+  uint64_t index = 0;
+  uint64_t term = 0;
+  BOOST_DESCRIBE_CLASS(SnapshotTaken, (), (index, term), (), ())
+};
+struct SnapshotInstalled {
+  uint64_t index = 0;
+  uint64_t term = 0;
+  BOOST_DESCRIBE_CLASS(SnapshotInstalled, (), (index, term), (), ())
+};
+struct SnapshotLoaded {
+  uint64_t index = 0;
+  uint64_t term = 0;
+  BOOST_DESCRIBE_CLASS(SnapshotLoaded, (), (index, term), (), ())
+};
+
+// A transaction's name in 24 bytes, since a fact holds only words. A longer one ends in a hash.
+struct Txn {
+  static constexpr std::array<std::string_view, 3> kFactParts{"1", "2", "3"};
+  static Txn named(std::string name);
+  std::string name() const;
+
+  uint64_t first = 0, second = 0, third = 0;
+  friend constexpr auto operator<=>(const Txn&, const Txn&) = default;
+  BOOST_DESCRIBE_CLASS(Txn, (), (first, second, third), (), ())
+};
+BOOST_DEFINE_FIXED_ENUM_CLASS(Vote, uint8_t, yes, no)
+BOOST_DEFINE_FIXED_ENUM_CLASS(Outcome, uint8_t, commit, abort)
+
+struct Began {
+  NodeBits participants;
+  Txn transaction;
+  BOOST_DESCRIBE_CLASS(Began, (), (participants, transaction), (), ())
+};
+struct Prepared {
+  Vote vote = Vote::yes;
+  Txn transaction;
+  BOOST_DESCRIBE_CLASS(Prepared, (), (vote, transaction), (), ())
+};
+struct Decided {
+  Outcome outcome = Outcome::commit;
+  Txn transaction;
+  BOOST_DESCRIBE_CLASS(Decided, (), (outcome, transaction), (), ())
+};
+
+std::vector<const FactType*> raft_facts();
+std::vector<const FactType*> commit_facts();
+
+// Returns a predicate for the timeline, or "" for a fact that only --verbose shows.
+std::string tell_reported(const Fact& fact);
+
+inline std::string server_name(NodeId server) { return "n" + std::to_string(server.value); }
+
+}  // namespace ordain::maelstrom
