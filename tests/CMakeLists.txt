@@ -129,7 +129,7 @@ add_test(NAME words.size COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/size_test.py)
 set_tests_properties(words.terms words.self_test words.size PROPERTIES LABELS words)
 add_test(NAME compat.library COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat/compat_test.py)
 set_tests_properties(compat.library PROPERTIES LABELS compat)
-foreach(part python go javascript workloads fsync shrink)
+foreach(part python go javascript workloads fsync facts shrink)
   add_test(NAME programs.${part}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/programs_test.py $<TARGET_FILE:ordain> ${part})
   set_tests_properties(programs.${part} PROPERTIES LABELS programs TIMEOUT 600 SKIP_RETURN_CODE 77)

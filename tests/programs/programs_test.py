@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from harness import example, ordain, scratch, test_node  # noqa: E402
+from harness import HERE, example, ordain, scratch, test_node  # noqa: E402
 
 CLUSTER = "test --no-store --node-count 3 --time-limit 6 --rate 10"
 PARTITIONS = "--nemesis partition --nemesis-interval 2"
@@ -72,6 +72,11 @@ def fsync():
             MOST_SEEDS_FOR_FSYNC)
 
 
+def facts():
+    node = [sys.executable, HERE / "reporter.py"]
+    compare("-w echo --time-limit 3", node, [*node, "two"], "election_safety", 1)
+
+
 def shrink():
     node = example("go", "broadcast", "no_retries")
     flags = f"-w broadcast --node-count 5 --time-limit 10 --rate 5 {PARTITIONS}"
@@ -92,6 +97,7 @@ PARTS = {
     "javascript": lambda: examples("javascript"),
     "workloads": workloads,
     "fsync": fsync,
+    "facts": facts,
     "shrink": shrink,
 }
 

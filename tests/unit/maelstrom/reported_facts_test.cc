@@ -4,6 +4,7 @@
 
 #include "protocols/maelstrom/message.h"
 #include "protocols/maelstrom/registration.h"
+#include "sim/core/program.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/scenario.h"
 
