@@ -13,7 +13,7 @@ std::string entry_name(uint64_t index, uint64_t term) {
 
 std::vector<PropertyText> RaftLedger::properties() {
   return {
-      {"election_safety", "Raft: at most one leader is elected in a term (5.2)"},
+      {"election_safety", "Raft: a majority elects at most one leader in a term (5.2)"},
       {"vote_once", "Raft: a server votes for one candidate in a term, even across crashes (5.2)"},
       {"term_monotonic", "Raft: a server never returns to a term before its last vote (5.1)"},
       {"leader_append_only", "Raft: a leader never overwrites or deletes its entries (5.3)"},
@@ -83,6 +83,18 @@ Breach RaftLedger::elect(uint64_t term, NodeId node) {
   if (first != node) {
     return {"election_safety",
             "and " + server_name(first) + " were both elected in term " + to_string(term)};
+  }
+  size_t votes = 0;
+  for (uint32_t i = 0; i < servers_.size(); ++i) {
+    const auto vote = votes_.find({NodeId(i), term});
+    votes += vote != votes_.end() && vote->second == node ? 1 : 0;
+  }
+  // The winner's own vote shows that the program reports votes.
+  if (votes_.contains({node, term}) && 2 * votes <= servers_.size()) {
+    return {"election_safety",
+            "became the leader of term " + to_string(term) + " with the votes of only " +
+                to_string(votes) + " of " + to_string(servers_.size()) + " servers",
+            "minority"};
   }
   Breach earlier_term = enter_term(term, node);
   server.elected = true;
@@ -225,19 +237,19 @@ Breach RaftLedger::compact(uint64_t index, uint64_t term, bool from_disk, NodeId
 }
 
 std::string RaftLedger::pending(std::string_view goal) const {
-  uint64_t term = 0, commit_index = 0;
-  for (const Server& server : servers_) {
-    term = std::max(term, server.term);
-    commit_index = std::max({commit_index, server.commit_index, server.log.base});
-  }
-  if (goal == "leader_elected") {
-    const auto leads = [&](const Server& server) { return server.elected && server.term == term; };
-    if (std::any_of(servers_.begin(), servers_.end(), leads)) return "";
+  uint64_t term = 0;
+  for (const Server& server : servers_) term = std::max(term, server.term);
+  const auto leader = std::find_if(servers_.begin(), servers_.end(), [&](const Server& server) {
+    return server.elected && server.term == term;
+  });
+  if (leader == servers_.end()) {
     return leaders_.empty() ? "no server has ever reported that it was elected"
                             : "term " + to_string(term) + " has no leader";
   }
-  // After all servers have restarted, a leader without a no-op cannot tell what is committed.
-  const uint64_t due = std::min(goal_, commit_index);
+  if (goal == "leader_elected") return "";
+  // Until it has an entry of its own term, a leader cannot tell what else is committed.
+  const uint64_t due =
+      leader->log.last_term() == term ? goal_ : std::min(goal_, leader->commit_index);
   for (uint32_t i = 0; i < servers_.size() && goal_ > 0; ++i) {
     const Server& server = servers_[i];
     const uint64_t goal_term = commits_.at(goal_).term;

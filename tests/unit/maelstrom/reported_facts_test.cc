@@ -118,6 +118,7 @@ TEST(ReportedFacts, EachBrokenRuleIsNamed) {
   const std::vector<std::pair<Script, std::string>> cases{
       {{"n0 elected 1", "n1 elected 1"}, "election_safety: n1 and n0 were both elected in term 1"},
       {{"n0 voted 1 n1", "n0 voted 1 n2"}, "vote_once: n0 voted for n1 and for n2"},
+      {{"n0 voted 1 n0", "n1 voted 1 n2", "n0 elected 1"}, "election_safety: n0 became"},
       {{"n0 term 2", "n0 term 1"}, "term_monotonic"},
       {{"n0 elected 1; appended 1 1 a", "n0 appended 1 1 b"}, "leader_append_only"},
       {{"n0 appended 1 1 a", "n1 appended 1 1 b"}, "log_matching"},
@@ -159,6 +160,7 @@ TEST(ReportedFacts, LegalHistoriesPass) {
       // A stale leader overwrites a copy of an entry that a later leader has committed.
       {"n0 elected 1; appended 1 1 a", "n1 appended 1 1 a", "n2 appended 1 1 a",
        "n0 elected 3; appended 2 3 c", "n1 appended 2 3 c", "n0 committed 2", "n2 appended 1 2 b"},
+      {"n0 voted 1 n0", "n1 voted 1 n0; voted 1 n0", "n0 elected 1; elected 1"},
       // A late vote elects the leader of an old term.
       {"n0 elected 2; appended 1 2 a", "n1 appended 1 2 a", "n0 committed 1", "n2 elected 1"},
       after_commit({"n0 appended 2 1 b", "n1 appended 2 1 b", "n0 committed 2",
@@ -194,6 +196,8 @@ TEST(ReportedFacts, GoalsApplyOnlyIfTheScenarioExpectsTheFacts) {
   EXPECT_TRUE(violation_of(script, raft).starts_with("logs_converge"));
   script.emplace_back("n2 appended 1 1 a; committed 1; applied 1");
   EXPECT_EQ(violation_of(script, raft), "");
+  // A leader without a no-op need not learn what its predecessor has committed.
+  EXPECT_EQ(violation_of(after_commit({"n2 appended 1 1 a; elected 2"}), raft), "");
 }
 
 }  // namespace
