@@ -104,7 +104,7 @@ foreach(folder ${folders})
 endforeach()
 ordain_test(slow ${slow})
 if(TARGET tests_unit_runner)
-  target_link_libraries(tests_unit_runner PRIVATE tools_runner)
+  target_link_libraries(tests_unit_runner PRIVATE tools_runner tools_programs)
 endif()
 # The thread sanitizer's build makes these alone, and no more protocols than they use.
 add_executable(tests_jobs ${jobs})

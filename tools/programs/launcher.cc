@@ -13,7 +13,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
 #include "tools/process/temporary_folder.h"
-#include "tools/programs/executable.h"
+#include "tools/programs/isolation.h"
 #include "tools/runner/runner.h"
 
 namespace ordain::programs {
@@ -99,9 +99,10 @@ void append_output(ProgramOutput& all, ProgramOutput more) {
 
 class ProcessLauncher final : public ProgramLauncher {
  public:
-  ProcessLauncher(std::vector<std::string> arguments, std::vector<std::string> environment,
+  ProcessLauncher(std::shared_ptr<const NodeFolders> folders, runner::Command command,
                   uint64_t settings_hash)
-      : command_{std::move(arguments), std::move(environment), folders_->path()},
+      : folders_(std::move(folders)),
+        command_(std::move(command)),
         hashes_{{"the arguments or --env", hex64(settings_hash)}} {}
   ProcessLauncher(const ProcessLauncher&) = delete;
   ProcessLauncher& operator=(const ProcessLauncher&) = delete;
@@ -139,9 +140,12 @@ class ProcessLauncher final : public ProgramLauncher {
     std::set<std::string> paths = runner::files_opened();
     paths.insert(command_.arguments.front());
     paths.erase("/etc/ld.so.cache");  // it changes with every installed library
-    for (const std::string& path : paths) {
-      if (!hashes_.contains(path)) hashes_[path] = hash_of_file(path);
-    }
+    runner::run_as(command_.isolation.user, [&] {
+      for (const std::string& path : paths) {
+        if (hashes_.contains(path) || runner::is_hidden(command_.isolation, path)) continue;
+        hashes_[path] = hash_of_file(path);
+      }
+    });
     return hashes_;
   }
 
@@ -171,7 +175,7 @@ class ProcessLauncher final : public ProgramLauncher {
     return {std::move(model.program), model.output};
   }
 
-  std::shared_ptr<const NodeFolders> folders_ = std::make_shared<const NodeFolders>();
+  std::shared_ptr<const NodeFolders> folders_;
   runner::Command command_;
   std::filesystem::file_time_type created_ = std::filesystem::file_time_type::clock::now();
   std::mutex mutex_;
@@ -200,7 +204,9 @@ std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command) {
   if (const std::string why = runner::why_unavailable(); !why.empty()) {
     throw InputError("--bin", Problem{"", "programs cannot run here: " + why, "", ""});
   }
-  std::vector<std::string> arguments = absolute_arguments(command);
+  const auto folders = std::make_shared<const NodeFolders>();
+  const runner::Isolation isolation = prepare_isolation(command, folders->path());
+  const std::vector<std::string> arguments = isolated_arguments(command, isolation);
   std::vector<std::string> environment = command.environment;
   const auto sets_path = [](const std::string& entry) { return entry.starts_with("PATH="); };
   const char* path = std::getenv("PATH");  // scripts find their interpreters there
@@ -210,8 +216,9 @@ std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command) {
   std::vector<std::string> settings = command.environment;  // files may move, and are hashed anyway
   std::copy_if(arguments.begin(), arguments.end(), std::back_inserter(settings),
                [](const std::string& word) { return !word.starts_with('/'); });
-  return std::make_shared<ProcessLauncher>(std::move(arguments), std::move(environment),
-                                           hash_of(settings));
+  return std::make_shared<ProcessLauncher>(
+      folders, runner::Command{arguments, environment, folders->path(), isolation},
+      hash_of(settings));
 }
 
 }  // namespace ordain::programs

@@ -2,22 +2,35 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/core/program.h"
+#include "tools/runner/runner.h"
 
 namespace ordain::programs {
+
+using runner::Account;            // {uid, gid}
+using runner::why_cannot_run_as;  // returns "" if ProgramCommand::user may be this account
 
 // Only the command line supplies this, and never a file.
 struct ProgramCommand {
   std::string bin;  // a path, or a name to look up in the working directory and then in PATH
   std::vector<std::string> arguments{};
   std::vector<std::string> environment{};  // "NAME=VALUE"
+  // The program runs as this user, without further groups or capabilities. Ordain must be root.
+  std::optional<Account> user{};
+  // Files and folders that look absent under any name. They need not exist yet. A hostile program
+  // can get around this, so secrets should also be unreadable for `user`.
+  std::vector<std::string> hidden_paths{};
+  // Exceptions inside hidden folders. The innermost listed path decides; a path in both is visible.
+  std::vector<std::string> visible_paths{};
 };
 
-// Throws InputError if the program cannot be executed, or the runner does not work here. The nodes'
-// folders are in one temporary folder, which goes with the launcher and its last program.
+// Throws InputError if the program is hidden or cannot be executed by its user, or if the runner
+// does not work here. The nodes' folders are in one temporary folder, which goes with the launcher
+// and its last program.
 std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command);
 
 // Returns the hash that ProgramLauncher::files_read() gives, or "" if this is no readable file.

@@ -75,9 +75,10 @@ std::vector<sock_filter> build_main_filter() {
       {SYS_epoll_ctl, SYS_epoll_create, SYS_epoll_create1, SYS_eventfd, SYS_eventfd2, SYS_pipe,
        SYS_pipe2, SYS_shutdown, SYS_getsockname, SYS_getpeername, SYS_getsockopt, SYS_setsockopt},
       kAllow);
-  filter.on({SYS_getuid, SYS_geteuid, SYS_getgid, SYS_getegid, SYS_getresuid, SYS_getresgid,
-             SYS_getgroups, SYS_capget, SYS_getrlimit, SYS_setrlimit},
-            kAllow);
+  filter.on({SYS_getrlimit, SYS_setrlimit}, kAllow);
+  // Under any user, a program sees the ids 0, the only ones that every host has a name for.
+  filter.on({SYS_getuid, SYS_geteuid, SYS_getgid, SYS_getegid, SYS_getgroups}, fail_with(0));
+  filter.on({SYS_capget}, fail_with(ENOSYS));
   filter.on_argument(SYS_mmap, 3, {0}, kAllow, kTrace, MAP_SHARED);
   filter.on_argument(SYS_prlimit64, 0, {0}, kAllow, kTrace);
   // A copy needs the memory that these two would keep from a child.

@@ -52,6 +52,11 @@ Outcome handle_host_call(Call& call) {
       call.tracee.put(call.arguments[0], 0);
       call.tracee.put(call.arguments[1], 0);
       return call.answer(0);
+    case SYS_getresuid:
+    case SYS_getresgid:
+      call.tracee.put(call.arguments[0], 0);
+      call.tracee.put(call.arguments[1], 0);
+      return call.answer_with(call.arguments[2], 0);
     case SYS_sched_getparam:
       return call.answer_with(call.arguments[1], 0);
     case SYS_sched_getscheduler:

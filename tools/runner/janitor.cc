@@ -45,9 +45,13 @@ pid_t start_shell(const Descriptor& input, const std::string& directory) {
   posix_spawnattr_init(&attributes);
   posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);
   const char* arguments[] = {"sh", "-c", "read -r _; rm -rf -- \"$0\"", directory.c_str(), nullptr};
+  // The shell may run as the program's user, who must not see Ordain's environment.
+  const char* folders = std::getenv("PATH");
+  std::string path = std::string("PATH=") + (folders != nullptr ? folders : "/usr/bin:/bin");
+  char* const environment[] = {path.data(), nullptr};
   pid_t shell = 0;
   const int error = posix_spawn(&shell, "/bin/sh", &actions, &attributes,
-                                const_cast<char* const*>(arguments), environ);
+                                const_cast<char* const*>(arguments), environment);
   posix_spawnattr_destroy(&attributes);
   posix_spawn_file_actions_destroy(&actions);
   return error == 0 ? shell : 0;

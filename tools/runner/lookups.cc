@@ -14,6 +14,7 @@
 #include <cstring>
 
 #include "tools/runner/call.h"
+#include "tools/runner/hidden_paths.h"
 #include "tools/runner/paths.h"
 
 namespace ordain::runner {
@@ -40,6 +41,7 @@ struct stat visible_status(Machine& machine, const Place& place) {
     status.st_size = kBlockSize;
     status.st_nlink = 1;
   }
+  status.st_uid = status.st_gid = 0;
   status.st_atim = status.st_ctim = status.st_mtim;
   status.st_blksize = kBlockSize;
   status.st_blocks = (status.st_size + kBlockSize - 1) / kBlockSize * (kBlockSize / 512);
@@ -115,19 +117,27 @@ Outcome answer_getcwd(Call& call) {
 // Returns the entries in descending order of their names.
 std::vector<DirectoryEntry> list_directory(Call& call, int number) {
   std::map<std::string, DirectoryEntry> entries;
-  const auto add = [&](Place place, const std::string& name) {
-    if (lstat((place.real + "/" + name).c_str(), &place.status) != 0) return;
-    const struct stat status = visible_status(call.machine, place);
-    entries.try_emplace(name, DirectoryEntry{name, status.st_ino, uint8_t(IFTODT(status.st_mode))});
+  const auto add_all = [&](Place place) {
+    const bool is_own = place.area == Place::Area::own;
+    const HiddenPaths* hidden = is_own ? nullptr : call.machine.isolation.hidden.get();
+    const auto folder = hidden != nullptr ? hidden->parent(place.real) : HiddenPaths::Parent{};
+    const bool lists_processes = link_target(place.real) == "/proc";
+    for (const std::string& name : names_in(place.real)) {
+      // Scratch folders and the host's processes come and go.
+      if (place.area == Place::Area::borrowed && name.starts_with("ordain-")) continue;
+      if (lists_processes && name != "self") continue;
+      if (lstat((place.real + "/" + name).c_str(), &place.status) != 0) continue;
+      if (hidden != nullptr && hidden->hides(folder, name, place.status)) continue;
+      const struct stat status = visible_status(call.machine, place);
+      entries.try_emplace(name,
+                          DirectoryEntry{name, status.st_ino, uint8_t(IFTODT(status.st_mode))});
+    }
   };
   const Place directory = place_of_descriptor(call, number);
-  for (const std::string& name : names_in(directory.real)) add(directory, name);
+  add_all(directory);
   if (const auto overlay = call.process.overlays.find(number);
       overlay != call.process.overlays.end() && directory.area == Place::Area::own) {
-    const Place lower{.area = Place::Area::borrowed, .real = overlay->second};
-    for (const std::string& name : names_in(lower.real)) {
-      if (!name.starts_with("ordain-")) add(lower, name);  // scratch folders come and go
-    }
+    add_all({.area = Place::Area::borrowed, .real = overlay->second});
   }
   std::vector<DirectoryEntry> listing;
   for (auto next = entries.rbegin(); next != entries.rend(); ++next)

@@ -7,6 +7,8 @@
 #include <cerrno>
 #include <csignal>
 
+#include "tools/runner/user_scope.h"
+
 namespace ordain::runner {
 
 Deadline MachineClock::after(int64_t duration) const {
@@ -24,13 +26,15 @@ Descriptor Process::file(int number) const {
 }
 
 // The ids lie above every real process id, so a call that is not translated reaches no process.
-Machine::Machine(const std::string& scratch, const ProgramStart& start, const Limits& chosen)
+Machine::Machine(const Command& command, const ProgramStart& start, const Limits& chosen)
     : limits(chosen),
+      isolation(command.isolation),
       clock{.wall_offset = start.wall_offset},
       random(start.seed),
-      folder(scratch),
+      folder(command.scratch),
       first_id(5'000'000 + static_cast<int>(random.next() % 4'000'000)),
       next_id(first_id) {
+  const UserScope as_user(isolation.user);
   folder.restore(start.files, clock.wall());
 }
 

@@ -14,6 +14,7 @@
 #include "tools/runner/folder.h"
 #include "tools/runner/limits.h"
 #include "tools/runner/os.h"
+#include "tools/runner/runner.h"
 #include "tools/runner/streams.h"
 #include "tools/runner/tracee.h"
 
@@ -126,7 +127,7 @@ struct Process {
 };
 
 struct Machine {
-  Machine(const std::string& scratch, const ProgramStart& start, const Limits& chosen);
+  Machine(const Command& command, const ProgramStart& start, const Limits& chosen);
 
   bool has_ended() const { return end != ProgramEnd::running; }
   Process& process_of(const Thread& thread) { return processes.at(thread.process); }
@@ -143,6 +144,7 @@ struct Machine {
   void kill_all();
 
   Limits limits;
+  Isolation isolation;
   MachineClock clock;
   SplitMix random;
   Streams streams;

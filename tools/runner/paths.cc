@@ -1,9 +1,12 @@
 #include "tools/runner/paths.h"
 
 #include <fcntl.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <mutex>
+
+#include "tools/runner/hidden_paths.h"
 
 namespace ordain::runner {
 namespace {
@@ -24,6 +27,18 @@ bool look_up(Place& place, std::string real) {
   place.exists = lstat(real.c_str(), &place.status) == 0;
   if (!place.exists && errno != ENOENT && errno != ENOTDIR) place.error = errno;
   place.real = std::move(real);
+  return place.exists;
+}
+
+bool look_up_on_host(const Machine& machine, Place& place) {
+  const HiddenPaths* hidden = machine.isolation.hidden.get();
+  if (!look_up(place, place.path) || hidden == nullptr || place.path == "/") return place.exists;
+  const size_t slash = place.path.rfind('/');
+  const HiddenPaths::Parent folder = hidden->parent(place.path.substr(0, slash));
+  if (hidden->hides(folder, place.path.substr(slash + 1), place.status)) {
+    place.exists = false;
+    place.status = {};
+  }
   return place.exists;
 }
 
@@ -52,11 +67,13 @@ Place locate(Call& call, const std::string& path) {
     place.inner = path.substr(in_tmp ? kTmp.size() : sizeof kHome - 1);
     const bool may_exist = folder.exists() || place.inner.empty();
     if (may_exist && look_up(place, folder.real_path(place.inner))) return place;
-    if (in_tmp && look_up(place, path)) place.area = Area::borrowed;
+    const int own_error = place.error;
+    if (in_tmp && look_up_on_host(call.machine, place)) place.area = Area::borrowed;
+    place.error = own_error;  // a closed folder in the real /tmp does not block the name
   } else if (is_within(path, kSelf) && place.area != Area::hidden) {
     look_up(place, "/proc/" + std::to_string(call.process.real) + path.substr(kSelf.size()));
   } else if (place.area != Area::hidden) {
-    look_up(place, place.path);
+    look_up_on_host(call.machine, place);
   }
   return place;
 }
@@ -184,6 +201,7 @@ std::string read_link(const Call& call, const Place& place) {
 void note_opened(Machine& machine, const Place& place) {
   const bool is_host_file = place.area == Area::outside || place.area == Area::borrowed;
   if (!is_host_file || !S_ISREG(place.status.st_mode) || is_within(place.path, "/proc")) return;
+  if (access(place.real.c_str(), R_OK) != 0) return;
   note_opened_outside(place.real);
   if (place.area == Area::borrowed) {
     machine.borrowed_directories.insert(place.real.substr(0, place.real.rfind('/')));

@@ -2,8 +2,9 @@
 //
 // The node's folder appears at kHome, which is the first working directory, and at /tmp. A name
 // that is missing from /tmp is borrowed from the real /tmp. /sys and most of /proc and /dev are
-// hidden. Everything else is the host's, and read-only. The runner resolves each path itself, one
-// name at a time, so that neither links nor ".." lead a change out of the folder.
+// hidden, as are the command's hidden paths. Everything else is the host's, and read-only. The
+// runner resolves each path itself, one name at a time, so that neither links nor ".." lead a
+// change out of the folder.
 #pragma once
 
 #include <sys/stat.h>
@@ -48,7 +49,7 @@ Place resolve_at(Call& call, int directory, uint64_t address, int at_flags);
 // Returns the target of the link at `place`, as the program sees it.
 std::string read_link(const Call& call, const Place& place);
 
-// Record a file for files_opened(), if it is a regular file outside the folder.
+// Record a file for files_opened(), if it is a readable, regular file outside the folder.
 void note_opened(Machine& machine, const Place& place);
 void note_opened_outside(const std::string& path);
 const std::set<std::string>& opened_outside();

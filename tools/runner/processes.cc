@@ -103,15 +103,29 @@ Outcome exit_thread(Call& call) {
   return Outcome::suspend;
 }
 
+// The kernel finds interpreters itself, from the real working directory, which is the root.
+bool has_hidden_interpreter(const Isolation& isolation, std::string path) {
+  constexpr int kMostInterpreters = 6;
+  for (int depth = 0; isolation.hidden && depth < kMostInterpreters; ++depth) {
+    path = "/" + interpreter_of(path);
+    struct stat status {};
+    if (is_hidden(isolation, path)) return true;
+    if (stat(path.c_str(), &status) != 0 || !S_ISREG(status.st_mode)) break;
+  }
+  return false;
+}
+
 // The first thread makes the call, so that the real ids stay. The kernel would wait for the runner
 // to reap the other threads, so they end beforehand, once the call is likely to succeed.
 Outcome execute(Call& call) {
   Machine& machine = call.machine;
   const Place place = resolve(call, AT_FDCWD, call.arguments[0], Links::follow);
   if (const int error = place.error_if_missing()) return call.answer(-error);
-  if (!S_ISREG(place.status.st_mode) || access(place.real.c_str(), X_OK) != 0) {
+  // The runner could not trace a program that it cannot read.
+  if (!S_ISREG(place.status.st_mode) || access(place.real.c_str(), R_OK | X_OK) != 0) {
     return call.answer(-EACCES);
   }
+  if (has_hidden_interpreter(machine.isolation, place.real)) return call.answer(-ENOENT);
   note_opened(machine, place);
   Thread& first = machine.threads.at(call.process.id);
   if (&first != &call.thread) {

@@ -4,7 +4,10 @@
 // thread, or a forked process, may only destroy it; copy() returns null there.
 #pragma once
 
+#include <cstdint>
+#include <functional>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -13,10 +16,22 @@
 
 namespace ordain::runner {
 
+struct Account {
+  uint32_t uid = 0, gid = 0;
+};
+
+class HiddenPaths;
+
+struct Isolation {
+  std::optional<Account> user{};                // requires that why_cannot_run_as() is empty
+  std::shared_ptr<const HiddenPaths> hidden{};  // may be null
+};
+
 struct Command {
   std::vector<std::string> arguments;    // [0] is an absolute path
   std::vector<std::string> environment;  // "NAME=VALUE"; adds to and overrides a fixed one
   std::string scratch;                   // an existing folder, below which node folders are made
+  Isolation isolation{};                 // its user must be able to write to `scratch`
 };
 
 // The program starts with the first step. Throws RunAborted if the runner fails.
@@ -24,6 +39,17 @@ std::unique_ptr<Program> launch(const Command& command, const ProgramStart& star
 
 // Returns "" if the runner works here, and otherwise why not and what to change.
 std::string why_unavailable();
+
+// Returns "" if programs can run as this user, and otherwise why not.
+std::string why_cannot_run_as(const Account& user);
+
+// Calls `action` with the user's permissions, or with Ordain's if there is no user.
+void run_as(const std::optional<Account>& user, const std::function<void()>& action);
+
+// hidden_paths.h has the rules. Lists the hidden folders recursively.
+std::shared_ptr<const HiddenPaths> hide_paths(const std::vector<std::string>& hidden,
+                                              const std::vector<std::string>& visible);
+bool is_hidden(const Isolation& isolation, const std::string& absolute_path);
 
 // Returns false if RDRAND and RDSEED cannot be hidden, or if ORDAIN_REAL_CPUID is set.
 bool traps_cpuid();

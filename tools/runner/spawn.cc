@@ -22,6 +22,7 @@
 #include "tools/runner/filter.h"
 #include "tools/runner/paths.h"
 #include "tools/runner/processes.h"
+#include "tools/runner/user_scope.h"
 
 namespace ordain::runner {
 namespace {
@@ -68,11 +69,15 @@ struct ChildSetup {
   std::vector<const char*> arguments, environment;
   sock_fprog filter;
   rlim_t file_size;
+  std::optional<Account> user;
+  int traceable;  // a pipe, for one byte once the runner can attach
 };
 
 // Makes raw system calls, which sanitizers do not intercept. If execve fails, the runner sees its
 // error as the argument of exit_group.
 [[noreturn]] void become_program(ChildSetup& setup) {
+  syscall(SYS_prctl, PR_SET_DUMPABLE, 1, 0, 0, 0);  // any UserScope has cleared it
+  syscall(SYS_write, setup.traceable, "", 1);
   for (int& stream : setup.streams) stream = fcntl(stream, F_DUPFD, 3);
   for (int number = 0; number < 3; ++number) syscall(SYS_dup2, setup.streams[number], number);
   syscall(SYS_close_range, 3, ~0U, 0);
@@ -89,6 +94,7 @@ struct ChildSetup {
   personality(ADDR_NO_RANDOMIZE | STICKY_TIMEOUTS);
   char attached = 0;
   if (syscall(SYS_read, 0, &attached, 1) == 1 && syscall(SYS_chdir, "/") == 0 &&
+      (!setup.user || become_user(*setup.user)) &&
       syscall(SYS_prctl, PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
       syscall(SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV, 0, 0, 0) == 0 &&
       syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW,
@@ -98,13 +104,15 @@ struct ChildSetup {
   for (;;) syscall(SYS_exit_group, errno);
 }
 
+std::string first_line_of(const std::string& path) {
+  const std::string start = contents_of(path, 1);
+  return start.substr(0, start.find('\n'));
+}
+
 std::string why_not_started(const std::string& path, int error) {
-  std::string line = contents_of(path, 1);
-  line.resize(std::min(line.find('\n'), line.size()));
+  const std::string line = first_line_of(path), interpreter = interpreter_of(path);
   if (line.starts_with("#!") && access(path.c_str(), X_OK) == 0) {
     if (line.ends_with('\r')) return "its #! line ends with a carriage return; use Unix line ends";
-    const size_t begin = std::min(line.find_first_not_of(" \t", 2), line.size());
-    const std::string interpreter = line.substr(begin, line.find_first_of(" \t", begin) - begin);
     return "the interpreter \"" + interpreter + "\" of its #! line " +
            (error == ENOENT ? "does not exist" : "cannot be executed");
   }
@@ -145,29 +153,46 @@ void edit_auxiliary_vector(Machine& machine, const Tracee& tracee) {
     const auto [type, value] = tracee.get<std::array<uint64_t, 2>>(at);
     if (type == AT_NULL) return;
     if (type == AT_SYSINFO_EHDR) tracee.put(at + sizeof type, vdso::kBase);
+    if (type >= AT_UID && type <= AT_EGID) tracee.put(at + sizeof type, uint64_t{0});
     if (type == AT_RANDOM) tracee.write(value, machine.random.bytes(16));
   }
 }
 
 }  // namespace
 
+std::string interpreter_of(const std::string& path) {
+  const std::string line = first_line_of(path);
+  if (!line.starts_with("#!")) return "";
+  const size_t begin = std::min(line.find_first_not_of(" \t", 2), line.size());
+  return line.substr(begin, line.find_first_of(std::string_view(" \t\0", 3), begin) - begin);
+}
+
 void spawn(Machine& machine, const Command& command) {
-  const std::array<Pipe, 3> pipes = machine.streams.connect();
+  const std::optional<Account>& user = machine.isolation.user;
+  std::array<Pipe, 3> pipes;
+  run_as(user, [&] { pipes = machine.streams.connect(); });  // only the owner can open /dev/stdout
+  Pipe traceable = Pipe::open();
   const std::vector<std::string> environment = environment_for(command);
   const std::vector<sock_filter>& filter = main_filter();
   ChildSetup setup{{pipes[0].reader.get(), pipes[1].writer.get(), pipes[2].writer.get()},
                    c_strings(command.arguments),
                    c_strings(environment),
                    {static_cast<uint16_t>(filter.size()), const_cast<sock_filter*>(filter.data())},
-                   machine.limits.folder_bytes};
+                   machine.limits.folder_bytes,
+                   user,
+                   traceable.writer.get()};
   const auto child = static_cast<pid_t>(checked(fork(), "start a process"));
   if (child == 0) become_program(setup);
+  traceable.writer = {};
 
   const int id = machine.next_id++;
   Thread& thread = add_process(machine, {.id = id, .group = id}, Tracee(child));
   constexpr long kOptions = PTRACE_O_EXITKILL | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACEEXEC;
+  char byte = 0;
+  checked(TEMP_FAILURE_RETRY(read(traceable.reader.get(), &byte, 1)), "start a process");
   checked(ptrace(PTRACE_SEIZE, child, 0, kOptions), "attach to a process with ptrace");
   checked(write(pipes[0].writer.get(), "", 1), "start a process");
+  const UserScope as_user(user);
   for (;; thread.tracee.resume()) {
     const int event = thread.tracee.wait() >> 16;
     if (event == PTRACE_EVENT_EXEC) break;

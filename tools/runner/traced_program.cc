@@ -10,12 +10,13 @@
 #include "tools/runner/spawn.h"
 #include "tools/runner/supervision.h"
 #include "tools/runner/timers.h"
+#include "tools/runner/user_scope.h"
 
 namespace ordain::runner {
 
 TracedProgram::TracedProgram(const Command& command, const ProgramStart& start,
                              const Limits& limits)
-    : machine_(command.scratch, start, limits),
+    : machine_(command, start, limits),
       unstarted_(command),
       owning_process_(getpid()),
       owning_thread_(this_thread_id()) {}
@@ -40,6 +41,7 @@ ProgramOutput TracedProgram::step(const ProgramInput& input) {
   const Supervision supervision;
   if (unstarted_) spawn(machine_, *unstarted_);
   unstarted_.reset();
+  const UserScope as_user(machine_.isolation.user);
   machine_.disk_bytes_in_step = 0;
   machine_.streams.add_input(input.text);
   advance_clock(machine_, input.now, input.wall_offset);
@@ -79,6 +81,7 @@ ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
 std::unique_ptr<Program> TracedProgram::copy() {
   if (owning_thread_ != this_thread_id() || !may_be_copied(machine_)) return nullptr;
   const Supervision supervision;
+  const UserScope as_user(machine_.isolation.user);
   if (!unstarted_) machine_.threads.at(machine_.first_id).tracee.move_to_cpu(supervision.cpu());
   auto other = std::make_unique<TracedProgram>(machine_);
   other->unstarted_ = unstarted_;
