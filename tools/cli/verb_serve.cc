@@ -7,10 +7,13 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
+#include <iterator>
 #include <memory>
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
+#include "sim/base/text.h"
 #include "sim/platform/platform.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/fuzz_repros.h"
@@ -42,6 +45,7 @@ struct ServeVerb {
   std::string address = "127.0.0.1";
   uint16_t port = kPort;
   std::string target;
+  std::vector<std::string> allowed_hosts;
   ProgramOptions program;
 
   void execute() const;
@@ -55,9 +59,28 @@ bool knows_more_than_the_page() {
   return !std::all_of(names.begin(), names.end(), is_shipped);
 }
 
-std::string machine_name() {
+std::vector<std::string> machine_names() {
+  const auto text_of = [](const char* path) {
+    std::ifstream file(path);
+    return std::string(std::istreambuf_iterator<char>(file), {});
+  };
   char name[256] = "";
-  return gethostname(name, sizeof name - 1) == 0 ? name : "";
+  if (gethostname(name, sizeof name - 1) != 0) return {};
+  return explorer::names_of_machine(name, text_of("/etc/hosts"), text_of("/etc/resolv.conf"));
+}
+
+std::string new_owner_token() {
+  uint64_t words[2] = {};
+  std::ifstream random("/dev/urandom", std::ios::binary);
+  if (!random.read(reinterpret_cast<char*>(words), sizeof words)) {
+    throw InputError("/dev/urandom", Problem{"", "the file cannot be read", "", ""});
+  }
+  return hex64(words[0]) + hex64(words[1]);
+}
+
+std::string server_url(const std::string& address, uint16_t port) {
+  const std::string host = address.find(':') == address.npos ? address : "[" + address + "]";
+  return "http://" + host + ":" + std::to_string(port) + "/";
 }
 
 // Jobs run in folders of their own, so they get absolute paths.
@@ -80,15 +103,19 @@ void ServeVerb::serve(const std::string& page, const std::string& scenarios) con
     registry.replace(program_binder()(program.bin, program.arguments, program.environment));
     limits.threads = 1;  // only the thread that has started a process can trace it
   }
-  explorer::Site site({page, scenarios, platform::own_executable(), machine_name(),
+  const explorer::Access access{machine_names(), allowed_hosts, new_owner_token()};
+  explorer::Site site({page, scenarios, platform::own_executable(), access,
                        runs_program || knows_more_than_the_page(), ReproOptions().folder,
                        options_for_jobs(program)},
                       registry);
   explorer::HttpServer server(
       address, port, [&](const explorer::Request& request) { return site.start(request); }, limits);
-  const std::string host = address.find(':') == address.npos ? address : "[" + address + "]";
-  write_to(stdout, "http://" + host + ":" + std::to_string(server.port()) + "/ serves " +
-                       scenarios + "; press Ctrl-C to stop\n");
+  const std::string local = address == "0.0.0.0" ? "127.0.0.1" : address == "::" ? "::1" : address;
+  write_to(stdout, server_url(address, server.port()) + " serves " + scenarios +
+                       "; press Ctrl-C to stop\nTo save and start jobs" +
+                       (allowed_hosts.empty() ? " through Docker or a proxy" : "") +
+                       ", open this private address:\n" + server_url(local, server.port()) +
+                       "?token=" + access.token + "\n");
   server.run();
   if (!server.busy()) return;
   // A thread that reads or runs a posted scenario cannot be stopped, except with the process.
@@ -130,6 +157,10 @@ void add_serve_verb(CLI::App& app, int& status) {
   verb->add_option("--listen", options->address,
                    "the address to listen on; default: 127.0.0.1 (this machine only)")
       ->option_text("ADDRESS");
+  verb->add_option("--allow-host", options->allowed_hosts,
+                   "also accept this host name, such as a proxy's; may be repeated")
+      ->allow_extra_args(false)
+      ->option_text("NAME");
   verb->add_option("--write", options->target,
                    "write a static site to this folder instead of serving")
       ->option_text("FOLDER");

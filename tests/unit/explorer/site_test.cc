@@ -38,7 +38,8 @@ class SiteTest : public testing::Test {
     fs::create_symlink(folder_.path("secret.json"), folder_.path("scenarios/link.json"));
     site_ = std::make_unique<Site>(
         Site::Options{folder_.path("page"), folder_.path("scenarios"), test::ordain_program(),
-                      "desk", false, folder_.path("findings")},
+                      Access{names_of_machine("Desk", "", ""), {}, "t0ken"}, false,
+                      folder_.path("findings")},
         builtin_registry());
   }
 
@@ -215,6 +216,53 @@ TEST_F(SiteTest, OthersOnTheNetworkOnlyRead) {
   EXPECT_FALSE(site_->answer(asked).serves);
 }
 
+TEST_F(SiteTest, TheTokenMakesARemoteUserTheOwner) {
+  Request asked = request("PUT", "/scenarios/x.json");
+  asked.from_here = false;
+  asked.if_none_match = "*";
+  asked.body = kPing;
+  asked.cookies = "ordain-8090=t0ken";
+  EXPECT_EQ(site_->answer(asked).status, 204);
+}
+
+TEST_F(SiteTest, PublishesOnlyScenariosLessonsAndTheirDocuments) {
+  fs::create_directory(folder_.path("scenarios/lessons"));
+  const std::map<std::string, std::string> shown{
+      {"broken.json", R"({"protocol": "ping", "nodes": )"},
+      {"mine.md", "# Mine\n```json lesson\n{}\n```\n[terms](two%20words.md#a) [up](../secret.md)"},
+      {"two words.md", "[back](mine.md)"},
+      {"lessons/README.md", "[more](../MORE.md) [key](../key.json)"},
+      {"MORE.md", ""}};
+  const std::map<std::string, std::string> hidden{
+      {"key.json", R"({"private_key": "k"})"},
+      {"database.json", R"({"name": "d", "protocol": "https", "password": "p"})"},
+      {"grades.md", "[see](lessons/exam.md)"},
+      {"lessons/exam.md", "# Exam"}};
+  for (const auto* files : {&shown, &hidden}) {
+    for (const auto& [file, text] : *files) folder_.file("scenarios/" + file, text);
+  }
+  publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("out"));
+  for (const auto* files : {&shown, &hidden}) {
+    for (const auto& [file, text] : *files) {
+      EXPECT_EQ(get("/scenarios/" + file).status, files == &shown ? 200 : 404) << file;
+      EXPECT_EQ(fs::exists(folder_.path("out/scenarios/" + file)), files == &shown) << file;
+    }
+  }
+  EXPECT_EQ(get("/scenarios/index.json").body.find("database"), std::string::npos);
+  EXPECT_EQ(put("/scenarios/draft.json", "{}", "*").status, 204);
+  EXPECT_EQ(get("/scenarios/draft.json").body, "{}");
+}
+
+TEST_F(SiteTest, SavingKeepsTheMode) {
+  const std::string path = folder_.path("scenarios/ping/a.json");
+  for (const auto mode : {fs::perms{0600}, fs::perms{0664}}) {
+    fs::permissions(path, mode);
+    const std::string version = get("/scenarios/ping/a.json").version;
+    EXPECT_EQ(put("/scenarios/ping/a.json", kPing, version).status, 204);
+    EXPECT_EQ(fs::status(path).permissions(), mode);
+  }
+}
+
 // Work is done by the program itself; asked for until it has ended.
 class SiteWork : public SiteTest {
  protected:
@@ -290,7 +338,7 @@ TEST_F(SiteWork, BadQuestionsAreToldWhere) {
 }
 
 TEST_F(SiteTest, CanBeWrittenAsFilesWithTheSameAddresses) {
-  EXPECT_EQ(publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("out")), 3u);
+  EXPECT_EQ(publish(folder_.path("page"), folder_.path("scenarios"), folder_.path("out")), 1u);
   for (const char* file :
        {"index.html", "ordain_core.bin", "scenarios/ping/a.json", "scenarios/index.json"}) {
     EXPECT_EQ(test::read_text(folder_.path("out/" + std::string(file))),

@@ -2,6 +2,7 @@
 // sockets (http.h) is a function from one to the other.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <string>
 
@@ -17,15 +18,21 @@ struct Request {
   std::string if_match;       // the version that a change was made to
   std::string if_none_match;  // the version that is known; "*": any
   std::string body;
-  bool from_here = false;  // from this machine
+  std::string cookies;
+  std::string authorization;
+  uint16_t port = 0;       // on which it arrived
+  bool from_here = false;  // the connection comes from this machine
+  bool forwarded = false;  // it has a header that proxies add
 };
 
 struct Reply {
   int status = 200;
   std::string type;  // of the body; none: text for people
   std::string body;
-  std::string version;  // of what the target names (ETag)
-  bool serves = false;  // tells the page that it may save and have work done
+  std::string version;     // of what the target names (ETag)
+  bool serves = false;     // tells the page that it may save and have work done
+  std::string location{};  // of a redirect
+  std::string cookie{};
 
   // Set in place of everything above where the reply may take long. This function runs on another
   // thread, so it must use only what it owns. The function that it returns gives the reply, on the

@@ -1,6 +1,11 @@
 #include "tools/explorer/server/folder.h"
 
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
 #include <algorithm>
+#include <cstdio>
 #include <fstream>
 #include <iterator>
 
@@ -30,6 +35,32 @@ std::optional<std::string> decoded(std::string_view text) {
     at += 2;
   }
   return out;
+}
+
+// Creates a synced file with the mode and, if possible, the owner of `model`, if that exists.
+bool create_like(const fs::path& model, const fs::path& path, const std::string& text) {
+  struct stat old {};
+  const bool replaces = stat(model.c_str(), &old) == 0;
+  unlink(path.c_str());  // left by a crash
+  const int number =
+      open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, replaces ? 0600 : 0666);
+  std::FILE* file = number < 0 ? nullptr : fdopen(number, "wb");
+  if (file == nullptr) return false;
+  if (replaces) {
+    [[maybe_unused]] const bool keeps_group =
+        fchown(number, old.st_uid, old.st_gid) == 0 || fchown(number, -1, old.st_gid) == 0;
+    fchmod(number, old.st_mode & 0777);
+  }
+  const bool synced = std::fwrite(text.data(), 1, text.size(), file) == text.size() &&
+                      std::fflush(file) == 0 && fsync(number) == 0;
+  return std::fclose(file) == 0 && synced;
+}
+
+void sync_names_in(const fs::path& folder) {
+  const int number = open(folder.c_str(), O_RDONLY | O_CLOEXEC);
+  if (number < 0) return;
+  fsync(number);
+  close(number);
 }
 
 }  // namespace
@@ -84,13 +115,12 @@ bool Folder::write(const std::string& path, const std::string& text) const {
   const fs::file_status there = fs::symlink_status(whole, error);
   if (fs::exists(there) && !fs::is_regular_file(there)) return false;
   const fs::path beside = folder / ("." + plain.filename().string() + ".new");
-  std::ofstream file(beside, std::ios::binary);
-  file << text;
-  file.close();
-  if (file) fs::rename(beside, whole, error);
-  if (file && !error) return true;
-  fs::remove(beside, error);
-  return false;
+  if (!create_like(whole, beside, text) || std::rename(beside.c_str(), whole.c_str()) != 0) {
+    fs::remove(beside, error);
+    return false;
+  }
+  sync_names_in(folder);
+  return true;
 }
 
 std::string version_of(const std::string& text) {

@@ -22,7 +22,8 @@ class Folder {
   // The same for a scenario or lesson, decoded to UTF-8. Throws InputError for one that is too
   // large or is not text.
   std::optional<std::string> read_text(const std::string& path) const;
-  // Whole or not at all; false where the path leads outside or into no folder that exists.
+  // Replaces the file atomically and durably, and keeps its mode. Returns false if the path leads
+  // outside or into a missing folder, or if writing fails.
   bool write(const std::string& path, const std::string& text) const;
 
  private:

@@ -51,6 +51,13 @@ Request request_of(Message&& message, const tcp::endpoint& peer, const tcp::endp
   out.origin = header(http::field::origin);
   out.if_match = header(http::field::if_match);
   out.if_none_match = header(http::field::if_none_match);
+  out.cookies = header(http::field::cookie);
+  out.authorization = header(http::field::authorization);
+  out.port = here.port();
+  for (const char* name : {"Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Host",
+                           "X-Forwarded-Proto", "X-Real-IP"}) {
+    out.forwarded = out.forwarded || message.count(name) > 0;
+  }
   out.from_here = peer.address().is_loopback() || peer.address() == here.address();
   out.body = std::move(message.body());
   return out;
@@ -66,6 +73,8 @@ http::message_generator message_of(Reply&& reply, unsigned version, bool keep_al
   out.set("Cross-Origin-Resource-Policy", "same-origin");
   if (!reply.type.empty()) out.set(http::field::content_type, reply.type);
   if (!reply.version.empty()) out.set(http::field::etag, reply.version);
+  if (!reply.location.empty()) out.set(http::field::location, reply.location);
+  if (!reply.cookie.empty()) out.set(http::field::set_cookie, reply.cookie);
   if (reply.serves) out.set("Ordain-Serves", "save work");
   out.keep_alive(keep_alive);
   if (!head) {

@@ -5,6 +5,7 @@
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
 #include "sim/scenario/json_reader.h"
+#include "tools/explorer/server/public_files.h"
 
 namespace ordain::explorer {
 namespace {
@@ -31,9 +32,10 @@ std::string expected(const Value& scenario) {
 std::string entry(const Folder& folder, const std::string& file) {
   std::string out;
   try {
-    const Value scenario = read_json(folder.read_text(file).value_or(""), file);
+    const std::string text = folder.read_text(file).value_or("");
+    const Value scenario = read_json(text, file);
     const std::string protocol = text_of(scenario, "protocol"), name = text_of(scenario, "name");
-    if (protocol.empty()) return "";
+    if (protocol.empty() || !resembles_scenario(text)) return "";
     JsonWriter json(out);
     json.begin_object();
     json.field("file", file);
@@ -50,13 +52,21 @@ std::string entry(const Folder& folder, const std::string& file) {
   return out;
 }
 
+std::string text_or_empty(const Folder& folder, const std::string& file) {
+  try {
+    return folder.read_text(file).value_or("");
+  } catch (const InputError&) {
+    return "";
+  }
+}
+
 }  // namespace
 
 bool is_scenario_file(const std::string& path) {
   return path.ends_with(".json") && !path.ends_with("schema.json") && path != "index.json";
 }
 
-std::vector<std::string> Shelf::files() const {
+std::vector<std::string> Shelf::candidates() const {
   std::vector<std::string> out;
   std::error_code error;
   fs::recursive_directory_iterator at(folder_.root(), error);
@@ -75,6 +85,47 @@ std::vector<std::string> Shelf::files() const {
   return out;
 }
 
+std::set<std::string> Shelf::documents(const std::vector<std::string>& candidates) const {
+  std::vector<std::string> pending{"lessons/README.md", "lessons/TEACHING.md"};
+  for (const std::string& file : candidates) {
+    if (file.ends_with(".md") && resembles_lesson(text_or_empty(folder_, file))) {
+      pending.push_back(file);
+    }
+  }
+  std::set<std::string> out;
+  while (!pending.empty()) {
+    const std::string file = std::move(pending.back());
+    pending.pop_back();
+    if (!std::binary_search(candidates.begin(), candidates.end(), file)) continue;
+    if (!out.insert(file).second) continue;
+    for (std::string& linked : linked_documents(file, text_or_empty(folder_, file))) {
+      pending.push_back(std::move(linked));
+    }
+  }
+  return out;
+}
+
+std::vector<std::string> Shelf::files() const {
+  std::vector<std::string> out = candidates();
+  const std::set<std::string> texts = documents(out);
+  std::erase_if(out, [&](const std::string& file) {
+    return is_scenario_file(file) ? !resembles_scenario(text_or_empty(folder_, file))
+                                  : !texts.contains(file);
+  });
+  return out;
+}
+
+std::optional<std::string> Shelf::read(const std::string& file) const {
+  if (!file.ends_with(".json") && !file.ends_with(".md")) return std::nullopt;
+  std::optional<std::string> text = folder_.read_text(file);
+  if (!text || file.ends_with("scenario.schema.json") || file.ends_with("trace.schema.json"))
+    return text;
+  const bool is_public = file.ends_with(".json")
+                             ? saved_.contains(file) || resembles_scenario(*text)
+                             : resembles_lesson(*text) || documents(candidates()).contains(file);
+  return is_public ? text : std::nullopt;
+}
+
 const std::string& Shelf::entry_of(const std::string& file) {
   std::error_code error;
   const fs::path path = folder_.root() / file;
@@ -89,7 +140,7 @@ const std::string& Shelf::entry_of(const std::string& file) {
 
 std::string Shelf::index() {
   std::string out;
-  for (const std::string& file : files()) {
+  for (const std::string& file : candidates()) {
     if (!is_scenario_file(file)) continue;
     const std::string& entry = entry_of(file);
     if (!entry.empty()) out += (out.empty() ? "" : ",\n") + entry;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <vector>
 
 #include "tools/explorer/server/folder.h"
@@ -16,8 +17,13 @@ class Shelf {
   const Folder& folder() const { return folder_; }
   // Of each scenario: file, name, about, protocol and what it expects, as a JSON list.
   std::string index();
-  // Scenarios and the texts beside them, sorted: what a page may read.
+  // Returns the published files, sorted: scenarios, lessons, the lessons' README.md and
+  // TEACHING.md, and the documents that these link to.
   std::vector<std::string> files() const;
+  // Like Folder::read_text(), but returns nothing for a file that is not published.
+  std::optional<std::string> read(const std::string& file) const;
+  // Lets read() return a file that the editor has saved, however incomplete it is.
+  void note_saved(const std::string& file) { saved_.insert(file); }
 
  private:
   struct Known {
@@ -26,9 +32,12 @@ class Shelf {
     std::string entry;  // empty: no scenario
   };
   const std::string& entry_of(const std::string& file);
+  std::vector<std::string> candidates() const;
+  std::set<std::string> documents(const std::vector<std::string>& candidates) const;
 
   Folder folder_;
   std::map<std::string, Known> known_;
+  std::set<std::string> saved_;
 };
 
 bool is_scenario_file(const std::string& path);  // by its name

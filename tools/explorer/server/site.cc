@@ -4,7 +4,6 @@
 #include "sim/base/text_encoding.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/explorer/failure.h"
-#include "tools/explorer/server/guard.h"
 
 namespace ordain::explorer {
 namespace {
@@ -20,6 +19,11 @@ void say_in_head(std::string& page) {
   constexpr std::string_view kHeadEnds = "</head>";
   const size_t head = page.find(kHeadEnds);
   page.insert(head == page.npos ? 0 : head, "<meta name=\"ordain-core\" content=\"served\">\n");
+}
+
+Reply owner_only(const std::string& action) {
+  return failed(403, "only the server's owner can " + action +
+                         "; open the address with the token that `ordain serve` printed");
 }
 
 Reply not_allowed() { return failed(405, "method not allowed"); }
@@ -51,7 +55,7 @@ std::string type_of(const std::string& path) {
 }
 
 Site::Site(const Options& options, const Registry& registry)
-    : machine_(options.machine),
+    : guard_(options.access),
       page_(options.page),
       shelf_(options.scenarios),
       findings_(options.findings),
@@ -60,7 +64,7 @@ Site::Site(const Options& options, const Registry& registry)
 }
 
 Reply Site::start(const Request& request) {
-  if (const std::optional<Reply> refused = refuse(request, machine_)) return *refused;
+  if (const std::optional<Reply> early = guard_.intercept(request)) return *early;
   const std::optional<std::string> path = path_of(request.target);
   if (!path) return failed(404, "not found");
   if (*path == kTasks || path->starts_with("tasks/")) return work(*path, request);
@@ -75,22 +79,21 @@ Reply Site::read(const std::string& path, const Request& request) {
   if (path == "scenarios/index.json") {
     text = shelf_.index();
   } else if (path.starts_with(kFindings)) {
-    if (!request.from_here)
-      return failed(403, "saved failures are available only on the server's own machine");
+    if (!guard_.is_owner(request)) return owner_only("see saved failures");
     const std::string file = path.substr(kFindings.size());
     text = file == "index.json" ? findings_.index() : findings_.read(file);
   } else if (!path.starts_with(kScenarios)) {
     text = page_.read(path);
-  } else if (path.ends_with(".json") || path.ends_with(".md")) {
+  } else {
     try {
-      text = shelf_.folder().read_text(path.substr(kScenarios.size()));
+      text = shelf_.read(path.substr(kScenarios.size()));
     } catch (const InputError& error) {
       return unprocessable(error);
     }
   }
   if (!text) return failed(404, "not found: " + path);
   if (cores_ && path == "index.html") say_in_head(*text);
-  Reply out{200, type_of(path), std::move(*text), "", request.from_here};
+  Reply out{200, type_of(path), std::move(*text), "", guard_.is_owner(request)};
   out.version = version_of(out.body);
   if (request.if_none_match != out.version) return out;
   out.status = 304;
@@ -101,8 +104,7 @@ Reply Site::read(const std::string& path, const Request& request) {
 // A scenario may have mistakes, as whoever edits it has not finished; what is no JSON at all would
 // be lost to the index.
 Reply Site::save(const std::string& path, const Request& request) {
-  if (!request.from_here)
-    return failed(403, "files can be saved only from the server's own machine");
+  if (!guard_.is_owner(request)) return owner_only("save files");
   if (!is_scenario_file(path)) return failed(403, "only scenarios can be saved: NAME.json");
   std::string saved;  // as read() will serve it
   try {
@@ -115,17 +117,17 @@ Reply Site::save(const std::string& path, const Request& request) {
     return unprocessable(error);
   }
   if (!shelf_.folder().write(path, request.body)) return failed(403, path + " cannot be written");
+  shelf_.note_saved(path);
   return {204, "", "", version_of(saved), true};
 }
 
 Reply Site::simulate(const std::string& path, const Request& request) {
-  if (request.from_here) return cores_->start(path, request);
-  return failed(403, "this project's protocols can be run only from the server's own machine");
+  if (!guard_.is_owner(request)) return owner_only("run this project's protocols");
+  return cores_->start(path, request);
 }
 
 Reply Site::work(const std::string& path, const Request& request) {
-  if (!request.from_here)
-    return failed(403, "jobs can be started only from the server's own machine");
+  if (!guard_.is_owner(request)) return owner_only("start jobs");
   std::string number = path.substr(std::min(path.size(), kTasks.size() + 1));
   if (const size_t told = number.find(kTold); told != number.npos && request.method == "GET") {
     return work_.told(number.substr(0, told), number.substr(told + kTold.size()));

@@ -15,6 +15,7 @@
 #include "tools/explorer/server/cores.h"
 #include "tools/explorer/server/exchange.h"
 #include "tools/explorer/server/findings.h"
+#include "tools/explorer/server/guard.h"
 #include "tools/explorer/server/shelf.h"
 #include "tools/explorer/server/work.h"
 
@@ -25,8 +26,8 @@ class Site {
   struct Options {
     std::filesystem::path page;
     std::filesystem::path scenarios;
-    std::filesystem::path program;        // `ordain`, which does the work
-    std::string machine;                  // its name on the network
+    std::filesystem::path program;  // `ordain`, which does the work
+    Access access;
     bool own_protocols = false;           // which the page's core does not know
     std::filesystem::path findings = {};  // where campaigns save failures
     // The options that name the user's program, for jobs. No request supplies or sees them.
@@ -44,7 +45,7 @@ class Site {
   Reply work(const std::string& path, const Request& request);
   Reply simulate(const std::string& path, const Request& request);
 
-  std::string machine_;
+  Guard guard_;
   Folder page_;
   Shelf shelf_;
   Findings findings_;

@@ -7,14 +7,14 @@ import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
 import {copied, kProgram, kRoot, Reader} from './browser';
 
 const home = mkdtempSync(join(tmpdir(), 'ordain-')), folder = join(home, 'scenarios');
-let reader: Reader, server: ChildProcess, url = '';
+let reader: Reader, server: ChildProcess, url = '', printed = '';
 beforeAll(async () => {
   mkdirSync(join(folder, 'lessons'), {recursive: true});
   writeFileSync(join(folder, 'lessons/README.md'), 'No lessons yet.');
   for (const file of ['raft/swarm.json', 'ping/happy.json', 'mutants/raft/dup_votes.json'])
     copyFileSync(join(kRoot, 'scenarios', file), join(folder, basename(file)));
   server = spawn(kProgram, ['serve', folder, '--port', '0'], {cwd: home, stdio: ['ignore', 'pipe', 'inherit']});
-  for await (const said of server.stdout!) if ((url = /http:\S+/.exec(String(said))?.[0] ?? '')) break;
+  for await (const said of server.stdout!) if ((url = /http:\S+/.exec((printed = String(said)))?.[0] ?? '')) break;
   reader = await Reader.start();
 });
 afterAll(async () => {
@@ -34,6 +34,16 @@ it('saves a scenario beside the others, and runs it', async () => {
   await page.getByRole('button', {name: 'Run', exact: true}).click();
   await page.waitForURL(/scenario=mine\.json/);
   await page.locator('.say').waitFor();
+});
+
+it('makes a reader behind a proxy the owner once the token is opened', async () => {
+  const page = await reader.open('#/edit?scenario=swarm.json', {url});
+  await page.setExtraHTTPHeaders({'X-Forwarded-For': '192.0.2.1'});
+  const isOwner = () => page.evaluate(async () => (await fetch('scenarios/index.json', {cache: 'no-store'})).headers.has('Ordain-Serves'));
+  expect(await isOwner()).toBe(false);
+  await page.goto(`${/http:\S+token=\w+/.exec(printed)![0]}#/edit?scenario=happy.json`);
+  expect(await isOwner()).toBe(true);
+  expect(page.url()).toContain(`${url}#/edit?scenario=happy.json`);
 });
 
 it('has a campaign run by the program, and opens what it finds', async () => {
