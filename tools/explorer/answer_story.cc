@@ -38,7 +38,10 @@ void write_story(OpenedRun& run, std::string& text, uint32_t first_step) {
       moments.push_back(std::move(*moment));
     }
   });
+  // A frequent milestone, such as a deadlock's victim, still shows the first few times.
+  std::map<std::string_view, uint64_t> milestones;
   for (Moment& moment : moments) {
+    if (moment.weight == 3 && ++milestones[moment.fact] <= kFew) continue;
     if (!moment.fact.empty() && times[moment.fact] > kFew) moment.weight = 1;
   }
   for (const Violation& violation : run.result().violations) {

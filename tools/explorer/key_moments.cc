@@ -1,89 +1,261 @@
 #include "tools/explorer/key_moments.h"
 
 #include <algorithm>
+#include <climits>
+#include <map>
 #include <set>
+#include <utility>
 
+#include "sim/base/text.h"
 #include "sim/core/vector_clock.h"
+#include "sim/run/export/event_text.h"
+#include "tools/api/run_steps.h"
+#include "tools/explorer/subjects.h"
 
 namespace ordain::explorer {
 namespace {
 
-constexpr size_t kMost = 4;         // beside the violation
-constexpr size_t kCandidates = 40;  // looked at beside turns; most kinds of facts are not told
+constexpr size_t kMostKeyMoments = 7;          // besides the violation
+constexpr uint64_t kKeyEventWindow = 100'000;  // events before the violation
 
-// The numbers of those facts that are turns of the story, such as a new leader.
-std::set<uint16_t> turns_of(const OpenedRun& run) {
-  const std::vector<std::string>& words = run.columns().words();
-  std::set<uint16_t> out;
-  for (uint16_t group = 0; group < run.scenario().groups.size(); ++group) {
-    for (const FactType* type : run.protocol(group).turns) {
-      const auto found = std::find(words.begin(), words.end(), type->name);
-      if (found != words.end()) out.insert(static_cast<uint16_t>(found - words.begin()));
+// The points that make up an event's relevance.
+constexpr int kFirstSubject = 8, kOtherSubject = 3, kNamedNode = 2, kFaultOrMilestone = 3,
+              kFaultOnNamedNode = 3, kFirstOfItsKind = 1, kInCausalPast = 1, kFrequentFact = -1,
+              kWithoutSentence = -7, kOtherGroup = -3, kRepeatedTopic = -3, kLeastRelevance = 2;
+
+// Returns, for each event from `first` to `last`, whether it happened before `last`.
+std::vector<bool> causal_past_of(const EventColumns& events, uint64_t first, uint64_t last) {
+  // A violation without a node, such as a missed goal, follows everything.
+  std::vector<bool> node_is_past(0x10000, events.nodes()[last] == EventColumns::kNobody);
+  std::vector<bool> out(last + 1 - first);
+  node_is_past[events.nodes()[last]] = true;
+  for (uint64_t at = last + 1; at-- > first;) {
+    const uint16_t node = events.nodes()[at];
+    if (out[at - first]) node_is_past[node] = true;
+    if (!node_is_past[node] && node != EventColumns::kNobody) continue;
+    out[at - first] = true;
+    const uint32_t send = events.pairs()[at];
+    const bool arrives = static_cast<EventKind>(events.kinds()[at]) == EventKind::deliver;
+    if (arrives && send != MessageFates::kNone && send >= first) out[send - first] = true;
+  }
+  return out;
+}
+
+// Timelines omit these facts of Raft and of students' programs, because they are frequent.
+std::string frequent_fact_predicate(const TraceEvent& event, const Names& names) {
+  const FactType& type = *event.fact.type;
+  const auto is = [&](std::string_view name, std::string_view first, std::string_view second) {
+    return type.name == name && type.field_names[0] == first &&
+           (second.empty() || type.field_names[1] == second);
+  };
+  const std::string number = std::to_string(event.fact.words[0]);
+  if (is("appended", "index", "term")) {
+    return "appends entry " + number + " of term " + std::to_string(event.fact.words[1]);
+  }
+  if (!is("voted", "term", "candidate")) return "";
+  const std::string fields = unnamed_event_text(event, names);
+  return "votes for " + fields.substr(fields.rfind('=') + 1) + " in term " + number;
+}
+
+struct KeyCandidate {
+  Moment moment;
+  std::string topic;  // a second event of one topic adds less
+  int relevance = 0;
+  bool may_stand_alone = true;  // false: it is shown only for a mutant's step
+};
+
+// Gives each event of the window a sentence and a relevance.
+class KeyCandidates {
+ public:
+  KeyCandidates(const OpenedRun& run, const Violation& violation)
+      : run_(run), violation_(violation), narrator_(run.names(), run.phrases()) {
+    std::string first_noun;  // two indexes in one reason are equally important
+    std::set<std::string> nodes;
+    for (NodeId node(0); node.value < run.nodes(); ++node.value) nodes.insert(name(node));
+    if (violation.node.valid()) named_nodes_.insert(name(violation.node));
+    for (const std::string& subject : subjects_of(violation.reason)) {
+      if (nodes.contains(subject)) {
+        named_nodes_.insert(subject);
+      } else if (subject.starts_with('#')) {
+        values_.insert(subject);
+      } else {
+        const std::string noun = subject.substr(0, subject.find(' '));
+        if (subjects_.empty()) first_noun = noun;
+        subjects_.emplace(subject, noun == first_noun ? kFirstSubject : kOtherSubject);
+      }
     }
   }
-  return out;
-}
 
-// Backwards from the violation: an event led to it if its node later did something that did, or if
-// the message that it sent was heard by something that did. Of these the latest turns, and the
-// latest of every other kind on each node.
-std::vector<uint32_t> latest(const EventColumns& events, uint64_t violation,
-                             const std::set<uint16_t>& turns) {
-  const uint64_t last = std::min<uint64_t>(violation, events.size() - 1);
-  // By node: all that it did before. Of what is no node's doing, everything is the past.
-  std::vector<bool> in_past(0x10000, events.nodes()[last] == EventColumns::kNobody);
-  std::vector<bool> heard(events.size());
-  std::set<std::tuple<uint8_t, uint16_t, uint16_t>> kinds;
-  std::vector<uint32_t> out;
-  size_t turned = 0;
-  in_past[events.nodes()[last]] = true;
-  for (auto at = static_cast<uint32_t>(last + 1); at-- > 0 && out.size() < kCandidates + kMost;) {
-    const auto kind = static_cast<EventKind>(events.kinds()[at]);
-    const uint16_t node = events.nodes()[at];
-    const bool faulty = !is_node_event(kind) && !is_message_event(kind);
-    if (heard[at]) in_past[node] = true;
-    if (!faulty && !in_past[node]) continue;
-    const uint32_t pair = events.pairs()[at];
-    if (kind == EventKind::deliver && pair != MessageFates::kNone) heard[pair] = true;
-    if (is_message_event(kind) || kind == EventKind::timer) continue;
-    const uint16_t what = events.whats()[at];
-    const bool turn = kind == EventKind::fact && turns.count(what) > 0;
-    const bool taken = turn ? turned < kMost
-                            : out.size() - turned < kCandidates &&
-                                  kinds.emplace(events.kinds()[at], node, what).second;
-    if (taken) out.push_back(at);
-    if (taken && turn) ++turned;
+  void take(const TraceEvent& event, uint32_t step, bool in_past, bool in_mutant_step) {
+    const bool begins_step = std::exchange(step_, step) != step;
+    const bool is_fact = event.kind == EventKind::fact;
+    const bool explains_mutant = in_mutant_step && (begins_step || is_fact);
+    const bool is_wanted = explains_mutant || (is_fact && has_subject(event.fact));
+    std::optional<TimelineEntry> entry =
+        narrator_.entry(event, is_wanted ? Importance::detail : Importance::routine);
+    if (!entry || (event.kind == EventKind::deliver && !explains_mutant)) return;
+
+    int relevance = in_past ? kInCausalPast : 0;
+    if (is_fact && entry->importance == Importance::detail) {
+      const std::string predicate = frequent_fact_predicate(event, run_.names());
+      entry->text =
+          predicate.empty() ? without_hashes(entry->text) : name(event.node) + " " + predicate;
+      relevance += predicate.empty() ? kWithoutSentence : kFrequentFact;
+    }
+    const int about = subject_points(*entry);
+    KeyCandidate out{
+        run_.narrator()
+            .moment(event, step)
+            .value_or(Moment{event.number, step, event.time, event.node, enum_name(event.kind),
+                             is_fact ? entry->topic : "", entry->text, "", 2}),
+        is_fact ? std::string(entry->topic) : std::string(enum_name(event.kind)),
+        relevance + about + place_points(*entry),
+        is_fact || entry->importance > Importance::routine || about > 0};
+    if (event.kind == EventKind::deliver) out.may_stand_alone = false;
+    if (is_fact && about > 0 && !in_mutant_step) note_repetition(out);
+    all.push_back(std::move(out));
+  }
+
+  std::vector<KeyCandidate> all;
+
+ private:
+  std::string name(NodeId node) const { return run_.names().node(node); }
+
+  static std::string without_hashes(std::string text) {
+    for (size_t at = 0; (at = text.find("hash=")) != std::string::npos;) {
+      const size_t begin = text.rfind(' ', at);
+      text.erase(begin, text.find(' ', at) - begin);
+    }
+    return text;
+  }
+
+  bool has_subject(const Fact& fact) const {
+    for (uint32_t i = 0; i < fact.type->fields; ++i) {
+      const std::string_view field = fact.type->field_names[i];
+      const std::string noun(field == "slot" ? "index" : field);
+      if (subjects_.contains(noun + " " + std::to_string(fact.words[i]))) return true;
+    }
+    return false;
+  }
+
+  // A number without a noun can only be the value of an operation.
+  int subject_points(const TimelineEntry& entry) const {
+    int points = 0;
+    const std::string sentence = entry.text.substr(0, entry.text.find(" (\""));  // no fault's name
+    for (const std::string& subject : subjects_of(sentence)) {
+      const auto found = subjects_.find(subject);
+      if (found != subjects_.end()) points += found->second;
+      if (entry.kind == EventKind::operation && points > 0 && values_.contains(subject)) {
+        points += kOtherSubject;
+      }
+    }
+    return points;
+  }
+
+  int place_points(const TimelineEntry& entry) const {
+    const bool is_routine = is_recovery(entry.kind) || entry.topic == kLivenessStopTopic;
+    int points = entry.importance == Importance::major && !is_routine ? kFaultOrMilestone : 0;
+    if (!entry.node.valid()) return points;
+    if (named_nodes_.contains(name(entry.node))) {
+      points += kNamedNode + (points > 0 && entry.kind != EventKind::fact ? kFaultOnNamedNode : 0);
+    }
+    return points + (run_.names().groups().of(entry.node) == violation_.group ? 0 : kOtherGroup);
+  }
+
+  // Of the nodes that report one fact, such as the replicas of an entry, the first and the last
+  // are enough.
+  void note_repetition(KeyCandidate& candidate) {
+    const std::string node = name(candidate.moment.node);
+    Reports& reports = reports_[candidate.moment.text.substr(node.size())];
+    if (std::find(reports.nodes.begin(), reports.nodes.end(), node) != reports.nodes.end()) return;
+    if (reports.nodes.empty()) {
+      candidate.relevance += kFirstOfItsKind;
+    } else {
+      if (reports.nodes.size() > 1) all[reports.latest].may_stand_alone = false;
+      candidate.moment.text += ", as " + shortened(join(reports.nodes, ", "), 40) + " did";
+      candidate.topic += " again";
+    }
+    reports.nodes.push_back(node);
+    reports.latest = all.size();
+  }
+
+  struct Reports {
+    std::vector<std::string> nodes;
+    size_t latest = 0;  // in `all`
+  };
+  const OpenedRun& run_;
+  const Violation& violation_;
+  ordain::Narrator narrator_;
+  std::map<std::string, int> subjects_;  // with their points
+  std::set<std::string> named_nodes_, values_;
+  std::map<std::string, Reports> reports_;  // by the sentence after the node's name
+  std::optional<uint32_t> step_;
+};
+
+// This simulates the run twice more, so a long run does without it.
+std::set<uint32_t> mutant_steps_of(const OpenedRun& run, const Violation& violation) {
+  std::set<uint32_t> out;
+  if (violation.event > kKeyEventWindow) return out;
+  for (const api::MutantActivity& activity : api::find_mutant_activity(
+           run.registry(), run.scenario(), run.spec(), run.seed(), violation.time)) {
+    for (const PlantedStep& planted : activity.steps) out.insert(planted.step);
   }
   return out;
 }
 
-// What turned the story, then what went wrong, then the other facts. That something was well again
-// says least.
-int rank(const Moment& moment) {
-  if (!moment.fact.empty()) return moment.weight > 2 ? 0 : 2;
-  static const std::set<std::string_view> better = {
-      enum_name(EventKind::start), enum_name(EventKind::resume), enum_name(EventKind::heal),
-      enum_name(EventKind::release), enum_name(EventKind::phase)};
-  return better.count(moment.kind) > 0 ? 3 : 1;
+// Returns the most relevant candidate that `fits`, and the latest of equal ones, or null.
+template <class Fits>
+const KeyCandidate* most_relevant(const std::vector<KeyCandidate>& candidates, const Fits& fits) {
+  const KeyCandidate* best = nullptr;
+  for (const KeyCandidate& one : candidates) {
+    if ((best == nullptr || one.relevance >= best->relevance) && fits(one)) best = &one;
+  }
+  return best;
 }
 
 }  // namespace
 
 std::vector<Moment> key_moments(OpenedRun& run, const Violation& violation) {
+  const uint64_t last = std::min<uint64_t>(violation.event, run.columns().size() - 1);
+  const uint64_t first = last - std::min(last, kKeyEventWindow);
+  const std::vector<bool> past = causal_past_of(run.columns(), first, last);
+  const std::set<uint32_t> mutant_steps = mutant_steps_of(run, violation);
+  KeyCandidates candidates(run, violation);
+  run.timeline().replay(
+      run.step_of(first), run.step_of(last), [&](const World& world, uint32_t step) {
+        for (const TraceEvent& event : world.trace().events()) {
+          if (event.number < first || event.number > last) continue;
+          candidates.take(event, step, past[event.number - first], mutant_steps.contains(step));
+        }
+      });
+
   std::vector<Moment> out;
-  for (const uint32_t at : latest(run.columns(), violation.event, turns_of(run))) {
-    const uint32_t step = run.step_of(at);
-    run.timeline().replay(step, step, [&](const World& world, uint32_t) {
-      for (const TraceEvent& event : world.trace().events()) {
-        if (event.number != at) continue;
-        if (std::optional<Moment> moment = run.narrator().moment(event, step))
-          out.push_back(*moment);
-      }
+  std::set<uint32_t> shown_steps{run.step_of(violation.event)};  // each has one marker
+  const auto show = [&](const KeyCandidate& chosen) {
+    out.push_back(chosen.moment);
+    shown_steps.insert(chosen.moment.step);
+    for (KeyCandidate& other : candidates.all) {
+      if (other.topic == chosen.topic) other.relevance += kRepeatedTopic;
+    }
+  };
+  // A second faulty step is shown only if it concerns the violation's first subject.
+  for (const int least : {INT_MIN, kFirstSubject}) {
+    const KeyCandidate* cause = most_relevant(candidates.all, [&](const KeyCandidate& one) {
+      return mutant_steps.contains(one.moment.step) && one.relevance >= least &&
+             (out.empty() || !shown_steps.contains(one.moment.step));
     });
+    if (cause == nullptr) break;
+    show(*cause);
+    out.back().text += " (the mutant takes effect here)";
   }
-  std::stable_sort(out.begin(), out.end(),
-                   [](const Moment& a, const Moment& b) { return rank(a) < rank(b); });
-  out.resize(std::min(out.size(), kMost));
+  while (out.size() < kMostKeyMoments) {
+    const KeyCandidate* next = most_relevant(candidates.all, [&](const KeyCandidate& one) {
+      return one.may_stand_alone && one.relevance >= kLeastRelevance &&
+             !shown_steps.contains(one.moment.step);
+    });
+    if (next == nullptr) break;
+    show(*next);
+  }
   std::sort(out.begin(), out.end(),
             [](const Moment& a, const Moment& b) { return a.event < b.event; });
   out.push_back(moment_of(violation, run.step_of(violation.event)));

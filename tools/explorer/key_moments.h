@@ -1,5 +1,7 @@
-// The few events behind a violation that a person should see: of what led to it (its causal past,
-// Lamport 1978), the latest of each kind on each node that the story tells.
+// Chooses the few events that explain a violation: the step in which a mutant took effect, and the
+// facts, operations and faults that concern the entry, term, transaction, key or node that the
+// violation names. The causal past (Lamport 1978) is only a hint: in Raft's Figure 8, the wrong
+// commit never reaches the leader that overwrites the entry.
 #pragma once
 
 #include <vector>

@@ -25,6 +25,7 @@ class OpenedRun {
   OpenedRun(const OpenedRun&) = delete;
   OpenedRun& operator=(const OpenedRun&) = delete;
 
+  const Registry& registry() const { return registry_; }
   const Scenario& scenario() const { return scenario_; }
   uint64_t seed() const { return seed_; }
   const RunSpec& spec() const { return spec_; }

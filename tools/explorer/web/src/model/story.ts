@@ -29,10 +29,17 @@ export function leading(run: Run, family: Family, step: number, playing: boolean
     const said = family.broken?.(broken) ?? {text: sentence(broken.reason), why: sentence(broken.about)};
     return {...said, time: broken.time_ns, violated: violated(broken.property)};
   }
+  // The run's last step may have no event, and then the player stops before it.
+  const verdict = step >= run.lastStep ? last(run.story, m => m.kind === 'verdict') : undefined;
   const own = family.says?.(run, run.timeOf(step));
-  if (own) return {...own, time: run.timeOf(step)};
+  if (own) {
+    const why = verdict ? `${own.why ? `${prose(own.why)} ` : ''}${sentence(verdict.text)}` : own.why;
+    return {...own, why, time: run.timeOf(step)};
+  }
+  if (verdict) return {text: sentence(verdict.text), time: verdict.time_ns};
   if (!now) return {text: title(run.opened.name), why: run.opened.about, time: 0};
-  return {text: sentence(now.text), why: now.why, time: now.time_ns};
+  const phase = last(run.story, m => m.kind === 'phase' && m.step === now.step && m !== now);
+  return {text: sentence(now.text), why: phase ? sentence(phase.text) : now.why, time: now.time_ns};
 }
 
 function last<T extends {step: number}>(items: T[], fits: (item: T) => boolean): T | undefined {
