@@ -104,10 +104,10 @@ void ServeVerb::serve(const std::string& page, const std::string& scenarios) con
     limits.threads = 1;  // only the thread that has started a process can trace it
   }
   const explorer::Access access{machine_names(), allowed_hosts, new_owner_token()};
-  explorer::Site site({page, scenarios, platform::own_executable(), access,
-                       runs_program || knows_more_than_the_page(), ReproOptions().folder,
-                       options_for_jobs(program)},
-                      registry);
+  explorer::Site site(
+      {page, scenarios, platform::own_executable(), "", runs_program || knows_more_than_the_page(),
+       ReproOptions().folder, options_for_jobs(program), access},
+      registry);
   explorer::HttpServer server(
       address, port, [&](const explorer::Request& request) { return site.start(request); }, limits);
   const std::string local = address == "0.0.0.0" ? "127.0.0.1" : address == "::" ? "::1" : address;

@@ -24,7 +24,7 @@ class CoresTest : public testing::Test {
     folder_.file("core.js", "</head>");
   }
   Site site(bool own_protocols) {
-    return {{folder_.path("."), folder_.path("."), test::ordain_program(), {}, own_protocols},
+    return {{folder_.path("."), folder_.path("."), test::ordain_program(), "desk", own_protocols},
             builtin_registry()};
   }
   static Request request(const std::string& method, const std::string& target,

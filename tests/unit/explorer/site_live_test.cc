@@ -35,10 +35,9 @@ class SiteLive : public testing::Test {
  protected:
   SiteLive() {
     fs::create_directory(folder_.path("page"));
-    site_.emplace(
-        Site::Options{
-            folder_.path("page"), test::source_dir() + "/scenarios", test::ordain_program(), {}},
-        builtin_registry());
+    site_.emplace(Site::Options{folder_.path("page"), test::source_dir() + "/scenarios",
+                                test::ordain_program(), "desk"},
+                  builtin_registry());
   }
 
   Reply ask(const std::string& method, const std::string& target, const std::string& body = "",

@@ -36,11 +36,15 @@ class SiteTest : public testing::Test {
     folder_.file("scenarios/notes.json", "[1, 2");
     folder_.file("scenarios/.git/config.json", kPing);
     fs::create_symlink(folder_.path("secret.json"), folder_.path("scenarios/link.json"));
-    site_ = std::make_unique<Site>(
-        Site::Options{folder_.path("page"), folder_.path("scenarios"), test::ordain_program(),
-                      Access{names_of_machine("Desk", "", ""), {}, "t0ken"}, false,
-                      folder_.path("findings")},
-        builtin_registry());
+    site_ = std::make_unique<Site>(Site::Options{folder_.path("page"),
+                                                 folder_.path("scenarios"),
+                                                 test::ordain_program(),
+                                                 "Desk",
+                                                 false,
+                                                 folder_.path("findings"),
+                                                 {},
+                                                 Access{.token = "t0ken"}},
+                                   builtin_registry());
   }
 
   static Request request(const std::string& method, const std::string& target) {

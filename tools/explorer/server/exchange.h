@@ -18,11 +18,11 @@ struct Request {
   std::string if_match;       // the version that a change was made to
   std::string if_none_match;  // the version that is known; "*": any
   std::string body;
-  std::string cookies;
-  std::string authorization;
-  uint16_t port = 0;       // on which it arrived
   bool from_here = false;  // the connection comes from this machine
   bool forwarded = false;  // it has a header that proxies add
+  uint16_t port = 0;       // on which it arrived
+  std::string cookies{};
+  std::string authorization{};
 };
 
 struct Reply {

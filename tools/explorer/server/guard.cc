@@ -73,7 +73,8 @@ std::string checked_host(const std::string& given) {
 
 }  // namespace
 
-Guard::Guard(Access access) : access_(std::move(access)) {
+Guard::Guard(Access access, const std::string& machine) : access_(std::move(access)) {
+  access_.own_names.push_back(machine);
   for (std::string& host : access_.allowed_hosts) host = checked_host(host);
 }
 

@@ -23,7 +23,8 @@ struct Access {
 
 class Guard {
  public:
-  explicit Guard(Access access);  // throws InputError for a malformed host
+  // Also accepts the name `machine`. Throws InputError for a malformed host.
+  explicit Guard(Access access, const std::string& machine = "");
 
   // Returns the refusal of a request, or the redirect that turns "/?token=..." into a cookie.
   std::optional<Reply> intercept(const Request& request) const;
@@ -36,6 +37,11 @@ class Guard {
 
   Access access_;
 };
+
+// Returns the refusal of a request to a server that has one name and no token, or nothing.
+inline std::optional<Reply> refuse(const Request& request, const std::string& machine) {
+  return Guard({}, machine).intercept(request);
+}
 
 // Returns the names of the machine `hostname`, given the texts of /etc/hosts and /etc/resolv.conf.
 // Asks no name server, which can take many seconds without a network.

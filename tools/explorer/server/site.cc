@@ -55,7 +55,7 @@ std::string type_of(const std::string& path) {
 }
 
 Site::Site(const Options& options, const Registry& registry)
-    : guard_(options.access),
+    : guard_(options.access, options.machine),
       page_(options.page),
       shelf_(options.scenarios),
       findings_(options.findings),

@@ -26,12 +26,13 @@ class Site {
   struct Options {
     std::filesystem::path page;
     std::filesystem::path scenarios;
-    std::filesystem::path program;  // `ordain`, which does the work
-    Access access;
+    std::filesystem::path program;        // `ordain`, which does the work
+    std::string machine;                  // its name on the network
     bool own_protocols = false;           // which the page's core does not know
     std::filesystem::path findings = {};  // where campaigns save failures
     // The options that name the user's program, for jobs. No request supplies or sees them.
     std::vector<std::string> program_options = {};
+    Access access = {};  // further names, and the owner's token
   };
   Site(const Options& options, const Registry& registry);  // throws InputError
 
