@@ -74,7 +74,8 @@ std::string checked_host(const std::string& given) {
 }  // namespace
 
 Guard::Guard(Access access, const std::string& machine) : access_(std::move(access)) {
-  access_.own_names.push_back(machine);
+  for (const std::string& name : names_of_machine(machine, "", ""))
+    access_.own_names.push_back(name);
   for (std::string& host : access_.allowed_hosts) host = checked_host(host);
 }
 
