@@ -129,6 +129,10 @@ class Families(unittest.TestCase):
         for words in (["test", "--help"], ["replay", "x.json", "--bin", "/bin/sh"]):
             self.assertEqual(self.families(*words), "maelstrom")
 
+    def test_labs_add_the_grader(self):
+        for words in (["lab", "list"], ["grade", "lab.json", "--bin", "node"]):
+            self.assertEqual(self.families(*words), "maelstrom labs")
+
     def test_adds_up_files_and_takes_everything_in_doubt(self):
         self.assertEqual(self.families("fuzz", "rdd/swarm.json", "paxos/swarm.json"), "paxos rdd")
         for words in (["serve"], ["fuzz", "raft"], ["run", "x.json", "--set", "/protocol=paxos"]):

@@ -54,7 +54,8 @@ const std::map<std::string, std::vector<std::string>>& arrows() {
       {"tools/live", {"tools/api"}},
       {"tools/new", {"tools/files"}},
       {"tools/programs", {"tools/report", "tools/runner", "protocols/maelstrom"}},
-      {"tools/cli", {"tools/explorer", "tools/live", "tools/programs", "tools/new", "protocols"}},
+      {"tools/grader", {"tools/programs", "tools/new"}},
+      {"tools/cli", {"tools/explorer", "tools/live", "tools/grader", "protocols"}},
       {"tools/library", {"tools/cli", "protocols/kv"}},
       {"tools/wasm", {"tools/explorer", "protocols"}},
   };
@@ -75,7 +76,7 @@ const std::vector<Library>& libraries() {
   static const std::vector<Library> table{
       {"boost/asio", {"tools/explorer/", "tools/live/"}},
       {"boost/beast", {"tools/explorer/", "tools/process/gunzip.cc"}},
-      {"boost/crc", {"tools/process/gunzip.cc"}},
+      {"boost/crc", {"tools/process/gunzip.cc", "tools/grader/zip.cc"}},
       {"boost/describe", {"sim/", "protocols/", "tools/"}},
       {"boost/mp11", {"sim/", "protocols/", "tools/"}},
       {"CLI/", {"tools/cli/"}},

@@ -35,7 +35,7 @@ const CLI::App* verb_named(const CLI::App& app, const std::string& name) {
 
 Problem unknown_verb(const CLI::App& app, const std::string& word) {
   const std::vector<std::string> verbs = verbs_of(app);
-  if (word == "test" || word == "serve" || word == "live") {
+  if (word == "test" || word == "serve" || word == "live" || word == "lab" || word == "grade") {
     return {"", "this build has no subcommand \"" + word + "\"", "",
             "build with -DORDAIN_WHOLE=ON"};
   }

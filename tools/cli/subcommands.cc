@@ -29,6 +29,11 @@
 #include "tools/programs/binding.h"
 #endif
 
+#ifdef ORDAIN_LABS
+#include "tools/cli/verb_grade.h"
+#include "tools/cli/verb_lab.h"
+#endif
+
 namespace ordain::cli {
 
 void add_subcommands(CLI::App& app, int& status) {
@@ -46,6 +51,10 @@ void add_subcommands(CLI::App& app, int& status) {
   add_validate_verb(app, status);
   add_check_verb(app, status);
   add_new_verb(app, status);
+#ifdef ORDAIN_LABS
+  add_lab_verb(app, status);
+  add_grade_verb(app, status);
+#endif
 #ifndef ORDAIN_NOT_WHOLE
   add_serve_verb(app, status);
   add_live_verb(app, status);

@@ -71,6 +71,10 @@ Candidates values_of(const CLI::Option& option, const std::vector<std::string>& 
   Candidates out;
   const std::string name = option.get_lnames().empty() ? "" : option.get_lnames().front();
   if (name == "set") return places_of(words);
+  if (name == "format" && words.front() == "grade") {
+    return {{"text", ""}, {"json", ""}, {"junit", ""}, {"gradescope", ""}};
+  }
+  if (name == "lang") return {{"python", ""}, {"go", ""}};
   if (name == "format") return {{"text", ""}, {"json", ""}};
   if (name == "color") return {{"auto", ""}, {"always", ""}, {"never", ""}};
   if (name == "latency-dist") return {{"constant", ""}, {"uniform", ""}, {"exponential", ""}};
@@ -109,6 +113,8 @@ std::vector<Candidate> complete(const CLI::App& app, const std::vector<std::stri
   Candidates out;
   if (words.front() == "list" && words.size() == 2) {
     for (const std::string& name : catalogue_names()) out.push_back({name, ""});
+  } else if (words.front() == "lab" && words.size() == 2) {
+    out = {{"list", ""}, {"new", ""}, {"package", ""}};
   } else if (verb->get_option_no_throw("--set") != nullptr &&
              words.front() != "test") {  // the verb reads scenarios
     for (const std::string& path : shipped_completions(words.back())) out.push_back({path, ""});

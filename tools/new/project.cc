@@ -69,6 +69,12 @@ std::string location_hints() {
   return out;
 }
 
+fs::path whole_path(const std::string& folder) {
+  std::error_code ignored;
+  const fs::path whole = fs::absolute(folder, ignored).lexically_normal();
+  return whole.has_filename() ? whole : whole.parent_path();
+}
+
 void require_unused(const std::string& folder) {
   const auto refuse = [&](const std::string& message) {
     throw InputError(folder, Problem{"", message, "", "choose another name; nothing was changed"});
@@ -93,36 +99,40 @@ void create_project_file(const fs::path& path, const std::string& text,
   created.push_back(path);
   const bool written = std::fwrite(text.data(), 1, text.size(), file) == text.size();
   if (std::fclose(file) != 0 || !written) throw std::system_error(errno, std::generic_category());
+  constexpr auto kExecute = fs::perms::owner_exec | fs::perms::group_exec | fs::perms::others_exec;
+  if (text.starts_with("#!")) fs::permissions(path, kExecute, fs::perm_options::add);
 }
 
 }  // namespace
 
-NewProject write_project(const std::string& folder, const std::vector<std::string>& taken) {
-  if (folder.empty()) {
-    throw InputError("NAME", Problem{"", "the name is empty", "", "try `ordain new my_kv`"});
-  }
+void write_new_folder(const std::string& folder, const std::vector<ProjectFile>& files) {
   std::vector<fs::path> created;
   try {
     require_unused(folder);
-    fs::path whole = fs::absolute(folder).lexically_normal();
-    if (!whole.has_filename()) whole = whole.parent_path();
     // The path may lead back to an existing folder through a missing one: "missing/..".
-    require_unused(whole.string());
-    NewProject project{project_name(whole, taken), {}};
-    std::vector<ProjectFile> files = project_template();
-    for (ProjectFile& file : files) file.text = with_project_name(file.text, project.name);
-    files.push_back({"ordain-location.cmake", location_hints()});
+    require_unused(whole_path(folder).string());
     for (const ProjectFile& file : files) {
       create_project_file(fs::path(folder) / file.path, file.text, created);
-      project.files.push_back(file.path);
     }
-    return project;
   } catch (const std::system_error& error) {
     std::error_code ignored;
     for (; !created.empty(); created.pop_back()) fs::remove(created.back(), ignored);
     throw InputError(folder, Problem{"", "cannot write the project: " + error.code().message(), "",
                                      "choose a folder that you can write to"});
   }
+}
+
+NewProject write_project(const std::string& folder, const std::vector<std::string>& taken) {
+  if (folder.empty()) {
+    throw InputError("NAME", Problem{"", "the name is empty", "", "try `ordain new my_kv`"});
+  }
+  NewProject project{project_name(whole_path(folder), taken), {}};
+  std::vector<ProjectFile> files = project_template();
+  for (ProjectFile& file : files) file.text = with_project_name(file.text, project.name);
+  files.push_back({"ordain-location.cmake", location_hints()});
+  for (const ProjectFile& file : files) project.files.push_back(file.path);
+  write_new_folder(folder, files);
+  return project;
 }
 
 }  // namespace ordain

@@ -14,6 +14,10 @@ struct ProjectFile {
 // Returns the template's files, which the build embeds.
 std::vector<ProjectFile> project_template();
 
+// Writes the files into `folder`, which must be missing, or empty except for `.git`. Scripts become
+// executable. Throws InputError, after removing what it has written.
+void write_new_folder(const std::string& folder, const std::vector<ProjectFile>& files);
+
 struct NewProject {
   std::string name;  // of its protocol and its program
   std::vector<std::string> files;

@@ -25,7 +25,7 @@ endfunction()
 set(inputs scenarios tests/histories tests/released tests/cases tools/examples)
 file(GLOB entries RELATIVE "${source}" "${source}/*.md" "${source}/tests/*" "${source}/tools/*")
 list(APPEND entries sim protocols LICENSE CMakeLists.txt CMakePresets.json dev .ci .clang-tidy)
-list(REMOVE_ITEM entries ${inputs})
+list(REMOVE_ITEM entries ${inputs} tests/labs)  # the solutions of the labs
 list(FILTER entries EXCLUDE REGEX "__pycache__")
 foreach(entry IN LISTS inputs)
   install_entry(${entry} "${data}" "${documents}")

@@ -21,11 +21,16 @@ std::string assignment_of(const std::string& variable) {
 
 }  // namespace
 
-Protocol bind_program(const std::string& bin, const std::vector<std::string>& arguments,
-                      const std::vector<std::string>& variables) {
+ProgramCommand program_command(const std::string& bin, const std::vector<std::string>& arguments,
+                               const std::vector<std::string>& variables) {
   ProgramCommand command{bin, arguments, {}};
   for (const std::string& each : variables) command.environment.push_back(assignment_of(each));
-  Protocol out = maelstrom::protocol(make_launcher(command));
+  return command;
+}
+
+Protocol bind_program(const std::string& bin, const std::vector<std::string>& arguments,
+                      const std::vector<std::string>& variables) {
+  Protocol out = maelstrom::protocol(make_launcher(program_command(bin, arguments, variables)));
   if (!runner::traps_cpuid()) {
     report_warning(
         "this machine cannot trap CPUID, so a program that uses the processor's random numbers "

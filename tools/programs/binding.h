@@ -5,11 +5,16 @@
 #include <vector>
 
 #include "sim/scenario/protocol.h"
+#include "tools/programs/launcher.h"
 
 namespace ordain::programs {
 
-// Returns the protocol "maelstrom" with this program as its servers. Each of `variables` is
-// NAME=VALUE, or NAME for the value that this process has. Throws InputError.
+// Each of `variables` is NAME=VALUE, or NAME for the value that this process has. Throws
+// InputError.
+ProgramCommand program_command(const std::string& bin, const std::vector<std::string>& arguments,
+                               const std::vector<std::string>& variables);
+
+// Returns the protocol "maelstrom" with that command as its servers. Throws InputError.
 Protocol bind_program(const std::string& bin, const std::vector<std::string>& arguments,
                       const std::vector<std::string>& variables);
 

@@ -1,0 +1,216 @@
+#include "tools/cli/grade_report.h"
+
+#include <algorithm>
+
+#include "sim/explore/campaign/junit.h"
+#include "sim/run/engine_version.h"
+#include "sim/run/export/event_text.h"
+#include "tools/cli/result_line.h"
+
+namespace ordain::cli {
+namespace {
+
+using grader::GradedTest;
+using grader::hundredths_text;
+using grader::Marks;
+using grader::TestStatus;
+
+constexpr const char* kPracticeNote =
+    "The hidden seeds and mutants come from the public practice secret; a course uses its own.";
+
+bool is_graded(const GradedTest& graded) { return graded.finding.status != TestStatus::not_graded; }
+
+std::string points_text(const GradedTest& graded) {
+  return (is_graded(graded) ? hundredths_text(graded.finding.score) : "?") + "/" +
+         hundredths_text(graded.test->points);
+}
+
+std::string numbered_name(const GradedTest& graded) {
+  return std::to_string(graded.test->number) + ". " + single_line(graded.test->name);
+}
+
+std::string total_text(const Marks& marks) {
+  const grader::Hundredths open = marks.not_graded();
+  return hundredths_text(marks.score()) + " of " + hundredths_text(marks.max_score()) + " points" +
+         (open == 0 ? "" : ", with " + hundredths_text(open) + " not graded");
+}
+
+// Returns the marks of each part, in the lab's order.
+std::vector<std::pair<std::string, Marks>> marks_by_part(const Marks& marks) {
+  std::vector<std::pair<std::string, Marks>> out;
+  for (const GradedTest& graded : marks.tests) {
+    auto part = std::find_if(out.begin(), out.end(),
+                             [&](const auto& each) { return each.first == graded.test->part; });
+    if (part == out.end()) part = out.emplace(part, graded.test->part, Marks{});
+    part->second.tests.push_back(graded);
+  }
+  return out;
+}
+
+std::string test_row(const GradedTest& graded, const Palette& palette) {
+  constexpr size_t kNameColumn = 22;
+  const TestStatus status = graded.finding.status;
+  const std::string word = words(enum_name(status)), points = points_text(graded) + "  ";
+  const Colour colour = status == TestStatus::passed   ? Colour::green
+                        : status == TestStatus::failed ? Colour::red
+                                                       : Colour::yellow;
+  const size_t used = std::min(2 + word.size() + points.size(), kNameColumn - 1);
+  const std::string note = graded.finding.rule == "needs" ? ": " + graded.finding.reason : "";
+  return hanging(palette,
+                 "  " + palette.paint(colour, word) + std::string(kNameColumn - used, ' ') + points,
+                 numbered_name(graded) + note, kNameColumn);
+}
+
+std::string feedback_block(const GradedTest& graded, const Palette& palette) {
+  const std::string heading =
+      shortened(numbered_name(graded), 56) + " (" + points_text(graded) + ")";
+  std::string out = "\n" + palette.paint(Colour::bold, heading) + "\n";
+  bool starts_line = true;
+  for (const char c : graded.feedback) {
+    if (std::exchange(starts_line, c == '\n')) out += "  ";
+    out += c;
+  }
+  return out;
+}
+
+void write_points(JsonWriter& out, std::string_view key, grader::Hundredths points) {
+  out.key(key);
+  out.number(hundredths_text(points));
+}
+
+void write_text_or_null(JsonWriter& out, std::string_view key, const std::string& text) {
+  out.key(key);
+  text.empty() ? out.null() : out.string(text);
+}
+
+void write_graded_test(JsonWriter& out, const GradedTest& graded) {
+  const grader::Finding& finding = graded.finding;
+  out.begin_object();
+  out.field("name", graded.test->name);
+  out.field("number", graded.test->number);
+  out.field("part", graded.test->part);
+  out.key("score");
+  is_graded(graded) ? out.number(hundredths_text(finding.score)) : out.null();
+  write_points(out, "max_score", graded.test->points);
+  out.field("status", finding.status);
+  out.field("visibility", graded.test->visibility);
+  write_text_or_null(out, "rule", finding.rule);
+  out.field("seeds_run", finding.visible.run + finding.hidden.run);
+  out.field("seeds_failed", finding.visible.failed + finding.hidden.failed);
+  out.field("feedback", graded.feedback);
+  write_text_or_null(out, "repro", graded.repro);
+  write_text_or_null(out, "page", graded.page);
+  out.end_object();
+}
+
+void write_gradescope_test(JsonWriter& out, const GradedTest& graded) {
+  const grader::LabTest& test = *graded.test;
+  out.begin_object();
+  out.field("name", (test.part.empty() ? "" : test.part + ": ") + test.name +
+                        (is_graded(graded) ? "" : " (not graded)"));
+  out.field("number", std::to_string(test.number));
+  if (is_graded(graded)) {
+    write_points(out, "score", graded.finding.score);
+    write_points(out, "max_score", test.points);
+    out.field("status", graded.finding.status);
+  }
+  out.field("output", graded.feedback);
+  out.field("output_format", "text");
+  out.field("visibility", test.visibility);
+  out.end_object();
+}
+
+}  // namespace
+
+std::string marks_line(const grader::Lab& lab, const Marks& marks, const Palette& palette) {
+  const api::Status status = marks.status();
+  return result_line(status == api::Status::passed   ? ResultWord::passed
+                     : status == api::Status::failed ? ResultWord::failed
+                                                     : ResultWord::undecided,
+                     total_text(marks) + " (" + single_line(lab.title) + ")", palette);
+}
+
+std::string marks_text(const grader::Lab& lab, const Marks& marks, const Palette& palette) {
+  std::string feedback, table;
+  for (const GradedTest& graded : marks.tests) {
+    if (graded.feedback.empty() || graded.finding.rule == "needs") continue;
+    feedback += feedback_block(graded, palette);
+  }
+  for (const auto& [name, part] : marks_by_part(marks)) {
+    table += "\n";
+    if (!name.empty()) table += wrapped(palette, single_line(name) + ": " + total_text(part));
+    for (const GradedTest& graded : part.tests) table += test_row(graded, palette);
+  }
+  if (marks.practice) table += "\n" + wrapped(palette, kPracticeNote);
+  const std::string result = marks_line(lab, marks, palette);
+  return result + feedback + table + (feedback.empty() ? "" : "\n" + result);
+}
+
+std::string marks_json(const grader::Lab& lab, const Marks& marks) {
+  std::string text;
+  JsonWriter out(text);
+  out.begin_object();
+  out.field("lab", lab.name);
+  out.field("engine", kEngineVersion);
+  write_points(out, "score", marks.score());
+  write_points(out, "max_score", marks.max_score());
+  write_points(out, "not_graded", marks.not_graded());
+  out.field("practice", marks.practice);
+  out.key("tests");
+  out.begin_array();
+  for (const GradedTest& graded : marks.tests) write_graded_test(out, graded);
+  out.end_array();
+  out.end_object();
+  return text + "\n";
+}
+
+std::string marks_junit(const grader::Lab& lab, const Marks& marks) {
+  std::vector<JunitSuite> suites;
+  for (const auto& [name, part] : marks_by_part(marks)) {
+    JunitSuite suite{name.empty() ? lab.name : name, "lab.json", {}};
+    for (const GradedTest& graded : part.tests) {
+      JunitCase one{graded.test->name, "", "", ""};
+      if (!is_graded(graded)) one.skipped = graded.feedback;
+      if (graded.finding.status == TestStatus::failed) {
+        one.failure = graded.finding.rule + ": " + points_text(graded) + " points";
+        one.details = graded.feedback;
+      }
+      suite.cases.push_back(std::move(one));
+    }
+    suites.push_back(std::move(suite));
+  }
+  return junit_xml(lab.name, suites);
+}
+
+// The output at the top is visible at once, so it must not give away the scores of hidden tests.
+std::string marks_gradescope(const Marks& marks) {
+  const bool complete = std::all_of(marks.tests.begin(), marks.tests.end(), is_graded);
+  std::vector<std::string> notes;
+  if (!complete) {
+    notes.emplace_back(
+        "NOT GRADED: some tests were stopped by a limit of real time or memory. The total leaves "
+        "them out, so it is not a final mark. Submit again, or contact the course staff.");
+  }
+  if (!marks.isolation_warning.empty()) notes.push_back("Warning: " + marks.isolation_warning);
+  if (marks.practice) notes.emplace_back(kPracticeNote);
+  std::string text;
+  JsonWriter out(text);
+  out.begin_object();
+  write_points(out, "score", marks.score());
+  out.field("output", join(notes, "\n"));
+  out.field("output_format", "text");
+  out.field("stdout_visibility", "hidden");
+  out.key("extra_data");
+  out.begin_object();
+  out.field("complete", complete);
+  write_points(out, "not_graded", marks.not_graded());
+  out.end_object();
+  out.key("tests");
+  out.begin_array();
+  for (const GradedTest& graded : marks.tests) write_gradescope_test(out, graded);
+  out.end_array();
+  out.end_object();
+  return text + "\n";
+}
+
+}  // namespace ordain::cli

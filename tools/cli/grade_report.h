@@ -1,0 +1,19 @@
+// Formats the marks of `ordain grade`.
+#pragma once
+
+#include <string>
+
+#include "tools/cli/terminal.h"
+#include "tools/grader/grade.h"
+
+namespace ordain::cli {
+
+std::string marks_line(const grader::Lab& lab, const grader::Marks& marks, const Palette& palette);
+std::string marks_text(const grader::Lab& lab, const grader::Marks& marks, const Palette& palette);
+std::string marks_json(const grader::Lab& lab, const grader::Marks& marks);
+std::string marks_junit(const grader::Lab& lab, const grader::Marks& marks);
+// Gradescope has no status for an ungraded test. Such a test gets no score, and the output at the
+// top says that the total is incomplete.
+std::string marks_gradescope(const grader::Marks& marks);
+
+}  // namespace ordain::cli

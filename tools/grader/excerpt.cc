@@ -1,0 +1,98 @@
+#include "tools/grader/excerpt.h"
+
+#include <algorithm>
+#include <cctype>
+#include <map>
+#include <set>
+
+#include "sim/base/text.h"
+
+namespace ordain::grader {
+namespace {
+
+constexpr size_t kKeptEntries = 5000;
+constexpr int kMostSharedTerms = 4, kSharedTermWeight = 2, kRepeatPenalty = 3;
+
+// Returns the words that contain a digit, such as "n1" and "7", and also "term 7".
+std::set<std::string> numbered_terms(const std::string& text) {
+  std::set<std::string> out;
+  std::string previous, word;
+  for (const char c : text + " ") {
+    if (std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_') {
+      word += c;
+    } else if (!word.empty()) {
+      if (word.find_first_of("0123456789") != std::string::npos) out.insert(word);
+      if (std::isdigit(static_cast<unsigned char>(word[0])) != 0) out.insert(previous + " " + word);
+      previous = std::exchange(word, "");
+    }
+  }
+  return out;
+}
+
+int weight_of_kind(const TimelineEntry& entry) {
+  switch (entry.kind) {
+    case EventKind::fact:
+      return entry.importance == Importance::major ? 7 : 3;
+    case EventKind::operation:
+    case EventKind::drop:
+    case EventKind::duplicate:
+      return 4;
+    case EventKind::phase:
+      return 8;
+    case EventKind::deliver:
+    case EventKind::log:
+      return 0;
+    default:
+      return is_recovery(entry.kind) ? 8 : 11;
+  }
+}
+
+}  // namespace
+
+void Excerpt::take(const TraceEvent& event) {
+  const bool is_network_fault = event.kind == EventKind::drop || event.kind == EventKind::duplicate;
+  std::optional<TimelineEntry> entry =
+      narrator_.take(event, is_network_fault ? Importance::detail : Importance::routine);
+  if (!entry) return;
+  std::deque<TimelineEntry>& kept = entry->importance == Importance::major ? major_ : minor_;
+  if (kept.size() == kKeptEntries) kept.pop_front();
+  kept.push_back(std::move(*entry));
+}
+
+std::vector<ExcerptLine> Excerpt::ranked(const std::string& reason, uint64_t last_event,
+                                         size_t most) const {
+  const std::set<std::string> wanted = numbered_terms(reason.substr(0, reason.find('\n')));
+  std::vector<std::pair<const TimelineEntry*, int>> weighted;
+  for (const std::deque<TimelineEntry>* kept : {&major_, &minor_}) {
+    for (const TimelineEntry& entry : *kept) {
+      if (entry.event > last_event) break;
+      int shared = 0;
+      for (const std::string& term : numbered_terms(entry.text_with_fields())) {
+        shared += wanted.contains(term) ? 1 : 0;
+      }
+      const int weight =
+          weight_of_kind(entry) + kSharedTermWeight * std::min(shared, kMostSharedTerms);
+      weighted.emplace_back(&entry, entry.event == last_event ? weight + 100 : weight);
+    }
+  }
+  std::vector<ExcerptLine> out;
+  std::map<std::pair<EventKind, std::string_view>, int> repeats;
+  const auto repeats_of = [&](const TimelineEntry& entry) -> int& {
+    return repeats[{entry.kind, entry.kind == EventKind::fact ? entry.topic : ""}];
+  };
+  const auto rank = [&](const std::pair<const TimelineEntry*, int>& each) {
+    return std::pair(each.second - kRepeatPenalty * repeats_of(*each.first), each.first->event);
+  };
+  while (out.size() < most && !weighted.empty()) {
+    const auto best = std::max_element(weighted.begin(), weighted.end(),
+                                       [&](auto& a, auto& b) { return rank(a) < rank(b); });
+    const TimelineEntry& entry = *best->first;
+    out.push_back(
+        {entry.event, format_seconds(entry.time.ns, 8) + "  " + entry.text_with_fields()});
+    ++repeats_of(entry);
+    weighted.erase(best);
+  }
+  return out;
+}
+
+}  // namespace ordain::grader

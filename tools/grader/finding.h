@@ -1,0 +1,58 @@
+// The result of one test, before it is put into words.
+#pragma once
+
+#include <ordain/control.h>
+
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "tools/grader/lab.h"
+#include "tools/grader/meter.h"
+#include "tools/grader/secret.h"
+
+namespace ordain::grader {
+
+BOOST_DEFINE_ENUM_CLASS(TestStatus, passed, failed, not_graded)
+
+struct SeedTally {
+  uint64_t planned = 0;
+  uint64_t run = 0;
+  uint64_t failed = 0;
+};
+
+// `reason` and `example` are empty if they would reveal a hidden run. A program can put any input
+// of that run into a message, a fact or an error.
+struct Finding {
+  TestStatus status = TestStatus::passed;
+  std::string rule{};
+  std::string reason{};
+  Hundredths score = 0;
+  std::string example{};     // the text of a scenario whose seed shows the failure
+  uint64_t fingerprint = 0;  // of the example's violation; 0 if there is none
+  bool worth_shrinking = false;
+  SeedTally visible{}, hidden{};
+};
+
+inline Finding failure(std::string rule, std::string reason) {
+  return {TestStatus::failed, std::move(rule), std::move(reason)};
+}
+inline Finding ungraded(std::string reason) {
+  return {TestStatus::not_graded, "", std::move(reason)};
+}
+
+// What all tests of one grading share.
+struct Grading {
+  const Lab& lab;
+  const Registry& registry;  // with the student's program, if there is one
+  SecretChoices secret;
+  ProgramMeter& meter;
+  std::string submission;  // the folder with the answers
+  bool reveal = false;     // for teachers: nothing is hidden
+  api::Control control{};  // stops at the time limit
+
+  bool shows(const LabTest& test) const { return reveal || test.visibility == Visibility::visible; }
+};
+
+}  // namespace ordain::grader

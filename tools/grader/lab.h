@@ -1,0 +1,110 @@
+// A lab: its tests, their points, and the wording of its rules. tools/docs/teaching.md describes
+// the file. A lab never names a command, and its paths stay within its folder.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/scenario/scenario.h"
+
+namespace ordain::grader {
+
+// Points and other amounts that may have two decimals.
+using Hundredths = int64_t;
+std::string hundredths_text(Hundredths amount);  // "5", "2.5", "0.33"
+
+BOOST_DEFINE_ENUM_CLASS(Visibility, visible, hidden, after_due_date, after_published)
+
+struct RuleText {
+  std::string title;
+  std::string source;  // "Raft, section 5.2"
+  std::string hint;
+};
+
+// Returns the rules that the grader checks itself, beside the protocols' properties.
+const std::map<std::string, RuleText>& grader_rules();
+
+using FactCounts = std::map<std::string, uint64_t>;
+
+struct Minimums {
+  uint64_t ok = 0;
+  Ratio ok_share;
+  FactCounts facts;
+};
+
+struct Maximums {
+  uint64_t events = 500'000;
+  std::optional<uint64_t> messages;  // not counting those from and to clients
+  std::optional<Hundredths> messages_per_operation;
+  std::optional<uint64_t> disk_bytes;  // that one server has synced, at any moment
+  FactCounts facts;
+};
+
+// The limits on scenarios that a student writes.
+struct AnswerLimits {
+  std::string scenario;            // the one from which an answer starts
+  std::vector<std::string> allow;  // JSON pointers to further settings that it may change
+  uint32_t max_nodes = 7;
+  Duration max_duration = seconds(60);
+};
+
+struct ExposeTask : AnswerLimits {
+  std::string mutant;
+  std::string answer;
+  std::string violates;  // empty: any property
+  std::optional<uint64_t> max_faults;
+};
+
+struct CatchTask : AnswerLimits {
+  std::vector<std::string> mutants;
+  uint32_t hidden = 0;  // the secret picks so many of the mutants; 0: all count, and are named
+  std::string answers;  // a folder
+  uint32_t max_scenarios = 10;
+};
+
+struct LabTest {
+  std::string name;
+  std::string part;
+  Hundredths points = 0;
+  std::string scenario_file;  // relative to the lab
+  std::vector<std::string> settings;
+  std::vector<uint64_t> seeds;
+  uint32_t hidden_seeds = 0;
+  Visibility visibility = Visibility::visible;
+  std::vector<std::string> needs;
+  Minimums progress;
+  Maximums limits;
+  std::map<std::string, std::string> hints;
+  std::optional<ExposeTask> expose;
+  std::optional<CatchTask> catches;
+
+  size_t number = 0;  // from 1
+  Scenario scenario;  // with the settings
+
+  bool runs_program() const { return !expose && !catches; }
+  bool uses_secret() const { return hidden_seeds > 0 || (catches && catches->hidden > 0); }
+};
+
+struct Lab {
+  std::string path;
+  uint32_t format = 1;
+  std::string name;
+  std::string title;
+  std::string engine;
+  std::string language;
+  std::map<std::string, RuleText> rules;
+  std::vector<LabTest> tests;
+
+  // Returns the path of a file that the lab names.
+  std::string file(const std::string& relative) const;
+  bool runs_program() const;
+};
+
+// Reads lab.json, or the one in the folder `path`, and its scenarios. Throws InputError with every
+// error. Warns if the lab was made for another engine version.
+Lab read_lab(const std::string& path, const Registry& registry);
+
+}  // namespace ordain::grader

@@ -1,0 +1,24 @@
+// Prepares the student's program to run as another user, with the lab's files hidden from it.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "tools/programs/launcher.h"
+
+namespace ordain::grader {
+
+struct StudentProgram {
+  programs::ProgramCommand command;  // as it really runs
+  std::shared_ptr<ProgramLauncher> launcher;
+  std::string why_not_isolated;  // empty if it runs as another user
+
+  std::string words() const;   // " --bin python3 node.py", to repeat it in a command
+  std::string folder() const;  // of the student's own file: absolute, with its slash
+};
+
+// `user` is a name or a number. If it is empty, the program runs as "nobody" where that is
+// possible, and as the caller otherwise. Throws InputError.
+StudentProgram prepare_student_program(programs::ProgramCommand command, const std::string& user);
+
+}  // namespace ordain::grader
