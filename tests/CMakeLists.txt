@@ -134,6 +134,11 @@ foreach(part python go javascript workloads fsync facts shrink)
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/programs_test.py $<TARGET_FILE:ordain> ${part})
   set_tests_properties(programs.${part} PROPERTIES LABELS programs TIMEOUT 600 SKIP_RETURN_CODE 77)
 endforeach()
+add_test(NAME labs.no_solutions
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $<TARGET_FILE:ordain> no_solutions)
+add_test(NAME labs.solutions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $<TARGET_FILE:ordain>
+  skeletons references --secrets 1 --lab break-it)
+set_tests_properties(labs.no_solutions labs.solutions PROPERTIES LABELS labs TIMEOUT 600 SKIP_RETURN_CODE 77)
 add_subdirectory(fuzz)
 add_subdirectory(consumer)  # a project of its own, which .ci/run also builds against the package
 target_compile_definitions(visits PRIVATE ORDAIN_DATA_FOLDER="${PROJECT_SOURCE_DIR}/build")

@@ -2,6 +2,7 @@
 # clean_debian.sh PACKAGE.deb: installs it on a Debian 12 with nothing else, runs it outside of any
 # source tree, and builds the project that comes with it. Needs root; the pristine system is kept in
 # $FRESH_BASE, or beside temporary files. This machine's settings of apt are used.
+# clean_debian.sh FOLDER COMMAND...: copies the folder to that system's root, and runs the command.
 set -euo pipefail
 [ -n "${CLEAN_NAMESPACE:-}" ] || CLEAN_NAMESPACE=1 exec unshare --mount --propagation private "$0" "$@"
 base=${FRESH_BASE:-$(dirname "$(mktemp -u)")/fresh-base}
@@ -18,9 +19,13 @@ root=$(mktemp -d)
 trap 'umount -l "$root/proc"; umount -R -l "$root/dev"; rm -rf --one-file-system "$root"' EXIT
 cp -a "$base/." "$root/"
 cp /etc/resolv.conf /etc/hosts "$root/etc/"
-cp "$1" "$root/ordain.deb"
 mount -t proc proc "$root/proc"
 mount --rbind /dev "$root/dev"
+if [ -d "$1" ]; then
+  cp -a "$1" "$root/" && chroot "$root" "${@:2}"
+  exit
+fi
+cp "$1" "$root/ordain.deb"
 chroot "$root" /bin/bash -euo pipefail <<'INSIDE'
 export DEBIAN_FRONTEND=noninteractive
 quietly() { "$@" >/log 2>&1 || { tail -n 40 /log; exit 1; }; }

@@ -103,6 +103,7 @@ void furnish(const std::string& folder) {
   fs::create_directory(folder + "/tools");
   fs::create_directory_symlink(source_dir() + "/tools/examples", folder + "/tools/examples");
   fs::copy(folder + "/scenarios/raft/leader_crash.json", folder + "/my_scenario.json");
+  fs::copy(folder + "/my_scenario.json", folder + "/secret.txt");  // any text is a secret
   fs::create_directory(folder + "/bin");
   fs::create_symlink(ordain_program(), folder + "/bin/ordain");
 }

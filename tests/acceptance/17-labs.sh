@@ -1,0 +1,15 @@
+#!/usr/bin/env bash
+# The labs: solutions get full marks, typical bugs get the right hint, and marks are reproducible.
+# shellcheck source=tests/acceptance/lines.sh
+. "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
+
+labs() { tests/labs/check.py "$ordain" "$@"; }
+
+line 'each reference solution gets full marks' labs references --secrets "$(share 3)"
+line 'each skeleton scores 0' labs skeletons
+line 'each typical bug loses points, and its hint names the rule' labs bugs --share "$part"
+line 'the output is the same across repeats, under load and with more jobs' labs repeats
+line 'grading the Raft lab takes at most 3 CPU minutes' labs cpu --share "$part"
+line 'no solution is in the program or in an archive' labs no_solutions
+line "Gradescope's scripts run in a plain Debian (needs root)" \
+  labs gradescope --lab at-most-once --lab break-it

@@ -1,0 +1,162 @@
+#!/usr/bin/env python3
+"""Checks the bundled labs with their reference solutions, skeletons and planted bugs."""
+import argparse
+import json
+import os
+import shutil
+import subprocess
+import sys
+import zipfile
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+from gradescope_results import checked_results  # noqa: E402
+from submissions import HERE, Submission, bugs_of, run, scratch, secret_file  # noqa: E402
+
+MOST_CPU_SECONDS = 180
+options = argparse.Namespace()
+
+
+def submissions():
+    """Yields a skeleton for each selected lab and language."""
+    for lab in json.loads(run([options.ordain, "lab", "list", "--format", "json"])):
+        for language in lab["languages"] or [None]:
+            if lab["name"] in (options.lab or [lab["name"]]) and (
+                    not language or options.lang in (None, language)):
+                yield Submission(options.ordain, lab["name"], language)
+
+
+def solved(submission):
+    return submission.solve() if (HERE / submission.lab / (
+        submission.language or "answers")).is_dir() else None
+
+
+def references():
+    for submission in filter(None, map(solved, submissions())):
+        for number in range(options.secrets):
+            marks = submission.grade("--secret-file", secret_file(number))
+            assert marks["score"] == marks["max_score"] > 0, (str(submission), number, marks)
+        print(f"{submission}: full marks under {options.secrets} secrets;"
+              f" {submission.cpu_seconds:.0f} CPU s each", flush=True)
+
+
+def skeletons():
+    for submission in submissions():
+        marks = submission.grade("--secret-file", secret_file(0))
+        assert marks["score"] == 0 < marks["max_score"], (str(submission), marks)
+        print(f"{submission}: the skeleton scores 0", flush=True)
+
+
+def with_bug(lab, bug):
+    return Submission(options.ordain, lab, bug["language"]).solve().plant(bug)
+
+
+def bugs():
+    planted = [(each.lab, bug) for each in submissions() for bug in bugs_of(each.lab)
+               if bug["language"] == each.language][::options.share]
+    for lab, bug in planted:
+        submission = with_bug(lab, bug)
+        marks = submission.grade("--part", bug["part"], "--secret-file", secret_file(0))
+        rules = [bug["rule"]] if isinstance(bug["rule"], str) else bug["rule"]
+        named = [test for test in marks["tests"] if test["rule"] in rules]
+        assert named and marks["score"] < marks["max_score"], (lab, bug["name"], marks)
+        feedback = named[0]["feedback"]
+        assert named[0]["rule"] in feedback and "\nhint " in feedback, (bug["name"], feedback)
+        if named[0]["repro"]:
+            run([options.ordain, "replay", named[0]["repro"], *submission.program()],
+                submission.folder)
+        print(f"{submission}: {bug['name']}: {named[0]['rule']};"
+              f" {submission.cpu_seconds:.0f} CPU s", flush=True)
+    assert planted, "no bug was selected"
+    print(f"each of {len(planted)} bugs loses points, with a hint on its rule")
+
+
+def repeats():
+    lab = (options.lab or ["raft"])[0]
+    bug = bugs_of(lab)[0]
+    flags = ["--part", bug["part"], "--secret-file", secret_file(0)]
+    submission = with_bug(lab, bug)
+    first = submission.output(*flags)
+    load = [subprocess.Popen([sys.executable, "-c", "while True: pass"])
+            for _ in range(options.load)]
+    try:
+        assert submission.output(*flags) == first
+        assert with_bug(lab, bug).output(*flags, "--jobs", "3") == first
+    finally:
+        for process in load:
+            process.kill()
+    print(f"{lab}: the same {len(first)} bytes beside {len(load)} busy processes, and with 3 jobs")
+
+
+def cpu():
+    """Grades the whole Raft lab: correct, and with the last bug of each part."""
+    last = {bug["part"]: bug for bug in bugs_of("raft") if bug["language"] == "python"}
+    cases = [(language, Submission(options.ordain, "raft", language).solve())
+             for language in ("go", "python")]
+    cases += [(bug["name"], with_bug("raft", bug)) for bug in last.values()][::options.share]
+    for name, submission in cases:
+        marks = submission.grade("--secret-file", secret_file(0))
+        print(f"{name}: {marks['score']} points in {submission.cpu_seconds:.0f} CPU s", flush=True)
+        assert submission.cpu_seconds <= MOST_CPU_SECONDS
+
+
+def packaged(submission):
+    archive = Path(scratch.name, "autograder.zip")
+    run([options.ordain, "lab", "package", submission.folder, "--secret-file", secret_file(0),
+         "--out", archive])
+    return archive
+
+
+def no_solutions():
+    """Neither the program nor an archive has a passage that only a solution has."""
+    handed_out = b"".join(path.read_bytes() for path in (HERE.parents[1] / "tools/labs").rglob("*")
+                          if path.is_file())
+    texts = [path.read_bytes() for path in HERE.glob("*/*/*.*")]
+    passages = [text[at:at + 300] for text in texts for at in (len(text) // 2, len(text) - 300)]
+    passages = [each for each in passages if each not in handed_out]
+    assert len(passages) >= len(texts) > 0
+    archive = packaged(Submission(options.ordain, "raft", "python").solve()).read_bytes()
+    assert Path(options.ordain).read_bytes() in archive
+    assert not [each for each in passages if each in archive]
+    print(f"the program and an archive have none of {len(passages)} passages of the solutions")
+
+
+def gradescope():
+    """Runs the two scripts in a plain Debian. Needs root."""
+    for submission in filter(None, map(solved, submissions())):
+        root = Path(scratch.name, "autograder")
+        shutil.rmtree(root, ignore_errors=True)
+        zipfile.ZipFile(packaged(submission)).extractall(root / "source")
+        shutil.copytree(submission.folder, root / "solved")
+        (root / "empty").mkdir()
+        shutil.copytree(submission.folder, root / "broken")
+        for file in (root / "broken").rglob("*.*"):
+            file.write_text(file.read_text() + "\n)\n")
+        script = """cd /autograder && cp source/run_autograder . && bash source/setup.sh >&2 &&
+            for each in solved empty broken; do
+              rm -rf submission results && mv $each submission && bash run_autograder >&2 &&
+              cat results/results.json || exit
+            done"""
+        output = run([HERE.parent / "acceptance/clean_debian.sh", root, "bash", "-c", script])
+        full, empty, broken = map(checked_results, output.splitlines())
+        assert all(test["status"] == "passed" for test in full["tests"]), full
+        assert full["output"] == "", full
+        for results in (empty, broken):
+            assert results["score"] == 0 and results["tests"][0]["output"], results
+        print(f"{submission}: {full['score']} points; 0 without files and with a syntax error")
+
+
+if __name__ == "__main__":
+    checks = {each.__name__: each for each in (references, skeletons, bugs, repeats, cpu,
+                                               no_solutions, gradescope)}
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("ordain", type=os.path.abspath)
+    parser.add_argument("checks", nargs="+", choices=checks)
+    parser.add_argument("--lab", action="append", help="only this lab; repeatable")
+    parser.add_argument("--lang", help="only this language")
+    parser.add_argument("--secrets", type=int, default=3)
+    parser.add_argument("--share", type=int, default=1, help="plant only one in so many bugs")
+    parser.add_argument("--load", type=int, default=os.cpu_count(), help="busy processes")
+    parser.parse_args(namespace=options)
+    for check in options.checks:
+        checks[check]()

@@ -1,0 +1,97 @@
+"""Builds submissions to the bundled labs, and grades them."""
+import json
+import os
+import resource
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+SKIPPED = 77
+scratch = tempfile.TemporaryDirectory(prefix="labs-")
+os.chmod(scratch.name, 0o755)  # as root, the grader runs the programs as another user
+
+
+def run(words, folder=None, statuses=(0,)):
+    done = subprocess.run(list(map(str, words)), cwd=folder or scratch.name, capture_output=True,
+                          text=True, env={**os.environ, "CGO_ENABLED": "0"}, check=False)
+    if "programs cannot run here" in done.stderr:
+        print("skipped:", done.stderr.strip())
+        sys.exit(SKIPPED)
+    assert done.returncode in statuses, (words, done.returncode, done.stdout, done.stderr)
+    return done.stdout
+
+
+def secret_file(number):
+    path = Path(scratch.name, f"secret-{number}")
+    path.write_text(f"course secret {number}\n")
+    path.chmod(0o600)
+    return path
+
+
+def cpu_of_children():
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
+
+
+def bugs_of(lab):
+    path = HERE / lab / "bugs.json"
+    return json.loads(path.read_text()) if path.exists() else []
+
+
+class Submission:
+    """A new lab folder. `language` is None if the answers are scenario files."""
+
+    def __init__(self, ordain, lab, language):
+        self.ordain, self.lab, self.language = ordain, lab, language
+        self.folder = Path(tempfile.mkdtemp(dir=scratch.name))
+        self.folder.chmod(0o755)
+        flags = ["--lang", language] if language else []
+        run([ordain, "lab", "new", lab, "--out", self.folder, *flags])
+
+    def __str__(self):
+        return f"{self.lab} in {self.language}" if self.language else self.lab
+
+    def solve(self):
+        target = self.folder
+        if not self.language:
+            test = json.loads((self.folder / "lab.json").read_text())["tests"][0]
+            target /= test["catch"]["answers"] if "catch" in test else "answers"
+        target.mkdir(exist_ok=True)
+        for file in (HERE / self.lab / (self.language or "answers")).iterdir():
+            if file.is_file():
+                shutil.copyfile(file, target / file.name)
+        if self.lab == "kv-raft":  # a student brings the Raft of the previous lab
+            for file in (HERE / "raft" / self.language).glob("raft.*"):
+                shutil.copyfile(file, target / file.name)
+        return self
+
+    def plant(self, bug):
+        path = self.folder / bug["file"]
+        text = path.read_text()
+        assert text.count(bug["old"]) == 1, f"{bug['name']}: \"old\" must occur once"
+        path.write_text(text.replace(bug["old"], bug["new"]))
+        return self
+
+    def program(self):
+        if self.language == "go":
+            run(["go", "build", "-buildvcs=false", "-o", "node"], self.folder)
+            return ["--bin", "node"]
+        return ["--bin", sys.executable, "node.py"] if self.language else []
+
+    def output(self, *flags):
+        words = [self.ordain, "grade", "lab.json", *flags, *self.program()]
+        before = cpu_of_children()
+        text = run(words, self.folder, (0, 1))
+        self.cpu_seconds = cpu_of_children() - before
+        return text
+
+    def grade(self, *flags):
+        marks = json.loads(self.output("--format", "json", *flags))
+        for test in marks["tests"]:
+            lines = test["feedback"].splitlines()
+            assert sum(-(-(len(line) + 2) // 80) for line in lines) < 15, test["feedback"]
+            assert test["status"] != "not_graded", test
+        return marks
