@@ -58,9 +58,6 @@ func (s *Site) start() {
 	s.Load("state", &s.Durable)
 	s.Incarnation++
 	s.Save("state", s.Durable)
-	for _, decision := range s.Finished {
-		s.Report("decided", decision)
-	}
 	for _, part := range s.Prepared {
 		s.Report("prepared", Body{"txn": part.Txn, "vote": "yes"})
 		s.awaitDecision(part)

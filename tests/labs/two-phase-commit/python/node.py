@@ -25,8 +25,6 @@ class Site(Node):
         self.lists = state.get("lists", {})
         self.prepared = state.get("prepared", {})  # by transaction; each locks its steps' keys
         self.outcomes = state.get("outcomes", {})
-        for txn, outcome in self.outcomes.items():
-            self.report("decided", {"txn": txn, "outcome": outcome})
         for txn in self.prepared:
             self.report("prepared", {"txn": txn, "vote": "yes"})
             self.await_decision(txn)
