@@ -19,6 +19,8 @@ FAULTS = {
     "tests/{}_format.go": "package main\nfunc main()  {}\n",
     "tests/{}_vet.go": GO_VET_FAULT,
     "tools/module/{}/main.go": GO_VET_FAULT,
+    "tools/labs/{}/python/node.py": "from ordain_lab import Node\n\nNode().misspelled()\n",
+    "tests/labs/{}/go/main.go": GO_VET_FAULT,
     WEB + "src/{}.ts": "export const count: number = 'text';\n",
 }
 
@@ -34,12 +36,15 @@ class Lint(unittest.TestCase):
             files["tests/clean.py"] = FAULTS["tools/{}.py"]  # tests need no types
             files["tests/clean.go"] = "package main\n\nfunc main() {}\n"
             files["tools/module/go.mod"] = "module planted\n"
+            files["tools/labs/added/go/go.mod"] = "module node\n\ngo 1.19\n"
+            files["tools/labs/clean/python/node.py"] = "from ordain_lab import Node\n\nNode()\n"
             files[WEB + "tsconfig.json"] = '{"include": ["src"], "compilerOptions": {"types": []}}'
             files[WEB + "package.json"] = "{}"
             for name, text in files.items():
                 Path(folder, name).parent.mkdir(parents=True, exist_ok=True)
                 Path(folder, name).write_text(text)
             shutil.copy(ROOT / ".clang-tidy", folder)
+            shutil.copytree(ROOT / "tools/labs/common", Path(folder, "tools/labs/common"))
             Path(folder, WEB, "node_modules").symlink_to(ROOT / WEB / "node_modules")
             lint = subprocess.run([ROOT / "tools/lint/lint.py", folder], text=True,
                                   stdout=subprocess.PIPE, check=False)

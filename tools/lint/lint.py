@@ -6,6 +6,7 @@ import hashlib
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -158,15 +159,43 @@ def gofmt(files: list[str]) -> str:
     return "".join(f"{line}: not as gofmt formats it\n" for line in report.splitlines())
 
 
+def lab_of(file: str) -> str:
+    """Returns the lab to whose skeleton or reference solution the file belongs, or ""."""
+    match = re.match(r"(?:tools|tests)/labs/(?!common/)([^/]+)/(?:go|python)/", file)
+    return match[1] if match else ""
+
+
+def mypy(files: list[str]) -> str:
+    """Checks the labs one by one, since their modules have the same names."""
+    command = ["mypy", "--strict", "--scripts-are-modules", "--follow-imports=silent",
+               "--cache-dir=build/mypy"]
+    findings = ""
+    for lab in sorted(set(map(lab_of, files))):
+        helper = ["tools/labs/common/python/ordain_lab.py"] if lab else []
+        findings += findings_of([*command, *helper, *(f for f in files if lab_of(f) == lab)])
+    return findings
+
+
+def vet_package(folder: str, unit: str) -> subprocess.CompletedProcess[str]:
+    """A lab's files are a package only together with the helper library and the skeleton."""
+    lab = lab_of(folder + "/")
+    if not lab:
+        return run(["go", "vet", unit], folder)
+    with tempfile.TemporaryDirectory() as whole:
+        for part in ("tools/labs/common/go", f"tools/labs/{lab}/go", folder):
+            shutil.copytree(part, whole, dirs_exist_ok=True)
+        return run(["go", "vet", "."], whole)
+
+
 def go_vet(files: list[str]) -> str:
     """Checks the package of each file that is in a module, and any other file alone."""
     units: set[tuple[str, str]] = set()
     for path in map(Path, files):
         in_module = any((folder / "go.mod").exists() for folder in path.parents)
-        units.add((str(path.parent), "." if in_module else path.name))
+        units.add((str(path.parent), "." if in_module or lab_of(str(path)) else path.name))
     findings = ""
     for folder, unit in sorted(units):
-        done = run(["go", "vet", unit], folder)
+        done = vet_package(folder, unit)
         if done.returncode != 0:
             findings += f"{folder}: " + done.stdout.replace("./", f"{folder}/")
     return findings
@@ -186,8 +215,7 @@ def main() -> int:
     checks: list[tuple[str, Check, list[str]]] = [
         ("ShellCheck", tool("shellcheck", "--external-sources"), files["shell"]),
         ("flake8", tool("flake8", "--max-line-length=100"), files["python"]),
-        ("mypy", tool("mypy", "--strict", "--scripts-are-modules", "--follow-imports=silent",
-                      "--cache-dir=build/mypy"), [f for f in files["python"] if not is_test(f)]),
+        ("mypy", mypy, [f for f in files["python"] if not is_test(f)]),
         ("ESLint", eslint, files["web"]),
         ("svelte-check", svelte_check,
          [f for f in files["web"] if f.endswith((".ts", ".svelte")) and not is_test(f)]),
