@@ -4,14 +4,16 @@
 #include <cctype>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "sim/base/text.h"
+#include "tools/grader/finding.h"
 
 namespace ordain::grader {
 namespace {
 
 constexpr size_t kKeptEntries = 5000;
-constexpr int kMostSharedTerms = 4, kSharedTermWeight = 2, kRepeatPenalty = 3;
+constexpr int kMostSharedTerms = 4, kSharedTermWeight = 3, kRepeatPenalty = 3;
 
 // Returns the words that contain a digit, such as "n1" and "7", and also "term 7".
 std::set<std::string> numbered_terms(const std::string& text) {
@@ -41,7 +43,7 @@ int weight_of_kind(const TimelineEntry& entry) {
       return 8;
     case EventKind::deliver:
     case EventKind::log:
-      return 0;
+      return -3;
     default:
       return is_recovery(entry.kind) ? 8 : 11;
   }
@@ -50,9 +52,13 @@ int weight_of_kind(const TimelineEntry& entry) {
 }  // namespace
 
 void Excerpt::take(const TraceEvent& event) {
-  const bool is_network_fault = event.kind == EventKind::drop || event.kind == EventKind::duplicate;
+  // The narrator treats votes, appended entries and lost messages as details, but a violation is
+  // often about them.
+  const bool may_matter =
+      event.kind == EventKind::drop || event.kind == EventKind::duplicate ||
+      (event.kind == EventKind::fact && is_reported_fact(event.fact.type->name));
   std::optional<TimelineEntry> entry =
-      narrator_.take(event, is_network_fault ? Importance::detail : Importance::routine);
+      narrator_.take(event, may_matter ? Importance::detail : Importance::routine);
   if (!entry) return;
   std::deque<TimelineEntry>& kept = entry->importance == Importance::major ? major_ : minor_;
   if (kept.size() == kKeptEntries) kept.pop_front();

@@ -99,11 +99,11 @@ RuleText text_of_rule(const Grading& grading, const LabTest& test, const std::st
   return out;
 }
 
-std::string seeds_text(const Finding& finding) {
+std::string seeds_text(const Finding& finding, bool is_shown) {
   Lines parts;
   uint64_t skipped = 0;
-  for (const auto& [tally, kind] :
-       {std::pair(finding.visible, "visible"), std::pair(finding.hidden, "hidden")}) {
+  for (const auto& [tally, kind] : {std::pair(finding.visible, is_shown ? "visible" : "fixed"),
+                                    std::pair(finding.hidden, "hidden")}) {
     skipped += tally.planned - tally.run;
     if (tally.run == 0) continue;
     parts.push_back(std::to_string(tally.failed) + " of " + std::to_string(tally.run) + " " + kind);
@@ -169,7 +169,7 @@ std::string feedback_text(const Grading& grading, const FeedbackContext& context
     const std::string title = rule.title.empty() ? "" : ": " + rule.title;
     const std::string source = rule.source.empty() ? "" : " (" + rule.source + ")";
     append_labelled(out, "rule", broken_into_lines(finding.rule + title + source, 2));
-    append_labelled(seeds, "seeds", broken_into_lines(seeds_text(finding), 1));
+    append_labelled(seeds, "seeds", broken_into_lines(seeds_text(finding, grading.shows(test)), 1));
     append_labelled(end, "hint", broken_into_lines(rule.hint, 4));
   }
   std::string reason = finding.reason;

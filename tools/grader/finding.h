@@ -42,6 +42,11 @@ inline Finding ungraded(std::string reason) {
   return {TestStatus::not_graded, "", std::move(reason)};
 }
 
+// Returns false for the two facts that Ordain itself reports in a program's run.
+inline bool is_reported_fact(std::string_view name) {
+  return name != "initialized" && name != "client_finished";
+}
+
 // What all tests of one grading share.
 struct Grading {
   const Lab& lab;

@@ -32,11 +32,9 @@ class RunCounts {
     const auto found = facts_.find(name);
     return found == facts_.end() ? 0 : found->second;
   }
-  // Ordain itself reports the two others.
   bool program_reported() const {
-    return std::any_of(facts_.begin(), facts_.end(), [](const auto& entry) {
-      return entry.first != "initialized" && entry.first != "client_finished";
-    });
+    return std::any_of(facts_.begin(), facts_.end(),
+                       [](const auto& entry) { return is_reported_fact(entry.first); });
   }
   uint64_t messages() const { return messages_; }
   std::string commonest_message() const {

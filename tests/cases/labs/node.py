@@ -32,5 +32,5 @@ for line in sys.stdin:
                 print(line, file=file, flush=True)
                 os.fsync(file.fileno())
         while MODE == "busy":
-            os.getpid(), os.stat("/")
+            pass
     print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
