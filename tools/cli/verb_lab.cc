@@ -18,7 +18,7 @@ constexpr const char* kLabExamples = R"(Examples:
   ordain lab new raft --lang go      write a handout, a skeleton and lab.json
   ordain lab package raft/lab.json --secret-file secret.txt
 
-`package` writes an autograder archive for Gradescope, which contains the secret.
+`package` writes an archive for Gradescope, which contains the secret.
 Exit status: 0 on success, 2 otherwise.)";
 
 struct LabArguments {

@@ -76,6 +76,9 @@ std::vector<ExcerptLine> Excerpt::ranked(const std::string& reason, uint64_t las
       for (const std::string& term : numbered_terms(entry.text_with_fields())) {
         shared += wanted.contains(term) ? 1 : 0;
       }
+      const bool is_detail =
+          entry.kind == EventKind::fact && entry.importance == Importance::detail;
+      if (is_detail && shared == 0 && entry.event != last_event) continue;
       const int weight =
           weight_of_kind(entry) + kSharedTermWeight * std::min(shared, kMostSharedTerms);
       weighted.emplace_back(&entry, entry.event == last_event ? weight + 100 : weight);

@@ -59,11 +59,15 @@ StudentProgram start_program(const Lab& lab, const GradeOptions& options) {
                                                         : "add --bin PROGRAM"});
   }
   programs::ProgramCommand command = options.program;
+  std::error_code ignored;
+  if (command.bin == "node" && command.arguments.empty() &&
+      !std::filesystem::exists(command.bin, ignored)) {  // PATH would lead to Node.js
+    throw InputError("--bin node", Problem{"", "there is no such file", "", "build it first"});
+  }
   std::vector<std::string>& hidden = command.hidden_paths;
   for (const LabTest& test : lab.tests) hidden.push_back(lab.file(test.scenario_file));
   if (!options.examples.folder.empty()) hidden.push_back(options.examples.folder);
   for (const std::string& path : {lab.path, options.secret_file, std::string("/dev/stdout")}) {
-    std::error_code ignored;
     if (std::filesystem::is_regular_file(path, ignored)) hidden.push_back(resolved_path(path));
   }
   return prepare_student_program(std::move(command), options.user);
