@@ -1,1 +1,0 @@
-../../raft/go/raft.go

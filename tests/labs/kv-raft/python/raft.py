@@ -1,1 +1,0 @@
-../../raft/python/raft.py
