@@ -39,6 +39,13 @@ struct Demand {
   uint32_t max_leaders = 0;  // so many are elected at most; 0: nothing demanded
 };
 
+// A write of key 0 that the submitter sends (submitter.h).
+struct ScriptedRequest {
+  Duration at;  // on the submitter's clock
+  NodeId to;
+  int64_t value = 0;
+};
+
 struct Config : Planted<Mutant> {
   // Broadcast time << election timeout (section 5.6).
   Duration election_low = milliseconds(150);
@@ -67,6 +74,7 @@ struct Config : Planted<Mutant> {
   Demand demand;
 
   std::vector<AdminStep> admin;  // what the operator asks for (operator.h)
+  std::vector<ScriptedRequest> requests;
 
   kv::Application application;    // a state machine of one's own, as every server begins with it
   kv::MutantSet machine_mutants;  // planted in the state machine

@@ -9,6 +9,7 @@
 #include "protocols/raft/properties/all.h"
 #include "protocols/raft/properties/probes.h"
 #include "protocols/raft/server.h"
+#include "protocols/raft/submitter.h"
 #include "protocols/raft/tell.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/codec_model.h"
@@ -69,6 +70,20 @@ std::shared_ptr<const Table<AdminStep>> admin_table() {
           .field(
               "wait", &AdminStep::wait,
               "whether the next step waits for this one to complete; false: the requests overlap")
+          .share();
+  return table;
+}
+
+std::shared_ptr<const Table<ScriptedRequest>> request_table() {
+  static const auto table =
+      Table<ScriptedRequest>("client request")
+          .field("at", &ScriptedRequest::at, "when the request is sent, within \"duration\"")
+          .at_least(Duration{})
+          .required()
+          .field("to", &ScriptedRequest::to, "the server that receives it first")
+          .required()
+          .field("value", &ScriptedRequest::value, "the value to write to key 0")
+          .required()
           .share();
   return table;
 }
@@ -135,6 +150,8 @@ std::shared_ptr<const AnyTable> config_table() {
       .objects("admin", &Config::admin, admin_table(),
                "requests that an operator (an extra node after the clients) sends to the leader, "
                "in order, retrying each until it completes")
+      .objects("requests", &Config::requests, request_table(),
+               "writes that an extra client sends; each follows one redirect and is not retried")
       .share();
 }
 
@@ -154,6 +171,22 @@ void check_admin(const ClusterPlan& plan, std::vector<Problem>& problems) {
       problems.push_back(
           {place, "a leadership transfer has only one target", "one server, or none", ""});
     }
+  }
+}
+
+void check_requests(const ClusterPlan& plan, std::vector<Problem>& problems) {
+  const std::vector<ScriptedRequest>& requests = config_of(plan).requests;
+  if (requests.empty()) return;
+  const kv::ClientConfig clients = kv::client_config(plan);
+  if (clients.service != kv::Service::registers || clients.uses_transactions()) {
+    problems.push_back({"/requests", "this workload has no plain writes to request",
+                        "the workload kv without transactions, or register", ""});
+  }
+  for (size_t i = 0; i < requests.size(); ++i) {
+    if (requests[i].to.value < plan.servers) continue;
+    problems.push_back({"/requests/" + std::to_string(i) + "/to",
+                        "a request can go only to a server",
+                        "n1 to n" + std::to_string(plan.servers), ""});
   }
 }
 
@@ -202,6 +235,7 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
   }
   check_reads(config, problems);
   check_admin(plan, problems);
+  check_requests(plan, problems);
   check_membership(plan, problems);
   return problems;
 }
@@ -210,6 +244,7 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
 std::string servers_differ(const ClusterPlan& plan) {
   const Config& config = config_of(plan);
   if (plan.clients > 0) return "clients try servers in numerical order";
+  if (!config.requests.empty()) return "requests name specific servers";
   if (!config.admin.empty() || !config.membership.voters.empty()) {
     return "membership changes name specific servers";
   }
@@ -219,16 +254,18 @@ std::string servers_differ(const ClusterPlan& plan) {
   return "";
 }
 
-// The operator comes last, if there is a schedule for it.
+// The operator and the submitter come last, if the configuration has work for them.
 std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   Config config = config_of(plan);
   config.mutants = planted_mutants(mutants(), plan);
   config.machine_mutants = kv::planted_mutants(plan);
   const OperatorConfig schedule{plan.servers, config.admin};
+  const SubmitterConfig script{config.requests, kv::client_config(plan).write};
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Server>(std::move(config), plan.servers, out);
   add_nodes<kv::Client>(kv::client_config(plan), plan.clients, out);
   add_nodes<Operator>(schedule, schedule.steps.empty() ? 0 : 1, out);
+  add_nodes<Submitter>(script, script.requests.empty() ? 0 : 1, out);
   return out;
 }
 
@@ -248,8 +285,12 @@ void register_protocol(Registry& registry) {
       "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (Extended "
       "Version), 2014";
   raft.config = config_table();
-  raft.cluster_settings = {"membership", "reads", "follower_reads", "demand", "admin"};
-  raft.shrinkable = {{"/admin", true}, {"/snapshot/every"}, {"/snapshot/chunk"}, {"/max_batch"}};
+  raft.cluster_settings = {"membership", "reads", "follower_reads", "demand", "admin", "requests"};
+  raft.shrinkable = {{"/admin", true},
+                     {"/requests", true},
+                     {"/snapshot/every"},
+                     {"/snapshot/chunk"},
+                     {"/max_batch"}};
   add_properties(properties(), setting_of, raft.properties);
   raft.servers_differ = servers_differ;
   raft.mutants = mutant_entries(mutants(), "raft");
