@@ -37,14 +37,28 @@ export const arrive = (choice: string, beyond: number) => override(choice, `dela
 export const fire = (choice: string, set: number, time: number) =>
   override(choice, `after="${Math.max(1, Math.round(time) + 1 - set)}ns"`);
 
+// A client of Raft asks `node` to write a value that none of the `earlier` changes writes.
+const kRequest = '/config/requests/-', kFirstValue = 1001;
+export function request(node: string, time: number, earlier: Change[]): Change {
+  const values = earlier.map(c => Number(c.setting.startsWith(kRequest) && /"value":(\d+)/.exec(c.setting)?.[1]) || 0);
+  const value = Math.max(kFirstValue - 1, ...values) + 1;
+  return change(`${kRequest}=${JSON.stringify({at: `${Math.round(time) + 1}ns`, to: node, value})}`);
+}
+
 export const mutants = (names: string[]) => change(`/mutants=${JSON.stringify(names)}`);
 export const isMutants = ({setting}: Change) => setting.startsWith('/mutants=');
 
 // ---- and back: what a setting does, in words ----
 export function change(setting: string): Change {
   const split = setting.indexOf('='), place = setting.slice(0, split), value = setting.slice(split + 1);
-  const said = place === '/faults/-' ? faultWords(value) : {text: otherWords(place, value)};
-  return {setting, ...said};
+  const said = place === '/faults/-' ? faultWords(value) : place === kRequest ? requestWords(value) : undefined;
+  return {setting, ...(said ?? {text: otherWords(place, value)})};
+}
+
+function requestWords(text: string): {text: string; time?: number} {
+  const {at, to, value} = (parse(text) ?? {}) as {[key: string]: unknown};
+  const time = Number(/^(\d+)ns$/.exec(String(at))?.[1]) - 1, words = `A client asks ${to} to write ${value}`;
+  return Number.isNaN(time) ? {text: `${words} at ${at}`} : {text: `${words} at ${seconds(time)}`, time};
 }
 
 function faultWords(value: string): {text: string; time?: number} {
@@ -95,10 +109,15 @@ function parse(text: string): unknown {
   }
 }
 
+const quoted = (text: string) => (/^[\w./=:,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+const options = (seed: string | undefined, changes: Change[]) =>
+  `${seed ? ` --seed ${seed}` : ''}${changes.map(c => ` --set ${quoted(c.setting)}`).join('')}`;
+
 // The command that makes the same run outside the page.
 export function command(file: string, seed: string | undefined, changes: Change[]): string {
-  const quoted = (text: string) => (/^[\w./=:,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
-  const settings = changes.map(c => ` --set ${quoted(c.setting)}`);
-  const path = file.startsWith('-') ? `./${file}` : file;
-  return `ordain run ${quoted(path)}${seed ? ` --seed ${seed}` : ''}${settings.join('')}`;
+  return `ordain run ${quoted(file.startsWith('-') ? `./${file}` : file)}${options(seed, changes)}`;
+}
+// The same for a scenario that is in no file.
+export function pipedCommand(scenario: string, seed: string | undefined, changes: Change[]): string {
+  return `printf %s ${quoted(scenario)} | ordain run -${options(seed, changes)}`;
 }

@@ -11,6 +11,7 @@ const kDeliver = kKinds.indexOf('deliver'), kCrash = kKinds.indexOf('crash'), kP
 export class Run {
   readonly start: number; // ns; above 0 in a recording that lacks its beginning
   readonly end: number;
+  readonly healed: number; // ns at which the liveness phase begins; else the end
   readonly lastStep: number;
   readonly stepEvent: Uint32Array; // first event of each step
   readonly flights: Flights;
@@ -33,6 +34,7 @@ export class Run {
     this.quiet = quietAxis(this.flights.spans(), this.end, this.flights.delay, this.start);
     this.honest = Axis.honest(this.end, this.start);
     const healed = columns.kind.indexOf(kPhase);
+    this.healed = healed < 0 ? this.end : time[healed];
     for (let i = healed; i >= 0 && i < events && time[i] === time[healed]; ++i)
       if (columns.kind[i] === kCrash) this.stops.set(this.name(columns.node[i]), step[i]);
   }

@@ -15,14 +15,17 @@ export interface Source {
   history(): Promise<History>;
 }
 
-const latest = new WeakMap<Core, object>(); // whose run each core holds
+const latest = new WeakMap<Core, Open>(); // the request whose run each core holds
 
 // Runs a scenario in `core`, whose earlier run is gone from then on: questions about it stay unanswered.
 export async function simulate(core: Core, what: Omit<Open, 'do'>): Promise<Source> {
-  const before = latest.get(core), mine = {};
+  const before = latest.get(core), mine: Open = {do: 'open', ...what};
   latest.set(core, mine);
-  const opened = await core.ask({do: 'open', ...what}).catch(error => {
-    if (latest.get(core) === mine) latest.set(core, before ?? mine);
+  const opened = await core.ask(mine).catch(error => {
+    if (before && latest.get(core) === mine) { // the core has dropped the earlier run, which the page still shows
+      latest.set(core, before);
+      core.ask(before).catch(() => {});
+    }
     throw error;
   });
   const ask = <Q extends Question>(question: Q): Promise<Answer<Q>> =>

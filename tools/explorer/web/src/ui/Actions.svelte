@@ -16,6 +16,8 @@
   const apart = $derived(apartBy(focus.at!.cuts));
   const isServer = $derived(!!node && explorer.shown.includes(node.node));
   const usual = $derived(Math.max(1, Math.round((focus.run!.flights.delay * 5) / 1e6)));
+  const takesRequests = $derived(focus.run!.opened.protocol === 'raft' && !explorer.live && !explorer.groups.length);
+  const late = $derived(focus.time >= focus.run!.healed);
   let later = $state<number | null>(null);
 
   const change = (what: make.Change) => void explorer.change(what);
@@ -46,6 +48,14 @@
     {:else if up}<button class="act" onclick={() => change(make.pause(name, focus.time))}>Pause</button>{/if}
     {#if timer?.override && !paused}
       <button class="act" onclick={() => change(make.fire(timer.override!, timer.set_ns, focus.time))}>Fire timer</button>
+    {/if}
+    {#if takesRequests}
+      <button
+        class="act"
+        disabled={late}
+        title={late ? 'Requests end with the scenario’s duration' : `An extra client asks ${name} to write a new value`}
+        onclick={() => change(make.request(name, focus.time, explorer.experiment.plan!.changes))}>Client request</button
+      >
     {/if}
     {#if apart.length}<button class="act" onclick={() => change(make.heal(focus.time))}>Heal the network</button>
     {:else if explorer.shown.length > 1}

@@ -67,7 +67,8 @@ export interface Family {
   stateFields?(node: NodeAt): StateField[]; // all, the most informative first
   opensWhole?: boolean; // the timeline first shows the whole run
   step?(event: TraceEvent): string | undefined; // one step as a sentence; absent: as the trace says it
-  log?: {of(state: Json): Log; number: string}; // for the table of logs; what a cell's number is
+  // For the table of logs: what a cell's number is, and whether a leader's log comes with `progress`.
+  log?: {of(state: Json): Log; number: string; progress?: boolean};
   below?: Component<{explorer: Explorer}>; // drawn under the leading sentence, such as the table of logs
   stage?: Component<{explorer: Explorer}>; // drawn instead of the cluster, such as the ring
   lanes?: TimeView[]; // the first that fits is shown first; the messages are always there, too

@@ -1,29 +1,25 @@
 <!-- What can be taken away from here: the command that makes this run again, and a link to this place. -->
 <script lang="ts">
   import {writePlace} from '../../model/address';
-  import {command} from '../../model/changes';
+  import {command, pipedCommand} from '../../model/changes';
   import type {Explorer} from '../../model/explorer.svelte';
   import type {Library} from '../../model/library';
+  import Copy from '../../ui/Copy.svelte';
 
   const {explorer, library}: {explorer: Explorer; library: Library} = $props();
-  let copied = $state('');
+  const {file, packed, scenario, changes} = $derived(explorer.experiment.plan!);
+  const {seed, nodes} = $derived(explorer.focus.run!.opened);
+  const isProgram = $derived(nodes.some(node => node.protocol === 'maelstrom'));
+  const inFile = $derived(file && !packed ? library.path(file) : undefined);
 
-  async function copy(what: string, text: string) {
-    await navigator.clipboard.writeText(text);
-    copied = what;
-    setTimeout(() => (copied = ''), 1600);
-  }
-  const line = () => {
-    const {file, changes} = explorer.experiment.plan!, {name, seed, nodes} = explorer.focus.run!.opened;
-    const program = nodes.some(node => node.protocol === 'maelstrom') ? ' --bin PROGRAM' : '';
-    return command(file ? library.path(file) : `${name}.json`, seed, changes) + program;
-  };
+  const line = () =>
+    (inFile ? command(inFile, seed, changes) : pipedCommand(scenario, seed, changes)) + (isProgram ? ' --bin PROGRAM' : '');
+  const isLocal = location.protocol === 'file:' || ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
 </script>
 
-<button class="tool" onclick={() => copy('link', new URL(writePlace(explorer.place), location.href).href)}>{copied === 'link' ? 'Copied' : 'Copy link'}</button>
-<button class="tool" onclick={() => copy('command', line())}>{copied === 'command' ? 'Copied' : 'Copy command'}</button>
-<span class="sr" role="status">{copied && `Copied the ${copied} to the clipboard`}</span>
-
-<style>
-  button { min-width: 84px; padding: 0 8px; }
-</style>
+<Copy
+  what="link"
+  text={() => new URL(writePlace(explorer.place), location.href).href}
+  note={isLocal ? 'This address works only on this machine. Elsewhere, add the part from # on to the explorer’s address.' : undefined}
+/>
+<Copy what="command" text={line} note={inFile ? undefined : 'The scenario is in no file, so the command includes its text.'} />

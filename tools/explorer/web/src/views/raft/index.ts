@@ -1,5 +1,6 @@
 // Raft: colour is the term. One sees a term spread over the cluster, in servers, logs and time lines
 // alike; its number is always written, too.
+import {lengthOf} from '../../core/lists';
 import type {At, Json, NodeAt, TraceEvent} from '../../core/protocol';
 import type {Family, Fields, LaneLook, MessageLook, NodeLook} from '../family';
 import Logs from './Logs.svelte';
@@ -10,17 +11,19 @@ const kRoles: {[role: string]: string} = {
   leader: 'Leader', candidate: 'Candidate', pre_candidate: 'Pre-candidate', follower: 'Follower',
 };
 const title = (role: Json) => kRoles[String(role)] ?? String(role);
-const majority = (at: At) => {
-  const servers = at.nodes.filter(n => 'current_term' in (n.state as Fields));
-  return (servers.length >> 1) + 1;
-};
+
+// A candidate has voted for itself, but counts that vote only once it is on disk.
+function tally({votes, self, configuration}: Fields): string | undefined {
+  if (!Array.isArray(votes)) return undefined;
+  const needed = (lengthOf((configuration as Fields).voters) >> 1) + 1, unsynced = Number(!votes.includes(self));
+  return unsynced && votes.length && votes.length + 1 >= needed ? 'syncs its own vote' : `${votes.length + unsynced} of ${needed} votes`;
+}
 
 function node({state}: NodeAt, at: At): NodeLook {
-  const s = state as Fields, term = Number(s.current_term ?? 0), votes = s.votes as string[] | undefined;
+  const s = state as Fields, term = Number(s.current_term ?? 0);
   const look = {tone: term, role: title(s.role), label: `term ${term}`};
   if (s.role === 'leader') return {...look, shape: 'full'};
-  if (s.role !== 'follower')
-    return {...look, shape: 'dashed', note: `${votes?.length ?? 0} of ${majority(at)} votes`};
+  if (s.role !== 'follower') return {...look, shape: 'dashed', note: tally(s)};
   const voting = at.nodes.some(n => n.up && (n.state as Fields).role === 'candidate');
   return {...look, shape: 'ring', note: voting && s.voted_for ? `voted for ${s.voted_for}` : undefined};
 }
@@ -72,7 +75,7 @@ export const raft: Family = {
   protocols: ['raft'],
   fields: ['role', 'current_term'],
   node, lane, message, facts, step,
-  log: {of: logOf, number: 'term'},
+  log: {of: logOf, number: 'term', progress: true},
   timer: 'election',
   legend: [
     {shape: 'dot', says: 'heartbeat'}, {shape: 'cell', says: 'AppendEntries'},

@@ -12,17 +12,26 @@ export interface LogEntry {
 export interface Log {
   first: number; // index of entries[0]
   entries: (LogEntry | undefined)[]; // none: a gap
-  committed: number;
+  compacted?: number; // a snapshot replaces the entries up to this index
+  committed: number; // as far as this server knows
+  progress?: {[server: string]: Progress}; // of a leader
+}
+export interface Progress {
+  next_index: number;
+  match_index: number;
 }
 
 export function logOf(state: Json): Log {
-  const s = state as Fields, log = s.log as Json[] | Fields | null, committed = Number(s.commit_index ?? 0);
+  const s = (state ?? {}) as Fields, log = s.log as Json[] | Fields | null, committed = Number(s.commit_index ?? 0);
   const whole = Array.isArray(log) ? {entries: log, base: (s.snapshot as Fields | null)?.last_index ?? 0} : (log ?? {}) as Fields;
   const {before, items} = listOf(whole.entries);
   const entries = (items as Fields[]).map(e => ({
-    tone: Number(e.term), text: String(e.term), id: String(e.term), says: () => `${says(e.command as Fields | undefined)}, term ${e.term}`,
+    tone: Number(e.term), text: String(e.term), id: String(e.term),
+    says: () => `${e.entry ?? says(e.command as Fields | undefined)}, term ${e.term}`,
   }));
-  return {first: Number(whole.base ?? whole.base_index ?? 0) + before + 1, entries, committed};
+  const compacted = Number(whole.base ?? whole.base_index ?? 0);
+  const progress = s.role === 'leader' ? (s.progress as unknown as Log['progress']) : undefined;
+  return {first: compacted + before + 1, entries, compacted, committed, progress};
 }
 
 export function says(command: Fields | undefined): string {
