@@ -20,6 +20,12 @@ target_link_libraries(tests_support PUBLIC ordain_lib tests_outside GTest::gtest
 target_precompile_headers(tests_support PRIVATE <gtest/gtest.h> <map> <string> <vector>)
 if(together)
   target_precompile_headers(tests_support PRIVATE <filesystem> <fstream> <sim/run/run.h> <sim/scenario/scenario.h>)
+  # GCC's #pragma once knows a precompiled header by its bytes. ccache must therefore not reuse it
+  # after a comment has changed, as it does when it compares preprocessed text.
+  if(CMAKE_CXX_COMPILER_LAUNCHER MATCHES ccache)
+    set_target_properties(tests_support PROPERTIES CXX_COMPILER_LAUNCHER
+      "${CMAKE_COMMAND};-E;env;CCACHE_DEPEND=1;CCACHE_NAMESPACE=depend;${CMAKE_CXX_COMPILER_LAUNCHER}")
+  endif()
 endif()
 set_source_files_properties(support/paths.cc PROPERTIES COMPILE_DEFINITIONS
   "ORDAIN_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\";ORDAIN_BINARY_DIR=\"${PROJECT_BINARY_DIR}\"")
@@ -123,7 +129,7 @@ add_test(NAME words.size COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/size_test.py)
 set_tests_properties(words.terms words.self_test words.size PROPERTIES LABELS words)
 add_test(NAME compat.library COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat/compat_test.py)
 set_tests_properties(compat.library PROPERTIES LABELS compat)
-foreach(part python go javascript workloads fsync shrink)
+foreach(part python go javascript workloads fsync facts shrink)
   add_test(NAME programs.${part}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/programs_test.py $<TARGET_FILE:ordain> ${part})
   set_tests_properties(programs.${part} PROPERTIES LABELS programs TIMEOUT 600 SKIP_RETURN_CODE 77)
