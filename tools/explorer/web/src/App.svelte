@@ -1,14 +1,21 @@
 <!-- Which page is shown: what the address says. -->
 <script lang="ts">
-  import {readAddress} from './model/address';
+  import {type Address, readAddress} from './model/address';
   import type {Library} from './model/library';
   import {kPages} from './pages';
 
   const {library}: {library: Library} = $props();
   let address = $state.raw(readAddress(location.hash));
   const Page = $derived(kPages[address.page] ?? kPages['']);
+
+  const subject = ({page, about}: Address) => [page, about.get('scenario'), about.get('text'), about.get('file')].join();
+  function turn() {
+    const next = readAddress(location.hash);
+    if (subject(next) !== subject(address)) scrollTo(0, 0);
+    address = next;
+  }
 </script>
 
-<svelte:window onhashchange={() => (address = readAddress(location.hash))} />
+<svelte:window onhashchange={turn} />
 
 <Page about={address.about} {library} />

@@ -5,5 +5,14 @@ import './ui/tokens.css';
 import './ui/base.css';
 import {theme} from './ui/theme.svelte';
 
-theme.start(new URLSearchParams(location.search).get('theme'));
-mount(App, {target: document.getElementById('app')!, props: {library: await Library.load()}});
+const target = document.getElementById('app')!;
+try {
+  theme.start(new URLSearchParams(location.search).get('theme'));
+  if (typeof WebAssembly !== 'object' && !document.getElementById('ordain-recording')) throw new Error('WebAssembly is turned off');
+  mount(App, {target, props: {library: await Library.load()}});
+} catch (error) {
+  const message = document.getElementById('unstarted')!;
+  target.replaceChildren();
+  message.append(document.createElement('br'), String(error));
+  message.style.animation = 'none';
+}

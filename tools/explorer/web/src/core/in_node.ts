@@ -4,6 +4,7 @@ import {fileURLToPath} from 'node:url';
 import {loadRun, type Run} from '../model/run';
 import {simulate} from '../model/source';
 import {CoreModule} from './core';
+import {parseAnswer} from './core_error';
 import type {Core} from './protocol';
 
 const kRoot = fileURLToPath(new URL('../../../../..', import.meta.url));
@@ -12,18 +13,18 @@ const kCore = process.env.ORDAIN_CORE ?? `${kRoot}/build/wasm/ordain_core.wasm`;
 let module: Promise<WebAssembly.Module> | undefined;
 
 // `scenario`: "raft/leader_crash", in the folder scenarios/.
-export async function runOf(scenario: string): Promise<Run> {
+export const textOf = (scenario: string) => readFileSync(`${kRoot}/scenarios/${scenario}.json`, 'utf8');
+
+export async function runOf(scenario: string, settings: string[] = []): Promise<Run> {
+  return loadRun(await simulate(await coreInNode(), {scenario: textOf(scenario), settings}));
+}
+
+export async function coreInNode(): Promise<Core> {
   module ??= WebAssembly.compile(readFileSync(kCore));
   const core = await CoreModule.load(await module);
-  const asked: Core = {
-    ask: async question => {
-      const answer = JSON.parse(core.answer(JSON.stringify(question)));
-      if (answer.error) throw new Error(answer.error);
-      return answer;
-    },
+  return {
+    ask: async question => parseAnswer(core.answer(JSON.stringify(question))),
     columns: async (first, last) => core.columns(first, last),
     close: () => core.close(),
   };
-  const text = readFileSync(`${kRoot}/scenarios/${scenario}.json`, 'utf8');
-  return loadRun(await simulate(asked, {scenario: text}));
 }

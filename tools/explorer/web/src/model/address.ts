@@ -1,6 +1,6 @@
 // The address says what is looked at: "#/run?scenario=raft/leader_crash.json&seed=7&step=120". Whoever
 // gets the link sees the same place in the same run. What is in no folder travels in the address itself.
-import {change, type Change} from './changes';
+import {change, type Change, needed} from './changes';
 
 export interface Address {
   page: string; // "run", "lesson", "editor"; "" is the first page
@@ -26,18 +26,27 @@ export interface Place {
   changes: Change[];
   step?: number;
   node?: string;
+  time?: number; // ns, if later than the step's
+  message?: number; // selected: the event of its sending
+  view?: string; // of the timeline
+  tab?: string; // of the panel
+  group?: string;
 }
 export function readPlace(about: URLSearchParams): Place {
-  const step = Number(about.get('step') ?? NaN), get = (key: string) => about.get(key) ?? undefined;
+  const get = (key: string) => about.get(key) ?? undefined;
+  const count = (key: string) => (/^\d+$/.test(get(key) ?? '') ? Number(get(key)) : undefined);
   return {
     scenario: get('scenario'), text: get('text'), seed: get('seed'), node: get('node'),
-    changes: about.getAll('set').map(change),
-    step: Number.isInteger(step) && step >= 0 ? step : undefined,
+    changes: [...about.getAll('set').map(change), ...about.getAll('need').map(needed)],
+    step: count('step'), time: count('time'), message: count('message'), view: get('view'), tab: get('tab'), group: get('group'),
   };
 }
 export function writePlace(place: Place, page = 'run'): string {
-  const {changes, step, ...rest} = place;
-  return writeAddress(page, {...rest, set: changes.map(c => c.setting), step: step?.toString()});
+  const {changes, step, time, message, ...rest} = place;
+  const settings = (areNeeded: boolean) => changes.filter(c => !!c.needed === areNeeded).map(c => c.setting);
+  return writeAddress(page, {
+    ...rest, set: settings(false), need: settings(true), step: step?.toString(), time: time?.toString(), message: message?.toString(),
+  });
 }
 
 export async function pack(text: string): Promise<string> {

@@ -5,6 +5,7 @@ export interface Change {
   setting: string; // "/faults/-={...}", as --set takes it
   text: string; // "n3 crashes at 0.254 s"
   time?: number; // ns, when it strikes
+  needed?: true; // it was made for a mutant, and goes when the mutant does
 }
 
 export const seconds = (ns: number) => `${(ns / 1e9).toFixed(3)} s`;
@@ -46,6 +47,9 @@ export function request(node: string, time: number, earlier: Change[]): Change {
 }
 
 export const mutants = (names: string[]) => change(`/mutants=${JSON.stringify(names)}`);
+export function needed(setting: string): Change {
+  return {setting, text: `For the mutant: ${setting.replace(/^\/(config\/)?/, '').replace('=', ' = ')}`, needed: true};
+}
 export const isMutants = ({setting}: Change) => setting.startsWith('/mutants=');
 
 // ---- and back: what a setting does, in words ----

@@ -9,15 +9,17 @@ export interface CutSpan {
   apart: string[];
 }
 
-const kChanges = new Set([kKinds.indexOf('partition'), kKinds.indexOf('heal')]);
+const kChanges = new Set((['partition', 'heal', 'hold', 'release', 'phase'] as const).map(kind => kKinds.indexOf(kind)));
 const kMost = 300; // that a time line can show
 
 export async function loadCuts(run: Run): Promise<CutSpan[]> {
-  const {kind, step} = run.columns, steps: number[] = [], out: CutSpan[] = [];
-  for (let i = 0; i < kind.length && steps.length < kMost; ++i)
+  const {kind, step} = run.columns, out: CutSpan[] = [];
+  const steps = run.start > 0 ? [0] : []; // a recording may begin during a partition
+  for (let i = 0; i < kind.length && steps.length <= kMost; ++i)
     if (kChanges.has(kind[i]) && steps.at(-1) !== step[i]) steps.push(step[i]);
-  for (const [i, s] of steps.entries()) {
-    const {cuts, time_ns: start} = await run.source.at(s), apart = apartBy(cuts);
+  for (const [i, s] of steps.slice(0, kMost).entries()) {
+    const {cuts, time_ns: start} = await run.source.at(s);
+    const apart = apartBy(cuts).filter(name => run.whyDown(name, s) !== 'stopped'); // the liveness phase also isolates those
     const end = i + 1 < steps.length ? run.timeOf(steps[i + 1]) : run.end;
     if (apart.length && end > start) out.push({start, end, apart});
   }

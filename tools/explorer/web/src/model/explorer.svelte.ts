@@ -4,7 +4,7 @@ import {type Core, kNever, type NodeAt, type Timer} from '../core/protocol';
 import {familyOf} from '../views';
 import type {Family, NodeLook} from '../views/family';
 import type {Place} from './address';
-import {type Change, isMutants, mutants} from './changes';
+import {type Change, isMutants, mutants, needed} from './changes';
 import {type CutSpan, loadCuts} from './cuts';
 import type {Details} from './details.svelte';
 import {Experiment, type Plan} from './experiment.svelte';
@@ -113,8 +113,24 @@ export class Explorer {
   }
   // What an address says of this place.
   get place(): Place {
-    const {file, packed, seed, changes} = this.experiment.plan!, {step, node} = this.focus;
-    return {scenario: file, text: file ? undefined : packed, seed, changes, step, node: node ?? undefined};
+    const {file, packed, seed, changes} = this.experiment.plan!, {run, step, node, message} = this.focus;
+    const time = Math.floor(this.focus.time);
+    return {
+      scenario: file, text: packed, seed, changes, step, node: node ?? undefined, message: message ?? undefined,
+      time: run && time > run.timeOf(step) + 1 ? time : undefined,
+      view: this.lens || undefined, tab: this.tab || undefined, group: this.group === this.groups[0] ? undefined : this.group,
+    };
+  }
+  // Goes to that place in the open run. It ignores what the run does not have.
+  async restore({step, time = 0, node, message, view = '', tab = '', group = ''}: Place): Promise<void> {
+    const {focus} = this, run = focus.run!;
+    Object.assign(this, {lens: view, tab, group: this.groups.includes(group) ? group : this.groups[0]});
+    focus.choose({
+      node: run.opened.nodes.find(n => n.name === node)?.name,
+      message: message !== undefined && run.flights.isMessage(message) ? message : undefined,
+    });
+    if (step === undefined || step > run.lastStep) return;
+    await focus.show(step, run.stepAt(time) === step ? Math.min(Math.max(time, run.timeOf(step)), run.end) : run.timeOf(step));
   }
   // The same place in a run with these changes; a fault that was asked for here is the next step.
   async change(...changes: Change[]): Promise<boolean> {
@@ -129,9 +145,9 @@ export class Explorer {
     return this.again(() => this.experiment.open(plan));
   }
   // The same scenario with other planted bugs or another seed; it opens as a new run does.
-  async plant(names: string[]): Promise<boolean> {
-    const others = this.experiment.plan!.changes.filter(c => !isMutants(c));
-    return this.open({...this.experiment.plan!, changes: [...others, mutants(names)]});
+  async plant(names: string[], needs: string[] = []): Promise<boolean> {
+    const others = this.experiment.plan!.changes.filter(c => !isMutants(c) && !c.needed);
+    return this.open({...this.experiment.plan!, changes: [...others, mutants(names), ...needs.map(needed)]});
   }
   async sow(seed: string): Promise<boolean> {
     return this.open({...this.experiment.plan!, seed});

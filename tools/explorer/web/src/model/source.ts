@@ -1,7 +1,7 @@
 // What the views read: one run. A simulated one can be changed and run again; a recorded one (of real
 // processes, see recording.ts) answers the same questions from what was written down.
 import type {
-  Answer, At, Changes, Columns, Core, History, Moment, Open, Opened, Question, TraceEvent,
+  Answer, At, Changes, Columns, Core, Failed, History, Moment, Open, Opened, Question, TraceEvent,
 } from '../core/protocol';
 
 export interface Source {
@@ -13,6 +13,11 @@ export interface Source {
   at(step: number): Promise<At>;
   changes(first: number, last: number, fields: string[]): Promise<Changes>;
   history(): Promise<History>;
+}
+
+// Returns why the loader refuses a scenario with these settings, if it does. It runs nothing.
+export function refusalOf(core: Core, scenario: string, settings: string[]): Promise<Failed | undefined> {
+  return core.ask({do: 'search', scenario, settings, from: '0', runs: 0}).then(() => undefined, error => ({error: String(error), ...error}));
 }
 
 const latest = new WeakMap<Core, Open>(); // the request whose run each core holds

@@ -1,50 +1,108 @@
-<!-- A scenario as text. Running it takes it along in the address: what is sent needs no file. -->
+<!-- A scenario as text. The address follows the text, so that Back, a reload and a link all keep it. -->
 <script lang="ts">
   import type {EditorView} from '@codemirror/view';
   import {startCore} from '../core/client';
   import type {Core} from '../core/protocol';
-  import {pack, readPlace, unpack, writePlace} from '../model/address';
+  import {pack, type Place, readPlace, unpack, writePlace} from '../model/address';
   import {asFailed} from '../model/experiment.svelte';
+  import {refusalOf} from '../model/source';
+  import Copy from '../ui/Copy.svelte';
   import Header from '../ui/Header.svelte';
   import {save} from '../ui/save';
   import type {PageProps} from '.';
+  import {keepDraft, keptDraft} from './editor/draft';
 
   const {about, library}: PageProps = $props();
-  const place = $derived(readPlace(about));
-  let editor: EditorView | undefined, said = $state('');
-  // svelte-ignore state_referenced_locally
-  let file = $state(readPlace(about).scenario ?? 'scenario.json'), kept = ''; // as it stands in the folder
+  const kFirst = 'raft/leader_crash.json';
+  const kSettled = 250; // ms until the address follows: browsers allow only so many changes
 
-  const text = () => editor!.state.doc.toString();
-  async function run() {
-    const {seed, changes} = place, known = text() === kept && library.entries.some(e => e.file === file);
-    location.hash = writePlace(known ? {scenario: file, seed, changes} : {text: await pack(text()), seed, changes});
+  const place = $derived(readPlace(about));
+  let editor: EditorView | undefined, core: Core | undefined, later: ReturnType<typeof setTimeout> | undefined;
+  let said = $state(''), refused = $state(''), offer = $state.raw<{label: string; run: () => void}>();
+  let file = $derived(place.scenario ?? 'scenario.json');
+  let kept: {file: string; text: string} | undefined; // as it stands in the folder
+  let origin = '';
+
+  const text = () => editor?.state.doc.toString() ?? '';
+  const isKept = () => text() === kept?.text.replaceAll('\r\n', '\n');
+  async function here(): Promise<Place> {
+    const {seed, changes, scenario} = place;
+    return isKept() ? {scenario: kept!.file, seed, changes} : {scenario, text: await pack(text()), seed, changes};
   }
+  async function follow() {
+    clearTimeout(later);
+    const from = location.hash, to = writePlace(await here(), 'edit');
+    if (location.hash !== from || !editor) return; // the reader has left
+    history.replaceState(null, '', to);
+    keepDraft(origin, isKept() ? undefined : text());
+  }
+  function changed() {
+    [said, refused, offer] = ['', '', undefined];
+    keepDraft(origin, text());
+    clearTimeout(later);
+    later = setTimeout(follow, kSettled);
+  }
+
+  async function run(changes = place.changes) {
+    if (!editor) return;
+    await follow();
+    const own = await refusalOf(core!, text(), []), failed = own ?? await refusalOf(core!, text(), changes.map(c => c.setting));
+    if (failed) {
+      refused = `Cannot run: ${[failed.place, failed.error, failed.suggestion].filter(Boolean).join(': ')}`;
+      offer = own ? undefined : {label: 'Run without your earlier changes', run: () => void run([])};
+      return own && showPlace(own.place);
+    }
+    const {scenario, text: packed, seed} = await here();
+    keepDraft(origin);
+    location.hash = writePlace({scenario: packed ? undefined : scenario, text: packed, seed, changes});
+  }
+  // `where` is such as "3:35: /network/loss".
+  function showPlace(where = '') {
+    const [, line, column] = /^(\d+):(\d+)/.exec(where)?.map(Number) ?? [], {doc} = editor!.state;
+    if (line && line <= doc.lines)
+      editor!.dispatch({selection: {anchor: Math.min(doc.line(line).to, doc.line(line).from + column - 1)}, scrollIntoView: true});
+    editor!.focus();
+  }
+
   const download = () => save(file.split('/').at(-1)!, new Blob([text()], {type: 'application/json'}));
   async function keep() {
     try {
-      await library.save(file, text());
-      kept = text();
-      said = `Saved ${file}.`;
+      const now = {file, text: text()};
+      await library.save(now.file, now.text);
+      kept = now;
+      await follow();
+      [said, refused, offer] = [`Saved ${file}.`, '', undefined];
     } catch (error) {
       const {place: where, error: what} = asFailed(error);
       said = [where, what].filter(Boolean).join(': ');
     }
   }
+
+  async function load({text: packed, scenario}: Place): Promise<string> {
+    const name = scenario ?? (packed ? undefined : kFirst), loaded = name ? library.text(name) : undefined;
+    const inFolder = await (packed ? loaded?.catch(() => undefined) : loaded);
+    kept = inFolder === undefined ? undefined : {file: name!, text: inFolder};
+    return packed ? unpack(packed) : inFolder!;
+  }
   function edit(parent: HTMLElement) {
-    const {text: packed, scenario} = place;
-    let core: Core | undefined, gone = false;
+    const draft = keptDraft(), loading = load(place);
+    let gone = false;
+    origin = draft?.origin ?? location.hash;
     void (async () => {
-      const [{editScenario}, doc] = await Promise.all([
-        import('./editor/text_editor'), packed ? unpack(packed) : library.text(scenario ?? 'raft/leader_crash.json'),
-      ]);
-      if (!packed) kept = doc;
+      const [{editScenario}, doc] = await Promise.all([import('./editor/text_editor'), loading]);
       core = await startCore();
-      if (!gone) editor = await editScenario(parent, doc, core, () => void run());
-    })().catch(error => (said = asFailed(error).error));
+      if (gone) return core.close();
+      editor = await editScenario(parent, draft?.text ?? doc, core, {run: () => void run(), changed});
+      if (!draft || draft.text === doc) return;
+      void follow();
+      said = 'Your unsaved text was restored.';
+      offer = {label: 'Discard it', run: () => editor!.dispatch({changes: {from: 0, to: text().length, insert: doc}})};
+    })().catch(error => (refused = asFailed(error).error));
     return () => {
       gone = true;
+      clearTimeout(later);
       editor?.destroy();
+      editor = undefined;
       core?.close();
     };
   }
@@ -54,18 +112,23 @@
   <Header>
     <h1>{place.scenario ?? 'Scenario editor'}</h1>
     {#snippet tools()}
+      <span class="roomy"><Copy what="link" text={async () => new URL(writePlace(await here(), 'edit'), location.href).href} /></span>
       {#if library.serves}
         <input aria-label="File" bind:value={file} size={Math.max(16, file.length)} />
         <button class="act" onclick={keep}>Save</button>
       {:else}
         <button class="tool" onclick={download}>Download</button>
       {/if}
-      <button class="act strong" onclick={run} title="Run the scenario (Ctrl+Enter)">Run</button>
+      <button class="act strong" onclick={() => run()} title="Run the scenario (Ctrl+Enter)">Run</button>
     {/snippet}
   </Header>
   <main>
     <div class="editor" {@attach edit}></div>
-    <p>Press Ctrl+Space for suggestions. Hover over a key for its description. <span role="status">{said}</span></p>
+    <p>
+      {#if !refused}Press Ctrl+Space for suggestions. Hover over a key for its description.{/if}
+      <span role="alert">{refused}</span><span role="status">{said}</span>
+      {#if offer}<button class="act" onclick={offer.run}>{offer.label}</button>{/if}
+    </p>
   </main>
 </div>
 
@@ -75,6 +138,8 @@
   .editor { min-height: 0; overflow: hidden; }
   h1 { font-size: 14px; font-weight: 560; min-width: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
   input { height: 32px; padding: 0 10px; border: 1px solid var(--line-2); border-radius: 7px; background: var(--surface); color: var(--ink); max-width: 40vw; }
+  [role=alert] { color: var(--fault); font-weight: 560; overflow-wrap: anywhere; }
+  @media (max-width: 719px) { .roomy { display: none; } }
   [role=status] { color: var(--ink); margin-left: 8px; }
   p { padding: 10px 0; color: var(--ink-2); font-size: 13px; border-top: 1px solid var(--line); }
 </style>

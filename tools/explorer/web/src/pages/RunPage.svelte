@@ -1,11 +1,12 @@
-<!-- One run: opened from what the address says; the address then follows the reader to each place. -->
+<!-- One run: opened from what the address says; the address then follows the reader to each place.
+     Each change of the run is an entry of the browser's history, so that Back undoes it. -->
 <script lang="ts">
   import {onDestroy} from 'svelte';
   import {startCore} from '../core/client';
   import type {Failed} from '../core/protocol';
-  import {readPlace, unpack, writePlace} from '../model/address';
+  import {type Place, readPlace, unpack, writePlace} from '../model/address';
   import {Explorer} from '../model/explorer.svelte';
-  import {asFailed} from '../model/experiment.svelte';
+  import {asFailed, type Plan} from '../model/experiment.svelte';
   import Header from '../ui/Header.svelte';
   import type {PageProps} from '.';
   import Layout from './run/Layout.svelte';
@@ -16,40 +17,57 @@
 
   let explorer = $state.raw<Explorer | null>(null);
   let failed = $state.raw<Failed | null>(null);
+  let place = $state.raw<Place>({changes: []}); // that the address asked for
+  let opening = $state(true);
+  let listed = $state.raw<Plan | null>(null); // the run of the current history entry
+  let core: ReturnType<typeof startCore> | undefined;
   onDestroy(() => explorer?.close());
 
   async function open(asked: URLSearchParams) {
-    const place = readPlace(asked.size ? asked : (library.first ?? asked));
+    const mine = readPlace(String(asked) ? asked : (library.first ?? asked)), {seed, changes, text: packed, step} = mine;
+    let refused: Failed | null;
+    place = mine;
+    opening = true;
     try {
-      const file = place.scenario ?? (place.text ? undefined : kFirst);
-      const scenario = place.text ? await unpack(place.text) : await library.text(file!);
-      explorer ??= new Explorer(await startCore());
-      const {seed, changes, text: packed, step, node} = place;
-      await explorer.open({file, packed, scenario, seed, changes}, step, node);
-      failed = explorer.experiment.failed;
+      const file = mine.scenario ?? (packed ? undefined : kFirst);
+      const scenario = packed ? await unpack(packed) : await library.text(file!), started = await (core ??= startCore());
+      if (place !== mine) return;
+      explorer ??= new Explorer(started);
+      if (await explorer.open({file, packed, scenario, seed, changes}, step)) await explorer.restore(mine);
+      refused = explorer.experiment.failed;
     } catch (error) {
-      failed = asFailed(error);
+      refused = asFailed(error);
     }
+    if (place !== mine) return;
+    listed = explorer?.experiment.plan ?? null;
+    failed = refused;
+    opening = false;
   }
   $effect(() => void open(about));
 
-  const here = $derived(explorer?.experiment.plan && !explorer.player.playing ? writePlace(explorer.place) : null);
+  const here = $derived(explorer && !opening && !failed && !explorer.player.playing ? writePlace(explorer.place) : null);
   $effect(() => {
     if (!here) return;
+    if (listed !== explorer!.experiment.plan) history.pushState(null, '', here);
+    listed = explorer!.experiment.plan;
     const later = setTimeout(() => history.replaceState(null, '', here), kSettled);
     return () => clearTimeout(later);
   });
 </script>
 
-{#if explorer?.focus.at}
-  <Layout {explorer} {library} />
-{:else if failed}
+{#if failed}
   <main class="failed">
     <h1>Cannot open this run</h1>
     <p>{failed.place ? `${failed.place}: ` : ''}{failed.error}</p>
     {#if failed.suggestion}<p>{failed.suggestion}</p>{/if}
-    <p><a href="#/">Home</a></p>
+    <p class="ways">
+      {#if place.changes.length}<a href={writePlace({...place, changes: []})}>Open it without the changes</a>{/if}
+      {#if failed.place}<a href={writePlace(place, 'edit')}>Edit the scenario</a>{/if}
+      <a href="#/">Home</a>
+    </p>
   </main>
+{:else if explorer?.focus.at && (listed || !opening)}
+  <Layout {explorer} {library} />
 {:else}
   <Header />
   <p class="waiting" role="status">Simulating…</p>
@@ -59,6 +77,7 @@
   .failed { max-width: 60ch; padding: 72px var(--gap); margin: auto; }
   h1 { font-size: 25px; line-height: 32px; font-weight: 580; margin-bottom: 10px; }
   p { margin-top: 8px; }
+  .ways { display: flex; flex-wrap: wrap; gap: 8px 20px; }
   .waiting { padding: 24px var(--gap); color: var(--ink-2); animation: late 0.4s step-end; } /* short runs need no words */
   @keyframes late { from { opacity: 0; } }
 </style>

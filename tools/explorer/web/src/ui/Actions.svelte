@@ -41,7 +41,8 @@
   {:else if node && isServer && explorer.changeable}
     {const {node: name, up, paused} = $derived(node)}
     {const timer = $derived(explorer.timerOf(node))}
-    <b>{name}</b>
+    {#if explorer.family.nodeButtons}<button class="tool" aria-pressed="true" title="Select another node" onclick={() => focus.choose()}>{name}</button>
+    {:else}<b>{name}</b>{/if}
     {#if up}<button class="act fault" onclick={() => change(make.crash(name, focus.time))}>{explorer.live ? 'Kill' : 'Crash'}</button>
     {:else}<button class="act" onclick={() => change(make.restart(name, focus.time))}>Restart</button>{/if}
     {#if paused}<button class="act" onclick={() => change(make.resume(name, focus.time))}>Resume</button>
@@ -63,6 +64,11 @@
       <button class="act" onclick={cut}>Partition…</button>
     {/if}
   {:else if explorer.live}<Hand {explorer} />
+  {:else if explorer.family.nodeButtons}
+    <div class="nodes" role="group" aria-label="Select a node">
+      Select a node:
+      {#each explorer.shown as name (name)}<button class="tool" onclick={() => focus.choose({node: name})}>{name}</button>{/each}
+    </div>
   {:else if !explorer.family.stage}
     {#each explorer.family.legend as {shape, text, says} (says)}
       <span>
@@ -82,6 +88,7 @@
   }
   .under:has(.act) { gap: 6px 10px; }
   span { display: inline-flex; align-items: center; gap: 6px; white-space: nowrap; }
+  .nodes { display: flex; flex-wrap: wrap; align-items: center; justify-content: center; max-height: 68px; overflow-y: auto; }
   b { color: var(--ink); font-weight: 600; font-size: 13px; }
   input { width: 58px; height: 32px; padding: 0 6px; border: 1px solid var(--line-2); border-radius: 7px; background: var(--surface); }
   @media (max-width: 1120px) { .under { gap: 4px 14px; padding: 0 10px; } }

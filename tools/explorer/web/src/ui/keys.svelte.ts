@@ -29,12 +29,13 @@ const kTyping = 'input:not([type=checkbox]), textarea, select, [contenteditable]
 
 // Says whether a key was one of ours.
 export function handle(event: KeyboardEvent, commands: Command[]): boolean {
-  if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return false;
+  if (event.altKey || event.defaultPrevented) return false;
+  const key = event.ctrlKey || event.metaKey ? `Ctrl+${event.shiftKey ? 'Shift+' : ''}${event.key.toUpperCase()}` : event.key;
   const target = event.target as Element;
   if (target.closest(kTyping) || document.querySelector('dialog[open]')) return false;
   const pressed = event.key === ' ' && target.closest('button, a, summary, [role=button], [role=tab]');
-  if (pressed || (event.key.length === 1 && event.key !== ' ' && !keys.letters)) return false;
-  const command = commands.find(c => c.keys.includes(event.key));
+  if (pressed || (key.length === 1 && key !== ' ' && !keys.letters)) return false;
+  const command = commands.find(c => c.keys.includes(key));
   if (!command) return false;
   event.preventDefault();
   command.run();

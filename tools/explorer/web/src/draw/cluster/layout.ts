@@ -15,6 +15,7 @@ export interface Ring {
 }
 
 const kArc = 11, kLine = 16, kLeast = 9;
+const kHalfRole = 42, kHalfField = 84; // half the width of the longest text beside a server
 
 export function ring(servers: string[], clients: string[], width: number, height: number, wanted = 2): Ring {
   const n = servers.length, usual = width < 480 ? 28 : 36, start = n === 2 ? Math.PI : -Math.PI / 2;
@@ -35,8 +36,8 @@ export function ring(servers: string[], clients: string[], width: number, height
   servers.forEach((name, i) => {
     const x = cx + R * Math.cos(angles[i]), y = cy + R * Math.sin(angles[i]);
     const below = Math.sin(angles[i]) > 0.49, off = x - cx; // 0.5, give or take a rounding, for both lower ones of three
-    const free = Math.min(24, width / 2 - Math.abs(off) - 42);
-    places.set(name, {x, y, below, lean: below || Math.abs(off) < 5 ? 0 : Math.sign(off) * free, client: false});
+    const free = Math.min(below ? 0 : 24, width / 2 - Math.abs(off) - (wanted > 2 ? kHalfField : kHalfRole));
+    places.set(name, {x, y, below, lean: Math.abs(off) < 5 ? 0 : Math.sign(off) * free, client: false});
   });
   const inner = clients.length < 2 ? 0 : Math.min(R * 0.26, 12 + clients.length * 5), lower = n < 2 ? radius + 60 : 0;
   clients.forEach((name, i) => {

@@ -13,10 +13,8 @@ function unitFor(nsPerPixel: number): number {
   for (let scale = kMs / 1000; ; scale *= 1000)
     for (const unit of kUnits) if (unit * scale >= nsPerPixel * 40) return unit * scale;
 }
-export function label(ns: number): string {
-  if (ns % kMs) return `${Math.round(ns / 1000)} \u00b5s`;
-  return ns >= 2000 * kMs && ns % (100 * kMs) === 0 ? `${ns / 1e9} s` : `${ns / kMs} ms`;
-}
+// Always in seconds, like the clock.
+export const label = (ns: number) => `${(ns / 1e9).toFixed(6).replace(/\.?0+$/, '')} s`;
 
 interface Tick {
   x: number;

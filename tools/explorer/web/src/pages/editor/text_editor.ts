@@ -29,14 +29,16 @@ const kLook = EditorView.theme({
   '.cm-diagnostic-error': {borderLeftColor: 'var(--fault)'},
 });
 
-export async function editScenario(parent: HTMLElement, doc: string, core: Core, run: () => void): Promise<EditorView> {
+export async function editScenario(
+  parent: HTMLElement, doc: string, core: Core, {run, changed}: {run: () => void; changed: () => void},
+): Promise<EditorView> {
   const schema = new ScenarioSchema((await core.ask({do: 'schema'})) as Schema);
   const ran = {key: 'Mod-Enter', run: () => (run(), true)};
   return new EditorView({parent, doc, extensions: [
     lineNumbers(), EditorView.lineWrapping, history(), drawSelection(), indentOnInput(), bracketMatching(), closeBrackets(), json(),
     syntaxHighlighting(kColours), kLook, EditorView.contentAttributes.of({'aria-label': 'Scenario JSON'}),
     autocompletion({override: [completeFrom(schema)], icons: false}), hoverTooltip(hintFrom(schema)),
-    linter(problemsFrom(core), {delay: 300}), lintGutter(),
+    linter(problemsFrom(core), {delay: 300}), lintGutter(), EditorView.updateListener.of(update => update.docChanged && changed()),
     keymap.of([ran, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, ...completionKeymap, ...lintKeymap]),
   ]});
 }

@@ -1,40 +1,34 @@
 <!-- The folder's scenarios, by folder or by what is looked for. One that is meant to fail says so. -->
 <script lang="ts">
   import {writePlace} from '../../model/address';
-  import type {Entry, Library} from '../../model/library';
-  import {title} from '../../model/story';
+  import type {Library} from '../../model/library';
+  import {folderTitle, groupBy, search} from '../../model/scenario_list';
   import Icon from '../../ui/Icon.svelte';
 
   const {library}: {library: Library} = $props();
   let wanted = $state('');
-  const kNames: {[folder: string]: string} = { // those that are written in another way than their folder
-    mapreduce: 'MapReduce', multi_paxos: 'Multi-Paxos', rdd: 'Spark RDDs', paxos_commit: 'Paxos Commit',
-    two_phase_commit: 'Two-phase commit', three_phase_commit: 'Three-phase commit',
-  };
-  const named = (folder: string) => kNames[folder] ?? title(folder);
   let open = $state<{[folder: string]: boolean}>({});
   const kFew = 30; // so many scenarios are listed without a click
-  const isOpen = (folder: string) => words.length > 0 || (open[folder] ?? (library.entries.length <= kFew || folders.length === 1));
-  const words = $derived(wanted.toLowerCase().split(/\s+/).filter(Boolean));
-  const found = $derived(library.entries.filter(e => words.every(w => `${e.file} ${e.about}`.toLowerCase().includes(w))));
+  const isOpen = (folder: string) => wanted.trim() !== '' || (open[folder] ?? (library.entries.length <= kFew || folders.length === 1));
+  const found = $derived(search(library.entries, wanted));
   const folderOf = (file: string) => (file.includes('/') ? file.slice(0, file.indexOf('/')) : 'this folder');
   const insideOf = (file: string) => file.split('/').slice(1, -1).join('/'); // what a folder's scenarios are sorted by
-  const folders = $derived.by(() => {
-    const out = new Map<string, Entry[]>();
-    for (const entry of found) out.set(folderOf(entry.file), [...(out.get(folderOf(entry.file)) ?? []), entry]);
-    return [...out];
-  });
+  const protocols = $derived(new Set(library.entries.map(entry => entry.protocol)));
+  const kindOf = (folder: string) => (protocols.has(folder) ? 'By protocol' : 'Collections');
+  const folders = $derived(groupBy(found, entry => folderOf(entry.file)).sort(([a], [b]) => kindOf(a).localeCompare(kindOf(b))));
+  const mixed = $derived(new Set(library.entries.map(entry => kindOf(folderOf(entry.file)))).size > 1);
 </script>
 
 <h2>Scenarios <span>{found.length}</span></h2>
 <input type="search" placeholder="leader crash, lease, partition…" aria-label="Search scenarios" bind:value={wanted} />
-{#each folders as [folder, entries] (folder)}
+{#each folders as [folder, entries], f (folder)}
+  {#if mixed && (!f || kindOf(folder) !== kindOf(folders[f - 1][0]))}<h3>{kindOf(folder)}</h3>{/if}
   <details bind:open={() => isOpen(folder), value => (open[folder] = value)}>
-    <summary>{named(folder)}<span>{entries.length}</span></summary>
+    <summary>{folderTitle(folder)}<span>{entries.length}</span></summary>
     {#if isOpen(folder)}<ul>
       {#each entries as {file, name, about, expects}, i (file)}
         {#if insideOf(file) && (!i || insideOf(file) !== insideOf(entries[i - 1].file))}
-          <li class="inside">{named(insideOf(file))}</li>
+          <li class="inside">{folderTitle(insideOf(file))}</li>
         {/if}
         <li>
           <a href={writePlace({scenario: file, changes: []})} title={about}>{name.replaceAll('_', ' ')}</a>
@@ -51,6 +45,7 @@
   h2, summary { display: flex; justify-content: space-between; }
   h2 span, summary span { font-weight: 400; color: var(--ink-2); }
   input { width: 100%; height: 36px; margin: 10px 0 14px; padding: 0 12px; border: 1px solid var(--line-2); border-radius: 8px; background: var(--surface); }
+  h3 { margin: 12px 0 6px; font-size: 12px; line-height: 16px; font-weight: 600; color: var(--ink-2); }
   details { border-top: 1px solid var(--line); }
   summary { padding: 9px 0; cursor: pointer; font-weight: 540; list-style: none; }
   summary:hover { text-decoration: underline; text-underline-offset: 3px; text-decoration-color: var(--line-2); }

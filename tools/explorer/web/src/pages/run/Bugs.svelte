@@ -1,50 +1,112 @@
-<!-- The bugs that can be planted in this protocol, each with what it breaks. -->
+<!-- The mutants of this protocol. Ticking one also applies the settings that it needs. -->
 <script lang="ts">
+  import {onDestroy} from 'svelte';
+  import {startCore} from '../../core/client';
+  import type {Catalogue} from '../../core/protocol';
   import {writePlace} from '../../model/address';
+  import {asFailed} from '../../model/experiment.svelte';
   import type {Explorer} from '../../model/explorer.svelte';
   import type {Library} from '../../model/library';
+  import {type Armed, Armer, parseScenario} from './arming';
 
+  type Mutant = Catalogue['mutants'][number];
   const {explorer, library, close}: {explorer: Explorer; library: Library; close: () => void} = $props();
-  const opened = $derived(explorer.focus.run!.opened);
-  const planted = $derived(new Set(opened.mutants.map(m => m.name)));
-  const catalogue = explorer.experiment.core.ask({do: 'catalogue'});
-  const words = (name: string) => name.replaceAll('_', ' ');
+  const {experiment} = $derived(explorer);
+  const opened = $derived(explorer.focus.run!.opened), protocol = $derived(opened.protocol);
+  const planted = $derived(opened.mutants.map(m => m.name));
+  const applied = $derived(experiment.plan!.changes.filter(c => c.needed).map(c => c.setting));
+  const catalogue = $derived(experiment.core.ask({do: 'catalogue'}));
+  const fileOf = (path: string) => library.entries.find(e => `/${path}`.endsWith(`/${e.file}`) && e.protocol === protocol)?.file;
+  const words = (settings: string[]) => settings.map(s => s.replace(/^\/(config\/)?/, '').replace('=', ' = ')).join('; ');
 
-  // Of a bug's scenario, as the library names it.
-  const fileOf = (path: string) => library.entries.find(e => path.endsWith(e.file))?.file;
-
-  function toggle(name: string) {
-    const names = new Set(planted);
-    if (!names.delete(name)) names.add(name);
-    void explorer.plant([...names]);
+  // A core of its own keeps the run responsive: loading a swarm scenario takes a while.
+  let started: ReturnType<typeof startCore> | undefined, armer: Armer | undefined;
+  onDestroy(() => void started?.then(core => core.close()));
+  async function arm(bug: Mutant, names: string[]): Promise<Armed> {
+    const plan = experiment.plan!, file = fileOf(bug.scenario);
+    try {
+      const core = await (started ??= startCore());
+      return await (armer ??= new Armer(core)).arm(plan, names, file && await library.text(file));
+    } catch (error) {
+      return {refused: asFailed(error).error};
+    }
   }
+
+  // What ticking each mutant would do, found as its row comes into view.
+  let previews = $state<{[name: string]: Armed | undefined}>({});
+  const preview = (bug: Mutant) => (row: HTMLElement) => {
+    const {plan} = experiment, names = [...planted, bug.name];
+    const observer = new IntersectionObserver(async entries => {
+      if (!entries.some(entry => entry.isIntersecting)) return;
+      observer.disconnect();
+      const armed = await arm(bug, names);
+      if (plan === experiment.plan) previews[bug.name] = armed;
+    });
+    if (!planted.includes(bug.name)) observer.observe(row);
+    return () => observer.disconnect();
+  };
+
+  let queue = Promise.resolve(); // each tick builds on the one before
+  function toggle(bug: Mutant, box: HTMLInputElement) {
+    const on = box.checked;
+    queue = queue.then(async () => {
+      const names = [...planted.filter(name => name !== bug.name), ...(on ? [bug.name] : [])], armed = await arm(bug, names);
+      if (armed.needs) await explorer.plant(names, armed.needs);
+      else experiment.failed = {error: armed.refused};
+      box.checked = planted.includes(bug.name);
+    });
+  }
+
+  // A mutant's own scenario stops at the first symptom. Another one in its folder shows the consequence.
+  async function showcases(mutants: Mutant[]): Promise<{[name: string]: string}> {
+    const own = mutants.flatMap(m => fileOf(m.scenario) ?? []), folder = own[0]?.replace(/[^/]*$/, '');
+    const others = library.entries.filter(e => folder && e.file.startsWith(folder) && e.expects === 'violation' && !own.includes(e.file));
+    return Object.fromEntries(await Promise.all(others.map(async ({file}) => [String(parseScenario(await library.text(file)).mutants), file])));
+  }
+  const listed = $derived.by(async () => {
+    const name = protocol, {mutants: all, properties} = await catalogue, mutants = all.filter(m => m.protocol === name);
+    return {mutants, properties, shows: await showcases(mutants).catch((): {[name: string]: string} => ({}))};
+  });
 </script>
 
-{#await catalogue then {mutants, properties}}
-  <ul>
-    {#each mutants.filter(m => m.protocol === opened.protocol) as bug (bug.name)}
-      {const file = $derived(fileOf(bug.scenario))}
-      {const property = $derived(properties.find(p => p.protocol === bug.protocol && p.name === bug.violates))}
-      <li>
-        <label>
-          <input type="checkbox" checked={planted.has(bug.name)} onchange={() => toggle(bug.name)} />
-          <span>{bug.about} <small title={property?.about}>{`(violates ${bug.violates})`}</small></span>
-        </label>
-        {#if file}
-          <a class="act" href={writePlace({scenario: file, changes: []})} onclick={close} aria-label="Show failure: {bug.about}">Show failure</a>
-        {/if}
-      </li>
-    {:else}
-      <li>No mutants are defined for {words(opened.protocol)}.</li>
-    {/each}
-  </ul>
-{/await}
+<div>
+  {#await listed then {mutants, properties, shows}}
+    <ul>
+      {#each mutants as bug (bug.name)}
+        {const file = $derived(shows[bug.name] ?? fileOf(bug.scenario))}
+        {const property = $derived(properties.find(p => p.protocol === bug.protocol && p.name === bug.violates))}
+        {const on = $derived(planted.includes(bug.name))}
+        {const armed = $derived(on ? undefined : previews[bug.name])}
+        {const more = $derived(armed?.needs?.filter(setting => !applied.includes(setting)) ?? [])}
+        <li {@attach preview(bug)}>
+          <label>
+            <input type="checkbox" checked={on} disabled={!!armed?.refused} onchange={event => toggle(bug, event.currentTarget)} />
+            <span>
+              {bug.about} <small title={property?.about}>(violates {bug.violates})</small>
+              {#if armed?.refused}<small>Not available here: {armed.refused}.</small>
+              {:else if more.length}<small>Also sets {words(more)}.</small>
+              {:else if on && bug.armed_by}<small>To trigger it: {bug.armed_by}.</small>{/if}
+            </span>
+          </label>
+          {#if file}
+            <a class="act" href={writePlace({scenario: file, changes: []})} onclick={close} aria-label="Show failure: {bug.about}">Show failure</a>
+          {/if}
+        </li>
+      {:else}
+        <li>No mutants are defined for {protocol.replaceAll('_', ' ')}.</li>
+      {/each}
+    </ul>
+  {/await}
+  <p role="status">{#if applied.length}Applied for the {planted.length > 1 ? 'mutants' : 'mutant'}: {words(applied)}.{/if}</p>
+</div>
 
 <style>
   ul { list-style: none; padding: 0; max-height: 340px; overflow: auto; line-height: 20px; }
   li { display: flex; gap: 12px; align-items: start; justify-content: space-between; padding: 8px 4px 8px 2px; border-bottom: 1px solid var(--line); }
-  label { display: flex; gap: 10px; align-items: start; }
+  label { display: flex; gap: 10px; align-items: start; min-width: 0; }
   input { margin-top: 3px; }
-  small { display: block; font-size: 13px; color: var(--ink-2); }
+  small { display: block; font-size: 13px; color: var(--ink-2); overflow-wrap: anywhere; }
   a { text-decoration: none; line-height: 30px; flex: none; }
+  p { line-height: 20px; font-weight: 560; overflow-wrap: anywhere; }
+  p:not(:empty) { margin-top: 10px; }
 </style>

@@ -1,20 +1,31 @@
 <!-- Runs one seed after another until one breaks a property, and opens that run at its violation. -->
 <script lang="ts">
-  import {onDestroy} from 'svelte';
+  import {onDestroy, onMount} from 'svelte';
   import type {Explorer} from '../../model/explorer.svelte';
   import {asFailed} from '../../model/experiment.svelte';
   import {SeedSearch} from '../../model/seed_search.svelte';
 
-  const {explorer, close}: {explorer: Explorer; close: () => void} = $props();
+  const {explorer, close, atOnce}: {explorer: Explorer; close: () => void; atOnce: boolean} = $props();
   const search = new SeedSearch();
   onDestroy(() => search.stop());
+  onMount(() => void (atOnce && find()));
   let ended = $state('');
   const planted = $derived(explorer.focus.run!.opened.mutants.length > 0);
+
+  // A result says nothing about a run with other mutants or settings.
+  let searched: unknown;
+  $effect(() => {
+    const {plan} = explorer.experiment;
+    if (!searched || plan === searched) return;
+    search.stop();
+    ended = '';
+  });
 
   async function find() {
     ended = '';
     try {
-      const found = await search.find(explorer.experiment.plan!, explorer.focus.run!.opened.seed);
+      const plan = (searched = explorer.experiment.plan!), found = await search.find(plan, explorer.focus.run!.opened.seed);
+      if (plan !== explorer.experiment.plan) return;
       if (found) {
         close();
         await explorer.sow(found.seed!);

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
   import type {Library} from '../../model/library';
+  import {protocolTitle} from '../../model/scenario_list';
   import {title} from '../../model/story';
   import Actions from '../../ui/Actions.svelte';
   import Chips from '../../ui/Chips.svelte';
@@ -15,6 +16,7 @@
   import Keys from '../../ui/Keys.svelte';
   import {handle} from '../../ui/keys.svelte';
   import Panel from '../../ui/panel/Panel.svelte';
+  import Refusal from '../../ui/Refusal.svelte';
   import Sentence from '../../ui/Sentence.svelte';
   import Timeline from '../../ui/Timeline.svelte';
   import Transport from '../../ui/Transport.svelte';
@@ -26,10 +28,11 @@
   import Tools from './Tools.svelte';
 
   const {explorer, library}: {explorer: Explorer; library: Library} = $props();
-  let dialog = $state<'keys' | 'cut' | 'setup' | null>(null);
+  let dialog = $state<'keys' | 'cut' | 'setup' | 'search' | null>(null);
   const close = () => (dialog = null);
   const commands = $derived(runKeys(explorer, () => (dialog = 'keys')));
-  const name = $derived(title(explorer.focus.run!.opened.name));
+  const opened = $derived(explorer.focus.run!.opened);
+  const name = $derived(title(opened.name)), protocol = $derived(protocolTitle(opened.protocol));
   const Below = $derived(explorer.family.below), Stage = $derived(explorer.family.stage ?? Cluster);
   const views = $derived([
     ...timeViewsOf(explorer.family, explorer.focus.run!, {name: 'Messages', view: Timeline}),
@@ -40,13 +43,20 @@
   const violated = $derived(explorer.focus.run!.opened.violations.length > 0);
 </script>
 
-<svelte:head><title>{name} – Ordain</title></svelte:head>
+<svelte:head><title>{protocol}: {name} – Ordain</title></svelte:head>
 <svelte:window onkeydown={event => handle(event, commands)} />
 
 <div class={['page', {violated}]}>
   <Header>
-    <h1><button class="tool" aria-haspopup="dialog" onclick={() => (dialog = 'setup')}>{name}<Icon name="more" size={12} /></button></h1>
-    <div class="roomy"><Seed {explorer} /></div>
+    <h1>
+      <button class="tool" aria-haspopup="dialog" title="Scenario, mutants and sharing" onclick={() => (dialog = 'setup')}
+        ><span><span class="protocol">{protocol}:</span> {name}</span><Icon name="more" size={12} /></button
+      >
+    </h1>
+    <div class="roomy seeds">
+      <Seed {explorer} />
+      {#if !opened.recording}<button class="tool" title="Find a failing seed" onclick={() => (dialog = 'search')}>Search seeds</button>{/if}
+    </div>
     <Chips {explorer} />
     {#snippet tools()}
       <span class="roomy"><Tools {explorer} {library} /></span>
@@ -78,29 +88,26 @@
     </section>
   </main>
 </div>
-{#if explorer.experiment.failed}
-  {const {place, error, suggestion} = $derived(explorer.experiment.failed)}
-  <div class="refused" role="alert">
-    <button onclick={() => (explorer.experiment.failed = null)}>{[place, error, suggestion].filter(Boolean).join(': ')}</button>
-  </div>
-{/if}
 {#if dialog === 'keys'}<Keys {commands} {close} />{/if}
-{#if dialog === 'setup'}<Setup {explorer} {library} {close} />{/if}
+{#if dialog === 'setup' || dialog === 'search'}<Setup {explorer} {library} {close} searches={dialog === 'search'} />
+{:else}<Refusal {explorer} />{/if}
 {#if dialog === 'cut'}<Cut {explorer} {close} />{/if}
 
 <style>
   .page {
     display: grid; height: 100%; min-height: 820px;
-    grid-template: 56px minmax(0, 1fr) auto / minmax(440px, 5fr) minmax(400px, 4.3fr) 336px;
+    grid-template: auto minmax(0, 1fr) auto / minmax(440px, 5fr) minmax(400px, 4.3fr) 336px;
     grid-template-areas: 'head head head' 'stage story panel' 'time time time';
   }
   main { display: contents; }
-  .refused {
-    position: fixed; z-index: 4; top: 64px; left: 50%; transform: translateX(-50%); max-width: min(92vw, 640px);
-    padding: 10px 14px; border: 1px solid var(--fault); border-radius: 9px; background: var(--surface); color: var(--fault);
-  }
-  h1 { font: inherit; }
-  h1 button { color: var(--ink); font-weight: 560; gap: 8px; }
+  .page :global(header .here) { flex-wrap: wrap; gap: 4px 12px; padding: 4px 0; }
+  .page :global(.chips:not(:empty)) { flex: 1 1 240px; }
+  .page :global(.chips:empty) { display: none; }
+  h1 { font: inherit; max-width: 100%; }
+  h1 button { color: var(--ink); font-weight: 560; gap: 8px; max-width: 100%; }
+  h1 button > span { overflow: hidden; text-overflow: ellipsis; }
+  .protocol { color: var(--ink-2); }
+  .seeds { display: flex; gap: 2px; }
   .stage { grid-area: stage; display: flex; flex-direction: column; min-height: 0; padding: 12px 0 0 var(--gap); }
   .story { grid-area: story; padding: 28px 12px 0; min-width: 0; min-height: 0; overflow: auto; }
   .panel { grid-area: panel; border-left: 1px solid var(--line); padding: 22px var(--gap) 12px 22px; min-height: 0; overflow: auto; margin-left: 12px; }
@@ -111,6 +118,17 @@
     .page { min-height: 796px; }
     .story { padding-top: 22px; }
   }
+  @media (min-width: 1280px) { .page.violated { grid-template-areas: 'head head head' 'stage story panel' 'time time panel'; } }
+  @media (min-width: 1121px) and (max-height: 795px) {
+    .page { min-height: 620px; --map: clamp(156px, 100vh - 500px, 214px); --log-row: clamp(27px, 5vh - 5px, 38px); }
+    .story { padding-top: 10px; }
+    .story :global(.sentence) { min-height: 112px; }
+    .story :global(.say) { font-size: 19px; line-height: 24px; margin-top: 0; }
+    .story :global(.why) { font-size: 14px; line-height: 19px; margin-top: 4px; }
+    .story :global(.logs) { margin-top: 6px; }
+    .stage { padding-top: 4px; }
+  }
+  @media (min-width: 720px) and (max-width: 1120px) { .stage > :global(:not(.cluster, .under)) { padding-left: var(--gap); } }
   @media (max-width: 1120px) {
     .page {
       min-height: 0; height: auto; padding-bottom: 112px;
@@ -123,7 +141,6 @@
     .time { border: 0; margin-top: 16px; }
     .panel { border: 0; border-top: 1px solid var(--line); margin: 20px 0 0; padding: 20px var(--gap); overflow: visible; }
   }
-  .refused button { text-align: left; }
   @media (max-height: 480px) { .line { max-height: none; } }
   @media (max-width: 960px) { .roomy { display: none; } }
   @media (max-width: 719px) {

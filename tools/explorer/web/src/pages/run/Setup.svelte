@@ -4,9 +4,11 @@
   import {writePlace} from '../../model/address';
   import type {Explorer} from '../../model/explorer.svelte';
   import type {Library} from '../../model/library';
+  import {groupBy} from '../../model/scenario_list';
   import Dialog from '../../ui/Dialog.svelte';
   import {savePage} from '../../ui/one_page';
   import {savePicture} from '../../ui/picture';
+  import Refusal from '../../ui/Refusal.svelte';
   import {save} from '../../ui/save';
   import {ownFamilyOf} from '../../views';
   import Bugs from './Bugs.svelte';
@@ -15,12 +17,18 @@
   import Seed from './Seed.svelte';
   import Tools from './Tools.svelte';
 
-  const {explorer, library, close}: {explorer: Explorer; library: Library; close: () => void} = $props();
+  interface Props {
+    explorer: Explorer;
+    library: Library;
+    close: () => void;
+    searches?: boolean; // the seed search starts at once
+  }
+  const {explorer, library, close, searches = false}: Props = $props();
   const plan = $derived(explorer.experiment.plan!);
   const {recording, nodes, name} = $derived(explorer.focus.run!.opened);
   // A saved page simulates in the browser, which has only the bundled protocols.
   const savable = $derived(!isServed() || nodes.every(node => ownFamilyOf(node.protocol)));
-  const folders = $derived(Map.groupBy(library.entries, entry => entry.file.replace(/\/?[^/]*$/, '')));
+  const folders = $derived(groupBy(library.entries, entry => entry.file.replace(/\/?[^/]*$/, '')));
 
   const edit = $derived(writePlace({scenario: plan.file, text: plan.packed, seed: plan.seed, changes: plan.changes}, 'edit'));
   function choose(event: Event & {currentTarget: HTMLSelectElement}) {
@@ -47,7 +55,7 @@
       <p>{explorer.focus.run!.opened.about}</p>
     </div>
     <span>Randomness</span>
-    <div class="chance"><Seed {explorer} />{#if !recording}<FindSeed {explorer} {close} />{/if}</div>
+    <div class="chance"><Seed {explorer} />{#if !recording}<FindSeed {explorer} {close} atOnce={searches} />{/if}</div>
     {#if library.serves}
       <span>Search</span>
       <Machine {explorer} {close} />
@@ -69,6 +77,7 @@
       <Bugs {explorer} {library} {close} />
     {/if}
   </div>
+  <Refusal {explorer} />
 </Dialog>
 
 <style>

@@ -48,6 +48,10 @@ export function runKeys(explorer: Explorer, help: () => void): Command[] {
     }},
     {keys: ['d'], says: 'drop the selected message', run: overMessage(make.lose)},
     {keys: ['u'], says: 'duplicate the selected message', run: overMessage(make.double)},
+    {keys: ['Ctrl+Z'], says: 'undo your last change', run: () => {
+      const last = explorer.experiment.plan!.changes.findLast(c => !c.needed);
+      if (last) void explorer.undo(last);
+    }},
     {keys: ['Escape'], says: 'clear the selection', run: () => {
       focus.choose();
       explorer.traced = false;

@@ -8,6 +8,7 @@
   const {explorer}: {explorer: Explorer} = $props();
   const {experiment, focus} = explorer;
   const changes = $derived(experiment.plan?.changes ?? []);
+  const warnings = $derived(changes.length ? focus.run!.opened.warnings : []); // settings that did nothing
   const found = $derived(experiment.before && changes.length
     ? firstDifference(experiment.before, focus.run!.story, changes.flatMap(c => c.time ?? [])) : null);
 </script>
@@ -17,12 +18,13 @@
   <dd>{moment?.text ?? 'no further events'}</dd>
 {/snippet}
 
-{#if found}
+{#if found || warnings.length}
   <section class="diff" aria-live="polite">
     <h2>Effect of your change</h2>
-    {#if found.was || found.is}
+    {#each warnings as warning, i (i)}<p>Warning: {warning}.</p>{/each}
+    {#if found?.was || found?.is}
       <dl>{@render row('Before', found.was)}{@render row('After', found.is)}</dl>
-    {:else}
+    {:else if found}
       <p>The key events are unchanged.</p>
     {/if}
   </section>

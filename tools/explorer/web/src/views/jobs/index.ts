@@ -34,6 +34,7 @@ export const jobs: Family = {
   node, message, facts,
   legend: [],
   stage: Parts,
+  nodeButtons: true,
   below: Repeated,
   lanes: [{name: 'Workers', view: Lanes}],
 };

@@ -53,6 +53,8 @@
   function press(event: PointerEvent) {
     canvas.setPointerCapture(event.pointerId);
     player.stop();
+    const node = event.offsetX < layout.left ? layout.node(event.offsetY)?.split(' ')[0] : undefined;
+    if (node && explorer.shown.includes(node)) focus.choose(focus.node === node ? {} : {node});
     go(event);
   }
 </script>

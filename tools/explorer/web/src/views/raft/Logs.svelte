@@ -83,14 +83,14 @@
 
 <style>
   .logs { margin-top: 26px; }
-  .row { display: grid; grid-template-columns: 62px 1fr; align-items: center; height: 38px; }
+  .row { display: grid; grid-template-columns: 62px 1fr; align-items: center; height: var(--log-row, 38px); }
   .tracks .row { grid-template-columns: 62px minmax(0, 1fr) 42px 34px; }
   .index { font-size: 12px; color: var(--ink-2); text-align: right; }
   .name { display: flex; align-items: center; gap: 8px; font-weight: 600; white-space: nowrap; }
   .cells { display: flex; gap: 4px; }
   .cell {
-    width: 34px; height: 30px; flex: none; border-radius: 6px; border: 1.5px solid transparent;
-    font-size: 14px; line-height: 27px; text-align: center; font-weight: 600;
+    width: 34px; height: calc(var(--log-row, 38px) - 8px); flex: none; border-radius: 6px; border: 1.5px solid transparent;
+    font-size: 14px; line-height: calc(var(--log-row, 38px) - 11px); text-align: center; font-weight: 600;
     position: relative; transition: background-color 0.25s, color 0.25s;
   }
   .match::before, .next::after { content: ''; position: absolute; top: calc(100% + 2px); left: calc(50% - 3px); }

@@ -24,7 +24,7 @@ function node({state}: NodeAt, at: At): NodeLook {
   const look = {tone: term, role: title(s.role), label: `term ${term}`};
   if (s.role === 'leader') return {...look, shape: 'full'};
   if (s.role !== 'follower') return {...look, shape: 'dashed', note: tally(s)};
-  const voting = at.nodes.some(n => n.up && (n.state as Fields).role === 'candidate');
+  const voting = at.nodes.some(n => n.up && (n.state as Fields | null)?.role === 'candidate');
   return {...look, shape: 'ring', note: voting && s.voted_for ? `voted for ${s.voted_for}` : undefined};
 }
 

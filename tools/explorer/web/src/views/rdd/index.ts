@@ -34,6 +34,7 @@ export const rdd: Family = {
   node, message, facts,
   legend: [],
   stage: Lineage,
+  nodeButtons: true,
   below: Made,
   lanes: [{name: 'Executors', view: Lanes}],
 };

@@ -1,0 +1,72 @@
+// Links, changes, partitions and the list of scenarios, without a browser.
+import {expect, it} from 'vitest';
+import {coreInNode, runOf, textOf} from '../core/in_node';
+import {ring} from '../draw/cluster/layout';
+import {label} from '../draw/timeline/axis';
+import {familyOf} from '../views';
+import {logOf} from '../views/raft/log';
+import {readAddress, readPlace, writePlace} from './address';
+import {cut, mutants, needed, request} from './changes';
+import {loadCuts} from './cuts';
+import {entryOf} from './library';
+import {search} from './scenario_list';
+import {simulate} from './source';
+
+it('writes every part of a place into its link, and reads older links', () => {
+  const place = {
+    scenario: 'raft/a b.json', seed: '7', step: 12, time: 345, message: 6, node: 'n2', view: 'Events', tab: 'state', group: 'shard1',
+    changes: [mutants(['rf.fig8']), request('n1', 5e8, []), needed('/config/no_op=false')],
+  };
+  expect(readPlace(readAddress(writePlace(place)).about)).toEqual(place);
+  expect(readPlace(readAddress('#/run?scenario=x.json&set=/nodes%3D3&step=4&time=x').about))
+    .toEqual({scenario: 'x.json', step: 4, changes: [{setting: '/nodes=3', text: 'nodes: 3'}]});
+});
+
+it('keeps the run open after a refused change', async () => {
+  const core = await coreInNode(), scenario = textOf('ping/happy'), source = await simulate(core, {scenario});
+  await expect(simulate(core, {scenario, settings: ['/nodes=many']})).rejects.toThrow('/nodes');
+  expect((await source.at(3)).step).toBe(3);
+});
+
+it('ends a partition’s band when the liveness phase heals the network', async () => {
+  const run = await runOf('raft/leader_crash', ['/duration=1s', cut(['n1'], ['n2', 'n3', 'n4', 'n5'], 5e8).setting]);
+  expect(run.end).toBeGreaterThan(1e9);
+  expect(await loadCuts(run)).toEqual([{start: 5e8 + 1, end: 1e9, apart: ['n1']}]);
+});
+
+it('gives each client request a new value, which Raft commits', async () => {
+  const first = request('n1', 6e8, []), second = request('n2', 7e8, [first]);
+  const run = await runOf('raft/happy_path', ['/duration=1s', first.setting, second.setting]);
+  const {operations} = await run.source.history();
+  expect(second.text).toBe('A client asks n2 to write 1002 at 0.700 s');
+  expect(operations.filter(o => Number(o.value) > 1000 && o.function === 'put').map(o => [o.value, o.outcome]))
+    .toEqual([[1001, 'ok'], [1002, 'ok']]);
+});
+
+it('counts a new candidate’s own vote, and tells compacted entries from missing ones', () => {
+  const note = (votes: string[]) => {
+    const state = {role: 'candidate', current_term: 1, self: 'n1', votes, configuration: {voters: ['n1', 'n2', 'n3', 'n4', 'n5']}};
+    const node = {node: 'n1', up: true, paused: false, timers: [], state};
+    return familyOf('raft').node(node, {step: 1, event: 1, time_ns: 1, nodes: [node], cuts: []}).note;
+  };
+  expect([[], ['n1'], ['n1', 'n2'], ['n2', 'n3']].map(note)).toEqual(['1 of 3 votes', '1 of 3 votes', '2 of 3 votes', 'syncs its own vote']);
+  expect(logOf({log: [{left_out: 5}, {term: 2}], snapshot: {last_index: 10}})).toMatchObject({compacted: 10, first: 16});
+});
+
+it('finds scenarios by the terms of the field', () => {
+  const files = ['two_phase_commit/happy_path', 'three_phase_commit/partition', 'ring_store/happy_path', 'rdd/crash', 'raft/leader_crash'];
+  const entries = files.map(file => entryOf(file, textOf(file)));
+  const found = ['2PC', 'split-brain', 'consistent hashing', 'spark', 'leader crash raft'].map(query => search(entries, query).map(e => e.file));
+  expect(found).toEqual(files.map(file => [file]));
+});
+
+it('labels the axis in one unit', () => {
+  expect([0, 5e5, 2360e6, 2400e6, 10e9].map(label)).toEqual(['0 s', '0.0005 s', '2.36 s', '2.4 s', '10 s']);
+});
+
+it('leaves room for state fields at both edges of the cluster', () => {
+  for (const count of [2, 3, 4, 5]) {
+    const {places} = ring(Array.from({length: count}, (_, i) => `n${i}`), [], 390, 420, 4);
+    for (const {x, lean} of places.values()) expect(Math.abs(x + lean - 195)).toBeLessThan(195 - 80);
+  }
+});

@@ -1,0 +1,23 @@
+<!-- Says why a change was not made. Inside a dialog it must be the dialog's child, or the dialog covers it. -->
+<script lang="ts">
+  import type {Explorer} from '../model/explorer.svelte';
+
+  const {explorer}: {explorer: Explorer} = $props();
+</script>
+
+{#if explorer.experiment.failed}
+  {const {place, error, suggestion} = $derived(explorer.experiment.failed)}
+  <div role="alert">
+    <button title="Dismiss" onclick={() => (explorer.experiment.failed = null)}
+      >Not applied: {[place, error, suggestion].filter(Boolean).join(': ')}</button
+    >
+  </div>
+{/if}
+
+<style>
+  div {
+    position: fixed; z-index: 4; top: 64px; left: 50%; transform: translateX(-50%); width: max-content; max-width: min(92vw, 640px);
+    padding: 10px 14px; border: 1px solid var(--fault); border-radius: 9px; background: var(--surface); color: var(--fault);
+  }
+  button { text-align: left; overflow-wrap: anywhere; }
+</style>

@@ -1,0 +1,44 @@
+// The view of a user's program. Its messages get generic badges, because their types are the user's own.
+// If it reports Raft's facts, its servers and logs are drawn as Raft's.
+import {kKinds, type NodeAt} from '../../core/protocol';
+import type {Run} from '../../model/run';
+import type {Family, Fields, NodeLook} from '../family';
+import {genericFor} from '../generic';
+import {raft} from '../raft';
+import {logOf} from '../raft/log';
+import Program from './Program.svelte';
+
+const kRaftFacts = ['term_advanced', 'became_candidate', 'voted', 'elected', 'appended', 'committed', 'applied'];
+const kFact = kKinds.indexOf('fact');
+
+// `words` also has the message types, which may have the same names. It must do where events are left out.
+function reportsRaft({opened, columns: {kind, what}}: Run): boolean {
+  const isRaft = opened.words.map(word => kRaftFacts.includes(word));
+  if (opened.recording?.skipped_events && opened.words.includes('elected')) return true;
+  return kind.some((one, i) => one === kFact && isRaft[what[i]]);
+}
+
+const fieldsOf = ({state}: NodeAt) => (state ?? {}) as Fields;
+const plain = (node: NodeAt): NodeLook => ({shape: 'ring', tone: 0, role: fieldsOf(node).initialized === false ? 'Starting' : ''});
+
+export function programFor(run: Run): Family {
+  const {message, legend} = genericFor(run);
+  const program: Family = {
+    name: 'Program', protocols: ['maelstrom'], fields: ['initialized'], message, legend, below: Program, opensWhole: !run.opened.violations.length,
+    node: plain,
+    lane: () => ({shape: 'line', tone: 0}),
+    facts: node => [['Initialized', fieldsOf(node).initialized ? 'yes' : 'no']],
+  };
+  if (!reportsRaft(run)) return program;
+  // A server's state has Raft's fields only from its first fact on.
+  return {
+    ...program,
+    fields: raft.fields,
+    log: {of: logOf, number: 'term'},
+    node: (node, at) => (fieldsOf(node).role ? raft.node(node, at) : plain(node)),
+    lane: fields => (fields.role ? raft : program).lane(fields),
+    facts: (node, at) => (fieldsOf(node).role
+      ? [...raft.facts(node, at).filter(([name]) => name !== 'Follows'), ['Last applied', String(fieldsOf(node).last_applied)]]
+      : program.facts(node, at)),
+  };
+}

@@ -1,0 +1,160 @@
+// Nothing that a reader does is lost or silently ignored. The tests share one page, to save time.
+import {spawnSync} from 'node:child_process';
+import {mkdtempSync, rmSync} from 'node:fs';
+import {tmpdir} from 'node:os';
+import {join} from 'node:path';
+import {pathToFileURL} from 'node:url';
+import type {Page} from 'playwright-core';
+import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
+import {kProgram, kRoot, Reader} from './browser';
+
+const kCrash = '#/run?scenario=raft/leader_crash.json', kWide = {width: 1440, height: 900}, soon = {timeout: 120_000};
+const folder = mkdtempSync(join(tmpdir(), 'ordain-'));
+let reader: Reader, page: Page, home: string;
+
+beforeAll(async () => {
+  reader = await Reader.start();
+  page = await reader.open('#/');
+  home = page.url().replace(/#.*/, '');
+  await page.addInitScript('delete Navigator.prototype.clipboard'); // as over plain HTTP
+  await page.evaluate('delete Navigator.prototype.clipboard');
+});
+afterAll(async () => {
+  rmSync(folder, {recursive: true});
+  await reader.close();
+});
+afterEach(() => expect(reader.complaints.splice(0)).toEqual([]));
+
+const press = (name: string) => page.getByRole('button', {name, exact: true}).click();
+const chips = (count: number) => expect.poll(() => page.locator('.chips li').count(), soon).toBe(count);
+async function visit(hash: string, viewport = kWide) {
+  await page.setViewportSize(viewport);
+  await page.goto(`${home}#/read`);
+  await page.locator('.prose').waitFor();
+  await page.goto(home + hash);
+  await page.locator('.say, .cm-content, input[type=search], .failed').first().waitFor();
+}
+async function copy(what: string): Promise<string> {
+  await press(`Copy ${what}`);
+  await page.getByText(`Copied the ${what}`).waitFor();
+  return page.getByRole('textbox', {name: `The ${what}`}).inputValue();
+}
+async function isInView(name: string | RegExp, role: 'button' | 'application' = 'button'): Promise<boolean> {
+  return page.getByRole(role, {name}).evaluate(element => {
+    const {left, right, bottom} = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint((left + right) / 2, bottom - 2));
+  });
+}
+
+it('keeps a client request over a reload, and undoes changes with Back and Ctrl+Z', async () => {
+  await visit(`${kCrash}&step=300&node=n2&view=Events`);
+  await page.getByTitle(/nextIndex for n/).first().waitFor();
+  await press('Client request');
+  await page.getByText(/^A client asks n2 to write 1001 at/).waitFor();
+  await press('Pause');
+  await chips(2);
+  const link = await copy('link');
+  expect(link).toMatch(/node=n2&view=Events&set=\/config\/requests/);
+  await page.reload();
+  await chips(2);
+  await page.getByRole('searchbox', {name: 'Filter'}).waitFor();
+  await page.goBack();
+  await chips(1);
+  await page.keyboard.press('Control+z');
+  await chips(0);
+  await page.goBack();
+  await chips(1);
+});
+
+it('applies the settings that a mutant needs, and disables one that excludes it', async () => {
+  await visit(kCrash);
+  await page.getByRole('button', {name: 'Raft: Leader crash'}).click();
+  const mutant = page.getByRole('checkbox', {name: /does not advance nextIndex with matchIndex/});
+  await mutant.check();
+  await page.getByText('Applied for the mutant: pipeline = false.').waitFor();
+  const other = page.getByRole('checkbox', {name: /a pipelining leader does not reset nextIndex/});
+  await other.scrollIntoViewIfNeeded();
+  await page.getByText(/Not available here: .*set pipeline to true/).first().waitFor();
+  await expect.poll(() => other.isDisabled(), soon).toBe(true);
+  await mutant.uncheck();
+  await chips(1);
+});
+
+it('reports a refused change and goes on, and offers a way out of a bad link', async () => {
+  await visit('#/run?scenario=raft/leader_crash.json&set=/clients/workload=queue&set=/duration=1s&node=n1');
+  await press('Client request');
+  await page.getByRole('alert').getByText(/Not applied: .*no plain writes/).waitFor();
+  await page.keyboard.press('l');
+  await page.locator('.say').getByText('becomes a candidate').waitFor();
+  await page.goto(`${home}${kCrash}&set=/nodes=none`);
+  await page.getByRole('link', {name: 'Open it without the changes'}).click();
+  await page.locator('.say').waitFor();
+});
+
+it('stays in the editor after a typo, keeps its text, and copies a command that includes it', async () => {
+  await visit('#/edit?scenario=ping/happy.json');
+  const editor = page.locator('.cm-content');
+  const type = async (text: string) => {
+    await editor.press('ControlOrMeta+a');
+    await page.keyboard.insertText(text);
+  };
+  await type('{"name": "it\'s mine", "protocol": "ping", "nodez": 4}');
+  await page.reload();
+  await editor.getByText('nodez').waitFor();
+  await press('Run');
+  await page.getByRole('alert').getByText(/Cannot run: .*nodez/).waitFor();
+  await type('{"name": "it\'s mine", "protocol": "ping", "nodes": 4}');
+  await press('Run');
+  const command = (await copy('command')).replace('| ordain ', '| "$0" ');
+  const {stdout} = spawnSync('sh', ['-c', `${command} --format json`, kProgram], {encoding: 'utf8', env: {...process.env, TMPDIR: folder}});
+  await page.locator('h1 button').click();
+  expect(await page.locator('output').textContent()).toBe(JSON.parse(stdout).digest);
+  await page.goBack();
+  await editor.getByText('mine').waitFor();
+});
+
+it('shows the lost entry of Figure 8, with its buttons and its whole timeline in view', async () => {
+  await visit(kCrash);
+  await press('Search seeds');
+  await press('Stop');
+  await page.getByRole('listitem').filter({hasText: 'violates commit_own_term'}).getByRole('link').click();
+  await page.getByText('Violated: Leader completeness').waitFor();
+  expect(await isInView('Try without single faults')).toBe(true);
+  await page.setViewportSize({width: 1366, height: 650});
+  await expect.poll(() => isInView(/^Timeline/, 'application'), soon).toBe(true);
+});
+
+it('searches the list, starts a phone’s next page at its top, and selects a worker', async () => {
+  await visit('#/', {width: 390, height: 844});
+  await page.getByRole('heading', {name: 'Collections'}).waitFor();
+  await page.getByRole('searchbox').fill('hadoop straggler');
+  await page.getByRole('link', {name: 'straggler', exact: true}).click();
+  await page.locator('.say').waitFor();
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+  await page.setViewportSize({width: 1024, height: 768});
+  expect((await page.getByText('one per split').boundingBox())!.x).toBeGreaterThan(12);
+  await press('n3');
+  await press('Crash');
+  await chips(1);
+});
+
+it('draws a program’s reported logs, and opens on its violation', async () => {
+  const file = join(folder, 'run.html');
+  const {stderr} = spawnSync(kProgram, [
+    ...'test --no-store -w echo --node-count 3 --time-limit 3 --rate 10'.split(' '), '--trace', file,
+    '--bin', join(kRoot, 'tests/programs/reporter.py'), '--', 'two',
+  ], {cwd: folder, encoding: 'utf8', env: {...process.env, ORDAIN_PAGE: join(kRoot, 'build/page/site')}});
+  await page.setViewportSize(kWide);
+  await page.goto(pathToFileURL(file).href).catch(() => expect.fail(stderr));
+  await page.locator('.when').getByText('Violated: Election safety').waitFor();
+  await page.getByRole('button', {name: 'n0, term 1, Leader'}).waitFor();
+  await page.locator('.logs').getByTitle(/^entry 3: .*term 1/).first().waitFor();
+  await page.locator('.under').getByText('append_entries_ok').waitFor();
+  expect(await copy('link')).toMatch(/^file:.*step=\d+/);
+});
+
+it('says why it cannot start', async () => {
+  await page.addInitScript('delete globalThis.WebAssembly');
+  await page.goto(home);
+  await page.getByText(/The explorer has not started.*WebAssembly is turned off/s).waitFor();
+});
