@@ -47,6 +47,11 @@ bool has_only_bundled(const Scenario& scenario, const Registry& registry) {
       [&](const ScenarioGroup& group) { return is_bundled_entry(group.protocol, registry); });
 }
 
+bool has_value_from_option(const Value& value) {
+  return (value.place.line == 0 && value.place.column > 0) ||
+         std::any_of(value.items.begin(), value.items.end(), has_value_from_option);
+}
+
 // A recording plays without its scenario, so it leaves out one whose inputs are too large.
 std::string embedded_scenario(const Scenario& scenario, PageContent content) {
   try {
@@ -94,19 +99,21 @@ std::string page_template(const std::string& option, const Scenario& scenario,
 
 std::string page_of_run(std::string page, const Scenario& scenario, uint64_t seed,
                         const Registry& registry, PageContent content) {
+  // After --set, the file no longer reproduces the run, so the page's command must not name it.
+  const std::string file = has_value_from_option(scenario.tree) ? "" : scenario.source;
   std::string run;
   JsonWriter out(run);
   out.begin_object();
   out.key("scenarios");
   out.begin_array();
   out.begin_object();
-  out.field("file", scenario.source);
+  out.field("file", file);
   out.field("text", embedded_scenario(scenario, content));
   out.end_object();
   out.end_array();
   out.key("open");
   out.begin_object();
-  out.field("scenario", scenario.source);
+  out.field("scenario", file);
   out.field("seed", std::to_string(seed));
   out.end_object();
   out.end_object();

@@ -10,6 +10,7 @@ import {kProgram, kRoot, Reader} from './browser';
 
 const kCrash = '#/run?scenario=raft/leader_crash.json', kWide = {width: 1440, height: 900}, soon = {timeout: 120_000};
 const folder = mkdtempSync(join(tmpdir(), 'ordain-'));
+const inFolder = {cwd: folder, encoding: 'utf8', env: {...process.env, TMPDIR: folder, ORDAIN_PAGE: join(kRoot, 'build/page/site')}} as const;
 let reader: Reader, page: Page, home: string;
 
 beforeAll(async () => {
@@ -38,6 +39,10 @@ async function copy(what: string): Promise<string> {
   await press(`Copy ${what}`);
   await page.getByText(`Copied the ${what}`).waitFor();
   return page.getByRole('textbox', {name: `The ${what}`}).inputValue();
+}
+async function digestOfCommand(): Promise<string> {
+  const command = (await copy('command')).replace('| ordain ', '| "$0" ');
+  return JSON.parse(spawnSync('sh', ['-c', `${command} --format json`, kProgram], inFolder).stdout).digest;
 }
 async function isInView(name: string | RegExp, role: 'button' | 'application' = 'button'): Promise<boolean> {
   return page.getByRole(role, {name}).evaluate(element => {
@@ -98,17 +103,16 @@ it('stays in the editor after a typo, keeps its text, and copies a command that 
     await editor.press('ControlOrMeta+a');
     await page.keyboard.insertText(text);
   };
-  await type('{"name": "it\'s mine", "protocol": "ping", "nodez": 4}');
+  await type('{"name": "it\'s mine", "protocol": "ping", "nodes": 4, "sede": 1}');
   await page.reload();
-  await editor.getByText('nodez').waitFor();
+  await editor.getByText('sede').waitFor();
   await press('Run');
-  await page.getByRole('alert').getByText(/Cannot run: .*nodez/).waitFor();
+  await page.getByRole('alert').getByText(/Cannot run: .*sede/).waitFor();
   await type('{"name": "it\'s mine", "protocol": "ping", "nodes": 4}');
   await press('Run');
-  const command = (await copy('command')).replace('| ordain ', '| "$0" ');
-  const {stdout} = spawnSync('sh', ['-c', `${command} --format json`, kProgram], {encoding: 'utf8', env: {...process.env, TMPDIR: folder}});
+  const digest = await digestOfCommand();
   await page.locator('h1 button').click();
-  expect(await page.locator('output').textContent()).toBe(JSON.parse(stdout).digest);
+  expect(await page.locator('output').textContent()).toBe(digest);
   await page.goBack();
   await editor.getByText('mine').waitFor();
 });
@@ -128,7 +132,7 @@ it('searches the list, starts a phone’s next page at its top, and selects a wo
   await visit('#/', {width: 390, height: 844});
   await page.getByRole('heading', {name: 'Collections'}).waitFor();
   await page.getByRole('searchbox').fill('hadoop straggler');
-  await page.getByRole('link', {name: 'straggler', exact: true}).click();
+  await page.getByRole('link', {name: 'straggler', exact: true}).first().click();
   await page.locator('.say').waitFor();
   expect(await page.evaluate(() => scrollY)).toBe(0);
   await page.setViewportSize({width: 1024, height: 768});
@@ -138,18 +142,28 @@ it('searches the list, starts a phone’s next page at its top, and selects a wo
   await chips(1);
 });
 
+it('copies a command that includes the --set options of a one-file page', async () => {
+  const file = join(folder, 'set.html'), options = ['--set', '/nodes=4', '--trace', file, '--format', 'json'];
+  const {stdout} = spawnSync(kProgram, ['run', join(kRoot, 'scenarios/ping/happy.json'), ...options], inFolder);
+  await page.setViewportSize(kWide);
+  await page.goto(pathToFileURL(file).href);
+  expect(await digestOfCommand()).toBe(JSON.parse(stdout).digest);
+});
+
 it('draws a program’s reported logs, and opens on its violation', async () => {
   const file = join(folder, 'run.html');
   const {stderr} = spawnSync(kProgram, [
     ...'test --no-store -w echo --node-count 3 --time-limit 3 --rate 10'.split(' '), '--trace', file,
     '--bin', join(kRoot, 'tests/programs/reporter.py'), '--', 'two',
-  ], {cwd: folder, encoding: 'utf8', env: {...process.env, ORDAIN_PAGE: join(kRoot, 'build/page/site')}});
+  ], inFolder);
   await page.setViewportSize(kWide);
   await page.goto(pathToFileURL(file).href).catch(() => expect.fail(stderr));
   await page.locator('.when').getByText('Violated: Election safety').waitFor();
   await page.getByRole('button', {name: 'n0, term 1, Leader'}).waitFor();
   await page.locator('.logs').getByTitle(/^entry 3: .*term 1/).first().waitFor();
   await page.locator('.under').getByText('append_entries_ok').waitFor();
+  await page.getByText('Standard error of n1').waitFor();
+  expect(await page.locator('.cluster').textContent()).not.toMatch(/lin-kv|last log/);
   expect(await copy('link')).toMatch(/^file:.*step=\d+/);
 });
 

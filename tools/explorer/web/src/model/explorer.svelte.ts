@@ -31,7 +31,8 @@ export class Explorer {
   group = $state<string | undefined>(); // that is shown, in worlds of several
   // Names of the servers and clients that are shown; where there are only clients, they stand for servers.
   readonly shown = $derived.by(() => this.members('server') || this.members('client') || []);
-  readonly clients = $derived.by(() => (this.members('server') && this.members('client')) || []);
+  readonly clients = $derived.by(() =>
+    ((this.members('server') && this.members('client')) || []).filter(name => !this.family.idle?.includes(name)));
 
   constructor(core: Core) {
     this.experiment = new Experiment(core);

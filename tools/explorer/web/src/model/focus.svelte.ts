@@ -28,6 +28,7 @@ export class Focus {
   // Shows another run at this place, or where it would be.
   async enter(run: Run, time: number): Promise<void> {
     this.states.clear();
+    if (run.opened.name !== this.run?.opened.name) this.timers.clear();
     this.message = null;
     this.next = run;
     this.loop = 0;

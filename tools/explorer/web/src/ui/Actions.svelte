@@ -86,7 +86,8 @@
     min-height: 44px; display: flex; align-items: center; justify-content: center; flex-wrap: wrap; gap: 4px 18px;
     font-size: 12px; color: var(--ink-2); margin-bottom: 8px;
   }
-  .under:has(.act) { gap: 6px 10px; }
+  .under:has(.act) { gap: 6px; }
+  .act { padding: 0 8px; }
   span { display: inline-flex; align-items: center; gap: 6px; white-space: nowrap; }
   .nodes { display: flex; flex-wrap: wrap; align-items: center; justify-content: center; max-height: 68px; overflow-y: auto; }
   b { color: var(--ink); font-weight: 600; font-size: 13px; }

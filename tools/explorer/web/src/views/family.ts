@@ -71,6 +71,7 @@ export interface Family {
   log?: {of(state: Json): Log; number: string; progress?: boolean};
   below?: Component<{explorer: Explorer}>; // drawn under the leading sentence, such as the table of logs
   stage?: Component<{explorer: Explorer}>; // drawn instead of the cluster, such as the ring
+  idle?: string[]; // clients that are not drawn
   nodeButtons?: boolean; // the stage shows no servers, so buttons below it select them
   lanes?: TimeView[]; // the first that fits is shown first; the messages are always there, too
   // What leads at a time, where that says more than the run's own story.

@@ -30,6 +30,8 @@
   const {explorer, library}: {explorer: Explorer; library: Library} = $props();
   let dialog = $state<'keys' | 'cut' | 'setup' | 'search' | null>(null);
   const close = () => (dialog = null);
+  const scenario = $derived(explorer.experiment.plan?.scenario);
+  $effect(() => void (scenario && close())); // a dialog does not outlive its scenario
   const commands = $derived(runKeys(explorer, () => (dialog = 'keys')));
   const opened = $derived(explorer.focus.run!.opened);
   const name = $derived(title(opened.name)), protocol = $derived(protocolTitle(opened.protocol));
@@ -101,7 +103,7 @@
   }
   main { display: contents; }
   .page :global(header .here) { flex-wrap: wrap; gap: 4px 12px; padding: 4px 0; }
-  .page :global(.chips:not(:empty)) { flex: 1 1 240px; }
+  .page :global(.chips:not(:empty)) { flex: 0 1 auto; flex-wrap: wrap; gap: 4px 8px; max-height: 80px; overflow-y: auto; scrollbar-width: thin; }
   .page :global(.chips:empty) { display: none; }
   h1 { font: inherit; max-width: 100%; }
   h1 button { color: var(--ink); font-weight: 560; gap: 8px; max-width: 100%; }
@@ -118,7 +120,10 @@
     .page { min-height: 796px; }
     .story { padding-top: 22px; }
   }
-  @media (min-width: 1280px) { .page.violated { grid-template-areas: 'head head head' 'stage story panel' 'time time panel'; } }
+  @media (min-width: 1360px) {
+    .page.violated { grid-template-areas: 'head head head' 'stage story panel' 'time time panel'; }
+    .violated .time :global(.bar) { gap: 8px; }
+  }
   @media (min-width: 1121px) and (max-height: 795px) {
     .page { min-height: 620px; --map: clamp(156px, 100vh - 500px, 214px); --log-row: clamp(27px, 5vh - 5px, 38px); }
     .story { padding-top: 10px; }
@@ -140,6 +145,11 @@
     .story { padding: 20px var(--gap) 0 0; overflow: visible; }
     .time { border: 0; margin-top: 16px; }
     .panel { border: 0; border-top: 1px solid var(--line); margin: 20px 0 0; padding: 20px var(--gap); overflow: visible; }
+  }
+  @media (min-width: 720px) and (max-width: 1120px) and (min-height: 481px) and (max-height: 870px) {
+    .page { --map: 180px; --log-row: 32px; }
+    .stage { height: 408px; }
+    .time { margin-top: 0; }
   }
   @media (max-height: 480px) { .line { max-height: none; } }
   @media (max-width: 960px) { .roomy { display: none; } }

@@ -42,7 +42,7 @@
     <label for="scenario">Scenario</label>
     <div>
       <select id="scenario" class="act" value={plan.file ?? ''} onchange={choose}>
-        {#if !plan.file}<option value="">{explorer.focus.run!.opened.name} (from the link)</option>{/if}
+        {#if plan.file === undefined}<option value="">{explorer.focus.run!.opened.name} (from the link)</option>{/if}
         {#each folders as [folder, entries] (folder)}
           <optgroup label={folder || 'this folder'}>
             {#each entries as {file, name, expects} (file)}

@@ -90,8 +90,9 @@
     {#each explorer.clients as name (name)}
       {const p = $derived(ring.places.get(name)!)}
       {const alone = $derived(explorer.clients.length === 1 && ring.radius > 30)}
+      {const half = $derived(alone ? 20 : Math.max(12, 3 + 3 * name.length))}
       <g transform="translate({p.x.toFixed(1)} {p.y.toFixed(1)})">
-        <rect class="client" x={alone ? -20 : -12} y={alone ? -14 : -9} width={alone ? 40 : 24} height={alone ? 28 : 18} rx="6" />
+        <rect class="client" x={-half} y={alone ? -14 : -9} width={2 * half} height={alone ? 28 : 18} rx="6" />
         <text text-anchor="middle" y="4.2" font-size={alone ? 12 : 11} fill="var(--ink-2)">{alone ? 'client' : name}</text>
       </g>
     {/each}

@@ -18,13 +18,19 @@ function reportsRaft({opened, columns: {kind, what}}: Run): boolean {
   return kind.some((one, i) => one === kFact && isRaft[what[i]]);
 }
 
+// Maelstrom's services, such as lin-kv, exist in every run, but few programs use them.
+function unusedServices({opened: {nodes}, columns: {peer}}: Run): string[] {
+  return nodes.filter(({name, role}, i) => role === 'client' && !/^c\d+$/.test(name) && !peer.includes(i)).map(({name}) => name);
+}
+
 const fieldsOf = ({state}: NodeAt) => (state ?? {}) as Fields;
 const plain = (node: NodeAt): NodeLook => ({shape: 'ring', tone: 0, role: fieldsOf(node).initialized === false ? 'Starting' : ''});
 
 export function programFor(run: Run): Family {
   const {message, legend} = genericFor(run);
   const program: Family = {
-    name: 'Program', protocols: ['maelstrom'], fields: ['initialized'], message, legend, below: Program, opensWhole: !run.opened.violations.length,
+    name: 'Program', protocols: ['maelstrom'], fields: ['initialized'], message, legend, below: Program,
+    opensWhole: !run.opened.violations.length, idle: unusedServices(run),
     node: plain,
     lane: () => ({shape: 'line', tone: 0}),
     facts: node => [['Initialized', fieldsOf(node).initialized ? 'yes' : 'no']],

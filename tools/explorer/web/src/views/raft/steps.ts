@@ -40,6 +40,8 @@ export function step(event: TraceEvent): string | undefined {
   if (kind === 'drop') return `A message from ${client(peer)} to ${client(node)} is dropped.`;
   if (kind !== 'timer') return undefined;
   if (event.timer === 'election') return `${node}\u2019s election timeout elapses.`;
+  if (event.timer === 'submit') return `${node} sends your request.`;
+  if (event.timer === 'give_up') return `${node} stops waiting for a response to your request, which may still be committed.`;
   if (event.timer === 'heartbeat') return `${node} sends heartbeats.`;
   return undefined;
 }
