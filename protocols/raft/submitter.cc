@@ -16,14 +16,7 @@ OpEvent submitted_operation(const SubmitterConfig& config, uint64_t number, OpPh
 
 }  // namespace
 
-Submitter Submitter::recover(const Config& config, NodeId id, const Durable& /*disk*/) {
-  Submitter submitter(config, id);
-  submitter.restarted = true;
-  return submitter;
-}
-
-void Submitter::on_start(Ctx& ctx) const {
-  if (restarted) return;
+void Submitter::on_start(Ctx& ctx) {
   uint64_t number = 0;
   for (const ScriptedRequest& request : ctx.config().requests) {
     ctx.set_timer(Timer::submit, request.at, ++number);

@@ -2,8 +2,8 @@
 // configuration. It exists only if there are some. The explorer's "Client request" adds one.
 //
 // A request goes to the server that it names, and follows one redirect (section 8). It is never
-// retried, so that a reader sees the fate of exactly one command. After a crash, the submitter
-// sends nothing more.
+// retried, so that a reader sees the fate of exactly one command. Faults cannot name the submitter,
+// so it never restarts.
 #pragma once
 
 #include <variant>
@@ -13,7 +13,6 @@
 #include "protocols/raft/config.h"
 #include "sim/base/small_map.h"
 #include "sim/core/context.h"
-#include "sim/core/durable.h"
 
 namespace ordain::raft {
 
@@ -32,14 +31,12 @@ struct Submitter {
   using Timer = SubmitterTimer;
 
   NodeId self;
-  bool restarted = false;
   SmallMap<uint64_t, uint32_t> pending;  // how often each open request was sent, by its number
-  BOOST_DESCRIBE_CLASS(Submitter, (), (self, restarted, pending), (), ())
+  BOOST_DESCRIBE_CLASS(Submitter, (), (self, pending), (), ())
 
   Submitter(const Config& /*config*/, NodeId id) : self(id) {}
-  static Submitter recover(const Config& config, NodeId id, const Durable& disk);
 
-  void on_start(Ctx& ctx) const;
+  void on_start(Ctx& ctx);
   void on(const kv::Reply& reply, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, uint64_t number, Ctx& ctx);
 

@@ -55,7 +55,7 @@ it('keeps a client request over a reload, and undoes changes with Back and Ctrl+
   await visit(`${kCrash}&step=300&node=n2&view=Events`);
   await page.getByTitle(/nextIndex for n/).first().waitFor();
   await press('Client request');
-  await page.getByText(/^A client asks n2 to write 1001 at/).waitFor();
+  await page.locator('.chips').getByText(/n2.* write 1001 at/).waitFor();
   await press('Pause');
   await chips(2);
   const link = await copy('link');

@@ -38,7 +38,7 @@ export const arrive = (choice: string, beyond: number) => override(choice, `dela
 export const fire = (choice: string, set: number, time: number) =>
   override(choice, `after="${Math.max(1, Math.round(time) + 1 - set)}ns"`);
 
-// A client of Raft asks `node` to write a value that none of the `earlier` changes writes.
+// Sends Raft's server `node` a request to write a value that none of the `earlier` changes writes.
 const kRequest = '/config/requests/-', kFirstValue = 1001;
 export function request(node: string, time: number, earlier: Change[]): Change {
   const values = earlier.map(c => Number(c.setting.startsWith(kRequest) && /"value":(\d+)/.exec(c.setting)?.[1]) || 0);
@@ -61,7 +61,7 @@ export function change(setting: string): Change {
 
 function requestWords(text: string): {text: string; time?: number} {
   const {at, to, value} = (parse(text) ?? {}) as {[key: string]: unknown};
-  const time = Number(/^(\d+)ns$/.exec(String(at))?.[1]) - 1, words = `A client asks ${to} to write ${value}`;
+  const time = Number(/^(\d+)ns$/.exec(String(at))?.[1]) - 1, words = `Request to ${to}: write ${value}`;
   return Number.isNaN(time) ? {text: `${words} at ${at}`} : {text: `${words} at ${seconds(time)}`, time};
 }
 

@@ -38,7 +38,7 @@ it('gives each client request a new value, which Raft commits', async () => {
   const first = request('n1', 6e8, []), second = request('n2', 7e8, [first]);
   const run = await runOf('raft/happy_path', ['/duration=1s', first.setting, second.setting]);
   const {operations} = await run.source.history();
-  expect(second.text).toBe('A client asks n2 to write 1002 at 0.700 s');
+  expect(second.text).toBe('Request to n2: write 1002 at 0.700 s');
   expect(operations.filter(o => Number(o.value) > 1000 && o.function === 'put').map(o => [o.value, o.outcome]))
     .toEqual([[1001, 'ok'], [1002, 'ok']]);
 });

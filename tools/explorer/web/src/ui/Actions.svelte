@@ -54,7 +54,7 @@
       <button
         class="act"
         disabled={late}
-        title={late ? 'Requests end with the scenario’s duration' : `An extra client asks ${name} to write a new value`}
+        title={late ? 'Requests end with the scenario’s duration' : `Send ${name} a write from an extra client`}
         onclick={() => change(make.request(name, focus.time, explorer.experiment.plan!.changes))}>Client request</button
       >
     {/if}
@@ -93,4 +93,5 @@
   b { color: var(--ink); font-weight: 600; font-size: 13px; }
   input { width: 58px; height: 32px; padding: 0 6px; border: 1px solid var(--line-2); border-radius: 7px; background: var(--surface); }
   @media (max-width: 1120px) { .under { gap: 4px 14px; padding: 0 10px; } }
+  @media (min-width: 720px) and (max-width: 1120px) { .act { padding: 0 6px; font-size: 12px; } }
 </style>
