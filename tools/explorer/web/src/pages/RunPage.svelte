@@ -1,7 +1,7 @@
 <!-- One run: opened from what the address says; the address then follows the reader to each place.
      Each change of the run is an entry of the browser's history, so that Back undoes it. -->
 <script lang="ts">
-  import {onDestroy} from 'svelte';
+  import {onDestroy, untrack} from 'svelte';
   import {startCore} from '../core/client';
   import type {Failed} from '../core/protocol';
   import {type Place, readPlace, unpack, writePlace} from '../model/address';
@@ -18,7 +18,8 @@
   let explorer = $state.raw<Explorer | null>(null);
   let failed = $state.raw<Failed | null>(null);
   let place = $state.raw<Place>({changes: []}); // that the address asked for
-  let opening = $state(true);
+  let opening = $state(true), shown = $state(false);
+  let left: Plan | null | undefined; // the run that was shown when the address changed
   let listed = $state.raw<Plan | null>(null); // the run of the current history entry
   let core: ReturnType<typeof startCore> | undefined;
   onDestroy(() => explorer?.close());
@@ -28,28 +29,35 @@
     let refused: Failed | null;
     place = mine;
     opening = true;
+    left = untrack(() => explorer?.experiment.plan);
     try {
       const file = mine.scenario ?? (packed ? undefined : kFirst);
       const scenario = packed ? await unpack(packed) : await library.text(file!), started = await (core ??= startCore());
       if (place !== mine) return;
       explorer ??= new Explorer(started);
-      if (await explorer.open({file, packed, scenario, seed, changes}, step)) await explorer.restore(mine);
+      left = explorer.experiment.plan; // an earlier address may have opened meanwhile
+      listed = {file, packed, scenario, seed, changes};
+      if (await explorer.open(listed, step)) await explorer.restore(mine);
       refused = explorer.experiment.failed;
     } catch (error) {
       refused = asFailed(error);
     }
     if (place !== mine) return;
-    listed = explorer?.experiment.plan ?? null;
+    shown = true;
     failed = refused;
     opening = false;
   }
   $effect(() => void open(about));
 
-  const here = $derived(explorer && !opening && !failed && !explorer.player.playing ? writePlace(explorer.place) : null);
+  const plan = $derived(explorer?.experiment.plan);
+  // A change that is made while a run opens supersedes the opening, which then never ends.
+  const follows = $derived(!opening || (plan !== left && plan !== listed));
+  const here = $derived(plan && follows && !failed && !explorer!.player.playing ? writePlace(explorer!.place) : null);
   $effect(() => {
     if (!here) return;
-    if (listed !== explorer!.experiment.plan) history.pushState(null, '', here);
-    listed = explorer!.experiment.plan;
+    if (listed !== plan) history.pushState(null, '', here);
+    listed = plan!;
+    opening = false;
     const later = setTimeout(() => history.replaceState(null, '', here), kSettled);
     return () => clearTimeout(later);
   });
@@ -66,7 +74,7 @@
       <a href="#/">Home</a>
     </p>
   </main>
-{:else if explorer?.focus.at && (listed || !opening)}
+{:else if explorer?.focus.at && shown}
   <Layout {explorer} {library} />
 {:else}
   <Header />
