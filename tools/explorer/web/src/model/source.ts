@@ -1,7 +1,7 @@
 // What the views read: one run. A simulated one can be changed and run again; a recorded one (of real
 // processes, see recording.ts) answers the same questions from what was written down.
 import type {
-  Answer, At, Changes, Columns, Core, History, Moment, Open, Opened, Question, TraceEvent,
+  Answer, At, Changes, Columns, Core, Failed, History, Moment, Open, Opened, Question, TraceEvent,
 } from '../core/protocol';
 
 export interface Source {
@@ -15,14 +15,22 @@ export interface Source {
   history(): Promise<History>;
 }
 
-const latest = new WeakMap<Core, object>(); // whose run each core holds
+// Returns why the loader refuses a scenario with these settings, if it does. It runs nothing.
+export function refusalOf(core: Core, scenario: string, settings: string[]): Promise<Failed | undefined> {
+  return core.ask({do: 'search', scenario, settings, from: '0', runs: 0}).then(() => undefined, error => ({error: String(error), ...error}));
+}
+
+const latest = new WeakMap<Core, Open>(); // the request whose run each core holds
 
 // Runs a scenario in `core`, whose earlier run is gone from then on: questions about it stay unanswered.
 export async function simulate(core: Core, what: Omit<Open, 'do'>): Promise<Source> {
-  const before = latest.get(core), mine = {};
+  const before = latest.get(core), mine: Open = {do: 'open', ...what};
   latest.set(core, mine);
-  const opened = await core.ask({do: 'open', ...what}).catch(error => {
-    if (latest.get(core) === mine) latest.set(core, before ?? mine);
+  const opened = await core.ask(mine).catch(error => {
+    if (before && latest.get(core) === mine) { // the core has dropped the earlier run, which the page still shows
+      latest.set(core, before);
+      core.ask(before).catch(() => {});
+    }
     throw error;
   });
   const ask = <Q extends Question>(question: Q): Promise<Answer<Q>> =>

@@ -16,6 +16,8 @@
   const apart = $derived(apartBy(focus.at!.cuts));
   const isServer = $derived(!!node && explorer.shown.includes(node.node));
   const usual = $derived(Math.max(1, Math.round((focus.run!.flights.delay * 5) / 1e6)));
+  const takesRequests = $derived(focus.run!.opened.protocol === 'raft' && !explorer.live && !explorer.groups.length);
+  const late = $derived(focus.time >= focus.run!.healed);
   let later = $state<number | null>(null);
 
   const change = (what: make.Change) => void explorer.change(what);
@@ -39,7 +41,8 @@
   {:else if node && isServer && explorer.changeable}
     {const {node: name, up, paused} = $derived(node)}
     {const timer = $derived(explorer.timerOf(node))}
-    <b>{name}</b>
+    {#if explorer.family.nodeButtons}<button class="tool" aria-pressed="true" title="Select another node" onclick={() => focus.choose()}>{name}</button>
+    {:else}<b>{name}</b>{/if}
     {#if up}<button class="act fault" onclick={() => change(make.crash(name, focus.time))}>{explorer.live ? 'Kill' : 'Crash'}</button>
     {:else}<button class="act" onclick={() => change(make.restart(name, focus.time))}>Restart</button>{/if}
     {#if paused}<button class="act" onclick={() => change(make.resume(name, focus.time))}>Resume</button>
@@ -47,12 +50,25 @@
     {#if timer?.override && !paused}
       <button class="act" onclick={() => change(make.fire(timer.override!, timer.set_ns, focus.time))}>Fire timer</button>
     {/if}
+    {#if takesRequests}
+      <button
+        class="act"
+        disabled={late}
+        title={late ? 'Requests end with the scenario’s duration' : `Send ${name} a write from an extra client`}
+        onclick={() => change(make.request(name, focus.time, explorer.experiment.plan!.changes))}>Client request</button
+      >
+    {/if}
     {#if apart.length}<button class="act" onclick={() => change(make.heal(focus.time))}>Heal the network</button>
     {:else if explorer.shown.length > 1}
       <button class="act" onclick={() => change(make.cut([name], others(name), focus.time))}>Isolate</button>
       <button class="act" onclick={cut}>Partition…</button>
     {/if}
   {:else if explorer.live}<Hand {explorer} />
+  {:else if explorer.family.nodeButtons}
+    <div class="nodes" role="group" aria-label="Select a node">
+      Select a node:
+      {#each explorer.shown as name (name)}<button class="tool" onclick={() => focus.choose({node: name})}>{name}</button>{/each}
+    </div>
   {:else if !explorer.family.stage}
     {#each explorer.family.legend as {shape, text, says} (says)}
       <span>
@@ -70,9 +86,12 @@
     min-height: 44px; display: flex; align-items: center; justify-content: center; flex-wrap: wrap; gap: 4px 18px;
     font-size: 12px; color: var(--ink-2); margin-bottom: 8px;
   }
-  .under:has(.act) { gap: 6px 10px; }
+  .under:has(.act) { gap: 6px; }
+  .act { padding: 0 8px; }
   span { display: inline-flex; align-items: center; gap: 6px; white-space: nowrap; }
+  .nodes { display: flex; flex-wrap: wrap; align-items: center; justify-content: center; max-height: 68px; overflow-y: auto; }
   b { color: var(--ink); font-weight: 600; font-size: 13px; }
   input { width: 58px; height: 32px; padding: 0 6px; border: 1px solid var(--line-2); border-radius: 7px; background: var(--surface); }
   @media (max-width: 1120px) { .under { gap: 4px 14px; padding: 0 10px; } }
+  @media (min-width: 720px) and (max-width: 1120px) { .act { padding: 0 6px; font-size: 12px; } }
 </style>
