@@ -67,6 +67,33 @@ TEST(LessonCheck, HoldsClaimsAgainstTheRun) {
       "the run has an unexpected result: pass");
 }
 
+TEST(LessonCheck, ChecksABlockHoweverItsFenceIsWritten) {
+  const std::string claim = R"([{"unless": {"event": "drop"}}])";
+  for (const char* margin : {" ", "    ", "\t", "> "}) {
+    expect_said(margin + ("```json holds\n" + (margin + claim) + "\n") + margin + "```\n",
+                "does not hold");
+  }
+  for (const char* info : {" json holds", "json  holds ", "json\tholds", "JSON holds"}) {
+    expect_said("```" + (info + ("\n" + claim)) + "\n```\n", "does not hold");
+  }
+  expect_said("~~~json holds\n" + claim + "\n~~~\n", "does not hold");
+  const std::string quoted = "````markdown\n```json holds\n" + claim + "\n```\n";
+  EXPECT_EQ(complaints(quoted + "````\n"), "");
+  EXPECT_THROW(stage(quoted), InputError);
+}
+
+TEST(LessonCheck, AFailedAttemptToBreakIsToldWhatItMisses) {
+  const auto ending = [](const std::string& goal) {
+    const std::string part = "## B\n```json break\n{\"why\": \"x\", " + goal + "}\n```\n";
+    return stage(part + "# Answers\n## B\n").change(1, {}).ending;
+  };
+  EXPECT_EQ(ending(R"("when": {"fact": "sent", "node": "n3", "where": {"round": 9}})"),
+            "The goal is a run in which n3 reports \"sent\" (round = 9). "
+            "That never happens in yours.");
+  EXPECT_EQ(ending(R"("unless": {"event": "drop", "to": "n2"})"),
+            "At 0.000s, a node has a \"drop\" event (to = n2). Your changes must prevent that.");
+}
+
 TEST(LessonCheck, OnePredictionComesTrue) {
   EXPECT_EQ(complaints(std::string(kPredict) + "{\"option\": 1}\n```\n"), "");
   expect_said(std::string(kPredict) + "{\"option\": 2}\n```\n", "option 1 is correct");

@@ -12,6 +12,9 @@
 
 namespace ordain::explorer {
 
+// The picture of a run that is shown first where not all of them fit.
+BOOST_DEFINE_ENUM_CLASS(LessonView, diagram, state, timeline, clients)
+
 struct LessonRun {
   Place place;
   Value scenario;  // as it stands in the lesson; null: in the file `path`
@@ -19,6 +22,7 @@ struct LessonRun {
   std::optional<uint64_t> seed;
   std::vector<std::string> settings;
   Value expect;
+  LessonView view = LessonView::diagram;
 };
 
 // Something that happens in a stretch of a run, and something that does not: landmarks as they are

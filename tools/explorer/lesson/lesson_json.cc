@@ -49,10 +49,11 @@ void write_place(std::string_view name, const RunPlace& place, JsonWriter& out) 
 
 // With the lesson's changes in it: what the explorer opens is the very run in which places were
 // found.
-void write_run(const Scenario& scenario, JsonWriter& out) {
+void write_run(const Scenario& scenario, LessonView view, JsonWriter& out) {
   out.begin_object();
   out.field("scenario", write_value(scenario.tree));
   out.field("seed", std::to_string(scenario.seed));
+  out.field("view", enum_name(view));
   out.end_object();
 }
 
@@ -137,7 +138,9 @@ void write_lesson(const Question& question, const Registry& registry, std::strin
   write_head(stage.lesson(), out);
   out.key("runs");
   out.begin_array();
-  for (size_t i = 0; i < stage.lesson().runs.size(); ++i) write_run(stage.run(i).scenario(), out);
+  for (size_t i = 0; i < stage.lesson().runs.size(); ++i) {
+    write_run(stage.run(i).scenario(), stage.lesson().runs[i].view, out);
+  }
   out.end_array();
   out.key("parts");
   out.begin_array();

@@ -28,6 +28,44 @@ std::string ending_of(const RunResult& result) {
   return first.property + ": " + first.reason;
 }
 
+// Describes a moment's conditions: ` (to = n1, round = 2)`, or nothing.
+std::string conditions_of(const Value& moment) {
+  const auto plain = [](const Value& value) {
+    return value.is(Value::Kind::string) ? value.text : write_value_inline(value);
+  };
+  std::vector<std::string> out;
+  if (const Value* where = moment.find("where")) {
+    for (size_t i = 0; i < where->keys.size(); ++i) {
+      out.push_back(where->keys[i].name + " = " + plain(where->items[i]));
+    }
+  }
+  for (const char* key : {"message", "from", "to", "number", "value", "in"}) {
+    if (const Value* value = moment.find(key)) out.push_back(key + (" = " + plain(*value)));
+  }
+  if (const Value* nth = moment.find("nth")) out.push_back("occurrence " + plain(*nth));
+  return out.empty() ? "" : " (" + join(out, ", ") + ")";
+}
+
+// Describes a valid moment as a clause: `n3 reports "sent" (to = n1, round = 2)`.
+std::string clause_of(const Value& moment) {
+  if (const Value* property = moment.find("violated")) return property->text + " is violated";
+  const Value* node = moment.find("node");
+  std::string out = node == nullptr ? "a node" : node->text;
+  if (const Value* fact = moment.find("fact")) out += " reports \"" + fact->text + "\"";
+  if (const Value* event = moment.find("event")) out += " has a \"" + event->text + "\" event";
+  if (const Value* operation = moment.find("operation")) out += " completes a " + operation->text;
+  return out + conditions_of(moment);
+}
+
+// Says which half of the goal the run misses. Requires that it misses one.
+std::string missed_goal(const StagedRun& run, const Condition& goal) {
+  if (const std::optional<RunPlace> place = run.find(goal.unless, {})) {
+    return "At " + format_seconds(place->time.ns) + ", " + clause_of(goal.unless) +
+           ". Your changes must prevent that.";
+  }
+  return "The goal is a run in which " + clause_of(goal.when) + ". That never happens in yours.";
+}
+
 }  // namespace
 
 LessonStage::LessonStage(Lesson lesson, const ReadScenario& read, const Registry& registry)
@@ -125,7 +163,7 @@ Grade LessonStage::grade_break(const LessonPart& part,
   Grade out;
   out.seed = changed.scenario().seed;
   out.right = changed.holds(part.question->goal, {}, changed.end());
-  out.ending = ending_of(changed.result());
+  out.ending = out.right ? ending_of(changed.result()) : missed_goal(changed, part.question->goal);
   return out;
 }
 

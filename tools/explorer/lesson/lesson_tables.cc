@@ -25,6 +25,7 @@ std::shared_ptr<const Table<LessonRun>> lesson_run_table() {
           .field("set", &LessonRun::settings, "changes, as `ordain run --set` takes them")
           .field("expect", &LessonRun::expect, "the expected result, as in a scenario")
           .required()
+          .field("view", &LessonRun::view, "the picture that is shown first")
           .share();
   return table;
 }

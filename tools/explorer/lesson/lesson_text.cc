@@ -1,5 +1,8 @@
 #include "tools/explorer/lesson/lesson_text.h"
 
+#include <algorithm>
+#include <optional>
+
 #include "sim/base/error.h"
 #include "sim/base/text_encoding.h"
 #include "sim/scenario/json_reader.h"
@@ -7,8 +10,7 @@
 namespace ordain::explorer {
 namespace {
 
-constexpr std::string_view kFence = "```";
-constexpr std::string_view kLive = "```json ";
+constexpr std::string_view kFenceMargin = " \t>";  // indentation, and the marks of a quotation
 
 std::string_view trimmed(std::string_view text) {
   while (!text.empty() && (text.back() == ' ' || text.back() == '\n' || text.back() == '\t')) {
@@ -16,6 +18,37 @@ std::string_view trimmed(std::string_view text) {
   }
   while (!text.empty() && (text.front() == ' ' || text.front() == '\n')) text.remove_prefix(1);
   return text;
+}
+
+// A line that opens or closes a fenced block.
+struct CodeFence {
+  std::string_view marks;  // three or more backticks or tildes
+  std::string_view info;   // the rest of the line
+
+  // Whether a block that `open` began can end with these marks.
+  bool matches(const CodeFence& open) const { return marks.starts_with(open.marks); }
+  bool closes(const CodeFence& open) const { return matches(open) && info.empty(); }
+};
+
+size_t margin_of(std::string_view line) {
+  return std::min(line.find_first_not_of(kFenceMargin), line.size());
+}
+
+std::optional<CodeFence> code_fence_of(std::string_view line) {
+  line.remove_prefix(margin_of(line));
+  if (!line.starts_with("```") && !line.starts_with("~~~")) return std::nullopt;
+  const size_t length = std::min(line.find_first_not_of(line.front()), line.size());
+  const std::string_view info = trim_white_space(line.substr(length));
+  if (info.find('`') != std::string_view::npos) return std::nullopt;  // inline code
+  return CodeFence{line.substr(0, length), info};
+}
+
+// Returns "holds" for "json holds", and an empty word for any other kind of block.
+std::string_view live_word_of(const CodeFence& fence) {
+  const size_t end = std::min(fence.info.find_first_of(" \t"), fence.info.size());
+  const std::string_view language = fence.info.substr(0, end);
+  if (language != "json" && language != "JSON" && language != "Json") return {};
+  return trim_white_space(fence.info.substr(end));
 }
 
 class Cutter {
@@ -26,17 +59,15 @@ class Cutter {
     skip_preamble();
     while (!rest_.empty()) {
       const std::string_view line = next_line();
-      if (trimmed(line).starts_with(kLive) && line.starts_with(kFence)) {
-        live_block(line.substr(kLive.size()));
-      } else if (line.starts_with(kFence)) {
-        in_code_ = !in_code_;
-        keep(line);
-      } else if (!in_code_ && line.starts_with('#')) {
+      if (const std::optional<CodeFence> fence = code_fence_of(line)) {
+        read_fence(*fence, line);
+      } else if (!code_ && line.starts_with('#')) {
         heading(line);
       } else {
         keep(line);
       }
     }
+    if (code_ && quotes_live_block_) refuse_unclosed(code_line_, *code_);
     for (LessonSection& section : out_) section.text = trimmed(section.text);
     return std::move(out_);
   }
@@ -77,26 +108,46 @@ class Cutter {
     fresh.place = {line_, 1};
   }
 
+  // A live block is text only inside a fence that its own marks cannot close.
+  void read_fence(const CodeFence& fence, std::string_view line) {
+    if (!live_word_of(fence).empty()) {
+      if (!code_ || fence.matches(*code_)) return live_block(fence);
+      quotes_live_block_ = true;
+    } else if (!code_) {
+      code_ = fence;
+      code_line_ = line_;
+      quotes_live_block_ = false;
+    } else if (fence.closes(*code_)) {
+      code_.reset();
+    }
+    keep(line);
+  }
+
+  [[noreturn]] void refuse_unclosed(uint32_t line, const CodeFence& open) const {
+    throw InputError(source_, Problem{std::to_string(line) + ":1", "this block is not closed",
+                                      "a line with " + std::string(open.marks), ""});
+  }
+
   // Lines before it stand for themselves, so that its values know where they are in the file.
-  void live_block(std::string_view word) {
+  void live_block(const CodeFence& open) {
     const Place place{line_, 1};
     std::string json(line_, '\n');
     for (;;) {
-      if (rest_.empty()) {
-        throw InputError(source_, Problem{std::to_string(place.line) + ":1",
-                                          "this block is not closed", "a line with ```", ""});
-      }
+      if (rest_.empty()) refuse_unclosed(place.line, open);
       const std::string_view line = next_line();
-      if (line.starts_with(kFence)) break;
-      json.append(line) += '\n';
+      if (const auto fence = code_fence_of(line); fence && fence->matches(open)) break;
+      const size_t margin = margin_of(line);
+      json.append(margin, ' ').append(line.substr(margin)) += '\n';
     }
-    section().blocks.push_back({std::string(trimmed(word)), place, read_json(json, source_)});
+    section().blocks.push_back({std::string(live_word_of(open)), place, read_json(json, source_)});
   }
 
   std::string_view rest_;
   const std::string& source_;
   uint32_t line_ = 0;
-  bool in_code_ = false;
+  std::optional<CodeFence> code_;  // the open block of plain code
+  uint32_t code_line_ = 0;
+  bool quotes_live_block_ = false;
   std::vector<LessonSection> out_;
 };
 
