@@ -1,8 +1,10 @@
 #include "tools/explorer/server/publish.h"
 
+#include <algorithm>
 #include <fstream>
 
 #include "sim/base/error.h"
+#include "tools/explorer/server/course.h"
 #include "tools/explorer/server/shelf.h"
 
 namespace ordain::explorer {
@@ -11,56 +13,82 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* kModule = "ordain_core.bin";
+constexpr const char* kEmptyPage = "run.html";  // the explorer and its core as one file
+
+// A browser does not load modules from disk, but it runs a classic script. The script has a file
+// of its own, because a web host may forbid inline scripts.
+constexpr const char* kFromDiskElement = "<script src=\"from_disk.js\"></script>\n";
+constexpr const char* kFromDiskScript =
+    "if (location.protocol === 'file:')\n"
+    "  location.replace('course.html' + location.search + location.hash);\n";
 
 void write(const fs::path& path, const std::string& text) {
-  fs::create_directories(path.parent_path());
+  if (path.has_parent_path()) fs::create_directories(path.parent_path());
   std::ofstream file(path, std::ios::binary);
   file << text;
   file.close();
   if (!file) throw InputError("--write", Problem{"", path.string() + " cannot be written", "", ""});
 }
 
+std::string contents_of(const fs::path& path) {
+  std::ifstream file(path, std::ios::binary);
+  if (!file) throw InputError(path.string(), Problem{"", "the file cannot be read", "", ""});
+  return {std::istreambuf_iterator<char>(file), {}};
+}
+
 // Leaves the permissions behind, because the installed page may be read-only.
 void copy_contents(const fs::path& from, const fs::path& to) {
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator(from)) {
     if (!entry.is_regular_file()) continue;
-    std::ifstream file(entry.path(), std::ios::binary);
-    if (!file)
-      throw InputError(entry.path().string(), Problem{"", "the file cannot be read", "", ""});
-    write(to / entry.path().lexically_relative(from), {std::istreambuf_iterator<char>(file), {}});
+    write(to / entry.path().lexically_relative(from), contents_of(entry.path()));
   }
 }
 
-// A file that is not text is copied as it is: the index does not list it.
-std::string published_text(const Folder& folder, const std::string& file) {
-  try {
-    return folder.read_text(file).value_or("");
-  } catch (const InputError&) {
-    return folder.read(file).value_or("");
+bool names_one_file(const fs::path& target) {
+  std::string extension = target.extension().string();
+  std::transform(extension.begin(), extension.end(), extension.begin(), [](char c) {
+    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  });
+  return (extension == ".html" || extension == ".htm") && !fs::is_directory(target);
+}
+
+void write_one_file(const fs::path& page, const Course& course, const fs::path& target) {
+  if (fs::exists(target) && !(fs::is_regular_file(target) && fs::is_empty(target)) &&
+      !(fs::is_regular_file(target) && is_course_page(contents_of(target)))) {
+    throw InputError("--write", Problem{"", target.string() + " exists and is not a course", "",
+                                        "choose another name, or remove the file"});
   }
+  check_complete(course);
+  write(target, course_page(contents_of(page / kEmptyPage), course));
+}
+
+void write_folder(const fs::path& page, const Course& course, const fs::path& target) {
+  if (fs::exists(target) && !fs::is_empty(target) && !fs::exists(target / kModule)) {
+    throw InputError("--write", Problem{"", target.string() + " contains other files",
+                                        "a new or empty folder", ""});
+  }
+  copy_contents(page, target);
+  for (const auto& [file, text] : course.files) write(target / "scenarios" / file, text);
+  write(target / "scenarios" / "index.json", course.index);
+  if (!fs::exists(page / kEmptyPage)) return;
+  write(target / "course.html", course_page(contents_of(page / kEmptyPage), course));
+  write(target / "from_disk.js", kFromDiskScript);
+  write(target / "index.html", with_in_head(contents_of(page / "index.html"), kFromDiskElement));
 }
 
 }  // namespace
 
 size_t publish(const fs::path& page, const fs::path& scenarios, const fs::path& target) {
-  std::error_code error;
-  if (fs::exists(target, error) && !fs::is_empty(target, error) && !fs::exists(target / kModule)) {
-    throw InputError("--write", Problem{"", target.string() + " contains other files",
-                                        "a new or empty folder", ""});
-  }
   Shelf shelf(scenarios);
-  const std::string index = shelf.index();
-  const std::vector<std::string> files = shelf.files();  // before there are more, if it lies inside
+  Course course = read_course(shelf);  // before there are more files, if the target lies inside
+  const size_t files = course.files.size();
+  list_lessons(course);
   try {
-    copy_contents(page, target);
-    for (const std::string& file : files) {
-      write(target / "scenarios" / file, published_text(shelf.folder(), file));
-    }
-    write(target / "scenarios" / "index.json", index);
+    (names_one_file(target) ? write_one_file : write_folder)(page, course, target);
   } catch (const fs::filesystem_error& trouble) {
     throw InputError("--write", Problem{"", trouble.what(), "", ""});
   }
-  return files.size();
+  return files;
 }
 
 }  // namespace ordain::explorer

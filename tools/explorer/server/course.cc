@@ -1,0 +1,115 @@
+#include "tools/explorer/server/course.h"
+
+#include <filesystem>
+#include <utility>
+
+#include "sim/base/error.h"
+#include "sim/base/json_writer.h"
+#include "tools/explorer/lesson/lesson.h"
+
+namespace ordain::explorer {
+namespace {
+
+constexpr std::string_view kCourseElement =
+    R"(<script type="application/json" id="ordain-inside">{"index":)";
+
+// A file that is not text is copied as it is: the index does not list it.
+std::string published_text(const Folder& folder, const std::string& file) {
+  try {
+    return folder.read_text(file).value_or("");
+  } catch (const InputError&) {
+    return folder.read(file).value_or("");
+  }
+}
+
+std::map<std::string, Lesson> lessons_in(const Course& course) {
+  std::map<std::string, Lesson> out;
+  for (const auto& [file, text] : course.files) {
+    if (!file.ends_with(".md")) continue;
+    try {
+      out.emplace(file, read_lesson(text, file));
+    } catch (const InputError&) {
+      continue;  // a document, or a lesson whose errors the page shows when it is opened
+    }
+  }
+  return out;
+}
+
+// Escapes the characters that would end the target of a Markdown link, or change its meaning.
+std::string link_target(const std::string& path) {
+  constexpr std::string_view kDigits = "0123456789ABCDEF";
+  std::string out;
+  for (const char c : path) {
+    if (std::string_view(" ()%#?").find(c) == std::string_view::npos) {
+      out += c;
+    } else {
+      const size_t code = static_cast<unsigned char>(c);
+      out += {'%', kDigits[code / kDigits.size()], kDigits[code % kDigits.size()]};
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+Course read_course(Shelf& shelf) {
+  Course out{shelf.index(), {}};
+  for (const std::string& file : shelf.files()) {
+    out.files[file] = published_text(shelf.folder(), file);
+  }
+  return out;
+}
+
+void list_lessons(Course& course) {
+  for (auto& [file, lesson] : lessons_in(course)) {
+    std::string& list = course.files["lessons/README.md"];
+    const std::string target =
+        link_target(std::filesystem::path(file).lexically_relative("lessons").string());
+    if (list.find("](" + target + "): ") != std::string::npos) continue;
+    for (char& c : lesson.idea) c = c == '\n' ? ' ' : c;
+    list += "\n1. [" + lesson.title + "](" + target + "): " + lesson.idea + " " +
+            std::to_string(lesson.minutes) + " minutes\n";
+  }
+}
+
+void check_complete(const Course& course) {
+  for (const auto& [file, lesson] : lessons_in(course)) {
+    for (const LessonRun& run : lesson.runs) {
+      const std::filesystem::path path = std::filesystem::path(file).parent_path() / run.path;
+      if (run.path.empty() || course.files.contains(path.lexically_normal().string())) continue;
+      throw InputError(file, Problem{std::to_string(run.place.line) + ":1",
+                                     "the scenario " + run.path + " is not in the course's folder",
+                                     "", "copy it there, or write a folder that contains both"});
+    }
+  }
+}
+
+std::string course_page(std::string empty_page, const Course& course) {
+  std::string files;
+  JsonWriter out(files);
+  out.begin_array();
+  for (const auto& [file, text] : course.files) {
+    out.begin_object();
+    out.field("file", file);
+    out.field("text", text);
+    out.end_object();
+  }
+  out.end_array();
+  std::string element(kCourseElement);
+  for (const char c : course.index + R"(,"folder":"scenarios/","scenarios":)" + files + "}") {
+    element += c == '<' ? std::string_view("\\u003c") : std::string_view(&c, 1);  // "</script>"
+  }
+  return with_in_head(std::move(empty_page), element + "</script>\n");
+}
+
+bool is_course_page(std::string_view page) {
+  return page.find(kCourseElement) != std::string_view::npos;
+}
+
+std::string with_in_head(std::string page, std::string_view element) {
+  const size_t head = page.find("</head>");
+  page.insert(head == std::string::npos ? 0 : head, element);
+  return page;
+}
+
+}  // namespace ordain::explorer

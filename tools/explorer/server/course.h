@@ -1,0 +1,33 @@
+// A course: the scenarios, lessons and documents of a folder, read into memory to be published.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "tools/explorer/server/shelf.h"
+
+namespace ordain::explorer {
+
+struct Course {
+  std::string index;                         // the scenarios, as Shelf::index() lists them
+  std::map<std::string, std::string> files;  // the text for each path
+};
+
+Course read_course(Shelf& shelf);
+
+// Adds each lesson that lessons/README.md omits to that list, which the home page shows. A static
+// copy has no other way to reveal a lesson.
+void list_lessons(Course& course);
+
+// Throws InputError if a lesson uses a scenario that is not part of the course.
+void check_complete(const Course& course);
+
+// Embeds the course in the explorer's one-file page, as `Inside` in web/src/model/library.ts.
+std::string course_page(std::string empty_page, const Course& course);
+bool is_course_page(std::string_view page);
+
+// Inserts the element at the end of the page's head.
+std::string with_in_head(std::string page, std::string_view element);
+
+}  // namespace ordain::explorer
