@@ -1,12 +1,13 @@
 <!-- Another run of this scenario above the one that is looked at, on one axis, and where they part: the
      run without the reader's changes, or one that they looked at before. -->
 <script lang="ts">
-  import {onDestroy} from 'svelte';
+  import {onDestroy, untrack} from 'svelte';
   import {startCore} from '../core/client';
   import {seconds} from '../model/changes';
   import type {Plan} from '../model/experiment.svelte';
   import {Explorer} from '../model/explorer.svelte';
   import {partingOf, sharedAxis} from '../model/parting';
+  import {Zoom} from '../model/zoom.svelte';
   import Timeline from './Timeline.svelte';
 
   const {explorer}: {explorer: Explorer} = $props();
@@ -30,23 +31,25 @@
   }
   async function load(plan: Plan) {
     const made = other ?? new Explorer(await startCore());
+    Object.assign(made, {zoom: new Zoom(made.focus)}); // opening a run moves its zoom
     await made.open(plan, 0);
+    Object.assign(made, {zoom}); // one window for both, even where one run has ended
     if (gone) made.close();
     else other = made;
   }
   $effect(() => {
-    if (beside) void load(beside);
+    const plan = beside;
+    if (plan) untrack(() => void load(plan));
   });
 
   const before = $derived(other?.focus.run);
   const parting = $derived(before ? partingOf(before, focus.run!) : undefined);
   $effect(() => {
-    if (before) focus.shared = other!.focus.shared = sharedAxis(before, focus.run!);
+    if (!before) return;
+    focus.shared = other!.focus.shared = sharedAxis(before, focus.run!);
+    untrack(() => zoom.enter(false));
   });
   $effect(() => void other?.focus.toTime(focus.time));
-  $effect(() => {
-    if (other) Object.assign(other.zoom, {from: zoom.from, to: zoom.to});
-  });
 </script>
 
 <div class="both">

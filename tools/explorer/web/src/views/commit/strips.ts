@@ -19,6 +19,7 @@ export const kLooks: {[phase in Phase]: Look} = {
   read: {bar: 'outlined', tone: 't0', texts: ['read-only']},
   uncertain: {bar: 'dashed', tone: 't0', texts: ['uncertain']},
   blocked: {bar: 'hatched', tone: 't0', texts: ['blocked: cannot commit or abort', 'blocked']},
+  terminates: {bar: 'dashed', tone: 't0', texts: ['runs the termination protocol', 'termination']},
   prepared: {bar: 'outlined', tone: 't1', texts: ['pre-committed', 'pre-commit']},
   'leans to abort': {bar: 'outlined', tone: 't3', texts: ['pre-aborted', 'pre-abort']},
   committed: {bar: 'full', tone: 't1', texts: ['committed']},
@@ -120,16 +121,23 @@ function drawTorn(pen: Pen, {palette}: Scene, at: Layout, {parts, torn}: Transac
   pen.text('\u2260', x, middle + 0.5, {size: 14, weight: 700, align: 'center'}, {fill: palette.fault});
 }
 
-export function drawSites(pen: Pen, {palette, run}: Scene, at: Layout, txn: Transaction, downs: Down[], time: number): void {
+export function drawSites(
+  pen: Pen, {palette, run}: Scene, at: Layout, txn: Transaction, downs: Down[], time: number, named = (site: string) => site,
+): void {
   for (const part of txn.parts) {
     const y = at.y(part.site)!, phase = phaseAt(part, time), look = phase && kLooks[phase];
     const tone = palette[look?.tone ?? 't0'];
+    const name = named(part.site), bare = at.small && name.length > 3; // no room for a sign
+    if (bare) {
+      pen.text(name, 2, y + 0.5, {size: 12.5, weight: 620}, {fill: palette.ink});
+      continue;
+    }
     if (downs.some(d => d.site === part.site && d.start <= time && (time < d.end || d.end === run.end)))
       drawCross(pen, palette, 9, y, 4);
     else if (look?.bar === 'full') pen.dot(9, y, 6, {fill: tone});
     else pen.dot(9, y, 5.7, {stroke: tone, width: 1.8, dash: look?.bar === 'dashed' || look?.bar === 'hatched' ? [2.6, 2] : undefined});
-    pen.text(part.site, 24, y + 0.5, {size: 13.5, weight: 620}, {fill: palette.ink});
+    pen.text(name, 24, y + 0.5, {size: 13.5, weight: 620}, {fill: palette.ink});
     if (part.site === txn.coordinator && !at.small)
-      pen.text('coordinator', 24 + pen.measure(part.site, {size: 13.5, weight: 620}) + 7, y + 0.5, {size: 12}, {fill: palette['ink-2']});
+      pen.text('coordinator', 24 + pen.measure(name, {size: 13.5, weight: 620}) + 7, y + 0.5, {size: 12}, {fill: palette['ink-2']});
   }
 }

@@ -4,7 +4,8 @@ import type {TraceEvent} from '../../core/protocol';
 import type {Fields} from '../family';
 
 export type Phase =
-  | 'works' | 'asks' | 'read' | 'uncertain' | 'blocked' | 'prepared' | 'leans to abort' | 'committed' | 'aborted';
+  | 'works' | 'asks' | 'read' | 'uncertain' | 'blocked' | 'terminates' | 'prepared' | 'leans to abort'
+  | 'committed' | 'aborted';
 export interface Stretch {
   phase: Phase;
   start: number; // ns
@@ -62,7 +63,7 @@ export function transactionsOf(
 }
 
 const kLost = new Set<Phase>(['works', 'asks']); // what a crash ends: nothing of it is on the disk
-const kBound = new Set<Phase>(['uncertain', 'blocked', 'prepared', 'leans to abort']); // by its vote
+const kBound = new Set<Phase>(['uncertain', 'blocked', 'terminates', 'prepared', 'leans to abort']); // by its vote
 const isOpen = ({stretches}: Part) => kBound.has(stretches.at(-1)?.phase ?? 'works');
 
 class Reader {
@@ -116,7 +117,8 @@ class Reader {
       case 'in_doubt': enter('blocked'); break;
       case 'decided': this.decided(txn, enter(f.outcome === 'commit' ? 'committed' : 'aborted'), f, time); break;
       case 'rolled_back': unlock(enter('aborted'), time); break;
-      case 'took_over': case 'ballot_begun': txn.tookOver.push({site, time}); break;
+      case 'took_over': enter('terminates'); txn.tookOver.push({site, time}); break;
+      case 'ballot_begun': txn.tookOver.push({site, time}); break;
       case 'lock_awaited':
         this.waits.push({txn: txn.id, holder: Number(f.holder), site, key: Number(f.key), start: time, end: this.end});
     }
@@ -170,7 +172,7 @@ function unlock(part: Part, time: number): void {
 // blocked longest, else one that ends right now, else the oldest under way, else the last that ended.
 export function tellingAt({all}: Transactions, time: number): Transaction | undefined {
   const begun = all.filter(t => t.begin <= time);
-  const blocked = (t: Transaction) => t.parts.some(p => phaseAt(p, time) === 'blocked');
+  const blocked = (t: Transaction) => t.parts.some(p => ['blocked', 'terminates'].includes(phaseAt(p, time)!));
   return begun.find(t => t.torn !== undefined && t.torn <= time) ?? begun.find(blocked)
     ?? begun.find(t => t.end === time) ?? begun.find(t => t.end > time) ?? begun.reduce<Transaction | undefined>(
       (last, t) => (last && last.end > t.end ? last : t), undefined) ?? all[0];

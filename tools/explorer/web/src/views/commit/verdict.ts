@@ -27,6 +27,9 @@ export function verdictOf(txn: Transaction, time: number): Verdict {
     };
   const blocked = inPhase('blocked'), bound = inPhase('uncertain', 'prepared', 'leans to abort');
   if (blocked.length) return blockedVerdict(txn, blocked, time);
+  if (inPhase('terminates').length)
+    return {text: `${do_(inPhase('terminates'), 'runs', 'run')} the termination protocol`,
+      why: 'After a timeout, a site takes over as coordinator, collects the states of the sites that it can reach, and tries to decide.'};
   if (inPhase('prepared').length)
     return {text: 'Pre-commit: all participants voted yes',
       why: `${have(inPhase('prepared'))} pre-committed. If the coordinator fails now, the termination protocol can still commit.`};

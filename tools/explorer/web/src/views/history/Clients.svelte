@@ -6,7 +6,7 @@
   import {Asked, oncePerRun} from '../picture/asked';
   import TimePicture from '../picture/TimePicture.svelte';
   import {boxOf, drawClients, drawHistory} from './draw';
-  import {around, axisFor, keysOf, orderOf} from './order';
+  import {around, axisFor, keysOf, knownAt, orderOf} from './order';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
@@ -14,19 +14,21 @@
 
   let chosen = $state<string | null>(null);
   const history = $derived(historyOf(focus.run!));
-  const failing = $derived(history?.operations.find(o => o.number === history.failing));
+  const known = $derived(history && explorer.hidden ? knownAt(history, focus.run!.stepEvent[focus.step + 1]) : history);
+  const failing = $derived(known?.operations.find(o => o.number === known.failing));
   const keys = $derived(history ? keysOf(history).slice(0, kKeys) : []);
   const key = $derived(chosen ?? failing?.key ?? keys[0] ?? '');
-  const all = $derived(history && orderOf(history, key, focus.run!.end));
+  const all = $derived(known && orderOf(known, key, focus.run!.end));
   const misfit = $derived(all?.operations.find(o => o.operation === failing));
   const shown = $derived(all ? around(all.operations, focus.time, misfit) : []);
   const drawn = $derived({operations: shown, values: all?.values ?? [], object: `k${key}`, failing: misfit});
   const rows = $derived([...(drawn.values.length ? [drawn.object] : []), ...new Set(shown.map(o => o.row))].sort(byName));
 
-  const window_ = $derived(axisFor(shown, focus.run!.end));
-  const refuted = $derived(history?.verdict === 'not_linearizable' && (failing?.end_ns ?? 0) <= focus.time);
+  const window_ = $derived(axisFor(shown, focus.run!.end, explorer.hidden ? focus.time : undefined));
+  const refuted = $derived(known?.verdict === 'not_linearizable' && (failing?.end_ns ?? 0) <= focus.time);
   const said = $derived.by(() => {
-    const verdict = history?.verdict;
+    const verdict = known?.verdict;
+    if (explorer.hidden && verdict === 'linearizable') return 'The history is linearizable so far.';
     if (verdict === 'not_linearizable')
       return refuted ? `The history is not linearizable. ${upper(history!.reason ?? '')}`
         : 'The history is linearizable so far.';
@@ -72,7 +74,7 @@
     {/if}
   </div>
 {:else}
-  <p class="none">{history ? 'No client operations.' : 'Checking linearizability…'}</p>
+  <p class="none">{history ? `No client operations${explorer.hidden ? ' yet' : ''}.` : 'Checking linearizability…'}</p>
 {/if}
 
 <style>

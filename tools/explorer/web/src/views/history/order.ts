@@ -33,6 +33,19 @@ export function keysOf({operations}: History): string[] {
   return [...times].sort((a, b) => b[1] - a[1]).map(([key]) => key);
 }
 
+// The history as the clients know it after so many events: a pending operation has no result yet, and
+// a place only if a completed one comes after it.
+export function knownAt(history: History, events: number): History {
+  const ended = (o: Operation) => o.end_event !== undefined && o.end_event < events;
+  const lastPlace = (key: string) => history.operations.reduce((last, o) => (o.key === key && ended(o) ? Math.max(last, o.place ?? -1) : last), -1);
+  const operations = history.operations.filter(o => o.begin_event < events).map((o): Operation => (ended(o) ? o : {
+    ...o, outcome: 'indeterminate', end_ns: undefined, end_event: undefined, value: kReads.has(o.function) ? null : o.value,
+    place: !kReads.has(o.function) && (o.place ?? Infinity) < lastPlace(o.key) ? o.place : undefined,
+  }));
+  const pending = history.verdict === 'not_linearizable' && !history.operations.some(o => o.number === history.failing && ended(o));
+  return pending ? {operations, verdict: 'linearizable'} : {...history, operations};
+}
+
 export function orderOf(history: History, key: string, end: number): {operations: Placed[]; values: Held[]} {
   const own = history.operations.filter(o => o.key === key), tones = new Map([[kNothing, 0]]);
   const toneOf = (value: string) => tones.get(value) ?? tones.set(value, tones.size).get(value)!;
@@ -111,8 +124,9 @@ export function around(operations: Placed[], time: number, failing?: Placed): Pl
 
 // A time axis on which whatever happens to these operations has room: a stretch between two such moments
 // is never shown longer than three times as wide as another.
-export function axisFor(operations: Placed[], end: number): {axis: Axis; from: number; to: number} {
+export function axisFor(operations: Placed[], end: number, now?: number): {axis: Axis; from: number; to: number} {
   const known = operations.flatMap(o => [o.start, o.operation.end_ns ?? o.point ?? o.start, o.point ?? o.start]);
+  if (now !== undefined) known.push(now);
   const times = [...new Set(known)].sort((a, b) => a - b), widths = times.slice(1).map((time, i) => time - times[i]);
   const usual = [...widths].sort((a, b) => a - b)[widths.length >> 1] || 1, places = [0];
   for (const width of widths) places.push(places.at(-1)! + Math.max(1, Math.min(3, width / usual)));

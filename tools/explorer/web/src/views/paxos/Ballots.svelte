@@ -12,19 +12,19 @@
   const kRow = 36;
 
   let height = $state(0);
-  const all = $derived(ballotsOf(factsOf(focus.run!)));
+  const all = $derived(ballotsOf(factsOf(focus.run!).filter(({step}) => step <= focus.step)));
   const key = $derived(keyAt(all, focus.time));
   const known = $derived(upTo(all, focus.time, key));
   const room = $derived(Math.max(5, Math.floor((height - 74) / kRow)));
   const shown = $derived(known.slice(-room));
 
-  function look(answer: Answer | undefined): {shape: 'yes' | 'ask' | 'no' | 'cell'; text?: string; says: string} | null {
+  function look(answer: Answer | undefined): {shape: 'yes' | 'hollow dot' | 'no' | 'cell'; text?: string; says: string} | null {
     const by = (time?: number) => time !== undefined && time <= focus.time;
     // In a fast ballot each may take another value.
     if (by(answer?.accepted) && answer!.fast) return {shape: 'cell', text: answer!.value, says: `accepted ${answer!.value} from a client`};
     if (by(answer?.accepted)) return {shape: 'yes', says: `accepted ${answer!.value}`};
     if (by(answer?.refused)) return {shape: 'no', says: 'rejected this ballot for a higher one'};
-    return by(answer?.promised) ? {shape: 'ask', says: 'promised'} : null;
+    return by(answer?.promised) ? {shape: 'hollow dot', says: 'promised'} : null;
   }
   function standing({proposed, value, learned, bound, collided, answers, voters}: Ballot): string {
     const what = value ?? 'a new state', chosen = answers.get(voters[0])?.value || value;
@@ -56,7 +56,7 @@
             <td title={cell && `${name} has ${cell.says}`}>
               {#if cell}
                 <svg width="26" height="26" viewBox="-13 -13 26 26" role="img" aria-label={cell.says}>
-                  <Mark shape={cell.shape} text={cell.text} {tone} />
+                  <Mark shape={cell.shape} text={cell.text} {tone} scale={cell.shape === 'hollow dot' ? 1.5 : 1} />
                 </svg>
               {/if}
             </td>
@@ -69,7 +69,7 @@
     </tbody>
   </table>
   <p>
-    <span><svg width="16" height="16" viewBox="-13 -13 26 26"><Mark shape="ask" tone="var(--ink-2)" /></svg>promised</span>
+    <span><svg width="16" height="16" viewBox="-13 -13 26 26"><Mark shape="hollow dot" tone="var(--ink-2)" scale={1.5} /></svg>promised</span>
     <span><svg width="16" height="16" viewBox="-13 -13 26 26"><Mark shape="yes" tone="var(--ink-2)" /></svg>accepted</span>
     <span><svg width="16" height="16" viewBox="-13 -13 26 26"><Mark shape="no" tone="var(--ink-2)" /></svg>rejected</span>
     <span>colour: proposer</span>

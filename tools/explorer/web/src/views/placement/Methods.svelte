@@ -2,17 +2,21 @@
      nothing, between two servers that both stayed. -->
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
+  import Bars from '../picture/Bars.svelte';
   import {factsOf} from '../picture/facts';
+  import {loadsOf, Rings} from '../ring/ring';
   import {methodName, placingsOf} from './placing';
 
   const {explorer}: {explorer: Explorer} = $props();
   const {focus} = explorer;
   const all = $derived(placingsOf(factsOf(focus.run!)));
   const now = $derived(all.findLast(placing => placing.time <= focus.time));
+  const rings = $derived(new Rings(factsOf(focus.run!)));
+  const ring = $derived(rings.at(focus.time));
   const many = (count: number) => count.toLocaleString('en');
 </script>
 
-{#if now}
+{#if now && (now !== all[0] || !ring?.keys.length)}
   <h2>{now.says}: keys moved by each method</h2>
   <table>
     <thead><tr><th scope="col">Method</th><th scope="col" colspan="2">Moved, of {many(now.requests)}</th><th scope="col">Unnecessary</th><th scope="col">Max load</th></tr></thead>
@@ -32,14 +36,15 @@
   </table>
   <p><span><i></i>to or from the server that joined or left</span><span><i class="needless"></i>moved unnecessarily, between servers that stayed</span></p>
 {/if}
+{#if ring?.keys.length}<Bars title="Keys per server on the ring" bars={loadsOf(ring.members, ring.keys)} />{/if}
 
 <style>
   h2 { margin-top: 20px; }
   table { border-collapse: collapse; width: 100%; margin-top: 8px; font-size: 13.5px; }
   th, td { text-align: left; font-weight: 400; height: 32px; border-bottom: 1px solid var(--line); padding: 0 10px 0 0; }
   thead th { font-size: 12px; color: var(--ink-2); height: 26px; }
-  tbody th { font-weight: 620; white-space: nowrap; }
-  .track { width: 32%; font-size: 0; white-space: nowrap; }
+  tbody th { font-weight: 620; }
+  .track { width: 24%; font-size: 0; white-space: nowrap; }
   i { display: inline-block; height: 11px; background: var(--t1); vertical-align: middle; }
   .needless { background: var(--fault); }
   .wasted { color: var(--fault); }

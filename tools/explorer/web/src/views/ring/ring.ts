@@ -1,7 +1,10 @@
 // The ring over time, from what servers, the operator or a comparison of placements reported: who is on it, whose each token and
 // each key is, and what moved when somebody joined or left.
 import type {TraceEvent} from '../../core/protocol';
+import type {Plan} from '../../model/experiment.svelte';
+import {toStrictJson} from '../../model/scenario_json';
 import type {Fields} from '../family';
+import {toneOf} from '../paxos/ballots';
 
 const kCircle = 2 ** 32;
 
@@ -64,6 +67,13 @@ export class Rings {
   at(time: number): Ring | null {
     const index = this.changes.findLastIndex(change => change.time <= time);
     if (index < 0) return null;
+    const id = `${index}/${this.keys.findLastIndex(key => key.since <= time)}`;
+    if (this.last?.id !== id) this.last = {id, ring: this.build(index, time)};
+    return this.last.ring;
+  }
+
+  private last?: {id: string; ring: Ring}; // the same while the run plays between two changes
+  private build(index: number, time: number): Ring {
     const {members, number, time: since} = this.changes[index], earlier = this.changes[index - 1]?.members ?? members;
     const tokens = this.tokens.filter(t => members.includes(t.node));
     const were = this.tokens.filter(t => earlier.includes(t.node));
@@ -80,7 +90,31 @@ export class Rings {
 
 // The next token clockwise.
 export function ownerOf(tokens: Token[], at: number): string {
-  return (tokens.find(token => token.at >= at) ?? tokens[0])?.node ?? '';
+  let low = 0;
+  for (let high = tokens.length; low < high; ) {
+    const middle = (low + high) >> 1;
+    if (tokens[middle].at < at) low = middle + 1;
+    else high = middle;
+  }
+  return (tokens[low] ?? tokens[0])?.node ?? '';
+}
+
+export const loadsOf = (members: string[], keys: Key[]) =>
+  members.map(name => ({name, up: true, tone: toneOf(name), count: keys.filter(key => key.owner === name).length}))
+    .sort((a, b) => a.tone - b.tone);
+
+// The keys that a scenario names, in the order of their numbers.
+export function keyNamesOf(plan: Plan | null): string[] {
+  if (!plan || plan.changes.some(({setting}) => setting.startsWith('/config/given'))) return [];
+  return JSON.parse(toStrictJson(plan.scenario)).config?.given ?? [];
+}
+
+// Moves ascending positions apart until they have `gap` between them, between -`most` and `most`.
+export function spread(positions: number[], gap: number, most: number): number[] {
+  const out = [...positions];
+  for (let i = 0; i < out.length; ++i) out[i] = Math.max(out[i], i ? out[i - 1] + gap : -most);
+  for (let i = out.length - 1; i >= 0; --i) out[i] = Math.min(out[i], i + 1 < out.length ? out[i + 1] - gap : most);
+  return out;
 }
 
 // Neighbouring tokens of one server make one arc.
