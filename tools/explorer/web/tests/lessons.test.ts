@@ -1,21 +1,44 @@
 // A student at work: each lesson is gone through on the page, with the answers that its file has, and the
-// run beside it decides as the file says.
-import {readFileSync} from 'node:fs';
+// run beside it decides as the file says. The tests share one tab, so that the core is compiled once.
+import {execFileSync} from 'node:child_process';
+import {cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
+import {tmpdir} from 'node:os';
 import {join} from 'node:path';
-import type {Page} from 'playwright-core';
+import {pathToFileURL} from 'node:url';
+import type {Locator, Page} from 'playwright-core';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
-import {barriers, kRoot, Reader} from './browser';
+import {barriers, kProgram, kRoot, Reader} from './browser';
 
-let reader: Reader;
-beforeAll(async () => void (reader = await Reader.start()));
-afterAll(() => reader.close());
+const kWide = {width: 1440, height: 900}, kProjector = {width: 1024, height: 768}, kPhone = {width: 390, height: 844};
+const folder = mkdtempSync(join(tmpdir(), 'ordain-'));
+let reader: Reader, page: Page;
+beforeAll(async () => void (page = await (reader = await Reader.start()).open('#/')));
+afterAll(async () => {
+  await reader.close();
+  rmSync(folder, {recursive: true});
+});
 afterEach(() => expect(reader.complaints.splice(0)).toEqual([]));
 
 const file = (name: string) => readFileSync(join(kRoot, 'scenarios/lessons', name), 'utf8');
 const kLessons = [...file('README.md').matchAll(/^\d+\. \[.+?\]\((\w+)\.md\)/gm)].map(([, name]) => name);
-const here = (page: Page) => page.locator('section[aria-current=step]');
-const press = (page: Page, name: string | RegExp) => page.getByRole('button', {name, exact: true}).click();
-const told = (page: Page, text: string | RegExp) => here(page).getByRole('status').getByText(text).waitFor();
+const here = (on = page) => on.locator('section[aria-current=step]');
+const button = (name: string | RegExp) => page.getByRole('button', {name, exact: true});
+const link = (name: string | RegExp) => page.getByRole('link', {name, exact: true});
+const told = (text: string | RegExp, on = page) => here(on).getByRole('status').getByText(text).waitFor();
+
+async function go(hash: string, viewport = kWide) {
+  await page.evaluate(() => void (location.hash = '#/read'));
+  await page.getByRole('heading', {name: /^Teaching/}).waitFor();
+  await page.setViewportSize(viewport);
+  await page.evaluate(to => void (location.hash = to), hash);
+  await page.locator('h1', {hasNotText: /^Teaching/}).waitFor();
+}
+const lesson = (name: string, part: number, viewport = kWide) => go(`#/lesson?file=lessons/${name}.md&part=${part}`, viewport);
+// Whether a click in its middle would reach the element, without scrolling.
+const inSight = (element: Locator) => element.evaluate(one => {
+  const {x, y, width, height} = one.getBoundingClientRect();
+  return one.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+});
 
 // By the titles of their parts.
 function answers(name: string): Map<string, {option?: number; set?: string[]}> {
@@ -25,67 +48,194 @@ function answers(name: string): Map<string, {option?: number; set?: string[]}> {
     return [part.slice(0, part.indexOf('\n')), JSON.parse(block)];
   }));
 }
+async function fillIn(setting: string) {
+  const [, key, text] = /([^/=]+)=(.*)$/.exec(setting)!, value = JSON.parse(text);
+  const field = here().getByRole('group', {name: key.replaceAll('_', ' '), exact: true});
+  if (typeof value === 'string') await field.getByRole('combobox').selectOption(value);
+  else if (typeof value === 'boolean' || !value.length && Array.isArray(value)) await field.getByRole('checkbox').click();
+  else for (const [i, one] of [value].flat().entries()) await field.getByRole('spinbutton').nth(i).fill(`${parseFloat(one)}`);
+}
 
-it.each(kLessons)('%s: its runs and questions come out as it says', async name => {
-  const page = await reader.open(`#/lesson?file=lessons/${name}.md`), right = answers(name);
-  const parts = await page.locator('article section').count();
+it.each(kLessons)('%s: on a projector, its questions come out as it says, and Next stays in sight', async name => {
+  await lesson(name, 1, kProjector);
+  const right = answers(name), parts = file(`${name}.md`).split('\n# Answers\n')[0].match(/^## /gm)!.length;
   for (let part = 1; part <= parts; ++part) {
-    await page.getByText(`${part} of ${parts}`).waitFor();
-    const {option, set} = right.get((await here(page).locator('h2').textContent())!.trim()) ?? {};
+    await page.getByText(`${part} of ${parts}`, {exact: true}).waitFor();
+    expect(await page.locator('article section').count()).toBe(part);
+    const title = (await here().locator('h2').textContent())!.trim(), {option, set} = right.get(title) ?? {};
     if (option) {
-      await here(page).getByRole('radio').nth(option - 1).check();
-      await press(page, 'Run');
-      await told(page, /^Correct\./);
-    } else if (set && await here(page).getByRole('textbox').count()) {
-      for (const [, name, value] of set.map(one => /([^/=]+)=(.*)$/.exec(one)!))
-        await here(page).getByRole('textbox', {name: name.replaceAll('_', ' '), exact: true}).fill(value);
-      await press(page, /^Test with/);
-      await told(page, /^Correct\./);
+      await here().getByRole('radio').nth(option - 1).check();
+      await button('Run').click();
+      await told(/^Correct\./);
+    } else if (title.startsWith('Fix it')) {
+      for (const setting of set!) await fillIn(setting);
+      await button(/^Test with/).click();
+      await told(/^Correct\./);
     }
     expect(await page.getByRole('alert').count()).toBe(0);
-    await page.keyboard.press('Escape');
-    if (part < parts) await press(page, 'Next');
+    const next = part < parts ? button('Next') : link(name === kLessons.at(-1) ? 'All lessons' : 'Next lesson');
+    expect([await inSight(next), await inSight(page.locator('.line canvas').last())]).toEqual([true, true]);
+    if (part < parts) await next.click();
   }
 });
 
-it('grades what a student breaks, and finds', async () => {
-  const page = await reader.open('#/lesson?file=lessons/message.md&part=7');
-  await page.getByRole('button', {name: /^n1/}).click();
-  await press(page, 'Crash');
-  await press(page, 'Check');
-  await told(page, /^Correct\./);
-
-  await press(page, 'Back');
-  await press(page, /^Check this step/);
-  await told(page, 'It has not happened yet.');
-  for (let step = 0; step < 40 && !(await here(page).getByRole('status').getByText(/^Correct\./).count()); ++step) {
-    await press(page, 'Step forward');
-    await press(page, /^Check this step/);
-    await page.locator('button:enabled', {hasText: /^Check this step/}).waitFor(); // while it is decided, it cannot be pressed
+it('keeps every picture on a phone, and the play bar covers no question in Present', async () => {
+  await lesson('figure_8', 5, kPhone);
+  expect([await inSight(page.locator('.logs .row').last()), await inSight(button('Next'))]).toEqual([true, true]);
+  await button('Diagram').click();
+  expect(await inSight(button(/^n3,/))).toBe(true);
+  await button('Messages').click();
+  expect(await inSight(page.locator('.line canvas').last())).toBe(true);
+  await button('Present').click();
+  expect(await page.locator('article section:visible').count()).toBe(1);
+  for (const viewport of [kPhone, kProjector]) {
+    await page.setViewportSize(viewport);
+    await page.getByRole('radio').first().check();
+    await button('Run').scrollIntoViewIfNeeded();
+    expect([await inSight(button('Run')), await inSight(button('Play'))]).toEqual([true, true]);
   }
-  await told(page, /^Correct\./);
 });
 
-it('says why a wrong answer is wrong, and asks again', async () => {
-  const page = await reader.open('#/lesson?file=lessons/election.md&part=6');
+it('does not play past an open prediction, says why an answer is wrong, and asks again', async () => {
+  await lesson('linearizability', 3);
+  await page.getByText('The history is linearizable so far.', {exact: true}).waitFor();
+  await page.getByRole('slider', {name: 'Time'}).press('PageDown');
+  await page.getByText('The run waits here').waitFor();
+  await button('Next').click();
   await page.getByRole('radio').first().check();
-  await press(page, 'Run');
-  await told(page, 'Incorrect.');
-  await press(page, 'Try again');
+  await button('Run').click();
+  await told('Incorrect.');
+  await page.getByText(/^The history is not linearizable/).waitFor();
+  await button('Try again').click();
+  await page.getByText('The history is linearizable so far.', {exact: true}).waitFor();
   expect(await page.getByRole('radio').first().isChecked()).toBe(false);
 });
 
-it('presents one part at a time, and remembers where the reader was', async () => {
-  const page = await reader.open('#/lesson?file=lessons/election.md');
-  await page.keyboard.press('p');
-  await page.keyboard.press('PageDown');
-  await page.getByText('2 of 7').waitFor();
-  expect(await page.locator('article section:visible').count()).toBe(1);
-  await page.goto(page.url().replace(/#.*/, '#/'));
-  await page.getByRole('link', {name: /Leader election/}).click();
-  await page.getByText('2 of 7').waitFor();
+it('grades what a student breaks, and keeps it through Explore, Back, a reload and a link', async () => {
+  await lesson('message', 7);
+  await button(/^n2/).click();
+  await button('Crash').click();
+  await button('Check').click();
+  await told(/The goal is a run in which n3 reports "sent"/);
+  await button(/^Undo: n2 crashes/).click();
+  await button(/^n1/).click();
+  await button('Crash').click();
+  await button(/^Undo: n1 crashes/).waitFor();
+  expect(await here().getByRole('status').textContent()).toBe('');
+  await button('Check').click();
+  await told(/^Correct\./);
+
+  await link('Explore').click();
+  await page.locator('header').getByRole('button', {name: /^Undo: n1 crashes/}).waitFor();
+  await page.goBack();
+  await told(/^Correct\./);
+  await page.reload();
+  await told(/^Correct\./);
+  await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', {value: undefined})); // as over plain HTTP
+  await button('Copy link').click();
+  const handedIn = new URL(await page.getByRole('textbox', {name: 'The link'}).inputValue()).hash;
+  await go('#/');
+  expect(await link(/^Ping/).textContent()).not.toMatch(/done/);
+  await go(handedIn);
+  await page.getByText('1 of 3 answers correct').waitFor();
+
+  await button('Back').click();
+  await button(/^Check this step/).click();
+  await told('It has not happened yet.');
+  for (let step = 0; step < 40 && !(await here().getByRole('status').getByText(/^Correct\./).count()); ++step) {
+    await button('Step forward').click();
+    await button(/^Check this step/).click();
+    await page.locator('button:enabled', {hasText: /^Check this step/}).waitFor(); // while it is decided, it cannot be pressed
+  }
+  await told(/^Correct\./);
 });
 
-it.each(['#/', '#/lesson?file=lessons/election.md&part=4', '#/read?file=lessons/TEACHING.md'])('keeps nobody out of %s', async hash => {
-  expect(await barriers(await reader.open(hash))).toEqual([]);
+it('lets a student submit a request to Raft, and marks a lesson done only when it is answered', async () => {
+  await lesson('figure_8', 10);
+  await button(/^n5,/).click();
+  await button('Crash').click();
+  await button(/^Undo: n5 crashes/).waitFor();
+  await button(/Leader/).click();
+  await button('Client request').click();
+  await button(/^Undo: A client/).waitFor();
+  await button('Check').click();
+  await told(/^Correct\./);
+  await go('#/lesson?file=lessons/linearizability.md&part=4&answer4=2&set5=/mutants=[]&answer5=1');
+  await button('Next').click();
+  await link('Next lesson').click();
+  await page.getByRole('heading', {name: 'Two-phase and three-phase commit'}).waitFor();
+  await go('#/');
+  expect([await link(/^Linearizability of/).textContent(), await link(/^Log replication/).textContent()].map(text => /done/.test(text!)))
+    .toEqual([true, false]);
+});
+
+it('shows in the table of ballots only what has happened at this step', async () => {
+  await go('#/run?scenario=paxos/bound_by_a_vote.json&node=n1');
+  const accepted = page.locator('.ballots tbody tr:first-child td:nth-of-type(1) [aria-label^=accepted]');
+  for (let step = 0; step < 30 && !(await accepted.count()); ++step) {
+    await button('Step forward').click();
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+  }
+  expect(await page.locator('aside').textContent()).toMatch(/Accepted\s*2 in 1\.n1/);
+});
+
+it('compares 2PC with 3PC, and the ring with hash mod N, from the lessons and with a link to each state', async () => {
+  await lesson('commit', 5);
+  await link(/^Compare both/).click();
+  const verdict = (name: string, text: string) => page.getByRole('region', {name}).getByRole('heading', {name: text}).waitFor();
+  await verdict('Two-phase commit', 'Blocked until the fault ends');
+  await verdict('Three-phase commit', 'Not blocked');
+  for (const [name, value] of [['Site', 'flight'], ['Kind of fault', 'isolate'], ['Moment', 'decision']])
+    await page.getByRole('combobox', {name}).selectOption(value);
+  await page.waitForURL(/moment=decision/);
+  await go(new URL(page.url()).hash);
+  await verdict('Three-phase commit', 'Atomicity is violated');
+
+  await go('#/');
+  await link(/^The ring beside/).click();
+  await button('32').click();
+  await button('n2 leaves').click();
+  await page.getByText(/n2 leaves\. The ring moves/).waitFor();
+  expect(await page.getByRole('img', {name: / 0 unnecessarily/}).count()).toBe(1);
+  await page.waitForURL(/tokens=32&changes=n5-n2/);
+
+  await link('Linearizability').click();
+  await page.getByText(/but x is/).waitFor();
+  for (const [i, point] of ['35', '30', '38'].entries()) await page.getByRole('slider').nth(i).fill(point);
+  await page.getByText('Every read fits').waitFor();
+});
+
+it('labels the keys of the ring, and selects a server on it', async () => {
+  await lesson('hashing', 1);
+  await page.locator('svg text', {hasText: 'lamport'}).waitFor();
+  await page.locator('.ring svg text', {hasText: /^n3$/}).first().click();
+  await button('Crash').waitFor();
+});
+
+it('opens a teacher’s course from disk without a network, and a lesson that is saved from it', async () => {
+  cpSync(join(kRoot, 'scenarios/ping'), join(folder, 'mine/ping'), {recursive: true});
+  writeFileSync(join(folder, 'mine/week 1.md'), file('message.md').replaceAll('../ping', 'ping').replace('# Ping', '# </script> Week 1'));
+  execFileSync(kProgram, ['serve', join(folder, 'mine'), '--write', join(folder, 'site')]);
+  const url = pathToFileURL(join(folder, 'site/index.html')).href, disk = await reader.open('#/', {url, offline: true});
+  reader.complaints.splice(0); // the browser refuses the folder's modules, before it turns to the one file
+  expect(disk.url()).toContain('/course.html');
+  await disk.getByRole('link', {name: /^<\/script> Week 1/}).click();
+  for (let i = 0; i < 2; ++i) await disk.getByRole('button', {name: 'Next', exact: true}).click();
+  await disk.getByRole('radio').nth(1).check();
+  await disk.getByRole('button', {name: 'Run', exact: true}).click();
+  await told(/^Correct\./, disk);
+  const [download] = await Promise.all([disk.waitForEvent('download'), disk.getByRole('button', {name: 'Save as one file'}).click()]);
+  await download.saveAs(join(folder, 'saved.html'));
+  await disk.goto(pathToFileURL(join(folder, 'saved.html')).href);
+  await told(/^Correct\./, disk);
+  await disk.close();
+});
+
+it.each([
+  '#/', '#/lesson?file=lessons/election.md&part=4', '#/lesson?file=lessons/hashing.md&part=6', '#/compare?view=commit',
+  '#/compare?view=points', '#/read?file=lessons/TEACHING.md',
+])('keeps nobody out of %s', async hash => {
+  if (hash.startsWith('#/read')) await page.evaluate(to => void (location.hash = to), hash);
+  else await go(hash);
+  expect(await barriers(page)).toEqual([]);
 });

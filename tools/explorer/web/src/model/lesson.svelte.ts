@@ -2,10 +2,11 @@
 // always at the current part's moment, and every grade comes from the core.
 import type {AskGrade, Failed, Grade, Lesson, LessonPlace} from '../core/protocol';
 import {change} from './changes';
-import {asFailed} from './experiment.svelte';
+import {asFailed, type Plan} from './experiment.svelte';
 import type {Explorer} from './explorer.svelte';
+import {type Attempt, type Attempts, type LessonState, limitOf, startOf} from './lesson_attempts';
+import {isAllowed} from './lesson_fields';
 import type {Library} from './library';
-import {remember} from './progress';
 import {resolve} from './shelf';
 
 type Texts = Pick<AskGrade, 'lesson' | 'paths' | 'scenarios'>;
@@ -16,89 +17,180 @@ export interface Result {
 
 export class Reading {
   part = $state(0);
-  results = $state<{[part: number]: Result}>({});
+  reached = $state(0); // the furthest part that was opened
+  attempts = $state.raw<Attempts>({});
+  results = $state<{[part: number]: Result | undefined}>({});
   busy = $state(false); // a question is being decided
+  moving = $state(true); // the run is on its way to the current part
+  touched = $state(false); // the reader has done more than open a link
+  presenting = $state(false);
+  teaching = $state(false);
 
   private constructor(
-    readonly file: string, readonly lesson: Lesson, private readonly texts: Texts, readonly explorer: Explorer,
+    readonly file: string, readonly lesson: Lesson, readonly texts: Texts, readonly explorer: Explorer,
   ) {}
 
-  static async open(file: string, library: Library, explorer: Explorer): Promise<Reading> {
-    const lesson = await library.text(file), {core} = explorer.experiment;
+  static async open(state: LessonState, library: Library, explorer: Explorer): Promise<Reading> {
+    const {file} = state, lesson = await library.text(file), {core} = explorer.experiment;
     const {paths} = await core.ask({do: 'outline', lesson});
-    const folder = file.slice(0, file.lastIndexOf('/') + 1);
-    const scenarios = await Promise.all(paths.map(path => library.text(resolve(path, folder))));
+    const scenarios = await Promise.all(paths.map(path => library.text(resolve(path, folderOf(file)))));
     const texts = {lesson, paths, scenarios};
-    return new Reading(file, await core.ask({do: 'lesson', ...texts}), texts, explorer);
+    const out = new Reading(file, await core.ask({do: 'lesson', ...texts}), texts, explorer);
+    await out.restore(state);
+    return out;
   }
 
   get current() {
     return this.lesson.parts[this.part];
   }
-  // Goes to a part: the next one is played up to, any other is jumped to.
-  async show(wanted: number): Promise<void> {
-    const {parts} = this.lesson, to = Math.max(0, Math.min(parts.length - 1, wanted));
-    const next = to === this.part + 1, part = parts[to];
-    this.part = to;
-    remember(this.file, to, parts.length);
-    const fresh = await this.stage(part.run);
-    this.explorer.hidden = part.question?.kind === 'predict' && !this.results[to];
-    const ahead = part.begin.time_ns > this.explorer.focus.time;
-    if (next && !fresh && ahead) await this.explorer.player.playTo(part.begin.step, part.begin.time_ns);
-    else await this.jump(part.begin);
+  get folder(): string {
+    return folderOf(this.file);
   }
-  // Plays on until the question is decided, and only then says who was right.
-  async predict(option: number): Promise<void> {
-    const {part} = this, {begin, end} = this.current;
-    await this.decide(async () => {
-      const result = await this.ask({option});
-      await this.jump(begin);
-      await this.explorer.player.playTo(end.step, end.time_ns);
-      if (part !== this.part) return;
-      this.explorer.hidden = false;
-      this.results[part] = result;
-    });
+  get settings(): string[] {
+    return this.attempts[this.part]?.settings ?? [];
   }
-  async spot(): Promise<void> {
-    const {part} = this;
-    await this.decide(async () => void (this.results[part] = await this.ask({step: this.explorer.focus.step})));
+  get state(): LessonState {
+    const {file, part, attempts, presenting} = this, {focus, player, live} = this.explorer;
+    const elsewhere = !this.moving && !player.playing && !live && focus.step !== this.home.step;
+    return {file, part, attempts, presenting, step: elsewhere ? focus.step : undefined};
   }
-  // Of the changes that the reader has made to the run.
-  async broken(): Promise<void> {
-    const {part} = this, settings = this.explorer.experiment.plan!.changes.map(c => c.setting);
-    await this.decide(async () => void (this.results[part] = await this.ask({settings})));
+  get questions(): number[] {
+    return this.lesson.parts.flatMap((part, i) => (part.question ? [i] : []));
   }
-  // Of these settings; the run beside the text has them, too, if it can be run.
-  async fix(settings: string[]): Promise<void> {
-    const {part, explorer} = this;
-    await this.decide(async () => {
-      const result = await this.ask({settings}), {time} = explorer.focus;
-      if (!result.failed) await explorer.open({...explorer.experiment.plan!, changes: settings.map(change)});
-      await explorer.focus.toTime(time);
-      this.results[part] = result;
-    });
+  // A prediction is closed by any answer, and an exercise only by a correct one.
+  isOpen(part: number): boolean {
+    const {question} = this.lesson.parts[part];
+    if (question?.kind === 'predict') return this.attempts[part]?.answer === undefined;
+    return !!question && !this.results[part]?.grade?.right;
   }
-  async again(): Promise<void> {
-    delete this.results[this.part];
-    this.staged = -1;
-    await this.show(this.part);
+  get done(): boolean {
+    return this.reached === this.lesson.parts.length - 1 && !this.questions.some(i => this.isOpen(i));
+  }
+  // The last part whose text is shown: later ones may give an open question away.
+  get lastShown(): number {
+    if (this.teaching) return this.lesson.parts.length - 1;
+    return Math.min(this.reached, this.questions.find(i => i >= this.part && this.isOpen(i)) ?? Infinity);
+  }
+  get hidesFuture(): boolean {
+    const asksAboutIt = (i: number) => ['predict', 'spot'].includes(this.lesson.parts[i].question!.kind);
+    return !this.teaching && this.questions.some(i => i >= this.part && this.isOpen(i) && asksAboutIt(i));
+  }
+  // Where the lesson's own run waits for a prediction.
+  get limit(): Partial<LessonPlace> | undefined {
+    if (this.teaching || this.busy || this.moving || this.explorer.live || this.explorer.experiment.plan!.changes.length) return undefined;
+    return limitOf(this.lesson, this.part, i => this.isOpen(i));
   }
 
-  private staged = -1;
-  // Opens the run as the lesson has it; says whether it was another one, or a changed one, before.
-  private async stage(run: number): Promise<boolean> {
-    const {explorer} = this, {scenario, seed} = this.lesson.runs[run];
-    if (this.staged === run && !explorer.live && !explorer.experiment.plan?.changes.length) return false;
-    this.staged = run;
-    return explorer.open({scenario, seed, changes: []}, 0);
+  // Goes to a part: the next one is played up to, any other is jumped to.
+  async show(wanted: number, step?: number): Promise<void> {
+    const to = Math.max(0, Math.min(this.lesson.parts.length - 1, wanted)), next = to === this.part + 1;
+    const {focus, player} = this.explorer, mine = ++this.moves;
+    Object.assign(this, {part: to, reached: Math.max(this.reached, to), moving: true, touched: true});
+    const fresh = await this.stage();
+    if (mine !== this.moves) return;
+    const {home} = this, time = home.time_ns ?? focus.run!.timeOf(home.step);
+    if (step !== undefined) await focus.toStep(step);
+    else if (this.settings.length) await focus.toTime(Math.max(time, ...this.settings.map(s => (change(s).time ?? 0) + 1)));
+    else if (next && !fresh && time > focus.time) await player.playTo(home.step, time);
+    else await this.jump(home);
+    if (mine === this.moves) this.moving = false;
   }
-  private async jump({step, time_ns}: LessonPlace): Promise<void> {
-    this.explorer.player.stop();
-    await this.explorer.focus.show(step, time_ns);
+  async jump({step = 0, time_ns}: Partial<LessonPlace>): Promise<void> {
+    const {focus, player} = this.explorer;
+    await player.stop();
+    await focus.show(step, time_ns ?? focus.run!.timeOf(step));
   }
-  private async ask(answer: Partial<AskGrade>): Promise<Result> {
+
+  // Plays on until the question is decided, and only then says who was right.
+  async predict(option: number): Promise<void> {
+    const {part, current} = this, attempt = {settings: [], answer: option};
+    await this.decide(async () => {
+      const result = await this.grade(part, attempt);
+      if (part === this.part) {
+        this.record(part, undefined);
+        await this.show(part);
+        await this.explorer.player.playTo(current.end.step, current.end.time_ns);
+      }
+      this.record(part, attempt, result);
+    });
+  }
+  // Checks the current step, or the reader's changes.
+  async check(): Promise<void> {
+    const {part, settings} = this, {kind} = this.current.question!, {focus} = this.explorer, {time} = focus;
+    const attempt = {settings, answer: kind === 'spot' ? focus.step : 1};
+    await this.decide(async () => {
+      const result = await this.grade(part, attempt);
+      if (this.attempts[part]?.settings.join() !== settings.join() && settings.length) return; // changed meanwhile
+      if (kind === 'fix' && part === this.part && (await this.stage())) await focus.toTime(time);
+      this.record(part, attempt, result);
+    });
+  }
+  // Keeps the reader's changes for the current part. An earlier grade does not apply to them.
+  draft(settings: string[]): void {
+    const kept = this.current.question?.kind === 'predict';
+    this.record(this.part, {settings, answer: kept ? this.attempts[this.part]?.answer : undefined},
+      kept ? this.results[this.part] : undefined);
+  }
+  // Takes note of a run that the reader has changed in the diagram.
+  adopt(plan: Plan): void {
+    const settings = plan.changes.map(c => c.setting), key = this.keyOf(settings);
+    if (this.own.has(plan) || key === this.staged) return;
+    this.staged = key;
+    this.draft(settings);
+  }
+  async again(): Promise<void> {
+    this.record(this.part, undefined);
+    await this.show(this.part);
+  }
+  async startOver(): Promise<void> {
+    Object.assign(this, {attempts: {}, results: {}, reached: 0});
+    await this.show(0);
+  }
+
+  private moves = 0;
+  private staged = ''; // the run and settings that were asked for last
+  private readonly own = new WeakSet<Plan>(); // that the lesson has opened, and not the reader
+
+  private get home(): {step: number; time_ns?: number} {
+    const {current, part} = this;
+    return current.question?.kind === 'predict' && !this.isOpen(part) ? current.end : startOf(current);
+  }
+  private async restore({part, attempts, step, presenting}: LessonState): Promise<void> {
+    const known = Object.keys(attempts).map(Number).filter(i => i < this.lesson.parts.length);
+    this.attempts = Object.fromEntries(known.map(i => [i, attempts[i]]));
+    for (const i of this.questions)
+      if (attempts[i]?.answer !== undefined) this.results[i] = await this.grade(i, attempts[i]);
+    await this.show(part, step);
+    Object.assign(this, {presenting, reached: Math.max(this.part, ...known), touched: false});
+  }
+  private record(part: number, attempt: Attempt | undefined, result?: Result): void {
+    this.attempts = {...this.attempts, [part]: attempt};
+    this.results[part] = result;
+    this.touched = true;
+  }
+  private keyOf(settings: string[]): string {
+    return JSON.stringify([this.current.run, settings]);
+  }
+  // Opens the current part's run with the reader's changes, or without them if they cannot be run.
+  // Says whether another run was open before.
+  private async stage(): Promise<boolean> {
+    const {explorer, settings} = this, {scenario, seed} = this.lesson.runs[this.current.run], key = this.keyOf(settings);
+    if (this.staged === key && !explorer.live && !explorer.experiment.busy) return false;
+    this.staged = key;
+    for (const changes of [settings.map(change), []]) {
+      const plan = {scenario, seed, changes};
+      this.own.add(plan);
+      if ((await explorer.open(plan, 0)) || this.staged !== key || !changes.length) break;
+    }
+    return true;
+  }
+  private async grade(part: number, {answer, settings: all}: Attempt): Promise<Result> {
+    const {kind, may} = this.lesson.parts[part].question!;
+    // The spotted step counts in the lesson's own run, and a fix counts without injected faults.
+    if (kind === 'spot' && all.length) return {failed: {error: 'Undo your changes first: this question is about the unchanged run'}};
+    const settings = kind === 'fix' ? all.filter(setting => isAllowed(setting, may)) : all;
     try {
-      return {grade: await this.explorer.experiment.core.ask({do: 'grade', ...this.texts, part: this.part, ...answer})};
+      return {grade: await this.explorer.experiment.core.ask({do: 'grade', ...this.texts, part, option: answer, step: answer, settings})};
     } catch (error) {
       return {failed: asFailed(error)};
     }
@@ -113,3 +205,5 @@ export class Reading {
     }
   }
 }
+
+const folderOf = (file: string) => file.slice(0, file.lastIndexOf('/') + 1);

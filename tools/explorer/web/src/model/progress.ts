@@ -2,7 +2,8 @@
 const kPlace = 'ordain-lessons';
 export interface Progress {
   part: number; // where they were last
-  done: boolean; // whether they have seen the last part
+  done: boolean; // whether they have reached the end, with an answer to each question
+  address?: string; // that restores their answers
 }
 
 export function progress(): {[file: string]: Progress} {
@@ -12,9 +13,8 @@ export function progress(): {[file: string]: Progress} {
     return {};
   }
 }
-export function remember(file: string, part: number, parts: number): void {
-  const all = progress(), done = part === parts - 1 || !!all[file]?.done;
+export function remember(file: string, now: Progress): void {
   try {
-    localStorage.setItem(kPlace, JSON.stringify({...all, [file]: {part, done}}));
+    localStorage.setItem(kPlace, JSON.stringify({...progress(), [file]: now}));
   } catch { /* a page from disk may not keep anything */ }
 }

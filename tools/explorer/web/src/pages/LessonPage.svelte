@@ -1,35 +1,72 @@
-<!-- A lesson: its text in parts, and beside it the run that they speak of. -->
+<!-- A lesson: its text in parts, and beside it the run that they speak of. The address follows the
+     reader, so that a link, Back and a reload restore the part, the answers and the changes. -->
 <script lang="ts">
-  import {onDestroy} from 'svelte';
+  import {onDestroy, untrack} from 'svelte';
   import {startCore} from '../core/client';
   import type {Failed} from '../core/protocol';
-  import {writeAddress} from '../model/address';
   import {asFailed} from '../model/experiment.svelte';
   import {Explorer} from '../model/explorer.svelte';
   import {Reading} from '../model/lesson.svelte';
+  import {readLessonState, writeLessonState} from '../model/lesson_attempts';
+  import {remember} from '../model/progress';
+  import Header from '../ui/Header.svelte';
   import type {PageProps} from '.';
   import Layout from './lesson/Layout.svelte';
 
   const {about, library}: PageProps = $props();
+  const kSettled = 250; // ms until the address follows a step: browsers allow only so many changes
   let reading = $state.raw<Reading | null>(null);
   let failed = $state.raw<Failed | null>(null);
-  let explorer: Explorer | undefined;
-  onDestroy(() => explorer?.close());
+  let explorer: Explorer | undefined, opens = 0;
+  function close() {
+    ++opens;
+    explorer?.close();
+  }
+  onDestroy(close);
 
-  async function open(file: string, part: number) {
+  async function open(asked: URLSearchParams) {
+    close();
+    const mine = opens;
+    reading = failed = null;
     try {
-      explorer ??= new Explorer(await startCore());
-      const opened = await Reading.open(file, library, explorer);
-      await opened.show(part);
-      reading = opened;
-      failed = null;
+      const core = await startCore();
+      if (mine !== opens) return core.close();
+      const opened = await Reading.open(readLessonState(asked), library, (explorer = new Explorer(core)));
+      if (mine === opens) reading = opened;
     } catch (error) {
-      failed = asFailed(error);
+      if (mine === opens) failed = asFailed(error);
     }
   }
-  $effect(() => void open(about.get('file') ?? '', Number(about.get('part') ?? 1) - 1));
   $effect(() => {
-    if (reading) history.replaceState(null, '', writeAddress('lesson', {file: reading.file, part: `${reading.part + 1}`}));
+    const asked = about;
+    untrack(() => void open(asked));
+  });
+
+  $effect(() => {
+    const plan = reading?.explorer.experiment.plan;
+    if (plan) untrack(() => reading!.adopt(plan));
+  });
+  const here = $derived(reading && writeLessonState(reading.state));
+  const work = $derived(reading && writeLessonState({...reading.state, step: undefined}));
+  // The reader may have followed a link whose event has not arrived yet.
+  let written = '';
+  function write() {
+    if (!here || (written && location.hash !== written)) return;
+    history.replaceState(history.state, '', here);
+    written = location.hash;
+  }
+  $effect(() => {
+    if (work) untrack(write);
+    else written = '';
+  });
+  $effect(() => {
+    const later = here ? setTimeout(write, kSettled) : undefined;
+    return () => clearTimeout(later);
+  });
+  $effect(() => {
+    if (!reading?.touched) return;
+    const {file, part, attempts, done} = reading;
+    remember(file, {part, done, address: writeLessonState({file, part, attempts})});
   });
 </script>
 
@@ -41,6 +78,8 @@
   </main>
 {:else if reading}
   <Layout {reading} {library} />
+{:else}
+  <Header />
 {/if}
 
 <style>

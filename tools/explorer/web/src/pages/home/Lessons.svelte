@@ -5,13 +5,15 @@
   import {progress} from '../../model/progress';
   import {type LessonEntry, lessonsOf} from '../../model/shelf';
   import Icon from '../../ui/Icon.svelte';
+  import {kComparisons} from '../compare/comparisons';
   import {kPictures} from './pictures';
 
   const {library}: {library: Library} = $props();
   const seen = progress();
   const lessons = $derived(lessonsOf(library));
   const stem = ({file}: LessonEntry) => /([^/]+)\.md$/.exec(file)![1];
-  const part = ({file}: LessonEntry) => (seen[file] && !seen[file].done ? `${seen[file].part + 1}` : undefined);
+  const addressOf = ({file}: LessonEntry) =>
+    seen[file]?.address ?? writeAddress('lesson', {file, part: seen[file] && !seen[file].done ? `${seen[file].part + 1}` : undefined});
 </script>
 
 {#await lessons then all}
@@ -19,7 +21,7 @@
   <ol>
     {#each all as lesson, i (lesson.file)}
       <li>
-        <a href={writeAddress('lesson', {file: lesson.file, part: part(lesson)})}>
+        <a href={addressOf(lesson)}>
           <span class="number" aria-hidden="true">{i + 1}</span>
           <!-- eslint-disable-next-line svelte/no-at-html-tags -- our own shapes -->
           <svg viewBox="0 0 76 44" aria-hidden="true">{@html kPictures[stem(lesson)] ?? kPictures.any}</svg>
@@ -32,9 +34,24 @@
     {/each}
   </ol>
 {/await}
+<h2>Comparisons for a lecture</h2>
+<ol>
+  {#each kComparisons as {view, title, idea, picture} (view)}
+    <li>
+      <a href={writeAddress('compare', {view})}>
+        <span class="number"></span>
+        <!-- eslint-disable-next-line svelte/no-at-html-tags -- our own shapes -->
+        <svg viewBox="0 0 76 44" aria-hidden="true">{@html kPictures[picture]}</svg>
+        <span><span class="title">{title}</span><span class="idea">{idea}</span></span>
+      </a>
+    </li>
+  {/each}
+</ol>
 
 <style>
   ol { list-style: none; padding: 0; margin-top: 18px; max-width: 860px; }
+  h2 { margin-top: 24px; font-size: 14px; }
+  h2 + ol { margin-top: 6px; }
   a {
     display: grid; grid-template-columns: 24px 76px minmax(0, 1fr) auto; gap: 0 16px; align-items: center;
     padding: 9px 12px; margin: 0 -12px; border-radius: 9px; min-height: 64px; text-decoration: none;

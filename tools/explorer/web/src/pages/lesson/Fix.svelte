@@ -1,32 +1,48 @@
-<!-- Settings of the scenario that may be changed, to be tried with many seeds. -->
+<!-- The settings that may be changed, as a form, to be tested with many seeds. -->
 <script lang="ts">
   import type {LessonQuestion} from '../../core/protocol';
   import type {Reading} from '../../model/lesson.svelte';
+  import {fieldsOf, isAllowed, isInjected, isReversed, valueIn, withValue} from '../../model/lesson_fields';
+  import {ScenarioSchema, type Schema} from '../editor/schema';
+  import Field from './Field.svelte';
 
   const {reading, question}: {reading: Reading; question: LessonQuestion} = $props();
-  let values = $derived(question.may.map(m => m.now));
-  const changed = $derived(question.may.flatMap((m, i) => (values[i].trim() === m.now ? [] : `${m.pointer}=${values[i].trim()}`)));
-  const name = (pointer: string) => pointer.slice(pointer.lastIndexOf('/') + 1).replaceAll('_', ' ');
+  const changed = $derived(reading.settings.filter(setting => isAllowed(setting, question.may)).length);
 
+  async function load() {
+    const {core} = reading.explorer.experiment, {protocol} = JSON.parse(reading.lesson.runs[reading.current.run].scenario);
+    const [root, {mutants}] = await Promise.all([core.ask({do: 'schema'}), core.ask({do: 'catalogue'})]);
+    const schema = new ScenarioSchema(root as Schema);
+    return {fields: fieldsOf(question.may, path => schema.at(path, protocol)), mutants};
+  }
   function submit(event: SubmitEvent) {
     event.preventDefault();
-    void reading.fix(changed);
+    void reading.check();
   }
 </script>
 
-<form onsubmit={submit}>
-  {#each question.may as {pointer}, i (pointer)}
-    <label>
-      <span>{name(pointer)}</span>
-      <input type="text" spellcheck="false" autocomplete="off" value={values[i]} oninput={e => (values = values.with(i, e.currentTarget.value))} />
-    </label>
-  {/each}
-  <button class="act strong" disabled={reading.busy || !changed.length}>Test with {question.seeds} seeds</button>
-</form>
+{#await load() then {fields, mutants}}
+  {const reversed = $derived(fields.some(field => isReversed(field, valueIn(reading.settings, field))))}
+  <form onsubmit={submit}>
+    {#each fields as field (field.pointer)}
+      <Field
+        {field}
+        value={valueIn(reading.settings, field)}
+        describe={option => mutants.find(mutant => mutant.name === option)?.about}
+        set={value => reading.draft(withValue(reading.settings, field, value))}
+      />
+    {/each}
+    {#if question.may.some(({pointer}) => isInjected(pointer))}<p>You can also select a server or a message in the diagram.</p>{/if}
+    {#if reversed}<p class="bad" role="status">The minimum must not exceed the maximum.</p>{/if}
+    {#if changed > question.most}
+      <p class="bad" role="status">You have changed {changed} settings. Change at most {question.most}.</p>
+    {/if}
+    <button class="act strong" disabled={reading.busy || reversed || changed > question.most}>Test with {question.seeds} seeds</button>
+  </form>
+{/await}
 
 <style>
-  form { display: grid; gap: 10px; margin-top: 12px; justify-items: start; }
-  label { display: flex; flex-wrap: wrap; gap: 4px 12px; align-items: center; width: 100%; }
-  span { min-width: 9em; }
-  input { flex: 1 1 200px; min-width: 0; height: 36px; padding: 0 10px; border: 1px solid var(--line-2); border-radius: 7px; background: var(--surface); font: 13px var(--mono); }
+  form { display: grid; gap: 12px; margin-top: 12px; justify-items: start; }
+  p { font-size: 14px; line-height: 20px; color: var(--ink-2); }
+  .bad { color: var(--fault); }
 </style>

@@ -1,39 +1,35 @@
-<!-- The text on the left, its run on the right. Presenting, one part at a time is there, in large type. -->
+<!-- The text beside its run, or below it on a narrow screen. Only the text scrolls, so the pictures and
+     the buttons that turn the page stay in sight. Presenting shows one part at a time, in large type. -->
 <script lang="ts">
-  import {pack, writePlace} from '../../model/address';
   import type {Reading} from '../../model/lesson.svelte';
   import type {Library} from '../../model/library';
-  import {LiveRun} from '../../model/live.svelte';
-  import Actions from '../../ui/Actions.svelte';
-  import Cluster from '../../ui/cluster/Cluster.svelte';
-  import Cut from '../../ui/Cut.svelte';
+  import {lessonsOf} from '../../model/shelf';
   import Header from '../../ui/Header.svelte';
   import {type Command, handle} from '../../ui/keys.svelte';
-  import Timeline from '../../ui/Timeline.svelte';
-  import Transport from '../../ui/Transport.svelte';
-  import {timeViewsOf} from '../../views';
-  import Rate from '../live/Rate.svelte';
+  import Footer from './Footer.svelte';
   import Part from './Part.svelte';
+  import Pictures from './Pictures.svelte';
+  import Summary from './Summary.svelte';
 
   const {reading, library}: {reading: Reading; library: Library} = $props();
-  const {explorer, lesson} = $derived(reading);
-  const {family, player, focus} = $derived(explorer);
-  const Stage = $derived(family.stage ?? Cluster), Below = $derived(family.below);
-  const View = $derived(timeViewsOf(family, focus.run!, {name: 'Messages', view: Timeline})[0].view);
+  const {explorer, lesson, presenting, teaching} = $derived(reading);
+  const {player, focus} = $derived(explorer);
+  const following = $derived(lessonsOf(library).then(all => all.find((_, i) => all[i - 1]?.file === reading.file)));
 
-  let presenting = $state(false), teaching = $state(false), cutting = $state(false);
-  const next = () => void reading.show(reading.part + 1), back = () => void reading.show(reading.part - 1);
+  const turn = (by: number) => () => {
+    if (lesson.parts[reading.part + by]) void reading.show(reading.part + by);
+  };
   const commands: Command[] = [
-    {keys: ['PageDown', 'ArrowRight'], run: next},
-    {keys: ['PageUp', 'ArrowLeft'], run: back},
-    {keys: ['p'], run: () => void (presenting = !presenting)},
-    {keys: ['Escape'], run: () => void (presenting = false)},
+    {keys: ['PageDown', 'ArrowRight'], run: turn(1)},
+    {keys: ['PageUp', 'ArrowLeft'], run: turn(-1)},
+    {keys: ['p'], run: () => void (reading.presenting = !presenting)},
+    {keys: ['Escape'], run: () => void (reading.presenting = false)},
     {keys: [' ', 'k'], run: () => player.toggle()},
     {keys: [','], run: () => void player.back()},
     {keys: ['.'], run: () => void player.toStep(focus.step + 1)},
+    {keys: ['j'], run: () => player.toMoment(-1)},
+    {keys: ['l'], run: () => player.toMoment(1)},
   ];
-  const run = $derived(lesson.runs[reading.current.run]);
-  const alone = $derived(pack(run.scenario));
 </script>
 
 <svelte:head><title>{lesson.title} – Ordain</title></svelte:head>
@@ -41,91 +37,59 @@
 
 <div class={['page', {presenting}]}>
   <Header>
-    <a class="tool" href="#/">Lessons</a>
+    <a class="tool all" href="#/">Lessons</a>
     {#snippet tools()}
-      <button class="tool" aria-pressed={teaching} onclick={() => (teaching = !teaching)}>For teachers</button>
-      <button class="tool" aria-pressed={presenting} title="Show one part at a time (p)" onclick={() => (presenting = !presenting)}>Present</button>
+      <button class="tool" aria-pressed={teaching} onclick={() => (reading.teaching = !teaching)}>For teachers</button>
+      <button class="tool" aria-pressed={presenting} title="Show one part at a time (p)" onclick={() => (reading.presenting = !presenting)}>Present</button>
     {/snippet}
   </Header>
   <main>
-    <article>
-      <h1>{lesson.title}</h1>
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <article tabindex="0">
+      <h1 class={{sr: presenting}}>{lesson.title}</h1>
       <p class="idea">{lesson.idea}</p>
-      {#if teaching}<p class="aim"><b>{lesson.minutes} minutes.</b> {lesson.aim}</p>{/if}
+      {#if teaching}<p class="idea"><b>{lesson.minutes} minutes.</b> {lesson.aim}</p>{/if}
       <div class="parts">
-        {#each lesson.parts as part, index (index)}<Part {reading} {part} {index} {teaching} />{/each}
+        {#each lesson.parts.slice(0, reading.lastShown + 1) as part, index (index)}<Part {reading} {part} {index} />{/each}
       </div>
-      <nav aria-label="Parts">
-        <button class="act" disabled={reading.part === 0} onclick={back}>Back</button>
-        <button class="act strong" disabled={reading.part === lesson.parts.length - 1} onclick={next}>Next</button>
-        <span>{reading.part + 1} of {lesson.parts.length}</span>
-      </nav>
+      {#if !presenting}<Summary {reading} {library} />{/if}
     </article>
-    <section class="run" aria-label="Simulation">
-      <div class="seen">
-        <div class="stage"><Stage {explorer} /><Actions {explorer} cut={() => (cutting = true)} /></div>
-        {#if Below || explorer.live}
-          <div class="below">
-            {#if explorer.live}<Rate live={explorer.live} />{/if}
-            {#if Below}<Below {explorer} />{/if}
-          </div>
-        {/if}
-      </div>
-      <Transport {explorer} zoomers={false}>
-        {#if explorer.live}
-          <button class="tool" onclick={() => void reading.again()}>Back to the simulation</button>
-        {:else if library.serves}
-          <button class="tool" title="Run the same servers and clients as real processes on this machine" onclick={() => void new LiveRun(explorer).run()}>Live mode</button>
-        {/if}
-        {#await alone then text}
-          <a class="tool explore" href={writePlace({text, seed: run.seed, changes: [], step: focus.step})} title="Open this run in the full explorer">Explore</a>
-        {/await}
-      </Transport>
-      <div class="line"><View {explorer} /></div>
-      {#if explorer.live?.failed}<p class="otherwise" role="alert">{explorer.live.failed.error}</p>{/if}
-      {#if explorer.live?.result}<p role="status">{explorer.live.verdict} (live mode)</p>{/if}
-      {#if !focus.run!.opened.expected && !explorer.experiment.plan!.changes.length}
-        <p class="otherwise" role="alert">The result of this run differs from the one that the lesson expects.</p>
-      {/if}
-    </section>
+    <Footer {reading} {following} />
+    <Pictures {reading} {library} />
   </main>
 </div>
-{#if cutting}<Cut {explorer} close={() => (cutting = false)} />{/if}
 
 <style>
-  .page { height: 100%; display: grid; grid-template: 'head' 56px 'lesson' minmax(0, 1fr) / minmax(0, 1fr); }
-  main { grid-area: lesson; display: grid; grid-template-columns: minmax(380px, 41%) minmax(0, 1fr); min-height: 0; }
-  article { overflow-y: auto; padding: 32px 40px 24px 30px; border-right: 1px solid var(--line); }
+  .page { height: 100%; display: grid; grid-template: 'head' auto 'lesson' minmax(0, 1fr) / minmax(0, 1fr); }
+  main {
+    grid-area: lesson; display: grid; min-height: 0;
+    grid-template: 'text run' minmax(0, 1fr) 'nav run' auto / clamp(340px, 36%, 600px) minmax(0, 1fr);
+  }
+  article { grid-area: text; overflow-y: auto; padding: 28px 32px 20px var(--gap); outline-offset: -2px; }
   h1 { font-size: 25px; line-height: 32px; font-weight: 580; letter-spacing: -0.016em; text-wrap: balance; }
-  .idea, .aim { font-size: 15px; line-height: 22px; color: var(--ink-2); margin-top: 8px; max-width: 54ch; }
+  .idea { font-size: 15px; line-height: 22px; color: var(--ink-2); margin-top: 8px; max-width: 54ch; }
   .parts { margin-top: 20px; border-left: 2px solid var(--line); }
-  nav { display: flex; gap: 8px; align-items: center; padding: 20px 0 0; color: var(--ink-2); }
-  nav span { margin-left: 8px; }
   a { text-decoration: none; }
-  .run { display: flex; flex-direction: column; min-width: 0; min-height: 0; overflow-y: auto; padding: 12px var(--gap) 10px; }
-  .seen { flex: 1 1 0; min-height: 320px; display: flex; gap: 20px; }
-  .stage { flex: 1.1 1 0; min-width: 0; display: flex; flex-direction: column; }
-  .stage > :global(.under:not(:has(.act))) { gap: 4px 12px; }
-  .below { flex: 1 1 0; min-width: 0; overflow-y: auto; padding-top: 8px; }
-  .line { flex: none; }
-  .otherwise { color: var(--fault); font-weight: 600; padding-top: 8px; }
 
-  .presenting main { grid-template-columns: minmax(380px, 46%) minmax(0, 1fr); }
-  .presenting article { display: flex; flex-direction: column; padding: 48px 56px 24px; }
-  .presenting :is(h1, .idea, .aim) { display: none; }
+  .presenting main { grid-template-columns: clamp(340px, 39%, 760px) minmax(0, 1fr); }
+  .presenting article { display: flex; flex-direction: column; padding: 20px clamp(24px, 3vw, 56px); }
+  .presenting .idea { display: none; }
   .presenting .parts { border: 0; margin: auto 0; }
-  .presenting nav { padding-top: 24px; }
 
   @media (max-width: 1120px) {
-    .page { height: auto; display: block; padding-bottom: 112px; }
-    main, .presenting main { display: flex; flex-direction: column-reverse; }
-    article, .presenting article { overflow: visible; border: 0; padding: 20px var(--gap); }
-    .run { position: sticky; top: 0; z-index: 2; overflow: visible; background: var(--bg); border-bottom: 1px solid var(--line); padding: 0 8px; }
-    .seen { flex: none; height: min(44vh, 360px); min-height: 0; }
-    .below, .line, .explore, .stage > :global(.under:not(:has(.act))) { display: none; }
+    article { padding: 20px 20px 16px var(--gap); }
+    h1 { font-size: 21px; line-height: 27px; }
   }
-  @media (max-width: 1120px) and (max-height: 480px) {
-    .run { position: static; }
-    .seen { height: 300px; }
+  @media (max-width: 899px) {
+    main, .presenting main { grid-template: 'run' auto 'text' minmax(0, 1fr) 'nav' auto / minmax(0, 1fr); }
+    article, .presenting article { padding: 12px var(--gap); }
+    .parts { margin-top: 10px; }
+  }
+  @media (max-width: 479px) { .all { display: none; } }
+  /* Too low to share, as when magnified: the whole page scrolls. */
+  @media (max-width: 899px) and (max-height: 600px) {
+    .page { height: auto; }
+    main { display: flex; flex-direction: column; }
+    article { overflow: visible; }
   }
 </style>

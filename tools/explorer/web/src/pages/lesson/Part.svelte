@@ -3,15 +3,18 @@
   import type {LessonPart} from '../../core/protocol';
   import type {Reading} from '../../model/lesson.svelte';
   import Prose from '../../ui/Prose.svelte';
+  import Changes from './Changes.svelte';
   import Question from './Question.svelte';
 
-  const {reading, part, index, teaching}: {reading: Reading; part: LessonPart; index: number; teaching: boolean} = $props();
+  const {reading, part, index}: {reading: Reading; part: LessonPart; index: number} = $props();
+  const {folder, teaching} = $derived(reading);
   const here = $derived(reading.part === index);
-  const folder = $derived(reading.file.slice(0, reading.file.lastIndexOf('/') + 1));
+  const text = $derived(part.text.replace(/\]\(compare:(\w+)\??/g, '](#/compare?view=$1&'));
   let element: HTMLElement;
 
   $effect(() => {
-    if (here) element.scrollIntoView({block: 'nearest'});
+    void reading.presenting;
+    if (here) element.scrollIntoView({block: index ? 'start' : 'nearest'});
   });
 </script>
 
@@ -19,11 +22,12 @@
   <h2>
     {#if here}{part.title}{:else}<button onclick={() => reading.show(index)}>{part.title}</button>{/if}
   </h2>
-  <Prose text={part.text} {folder} />
+  <Prose {text} {folder} />
+  {#if here}<Changes {reading} />{/if}
   {#if part.question && here}<Question {reading} question={part.question} result={reading.results[index]} />{/if}
   {#if part.answer && teaching}
     <div class="answer">
-      {#if part.answer.option}<p><b>{part.question!.options[part.answer.option - 1]}</b></p>{/if}
+      {#if part.answer.option}<p><b>{part.question?.options[part.answer.option - 1]}</b></p>{/if}
       {#each part.answer.settings as setting (setting)}<p><code>{setting}</code></p>{/each}
       <Prose text={part.answer.text} {folder} />
     </div>
@@ -31,7 +35,7 @@
 </section>
 
 <style>
-  section { padding: 10px 0 18px 20px; margin-left: -2px; border-left: 2px solid transparent; color: var(--ink-2); font-size: 15px; line-height: 22px; scroll-margin: 24px; }
+  section { padding: 10px 0 14px 16px; margin-left: -2px; border-left: 2px solid transparent; color: var(--ink-2); font-size: 15px; line-height: 22px; scroll-margin: 4px; }
   .here { border-left-color: var(--ink); color: var(--ink); }
   h2 { font-size: 17px; line-height: 24px; font-weight: 600; letter-spacing: -0.005em; color: inherit; margin-bottom: 3px; text-wrap: balance; }
   button { text-align: left; }
@@ -40,11 +44,6 @@
   code { font: 12.5px var(--mono); overflow-wrap: anywhere; }
   :global(.presenting) section:not(.here) { display: none; }
   :global(.presenting .act.strong) { height: 40px; padding: 0 18px; font-size: 15px; }
-  :global(.presenting) .here { border: 0; padding: 0; font-size: 21px; line-height: 31px; }
-  :global(.presenting) h2 { font-size: 34px; line-height: 42px; letter-spacing: -0.02em; margin-bottom: 14px; }
-  @media (max-width: 1120px) {
-    section { scroll-margin: calc(min(44vh, 360px) + 70px) 0 130px; }
-    :global(.presenting) .here { font-size: 17px; line-height: 26px; }
-    :global(.presenting) h2 { font-size: 24px; line-height: 31px; }
-  }
+  :global(.presenting) .here { border: 0; padding: 0; font-size: clamp(16px, 1.45vw, 26px); line-height: 1.45; }
+  :global(.presenting) h2 { font-size: clamp(21px, 2.3vw, 40px); line-height: 1.22; letter-spacing: -0.02em; margin-bottom: 0.4em; }
 </style>

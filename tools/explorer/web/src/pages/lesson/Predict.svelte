@@ -4,10 +4,8 @@
   import type {Reading} from '../../model/lesson.svelte';
 
   const {reading, question, grade}: {reading: Reading; question: LessonQuestion; grade?: Grade} = $props();
-  let chosen = $state(0);
-  $effect(() => {
-    if (!grade && !reading.busy) chosen = 0; // asked again
-  });
+  const given = $derived(reading.attempts[reading.part]?.answer);
+  let chosen = $derived(given ?? 0);
   const said = (option: number) =>
     !grade ? '' : option === grade.option ? (grade.right ? 'Correct' : 'Correct answer') : option === chosen ? 'Your answer' : '';
 </script>
@@ -17,13 +15,13 @@
   {#each question.options as text, i (i)}
     {const word = $derived(said(i + 1))}
     <label class={{right: grade?.option === i + 1, wrong: word === 'Your answer', out: grade && !word}}>
-      <input type="radio" name="prediction" value={i + 1} bind:group={chosen} />
+      <input type="radio" name="prediction" checked={chosen === i + 1} onchange={() => (chosen = i + 1)} />
       <span>{text}</span><small>{word}</small>
     </label>
   {/each}
 </fieldset>
 {#if !grade}
-  <button class="act strong" disabled={!chosen || reading.busy} onclick={() => reading.predict(chosen)}>Run</button>
+  <button class="act strong" {@attach button => void (chosen && button.scrollIntoView({block: 'nearest'}))} disabled={!chosen || reading.busy} onclick={() => reading.predict(chosen)}>Run</button>
 {/if}
 
 <style>
@@ -38,5 +36,5 @@
   small { font-size: 13px; font-weight: 600; white-space: nowrap; color: var(--good); }
   .wrong small { color: var(--fault); }
   input { accent-color: var(--ink); width: 16px; height: 16px; flex: none; margin: 0; }
-  button { margin-top: 12px; }
+  button { margin-top: 12px; scroll-margin: 12px; }
 </style>

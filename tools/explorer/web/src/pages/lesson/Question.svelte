@@ -3,12 +3,11 @@
   import type {LessonQuestion} from '../../core/protocol';
   import {seconds} from '../../model/changes';
   import type {Reading, Result} from '../../model/lesson.svelte';
-  import Chips from '../../ui/Chips.svelte';
   import Fix from './Fix.svelte';
   import Predict from './Predict.svelte';
 
   const {reading, question, result}: {reading: Reading; question: LessonQuestion; result?: Result} = $props();
-  const changes = $derived(reading.explorer.experiment.plan!.changes.length);
+  const changes = $derived(reading.settings.length);
   const grade = $derived(result?.grade);
   const verdict = $derived.by(() => {
     if (!grade) return '';
@@ -24,33 +23,32 @@
 {:else if question.kind === 'fix'}
   <Fix {reading} {question} />
 {:else if question.kind === 'break'}
-  <Chips explorer={reading.explorer} />
   <div class="row">
-    <button class="act strong" disabled={reading.busy || !changes || changes > question.most} onclick={() => reading.broken()}>Check</button>
-    <span>{changes} of {question.most} {question.most === 1 ? 'change' : 'changes'}</span>
+    <button class="act strong" disabled={reading.busy || !changes || changes > question.most} onclick={() => reading.check()}>Check</button>
+    <span>{changes} of at most {question.most} {question.most === 1 ? 'change' : 'changes'}</span>
   </div>
 {:else}
   <div class="row">
-    <button class="act strong" disabled={reading.busy} onclick={() => reading.spot()}>Check this step ({seconds(reading.explorer.focus.time)})</button>
+    <button class="act strong" disabled={reading.busy} onclick={() => reading.check()}>Check this step ({seconds(reading.explorer.focus.time)})</button>
   </div>
 {/if}
 
-<div role="status">
+<div role="status" {@attach status => void (result && reading.touched && status.scrollIntoView({block: 'nearest'}))}>
   {#if result?.failed}
     <p><b>Cannot run this answer.</b> {[result.failed.place, result.failed.error, result.failed.allowed, result.failed.suggestion].filter(Boolean).join('; ')}</p>
   {:else if grade}
     <p><b class={grade.right ? 'good' : 'bad'}>{verdict}</b> {grade.right || question.kind === 'predict' ? grade.why : ending}</p>
   {/if}
 </div>
-{#if grade && (grade.right || question.kind === 'predict')}
+{#if result && (grade?.right || question.kind === 'predict')}
   <div class="row"><button class="act" onclick={() => reading.again()}>Try again</button></div>
 {/if}
 
 <style>
   .row { display: flex; flex-wrap: wrap; gap: 8px 12px; align-items: center; margin-top: 12px; color: var(--ink-2); font-size: 14px; }
+  [role='status'] { scroll-margin: 56px; }
   [role='status'] p { margin-top: 12px; }
   b { font-weight: 620; }
   .good { color: var(--good); }
   .bad { color: var(--fault); }
-  :global(article .chips:not(:empty)) { margin-top: 12px; }
 </style>

@@ -1,0 +1,36 @@
+<!-- The buttons that turn the page. After the last part, they lead to the next lesson. -->
+<script lang="ts">
+  import {writeAddress} from '../../model/address';
+  import type {Reading} from '../../model/lesson.svelte';
+  import {writeLessonState} from '../../model/lesson_attempts';
+  import type {LessonEntry} from '../../model/shelf';
+  import CopyLink from './CopyLink.svelte';
+
+  const {reading, following}: {reading: Reading; following: Promise<LessonEntry | undefined>} = $props();
+  const {part, lesson} = $derived(reading);
+</script>
+
+<nav aria-label="Parts">
+  <button class="act" disabled={part === 0} onclick={() => reading.show(part - 1)}>Back</button>
+  {#if part < lesson.parts.length - 1}
+    <button class={['act', {strong: !reading.isOpen(part)}]} onclick={() => reading.show(part + 1)}>Next</button>
+  {:else}
+    {#await following then next}
+      <a class={['act', {strong: !reading.isOpen(part)}]} href={next ? writeAddress('lesson', {file: next.file}) : '#/'} title={next?.title}
+        >{next ? 'Next lesson' : 'All lessons'}</a
+      >
+    {/await}
+  {/if}
+  <span>{part + 1} of {lesson.parts.length}</span>
+  <CopyLink address={() => writeLessonState(reading.state)} />
+</nav>
+
+<style>
+  nav {
+    grid-area: nav; position: sticky; bottom: 0; z-index: 3; display: flex; gap: 8px; align-items: center;
+    padding: 10px 8px 10px var(--gap); border-top: 1px solid var(--line); background: var(--bg); color: var(--ink-2);
+  }
+  .act { height: 36px; }
+  a { display: inline-flex; align-items: center; text-decoration: none; }
+  span { flex: 1; white-space: nowrap; }
+</style>
