@@ -88,7 +88,7 @@ TEST(LessonCheck, AFailedAttemptToBreakIsToldWhatItMisses) {
     return stage(part + "# Answers\n## B\n").change(1, {}).ending;
   };
   EXPECT_EQ(ending(R"("when": {"fact": "sent", "node": "n3", "where": {"round": 9}})"),
-            "The goal is a run in which n3 reports \"sent\" (round = 9). "
+            "The task asks for a run in which n3 reports \"sent\" (round = 9). "
             "That never happens in yours.");
   EXPECT_EQ(ending(R"("unless": {"event": "drop", "to": "n2"})"),
             "At 0.000s, a node has a \"drop\" event (to = n2). Your changes must prevent that.");

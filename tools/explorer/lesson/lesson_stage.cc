@@ -63,7 +63,8 @@ std::string missed_goal(const StagedRun& run, const Condition& goal) {
     return "At " + format_seconds(place->time.ns) + ", " + clause_of(goal.unless) +
            ". Your changes must prevent that.";
   }
-  return "The goal is a run in which " + clause_of(goal.when) + ". That never happens in yours.";
+  return "The task asks for a run in which " + clause_of(goal.when) +
+         ". That never happens in yours.";
 }
 
 }  // namespace

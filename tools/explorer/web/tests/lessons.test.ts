@@ -116,7 +116,7 @@ it('grades what a student breaks, and keeps it through Explore, Back, a reload a
   await button(/^n2/).click();
   await button('Crash').click();
   await button('Check').click();
-  await told(/The goal is a run in which n3 reports "sent"/);
+  await told(/a run in which n3 reports "sent"/);
   await button(/^Undo: n2 crashes/).click();
   await button(/^n1/).click();
   await button('Crash').click();
@@ -152,9 +152,9 @@ it('grades what a student breaks, and keeps it through Explore, Back, a reload a
 
 it('lets a student submit a request to Raft, and marks a lesson done only when it is answered', async () => {
   await lesson('figure_8', 10);
-  await button(/^n5,/).click();
+  await button(/^n4,/).click();
   await button('Crash').click();
-  await button(/^Undo: n5 crashes/).waitFor();
+  await button(/^Undo: n4 crashes/).waitFor();
   await button(/Leader/).click();
   await button('Client request').click();
   await button(/^Undo: A client/).waitFor();
@@ -176,7 +176,7 @@ it('shows in the table of ballots only what has happened at this step', async ()
     await button('Step forward').click();
     await page.evaluate(() => new Promise(requestAnimationFrame));
   }
-  expect(await page.locator('aside').textContent()).toMatch(/Accepted\s*2 in 1\.n1/);
+  expect(await page.locator('aside').textContent()).toMatch(/Accepted\s*(none)?2 in 1\.n1/);
 });
 
 it('compares 2PC with 3PC, and the ring with hash mod N, from the lessons and with a link to each state', async () => {

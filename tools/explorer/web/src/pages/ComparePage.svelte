@@ -47,6 +47,7 @@
 
 <style>
   nav { display: flex; gap: 2px; overflow-x: auto; }
+  @media (max-width: 719px) { nav { display: none; } }
   a { text-decoration: none; flex: none; }
   main { padding: 16px var(--gap) 20px; max-width: 1600px; margin: auto; }
   main :global(h1) { font-size: clamp(20px, 1.8vw, 25px); line-height: 1.28; font-weight: 580; letter-spacing: -0.016em; }

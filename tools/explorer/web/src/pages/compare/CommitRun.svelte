@@ -43,7 +43,7 @@
   const run = $derived(shown && explorer!.focus.run), known = $derived(run && transactionsIn(run)), txn = $derived(known?.all[0]);
   const repaired = $derived(run?.columns.time.find((at, i) => at > 0 && kRepairs.includes(run.columns.kind[i])) ?? Infinity);
   const verdict = $derived(txn && (time < kEnd ? verdictOf(txn, time) : outcomeOf(txn, shown!, repaired)));
-  const row = $derived(Math.max(36, Math.min(52, (height - 490) / 8)));
+  const row = $derived(Math.max(36, Math.min(60, (height - 420) / 8)));
 </script>
 
 <svelte:window bind:innerHeight={height} />

@@ -50,5 +50,5 @@ export function outcomeOf({parts, torn}: Transaction, {site, fault}: Trial, repa
     return {text: 'Blocked until the fault ends',
       why: `${list(waiting)} cannot decide, and ${waiting.length > 1 ? 'hold their' : 'holds its'} locks for ${held}. Then the transaction ${outcome}.`};
   return {text: fault === 'none' ? 'All commit' : 'Not blocked',
-    why: `The transaction ${outcome}. The running participants hold their locks for at most ${held}.`};
+    why: `The transaction ${outcome}${fault === 'none' ? '' : ' before the fault ends'}. The running participants hold their locks for at most ${held}.`};
 }

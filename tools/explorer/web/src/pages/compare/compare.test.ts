@@ -53,7 +53,7 @@ it('the ring moves only the keys of the server that changes, and hash mod N move
     const ring = await place(core, 'ring', toggled, 4), modulo = await place(core, 'modulo', toggled, 4);
     for (const {keys, moved} of [ring, modulo]) expect([keys.length, keys.filter(key => key.before).length]).toEqual([kKeys, moved]);
     expect(ring.keys.filter(key => key.owner !== ownerOf(ring.tokens, key.at))).toEqual([]);
-    expect(ring.keys.filter(key => key.before && ![key.before, key.owner].includes(toggled.at(-1)))).toEqual([]);
+    expect(ring.keys.filter(key => key.before && ![key.before, key.owner].includes(toggled.at(-1)!))).toEqual([]);
     expect([ring.needless, modulo.needless > 0, modulo.moved > kKeys / 2]).toEqual([0, true, true]);
   }
   expect(changesOf(['n1', 'x', 'n2', 'n3', 'n1']).members).toEqual(['n3', 'n4', 'n1']);

@@ -1,8 +1,8 @@
 // The comparisons, by the `view` of their address: "#/compare?view=ring".
 export const kComparisons = [
-  {view: 'commit', tab: '2PC and 3PC', title: '2PC beside 3PC', idea: 'Choose a fault, and see how both protocols handle it.', picture: 'commit'},
-  {view: 'ring', tab: 'Hashing', title: 'The ring beside hash mod N', idea: 'Add and remove servers, and see which keys move.', picture: 'hashing'},
-  {view: 'points', tab: 'Linearizability', title: 'Linearization points', idea: 'Move the points until every read fits, if it can.', picture: 'linearizability'},
+  {view: 'commit', tab: '2PC and 3PC', title: '2PC beside 3PC', idea: 'Choose a fault, and see how both protocols handle it.'},
+  {view: 'ring', tab: 'Hashing', title: 'The ring beside hash mod N', idea: 'Add and remove servers, and see which keys move.'},
+  {view: 'points', tab: 'Linearizability', title: 'Linearization points', idea: 'Move the points until every read fits, if it can.'},
 ] as const;
 
 // What a comparison gets from its page: the address's parameters, and a way to change some.

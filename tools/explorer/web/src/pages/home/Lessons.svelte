@@ -16,6 +16,10 @@
     seen[file]?.address ?? writeAddress('lesson', {file, part: seen[file] && !seen[file].done ? `${seen[file].part + 1}` : undefined});
 </script>
 
+<nav aria-label="Comparisons">
+  Comparisons:
+  {#each kComparisons as {view, title, idea} (view)}<a class="act" href={writeAddress('compare', {view})} title={idea}>{title}</a>{/each}
+</nav>
 {#await lessons then all}
   {const now = $derived(all.find(l => !seen[l.file]?.done))}
   <ol>
@@ -34,29 +38,16 @@
     {/each}
   </ol>
 {/await}
-<h2>Comparisons for a lecture</h2>
-<ol>
-  {#each kComparisons as {view, title, idea, picture} (view)}
-    <li>
-      <a href={writeAddress('compare', {view})}>
-        <span class="number"></span>
-        <!-- eslint-disable-next-line svelte/no-at-html-tags -- our own shapes -->
-        <svg viewBox="0 0 76 44" aria-hidden="true">{@html kPictures[picture]}</svg>
-        <span><span class="title">{title}</span><span class="idea">{idea}</span></span>
-      </a>
-    </li>
-  {/each}
-</ol>
 
 <style>
   ol { list-style: none; padding: 0; margin-top: 18px; max-width: 860px; }
-  h2 { margin-top: 24px; font-size: 14px; }
-  h2 + ol { margin-top: 6px; }
-  a {
+  nav { display: flex; flex-wrap: wrap; align-items: center; gap: 6px 8px; margin-top: 14px; color: var(--ink-2); }
+  nav a { display: inline-flex; align-items: center; text-decoration: none; }
+  li a {
     display: grid; grid-template-columns: 24px 76px minmax(0, 1fr) auto; gap: 0 16px; align-items: center;
     padding: 9px 12px; margin: 0 -12px; border-radius: 9px; min-height: 64px; text-decoration: none;
   }
-  a:hover { background: var(--sunken); }
+  li a:hover { background: var(--sunken); }
   .number { color: var(--ink-3); text-align: right; }
   a:hover .number { color: var(--ink-2); }
   svg { width: 76px; height: 44px; display: block; }
@@ -67,7 +58,7 @@
   .here { color: var(--bg); background: var(--ink); border-radius: 7px; padding: 5px 11px; font-weight: 560; }
   @media (max-width: 1000px) {
     ol { margin-top: 10px; }
-    a { grid-template-columns: 56px minmax(0, 1fr); gap: 0 14px; padding: 9px 0; margin: 0; }
+    li a { grid-template-columns: 56px minmax(0, 1fr); gap: 0 14px; padding: 9px 0; margin: 0; }
     .number, .at:not(.here) { display: none; }
     svg { width: 56px; height: 33px; align-self: start; margin-top: 4px; }
     .here { grid-column: 2; justify-self: start; margin-top: 8px; padding: 8px 14px; }

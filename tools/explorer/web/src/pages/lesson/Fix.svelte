@@ -15,15 +15,15 @@
     const schema = new ScenarioSchema(root as Schema);
     return {fields: fieldsOf(question.may, path => schema.at(path, protocol)), mutants};
   }
-  function submit(event: SubmitEvent) {
+  function submit(event: SubmitEvent, isValid: boolean) {
     event.preventDefault();
-    void reading.check();
+    if (isValid) void reading.check();
   }
 </script>
 
 {#await load() then {fields, mutants}}
   {const reversed = $derived(fields.some(field => isReversed(field, valueIn(reading.settings, field))))}
-  <form onsubmit={submit}>
+  <form onsubmit={event => submit(event, !reversed && changed <= question.most)}>
     {#each fields as field (field.pointer)}
       <Field
         {field}
@@ -33,11 +33,12 @@
       />
     {/each}
     {#if question.may.some(({pointer}) => isInjected(pointer))}<p>You can also select a server or a message in the diagram.</p>{/if}
+    <!-- A field reports its value when it loses the focus, so the button must neither move nor be disabled. -->
+    <button class="act strong" disabled={reading.busy}>Test with {question.seeds} seeds</button>
     {#if reversed}<p class="bad" role="status">The minimum must not exceed the maximum.</p>{/if}
     {#if changed > question.most}
       <p class="bad" role="status">You have changed {changed} settings. Change at most {question.most}.</p>
     {/if}
-    <button class="act strong" disabled={reading.busy || reversed || changed > question.most}>Test with {question.seeds} seeds</button>
   </form>
 {/await}
 

@@ -65,7 +65,7 @@
     grid-area: lesson; display: grid; min-height: 0;
     grid-template: 'text run' minmax(0, 1fr) 'nav run' auto / clamp(340px, 36%, 600px) minmax(0, 1fr);
   }
-  article { grid-area: text; overflow-y: auto; padding: 28px 32px 20px var(--gap); outline-offset: -2px; }
+  article { grid-area: text; position: relative; overflow-y: auto; padding: 28px 32px 20px var(--gap); outline-offset: -2px; }
   h1 { font-size: 25px; line-height: 32px; font-weight: 580; letter-spacing: -0.016em; text-wrap: balance; }
   .idea { font-size: 15px; line-height: 22px; color: var(--ink-2); margin-top: 8px; max-width: 54ch; }
   .parts { margin-top: 20px; border-left: 2px solid var(--line); }

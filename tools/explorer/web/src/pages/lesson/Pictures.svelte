@@ -23,7 +23,8 @@
 
   const Stage = $derived(family.stage ?? Cluster), Below = $derived(family.below);
   const run = $derived(lesson.runs[reading.current.run]);
-  const views = $derived(timeViewsOf(family, focus.run!, {name: 'Messages', view: Timeline}));
+  const views = $derived(timeViewsOf(family, focus.run!, {name: 'Messages', view: Timeline})
+    .sort((a, b) => (run.view === 'diagram' ? 0 : Number(a.name === 'Clients') - Number(b.name === 'Clients'))));
   const stateName = $derived(Below || explorer.live ? (kStateNames[family.name] ?? 'State') : undefined);
   const tabs = $derived([...(narrow.current ? ['Diagram', ...(stateName ? [stateName] : [])] : []), ...views.map(v => v.name)]);
 
@@ -46,10 +47,12 @@
   });
 </script>
 
+{#snippet actions()}<Actions {explorer} cut={() => (cutting = true)} />{/snippet}
+
 <section class="run" aria-label="Simulation">
   <div class="seen" hidden={narrow.current && !!View}>
     {#if !narrow.current || tab === 'Diagram'}
-      <div class="stage"><Stage {explorer} /><Actions {explorer} cut={() => (cutting = true)} /></div>
+      <div class={['stage', {own: family.stage}]}><Stage {explorer} />{#if narrow.current}{@render actions()}{/if}</div>
     {/if}
     {#if stateName && (!narrow.current || tab === stateName)}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -59,6 +62,7 @@
       </div>
     {/if}
   </div>
+  {#if !narrow.current}{@render actions()}{/if}
   <div class="transport"><Transport {explorer} zoomers={false} /></div>
   <div class="tabs">
     <div role="group" aria-label="Picture">
@@ -69,7 +73,7 @@
     {#if explorer.live}
       <button class="tool" onclick={() => void reading.show(reading.part)}>Back to the simulation</button>
     {:else if library.serves}
-      <button class="tool" title="Run the same servers and clients as real processes on this machine" onclick={() => void new LiveRun(explorer).run()}>Live mode</button>
+      <button class="tool live" title="Run the same servers and clients as real processes on this machine" onclick={() => void new LiveRun(explorer).run()}>Live mode</button>
     {/if}
     {#await packed then text}
       <a class="tool" href={writePlace({text, seed: run.seed, changes: reading.settings.map(change), step: focus.step})}
@@ -91,19 +95,21 @@
 
 <style>
   .run {
-    grid-area: run; display: flex; flex-direction: column; min-width: 0; min-height: 0; overflow-y: auto;
+    grid-area: run; position: relative; display: flex; flex-direction: column; min-width: 0; min-height: 0; overflow-y: auto;
     padding: 8px var(--gap); border-left: 1px solid var(--line); --map: clamp(170px, 26vh, 262px);
   }
   .seen { flex: 1 1 0; min-height: 270px; display: flex; gap: 16px; }
   .seen[hidden] { display: none; }
   .stage { flex: 1.1 1 0; min-width: 0; display: flex; flex-direction: column; }
-  .stage > :global(.under) { gap: 4px 12px; margin: 0; padding: 0; }
-  .stage > :global(.under:not(:has(*))) { min-height: 0; }
-  .below { flex: 1 1 0; min-width: 0; overflow: auto; }
+  .stage.own { flex-grow: 1.5; }
+  :is(.run, .stage) > :global(.under) { flex: none; min-height: 34px; gap: 2px 10px; margin: 0; padding: 0; }
+  :is(.run, .stage) > :global(.under:not(:has(*))) { min-height: 0; }
+  .below { flex: 1 1 0; min-width: 0; overflow: auto; position: relative; }
+  .below:has(:global(.logs)) { min-width: min(330px, 54%); }
   .below > :global(:first-child) { margin-top: 8px; }
   .tabs, .tabs div { display: flex; gap: 2px; font-size: 13px; }
   .tabs div { flex: 1; min-width: 0; overflow-x: auto; }
-  .line { flex: none; }
+  .line, .tabs .tool { flex: none; }
   a { text-decoration: none; }
   .notes { font-size: 13px; color: var(--ink-2); }
   .bad { color: var(--fault); font-weight: 600; }
@@ -117,7 +123,7 @@
   @media (max-width: 899px) {
     .run { order: -1; overflow: visible; border: 0; border-bottom: 1px solid var(--line); padding: 4px 8px 0; --map: var(--pane); --pane: clamp(230px, 36vh, 400px); }
     .tabs { order: -2; }
-    .tabs .tool { padding: 0 7px; }
+    .tabs .tool { padding: 0 6px; }
     .seen, .line { order: -1; flex: none; height: var(--pane); min-height: 0; }
     .line { overflow-y: auto; }
     .below { padding: 0 8px; }
@@ -125,6 +131,6 @@
   }
   @media (max-width: 479px) {
     .run .transport :global(.play button) { width: 36px; margin: 0; }
-    .run .transport :global(.speed) { display: none; }
+    .run .transport :global(.speed), .live { display: none; }
   }
 </style>

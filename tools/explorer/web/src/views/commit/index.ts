@@ -15,7 +15,12 @@ const toneOf = (outcome: unknown) => (outcome === 'commit' ? kCommit : outcome =
 const doubtsOf = (fields: Fields) => pairs(fields.doubts);
 
 function node({state}: NodeAt): NodeLook {
-  const doubts = doubtsOf(state as Fields);
+  const doubts = doubtsOf(state as Fields), [leads] = pairs((state as Fields).leads);
+  const [prepared] = doubts.filter(([, {position}]) => (position as Fields | undefined)?.leaning === 'commit');
+  // In 3PC a coordinator has voted too, and a pre-committed site is no longer uncertain.
+  if (leads?.[1].phase && doubts.length === 1 && leads[0] === doubts[0][0])
+    return {shape: 'ring', tone: prepared ? kCommit : 0, role: 'Coordinator', label: nameOf(leads[0])};
+  if (prepared && doubts.length === 1) return {shape: 'ring', tone: kCommit, role: 'Pre-committed', label: nameOf(prepared[0])};
   if (!doubts.length) {
     const {coordinated, shares} = ((state as Fields).site ?? {}) as Fields;
     const [work, role] = pairs(coordinated).length ? [coordinated, 'Coordinator'] : [shares, pairs(shares).length ? 'Participant' : 'Idle'];

@@ -127,7 +127,7 @@ export function drawSites(
   for (const part of txn.parts) {
     const y = at.y(part.site)!, phase = phaseAt(part, time), look = phase && kLooks[phase];
     const tone = palette[look?.tone ?? 't0'];
-    const name = named(part.site), bare = at.small && name.length > 3; // no room for a sign
+    const name = named(part.site), bare = at.small && name !== part.site; // no room for a sign
     if (bare) {
       pen.text(name, 2, y + 0.5, {size: 12.5, weight: 620}, {fill: palette.ink});
       continue;

@@ -18,14 +18,14 @@
 <TimePicture
   {explorer}
   {rows}
-  row={Math.max(14, Math.min(40, 230 / rows.length))}
+  row={Math.max(14, Math.min(24, 130 / rows.length))}
   from={-kBefore * explorer.focus.axis.length}
   to={explorer.focus.axis.length}
   says="Ring membership over time."
   draw={(pen, {palette}, at) => {
     for (const {node, start, end = run!.end} of stays)
       drawBar(pen, palette, at.left, {x0: start ? at.x(start) : at.left, x1: at.x(end), y: at.y(node)!, look: 'full',
-        tone: palette[toneName(toneOf(node))], texts: at.row > 22 ? ['on the ring'] : [], half: Math.min(8, at.row * 0.36)});
+        tone: palette[toneName(toneOf(node))], texts: at.row > 20 ? ['on the ring'] : [], half: Math.min(8, at.row * 0.36)});
   }}
   names={(pen, {palette}, at) => {
     for (const name of rows) pen.text(name, 4, at.y(name)!, {size: Math.min(13.5, at.row * 0.8), weight: 620}, {fill: palette.ink});
