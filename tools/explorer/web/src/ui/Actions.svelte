@@ -54,7 +54,7 @@
       <button
         class="act"
         disabled={late}
-        title={late ? 'Requests end with the scenario’s duration' : `An extra client asks ${name} to write a new value`}
+        title={late ? 'Requests end with the scenario’s duration' : `Send ${name} a write from an extra client`}
         onclick={() => change(make.request(name, focus.time, explorer.experiment.plan!.changes))}>Client request</button
       >
     {/if}
@@ -86,10 +86,12 @@
     min-height: 44px; display: flex; align-items: center; justify-content: center; flex-wrap: wrap; gap: 4px 18px;
     font-size: 12px; color: var(--ink-2); margin-bottom: 8px;
   }
-  .under:has(.act) { gap: 6px 10px; }
+  .under:has(.act) { gap: 6px; }
+  .act { padding: 0 8px; }
   span { display: inline-flex; align-items: center; gap: 6px; white-space: nowrap; }
   .nodes { display: flex; flex-wrap: wrap; align-items: center; justify-content: center; max-height: 68px; overflow-y: auto; }
   b { color: var(--ink); font-weight: 600; font-size: 13px; }
   input { width: 58px; height: 32px; padding: 0 6px; border: 1px solid var(--line-2); border-radius: 7px; background: var(--surface); }
   @media (max-width: 1120px) { .under { gap: 4px 14px; padding: 0 10px; } }
+  @media (min-width: 720px) and (max-width: 1120px) { .act { padding: 0 6px; font-size: 12px; } }
 </style>
