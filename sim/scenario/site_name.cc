@@ -245,6 +245,8 @@ Overrides read_overrides(const At& at, const SiteNames& names, Reading& reading)
     reading.expected(at, "an object");
     return out;
   }
+  // After an earlier problem the nodes were not built, and all choices of a node look alike.
+  const bool knows_picks = reading.clean();
   for (size_t i = 0; i < at.value.items.size(); ++i) {
     const Key& key = at.value.keys[i];
     Problem problem;
@@ -261,7 +263,7 @@ Overrides read_overrides(const At& at, const SiteNames& names, Reading& reading)
     } else {
       Codec<uint64_t>::read(inner, value, {}, reading);
     }
-    if (!out.emplace(*site, value).second) {
+    if (!out.emplace(*site, value).second && (knows_picks || site->stream != Stream::node)) {
       reading.problem(key.place, at.pointer(), "the choice \"" + key.name + "\" is given twice", "",
                       "");
     }
