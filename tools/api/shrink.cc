@@ -26,8 +26,8 @@ ShrinkOutcome shrink(const Registry& registry, const Scenario& failing,
   limits.jobs = options.jobs;
   limits.stop = options.control.stop;
   limits.progress = [&](const ShrinkProgress& now) {
-    options.control.report(
-        {"replays", now.replays, options.max_replays, now.pass + ": " + size_text(now.best)});
+    // The budget is no total: most searches end long before it, or go on with steps.
+    options.control.report({"replays", now.replays, 0, now.pass + ": " + size_text(now.best)});
   };
   ShrinkOutcome out = ordain::shrink(failing, registry, limits);
   if (!out.recurs || !file) return out;
