@@ -1,5 +1,7 @@
 #include "sim/explore/cause/told_why.h"
 
+#include <algorithm>
+
 #include "sim/base/text.h"
 
 namespace ordain {
@@ -16,6 +18,13 @@ std::string late_steps_text(const NumberedSteps& steps) {
   if (numbers.empty()) return "";
   return (numbers.size() == 1 ? "the late message of step " : "the late messages of steps ") +
          join(numbers, ", ");
+}
+
+bool has_irregular_step(const NumberedSteps& steps) {
+  return std::any_of(steps.steps.begin(), steps.steps.end(), [](const NumberedStep& step) {
+    const bool fault = step.kind == EventKind::start || step.kind == EventKind::clock;
+    return step.numbered && (fault || !step.late.empty());
+  });
 }
 
 std::string advice_text(const NumberedSteps& steps) {
@@ -35,7 +44,12 @@ void ToldWhy::conclude(NumberedSteps steps, StepsOrigin origin) {
   counterexample = std::move(steps);
   shrunk = origin == StepsOrigin::shrunk;
   const std::string length = counterexample.length();
-  const std::string counterfactual = in_counterexample ? " " + cause : "";
+  std::string counterfactual = in_counterexample ? " " + cause : "";
+  if (shrunk && passes && !in_counterexample && has_irregular_step(counterexample)) {
+    counterfactual =
+        " Ordain also cannot tell which faults or late messages of the original run only shift the "
+        "schedule, so it offers no counterfactual.";
+  }
   if (origin == StepsOrigin::not_shrunk) {
     cause = "The run has " + length + " and was not shrunk, so most may be irrelevant. ";
   } else if (counterexample.count - counterexample.after_healing > kReadableSteps) {

@@ -1,6 +1,12 @@
 #include "sim/explore/cause/why.h"
 
 #include <algorithm>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "sim/core/vector_clock.h"
+#include "sim/explore/counterexample/late_messages.h"
 
 namespace ordain {
 namespace {
@@ -14,18 +20,57 @@ constexpr uint32_t kFewest = 2;
 
 bool avoided(const CurvePoint& point) { return point.violated < point.continuations; }
 
-// Partitions, pauses and losses only shape the schedule, so they never count.
-bool resembles_a_step(const Candidate& candidate, const TraceEvent& event,
-                      const NumberedSteps& shrunk) {
-  const auto resembles = [&](const NumberedStep& step) {
-    if (candidate.kind == CauseKind::message) {
-      return !step.late.empty() && step.message == event.payload.name();
+// Counts the irregular events of a run by kind: a late message by its type, and a restart, a clock
+// change or a wipe by its event kind. Partitions, pauses and losses only shape the schedule.
+using Irregularities = std::map<std::pair<EventKind, std::string>, uint64_t>;
+
+bool changes_a_node(EventKind kind) {
+  return kind == EventKind::start || kind == EventKind::clock || kind == EventKind::disk_fault;
+}
+
+Irregularities irregularities_of(const NumberedSteps& shrunk) {
+  Irregularities out;
+  for (const NumberedStep& step : shrunk.steps) {
+    if (!step.late.empty()) ++out[{EventKind::deliver, step.message}];
+    if (step.numbered && changes_a_node(step.kind)) ++out[{step.kind, ""}];
+  }
+  return out;
+}
+
+// Counts only the causal past of the violation.
+Irregularities irregularities_of(const FailedRun& failed) {
+  Irregularities out;
+  LateMessages journeys;
+  const std::vector<bool> past = causal_past(failed.events);
+  for (size_t i = 0; i < failed.events.size(); ++i) {
+    const TraceEvent& event = failed.events[i];
+    const bool late = journeys.take(event, failed.event_steps[i]).is_late();
+    if (!past[i] || failed.event_steps[i] == 0) continue;
+    if (late && event.kind == EventKind::deliver) {
+      ++out[{event.kind, std::string(event.payload.name())}];
     }
-    if (candidate.kind != CauseKind::fault || !step.numbered) return false;
+    if (changes_a_node(event.kind)) ++out[{event.kind, ""}];
+  }
+  return out;
+}
+
+// The removal of any event shifts the schedule, so a run that then passes proves little. A
+// candidate counts only if the violation follows no more events of its kind than the shrunk run
+// needs: none of them can then be a bystander.
+void mark_needed(const FailedRun& failed, const NumberedSteps& shrunk,
+                 std::vector<Candidate>& candidates) {
+  if (failed.events.empty() || failed.event_steps.front() > 0) return;  // the start is not kept
+  Irregularities needed = irregularities_of(shrunk), present = irregularities_of(failed);
+  for (Candidate& candidate : candidates) {
+    const TraceEvent* event = failed.event(candidate.event);
+    if (event == nullptr || !candidate.in_past || candidate.kind == CauseKind::loss) continue;
     // A crash matters if the node comes back with less than it had.
-    return step.kind == (event.kind == EventKind::crash ? EventKind::start : event.kind);
-  };
-  return std::any_of(shrunk.steps.begin(), shrunk.steps.end(), resembles);
+    Irregularities::key_type kind{event->kind == EventKind::crash ? EventKind::start : event->kind,
+                                  ""};
+    if (candidate.kind == CauseKind::message)
+      kind = {EventKind::deliver, std::string(event->payload.name())};
+    candidate.in_counterexample = present[kind] > 0 && present[kind] <= needed[kind];
+  }
 }
 
 }  // namespace
@@ -75,11 +120,7 @@ void WhySearch::narrow_down() {
 
 void WhySearch::plan_trials() {
   candidates_ = candidates(failed_, found_.unavoidable, timeline_);
-  for (Candidate& candidate : candidates_) {
-    const TraceEvent* event = failed_.event(candidate.event);
-    candidate.in_counterexample =
-        shrunk_ != nullptr && event != nullptr && resembles_a_step(candidate, *event, *shrunk_);
-  }
+  if (shrunk_ != nullptr) mark_needed(failed_, *shrunk_, candidates_);
   std::stable_partition(candidates_.begin(), candidates_.end(),
                         [](const Candidate& candidate) { return candidate.in_counterexample; });
   events_before_ = trials_.events();

@@ -140,6 +140,37 @@ TEST(Why, NamesTheFaultRatherThanWhatItLedTo) {
   EXPECT_EQ(told.cause.find("crash"), std::string::npos) << "the shrunk run does without one";
 }
 
+// n2 notes something bad if it is poked after its restart at 210 ms.
+TEST(Why, OffersNoCrashThatMayOnlyShiftTheSchedule) {
+  const auto told_with = [](Duration until_poke, std::vector<FaultRule> faults) {
+    Puppet::Config script;
+    script.start = [until_poke](Puppet& self, Ctx& ctx) {
+      if (self.self == n1) ctx.set_timer(Timer::first, until_poke);
+      self.number = ctx.now().ns > 0 ? kBad : 0;
+    };
+    script.timer = [](Puppet&, Timer, uint64_t, Ctx& ctx) { ctx.send(n2, Poke{}); };
+    script.poke = [](Puppet& self, const Poke&, NodeId, Ctx& ctx) { ctx.fact(Noted{self.number}); };
+    RunSpec spec = watched_puppets(script);
+    spec.faults = std::move(faults);
+    NumberedSteps restart{{NumberedStep{}}, 1, 0, false, "never_bad is violated"};
+    restart.steps.front().kind = EventKind::start;
+    ToldWhy told = ask(spec, 1, &restart).told;
+    told.conclude(restart, StepsOrigin::shrunk);
+    return told.cause;
+  };
+  const auto crash = [](NodeId node, int64_t at) {
+    return test::rule_at(milliseconds(at), test::action_on<faults::Crash>({node}),
+                         milliseconds(10));
+  };
+  const std::string alone = told_with(milliseconds(250), {crash(n2, 200)});
+  EXPECT_NE(alone.find("passes without the crash of n2"), std::string::npos) << alone;
+
+  // The crash of n1 merely postpones its Poke.
+  const std::string shifted = told_with(milliseconds(205), {crash(n2, 200), crash(n1, 202)});
+  EXPECT_EQ(shifted.find("crash"), std::string::npos) << shifted;
+  EXPECT_NE(shifted.find("offers no counterfactual"), std::string::npos) << shifted;
+}
+
 // At 500 ms n1 tosses a coin; only one side leads to something bad, 100 ms later.
 TEST(Why, FindsTheStepFromWhichChanceHelpsNoMore) {
   Puppet::Config script;
