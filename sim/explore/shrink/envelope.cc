@@ -70,7 +70,8 @@ bool differ_only_in(const MayChange& may_change, const Value* before, const Valu
 bool is_reduced(const Value* before, const Value* after) {
   if (before == nullptr) return false;
   if (before->is(Value::Kind::array)) {
-    return after == nullptr || after->items.size() <= before->items.size();
+    if (after == nullptr) return before->items.empty() || is_list_of_objects(*before);
+    return after->items.size() <= before->items.size();
   }
   return after != nullptr && number_at(*after, "", ~uint64_t{0}) <= number_at(*before, "", 0);
 }
@@ -175,7 +176,7 @@ Envelope::Envelope(const Scenario& original, Scenario start, const RunResult& re
     }
   }
   if (interchangeable) permitted_.on_first_server = {"crash", "pause"};
-  fixed_nodes_ = fixed_nodes_ || timing == Timing::deadline || (job_ && heals_);
+  fixed_nodes_ = fixed_nodes_ || timing == Timing::deadline;
 }
 
 bool Envelope::allows(const Scenario& candidate) const {
@@ -209,7 +210,8 @@ bool Envelope::allows_group(const Scenario& candidate, const ScenarioGroup& grou
                             const ScenarioGroup& before) const {
   if (group.protocol != before.protocol) return false;
   const uint32_t servers = group.plan.servers;
-  if (fixed_nodes_ && servers != before.plan.servers) return false;
+  const bool must_end_job = job_ && heals_ && candidate.liveness.on;
+  if ((fixed_nodes_ || must_end_job) && servers != before.plan.servers) return false;
   const uint64_t damaged = start_.disk.budget;  // a minority of the servers must remain one
   if (2 * damaged < before.plan.servers && 2 * damaged >= servers) return false;
 

@@ -97,24 +97,41 @@ bool run_passes(Search& search) {
   return true;
 }
 
-// Single operations go last, since removing a node or a client renumbers them.
-bool run_removing_passes(Search& search) {
-  constexpr uint64_t kReplaysForTheCluster = 80;
-  const std::vector<Pass> cluster{{"truncate", &truncate},
-                                  {"drop faults", &drop_faults},
-                                  {"isolate one server", &isolate_one_server},
-                                  {"fewer nodes", &fewer_nodes},
-                                  {"fewer operations", &fewer_operations},
-                                  {"quiet network", &quiet_network},
-                                  {"drop overrides", &drop_overrides}};
-  for (uint64_t before = ~uint64_t{0}; search.replays() < kReplaysForTheCluster;) {
+// Operations go after nodes and clients, whose removal renumbers them. A named loss hits the same
+// message as the ratio did, and can then be removed alone.
+bool run_halving_passes(Search& search) {
+  struct LimitedPass {
+    Pass pass;
+    uint64_t replays;  // in the first round; each round doubles them
+  };
+  const LimitedPass passes[] = {
+      {{"truncate", &halve_duration}, 3},          {{"quiet network", &quiet_network}, 2},
+      {{"drop faults", &drop_faults}, 7},          {{"isolate one server", &isolate_one_server}, 2},
+      {{"fewer nodes", &fewer_nodes}, 5},          {{"fewer clients", &fewer_clients}, 2},
+      {{"drop operations", &drop_operations}, 12}, {{"name noise", &name_noise}, 1},
+      {{"drop overrides", &drop_overrides}, 6}};
+  constexpr uint64_t kMostDoublings = 16;
+  search.keep_seed(true);
+  for (uint64_t round = 0, before = ~uint64_t{0}; !search.exhausted(); ++round) {
     const uint64_t progress = search.improvements() + search.unfinished();
-    if (std::exchange(before, progress) == progress || !run_once(search, cluster, kShare)) break;
+    if (std::exchange(before, progress) == progress) break;
+    for (const auto& [pass, replays] : passes) {
+      run_once(search, {pass}, 1, replays << std::min(round, kMostDoublings));
+    }
   }
-  if (!run_once(search, {{"drop operations", &drop_operations}}, 1)) return false;
-  return run_out(search, {{"drop faults", &drop_faults},
-                          {"fewer nodes", &fewer_nodes},
-                          {"drop operations", &drop_operations}});
+  search.keep_seed(false);
+  return !search.cut_short();
+}
+
+bool run_removing_passes(Search& search) {
+  for (uint64_t before = ~uint64_t{0}; search.improvements() != before;) {
+    if (!run_halving_passes(search)) return false;
+    before = search.improvements();
+    if (!run_once(search, {{"fewer nodes", &fewer_nodes}, {"quiet network", &quiet_network}}, 1)) {
+      return false;
+    }
+  }
+  return true;
 }
 
 void run_cluster_passes(Search& search) {

@@ -26,6 +26,8 @@ void earlier(Search& search);             // what happens, happens sooner
 void fresh_draws(Search& search);         // jumps to a story nearby, where much is left
 void walk(Search& search);                // from story to story, where one is still hard to follow
 void drop_operations(Search& search);     // of clients that have the key `only`
+void fewer_clients(Search& search);       // the last part of fewer_operations
+void halve_duration(Search& search);      // like truncate, in fewer replays
 void isolate_one_server(Search& search);  // in place of a larger partition
 void plainer(Search& search);             // values that are easier to read
 // The shrinker no longer runs these two. For existing callers they are the most similar pass.
@@ -46,7 +48,10 @@ const std::vector<Pass>& making_plain();  // of what is left
 
 // Runs them all until none finds anything more, or the budget is used up; whether the former.
 bool run_passes(Search& search);
-// The same with only the passes that remove nodes, faults, operations and time, for costly runs.
+// For costly runs: removes time, noise, faults, nodes and operations by halves, under the same
+// seed. About 40 replays make the large cuts.
+bool run_halving_passes(Search& search);
+// The same, and then tries other seeds for what is left.
 bool run_removing_passes(Search& search);
 // Briefly runs the passes that shrinking by steps cannot replace: they change the cluster.
 void run_cluster_passes(Search& search);

@@ -6,12 +6,13 @@
 #endif
 
 #include "sim/base/text.h"
+#include "sim/explore/shrink/tree.h"
 
 namespace ordain::shrinking {
 namespace {
 
 // What runs longer than this many times the original is given up.
-constexpr uint64_t kPatience = 4;
+constexpr uint64_t kMostGrowth = 4;
 constexpr uint64_t kLeastEvents = 20'000;
 constexpr uint64_t kFollowed = 5;  // that a reader follows one by one
 
@@ -63,7 +64,7 @@ bool Search::over() {
 
 std::vector<Trial> Search::try_all(const std::vector<const Value*>& candidates) const {
   std::vector<Trial> out(candidates.size());
-  const uint64_t most = std::max(original_.events * kPatience, kLeastEvents);
+  const uint64_t most = std::max(original_.events * kMostGrowth, kLeastEvents);
   const auto work = [&](size_t i) { out[i] = judge_.try_out(*candidates[i], most); };
 #ifdef __STDCPP_THREADS__
   std::vector<std::thread> others;
@@ -152,6 +153,7 @@ std::optional<size_t> Search::first_that(const Accepts& accepts,
     for (; next < candidates.size() && fresh.size() < jobs; ++next) {
       const Digest128 name = digest_of(candidates[next]);
       if (was_best_.count(name) > 0) continue;
+      if (keeps_seed_ && seed_of(candidates[next]) != seed_of(best_)) continue;
       few.push_back(next);
       names.push_back(name);
       const bool twice = std::count(names.begin(), names.end(), names.back()) > 1;

@@ -68,6 +68,10 @@ class Search {
   // One in so many of the replays and of the time that are left is what the pass may use, up to
   // `most` replays.
   void begin_pass(std::string name, uint64_t share, uint64_t most = ~uint64_t{0});
+  // Counts replays that were made elsewhere against the budget.
+  void charge(uint64_t replays) { replays_ += replays; }
+  // While this is on, candidates with another seed are skipped, and cost no replay.
+  void keep_seed(bool on) { keeps_seed_ = on; }
   // The pass has used up its part, or there is no budget left.
   bool over();
   // No budget is left, or somebody has called it off.
@@ -104,6 +108,7 @@ class Search {
   uint64_t slips_ = 0;
   std::set<std::string> slipped_;
   bool cut_short_ = false;
+  bool keeps_seed_ = false;
   using Clock = std::chrono::steady_clock;
   Clock::time_point end_;
   uint64_t pass_replays_;  // it ends when there were so many in all

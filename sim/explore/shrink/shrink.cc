@@ -164,26 +164,50 @@ bool has_programs(const Scenario& scenario, const Registry& registry) {
   });
 }
 
-// Returns the result of shrinking by steps, unless the search's best is at least as small.
-std::optional<StepStage::Result> run_stages(const Scenario& failing, const Registry& registry,
-                                            const Value& first, StepStage& stage,
-                                            shrinking::Search& search, ShrinkOutcome& out) {
-  constexpr uint64_t kReadable = 20;  // steps; above that, the original run is tried as well
+// Programs get steps removed only with the replays that the passes leave.
+std::optional<StepStage::Result> shrink_programs(StepStage& stage, shrinking::Search& search,
+                                                 uint64_t max_replays, ShrinkOutcome& out) {
+  constexpr uint64_t kFewestReplays = 30, kReplaysToConfirm = 4;
+  run_halving_passes(search);
   std::optional<StepStage::Result> stepped;
+  if (stage.applies() && search.replays() + kFewestReplays <= max_replays) {
+    stepped =
+        stage.shrink(search.best(), search, max_replays - search.replays() - kReplaysToConfirm);
+    search.charge(stage.limited_replays());
+  }
+  if (!stepped) out.minimal = run_removing_passes(search);
+  return stepped;
+}
+
+std::optional<StepStage::Result> shrink_native(const Value& first, StepStage& stage,
+                                               shrinking::Search& search, ShrinkOutcome& out) {
+  constexpr uint64_t kReadable = 20;  // steps; above that, the original run is tried as well
+  constexpr uint64_t kLong = 300;     // and above that, the passes get their turn
+  std::optional<StepStage::Result> best;
+  const auto shrink_steps_of = [&](const Value& tree) {
+    std::optional<StepStage::Result> other = stage.shrink(tree, search);
+    if (other && (!best || other->trial.size.steps < best->trial.size.steps)) {
+      best = std::move(other);
+    }
+  };
+  const auto is_long = [&] { return best && best->trial.size.steps > kLong; };
   if (stage.applies()) {
     run_cluster_passes(search);
-    stepped = stage.shrink(search.best(), search);
-    if (search.improvements() > 0 && (!stepped || stepped->trial.size.steps > kReadable)) {
-      std::optional<StepStage::Result> other = stage.shrink(first, search);
-      if (other && (!stepped || other->trial.size.steps < stepped->trial.size.steps)) {
-        stepped = std::move(other);
-      }
-    }
+    shrink_steps_of(search.best());
+    const bool is_readable = best && best->trial.size.steps <= kReadable;
+    if (search.improvements() > 0 && !is_readable && !is_long()) shrink_steps_of(first);
   }
-  if (!stepped) {
-    out.minimal =
-        has_programs(failing, registry) ? run_removing_passes(search) : run_passes(search);
-  }
+  if (best && !is_long()) return best;
+  const uint64_t before = search.improvements();
+  out.minimal = run_passes(search);
+  if (stage.applies() && search.improvements() > before) shrink_steps_of(search.best());
+  return best;
+}
+
+// Returns the result of shrinking by steps, unless the search's best is at least as small.
+std::optional<StepStage::Result> keep_smaller(std::optional<StepStage::Result> stepped,
+                                              const StepStage& stage, shrinking::Search& search,
+                                              ShrinkOutcome& out) {
   // The envelope has checked the run up to its violation only. Fixed code would run on from there.
   if (!search.trial().in_liveness) {
     search.insist(ending_after(search.best(), search.trial().violation.time));
@@ -192,10 +216,12 @@ std::optional<StepStage::Result> run_stages(const Scenario& failing, const Regis
   out.shrunk.steps = stage.count_steps(search.best());
   out.in_budget = !search.cut_short();
   if (!stepped) return stepped;
-  out.in_budget = out.minimal = stepped->minimal;
   const StorySize& size = stepped->trial.size;
-  if (std::pair(size.steps, size.nodes) >= std::pair(out.shrunk.steps, out.shrunk.nodes))
-    return std::nullopt;
+  // A longer list of steps says nothing about the search's best.
+  if (size.steps > out.shrunk.steps) return std::nullopt;
+  out.in_budget = stepped->in_budget;
+  out.minimal = stepped->minimal;
+  if (size.steps == out.shrunk.steps && size.nodes >= out.shrunk.nodes) return std::nullopt;
   out.shrunk = size;
   return stepped;
 }
@@ -239,7 +265,9 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   shrinking::Search search(guarded_judge(failing, first, registry, wanted, timing),
                            std::move(start.tree), std::move(start.trial), options, start.replays);
   std::optional<StepStage::Result> stepped =
-      run_stages(failing, registry, first, stage, search, out);
+      has_programs(failing, registry) ? shrink_programs(stage, search, options.max_replays, out)
+                                      : shrink_native(first, stage, search, out);
+  stepped = keep_smaller(std::move(stepped), stage, search, out);
   out.replays = search.replays();
   out.slips = search.slips();
   out.slipped.assign(search.slipped().begin(), search.slipped().end());

@@ -35,21 +35,27 @@ uint64_t StepStage::count_steps(const Value& tree) const {
                                wanted_.is_goal);
 }
 
-std::optional<StepStage::Result> StepStage::shrink(const Value& tree, const Search& search) {
+std::optional<StepStage::Result> StepStage::shrink(const Value& tree, const Search& search,
+                                                   std::optional<uint64_t> replays) {
   const auto stop = [&] {
     return (options_.stop && options_.stop()) || std::chrono::steady_clock::now() >= end_;
   };
   if (work_ >= budget_ || stop()) return std::nullopt;
   const stepwise::StepTask task{
-      [&](const Violation& violation) { return is_wanted(wanted_, violation); }, wanted_.is_goal,
-      budget_ - work_, stop, [&](const Value& smaller) { return search.allows(smaller); }};
+      [&](const Violation& violation) { return is_wanted(wanted_, violation); },
+      wanted_.is_goal,
+      budget_ - work_,
+      stop,
+      [&](const Value& smaller) { return search.allows(smaller); },
+      replays};
   stepwise::StepResult found = stepwise::shrink_steps(
       original_, read_scenario(tree, original_.source, registry_), registry_, task);
   work_ += found.work;
+  if (replays) limited_replays_ += found.replays;
   if (!found.scenario) return std::nullopt;
 
   const Judge judge = judge_of(registry_, wanted_);
-  Result out{std::move(*found.scenario), {}, found.minimal};
+  Result out{std::move(*found.scenario), {}, found.in_budget, found.minimal};
   out.trial = judge.try_out(out.tree, ~uint64_t{0});
   if (out.trial.ending != Ending::same) return std::nullopt;
   if (judge.confirms && !judge.confirms(out.tree, out.trial)) return std::nullopt;

@@ -14,6 +14,7 @@ class StepStage {
   struct Result {
     Value tree;
     Trial trial;  // its size has the steps
+    bool in_budget = false;
     bool minimal = false;
   };
 
@@ -24,9 +25,12 @@ class StepStage {
   // Whether the method is sound for this failure, and has a budget.
   bool applies() const;
   // `tree` is the explicit form of the original, or the best of `search`.
-  std::optional<Result> shrink(const Value& tree, const Search& search);
+  // With `replays`, it only removes steps, in about so many replays.
+  std::optional<Result> shrink(const Value& tree, const Search& search,
+                               std::optional<uint64_t> replays = std::nullopt);
   uint64_t count_steps(const Value& tree) const;
   uint64_t work() const { return work_; }
+  uint64_t limited_replays() const { return limited_replays_; }  // those under such a limit
 
  private:
   const Scenario& original_;
@@ -35,6 +39,7 @@ class StepStage {
   const ShrinkOptions& options_;
   uint64_t budget_;
   uint64_t work_ = 0;
+  uint64_t limited_replays_ = 0;
   std::chrono::steady_clock::time_point end_;
 };
 

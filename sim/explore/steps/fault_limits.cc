@@ -22,11 +22,14 @@ void FaultLimits::begin_replay() {
 void FaultLimits::continue_from(const FaultLimits& larger, const std::vector<NodeId>& old_ids) {
   fixed_ = true;
   clock_error_ = larger.clock_error_;
-  most_ = larger.most_;
+  const Groups& old_groups = larger.cluster_.groups();
+  const uint16_t first = old_groups.of(old_ids.front());  // groups before it have gone
+  std::copy_n(larger.most_.begin() + first, most_.size(), most_.begin());
   for (size_t i = 0; i < old_ids.size(); ++i) may_crash_[i] = larger.may_crash_[old_ids[i].value];
-  may_crash_[0] = may_crash_[0] && larger.may_crash_[0];  // the first server may have a role
+  // The first server may have a role.
+  may_crash_[0] = may_crash_[0] && larger.may_crash_[old_groups[first].first];
   for (uint32_t* most : {&most_[0].down, &most_[0].unavailable}) {
-    const bool minority = 2 * *most < larger.cluster_.groups()[0].servers;
+    const bool minority = 2 * *most < old_groups[first].servers;
     if (minority) *most = std::min(*most, (cluster_.groups()[0].servers - 1) / 2);
   }
 }

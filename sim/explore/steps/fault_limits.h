@@ -21,7 +21,7 @@ class FaultLimits {
   // Makes the replays so far the limit of all later ones.
   void fix() { fixed_ = true; }
 
-  // Takes over the limits of a group with more nodes. A minority stays one.
+  // Takes over the limits of a cluster with more nodes or groups. A minority stays one.
   void continue_from(const FaultLimits& larger, const std::vector<NodeId>& old_ids);
 
   // Returns whether the fault may strike at `at`, and assumes that it does if so.

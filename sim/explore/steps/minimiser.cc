@@ -117,21 +117,21 @@ uint64_t Minimiser::random(uint64_t bound) {
 }
 
 // A walk that is stuck seldom frees itself, while another from the same start often ends lower.
-void Minimiser::walk(uint64_t patience) {
+void Minimiser::walk(uint64_t stall_limit) {
   constexpr size_t kReadable = 16, kMostWalks = 5;
   const StepList start = best_;
   draws_ = replayer_.work() << 24;
   for (size_t walks = 0; walks < kMostWalks && best_.size() > 2; ++walks) {
-    walk_from(start, patience);
+    walk_from(start, stall_limit);
     if (best_.size() - 1 <= kReadable) return;
   }
 }
 
-void Minimiser::walk_from(StepList here, uint64_t patience) {
+void Minimiser::walk_from(StepList here, uint64_t stall_limit) {
   constexpr size_t kDetour = 4;  // steps beyond the shortest list of this walk
   size_t shortest = here.size();
   for (uint64_t gained = replayer_.work(); !is_over_();) {
-    if (shortest <= 2 || replayer_.work() - gained >= patience * shortest * shortest) return;
+    if (shortest <= 2 || replayer_.work() - gained >= stall_limit * shortest * shortest) return;
     StepList next = here;
     for (uint64_t edits = 1 + random(2); edits > 0 && next.size() > 2; --edits) edit(next);
     if (!replayer_.fails(next, random(4) == 0 ? Fallback::oldest : Fallback::newest)) continue;
@@ -154,7 +154,7 @@ void Minimiser::edit(StepList& steps) {
                 .node = steps[i].node,
                 .key = random(1U << 30)};
   };
-  switch (random(13)) {
+  switch (random(16)) {
     case 0:
       steps.erase(place(i));
       return;
@@ -169,6 +169,14 @@ void Minimiser::edit(StepList& steps) {
     case 12:  // the delivery takes another message of its type
       if (steps[i].kind == Step::Kind::deliver) steps[i].key = steps[i].cause = ~uint32_t{0};
       return;
+    case 13:  // a few steps give way to what follows from the step before them
+    case 14:
+    case 15: {
+      steps.erase(place(i), place(std::min<size_t>(steps.size(), i + random(6))));
+      const uint64_t count = 1 + random(4);
+      steps.insert(place(i), count, {.kind = Step::Kind::due})->key = Step::kAbandons;
+      return;
+    }
     case 3:
       steps[i] = other_event();
       return;

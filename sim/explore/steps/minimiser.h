@@ -14,9 +14,9 @@ class Minimiser {
 
   // Removes steps by delta debugging. Returns true once no single one can go.
   bool remove();
-  // Leaves a local minimum by random edits, until they have gained nothing in `patience` units of
-  // work for each squared step.
-  void walk(uint64_t patience);
+  // Leaves a local minimum by random edits, until they have gained nothing in `stall_limit` units
+  // of work for each squared step.
+  void walk(uint64_t stall_limit);
   // Makes the steps easier to read, and no longer.
   void tidy();
 
@@ -32,7 +32,7 @@ class Minimiser {
   void mark_effects(const StepList& steps);
 
   uint64_t random(uint64_t bound);
-  void walk_from(StepList here, uint64_t patience);
+  void walk_from(StepList here, uint64_t stall_limit);
   void edit(StepList& steps);
   void erase_effects(StepList& steps, size_t cause, size_t last, uint64_t timers);
   void swap_servers(StepList& steps, size_t one, size_t other);

@@ -18,6 +18,25 @@ Monitor monitor_without_probes(RunSpec spec, uint64_t seed) {
   return Monitor(spec, Run(spec, seed).world());
 }
 
+void aim_at(Step& step, NodeId node, const SteppedCluster::Timer& timer) {
+  step.kind = Step::Kind::timer;
+  step.node = node;
+  step.from = kNoNode;
+  step.timer = timer.name;
+  step.channel = timer.channel;
+  step.key = timer.key;
+}
+
+void aim_at(Step& step, NodeId from, NodeId to, const SteppedCluster::Message& message) {
+  step.kind = Step::Kind::deliver;
+  step.node = to;
+  step.from = from;
+  step.type = message.payload.type();
+  step.channel = message.channel;
+  step.cause = message.cause;
+  step.key = message.payload.hash();
+}
+
 }  // namespace
 
 RunSpec with_timetable(RunSpec spec, Timetable timetable) {
@@ -36,14 +55,17 @@ Replayer::Replayer(ReplaySetting setting)
 bool Replayer::fails(StepList& steps, Fallback fallback) {
   const bool heals = setting_.spec.liveness.on;
   if (next_id_ == 0) next_id_ = steps.back().id + 1;
+  const uint32_t unused_id = next_id_;
   Timetable timetable(heals);
   play(steps, fallback, heals ? &timetable : nullptr);
   limits_.fix();
 
   const std::vector<Violation>& violations = monitor_->report().violations();
-  if (heals) return violations.empty() && fails_after_healing(std::move(timetable));
-  if (violations.empty()) monitor_->finish();
-  return has_wanted(violations);
+  if (!heals && violations.empty()) monitor_->finish();
+  const bool failed = heals ? violations.empty() && fails_after_healing(std::move(timetable))
+                            : has_wanted(violations);
+  if (!failed) next_id_ = unused_id;
+  return failed;
 }
 
 Timetable Replayer::timetable(StepList steps) {
@@ -74,6 +96,7 @@ bool Replayer::has_wanted(const std::vector<Violation>& violations) const {
 
 bool Replayer::fails_after_healing(Timetable timetable) {
   constexpr uint64_t kEventsPerStep = 4;
+  ++replays_;
   work_ += timetable.overrides.size();
   const RunResult result = run(with_timetable(setting_.spec, std::move(timetable)), setting_.seed);
   work_ += result.events / kEventsPerStep;
@@ -81,6 +104,8 @@ bool Replayer::fails_after_healing(Timetable timetable) {
 }
 
 void Replayer::play(StepList& steps, Fallback fallback, Timetable* timetable) {
+  ++replays_;
+  abandoned_before_ = Time{};
   monitor_.emplace(first_monitor_);
   limits_.begin_replay();
   cluster_.start(steps.front(), timetable);
@@ -116,12 +141,9 @@ Step Replayer::exact_step(StepList& steps, size_t from) {
       return std::exchange(step, Step{});
     }
   }
-  return {.kind = Step::Kind::timer,
-          .timer = timer->name,
-          .channel = timer->channel,
-          .id = new_id(),
-          .node = node,
-          .key = timer->key};
+  Step out{.id = new_id()};
+  aim_at(out, node, *timer);
+  return out;
 }
 
 // A run that heals would deliver everything that is in flight, so its lossy links are emptied.
@@ -160,6 +182,7 @@ std::optional<Time> Replayer::moment(const Step& step, Time earliest) {
 
 bool Replayer::take(Step& step, Fallback fallback) {
   if (step.kind == Step::Kind::start) return false;  // exact_step() has taken it
+  if (step.kind == Step::Kind::due && !choose_due(step)) return false;
   const SteppedCluster::Node& node = cluster_.node(step.node);
   const bool needs_down = step.kind == Step::Kind::restart || step.kind == Step::Kind::wipe;
   if (step.kind != Step::Kind::clock && node.up == needs_down) return false;
@@ -189,10 +212,7 @@ bool Replayer::choose_enabled(Step& step) const {
   if (enabled == 0) return false;
   size_t place = step.key % enabled;
   if (place < node.timers.size()) {
-    step.kind = Step::Kind::timer;
-    step.timer = node.timers[place].name;
-    step.channel = node.timers[place].channel;
-    step.key = node.timers[place].key;
+    aim_at(step, step.node, node.timers[place]);
     return true;
   }
   place -= node.timers.size();
@@ -200,17 +220,53 @@ bool Replayer::choose_enabled(Step& step) const {
   for (NodeId from(0); from.value < cluster_.size(); ++from.value) {
     const auto& in_flight = cluster_.link(from, step.node).in_flight;
     if (place < in_flight.size()) {
-      step.kind = Step::Kind::deliver;
-      step.from = from;
-      step.type = in_flight[place].payload.type();
-      step.channel = in_flight[place].channel;
-      step.cause = in_flight[place].cause;
-      step.key = in_flight[place].payload.hash();
+      aim_at(step, from, step.node, in_flight[place]);
       break;
     }
     place -= in_flight.size();
   }
   return true;
+}
+
+// Messages come first, then writes. A timer fires only when nothing else can happen.
+bool Replayer::choose_due(Step& step) {
+  if ((step.key & Step::kAbandons) != 0) abandoned_before_ = cluster_.now();
+  work_ += cluster_.size() * cluster_.size() / 64;
+  step.id = new_id();
+  if (choose_due_message(step)) return true;
+  Time first = Time::max();
+  for (NodeId id(0); id.value < cluster_.size(); ++id.value) {
+    const SteppedCluster::Node& node = cluster_.node(id);
+    if (node.up && node.writing()) {
+      step = {.kind = Step::Kind::write, .id = step.id, .node = id, .picks = step.picks};
+      return true;
+    }
+    for (const SteppedCluster::Timer& timer : node.timers) {
+      if (timer.deadline < first) aim_at(step, id, timer);
+      first = std::min(first, timer.deadline);
+    }
+  }
+  return step.kind == Step::Kind::timer;
+}
+
+bool Replayer::choose_due_message(Step& step) const {
+  const NodeId stalled = step.from;
+  const bool isolated = (step.key & Step::kIsolates) != 0;
+  Time first = Time::max();
+  for (NodeId to(0); to.value < cluster_.size(); ++to.value) {
+    if (!cluster_.node(to).up || (isolated && to == stalled)) continue;
+    for (NodeId from(0); from.value < cluster_.size(); ++from.value) {
+      const auto& in_flight = cluster_.link(from, to).in_flight;
+      const bool in_order = !rules(from, to).loses && !rules(from, to).reorders;
+      const auto oldest = std::find_if(in_flight.begin(), in_flight.end(), [&](const auto& one) {
+        return in_order || one.earliest >= abandoned_before_;
+      });
+      if (from == stalled || oldest == in_flight.end() || oldest->earliest >= first) continue;
+      first = oldest->earliest;
+      aim_at(step, from, to, *oldest);
+    }
+  }
+  return step.kind == Step::Kind::deliver;
 }
 
 // Prefers the message that the same step sent, then one with the same content.

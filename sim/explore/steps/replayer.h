@@ -53,12 +53,15 @@ class Replayer {
   const Groups& groups() const { return cluster_.groups(); }
   const FaultLimits& limits() const { return limits_; }
   uint64_t work() const { return work_; }  // in steps, of all replays
+  uint64_t replays() const { return replays_; }
 
  private:
   void play(StepList& steps, Fallback fallback, Timetable* timetable);
   bool take(Step& step, Fallback fallback);
   Step exact_step(StepList& steps, size_t from);
   bool choose_enabled(Step& step) const;
+  bool choose_due(Step& step);
+  bool choose_due_message(Step& step) const;
   bool deliver(Step& step, Fallback fallback);
   bool fire(Step& step, Fallback fallback);
   std::optional<Time> moment(const Step& step, Time earliest);
@@ -80,7 +83,9 @@ class Replayer {
   bool blocked_ = false;  // the latest step has to wait for an exact timer
   uint32_t next_id_ = 0;
   StepList taken_;
+  Time abandoned_before_;  // `due` steps pass over messages that could have arrived before this
   uint64_t work_ = 0;
+  uint64_t replays_ = 0;
 };
 
 // Returns the spec of the timed run.

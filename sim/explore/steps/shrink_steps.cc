@@ -1,11 +1,15 @@
 #include "sim/explore/steps/shrink_steps.h"
 
 #include <algorithm>
+#include <set>
 
 #include "sim/base/error.h"
+#include "sim/explore/shrink/single_group.h"
 #include "sim/explore/steps/minimiser.h"
 #include "sim/explore/steps/quiet_scenario.h"
+#include "sim/explore/steps/random_schedule.h"
 #include "sim/explore/steps/smaller_cluster.h"
+#include "sim/explore/steps/smaller_settings.h"
 #include "sim/scenario/prepared_run.h"
 
 namespace ordain::stepwise {
@@ -20,6 +24,12 @@ bool is_same_schedule(const StepList& a, const StepList& b) {
            x.cause == y.cause && x.timer == y.timer;
   });
 }
+
+// A part of the search ends when the work in all reaches either limit.
+struct Allowance {
+  uint64_t eighths = 0;  // of the budget
+  uint64_t work = ~uint64_t{0};
+};
 
 class StepShrinker {
  public:
@@ -43,20 +53,32 @@ class StepShrinker {
       recording_.steps.resize(recording_.before_healing);
       shrink_as(true);
     }
-    out_.work = work();
+    retire(candidate_);
+    retire(replayer_);
     return std::move(out_);
   }
 
  private:
-  uint64_t work() const { return out_.work + (replayer_ ? replayer_->work() : 0); }
+  uint64_t work() const {
+    return out_.work + (replayer_ ? replayer_->work() : 0) + (candidate_ ? candidate_->work() : 0);
+  }
 
-  bool is_over(uint64_t budget) {
+  void retire(std::unique_ptr<Replayer>& replayer) {
+    if (!replayer) return;
+    out_.work += replayer->work();
+    out_.replays += replayer->replays();
+    replayer.reset();
+  }
+
+  // Returns whether the allowance is used up, or the caller wants to stop.
+  bool is_over(Allowance allowance) {
     constexpr uint64_t kBetweenQuestions = 2'000;  // steps
-    if (work() >= next_question_ && !stopped_) {
+    if ((work() >= next_question_ || task_.replays) && !stopped_) {
       next_question_ = work() + kBetweenQuestions;
       stopped_ = task_.stop && task_.stop();
     }
-    return stopped_ || work() >= budget;
+    if (task_.replays && out_.replays + replayer_->replays() >= *task_.replays) return true;
+    return stopped_ || work() >= std::min(task_.budget / 8 * allowance.eighths, allowance.work);
   }
 
   std::unique_ptr<Replayer> replayer_for(const Scenario& quiet,
@@ -68,93 +90,192 @@ class StepShrinker {
     return std::make_unique<Replayer>(std::move(setting));
   }
 
-  void use(Scenario quiet, std::unique_ptr<Replayer> replayer, StepList steps) {
-    out_.work = work();
-    quiet_ = std::move(quiet);
-    replayer_ = std::move(replayer);
-    steps_ = std::move(steps);
-  }
-
   // Returns whether the recorded steps reproduce the failure in this way.
   bool shrink_as(bool heals) {
-    const Scenario quiet = quiet_scenario(failing_, recording_, heals, registry_);
-    use(quiet, replayer_for(quiet, link_rules(original_, failing_, recording_, registry_)),
-        recording_.steps);
+    retire(replayer_);
+    quiet_ = quiet_scenario(failing_, recording_, heals, registry_);
+    replayer_ = replayer_for(quiet_, link_rules(original_, failing_, recording_, registry_));
+    steps_ = recording_.steps;
     if (has_free_crashes(original_)) {
       for (Step& step : steps_) step.awaits = nullptr;
     }
-    if (!replayer_->fails(steps_, Fallback::none)) return false;
+    if (!reproduce()) return false;
     if (!heals && replayer_->is_about_time(steps_)) return true;
-    minimise();
+    if (task_.replays) {
+      out_.in_budget = minimiser(8).remove();
+    } else {
+      minimise();
+    }
     if (!replayer_->limits().is_recovery_known(steps_)) return true;
     Timetable timetable = replayer_->timetable(steps_);
     remove_idle_overrides(timetable);
     out_.scenario = timed_scenario(quiet_, timetable, replayer_->setting().spec);
+    // The steps after healing count for a safety violation, and groups keep their idle nodes.
+    out_.minimal = out_.in_budget && (task_.is_goal || !heals) &&
+                   (quiet_.groups.size() == 1 || involves_every_node(steps_, replayer_->size()));
     return true;
   }
 
-  // Returns a minimiser that may work until so many eighths of the budget are used.
-  Minimiser minimiser(uint64_t eighths) {
-    return {*replayer_, steps_, [this, eighths] { return is_over(task_.budget / 8 * eighths); }};
-  }
-
-  void minimise() {
-    constexpr uint64_t kPatienceShare = 20'000;
-    do {
-      do {
-        out_.minimal = minimiser(7).remove();
-      } while (use_smaller_cluster());
-      minimiser(6).walk(task_.budget / kPatienceShare);
-      out_.minimal = minimiser(7).remove();
-    } while (use_smaller_cluster());
-    minimiser(8).tidy();
-  }
-
-  bool use_smaller_cluster() {
-    if (is_over(task_.budget / 8 * 7)) return false;
-    for (const SmallerCluster& smaller : smaller_clusters(quiet_, replayer_->size(), steps_)) {
-      try {
-        if (try_cluster(smaller)) return true;
-      } catch (const InputError&) {
-        continue;  // the protocol, or a setting, needs those nodes
-      }
+  // Work takes another time than on a slow machine, so the steps may no longer fit together.
+  bool reproduce() {
+    constexpr uint64_t kSchedules = 16;
+    if (replayer_->fails(steps_, Fallback::none)) return true;
+    if (task_.replays || quiet_.liveness.on) return false;
+    const StepList model = std::move(steps_);
+    for (uint64_t i = 0; i < kSchedules && !is_over({1}); ++i) {
+      steps_ = random_schedule(model, replayer_->size(), i);
+      if (replayer_->fails(steps_, Fallback::newest)) return true;
     }
     return false;
   }
 
-  bool try_cluster(const SmallerCluster& smaller) {
+  Minimiser minimiser(uint64_t eighths) {
+    return {*replayer_, steps_, [this, eighths] { return is_over({eighths}); }};
+  }
+
+  // A list that is slow to shrink may gain much more from a smaller scenario. If it stays long,
+  // half of the budget is left for another run that the caller may find.
+  void minimise() {
+    constexpr uint64_t kStallShare = 20'000;
+    constexpr size_t kLong = 300;
+    is_rough_ = !minimiser(1).remove();
+    if (is_rough_) {
+      use_smaller_scenarios();
+      if (steps_.size() > kLong) is_rough_ = !minimiser(4).remove();
+      if (steps_.size() > kLong && is_rough_) return;
+      removes_steps();
+    }
+    do {
+      do {
+        use_smaller_scenarios();
+      } while (removes_steps());
+      minimiser(6).walk(task_.budget / kStallShare);
+      removes_steps();
+    } while (use_smaller_scenario(0, {7}));
+    minimiser(8).tidy();
+    out_.in_budget = minimiser(8).remove();  // tidying may have made another step redundant
+  }
+
+  bool removes_steps() {
+    const size_t before = steps_.size();
+    is_rough_ = !minimiser(7).remove();
+    return steps_.size() < before;
+  }
+
+  void use_smaller_scenarios() {
+    constexpr uint64_t kFewSchedules = 16, kManySchedules = 160;
+    for (bool gained = true; gained;) {
+      const uint64_t last = work() + task_.budget / (is_rough_ ? 16 : 8);
+      gained = use_smaller_scenario(0, {7, last}) ||
+               use_smaller_scenario(kFewSchedules, {4, last}) ||
+               use_smaller_scenario(kManySchedules, {4, last});
+    }
+  }
+
+  // Moves to a scenario with smaller settings or fewer nodes that fails in no more steps. Each is
+  // tried with so many random schedules, or with the steps as they are.
+  bool use_smaller_scenario(uint64_t schedules, Allowance allowance) {
+    constexpr size_t kReadable = 20;
+    if (is_over(allowance) || (schedules > 0 && steps_.size() - 1 <= kReadable)) return false;
+    std::vector<SmallerCluster> all =
+        smaller_clusters(quiet_, replayer_->groups(), replayer_->size(), steps_);
+    std::erase_if(all, [&](const SmallerCluster& smaller) { return !allows_nodes(smaller); });
+    std::vector<NodeId> same(replayer_->size());
+    for (uint32_t i = 0; i < same.size(); ++i) same[i] = NodeId(i);
+    for (SmallerSetting& setting : smaller_settings(quiet_, registry_)) {
+      all.push_back({std::move(setting.tree), {same}, setting.less_work ? "" : setting.pointer});
+    }
+    return std::any_of(all.begin(), all.end(), [&](const SmallerCluster& smaller) {
+      if (is_over(allowance) || irrelevant_.contains(smaller.optional_change)) return false;
+      try {
+        return try_scenario(smaller, schedules, allowance);
+      } catch (const InputError&) {
+        return false;  // the protocol, or another setting, needs what has gone
+      }
+    });
+  }
+
+  // Returns the node's group in `failing_`.
+  uint16_t group_of(NodeId node) const {
+    return quiet_.groups.size() > 1 ? replayer_->groups().of(node) : group_;
+  }
+
+  // The envelope knows the failing scenario, so it is asked about that with the new cluster.
+  bool allows_nodes(const SmallerCluster& smaller) const {
+    if (smaller.kept.front().size() == replayer_->size()) return true;
     Value settings = failing_.tree;
+    if (settings.find("groups") != nullptr) {
+      const std::string& name = failing_.nodes[group_of(smaller.kept.front().front())].name;
+      settings = shrinking::group_alone(std::move(settings), name, failing_.nodes);
+    }
     for (const char* key : {"faults", "overrides", "clocks"}) settings.erase(key);
     for (const char* key : {"nodes", "clients"}) {
       const Value* value = smaller.tree.find(key);
       value != nullptr ? static_cast<void>(settings.set(key, *value)) : settings.erase(key);
     }
-    if (smaller.kept.front().size() < replayer_->size() && !task_.allows(settings)) return false;
+    if (!quiet_.liveness.on) settings.set("liveness", Value::boolean(false));
+    return task_.allows(settings);
+  }
+
+  bool try_scenario(const SmallerCluster& smaller, uint64_t schedules, Allowance allowance) {
+    constexpr uint64_t kWorkOfLoading = 500, kMostFailures = 3;
+    retire(candidate_);
+    out_.work += kWorkOfLoading;
     Scenario quiet = read_scenario(smaller.tree, failing_.source, registry_);
-    std::unique_ptr<Replayer> replayer = replayer_for(quiet, {});
-    for (const std::vector<NodeId>& kept : smaller.kept) {
-      if (kept.size() != replayer->size()) break;
-      replayer->continue_from(*replayer_, kept);
-      StepList steps = steps_among(steps_, kept);
-      if (!replayer->fails(steps, Fallback::newest) || steps.size() > steps_.size()) continue;
-      use(std::move(quiet), std::move(replayer), std::move(steps));
+    candidate_ = replayer_for(quiet, {});
+    if (smaller.kept.front().size() != candidate_->size()) return false;
+    // A rough list loses a few steps under any setting.
+    const size_t gain = smaller.optional_change.empty() ? 0 : is_rough_ ? steps_.size() / 4 : 1;
+    const uint64_t tries = schedules > 0 ? schedules : smaller.kept.size();
+    for (uint64_t i = 0, failures = 0; i < tries && failures < kMostFailures; ++i) {
+      if (is_over(allowance)) break;
+      const std::vector<NodeId>& kept = smaller.kept[i % smaller.kept.size()];
+      candidate_->continue_from(*replayer_, kept);
+      StepList steps = steps_among(steps_, kept, candidate_->groups());
+      if (schedules > 0) {
+        steps = random_schedule(steps, candidate_->size(), i == 0 ? 0 : ++schedules_);
+      }
+      if (!candidate_->fails(steps, Fallback::newest)) continue;
+      ++failures;
+      if (!shorten(steps, steps_.size() - gain, allowance)) {
+        const bool same = schedules == 0 && steps.size() == steps_.size();
+        if (same && gain > 0 && !is_rough_) irrelevant_.insert(smaller.optional_change);
+        continue;
+      }
+      group_ = group_of(kept.front());
+      retire(replayer_);
+      replayer_ = std::move(candidate_);
+      quiet_ = std::move(quiet);
+      steps_ = std::move(steps);
       return true;
     }
-    out_.work += replayer->work();
     return false;
+  }
+
+  // Removes steps of a list that fails on the candidate, and returns whether it gets short enough.
+  // It gives up soon on a list that is no longer than the best, and so has little to spare.
+  bool shorten(StepList& steps, size_t longest, Allowance allowance) {
+    constexpr uint64_t kReplays = 60;
+    const bool is_close = steps.size() <= steps_.size();
+    const uint64_t last = candidate_->replays() + kReplays;
+    Minimiser(*candidate_, steps, [&] {
+      return steps.size() <= longest || (is_close && candidate_->replays() >= last) ||
+             is_over(allowance);
+    }).remove();
+    return steps.size() <= longest;
   }
 
   // Removes each override without which the timed run takes the same steps and still fails.
   void remove_idle_overrides(Timetable& timetable) {
     constexpr size_t kMostTried = 200;
     const ReplaySetting& setting = replayer_->setting();
-    if (timetable.overrides.size() > kMostTried) return;
+    if (timetable.overrides.size() > kMostTried || task_.replays) return;
     const auto schedule = [&](const RunSpec& spec) {
       return record_steps(spec, setting.seed, Until::healing, recording_.steps.size()).steps;
     };
     const StepList wanted = schedule(with_timetable(setting.spec, timetable));
     for (const auto& [site, value] : Overrides(timetable.overrides)) {
-      if (is_over(task_.budget)) return;
+      if (is_over({8})) return;
       timetable.overrides.erase(site);
       const RunSpec spec = with_timetable(setting.spec, timetable);
       bool idle = is_same_schedule(schedule(spec), wanted);
@@ -174,8 +295,13 @@ class StepShrinker {
   const StepTask& task_;
   Recording recording_;
   Scenario quiet_;
-  std::unique_ptr<Replayer> replayer_;  // of quiet_
+  std::unique_ptr<Replayer> replayer_;   // of quiet_
+  std::unique_ptr<Replayer> candidate_;  // of the smaller scenario that is being tried
+  uint64_t schedules_ = 0;               // random ones so far
+  uint16_t group_ = 0;                   // of `failing_`, once quiet_ has no other
+  std::set<std::string> irrelevant_;     // settings with whose change the steps were the same
   StepList steps_;
+  bool is_rough_ = false;  // the latest removal of steps did not come to its end
   StepResult out_;
   uint64_t next_question_ = 0;
   bool stopped_ = false;
@@ -189,7 +315,7 @@ bool may_shrink_steps(const Scenario& scenario, const Registry& registry,
     const Protocol& protocol = *registry.find(group.protocol);
     const Tolerance tolerance = tolerance_of(protocol, group.plan);
     const bool synchronous = protocol.assumes_synchrony && protocol.assumes_synchrony(group.plan);
-    if (synchronous || protocol.runs_programs || !tolerance.long_delays || !tolerance.pauses) {
+    if (synchronous || !tolerance.long_delays || !tolerance.pauses) {
       return false;
     }
   }

@@ -1,6 +1,7 @@
 // Shrinks a failing run by its steps instead of its scenario. The run is recorded (recording.h),
-// steps are removed and rearranged (minimiser.h), and the rest is written as an ordinary scenario
-// whose overrides put each step at its moment (timetable.h).
+// steps are removed and rearranged (minimiser.h), also on smaller clusters and with lower settings,
+// and the rest is written as an ordinary scenario whose overrides put each step at its moment
+// (timetable.h).
 //
 // That delays messages and timers at will. It is sound only for a protocol that is safe under any
 // timing, and for a property that does not measure time.
@@ -20,12 +21,16 @@ struct StepTask {
   std::function<bool()> stop;  // asked between replays
   // Whether the original allows the settings of this scenario, which has fewer nodes.
   std::function<bool(const Value& tree)> allows;
+  // For costly replays: their greatest number. Steps are then only removed.
+  std::optional<uint64_t> replays{};
 };
 
 struct StepResult {
   std::optional<Value> scenario;  // none: the method does not apply, or does not reproduce the run
   uint64_t work = 0;              // steps replayed
-  bool minimal = false;           // no single step can be removed
+  uint64_t replays = 0;
+  bool in_budget = false;  // the removal of steps came to its end
+  bool minimal = false;    // no single step can be removed, and no idle group is left
 };
 
 // Whether the scenario's protocols and the property declare nothing that rules the method out.

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/explore/shrink/single_group.h"
+
 namespace ordain::stepwise {
 namespace {
 
@@ -11,6 +13,21 @@ std::vector<NodeId> nodes_except(uint32_t nodes, NodeId one, NodeId other) {
     if (node != one && node != other) out.push_back(node);
   }
   return out;
+}
+
+bool takes_part(NodeId node, const StepList& steps) {
+  return std::any_of(steps.begin() + 1, steps.end(),
+                     [&](const Step& step) { return step.node == node || step.from == node; });
+}
+
+void add_single_groups(const Scenario& quiet, const Groups& groups, uint32_t nodes,
+                       std::vector<SmallerCluster>& out) {
+  if (groups[groups.size() - 1].parties > 0) return;
+  for (uint16_t group = 0; group < groups.size(); ++group) {
+    std::vector<NodeId> kept = nodes_except(nodes, kNoNode, kNoNode);
+    std::erase_if(kept, [&](NodeId node) { return groups.of(node) != group; });
+    out.push_back({shrinking::group_alone(quiet.tree, groups[group].name, groups), {kept}});
+  }
 }
 
 void add_fewer_servers(const Scenario& quiet, uint32_t nodes, std::vector<SmallerCluster>& out) {
@@ -37,11 +54,7 @@ void add_fewer_clients(const Scenario& quiet, uint32_t nodes, const StepList& st
   const uint32_t first = quiet.group().plan.servers, clients = quiet.group().plan.clients;
   if (quiet.tree.find("clients") == nullptr) return;
   std::vector<NodeId> all = nodes_except(nodes, kNoNode, kNoNode);
-  const auto is_active = [&](NodeId client) {
-    return std::any_of(steps.begin(), steps.end(), [&](const Step& step) {
-      return step.node == client || step.from == client;
-    });
-  };
+  const auto is_active = [&](NodeId client) { return takes_part(client, steps); };
   const auto begin = all.begin() + first;
   const auto active =
       static_cast<uint32_t>(std::stable_partition(begin, begin + clients, is_active) - begin);
@@ -60,13 +73,14 @@ void add_fewer_clients(const Scenario& quiet, uint32_t nodes, const StepList& st
 
 }  // namespace
 
-std::vector<SmallerCluster> smaller_clusters(const Scenario& quiet, uint32_t nodes,
-                                             const StepList& steps) {
+std::vector<SmallerCluster> smaller_clusters(const Scenario& quiet, const Groups& groups,
+                                             uint32_t nodes, const StepList& steps) {
   std::vector<SmallerCluster> out;
-  if (quiet.tree.find("groups") != nullptr) return out;
   if (!quiet.clocks.nodes.empty()) {
     out.push_back({quiet.tree, {nodes_except(nodes, kNoNode, kNoNode)}});
     out.back().tree.erase("clocks");
+  } else if (quiet.tree.find("groups") != nullptr) {
+    add_single_groups(quiet, groups, nodes, out);
   } else if (quiet.network.links.empty()) {
     add_fewer_servers(quiet, nodes, out);
     add_fewer_clients(quiet, nodes, steps, out);
@@ -74,7 +88,7 @@ std::vector<SmallerCluster> smaller_clusters(const Scenario& quiet, uint32_t nod
   return out;
 }
 
-StepList steps_among(const StepList& steps, const std::vector<NodeId>& kept) {
+StepList steps_among(const StepList& steps, const std::vector<NodeId>& kept, const Groups& groups) {
   const auto renumber = [&](uint32_t& number) {
     const auto found = std::find(kept.begin(), kept.end(), NodeId(number));
     number = static_cast<uint32_t>(found - kept.begin());
@@ -90,9 +104,15 @@ StepList steps_among(const StepList& steps, const std::vector<NodeId>& kept) {
     Step step = steps[i];
     const bool stays =
         renumber(step.node.value) && (!step.from.valid() || renumber(step.from.value));
+    if (groups.size() == 1) step.channel = 0;
     if (stays) out.push_back(std::move(step));
   }
   return out;
+}
+
+bool involves_every_node(const StepList& steps, uint32_t nodes) {
+  const std::vector<NodeId> all = nodes_except(nodes, kNoNode, kNoNode);
+  return std::all_of(all.begin(), all.end(), [&](NodeId node) { return takes_part(node, steps); });
 }
 
 }  // namespace ordain::stepwise

@@ -43,11 +43,13 @@ inline StepPick& next_pick(StepPicks& made, const Site& site, NodeId node) {
 
 struct Step {
   // A replay replaces `any` by the event number `key` of those that are enabled at the node, and
-  // `any_timer` likewise by a timer.
+  // `any_timer` likewise by a timer. It replaces `due` by what a punctual run does next, while the
+  // messages of node `from`, if that is valid, wait. Its `key` has the flags below.
   enum class Kind : uint8_t {
     start,
     any,
     any_timer,
+    due,
     deliver,
     timer,
     write,
@@ -56,6 +58,9 @@ struct Step {
     wipe,
     clock
   };
+
+  static constexpr uint64_t kIsolates = 1;  // the messages to `from` wait too
+  static constexpr uint64_t kAbandons = 2;  // later `due` steps pass over what is overdue by now
 
   Kind kind = Kind::start;
   uint8_t timer = 0;

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <cstdio>
 #include <optional>
+#include <set>
 
 #include "protocols/builtin.h"
+#include "sim/base/text.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_pool.h"
 #include "sim/explore/shrink/shrink.h"
@@ -58,6 +60,8 @@ Shrunk shrink_longest(const Row& row, const Plan& plan) {
   ShrinkOptions options;
   options.max_replays = plan.replays;
   options.time = seconds(3600);  // the budgets are in replays and steps
+  std::set<std::string> helped;
+  options.progress = [&](const ShrinkProgress& now) { helped.insert(now.pass); };
   const double before = cpu_seconds();
   const ShrinkOutcome outcome = shrink(failing, hidden, options);
   const auto cpu_ms = static_cast<uint64_t>((cpu_seconds() - before) * 1000);
@@ -77,6 +81,7 @@ Shrunk shrink_longest(const Row& row, const Plan& plan) {
                      std::to_string(outcome.replays) + " replays, " +
                      std::to_string(outcome.steps_replayed) + " steps replayed, " +
                      std::to_string(cpu_ms) + " ms";
+  if (!helped.empty()) text += " (" + join({helped.begin(), helped.end()}, ", ") + ")";
   if (!replays) text += "; it does not replay";
   if (!passes) text += "; it does not pass without the mutant:\n" + file;
   return {text, replays && passes, outcome.by_steps, outcome.shrunk.steps, cpu_ms};

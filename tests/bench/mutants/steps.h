@@ -12,7 +12,8 @@ namespace ordain::bench {
 
 inline constexpr uint64_t kEveryMutant = uint64_t{1} << 32;  // Plan::hidden for `--hidden all`
 
-// Prints each result and the totals. Returns whether the totals meet their goals.
+// Prints each result with the passes that improved it, and the totals. Returns whether the totals
+// meet their goals.
 bool judge_steps(const std::vector<Row>& rows, const Plan& plan);
 
 }  // namespace ordain::bench

@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "tests/unit/shrink/toy.h"
 
 namespace ordain {
@@ -51,6 +53,35 @@ TEST(DropFaults, TakesOneReplayWhereNoneIsNeeded) {
   uint64_t replays = 0;
   EXPECT_TRUE(faults_of(toy.after(drop_faults, &replays)).empty());
   EXPECT_EQ(replays, 1u);
+}
+
+TEST(HalvingPasses, MakeTheLargeCutsInFortyReplays) {
+  Toy toy(R"({"nodes": 5, "duration": "20s", "seed": 9, "network": {"loss": "5%"},
+              "clients": {"count": 1, "operations": 200}})",
+          [](const Value& tree) {
+            const Value* only = tree.at_pointer("/clients/only");
+            const bool has_operation =
+                number_at(tree, "/clients/operations", 0) > 0 &&
+                (only == nullptr || std::any_of(only->items.begin(), only->items.end(),
+                                                [](const Value& one) { return one.text == "37"; }));
+            return seed_of(tree) == 9 && has_operation && names(tree, "\"3s\"") &&
+                   number_at(tree, "/nodes", 0) >= 3;
+          });
+  Value& faults = toy.start.set("faults", Value::array());
+  for (int at = 1; at <= 8; ++at) {
+    faults.items.push_back(
+        read_json(R"({"crash": "n1", "at": ")" + std::to_string(at) + "s\"}", "fault"));
+  }
+  ShrinkOptions options;
+  options.max_replays = 40;
+  Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
+  run_halving_passes(search);
+  const Value& best = search.best();
+  EXPECT_EQ(best.find("network"), nullptr);
+  EXPECT_EQ(faults_of(best).size(), 1U);
+  EXPECT_EQ(number_at(best, "/nodes", 0), 3U);
+  ASSERT_NE(best.at_pointer("/clients/only"), nullptr);
+  EXPECT_EQ(best.at_pointer("/clients/only")->items.size(), 1U);
 }
 
 TEST(DropOverrides, GivesChoicesBackToTheGenerator) {

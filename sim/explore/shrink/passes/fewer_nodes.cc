@@ -36,6 +36,7 @@ std::vector<uint64_t> across_partition(const Value& tree, const Groups& nodes, u
 
 void fewer_nodes(Search& search) {
   constexpr uint64_t kOtherSeeds = 3;
+  constexpr uint64_t kSmall = 5;  // above it, half of the remaining difference is added
   const Value base = search.best();
   const uint64_t servers = number_at(base, "/nodes", 1);
   const uint64_t first = search.trial().nodes[0].naming.from_zero ? 0 : 1;
@@ -47,7 +48,7 @@ void fewer_nodes(Search& search) {
     smaller.set("nodes", count_value(kept.size()));
     for (Value& tree : with_seeds(smaller, kOtherSeeds)) candidates.push_back(std::move(tree));
   };
-  for (uint64_t n = 2; n < servers; ++n) {
+  for (uint64_t n = 2; n < servers; n = n < kSmall ? n + 1 : (n + servers + 1) / 2) {
     if (n <= across.size()) add({across.begin(), across.begin() + static_cast<ptrdiff_t>(n)});
     std::vector<uint64_t> kept(order.begin(), order.begin() + static_cast<ptrdiff_t>(n));
     add(kept);

@@ -14,6 +14,8 @@ Value asking(Value tree, const char* key, uint64_t number) {
   return with_member(std::move(tree), "clients", key, count_value(number));
 }
 
+}  // namespace
+
 void fewer_clients(Search& search) {
   const Value base = search.best();
   const uint64_t clients = number_at(base, "/clients/count", 1);
@@ -26,8 +28,6 @@ void fewer_clients(Search& search) {
   }
   search.first_of(candidates);
 }
-
-}  // namespace
 
 void fewer_operations(Search& search) {
   const Value base = search.best();

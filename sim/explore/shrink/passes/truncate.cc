@@ -26,4 +26,14 @@ void truncate(Search& search) {
   search.first_of(shorter);
 }
 
+void halve_duration(Search& search) {
+  while (search.trial().in_liveness) {
+    Value tree = search.best();
+    const int64_t half = duration_of(tree.find("duration")).value_or(seconds(10)).ns / 2 / ms * ms;
+    tree.set("duration", duration_value(Duration{half}));
+    if (half == 0 || !search.attempt(std::move(tree))) return;
+  }
+  truncate(search);
+}
+
 }  // namespace ordain::shrinking

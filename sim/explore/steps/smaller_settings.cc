@@ -1,0 +1,133 @@
+#include "sim/explore/steps/smaller_settings.h"
+
+#include <algorithm>
+#include <set>
+
+#include "sim/base/text.h"
+
+namespace ordain::stepwise {
+namespace {
+
+std::vector<Value> lower_numbers(uint64_t number) {
+  constexpr uint64_t kSmall = 6;
+  std::set<uint64_t> lower{1, 2, number / 16, number / 4, number / 2};
+  if (number <= kSmall) lower.insert(number - 1);
+  std::vector<Value> out;
+  for (const uint64_t one : lower) {
+    if (one > 0 && one < number) out.push_back(Value::number(std::to_string(one)));
+  }
+  return out;
+}
+
+// Returns the first element, the last one, both halves, and a short list without each element.
+template <class T>
+std::vector<std::vector<T>> shorter(const std::vector<T>& list) {
+  constexpr ptrdiff_t kShort = 6;
+  const auto size = std::ssize(list);
+  std::vector<std::vector<T>> out;
+  for (const ptrdiff_t kept : std::set<ptrdiff_t>{1, size / 2}) {
+    if (kept == 0 || kept >= size) continue;
+    out.emplace_back(list.begin(), list.begin() + kept);
+    out.emplace_back(list.end() - kept, list.end());
+  }
+  for (ptrdiff_t i = size; size > 2 && size <= kShort && i-- > 0;) {
+    std::vector<T>& rest = out.emplace_back(list);
+    rest.erase(rest.begin() + i);
+  }
+  return out;
+}
+
+std::vector<Value> reductions_of(const Value& value) {
+  if (value.is(Value::Kind::number)) return lower_numbers(parse_u64(value.text).value_or(0));
+  std::vector<Value> out;
+  if (!value.is(Value::Kind::array)) return out;
+  for (std::vector<Value>& items : shorter(value.items)) {
+    out.push_back(Value::array(std::move(items)));
+  }
+  return out;
+}
+
+const Value* default_at(const AnyTable* table, const std::string& pointer) {
+  const Field* field = nullptr;
+  for (const std::string& key : pointer_steps(pointer)) {
+    field = table == nullptr ? nullptr : table->find(key);
+    if (field == nullptr) return nullptr;
+    table = field->nested.get();
+  }
+  return field == nullptr ? nullptr : &field->fallback;
+}
+
+Value with_value_at(Value tree, const std::string& pointer, Value value) {
+  Value* place = &tree;
+  for (const std::string& key : pointer_steps(pointer)) {
+    if (!place->is(Value::Kind::object)) *place = Value::object();
+    place = place->find(key) != nullptr ? place->find(key) : &place->set(key, Value::object());
+  }
+  *place = std::move(value);
+  return tree;
+}
+
+// Returns the pointer of the object that describes the group. "shard12" may be in "shard".
+std::string pointer_of(const Scenario& scenario, const ScenarioGroup& group) {
+  const Value* groups = scenario.tree.find("groups");
+  for (std::string name = group.name; groups != nullptr && !name.empty(); name.pop_back()) {
+    if (groups->find(name) != nullptr) return "/groups" + pointer_step(name);
+  }
+  return "";
+}
+
+void add_lower_settings(const Scenario& quiet, const Protocol& protocol, const std::string& group,
+                        std::vector<SmallerSetting>& out) {
+  // A group without a configuration of its own may inherit one, which a new object would hide.
+  if (!group.empty() && quiet.tree.at_pointer(group + "/config") == nullptr) return;
+  for (const ShrinkableSetting& setting : protocol.shrinkable) {
+    const std::string pointer = group + "/config" + setting.pointer;
+    const Value* value = quiet.tree.at_pointer(pointer);
+    if (value == nullptr) value = default_at(protocol.config.get(), setting.pointer);
+    if (value == nullptr || (quiet.liveness.on && !setting.less_work)) continue;
+    const bool is_written = quiet.tree.at_pointer(pointer) != nullptr;
+    for (Value& lower : reductions_of(*value)) {
+      out.push_back({with_value_at(quiet.tree, pointer, std::move(lower)), pointer,
+                     setting.less_work && is_written});
+    }
+  }
+}
+
+// Only an input whose text is in the scenario can change.
+void add_shorter_inputs(const Value& tree, std::vector<SmallerSetting>& out) {
+  const Value* inputs = tree.find("inputs");
+  for (size_t i = 0; inputs != nullptr && i < inputs->keys.size(); ++i) {
+    const Value* text = inputs->items[i].find("text");
+    if (text == nullptr) continue;
+    std::vector<std::string> lines;
+    for (size_t begin = 0; begin < text->text.size(); begin += lines.back().size()) {
+      const size_t end = std::min(text->text.find('\n', begin), text->text.size() - 1);
+      lines.push_back(text->text.substr(begin, end + 1 - begin));
+    }
+    for (const std::vector<std::string>& kept : shorter(lines)) {
+      Value input = inputs->items[i];
+      input.files = nullptr;
+      input.set("text", Value::string(join(kept, "")));
+      const std::string pointer = "/inputs" + pointer_step(inputs->keys[i].name);
+      out.push_back({with_value_at(tree, pointer, std::move(input)), pointer});
+    }
+  }
+}
+
+}  // namespace
+
+std::vector<SmallerSetting> smaller_settings(const Scenario& quiet, const Registry& registry) {
+  std::vector<SmallerSetting> out;
+  std::set<std::string> described;
+  bool is_job = true;
+  for (const ScenarioGroup& group : quiet.groups) {
+    const Protocol& protocol = *registry.find(group.protocol);
+    const std::string pointer = pointer_of(quiet, group);
+    if (described.insert(pointer).second) add_lower_settings(quiet, protocol, pointer, out);
+    is_job = is_job && protocol.workloads.empty();
+  }
+  if (is_job) add_shorter_inputs(quiet.tree, out);
+  return out;
+}
+
+}  // namespace ordain::stepwise

@@ -1,0 +1,22 @@
+// Scenarios with the same nodes in which less has to happen before the failure: one of the
+// protocol's shrinkable settings is lower, or a job has less input.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/scenario/scenario.h"
+
+namespace ordain::stepwise {
+
+struct SmallerSetting {
+  Value tree;
+  std::string pointer;     // of what has changed
+  bool less_work = false;  // as in ShrinkableSetting; any other change must save a step
+};
+
+// Returns variants of `quiet`, for each setting the smallest first. If `quiet` checks liveness,
+// only settings that mean less work change.
+std::vector<SmallerSetting> smaller_settings(const Scenario& quiet, const Registry& registry);
+
+}  // namespace ordain::stepwise
