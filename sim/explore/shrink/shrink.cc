@@ -18,6 +18,7 @@ namespace {
 using namespace shrinking;
 
 constexpr uint64_t kNoLimit = ~uint64_t{0};
+constexpr uint64_t kShortResult = 20;  // a shorter result is not worth another attempt
 
 std::string what(const Violation& violation) {
   return violation.property + ", fingerprint " + hex64(violation.fingerprint);
@@ -170,7 +171,8 @@ std::optional<StepStage::Result> shrink_programs(StepStage& stage, shrinking::Se
   constexpr uint64_t kFewestReplays = 30, kReplaysToConfirm = 4;
   run_halving_passes(search);
   std::optional<StepStage::Result> stepped;
-  if (stage.applies() && search.replays() + kFewestReplays <= max_replays) {
+  if (stage.applies() && search.replays() + kFewestReplays <= max_replays &&
+      stage.count_steps(search.best()) > kShortResult) {
     stepped =
         stage.shrink(search.best(), search, max_replays - search.replays() - kReplaysToConfirm);
     search.charge(stage.limited_replays());
@@ -181,8 +183,7 @@ std::optional<StepStage::Result> shrink_programs(StepStage& stage, shrinking::Se
 
 std::optional<StepStage::Result> shrink_native(const Value& first, StepStage& stage,
                                                shrinking::Search& search, ShrinkOutcome& out) {
-  constexpr uint64_t kReadable = 20;  // steps; above that, the original run is tried as well
-  constexpr uint64_t kLong = 300;     // and above that, the passes get their turn
+  constexpr uint64_t kLong = 300;  // steps; above that, the passes get their turn
   std::optional<StepStage::Result> best;
   const auto shrink_steps_of = [&](const Value& tree) {
     std::optional<StepStage::Result> other = stage.shrink(tree, search);
@@ -194,7 +195,7 @@ std::optional<StepStage::Result> shrink_native(const Value& first, StepStage& st
   if (stage.applies()) {
     run_cluster_passes(search);
     shrink_steps_of(search.best());
-    const bool is_readable = best && best->trial.size.steps <= kReadable;
+    const bool is_readable = best && best->trial.size.steps <= kShortResult;
     if (search.improvements() > 0 && !is_readable && !is_long()) shrink_steps_of(first);
   }
   if (best && !is_long()) return best;
