@@ -1,7 +1,9 @@
 #include "sim/explore/steps/shrink_steps.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
+#include <utility>
 
 #include "sim/base/error.h"
 #include "sim/explore/shrink/single_group.h"
@@ -16,6 +18,7 @@ namespace ordain::stepwise {
 namespace {
 
 constexpr uint32_t kMostSteppedNodes = 100;  // a replay resets every link
+constexpr uint64_t kWorkOfLoading = 500;     // a scenario, in steps
 constexpr uint64_t kFewestReplays = 20;      // of the whole list, that the budget must allow
 
 bool is_same_schedule(const StepList& a, const StepList& b) {
@@ -152,6 +155,7 @@ class StepShrinker {
       minimiser(6).walk(task_.budget / kStallShare);
       removes_steps();
     } while (use_smaller_scenario(0, {7}));
+    restore_idle_settings();
     minimiser(8).tidy();
     out_.in_budget = minimiser(8).remove();  // tidying may have made another step redundant
   }
@@ -180,8 +184,7 @@ class StepShrinker {
     std::vector<SmallerCluster> all =
         smaller_clusters(quiet_, replayer_->groups(), replayer_->size(), steps_);
     std::erase_if(all, [&](const SmallerCluster& smaller) { return !allows_nodes(smaller); });
-    std::vector<NodeId> same(replayer_->size());
-    for (uint32_t i = 0; i < same.size(); ++i) same[i] = NodeId(i);
+    const std::vector<NodeId> same = all_nodes();
     for (SmallerSetting& setting : smaller_settings(quiet_, registry_)) {
       all.push_back({std::move(setting.tree), {same}, setting.less_work ? "" : setting.pointer});
     }
@@ -193,6 +196,25 @@ class StepShrinker {
         return false;  // the protocol, or another setting, needs what has gone
       }
     });
+  }
+
+  std::vector<NodeId> all_nodes() const {
+    std::vector<NodeId> out(replayer_->size());
+    for (uint32_t i = 0; i < out.size(); ++i) out[i] = NodeId(i);
+    return out;
+  }
+
+  // A change may have been credited with steps that could have gone anyway.
+  void restore_idle_settings() {
+    for (const auto& [pointer, earlier] : std::exchange(changed_, {})) {
+      try {
+        const SmallerCluster restored{with_setting_of(earlier, quiet_.tree, pointer),
+                                      {all_nodes()}};
+        try_scenario(restored, 0, {8, work() + kWorkOfLoading + 1});
+      } catch (const InputError&) {
+        continue;  // the setting names nodes that have gone
+      }
+    }
   }
 
   // Returns the node's group in `failing_`.
@@ -218,7 +240,7 @@ class StepShrinker {
   }
 
   bool try_scenario(const SmallerCluster& smaller, uint64_t schedules, Allowance allowance) {
-    constexpr uint64_t kWorkOfLoading = 500, kMostFailures = 3;
+    constexpr uint64_t kMostFailures = 3;
     retire(candidate_);
     out_.work += kWorkOfLoading;
     Scenario quiet = read_scenario(smaller.tree, failing_.source, registry_);
@@ -243,6 +265,8 @@ class StepShrinker {
         continue;
       }
       group_ = group_of(kept.front());
+      if (quiet.groups.size() < quiet_.groups.size()) changed_.clear();
+      if (!smaller.optional_change.empty()) changed_.emplace(smaller.optional_change, quiet_.tree);
       retire(replayer_);
       replayer_ = std::move(candidate_);
       quiet_ = std::move(quiet);
@@ -295,11 +319,12 @@ class StepShrinker {
   const StepTask& task_;
   Recording recording_;
   Scenario quiet_;
-  std::unique_ptr<Replayer> replayer_;   // of quiet_
-  std::unique_ptr<Replayer> candidate_;  // of the smaller scenario that is being tried
-  uint64_t schedules_ = 0;               // random ones so far
-  uint16_t group_ = 0;                   // of `failing_`, once quiet_ has no other
-  std::set<std::string> irrelevant_;     // settings with whose change the steps were the same
+  std::unique_ptr<Replayer> replayer_;    // of quiet_
+  std::unique_ptr<Replayer> candidate_;   // of the smaller scenario that is being tried
+  uint64_t schedules_ = 0;                // random ones so far
+  uint16_t group_ = 0;                    // of `failing_`, once quiet_ has no other
+  std::set<std::string> irrelevant_;      // settings with whose change the steps were the same
+  std::map<std::string, Value> changed_;  // settings, each with the scenario before its change
   StepList steps_;
   bool is_rough_ = false;  // the latest removal of steps did not come to its end
   StepResult out_;

@@ -130,4 +130,16 @@ std::vector<SmallerSetting> smaller_settings(const Scenario& quiet, const Regist
   return out;
 }
 
+Value with_setting_of(const Value& earlier, Value tree, const std::string& pointer) {
+  if (const Value* value = earlier.at_pointer(pointer)) {
+    return with_value_at(std::move(tree), pointer, *value);
+  }
+  const std::string parent = pointer.substr(0, pointer.rfind('/'));
+  if (tree.at_pointer(parent) == nullptr) return tree;
+  Value rest = *tree.at_pointer(parent);
+  rest.erase(pointer_steps(pointer).back());
+  if (rest.items.empty()) return with_setting_of(earlier, std::move(tree), parent);
+  return with_value_at(std::move(tree), parent, std::move(rest));
+}
+
 }  // namespace ordain::stepwise

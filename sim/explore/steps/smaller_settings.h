@@ -19,4 +19,7 @@ struct SmallerSetting {
 // only settings that mean less work change.
 std::vector<SmallerSetting> smaller_settings(const Scenario& quiet, const Registry& registry);
 
+// Returns `tree` with what `earlier` has at the pointer, which may be nothing.
+Value with_setting_of(const Value& earlier, Value tree, const std::string& pointer);
+
 }  // namespace ordain::stepwise
