@@ -23,3 +23,6 @@ membership_bug() {
 
 line 'the membership bug of 2015, in a median of at most 8,000 runs' membership_bug
 line 'the same scenario without the bug' "$ordain" fuzz "$scenario" --runs "$(share 40000)" --quiet
+[ "$part" = 1 ] || exit # the goals of what follows hold for all mutants together
+line 'nine in ten failures shrink to at most 40 steps' \
+  ./dev bench mutants --hidden all --jobs "$(nproc)"
