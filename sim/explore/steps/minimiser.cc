@@ -174,7 +174,8 @@ void Minimiser::edit(StepList& steps) {
     case 15: {
       steps.erase(place(i), place(std::min<size_t>(steps.size(), i + random(6))));
       const uint64_t count = 1 + random(4);
-      steps.insert(place(i), count, {.kind = Step::Kind::due})->key = Step::kAbandons;
+      const Step due{.kind = Step::Kind::due, .id = replayer_.new_id()};  // 0 is the start
+      steps.insert(place(i), count, due)->key = Step::kAbandons;
       return;
     }
     case 3:
