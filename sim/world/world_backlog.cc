@@ -6,18 +6,28 @@
 #include "sim/world/world.h"
 
 namespace ordain {
+namespace {
 
-// Returns the slots of the matching messages, in the order in which they are due.
-std::vector<uint32_t> World::messages_where(
-    const std::function<bool(const Pending&)>& wanted) const {
+// Returns the slots of the matching events, in the order in which they are due. The order of the
+// slots themselves must not influence a run: it changes with every event that was ever queued, even
+// with a fault that did nothing.
+std::vector<uint32_t> due_in_order(const PendingPool& pool, PendingKind kind,
+                                   const std::function<bool(const Pending&)>& wanted) {
   std::vector<uint32_t> slots;
-  for (uint32_t slot = 0; slot < pool_.size(); ++slot) {
-    if (pool_[slot].kind == PendingKind::message && wanted(pool_[slot])) slots.push_back(slot);
+  for (uint32_t slot = 0; slot < pool.size(); ++slot) {
+    if (pool[slot].kind == kind && wanted(pool[slot])) slots.push_back(slot);
   }
   std::sort(slots.begin(), slots.end(), [&](uint32_t a, uint32_t b) {
-    return std::pair(pool_[a].time, pool_[a].order) < std::pair(pool_[b].time, pool_[b].order);
+    return std::pair(pool[a].time, pool[a].order) < std::pair(pool[b].time, pool[b].order);
   });
   return slots;
+}
+
+}  // namespace
+
+std::vector<uint32_t> World::messages_where(
+    const std::function<bool(const Pending&)>& wanted) const {
+  return due_in_order(pool_, PendingKind::message, wanted);
 }
 
 // Takes the messages in flight on held links out of the queue. Doing so when the hold begins keeps
@@ -108,9 +118,9 @@ void World::hasten_disks() {
   for (DiskUnit& unit : disks_) {
     if (unit.faulted) unit.disk.clear_backlog(now_);
   }
-  for (uint32_t slot = 0; slot < pool_.size(); ++slot) {
+  const auto unfinished = [&](const Pending& write) { return write.time > now_; };
+  for (const uint32_t slot : due_in_order(pool_, PendingKind::disk_write, unfinished)) {
     const Pending& write = pool_[slot];
-    if (write.kind != PendingKind::disk_write || write.time <= now_) continue;
     DiskUnit& unit = *disk_of(write.node);
     const bool current = write.incarnation == population_.status(write.node).incarnation;
     if (!current || !(unit.faulted || unit.batch.stalled)) continue;

@@ -183,15 +183,18 @@ void World::apply_effects(NodeId node) {
     if (!is_write(effect.kind)) {
       if (records != 0 && !is_timer(effect.kind)) end_write();
       carry_out(node, effect, effects_);
-    } else if (effect.kind == EffectKind::flush) {
-      end_write();
     } else if (effect.urgent) {
       unit.unforced.push_back(std::move(effect));
     } else {
       for (Effect& earlier : unit.unforced) unit.disk.write_through(earlier);
-      records += unit.unforced.size() + 1;
+      records += unit.unforced.size();
       unit.unforced.clear();
-      unit.disk.write_through(effect);
+      if (effect.kind == EffectKind::flush) {
+        end_write();
+      } else {
+        unit.disk.write_through(effect);
+        ++records;
+      }
     }
   }
   end_write();

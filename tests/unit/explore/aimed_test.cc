@@ -121,5 +121,25 @@ TEST(Aimed, SavesRunsOfEveryKindOfFaultThatReplay) {
   }
 }
 
+// The second run lacks the aims that did not fire, and its choices are watched. Stalls leave
+// several writes unfinished at healing, which then end at the same moment.
+TEST(Aimed, EveryRunIsTheSameWithoutTheStrategy) {
+  for (const char* name : {"raft/swarm.json", "raft/swarm_all.json", "paxos/swarm_cas.json",
+                           "multi_paxos/swarm_reconfiguration.json", "two_phase_commit/swarm.json",
+                           "sharded_store/swarm.json"}) {
+    const std::string path = test::source_dir() + "/scenarios/" + name;
+    const Scenario scenario =
+        load_scenario(test::read_text(path), path, builtin_registry(),
+                      {"/duration=800ms", R"(/swarm/stall=["20%", "40%"])", "/disk/stall=30%"});
+    Aimed strategy;
+    for (uint64_t seed = 1; seed <= 20; ++seed) {
+      const RunSummary summary =
+          run_one({scenario, builtin_registry(), strategy, kVerifyEach - 1, seed});
+      strategy.learn(summary.learned);
+      EXPECT_TRUE(summary.verified) << name << ", seed " << seed << ": " << summary.divergence;
+    }
+  }
+}
+
 }  // namespace
 }  // namespace ordain

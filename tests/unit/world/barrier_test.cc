@@ -132,6 +132,8 @@ TEST(Barrier, WritingThroughIsLikeQueueing) {
     ctx.send(n1, Poke{1});
     ctx.fact(Noted{5});
     ctx.truncate_before(Area::log, 2);
+    ctx.append_unforced(Area::log, 3, Poke{4});
+    ctx.flush();  // forces it
   };
   lab.script.start = [write](Puppet&, Ctx& ctx) {
     if (ctx.self() == n0) write(ctx);
@@ -149,7 +151,7 @@ TEST(Barrier, WritingThroughIsLikeQueueing) {
 
   std::vector<uint64_t> records;
   for (const TraceEvent& event : events_of(through, EventKind::write)) records.push_back(event.b);
-  EXPECT_EQ(records, (Numbers{2, 1, 2, 1, 1, 1}));
+  EXPECT_EQ(records, (Numbers{2, 1, 2, 2, 1, 1}));
   EXPECT_EQ(through.final_digest(), queued.final_digest());
 }
 
