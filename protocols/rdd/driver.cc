@@ -90,6 +90,7 @@ void Driver::on(const ExecutorReport& report, NodeId from, Ctx& ctx) {
       seat.kept.push_back(kept);
   }
   if (back && !seat.kept.empty()) replan();  // less has to be made again than it seemed
+  moved |= restores_checkpoint(seat);
   for (const TaskResult& result : report.results) take(result, from, ctx);
   for (const NodeId holder : report.unreachable) note_unreachable(from, holder);
   if (!report.results.empty() || back) go_on(from, ctx);

@@ -159,6 +159,7 @@ struct Driver {
   // --- planning.cc: what can run
   void start_jobs(Ctx& ctx);
   void replan();
+  bool restores_checkpoint(const Seat& seat) const;
   void plan(Ctx& ctx);
   void plan_job(uint32_t action, Directory& now, std::set<uint32_t>& seen, const Config& config);
   std::set<uint32_t> want(uint32_t action, uint32_t stage, Directory& now, std::set<uint32_t>& seen,

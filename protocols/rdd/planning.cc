@@ -46,6 +46,16 @@ void Driver::replan() {
   backlog.stages.clear();
 }
 
+// Whether the executor has a partition that the last plan found nowhere, and that has no lineage to
+// compute it from. A failed fetch removes a partition from the plan even if its holder is alive.
+bool Driver::restores_checkpoint(const Seat& seat) const {
+  if (cut.empty() || !directory.is<Directory>()) return false;
+  return std::any_of(seat.kept.begin(), seat.kept.end(), [&](const KeptBlock& kept) {
+    return kept.id.kind == BlockKind::kept && cut.count(kept.id.of) > 0 &&
+           directory.as<Directory>().kept.count({kept.id.of, kept.id.partition}) == 0;
+  });
+}
+
 void Driver::plan(Ctx& ctx) {
   moved = false;
   ready.clear();
