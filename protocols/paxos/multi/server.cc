@@ -73,6 +73,9 @@ void Server::on_start(Ctx& ctx) {
   }
   // It may have given a lease that it has forgotten: it keeps the longest one.
   if (recovered && config.leases()) give_lease(kNoNode, ctx);
+  // The only server has nobody to ask, and tolerates no lost disk. Its disk is empty because it
+  // crashed before its first write, so it has promised nothing.
+  if (lost && loss == Loss::empty_disk && ctx.servers() == 1) lost = false;
   if (lost) {
     ctx.fact(DiskLost{loss});
     lost = !config.broken(Mutant::empty_disk_rejoins);

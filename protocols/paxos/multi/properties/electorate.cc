@@ -5,14 +5,16 @@
 namespace ordain::multi_paxos {
 
 bool Electorate::can_decide(const std::vector<NodeId>& servers) const {
-  NodeBits voters;
+  NodeBits voters, present;
   uint64_t executed = 0;
   for (NodeId server : servers) {
     if (server.value >= setting_.servers) continue;  // a client
-    if (!lost_.has(server)) voters.add(server);
+    present.add(server);
+    if (!lost_.has(server) && !may_be_empty_.has(server)) voters.add(server);
     if (server.value < executed_.values().size())
       executed = std::max(executed, executed_.values()[server.value]);
   }
+  if (present.count() == setting_.servers) return true;
   for (size_t i = configurations_.in_force(executed + 1); i < configurations_.count(); ++i) {
     if (!has_majority(voters, configurations_.members(i))) return false;
   }

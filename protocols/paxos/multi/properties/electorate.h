@@ -28,10 +28,13 @@ class Electorate {
   void on(const Rejoined&, NodeId server) { lost_.remove(server); }
   // It will have executed no more than its snapshot when it is back.
   void on_crash(NodeId server) { executed_[server] = snapshot_[server]; }
+  // A server that crashed before its first write may find its disk empty when it restarts.
+  void on_early_crash(NodeId server) { may_be_empty_.add(server); }
+  void on_restart(NodeId server) { may_be_empty_.remove(server); }
 
   // Whether these servers can decide on every slot from here on: they have a majority of each
   // configuration that is in force behind what the furthest of them has executed, is to come into
-  // force, or is scheduled.
+  // force, or is scheduled. All servers together can rebuild any lost disk (rebuild.cc).
   bool can_decide(const std::vector<NodeId>& servers) const;
 
  private:
@@ -39,7 +42,7 @@ class Electorate {
   Configurations configurations_;
   ByNode<uint64_t> executed_;  // up to this slot
   ByNode<uint64_t> snapshot_;  // on the disk
-  NodeBits lost_;
+  NodeBits lost_, may_be_empty_;
 };
 
 }  // namespace ordain::multi_paxos

@@ -5,6 +5,9 @@ namespace ordain::multi_paxos {
 void LeaderElectedInCore::on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, Report&) {
   servers_[node].leads = {};
   if (what == Lifecycle::crashed) electorate_.on_crash(node);
+  if (node.value >= kMaxServers) return;  // a client
+  if (what == Lifecycle::restarted) electorate_.on_restart(node);
+  if (what == Lifecycle::crashed && !has_written_.has(node)) electorate_.on_early_crash(node);
 }
 
 std::string LeaderElectedInCore::pending() const {

@@ -21,9 +21,11 @@ class LeaderElectedInCore
   template <class F>  // one of those that tell who may vote
   void on(const F& fact, const FactEvent& at, Report&) {
     electorate_.on(fact, at.node);
+    has_written_.add(at.node);
   }
   void on(const Promised& promised, const FactEvent& at, Report&) {
     servers_[at.node].reached = promised.ballot;
+    has_written_.add(at.node);
   }
   void on(const Elected& elected, const FactEvent& at, Report&) {
     servers_[at.node].leads = elected.ballot;
@@ -42,6 +44,7 @@ class LeaderElectedInCore
  private:
   kv::CoreLeaders<paxos::Ballot> servers_;
   Electorate electorate_;
+  NodeBits has_written_;  // a fact waits for the server's first write
 };
 
 class CoreConverges
