@@ -51,6 +51,7 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
   const std::string saved_in = campaign.report.empty() ? campaign.resume : campaign.report;
   const uint64_t total = campaign.runs * scenarios.size() / campaign.shard.of;
   campaign.saved_text = [&](const Value& tree) { return portable_text(tree, saved_in); };
+  campaign.peer_report = peer_report_of(campaign.report);
   campaign.stop = [&] { return options.control.stopped(); };
   campaign.progress = [&](const CampaignProgress& at) {
     options.control.report({"runs", at.runs, total, count(at.failures, "distinct failure")});

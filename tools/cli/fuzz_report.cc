@@ -53,10 +53,19 @@ bool missed_its_violation(const ScenarioOutcome& outcome) {
          outcome.failures.empty();
 }
 
+// A run counts only the probes that its configuration allows, so the others have no count at all.
 std::string reach_text(const ScenarioOutcome& outcome) {
+  std::vector<std::string> ruled_out;
+  for (const std::string& name : outcome.unreached) {
+    if (outcome.runs > 0 && !outcome.probes.contains(name)) ruled_out.push_back(name);
+  }
   const std::string missed = "required, but not reached: " + join(outcome.unreached, ", ");
+  if (outcome.reach_missed && !ruled_out.empty()) {
+    return missed + "; the settings of every run ruled out " + join(ruled_out, ", ") +
+           ": change the settings or edit /reach";
+  }
   if (outcome.reach_missed) {
-    return missed + "; try more runs, add the faults or settings that they need, or edit /reach";
+    return missed + "; try more runs, add the faults that they need, or edit /reach";
   }
   if (!outcome.as_expected) return missed;
   return missed + "; a campaign of " + std::to_string(kRunsToReach) +

@@ -123,6 +123,21 @@ std::string report_in_folder(const std::string& folder, const Shard& shard) {
   return (fs::path(folder) / name).string();
 }
 
+std::string peer_report_of(const std::string& report) {
+  const fs::path path(report);
+  const auto own = numbers_in_name(path.filename().string(), "shard-", "-of-");
+  std::error_code none;
+  if (!own || fs::exists(path, none)) return "";
+  const fs::path folder = fs::absolute(path).parent_path();
+  for (const std::string& name : names_in_report_folder(folder)) {
+    const auto other = numbers_in_name(name, "shard-", "-of-");
+    if (other && other->second == own->second && fs::is_regular_file(folder / name, none)) {
+      return (folder / name).string();
+    }
+  }
+  return "";
+}
+
 std::set<uint64_t> shard_counts_in(const std::string& folder) {
   std::set<uint64_t> out;
   for (const std::string& name : names_in_report_folder(folder)) {

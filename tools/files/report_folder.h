@@ -14,6 +14,10 @@ namespace ordain {
 // Creates the folder and returns the path of the shard's report in it. Throws InputError.
 std::string report_in_folder(const std::string& folder, const Shard& shard);
 
+// If `report` is a shard's report in a folder and does not exist yet, returns that of another shard
+// of as many. Otherwise returns "".
+std::string peer_report_of(const std::string& report);
+
 // Returns the numbers of shards of the campaigns that have reports in the folder.
 std::set<uint64_t> shard_counts_in(const std::string& folder);
 

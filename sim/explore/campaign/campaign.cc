@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <filesystem>
 #include <set>
 #include <sstream>
 
@@ -92,27 +91,10 @@ void keep_new(std::vector<Covered>& coverage, const KnownStates& seen) {
                  coverage.end());
 }
 
-// Returns the report of this shard or, if it has none yet, that of another shard of its campaign.
-std::string existing_report(const std::string& report) {
-  namespace fs = std::filesystem;
-  const std::string name = fs::path(report).filename().string();
-  std::error_code error;
-  if (fs::exists(report, error) || !name.starts_with("shard-")) return report;
-  std::set<std::string> others;
-  for (const auto& entry : fs::directory_iterator(fs::absolute(report).parent_path(), error)) {
-    const std::string other = entry.path().filename().string();
-    if (other.starts_with("shard-") && other.ends_with(name.substr(name.rfind('-'))) &&
-        entry.is_regular_file(error)) {
-      others.insert(entry.path().string());
-    }
-  }
-  return others.empty() ? report : *others.begin();
-}
-
 // Returns the strategy that the campaign's resume file or reports were made with, or "".
 std::string saved_strategy(const CampaignOptions& options) {
   if (options.report.empty()) return ResumeHeader(read_records(options.resume).head).strategy;
-  const std::string report = existing_report(options.report);
+  const std::string& report = options.peer_report.empty() ? options.report : options.peer_report;
   const auto header = read_shard_header(report, read_records(report).head);
   return header ? WireReader(header->campaign).text() : "";
 }
@@ -268,9 +250,9 @@ void Campaign::share_time() {
 void Campaign::batch(Track& track, const CampaignTurn& turn) {
   const uint64_t last = options_.runs != 0 ? options_.runs : UINT64_MAX;
   while (track.next < last && is_elsewhere(track)) track.next = block_of(track.next).end;
-  // New workers restart their programs. A random walk learns nothing at the end of a batch, so
-  // its workers can run the whole block.
-  const bool whole_block = options_.strategy == "random" && !options_.until_failure &&
+  // New workers restart their programs. If the strategy learns nothing at the end of a batch, its
+  // workers can run the whole block.
+  const bool whole_block = !track.strategy->learns() && !options_.until_failure &&
                            registry_.find(track.scenario.protocol)->runs_programs;
   const uint64_t first = track.next;
   const uint64_t end = std::min(whole_block ? block_of(first).end : batch_end(first), last);

@@ -39,6 +39,8 @@ struct CampaignOptions {
   std::function<std::string(const Value& tree)> saved_text = [](const Value& tree) {
     return write_scenario(with_known_inputs(tree));
   };
+  // While `report` does not exist, another shard's report, if any, names the saved strategy.
+  std::string peer_report{};
 };
 
 // Failing runs of one scenario with one fingerprint.

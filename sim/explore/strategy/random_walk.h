@@ -9,6 +9,7 @@ namespace ordain {
 class RandomWalk final : public SearchStrategy {
  public:
   void begin(RunStart&) override {}
+  bool learns() const override { return false; }
   bool answer(const Site&, uint64_t, uint64_t&) override { return false; }
   bool answers_after_start() const override { return false; }
 };

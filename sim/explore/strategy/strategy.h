@@ -58,6 +58,7 @@ class SearchStrategy : public Strategy {
  public:
   virtual void begin(RunStart& start) = 0;
   virtual void learn(const Learned&) {}
+  virtual bool learns() const { return true; }  // false: learn() does nothing
   // Whether it wants to be told, in the run begun last, of each message that reaches its receiver:
   // what that node sends next is caused by it.
   virtual bool wants_deliveries() const { return false; }
