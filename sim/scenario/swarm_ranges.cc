@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/fault/targets.h"
 #include "sim/scenario/codec.h"
+#include "sim/scenario/drawn_nodes.h"
 #include "sim/scenario/drawn_reader.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/prepare_groups.h"
@@ -122,26 +123,31 @@ struct Drawn {
   std::vector<std::string> told;  // "nodes 7"
 };
 
+// Returns nothing if this attempt leaves the setting as the scenario has it.
+std::optional<Value> draw_range(const Scenario& scenario, const Value& ranges, uint32_t place,
+                                const Choices& choices, uint64_t attempt) {
+  const StrikeId id{kSwarmRule, kFirstRange + place};
+  const Site on{Stream::fault, static_cast<uint8_t>(FaultAspect::swarm), id.rule, id.strike,
+                attempt};
+  const uint64_t bits = choices.bits(on.stream, on.a, on.b, attempt);
+  if (!choices.strikes(on, Choices::aspect_bits(bits, on.aspect), scenario.swarm.chance)) return {};
+  const std::optional<RangeValues> values = RangeValues::of(ranges.items[place]);
+  if (!values) return {};
+  return values->at(
+      choose_between(FaultAspect::amount, values->low(), values->high(), id, choices, attempt));
+}
+
 // Each attempt draws everything anew, also which ranges are drawn at all: what comes out are the
 // combinations that go together, each as likely as before.
 Drawn draw_settings(const Scenario& scenario, const Value& ranges, const Choices& choices,
                     uint64_t attempt) {
   Drawn out;
   for (uint32_t i = 0; i < ranges.items.size(); ++i) {
-    const StrikeId id{kSwarmRule, kFirstRange + i};
-    const Site on{Stream::fault, static_cast<uint8_t>(FaultAspect::swarm), id.rule, id.strike,
-                  attempt};
-    const uint64_t bits = choices.bits(on.stream, on.a, on.b, attempt);
-    if (!choices.strikes(on, Choices::aspect_bits(bits, on.aspect), scenario.swarm.chance)) {
-      continue;
-    }
-    const std::optional<RangeValues> values = RangeValues::of(ranges.items[i]);
-    if (!values) continue;
-    const Value value = values->at(
-        choose_between(FaultAspect::amount, values->low(), values->high(), id, choices, attempt));
+    const std::optional<Value> value = draw_range(scenario, ranges, i, choices, attempt);
+    if (!value) continue;
     const std::string& pointer = ranges.keys[i].name;
-    out.settings.push_back(setting(pointer, value));
-    out.told.push_back(pointer.substr(1) + " " + write_value_inline(value));
+    out.settings.push_back(setting(pointer, *value));
+    out.told.push_back(pointer.substr(1) + " " + write_value_inline(*value));
   }
   return out;
 }
@@ -212,6 +218,17 @@ std::optional<Scenario> draw_ranges(const Scenario& scenario, const Registry& re
     if (auto out = spare_draw(scenario, registry)) return out;
     throw;
   }
+}
+
+std::optional<uint64_t> drawn_nodes(const Scenario& scenario, uint64_t seed) {
+  if (!has_ranges(scenario.tree) || !scenario.overrides.empty()) return {};
+  const Value& ranges = *scenario.tree.at_pointer(kPlace);
+  for (uint32_t place = 0; place < ranges.items.size(); ++place) {
+    if (ranges.keys[place].name != "/nodes") continue;
+    const std::optional<Value> value = draw_range(scenario, ranges, place, Choices(seed), 0);
+    return value ? parse_u64(value->text) : scenario.groups.front().plan.servers;
+  }
+  return {};
 }
 
 void require_armed_draw(const Scenario& scenario, const Registry& registry,

@@ -32,7 +32,7 @@ struct TimingDemands {
 class GuidedRun {
  public:
   explicit GuidedRun(const RunOrder& order)
-      : order_(order), start_{order.index, order.seed, &setting_} {
+      : order_(order), start_{order.index, order.seed, &setting_, &order.scenario} {
     order.strategy.begin(start_);
     PreparedRun prepared = prepare_run(order.scenario, order.registry, start_.seed);
     scenario_ = std::move(prepared.scenario);
@@ -45,7 +45,7 @@ class GuidedRun {
       aims_->listen(spec_);
     }
     setting_ = {spec_.group().servers, spec_.network};
-    if (order.strategy.answers_after_start()) draw_network();
+    if (aims_ == nullptr && order.strategy.answers_after_start()) draw_network();
     if (!order.strategy.wants_coverage()) return;
     const Protocol* protocol = order.registry.find(order.scenario.protocol);
     spec_.group().properties.push_back(
@@ -74,6 +74,7 @@ class GuidedRun {
     options.record_trace = order_.strategy.wants_deliveries();
     Run run(spec_, start_.seed, options);
     World& world = run.world();
+    setting_.started_network = &world.network();
     if (options.record_trace) guide.follow(world.trace());
     if (!order_.strategy.answers_after_start()) world.choices().set_strategy(nullptr);
     if (aims_ != nullptr) world.choices().set_overrides(nullptr);  // the swarm has been drawn
@@ -152,20 +153,21 @@ void verify_run(const GuidedRun& guided, const RunOrder& order, RunSummary& summ
 }  // namespace
 
 RunSummary run_one(const RunOrder& order) {
-  Overrides answered;
-  const Guide::Note note = [&](const Site& site, uint64_t value) { answered[site] = value; };
+  std::vector<std::pair<Site, uint64_t>> answered;
+  const Guide::Note note = [&](const Site& site, uint64_t value) {
+    answered.emplace_back(site, value);
+  };
   GuidedRun guided(order);
-  // Noting an answer for each message is slow, so such a strategy repeats the few runs that need
-  // it.
-  const bool repeats = order.strategy.answers_after_start();
+  // A strategy that answers for each message repeats the few runs whose answers are needed. One
+  // that aims gives few answers, and a second beginning would replace its aims.
+  const bool repeats = order.strategy.answers_after_start() && guided.aims() == nullptr;
   const RunResult result = guided.run(repeats ? Guide::Note{} : note);
   RunSummary summary = summary_of(order, guided, result);
   const bool failed = summary.verdict != Verdict::pass;
   if (!failed && order.index % kVerifyEach != kVerifyEach - 1) return summary;
   if (repeats) GuidedRun(order).run(note);  // the same beginning gives the same answers
-  summary.answered = std::move(answered);
+  for (const auto& [site, value] : answered) summary.answered[site] = value;
   if (AimedFaults* aims = guided.aims()) {
-    SIM_ASSERT(!repeats);  // a second beginning would have replaced them
     aims->keep_fired(result);
     if (failed) summary.settings = aims->settings();
   }

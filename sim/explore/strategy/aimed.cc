@@ -1,10 +1,9 @@
 #include "sim/explore/strategy/aimed.h"
 
 #include <algorithm>
-#include <array>
-#include <bit>
 
-#include "sim/base/rng.h"
+#include "sim/explore/strategy/aim_dice.h"
+#include "sim/scenario/drawn_nodes.h"
 
 namespace ordain {
 namespace {
@@ -13,24 +12,8 @@ constexpr uint64_t kMostAims = 32;
 constexpr uint64_t kRareReports = 64;     // of one kind in one run, at most
 constexpr uint64_t kGuessedReports = 32;  // before anything is learned
 constexpr uint64_t kMostReports = 1'000'000;
-
-class AimDice {
- public:
-  explicit AimDice(uint64_t key) : key_(key) {}
-  uint64_t under(uint64_t bound) { return below(draw(key_, rolls_++), bound); }
-  bool percent(uint64_t chance) { return under(100) < chance; }
-  uint64_t between(uint64_t low, uint64_t high) { return low + under(high - low + 1); }
-  // Each doubling in the range is equally likely. Requires 1 <= low <= high.
-  uint64_t logarithmic(uint64_t low, uint64_t high) {
-    const uint64_t from = low << under(static_cast<uint64_t>(std::bit_width(high / low)));
-    return between(from, std::min(high, 2 * from - 1));
-  }
-  size_t one_of(const std::vector<size_t>& all) { return all[under(all.size())]; }
-
- private:
-  uint64_t key_;
-  uint64_t rolls_ = 0;
-};
+// The percentages of runs with each variation:
+constexpr uint64_t kSmallClusters = 60, kLateCopies = 60, kHarshestSettings = 50;
 
 // The time scale of the scenario: the longest delay of a message that is not late.
 Duration usual_delay(const Scenario& scenario) {
@@ -48,6 +31,22 @@ bool may_heal_early(const Scenario& scenario, const Registry& registry) {
          !registry.find(scenario.groups.back().protocol)->runs_programs;
 }
 
+// Returns, of a few seeds derived from `seed`, the first that draws the smallest cluster of three
+// or more servers. Most bugs need no more, and need fewer coincidences there.
+uint64_t seed_of_small_cluster(const Scenario& scenario, uint64_t seed) {
+  constexpr uint64_t kCandidates = 8, kFewestServers = 3;
+  uint64_t best = seed, fewest = UINT64_MAX;
+  for (uint64_t i = 0; i < kCandidates; ++i) {
+    const uint64_t candidate = seed + (i << 32);
+    const std::optional<uint64_t> servers = drawn_nodes(scenario, candidate);
+    if (!servers) return seed;
+    if (*servers < kFewestServers || *servers >= fewest) continue;
+    best = candidate;
+    fewest = *servers;
+  }
+  return best;
+}
+
 // Draws the plan of one run. No single way to aim suits all bugs, so each run draws its way first.
 class AimDrawer {
  public:
@@ -58,12 +57,9 @@ class AimDrawer {
   // A short run is cheaper, but some bugs need a long one.
   // Returns what the duration is divided by.
   int64_t draw_duration() {
-    constexpr std::array<int64_t, 4> kDivisors{1, 2, 2, 4};
-    const Duration shortest = usual_delay(scenario_) * 75;
-    const auto allowed = std::count_if(kDivisors.begin(), kDivisors.end(), [&](int64_t divisor) {
-      return divisor == 1 || scenario_.duration / divisor >= shortest;
-    });
-    divisor_ = kDivisors.at(dice_.under(static_cast<uint64_t>(allowed)));
+    constexpr int64_t kFewestDelays = 75;
+    const bool is_long = scenario_.duration / 2 >= usual_delay(scenario_) * kFewestDelays;
+    divisor_ = is_long && dice_.percent(40) ? 2 : 1;
     plan_.duration = scenario_.duration / divisor_;
     return divisor_;
   }
@@ -152,16 +148,27 @@ void Aimed::begin(RunStart& start) {
   key_ = derive_key(mix64(start.seed), name_tag("aimed"));
   plain_ = plain_every_ != 0 && start.index % plain_every_ == 0;
   divisor_ = 1;
+  harshest_ = false;
   faults_.reset();
+  copies_.reset();
+  setting_ = start.setting;
+  if (!plain_ && start.scenario != nullptr &&
+      AimDice(derive_key(key_, 5)).percent(kSmallClusters)) {
+    start.seed = seed_of_small_cluster(*start.scenario, start.seed);
+  }
 }
 
 AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
-  if (plain_) return nullptr;
+  if (plain_ || !scenario.overrides.empty()) return nullptr;
+  AimDice dice(derive_key(key_, 4));
+  harshest_ = dice.percent(kHarshestSettings);
+  if (dice.percent(kLateCopies) && LateCopies::are_possible(scenario)) {
+    copies_.emplace(scenario.swarm, derive_key(key_, 6));
+  }
   AimPlan plan{
       fact_kinds(scenario, registry), fault_sources(scenario, registry), {}, scenario.duration};
   if (plan.sources.empty()) return nullptr;
   // Aims take the place of a limited rule's own faults, which would mostly leave fewer faults.
-  AimDice dice(derive_key(key_, 4));
   std::erase_if(plan.sources, [&](const FaultSource& source) {
     if (!source.is_limited() || !is_enabled(source, scenario)) return false;
     return !dice.percent(source.of_swarm ? 25 : 50);
@@ -175,6 +182,7 @@ AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
 // Some bugs need steady progress, and others many kinds of fault at once. Some runs therefore
 // enable fewer of the swarm's kinds than the seed does, and some enable more.
 bool Aimed::enables(uint32_t kind, bool drawn) const {
+  if (copies_ && copies_->need(kind)) return true;
   const uint64_t intensity = below(draw(key_, 2), 4);
   const bool changed = AimDice(derive_key(derive_key(key_, 3), kind)).percent(60);
   return intensity >= 2 || !changed ? drawn : intensity == 1;
@@ -188,14 +196,29 @@ bool Aimed::is_enabled(const FaultSource& source, const Scenario& scenario) cons
   return enables(site.b, chance.hit(Choices::aspect_bits(bits, site.aspect)));
 }
 
-bool Aimed::answer(const Site& site, uint64_t /*bound*/, uint64_t& value) {
-  if (plain_ || site.stream != Stream::fault || site.a != kSwarmRule) return false;
-  if (site.aspect == static_cast<uint8_t>(FaultAspect::swarm)) {
-    value = enables(site.b, value != 0) ? 1 : 0;
+bool Aimed::answer(const Site& site, uint64_t bound, uint64_t& value) {
+  if (plain_) return false;
+  if (site.stream == Stream::link) {
+    const Network* network = copies_ ? setting_->started_network : nullptr;
+    return network != nullptr && copies_->answer(site, *network, value);
+  }
+  if (site.stream == Stream::clock && harshest_ && bound > 2) {
+    value = bound / 2 + value % 2;  // the two ends of a range around zero (from_benign)
     return true;
   }
-  if (site.b < kFirstRuleKind) return false;
-  value /= static_cast<uint64_t>(divisor_);  // a shorter run gets the shorter periods of a rule
+  return site.stream == Stream::fault && site.a == kSwarmRule && answer_swarm(site, bound, value);
+}
+
+bool Aimed::answer_swarm(const Site& site, uint64_t bound, uint64_t& value) const {
+  if (site.aspect == static_cast<uint8_t>(FaultAspect::swarm)) {
+    value = enables(site.b, value != 0) ? 1 : 0;
+  } else if (site.b < kFirstRuleKind) {  // a rate, a latency or a clock error
+    if (harshest_) value = bound - 1;
+  } else if (copies_ && copies_->need(site.b)) {
+    value = 0;  // the shortest period
+  } else {
+    value /= static_cast<uint64_t>(divisor_);  // a shorter run gets the shorter periods of a rule
+  }
   return true;
 }
 

@@ -6,13 +6,15 @@
 // are equally likely, which favours the rare ones. The strategy knows nothing about the protocol.
 // It learns how often each kind is reported, but it aims from the first run on.
 //
-// Runs also differ in their length and in how many of the swarm's kinds of fault they enable. That
-// is all that is left for a protocol without facts.
+// Runs also differ in their length, the size of their cluster, how many of the swarm's kinds of
+// fault they enable and how harshly, and in late copies of messages (late_copies.h). These
+// variations need no facts.
 #pragma once
 
 #include <optional>
 
 #include "sim/explore/strategy/aimed_faults.h"
+#include "sim/explore/strategy/late_copies.h"
 #include "sim/explore/strategy/strategy.h"
 
 namespace ordain {
@@ -25,11 +27,12 @@ class Aimed final : public SearchStrategy {
   void begin(RunStart& start) override;
   AimedFaults* aim(const Scenario& scenario, const Registry& registry) override;
   bool answer(const Site& site, uint64_t bound, uint64_t& value) override;
-  bool answers_after_start() const override { return false; }
+  bool answers_after_start() const override { return copies_.has_value(); }
   void learn(const Learned& learned) override;
   std::vector<uint64_t> plan() const override;
 
  private:
+  bool answer_swarm(const Site& site, uint64_t bound, uint64_t& value) const;
   bool enables(uint32_t kind, bool drawn) const;
   bool is_enabled(const FaultSource& source, const Scenario& scenario) const;
 
@@ -38,8 +41,11 @@ class Aimed final : public SearchStrategy {
   // Of the run begun last:
   uint64_t key_ = 0;
   bool plain_ = false;
-  int64_t divisor_ = 1;  // of its duration
+  int64_t divisor_ = 1;    // of its duration
+  bool harshest_ = false;  // the swarm's settings are at the ends of their ranges
+  const RunSetting* setting_ = nullptr;
   std::optional<AimedFaults> faults_;
+  std::optional<LateCopies> copies_;
 };
 
 }  // namespace ordain

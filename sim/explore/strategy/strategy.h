@@ -22,6 +22,7 @@
 namespace ordain {
 
 class AimedFaults;
+class Network;
 class Registry;
 struct Scenario;
 
@@ -29,6 +30,8 @@ struct Scenario;
 struct RunSetting {
   uint32_t servers = 0;  // choices of nodes beyond are the clients'
   NetworkConfig network;
+  const Network* started_network =
+      nullptr;  // with the faults in force, once the nodes have started
 };
 
 // A run that is about to begin.
@@ -36,6 +39,7 @@ struct RunStart {
   uint64_t index = 0;                   // of the campaign's runs, from 0
   uint64_t seed = 0;                    // begin() may exchange it
   const RunSetting* setting = nullptr;  // complete when the first choice is asked for
+  const Scenario* scenario = nullptr;   // before its ranges are drawn
 };
 
 // An abstract state of the cluster that a run has come through (coverage.h), and how many of the

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <map>
 #include <set>
 
 #include "protocols/builtin.h"
@@ -33,7 +34,9 @@ std::vector<RunResult> replayed_aimed_runs(const Scenario& scenario, uint64_t ru
     EXPECT_TRUE(summary.verified) << summary.divergence;
     const Value repro = make_campaign_repro(limited, builtin_registry(), summary);
     const Scenario saved = load_scenario(write_scenario(repro), "repro.json", builtin_registry());
-    out.push_back(prepare_run(saved, builtin_registry()).run());
+    RunOptions traced;
+    traced.record_trace = true;
+    out.push_back(run(prepare_run(saved, builtin_registry()).spec, saved.seed, traced));
     EXPECT_EQ(out.back().digest, summary.digest) << scenario.source << ", run " << index;
   }
   return out;
@@ -119,6 +122,40 @@ TEST(Aimed, SavesRunsOfEveryKindOfFaultThatReplay) {
     const Scenario scenario = load_scenario(test::read_text(path), path, builtin_registry());
     EXPECT_FALSE(replayed_aimed_runs(scenario, 12).empty()) << name;
   }
+}
+
+TEST(Aimed, AddsLateCopiesOnlyWithinTheTailOfALinkThatDuplicates) {
+  const std::string tail =
+      R"("delay": {"bimodal": {"fast": ["1ms", "5ms"], "slow": ["100ms", "300ms"], "ratio": "1%"}})";
+  const auto most_copies = [](const std::string& network) {
+    const Scenario scenario = raft_with(R"("network": {)" + network + "}");
+    uint64_t most = 0;
+    for (const RunResult& result : replayed_aimed_runs(scenario, 10)) {
+      most = std::max(most, result.messages.duplicated);
+      for (const TraceEvent& event : result.trace) {
+        if (event.kind != EventKind::duplicate) continue;
+        EXPECT_LE(event.b, static_cast<uint64_t>(milliseconds(300).ns));
+      }
+    }
+    return most;
+  };
+  EXPECT_GE(most_copies(tail + R"(, "duplicate": "1%")"), 20U);
+  EXPECT_LE(most_copies(R"("duplicate": "1%")"), 8U);
+  EXPECT_EQ(most_copies(tail), 0U);
+}
+
+TEST(Aimed, PrefersTheSmallestClusterOfThreeOrMore) {
+  const Scenario scenario =
+      raft_with(R"("swarm": {"chance": "100%", "config": {"/nodes": [2, 9]}})");
+  Aimed strategy;
+  std::map<uint32_t, uint64_t> runs;  // by servers
+  for (uint64_t seed = 1; seed <= 200; ++seed) {
+    const uint64_t chosen = seed_of_run({scenario, builtin_registry(), strategy, seed, seed});
+    ++runs[prepare_run(scenario, builtin_registry(), chosen).spec.group().servers];
+  }
+  EXPECT_GE(runs[3], 70U);
+  EXPECT_LE(runs[2], 25U);
+  EXPECT_EQ(runs.size(), 8U);
 }
 
 // The second run lacks the aims that did not fire, and its choices are watched. Stalls leave
