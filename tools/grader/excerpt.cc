@@ -31,6 +31,16 @@ std::set<std::string> numbered_terms(const std::string& text) {
   return out;
 }
 
+// Leaves out the hashes among an entry's fields, which tell a reader nothing.
+std::string readable_text(TimelineEntry entry) {
+  for (size_t at = 0; (at = entry.fields.find("_hash=")) != std::string::npos;) {
+    const size_t space = entry.fields.rfind(' ', at);
+    const size_t begin = space == std::string::npos ? 0 : space;
+    entry.fields.erase(begin, entry.fields.find(' ', at) - begin);
+  }
+  return entry.text_with_fields();
+}
+
 int weight_of_kind(const TimelineEntry& entry) {
   switch (entry.kind) {
     case EventKind::fact:
@@ -96,8 +106,7 @@ std::vector<ExcerptLine> Excerpt::ranked(const std::string& reason, uint64_t las
     const auto best = std::max_element(weighted.begin(), weighted.end(),
                                        [&](auto& a, auto& b) { return rank(a) < rank(b); });
     const TimelineEntry& entry = *best->first;
-    out.push_back(
-        {entry.event, format_seconds(entry.time.ns, 8) + "  " + entry.text_with_fields()});
+    out.push_back({entry.event, format_seconds(entry.time.ns, 8) + "  " + readable_text(entry)});
     ++repeats_of(entry);
     weighted.erase(best);
   }

@@ -40,6 +40,7 @@ struct Maximums {
   std::optional<uint64_t> messages;  // not counting those from and to clients
   std::optional<Hundredths> messages_per_operation;
   std::optional<uint64_t> disk_bytes;  // that one server has synced, at any moment
+  std::optional<Duration> stable_latency;
   FactCounts facts;
 };
 

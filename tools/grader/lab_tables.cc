@@ -80,6 +80,8 @@ auto maximums_table() {
       .field(decoded_field("facts", &Maximums::facts, read_by_name<uint64_t>,
                            "the most reports of each fact"))
       .field("disk_bytes", &Maximums::disk_bytes, "the most synced bytes on one server")
+      .field("stable_latency", &Maximums::stable_latency,
+             "broadcast, g-set: the longest time for which reads may lack an acknowledged element")
       .share();
 }
 

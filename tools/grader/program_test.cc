@@ -100,6 +100,15 @@ std::string exceeded_limit(const Maximums& most, const RunResult& result, const 
          limit(std::to_string(*most.disk_bytes));
 }
 
+std::string slow_element(std::optional<Duration> most, const RunResult& result,
+                         const ClusterPlan& plan) {
+  if (!most) return "";
+  const auto set = maelstrom::statistics(plan.workload, result.history).set;
+  if (!set || set->stable_latencies.empty() || set->stable_latencies.back() <= *most) return "";
+  return "a read lacked an element " + format_seconds(set->stable_latencies.back().ns) +
+         " after it was acknowledged, and the limit is " + format_duration(*most);
+}
+
 // The runner finds these by CPU time and real memory, so its own wording varies with the machine.
 std::string runaway_text(ProgramEnd end) {
   switch (end) {
@@ -143,7 +152,7 @@ SeedResult grade_seed(const Grading& grading, const LabTest& test, const Scenari
   const ClusterPlan& plan = prepared.scenario.group().plan;
   RunCounts counts(plan);
   api::RunOptions options;
-  options.keep_history = false;
+  options.keep_history = test.limits.stable_latency.has_value();
   options.control.stop = grading.control.stop;
   options.on_event = [&](const TraceEvent& event) { counts.take(event); };
   ProgramMeter& meter = grading.meter;
@@ -165,6 +174,7 @@ SeedResult grade_seed(const Grading& grading, const LabTest& test, const Scenari
   std::string reason = missing_progress(test.progress, result, counts);
   if (!reason.empty()) return {failure("progress", reason)};
   reason = exceeded_limit(test.limits, result, counts, meter.disk_bytes);
+  if (reason.empty()) reason = slow_element(test.limits.stable_latency, result, plan);
   if (!reason.empty()) return {failure("limits", reason)};
   return {result.undecided.empty() ? Finding{} : undecided_run(result, plan)};
 }
