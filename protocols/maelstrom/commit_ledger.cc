@@ -14,7 +14,7 @@ std::vector<PropertyText> CommitLedger::properties() {
           {"ac2_irrevocable", "2PC: a server never reverses its decision (AC2)"},
           {"ac3_unanimity", "2PC: a transaction commits only if all participants vote yes (AC3)"},
           {"ac5_termination",
-           "with \"reports\": \"commit\": after healing, whoever voted yes decides (AC5)",
+           "with \"reports\": \"commit\": after healing, each yes voter decides (AC5)",
            PropertyKind::eventually}};
 }
 

@@ -117,7 +117,7 @@ std::shared_ptr<const AnyTable> config_table() {
       .field("shuffle_threads", &Config::shuffle_threads,
              "whether the seed orders and preempts a program's threads")
       .field("reports", &Config::reports,
-             "the protocol whose facts the programs report; adds its liveness goals")
+             "the protocol whose facts the programs report; adds its liveness properties")
       .share();
 }
 

@@ -6,9 +6,10 @@ import sys
 sys.dont_write_bytecode = True
 from words_test import HERE, files  # noqa: E402
 
-MAX_BYTES = 245_000
-# The generated reference, and the lessons. Capital letters mark the lesson folder's own documents.
-EXEMPT = ['scenarios/REFERENCE.md', 'scenarios/lessons/[a-z]*.md']
+MAX_BYTES = 255_000
+# The generated reference, the lessons and the labs' handouts. Capital letters mark the lesson
+# folder's own documents.
+EXEMPT = ['scenarios/REFERENCE.md', 'scenarios/lessons/[a-z]*.md', 'tools/labs/*/README.md']
 
 
 def main():

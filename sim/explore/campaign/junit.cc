@@ -23,6 +23,8 @@ std::string escaped(const std::string& text) {
       out += "&gt;";
     } else if (c == '"') {
       out += "&quot;";
+    } else if (c == '\n') {
+      out += "&#10;";
     } else if (c < 0x20 || (c >= 0x7f && c < 0xa0)) {
       out += ' ';
     } else {
