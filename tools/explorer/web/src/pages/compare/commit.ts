@@ -18,7 +18,7 @@ export interface Trial {
   quorum: boolean; // 3PC's termination protocol needs a majority
 }
 export type Protocol = 'two_phase_commit' | 'three_phase_commit';
-export const kEnd = 1800e6; // ns
+export const kEnd = 2200e6; // ns
 
 // With this seed, the client's only transaction writes at n2, n3 and n4, and n1 coordinates it.
 export function scenarioOf(protocol: Protocol, {site, fault, moment, quorum}: Trial): string {
