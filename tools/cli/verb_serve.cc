@@ -35,6 +35,7 @@ constexpr const char* kServeExamples = R"(Examples:
   ordain serve --listen 0.0.0.0        share on the network; only you can save
   ordain serve store --bin ./node      open the runs of `ordain test`
   ordain serve --write public          write static files for any web host
+  ordain serve --write course.html     write one file that opens from disk
 
 Press Ctrl-C to stop the server.)";
 
@@ -162,8 +163,8 @@ void add_serve_verb(CLI::App& app, int& status) {
       ->allow_extra_args(false)
       ->option_text("NAME");
   verb->add_option("--write", options->target,
-                   "write a static site to this folder instead of serving")
-      ->option_text("FOLDER");
+                   "write a static folder or one .html file; do not serve")
+      ->option_text("PATH");
   add_program_options(*verb, options->program);
   verb->callback([options, &status] {
     options->execute();

@@ -25,6 +25,8 @@ const kFindings = 'findings:';
 export interface Inside {
   folder?: string; // as a command names it: "scenarios/"
   scenarios: {file: string; text: string}[];
+  index?: Entry[]; // of the scenarios, if lessons and documents are among the files
+  start?: string; // the address that it opens at, if that is no run
   open?: string | {scenario: string; seed?: string}; // what it shows first, as an address says it
 }
 
@@ -38,11 +40,12 @@ export class Library {
   static async load(): Promise<Library> {
     const element = document.getElementById('ordain-inside');
     const out = new Library(element && (JSON.parse(element.textContent!) as Inside));
+    if (out.inside?.start && !location.hash) history.replaceState(null, '', out.inside.start);
     await out.look();
     return out;
   }
   private async look(): Promise<void> {
-    if (this.inside) return void (this.entries = this.inside.scenarios.map(s => entryOf(s.file, s.text)));
+    if (this.inside) return void (this.entries = this.inside.index ?? this.inside.scenarios.map(s => entryOf(s.file, s.text)));
     const answer = await fetch('scenarios/index.json').catch(() => null);
     if (answer?.ok) this.entries = (await answer.json()) as Entry[];
     this.serves = !!answer?.headers.has('Ordain-Serves');

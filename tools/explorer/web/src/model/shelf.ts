@@ -4,7 +4,7 @@ import type {Library} from './library';
 import {writeAddress} from './address';
 
 const kLessons = 'lessons/';
-const kEntry = /^\d+\. \[(.+?)\]\(([\w-]+\.md)\): (.*?) (\d+) minutes$/gm;
+const kEntry = /^\d+\. \[(.+?)\]\(([^)\s]+\.md)\): (.*?) (\d+) minutes$/gm;
 
 export interface LessonEntry {
   file: string; // "lessons/election.md"
@@ -16,13 +16,17 @@ export interface LessonEntry {
 export async function lessonsOf(library: Library): Promise<LessonEntry[]> {
   const index = await library.text(`${kLessons}README.md`).catch(() => '');
   return [...index.matchAll(kEntry)].map(([, title, file, idea, minutes]) =>
-    ({file: kLessons + file, title, idea, minutes: Number(minutes)}));
+    ({file: resolve(file, kLessons), title, idea, minutes: Number(minutes)}));
 }
 
 // "../raft/x.json", as a lesson's folder sees it, is "raft/x.json" for the library.
 export function resolve(path: string, folder: string): string {
   return decodeURIComponent(new URL(path, `file:///${folder}`).pathname.slice(1));
 }
+
+// Whether a link points above the library's folder, where the page cannot follow it.
+export const leavesLibrary = (path: string, folder: string) =>
+  path.startsWith('../') && !resolve(path, `library/${folder}`).startsWith('library/');
 
 // Documents begin with a capital, as README.md does; the other texts are lessons.
 export function hrefOf(path: string, folder: string): string {

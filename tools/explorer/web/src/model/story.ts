@@ -53,5 +53,11 @@ export function firstDifference(before: Moment[], now: Moment[], done: number[])
   const a = before.filter(m => m.weight > 1), b = now.filter(m => m.weight > 1 && !own(m));
   let i = 0;
   while (i < a.length && i < b.length && a[i].text === b[i].text) ++i;
-  return {was: a[i], is: b[i]};
+  // Only events of one kind are a pair, and an event that both runs have is no difference.
+  const only = (these: Moment[], others: Moment[]) => {
+    const texts = new Set(others.slice(i).map(m => m.text));
+    return these.slice(i).filter(m => !texts.has(m.text));
+  };
+  const [was] = only(a, b);
+  return {was, is: only(b, a).find(m => !was || (m.kind === was.kind && m.fact === was.fact))};
 }

@@ -1,6 +1,7 @@
 // The pages, by the word after "#/" in the address; "" is the first that somebody sees.
 import type {Component} from 'svelte';
 import type {Library} from '../model/library';
+import ComparePage from './ComparePage.svelte';
 import EditorPage from './EditorPage.svelte';
 import HomePage from './HomePage.svelte';
 import LessonPage from './LessonPage.svelte';
@@ -16,6 +17,7 @@ export interface PageProps {
 export const kPages: {[name: string]: Component<PageProps>} = {
   '': HomePage,
   lesson: LessonPage,
+  compare: ComparePage,
   read: ReadPage,
   run: RunPage,
   live: LivePage,

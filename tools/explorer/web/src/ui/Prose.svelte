@@ -1,7 +1,7 @@
 <!-- A Markdown text. Links to other documents and lessons lead to their pages. -->
 <script lang="ts">
   import {blocks, type Inline} from '../model/markdown';
-  import {hrefOf} from '../model/shelf';
+  import {hrefOf, leavesLibrary} from '../model/shelf';
 
   const {text, folder = ''}: {text: string; folder?: string} = $props();
 </script>
@@ -11,6 +11,7 @@
     {#if part.kind === 'strong'}<strong>{part.text}</strong>
     {:else if part.kind === 'em'}<em>{part.text}</em>
     {:else if part.kind === 'code'}<code>{part.text}</code>
+    {:else if part.kind === 'link' && leavesLibrary(part.href, folder)}{part.text} (<code>{part.href.replaceAll('../', '')}</code>)
     {:else if part.kind === 'link'}<a href={hrefOf(part.href, folder)}>{part.text}</a>
     {:else}{part.text}{/if}
   {/each}

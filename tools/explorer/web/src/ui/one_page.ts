@@ -10,6 +10,10 @@ export async function savePage(explorer: Explorer, library: Library): Promise<vo
   const inside: Inside = {
     scenarios: [{file: here.scenario, text: scenario}], open: readAddress(writePlace(here)).about.toString(),
   };
+  await saveInside(name, library, inside);
+}
+
+export async function saveInside(name: string, library: Library, inside: Inside): Promise<void> {
   const page = library.isOneFile ? (document.documentElement.cloneNode(true) as HTMLElement) : await emptyPage();
   page.querySelector('#app')!.replaceChildren();
   page.querySelector('#ordain-inside')?.remove();

@@ -13,7 +13,7 @@ export function drawPresent(pen: Pen, scene: Scene, at: Layout, explorer: Explor
   if (!scene.near) {
     const from = Math.max(at.left - 1, x);
     if (from < at.right + 15)
-      pen.box(from, kTop - 6, at.right + 15 - from, scene.height, 0, {fill: palette.bg, alpha: hidden ? 1 : 0.62});
+      pen.box(from, hidden ? 0 : kTop - 6, at.right + 15 - from, scene.height, 0, {fill: palette.bg, alpha: hidden ? 1 : 0.62});
   }
   for (const node of focus.at!.nodes) {
     const y = at.y(node.node);

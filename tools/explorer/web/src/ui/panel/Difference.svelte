@@ -15,7 +15,7 @@
 
 {#snippet row(title: string, moment: Moment | undefined)}
   <dt>{title}{#if moment}<span>{seconds(moment.time_ns)}</span>{/if}</dt>
-  <dd>{moment?.text ?? 'no further events'}</dd>
+  <dd>{moment?.text ?? 'no such event'}</dd>
 {/snippet}
 
 {#if found || warnings.length}

@@ -39,7 +39,7 @@
       drawAxis(pen, scene, layout);
       draw(pen, scene, layout);
       const x = Math.max(left - 1, layout.x(focus.time)), alpha = explorer.hidden ? 1 : 0.66;
-      if (focus.time < scene.run.end) pen.box(x, kTop - 6, right + 15 - x, height, 0, {fill: theme.palette.bg, alpha});
+      if (focus.time < scene.run.end) pen.box(x, explorer.hidden ? 0 : kTop - 6, right + 15 - x, height, 0, {fill: theme.palette.bg, alpha});
     });
     names(pen, scene, layout);
     drawNow(pen, scene, layout, focus.time);
