@@ -126,7 +126,8 @@ TEST(Aimed, SavesRunsOfEveryKindOfFaultThatReplay) {
 
 TEST(Aimed, AddsLateCopiesOnlyWithinTheTailOfALinkThatDuplicates) {
   const std::string tail =
-      R"("delay": {"bimodal": {"fast": ["1ms", "5ms"], "slow": ["100ms", "300ms"], "ratio": "1%"}})";
+      R"("delay": {"bimodal": {"fast": ["1ms", "5ms"], "slow": ["100ms", "300ms"],
+                               "ratio": "1%"}})";
   const auto most_copies = [](const std::string& network) {
     const Scenario scenario = raft_with(R"("network": {)" + network + "}");
     uint64_t most = 0;
