@@ -95,11 +95,11 @@ void Server::tell_keys(const std::vector<NodeId>& before, Ctx& ctx) const {
   Config config = ctx.config();
   config.popularity = Popularity::even;
   const std::vector<uint64_t> keys = requests(config);
-  const Ring now = ring_of(members, config, salt);
-  const Ring then = ring_of(before, config, salt);
+  const Placing now = place(Method::ring, keys, members, config, salt);
+  const Placing then = before.empty() ? Placing{} : place(Method::ring, keys, before, config, salt);
   for (uint64_t key = 0; key < keys.size(); ++key) {
-    const NodeId from = before.empty() ? kNoNode : NodeId(then.find(keys[key]).node);
-    ctx.fact(KeyPlaced{key, sharding::angle(keys[key]), from, NodeId(now.find(keys[key]).node)});
+    const NodeId from = before.empty() ? kNoNode : NodeId(then.nodes[key]);
+    ctx.fact(KeyPlaced{key, sharding::angle(keys[key]), from, NodeId(now.nodes[key])});
   }
 }
 
