@@ -20,6 +20,12 @@ target_link_libraries(tests_support PUBLIC ordain_lib tests_outside GTest::gtest
 target_precompile_headers(tests_support PRIVATE <gtest/gtest.h> <map> <string> <vector>)
 if(together)
   target_precompile_headers(tests_support PRIVATE <filesystem> <fstream> <sim/run/run.h> <sim/scenario/scenario.h>)
+  # GCC's #pragma once knows a precompiled header by its bytes. ccache must therefore not reuse it
+  # after a comment has changed, as it does when it compares preprocessed text.
+  if(CMAKE_CXX_COMPILER_LAUNCHER MATCHES ccache)
+    set_target_properties(tests_support PROPERTIES CXX_COMPILER_LAUNCHER
+      "${CMAKE_COMMAND};-E;env;CCACHE_DEPEND=1;CCACHE_NAMESPACE=depend;${CMAKE_CXX_COMPILER_LAUNCHER}")
+  endif()
 endif()
 set_source_files_properties(support/paths.cc PROPERTIES COMPILE_DEFINITIONS
   "ORDAIN_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\";ORDAIN_BINARY_DIR=\"${PROJECT_BINARY_DIR}\"")
