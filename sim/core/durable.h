@@ -94,6 +94,10 @@ class Durable {
     return end;
   }
 
+  // Whether the node's machine has kept its power since the node last ran: it was only killed.
+  bool after_kill() const { return after_kill_; }
+  void set_after_kill(bool killed) { after_kill_ = killed; }
+
   // Carries out a write (effect.h); `torn`: it was only half done.
   void apply(EffectKind kind, uint8_t area, uint64_t index, Payload value, bool torn = false);
 
@@ -110,6 +114,7 @@ class Durable {
 
  private:
   std::vector<DurableArea> areas_;
+  bool after_kill_ = false;
 };
 
 }  // namespace ordain

@@ -25,6 +25,10 @@ concept HasOnLivenessPhase = requires(N& node, Context<N>& ctx) {
   node.on_liveness_phase(ctx);
 };
 template <class N>
+concept HasOnKill = requires(N& node, Context<N>& ctx) {
+  node.on_kill(ctx);
+};
+template <class N>
 concept HasTimer = requires {
   typename N::Timer;
 };

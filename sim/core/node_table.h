@@ -16,6 +16,8 @@
 //     void on_start(Ctx&);                           // at each start and restart
 //     void on(const A&, NodeId from, Ctx&);          // one a message
 //     void on_timer(Timer, Ctx&);  or  void on_timer(Timer, uint64_t key, Ctx&);
+//     void on_kill(Ctx&);                            // its process was killed; until its restart
+//                                                    //   it gets messages, to answer as its kernel
 //     void on_liveness_phase(Ctx&);                  // for test clients only: faults have ended
 //     BOOST_DESCRIBE_CLASS(N, (), (fields...), (), ())
 //   };
@@ -69,6 +71,8 @@ class NodeTable {
   virtual void timer(uint32_t slot, uint8_t timer, uint64_t key, const CtxSource& window) = 0;
   // Notifies a node of the healed quorum that the liveness phase has begun.
   virtual void begin_liveness_phase(uint32_t /*slot*/, const CtxSource& /*window*/) {}
+  // Returns false if the node has no on_kill().
+  virtual bool kill(uint32_t /*slot*/, const CtxSource& /*window*/) { return false; }
 
   virtual void encode(uint32_t slot, Encoder& out) const = 0;
   virtual void write_json(uint32_t slot, JsonWriter& out) const = 0;
@@ -256,6 +260,13 @@ class TypedNodes final : public NodeTable {
       nodes_[slot].on_liveness_phase(ctx);
       befall(window);
     }
+  }
+  bool kill([[maybe_unused]] uint32_t slot, [[maybe_unused]] const CtxSource& window) override {
+    if constexpr (detail::HasOnKill<N>) {
+      Context<N> ctx(window, *config_);
+      nodes_[slot].on_kill(ctx);
+    }
+    return detail::HasOnKill<N>;
   }
 
   void encode(uint32_t slot, Encoder& out) const override { ordain::encode(out, nodes_[slot]); }

@@ -9,7 +9,8 @@
 //   timer       detail = timer, a = key; b = what the work cost that it ends, in ns
 //   write       a = n of the disk write, b = records in it          (submitted)
 //   durable     a = n of the disk write                             (its effects are released)
-//   crash       a = records of unsynced writes that survived, b = records that were lost
+//   crash       a = records of unsynced writes that survived, b = records that were lost;
+//               detail = 1: only the process was killed
 //   start       a = incarnation (0 the first)
 //   pause, resume
 //   slow        a = service time in ns, b = its speed at work, per million, where that was said;

@@ -125,6 +125,7 @@ void Disk::settle(Time now) {
 Disk::CrashLoss Disk::crash(NodeId self, Time now, const DiskConfig& config, const Choices& choices,
                             bool may_lose_acknowledged) {
   ++crashes_;
+  contents_.set_after_kill(false);
   settle(now);
   if (!may_lose_acknowledged) {
     for (const Op& op : cached_) apply(op);
@@ -150,6 +151,14 @@ Disk::CrashLoss Disk::crash(NodeId self, Time now, const DiskConfig& config, con
     if (loss.torn) apply(op, true);
   }
   return loss;
+}
+
+void Disk::outlive_process(Time now) {
+  for (const Op& op : std::exchange(cached_, {})) apply(op);
+  for (const Op& op : std::exchange(unsynced_, {})) apply(op);
+  batch_ = 0;
+  busy_until_ = now;
+  contents_.set_after_kill(true);
 }
 
 bool Disk::read_fails(NodeId self, const DiskConfig& config, const Choices& choices) {

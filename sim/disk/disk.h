@@ -75,6 +75,8 @@ class Disk {
   // `may_lose_acknowledged`: the cluster's budget allows this disk to lose what it acknowledged.
   CrashLoss crash(NodeId self, Time now, const DiskConfig& config, const Choices& choices,
                   bool may_lose_acknowledged);
+  // The node's process has ended, but the machine finishes every queued write.
+  void outlive_process(Time now);
   // At recovery: whether reading fails this time, and how many records rot.
   bool read_fails(NodeId self, const DiskConfig& config, const Choices& choices);
   uint64_t rot(NodeId self, const DiskConfig& config, const Choices& choices);

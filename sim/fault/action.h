@@ -6,6 +6,7 @@
 
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <variant>
 #include <vector>
 
@@ -65,6 +66,13 @@ struct Crash {
                                     "the crash of ", "the node was already down"};
   Target target{};
   bool lasts() const { return true; }
+};
+
+// Code that looks for a Crash also finds a Kill.
+struct Kill : Crash {
+  static constexpr ActionText kText{
+      "kill", "the node's process stops, but its machine keeps running and loses no write",
+      "the kill of ", "the node was already down"};
 };
 
 struct Restart {
@@ -165,7 +173,7 @@ struct Link {
 };
 
 using Any = std::variant<Crash, Restart, Pause, Resume, Slow, Wipe, Disk, Clock, Partition, Heal,
-                         Hold, Release, Link>;
+                         Hold, Release, Link, Kill>;
 
 }  // namespace faults
 
@@ -191,10 +199,13 @@ class Action {
   // Null if it is another.
   template <class Kind>
   const Kind* as() const {
-    return std::get_if<Kind>(&kind_);
+    return const_cast<Action*>(this)->as<Kind>();
   }
   template <class Kind>
   Kind* as() {
+    if constexpr (std::is_same_v<Kind, faults::Crash>) {
+      if (auto* kill = std::get_if<faults::Kill>(&kind_)) return kill;
+    }
     return std::get_if<Kind>(&kind_);
   }
   const faults::Any& kind() const { return kind_; }

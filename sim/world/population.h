@@ -50,7 +50,8 @@ class Population {
   struct Status {
     bool up = false;
     bool paused = false;
-    bool slow = false;  // in taking messages: slow to handle them, or behind a narrow downlink
+    bool slow = false;       // in taking messages: slow to handle them, or behind a narrow downlink
+    bool kernel_up = false;  // it was killed, and its on_kill() lets it answer messages
     uint32_t incarnation = 0;
     bool usual() const { return up && !paused && !slow; }
   };

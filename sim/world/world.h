@@ -275,6 +275,8 @@ class World {
   void boot(NodeId node);
   void stop_timers(NodeId node);
   void stop(NodeId node);
+  void kill(NodeId node);
+  void end_process(NodeId node);
   void suspend(NodeId node);
   void wake(NodeId node);
   const FactType* recovery_fact(NodeId node) const;

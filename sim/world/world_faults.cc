@@ -13,13 +13,16 @@ struct World::Striking {
   bool ending = false;
   StruckFault& struck = world.struck_[index];
 
-  void begin(const faults::Crash&) {
+  void begin(const faults::Crash&) { stop_each(&World::stop); }
+  void begin(const faults::Kill&) { stop_each(&World::kill); }
+  void stop_each(void (World::*stop)(NodeId)) {
     for (NodeId node : struck.nodes) {
       // A node that had stopped by itself has no layer; the end of this crash restarts it.
       const bool held = world.layers_.any(LayerKind::crash, node);
       const bool outlasts = push(LayerKind::crash, node);
-      mark(world.is_up(node) || (held ? outlasts : struck.lasts.ns > 0));
-      act(&World::stop, node);
+      const bool loses_power = stop == &World::stop && world.population_.status(node).kernel_up;
+      mark(world.is_up(node) || loses_power || (held ? outlasts : struck.lasts.ns > 0));
+      act(stop, node);
     }
   }
   void end(const faults::Crash&) {

@@ -1,5 +1,6 @@
 // Nodes starting, crashing, restarting, pausing; and the healing that begins the liveness phase.
 #include <algorithm>
+#include <utility>
 
 #include "sim/core/node_error.h"
 #include "sim/world/liveness_stop.h"
@@ -68,6 +69,7 @@ void World::boot(NodeId node) {
   const bool again = status.incarnation > 0;
   const DiskUnit* unit = disk_of(node);
   status.up = true;
+  status.kernel_up = false;
   if (again && !recovered_at_.empty()) {
     recovered_at_[node.value] =
         recovery_fact(node) != nullptr ? Time::max() : now_ + max_down_.recovering_for;
@@ -118,15 +120,42 @@ void World::crash(NodeId node) {
 }
 
 // A pause ends with the process that it suspends.
-void World::stop(NodeId node) {
+void World::end_process(NodeId node) {
   Population::Status& status = population_.status(node);
-  if (!status.up) return;
   wake(node);
   status.up = false;
   ++status.incarnation;
   if (Leader& leader = leaders_[group(node)]; leader.node == node) leader.node = kNoNode;
   stop_timers(node);
   if (!slowness_.empty()) slowness_[node.value].busy_until = now_;
+}
+
+void World::kill(NodeId node) {
+  Population::Status& status = population_.status(node);
+  if (!status.up) return;
+  DiskUnit* unit = disk_of(node);
+  const auto finish_writes = [&] {
+    if (unit == nullptr) return;
+    for (const Effect& write : unit->unforced) unit->disk.queue(write);
+    unit->disk.outlive_process(now_);
+    unit->forget();
+  };
+  end_process(node);
+  finish_writes();
+  observations_.lifecycle.push_back({node, false, now_, trace_.count(), status.incarnation});
+  trace_.plain(now_, EventKind::crash, 1, node, 0, 0);
+  const CtxSource source = window(node, group(node));
+  handle(node,
+         [&] { status.kernel_up = population_.table(node).kill(population_.slot(node), source); });
+  finish_writes();
+  stop_timers(node);
+}
+
+void World::stop(NodeId node) {
+  Population::Status& status = population_.status(node);
+  const bool was_up = status.up;
+  if (!was_up && !std::exchange(status.kernel_up, false)) return;
+  if (was_up) end_process(node);
   Disk::CrashLoss loss;
   if (DiskUnit* unit = disk_of(node)) {
     loss = unit->disk.crash(node, now_, unit->config, choices_, may_damage(node, unit->config));
@@ -136,7 +165,7 @@ void World::stop(NodeId node) {
   const uint64_t number = trace_.count();
   trace_.plain(now_, EventKind::crash, 0, node, loss.kept,
                loss.lost_unsynced + loss.lost_acknowledged);
-  observations_.lifecycle.push_back({node, false, now_, number, status.incarnation});
+  if (was_up) observations_.lifecycle.push_back({node, false, now_, number, status.incarnation});
   const auto disk_fault = [&](DiskFault fault, uint64_t records) {
     note(std::string(enum_name(fault)));
     trace_.plain(now_, EventKind::disk_fault, static_cast<uint8_t>(fault), node, records, 0);

@@ -156,7 +156,8 @@ bool World::keep_back(uint32_t slot) {
   const NodeId node = pending.node;
   const Population::Status& status = population_.status(node);
   const bool arrived = (pending.flags & kArrived) != 0;
-  const bool forgotten = !status.up || (arrived && pending.incarnation != status.incarnation);
+  const bool down = !status.up && !status.kernel_up;
+  const bool forgotten = down || (arrived && pending.incarnation != status.incarnation);
   // What has arrived at a node that is paused or slow is safe from a cut; but once everything is
   // healed, nothing of those outside the core has effects any more.
   const bool cut = (!arrived || faults_.stopped()) && pending.from != node &&

@@ -81,6 +81,7 @@ void EventWriter::node_change(const TraceEvent& event) {
     case EventKind::start:
       return out_.field("incarnation", event.a);
     case EventKind::crash:
+      if (event.detail != 0) out_.field("killed", true);
       out_.field("kept_records", event.a);
       return out_.field("lost_records", event.b);
     case EventKind::slow:

@@ -114,6 +114,7 @@ std::string disk_fault_sentence(const TraceEvent& event, const std::string& node
 
 std::string crash_predicate(const TraceEvent& event) {
   if (is_liveness_stop(event)) return "is stopped for the liveness check";
+  if (event.detail != 0) return "is killed";
   if (event.b == 0) return "crashes";
   const std::string part = event.a == 0 ? "" : std::to_string(event.b) + " of ";
   return "crashes and loses " + part + count(event.a + event.b, "unsynced record");
