@@ -12,6 +12,9 @@
 #include <string>
 #include <vector>
 
+#include "sim/core/file_changes.h"
+#include "sim/core/packet.h"
+
 namespace ordain {
 
 // The contents of a node's folder, by relative path. A path that ends with "/" is a directory.
@@ -22,6 +25,9 @@ struct ProgramInput {
   int64_t wall_offset = 0;  // the wall clock shows a fixed date plus `now` plus this
   std::string text{};       // for standard input
   uint64_t schedule = 0;    // seeds the order and preemptions of threads; 0: they take turns
+  std::vector<Packet> packets{};
+  // Kills all its processes. The output has what the kernel then does: its last packets and writes.
+  bool kill = false;
 };
 
 // Why a program has stopped. The last four are limits of the runner, and prove no bug.
@@ -42,7 +48,9 @@ struct ProgramOutput {
     std::string text;  // from standard output
     // Set if the program called fsync after that text: all that now survives a power loss.
     std::optional<ProgramFiles> synced{};
-    size_t log_end = 0;  // how much of `log` the program had written by then
+    size_t log_end = 0;                 // how much of `log` the program had written by then
+    std::vector<Packet> packets{};      // sent along with the text
+    std::vector<FileChange> changes{};  // made after both; only with ProgramStart::disk
     friend bool operator==(const Piece&, const Piece&) = default;
   };
   std::vector<Piece> pieces{};
@@ -70,6 +78,11 @@ struct ProgramStart {
   int64_t wall_offset = 0;  // as in ProgramInput
   ProgramFiles files{};
   bool cold = false;  // start a new process, even if a started one could be copied
+  std::shared_ptr<const ProgramNetwork> network{};  // null: sockets with addresses are refused
+  // If set, the folder starts as this image plus `files`, and the output has `changes` and no
+  // `synced`.
+  std::shared_ptr<const FileImage> disk{};
+  std::string node{};  // its name, by which a cluster's launcher chooses the command
 };
 
 // Starts the program that the user has named. A scenario never names one.

@@ -1,0 +1,52 @@
+// What the kernels of simulated machines send each other: TCP segments and UDP datagrams over IPv4.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/base/describe.h"
+
+namespace ordain {
+
+// `unreachable` answers a datagram that was sent to a closed port.
+BOOST_DEFINE_ENUM_CLASS(PacketKind, syn, syn_ack, ack, data, fin, reset, datagram, unreachable)
+
+struct Packet {
+  PacketKind kind = PacketKind::data;
+  uint32_t from = 0, to = 0;  // addresses, in host byte order
+  uint16_t from_port = 0, to_port = 0;
+  uint64_t sequence = 0, acknowledged = 0;
+  uint32_t window = 0;
+  std::string data{};
+  friend bool operator==(const Packet&, const Packet&) = default;
+};
+BOOST_DESCRIBE_STRUCT(Packet, (),
+                      (kind, from, to, from_port, to_port, sequence, acknowledged, window, data))
+
+// Returns the answer of a machine that has no socket for the packet, if there is one.
+inline std::optional<Packet> refusal_of(const Packet& packet) {
+  if (packet.kind == PacketKind::reset || packet.kind == PacketKind::unreachable) return {};
+  const bool datagram = packet.kind == PacketKind::datagram;
+  return Packet{datagram ? PacketKind::unreachable : PacketKind::reset,
+                packet.to,
+                packet.from,
+                packet.to_port,
+                packet.from_port,
+                packet.acknowledged,
+                packet.sequence};
+}
+
+struct HostEntry {
+  std::string name;
+  uint32_t address = 0;
+};
+
+// A machine's place in the simulated network.
+struct ProgramNetwork {
+  HostEntry self;
+  std::vector<HostEntry> hosts;  // every name that resolves, including its own
+};
+
+}  // namespace ordain
