@@ -7,8 +7,6 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <memory>
 
 #include "protocols/builtin.h"
@@ -22,6 +20,7 @@
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/terminal.h"
 #include "tools/explorer/server/http.h"
+#include "tools/explorer/server/machine_access.h"
 #include "tools/explorer/server/publish.h"
 #include "tools/explorer/server/site.h"
 #include "tools/programs/executable.h"
@@ -60,25 +59,6 @@ bool knows_more_than_the_page() {
   return !std::all_of(names.begin(), names.end(), is_shipped);
 }
 
-std::vector<std::string> machine_names() {
-  const auto text_of = [](const char* path) {
-    std::ifstream file(path);
-    return std::string(std::istreambuf_iterator<char>(file), {});
-  };
-  char name[256] = "";
-  if (gethostname(name, sizeof name - 1) != 0) return {};
-  return explorer::names_of_machine(name, text_of("/etc/hosts"), text_of("/etc/resolv.conf"));
-}
-
-std::string new_owner_token() {
-  uint64_t words[2] = {};
-  std::ifstream random("/dev/urandom", std::ios::binary);
-  if (!random.read(reinterpret_cast<char*>(words), sizeof words)) {
-    throw InputError("/dev/urandom", Problem{"", "the file cannot be read", "", ""});
-  }
-  return hex64(words[0]) + hex64(words[1]);
-}
-
 std::string server_url(const std::string& address, uint16_t port) {
   const std::string host = address.find(':') == address.npos ? address : "[" + address + "]";
   return "http://" + host + ":" + std::to_string(port) + "/";
@@ -104,7 +84,7 @@ void ServeVerb::serve(const std::string& page, const std::string& scenarios) con
     registry.replace(program_binder()(program.bin, program.arguments, program.environment));
     limits.threads = 1;  // only the thread that has started a process can trace it
   }
-  const explorer::Access access{machine_names(), allowed_hosts, new_owner_token()};
+  const explorer::Access access = explorer::access_of_this_machine(allowed_hosts);
   explorer::Site site(
       {page, scenarios, platform::own_executable(), "", runs_program || knows_more_than_the_page(),
        ReproOptions().folder, options_for_jobs(program), access},
