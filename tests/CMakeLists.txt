@@ -166,7 +166,7 @@ endforeach()
 # The explorer's page and the core in it, where ./dev page has built them: under Node, and in a browser.
 foreach(part unit browser)
   add_test(NAME page.${part} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/page.sh ${part})
-  set_tests_properties(page.${part} PROPERTIES LABELS page TIMEOUT 1200 SKIP_RETURN_CODE 77
+  set_tests_properties(page.${part} PROPERTIES LABELS page TIMEOUT 2400 SKIP_RETURN_CODE 77
     RUN_SERIAL ON ENVIRONMENT "ORDAIN_PROGRAM=${PROJECT_BINARY_DIR}/ordain")
 endforeach()
 

@@ -157,7 +157,7 @@ it('lets a student submit a request to Raft, and marks a lesson done only when i
   await button(/^Undo: n4 crashes/).waitFor();
   await button(/Leader/).click();
   await button('Client request').click();
-  await button(/^Undo: A client/).waitFor();
+  await button(/^Undo: Request to/).waitFor();
   await button('Check').click();
   await told(/^Correct\./);
   await go('#/lesson?file=lessons/linearizability.md&part=4&answer4=2&set5=/mutants=[]&answer5=1');

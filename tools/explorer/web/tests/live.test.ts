@@ -36,7 +36,7 @@ it('follows real processes, kills their leader, and has the verdict', async () =
 
 it('says how to start processes where it cannot', async () => {
   const page = await reader.open('#/live?scenario=raft/for_real.json');
-  await page.getByText('ordain serve').waitFor();
+  await page.getByText('ordain serve', {exact: true}).waitFor();
   expect(await page.getByRole('button', {name: 'Start'}).count()).toBe(0);
 });
 

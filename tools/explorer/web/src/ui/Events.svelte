@@ -61,7 +61,7 @@
     <input type="search" aria-label="Filter" placeholder="node:n1  type:AppendEntries  kind:drop  term>=2  free text" bind:value={asked} />
     <span role="status">{events.length.toLocaleString('en')} {events.length === 1 ? 'event' : 'events'}{busy ? ' so far' : ''}</span>
   </div>
-  <div class="list" bind:this={list} bind:clientHeight={height} onscroll={() => (top = list.scrollTop)}>
+  <div class="list" bind:this={list} bind:clientHeight={height} onscroll={event => (top = event.currentTarget.scrollTop)}>
     <ol style:height="{events.length * kRow}px">
       {#each seen as event, i (event)}
         {const {time, step, node, kind} = focus.run!.columns}
