@@ -1,23 +1,91 @@
-// A node's files as an image and a list of changes, so that a large file costs only what is
-// written.
+// A node's files as a sparse image and a list of changes, so that a large file costs only the bytes
+// that are written to it. The runner reports the changes, and the node stores them.
+//
+// A path is relative to the node's folder and leads through no link: "wal/0.wal".
 #pragma once
 
 #include <cstdint>
 #include <map>
 #include <string>
+#include <string_view>
+#include <vector>
 
+#include "sim/base/bytes.h"
 #include "sim/base/describe.h"
 
 namespace ordain {
 
+// The fields that each kind uses:
+//
+//   create    path, inode, mode; `data` is the target of a symbolic link
+//   link      path, inode
+//   remove    path
+//   rename    path, inode; `data` is the new path, which may be in use
+//   exchange  path; `data` is the other path
+//   chmod     inode, mode
+//   resize    inode, size
+//   zero      inode, offset, size; the file keeps its size
+//   write     inode, offset, data
+//   sync      inode, of a file or directory
+//   sync_all
+BOOST_DEFINE_ENUM_CLASS(FileChangeKind, create, link, remove, rename, exchange, chmod, resize, zero,
+                        write, sync, sync_all)
+
 struct FileChange {
-  uint64_t inode = 0;
+  bool is_sync() const { return kind == FileChangeKind::sync || kind == FileChangeKind::sync_all; }
+
+  FileChangeKind kind = FileChangeKind::write;
+  uint32_t mode = 0;  // as st_mode, with the file's type
+  uint64_t inode = 0, offset = 0, size = 0;
+  std::string path{}, data{};
   friend bool operator==(const FileChange&, const FileChange&) = default;
 };
-BOOST_DESCRIBE_STRUCT(FileChange, (), (inode))
+BOOST_DESCRIBE_STRUCT(FileChange, (), (kind, mode, inode, offset, size, path, data))
+
+// The changes of one moment, as a disk record. An unforced record of this type stands for the page
+// cache: a crash leaves it on the engine's disk, and the node decides at recovery how much is lost.
+struct FileChangeRecord {
+  void write_json(JsonWriter& out) const;  // without the data
+
+  int64_t at = 0;  // on the node's monotonic clock
+  std::vector<FileChange> changes{};
+};
+BOOST_DESCRIBE_STRUCT(FileChangeRecord, (), (at, changes))
+
+// The bytes of a regular file. Copies share their pages.
+struct FileContents {
+  static constexpr uint64_t kPage = 4096;
+
+  // Carries out a resize, zero or write.
+  void apply(const FileChange& change);
+  void write(uint64_t offset, std::string_view data);
+  // Returns the page without its trailing zeros.
+  std::string_view page(uint64_t index) const;
+  static std::string_view without_trailing_zeros(std::string_view data);
+
+  uint64_t size = 0;
+  std::map<uint64_t, Bytes> pages{};  // by index; none is empty or ends with a zero
+  friend bool operator==(const FileContents&, const FileContents&) = default;
+};
 
 struct FileImage {
-  std::map<std::string, uint64_t> names;
+  static constexpr uint64_t kRoot = 1;  // the inode of the folder itself, which is not listed
+
+  struct Inode {
+    uint32_t mode = 0;
+    uint32_t links = 1;
+    std::string target{};  // of a symbolic link
+    FileContents contents{};
+    friend bool operator==(const Inode&, const Inode&) = default;
+  };
+
+  // Ignores a change to a file that has no name any more.
+  void apply(const FileChange& change);
+
+  std::map<std::string, uint64_t> names{};  // the inode of each path
+  std::map<uint64_t, Inode> inodes{};
+  uint64_t last_inode = kRoot;  // new files get higher numbers
+  friend bool operator==(const FileImage&, const FileImage&) = default;
 };
 
 }  // namespace ordain

@@ -86,8 +86,8 @@ Outcome handle_call(Machine& machine, Thread& thread) {
   if (!call.waited) add_to_hash(machine, thread);
   for (const auto handler :
        {handle_futex_call, handle_polling_call, handle_time_call, handle_signal_call,
-        handle_process_call, handle_lookup_call, handle_name_call, handle_storage_call,
-        handle_socket_call, handle_host_call}) {
+        handle_process_call, handle_lookup_call, handle_name_call, handle_contents_call,
+        handle_storage_call, handle_socket_call, handle_host_call}) {
     const Outcome outcome = handler(call);
     if (outcome != Outcome::unknown) return outcome;
   }

@@ -66,6 +66,7 @@ Outcome handle_signal_call(Call& call);
 Outcome handle_process_call(Call& call);
 Outcome handle_lookup_call(Call& call);
 Outcome handle_name_call(Call& call);
+Outcome handle_contents_call(Call& call);
 Outcome handle_storage_call(Call& call);
 Outcome handle_socket_call(Call& call);
 Outcome handle_host_call(Call& call);

@@ -61,8 +61,9 @@ class FilterBuilder {
   std::vector<sock_filter> code_;
 };
 
-std::vector<sock_filter> build_main_filter() {
+std::vector<sock_filter> build_main_filter(bool has_disk) {
   FilterBuilder filter;
+  if (has_disk) filter.on({SYS_sendfile, SYS_copy_file_range, SYS_pwritev2}, kTrace);
   filter.on({SYS_futex, SYS_read, SYS_nanosleep, SYS_epoll_pwait}, kTrace);  // the most frequent
   filter.on({SYS_write, SYS_writev, SYS_pwrite64, SYS_pwritev, SYS_preadv, SYS_lseek, SYS_close,
              SYS_close_range, SYS_dup, SYS_dup2, SYS_dup3, SYS_fadvise64},
@@ -116,9 +117,10 @@ std::vector<sock_filter> build_write_filter() {
 
 }  // namespace
 
-const std::vector<sock_filter>& main_filter() {
-  static const std::vector<sock_filter> code = build_main_filter();
-  return code;
+const std::vector<sock_filter>& main_filter(bool has_disk) {
+  static const std::vector<sock_filter> plain = build_main_filter(false);
+  static const std::vector<sock_filter> with_disk = build_main_filter(true);
+  return has_disk ? with_disk : plain;
 }
 
 const std::vector<sock_filter>& write_filter() {

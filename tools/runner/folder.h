@@ -5,6 +5,8 @@
 // system with one journal. A crash therefore undoes each creation, rename and removal that no fsync
 // has followed, and a file that was never synced comes back empty. Links and modes do not survive.
 //
+// With ProgramStart::disk, the folder only logs its changes, and the node decides what is durable.
+//
 // An `inner` path is relative to the folder, and is either empty or starts with "/".
 #pragma once
 
@@ -17,6 +19,7 @@
 #include <string>
 
 #include "sim/core/program.h"
+#include "tools/runner/change_log.h"
 #include "tools/runner/janitor.h"
 
 namespace ordain::runner {
@@ -28,6 +31,7 @@ class Folder {
     uint64_t number = 1;
     int64_t modified = 0;  // on the wall clock
     std::shared_ptr<const std::string> durable{};
+    size_t stored = 0;  // with a change log: an upper bound of its bytes outside holes
   };
   struct Usage {
     size_t bytes = 0, entries = 0;
@@ -38,17 +42,22 @@ class Folder {
   Folder& operator=(const Folder&) = delete;
   ~Folder();
 
-  void restore(const ProgramFiles& files, int64_t now);
+  void restore(const ProgramStart& start, int64_t now);
 
   bool exists() const { return !root_.empty(); }
   std::string real_path(const std::string& inner);  // creates the folder if necessary
   std::optional<std::string> inner_path(const std::string& real) const;
 
-  Inode* find(const struct stat& status);  // null for a file that is not the node's
+  Inode* find(const struct stat& status);         // null for a file that is not the node's
+  uint64_t number_of(const struct stat& status);  // 0 for such a file
   Inode& note_created(const std::string& real, int64_t now);
   void note_modified(const std::string& real, int64_t now);
+  void note_resized(const struct stat& before, uint64_t size);
   // Creates the directories above `inner`.
   void make_parents(const std::string& inner, int64_t now);
+
+  ChangeLog* change_log() { return log_ ? &*log_ : nullptr; }
+  void report(FileChange change);  // does nothing without a change log
 
   // Makes the contents of the regular file at `real` durable.
   void sync(const std::string& real);
@@ -59,6 +68,10 @@ class Folder {
   Usage grow(Usage by, Usage limit);
 
  private:
+  void restore_image(const FileImage& image, int64_t now);
+  void add_initial_file(const std::string& inner, const std::string& contents, int64_t now);
+  size_t bytes_in(const struct stat& status);
+
   using Visitor = std::function<void(const std::string& inner, const struct stat&)>;
   void walk(const Visitor& visit, const std::string& inner = "") const;
 
@@ -68,6 +81,7 @@ class Folder {
   std::map<ino_t, Inode> inodes_;
   uint64_t last_number_ = 1;
   Usage bound_;
+  std::optional<ChangeLog> log_;
 };
 
 }  // namespace ordain::runner

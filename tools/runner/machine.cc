@@ -35,7 +35,9 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
       first_id(5'000'000 + static_cast<int>(random.next() % 4'000'000)),
       next_id(first_id) {
   const UserScope as_user(isolation.user);
-  folder.restore(start.files, clock.wall());
+  folder.restore(start, clock.wall());
+  // The initial files are a piece of their own, so all output waits for them.
+  if (ChangeLog* log = folder.change_log()) streams.add_changes(log->take());
 }
 
 void Machine::finish(ProgramEnd how, const std::string& why) {
@@ -51,11 +53,11 @@ void Machine::refuse(const std::string& call, const std::string& why) {
 }
 
 void Machine::note_growth(Folder::Usage by) {
-  const Folder::Usage used = folder.grow(by, {limits.folder_bytes, limits.folder_entries});
+  const size_t most = folder.change_log() != nullptr ? limits.disk_bytes : limits.folder_bytes;
+  const Folder::Usage used = folder.grow(by, {most, limits.folder_entries});
   disk_bytes_in_step += by.bytes;
-  if (used.bytes > limits.folder_bytes) {
-    finish(ProgramEnd::too_much_output,
-           "stored more than " + in_mebibytes(limits.folder_bytes) + " in files");
+  if (used.bytes > most) {
+    finish(ProgramEnd::too_much_output, "stored more than " + in_mebibytes(most) + " in files");
   } else if (used.entries > limits.folder_entries) {
     finish(ProgramEnd::too_much_output,
            "created more than " + std::to_string(limits.folder_entries) + " files");
@@ -63,6 +65,19 @@ void Machine::note_growth(Folder::Usage by) {
     finish(ProgramEnd::too_much_output, "wrote or synced more than " +
                                             in_mebibytes(limits.disk_bytes_per_step) +
                                             " of files without waiting");
+  }
+}
+
+void Machine::note_written(Folder::Inode& inode, uint64_t offset, uint64_t size,
+                           uint64_t file_size) {
+  constexpr uint64_t kPage = FileContents::kPage;
+  const uint64_t in_pages = (offset % kPage + size + kPage - 1) / kPage * kPage;
+  inode.stored = std::min(inode.stored + in_pages, file_size);
+  folder.grow({.bytes = in_pages - size}, {SIZE_MAX, SIZE_MAX});
+  note_growth({.bytes = size});
+  if (inode.stored > limits.disk_bytes) {  // the folder does not count a file without a name
+    finish(ProgramEnd::too_much_output,
+           "stored more than " + in_mebibytes(limits.disk_bytes) + " in a removed file");
   }
 }
 

@@ -137,6 +137,8 @@ struct Machine {
   void refuse(const std::string& call, const std::string& why);
   // Ends the program if its folder has grown beyond a limit.
   void note_growth(Folder::Usage by);
+  // Does the same for a write with ProgramStart::disk, which has left the file at `file_size`.
+  void note_written(Folder::Inode& inode, uint64_t offset, uint64_t size, uint64_t file_size);
   // Reports the folder's durable image, after the output so far.
   void publish_durable_image();
   // Kills and reaps the real process. Its threads are marked as gone.
@@ -155,6 +157,7 @@ struct Machine {
   int last_scheduled = 0, input_reader = 0;  // threads
   uint64_t futex_tickets = 0, call_hash = 0, steps = 0;
   size_t disk_bytes_in_step = 0;
+  int64_t stores_reported_at = 0;              // to mapped files
   int64_t cpu_debt = 0, cpu_debt_paid_at = 0;  // see Limits
   std::map<ino_t, ino_t> socket_peers;
   std::set<std::string> borrowed_directories;  // in the real /tmp, with a file that was opened

@@ -11,6 +11,7 @@
 
 #include "sim/core/node_error.h"
 #include "tools/runner/call.h"
+#include "tools/runner/durability.h"
 #include "tools/runner/filter.h"
 #include "tools/runner/paths.h"
 
@@ -76,6 +77,7 @@ void trace_writes(Call& call) {
 }
 
 long open_in_program(Call& call, const Place& place, uint64_t flags, uint64_t mode) {
+  if (call.machine.folder.change_log() != nullptr) flags &= ~uint64_t{O_DIRECT};
   return call.tracee.call(SYS_open, {call.tracee.stage(place.real), flags, mode | kOwnerMayEdit});
 }
 
@@ -89,6 +91,7 @@ Outcome open_to_change(Call& call, Place place, int flags, mode_t mode) {
   if (!place.exists) return answer_created(call, place, result);
   if (result >= 0 && (flags & O_TRUNC) != 0) {
     call.machine.folder.note_modified(place.real, call.machine.clock.wall());
+    if ((flags & O_PATH) == 0) call.machine.folder.note_resized(place.status, 0);
   }
   return call.answer(result);
 }
@@ -135,8 +138,30 @@ Outcome remove_name(Call& call, const Place& place, int flags) {
   if (const auto settled = check_change(call, place)) return *settled;
   if (place.inner.empty()) return call.answer(-EBUSY);
   const long result = or_errno(unlinkat(AT_FDCWD, place.real.c_str(), flags));
-  if (result == 0) note_parent_modified(call, place);
-  return call.answer(result);
+  if (result != 0) return call.answer(result);
+  note_parent_modified(call, place);
+  call.machine.folder.report({.kind = FileChangeKind::remove, .path = place.inner.substr(1)});
+  return call.answer(0);
+}
+
+void note_linked(Machine& machine, const Place& from, const Place& to) {
+  Folder& folder = machine.folder;
+  folder.report({.kind = FileChangeKind::link,
+                 .inode = folder.number_of(from.status),
+                 .path = to.inner.substr(1)});
+  machine.note_growth({folder.change_log() != nullptr ? 0 : size_t(from.status.st_size), 1});
+}
+
+void note_renamed(Call& call, const Place& from, const Place& to, unsigned flags) {
+  Folder& folder = call.machine.folder;
+  const uint64_t inode = folder.number_of(from.status);
+  note_parent_modified(call, from);
+  if (to.exists) report_stores(call.machine, inode);  // they reach the disk before the rename
+  folder.report(
+      {.kind = (flags & RENAME_EXCHANGE) != 0 ? FileChangeKind::exchange : FileChangeKind::rename,
+       .inode = inode,
+       .path = from.inner.substr(1),
+       .data = to.inner.substr(1)});
 }
 
 Outcome rename_or_link(Call& call, const Place& from, Place to, unsigned flags = 0) {
@@ -148,16 +173,20 @@ Outcome rename_or_link(Call& call, const Place& from, Place to, unsigned flags =
   const char *source = from.real.c_str(), *target = to.real.c_str();
   const long result =
       or_errno(links ? link(source, target) : renameat2(AT_FDCWD, source, AT_FDCWD, target, flags));
-  if (result == 0) note_parent_modified(call, to);
-  if (result == 0 && !links) note_parent_modified(call, from);
-  if (result == 0 && links) call.machine.note_growth({size_t(from.status.st_size), 1});
-  return call.answer(result);
+  if (result != 0) return call.answer(result);
+  note_parent_modified(call, to);
+  links ? note_linked(call.machine, from, to) : note_renamed(call, from, to, flags);
+  return call.answer(0);
 }
 
 Outcome change_mode(Call& call, const Place& place, mode_t mode) {
   if (const auto settled = check_change(call, place)) return *settled;
   mode = (mode & ACCESSPERMS) | (S_ISDIR(place.status.st_mode) ? S_IRWXU : kOwnerMayEdit);
-  return call.answer(or_errno(chmod(place.real.c_str(), mode)));
+  if (chmod(place.real.c_str(), mode) != 0) return call.answer(-errno);
+  Folder& folder = call.machine.folder;
+  folder.report({FileChangeKind::chmod, (place.status.st_mode & S_IFMT) | mode,
+                 folder.number_of(place.status)});
+  return call.answer(0);
 }
 
 Outcome change_owner(Call& call, const Place& place) {
@@ -181,8 +210,10 @@ Outcome truncate_file(Call& call, const Place& place) {
   const long result =
       call.tracee.call(SYS_truncate, {call.tracee.stage(place.real), call.arguments[1]});
   if (result == 0) {
-    call.machine.folder.note_modified(place.real, call.machine.clock.wall());
-    call.machine.note_growth({.bytes = call.arguments[1]});
+    Folder& folder = call.machine.folder;
+    folder.note_modified(place.real, call.machine.clock.wall());
+    folder.note_resized(place.status, call.arguments[1]);
+    if (folder.change_log() == nullptr) call.machine.note_growth({.bytes = call.arguments[1]});
   }
   return call.answer(result);
 }

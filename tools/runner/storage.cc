@@ -5,8 +5,11 @@
 #include <sys/syscall.h>
 
 #include <algorithm>
+#include <set>
+#include <sstream>
 
 #include "tools/runner/call.h"
+#include "tools/runner/durability.h"
 #include "tools/runner/paths.h"
 
 namespace ordain::runner {
@@ -27,8 +30,7 @@ Outcome change_contents(Call& call) {
   fstat(file.get(), &after);
   machine.note_growth({.bytes = size_t(std::max<long>(result, after.st_size - before.st_size))});
   if (result > 0 && (fcntl(file.get(), F_GETFL) & O_DSYNC) != 0) {  // O_SYNC includes this bit
-    machine.folder.sync(file.link());
-    machine.publish_durable_image();
+    sync_own_file(machine, file.link());
   }
   return call.answer(result);
 }
@@ -37,9 +39,28 @@ Outcome sync_file(Call& call) {
   const Place place = place_of_descriptor(call, call.integer(0));
   if (place.error != 0) return call.answer(-place.error);
   if (place.area == Place::Area::device) return call.answer(-EINVAL);
-  if (place.area == Place::Area::own) {
-    call.machine.folder.sync(place.real);
-    call.machine.publish_durable_image();
+  if (place.area == Place::Area::own) sync_own_file(call.machine, place.real);
+  return call.answer(0);
+}
+
+// Syncs the whole of each file that has a shared mapping in the range.
+Outcome sync_mappings(Call& call) {
+  const uint64_t begin = call.arguments[0], end = begin + call.arguments[1];
+  if (begin % FileContents::kPage != 0) return call.answer(-EINVAL);
+  if ((call.integer(2) & MS_SYNC) == 0) return call.answer(0);
+  std::set<std::string> files;
+  std::istringstream maps(contents_of(proc_entry(call.tracee.id(), "maps")));
+  for (std::string line; std::getline(maps, line);) {  // "7f00-7f10 rw-s 0000 fe:00 12  /path"
+    const bool overlaps = number_after(line, "", 16) < end && number_after(line, "-", 16) > begin;
+    const size_t slash = line.find('/');
+    if (!overlaps || slash == line.npos || line[line.find(' ') + 4] != 's') continue;
+    files.insert(line.substr(slash));
+  }
+  for (const std::string& real : files) {
+    struct stat status {};
+    if (!call.machine.folder.inner_path(real) || lstat(real.c_str(), &status) != 0) continue;
+    report_stores(call.machine, call.machine.folder.number_of(status));
+    sync_own_file(call.machine, real);
   }
   return call.answer(0);
 }
@@ -98,14 +119,10 @@ Outcome handle_storage_call(Call& call) {
       return sync_file(call);
     case SYS_sync:
     case SYS_syncfs:
-      call.machine.folder.sync_all();
-      call.machine.publish_durable_image();
+      sync_own_files(call.machine);
       return call.answer(0);
     case SYS_msync:
-      if ((call.integer(2) & MS_SYNC) != 0) {
-        call.machine.refuse("msync", "it makes nothing durable here; use fsync");
-      }
-      return call.answer(0);
+      return sync_mappings(call);
     case SYS_flock:
       if ((call.integer(1) & LOCK_NB) != 0) return call.pass();
       return wait_for_lock(call, call.arguments[1] | LOCK_NB);

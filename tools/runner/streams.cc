@@ -14,6 +14,10 @@ namespace {
 // other portions.
 constexpr size_t kInputBlock = 8192;
 
+bool ends_with_sync(const ProgramOutput::Piece& piece) {
+  return piece.synced || (!piece.changes.empty() && piece.changes.back().is_sync());
+}
+
 }  // namespace
 
 std::array<Pipe, 3> Streams::connect() {
@@ -60,15 +64,24 @@ void Streams::mark_synced(ProgramFiles files) {
   pieces_.back().log_end = log_.size();
 }
 
+void Streams::add_changes(std::vector<FileChange> changes) {
+  if (changes.empty()) return;
+  if (changes.back().is_sync()) drain();
+  open_piece();
+  std::vector<FileChange>& all = pieces_.back().changes;
+  std::move(changes.begin(), changes.end(), std::back_inserter(all));
+  pieces_.back().log_end = log_.size();
+}
+
 void Streams::take_output(ProgramOutput& output) {
-  if (!pieces_.empty() && !pieces_.back().synced) pieces_.back().log_end = log_.size();
+  if (!pieces_.empty() && !ends_with_sync(pieces_.back())) pieces_.back().log_end = log_.size();
   output.pieces = std::exchange(pieces_, {});
   output.log = std::exchange(log_, {});
   drained_ = 0;
 }
 
 std::string& Streams::open_piece() {
-  if (pieces_.empty() || pieces_.back().synced) pieces_.emplace_back();
+  if (pieces_.empty() || ends_with_sync(pieces_.back())) pieces_.emplace_back();
   return pieces_.back().text;
 }
 

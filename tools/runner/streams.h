@@ -30,6 +30,8 @@ class Streams {
   size_t drained_in_step() const { return drained_; }
   // Ends the current piece of output with a durable image.
   void mark_synced(ProgramFiles files);
+  // Adds changes to the current piece. A sync at their end also ends the piece.
+  void add_changes(std::vector<FileChange> changes);
   // Moves this step's output to `output`.
   void take_output(ProgramOutput& output);
 

@@ -6,6 +6,7 @@
 
 #include "sim/core/node_error.h"
 #include "tools/runner/copying.h"
+#include "tools/runner/durability.h"
 #include "tools/runner/scheduler.h"
 #include "tools/runner/spawn.h"
 #include "tools/runner/supervision.h"
@@ -43,6 +44,11 @@ ProgramOutput TracedProgram::step(const ProgramInput& input) {
   unstarted_.reset();
   const UserScope as_user(machine_.isolation.user);
   machine_.disk_bytes_in_step = 0;
+  if (input.kill) {
+    machine_.finish(ProgramEnd::killed, "was killed by SIGKILL");
+    report_files_at_kill(machine_);
+    return collect_output(calls_before);
+  }
   machine_.streams.add_input(input.text);
   advance_clock(machine_, input.now, input.wall_offset);
   Scheduler(machine_, input.schedule, supervision.cpu()).run_until_idle();
@@ -62,6 +68,7 @@ ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
   } else {
     output.wake_at = next_deadline(machine_);
   }
+  report_remaining_changes(machine_);
   machine_.streams.take_output(output);
   output.end = machine_.end;
   output.why_ended = machine_.why_ended;
