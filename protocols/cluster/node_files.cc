@@ -1,0 +1,149 @@
+#include "protocols/cluster/node_files.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "protocols/cluster/host_resources.h"
+#include "sim/base/rng.h"
+#include "sim/base/text.h"
+
+namespace ordain::cluster {
+namespace {
+
+// A checkpoint shares the files' pages, so it is cheap. It bounds the log's memory and its replay.
+constexpr uint64_t kBytesPerCheckpoint = uint64_t{8} << 20, kBytesPerFileChange = 256;
+
+// By the value of the pick.
+enum class UnsyncedFate : uint8_t { drop, keep, tear };
+constexpr std::array<UnsyncedFate, 6> kUnsyncedFates{UnsyncedFate::drop, UnsyncedFate::keep,
+                                                     UnsyncedFate::tear, UnsyncedFate::tear,
+                                                     UnsyncedFate::tear, UnsyncedFate::drop};
+constexpr uint64_t kTearSeeds = uint64_t{1} << 16;
+
+std::string files_counted(uint64_t count, const std::string& noun) {
+  return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
+}
+
+// `before` has the names that the program last saw.
+std::string describe_file_loss(PageCache::Loss loss, const FileImage& before) {
+  constexpr size_t kMostNames = 3;
+  std::vector<std::string> parts;
+  uint64_t others = 0;
+  for (const auto& [path, inode] : before.names) {
+    const auto lost = loss.bytes.extract(inode);
+    if (!lost) continue;
+    if (parts.size() == kMostNames) {
+      ++others;
+    } else {
+      parts.push_back(files_counted(lost.mapped(), "byte") + " of " + shortened(path, 80));
+    }
+  }
+  if (others > 0) parts.push_back("writes to " + files_counted(others, "more file"));
+  if (loss.metadata > 0) {
+    parts.push_back(files_counted(loss.metadata, "change") + " of names, modes or sizes");
+  }
+  return parts.empty() ? "the unsynced writes survived the power loss"
+                       : "the power loss dropped unsynced data: " + join(parts, ", ");
+}
+
+}  // namespace
+
+NodeFiles NodeFiles::recover(const Durable& disk) {
+  NodeFiles out;
+  out.restart_ = disk.after_kill() ? Restart::after_kill : Restart::after_power_loss;
+  const DurableArea& area = disk.area(static_cast<uint8_t>(HostArea::files));
+  out.next_index_ = area.first_index;
+  for (const Record& record : area.log) {
+    if (record.torn) break;  // its write never completed
+    if (record.value.is<Checkpoint>()) out.state_ = record.value.as<Checkpoint>();
+    if (record.value.is<FileChangeRecord>()) {
+      out.apply(record.value.as<FileChangeRecord>(), record.value.hash());
+    }
+    out.rotten_ += record.rotten ? 1 : 0;
+    ++out.next_index_;
+  }
+  return out;
+}
+
+std::shared_ptr<const FileImage> NodeFiles::start(Ctx& ctx) {
+  if (restart_ == Restart::after_power_loss) lose_power(ctx);
+  if (restart_ == Restart::after_kill) ctx.log("ordain: the kill lost no write to files");
+  if (rotten_ > 0) ctx.log("ordain: bit rot flips " + files_counted(rotten_, "bit") + " in files");
+  for (; rotten_ > 0; --rotten_) state_.cache.flip_bit(state_.hash + rotten_);
+  if (std::exchange(restart_, Restart::none) != Restart::none) {
+    // No packet may depend on this outcome before it is durable.
+    ctx.truncate_from(HostArea::files, next_index_);
+    write_checkpoint(ctx);
+  }
+  return std::make_shared<const FileImage>(state_.cache.visible());
+}
+
+void NodeFiles::lose_power(Ctx& ctx) {
+  PageCache& cache = state_.cache;
+  if (cache.is_clean()) {
+    return ctx.log(cache.on_disk().names.empty()
+                       ? "ordain: the node restarts with an empty folder"
+                       : "ordain: after the power loss, the files are as of their last sync");
+  }
+  const FileImage before = cache.visible();
+  const uint64_t fate = ctx.pick(HostPick::unsynced_write, kUnsyncedFates.size());
+  const uint64_t seed = ctx.pick(HostPick::unsynced_write, kTearSeeds);
+  if (kUnsyncedFates.at(fate) == UnsyncedFate::keep) cache.sync_all();
+  const bool tears = kUnsyncedFates.at(fate) == UnsyncedFate::tear;
+  PageCache::Loss loss = tears ? cache.tear_unsynced(seed) : cache.drop_unsynced();
+  ctx.log("ordain: " + describe_file_loss(std::move(loss), before));
+  state_.hash = mix64(state_.hash + fate * kTearSeeds + (tears ? seed : 0));
+}
+
+// A sync is a record of its own, so that a crash during its disk write can tear the data.
+void NodeFiles::record(const std::vector<FileChange>& changes, Ctx& ctx) {
+  const int64_t now = ctx.monotonic().ns;
+  if (changes.empty() && state_.cache.is_writeback_due(now)) append({now}, ctx);
+  for (auto first = changes.begin(); first != changes.end();) {
+    const auto sync = std::find_if(first, changes.end(),
+                                   [](const FileChange& change) { return change.is_sync(); });
+    const auto last = sync == first ? sync + 1 : sync;
+    append({now, {first, last}}, ctx);
+    first = last;
+  }
+  if (log_bytes_ > kBytesPerCheckpoint) write_checkpoint(ctx);
+}
+
+void NodeFiles::apply(const FileChangeRecord& record, uint64_t hash) {
+  state_.cache.apply(record);
+  state_.hash = mix64(state_.hash + hash);
+  if (!record.changes.empty() && record.changes.back().is_sync()) state_.has_synced = true;
+}
+
+void NodeFiles::append(FileChangeRecord record, Ctx& ctx) {
+  apply(record, hash_of(record));
+  for (const FileChange& change : record.changes) {
+    log_bytes_ += kBytesPerFileChange + change.data.size();
+  }
+  if (!record.changes.empty() && record.changes.back().is_sync()) {
+    ctx.append(HostArea::files, next_index_++, std::move(record));
+  } else {
+    ctx.append_unforced(HostArea::files, next_index_++, std::move(record));
+  }
+}
+
+void NodeFiles::write_checkpoint(Ctx& ctx) {
+  ctx.append(HostArea::files, next_index_, state_);
+  ctx.truncate_before(HostArea::files, next_index_++);
+  log_bytes_ = 0;
+}
+
+void NodeFiles::write_json(JsonWriter& out) const { state_.write_json(out); }
+
+void NodeFiles::Checkpoint::write_json(JsonWriter& out) const {
+  const FileImage& image = cache.on_disk();
+  out.begin_object();
+  for (const auto& [path, inode] : image.names) {
+    const uint64_t size = image.inodes.at(inode).contents.size;
+    if (size > 0) out.field(path, size);
+  }
+  out.end_object();
+}
+
+}  // namespace ordain::cluster

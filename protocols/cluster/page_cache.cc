@@ -1,0 +1,206 @@
+#include "protocols/cluster/page_cache.h"
+
+#include <algorithm>
+#include <array>
+#include <limits>
+#include <set>
+#include <utility>
+
+#include "sim/base/rng.h"
+#include "sim/base/time.h"
+
+namespace ordain::cluster {
+namespace {
+
+// Linux's dirty_expire_centisecs and dirty_writeback_centisecs.
+constexpr Duration kDirtyExpiry = seconds(30), kWritebackInterval = seconds(5);
+constexpr uint64_t kMostDirtyBytes = uint64_t{64} << 20;
+
+class TearDraws {
+ public:
+  explicit TearDraws(uint64_t seed) : key_(derive_key(seed, 0)) {}
+  uint64_t next(uint64_t bound) { return below(draw(key_, count_++), bound); }
+
+ private:
+  uint64_t key_, count_ = 0;
+};
+
+// Brings parts of one file's writes to the disk. A sector that has missed one write gets no later
+// one, and once an append is lost, the file grows no more.
+class FileTearer {
+ public:
+  FileTearer(FileContents& file, TearDraws& draws) : file_(file), draws_(draws) {
+    constexpr std::array<uint64_t, 4> kRates{8, 4, 1, 0};
+    lost_in_eight_ = kRates[draws.next(kRates.size())];
+  }
+
+  // Returns the number of bytes that are lost.
+  uint64_t write(uint64_t offset, std::string_view data) {
+    uint64_t lost = 0;
+    while (!data.empty()) {
+      const bool grows = offset + part_of(data, offset, kPage).size() > file_.size;
+      const uint64_t unit = grows || file_.page(offset / kPage).empty() ? kPage : kSector;
+      const std::string_view part = part_of(data, offset, unit);
+      const uint64_t first = offset / unit * unit / kSector, end = first + unit / kSector;
+      const auto stale = stale_sectors_.lower_bound(first);
+      if ((grows && !may_grow_) || (stale != stale_sectors_.end() && *stale < end) ||
+          draws_.next(8) < lost_in_eight_) {
+        for (uint64_t sector = first; sector < end; ++sector) stale_sectors_.insert(sector);
+        may_grow_ = may_grow_ && !grows;
+        lost += part.size();
+      } else {
+        file_.write(offset, part);
+      }
+      offset += part.size();
+      data.remove_prefix(part.size());
+    }
+    return lost;
+  }
+
+ private:
+  static constexpr uint64_t kSector = 512, kPage = FileContents::kPage;
+
+  static std::string_view part_of(std::string_view data, uint64_t offset, uint64_t unit) {
+    return data.substr(0, unit - offset % unit);
+  }
+
+  FileContents& file_;
+  TearDraws& draws_;
+  uint64_t lost_in_eight_ = 0;
+  std::set<uint64_t> stale_sectors_;
+  bool may_grow_ = true;
+};
+
+}  // namespace
+
+void PageCache::apply(const FileChangeRecord& record) {
+  if (is_clean()) next_writeback_ = record.at + kDirtyExpiry.ns;
+  if (is_writeback_due(record.at)) {
+    flush_before(first_since(record.at - kDirtyExpiry.ns + 1));
+    next_writeback_ = record.at + kWritebackInterval.ns;
+  }
+  for (const FileChange& change : record.changes) {
+    if (change.kind == FileChangeKind::write) {
+      dirty_[change.inode].push_back({next_++, record.at, change});
+      dirty_bytes_ += change.data.size();
+    } else if (change.kind == FileChangeKind::sync) {
+      commit_before(next_);
+      write_back(change.inode, next_);
+    } else if (change.kind != FileChangeKind::sync_all) {
+      journal_.push_back({next_++, record.at, change});
+    }
+    if (change.kind == FileChangeKind::sync_all || dirty_bytes_ > kMostDirtyBytes) sync_all();
+  }
+}
+
+bool PageCache::is_writeback_due(int64_t now) const {
+  return !is_clean() && now >= next_writeback_;
+}
+
+FileImage PageCache::visible() const {
+  PageCache synced = *this;
+  synced.sync_all();
+  return std::move(synced.disk_);
+}
+
+PageCache::Loss PageCache::drop_unsynced() {
+  Loss loss{journal_.size()};
+  for (const auto& [inode, writes] : dirty_) {
+    for (const Entry& entry : writes) loss.bytes[inode] += entry.change.data.size();
+  }
+  journal_.clear();
+  dirty_.clear();
+  dirty_bytes_ = 0;
+  return loss;
+}
+
+// Nothing survives of the changes after the journal's last commit, because they may depend on it.
+PageCache::Loss PageCache::tear_unsynced(uint64_t seed) {
+  TearDraws draws(seed);
+  const uint64_t first = first_since(std::numeric_limits<int64_t>::min());
+  const uint64_t end = draws.next(2) == 0 ? next_ : first + draws.next(next_ - first + 1);
+  commit_before(end);
+  std::map<uint64_t, uint64_t> torn;
+  for (auto& [inode, writes] : dirty_) {
+    const auto on_disk = disk_.inodes.find(inode);
+    if (on_disk == disk_.inodes.end()) continue;
+    FileContents& file = on_disk->second.contents;
+    FileTearer tearer(file, draws);
+    const uint64_t written_back = draws.next(2) == 0 ? 0 : draws.next(writes.size());
+    for (uint64_t i = 0; !writes.empty() && writes.front().number < end; ++i, writes.pop_front()) {
+      const FileChange& change = writes.front().change;
+      if (i < written_back) {
+        file.apply(change);
+      } else if (const uint64_t lost = tearer.write(change.offset, change.data); lost > 0) {
+        torn[inode] += lost;
+      }
+    }
+  }
+  Loss loss = drop_unsynced();
+  for (const auto& [inode, bytes] : torn) loss.bytes[inode] += bytes;
+  return loss;
+}
+
+void PageCache::flip_bit(uint64_t random) {
+  TearDraws draws(random);
+  uint64_t pages = 0;
+  for (const auto& [number, inode] : disk_.inodes) pages += inode.contents.pages.size();
+  uint64_t left = draws.next(pages);
+  for (auto& [number, inode] : disk_.inodes) {
+    for (const auto& [index, page] : inode.contents.pages) {
+      if (left-- > 0) continue;
+      const uint64_t at = draws.next(page.size());
+      const auto flipped = static_cast<char>(page.view()[at] ^ (1 << draws.next(8)));
+      return inode.contents.write(index * FileContents::kPage + at, {&flipped, 1});
+    }
+  }
+}
+
+// Returns the number of the first unsynced change at or after the time, or that of the next change.
+uint64_t PageCache::first_since(int64_t time) const {
+  const auto first_in = [&](const std::deque<Entry>& entries) {
+    const auto found = std::find_if(entries.begin(), entries.end(),
+                                    [&](const Entry& entry) { return entry.at >= time; });
+    return found == entries.end() ? next_ : found->number;
+  };
+  uint64_t first = first_in(journal_);
+  for (const auto& [inode, writes] : dirty_) first = std::min(first, first_in(writes));
+  return first;
+}
+
+void PageCache::commit_before(uint64_t end) {
+  using Kind = FileChangeKind;
+  std::set<uint64_t> due;  // files that were emptied or have lost a name
+  for (; !journal_.empty() && journal_.front().number < end; journal_.pop_front()) {
+    const auto& [number, at, change] = journal_.front();
+    const bool is_rename = change.kind == Kind::rename;
+    const auto name = disk_.names.find(is_rename ? change.data : change.path);
+    const uint64_t displaced = name == disk_.names.end() ? 0 : name->second;
+    if (change.kind == Kind::resize || change.kind == Kind::zero || (is_rename && displaced != 0)) {
+      write_back(change.inode, number);
+    }
+    disk_.apply(change);
+    if (change.kind == Kind::resize && change.size == 0) due.insert(change.inode);
+    if (displaced != 0 && !disk_.inodes.contains(displaced)) due.insert(displaced);
+  }
+  for (const uint64_t inode : due) write_back(inode, end);
+}
+
+// Requires that the journal is committed as far.
+void PageCache::write_back(uint64_t inode, uint64_t end) {
+  const auto found = dirty_.find(inode);
+  if (found == dirty_.end()) return;
+  std::deque<Entry>& writes = found->second;
+  for (; !writes.empty() && writes.front().number < end; writes.pop_front()) {
+    disk_.apply(writes.front().change);
+    dirty_bytes_ -= writes.front().change.data.size();
+  }
+  if (writes.empty()) dirty_.erase(found);
+}
+
+void PageCache::flush_before(uint64_t end) {
+  commit_before(end);
+  for (auto next = dirty_.begin(); next != dirty_.end();) write_back((next++)->first, end);
+}
+
+}  // namespace ordain::cluster
