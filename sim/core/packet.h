@@ -20,14 +20,18 @@ struct Packet {
   uint64_t sequence = 0, acknowledged = 0;
   uint32_t window = 0;
   std::string data{};
+  uint32_t missing = 0;  // the size of a gap after `acknowledged`, behind which data has arrived
   friend bool operator==(const Packet&, const Packet&) = default;
 };
 BOOST_DESCRIBE_STRUCT(Packet, (),
-                      (kind, from, to, from_port, to_port, sequence, acknowledged, window, data))
+                      (kind, from, to, from_port, to_port, sequence, acknowledged, window, data,
+                       missing))
 
-// Returns the answer of a machine that has no socket for the packet, if there is one.
+// Returns the answer of a machine that has no socket for the packet, if there is one. A bare
+// acknowledgement gets none, because the kernel of a killed process would still have accepted it.
 inline std::optional<Packet> refusal_of(const Packet& packet) {
   if (packet.kind == PacketKind::reset || packet.kind == PacketKind::unreachable) return {};
+  if (packet.kind == PacketKind::ack) return {};
   const bool datagram = packet.kind == PacketKind::datagram;
   return Packet{datagram ? PacketKind::unreachable : PacketKind::reset,
                 packet.to,

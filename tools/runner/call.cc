@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "tools/runner/call_names.h"
+#include "tools/runner/network/socket_call.h"
 
 namespace ordain::runner {
 namespace {
@@ -19,6 +20,24 @@ void add_to_hash(Machine& machine, const Thread& thread) {
   for (const uint64_t word : {id, registers.orig_rax, registers.rip, registers.rsp}) {
     machine.call_hash = SplitMix(machine.call_hash ^ word).next();
   }
+}
+
+Outcome dispatch(Call& call) {
+  if (call.machine.network) {
+    for (const auto handler : {handle_transfer_call, handle_descriptor_call, handle_connection_call,
+                               handle_option_call, handle_host_file_call, handle_interface_call}) {
+      const Outcome outcome = handler(call);
+      if (outcome != Outcome::unknown) return outcome;
+    }
+  }
+  for (const auto handler :
+       {handle_futex_call, handle_polling_call, handle_time_call, handle_signal_call,
+        handle_process_call, handle_lookup_call, handle_name_call, handle_contents_call,
+        handle_storage_call, handle_socket_call, handle_host_call}) {
+    const Outcome outcome = handler(call);
+    if (outcome != Outcome::unknown) return outcome;
+  }
+  return call.refuse(ENOSYS, "", "the runner does not support this call");
 }
 
 }  // namespace
@@ -84,14 +103,14 @@ std::optional<Deadline> count_idle_call(const Machine& machine, Thread& thread) 
 Outcome handle_call(Machine& machine, Thread& thread) {
   Call call(machine, thread);
   if (!call.waited) add_to_hash(machine, thread);
-  for (const auto handler :
-       {handle_futex_call, handle_polling_call, handle_time_call, handle_signal_call,
-        handle_process_call, handle_lookup_call, handle_name_call, handle_contents_call,
-        handle_storage_call, handle_socket_call, handle_host_call}) {
-    const Outcome outcome = handler(call);
-    if (outcome != Outcome::unknown) return outcome;
+  const size_t piece = machine.streams.ended_pieces();
+  const Outcome outcome = dispatch(call);
+  if (!machine.network) return outcome;
+  if (machine.streams.ended_pieces() > piece) {  // what was written before a sync leaves before it
+    machine.streams.add_packets(piece, machine.network->stack.take_packets(transport::Flush::data));
   }
-  return call.refuse(ENOSYS, "", "the runner does not support this call");
+  if (call.waited && machine.network->is_kept_by_wait) close_unused_files(machine);
+  return outcome;
 }
 
 }  // namespace ordain::runner

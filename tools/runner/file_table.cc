@@ -80,8 +80,11 @@ class FileCloner {
     return made.pipe.reader;
   }
 
-  // Copies only empty sockets that have not been shut down.
+  // Copies only placeholders, and empty sockets that have not been shut down.
   Descriptor clone_socket(const OpenFile& file) {
+    if (original_.processes.at(original_.first_id).emulated.contains(file.number)) {
+      return Descriptor(checked(socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0), "create a socket"));
+    }
     const ino_t inode = inode_of(file.old);
     const auto peer = original_.socket_peers.find(inode);
     if (peer == original_.socket_peers.end() || file.old.is_ready(POLLIN)) return {};

@@ -6,6 +6,7 @@
 #include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/syscall.h>
 
 #include <cerrno>
@@ -61,8 +62,30 @@ class FilterBuilder {
   std::vector<sock_filter> code_;
 };
 
-std::vector<sock_filter> build_main_filter(bool has_disk) {
+// These rules come first. They trace every call that could concern a simulated socket.
+void add_network_rules(FilterBuilder& filter) {
+  filter.on({SYS_write, SYS_writev, SYS_close, SYS_close_range, SYS_dup, SYS_dup2, SYS_dup3,
+             SYS_epoll_ctl, SYS_epoll_create, SYS_epoll_create1, SYS_shutdown, SYS_getsockname,
+             SYS_getpeername, SYS_getsockopt, SYS_setsockopt, SYS_sendfile, SYS_memfd_create},
+            kTrace);
+  filter.on_argument(SYS_fcntl, 1, {F_DUPFD, F_DUPFD_CLOEXEC}, kTrace, kUndecided);
+  filter.on_argument(SYS_ioctl, 1, {FIONREAD, TIOCOUTQ}, kTrace, kUndecided);
+  filter.on_argument(SYS_ioctl, 1, {SIOCGIFNAME & ~0xFFU}, kTrace, kUndecided, ~0xFFU);
+  filter.on_argument(SYS_setrlimit, 0, {RLIMIT_NOFILE}, kTrace, kUndecided);
+  filter.on_argument(SYS_prlimit64, 1, {RLIMIT_NOFILE}, kTrace, kUndecided);
+  filter.on({SYS_splice}, fail_with(EINVAL));  // Go copies by itself only after this error
+  // Servers give up their privileges and ask for SIGIO, and stop if that fails.
+  filter.on({SYS_setuid, SYS_setgid, SYS_setreuid, SYS_setregid, SYS_setresuid, SYS_setresgid,
+             SYS_setgroups},
+            fail_with(0));
+  filter.on_argument(SYS_prctl, 0, {PR_SET_DUMPABLE, PR_SET_KEEPCAPS}, fail_with(0), kUndecided);
+  filter.on_argument(SYS_fcntl, 1, {F_SETOWN}, fail_with(0), kUndecided);
+  filter.on_argument(SYS_ioctl, 1, {FIOASYNC}, fail_with(0), kUndecided);
+}
+
+std::vector<sock_filter> build_main_filter(bool has_disk, bool has_network) {
   FilterBuilder filter;
+  if (has_network) add_network_rules(filter);
   if (has_disk) filter.on({SYS_sendfile, SYS_copy_file_range, SYS_pwritev2}, kTrace);
   filter.on({SYS_futex, SYS_read, SYS_nanosleep, SYS_epoll_pwait}, kTrace);  // the most frequent
   filter.on({SYS_write, SYS_writev, SYS_pwrite64, SYS_pwritev, SYS_preadv, SYS_lseek, SYS_close,
@@ -117,10 +140,11 @@ std::vector<sock_filter> build_write_filter() {
 
 }  // namespace
 
-const std::vector<sock_filter>& main_filter(bool has_disk) {
-  static const std::vector<sock_filter> plain = build_main_filter(false);
-  static const std::vector<sock_filter> with_disk = build_main_filter(true);
-  return has_disk ? with_disk : plain;
+const std::vector<sock_filter>& main_filter(bool has_disk, bool has_network) {
+  static const std::vector<sock_filter> filters[2][2] = {
+      {build_main_filter(false, false), build_main_filter(false, true)},
+      {build_main_filter(true, false), build_main_filter(true, true)}};
+  return filters[has_disk ? 1 : 0][has_network ? 1 : 0];
 }
 
 const std::vector<sock_filter>& write_filter() {

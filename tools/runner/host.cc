@@ -26,6 +26,14 @@ Outcome answer_sysinfo(Call& call) {
   return call.answer_with(call.arguments[0], info);
 }
 
+Outcome answer_uname(Call& call) {
+  utsname names{"Linux", "node", "6.1.0", "#1 SMP", "x86_64", "(none)"};
+  if (const std::optional<Network>& network = call.machine.network) {
+    names.nodename[network->place->self.name.copy(names.nodename, sizeof names.nodename - 1)] = 0;
+  }
+  return call.answer_with(call.arguments[0], names);
+}
+
 Outcome use_resource_limit(Call& call) {
   if (call.integer(0) != call.process.id) {
     return call.refuse(ESRCH, "", "a node can use only its own limits");
@@ -41,8 +49,7 @@ Outcome handle_host_call(Call& call) {
     case SYS_getrandom:
       return answer_getrandom(call);
     case SYS_uname:
-      return call.answer_with(call.arguments[0],
-                              utsname{"Linux", "node", "6.1.0", "#1 SMP", "x86_64", "(none)"});
+      return answer_uname(call);
     case SYS_sysinfo:
       return answer_sysinfo(call);
     case SYS_sched_getaffinity:  // one processor

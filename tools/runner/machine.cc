@@ -34,6 +34,7 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
       folder(command.scratch),
       first_id(5'000'000 + static_cast<int>(random.next() % 4'000'000)),
       next_id(first_id) {
+  if (start.network) network.emplace(start.network, start.seed);
   const UserScope as_user(isolation.user);
   folder.restore(start, clock.wall());
   // The initial files are a piece of their own, so all output waits for them.

@@ -13,6 +13,7 @@
 #include "sim/core/program.h"
 #include "tools/runner/folder.h"
 #include "tools/runner/limits.h"
+#include "tools/runner/network/network.h"
 #include "tools/runner/os.h"
 #include "tools/runner/runner.h"
 #include "tools/runner/streams.h"
@@ -66,6 +67,8 @@ struct Wait {
   std::vector<WatchedFile> files{};
   bool has_ready_file = false;      // when the scheduler last looked
   std::optional<SignalSet> mask{};  // replaces the thread's signal mask while it waits
+  std::vector<WatchedSocket> sockets{};
+  size_t transferred = 0;  // by a call on a socket, before it had to wait
 };
 
 struct Thread {
@@ -124,6 +127,7 @@ struct Process {
   // show the entries of one in the real /tmp.
   std::map<int, std::vector<DirectoryEntry>> listings{};
   std::map<int, std::string> overlays{};
+  std::map<int, EmulatedId> emulated{};  // by descriptor
 };
 
 struct Machine {
@@ -151,6 +155,7 @@ struct Machine {
   SplitMix random;
   Streams streams;
   Folder folder;
+  std::optional<Network> network;
   std::map<int, Process> processes;
   std::map<int, Thread> threads;
   int first_id = 0, next_id = 0;

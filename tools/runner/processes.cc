@@ -47,7 +47,8 @@ Process child_of(const Process& parent, int id) {
           .shares_memory = parent.shares_memory,
           .traces_writes = parent.traces_writes,
           .directory = parent.directory,
-          .umask = parent.umask};
+          .umask = parent.umask,
+          .emulated = parent.emulated};
 }
 
 Outcome create_child(Call& call, const Tracee::Arguments& request) {
@@ -210,6 +211,7 @@ Thread& add_process(Machine& machine, Process process, const Tracee& tracee) {
 void end_process(Machine& machine, Process& process, int status) {
   if (process.status) return;
   machine.kill(process, status);
+  close_unused_files(machine);
   if (process.id == machine.first_id) {
     if (WIFEXITED(status)) {
       machine.finish(ProgramEnd::exited,

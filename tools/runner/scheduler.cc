@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "tools/runner/call.h"
+#include "tools/runner/network/readiness.h"
 #include "tools/runner/processes.h"
 #include "tools/runner/signals.h"
 #include "tools/runner/timers.h"
@@ -80,7 +81,8 @@ bool Scheduler::is_ready(const Thread& thread) {
       wait.what == Wait::For::ever) {
     return false;
   }
-  return has_deliverable_signal(thread);
+  return has_deliverable_signal(thread) ||
+         (!wait.sockets.empty() && has_ready_socket(machine_, wait.sockets));
 }
 
 Thread* Scheduler::choose() {

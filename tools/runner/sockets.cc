@@ -1,4 +1,5 @@
-// Sockets. A program may use socket pairs, but nothing that has an address.
+// Real sockets. A program may use socket pairs, but nothing that has an address. The folder network
+// has the simulated sockets.
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/un.h>
@@ -6,6 +7,7 @@
 #include <cstddef>
 
 #include "tools/runner/call.h"
+#include "tools/runner/network/socket_call.h"
 
 namespace ordain::runner {
 namespace {
@@ -35,7 +37,13 @@ Outcome refuse_address(Call& call, uint64_t address) {
   // glibc tries its name service cache for every lookup of a user, and does without it.
   if (path.ends_with("/nscd/socket")) return call.answer(-ENOENT);
   if (call.tracee.get<sa_family_t>(address) != AF_UNIX) path.clear();
-  return call.refuse(EACCES, path.substr(0, sizeof(sockaddr_un::sun_path)), kNoNetwork);
+  // Servers also try the system's log, and do without it. Go's client first binds to no name.
+  const bool is_log = path == "/dev/log" || path.find("/run/systemd/") != path.npos ||
+                      (call.number == SYS_bind && call.arguments[2] == sizeof(sa_family_t));
+  if (call.machine.network && is_log) return call.answer(-ENOENT);
+  return call.refuse(
+      EACCES, path.substr(0, sizeof(sockaddr_un::sun_path)),
+      call.machine.network ? "only AF_UNIX sockets of SOCK_STREAM can have names" : kNoNetwork);
 }
 
 }  // namespace
@@ -59,7 +67,7 @@ Outcome handle_socket_call(Call& call) {
       return call.arguments[4] == 0 ? call.pass() : refuse_address(call, call.arguments[4]);
     case SYS_sendmsg: {
       const auto address = call.tracee.get<uint64_t>(call.arguments[1]);  // msg_name
-      return address == 0 ? call.pass() : refuse_address(call, address);
+      return address == 0 ? pass_descriptors(call) : refuse_address(call, address);
     }
     default:
       return Outcome::unknown;

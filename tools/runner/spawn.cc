@@ -68,7 +68,7 @@ struct ChildSetup {
   std::array<int, 3> streams;
   std::vector<const char*> arguments, environment;
   sock_fprog filter;
-  rlim_t file_size;
+  rlim_t file_size, descriptors;
   std::optional<Account> user;
   int traceable;  // a pipe, for one byte once the runner can attach
 };
@@ -88,7 +88,7 @@ struct ChildSetup {
   umask(022);
   fix_limit(RLIMIT_CORE, 0);
   fix_limit(RLIMIT_STACK, 8 * kMebibyte);
-  fix_limit(RLIMIT_NOFILE, 1024);
+  fix_limit(RLIMIT_NOFILE, setup.descriptors);
   fix_limit(RLIMIT_FSIZE, setup.file_size);
   // With STICKY_TIMEOUTS, select() does not write real time into its timeout.
   personality(ADDR_NO_RANDOMIZE | STICKY_TIMEOUTS);
@@ -174,12 +174,13 @@ void spawn(Machine& machine, const Command& command) {
   Pipe traceable = Pipe::open();
   const std::vector<std::string> environment = environment_for(command);
   const bool has_disk = machine.folder.change_log() != nullptr;
-  const std::vector<sock_filter>& filter = main_filter(has_disk);
+  const std::vector<sock_filter>& filter = main_filter(has_disk, machine.network.has_value());
   ChildSetup setup{{pipes[0].reader.get(), pipes[1].writer.get(), pipes[2].writer.get()},
                    c_strings(command.arguments),
                    c_strings(environment),
                    {static_cast<uint16_t>(filter.size()), const_cast<sock_filter*>(filter.data())},
                    has_disk ? machine.limits.disk_file_size : machine.limits.folder_bytes,
+                   machine.network ? kMostDescriptors : 1024,
                    user,
                    traceable.writer.get()};
   const auto child = static_cast<pid_t>(checked(fork(), "start a process"));
@@ -228,6 +229,8 @@ void prepare_image(Machine& machine, Thread& thread) {
   process.published_clock.reset();
   process.shares_memory = false;
   std::erase_if(process.timers, [](const auto& entry) { return entry.first >= 0; });
+  std::erase_if(process.emulated, [&](const auto& entry) { return !process.file(entry.first); });
+  close_unused_files(machine);
   release_vfork_parent(machine, process);
 }
 

@@ -57,6 +57,18 @@ size_t Streams::drain() {
   return total;
 }
 
+size_t Streams::ended_pieces() const {
+  return pieces_.size() - (pieces_.empty() || ends_with_sync(pieces_.back()) ? 0 : 1);
+}
+
+void Streams::add_packets(size_t piece, std::vector<Packet> packets) {
+  if (!packets.empty() && piece == pieces_.size()) open_piece();
+  for (Packet& packet : packets) {
+    packet_bytes_ += sizeof packet + packet.data.size();
+    pieces_[piece].packets.push_back(std::move(packet));
+  }
+}
+
 void Streams::mark_synced(ProgramFiles files) {
   drain();
   open_piece();
@@ -77,7 +89,7 @@ void Streams::take_output(ProgramOutput& output) {
   if (!pieces_.empty() && !ends_with_sync(pieces_.back())) pieces_.back().log_end = log_.size();
   output.pieces = std::exchange(pieces_, {});
   output.log = std::exchange(log_, {});
-  drained_ = 0;
+  drained_ = packet_bytes_ = 0;
 }
 
 std::string& Streams::open_piece() {

@@ -28,6 +28,10 @@ class Streams {
   // Empties both output pipes, and returns the number of bytes that they held.
   size_t drain();
   size_t drained_in_step() const { return drained_; }
+  size_t ended_pieces() const;  // in this step, each by a sync
+  // Requires that the piece is an ended one, or the next.
+  void add_packets(size_t piece, std::vector<Packet> packets);
+  size_t packet_bytes_in_step() const { return packet_bytes_; }
   // Ends the current piece of output with a durable image.
   void mark_synced(ProgramFiles files);
   // Adds changes to the current piece. A sync at their end also ends the piece.
@@ -44,7 +48,7 @@ class Streams {
   size_t fed_ = 0;
   std::vector<ProgramOutput::Piece> pieces_;
   std::string log_;
-  size_t drained_ = 0;
+  size_t drained_ = 0, packet_bytes_ = 0;
 };
 
 }  // namespace ordain::runner

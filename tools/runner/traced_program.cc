@@ -2,11 +2,13 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/core/node_error.h"
 #include "tools/runner/copying.h"
 #include "tools/runner/durability.h"
+#include "tools/runner/network/readiness.h"
 #include "tools/runner/scheduler.h"
 #include "tools/runner/spawn.h"
 #include "tools/runner/supervision.h"
@@ -39,6 +41,15 @@ ProgramOutput TracedProgram::step(const ProgramInput& input) {
   }
   const uint64_t calls_before = machine_.call_hash;
   if (machine_.has_ended()) return collect_output(calls_before);
+  if (machine_.network) {
+    const int64_t now = std::max(input.now, machine_.clock.now);
+    machine_.network->stack.advance(now, now + input.wall_offset, input.packets);
+    for (const Packet& packet : input.packets) note_buffered(machine_, packet.data.size());
+    if (concerns_only_network(input)) {
+      machine_.clock.now = now;
+      return collect_output(calls_before);
+    }
+  }
   const Supervision supervision;
   if (unstarted_) spawn(machine_, *unstarted_);
   unstarted_.reset();
@@ -60,15 +71,34 @@ ProgramOutput TracedProgram::step(const ProgramInput& input) {
   return collect_output(calls_before);
 }
 
+// Most acknowledgements and TCP timers wake no thread. Such a step makes no system call.
+bool TracedProgram::concerns_only_network(const ProgramInput& input) const {
+  if (unstarted_ || machine_.has_ended() || input.kill || !input.text.empty()) return false;
+  if (input.wall_offset != machine_.clock.wall_offset || input.now >= next_deadline(machine_)) {
+    return false;
+  }
+  return std::none_of(machine_.threads.begin(), machine_.threads.end(), [&](const auto& entry) {
+    return !entry.second.gone && has_ready_socket(machine_, entry.second.wait.sockets);
+  });
+}
+
 ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
   ProgramOutput output;
   if (machine_.has_ended()) {
     machine_.kill_all();
     machine_.streams.drain();
+    close_unused_files(machine_);
   } else {
     output.wake_at = next_deadline(machine_);
   }
   report_remaining_changes(machine_);
+  if (machine_.network) {
+    transport::Stack& stack = machine_.network->stack;
+    machine_.streams.add_packets(machine_.streams.ended_pieces(),
+                                 stack.take_packets(transport::Flush::all));
+    const int64_t timer = std::max(stack.deadline(), machine_.clock.now + 1);
+    if (!machine_.has_ended()) output.wake_at = std::min(output.wake_at, timer);
+  }
   machine_.streams.take_output(output);
   output.end = machine_.end;
   output.why_ended = machine_.why_ended;

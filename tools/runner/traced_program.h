@@ -21,6 +21,7 @@ class TracedProgram final : public Program {
   std::unique_ptr<Program> copy() override;
 
  private:
+  bool concerns_only_network(const ProgramInput& input) const;
   ProgramOutput collect_output(uint64_t calls_before);
 
   Machine machine_;
