@@ -114,7 +114,7 @@ void Connection::receive_acknowledgement(const Packet& packet, int64_t now) {
     retry_at_ = kNoTimer;
   } else if (was_idle) {
     if (options.user_timeout == 0 && !is_orphan_) stalled_since_ = now;  // it answers probes
-  } else if (retries_ > 0 && !packet.data.empty()) {
+  } else if (retries_ > 0 && !packet.data.empty() && std::exchange(may_retry_early_, false)) {
     resend_one_segment();  // the path may have healed, and an acknowledgement is due anyway
   }
   if (packet.missing > 0 && packet.acknowledged == acknowledged_ && repaired_ != acknowledged_) {
@@ -194,6 +194,7 @@ void Connection::fire_timers(int64_t now, Packets& out) {
   if (now >= give_up_at()) return fail(ETIMEDOUT);
   if (now >= retry_at_) {
     ++retries_;
+    may_retry_early_ = true;
     retry_at_ = kNoTimer;
     if (is_in_handshake()) {
       owes_syn_ = true;

@@ -114,6 +114,7 @@ class Connection {
   uint64_t repaired_ = 0;      // the start of the last gap that was resent
   ByteQueue outgoing_;         // ends at `written_`
   bool owes_syn_ = false, owes_probe_ = false;
+  bool may_retry_early_ = false;  // once for each timeout, or two peers could provoke each other
   int retries_ = 0, keepalives_ = 0;  // that have had no answer
   int64_t retry_at_ = kNoTimer, stalled_since_ = 0, heard_at_ = 0, probed_at_ = 0;
   int64_t round_trip_ = 0;
