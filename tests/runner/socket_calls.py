@@ -277,8 +277,33 @@ def unix_names():
         yield name, near.getpeername() == path, near.send(b"x"), far.recv(9)
 
 
+def signal_file():
+    for thread in threading.enumerate()[1:]:  # none may be left to receive the signal
+        thread.join()
+    libc = ctypes.CDLL(None)
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR1])
+    os.kill(os.getpid(), signal.SIGUSR1)
+    file = libc.signalfd(-1, struct.pack("Q120x", 1 << signal.SIGUSR1 - 1), 0)
+    yield os.read(file, 128)[0], poll(file, select.POLLIN)
+    later(os.kill, os.getpid(), signal.SIGUSR1)
+    yield poll(file, select.POLLIN, 5000), os.read(file, 128)[0]
+
+
+def shared_semaphore():
+    libc = ctypes.CDLL(None)
+    libc.shmat.restype = ctypes.c_void_p
+    segment = libc.shmget(0, 4096, 0o600)
+    semaphore = ctypes.c_void_p(libc.shmat(segment, None, 0))
+    yield libc.shmctl(segment, 0, None), libc.sem_init(semaphore, 1, 0)  # IPC_RMID
+    if (child := os.fork()) == 0:
+        select.select([], [], [], 0.01)
+        os._exit(libc.sem_post(semaphore))
+    yield libc.sem_wait(semaphore), os.waitpid(child, 0)[1]
+
+
 for case in (unconnected, connecting, refused, backlog, streams, half_close, resets, signals,
-             flow_control, epoll, processes, files, options, datagrams, unix_names):
+             flow_control, epoll, processes, files, options, datagrams, unix_names, signal_file,
+             shared_semaphore):
     for observed in case():
         print(case.__name__, observed)
 print("done")

@@ -24,8 +24,9 @@ void add_to_hash(Machine& machine, const Thread& thread) {
 
 Outcome dispatch(Call& call) {
   if (call.machine.network) {
-    for (const auto handler : {handle_transfer_call, handle_descriptor_call, handle_connection_call,
-                               handle_option_call, handle_host_file_call, handle_interface_call}) {
+    for (const auto handler :
+         {handle_transfer_call, handle_descriptor_call, handle_connection_call, handle_option_call,
+          handle_host_file_call, handle_interface_call, handle_server_call}) {
       const Outcome outcome = handler(call);
       if (outcome != Outcome::unknown) return outcome;
     }

@@ -40,7 +40,7 @@ std::string call_name(long number) {
       ORDAIN_CALL(sched_setattr), ORDAIN_CALL(ioprio_get), ORDAIN_CALL(ioprio_set),
       ORDAIN_CALL(reboot), ORDAIN_CALL(syslog), ORDAIN_CALL(keyctl), ORDAIN_CALL(name_to_handle_at),
       ORDAIN_CALL(getsockopt), ORDAIN_CALL(setsockopt), ORDAIN_CALL(ioctl), ORDAIN_CALL(write),
-      ORDAIN_CALL(writev), ORDAIN_CALL(sendfile),
+      ORDAIN_CALL(writev), ORDAIN_CALL(sendfile), ORDAIN_CALL(shmat),
   };
 #undef ORDAIN_CALL
   // clang-format on

@@ -36,7 +36,8 @@ bool may_be_copied(const Machine& machine) {
   return !machine.has_ended() &&
          std::all_of(machine.processes.begin(), machine.processes.end(), [&](const auto& entry) {
            const Process& process = entry.second;
-           return process.status || (process.id == machine.first_id && !process.shares_memory);
+           return process.status || (process.id == machine.first_id && !process.shares_memory &&
+                                     process.signal_files.empty());
          });
 }
 

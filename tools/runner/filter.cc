@@ -74,10 +74,9 @@ void add_network_rules(FilterBuilder& filter) {
   filter.on_argument(SYS_setrlimit, 0, {RLIMIT_NOFILE}, kTrace, kUndecided);
   filter.on_argument(SYS_prlimit64, 1, {RLIMIT_NOFILE}, kTrace, kUndecided);
   filter.on({SYS_splice}, fail_with(EINVAL));  // Go copies by itself only after this error
+  filter.on({SYS_getuid, SYS_geteuid, SYS_getgid, SYS_getegid, SYS_capget}, kTrace);
   // Servers give up their privileges and ask for SIGIO, and stop if that fails.
-  filter.on({SYS_setuid, SYS_setgid, SYS_setreuid, SYS_setregid, SYS_setresuid, SYS_setresgid,
-             SYS_setgroups},
-            fail_with(0));
+  filter.on({SYS_setgroups, SYS_capset}, fail_with(0));
   filter.on_argument(SYS_prctl, 0, {PR_SET_DUMPABLE, PR_SET_KEEPCAPS}, fail_with(0), kUndecided);
   filter.on_argument(SYS_fcntl, 1, {F_SETOWN}, fail_with(0), kUndecided);
   filter.on_argument(SYS_ioctl, 1, {FIOASYNC}, fail_with(0), kUndecided);

@@ -53,6 +53,20 @@ Outcome wait_on_futex(Call& call, int command) {
                     .bits = command == FUTEX_WAIT ? ~0U : static_cast<uint32_t>(bits)});
 }
 
+// A shared futex is found by its address, which suffices for memory that a fork has passed on. If
+// another process has private memory there, its thread wakes spuriously, which futexes allow.
+Outcome wake_waiters(Call& call, uint32_t bits) {
+  const bool is_shared = call.machine.network && call.process.shares_memory &&
+                         (call.integer(1) & FUTEX_PRIVATE_FLAG) == 0;
+  const int most = std::max(call.integer(2), 1);
+  long count = 0;
+  for (const auto& [id, process] : call.machine.processes) {
+    if (id != call.process.id && !(is_shared && process.shares_memory)) continue;
+    count += wake_futex(call.machine, id, call.arguments[0], most, bits);
+  }
+  return call.answer(std::min<long>(count, most));
+}
+
 Outcome requeue_futex(Call& call) {
   Machine& machine = call.machine;
   const uint64_t from = call.arguments[0];
@@ -81,9 +95,7 @@ Outcome handle_futex_call(Call& call) {
       return wait_on_futex(call, command);
     case FUTEX_WAKE:
     case FUTEX_WAKE_BITSET:
-      return call.answer(wake_futex(call.machine, call.process.id, call.arguments[0],
-                                    std::max(call.integer(2), 1),
-                                    command == FUTEX_WAKE ? ~0U : call.arguments[5]));
+      return wake_waiters(call, command == FUTEX_WAKE ? ~0U : call.arguments[5]);
     case FUTEX_CMP_REQUEUE:
       return futex_holds(call, call.arguments[5]) ? requeue_futex(call) : call.answer(-EAGAIN);
     case FUTEX_REQUEUE:

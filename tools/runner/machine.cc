@@ -111,6 +111,7 @@ void Machine::kill(Process& process, int status) {
   process.handle = {};
   process.timers.clear();
   process.timer_files.clear();
+  process.signal_files.clear();
 }
 
 void Machine::kill_all() {

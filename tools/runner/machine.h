@@ -101,6 +101,12 @@ struct SignalOrigin {
   uint64_t value = 0;
 };
 
+// A pipe that stands in for a signalfd.
+struct SignalFile {
+  SignalSet signals = 0;
+  Pipe pipe{};
+};
+
 struct DirectoryEntry {
   std::string name;
   uint64_t inode = 0;
@@ -127,7 +133,9 @@ struct Process {
   // show the entries of one in the real /tmp.
   std::map<int, std::vector<DirectoryEntry>> listings{};
   std::map<int, std::string> overlays{};
-  std::map<int, EmulatedId> emulated{};  // by descriptor
+  std::map<int, SignalFile> signal_files{};  // by descriptor; a child does not inherit them
+  uint32_t user = 0, user_group = 0;         // change only with a network
+  std::map<int, EmulatedId> emulated{};      // by descriptor
 };
 
 struct Machine {
@@ -165,6 +173,7 @@ struct Machine {
   int64_t stores_reported_at = 0;              // to mapped files
   int64_t cpu_debt = 0, cpu_debt_paid_at = 0;  // see Limits
   std::map<ino_t, ino_t> socket_peers;
+  std::map<int, uint64_t> segments;  // the sizes of System V segments that are not yet attached
   std::set<std::string> borrowed_directories;  // in the real /tmp, with a file that was opened
   std::set<std::string> refusals;
   std::vector<std::string> new_refusals;

@@ -48,6 +48,8 @@ Process child_of(const Process& parent, int id) {
           .traces_writes = parent.traces_writes,
           .directory = parent.directory,
           .umask = parent.umask,
+          .user = parent.user,
+          .user_group = parent.user_group,
           .emulated = parent.emulated};
 }
 

@@ -31,9 +31,11 @@ Scheduler::Scheduler(Machine& machine, uint64_t seed, int cpu)
 
 void Scheduler::run_until_idle() {
   // Since the last step, only input and timers can have made a file ready.
-  files_may_differ_ = std::any_of(
-      machine_.processes.begin(), machine_.processes.end(),
-      [](const auto& entry) { return entry.second.status || !entry.second.timer_files.empty(); });
+  files_may_differ_ =
+      std::any_of(machine_.processes.begin(), machine_.processes.end(), [](const auto& entry) {
+        return entry.second.status || !entry.second.timer_files.empty() ||
+               !entry.second.signal_files.empty();
+      });
   for (; !machine_.has_ended(); files_may_differ_ = true) {
     forget_the_dead();
     if (machine_.streams.feed()) files_may_differ_ = true;

@@ -1,6 +1,8 @@
 #include "tools/runner/signals.h"
 
+#include <fcntl.h>
 #include <sys/ptrace.h>
+#include <sys/signalfd.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -60,6 +62,60 @@ siginfo_t describe_signal(const Process& process, int signal) {
   return info;
 }
 
+void withdraw_signal(Call& call, int signal) {
+  Thread& thread = call.thread;
+  if ((thread.raised & signal_bit(signal)) != 0) {  // takes it back from the kernel
+    call.tracee.put(vdso::kScratch, std::array<uint64_t, 3>{signal_bit(signal), 0, 0});
+    call.tracee.call(SYS_rt_sigtimedwait, {vdso::kScratch, 0, vdso::kScratch + 8, 8});
+  }
+  thread.queued &= ~signal_bit(signal);
+  thread.raised &= ~signal_bit(signal);
+}
+
+// Returns whether a signalfd has taken the signal, which must be blocked.
+bool pass_to_signal_file(Process& process, int signal) {
+  std::erase_if(process.signal_files, [&](const auto& entry) {
+    return entry.second.pipe.reader.identity() != process.file(entry.first).identity();
+  });
+  for (const auto& [number, file] : process.signal_files) {
+    if ((file.signals & signal_bit(signal)) == 0) continue;
+    const siginfo_t info = describe_signal(process, signal);
+    signalfd_siginfo record{};
+    record.ssi_signo = signal;
+    record.ssi_code = info.si_code;
+    record.ssi_pid = info.si_pid;
+    record.ssi_status = record.ssi_int = info.si_status;
+    // A full pipe drops the signal, as Linux merges it with an earlier one.
+    return write(file.pipe.writer.get(), &record, sizeof record) > 0 || errno == EAGAIN;
+  }
+  return false;
+}
+
+Outcome create_signal_file(Call& call) {
+  int number = call.integer(0);
+  if (number == -1) {
+    const uint64_t flags = call.number == SYS_signalfd4 ? call.arguments[3] : 0;
+    const long result = call.tracee.call(SYS_pipe2, {vdso::kScratch, flags});
+    if (result < 0) return call.answer(result);
+    const auto [reader, writer] = call.tracee.get<std::array<int, 2>>(vdso::kScratch);
+    const Pipe pipe{call.process.file(reader), call.process.file(writer)};
+    fcntl(pipe.writer.get(), F_SETFL, O_NONBLOCK);
+    fcntl(pipe.writer.get(), F_SETPIPE_SZ, 4'096);  // the same for every user
+    call.tracee.call(SYS_close, {uint64_t(writer)});
+    call.process.signal_files[number = reader].pipe = pipe;
+  }
+  const auto file = call.process.signal_files.find(number);
+  if (file == call.process.signal_files.end()) return call.answer(-EINVAL);
+  const SignalSet wanted = file->second.signals = call.tracee.get<SignalSet>(call.arguments[1]);
+  for (SignalSet left = (call.thread.queued | call.thread.raised) & wanted; left != 0;
+       left &= left - 1) {
+    const int signal = std::countr_zero(left) + 1;
+    withdraw_signal(call, signal);
+    pass_to_signal_file(call.process, signal);
+  }
+  return call.answer(number);
+}
+
 // A `target` of 0 or below names process groups, as in kill().
 Outcome signal_processes(Call& call, int target, int thread_id, int signal) {
   if (signal < 0 || signal >= NSIG) return call.answer(-EINVAL);
@@ -100,12 +156,7 @@ Outcome accept_signal(Call& call) {
   const auto wanted = call.tracee.get<SignalSet>(call.arguments[0]);
   if (const SignalSet pending = (thread.queued | thread.raised) & wanted; pending != 0) {
     const int signal = std::countr_zero(pending) + 1;
-    if ((thread.raised & signal_bit(signal)) != 0) {  // takes it back from the kernel
-      call.tracee.put(vdso::kScratch, std::array<uint64_t, 3>{signal_bit(signal), 0, 0});
-      call.tracee.call(SYS_rt_sigtimedwait, {vdso::kScratch, 0, vdso::kScratch + 8, 8});
-    }
-    thread.queued &= ~signal_bit(signal);
-    thread.raised &= ~signal_bit(signal);
+    withdraw_signal(call, signal);
     call.tracee.put(call.arguments[1], describe_signal(call.process, signal));
     return call.answer(signal);
   }
@@ -131,8 +182,9 @@ void send_signal(Machine& machine, Process& process, int thread_id, int signal,
   if (receiver == nullptr || signal == SIGSTOP) return;
   const bool is_blocked = (receiver->tracee.blocked_signals() & signal_bit(signal)) != 0;
   if (!is_blocked && disposition(process, signal) == Disposition::ignored) return;
-  receiver->queued |= signal_bit(signal);
   process.origins[signal] = origin;
+  if (is_blocked && pass_to_signal_file(process, signal)) return;
+  receiver->queued |= signal_bit(signal);
 }
 
 bool has_deliverable_signal(const Thread& thread) {
@@ -198,6 +250,9 @@ Outcome handle_signal_call(Call& call) {
     case SYS_pause:
     case SYS_rt_sigsuspend:
       return suspend_until_signal(call);
+    case SYS_signalfd:
+    case SYS_signalfd4:
+      return call.machine.network ? create_signal_file(call) : Outcome::unknown;
     case SYS_rt_sigtimedwait:
       return accept_signal(call);
     default:

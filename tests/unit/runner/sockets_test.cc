@@ -138,6 +138,18 @@ print(socket(type=SOCK_DGRAM).sendto(b'x', ('127.0.0.1', udp))))");
   EXPECT_FALSE(udp.is_ready(POLLIN));
 }
 
+TEST_F(Sockets, AServerCanLeaveRootAndAskForDescriptors) {
+  const Driver node = python(R"(
+import resource
+resource.setrlimit(resource.RLIMIT_NOFILE, (100000, 100000))
+os.setgid(7), os.setuid(8), os.mkdir('own')
+print(resource.getrlimit(resource.RLIMIT_NOFILE), os.getgid(), os.geteuid())
+try: os.setuid(0)
+except OSError as error: print(error.errno, open('/proc/self/stat').read().count(' ')))",
+                             Wired(1).start_of(0));
+  EXPECT_EQ(node.seen.out, "(4096, 4096) 7 8\n1 51\n") << node.seen.log;
+}
+
 TEST_F(Sockets, AFloodEndsTheProgram) {
   limits.memory = 64 * kMebibyte;
   const Driver node = python(R"(

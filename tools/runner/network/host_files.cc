@@ -24,6 +24,20 @@ std::string hosts_file(const ProgramNetwork& place) {
   return text;
 }
 
+// Every process shows the same use of memory, 16 MiB, and no use of the processor.
+std::optional<std::string> process_file(const Process& process, const std::string& path) {
+  const std::string id = std::to_string(process.id);
+  const auto is = [&](const char* name) {
+    return path == std::string("/proc/self/") + name || path == "/proc/" + id + "/" + name;
+  };
+  if (is("statm")) return "4096 4096 0 0 0 0 0\n";
+  if (is("status")) return "Name:\tnode\nPid:\t" + id + "\nVmSize:\t16384 kB\nVmRSS:\t16384 kB\n";
+  if (!is("stat")) return std::nullopt;
+  std::string text = id + " (node) R 1 1 1 0 -1 0 0 0 0 0 0 0 0 0 20 0 1 0 100000 16777216 4096";
+  for (int field = 25; field <= 52; ++field) text += " 0";
+  return text + "\n";
+}
+
 std::optional<std::string> host_file(const Call& call, uint64_t path_at) {
   static constexpr std::pair<std::string_view, std::string_view> kConstantFiles[] = {
       {"/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\nservices: files\n"},
@@ -32,6 +46,7 @@ std::optional<std::string> host_file(const Call& call, uint64_t path_at) {
       {"/etc/gai.conf", ""},
       {"/proc/sys/net/core/somaxconn", "4096\n"},
       {"/proc/sys/vm/overcommit_memory", "1\n"},
+      {"/proc/stat", "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nbtime 1749999000\n"},
       {"/proc/loadavg", "0.00 0.00 0.00 1/1 1\n"},
       {"/proc/meminfo", "MemTotal: 2097152 kB\nMemFree: 2097152 kB\nMemAvailable: 2097152 kB\n"}};
   const std::string path = call.tracee.read_path(path_at).value_or("");
@@ -41,7 +56,7 @@ std::optional<std::string> host_file(const Call& call, uint64_t path_at) {
   for (const auto& [known, text] : kConstantFiles) {
     if (path == known) return std::string(text);
   }
-  return std::nullopt;
+  return path.starts_with("/proc/") ? process_file(call.process, path) : std::nullopt;
 }
 
 // The flags follow the path's argument.

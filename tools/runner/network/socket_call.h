@@ -55,6 +55,7 @@ Outcome handle_transfer_call(Call& call);
 Outcome handle_option_call(Call& call);
 Outcome handle_host_file_call(Call& call);
 Outcome handle_interface_call(Call& call);
+Outcome handle_server_call(Call& call);
 
 // Queues the answers to a netlink request.
 void answer_netlink(const SocketCall& socket, const std::string& request);

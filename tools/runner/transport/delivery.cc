@@ -32,11 +32,7 @@ short events_of_socket(const Socket& socket) {
 void Stack::advance(int64_t now, int64_t wall, const std::vector<Packet>& packets) {
   now_ = now;
   wall_ = wall;
-  for (; !lingering_.empty(); lingering_.pop_front()) {
-    const auto [end, id] = lingering_.front();
-    if (end > now && lingering_.size() <= kMostLingering) break;
-    if (sockets_.contains(id)) erase(id);
-  }
+  end_lingering();
   for (const Packet& packet : packets) {
     const bool is_possible = packet.to == address_ && !owns(packet.from) &&
                              packet.data.size() <= kLargestSegment &&
@@ -52,6 +48,14 @@ void Stack::advance(int64_t now, int64_t wall, const std::vector<Packet>& packet
     update(id);
   }
   route();
+}
+
+void Stack::end_lingering() {
+  for (; !lingering_.empty(); lingering_.pop_front()) {
+    const auto [end, id] = lingering_.front();
+    if (end > now_ && lingering_.size() <= kMostLingering) break;
+    if (sockets_.contains(id)) erase(id);
+  }
 }
 
 std::vector<Packet> Stack::take_packets(Flush what) {

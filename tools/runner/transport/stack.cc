@@ -208,6 +208,7 @@ int Stack::shutdown(SocketId id, int how) {
 }
 
 void Stack::close(SocketId id) {
+  end_lingering();  // or one step could use up all ports
   stop_listening(id);
   Socket& socket = sockets_.at(id);
   socket.is_closed = true;

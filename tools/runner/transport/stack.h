@@ -110,6 +110,7 @@ class Stack {
   void update(SocketId id);
   void settle(SocketId id);
   void route();
+  void end_lingering();
   void note_events(Socket& socket);
   void set_timer(SocketId id, int64_t at);
   void forget_connection(SocketId id);
