@@ -1,6 +1,7 @@
 // What a strike of a fault rule does, and how it is undone.
 #include <algorithm>
 
+#include "sim/world/killed_node.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -20,7 +21,8 @@ struct World::Striking {
       // A node that had stopped by itself has no layer; the end of this crash restarts it.
       const bool held = world.layers_.any(LayerKind::crash, node);
       const bool outlasts = push(LayerKind::crash, node);
-      const bool loses_power = stop == &World::stop && world.population_.status(node).kernel_up;
+      const bool loses_power =
+          stop == &World::stop && has_power(world.population_.status(node), world.disk_of(node));
       mark(world.is_up(node) || loses_power || (held ? outlasts : struck.lasts.ns > 0));
       act(stop, node);
     }

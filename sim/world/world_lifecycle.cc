@@ -1,8 +1,9 @@
 // Nodes starting, crashing, restarting, pausing; and the healing that begins the liveness phase.
 #include <algorithm>
-#include <utility>
 
+#include "sim/core/file_changes.h"
 #include "sim/core/node_error.h"
+#include "sim/world/killed_node.h"
 #include "sim/world/liveness_stop.h"
 #include "sim/world/world.h"
 
@@ -27,6 +28,14 @@ NetworkConfig without_faults(const NetworkConfig& config) {
     out.links.push_back({rule.from, rule.to, without_faults(rule.config), 0, rule.settings});
   }
   return out;
+}
+
+// A node that runs a program decides itself which of its unsynced changes to files survive a crash.
+void leave_page_cache(Barrier& unit) {
+  for (Effect& write : unit.unforced) {
+    if (!write.payload.is<FileChangeRecord>()) return;
+    unit.disk.write_through(write);
+  }
 }
 
 }  // namespace
@@ -133,32 +142,27 @@ void World::end_process(NodeId node) {
 void World::kill(NodeId node) {
   Population::Status& status = population_.status(node);
   if (!status.up) return;
-  DiskUnit* unit = disk_of(node);
-  const auto finish_writes = [&] {
-    if (unit == nullptr) return;
-    for (const Effect& write : unit->unforced) unit->disk.queue(write);
-    unit->disk.outlive_process(now_);
-    unit->forget();
-  };
   end_process(node);
-  finish_writes();
+  settle_killed_node(effects_, disk_of(node), now_);
   observations_.lifecycle.push_back({node, false, now_, trace_.count(), status.incarnation});
   trace_.plain(now_, EventKind::crash, 1, node, 0, 0);
   const CtxSource source = window(node, group(node));
-  handle(node,
-         [&] { status.kernel_up = population_.table(node).kill(population_.slot(node), source); });
-  finish_writes();
-  stop_timers(node);
+  handle(node, [&] {
+    status.kernel_up = population_.table(node).kill(population_.slot(node), source);
+    settle_killed_node(effects_, disk_of(node), now_);
+  });
 }
 
 void World::stop(NodeId node) {
   Population::Status& status = population_.status(node);
   const bool was_up = status.up;
-  if (!was_up && !std::exchange(status.kernel_up, false)) return;
+  if (!was_up && !has_power(status, disk_of(node))) return;
+  status.kernel_up = false;
   if (was_up) end_process(node);
   Disk::CrashLoss loss;
   if (DiskUnit* unit = disk_of(node)) {
     loss = unit->disk.crash(node, now_, unit->config, choices_, may_damage(node, unit->config));
+    if (loss.lost_unsynced + loss.lost_acknowledged == 0) leave_page_cache(*unit);
     unit->forget();
     if (loss.lost_acknowledged > 0) damaged_[node.value] = 1;
   }

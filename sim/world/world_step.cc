@@ -1,6 +1,7 @@
 // How a world moves: the queue's next event, and its delivery to a node.
 #include <algorithm>
 
+#include "sim/world/killed_node.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -202,6 +203,7 @@ void World::deliver(uint32_t slot) {
     if (!table.deliver(population_.slot(node), payload, sender, sight)) {
       count_unhandled(table, payload);
     }
+    if (!usual && !is_up(node)) settle_killed_node(effects_, disk_of(node), now_);
   });
 }
 

@@ -82,7 +82,8 @@ void one_fault(Draft& draft) {
   if (draws.one_in(2)) {
     fault.set("partition", Value::object().with("isolate", Value::string(node)));
   } else {
-    fault.set(draws.one_in(2) && search.may_have("crash") ? "crash" : "pause", Value::string(node));
+    const char* stop = search.may_have("crash") ? "crash" : "kill";
+    fault.set(draws.one_in(2) && search.may_have(stop) ? stop : "pause", Value::string(node));
   }
   const uint64_t lasts = draws(4);  // 0: for good
   if (lasts > 0) fault.set("for", duration_value(milliseconds(100 * static_cast<int64_t>(lasts))));

@@ -175,7 +175,7 @@ Envelope::Envelope(const Scenario& original, Scenario start, const RunResult& re
       }
     }
   }
-  if (interchangeable) permitted_.on_first_server = {"crash", "pause"};
+  if (interchangeable) permitted_.on_first_server = {"crash", "kill", "pause"};
   fixed_nodes_ = fixed_nodes_ || timing == Timing::deadline;
 }
 

@@ -12,6 +12,11 @@ bool stops_a_node(const Action& action) {
   return action.as<faults::Crash>() != nullptr || action.as<faults::Pause>() != nullptr;
 }
 
+// A kill ends as a crash does.
+std::string_view crash_for_kill(std::string_view action) {
+  return action == faults::Kill::kText.name ? faults::Crash::kText.name : action;
+}
+
 // Returns the name of the fact that each rule waits for, by the rule's id.
 std::map<uint32_t, std::string_view> awaited_facts(const Scenario& scenario) {
   std::map<uint32_t, std::string_view> out;
@@ -82,7 +87,7 @@ class ExposureMeter {
     close(fault.time, [&](const Span& span) {
       const bool named = fault.action.target() == nullptr ||
                          std::count(fault.nodes.begin(), fault.nodes.end(), span.node) > 0;
-      return span.end < fault.time || (span.action == undone && named);
+      return span.end < fault.time || (crash_for_kill(span.action) == undone && named);
     });
     if (!fault.action.lasts()) return;
     const std::string action(fault.action.text().name), kind = action + shape_of(fault.action);
@@ -96,7 +101,9 @@ class ExposureMeter {
     }
     count(kind, [&](const Span& span) { return span.kind == kind; });
     if (stops_a_node(fault.action)) {
-      count(kDown, [](const Span& span) { return span.kind == "crash" || span.kind == "pause"; });
+      count(kDown, [](const Span& span) {
+        return crash_for_kill(span.kind) == "crash" || span.kind == "pause";
+      });
     }
   }
 
@@ -124,7 +131,7 @@ class ExposureMeter {
       if (!ended(span)) continue;
       const Time end = std::min(span.end, now);
       out_.longest[span.action] = std::max(out_.longest[span.action], end - span.begin);
-      if (span.action == "crash") restarted_[span.node] = end;
+      if (crash_for_kill(span.action) == "crash") restarted_[span.node] = end;
     }
     std::erase_if(open_, ended);
   }
@@ -181,7 +188,9 @@ void add_permitted(const Scenario& scenario, Exposure& exposure) {
   for (const FaultRule& rule : rules) {
     const std::string action(rule.action.text().name);
     exposure.longest[action] = std::max(exposure.longest[action], rule.for_high);
-    exposure.never_undone.erase(std::string(undone_by(rule.action, rule.for_high.ns == 0)));
+    const std::string_view undone = undone_by(rule.action, rule.for_high.ns == 0);
+    std::erase_if(exposure.never_undone,
+                  [&](const std::string& open) { return crash_for_kill(open) == undone; });
     const auto* partition = rule.action.as<faults::Partition>();
     if (partition != nullptr && partition->shape == PartitionShape::random) {  // it may isolate one
       for (const char* kind : {"partition", "partition in a group"}) {

@@ -353,6 +353,11 @@ StepResult shrink_steps(const Scenario& original, const Scenario& failing, const
   if (!failing.swarm.empty() || last.first + last.servers + last.clients > kMostSteppedNodes) {
     return {};
   }
+  // A step cannot be a kill, and a crash in its place would be a harsher fault.
+  const auto kills = [](const FaultRule& rule) {
+    return rule.action.as<faults::Kill>() != nullptr;
+  };
+  if (std::any_of(failing.faults.begin(), failing.faults.end(), kills)) return {};
   try {
     return StepShrinker(original, failing, registry, task).shrink();
   } catch (const InputError&) {

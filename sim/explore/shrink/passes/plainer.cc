@@ -38,7 +38,7 @@ std::vector<Value> rounded(const Value& base, size_t i, const char* key) {
 std::vector<Value> single_targets(const Value& base, size_t i) {
   const Value& fault = faults_of(base)[i];
   std::vector<Value> out;
-  for (const char* action : {"crash", "restart", "pause", "resume", "wipe"}) {
+  for (const char* action : {"crash", "kill", "restart", "pause", "resume", "wipe"}) {
     const Value* nodes = fault.find(action);
     if (nodes == nullptr || !nodes->is(Value::Kind::array)) continue;
     for (const Value& node : nodes->items) {
