@@ -52,8 +52,10 @@ std::string recovered_text(const ProgramFiles& files) {
 Server Server::recover(const Config& config, NodeId self, const Durable& disk) {
   Server out(config, self);
   out.restarted_ = true;
-  if (const auto* synced = disk.find<SyncedFiles>(Area::files))
-    out.recovered_files_ = synced->files;
+  const SyncedFiles* kept = disk.find<SyncedFiles>(Area::files_at_kill);
+  out.after_kill_ = disk.after_kill() && kept != nullptr;
+  if (!out.after_kill_) kept = disk.find<SyncedFiles>(Area::files);
+  if (kept != nullptr) out.recovered_files_ = kept->files;
   return out;
 }
 
@@ -62,7 +64,10 @@ void Server::on_start(Ctx& ctx) {
   if (!config.launcher) throw RunAborted("no program was named for the servers; use --bin");
   started_ = ctx.monotonic();
   facts_ = {config.roster, ctx.self(), restarted_};
-  if (restarted_) ctx.log(recovered_text(recovered_files_));
+  if (restarted_) {
+    ctx.log(after_kill_ ? "(after the kill, the node's folder has all that was written)"
+                        : recovered_text(recovered_files_));
+  }
   const uint64_t drawn = ctx.pick(Pick::start_seed, config.start_seeds);
   if (config.shuffle_threads) thread_seed_ = ctx.pick(Pick::thread_order, kThreadOrders);
   // Each node and each restart gets other random numbers.
@@ -91,6 +96,7 @@ void Server::on_start(Ctx& ctx) {
 }
 
 void Server::on(const Message& message, NodeId from, Ctx& ctx) {
+  if (killed_) return;
   // Maelstrom initializes all servers before the workload, so programs rely on that. An init
   // handler may wait for a service, though, and in the end also for a peer.
   if (!initialized_ && ctx.config().roster.is_client(from)) return held_.push_back(message);
@@ -119,6 +125,19 @@ void Server::on_timer(Timer timer, Ctx& ctx) {
                 : "It wrote " + shortened(partial_line_, 100) + " without a newline";
   if (!stderr_.lines().empty()) reason += "\n" + stderr_.text();
   throw NodeError(std::string(AllInitialize::kName), reason, awaited_);
+}
+
+void Server::on_kill(Ctx& ctx) {
+  killed_ = true;
+  const Duration uptime = ctx.monotonic() - started_;
+  const ProgramOutput output =
+      program_.step({.now = now_, .wall_offset = ctx.now().ns - uptime.ns, .kill = true});
+  SyncedFiles kept;
+  for (const ProgramOutput::Piece& piece : output.pieces) {
+    if (piece.synced) kept.files = *piece.synced;
+  }
+  ctx.put(Area::files_at_kill, std::move(kept));
+  program_ = cold_twin_ = {};
 }
 
 void Server::introduce(Value body, Ctx& ctx) {

@@ -1,7 +1,8 @@
 // A server whose code is an unmodified program that speaks Maelstrom's protocol.
 //
 // The server introduces the program to the cluster, passes messages in and out as lines, wakes the
-// program at its deadlines, and keeps its synced files on the node's disk.
+// program at its deadlines, and keeps its synced files on the node's disk. After a kill, the
+// program restarts with its unsynced files too.
 #pragma once
 
 #include <map>
@@ -39,10 +40,10 @@ class Server {
   using Messages = std::variant<Message>;
   enum class Timer : uint8_t { wake, init_timeout, release_peers };
   enum class Pick : uint8_t { start_seed, thread_order };
-  enum class Area : uint8_t { files };
+  enum class Area : uint8_t { files, files_at_kill };
   BOOST_DESCRIBE_NESTED_ENUM(Timer, wake, init_timeout, release_peers)
   BOOST_DESCRIBE_NESTED_ENUM(Pick, start_seed, thread_order)
-  BOOST_DESCRIBE_NESTED_ENUM(Area, files)
+  BOOST_DESCRIBE_NESTED_ENUM(Area, files, files_at_kill)
 
   Server(const Config& /*config*/, NodeId /*self*/) {}
   static Server recover(const Config& config, NodeId self, const Durable& disk);
@@ -50,6 +51,7 @@ class Server {
   void on_start(Ctx& ctx);
   void on(const Message& message, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
+  void on_kill(Ctx& ctx);
 
   void encode(Encoder& out) const;
   void write_json(JsonWriter& out) const;
@@ -70,7 +72,7 @@ class Server {
   Replayed<ProgramDriver> program_;
   Replayed<ProgramDriver> cold_twin_;  // started only to verify a run; it gets the same inputs
   ProgramFiles recovered_files_;
-  bool restarted_ = false;
+  bool restarted_ = false, after_kill_ = false, killed_ = false;
   LocalTime started_;                          // on the monotonic clock
   int64_t now_ = ProgramLauncher::kHeadStart;  // on the program's
   uint64_t thread_seed_ = 0;
