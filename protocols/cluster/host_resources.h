@@ -5,7 +5,7 @@
 
 namespace ordain::cluster {
 
-BOOST_DEFINE_ENUM_CLASS(HostTimer, wake)
+BOOST_DEFINE_ENUM_CLASS(HostTimer, wake, poll, overdue, final_reads)
 BOOST_DEFINE_ENUM_CLASS(HostPick, start_seed, thread_order, unsynced_write)
 BOOST_DEFINE_ENUM_CLASS(HostArea, files)
 

@@ -48,7 +48,8 @@ Outcome answer_written(Call& call, const ContentsFile& target, uint64_t offset, 
 Outcome write_own_file(Call& call) {
   ContentsFile target(call, 0);
   const bool has_flags = call.number == SYS_pwritev2;
-  if (target.inode == nullptr) return has_flags ? call.answer(-ENOSYS) : Outcome::unknown;
+  if (target.inode == nullptr && !has_flags) return Outcome::unknown;
+  if (target.inode == nullptr) return call.answer(target.file ? -ENOSYS : -EBADF);
   if (has_flags) {
     const int flags = call.integer(5);
     if ((flags & ~(RWF_HIPRI | RWF_DSYNC | RWF_SYNC | RWF_APPEND)) != 0) {

@@ -20,6 +20,7 @@ Driver& Driver::send(const std::string& text) {
   for (const ProgramOutput::Piece& piece : output.pieces) {
     seen.out += piece.text;
     if (piece.synced) images.push_back(*piece.synced);
+    changes.insert(changes.end(), piece.changes.begin(), piece.changes.end());
   }
   seen.log += output.log;
   seen.calls = output.calls;

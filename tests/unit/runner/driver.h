@@ -33,6 +33,7 @@ struct Driver {
   uint64_t schedule = 0;  // counts up with each step, unless it is 0
   Transcript seen;
   std::vector<ProgramFiles> images;
+  std::vector<FileChange> changes;
   std::vector<std::string> refused;
   ProgramEnd end = ProgramEnd::running;
   std::string why_ended;

@@ -1,0 +1,219 @@
+// What a kill and a power loss leave of a program's files.
+#include "protocols/cluster/node_files.h"
+
+#include <gtest/gtest.h>
+
+#include <bit>
+#include <set>
+
+#include "protocols/cluster/host_resources.h"
+#include "sim/core/output.h"
+
+namespace ordain::cluster {
+namespace {
+
+using Kind = FileChangeKind;
+using Changes = std::vector<FileChange>;
+using Outcomes = std::set<std::string>;
+
+FileChange create(const std::string& path, uint64_t inode) {
+  return {.kind = Kind::create, .mode = 0100644, .inode = inode, .path = path};
+}
+FileChange write(uint64_t inode, uint64_t offset, std::string data) {
+  return {.inode = inode, .offset = offset, .data = std::move(data)};
+}
+FileChange resize(uint64_t inode, uint64_t size) {
+  return {.kind = Kind::resize, .inode = inode, .size = size};
+}
+FileChange rename(const std::string& from, uint64_t inode, const std::string& to) {
+  return {.kind = Kind::rename, .inode = inode, .path = from, .data = to};
+}
+FileChange sync(uint64_t inode) { return {.kind = Kind::sync, .inode = inode}; }
+
+// Lists each file with every `stride`-th byte, and "." for zero: "a=xy. b=".
+std::string listing(const FileImage& image, uint64_t stride = 1) {
+  std::string text;
+  for (const auto& [path, inode] : image.names) {
+    text += (text.empty() ? "" : " ") + path + "=";
+    const FileContents& file = image.inodes.at(inode).contents;
+    for (uint64_t at = 0; at < file.size; at += stride) {
+      const std::string_view page = file.page(at / 4096);
+      text += at % 4096 < page.size() && page[at % 4096] != 0 ? page[at % 4096] : '.';
+    }
+  }
+  return text;
+}
+
+Outcomes after_power_loss(const Changes& changes, uint64_t stride = 1) {
+  PageCache cache;
+  cache.apply({0, changes});
+  Outcomes outcomes;
+  for (uint64_t seed = 0; seed < 1000; ++seed) {
+    PageCache torn = cache;
+    torn.tear_unsynced(seed);
+    outcomes.insert(listing(torn.visible(), stride));
+  }
+  return outcomes;
+}
+
+TEST(PowerLoss, KeepsAPrefixOfAppendsThatEndsWithAWriteOrAPage) {
+  const Changes small{create("f", 2), write(2, 0, "a"), sync(2), write(2, 1, "bc"),
+                      write(2, 3, "d")};
+  EXPECT_EQ(after_power_loss(small), (Outcomes{"f=a", "f=abc", "f=abcd"}));
+  const Changes large{create("f", 2), sync(2), write(2, 0, std::string(10240, 'x'))};
+  EXPECT_EQ(after_power_loss(large, 2048), (Outcomes{"f=", "f=xx", "f=xxxx", "f=xxxxx"}));
+}
+
+TEST(PowerLoss, TearsOverwritesBySectorsEachAsOfSomeMoment) {
+  const Changes changes{create("f", 2), write(2, 0, std::string(1024, 'a')), sync(2),
+                        write(2, 0, std::string(1024, 'b')), write(2, 0, "c")};
+  EXPECT_EQ(after_power_loss(changes, 256),
+            (Outcomes{"f=aaaa", "f=aabb", "f=bbaa", "f=bbbb", "f=cbaa", "f=cbbb"}));
+}
+
+TEST(PowerLoss, TearsPreallocatedSpaceByPages) {
+  const Changes changes{create("f", 2), resize(2, 8192), sync(2),
+                        write(2, 0, std::string(8192, 'x'))};
+  EXPECT_EQ(after_power_loss(changes, 2048), (Outcomes{"f=....", "f=..xx", "f=xx..", "f=xxxx"}));
+}
+
+TEST(PowerLoss, KeepsAPrefixOfTheChangesOfNames) {
+  EXPECT_EQ(after_power_loss({create("a", 2), create("b", 3), rename("a", 2, "c")}),
+            (Outcomes{"", "a=", "a= b=", "b= c="}));
+}
+
+TEST(PowerLoss, ASyncCommitsAllNamesButOnlyItsOwnData) {
+  EXPECT_EQ(after_power_loss({create("a", 2), write(2, 0, "x"), create("b", 3), write(3, 0, "y"),
+                              rename("a", 2, "c"), sync(3)}),
+            (Outcomes{"b=y c=", "b=y c=x"}));
+}
+
+TEST(PowerLoss, AReplacedFileIsOldOrNew) {
+  EXPECT_EQ(after_power_loss({create("f", 2), write(2, 0, "old"), sync(2), create("t", 3),
+                              write(3, 0, "new"), rename("t", 3, "f")}),
+            (Outcomes{"f=old", "f=old t=", "f=old t=new", "f=new"}));
+}
+
+TEST(PowerLoss, ARewrittenFileMayBeEmptyButNeverMixed) {
+  Changes changes{create("f", 2), write(2, 0, "older"), sync(2), resize(2, 0), write(2, 0, "new")};
+  EXPECT_EQ(after_power_loss(changes), (Outcomes{"f=older", "f=", "f=new"}));
+  changes.push_back(sync(FileImage::kRoot));
+  EXPECT_EQ(after_power_loss(changes), Outcomes{"f=new"});
+}
+
+// NodeFiles on a disk whose writes complete at once.
+struct Host {
+  explicit Host(uint64_t seed = 1) : choices(seed) {}
+
+  template <class Action>
+  void act(Action action) {
+    EffectList effects;
+    Ctx ctx({&effects, &choices, picks.data(), &groups, now, NodeId(0), 0, 0});
+    action(ctx);
+    forced = 0;
+    for (const Effect& effect : effects.effects) {
+      if (effect.payload.is<LogLine>()) log = effect.payload.as<LogLine>().text;
+      if (!is_write(effect.kind)) continue;
+      disk.apply(effect.kind, effect.name, effect.number, effect.payload);
+      forced += effect.urgent ? 0 : 1;
+    }
+  }
+  void record(const Changes& changes) {
+    act([&](Ctx& ctx) { files.record(changes, ctx); });
+  }
+  FileImage restart(bool after_kill) {
+    disk.set_after_kill(after_kill);
+    files = NodeFiles::recover(disk);
+    FileImage image;
+    act([&](Ctx& ctx) { image = *files.start(ctx); });
+    return image;
+  }
+  void pick_zero() {
+    const Site site{Stream::node, uint8_t(HostPick::unsynced_write), 0, 0, 0};
+    choices.set_overrides(std::make_shared<const Overrides>(Overrides{{site, 0}}));
+  }
+  std::vector<Record>& records() { return disk.mutable_area(uint8_t(HostArea::files)).log; }
+
+  Choices choices;
+  std::array<uint32_t, 32> picks{};
+  Groups groups{1};
+  LocalTime now;
+  Durable disk;
+  NodeFiles files;
+  std::string log;
+  int forced = 0;  // writes of the last action
+};
+
+TEST(NodeFiles, OnlyASyncIsAForcedWrite) {
+  Host host;
+  host.record({create("f", 2), write(2, 0, "a")});
+  EXPECT_EQ(host.forced, 0);
+  EXPECT_TRUE(host.files.is_blank());
+  host.record({write(2, 1, "b"), sync(2)});
+  EXPECT_EQ(host.forced, 1);
+  EXPECT_FALSE(host.files.is_blank());
+}
+
+TEST(NodeFiles, AKillKeepsWhatALaterPowerLossDrops) {
+  Host host;
+  host.pick_zero();
+  host.record({create("f", 2), write(2, 0, "a"), sync(2), write(2, 1, "bc"), create("g", 3)});
+  EXPECT_EQ(listing(host.restart(true)), "f=abc g=");
+  EXPECT_EQ(listing(host.restart(true)), "f=abc g=");
+  EXPECT_EQ(listing(host.restart(false)), "f=a");
+  EXPECT_EQ(host.log,
+            "ordain: the power loss dropped unsynced data: 2 bytes of f, 1 change of names, modes "
+            "or sizes");
+}
+
+TEST(NodeFiles, TheOutcomeOfAPowerLossIsFinal) {
+  Outcomes outcomes;
+  for (uint64_t seed = 0; seed < 100; ++seed) {
+    Host host(seed);
+    host.record({create("f", 2), sync(2), write(2, 0, "a"), write(2, 1, "b")});
+    const FileImage first = host.restart(false);
+    EXPECT_GT(host.forced, 0);
+    EXPECT_EQ(host.restart(false), first);
+    outcomes.insert(listing(first));
+  }
+  EXPECT_EQ(outcomes, (Outcomes{"f=", "f=a", "f=ab"}));
+}
+
+TEST(NodeFiles, OldChangesAreWrittenBack) {
+  Host host;
+  host.pick_zero();
+  host.record({create("f", 2), write(2, 0, "a")});
+  host.now = {seconds(29).ns};
+  host.record({write(2, 1, "b")});
+  host.now = {seconds(31).ns};
+  host.record({});
+  EXPECT_EQ(listing(host.restart(false)), "f=a");
+}
+
+TEST(NodeFiles, TheLogStaysShort) {
+  Host host;
+  host.record({create("f", 2)});
+  for (int i = 0; i < 40; ++i) {
+    host.record({write(2, 0, std::string(1 << 20, char('A' + i))), sync(2)});
+    ASSERT_LE(host.records().size(), 17U);
+  }
+  EXPECT_EQ(listing(host.restart(false), 1 << 19), "f=hh");
+  EXPECT_EQ(host.records().size(), 1U);
+}
+
+TEST(NodeFiles, SurvivesTornRottenAndWipedRecords) {
+  Host host;
+  host.record({create("f", 2), write(2, 0, "a"), sync(2), write(2, 1, "b")});
+  host.records().back().torn = host.records().back().rotten = true;
+  EXPECT_EQ(listing(host.restart(false)), "f=a");
+  host.records().back().rotten = true;
+  const std::string rotten = listing(host.restart(false));
+  EXPECT_EQ(std::popcount(uint8_t(rotten.at(2) ^ 'a')), 1);
+  EXPECT_EQ(listing(host.restart(false)), rotten);
+  host.disk = {};
+  EXPECT_EQ(host.restart(false), FileImage{});
+  EXPECT_TRUE(host.files.is_blank());
+}
+
+}  // namespace
+}  // namespace ordain::cluster
