@@ -96,6 +96,8 @@ std::vector<sock_filter> build_main_filter(bool has_disk) {
   filter.on({SYS_mlock, SYS_munlock, SYS_mlockall, SYS_munlockall, SYS_sync_file_range,
              SYS_readahead, SYS_sched_setaffinity, SYS_setpriority},
             fail_with(0));
+  // Otherwise glibc refuses robust mutexes, which LMDB needs. No owner's death is ever reported.
+  if (has_disk) filter.on({SYS_set_robust_list}, fail_with(0));
   constexpr uint32_t kFutexWaitv = 449, kFchmodat2 = 452;  // missing from older headers
   filter.on(
       {SYS_clone3,        SYS_rseq,           SYS_set_robust_list, SYS_membarrier, SYS_mincore,

@@ -59,7 +59,8 @@ Outcome sync_mappings(Call& call) {
   for (const std::string& real : files) {
     struct stat status {};
     if (!call.machine.folder.inner_path(real) || lstat(real.c_str(), &status) != 0) continue;
-    report_stores(call.machine, call.machine.folder.number_of(status));
+    ChangeLog* log = call.machine.folder.change_log();  // mprotect() may have made it writable
+    if (log != nullptr) log->watch(call.machine.folder.number_of(status), real, true);
     sync_own_file(call.machine, real);
   }
   return call.answer(0);

@@ -138,6 +138,15 @@ m[0] = ord('b'); m.flush(); os.write(f, b'c'); input())");
   EXPECT_EQ(last.pieces.at(0).synced, (ProgramFiles{{"f", "bc"}}));
 }
 
+TEST_F(DiskChanges, SharedRobustMutexesCanBeCreated) {
+  const Driver node = python(R"(import ctypes
+libc, attributes, mutex = ctypes.CDLL(None), (ctypes.c_int * 2)(), (ctypes.c_long * 8)()
+libc.pthread_mutexattr_setpshared(attributes, 1), libc.pthread_mutexattr_setrobust(attributes, 1)
+print(libc.pthread_mutex_init(mutex, attributes), libc.pthread_mutex_lock(mutex)))",
+                             on_disk());
+  EXPECT_EQ(node.seen.out, "0 0\n") << node.seen.log;
+}
+
 TEST_F(DiskChanges, RunawayWritersAreStopped) {
   limits.disk_bytes = 2 * kMebibyte;
   limits.disk_bytes_per_step = 4 * kMebibyte;
