@@ -1,6 +1,7 @@
 #include "protocols/cluster/node_files.h"
 
 #include <algorithm>
+#include <array>
 #include <string>
 #include <utility>
 

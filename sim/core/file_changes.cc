@@ -1,6 +1,7 @@
 #include "sim/core/file_changes.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace ordain {

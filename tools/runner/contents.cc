@@ -120,17 +120,17 @@ Outcome allocate_own_file(Call& call) {
   return call.answer(0);
 }
 
-void watch_mapping(Call& call) {
+void watch_mapping(Call& call, ChangeLog& log) {
   if ((call.integer(3) & MAP_ANONYMOUS) != 0) return;
   const ContentsFile mapped(call, 4);
   if (mapped.inode == nullptr || mapped.before.st_nlink == 0) return;
   if ((mapped.flags & O_ACCMODE) != O_RDWR) return;
-  call.machine.folder.change_log()->watch(mapped.inode->number, mapped.file.link(),
-                                          (call.integer(2) & PROT_WRITE) != 0);
+  log.watch(mapped.inode->number, mapped.file.link(), (call.integer(2) & PROT_WRITE) != 0);
 }
 
-// The host's alignment rules for O_DIRECT must not matter.
-Outcome set_flags_without_direct(Call& call) {
+// Ignores write hints, and O_DIRECT, whose alignment rules depend on the host.
+Outcome control_own_file(Call& call) {
+  if (call.integer(1) == F_SET_RW_HINT) return call.answer(0);
   if (call.integer(1) != F_SETFL || (call.integer(2) & O_DIRECT) == 0) return Outcome::unknown;
   if (ContentsFile(call, 0).inode == nullptr) return Outcome::unknown;
   call.arguments[2] &= ~uint64_t{O_DIRECT};
@@ -140,7 +140,8 @@ Outcome set_flags_without_direct(Call& call) {
 }  // namespace
 
 Outcome handle_contents_call(Call& call) {
-  if (call.machine.folder.change_log() == nullptr) return Outcome::unknown;
+  ChangeLog* log = call.machine.folder.change_log();
+  if (log == nullptr) return Outcome::unknown;
   switch (call.number) {
     case SYS_write:
     case SYS_writev:
@@ -156,9 +157,9 @@ Outcome handle_contents_call(Call& call) {
     case SYS_fallocate:
       return allocate_own_file(call);
     case SYS_fcntl:
-      return set_flags_without_direct(call);
+      return control_own_file(call);
     case SYS_mmap:
-      watch_mapping(call);
+      watch_mapping(call, *log);
       return Outcome::unknown;
     default:
       return Outcome::unknown;

@@ -5,8 +5,7 @@
 namespace ordain::runner {
 namespace {
 
-void report_sync(Machine& machine, FileChange sync) {
-  ChangeLog& log = *machine.folder.change_log();
+void report_sync(Machine& machine, ChangeLog& log, FileChange sync) {
   log.add(std::move(sync));
   machine.streams.add_changes(log.take());
 }
@@ -14,7 +13,7 @@ void report_sync(Machine& machine, FileChange sync) {
 }  // namespace
 
 void sync_own_file(Machine& machine, const std::string& real) {
-  const ChangeLog* log = machine.folder.change_log();
+  ChangeLog* log = machine.folder.change_log();
   if (log == nullptr) {
     machine.folder.sync(real);
     return machine.publish_durable_image();
@@ -23,17 +22,17 @@ void sync_own_file(Machine& machine, const std::string& real) {
   stat(real.c_str(), &status);
   const uint64_t inode = machine.folder.number_of(status);
   if (log->is_mapped_writable(inode)) report_stores(machine, inode);
-  report_sync(machine, {.kind = FileChangeKind::sync, .inode = inode});
+  report_sync(machine, *log, {.kind = FileChangeKind::sync, .inode = inode});
 }
 
 void sync_own_files(Machine& machine) {
-  const ChangeLog* log = machine.folder.change_log();
+  ChangeLog* log = machine.folder.change_log();
   if (log == nullptr) {
     machine.folder.sync_all();
     return machine.publish_durable_image();
   }
   for (const uint64_t inode : log->watched(true)) report_stores(machine, inode);
-  report_sync(machine, {.kind = FileChangeKind::sync_all});
+  report_sync(machine, *log, {.kind = FileChangeKind::sync_all});
 }
 
 void report_stores(Machine& machine, uint64_t inode) {

@@ -165,11 +165,15 @@ void note_renamed(Call& call, const Place& from, const Place& to, unsigned flags
 }
 
 Outcome rename_or_link(Call& call, const Place& from, Place to, unsigned flags = 0) {
+  const bool links = call.number == SYS_link || call.number == SYS_linkat;
+  // For a rename, the kernel looks up both directories before the file.
+  if (!links && from.error == 0 && (to.error == ENOTDIR || to.error == ELOOP)) {
+    return call.answer(-to.error);
+  }
   if (const auto settled = check_change(call, from)) return *settled;
   if (const auto settled = check_creation(call, to)) return *settled;
   if (from.inner.empty() || to.inner.empty()) return call.answer(-EBUSY);
   if ((flags & RENAME_WHITEOUT) != 0) return call.answer(-EINVAL);
-  const bool links = call.number == SYS_link || call.number == SYS_linkat;
   const char *source = from.real.c_str(), *target = to.real.c_str();
   const long result =
       or_errno(links ? link(source, target) : renameat2(AT_FDCWD, source, AT_FDCWD, target, flags));
