@@ -32,7 +32,6 @@ void copy_signal_stack(Tracee& from, Tracee& to) {
 }  // namespace
 
 bool may_be_copied(const Machine& machine) {
-  if (machine.network && machine.network->has_made_socket_file) return false;
   return !machine.has_ended() &&
          std::all_of(machine.processes.begin(), machine.processes.end(), [&](const auto& entry) {
            const Process& process = entry.second;

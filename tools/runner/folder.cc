@@ -50,6 +50,8 @@ Folder::Folder(const Folder& original) : Folder(original.scratch_) {
       create_directory(to, status.st_mode & ALLPERMS);
     } else if (S_ISLNK(status.st_mode)) {
       checked(symlink(link_target(from).c_str(), to.c_str()), "link a node's file");
+    } else if (S_ISSOCK(status.st_mode)) {
+      checked(mknod(to.c_str(), status.st_mode, 0), "create a node's socket file");
     } else {
       copy_contents(open_to_read(from), create_file(to, status.st_mode & ALLPERMS));
     }
@@ -98,6 +100,8 @@ void Folder::restore_image(const FileImage& image, int64_t now) {
       create_directory(real, inode.mode & ACCESSPERMS);
     } else if (S_ISLNK(inode.mode)) {
       checked(symlink(inode.target.c_str(), real.c_str()), "link a node's file");
+    } else if (S_ISSOCK(inode.mode)) {
+      checked(mknod(real.c_str(), inode.mode, 0), "create a node's socket file");
     } else {
       write_contents(inode.contents, create_file(real, inode.mode & ACCESSPERMS));
     }

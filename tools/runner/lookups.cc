@@ -50,7 +50,8 @@ struct stat visible_status(Machine& machine, const Place& place) {
 
 Outcome answer_stat(Call& call, const Place& place, uint64_t address) {
   if (const int error = place.error_if_missing()) return call.answer(-error);
-  const struct stat status = visible_status(call.machine, place);
+  struct stat status = visible_status(call.machine, place);
+  if (place.area == Place::Area::own) status.st_uid = call.process.user;
   if (call.number != SYS_statx) return call.answer_with(address, status);
   struct statx extended {};
   extended.stx_mask = STATX_BASIC_STATS;

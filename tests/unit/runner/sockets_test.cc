@@ -144,10 +144,35 @@ import resource
 resource.setrlimit(resource.RLIMIT_NOFILE, (100000, 100000))
 os.setgid(7), os.setuid(8), os.mkdir('own')
 print(resource.getrlimit(resource.RLIMIT_NOFILE), os.getgid(), os.geteuid())
+print(os.stat('own').st_uid)
 try: os.setuid(0)
 except OSError as error: print(error.errno, open('/proc/self/stat').read().count(' ')))",
                              Wired(1).start_of(0));
-  EXPECT_EQ(node.seen.out, "(4096, 4096) 7 8\n1 51\n") << node.seen.log;
+  EXPECT_EQ(node.seen.out, "(4096, 4096) 7 8\n8\n1 51\n") << node.seen.log;
+}
+
+TEST_F(Sockets, ASocketFileSurvivesACopyAndARestart) {
+  const std::string script = R"(
+from socket import *
+if os.path.exists('name'): sys.exit(oct(os.stat('name').st_mode >> 12))
+listener = socket(AF_UNIX)
+listener.bind('name'), listener.listen(), input()
+print(socket(AF_UNIX).connect_ex('name')))";
+  ProgramStart how = Wired(1).start_of(0);
+  const auto image = std::make_shared<FileImage>();
+  how.disk = image;
+  const auto program = launch(command({find_python(), "-Suc", "import os, sys" + script}), how);
+  for (ProgramOutput output{.wake_at = 0}; output.wake_at != ProgramOutput::kNever;) {
+    output = program->step({.now = output.wake_at});
+    for (const ProgramOutput::Piece& piece : output.pieces) {
+      for (const FileChange& change : piece.changes) image->apply(change);
+    }
+  }
+  Driver copy(program->copy());
+  ASSERT_NE(copy.program, nullptr);
+  copy.now = kSecond;
+  EXPECT_EQ(copy.send("\n").run_for(kSecond).seen.out, "0\n") << copy.seen.log;
+  EXPECT_EQ(python(script, how).seen.log, "0o14\n");
 }
 
 TEST_F(Sockets, AFloodEndsTheProgram) {

@@ -70,7 +70,6 @@ Outcome bind_unix_name(const SocketCall& socket, const std::string& name) {
     if (result < 0) return call.answer(result == -EEXIST ? -EADDRINUSE : result);
     call.machine.folder.note_created(real, call.machine.clock.wall());
     call.machine.note_growth({.entries = 1});
-    socket.network.has_made_socket_file = true;
     key = place.inner;
   } else if (socket.network.unix_names.contains(key)) {
     return call.answer(-EADDRINUSE);

@@ -64,7 +64,6 @@ struct Network {
   std::map<std::string, EmulatedId> unix_names;   // by path in the folder, or abstract name
   std::multimap<ino_t, EmulatedId> being_passed;  // with SCM_RIGHTS, by the placeholder's inode
   bool is_kept_by_wait = false;                   // a file has no descriptor but is waited for
-  bool has_made_socket_file = false;              // which a copy of the folder could not have
   size_t unmeasured_bytes = 0;
 };
 
