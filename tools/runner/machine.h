@@ -13,6 +13,7 @@
 #include "sim/core/program.h"
 #include "tools/runner/folder.h"
 #include "tools/runner/limits.h"
+#include "tools/runner/network/network.h"
 #include "tools/runner/os.h"
 #include "tools/runner/runner.h"
 #include "tools/runner/streams.h"
@@ -66,6 +67,8 @@ struct Wait {
   std::vector<WatchedFile> files{};
   bool has_ready_file = false;      // when the scheduler last looked
   std::optional<SignalSet> mask{};  // replaces the thread's signal mask while it waits
+  std::vector<WatchedSocket> sockets{};
+  size_t transferred = 0;  // by a call on a socket, before it had to wait
 };
 
 struct Thread {
@@ -98,6 +101,12 @@ struct SignalOrigin {
   uint64_t value = 0;
 };
 
+// A pipe that stands in for a signalfd.
+struct SignalFile {
+  SignalSet signals = 0;
+  Pipe pipe{};
+};
+
 struct DirectoryEntry {
   std::string name;
   uint64_t inode = 0;
@@ -124,6 +133,9 @@ struct Process {
   // show the entries of one in the real /tmp.
   std::map<int, std::vector<DirectoryEntry>> listings{};
   std::map<int, std::string> overlays{};
+  std::map<int, SignalFile> signal_files{};  // by descriptor; a child does not inherit them
+  uint32_t user = 0, user_group = 0;         // change only with a network
+  std::map<int, EmulatedId> emulated{};      // by descriptor
 };
 
 struct Machine {
@@ -137,6 +149,8 @@ struct Machine {
   void refuse(const std::string& call, const std::string& why);
   // Ends the program if its folder has grown beyond a limit.
   void note_growth(Folder::Usage by);
+  // Does the same for a write with ProgramStart::disk, which has left the file at `file_size`.
+  void note_written(Folder::Inode& inode, uint64_t offset, uint64_t size, uint64_t file_size);
   // Reports the folder's durable image, after the output so far.
   void publish_durable_image();
   // Kills and reaps the real process. Its threads are marked as gone.
@@ -149,14 +163,17 @@ struct Machine {
   SplitMix random;
   Streams streams;
   Folder folder;
+  std::optional<Network> network;
   std::map<int, Process> processes;
   std::map<int, Thread> threads;
   int first_id = 0, next_id = 0;
   int last_scheduled = 0, input_reader = 0;  // threads
   uint64_t futex_tickets = 0, call_hash = 0, steps = 0;
   size_t disk_bytes_in_step = 0;
+  int64_t stores_reported_at = 0;              // to mapped files
   int64_t cpu_debt = 0, cpu_debt_paid_at = 0;  // see Limits
   std::map<ino_t, ino_t> socket_peers;
+  std::map<int, uint64_t> segments;  // the sizes of System V segments that are not yet attached
   std::set<std::string> borrowed_directories;  // in the real /tmp, with a file that was opened
   std::set<std::string> refusals;
   std::vector<std::string> new_refusals;

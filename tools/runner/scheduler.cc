@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "tools/runner/call.h"
+#include "tools/runner/network/readiness.h"
 #include "tools/runner/processes.h"
 #include "tools/runner/signals.h"
 #include "tools/runner/timers.h"
@@ -30,9 +31,11 @@ Scheduler::Scheduler(Machine& machine, uint64_t seed, int cpu)
 
 void Scheduler::run_until_idle() {
   // Since the last step, only input and timers can have made a file ready.
-  files_may_differ_ = std::any_of(
-      machine_.processes.begin(), machine_.processes.end(),
-      [](const auto& entry) { return entry.second.status || !entry.second.timer_files.empty(); });
+  files_may_differ_ =
+      std::any_of(machine_.processes.begin(), machine_.processes.end(), [](const auto& entry) {
+        return entry.second.status || !entry.second.timer_files.empty() ||
+               !entry.second.signal_files.empty();
+      });
   for (; !machine_.has_ended(); files_may_differ_ = true) {
     forget_the_dead();
     if (machine_.streams.feed()) files_may_differ_ = true;
@@ -80,7 +83,8 @@ bool Scheduler::is_ready(const Thread& thread) {
       wait.what == Wait::For::ever) {
     return false;
   }
-  return has_deliverable_signal(thread);
+  return has_deliverable_signal(thread) ||
+         (!wait.sockets.empty() && has_ready_socket(machine_, wait.sockets));
 }
 
 Thread* Scheduler::choose() {
