@@ -5,6 +5,7 @@
 #include "protocols/commit/paxos/registration.h"
 #include "protocols/commit/three_phase/registration.h"
 #include "protocols/commit/two_phase/registration.h"
+#include "protocols/libraft/registration.h"
 #include "protocols/maelstrom/registration.h"
 #include "protocols/mapreduce/registration.h"
 #include "protocols/paxos/multi/registration.h"
@@ -58,6 +59,7 @@ const Registry& builtin_registry() {
     if constexpr (links_family("mapreduce")) mapreduce::register_protocol(out);
     if constexpr (links_family("rdd")) rdd::register_protocol(out);
 #ifndef __wasm__  // a page cannot run programs
+    if constexpr (links_family("libraft")) libraft::register_protocol(out);
     if constexpr (links_family("maelstrom")) maelstrom::register_protocol(out);
 #endif
     shipped = out.protocols().size();

@@ -54,6 +54,15 @@ class Replayed {
     return output;
   }
 
+  // Returns the instance after the last step, and replays if a copy has taken it. This and
+  // recheck() require started().
+  const typename Driver::Instance& instance() {
+    if (cache_->at != last_) replay();
+    return *cache_->instance;
+  }
+  // Replays now, to test determinism.
+  void recheck() { replay(); }
+
   bool started() const { return last_ != nullptr; }
   uint64_t steps() const { return last_ ? last_->number : 0; }
   // Calls the driver's diverged() unless both have just given the same output.

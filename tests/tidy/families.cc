@@ -66,6 +66,7 @@ std::map<std::string, std::string> registering_families(const std::vector<Source
 std::string family_used_by(std::string_view line,
                            const std::map<std::string, std::string>& registered) {
   line = line.substr(0, line.find("//"));
+  if (line.starts_with("#include <ordain/adapter.h>")) return "adapter";
   const std::string name = text_between(line, "registry.find(\"", "\"");
   if (name.empty()) return text_between(line, "#include \"protocols/", "/");
   return registered.contains(name) ? registered.at(name) : name;

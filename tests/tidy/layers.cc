@@ -56,7 +56,7 @@ const std::map<std::string, std::vector<std::string>>& arrows() {
       {"tools/programs", {"tools/report", "tools/runner", "protocols/maelstrom"}},
       {"tools/grader", {"tools/programs", "tools/new"}},
       {"tools/cli", {"tools/explorer", "tools/live", "tools/grader", "protocols"}},
-      {"tools/library", {"tools/cli", "protocols/kv"}},
+      {"tools/library", {"tools/cli", "protocols/kv", "protocols/adapter"}},
       {"tools/wasm", {"tools/explorer", "protocols"}},
   };
   return table;
@@ -80,7 +80,8 @@ const std::vector<Library>& libraries() {
       {"boost/describe", {"sim/", "protocols/", "tools/"}},
       {"boost/mp11", {"sim/", "protocols/", "tools/"}},
       {"CLI/", {"tools/cli/"}},
-      {"ordain/", {"tools/"}},
+      {"ordain/", {"tools/", "protocols/libraft/"}},
+      {"raft.h", {"protocols/libraft/c_api.h"}},
       {"nlohmann/", {"sim/scenario/", "sim/explore/", "tools/", "protocols/maelstrom/message.cc"}},
       {"xxhash.h", {"sim/base/"}},
       {"gtest/", {"tools/library/"}},
@@ -111,6 +112,7 @@ std::vector<std::string> allowed_layers(const SourceFile& file) {
   if (!layer.starts_with("protocols/")) return layers_below(layer);
   std::vector<std::string> out = layers_below("sim/check");
   if (layer == "protocols/maelstrom") return layers_below("sim/scenario");  // it reads JSON
+  if (layer == "protocols/adapter") out.push_back("sim/platform");
   if (is_registration(file.path)) out.push_back("sim/scenario");
   return out;
 }

@@ -108,6 +108,11 @@ function(ordain_protocol protocol)
   if(protocol STREQUAL maelstrom)  # its messages are JSON trees, which sim/scenario reads
     list(APPEND below sim_scenario)
   endif()
+  if(protocol STREQUAL adapter)  # it guards against a library's crashes
+    list(APPEND below sim_platform)
+  elseif(protocol STREQUAL libraft)  # it uses only the public header
+    list(APPEND below protocols_adapter_registration)
+  endif()
   if(CMAKE_UNITY_BUILD)  # both would compile all that follows from the protocol's descriptions
     list(APPEND below ${tables})
   else()
@@ -126,6 +131,9 @@ function(ordain_protocols name)
   file(GLOB entries RELATIVE ${PROJECT_SOURCE_DIR}/protocols CONFIGURE_DEPENDS protocols/*)
   if(ORDAIN_WASM)  # a page cannot run programs
     list(REMOVE_ITEM entries maelstrom)
+  endif()
+  if(ORDAIN_WASM)  # or load libraries
+    list(REMOVE_ITEM entries adapter libraft)
   endif()
   set(families "")
   foreach(entry ${entries})

@@ -10,7 +10,7 @@ set_target_properties(ordain_archive PROPERTIES OUTPUT_NAME ordain EXPORT_NAME o
 target_compile_features(ordain_archive INTERFACE cxx_std_20)
 target_compile_definitions(ordain_archive INTERFACE
   "$<INSTALL_INTERFACE:ORDAIN_DATA_FOLDER=\"$<INSTALL_PREFIX>/${CMAKE_INSTALL_DATADIR}/ordain\">")
-target_link_libraries(ordain_archive INTERFACE Boost::headers Threads::Threads)
+target_link_libraries(ordain_archive INTERFACE Boost::headers Threads::Threads ${CMAKE_DL_LIBS})
 
 set(headers ${CMAKE_INSTALL_INCLUDEDIR}/ordain)  # as in the source tree, below one folder
 install(TARGETS ordain RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})

@@ -101,6 +101,7 @@ TEST(Swarms, DrawEveryEnumValueAndSwitchOfTheirProtocol) {
   EXPECT_TRUE(drawn.contains(R"(raft /config/reads="read_index")"));
   for (const Protocol& protocol : builtin_registry().protocols()) {
     if (is_role(protocol) || protocol.runs_programs) continue;
+    if (protocol.name == "libraft") continue;  // its swarm is in tools/examples
     for (const Choice& choice : choices_of(protocol)) {
       for (const std::string& value : choice.values) {
         const std::string wanted = setting(protocol, choice, value);

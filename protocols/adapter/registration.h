@@ -1,0 +1,33 @@
+// Makes protocols from adapters. <ordain/adapter.h> has the contracts.
+#pragma once
+
+#include <algorithm>
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "protocols/adapter/env.h"
+#include "sim/scenario/protocol.h"
+
+namespace ordain::adapter {
+
+struct Library {
+  std::string name;
+  std::string about;
+  std::shared_ptr<const AnyTable> settings{};
+  std::function<std::optional<Problem>()> missing{};
+};
+
+Protocol library_protocol(const Library& library, Factory factory);
+Protocol raft_protocol(const Library& library, Factory factory);
+
+namespace detail {
+
+// Returns whether one of the functions above made the protocol. A browser cannot simulate it.
+inline bool is_adapted(const Protocol& protocol) {
+  return std::any_of(protocol.properties.begin(), protocol.properties.end(),
+                     [](const PropertyEntry& entry) { return entry.name == kNoLibraryError; });
+}
+
+}  // namespace detail
+}  // namespace ordain::adapter
