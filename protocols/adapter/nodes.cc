@@ -11,7 +11,7 @@ namespace ordain::adapter::detail {
 namespace {
 
 enum class LibraryArea : uint8_t { journal };
-enum class LibraryTimer : uint8_t { timer };
+enum class LibraryTimer : uint8_t { library };
 
 // After so many steps, a new instance repeats them all. This exposes most globals in a single run.
 constexpr uint64_t kEarlyCheck = 4, kLateCheck = 32;
@@ -145,8 +145,8 @@ void LibraryNode::perform(Action& action, Ctx& ctx) {
         return input.kind == StepInput::Kind::timer && input.number == action.number;
       });
       if (action.kind == Kind::cancel_timer)
-        return ctx.cancel_timer(LibraryTimer::timer, action.number);
-      return ctx.set_timer(LibraryTimer::timer, action.delay, action.number);
+        return ctx.cancel_timer(LibraryTimer::library, action.number);
+      return ctx.set_timer(LibraryTimer::library, action.delay, action.number);
     case Kind::record:
       return ctx.append_payload(LibraryArea::journal, action.number, std::move(action.payload));
     case Kind::block:

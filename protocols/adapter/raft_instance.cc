@@ -129,6 +129,9 @@ void RaftInstance::route(NodeId from, const Payload& message) {
 void RaftInstance::end_step() {
   RaftStatus now = status();
   if (now.role != RaftRole::leader) now.progress.clear();
+  std::erase_if(now.progress, [&](const auto& entry) {
+    return entry.first == env_.self() || entry.first.value >= env_.servers();
+  });
   report_role(now);
   report_progress(now);
   report_commit(now);
@@ -154,7 +157,6 @@ void RaftInstance::report_role(const RaftStatus& now) {
 
 void RaftInstance::report_progress(const RaftStatus& now) {
   for (const auto& [follower, progress] : now.progress) {
-    if (follower == env_.self() || follower.value >= env_.servers()) continue;
     const auto known = seen_.progress.find(follower);
     const bool same_term = known != seen_.progress.end() && seen_.term == now.term;
     const RaftProgress before = same_term ? known->second : RaftProgress{};
