@@ -159,7 +159,7 @@ foreach(area ${areas})
     add_test(NAME cases.${area}.${name} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
       COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cases/run $<TARGET_FILE:ordain> --slowdown 10 --only ${area}/${name})
     set_tests_properties(cases.${area}.${name} PROPERTIES LABELS cases TIMEOUT 600
-      SKIP_REGULAR_EXPRESSION "explorer has not been built|programs cannot run here")
+      SKIP_REGULAR_EXPRESSION "explorer has not been built|programs cannot run here|libraft is not installed")
   endforeach()
 endforeach()
 

@@ -58,8 +58,8 @@ class LibraryNodes final : public NodeTable {
   uint32_t size() const override { return static_cast<uint32_t>(nodes_.size()); }
   uint8_t pick_count() const override { return 1; }
   bool uses_disk() const override { return true; }
-  std::string_view timer_name(uint8_t /*timer*/) const override { return "library"; }
-  std::string_view pick_name(uint8_t /*pick*/) const override { return "random"; }
+  std::string_view timer_name(uint8_t timer) const override { return timer == 0 ? "library" : "?"; }
+  std::string_view pick_name(uint8_t pick) const override { return pick == 0 ? "random" : "?"; }
 
   std::unique_ptr<NodeTable> clone() const override;
   // Throws InputError: only the model checker copies single nodes.

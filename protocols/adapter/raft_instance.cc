@@ -18,9 +18,6 @@ void RaftInstance::report_recovery() {
   const uint64_t last = storage_.last_index();
   env_.fact(
       raft::Recovered{storage_.term, last, storage_.prefix_hash(last), 0, storage_.term_at(last)});
-  if (!storage_.snapshot) return;
-  if (const auto image = detail::read_image(storage_.snapshot->data))
-    env_.fact(raft::SnapshotLoaded{image->index, image->prefix_hash, image->machine.hash});
 }
 
 template <class Record>
@@ -111,6 +108,8 @@ void RaftInstance::restore(std::string_view data) {
   if (!image) return env_.fail("restored a snapshot that no server took");
   machine_ = std::move(image->machine);
   applied_ = image->index;
+  applied_facts_.push_back(
+      Fact::of(raft::SnapshotLoaded{applied_, image->prefix_hash, machine_.hash}));
 }
 
 void RaftInstance::route(NodeId from, const Payload& message) {

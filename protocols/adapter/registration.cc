@@ -6,6 +6,7 @@
 #include "protocols/kv/registration.h"
 #include "protocols/raft/facts.h"
 #include "protocols/raft/properties/all.h"
+#include "protocols/raft/properties/progress_goals.h"
 #include "protocols/raft/tell.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/properties.h"
@@ -45,7 +46,17 @@ void refuse_live_mode(Catalogue& /*types*/) {
 constexpr auto kRaftProperties = std::to_array<std::string_view>(
     {"election_safety", "vote_once", "leader_append_only", "log_matching", "leader_completeness",
      "state_machine_safety", "term_monotonic", "commit_monotonic", "commit_own_term",
-     "commit_truth", "committed_kept", "match_truth", "leader_elected_in_core", "core_converges"});
+     "commit_truth", "committed_kept", "match_truth", "leader_elected_in_core"});
+
+// A library may apply later entries before the snapshot that it has installed is durable, so only
+// SnapshotLoaded says how far its state machine is.
+class LibraryConverges final : public PropertyOf<LibraryConverges, raft::CoreConverges> {
+ public:
+  explicit LibraryConverges(const raft::Setting& setting) : PropertyOf(setting) {}
+  std::vector<const FactType*> facts() const override {
+    return fact_types<raft::Applied, raft::Recovered, raft::SnapshotLoaded, raft::BackedOff>();
+  }
+};
 
 raft::Setting raft_setting(const ClusterPlan& plan) { return {plan.servers, nullptr}; }
 
@@ -99,6 +110,7 @@ Protocol raft_protocol(const Library& library, Factory factory) {
            kRaftProperties.end();
   });
   add_properties(rows, raft_setting, out.properties);
+  add_properties(property_rows<raft::Setting, LibraryConverges>(), raft_setting, out.properties);
   for (PropertyEntry& entry : kv::properties()) out.properties.push_back(std::move(entry));
   out.workloads = kv::workloads();
   out.facts = fact_types<RaftLibraryStarted, raft::TermAdvanced, raft::AskedForPreVotes,

@@ -401,7 +401,10 @@ void Loader::read_expect() {
   }
   const At violates{*at.value.find("violates"), &at, "/violates"};
   if (!known_property(violates, *text.violates)) return;
-  if (!is_chosen(*text.violates)) {
+  // Nodes report these themselves, whichever properties are chosen.
+  const bool always_checked = *text.violates == "no_crash" || *text.violates == "well_formed" ||
+                              *text.violates == "no_library_error";
+  if (!always_checked && !is_chosen(*text.violates)) {
     reading_.problem(violates, "\"properties\" leaves out " + *text.violates +
                                    ", so its violation cannot be detected");
   }
