@@ -1,7 +1,6 @@
 // Makes protocols from adapters. <ordain/adapter.h> has the contracts.
 #pragma once
 
-#include <algorithm>
 #include <functional>
 #include <memory>
 #include <string>
@@ -21,13 +20,4 @@ struct Library {
 Protocol library_protocol(const Library& library, Factory factory);
 Protocol raft_protocol(const Library& library, Factory factory);
 
-namespace detail {
-
-// Returns whether one of the functions above made the protocol. A browser cannot simulate it.
-inline bool is_adapted(const Protocol& protocol) {
-  return std::any_of(protocol.properties.begin(), protocol.properties.end(),
-                     [](const PropertyEntry& entry) { return entry.name == kNoLibraryError; });
-}
-
-}  // namespace detail
 }  // namespace ordain::adapter

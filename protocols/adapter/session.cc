@@ -57,8 +57,7 @@ StepOutput Session::step(const StepInput& input) {
   env_.output_ = {};
   std::string crash = platform::run_guarded([&] { dispatch(input); });
   if (!crash.empty()) {
-    // The instance is leaked, because its destructor would run on a broken state.
-    [[maybe_unused]] const Instance* broken = instance_.release();
+    platform::abandon(instance_.release());
     env_.violate(kNoCrash, std::move(crash));
   }
   return std::move(env_.output_);

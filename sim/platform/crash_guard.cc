@@ -7,6 +7,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <mutex>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -98,13 +99,19 @@ std::string run_guarded(const std::function<void()>& work) {
   return "";
 }
 
+void abandon(const void* object) {
+  static std::mutex mutex;
+  static auto* const abandoned = new std::vector<const void*>;
+  const std::lock_guard lock(mutex);
+  abandoned->push_back(object);
+}
+
 #ifdef __GLIBC__
 // Replaces the function behind glibc's assert(), also for shared libraries. A guarded failure then
 // has its text in the report, and not on standard error in each of the shrinker's replays.
 // NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming)
-extern "C" [[gnu::weak, noreturn]] void __assert_fail(const char* condition, const char* file,
-                                                      unsigned line,
-                                                      const char* function) noexcept {
+extern "C" [[gnu::weak]] void __assert_fail(const char* condition, const char* file, unsigned line,
+                                            const char* function) noexcept {
   if (guard_exit != nullptr) {
     const char* name = file + (std::string_view(file).rfind('/') + 1);
     std::snprintf(crash_text.data(), crash_text.size(), "failed the assertion `%s` at %s:%u",

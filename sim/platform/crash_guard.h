@@ -11,4 +11,7 @@ namespace ordain::platform {
 // must not touch the objects that `work` was changing. Crashes elsewhere end the process as before.
 std::string run_guarded(const std::function<void()>& work);
 
+// Leaks an object that a crash has left broken, and keeps it reachable for leak detectors.
+void abandon(const void* object);
+
 }  // namespace ordain::platform
