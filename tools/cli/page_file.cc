@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "protocols/builtin.h"
+#include "protocols/runs_library.h"
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
 #include "sim/platform/platform.h"
@@ -38,7 +39,8 @@ void remove_simulator(std::string& page) {
 // Compares entries, not names: a custom protocol may have the name of a bundled one.
 bool is_bundled_entry(const std::string& protocol, const Registry& registry) {
   const Protocol* bundled = builtin_registry().find(protocol);
-  return is_shipped(protocol) && registry.find(protocol) == bundled && !bundled->runs_programs;
+  return is_shipped(protocol) && registry.find(protocol) == bundled && !bundled->runs_programs &&
+         !runs_library(*bundled);
 }
 
 bool has_only_bundled(const Scenario& scenario, const Registry& registry) {

@@ -10,6 +10,7 @@
 #include <memory>
 
 #include "protocols/builtin.h"
+#include "protocols/runs_library.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/platform/platform.h"
@@ -64,6 +65,23 @@ std::string server_url(const std::string& address, uint16_t port) {
   return "http://" + host + ":" + std::to_string(port) + "/";
 }
 
+// A browser cannot load a library, so the server simulates if the folder has a scenario for one.
+bool has_library_scenario(const std::string& folder) {
+  std::error_code error;
+  if (!std::filesystem::is_directory(folder, error)) return false;
+  const std::string index = explorer::Shelf(folder).index();
+  const std::vector<Protocol>& protocols = builtin_registry().protocols();
+  return std::any_of(protocols.begin(), protocols.end(), [&](const Protocol& protocol) {
+    return runs_library(protocol) &&
+           index.find("\"protocol\":" + to_json(protocol.name)) != index.npos;
+  });
+}
+
+bool simulates_on_server(const std::string& scenarios) {
+  return knows_more_than_the_page() || has_library_scenario(scenarios) ||
+         has_library_scenario(ReproOptions().folder);
+}
+
 // Jobs run in folders of their own, so they get absolute paths.
 std::vector<std::string> options_for_jobs(const ProgramOptions& program) {
   std::vector<std::string> out;
@@ -86,8 +104,9 @@ void ServeVerb::serve(const std::string& page, const std::string& scenarios) con
   }
   const explorer::Access access = explorer::access_of_this_machine(allowed_hosts);
   explorer::Site site(
-      {page, scenarios, platform::own_executable(), "", runs_program || knows_more_than_the_page(),
-       ReproOptions().folder, options_for_jobs(program), access},
+      {page, scenarios, platform::own_executable(), "",
+       runs_program || simulates_on_server(scenarios), ReproOptions().folder,
+       options_for_jobs(program), access},
       registry);
   explorer::HttpServer server(
       address, port, [&](const explorer::Request& request) { return site.start(request); }, limits);
@@ -111,6 +130,10 @@ void ServeVerb::execute() const {
   if (target.empty()) return serve(page, scenarios);
   if (!program.bin.empty()) {
     throw InputError("--write", Problem{"", "a static site cannot run a program", "",
+                                        "record a run with `ordain replay FILE --html run.html`"});
+  }
+  if (has_library_scenario(scenarios)) {
+    throw InputError("--write", Problem{"", "a static site cannot run a library", "",
                                         "record a run with `ordain replay FILE --html run.html`"});
   }
   if (knows_more_than_the_page()) {

@@ -11,6 +11,7 @@ import {paxos} from './paxos';
 import {placement} from './placement';
 import {programFor} from './program';
 import {raft} from './raft';
+import {isRaftLibrary, raftLibraryFor} from './raft/library';
 import {rdd} from './rdd';
 import {ring} from './ring';
 import {shards} from './shards';
@@ -28,6 +29,7 @@ export const ownFamilyOf = (protocol: string) => kFamilies.find(f => f.protocols
 // A custom protocol may have the name of a bundled one, but not its state.
 export function familyOf(protocol: string, run?: Run): Family {
   if (run && protocol === 'maelstrom') return programFor(run);
+  if (run && isRaftLibrary(run)) return raftLibraryFor(run);
   return (run?.opened.recording?.custom ? undefined : ownFamilyOf(protocol)) ?? genericFor(run);
 }
 // In the order of their buttons; the first is shown until the reader chooses.
