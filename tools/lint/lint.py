@@ -64,9 +64,10 @@ def is_test(path: str) -> bool:
     return "tests" in Path(path).parts or ".test." in path
 
 
-def concatenated(files: list[str]) -> str:
-    """Returns one translation unit of these files. Tests get a namespace each, as in the build."""
-    parts: list[str] = []
+def concatenated(files: list[str]) -> list[tuple[str, str]]:
+    """Returns the lines of one translation unit of these files, each with its file. Tests get a
+    namespace each, as in the build."""
+    parts: list[tuple[str, str]] = []
     included: set[str] = set()
     for number, file in enumerate(files):
         text = Path(file).read_text("utf-8") if file.endswith(".cc") else f'#include "{file}"\n'
@@ -76,9 +77,9 @@ def concatenated(files: list[str]) -> str:
         relative = r'(?m)^#include "(\.\./.+|[\w.]+)"'
         text = re.sub(relative, rf'#include "{Path(file).parent}/\1"', text)
         lines = text.splitlines(keepends=True)
-        parts += [line for line in lines if line not in included]
+        parts += [(line, file) for line in lines if line not in included]
         included.update(line for line in lines if line.startswith("#include "))
-    return "".join(parts)
+    return parts
 
 
 def batch_of(file: str) -> tuple[str, ...]:
@@ -113,19 +114,32 @@ def clang_tidy(files: list[str]) -> str:
             key.update(f"{path} {is_new}".encode() + Path(path).read_bytes())
         return cache / key.hexdigest()
 
-    def pass_together(batch: list[str]) -> bool:
+    def suspects_of(batch: list[str]) -> set[str]:
+        """Checks the files as one unit, and returns those that may have findings of their own."""
+        if len(batch) < 2:
+            return set(batch)
+        lines = concatenated(batch)
         with tempfile.NamedTemporaryFile("w", suffix=".cc", encoding="utf-8") as unit:
-            unit.write(concatenated(batch))
+            unit.write("".join(line for line, _ in lines))
             unit.flush()
-            return not findings_of([*command, unit.name, "--", *flags(batch[0])])
+            report = findings_of([*command, unit.name, "--", *flags(batch[0])])
+        suspects: set[str] = set()
+        for path, line in re.findall(r"(?m)^(\S+):(\d+):\d+: (?:error|warning):", report):
+            file = lines[int(line) - 1][1] if path == unit.name else os.path.relpath(path)
+            suspects |= {file, file.removesuffix("h") + "cc"} & set(batch) or set(batch)
+        if report and not suspects:
+            return set(batch)
+        if "clang-diagnostic-error" in report:  # it has kept the analyzer from running
+            suspects |= suspects_of([file for file in batch if file not in suspects])
+        return suspects
 
     def check(batch: list[str]) -> str:
         """Most of a file's time goes into the headers, so a batch's files are tried as one."""
         stamps = {file: passed for file in batch if not (passed := stamp(file)).exists()}
-        clean = len(stamps) > 1 and pass_together(list(stamps))
+        suspects = suspects_of(list(stamps))
         findings = ""
         for file, passed in stamps.items():
-            own = "" if clean else findings_of([*command, file, "--", *flags(file)])
+            own = findings_of([*command, file, "--", *flags(file)]) if file in suspects else ""
             if not own:
                 passed.touch()
             findings += own
