@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/cluster/registration.h"
 #include "protocols/commit/paxos/registration.h"
 #include "protocols/commit/three_phase/registration.h"
 #include "protocols/commit/two_phase/registration.h"
@@ -59,6 +60,7 @@ const Registry& builtin_registry() {
     if constexpr (links_family("rdd")) rdd::register_protocol(out);
 #ifndef __wasm__  // a page cannot run programs
     if constexpr (links_family("maelstrom")) maelstrom::register_protocol(out);
+    if constexpr (links_family("cluster")) cluster::register_protocol(out);
 #endif
     shipped = out.protocols().size();
     if (further != nullptr) further(out);

@@ -54,6 +54,12 @@ std::string ProgramDriver::describe(const ProgramOutput& output) {
   std::string out;
   for (const ProgramOutput::Piece& piece : output.pieces) {
     describe_lines("wrote ", piece.text, out);
+    if (!piece.packets.empty()) {
+      out += "sent packets with the hash " + hex64(hash_of(piece.packets)) + '\n';
+    }
+    if (!piece.changes.empty()) {
+      out += "made changes to files with the hash " + hex64(hash_of(piece.changes)) + '\n';
+    }
     if (piece.synced) out += "synced files with the hash " + hex64(hash_of(*piece.synced)) + '\n';
   }
   describe_lines("logged ", output.log, out);

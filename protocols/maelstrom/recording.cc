@@ -22,10 +22,12 @@ void Recording::add(const OpRecord& record) {
     op.invoke_time = record.time.ns;
     op.is_final = call.is_final;
     latest_[record.client] = operations.size();
+    open_[{record.client, record.op.number}] = operations.size();
     operations.push_back(std::move(op));
     return last_records_.push_back(record);
   }
-  const size_t index = latest_.at(record.client);
+  const auto open = open_.extract({record.client, record.op.number});
+  const size_t index = open.empty() ? latest_.at(record.client) : open.mapped();
   last_records_[index] = record;
   if (record.op.phase == OpPhase::indeterminate) return;
   check::Operation& op = operations[index];

@@ -23,7 +23,8 @@ class Recording {
  private:
   check::History history_;
   std::vector<OpRecord> last_records_;
-  std::map<NodeId, size_t> latest_;  // each client's latest operation
+  std::map<NodeId, size_t> latest_;                     // each client's latest operation
+  std::map<std::pair<NodeId, uint64_t>, size_t> open_;  // by client and number
 };
 
 }  // namespace ordain::maelstrom

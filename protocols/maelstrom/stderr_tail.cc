@@ -51,7 +51,7 @@ std::vector<std::string> StderrTail::take(const std::string& text, bool last) {
 }
 
 std::string StderrTail::text() const {
-  return "Its standard error ends with:\n  " + join(lines_, "\n  ");
+  return std::string("Its ") + name_ + " ends with:\n  " + join(lines_, "\n  ");
 }
 
 NodeError StderrTail::crash(const std::string& what, const std::string& signature) const {

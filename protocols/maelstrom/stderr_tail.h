@@ -10,6 +10,8 @@ namespace ordain::maelstrom {
 
 class StderrTail {
  public:
+  explicit StderrTail(const char* name = "standard error") : name_(name) {}
+
   // Takes the text of one step, and returns the lines that it completes.
   std::vector<std::string> take(const std::string& text, bool last);
   const std::vector<std::string>& lines() const { return lines_; }
@@ -18,6 +20,7 @@ class StderrTail {
   NodeError crash(const std::string& what, const std::string& signature) const;
 
  private:
+  const char* name_;
   std::string partial_;
   std::vector<std::string> lines_;  // the last few, shortened
   std::string error_line_;          // of the program's last step, the last line that names an error

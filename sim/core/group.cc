@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/core/server_names.h"
 
 namespace ordain {
 
@@ -25,10 +26,12 @@ std::string Groups::name(NodeId node) const {
   const uint32_t number = group.inside(node).value;
   const std::string prefix = group.name.empty() ? "" : group.name + '.';
   if (number < group.servers) {
+    const auto hosts = server_names(group.naming);
+    if (number < hosts.size()) return prefix + hosts[number];
     return prefix + 'n' + std::to_string(group.naming.from_zero ? number : number + 1);
   }
   const uint32_t service = number - group.servers - group.clients;
-  if (service < group.naming.services.size()) return prefix + group.naming.services[service];
+  if (service < service_names(group.naming).size()) return prefix + group.naming.services[service];
   return prefix + 'c' + std::to_string(number - group.servers + 1);
 }
 
@@ -45,10 +48,14 @@ std::optional<NodeId> Groups::find(std::string_view name) const {
   if (!group) return std::nullopt;
   if (point != name.npos) name.remove_prefix(point + 1);
   const Group& members = groups_[*group];
-  const std::vector<std::string>& services = members.naming.services;
+  const auto hosts = server_names(members.naming), services = service_names(members.naming);
+  for (uint32_t i = 0; i < hosts.size() && i < members.servers; ++i) {
+    if (hosts[i] == name) return members.outside(NodeId(i));
+  }
   for (uint32_t i = 0; i < services.size(); ++i) {
     if (services[i] == name) return members.outside(NodeId(members.servers + members.clients + i));
   }
+  if (!hosts.empty() && name.starts_with('n')) return std::nullopt;
   if (name.size() < 2 || name[1] < '0' || name[1] > '9') return std::nullopt;
   if (name[1] == '0' && name.size() > 2) return std::nullopt;
   std::optional<uint64_t> number = parse_u64(name.substr(1));

@@ -83,6 +83,7 @@ struct ProgramStart {
   // `synced`.
   std::shared_ptr<const FileImage> disk{};
   std::string node{};  // its name, by which a cluster's launcher chooses the command
+  std::vector<std::string> environment{};  // "NAME=VALUE", which a cluster's launcher adds
 };
 
 // Starts the program that the user has named. A scenario never names one.

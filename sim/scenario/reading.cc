@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/core/server_names.h"
 
 namespace ordain {
 namespace {
@@ -21,7 +22,9 @@ std::string allowed_nodes(const Groups& nodes) {
       out.push_back(first + '1' + (count == 1 ? "" : " to " + first + std::to_string(count)));
   };
   for (const Group& group : nodes) {
-    range(group, 'n', group.own_servers());
+    const auto hosts = server_names(group.naming);
+    out.insert(out.end(), hosts.begin(), hosts.end());
+    if (hosts.empty()) range(group, 'n', group.own_servers());
     range(group, 'c', group.clients);
   }
   constexpr size_t kNamed = 8;

@@ -54,8 +54,10 @@ const std::map<std::string, std::vector<std::string>>& arrows() {
       {"tools/live", {"tools/api"}},
       {"tools/new", {"tools/files"}},
       {"tools/programs", {"tools/report", "tools/runner", "protocols/maelstrom"}},
+      {"tools/clusters", {"tools/programs", "protocols/cluster"}},
       {"tools/grader", {"tools/programs", "tools/new"}},
-      {"tools/cli", {"tools/explorer", "tools/live", "tools/grader", "protocols"}},
+      {"tools/cli",
+       {"tools/explorer", "tools/live", "tools/grader", "tools/clusters", "protocols"}},
       {"tools/library", {"tools/cli", "protocols/kv"}},
       {"tools/wasm", {"tools/explorer", "protocols"}},
   };
@@ -111,6 +113,7 @@ std::vector<std::string> allowed_layers(const SourceFile& file) {
   if (!layer.starts_with("protocols/")) return layers_below(layer);
   std::vector<std::string> out = layers_below("sim/check");
   if (layer == "protocols/maelstrom") return layers_below("sim/scenario");  // it reads JSON
+  if (layer == "protocols/cluster") return layers_below("sim/scenario");    // it exports histories
   if (is_registration(file.path)) out.push_back("sim/scenario");
   return out;
 }

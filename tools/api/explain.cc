@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "sim/core/server_names.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/explore/shrink/shrink.h"
+#include "sim/run/export/event_text.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/drive.h"
 
@@ -57,6 +59,38 @@ ShrinkOutcome shrink_for_why(const Registry& registry, const PreparedRun& failin
   return out;
 }
 
+// Shrinking has already tried the run without each of its faults.
+std::string cause_among_faults(const Scenario& shrunk) {
+  const Value* minimal = shrunk.repro()->find("minimal");
+  const size_t faults = shrunk.faults.size();
+  if (faults == 0) return "The failure needs none of the scenario's faults. ";
+  if (minimal == nullptr || !minimal->flag) {
+    return "The failure shrinks to " + count(faults, "fault") + ", and may need fewer. ";
+  }
+  return faults == 1 ? "One fault causes the failure; without it, this run does not fail so. "
+                     : "The failure needs " + count(faults, "fault") +
+                           "; without any one of them, this run does not fail so. ";
+}
+
+ToldWhy explain_real_servers(const Registry& registry, const PreparedRun& failing,
+                             const Control& control) {
+  ToldWhy out;
+  const bool shrinks = !is_shrunk(failing.scenario);
+  ShrinkOutcome outcome = shrinks ? shrink_for_why(registry, failing, control) : ShrinkOutcome{};
+  if (outcome.recurs) {
+    out.conclude(std::move(outcome.steps), StepsOrigin::shrunk);
+    out.cause = cause_among_faults(read_scenario(outcome.scenario, "the shrunk run", registry));
+  } else {
+    out.conclude(
+        steps_to_first_violation(failing, fact_phrases(failing.scenario, registry), control),
+        shrinks ? StepsOrigin::not_shrunk : StepsOrigin::already_shrunk);
+    if (shrinks) return out;
+    out.cause = cause_among_faults(failing.scenario);
+  }
+  out.cause += "Check the last operations, and the servers' logs from the first fault on.";
+  return out;
+}
+
 }  // namespace
 
 NumberedSteps counterexample(const Registry& registry, const PreparedRun& failing,
@@ -66,6 +100,9 @@ NumberedSteps counterexample(const Registry& registry, const PreparedRun& failin
 }
 
 ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Control& control) {
+  if (has_real_servers(failing.scenario.nodes)) {
+    return explain_real_servers(registry, failing, control);
+  }
   NumberedSteps steps =
       steps_to_first_violation(failing, fact_phrases(failing.scenario, registry), control);
   StepsOrigin origin = StepsOrigin::already_shrunk;

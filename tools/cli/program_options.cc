@@ -11,6 +11,8 @@
 namespace ordain::cli {
 namespace {
 
+constexpr std::string_view kClusterProtocol = "cluster";
+
 const Registry* current_binding = nullptr;
 
 // Makes each scenario of the protocol fail to load, with this problem.
@@ -19,11 +21,36 @@ void make_unusable(Registry& registry, const Protocol& protocol, const Problem& 
   refusing.prepare = [problem](const ClusterPlan&) -> std::vector<Problem> {
     throw InputError("", problem);
   };
+  // The loader would otherwise report each node's name as unknown.
+  if (protocol.name == kClusterProtocol) refusing.check_config = refusing.prepare;
   registry.replace(std::move(refusing));
 }
 
+// Returns why these options cannot run the protocol.
+Problem mismatch_of(const Protocol& protocol, const ProgramOptions& options) {
+  const std::string servers = "the servers of the protocol \"" + protocol.name + "\" are ";
+  const std::string given = options.bin.empty() ? "--cluster" : "--bin";
+  if (!protocol.runs_programs) {
+    return {"", servers + "built into Ordain and run no program", "",
+            "leave out " + given + ", or use a scenario that `ordain test` saved"};
+  }
+  const std::string verb = options.names_programs() ? "replace " + given + " with " : "add ";
+  if (protocol.name == kClusterProtocol) {
+    return {"", servers + "those of a cluster file, and a scenario never names one", "",
+            verb + "--cluster FILE"};
+  }
+  return {"", servers + "a program, and a file never names one", "", verb + "--bin PROGRAM"};
+}
+
+[[noreturn]] void refuse_in_this_build(const char* option) {
+  throw InputError(
+      option, Problem{"", "this build cannot run programs", "", "build with -DORDAIN_WHOLE=ON"});
+}
+
 std::string typed_options(const ProgramOptions& options) {
-  std::string out = "--bin " + shell_word(options.bin) + " ";
+  std::string out = options.bin.empty() ? "--cluster " + shell_word(options.cluster) + " "
+                                        : "--bin " + shell_word(options.bin) + " ";
+  for (const std::string& each : options.variables) out += "--var " + shell_quoted(each) + " ";
   for (const std::string& each : options.arguments) out += "--arg " + shell_quoted(each) + " ";
   for (const std::string& each : options.environment) out += "--env " + shell_quoted(each) + " ";
   return out;
@@ -43,7 +70,7 @@ int files_taken(const CLI::App& verb) {
 
 }  // namespace
 
-void add_program_options(CLI::App& verb, ProgramOptions& options) {
+void add_bin_options(CLI::App& verb, ProgramOptions& options) {
   CLI::Option* bin =
       verb.add_option("--bin", options.bin,
                       "the program that each node runs; its arguments follow it, or follow --")
@@ -60,11 +87,31 @@ void add_program_options(CLI::App& verb, ProgramOptions& options) {
       ->option_text("NAME=VALUE");
 }
 
+void add_cluster_options(CLI::App& verb, ProgramOptions& options) {
+  CLI::Option* cluster =
+      verb.add_option("--cluster", options.cluster,
+                      "the cluster file with the commands of real servers and their clients")
+          ->check([](const std::string& text) { return text.empty() ? "the path is empty" : ""; })
+          ->option_text("FILE");
+  verb.add_option("--var", options.variables, "set a variable of the cluster file; repeatable")
+      ->allow_extra_args(false)
+      ->needs(cluster)
+      ->option_text("NAME=VALUE");
+}
+
+void add_program_options(CLI::App& verb, ProgramOptions& options) {
+  add_bin_options(verb, options);
+  add_cluster_options(verb, options);
+  verb.get_option("--cluster")->excludes("--bin");
+}
+
 void refuse_program_option(CLI::App& verb, const std::string& reason) {
-  const auto refuse = [reason](const std::string&) {
-    throw InputError("--bin", Problem{"", reason, "", ""});
-  };
-  verb.add_option_function<std::string>("--bin", refuse)->group("");
+  for (const char* option : {"--bin", "--cluster"}) {
+    const auto refuse = [option, reason](const std::string&) {
+      throw InputError(option, Problem{"", reason, "", ""});
+    };
+    verb.add_option_function<std::string>(option, refuse)->group("");
+  }
 }
 
 std::vector<std::string> with_program_arguments(const CLI::App& app,
@@ -96,25 +143,32 @@ std::vector<std::string> with_program_arguments(const CLI::App& app,
   return out;
 }
 
-BoundProgram::BoundProgram(const ProgramOptions& options) : registry_(builtin_registry()) {
-  const bool named = !options.bin.empty();
-  for (const Protocol& protocol : builtin_registry().protocols()) {
-    if (protocol.runs_programs == named) continue;
-    const std::string servers = "the servers of the protocol \"" + protocol.name + "\" are ";
-    make_unusable(registry_, protocol,
-                  named ? Problem{"", servers + "built into Ordain and run no program", "",
-                                  "leave out --bin, or use a scenario that `ordain test` saved"}
-                        : Problem{"", servers + "a program, and a file never names one", "",
-                                  "add --bin PROGRAM"});
+std::optional<programs::ClusterDefaults> bind_programs(const ProgramOptions& options,
+                                                       Registry& registry) {
+  if (!options.cluster.empty()) {
+    if (cluster_binder() == nullptr) refuse_in_this_build("--cluster");
+    programs::BoundCluster bound = cluster_binder()(options.cluster, options.variables);
+    registry.replace(std::move(bound.protocol));
+    return std::move(bound.defaults);
   }
-  if (named) {
-    if (program_binder() == nullptr) {
-      throw InputError("--bin", Problem{"", "this build cannot run programs", "",
-                                        "build with -DORDAIN_WHOLE=ON"});
-    }
+  if (const Protocol* cluster = registry.find(kClusterProtocol)) {
+    make_unusable(registry, *cluster, mismatch_of(*cluster, options));
+  }
+  if (options.bin.empty()) return std::nullopt;
+  if (program_binder() == nullptr) refuse_in_this_build("--bin");
+  registry.replace(program_binder()(options.bin, options.arguments, options.environment));
+  return std::nullopt;
+}
+
+BoundProgram::BoundProgram(const ProgramOptions& options) : registry_(builtin_registry()) {
+  for (const Protocol& protocol : builtin_registry().protocols()) {
+    if (!protocol.runs_programs && !options.names_programs()) continue;
+    make_unusable(registry_, protocol, mismatch_of(protocol, options));
+  }
+  if (options.names_programs()) {
     catch_all_signals();  // the launcher has a folder to remove
     survive_failed_writes();
-    registry_.replace(program_binder()(options.bin, options.arguments, options.environment));
+    cluster_ = bind_programs(options, registry_);
     set_program_options(typed_options(options));
   }
   current_binding = &registry_;

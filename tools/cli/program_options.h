@@ -1,11 +1,13 @@
-// --bin, --arg and --env: the only way to name a program that Ordain runs. No file does.
+// --bin and --cluster: the only ways to name programs that Ordain runs. No scenario does.
 #pragma once
 
 #include <CLI/CLI.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/scenario/scenario.h"
+#include "tools/programs/cluster_test.h"
 
 namespace ordain::cli {
 
@@ -13,16 +15,27 @@ struct ProgramOptions {
   std::string bin;
   std::vector<std::string> arguments;
   std::vector<std::string> environment;
+  std::string cluster;
+  std::vector<std::string> variables;
+
+  bool names_programs() const { return !bin.empty() || !cluster.empty(); }
 };
 
-void add_program_options(CLI::App& verb, ProgramOptions& options);
-// Makes --bin an error that gives the reason.
+void add_bin_options(CLI::App& verb, ProgramOptions& options);      // --bin, --arg and --env
+void add_cluster_options(CLI::App& verb, ProgramOptions& options);  // --cluster and --var
+void add_program_options(CLI::App& verb, ProgramOptions& options);  // both
+// Makes --bin and --cluster an error that gives the reason.
 void refuse_program_option(CLI::App& verb, const std::string& reason);
 
 // Rewrites the program's arguments as values of --arg. They are the words after "--", and the words
 // that are neither options nor the subcommand's own files.
 std::vector<std::string> with_program_arguments(const CLI::App& app,
                                                 const std::vector<std::string>& words);
+
+// Binds what the options name, if anything, to its protocol. Without a cluster file, loading a
+// cluster's scenario fails, because the file names its nodes. Throws InputError.
+std::optional<programs::ClusterDefaults> bind_programs(const ProgramOptions& options,
+                                                       Registry& registry);
 
 // While it exists, bound_registry() runs the program of these options and the printed commands name
 // it. Loading a scenario then fails if it needs a program and there is none, or the reverse.
@@ -34,8 +47,11 @@ class BoundProgram {
   BoundProgram(const BoundProgram&) = delete;
   BoundProgram& operator=(const BoundProgram&) = delete;
 
+  const std::optional<programs::ClusterDefaults>& cluster() const { return cluster_; }
+
  private:
   Registry registry_;
+  std::optional<programs::ClusterDefaults> cluster_;
 };
 
 // Returns the registry of the BoundProgram, or the built-in one if there is none.
@@ -45,5 +61,9 @@ const Registry& bound_registry();
 using ProgramBinder = Protocol (*)(const std::string&, const std::vector<std::string>&,
                                    const std::vector<std::string>&);
 ProgramBinder program_binder();
+// Likewise clusters::bind_cluster.
+using ClusterBinder = programs::BoundCluster (*)(const std::string&,
+                                                 const std::vector<std::string>&);
+ClusterBinder cluster_binder();
 
 }  // namespace ordain::cli

@@ -187,6 +187,8 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
   if (report.verified) {
     add("verified", report.scenario.protocol == "maelstrom"
                         ? "determinism check: a cold start and a copy match step by step"
+                    : report.scenario.protocol == "cluster"
+                        ? "determinism check: two processes of each node match step by step"
                         : "determinism check: 2 of 2 reruns match event by event");
   }
   if (report.prediction != nullptr) out += report.prediction->text(palette);

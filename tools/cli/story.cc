@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/core/output.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 #include "sim/world/liveness_stop.h"
@@ -29,15 +30,20 @@ Colour colour_of(EventKind kind, bool liveness_stop) {
 }  // namespace
 
 void Story::take(const TraceEvent& event) {
+  if (has_real_servers_) recent_.take(event);
+  if (has_real_servers_ && event.kind == EventKind::log) {
+    if (!is_remark(event) || !remarks_.insert(event.payload.as<LogLine>().text).second) return;
+  }
   std::optional<TimelineEntry> entry = narrator_.take(event, Importance::routine);
   if (!entry) return;
+  if (has_real_servers_ && event.kind == EventKind::log) entry->topic = "";
   last_.push_back(std::move(*entry));
   if (shows_messages_ && last_.size() <= kLastEntries) return;
   condenser_.add(std::move(last_.front()));
   last_.pop_front();
 }
 
-std::string Story::text() const {
+std::string Story::text(const Violation* violation) const {
   std::string out;
   for (const TimelineRow& row : condenser_.rows()) {
     if (row.kind == TimelineRow::Kind::entry) out += entry_lines(row.entry, palette_);
@@ -48,6 +54,12 @@ std::string Story::text() const {
     }
   }
   for (const TimelineEntry& entry : last_) out += entry_lines(entry, palette_);
+  if (!has_real_servers_ || violation == nullptr) return out;
+  const std::vector<TraceEvent> recent = recent_.before(violation->event);
+  if (!recent.empty()) out += "\nThe last operations and log lines before the violation:\n";
+  for (const TraceEvent& event : recent) {
+    out += entry_lines(narrator_.entry(event).value_or(TimelineEntry{}), palette_);
+  }
   return out;
 }
 

@@ -2,8 +2,11 @@
 // entries, and the condenser (timeline_summary.h) chooses the rows.
 #pragma once
 
+#include <set>
 #include <string>
 
+#include "sim/core/server_names.h"
+#include "sim/run/export/recent_activity.h"
 #include "sim/run/export/timeline_summary.h"
 #include "tools/cli/terminal.h"
 
@@ -13,21 +16,26 @@ class Story {
  public:
   using Tell = FactPhrases::Phrase;
 
-  // With `shows_messages` (FactPhrases), the last entries are never summarised.
+  // With `shows_messages` (FactPhrases), the last entries are never summarised. Of real servers,
+  // it shows operations and log lines only just before a violation.
   Story(const Names& names, Tell tell, Palette palette, bool shows_messages = false)
       : narrator_(names, {std::move(tell), nullptr, nullptr, shows_messages}),
         palette_(palette),
-        shows_messages_(shows_messages) {}
+        has_real_servers_(has_real_servers(names.groups())),
+        shows_messages_(shows_messages && !has_real_servers_) {}
 
   void take(const TraceEvent& event);
   // The lines, indented. Call once, after the last event.
-  std::string text() const;
+  std::string text(const Violation* violation = nullptr) const;
 
  private:
   Narrator narrator_;
   TimelineCondenser condenser_;
   Palette palette_;
+  bool has_real_servers_;
   bool shows_messages_;
+  RecentActivity recent_;
+  std::set<std::string> remarks_;
   std::deque<TimelineEntry> last_;
 };
 

@@ -29,6 +29,10 @@
 #include "tools/programs/binding.h"
 #endif
 
+#ifdef ORDAIN_CLUSTERS
+#include "tools/clusters/binding.h"
+#endif
+
 #ifdef ORDAIN_LABS
 #include "tools/cli/verb_grade.h"
 #include "tools/cli/verb_lab.h"
@@ -67,6 +71,14 @@ void add_subcommands(CLI::App& app, int& status) {
 ProgramBinder program_binder() {
 #ifdef ORDAIN_PROGRAMS
   return programs::bind_program;
+#else
+  return nullptr;
+#endif
+}
+
+ClusterBinder cluster_binder() {
+#ifdef ORDAIN_CLUSTERS
+  return clusters::bind_cluster;
 #else
   return nullptr;
 #endif

@@ -2,6 +2,8 @@
 
 #include <array>
 
+#include "sim/base/error.h"
+
 namespace ordain::cli {
 namespace {
 
@@ -38,7 +40,7 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
   value("--latency", flags.latency, "MS", "the mean delay between servers, at least 0.1 ms");
   value("--latency-dist", flags.latency_dist, "KIND", "constant, uniform or exponential");
   list("--nemesis", flags.nemesis, "FAULTS",
-       "the faults to inject, with commas: partition, kill, pause, clock");
+       "the faults to inject, with commas: partition, kill, power-loss, pause, clock; or none");
   value("--nemesis-interval", flags.nemesis_interval, "SECONDS",
         "the mean time between a fault's start and end");
   value("--topology", flags.topology, "KIND",
@@ -79,7 +81,7 @@ void add_result_options(CLI::App& verb, TestOptions& options) {
       ->option_text("FOLDER");
   verb.add_flag("--no-store", options.no_store, "write no results folder");
   verb.add_option("--save-scenario", options.saved_scenario,
-                  "write the test as a scenario, for `run` and `fuzz` with --bin")
+                  "write the test as a scenario, for `run` and `fuzz`")
       ->option_text("FILE");
   add_run_output_options(verb, options.files);
   verb.remove_option(verb.get_option("--output"));
@@ -94,7 +96,6 @@ void add_result_options(CLI::App& verb, TestOptions& options) {
 
 void add_test_options(CLI::App& verb, TestOptions& options) {
   add_program_options(verb, options.program);
-  verb.get_option("--bin")->required();
   add_maelstrom_options(verb, options.flags);
   verb.add_option("--set", options.settings,
                   "override a key of the scenario, such as /network/loss=5%; repeatable")
@@ -106,6 +107,34 @@ void add_test_options(CLI::App& verb, TestOptions& options) {
   add_result_options(verb, options);
   for (const char* name : kIgnoredFlags) verb.add_flag(name)->group("");
   for (const char* name : kIgnoredOptions) verb.add_option(name)->group("");
+}
+
+void settle_test_flags(const CLI::App& verb, TestOptions& options) {
+  if (!options.program.names_programs()) {
+    throw InputError("", Problem{"", "--bin or --cluster is required", "",
+                                 "name a Maelstrom node with --bin FILE, or real servers with "
+                                 "--cluster FILE"});
+  }
+  if (options.program.cluster.empty()) return;
+  const auto refuse = [&](std::initializer_list<const char*> flags, const char* suggestion) {
+    for (const char* flag : flags) {
+      if (verb.count(flag) == 0) continue;
+      throw InputError(flag, Problem{"", "this flag does not apply to --cluster", "", suggestion});
+    }
+  };
+  refuse({"--node-count", "--nodes", "--nodes-file"}, "set a role's \"count\" in the cluster file");
+  refuse({"--consistency-models"}, "set the \"property\" of the cluster file's \"check\"");
+  refuse({"--workload", "--rate", "--topology", "--availability", "--key-count", "--max-txn-length",
+          "--max-writes-per-key"},
+         "the clients choose their operations; pass settings to them with --var");
+  programs::TestFlags& flags = options.flags;
+  for (const auto& [name, value] : {std::pair{"--time-limit", &flags.time_limit},
+                                    {"--concurrency", &flags.concurrency},
+                                    {"--latency", &flags.latency},
+                                    {"--latency-dist", &flags.latency_dist},
+                                    {"--nemesis-interval", &flags.nemesis_interval}}) {
+    if (verb.count(name) == 0) value->clear();
+  }
 }
 
 void warn_of_ignored_options(const CLI::App& verb) {

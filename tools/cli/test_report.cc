@@ -3,6 +3,7 @@
 #include "protocols/maelstrom/message.h"
 #include "sim/base/text.h"
 #include "sim/core/output.h"
+#include "sim/core/server_names.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/counterexample_text.h"
@@ -38,7 +39,6 @@ std::string story_size_text(const StoryCounts& counts) {
 }  // namespace
 
 std::string workload_lines(const programs::TestRun& test, const Palette& palette) {
-  if (test.statistics.total.invoked == 0) return "";
   std::string out;
   for (const auto& [function, counts] : test.statistics.by_function) {
     out += labelled(palette, "",
@@ -46,6 +46,11 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
                         std::to_string(counts.failed) + " failed, " +
                         std::to_string(counts.indeterminate) + " indeterminate");
   }
+  if (has_real_servers(test.run.names.groups())) {
+    for (const std::string& remark : test.remarks) out += labelled(palette, "warning", remark);
+    return out;
+  }
+  if (test.statistics.total.invoked == 0) return "";
   out +=
       labelled(palette, "network",
                test.per_operation(test.client_messages + test.server_messages) +
@@ -101,6 +106,7 @@ void write_repro_members(JsonWriter& out, const api::SavedFailure& saved) {
 std::string logged_line(const TraceEvent& event, const Names& names) {
   const std::string head = format_seconds(event.time.ns, 10) + "  " + names.node(event.node) + " ";
   if (event.kind == EventKind::log) return head + event.payload.as<LogLine>().text + "\n";
+  if (!event.payload.is<maelstrom::Message>()) return head + event_text(event, names) + "\n";
   return head + (event.kind == EventKind::send ? "send " : "recv ") +
          event.payload.as<maelstrom::Message>().line() + "\n";
 }

@@ -85,8 +85,8 @@ std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_viola
     const std::string idle = idle_timers_text(idle_timers_ + (timer_ ? 1 : 0), palette_);
     write_to(options_.output.people(), idle + std::exchange(timeline, ""));
   } else if (prints_) {
-    const std::string events =
-        run.steps.empty() ? story_->text() : counterexample_text(run.steps, "", palette_);
+    const std::string events = run.steps.empty() ? story_->text(run.violation())
+                                                 : counterexample_text(run.steps, "", palette_);
     timeline = events + (missed_a_goal(run.result) ? talk_->text(palette_) : "") + timeline;
   }
   files_.write(run.scenario, run.result, run.names);

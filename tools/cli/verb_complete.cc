@@ -78,7 +78,9 @@ Candidates values_of(const CLI::Option& option, const std::vector<std::string>& 
   if (name == "format") return {{"text", ""}, {"json", ""}};
   if (name == "color") return {{"auto", ""}, {"always", ""}, {"never", ""}};
   if (name == "latency-dist") return {{"constant", ""}, {"uniform", ""}, {"exponential", ""}};
-  if (name == "nemesis") return {{"partition", ""}, {"kill", ""}, {"pause", ""}, {"clock", ""}};
+  if (name == "nemesis") {
+    return {{"partition", ""}, {"kill", ""}, {"power-loss", ""}, {"pause", ""}, {"clock", ""}};
+  }
   const Protocol* maelstrom = builtin_registry().find("maelstrom");
   if (name == "workload" && maelstrom != nullptr) {
     for (const WorkloadEntry& each : maelstrom->workloads) out.push_back({each.name, each.about});

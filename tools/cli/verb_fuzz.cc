@@ -69,9 +69,9 @@ void FuzzVerb::read_options() {
   if (!seed.empty()) campaign.first_seed = parse_seed(seed);
   if (!time.empty()) campaign.time = read_duration("--time", time);
   if (campaign.runs == 0 && time.empty()) {
-    campaign.runs = program.bin.empty() ? kDefaultRuns : kDefaultProgramRuns;
+    campaign.runs = program.names_programs() ? kDefaultProgramRuns : kDefaultRuns;
   }
-  if (run_time.empty()) run_time = program.bin.empty() ? "60s" : "10m";
+  if (run_time.empty()) run_time = program.names_programs() ? "10m" : "60s";
   campaign.workers.time = read_duration("--run-time", run_time);
   campaign.workers.memory =
       memory_mb != 0 ? memory_mb << 20 : default_run_memory(campaign.workers.jobs);
@@ -175,7 +175,7 @@ void add_fuzz_verb(CLI::App& app, int& status) {
   add_input_option(*verb, options->inputs);
   verb->add_option(
           "--runs", campaign.runs,
-          "runs of each scenario; default: 1000 (100 with --bin), or as many as --time allows")
+          "runs of each scenario; default: 1000 (100 for programs), or as many as --time allows")
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000'000}))
       ->option_text("N");
   verb->add_option("--time", options->time,
@@ -204,7 +204,7 @@ void add_fuzz_verb(CLI::App& app, int& status) {
       ->option_text("FILE")
       ->excludes(resume);
   verb->add_option("--run-time", options->run_time,
-                   "CPU time after which a run counts as hung; default: 60s (10m with --bin)")
+                   "CPU time after which a run counts as hung; default: 60s (10m for programs)")
       ->option_text("TIME");
   verb->add_option("--run-memory", options->memory_mb,
                    "memory limit for a run; default: 2048, or less in a smaller cgroup")

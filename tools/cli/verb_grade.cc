@@ -49,7 +49,7 @@ void add_grade_options(CLI::App& verb, GradeArguments& arguments) {
         ->option_text(word);
   };
   verb.add_option("LAB", arguments.lab, "the lab.json, or its folder")->required();
-  add_program_options(verb, arguments.program);
+  add_bin_options(verb, arguments.program);
   add("--submission", grading.submission, "FOLDER",
       "where the answers are, if they are scenario files; default: the lab's folder");
   add("--part", grading.parts, "NAME", "grade only this part; repeatable");

@@ -192,7 +192,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
     out.key("counterexample");
     run.steps.write(out, "virtual_time_ns");
   }
-  if (!program.bin.empty()) out.field("changed_files", changed_files);
+  if (program.names_programs()) out.field("changed_files", changed_files);
   out.field("wall_ms", wall_ms);
   out.end_object();
   write_to(stdout, text + "\n");

@@ -87,6 +87,8 @@ std::string server_url(const std::string& address, uint16_t port) {
 // Jobs run in folders of their own, so they get absolute paths.
 std::vector<std::string> options_for_jobs(const ProgramOptions& program) {
   std::vector<std::string> out;
+  if (!program.cluster.empty()) out = {"--cluster", std::filesystem::absolute(program.cluster)};
+  for (const std::string& variable : program.variables) out.insert(out.end(), {"--var", variable});
   if (program.bin.empty()) return out;
   for (const std::string& word : programs::absolute_arguments({program.bin, program.arguments})) {
     out.insert(out.end(), {out.empty() ? "--bin" : "--arg", word});
@@ -99,11 +101,9 @@ std::vector<std::string> options_for_jobs(const ProgramOptions& program) {
 void ServeVerb::serve(const std::string& page, const std::string& scenarios) const {
   Registry registry = builtin_registry();
   explorer::HttpLimits limits;
-  const bool runs_program = !program.bin.empty();
-  if (runs_program) {
-    registry.replace(program_binder()(program.bin, program.arguments, program.environment));
-    limits.threads = 1;  // only the thread that has started a process can trace it
-  }
+  const bool runs_program = program.names_programs();
+  bind_programs(program, registry);
+  if (runs_program) limits.threads = 1;  // only the thread that has started a process can trace it
   const explorer::Access access{machine_names(), allowed_hosts, new_owner_token()};
   explorer::Site site(
       {page, scenarios, platform::own_executable(), "", runs_program || knows_more_than_the_page(),
@@ -129,7 +129,7 @@ void ServeVerb::execute() const {
   const std::string page = page_folder("serve");
   const std::string scenarios = folder.empty() ? scenarios_folder() : folder;
   if (target.empty()) return serve(page, scenarios);
-  if (!program.bin.empty()) {
+  if (program.names_programs()) {
     throw InputError("--write", Problem{"", "a static site cannot run a program", "",
                                         "record a run with `ordain replay FILE --html run.html`"});
   }

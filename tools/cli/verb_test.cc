@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "sim/base/error.h"
+#include "sim/core/server_names.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/fuzz_report.h"
@@ -28,8 +29,10 @@ constexpr const char* kTestExamples = R"(Examples:
   ordain test -w lin-kv --bin ./node --nemesis partition,kill --runs 50 -j 4
   ordain test -w g-counter --bin python3 node.py --set /network/loss=5%
   ordain test -w kafka --bin ./node --seed 7 --log-stderr -- --node-option
+  ordain test --cluster cluster.json --nemesis partition,power-loss --runs 20
 
 The program reads and writes Maelstrom's JSON messages on its standard streams.
+A cluster file names real servers and their clients, and has its own defaults.
 The same flags and seed give the same run. A failure is shrunk and saved for
 `ordain replay`. The history, logs and plots are in store/latest; with --runs
 they are those of the first failure, or else of the first seed.
@@ -39,8 +42,12 @@ Exit status: 0 passed, 1 failed, 2 bad input, 3 nondeterministic, 4 undecided,
 
 constexpr Duration kProgramRunTime = seconds(600);
 
-Scenario scenario_of_test(const TestOptions& options) {
-  Scenario out = programs::load_test_scenario(bound_registry(), options.flags, options.settings);
+Scenario scenario_of_test(const TestOptions& options, const BoundProgram& bound) {
+  const Registry& registry = bound_registry();
+  const auto& cluster = bound.cluster();
+  Scenario out =
+      cluster ? programs::load_cluster_scenario(registry, *cluster, options.flags, options.settings)
+              : programs::load_test_scenario(registry, options.flags, options.settings);
   if (!options.settings.empty()) warn(out, api::warnings(out));
   if (!options.seed.empty()) out.seed = parse_seed(options.seed);
   return out;
@@ -62,7 +69,7 @@ std::unique_ptr<programs::ResultsFolder> open_results(const TestOptions& options
 // One execution of the command. Its constructor opens every output.
 class TestCommand {
  public:
-  TestCommand(const TestOptions& options, std::string typed);
+  TestCommand(const TestOptions& options, const BoundProgram& bound, std::string typed);
   int one_run();
   int many_runs();
 
@@ -89,12 +96,12 @@ class TestCommand {
   std::optional<Story> story_;
 };
 
-TestCommand::TestCommand(const TestOptions& options, std::string typed)
+TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, std::string typed)
     : options_(options),
       output_(options.end.output),
       palette_(output_.palette()),
       typed_(std::move(typed)),
-      scenario_(scenario_of_test(options)),
+      scenario_(scenario_of_test(options, bound)),
       files_(options.files, scenario_),
       junit_("", options.end.junit),
       results_(open_results(options, scenario_.name)),
@@ -152,6 +159,8 @@ programs::TestRun TestCommand::simulate(uint64_t seed, bool explain) {
     files_.write_repro(run.scenario, run.result, run.cause);
   }
   if (!options_.settings.empty()) warn(scenario_, run.warnings);
+  // The report of a cluster lists them.
+  if (has_real_servers(seeded.nodes) && !output_.quiet && !output_.json()) return test;
   for (const std::string& remark : test.remarks) write_lines(stderr, "warning", remark);
   return test;
 }
@@ -187,7 +196,7 @@ int TestCommand::one_run() {
     report.why = &*run.cause;
     report.without = without_command(*run.cause, again);
   }
-  report.timeline = saved.shrunk ? shrunk_lines(saved, palette_) : story_->text();
+  report.timeline = saved.shrunk ? shrunk_lines(saved, palette_) : story_->text(run.violation());
   report.workload_statistics =
       workload_lines(test, palette_) + labelled(palette_, "seed", std::to_string(scenario_.seed));
   if (run.divergence) {
@@ -268,18 +277,20 @@ std::string typed_test_command(const CLI::App& verb) {
 }  // namespace
 
 void add_test_verb(CLI::App& app, int& status) {
-  CLI::App* verb = app.add_subcommand("test", "Test a Maelstrom node written in any language");
+  CLI::App* verb =
+      app.add_subcommand("test", "Test a Maelstrom node in any language, or real servers");
   verb->footer(kTestExamples);
   auto options = std::make_shared<TestOptions>();
   add_test_options(*verb, *options);
   verb->callback([verb, options, &status] {
+    settle_test_flags(*verb, *options);
     warn_of_ignored_options(*verb);
     if (options->test_count > 1) {
       options->runs = options->test_count;
       options->until_failure = true;
     }
     const BoundProgram bound(options->program);
-    TestCommand command(*options, typed_test_command(*verb));
+    TestCommand command(*options, bound, typed_test_command(*verb));
     status = options->runs == 0 ? command.one_run() : command.many_runs();
   });
 }

@@ -11,6 +11,7 @@
 #include "tools/cli/lesson_file.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/given_inputs.h"
@@ -24,6 +25,7 @@ struct ValidateOptions {
   std::vector<std::string> settings;
   std::vector<std::string> inputs;
   OutputOptions output;
+  ProgramOptions program;
   bool print = false;
 };
 
@@ -51,7 +53,9 @@ std::string validate_file(const std::string& file, const std::vector<std::string
 int validate(const ValidateOptions& options) {
   const bool json = options.output.json();
   Value report = Value::array();
-  GivenInputs inputs(builtin_registry(), options.inputs);
+  Registry registry = builtin_registry();
+  bind_programs(options.program, registry);
+  GivenInputs inputs(registry, options.inputs);
   int status = 0;
   for (const std::string& file : options.files) {
     Value problems = Value::array();
@@ -91,6 +95,7 @@ void add_validate_verb(CLI::App& app, int& status) {
       ->option_text("/POINTER=VALUE")
       ->allow_extra_args(false);
   add_input_option(*verb, options->inputs);
+  add_cluster_options(*verb, options->program);
   add_output_options(*verb, options->output);
   verb->add_flag("--print", options->print, "print the scenario with --set and its swarm expanded")
       ->excludes("--format");

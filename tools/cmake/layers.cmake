@@ -125,7 +125,7 @@ function(ordain_protocols name)
   cmake_parse_arguments(arg "" "" AT_LEAST ${ARGN})
   file(GLOB entries RELATIVE ${PROJECT_SOURCE_DIR}/protocols CONFIGURE_DEPENDS protocols/*)
   if(ORDAIN_WASM)  # a page cannot run programs
-    list(REMOVE_ITEM entries maelstrom)
+    list(REMOVE_ITEM entries maelstrom cluster)
   endif()
   set(families "")
   foreach(entry ${entries})

@@ -33,16 +33,6 @@ std::string absolute_path(const fs::path& path) {
   return out.string();
 }
 
-// Returns an empty path if PATH has no such program.
-fs::path find_in_path(const std::string& name) {
-  const char* path = std::getenv("PATH");
-  std::istringstream folders(path != nullptr ? path : "/usr/bin:/bin");
-  for (std::string folder; std::getline(folders, folder, ':');) {
-    if (is_executable(fs::path(folder) / name)) return fs::path(folder) / name;
-  }
-  return {};
-}
-
 [[noreturn]] void refuse_program(const std::string& bin, const std::string& why,
                                  const std::string& suggestion) {
   throw InputError("--bin " + bin, Problem{"", why, "", suggestion});
@@ -121,6 +111,15 @@ bool names_a_path(const std::string& argument) {
 }
 
 }  // namespace
+
+fs::path find_in_path(const std::string& name) {
+  const char* path = std::getenv("PATH");
+  std::istringstream folders(path != nullptr ? path : "/usr/bin:/bin");
+  for (std::string folder; std::getline(folders, folder, ':');) {
+    if (is_executable(fs::path(folder) / name)) return fs::path(folder) / name;
+  }
+  return {};
+}
 
 std::vector<std::string> absolute_arguments(const ProgramCommand& command) {
   const fs::path path = find_program(command.bin);

@@ -1,6 +1,7 @@
 // Turns the command that the user typed into one that works from a node's folder.
 #pragma once
 
+#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -11,5 +12,8 @@ namespace ordain::programs {
 // Returns the program's absolute path and its arguments, in which existing relative paths have
 // become absolute. Throws InputError if the program cannot be executed.
 std::vector<std::string> absolute_arguments(const ProgramCommand& command);
+
+// Returns an empty path if PATH has no such program.
+std::filesystem::path find_in_path(const std::string& name);
 
 }  // namespace ordain::programs

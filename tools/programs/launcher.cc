@@ -98,13 +98,29 @@ void append_output(ProgramOutput& all, ProgramOutput more) {
   all = std::move(more);
 }
 
+std::vector<std::string> with_path_variable(std::vector<std::string> environment) {
+  const auto sets_path = [](const std::string& entry) { return entry.starts_with("PATH="); };
+  const char* path = std::getenv("PATH");  // scripts find their interpreters there
+  if (path != nullptr && std::none_of(environment.begin(), environment.end(), sets_path)) {
+    environment.push_back(std::string("PATH=") + path);
+  }
+  return environment;
+}
+
+void require_runner(const char* option) {
+  if (const std::string why = runner::why_unavailable(); !why.empty()) {
+    throw InputError(option, Problem{"", "programs cannot run here: " + why, "", ""});
+  }
+}
+
 class ProcessLauncher final : public ProgramLauncher {
  public:
   ProcessLauncher(std::shared_ptr<const NodeFolders> folders, runner::Command command,
-                  uint64_t settings_hash)
+                  std::map<std::string, std::string> hashes, CommandOfNode command_of_node = {})
       : folders_(std::move(folders)),
         command_(std::move(command)),
-        hashes_{{"the arguments or --env", hex64(settings_hash)}} {}
+        command_of_node_(std::move(command_of_node)),
+        hashes_(std::move(hashes)) {}
   ProcessLauncher(const ProcessLauncher&) = delete;
   ProcessLauncher& operator=(const ProcessLauncher&) = delete;
   ~ProcessLauncher() override {
@@ -139,7 +155,7 @@ class ProcessLauncher final : public ProgramLauncher {
   std::map<std::string, std::string> files_read() override {
     const std::lock_guard lock(mutex_);
     std::set<std::string> paths = runner::files_opened();
-    paths.insert(command_.arguments.front());
+    if (!command_of_node_) paths.insert(command_.arguments.front());
     paths.erase("/etc/ld.so.cache");  // it changes with every installed library
     runner::run_as(command_.isolation.user, [&] {
       for (const std::string& path : paths) {
@@ -151,8 +167,19 @@ class ProcessLauncher final : public ProgramLauncher {
   }
 
  private:
+  runner::Command command_for(const ProgramStart& how) const {
+    runner::Command out = command_;
+    if (!command_of_node_) return out;
+    ProgramCommand own = command_of_node_(how.node);
+    out.arguments = std::move(own.arguments);
+    out.arguments.insert(out.arguments.begin(), own.bin);
+    out.environment = with_path_variable(std::move(own.environment));
+    out.environment.insert(out.environment.end(), how.environment.begin(), how.environment.end());
+    return out;
+  }
+
   Model start_cold(const ProgramStart& how) const {
-    Model out{std::make_unique<LaunchedProgram>(folders_, runner::launch(command_, how)),
+    Model out{std::make_unique<LaunchedProgram>(folders_, runner::launch(command_for(how), how)),
               {.wake_at = 0}};
     while (out.output.wake_at <= kHeadStart && out.output.end == ProgramEnd::running) {
       append_output(out.output, out.program->step({out.output.wake_at, how.wall_offset}));
@@ -178,6 +205,7 @@ class ProcessLauncher final : public ProgramLauncher {
 
   std::shared_ptr<const NodeFolders> folders_;
   runner::Command command_;
+  CommandOfNode command_of_node_;  // null: all nodes run command_
   std::filesystem::file_time_type created_ = std::filesystem::file_time_type::clock::now();
   std::mutex mutex_;
   std::map<std::string, std::string> hashes_;
@@ -202,24 +230,25 @@ std::string hash_of_file(const std::string& path) {
 }
 
 std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command) {
-  if (const std::string why = runner::why_unavailable(); !why.empty()) {
-    throw InputError("--bin", Problem{"", "programs cannot run here: " + why, "", ""});
-  }
+  require_runner("--bin");
   const auto folders = std::make_shared<const NodeFolders>();
   const runner::Isolation isolation = prepare_isolation(command, folders->path());
   const std::vector<std::string> arguments = isolated_arguments(command, isolation);
-  std::vector<std::string> environment = command.environment;
-  const auto sets_path = [](const std::string& entry) { return entry.starts_with("PATH="); };
-  const char* path = std::getenv("PATH");  // scripts find their interpreters there
-  if (path != nullptr && std::none_of(environment.begin(), environment.end(), sets_path)) {
-    environment.push_back(std::string("PATH=") + path);
-  }
+  const std::vector<std::string> environment = with_path_variable(command.environment);
   std::vector<std::string> settings = command.environment;  // files may move, and are hashed anyway
   std::copy_if(arguments.begin(), arguments.end(), std::back_inserter(settings),
                [](const std::string& word) { return !word.starts_with('/'); });
   return std::make_shared<ProcessLauncher>(
       folders, runner::Command{arguments, environment, folders->path(), isolation},
-      hash_of(settings));
+      std::map<std::string, std::string>{{"the arguments or --env", hex64(hash_of(settings))}});
+}
+
+std::shared_ptr<ProgramLauncher> make_cluster_launcher(CommandOfNode command_of_node,
+                                                       std::map<std::string, std::string> hashes) {
+  require_runner("--cluster");
+  const auto folders = std::make_shared<const NodeFolders>();
+  return std::make_shared<ProcessLauncher>(folders, runner::Command{{}, {}, folders->path()},
+                                           std::move(hashes), std::move(command_of_node));
 }
 
 }  // namespace ordain::programs

@@ -1,6 +1,8 @@
 // Starts the user's program under the runner, for the nodes of any number of runs.
 #pragma once
 
+#include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -32,6 +34,12 @@ struct ProgramCommand {
 // does not work here. The nodes' folders are in one temporary folder, which goes with the launcher
 // and its last program.
 std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command);
+
+// Like make_launcher(), with a command for each ProgramStart::node. Its `bin` is an absolute path,
+// and it has no user or hidden paths. `hashes` are added to files_read().
+using CommandOfNode = std::function<ProgramCommand(const std::string& node)>;
+std::shared_ptr<ProgramLauncher> make_cluster_launcher(CommandOfNode command_of_node,
+                                                       std::map<std::string, std::string> hashes);
 
 // Returns the hash that ProgramLauncher::files_read() gives, or "" if this is no readable file.
 std::string hash_of_file(const std::string& path);

@@ -13,7 +13,8 @@ class NemesisRules {
  public:
   explicit NemesisRules(const Nemesis& nemesis)
       : tenth_(std::min(nemesis.interval, nemesis.time_limit / 2) / 10),
-        time_limit_(nemesis.time_limit) {}
+        time_limit_(nemesis.time_limit),
+        start_(nemesis.start) {}
 
   Value tenths(int64_t lowest, int64_t highest) const {
     return range_value(tenth_ * lowest, tenth_ * highest);
@@ -21,12 +22,12 @@ class NemesisRules {
 
   // Injects the action at about `first`, and then about once in each `period`.
   void add(const Value& action, int64_t first, int64_t period) {
-    Value once = Value::object().with("at", duration_value({}));
+    Value once = Value::object().with("at", duration_value(start_));
     once.set("after", tenths(first - 4, first + 4));
     add_rule(std::move(once), action);
     if (tenth_ * (first + period * 3 / 4) >= time_limit_) return;
     add_rule(Value::object()
-                 .with("from", duration_value(tenth_ * first))
+                 .with("from", duration_value(start_ + tenth_ * first))
                  .with("every", tenths(period * 3 / 4, period * 5 / 4)),
              action);
   }
@@ -49,12 +50,15 @@ class NemesisRules {
 
   Duration tenth_;
   Duration time_limit_;
+  Duration start_;
   Value rules_ = Value::array();
 };
 
 }  // namespace
 
-std::vector<std::string> nemesis_names() { return {"partition", "kill", "pause", "clock"}; }
+std::vector<std::string> nemesis_names() {
+  return {"partition", "kill", "power-loss", "pause", "clock"};
+}
 
 Value duration_value(Duration duration) { return Value::string(format_duration(duration)); }
 
@@ -74,7 +78,8 @@ void add_nemesis(Value& scenario, const Nemesis& nemesis) {
         Value::object().with("partition", Value::string("random")).with("for", rules.tenths(5, 15)),
         5, 20);
   }
-  if (wants("kill")) {
+  if (wants("kill") && nemesis.kills_processes) rules.add_stops("kill", "all");
+  if (wants("power-loss") || (wants("kill") && !nemesis.kills_processes)) {
     rules.add_stops("crash", "all");
     // A crash can interrupt an fsync only if that takes time.
     const Value latency = range_value(milliseconds(1), milliseconds(10));

@@ -15,6 +15,9 @@ struct Nemesis {
   Duration interval;
   Duration time_limit;
   uint64_t nodes = 0;
+  Duration start{};  // from which the interval and the time limit count
+  // "kill" stops only the process. Otherwise it is a power loss, as in earlier versions.
+  bool kills_processes = false;
 };
 
 std::vector<std::string> nemesis_names();

@@ -111,7 +111,7 @@ Value number_or_text(const std::string& text) {
   return Value::string(text);
 }
 
-Value network_of(const TestFlags& flags) {
+Value delay_of(const TestFlags& flags) {
   require_one_of("--latency-dist", flags.latency_dist, {"constant", "uniform", "exponential"});
   const Duration mean = flag_duration("--latency", flags.latency, "ms", Duration{});
   Value delay = duration_value(std::max(mean, kLeastLatency));
@@ -123,6 +123,10 @@ Value network_of(const TestFlags& flags) {
                                                 .with("mean", duration_value(mean - kLeastLatency))
                                                 .with("min", duration_value(kLeastLatency)));
   }
+  return delay;
+}
+
+Value network_of(const TestFlags& flags) {
   // A client's link stays reliable when --set makes the network unreliable.
   Value links = Value::array();
   for (const char* end : {"from", "to"}) {
@@ -133,7 +137,7 @@ Value network_of(const TestFlags& flags) {
                               .with("duplicate", whole_number(0))
                               .with("corrupt", whole_number(0)));
   }
-  return Value::object().with("delay", std::move(delay)).with("links", std::move(links));
+  return Value::object().with("delay", delay_of(flags)).with("links", std::move(links));
 }
 
 Value config_of(const TestFlags& flags) {
@@ -154,6 +158,7 @@ Value config_of(const TestFlags& flags) {
   const std::vector<std::string> faults = list_words(flags.nemesis);
   const Duration timeout = flag_duration("--latency", flags.latency, "ms", Duration{}) * 10;
   if (std::count(faults.begin(), faults.end(), "kill") > 0 ||
+      std::count(faults.begin(), faults.end(), "power-loss") > 0 ||
       (flags.workload == "lin-kv" && timeout > seconds(1))) {
     out.set("timeout", duration_value(std::max(timeout, seconds(1))));
   }
@@ -169,6 +174,15 @@ Value limits_of(uint64_t nodes, uint64_t operations, Duration time_limit) {
   return Value::object()
       .with("events", whole_number(std::min<uint64_t>(events, kMaxEvents)))
       .with("waiting", whole_number(std::min<uint64_t>(20'000 + for_requests / 8, 1'000'000)));
+}
+
+Nemesis nemesis_of(const TestFlags& flags, Duration time_limit, uint64_t nodes) {
+  const Duration interval =
+      flag_duration("--nemesis-interval", flags.nemesis_interval, "s", milliseconds(1));
+  std::vector<std::string> faults = list_words(flags.nemesis);
+  std::erase(faults, "none");
+  for (const std::string& fault : faults) require_one_of("--nemesis", fault, nemesis_names());
+  return {faults, interval, time_limit, nodes};
 }
 
 Value test_tree(const Protocol& protocol, const TestFlags& flags) {
@@ -194,11 +208,44 @@ Value test_tree(const Protocol& protocol, const TestFlags& flags) {
           .with("liveness", Value::object().with("bound", duration_value(kRecoveryBound)))
           .with("limits", limits_of(nodes, operations, time_limit));
   if (start.ns > 0) tree.find("clients")->set("start", duration_value(start));
-  const Duration interval =
-      flag_duration("--nemesis-interval", flags.nemesis_interval, "s", milliseconds(1));
-  const std::vector<std::string> faults = list_words(flags.nemesis);
-  for (const std::string& fault : faults) require_one_of("--nemesis", fault, nemesis_names());
-  add_nemesis(tree, {faults, interval, time_limit, nodes});
+  add_nemesis(tree, nemesis_of(flags, time_limit, nodes));
+  return tree;
+}
+
+TestFlags with_cluster_defaults(TestFlags flags, const ClusterDefaults& file) {
+  for (const auto& [flag, usual] :
+       {std::pair{&flags.time_limit, format_duration(file.time_limit)},
+        {&flags.latency, format_duration(file.latency)},
+        {&flags.latency_dist, "uniform"},
+        {&flags.nemesis_interval, format_duration(file.nemesis_interval)},
+        {&flags.concurrency, std::to_string(file.clients)}}) {
+    if (flag->empty()) *flag = usual;
+  }
+  if (flags.nemesis.empty()) flags.nemesis = file.nemesis;
+  return flags;
+}
+
+Value cluster_tree(const ClusterDefaults& file, const TestFlags& flags) {
+  const Duration time_limit = flag_duration("--time-limit", flags.time_limit, "s", milliseconds(1));
+  const Value end = duration_value(file.startup + time_limit);
+  Value tree = Value::object().with("name", Value::string(file.name));
+  if (!file.about.empty()) tree.set("about", Value::string(file.about));
+  tree.set("protocol", Value::string("cluster"));
+  tree.set("nodes", whole_number(file.servers));
+  tree.set("config",
+           Value::object().with("faults_end", end).with("recovery", duration_value(file.recovery)));
+  tree.set("clients", Value::object().with("count", whole_number(count_of_clients(flags.concurrency,
+                                                                                  file.servers))));
+  // As in a local network, packets do not overtake each other.
+  tree.set("network",
+           Value::object().with("delay", delay_of(flags)).with("fifo", Value::boolean(true)));
+  tree.set("duration", end);
+  tree.set("liveness",
+           Value::object().with("bound", duration_value(file.recovery + kRecoveryBound)));
+  Nemesis nemesis = nemesis_of(flags, time_limit, file.servers);
+  nemesis.start = file.startup;
+  nemesis.kills_processes = true;
+  add_nemesis(tree, nemesis);
   return tree;
 }
 
@@ -215,11 +262,9 @@ Problem with_flag_as_place(Problem problem) {
   return problem;
 }
 
-}  // namespace
-
-Scenario load_test_scenario(const Registry& registry, const TestFlags& flags,
-                            const std::vector<std::string>& settings) {
-  const std::string text = write_scenario(test_tree(*registry.find("maelstrom"), flags));
+Scenario load_generated(const Registry& registry, const Value& tree,
+                        const std::vector<std::string>& settings) {
+  const std::string text = write_scenario(tree);
   try {
     Scenario out = api::load_text(registry, text, {settings});
     out.source = "";
@@ -230,6 +275,18 @@ Scenario load_test_scenario(const Registry& registry, const TestFlags& flags,
     for (const Problem& problem : error.problems()) problems.push_back(with_flag_as_place(problem));
     throw InputError("", std::move(problems));
   }
+}
+
+}  // namespace
+
+Scenario load_test_scenario(const Registry& registry, const TestFlags& flags,
+                            const std::vector<std::string>& settings) {
+  return load_generated(registry, test_tree(*registry.find("maelstrom"), flags), settings);
+}
+
+Scenario load_cluster_scenario(const Registry& registry, const ClusterDefaults& file,
+                               const TestFlags& flags, const std::vector<std::string>& settings) {
+  return load_generated(registry, cluster_tree(file, with_cluster_defaults(flags, file)), settings);
 }
 
 }  // namespace ordain::programs

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/scenario/scenario.h"
+#include "tools/programs/cluster_test.h"
 
 namespace ordain::programs {
 
@@ -33,5 +34,9 @@ struct TestFlags {
 // flag.
 Scenario load_test_scenario(const Registry& registry, const TestFlags& flags,
                             const std::vector<std::string>& settings);
+
+// The same for a cluster file, whose settings replace the flags that are empty.
+Scenario load_cluster_scenario(const Registry& registry, const ClusterDefaults& file,
+                               const TestFlags& flags, const std::vector<std::string>& settings);
 
 }  // namespace ordain::programs

@@ -1,10 +1,13 @@
 #include "tools/programs/test_run.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "sim/base/text.h"
 #include "sim/core/output.h"
+#include "sim/core/server_names.h"
+#include "sim/run/export/event_sentence.h"
 #include "tools/api/save_failures.h"
 #include "tools/report/run_plots.h"
 
@@ -25,13 +28,18 @@ class TestObserver {
 
   void start(const Names& names) {
     names_.emplace(names);
-    for (uint32_t i = 0; i < servers_; ++i) results_.append(log_file(NodeId(i)), "");
+    is_cluster_ = has_real_servers(names.groups());
+    const uint32_t logs = is_cluster_ ? names.groups()[0].size : servers_;
+    for (uint32_t i = 0; i < logs; ++i) results_.append(log_file(NodeId(i)), "");
   }
 
   void take(const TraceEvent& event) {
     plots_.take(event, *names_);
     if (event.kind == EventKind::send) count_message(event);
-    if (event.kind == EventKind::log) add_log_line(event.node, event.payload.as<LogLine>().text);
+    if (event.kind == EventKind::log) add_log_line(event);
+    if (is_cluster_ && event.node.valid() && is_notable(event)) {
+      append_line(event, "ordain: " + event_sentence(event, *names_));
+    }
   }
 
   // Adds the likely cause to the reason of a run that has reached its limit of events.
@@ -77,13 +85,21 @@ class TestObserver {
     if (sent_.size() < kMostMessageTypes || sent_.contains(type)) ++sent_[type];
   }
 
-  void add_log_line(NodeId node, const std::string& line) {
-    results_.append(log_file(node), line + "\n");
-    std::vector<std::string>& remarks = out_.remarks;
-    if (!line.starts_with(kRemarkPrefix) || remarks.size() == kMostRemarks) return;
-    std::string remark = shortened(line.substr(kRemarkPrefix.size()), 200);
-    if (std::count(remarks.begin(), remarks.end(), remark) == 0)
-      remarks.push_back(std::move(remark));
+  // A real server's own timestamps are dates, so its lines begin with the virtual time.
+  void append_line(const TraceEvent& event, const std::string& line) {
+    const std::string time = is_cluster_ ? format_seconds(event.time.ns, 8) + "  " : "";
+    results_.append(log_file(event.node), time + line + "\n");
+  }
+
+  void add_log_line(const TraceEvent& event) {
+    const std::string& line = event.payload.as<LogLine>().text;
+    append_line(event, line);
+    if (!line.starts_with(kRemarkPrefix) || remarked_.size() == kMostRemarks) return;
+    const std::string remark = shortened(line.substr(kRemarkPrefix.size()), 200);
+    if (is_cluster_ && !remark.starts_with("refused ")) return;  // the timeline has the others
+    if (!remarked_.insert(remark).second) return;
+    const std::string place = names_->node(event.node) + " at " + format_seconds(event.time.ns);
+    out_.remarks.push_back(is_cluster_ ? place + ": " + remark : remark);
   }
 
   uint32_t servers_;
@@ -91,6 +107,8 @@ class TestObserver {
   ResultsFolder& results_;
   TestRun& out_;
   std::optional<Names> names_;
+  bool is_cluster_ = false;
+  std::set<std::string> remarked_;
   report::RunPlots plots_;
   std::map<std::string, uint64_t> sent_;  // by type
 };

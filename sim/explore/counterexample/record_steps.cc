@@ -7,6 +7,8 @@
 
 #include "sim/base/interrupted.h"
 #include "sim/base/text.h"
+#include "sim/core/server_names.h"
+#include "sim/explore/counterexample/record_cluster_steps.h"
 #include "sim/explore/counterexample/step_wording.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
@@ -247,6 +249,9 @@ std::string ending_of(const Violation& violation) {
 
 NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& violation,
                            const RecordStepsOptions& options) {
+  if (!server_names(spec.group().naming).empty()) {
+    return record_cluster_steps(spec, seed, violation, options);
+  }
   const bool programs = options.phrases.shows_messages;
   NumberedSteps out;
   out.liveness = is_missed_goal(violation);

@@ -3,10 +3,12 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/core/server_names.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/shrink/concretise.h"
 #include "sim/explore/shrink/explain.h"
 #include "sim/explore/shrink/passes.h"
+#include "sim/explore/shrink/shrink_cluster.h"
 #include "sim/explore/shrink/step_stage.h"
 #include "sim/explore/shrink/tree.h"
 #include "sim/scenario/prepared_run.h"
@@ -237,6 +239,20 @@ void describe_best(const Scenario& failing, const Registry& registry, shrinking:
   out.scenario = shrunk_repro(failing, search, registry, out, explanation);
 }
 
+ShrinkOutcome shrink_real_servers(const Scenario& failing, const Registry& registry,
+                                  const Judge& judge, Start start, const ShrinkOptions& options,
+                                  ShrinkOutcome out) {
+  ShrunkCluster best = shrink_cluster(
+      judge, {std::move(start.tree), std::move(start.trial), start.replays}, options);
+  out.shrunk = best.trial.size;
+  out.replays = best.replays;
+  out.minimal = best.minimal;
+  out.in_budget = best.in_budget;
+  shrinking::Search last(judge, std::move(best.tree), std::move(best.trial), options);
+  describe_best(failing, registry, last, out);
+  return out;
+}
+
 ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
                            const ShrinkOptions& options) {
   ShrinkOutcome out;
@@ -259,6 +275,10 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   out.recurs = true;
   out.original_digest = found.digest;
   out.original = size_of(found, static_cast<uint32_t>(failing.nodes.servers().size()));
+  if (has_real_servers(failing.nodes)) {
+    return shrink_real_servers(failing, registry, judge_of(registry, wanted), std::move(start),
+                               options, std::move(out));
+  }
   StepStage stage(failing, registry, wanted, options);
   out.original.steps = stage.count_steps(start.tree);
 
@@ -291,7 +311,8 @@ ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
   ShrinkOptions limits = options;
   if (has_programs(failing, registry)) {
     limits.jobs = 1;  // the candidates of several jobs would fork from threads
-    if (limits.max_replays == ShrinkOptions{}.max_replays) limits.max_replays = kProgramReplays;
+    const uint64_t usual = has_real_servers(failing.nodes) ? kClusterReplays : kProgramReplays;
+    if (limits.max_replays == ShrinkOptions{}.max_replays) limits.max_replays = usual;
   }
   return shrink_drawn(prepare_run(failing, registry).scenario, registry, limits);
 }

@@ -1,6 +1,7 @@
 #include "sim/run/export/event_sentence.h"
 
 #include "sim/base/text.h"
+#include "sim/core/server_names.h"
 #include "sim/core/vector_clock.h"
 #include "sim/fault/fault_spec.h"
 #include "sim/run/export/event_text.h"
@@ -112,9 +113,10 @@ std::string disk_fault_sentence(const TraceEvent& event, const std::string& node
   return node + " has a disk fault: " + kind;
 }
 
-std::string crash_predicate(const TraceEvent& event) {
+std::string crash_predicate(const TraceEvent& event, const Names& names) {
   if (is_liveness_stop(event)) return "is stopped for the liveness check";
   if (event.detail != 0) return "is killed";
+  if (event.note && has_real_servers(names.groups())) return "loses power";
   if (event.b == 0) return "crashes";
   const std::string part = event.a == 0 ? "" : std::to_string(event.b) + " of ";
   return "crashes and loses " + part + count(event.a + event.b, "unsynced record");
@@ -191,7 +193,7 @@ std::string unnamed_event_sentence(const TraceEvent& event, const Names& names) 
     case EventKind::start:
       return node + (event.a == 0 ? " starts" : " restarts");
     case EventKind::crash:
-      return node + " " + crash_predicate(event);
+      return node + " " + crash_predicate(event, names);
     case EventKind::pause:
       return node + " pauses";
     case EventKind::resume:

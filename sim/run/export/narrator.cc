@@ -1,6 +1,7 @@
 #include "sim/run/export/narrator.h"
 
 #include "sim/base/text.h"
+#include "sim/core/server_names.h"
 #include "sim/core/vector_clock.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
@@ -39,7 +40,8 @@ std::optional<TimelineEntry> Narrator::take(const TraceEvent& event, Importance 
 }
 
 std::optional<TimelineEntry> Narrator::entry(const TraceEvent& event, Importance least) const {
-  const Importance importance = importance_at_most(event, phrases_.shows_messages);
+  const bool shows_messages = phrases_.shows_messages && !has_real_servers(names_.groups());
+  const Importance importance = importance_at_most(event, shows_messages);
   if (importance < least) return std::nullopt;
   TimelineEntry out;
   out.time = event.time;

@@ -1,0 +1,83 @@
+#include "protocols/cluster/client.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace ordain::cluster {
+namespace {
+
+std::vector<std::string> client_variables(uint64_t seed, const Client::Ctx& ctx) {
+  constexpr uint64_t kClientSeeds = uint64_t{1} << 31;  // fits every language's integers
+  const HostConfig& config = ctx.config();
+  const int64_t second = seconds(1).ns;
+  const int64_t left = std::max<int64_t>(config.faults_end.ns - ctx.monotonic().ns, 0);
+  return {"ORDAIN_CLIENT=" + std::to_string(ctx.self().value - config.first_client + 1),
+          "ORDAIN_CLIENTS=" + std::to_string(config.clients),
+          "ORDAIN_SEED=" + std::to_string(seed % kClientSeeds),
+          "ORDAIN_TIME_LIMIT=" + std::to_string((left + second - 1) / second)};
+}
+
+}  // namespace
+
+Client Client::recover(const Config& config, NodeId self, const Durable& /*disk*/) {
+  Client out(config, self);
+  out.started_ = true;
+  return out;
+}
+
+void Client::on_start(Ctx& ctx) {
+  if (started_) ctx.fact(ClientExited{});
+}
+
+void Client::on(const Frame& frame, NodeId /*from*/, Ctx& ctx) {
+  if (!host_.accepts(frame, ctx.config(), ctx)) return;
+  carry_out(host_.step({.packets = {frame.packet}}, ctx.config(), ctx), ctx);
+}
+
+void Client::on(const StartClient& /*start*/, NodeId from, Ctx& ctx) {
+  ctx.send(from, Ready{});
+  if (std::exchange(started_, true)) return;
+  if (healed_) on_liveness_phase(ctx);
+  ProgramStart how = host_.prepare(ctx.config(), ctx);
+  how.files = ctx.config().layout->files(how.node);
+  how.environment = client_variables(how.seed, ctx);
+  carry_out(host_.start(std::move(how), ctx.config(), ctx), ctx);
+}
+
+void Client::on_timer(Timer timer, Ctx& ctx) {
+  if (!host_.is_running()) return;
+  const char* text = timer == Timer::final_reads ? "final\n" : "";
+  carry_out(host_.step({.text = text}, ctx.config(), ctx), ctx);
+}
+
+void Client::on_liveness_phase(Ctx& ctx) {
+  healed_ = true;
+  ctx.set_timer(Timer::final_reads, ctx.config().recovery);
+}
+
+void Client::carry_out(const ProgramOutput& output, Ctx& ctx) {
+  host_.log(output, Host::Stdout::kept, ctx);
+  if (!host_.is_running() && !Host::has_succeeded(output)) {
+    throw host_.crash(ctx.config().name(ctx.self()), output);
+  }
+  for (const ProgramOutput::Piece& piece : output.pieces) {
+    record(piece.text, ctx);
+    for (const Packet& packet : piece.packets) Host::send(packet, ctx.config(), ctx);
+  }
+  if (host_.is_running()) return;
+  record("\n", ctx);
+  ctx.fact(ClientExited{});
+}
+
+void Client::record(const std::string& text, Ctx& ctx) {
+  try {
+    for (const std::string& line : maelstrom::complete_lines(partial_line_, text)) {
+      if (line.find_first_not_of(" \t") != std::string::npos) ctx.operation(operations_.read(line));
+    }
+  } catch (const NodeError& error) {
+    throw NodeError(error.property(), ctx.config().name(ctx.self()) + " " + error.what(),
+                    error.signature());
+  }
+}
+
+}  // namespace ordain::cluster

@@ -1,0 +1,40 @@
+// The settings that all nodes of a cluster share.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "protocols/cluster/layout.h"
+#include "sim/base/id.h"
+#include "sim/base/time.h"
+
+namespace ordain::cluster {
+
+// The scenario's "config".
+struct ScenarioConfig {
+  Duration faults_end = seconds(10);
+  Duration recovery = seconds(3);
+  bool shuffle_threads = true;
+};
+
+// The nodes are, in this order: the servers that faults hit, the clients, the other servers, and
+// the set-up host.
+struct HostConfig : ScenarioConfig {
+  std::shared_ptr<const Layout> layout{};
+  std::vector<HostEntry> hosts{};              // by node
+  std::vector<const ServerLayout*> servers{};  // by node; null for other hosts
+  uint32_t first_client = 0, clients = 0;
+  bool verify = false;  // ClusterPlan::cold_start
+
+  const std::string& name(NodeId node) const { return hosts[node.value].name; }
+  bool is_client(NodeId node) const { return node.value - first_client < clients; }
+  std::optional<NodeId> node_at(uint32_t address) const {
+    for (uint32_t i = 0; i < hosts.size(); ++i) {
+      if (hosts[i].address == address) return NodeId(i);
+    }
+    return std::nullopt;
+  }
+};
+
+}  // namespace ordain::cluster

@@ -1,0 +1,18 @@
+// Checks the clients' history with the checkers of `ordain check`.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "protocols/cluster/layout.h"
+#include "sim/check/property.h"
+
+namespace ordain::cluster {
+
+inline constexpr std::string_view kConsistent = "consistent";
+
+// Reports a violation of `consistent` or `well_formed`, or why the history decides nothing.
+void judge_history(const std::vector<OpRecord>& history, const HistoryCheck& how, uint32_t servers,
+                   Report& report);
+
+}  // namespace ordain::cluster

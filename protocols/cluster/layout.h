@@ -1,0 +1,53 @@
+// What the simulation knows of a cluster file: everything but the commands, which the launcher has.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/check/value.h"
+#include "sim/core/program.h"
+
+namespace ordain::cluster {
+
+inline constexpr uint32_t kMostHosts = 100;  // servers, and also clients
+inline constexpr std::string_view kSetupHost = "setup";
+// The servers are 10.0.0.1, ... in the order of the file, and the clients 10.0.2.1, ...
+inline constexpr uint32_t kFirstServerAddress = 0x0A00'0001, kSetupAddress = 0x0A00'0101,
+                          kFirstClientAddress = 0x0A00'0201;
+
+struct ServerLayout {
+  HostEntry host;
+  bool has_faults = true;
+  uint16_t ready_port = 0;  // 0: none
+  std::string ready_log{};  // empty: none
+};
+
+// A command on the set-up host: a server's readiness check, or one of the file's "setup".
+struct SetupStep {
+  std::string id;        // for ProgramStart::node
+  std::string label;     // "the set-up command 2"
+  std::string server{};  // whose readiness it checks
+};
+
+// As the options of `ordain check`; empty: inferred.
+struct HistoryCheck {
+  std::string model{};
+  std::string property{};
+  std::optional<check::Value> initial{};
+};
+
+struct Layout {
+  std::vector<ServerLayout> servers{};
+  std::vector<SetupStep> setup{};
+  HistoryCheck check{};
+  // Returns the first contents of a server's or client's folder.
+  std::function<ProgramFiles(const std::string& node)> files{};
+  std::shared_ptr<ProgramLauncher> launcher{};
+};
+
+}  // namespace ordain::cluster

@@ -1,0 +1,47 @@
+// What a cluster's nodes send and report: the programs' packets, and the start-up's own messages.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "sim/base/json_writer.h"
+#include "sim/core/packet.h"
+
+namespace ordain::cluster {
+
+// A packet on a link. Link faults flip bits in numbers only, so the checksum covers the header.
+struct Frame {
+  Packet packet;
+  uint64_t checksum = 0;
+
+  static Frame of(Packet packet);
+  bool is_intact() const;
+  std::string_view message_name() const { return enum_name(packet.kind); }
+  void write_json(JsonWriter& out) const;  // the ports, the size and a printable preview
+};
+BOOST_DESCRIBE_STRUCT(Frame, (), (packet, checksum))
+
+// The set-up host repeats these two, to servers and then to clients, until it gets Ready.
+struct CheckReady {};
+BOOST_DESCRIBE_STRUCT(CheckReady, (), ())
+struct StartClient {};
+BOOST_DESCRIBE_STRUCT(StartClient, (), ())
+struct Ready {};
+BOOST_DESCRIBE_STRUCT(Ready, (), ())
+
+// Tells a server to report that it never became ready.
+struct Overdue {
+  std::string command;  // how its readiness command has failed; empty: it has not run
+};
+BOOST_DESCRIBE_STRUCT(Overdue, (), (command))
+
+// The facts.
+struct ServerReady {};
+BOOST_DESCRIBE_STRUCT(ServerReady, (), ())
+struct ClientsStarted {};
+BOOST_DESCRIBE_STRUCT(ClientsStarted, (), ())
+struct ClientExited {};
+BOOST_DESCRIBE_STRUCT(ClientExited, (), ())
+
+}  // namespace ordain::cluster

@@ -1,0 +1,29 @@
+// Turns the JSON lines that a client prints into operations (tools/docs/cluster-files.md).
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "sim/check/named_call.h"
+#include "sim/core/operation.h"
+
+namespace ordain::cluster {
+
+class OperationReader {
+ public:
+  // Throws NodeError for `well_formed`, whose reason lacks the client's name.
+  OpEvent read(const std::string& line);
+
+ private:
+  struct Open {
+    uint64_t number = 0;
+    check::NamedCall call;
+  };
+  OpEvent invoke(const check::Value& event);
+  OpEvent complete(const check::Value& event, OpPhase phase);
+
+  std::map<check::Value, Open> open_;  // by "process"
+  uint64_t invoked_ = 0;
+};
+
+}  // namespace ordain::cluster

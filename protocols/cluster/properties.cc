@@ -1,0 +1,100 @@
+#include "protocols/cluster/properties.h"
+
+#include <memory>
+#include <set>
+#include <utility>
+
+#include "protocols/cluster/judge_history.h"
+#include "protocols/cluster/messages.h"
+
+namespace ordain::cluster {
+namespace {
+
+class ReportedByNodes final : public PropertyOf<ReportedByNodes> {
+ public:
+  explicit ReportedByNodes(std::string_view name) : name_(name) {}
+  std::string_view name() const override { return name_; }
+  std::vector<const FactType*> facts() const override { return {}; }
+  void on_fact(const FactEvent& /*event*/, Report& /*report*/) override {}
+
+ private:
+  std::string_view name_;
+};
+
+class Consistent final : public PropertyOf<Consistent> {
+ public:
+  Consistent(HistoryCheck how, uint32_t servers) : how_(std::move(how)), servers_(servers) {}
+  std::string_view name() const override { return kConsistent; }
+  std::vector<const FactType*> facts() const override { return {}; }
+  void on_fact(const FactEvent& /*event*/, Report& /*report*/) override {}
+  bool wants_operations() const override { return true; }
+  void on_operation(const OpRecord& record, Report& /*report*/) override {
+    history_.push_back(record);
+  }
+  void finish(Report& report) override {
+    if (report.violations().empty()) judge_history(history_, how_, servers_, report);
+  }
+
+ private:
+  HistoryCheck how_;
+  uint32_t servers_;
+  std::vector<OpRecord> history_;
+};
+
+// Keeps the run going until the final reads are over. A client may hang by its own fault, so this
+// goal is never violated.
+class ClientsFinish final : public PropertyOf<ClientsFinish> {
+ public:
+  static constexpr std::string_view kName = "clients_finish";
+
+  explicit ClientsFinish(const ClusterPlan& plan) : first_(plan.servers), clients_(plan.clients) {}
+  std::string_view name() const override { return kName; }
+  PropertyKind kind() const override { return PropertyKind::eventually; }
+  std::vector<const FactType*> facts() const override { return fact_types<ClientExited>(); }
+  void on_fact(const FactEvent& event, Report& /*report*/) override {
+    exited_.insert(event.node.value - first_);
+  }
+  void on_heal(const std::vector<NodeId>& /*core*/) override { healed_ = true; }
+  std::string pending() const override {
+    for (uint32_t i = 0; i < clients_; ++i) {
+      if (!exited_.contains(i)) return "c" + std::to_string(i + 1) + " has not exited";
+    }
+    return "";
+  }
+  std::string progress(Time /*now*/) const override { return pending(); }
+  void finish(Report& report) override {
+    report.decided(kName);  // drops the general advice to raise the bound
+    if (!healed_ || pending().empty()) return;
+    report.undecided(kName, pending() +
+                                "; a client must exit after it reads the line \"final\" from "
+                                "standard input, and its requests need timeouts");
+  }
+
+ private:
+  uint32_t first_, clients_;
+  std::set<uint32_t> exited_;
+  bool healed_ = false;
+};
+
+PropertyEntry reported_by_nodes(const char* name, const char* about) {
+  return {name, about, PropertyKind::always,
+          [name](const ClusterPlan&) { return std::make_unique<ReportedByNodes>(name); }};
+}
+
+}  // namespace
+
+std::vector<PropertyEntry> cluster_properties(const HistoryCheck& how) {
+  return {
+      {std::string(kConsistent), "the clients' history passes the cluster file's check",
+       PropertyKind::always,
+       [how](const ClusterPlan& plan) { return std::make_unique<Consistent>(how, plan.servers); }},
+      reported_by_nodes("no_crash", "no server exits, and no client exits with an error"),
+      reported_by_nodes("becomes_ready", "every server becomes ready, and the set-up succeeds"),
+      reported_by_nodes("well_formed", "clients print only operations that fit the model"),
+      {std::string(ClientsFinish::kName),
+       "every client exits after its final reads; otherwise the run is undecided",
+       PropertyKind::eventually,
+       [](const ClusterPlan& plan) { return std::make_unique<ClientsFinish>(plan); }}};
+}
+
+}  // namespace ordain::cluster

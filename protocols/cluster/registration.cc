@@ -1,0 +1,118 @@
+#include "protocols/cluster/registration.h"
+
+#include <memory>
+#include <utility>
+
+#include "protocols/cluster/client.h"
+#include "protocols/cluster/properties.h"
+#include "protocols/cluster/server.h"
+#include "protocols/cluster/setup.h"
+#include "sim/core/server_names.h"
+
+namespace ordain::cluster {
+namespace {
+
+std::shared_ptr<const AnyTable> config_table() {
+  return Table<ScenarioConfig>("cluster")
+      .field("faults_end", &ScenarioConfig::faults_end,
+             "the time up to which the clients' ORDAIN_TIME_LIMIT counts")
+      .at_least(0)
+      .field("recovery", &ScenarioConfig::recovery, "the time from healing to the final reads")
+      .at_least(0)
+      .field("shuffle_threads", &ScenarioConfig::shuffle_threads,
+             "whether the seed orders and preempts a program's threads")
+      .share();
+}
+
+std::vector<std::string> names_of_servers(const Layout& layout, bool with_faults) {
+  std::vector<std::string> out;
+  for (const ServerLayout& server : layout.servers) {
+    if (server.has_faults == with_faults) out.push_back(server.host.name);
+  }
+  return out;
+}
+
+std::vector<Problem> check_sizes(const ClusterPlan& plan, const Layout& layout) {
+  const size_t servers = names_of_servers(layout, true).size();
+  if (layout.launcher && plan.servers != servers) {
+    return {{"",
+             "the scenario has " + std::to_string(plan.servers) +
+                 " nodes, but the cluster file has " + std::to_string(servers),
+             "", "use the cluster file with which the scenario was saved"}};
+  }
+  if (plan.clients <= kMostHosts) return {};
+  return {{"", "there are too many clients", "at most " + std::to_string(kMostHosts), ""}};
+}
+
+std::vector<std::unique_ptr<NodeTable>> build_hosts(const ClusterPlan& plan,
+                                                    const std::shared_ptr<const Layout>& layout) {
+  const auto config = std::make_shared<HostConfig>(HostConfig{plan.config_as<ScenarioConfig>()});
+  config->layout = layout;
+  config->first_client = plan.servers;
+  config->clients = plan.clients;
+  config->verify = plan.cold_start;
+  const auto add_host = [&](HostEntry host, const ServerLayout* server) {
+    config->hosts.push_back(std::move(host));
+    config->servers.push_back(server);
+  };
+  const auto add_servers = [&](bool with_faults) {
+    for (const ServerLayout& server : layout->servers) {
+      if (server.has_faults == with_faults) add_host(server.host, &server);
+    }
+  };
+  add_servers(true);
+  for (uint32_t i = 0; i < plan.clients; ++i) {
+    add_host({"c" + std::to_string(i + 1), kFirstClientAddress + i}, nullptr);
+  }
+  add_servers(false);
+  add_host({std::string(kSetupHost), kSetupAddress}, nullptr);
+
+  const auto exempt = static_cast<uint32_t>(names_of_servers(*layout, false).size());
+  std::vector<std::unique_ptr<NodeTable>> out;
+  out.push_back(std::make_unique<TypedNodes<Server>>(config, plan.servers));
+  if (plan.clients > 0) out.push_back(std::make_unique<TypedNodes<Client>>(config, plan.clients));
+  if (exempt > 0) out.push_back(std::make_unique<TypedNodes<Server>>(config, exempt));
+  out.push_back(std::make_unique<TypedNodes<Setup>>(config, 1));
+  return out;
+}
+
+std::string describe_fact(const FactEvent& event) {
+  if (event.fact.is<ServerReady>()) return "is ready";
+  return event.fact.is<ClientsStarted>() ? "starts the clients" : "";
+}
+
+}  // namespace
+
+Protocol protocol(Layout layout) {
+  const auto shared = std::make_shared<const Layout>(std::move(layout));
+  Protocol out;
+  out.name = "cluster";
+  out.about = "Real servers and their clients over TCP and UDP, named with --cluster.";
+  out.config = config_table();
+  out.workloads = {{"programs", "the cluster file's clients choose their own operations", nullptr}};
+  out.properties = cluster_properties(shared->check);
+  out.facts = fact_types<ServerReady, ClientsStarted, ClientExited>();
+  out.max_servers = kMostHosts;
+  out.core = [](const ClusterPlan& plan) { return plan.servers; };
+  out.build = [shared](const ClusterPlan& plan) { return build_hosts(plan, shared); };
+  out.check_config = [shared](const ClusterPlan& plan) { return check_sizes(plan, *shared); };
+  out.tell = describe_fact;
+  out.cluster_settings = {"faults_end", "recovery"};
+  out.prepare = [shared](const ClusterPlan&) -> std::vector<Problem> {
+    if (shared->launcher) return {};
+    return {{"", "this scenario's nodes are those of a cluster file, and none is named", "",
+             "name the file with --cluster FILE"}};
+  };
+  out.tolerates.corruption = true;
+  out.tolerates.liveness_bound = seconds(60);
+  std::vector<std::string> services = names_of_servers(*shared, false);
+  services.emplace_back(kSetupHost);
+  out.naming = naming_with_hosts(names_of_servers(*shared, true), std::move(services));
+  out.runs_programs = true;
+  out.launcher = shared->launcher;
+  return out;
+}
+
+void register_protocol(Registry& registry) { registry.add(protocol({})); }
+
+}  // namespace ordain::cluster

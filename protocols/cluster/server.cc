@@ -1,0 +1,106 @@
+#include "protocols/cluster/server.h"
+
+#include <utility>
+
+#include "sim/base/text.h"
+
+namespace ordain::cluster {
+namespace {
+
+// The readiness probe seems to come from this port of the set-up host, but uses no link.
+constexpr uint16_t kProbePort = 1;
+
+const ServerLayout& own_layout(const Server::Ctx& ctx) {
+  return *ctx.config().servers[ctx.self().value];
+}
+
+}  // namespace
+
+Server Server::recover(const Config& config, NodeId self, const Durable& disk) {
+  Server out(config, self);
+  out.restarted_ = true;
+  out.files_ = NodeFiles::recover(disk);
+  return out;
+}
+
+void Server::on_start(Ctx& ctx) {
+  ProgramStart how = host_.prepare(ctx.config(), ctx);
+  how.disk = files_.start(ctx);
+  if (files_.is_blank()) how.files = ctx.config().layout->files(how.node);
+  carry_out(host_.start(std::move(how), ctx.config(), ctx), ctx);
+}
+
+void Server::on(const Frame& frame, NodeId /*from*/, Ctx& ctx) {
+  if (host_.accepts(frame, ctx.config(), ctx)) step({.packets = {frame.packet}}, ctx);
+}
+
+void Server::on(const CheckReady& /*check*/, NodeId from, Ctx& ctx) {
+  const ServerLayout& layout = own_layout(ctx);
+  if (killed_ || (!layout.ready_log.empty() && !has_logged_)) return;
+  if (layout.ready_port != 0 && !probe_answer_) probe_port(ctx);
+  if (layout.ready_port != 0 && !probe_answer_) return;
+  if (!std::exchange(ready_, true)) ctx.fact(ServerReady{});
+  ctx.send(from, Ready{});
+}
+
+// Resets the connection before it is established, so the program never sees it.
+void Server::probe_port(Ctx& ctx) {
+  const ServerLayout& layout = own_layout(ctx);
+  const Packet syn{PacketKind::syn, kSetupAddress, layout.host.address, kProbePort,
+                   layout.ready_port};
+  step({.packets = {syn}}, ctx);
+  if (!probe_answer_) return;
+  if (const std::optional<Packet> reset = refusal_of(*probe_answer_)) {
+    step({.packets = {*reset}}, ctx);
+  }
+}
+
+void Server::on(const Overdue& overdue, NodeId /*from*/, Ctx& ctx) {
+  const ServerLayout& layout = own_layout(ctx);
+  const auto failure = [&](const std::string& reason, const char* kind) {
+    return NodeError("becomes_ready",
+                     layout.host.name + " never became ready: " + reason + host_.evidence(), kind);
+  };
+  if (!overdue.command.empty()) {
+    throw failure(overdue.command + "\nThe server is still running", "command");
+  }
+  if (!layout.ready_log.empty() && !has_logged_) {
+    throw failure("no log line contains " + to_json(shortened(layout.ready_log, 100)), "log");
+  }
+  throw failure("TCP port " + std::to_string(layout.ready_port) +
+                    " accepts no connections; a server must listen on 0.0.0.0 or its own "
+                    "address, not on 127.0.0.1",
+                "port");
+}
+
+void Server::on_timer(Timer /*timer*/, Ctx& ctx) { step({}, ctx); }
+
+void Server::on_kill(Ctx& ctx) {
+  killed_ = true;
+  step({.kill = true}, ctx);
+}
+
+void Server::step(ProgramInput input, Ctx& ctx) {
+  carry_out(host_.step(std::move(input), ctx.config(), ctx), ctx);
+}
+
+void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
+  const ServerLayout& layout = own_layout(ctx);
+  for (const std::string& line : host_.log(output, Host::Stdout::logged, ctx)) {
+    has_logged_ = has_logged_ || line.find(layout.ready_log) != std::string::npos;
+  }
+  if (!host_.is_running() && !killed_) throw host_.crash(layout.host.name, output);
+  for (const ProgramOutput::Piece& piece : output.pieces) {
+    for (const Packet& packet : piece.packets) {
+      if (packet.to != kSetupAddress || packet.to_port != kProbePort) {
+        Host::send(packet, ctx.config(), ctx);
+      } else if (packet.kind == PacketKind::syn_ack) {
+        probe_answer_ = packet;
+      }
+    }
+    // The packets that follow an fsync wait for it, and a power loss drops them with it.
+    files_.record(piece.changes, ctx);
+  }
+}
+
+}  // namespace ordain::cluster

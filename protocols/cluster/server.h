@@ -1,0 +1,49 @@
+// A node that runs a real server. It keeps the program's files on its disk, tells the set-up host
+// when the program is ready, and answers as the kernel while the program is killed.
+#pragma once
+
+#include <variant>
+
+#include "protocols/cluster/host.h"
+#include "protocols/cluster/node_files.h"
+#include "sim/core/node_table.h"
+
+namespace ordain::cluster {
+
+class Server {
+ public:
+  using Config = HostConfig;
+  using Ctx = Context<Server>;
+  using Messages = std::variant<Frame, CheckReady, Overdue>;
+  using Timer = HostTimer;
+  using Pick = HostPick;
+  using Area = HostArea;
+
+  Server(const Config& /*config*/, NodeId /*self*/) {}
+  static Server recover(const Config& config, NodeId self, const Durable& disk);
+
+  void on_start(Ctx& ctx);
+  void on(const Frame& frame, NodeId from, Ctx& ctx);
+  void on(const CheckReady& check, NodeId from, Ctx& ctx);
+  void on(const Overdue& overdue, NodeId from, Ctx& ctx);
+  void on_timer(Timer timer, Ctx& ctx);
+  void on_kill(Ctx& ctx);
+
+  void encode(Encoder& out) const { host_.encode(out); }
+  void write_json(JsonWriter& out) const { host_.write_json(out, ready_ || restarted_); }
+
+ private:
+  void step(ProgramInput input, Ctx& ctx);
+  void carry_out(const ProgramOutput& output, Ctx& ctx);
+  void probe_port(Ctx& ctx);
+
+  Host host_;
+  NodeFiles files_;
+  bool restarted_ = false;
+  bool killed_ = false;
+  bool ready_ = false;
+  bool has_logged_ = false;             // the text that shows readiness
+  std::optional<Packet> probe_answer_;  // the port has accepted the probe's connection
+};
+
+}  // namespace ordain::cluster

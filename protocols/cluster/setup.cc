@@ -1,0 +1,87 @@
+#include "protocols/cluster/setup.h"
+
+#include <utility>
+
+namespace ordain::cluster {
+namespace {
+
+constexpr Duration kPollInterval = milliseconds(50);
+constexpr Duration kRetryInterval = milliseconds(500);  // of a command, which costs a start
+constexpr Duration kReadyTimeout = seconds(20);         // after healing
+
+}  // namespace
+
+void Setup::on_start(Ctx& ctx) {
+  const Config& config = ctx.config();
+  for (uint32_t i = 0; i < config.servers.size(); ++i) {
+    if (config.servers[i] != nullptr) awaited_.insert(NodeId(i));
+  }
+  advance(ctx);
+}
+
+void Setup::on(const Frame& frame, NodeId /*from*/, Ctx& ctx) {
+  if (!host_.accepts(frame, ctx.config(), ctx)) return;
+  carry_out(host_.step({.packets = {frame.packet}}, ctx.config(), ctx), ctx);
+}
+
+void Setup::on(const Ready& /*ready*/, NodeId from, Ctx& ctx) {
+  if (awaited_.erase(from) == 0 || !awaited_.empty()) return;
+  ctx.cancel_timer(Timer::poll);
+  advance(ctx);
+}
+
+void Setup::on_timer(Timer timer, Ctx& ctx) {
+  if (timer == Timer::wake) return carry_out(host_.step({}, ctx.config(), ctx), ctx);
+  timer == Timer::poll ? advance(ctx) : give_up(ctx);
+}
+
+void Setup::on_liveness_phase(Ctx& ctx) {
+  if (!has_started_clients_) ctx.set_timer(Timer::overdue, kReadyTimeout);
+}
+
+void Setup::advance(Ctx& ctx) {
+  const Config& config = ctx.config();
+  if (awaited_.empty() && next_step_ < config.layout->setup.size()) {
+    host_ = {};
+    ProgramStart how = host_.prepare(config, ctx);
+    how.node = config.layout->setup[next_step_].id;
+    return carry_out(host_.start(std::move(how), config, ctx), ctx);
+  }
+  if (awaited_.empty() && !std::exchange(has_started_clients_, true)) {
+    ctx.cancel_timer(Timer::overdue);
+    ctx.fact(ClientsStarted{});
+    for (uint32_t i = 0; i < config.clients; ++i) awaited_.insert(NodeId(config.first_client + i));
+  }
+  for (const NodeId node : awaited_) {
+    has_started_clients_ ? ctx.send(node, StartClient{}) : ctx.send(node, CheckReady{});
+  }
+  if (!awaited_.empty()) ctx.set_timer(Timer::poll, kPollInterval);
+}
+
+void Setup::carry_out(const ProgramOutput& output, Ctx& ctx) {
+  host_.log(output, Host::Stdout::logged, ctx);
+  for (const ProgramOutput::Piece& piece : output.pieces) {
+    for (const Packet& packet : piece.packets) Host::send(packet, ctx.config(), ctx);
+  }
+  if (host_.is_running()) return;
+  const bool succeeded = Host::has_succeeded(output);
+  last_failure_ = succeeded ? "" : output.why_ended + host_.evidence();
+  next_step_ += succeeded ? 1 : 0;
+  ctx.set_timer(Timer::poll, succeeded ? Duration{} : kRetryInterval);
+}
+
+void Setup::give_up(Ctx& ctx) {
+  const Config& config = ctx.config();
+  if (!awaited_.empty()) return ctx.send(*awaited_.begin(), Overdue{});
+  if (next_step_ == config.layout->setup.size()) return;
+  const SetupStep& step = config.layout->setup[next_step_];
+  const std::string failure =
+      step.label + " " +
+      (last_failure_.empty() ? "has not exited" + host_.evidence() : last_failure_);
+  for (uint32_t i = 0; i < config.hosts.size(); ++i) {
+    if (config.hosts[i].name == step.server) return ctx.send(NodeId(i), Overdue{failure});
+  }
+  throw NodeError("becomes_ready", "the set-up never succeeded: " + failure, step.id);
+}
+
+}  // namespace ordain::cluster

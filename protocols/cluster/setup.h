@@ -1,0 +1,46 @@
+// The node that brings a cluster up: it waits for the servers, runs the readiness and set-up
+// commands, and starts the clients. It repeats everything until it succeeds, since faults may
+// already have begun, and gives up only some time after they have ended.
+#pragma once
+
+#include <set>
+#include <string>
+#include <variant>
+
+#include "protocols/cluster/host.h"
+#include "sim/core/node_table.h"
+
+namespace ordain::cluster {
+
+class Setup {
+ public:
+  using Config = HostConfig;
+  using Ctx = Context<Setup>;
+  using Messages = std::variant<Frame, Ready>;
+  using Timer = HostTimer;
+  using Pick = HostPick;
+
+  Setup(const Config& /*config*/, NodeId /*self*/) {}
+
+  void on_start(Ctx& ctx);
+  void on(const Frame& frame, NodeId from, Ctx& ctx);
+  void on(const Ready& ready, NodeId from, Ctx& ctx);
+  void on_timer(Timer timer, Ctx& ctx);
+  void on_liveness_phase(Ctx& ctx);
+
+  void encode(Encoder& out) const { host_.encode(out); }
+  void write_json(JsonWriter& out) const { host_.write_json(out, has_started_clients_); }
+
+ private:
+  void advance(Ctx& ctx);
+  void carry_out(const ProgramOutput& output, Ctx& ctx);
+  void give_up(Ctx& ctx);
+
+  Host host_;
+  std::set<NodeId> awaited_;  // the servers that are not ready, and later the clients
+  size_t next_step_ = 0;
+  std::string last_failure_;  // of that step
+  bool has_started_clients_ = false;
+};
+
+}  // namespace ordain::cluster

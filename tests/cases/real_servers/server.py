@@ -1,0 +1,49 @@
+"""A register on db1 with a copy on the others. Usage: server.py BUG PEER...
+
+Each connection has one request, `read`, `write N` or `copy N`. The bugs: `stale` reads the copy,
+`no_fsync` does not sync, `exit` fails at once, and `loopback` listens on the wrong address.
+"""
+import os
+import socket
+import sys
+
+bug, peers = sys.argv[1], sys.argv[2:]
+
+
+def ask(host, request):
+    with socket.create_connection((host, 7000), timeout=0.2) as peer:
+        peer.sendall(request)
+        return peer.recv(100)
+
+
+def answer(request):
+    if request == b"read":
+        if bug != "stale" and socket.gethostname() != "db1":
+            return ask("db1", request)
+        return os.pread(store, 8, 0).strip() or b"null"
+    verb, value = request.split()
+    os.pwrite(store, value.ljust(8), 0)
+    if bug != "no_fsync":
+        os.fsync(store)
+    for peer in peers if verb == b"write" else []:
+        try:
+            ask(peer, b"copy " + value)
+        except OSError:
+            print("cannot reach", peer)
+    return value
+
+
+print(open("conf/greeting").read().strip(), os.environ.get("PLACE"))
+if bug == "exit":
+    sys.exit("FatalError: no disk")
+store = os.open("value", os.O_RDWR | os.O_CREAT)
+os.sync()
+listener = socket.create_server(("127.0.0.1" if bug == "loopback" else "", 7000))
+print("serving")
+while True:
+    with listener.accept()[0] as connection:
+        try:
+            connection.settimeout(0.2)
+            connection.sendall(answer(connection.recv(100)))
+        except (OSError, ValueError):
+            pass

@@ -1,0 +1,61 @@
+// A cluster file, read and checked (tools/docs/cluster-files.md). Only the command line names one.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "protocols/cluster/layout.h"
+#include "sim/scenario/value.h"
+#include "tools/programs/cluster_test.h"
+
+namespace ordain::clusters {
+
+// A text with placeholders, and its place for error messages.
+struct Template {
+  std::string text;
+  Place place{};
+  std::string pointer{};
+};
+using CommandTemplate = std::vector<Template>;
+
+struct Role {
+  std::string name;  // "c" for the clients
+  uint32_t count = 1;
+  uint32_t first_address = 0;
+  CommandTemplate command{};
+  std::map<std::string, Template> environment{};
+  std::map<std::string, Template> files{};
+  std::map<std::string, uint16_t> ports{};
+  uint16_t ready_port = 0;
+  Template ready_log{};
+  CommandTemplate ready_command{};
+  bool has_faults = true;
+
+  std::string node_name(uint32_t index) const { return name + std::to_string(index); }
+};
+
+struct ClusterFile {
+  std::string path;    // as typed
+  std::string folder;  // absolute
+  std::vector<Role> servers{};
+  Role clients{"c", 1, cluster::kFirstClientAddress};
+  std::vector<CommandTemplate> setup{};
+  cluster::HistoryCheck check{};
+  std::map<std::string, std::string> variables{};
+  CommandTemplate build_command{};
+  std::vector<Template> build_inputs{};
+  std::string build_folder{};  // empty until it is built
+  std::vector<std::string> packages{};
+  programs::ClusterDefaults defaults{};
+  // Of the file, its variables and its templates, as in ProgramLauncher::files_read().
+  std::map<std::string, std::string> hashes{};
+};
+
+// `assignments` are the values of --var. Throws InputError with every mistake, except those in
+// placeholders (placeholders.h) and missing programs.
+ClusterFile read_cluster_file(const std::string& path, const std::vector<std::string>& assignments);
+
+}  // namespace ordain::clusters

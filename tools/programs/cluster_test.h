@@ -1,0 +1,31 @@
+// What `ordain test` needs of a cluster file. tools/clusters reads it, in builds that have that.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "sim/scenario/protocol.h"
+
+namespace ordain::programs {
+
+// The file's settings that become part of the scenario. Flags override most of them.
+struct ClusterDefaults {
+  std::string name = "cluster";
+  std::string about{};
+  uint32_t servers = 0;  // that faults may hit
+  uint32_t clients = 0;
+  Duration startup = seconds(3);
+  Duration time_limit = seconds(20);
+  Duration recovery = seconds(3);
+  Duration nemesis_interval = seconds(5);
+  Duration latency = milliseconds(1);
+  std::vector<std::string> nemesis{};
+};
+
+struct BoundCluster {
+  Protocol protocol;
+  ClusterDefaults defaults;
+};
+
+}  // namespace ordain::programs
