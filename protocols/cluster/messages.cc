@@ -2,20 +2,10 @@
 
 #include <utility>
 
-#include "sim/base/rng.h"
+#include "sim/base/encode.h"
 
 namespace ordain::cluster {
 namespace {
-
-uint64_t header_checksum(const Packet& packet) {
-  uint64_t sum = 0;
-  for (const uint64_t word :
-       {uint64_t{packet.from} << 32 | packet.to, uint64_t{packet.from_port} << 16 | packet.to_port,
-        packet.sequence, packet.acknowledged, uint64_t{packet.window}}) {
-    sum = mix64(sum + word);
-  }
-  return sum;
-}
 
 // Shows line ends as spaces, and each run of other unprintable bytes as one dot.
 std::string printable_preview(std::string_view data) {
@@ -33,11 +23,11 @@ std::string printable_preview(std::string_view data) {
 }  // namespace
 
 Frame Frame::of(Packet packet) {
-  const uint64_t sum = header_checksum(packet);
+  const uint64_t sum = hash_of(packet);
   return {std::move(packet), sum};
 }
 
-bool Frame::is_intact() const { return checksum == header_checksum(packet); }
+bool Frame::is_intact() const { return checksum == hash_of(packet); }
 
 void Frame::write_json(JsonWriter& out) const {
   out.begin_object();

@@ -10,7 +10,7 @@
 
 namespace ordain::cluster {
 
-// A packet on a link. Link faults flip bits in numbers only, so the checksum covers the header.
+// A packet on a link.
 struct Frame {
   Packet packet;
   uint64_t checksum = 0;

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/over_budget.h"
-#include "sim/base/rng.h"
 #include "sim/base/text.h"
 
 namespace ordain::maelstrom {
@@ -11,10 +10,7 @@ namespace {
 
 constexpr Duration kInitTimeout = seconds(10);
 constexpr Duration kLongestPeerHold = seconds(1);
-// No real program handles two messages in one microsecond, and ids made from clocks rely on that.
-constexpr Duration kMessageTime = microseconds(10);
 constexpr std::string_view kIntroducer = "c0";  // the client that sends `init`; it is no node
-constexpr uint64_t kThreadOrders = uint64_t{1} << 16;
 // A run keeps its programs' inputs and outputs, so each server gets a share of this budget.
 constexpr uint64_t kClusterMegabytes = 600;
 constexpr uint64_t kLeastServerMegabytes = 50;
@@ -62,26 +58,15 @@ Server Server::recover(const Config& config, NodeId self, const Durable& disk) {
 void Server::on_start(Ctx& ctx) {
   const Config& config = ctx.config();
   if (!config.launcher) throw RunAborted("no program was named for the servers; use --bin");
-  started_ = ctx.monotonic();
   facts_ = {config.roster, ctx.self(), restarted_};
   if (restarted_) {
     ctx.log(after_kill_ ? "(after the kill, the node's folder has all that was written)"
                         : recovered_text(recovered_files_));
   }
-  const uint64_t drawn = ctx.pick(Pick::start_seed, config.start_seeds);
-  if (config.shuffle_threads) thread_seed_ = ctx.pick(Pick::thread_order, kThreadOrders);
-  // Each node and each restart gets other random numbers.
-  const uint64_t seed =
-      mix64(mix64((drawn << 32) + ctx.self().value + 1) + static_cast<uint64_t>(started_.ns));
+  const uint64_t seed = program_.pick_seed<Pick>(config.start_seeds, config.shuffle_threads, ctx);
   ProgramDriver driver{
       config.launcher, {seed, ctx.now().ns, std::move(recovered_files_)}, own_name(ctx)};
-  const ProgramOutput output = program_.start(driver);
-  if (config.cold_start) {
-    driver.how.cold = true;
-    cold_twin_.start(driver);
-    program_.expect_same_output(cold_twin_);
-  }
-  carry_out(output, ctx);
+  carry_out(program_.start(std::move(driver), config.cold_start, ctx), ctx);
 
   std::vector<std::string> names;
   for (uint32_t i = 0; i < ctx.servers(); ++i) names.push_back(config.roster.name(NodeId(i)));
@@ -129,15 +114,13 @@ void Server::on_timer(Timer timer, Ctx& ctx) {
 
 void Server::on_kill(Ctx& ctx) {
   killed_ = true;
-  const Duration uptime = ctx.monotonic() - started_;
-  const ProgramOutput output =
-      program_.step({.now = now_, .wall_offset = ctx.now().ns - uptime.ns, .kill = true});
+  const ProgramOutput output = program_.step({.kill = true}, ctx);
   SyncedFiles kept;
   for (const ProgramOutput::Piece& piece : output.pieces) {
     if (piece.synced) kept.files = *piece.synced;
   }
   ctx.put(Area::files_at_kill, std::move(kept));
-  program_ = cold_twin_ = {};
+  program_ = {};
 }
 
 void Server::introduce(Value body, Ctx& ctx) {
@@ -173,17 +156,7 @@ void Server::feed(const Message& message, Ctx& ctx) {
 
 void Server::step(std::string text, Ctx& ctx) {
   count_bytes(text.size(), ctx);
-  const Duration uptime = ctx.monotonic() - started_;
-  now_ = std::max(now_ + (text.empty() ? 0 : kMessageTime.ns),
-                  ProgramLauncher::kHeadStart + uptime.ns);
-  const uint64_t schedule = thread_seed_ == 0 ? 0 : mix64((thread_seed_ << 32) + program_.steps());
-  ProgramInput input{now_, ctx.now().ns - uptime.ns, std::move(text), schedule};
-  input_hash_ = mix64(input_hash_ + static_cast<uint64_t>(now_)) ^
-                hash_bytes(input.text.data(), input.text.size());
-  if (cold_twin_.started()) cold_twin_.step(input);
-  const ProgramOutput output = program_.step(std::move(input));
-  if (cold_twin_.started()) program_.expect_same_output(cold_twin_);
-  carry_out(output, ctx);
+  carry_out(program_.step({.text = std::move(text)}, ctx), ctx);
 }
 
 void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
@@ -212,9 +185,7 @@ void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
     throw NodeError(error.property(), own_name(ctx) + " " + error.what(), error.signature());
   }
   facts_.release(ctx);
-  if (output.wake_at == ProgramOutput::kNever) return ctx.cancel_timer(Timer::wake);
-  const Duration uptime = ctx.monotonic() - started_;
-  ctx.set_timer(Timer::wake, Duration{output.wake_at - ProgramLauncher::kHeadStart} - uptime);
+  program_.arm(Timer::wake, output, ctx);
 }
 
 // Logs the lines of standard error, except facts. Returns those for each piece, and for the rest.
@@ -274,7 +245,7 @@ void Server::count_bytes(size_t bytes, const Ctx& ctx) {
 }
 
 void Server::count_message(const Message& message, NodeId to, const Ctx& ctx) {
-  const int64_t second = now_ / seconds(1).ns;
+  const int64_t second = program_.now() / seconds(1).ns;
   if (second != traffic_.second) traffic_ = {second};
   if (ctx.config().roster.is_client(to)) {
     ++traffic_.to_clients;
@@ -296,7 +267,7 @@ void Server::count_message(const Message& message, NodeId to, const Ctx& ctx) {
 }
 
 void Server::encode(Encoder& out) const {
-  out.word(input_hash_);
+  out.word(program_.input_hash());
   out.word(held_.size() + held_from_peers_.size());
 }
 

@@ -12,12 +12,11 @@
 #include <vector>
 
 #include "protocols/maelstrom/fact_reader.h"
-#include "protocols/maelstrom/program_driver.h"
 #include "protocols/maelstrom/server_config.h"
 #include "protocols/maelstrom/stderr_tail.h"
+#include "protocols/maelstrom/stepped_program.h"
 #include "sim/check/property.h"
 #include "sim/core/node_table.h"
-#include "sim/core/replayed.h"
 
 namespace ordain::maelstrom {
 
@@ -69,14 +68,9 @@ class Server {
   void count_bytes(size_t bytes, const Ctx& ctx);
   void count_message(const Message& message, NodeId to, const Ctx& ctx);
 
-  Replayed<ProgramDriver> program_;
-  Replayed<ProgramDriver> cold_twin_;  // started only to verify a run; it gets the same inputs
+  SteppedProgram program_;
   ProgramFiles recovered_files_;
   bool restarted_ = false, after_kill_ = false, killed_ = false;
-  LocalTime started_;                          // on the monotonic clock
-  int64_t now_ = ProgramLauncher::kHeadStart;  // on the program's
-  uint64_t thread_seed_ = 0;
-  uint64_t input_hash_ = 0;
   uint64_t bytes_ = 0;  // that the program has read and written
   // The traffic in the current second of the program's clock.
   struct Traffic {

@@ -1,4 +1,7 @@
-"""Opens, steps through and fuzzes a saved test through `ARGV[1] serve --bin ./node.py`."""
+"""Opens, steps through and fuzzes a saved test through `ARGV[1] serve`.
+
+ARGV[2] is its digest, and the rest replaces the options `--bin ./node.py`.
+"""
 import http.client
 import json
 import os
@@ -34,7 +37,8 @@ def check():
 
 Path("page").mkdir()
 Path("page/index.html").write_text("<!doctype html>")
-with subprocess.Popen([sys.argv[1], "serve", ".", "--port", "0", "--bin", "./node.py"],
+program = sys.argv[3:] or ["--bin", "./node.py"]
+with subprocess.Popen([sys.argv[1], "serve", ".", "--port", "0", *program],
                       env=os.environ | {"ORDAIN_PAGE": os.path.abspath("page")},
                       stdout=subprocess.PIPE, text=True) as server:
     try:

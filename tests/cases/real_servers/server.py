@@ -39,7 +39,7 @@ if bug == "exit":
 store = os.open("value", os.O_RDWR | os.O_CREAT)
 os.sync()
 listener = socket.create_server(("127.0.0.1" if bug == "loopback" else "", 7000))
-print("serving")
+print("started serving")
 while True:
     with listener.accept()[0] as connection:
         try:

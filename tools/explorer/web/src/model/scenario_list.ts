@@ -5,7 +5,7 @@ import {title} from './story';
 const kTitles = new Map(Object.entries({
   mapreduce: 'MapReduce', multi_paxos: 'Multi-Paxos', cas_paxos: 'CASPaxos', fast_paxos: 'Fast Paxos', rdd: 'Spark RDDs',
   paxos_commit: 'Paxos Commit', two_phase_commit: 'Two-phase commit', three_phase_commit: 'Three-phase commit',
-  maelstrom: 'Program',
+  maelstrom: 'Program', cluster: 'Real servers',
 }));
 const kCollections = new Map(Object.entries({
   explore: 'Model checking', groups: 'Clusters of several groups', legends: 'Incident case studies', mutants: 'Mutants (known bugs)',

@@ -27,7 +27,7 @@ const kAlways: TimeView[] = [{
 export const ownFamilyOf = (protocol: string) => kFamilies.find(f => f.protocols.includes(protocol));
 // A custom protocol may have the name of a bundled one, but not its state.
 export function familyOf(protocol: string, run?: Run): Family {
-  if (run && protocol === 'maelstrom') return programFor(run);
+  if (run && ['maelstrom', 'cluster'].includes(protocol)) return programFor(run);
   return (run?.opened.recording?.custom ? undefined : ownFamilyOf(protocol)) ?? genericFor(run);
 }
 // In the order of their buttons; the first is shown until the reader chooses.

@@ -9,11 +9,12 @@
   const {explorer, library}: {explorer: Explorer; library: Library} = $props();
   const {file, packed, scenario, changes} = $derived(explorer.experiment.plan!);
   const {seed, nodes} = $derived(explorer.focus.run!.opened);
-  const isProgram = $derived(nodes.some(node => node.protocol === 'maelstrom'));
+  const kOptions: Record<string, string> = {maelstrom: ' --bin PROGRAM', cluster: ' --cluster FILE'};
+  const program = $derived(nodes.map(node => kOptions[node.protocol]).find(Boolean) ?? '');
   const inFile = $derived(file && !packed ? library.path(file) : undefined);
 
   const line = () =>
-    (inFile ? command(inFile, seed, changes) : pipedCommand(scenario, seed, changes)) + (isProgram ? ' --bin PROGRAM' : '');
+    (inFile ? command(inFile, seed, changes) : pipedCommand(scenario, seed, changes)) + program;
   const isLocal = location.protocol === 'file:' || ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
 </script>
 
