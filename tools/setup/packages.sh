@@ -2,7 +2,7 @@
 # Finds what ./dev needs and installs what is missing. It never removes or downgrades a package.
 # The caller sets $root and defines say().
 
-deps=${root:?}/build/deps # header-only packages that could not be installed
+deps=${root:?}/build/deps # packages that are unpacked instead of installed
 chart_js=share/javascript/chart.js/chart.min.js
 
 # Runs the preprocessor on standard input, with the prefixes that CMake will search.
@@ -94,10 +94,14 @@ removed_by() {
     sed -nE 's/^Remv ([^ ]+).*/\1/p' | paste -sd' ' -
 }
 
+unpack() {
+  mkdir -p "$deps"
+  (cd "$deps" && apt-get download -qq "$1" 2>/dev/null && dpkg -x "$1"_*.deb . && rm "$1"_*.deb)
+}
+
 unpack_headers() {
   say "$1 conflicts with installed packages: unpacking its headers into ${deps#"$root"/} instead"
-  mkdir -p "$deps"
-  (cd "$deps" && apt-get download -qq "$1" 2>/dev/null && dpkg -x "$1"_*.deb . && rm "$1"_*.deb) && return
+  unpack "$1" && return
   say "downloading $1 failed"
   exit 3
 }
@@ -107,9 +111,7 @@ unpack_chart_js() {
   ! available libjs-chart.js || return 0
   [ -z "${ORDAIN_NO_INSTALL:-}" ] && command -v apt-get >/dev/null || return 1
   say "unpacking libjs-chart.js into ${deps#"$root"/}"
-  mkdir -p "$deps"
-  (cd "$deps" && apt-get download -qq libjs-chart.js 2>/dev/null &&
-    dpkg -x libjs-chart.js_*.deb . && rm libjs-chart.js_*.deb)
+  unpack libjs-chart.js
 }
 
 # need NAME...: installs those that are not available. A name is Debian's, or "boost".
@@ -157,4 +159,45 @@ install_packages() {
   fi
   say "installing with apt-get: ${packages[*]}"
   as_root apt-get install -y --no-remove --no-install-recommends "${packages[@]}"
+}
+
+# unpack_server PROGRAM PACKAGE...: puts a server on PATH. Installing its packages would start it as
+# a system service, so they are unpacked, and only the libraries that they lack are installed.
+unpack_server() {
+  local program=$1 package libraries
+  shift
+  ! available "$program" || return 0
+  export PATH=$PATH:$deps/usr/bin:$deps/usr/sbin
+  ! available "$program" || return 0
+  if [ -z "${ORDAIN_NO_INSTALL:-}" ] && command -v apt-get >/dev/null; then
+    [ -n "$(candidate "$1")" ] || as_root apt-get update
+    package=$(package_of "$1") || true
+  fi
+  if [ -z "${package:-}" ]; then
+    say "this example needs $program on PATH; Debian has it in the package $1"
+    exit 2
+  fi
+  libraries=$({ LC_ALL=C apt-get install --simulate --no-install-recommends "$@" 2>/dev/null || true; } |
+    sed -nE 's/^Inst (lib[^ ]+).*/\1/p')
+  # shellcheck disable=SC2086
+  install_packages $libraries
+  say "unpacking $* into ${deps#"$root"/}"
+  for package in "$@"; do
+    unpack "$package" || { say "downloading $package failed; try apt-get update" && exit 3; }
+  done
+}
+
+# need_example FILE: provides the programs of a shipped cluster file, and ignores any other file.
+need_example() {
+  case $(readlink -f -- "$1") in
+    "$root"/tools/examples/asio/*)
+      [ ! -d "$deps/usr/include" ] ||
+        export CPLUS_INCLUDE_PATH=$deps/usr/include${CPLUS_INCLUDE_PATH:+:$CPLUS_INCLUDE_PATH}
+      ;;
+    "$root"/tools/examples/etcd/*) unpack_server etcd etcd-server ;;
+    "$root"/tools/examples/nats/*) unpack_server nats-server nats-server ;;
+    "$root"/tools/examples/redis/*) unpack_server redis-server redis-server redis-tools ;;
+    *) return 0 ;;
+  esac
+  CXX='' PATH=/usr/sbin:/usr/bin:/sbin:/bin need python3 # the clients run with the system's Python
 }
