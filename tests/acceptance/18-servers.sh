@@ -1,0 +1,15 @@
+#!/usr/bin/env bash
+# Real servers: etcd is deterministic, correct and fast, and known bugs are found and shrunk.
+# shellcheck source=tests/acceptance/lines.sh
+. "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
+
+servers() { tests/servers/check.py "$ordain" "$1" --share "$part"; }
+
+line 'etcd with partitions, kills and power losses: 10 repeats have one digest' servers etcd_repeats
+line 'etcd passes 50 seeds' servers etcd_passes
+line 'etcd runs at least 5 times faster than real time' servers etcd_speed
+line 'a stale etcd read is found in 20 seeds, and shrinks to 2 faults' servers etcd_stale_read
+line 'a lost Redis write is found in 20 seeds, and shrinks to 2 faults' servers redis_lost_write
+line 'Redis loses nothing without faults' servers redis_without_faults
+line "the Asio example's bug is found in 20 seeds, and shrinks to 2 faults" servers asio_bug
+line 'the fixed Asio example passes 50 seeds' servers asio_fixed

@@ -1,0 +1,118 @@
+#!/usr/bin/env python3
+"""Runs the shipped cluster files: correct servers pass, and known bugs are found and shrunk."""
+import argparse
+import json
+import os
+import resource
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+MOST_SEEDS = 20
+MOST_FAULTS = 2
+LEAST_SPEED = 5
+options = argparse.Namespace()
+scratch = tempfile.TemporaryDirectory(prefix="ordain-servers-")
+
+
+def example(name, variable=None):
+    """Provides an example's programs as ./dev does, and returns the flags that select it."""
+    file = ROOT / f"tools/examples/{name}/cluster.json"
+    script = ('set -eu; root=$0; say() { echo "$*" >&2; }; . "$root/tools/setup/packages.sh"; '
+              'need_example "$1" >&2; env -0')
+    variables = subprocess.check_output(["bash", "-c", script, ROOT, file], text=True)
+    os.environ.update(pair.split("=", 1) for pair in variables.split("\0")[:-1])
+    return ["--cluster", str(file), *(["--var", variable] if variable else [])]
+
+
+def ordain(flags, cluster, statuses=(0,)):
+    """Returns the exit status, which must be one of `statuses`, and the JSON report."""
+    words = [str(options.program), *flags.split(), *cluster, "--format", "json"]
+    done = subprocess.run(words, cwd=scratch.name, capture_output=True, text=True, check=False)
+    if done.returncode not in statuses:
+        sys.exit(f"{' '.join(words)}: status {done.returncode}\n{done.stdout}\n{done.stderr}")
+    return done.returncode, json.loads(done.stdout)
+
+
+def share(count):
+    return max(1, count // options.share)
+
+
+def passes(cluster, seeds, flags=""):
+    ordain(f"test --no-store --no-shrink --runs {seeds} {flags}", cluster)
+    print(f"{seeds} seeds pass")
+
+
+def first_failure(cluster):
+    for seed in range(1, MOST_SEEDS + 1):
+        status, report = ordain(f"test --no-store --no-shrink --seed {seed}", cluster, (0, 1))
+        if status == 1:
+            violation = report["violations"][0]
+            assert violation["property"] == "consistent", violation
+            print(f"seed {seed} fails: {violation['message']}")
+            return seed
+    sys.exit(f"{MOST_SEEDS} seeds pass")
+
+
+def finds_and_shrinks(cluster):
+    _, report = ordain(f"test --seed {first_failure(cluster)} --shrink-time 1h", cluster, (1,))
+    print("before:", report["original"], "\nafter: ", report["shrunk"])
+    assert report["shrunk"]["faults"] <= MOST_FAULTS
+    ordain(f"replay {report['repro']} --verify", cluster)
+
+
+def etcd_repeats():
+    cluster = example("etcd")
+    digests = [ordain("test --no-store --seed 1", cluster)[1]["digest"]
+               for _ in range(max(2, share(10)))]
+    print(f"{digests.count(digests[0])} of {len(digests)} runs have the digest {digests[0]}")
+    assert len(set(digests)) == 1, digests
+
+
+def cpu_seconds():
+    used = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return used.ru_utime + used.ru_stime
+
+
+def etcd_speed():
+    """The benchmark. CPU time is that of the whole command, with the servers and the clients."""
+    cluster, runs = example("etcd"), share(5)
+    before = cpu_seconds()
+    virtual = sum(ordain(f"test --no-store --seed {seed + 1}", cluster)[1]["time"] / 1e9
+                  for seed in range(runs))
+    used = cpu_seconds() - before
+    print(f"{virtual:.0f} virtual s in {used:.1f} CPU s: {virtual / used:.1f} times real time; "
+          f"required: {LEAST_SPEED}")
+    assert virtual / used >= LEAST_SPEED
+
+
+def ci():
+    first_failure(example("asio"))
+    passes(example("asio", "version=fixed"), 5)
+    _, report = ordain("test --no-store --seed 1 --time-limit 8 --nemesis-interval 2 --verify",
+                       example("etcd"))
+    print("etcd passes, and a second run is identical:", report["statistics"]["operations"])
+    assert report["statistics"]["operations"]["ok"] > 10
+
+
+PARTS = {
+    "ci": ci,
+    "etcd_repeats": etcd_repeats,
+    "etcd_passes": lambda: passes(example("etcd"), share(50)),
+    "etcd_speed": etcd_speed,
+    "etcd_stale_read": lambda: finds_and_shrinks(example("etcd", "reads=serializable")),
+    "redis_lost_write": lambda: finds_and_shrinks(example("redis")),
+    "redis_without_faults": lambda: passes(example("redis"), share(5), "--nemesis none"),
+    "asio_bug": lambda: finds_and_shrinks(example("asio")),
+    "asio_fixed": lambda: passes(example("asio", "version=fixed"), share(50)),
+}
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program", type=lambda path: Path(path).resolve(), help="ordain")
+    parser.add_argument("part", choices=PARTS)
+    parser.add_argument("--share", type=int, default=1, help="divides the numbers of runs")
+    parser.parse_args(namespace=options)
+    PARTS[options.part]()
