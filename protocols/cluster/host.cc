@@ -60,12 +60,13 @@ std::vector<std::string> Host::log(const ProgramOutput& output, Stdout use, Ctx&
     if (refused_.size() == kRefusalsKept) refused_.erase(refused_.begin());
     refused_.push_back(call + " (at " + format_seconds(ctx.monotonic().ns) + ")");
   }
+  // Within a piece, the order of the two streams is unknown. Errors usually come last.
   std::string text;
   size_t taken = 0;
   for (const ProgramOutput::Piece& piece : output.pieces) {
     if (use == Stdout::kept || piece.text.empty()) continue;
     const size_t end = std::clamp(piece.log_end, taken, output.log.size());
-    text.append(output.log, taken, end - taken).append(piece.text);
+    text.append(piece.text).append(output.log, taken, end - taken);
     taken = end;
   }
   std::vector<std::string> lines =

@@ -36,6 +36,7 @@ class ClusterSteps {
 
   NumberedSteps finish(uint64_t last_event, const Names& names, std::vector<TraceEvent>* events) {
     for (TraceEvent& event : recent_.before(last_event)) shown_.emplace(event.number, event);
+    constexpr size_t kLastHighlighted = 4;
     NumberedSteps out;
     out.count = numbered_.size();
     uint64_t previous = 0;
@@ -46,7 +47,7 @@ class ClusterSteps {
       step.numbered = step.number > 0 && *std::prev(after) == number;
       step.follows_gap =
           step.number - std::exchange(previous, step.number) > (step.numbered ? 1 : 0);
-      step.highlighted = is_fault(event) || event.kind == EventKind::operation;
+      step.highlighted = is_fault(event) || shown_.size() - out.steps.size() < kLastHighlighted;
       step.kind = event.kind;
       step.event = number;
       step.time = event.time;

@@ -33,7 +33,10 @@ std::vector<TraceEvent> RecentActivity::before(uint64_t event) const {
 }
 
 bool is_remark(const TraceEvent& event) {
-  return event.kind == EventKind::log && event.payload.as<LogLine>().text.starts_with("ordain: ");
+  if (event.kind != EventKind::log) return false;
+  const std::string& line = event.payload.as<LogLine>().text;
+  return line.starts_with("ordain: refused") || line.starts_with("ordain: bit rot") ||
+         line.starts_with("ordain: the power loss dropped");
 }
 
 }  // namespace ordain

@@ -55,7 +55,9 @@ std::vector<std::string> RoutineSummary::parts() const {
   std::vector<std::string> out;
   if (ok_ > 0) out.push_back(count(ok_, "operation") + " ok");
   for (const auto& [function, times] : failed_) {
-    out.push_back(count(times, std::string(function) + " operation") + " failed");
+    const bool is_named = function != enum_name(Function::call);
+    out.push_back(count(times, (is_named ? std::string(function) + " " : "") + "operation") +
+                  " failed");
   }
   if (unsent_ > 0) out.push_back(count(unsent_, "operation") + " failed (never sent)");
   if (indeterminate_ > 0) out.push_back(count(indeterminate_, "operation") + " indeterminate");
