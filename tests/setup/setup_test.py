@@ -152,6 +152,10 @@ class Families(unittest.TestCase):
         for words in (["test", "--help"], ["replay", "x.json", "--bin", "/bin/sh"]):
             self.assertEqual(self.families(*words), "maelstrom")
 
+    def test_a_cluster_adds_its_family(self):
+        for words in (["test", "--cluster", "c.json"], ["replay", "x.json", "--cluster=c.json"]):
+            self.assertEqual(self.families(*words), "maelstrom cluster")
+
     def test_labs_add_the_grader(self):
         for words in (["lab", "list"], ["grade", "lab.json", "--bin", "node"]):
             self.assertEqual(self.families(*words), "maelstrom labs")

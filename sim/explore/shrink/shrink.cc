@@ -143,12 +143,15 @@ Value shrunk_repro(const Scenario& failing, const shrinking::Search& search,
   const Value from = origin != nullptr
                          ? *origin
                          : Value::string(failing.name + ", seed " + std::to_string(failing.seed));
-  tree.set("about",
-           Value::string(
-               outcome.violation.reason + ". Shrunk from " + from.text + "." +
-               (outcome.by_steps
-                    ? " The overrides put each step in its place; what is 3600s late never happens."
-                    : "")));
+  const std::string& reason = outcome.violation.reason;
+  tree.set(
+      "about",
+      Value::string(
+          (has_real_servers(failing.nodes) ? outcome.violation.property + " is violated" : reason) +
+          ". Shrunk from " + from.text + "." +
+          (outcome.by_steps
+               ? " The overrides put each step in its place; what is 3600s late never happens."
+               : "")));
   const Scenario shrunk = read_scenario(tree, failing.source, registry);
   Value out = make_repro(shrunk, search.replay({}), outcome.violation.fingerprint);
   Value& repro = *out.find("repro");
