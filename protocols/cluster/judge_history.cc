@@ -83,6 +83,14 @@ void report_anomaly(const std::vector<OpRecord>& history, const Judgement& judge
   report.violated(kConsistent, reason, at.event, at.time, at.client, anomaly.name);
 }
 
+// With final reads, a set or counter is Jepsen's workload, whose other reads may be stale.
+std::string property_for(const HistoryCheck& how, const std::vector<OpRecord>& history) {
+  const auto is_final = [](const OpRecord& record) { return call_of(record).is_final; };
+  const bool is_workload = how.property.empty() && (how.model == "set" || how.model == "counter") &&
+                           std::any_of(history.begin(), history.end(), is_final);
+  return is_workload ? "workload" : how.property;
+}
+
 void report_refusal(const std::vector<OpRecord>& history, const Problem& problem, Report& report) {
   const std::string reason =
       Problem{"", problem.message, problem.allowed, problem.suggestion}.text();
@@ -111,7 +119,7 @@ void judge_history(const std::vector<OpRecord>& history, const HistoryCheck& how
   TextSink sink(request.text);
   export_history_edn(history, Groups(servers), sink);
   request.model = how.model;
-  request.property = how.property;
+  request.property = property_for(how, history);
   request.initial = how.initial;
   request.reading.order = check::Reading::Order::File;
   request.reading.keys = has_keys ? check::Reading::Keys::Pairs : check::Reading::Keys::None;

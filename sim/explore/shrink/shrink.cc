@@ -253,6 +253,7 @@ ShrinkOutcome shrink_real_servers(const Scenario& failing, const Registry& regis
   out.in_budget = best.in_budget;
   shrinking::Search last(judge, std::move(best.tree), std::move(best.trial), options);
   describe_best(failing, registry, last, out);
+  out.shrunk.steps = out.steps.count;
   return out;
 }
 

@@ -15,6 +15,12 @@ Duration time_at(const Value& object, const char* key) {
   return duration_of(object.find(key)).value_or(Duration{});
 }
 
+// Clients may wait for their time limit before the final reads, so it moves too.
+Value healing_at(Value tree, Duration time) {
+  tree.set("duration", duration_value(time));
+  return with_member(std::move(tree), "config", "faults_end", duration_value(time));
+}
+
 class ClusterShrinker {
  public:
   ClusterShrinker(const Judge& judge, ShrunkCluster start, const ShrinkOptions& options)
@@ -117,9 +123,10 @@ class ClusterShrinker {
       if (time_at(fault, "at") < shift) return;  // it waits for a fact
       fault.set("at", duration_value(time_at(fault, "at") - shift));
     }
+    const Duration duration = time_at(best_.tree, "duration") - shift;
     Value tree = with_faults(best_.tree, std::move(faults));
-    tree.set("duration", duration_value(time_at(tree, "duration") - shift));
-    attempt("earlier", std::move(tree));
+    tree.set("duration", duration_value(duration));
+    attempt("earlier", best_.trial.in_liveness ? healing_at(tree, duration) : tree);
   }
 
   // For a violation that only the final reads show.
@@ -131,9 +138,7 @@ class ClusterShrinker {
       end = std::max(end, time_at(fault, "at") + time_at(fault, "for"));
     }
     if (end + seconds(1) >= duration) return;
-    Value tree = best_.tree;
-    tree.set("duration", duration_value(Duration{end.ns / ms * ms + ms}));
-    attempt("truncate", std::move(tree));
+    attempt("truncate", healing_at(best_.tree, Duration{end.ns / ms * ms + ms}));
   }
 
   const Judge& judge_;

@@ -1,8 +1,9 @@
 """Writes to db1 and reads from db2 in turn. Usage: client.py HABIT"""
 import os
 import select
-import socket
 import sys
+
+import wire
 
 habit = sys.argv[1]
 number = int(os.environ["ORDAIN_CLIENT"])
@@ -10,17 +11,14 @@ print(*(os.environ["ORDAIN_" + name] for name in ("CLIENT", "CLIENTS", "TIME_LIM
       file=sys.stderr)
 if habit == "buffered":
     sys.stdout = open(1, "w", closefd=False)
-elif habit not in ("good", "deaf", "lost"):
-    print(habit)
 
 
 def operation(f, value, host):
     print('{"type": "invoke", "f": "%s", "key": "x", "value": %s}' % (f, value))
     try:
-        with socket.create_connection((host, 1 if habit == "lost" else 7000), 0.5) as server:
-            server.sendall(b"read" if f == "read" else b"write %d" % value)
-            if reply := server.recv(100):
-                return print('{"type": "ok", "value": %s}' % reply.decode())
+        request = b"read" if f == "read" else b"write %d" % value
+        if reply := wire.ask(host, request, 0.5, 1 if habit == "lost" else 7000):
+            return print('{"type": "ok", "value": %s}' % reply.decode())
         print('{"type": "info", "error": "closed"}')
     except OSError as error:
         print('{"type": "info", "error": "%s"}' % type(error).__name__)

@@ -4,22 +4,17 @@ Each connection has one request, `read`, `write N` or `copy N`. The bugs: `stale
 `no_fsync` does not sync, `exit` fails at once, and `loopback` listens on the wrong address.
 """
 import os
-import socket
 import sys
+
+import wire
 
 bug, peers = sys.argv[1], sys.argv[2:]
 
 
-def ask(host, request):
-    with socket.create_connection((host, 7000), timeout=0.2) as peer:
-        peer.sendall(request)
-        return peer.recv(100)
-
-
 def answer(request):
     if request == b"read":
-        if bug != "stale" and socket.gethostname() != "db1":
-            return ask("db1", request)
+        if bug != "stale" and os.uname().nodename != "db1":
+            return wire.ask("db1", request, 0.2)
         return os.pread(store, 8, 0).strip() or b"null"
     verb, value = request.split()
     os.pwrite(store, value.ljust(8), 0)
@@ -27,7 +22,7 @@ def answer(request):
         os.fsync(store)
     for peer in peers if verb == b"write" else []:
         try:
-            ask(peer, b"copy " + value)
+            wire.ask(peer, b"copy " + value, 0.2)
         except OSError:
             print("cannot reach", peer)
     return value
@@ -38,12 +33,12 @@ if bug == "exit":
     sys.exit("FatalError: no disk")
 store = os.open("value", os.O_RDWR | os.O_CREAT)
 os.sync()
-listener = socket.create_server(("127.0.0.1" if bug == "loopback" else "", 7000))
+listener = wire.listen("127.0.0.1" if bug == "loopback" else "")
 print("started serving")
 while True:
-    with listener.accept()[0] as connection:
-        try:
-            connection.settimeout(0.2)
-            connection.sendall(answer(connection.recv(100)))
-        except (OSError, ValueError):
-            pass
+    connection = wire.accept(listener)
+    try:
+        connection.sendall(answer(connection.recv(100)))
+    except (OSError, ValueError):
+        pass
+    connection.close()

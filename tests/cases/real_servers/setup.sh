@@ -14,6 +14,11 @@ db = c["servers"]["db"]
 exec(sys.argv[1])
 json.dump(c, open("edited.json", "w"), indent=1)' "$1"
 }
+# Like `edited`, with a server that does nothing and a client that slowly prints the file `lines`.
+scripted() {
+  edited "c['servers']['db'] = {'command': ['sleep', '1000']}; c['check'] = {$*}
+c['clients']['command'] = ['bash', '-c', 'while read -r l; do echo \"\$l\"; read -t 0.03 <&3 || :; done 3<&0 <{{dir}}/lines']"
+}
 # Runs a printed command.
 pasted() { eval "exits $1 \"\$ORDAIN\" ${2#ordain }"; }
 says() { cat stdout stderr | tr -s ' \n' ' ' | grep -E -- "$1" >/dev/null || fail "no /$1/ in the output"; }
