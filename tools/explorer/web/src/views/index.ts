@@ -28,7 +28,7 @@ const kAlways: TimeView[] = [{
 export const ownFamilyOf = (protocol: string) => kFamilies.find(f => f.protocols.includes(protocol));
 // A custom protocol may have the name of a bundled one, but not its state.
 export function familyOf(protocol: string, run?: Run): Family {
-  if (run && protocol === 'maelstrom') return programFor(run);
+  if (run && ['maelstrom', 'cluster'].includes(protocol)) return programFor(run);
   if (run && isRaftLibrary(run)) return raftLibraryFor(run);
   return (run?.opened.recording?.custom ? undefined : ownFamilyOf(protocol)) ?? genericFor(run);
 }
