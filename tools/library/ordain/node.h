@@ -33,6 +33,8 @@
 //       Required with a Timer.
 //   void on_liveness_phase(Ctx&)
 //       Optional, for test clients. Runs on each healthy node when the faults have ended.
+//   void on_kill(Ctx&)
+//       Optional. Runs after the fault `kill`. The node then gets messages, but no timers.
 //
 // Handlers are public. The compiler warns about one that is never called, such as one with a wrong
 // signature. ORDAIN_STRICT_WARNINGS lets -Werror apply to these warnings, and ORDAIN_NO_WARNINGS
