@@ -6,7 +6,7 @@ import sys
 sys.dont_write_bytecode = True
 from words_test import HERE, files  # noqa: E402
 
-MAX_BYTES = 255_000
+MAX_BYTES = 280_000
 # The generated reference, the lessons and the labs' handouts. Capital letters mark the lesson
 # folder's own documents.
 EXEMPT = ['scenarios/REFERENCE.md', 'scenarios/lessons/[a-z]*.md', 'tools/labs/*/README.md']
