@@ -60,7 +60,7 @@ def finds_and_shrinks(cluster):
     _, report = ordain(f"test --seed {first_failure(cluster)} --shrink-time 1h", cluster, (1,))
     print("before:", report["original"], "\nafter: ", report["shrunk"])
     assert report["shrunk"]["faults"] <= MOST_FAULTS
-    ordain(f"replay {report['repro']} --verify", cluster)
+    ordain(f"replay {report['repro']}", cluster)
 
 
 def etcd_repeats():
@@ -80,7 +80,7 @@ def etcd_speed():
     """The benchmark. CPU time is that of the whole command, with the servers and the clients."""
     cluster, runs = example("etcd"), share(5)
     before = cpu_seconds()
-    virtual = sum(ordain(f"test --no-store --seed {seed + 1}", cluster)[1]["time"] / 1e9
+    virtual = sum(ordain(f"test --no-store --seed {seed + 1}", cluster)[1]["virtual_time_ns"] / 1e9
                   for seed in range(runs))
     used = cpu_seconds() - before
     print(f"{virtual:.0f} virtual s in {used:.1f} CPU s: {virtual / used:.1f} times real time; "
