@@ -63,7 +63,18 @@ std::string readable_explanation(std::string_view text) {
   return join(lines, "\n");
 }
 
-// The checker's positions are indices into `history`.
+// Returns the index of the record that completes an invocation, or its own if none does.
+size_t completion_of(const std::vector<OpRecord>& history, size_t invoke) {
+  for (size_t i = invoke + 1; i < history.size(); ++i) {
+    if (history[i].client == history[invoke].client &&
+        history[i].op.number == history[invoke].op.number) {
+      return i;
+    }
+  }
+  return invoke;
+}
+
+// The checker has read one line for each record. Its positions skip indeterminate completions.
 void report_anomaly(const std::vector<OpRecord>& history, const Judgement& judged, Report& report) {
   const Anomaly& anomaly = judged.anomalies.front();
   const std::vector<check::Operation>& operations = judged.history.operations;
@@ -72,11 +83,12 @@ void report_anomaly(const std::vector<OpRecord>& history, const Judgement& judge
   for (const uint32_t index : anomaly.cycle) {
     if (index >= operations.size()) continue;
     const check::Operation& op = operations[index];
-    const size_t end = op.complete < history.size() ? op.complete : op.invoke;
+    if (op.line == 0 || op.line > history.size()) continue;
+    const size_t begin = op.line - 1, end = completion_of(history, begin);
     last = std::max(last.value_or(0), end);
-    if (anomaly.cycle.size() > kMostTimedOperations || end == op.invoke) continue;
-    reason += '\n' + judged.history.client(op.process) + "'s " + call_of(history[op.invoke]).text +
-              " ran from " + format_seconds(history[op.invoke].time.ns) + " to " +
+    if (anomaly.cycle.size() > kMostTimedOperations || end == begin) continue;
+    reason += '\n' + judged.history.client(op.process) + "'s " + call_of(history[begin]).text +
+              " ran from " + format_seconds(history[begin].time.ns) + " to " +
               format_seconds(history[end].time.ns);
   }
   const OpRecord& at = history[last.value_or(history.size() - 1)];
