@@ -43,6 +43,16 @@ Outcome read_clock(Call& call) {
   return call.answer(0);
 }
 
+// Very short sleeps in a row end later and later, as yields do. Go's monitor thread makes one every
+// 20 microseconds while any other thread is busy, and each of them would be a step.
+constexpr int64_t kLongestPollingSleep = kMillisecond / 20;
+
+Outcome sleep_as_poll(Call& call, const Deadline& requested) {
+  call.nap();
+  const Deadline nap = call.thread.wait.deadline;
+  return call.park({.what = Wait::For::time, .deadline = nap.at > requested.at ? nap : requested});
+}
+
 Outcome sleep_until_due(Call& call, size_t request_argument, bool absolute) {
   const MachineClock& clock = call.machine.clock;
   if (call.has_timed_out()) return call.answer(0);
@@ -59,6 +69,9 @@ Outcome sleep_until_due(Call& call, size_t request_argument, bool absolute) {
     call.answer(0);
     return call.park(
         {.deadline = count_idle_call(call.machine, call.thread).value_or(Deadline{end.at})});
+  }
+  if (call.machine.network && !absolute && time <= kLongestPollingSleep) {
+    return sleep_as_poll(call, end);
   }
   call.thread.idle_calls = 0;
   return call.park({.what = Wait::For::time, .deadline = end});
