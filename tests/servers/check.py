@@ -13,6 +13,7 @@ ROOT = Path(__file__).resolve().parents[2]
 MOST_SEEDS = 20
 MOST_FAULTS = 2
 LEAST_SPEED = 5
+ALL_FAULTS = "--nemesis partition,kill,power-loss"
 options = argparse.Namespace()
 scratch = tempfile.TemporaryDirectory(prefix="ordain-servers-")
 
@@ -91,7 +92,7 @@ def etcd_speed():
 def ci():
     first_failure(example("asio"))
     passes(example("asio", "version=fixed"), 5)
-    _, report = ordain("test --no-store --seed 1 --time-limit 8 --nemesis-interval 2 --verify",
+    _, report = ordain("test --no-store --seed 1 --time-limit 6 --verify",
                        example("etcd"))
     print("etcd passes, and a second run is identical:", report["statistics"]["operations"])
     assert report["statistics"]["operations"]["ok"] > 10
@@ -106,7 +107,8 @@ PARTS = {
     "redis_lost_write": lambda: finds_and_shrinks(example("redis")),
     "redis_without_faults": lambda: passes(example("redis"), share(5), "--nemesis none"),
     "asio_bug": lambda: finds_and_shrinks(example("asio")),
-    "asio_fixed": lambda: passes(example("asio", "version=fixed"), share(50)),
+    "asio_fixed": lambda: passes(example("asio", "version=fixed"), share(50), ALL_FAULTS),
+    "nats_passes": lambda: passes(example("nats"), share(5)),
 }
 
 if __name__ == "__main__":

@@ -6,6 +6,7 @@ import itertools
 import json
 import os
 import random
+import select
 import socket
 import sys
 import time
@@ -69,7 +70,8 @@ def main() -> None:
         report("invoke", f="add", value=number)
         outcome, result = perform(f"SADD numbers {number}")
         report(outcome, error=None if outcome == "ok" else result)
-        time.sleep(random.uniform(0, 1))
+        if select.select([sys.stdin], [], [], random.uniform(0, 1))[0]:
+            break  # a shrunk run ends early
 
     sys.stdin.readline()  # "final"
     report("invoke", f="read", final=True)
