@@ -52,7 +52,7 @@ def first_failure(cluster):
         if status == 1:
             violation = report["violations"][0]
             assert violation["property"] == "consistent", violation
-            print(f"seed {seed} fails: {violation['message']}")
+            print(f"seed {seed} fails: {violation['reason'].splitlines()[0][-200:]}")
             return seed
     sys.exit(f"{MOST_SEEDS} seeds pass")
 
