@@ -63,18 +63,16 @@ std::string readable_explanation(std::string_view text) {
   return join(lines, "\n");
 }
 
-// Returns the index of the record that completes an invocation, or its own if none does.
-size_t completion_of(const std::vector<OpRecord>& history, size_t invoke) {
-  for (size_t i = invoke + 1; i < history.size(); ++i) {
-    if (history[i].client == history[invoke].client &&
-        history[i].op.number == history[invoke].op.number) {
-      return i;
-    }
+// Returns the index of the invocation's completion, or its own if there is none.
+size_t completion_of(const std::vector<OpRecord>& history, size_t invocation) {
+  const OpRecord& first = history[invocation];
+  for (size_t i = invocation + 1; i < history.size(); ++i) {
+    if (history[i].client == first.client && history[i].op.number == first.op.number) return i;
   }
-  return invoke;
+  return invocation;
 }
 
-// The checker has read one line for each record. Its positions skip indeterminate completions.
+// Each record is one line of the checker's text. Its positions leave some lines out.
 void report_anomaly(const std::vector<OpRecord>& history, const Judgement& judged, Report& report) {
   const Anomaly& anomaly = judged.anomalies.front();
   const std::vector<check::Operation>& operations = judged.history.operations;
