@@ -24,7 +24,7 @@ apt-get() {
   elif [[ $* == *"$CONFLICTS"* ]]; then echo 'Remv libcgal-dev [5.5]'
   elif [[ $* == *redis* ]]; then printf 'Inst %s (1)\n' liblzf1 redis-tools redis-server; fi
 }
-if [[ $1 == *.json ]]; then
+if [[ $1 == */* ]]; then
   mkdir -p "$(dirname "$1")"
   available() { [ "$1" = python3 ]; }
   need_example "$1"
@@ -95,8 +95,8 @@ class Packages(unittest.TestCase):
             "dpkg -x redis-server_1.deb .", "dpkg -x redis-tools_1.deb ."])
 
     def test_names_a_server_that_it_may_not_unpack(self):
-        status, message, log = self.need(["tools/examples/etcd/cluster.json"],
-                                         {"etcd-server": "3.4"}, ORDAIN_NO_INSTALL="1")
+        status, message, log = self.need(["tools/examples/etcd"], {"etcd-server": "3.4"},
+                                         ORDAIN_NO_INSTALL="1")
         self.assertEqual((status, log), (2, ""))
         self.assertIn("etcd-server", message)
 

@@ -189,7 +189,7 @@ unpack_server() {
 
 # need_example FILE: provides the programs of a shipped cluster file, and ignores any other file.
 need_example() {
-  case $(readlink -f -- "$1") in
+  case $(readlink -f -- "$1")/ in # --cluster also takes the folder
     "$root"/tools/examples/asio/*)
       [ ! -d "$deps/usr/include" ] ||
         export CPLUS_INCLUDE_PATH=$deps/usr/include${CPLUS_INCLUDE_PATH:+:$CPLUS_INCLUDE_PATH}
