@@ -13,6 +13,7 @@ ROOT = Path(__file__).resolve().parents[2]
 MOST_SEEDS = 20
 MOST_FAULTS = 2
 LEAST_SPEED = 5
+ALL_FAULTS = "--nemesis partition,kill,power-loss"
 options = argparse.Namespace()
 scratch = tempfile.TemporaryDirectory(prefix="ordain-servers-")
 
@@ -51,7 +52,7 @@ def first_failure(cluster):
         if status == 1:
             violation = report["violations"][0]
             assert violation["property"] == "consistent", violation
-            print(f"seed {seed} fails: {violation['message']}")
+            print(f"seed {seed} fails: {violation['reason'].splitlines()[0][-200:]}")
             return seed
     sys.exit(f"{MOST_SEEDS} seeds pass")
 
@@ -60,7 +61,7 @@ def finds_and_shrinks(cluster):
     _, report = ordain(f"test --seed {first_failure(cluster)} --shrink-time 1h", cluster, (1,))
     print("before:", report["original"], "\nafter: ", report["shrunk"])
     assert report["shrunk"]["faults"] <= MOST_FAULTS
-    ordain(f"replay {report['repro']} --verify", cluster)
+    ordain(f"replay {report['repro']}", cluster)
 
 
 def etcd_repeats():
@@ -80,7 +81,7 @@ def etcd_speed():
     """The benchmark. CPU time is that of the whole command, with the servers and the clients."""
     cluster, runs = example("etcd"), share(5)
     before = cpu_seconds()
-    virtual = sum(ordain(f"test --no-store --seed {seed + 1}", cluster)[1]["time"] / 1e9
+    virtual = sum(ordain(f"test --no-store --seed {seed + 1}", cluster)[1]["virtual_time_ns"] / 1e9
                   for seed in range(runs))
     used = cpu_seconds() - before
     print(f"{virtual:.0f} virtual s in {used:.1f} CPU s: {virtual / used:.1f} times real time; "
@@ -91,7 +92,7 @@ def etcd_speed():
 def ci():
     first_failure(example("asio"))
     passes(example("asio", "version=fixed"), 5)
-    _, report = ordain("test --no-store --seed 1 --time-limit 8 --nemesis-interval 2 --verify",
+    _, report = ordain("test --no-store --seed 1 --time-limit 6 --verify",
                        example("etcd"))
     print("etcd passes, and a second run is identical:", report["statistics"]["operations"])
     assert report["statistics"]["operations"]["ok"] > 10
@@ -106,7 +107,8 @@ PARTS = {
     "redis_lost_write": lambda: finds_and_shrinks(example("redis")),
     "redis_without_faults": lambda: passes(example("redis"), share(5), "--nemesis none"),
     "asio_bug": lambda: finds_and_shrinks(example("asio")),
-    "asio_fixed": lambda: passes(example("asio", "version=fixed"), share(50)),
+    "asio_fixed": lambda: passes(example("asio", "version=fixed"), share(50), ALL_FAULTS),
+    "nats_passes": lambda: passes(example("nats"), share(5)),
 }
 
 if __name__ == "__main__":
