@@ -6,6 +6,7 @@
 #include "sim/explore/shrink/shrink.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/drive.h"
+#include "tools/api/saved_violation.h"
 
 namespace ordain::api {
 namespace {
@@ -18,14 +19,34 @@ bool has_programs(const RunSpec& spec) {
                      [](const GroupSpec& group) { return group.build_cold != nullptr; });
 }
 
-NumberedSteps steps_to_first_violation(const PreparedRun& failing, FactPhrases phrases,
-                                       const Control& control) {
+// The violation to explain: the saved one, or else the first.
+struct WhySubject {
+  Violation violation;
+  bool is_saved = false;
+  std::string remark;  // a sentence that names it, if the reader may expect another
+};
+
+WhySubject subject_of_why(const PreparedRun& failing, const Control& control) {
   DriveOptions driving;
   driving.stop = control.stop;
   const RunResult result = drive(failing.spec, failing.scenario.seed, driving);
   SIM_ASSERT(!result.violations.empty());
+  const Violation* saved = saved_violation(failing.scenario, result);
+  WhySubject out{saved != nullptr ? *saved : result.violations.front(), saved != nullptr, ""};
+  const std::string lead = "This answer is about " + out.violation.property;
+  const Value* property = failing.scenario.tree.at_pointer("/repro/property");
+  if (property != nullptr && property->text != out.violation.property) {
+    out.remark = lead + ", not the saved violation of " + property->text + ". ";
+  } else if (result.violations.size() > 1) {
+    out.remark = lead + ". ";
+  }
+  return out;
+}
+
+NumberedSteps steps_to_violation(const PreparedRun& failing, const Violation& violation,
+                                 FactPhrases phrases, const Control& control) {
   phrases.shows_messages = phrases.shows_messages || has_programs(failing.spec);
-  return record_steps(failing.spec, failing.scenario.seed, result.violations.front(),
+  return record_steps(failing.spec, failing.scenario.seed, violation,
                       {std::move(phrases), nullptr, control.stop});
 }
 
@@ -43,9 +64,9 @@ ToldWhy search_counterfactual(const PreparedRun& failing, const NumberedSteps& s
 }
 
 ShrinkOutcome shrink_for_why(const Registry& registry, const PreparedRun& failing,
-                             const Control& control) {
+                             const WhySubject& subject, const Control& control) {
   Scenario scenario = failing.scenario;
-  scenario.tree.erase("repro");  // the first violation counts, even if another one was saved
+  if (!subject.is_saved) scenario.tree.erase("repro");
   ordain::ShrinkOptions limits;  // the default budget, which is small for programs
   limits.time = kWhyTime;
   limits.stop = control.stop;
@@ -66,11 +87,12 @@ NumberedSteps counterexample(const Registry& registry, const PreparedRun& failin
 }
 
 ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Control& control) {
-  NumberedSteps steps =
-      steps_to_first_violation(failing, fact_phrases(failing.scenario, registry), control);
+  const WhySubject subject = subject_of_why(failing, control);
+  NumberedSteps steps = steps_to_violation(failing, subject.violation,
+                                           fact_phrases(failing.scenario, registry), control);
   StepsOrigin origin = StepsOrigin::already_shrunk;
   if (!is_shrunk(failing.scenario) || steps.count - steps.after_healing > kShortRepro) {
-    ShrinkOutcome outcome = shrink_for_why(registry, failing, control);
+    ShrinkOutcome outcome = shrink_for_why(registry, failing, subject, control);
     origin = outcome.recurs ? StepsOrigin::shrunk : StepsOrigin::not_shrunk;
     if (outcome.recurs) steps = std::move(outcome.steps);
   }
@@ -78,13 +100,16 @@ ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Cont
   ToldWhy out =
       search_counterfactual(failing, origin == StepsOrigin::not_shrunk ? none : steps, control);
   out.conclude(std::move(steps), origin);
+  out.cause.insert(0, subject.remark);
   return out;
 }
 
 ToldWhy explain(const PreparedRun& failing, const Control& control) {
-  NumberedSteps steps = steps_to_first_violation(failing, {}, control);
+  const WhySubject subject = subject_of_why(failing, control);
+  NumberedSteps steps = steps_to_violation(failing, subject.violation, {}, control);
   ToldWhy out = search_counterfactual(failing, {}, control);
   out.conclude(std::move(steps), StepsOrigin::not_shrunk);
+  out.cause.insert(0, subject.remark);
   return out;
 }
 

@@ -8,6 +8,7 @@
 #include "sim/scenario/without_mutants.h"
 #include "tools/api/drive.h"
 #include "tools/api/run_steps.h"
+#include "tools/api/saved_violation.h"
 
 namespace ordain::api {
 namespace {
@@ -126,6 +127,7 @@ RunOutcome run(const Registry& registry, const PreparedRun& prepared, const RunO
   if (const Violation* violation = out.violation()) {
     if (options.explain) out.cause = explain(registry, prepared, options.control);
     if (options.number_steps) {
+      if (const Violation* saved = saved_violation(scenario, result)) violation = saved;
       out.steps = counterexample(registry, prepared, *violation, options.control);
     }
   }

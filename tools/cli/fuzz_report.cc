@@ -156,7 +156,8 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
     out += labelled(palette, "size", sizes(saved.original.value_or(failure.first.counts)));
   if (saved.shrunk)
     out += labelled(palette, "shrunk to",
-                    count(saved.shrunk_steps, "step") + ", " + sizes(*saved.shrunk));
+                    count(saved.shrunk_steps, "step") +
+                        (saved.steps.liveness ? " before healing, " : ", ") + sizes(*saved.shrunk));
   if (saved.shrinking_cut_short) {
     out += labelled(palette, "", "shrinking stopped early; `shrink` can continue from the repro");
   }

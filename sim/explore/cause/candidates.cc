@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <tuple>
+#include <utility>
 
 #include "sim/core/vector_clock.h"
 #include "sim/explore/counterexample/late_messages.h"
@@ -19,8 +20,11 @@ Site site(Stream stream, Aspect aspect, uint32_t a, uint32_t b, uint64_t ordinal
 
 class Collector {
  public:
-  Collector(const FailedRun& failed, uint32_t turn)
-      : failed_(failed), turn_(turn), past_(causal_past(failed.events)) {}
+  Collector(const FailedRun& failed, uint32_t turn, Groups groups)
+      : failed_(failed),
+        turn_(turn),
+        groups_(std::move(groups)),
+        past_(causal_past(failed.events)) {}
 
   std::vector<Candidate> collect() {
     for (const FailedRun::Strike& strike : failed_.strikes) {
@@ -55,12 +59,17 @@ class Collector {
   void message(size_t i) {
     const TraceEvent& event = failed_.events[i];
     if (event.kind == EventKind::send) sent_[message_of(event)] = i;
-    if (!journeys_.take(event, failed_.event_steps[i]).is_late() || !past_[i]) return;
+    const MessageJourney journey = journeys_.take(event, failed_.event_steps[i]);
+    if (!journey.is_late() || !past_[i]) return;
     const MessageId id = message_of(event);
     const auto sent = sent_.find(id);
     if (sent == sent_.end()) return;
-    add(CauseKind::message, site(Stream::link, LinkAspect::drop, id.from.value, id.to.value, id.n),
-        1, failed_.event_steps[sent->second], event.number);
+    const bool copy = journey.delivered_in > 0;  // a drop would remove the first one too
+    // A client could as well have sent its request later.
+    if (!copy && !journey.overtaken && !groups_.is_server(id.from)) return;
+    const LinkAspect aspect = copy ? LinkAspect::duplicate : LinkAspect::drop;
+    add(CauseKind::message, site(Stream::link, aspect, id.from.value, id.to.value, id.n),
+        copy ? 0 : 1, failed_.event_steps[sent->second], event.number);
   }
 
   // A draw that was not benign. Faults are candidates as a whole.
@@ -84,6 +93,7 @@ class Collector {
 
   const FailedRun& failed_;
   uint32_t turn_;
+  Groups groups_;
   LateMessages journeys_;
   std::vector<bool> past_;
   std::map<MessageId, size_t> sent_;  // places of events
@@ -92,8 +102,8 @@ class Collector {
 
 }  // namespace
 
-std::vector<Candidate> candidates(const FailedRun& failed, uint32_t turn, Timeline& /*timeline*/) {
-  return Collector(failed, turn).collect();
+std::vector<Candidate> candidates(const FailedRun& failed, uint32_t turn, Timeline& timeline) {
+  return Collector(failed, turn, timeline.at(0).world().groups()).collect();
 }
 
 }  // namespace ordain

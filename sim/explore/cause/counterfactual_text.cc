@@ -68,7 +68,8 @@ class Speaker {
       }
     }
     const TraceEvent* event = failed_.event(candidate.event);
-    if (candidate.kind == CauseKind::message) return "the late " + message(*event);
+    const bool drops = candidate.site.aspect == static_cast<uint8_t>(LinkAspect::drop);
+    if (candidate.kind == CauseKind::message && drops) return "the late " + message(*event);
     if (candidate.site.stream == Stream::link && event && is_message_event(event->kind)) {
       return link_words(static_cast<LinkAspect>(candidate.site.aspect)) + " the " + message(*event);
     }

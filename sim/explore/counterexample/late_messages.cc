@@ -19,6 +19,17 @@ std::string MessageJourney::text(const Names& names) const {
   return parts.size() == 1 ? "" : join(parts, ", ");
 }
 
+bool is_lost_by_its_link(const TraceEvent& event) {
+  const auto cause = static_cast<DropCause>(event.detail);
+  return event.kind == EventKind::drop &&
+         (cause == DropCause::loss || cause == DropCause::burst || cause == DropCause::checksum);
+}
+
+bool LateMessages::is_slow(Duration delay) const {
+  constexpr int64_t kSlowFactor = 5;
+  return deliveries_ > 0 && delay.ns / kSlowFactor > mean_delay_;
+}
+
 MessageJourney LateMessages::take(const TraceEvent& event, uint64_t step) {
   MessageJourney out;
   if (event.kind == EventKind::start && event.a > 0) latest_[event.node].restart = event.number;
@@ -46,7 +57,6 @@ MessageJourney LateMessages::take(const TraceEvent& event, uint64_t step) {
 
 void LateMessages::describe_delivery(const TraceEvent& event, const Sent& sent,
                                      MessageJourney& out) {
-  constexpr int64_t kSlowFactor = 5;
   out.delivered_in = sent.delivered_in;
   uint64_t& newest = newest_delivered_[{event.peer, event.node}];
   out.overtaken = newest > sent.event;
@@ -59,7 +69,7 @@ void LateMessages::describe_delivery(const TraceEvent& event, const Sent& sent,
     out.timer = latest.timer;
   }
   const int64_t delay = event.time.ns - sent.time.ns;
-  out.slow = deliveries_ > 0 && delay / kSlowFactor > mean_delay_;
+  out.slow = is_slow(Duration{delay});
   mean_delay_ += (delay - mean_delay_) / ++deliveries_;
 }
 

@@ -28,11 +28,16 @@ struct MessageJourney {
   std::string text(const Names& names) const;
 };
 
+// Returns whether the event is a drop that no partition, full queue or stopped node explains.
+bool is_lost_by_its_link(const TraceEvent& event);
+
 class LateMessages {
  public:
   // Requires the events in order, each with the number of its step. Returns the journey for a
   // delivery or a drop of a message between two nodes.
   MessageJourney take(const TraceEvent& event, uint64_t step);
+  // Returns whether the delay is several times the mean of the deliveries so far.
+  bool is_slow(Duration delay) const;
 
  private:
   struct Sent {

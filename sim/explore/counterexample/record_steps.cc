@@ -16,10 +16,11 @@ namespace ordain {
 namespace {
 
 constexpr StepWindow::Sizes kUntilViolation{100, 10, 20, 30};
-constexpr StepWindow::Sizes kAfterHealing{30, 16, 0, 6};  // of a run that misses a goal
+constexpr StepWindow::Sizes kAfterHealing{30, 16, 3, 6, 3};  // of a run that misses a goal
 constexpr uint64_t kBusySteps = 60;
 constexpr size_t kMostChanges = 16, kLongestValue = 100;
 constexpr size_t kHighlightedLast = 3, kHighlightedOfAKind = 3, kHighlightedWhole = 6;
+constexpr size_t kHighlightedMissed = 2;
 
 bool is_missed_goal(const Violation& violation) {
   return !violation.node.valid() && violation.reason.starts_with("still pending: ");
@@ -46,7 +47,13 @@ class StepCollector {
   uint64_t count() const { return count_; }
   uint64_t after_healing() const { return healed_ ? count_ - before_healing_ : 0; }
   uint64_t idle_timers() const { return idle_timers_; }
-  std::vector<TracedStep> finish() {
+  std::vector<TracedStep> finish(Time end) {
+    for (auto& [id, send] : undelivered_) {
+      const bool withheld = send.b >= static_cast<uint64_t>(kMaxDuration.ns);
+      if (send.time == end || !(withheld || messages_.is_slow(end - send.time))) continue;
+      std::swap(send.node, send.peer);  // as in a drop
+      if (TracedStep* sender = sender_of(send, send.number)) sender->add_drop(send);
+    }
     std::vector<TracedStep> out = before_.take();
     for (TracedStep& step : after_.take()) out.push_back(std::move(step));
     return out;
@@ -54,6 +61,11 @@ class StepCollector {
 
  private:
   void take(const TraceEvent& event) {
+    if (event.kind == EventKind::send && event.node != event.peer) {
+      undelivered_[message_of(event)] = event;
+    } else if (event.kind == EventKind::deliver || event.kind == EventKind::drop) {
+      undelivered_.erase(message_of(event));
+    }
     if (event.kind == EventKind::drop) return add_drop(event);
     if (event.kind == EventKind::phase && misses_goal_) {
       healed_ = true;
@@ -88,10 +100,15 @@ class StepCollector {
 
   void add_drop(const TraceEvent& event) {
     if (event.node == event.peer) return;
-    const uint64_t sent = messages_.take(event, count_).sent_event;
-    TracedStep* sender = after_.find(event.peer, sent);
-    if (sender == nullptr) sender = before_.find(event.peer, sent);
-    if (sender != nullptr) sender->add_drop(event);
+    TracedStep* sender = sender_of(event, messages_.take(event, count_).sent_event);
+    if (sender == nullptr) return;
+    sender->add_drop(event);
+    if (healed_ && is_lost_by_its_link(event)) sender->loses_after_healing = true;
+  }
+
+  TracedStep* sender_of(const TraceEvent& drop, uint64_t sent) {
+    TracedStep* out = after_.find(drop.peer, sent);
+    return out != nullptr ? out : before_.find(drop.peer, sent);
   }
 
   // Returns whether the event belongs to the step that has begun earlier in this call.
@@ -135,6 +152,7 @@ class StepCollector {
   TracedStep* current_ = nullptr;  // the step that this call has last added to
   StepWindow before_{kUntilViolation}, after_{kAfterHealing};
   LateMessages messages_;
+  std::map<MessageId, TraceEvent> undelivered_;  // the sends
   std::map<NodeId, uint64_t> self_sent_;  // the last step that sent a message to its own node
   uint64_t call_ = 0, entries_ = 0, count_ = 0, before_healing_ = 0, idle_timers_ = 0;
 };
@@ -225,12 +243,28 @@ void highlight(const std::vector<TracedStep>& traced, const Groups& groups, bool
   }
 }
 
+// Highlights the latest steps with a lost or undelivered message whose receiver went on without it.
+void highlight_missed(const std::vector<TracedStep>& traced, NumberedSteps& out) {
+  std::set<NodeId> act_later;
+  for (size_t i = traced.size(), shown = 0; i-- > 0 && shown < kHighlightedMissed;) {
+    const TracedStep& step = traced[i];
+    const auto is_missed = [&](const TraceEvent& drop) { return act_later.contains(drop.node); };
+    if (step.loses_after_healing || std::any_of(step.drops.begin(), step.drops.end(), is_missed)) {
+      out.steps[i].highlighted = true;
+      ++shown;
+    }
+    if (step.numbered && !is_notable(step.trigger)) act_later.insert(step.trigger.node);
+  }
+}
+
 std::vector<TraceEvent> events_of(const std::vector<TracedStep>& traced) {
   std::vector<TraceEvent> out;
   for (const TracedStep& step : traced) {
     if (step.first_call > 0) out.push_back(step.trigger);
     out.insert(out.end(), step.effects.begin(), step.effects.end());
-    out.insert(out.end(), step.drops.begin(), step.drops.end());
+    for (const TraceEvent& drop : step.drops) {
+      if (drop.kind == EventKind::drop) out.push_back(drop);
+    }
   }
   std::sort(out.begin(), out.end(),
             [](const TraceEvent& a, const TraceEvent& b) { return a.number < b.number; });
@@ -259,7 +293,7 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
   out.after_healing = collector.after_healing();
   out.idle_timers = collector.idle_timers();
 
-  std::vector<TracedStep> traced = collector.finish();
+  std::vector<TracedStep> traced = collector.finish(run.world().now());
   uint64_t next = 0;
   const bool quiet_start =
       traced.size() > 1 && traced[0].effects.empty() && traced[0].drops.empty();
@@ -282,6 +316,7 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
     out.steps.back().follows_gap = std::exchange(next, step.index + 1) != step.index;
   }
   highlight(traced, names.groups(), programs, out);
+  highlight_missed(traced, out);
   if (!programs) {
     add_state_changes(Run(spec, seed, {.stop_at_violation = false}), traced, options, out.steps);
   }

@@ -24,6 +24,7 @@ void TracedStep::add_drop(const TraceEvent& event) {
 }
 
 int TracedStep::interest() const {
+  if (loses_after_healing) return 3;
   switch (trigger.kind) {
     case EventKind::deliver:
       if (journey.is_late()) return journey.slow || journey.restarted.valid() ? 2 : 1;
@@ -60,7 +61,7 @@ TracedStep* StepWindow::find(NodeId node, uint64_t event) {
 }
 
 void StepWindow::evict_oldest() {
-  if (earlier_.size() < sizes_.first || recent_.front().interest() > 0) {
+  if (earlier_.size() < sizes_.first || recent_.front().interest() >= sizes_.least_interest) {
     earlier_.push_back(std::move(recent_.front()));
   }
   recent_.pop_front();

@@ -20,12 +20,14 @@ struct TracedStep {
   MessageJourney journey;
   std::vector<TraceEvent> effects;  // of very many, the first and the last ones
   uint64_t omitted_effects = 0;
-  std::vector<TraceEvent> drops;  // of messages that it sent
+  std::vector<TraceEvent> drops;  // of messages that it sent; of kind `send` if still in flight
   uint64_t omitted_drops = 0;
+  bool loses_after_healing = false;  // only an override can do that
 
   void add_effect(const TraceEvent& event);
   void add_drop(const TraceEvent& event);
-  // Returns 2 for a late message or a fault that changes a node, 1 for other faults, else 0.
+  // Returns 3 for a loss after healing, 2 for a late message or a fault that changes a node, 1 for
+  // other faults, else 0.
   int interest() const;
 };
 
@@ -34,6 +36,7 @@ class StepWindow {
   struct Sizes {
     size_t whole;  // a run with at most so many entries is not cut
     size_t first, between, last;
+    int least_interest = 1;  // of the steps in between
   };
   explicit StepWindow(Sizes sizes) : sizes_(sizes) {}
 

@@ -13,13 +13,21 @@ namespace {
 constexpr size_t kLongestStepText = 240;  // bytes of a message's fields, or of a report
 constexpr size_t kFirstReports = 4, kLastReports = 8;
 
+std::string drop_remark(const TraceEvent& drop) {
+  if (drop.kind == EventKind::send) return " (never delivered)";
+  const auto cause = static_cast<DropCause>(drop.detail);
+  return cause == DropCause::loss ? "" : " (" + words(enum_name(cause)) + ")";
+}
+
 class StepWording {
  public:
   StepWording(const TracedStep& step, const Names& names, const FactPhrases& phrases)
       : step_(step), names_(names), narrator_(names, phrases), verbatim_(phrases.shows_messages) {}
 
   NumberedStep word() {
-    const TraceEvent& event = step_.trigger;
+    TraceEvent event = step_.trigger;
+    // To a reader, the duplicate is the copy that arrives second.
+    if (event.kind == EventKind::deliver) event.b = step_.journey.delivered_in > 0 ? 1 : 0;
     const bool is_start = step_.first_call == 0;
     out_.number = step_.number;
     out_.numbered = step_.numbered;
@@ -103,17 +111,15 @@ class StepWording {
       const TraceEvent first = left.front();
       std::vector<NodeId> receivers;
       std::erase_if(left, [&](const TraceEvent& drop) {
-        const bool alike = drop.payload.name() == first.payload.name() &&
+        const bool alike = drop.payload.name() == first.payload.name() && drop.kind == first.kind &&
                            drop.detail == first.detail && drop.peer == first.peer;
         if (alike) receivers.push_back(drop.node);
         return alike;
       });
       const std::string sender = names_.node(first.peer);
-      const auto cause = static_cast<DropCause>(first.detail);
       parts.push_back(std::string(first.payload.name()) +
                       (sender == out_.node ? "" : " from " + sender) + " to " +
-                      node_list(receivers, names_, ", ") +
-                      (cause == DropCause::loss ? "" : " (" + words(enum_name(cause)) + ")"));
+                      node_list(receivers, names_, ", ") + drop_remark(first));
     }
     if (step_.omitted_drops > 0) parts.push_back(count(step_.omitted_drops, "more message"));
     if (!parts.empty()) report("lost", join(parts, "; "));

@@ -57,7 +57,7 @@ std::optional<StepStage::Result> StepStage::shrink(const Value& tree, const Sear
   const Judge judge = judge_of(registry_, wanted_);
   Result out{std::move(*found.scenario), {}, found.in_budget, found.minimal};
   out.trial = judge.try_out(out.tree, ~uint64_t{0});
-  if (out.trial.ending != Ending::same) return std::nullopt;
+  if (out.trial.ending != Ending::same || !out.trial.allowed) return std::nullopt;
   if (judge.confirms && !judge.confirms(out.tree, out.trial)) return std::nullopt;
   out.trial.size.steps = count_steps(out.tree);
   return out;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/error.h"
+#include "sim/explore/shrink/after_healing.h"
 #include "sim/run/signature.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/without_mutants.h"
@@ -102,7 +103,9 @@ Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
     spec.limits.events = std::min(spec.limits.events, max_events);
     RunOptions options;
     options.record_history = true;
-    result = run(spec, scenario.seed, options);
+    WatchedRun watched = run_watching_healing(spec, scenario.seed, options);
+    result = std::move(watched.result);
+    out.allowed = watched.faults_after_healing <= wanted.faults_after_healing;
     out.size = size_of(result, static_cast<uint32_t>(scenario.nodes.servers().size()));
     out.nodes = scenario.nodes;
     out.struck = result.struck.size();
@@ -117,7 +120,7 @@ Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
   const Violation* found = find_wanted(wanted, result);
   out.violation = found != nullptr ? *found : result.violations.front();
   out.ending = found != nullptr ? Ending::same : Ending::other;
-  if (found == nullptr) return out;
+  if (found == nullptr || !out.allowed) return out;
   out.allowed = envelope == nullptr || envelope->allows(scenario, result);
   if (!wanted.by_planted_bug) return out;
   const RunResult correct = run_correct(scenario, registry, max_events);
@@ -160,6 +163,10 @@ Wanted wanted_from(const Scenario& scenario, const Registry& registry, const Run
   const Protocol& protocol = *registry.find(scenario.groups[violation.group].protocol);
   for (const PropertyEntry& property : protocol.properties) {
     if (property.name == out.property) out.is_goal = property.kind == PropertyKind::eventually;
+  }
+  if (!result.core.empty() && !scenario.overrides.empty()) {
+    const RunSpec spec = prepare_run(scenario, registry).spec;
+    out.faults_after_healing = run_watching_healing(spec, scenario.seed).faults_after_healing;
   }
   out.is_late = out.is_goal && !is_still_missed(scenario, registry, out.property, result.events);
   return out;

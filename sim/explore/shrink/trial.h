@@ -21,6 +21,7 @@ struct Wanted {
   std::string reason{};         // of the original violation; empty: the fingerprint decides alone
   bool is_goal = false;         // the property is a liveness property
   bool is_late = false;         // that goal is reached with a much longer bound
+  uint64_t faults_after_healing = 0;  // of the original run; a candidate may have no more
 };
 
 // Describes a violation of the scenario's run. It runs the scenario again to fill in the flags.
