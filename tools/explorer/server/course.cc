@@ -96,7 +96,7 @@ std::string course_page(std::string empty_page, const Course& course) {
   }
   out.end_array();
   std::string element(kCourseElement);
-  for (const char c : course.index + R"(,"folder":"scenarios/","scenarios":)" + files + "}") {
+  for (const char c : course.index + R"(,"scenarios":)" + files + "}") {
     element += c == '<' ? std::string_view("\\u003c") : std::string_view(&c, 1);  // "</script>"
   }
   return with_in_head(std::move(empty_page), element + "</script>\n");

@@ -1,7 +1,9 @@
 #include "tools/explorer/server/site.h"
 
 #include "sim/base/error.h"
+#include "sim/base/json_writer.h"
 #include "sim/base/text_encoding.h"
+#include "sim/base/utf8.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/explorer/failure.h"
 
@@ -24,6 +26,14 @@ void say_in_head(std::string& page) {
 Reply owner_only(const std::string& action) {
   return failed(403, "only the server's owner can " + action +
                          "; open the address with the token that `ordain serve` printed");
+}
+
+// Returns the folder as a command in the server's working directory names it: "" or "course/".
+std::string folder_json(const std::filesystem::path& folder) {
+  std::error_code error;
+  std::filesystem::path path = folder.lexically_relative(std::filesystem::current_path(error));
+  if (path.empty() || *path.begin() == "..") path = folder;
+  return to_json(to_valid_utf8(path == "." ? "" : (path / "").string()));
 }
 
 Reply not_allowed() { return failed(405, "method not allowed"); }
@@ -78,6 +88,9 @@ Reply Site::read(const std::string& path, const Request& request) {
   std::optional<std::string> text;
   if (path == "scenarios/index.json") {
     text = shelf_.index();
+  } else if (path == "folder.json") {
+    if (!guard_.is_owner(request)) return owner_only("see the folder's path");
+    text = folder_json(shelf_.folder().root());
   } else if (path.starts_with(kFindings)) {
     if (!guard_.is_owner(request)) return owner_only("see saved failures");
     const std::string file = path.substr(kFindings.size());

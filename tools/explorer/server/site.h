@@ -4,6 +4,7 @@
 //   GET    /...              the page, as ./dev page builds it
 //   GET    /scenarios/...    index.json lists them; each is its text, with its version
 //   PUT    /scenarios/...    saves one, unless it has changed since the version that was edited
+//   GET    /folder.json      the path of that folder, for the commands that the page shows
 //   GET    /findings/...     index.json lists what campaigns found; each is a scenario that fails
 //   POST   /cores/...        runs for a page whose own core does not know all protocols: cores.h
 //   POST   /tasks            see work.h; GET and DELETE /tasks/N

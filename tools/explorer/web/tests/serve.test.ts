@@ -6,7 +6,7 @@ import {basename, join} from 'node:path';
 import {afterAll, afterEach, beforeAll, expect, it} from 'vitest';
 import {copied, kProgram, kRoot, Reader} from './browser';
 
-const home = mkdtempSync(join(tmpdir(), 'ordain-')), folder = join(home, 'scenarios');
+const home = mkdtempSync(join(tmpdir(), 'ordain-')), folder = join(home, 'my course');
 let reader: Reader, server: ChildProcess, url = '', printed = '';
 beforeAll(async () => {
   mkdirSync(join(folder, 'lessons'), {recursive: true});
@@ -34,6 +34,7 @@ it('saves a scenario beside the others, and runs it', async () => {
   await page.getByRole('button', {name: 'Run', exact: true}).click();
   await page.waitForURL(/scenario=mine\.json/);
   await page.locator('.say').waitFor();
+  expect(await copied(page, 'Copy command')).toMatch(/^ordain run 'my course\/mine\.json' /);
 });
 
 it('makes a reader behind a proxy the owner once the token is opened', async () => {

@@ -181,6 +181,7 @@ export class Explorer {
   }
   private async enter(time: number, whole: boolean): Promise<void> {
     const run = this.experiment.run!;
+    void this.player.stop(); // it moves through the run before
     await this.focus.enter(run, time);
     if (this.group === undefined || !this.groups.includes(this.group)) this.group = this.groups[0];
     if (whole && this.family.opensWhole) this.zoom.fit();

@@ -1,13 +1,16 @@
 // Links, changes, partitions and the list of scenarios, without a browser.
 import {expect, it} from 'vitest';
 import {coreInNode, runOf, textOf} from '../core/in_node';
+import type {Violation} from '../core/protocol';
 import {ring} from '../draw/cluster/layout';
 import {label} from '../draw/timeline/axis';
 import {familyOf} from '../views';
+import {broken} from '../views/program';
 import {logOf} from '../views/raft/log';
 import {readAddress, readPlace, writePlace} from './address';
 import {cut, mutants, needed, request} from './changes';
 import {loadCuts} from './cuts';
+import {Focus} from './focus.svelte';
 import {entryOf} from './library';
 import {search} from './scenario_list';
 import {simulate} from './source';
@@ -26,6 +29,21 @@ it('keeps the run open after a refused change', async () => {
   const core = await coreInNode(), scenario = textOf('ping/happy'), source = await simulate(core, {scenario});
   await expect(simulate(core, {scenario, settings: ['/nodes=many']})).rejects.toThrow('/nodes');
   expect((await source.at(3)).step).toBe(3);
+});
+
+it('asks a run that is being entered for no step of the run before', async () => {
+  const long = await runOf('raft/happy_path', ['/duration=1s']), short = await runOf('ping/happy'), focus = new Focus();
+  expect(long.lastStep).toBeGreaterThan(short.opened.steps);
+  await focus.enter(long, 0);
+  await Promise.all([focus.enter(short, 0), focus.toTime(long.end), focus.show(long.lastStep, long.end)]);
+  expect([focus.run === short, focus.step]).toEqual([true, short.lastStep]);
+});
+
+it('leads with the sentences of an isolation anomaly, and not with its name', () => {
+  const reason = 'G-single-process violates strict-serializable: T1 -rw-> T0 -process-> T1: T1 read 0 = []; and more';
+  const {text, why} = broken({property: 'isolation', reason, about: 'the history satisfies it'} as Violation);
+  expect(text).toBe('T1 read 0 = []; and more');
+  expect(why).toContain('strict-serializable does not allow these results (G-single-process)');
 });
 
 it('ends a partition’s band when the liveness phase heals the network', async () => {

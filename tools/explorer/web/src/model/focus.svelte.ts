@@ -36,12 +36,12 @@ export class Focus {
     await this.show(step, Math.max(run.timeOf(step), Math.min(time, run.end)));
   }
   toStep(step: number): Promise<void> {
-    const to = Math.max(0, Math.min(this.run!.lastStep, step));
-    return this.show(to, this.run!.timeOf(to));
+    const run = this.latest, to = Math.max(0, Math.min(run.lastStep, step));
+    return this.show(to, run.timeOf(to));
   }
   toTime(time: number): Promise<void> {
-    const to = Math.max(0, Math.min(this.run!.end, time));
-    return this.show(this.run!.stepAt(to), to);
+    const run = this.latest, to = Math.max(0, Math.min(run.end, time));
+    return this.show(run.stepAt(to), to);
   }
   choose(what: {node?: string; message?: number} = {}): void {
     this.node = what.node ?? null;
@@ -55,13 +55,18 @@ export class Focus {
   private timers = new Map<string, number>();
 
   private next: Run | null = null; // shown from the next place on
+  private get latest(): Run {
+    return this.next ?? this.run!;
+  }
   async show(step: number, time: number): Promise<void> {
+    // A caller may still have a step of the run before, which the latest run need not have.
+    if (step > this.latest.opened.steps && step > this.latest.lastStep) return;
     this.wanted = {step, time};
     if (this.loop) return;
     const mine = (this.loop = ++this.loops);
     try {
       while (this.wanted) {
-        const {step: s, time: t}: {step: number; time: number} = this.wanted, run = this.next ?? this.run!;
+        const {step: s, time: t}: {step: number; time: number} = this.wanted, run = this.latest;
         const before = this.states.get(s - 1) ?? (s > 0 ? await this.ask(run, s - 1) : null);
         const at = this.states.get(s) ?? await this.ask(run, s);
         if (mine !== this.loop) return; // another run was entered
@@ -74,7 +79,7 @@ export class Focus {
   }
   private async ask(run: Run, step: number): Promise<At> {
     const at = await run.source.at(step);
-    if (run === (this.next ?? this.run)) {
+    if (run === this.latest) {
       if (this.states.size >= kKept) this.states.delete(this.states.keys().next().value!);
       this.states.set(step, at);
       for (const {timer, set_ns, due_ns} of at.nodes.flatMap(n => n.timers))

@@ -175,7 +175,8 @@ export class Reading {
   // Says whether another run was open before.
   private async stage(): Promise<boolean> {
     const {explorer, settings} = this, {scenario, seed} = this.lesson.runs[this.current.run], key = this.keyOf(settings);
-    if (this.staged === key && !explorer.live && !explorer.experiment.busy) return false;
+    const isShown = !explorer.experiment.busy && explorer.focus.run === explorer.experiment.run;
+    if (this.staged === key && !explorer.live && isShown) return false;
     this.staged = key;
     for (const changes of [settings.map(change), []]) {
       const plan = {scenario, seed, changes};

@@ -20,10 +20,10 @@ export interface Finding {
   operations?: number;
 }
 const kFindings = 'findings:';
+const kBundled = 'raft/leader_crash.json'; // by which the bundled scenarios are recognized
 
 // What a page carries inside, as JSON in <script type="application/json" id="ordain-inside">.
 export interface Inside {
-  folder?: string; // as a command names it: "scenarios/"
   scenarios: {file: string; text: string}[];
   index?: Entry[]; // of the scenarios, if lessons and documents are among the files
   start?: string; // the address that it opens at, if that is no run
@@ -33,6 +33,7 @@ export interface Inside {
 export class Library {
   entries: Entry[] = [];
   serves = false; // `ordain serve` on this machine: it saves scenarios, and has long work done
+  private folder?: string; // as a command names it: "course/". Only the server's owner knows it
   private readonly versions = new Map<string, string>(); // of what was read
 
   private constructor(private readonly inside: Inside | null) {}
@@ -49,6 +50,7 @@ export class Library {
     const answer = await fetch('scenarios/index.json').catch(() => null);
     if (answer?.ok) this.entries = (await answer.json()) as Entry[];
     this.serves = !!answer?.headers.has('Ordain-Serves');
+    if (this.serves) this.folder ??= await fetch('folder.json').then(path => (path.ok ? path.json() : undefined));
   }
 
   // The newest first. Only this server's own machine sees them.
@@ -80,10 +82,12 @@ export class Library {
     this.versions.set(file, answer.headers.get('ETag')!);
     await this.look();
   }
-  // The file as a command names it.
-  path(file: string): string {
+  // The file as a command names it, if the reader has it. The program finds the bundled ones anywhere.
+  path(file: string): string | undefined {
     if (file.startsWith(kFindings)) return `ordain-failures/${file.slice(kFindings.length)}`;
-    return `${this.inside ? (this.inside.folder ?? '') : 'scenarios/'}${file}`;
+    if (this.inside && !this.inside.index) return file; // one run, whose file is named by its path
+    const folder = this.folder ?? (this.entries.some(entry => entry.file === kBundled) ? 'scenarios/' : undefined);
+    return folder === undefined ? undefined : folder + file;
   }
 }
 

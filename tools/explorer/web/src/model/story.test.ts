@@ -19,6 +19,11 @@ it('names the liveness phase beside the nodes that it stops', () => {
   expect(leading(run, {} as Family, 5, false)).toMatchObject({text: 'n4 is stopped', why: 'Liveness phase'});
 });
 
+it('repeats a recording’s description at its verdict', () => {
+  const recorded = {...run, opened: {violations: [], recording: {}, about: 'It exceeds a limit'}} as unknown as Run;
+  expect(leading(recorded, {} as Family, 8, true).why).toBe('It exceeds a limit');
+});
+
 it('ends on the verdict, also where a view has its own sentence', () => {
   expect(leading(run, {} as Family, 8, true).text).toBe('The run ends');
   const family = {says: () => ({text: 'n5 joins', why: 'Few keys move'})} as unknown as Family;

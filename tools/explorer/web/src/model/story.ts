@@ -36,7 +36,8 @@ export function leading(run: Run, family: Family, step: number, playing: boolean
     const why = verdict ? `${own.why ? `${prose(own.why)} ` : ''}${sentence(verdict.text)}` : own.why;
     return {...own, why, time: run.timeOf(step)};
   }
-  if (verdict) return {text: sentence(verdict.text), time: verdict.time_ns};
+  // The description of a recording may say what is wrong with it, such as a lab's limit that it exceeds.
+  if (verdict) return {text: sentence(verdict.text), why: run.opened.recording && run.opened.about, time: verdict.time_ns};
   if (!now) return {text: title(run.opened.name), why: run.opened.about, time: 0};
   const phase = last(run.story, m => m.kind === 'phase' && m.step === now.step && m !== now);
   return {text: sentence(now.text), why: phase ? sentence(phase.text) : now.why, time: now.time_ns};

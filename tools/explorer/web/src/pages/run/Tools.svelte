@@ -14,6 +14,9 @@
 
   const line = () =>
     (inFile ? command(inFile, seed, changes) : pipedCommand(scenario, seed, changes)) + (isProgram ? ' --bin PROGRAM' : '');
+  const note = $derived([
+    inFile ? '' : 'The command includes the scenario’s text.', isProgram ? 'Replace PROGRAM with your program.' : '',
+  ].join(' ').trim());
   const isLocal = location.protocol === 'file:' || ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);
 </script>
 
@@ -22,4 +25,4 @@
   text={() => new URL(writePlace(explorer.place), location.href).href}
   note={isLocal ? 'This address works only on this machine. Elsewhere, add the part from # on to the explorer’s address.' : undefined}
 />
-<Copy what="command" text={line} note={inFile ? undefined : 'The scenario is in no file, so the command includes its text.'} />
+<Copy what="command" text={line} {note} />

@@ -1,7 +1,8 @@
 // The view of a user's program. Its messages get generic badges, because their types are the user's own.
 // If it reports Raft's facts, its servers and logs are drawn as Raft's.
-import {kKinds, type NodeAt} from '../../core/protocol';
+import {kKinds, type NodeAt, type Violation} from '../../core/protocol';
 import type {Run} from '../../model/run';
+import {sentence} from '../../model/story';
 import type {Family, Fields, NodeLook} from '../family';
 import {genericFor} from '../generic';
 import {raft} from '../raft';
@@ -26,12 +27,20 @@ function unusedServices({opened: {nodes}, columns: {peer}}: Run): string[] {
 const fieldsOf = ({state}: NodeAt) => (state ?? {}) as Fields;
 const plain = (node: NodeAt): NodeLook => ({shape: 'ring', tone: 0, role: fieldsOf(node).initialized === false ? 'Starting' : ''});
 
+// The name of an isolation anomaly and its cycle go below the sentences that explain them.
+export function broken({property, reason, about}: Violation): {text: string; why: string} {
+  const [, anomaly, model, story] = /^(\S+) violates (\S+): (?:T\d+(?: -\w+-> T\d+)+: )?(.+)$/s.exec(reason) ?? [];
+  if (property !== 'isolation') return {text: sentence(reason), why: sentence(about)};
+  if (!story) return {text: sentence(reason), why: 'The consistency model does not allow these results'};
+  return {text: sentence(story), why: `Each T is a transaction. The model ${model} does not allow these results (${anomaly})`};
+}
+
 export function programFor(run: Run): Family {
   const {message, legend} = genericFor(run);
   const program: Family = {
     name: 'Program', protocols: ['maelstrom'], fields: ['initialized'], message, legend, below: Program,
     opensWhole: !run.opened.violations.length, idle: unusedServices(run),
-    node: plain,
+    node: plain, broken,
     lane: () => ({shape: 'line', tone: 0}),
     facts: node => [['Initialized', fieldsOf(node).initialized ? 'yes' : 'no']],
   };
