@@ -62,6 +62,7 @@ def bugs():
         assert named and marks["score"] < marks["max_score"], (lab, bug["name"], marks)
         feedback = named[0]["feedback"]
         assert named[0]["rule"] in feedback and "\nhint " in feedback, (bug["name"], feedback)
+        assert bug.get("shows", "") in feedback, (bug["name"], feedback)
         if named[0]["repro"]:
             run([options.ordain, "replay", named[0]["repro"], *submission.program()],
                 submission.folder)

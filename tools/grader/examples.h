@@ -1,11 +1,10 @@
 // Makes the run that illustrates a failure: it shrinks the run, and saves its repro and its page.
 //
-// Each rule is shrunk once, within a budget of replays and of the program's steps. Tests that fail
-// with the same fingerprint share one example.
+// Each test gets its own run, since different bugs can have the same fingerprint. Shrinking has a
+// budget of replays and of the program's steps, most of which goes to the first failure of a rule.
 #pragma once
 
 #include <functional>
-#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -16,10 +15,10 @@
 namespace ordain::grader {
 
 struct Example {
-  size_t test = 0;  // the number of the test that it comes from
   uint64_t seed = 0;
-  std::string reason{};  // of the violation, if the run was shrunk; nodes and values may differ
-  std::string size{};    // "2 faults, 1 operation, 3 nodes", if it was shrunk
+  std::string reason{};      // of the violation, if the run was shrunk; nodes and values may differ
+  std::string size{};        // "2 faults, 1 operation, 3 nodes", if it was shrunk
+  bool lacks_crash = false;  // the test crashes a node, but this run fails without a crash
   std::vector<ExcerptLine> lines{};
   std::string repro{}, page{};  // paths; empty if they were not saved
 };
@@ -41,14 +40,15 @@ class Examples {
   Example make(const LabTest& test, const Finding& finding);
 
  private:
-  bool shrink_into(Scenario& scenario, Example& example);
-  void replay_and_save(const Scenario& scenario, const Finding& finding, Example& example);
+  void shrink_into(Scenario& scenario, Example& example);
+  void replay_and_save(const LabTest& test, const Scenario& scenario, const Finding& finding,
+                       Example& example);
   std::string save(const std::string& name, const std::string& text) const;
 
   const Grading& grading_;
   ExampleOptions options_;
   std::set<std::string> shrunk_rules_;
-  std::map<uint64_t, Example> by_fingerprint_;
+  uint64_t shrink_work_ = 0;
 };
 
 }  // namespace ordain::grader

@@ -14,6 +14,8 @@ namespace {
 
 constexpr size_t kKeptEntries = 5000;
 constexpr int kMostSharedTerms = 4, kSharedTermWeight = 3, kRepeatPenalty = 3;
+constexpr int kLateWeight = 4, kShrunkLateWeight = 16, kTriggerWeight = 50;
+constexpr std::string_view kLateTopic = "a late message";
 
 // Returns the words that contain a digit, such as "n1" and "7", and also "term 7".
 std::set<std::string> numbered_terms(const std::string& text) {
@@ -39,6 +41,15 @@ std::string readable_text(TimelineEntry entry) {
     entry.fields.erase(begin, entry.fields.find(' ', at) - begin);
   }
   return entry.text_with_fields();
+}
+
+void mark_as_late(TimelineEntry& entry) {
+  constexpr std::string_view kVerb = " receives ";
+  entry.topic = kLateTopic;
+  const size_t verb = entry.text.find(kVerb);
+  if (verb != std::string::npos && entry.text.find(" a duplicate ") == std::string::npos) {
+    entry.text.insert(verb + kVerb.size(), "late ");
+  }
 }
 
 int weight_of_kind(const TimelineEntry& entry) {
@@ -69,15 +80,33 @@ void Excerpt::take(const TraceEvent& event) {
       (event.kind == EventKind::fact && is_reported_fact(event.fact.type->name));
   std::optional<TimelineEntry> entry =
       narrator_.take(event, may_matter ? Importance::detail : Importance::routine);
+  const MessageJourney journey = journeys_.take(event, event.number);
   if (!entry) return;
+  if (event.kind == EventKind::deliver && journey.is_late()) mark_as_late(*entry);
   std::deque<TimelineEntry>& kept = entry->importance == Importance::major ? major_ : minor_;
   if (kept.size() == kKeptEntries) kept.pop_front();
   kept.push_back(std::move(*entry));
 }
 
+uint64_t Excerpt::trigger_of(uint64_t event) const {
+  const TimelineEntry* fact = nullptr;
+  for (const std::deque<TimelineEntry>* kept : {&major_, &minor_}) {
+    for (const TimelineEntry& entry : *kept) {
+      if (entry.event == event && entry.kind == EventKind::fact) fact = &entry;
+    }
+  }
+  if (fact == nullptr) return event;
+  const auto found = std::find_if(minor_.rbegin(), minor_.rend(), [&](const TimelineEntry& entry) {
+    return entry.kind == EventKind::deliver && entry.event < event && entry.node == fact->node &&
+           entry.time == fact->time;
+  });
+  return found == minor_.rend() ? event : found->event;
+}
+
 std::vector<ExcerptLine> Excerpt::ranked(const std::string& reason, uint64_t last_event,
                                          size_t most) const {
   const std::set<std::string> wanted = numbered_terms(reason.substr(0, reason.find('\n')));
+  const uint64_t trigger = trigger_of(last_event);
   std::vector<std::pair<const TimelineEntry*, int>> weighted;
   for (const std::deque<TimelineEntry>* kept : {&major_, &minor_}) {
     for (const TimelineEntry& entry : *kept) {
@@ -89,8 +118,9 @@ std::vector<ExcerptLine> Excerpt::ranked(const std::string& reason, uint64_t las
       const bool is_detail =
           entry.kind == EventKind::fact && entry.importance == Importance::detail;
       if (is_detail && shared == 0 && entry.event != last_event) continue;
-      const int weight =
-          weight_of_kind(entry) + kSharedTermWeight * std::min(shared, kMostSharedTerms);
+      int weight = weight_of_kind(entry) + kSharedTermWeight * std::min(shared, kMostSharedTerms);
+      if (entry.topic == kLateTopic) weight += is_shrunk_ ? kShrunkLateWeight : kLateWeight;
+      if (entry.event == trigger) weight += kTriggerWeight;
       weighted.emplace_back(&entry, entry.event == last_event ? weight + 100 : weight);
     }
   }

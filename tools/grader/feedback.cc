@@ -85,18 +85,14 @@ size_t screen_lines(const Lines& lines) {
   return out;
 }
 
-// The lab's wording comes first, then the grader's or the property's own.
-RuleText text_of_rule(const Grading& grading, const LabTest& test, const std::string& rule) {
-  RuleText out, fallback;
-  if (grading.lab.rules.contains(rule)) out = grading.lab.rules.at(rule);
-  if (grader_rules().contains(rule)) fallback = grader_rules().at(rule);
-  for (const PropertyEntry& property : grading.registry.find(test.scenario.protocol)->properties) {
-    if (property.name == rule) fallback.title = property.about;
+// Removes what a student need not know from a reason such as "G-single violates serializable:
+// T1 -rw-> T0 -process-> T1: T1 read ...". The sentences after it say the same.
+std::string without_anomaly_name(std::string reason) {
+  for (const std::string_view mark : {" violates ", "-> T"}) {
+    const size_t colon = reason.find(": ");
+    if (colon != std::string::npos && reason.find(mark) < colon) reason.erase(0, colon + 2);
   }
-  if (out.title.empty()) out.title = fallback.title;
-  if (out.hint.empty()) out.hint = fallback.hint;
-  if (test.hints.contains(rule)) out.hint = test.hints.at(rule);
-  return out;
+  return reason.starts_with('T') ? "transaction " + reason : reason;
 }
 
 std::string seeds_text(const Finding& finding, bool is_shown) {
@@ -136,10 +132,9 @@ Lines command_lines(const Grading& grading, const FeedbackContext& context, cons
   return out;
 }
 
-void append_trace(Lines& out, const LabTest& test, const Example& example, size_t room) {
+void append_trace(Lines& out, const Example& example, size_t room) {
   if (example.lines.empty() || room < 2) return;
   std::string source = "seed " + std::to_string(example.seed);
-  if (example.test != test.number) source += " of test " + std::to_string(example.test);
   source += example.size.empty() ? ", key events:" : ", shrunk to " + example.size + ":";
   append_labelled(out, "trace", {clipped(source, kTextWidth)});
   std::vector<ExcerptLine> lines = example.lines;
@@ -159,9 +154,26 @@ std::string without_folder(std::string text, const std::string& folder) {
 
 }  // namespace
 
+RuleText text_of_rule(const Grading& grading, const LabTest& test, const std::string& rule) {
+  RuleText out, fallback;
+  if (grading.lab.rules.contains(rule)) out = grading.lab.rules.at(rule);
+  if (grader_rules().contains(rule)) fallback = grader_rules().at(rule);
+  for (const PropertyEntry& property : grading.registry.find(test.scenario.protocol)->properties) {
+    if (property.name == rule) fallback.title = property.about;
+  }
+  if (out.title.empty()) out.title = fallback.title;
+  if (out.hint.empty()) out.hint = fallback.hint;
+  if (test.hints.contains(rule)) out.hint = test.hints.at(rule);
+  return out;
+}
+
 std::string feedback_text(const Grading& grading, const FeedbackContext& context,
                           const LabTest& test, const Finding& finding, const Example* example) {
-  const RuleText rule = text_of_rule(grading, test, finding.rule);
+  RuleText rule = text_of_rule(grading, test, finding.rule);
+  // The test's own hint is about its crashes, so it would mislead.
+  if (example != nullptr && example->lacks_crash && grading.lab.rules.contains(finding.rule)) {
+    rule.hint = grading.lab.rules.at(finding.rule).hint;
+  }
   Lines out, seeds, end;
   if (finding.status == TestStatus::not_graded) {
     append_labelled(out, "result", {"not graded; this is not a score of 0"});
@@ -177,8 +189,13 @@ std::string feedback_text(const Grading& grading, const FeedbackContext& context
     for (std::string& line : command_lines(grading, context, test, *example)) {
       end.push_back(std::move(line));
     }
+    if (finding.only_grader_checks() && !example->repro.empty()) {
+      append_labelled(end, "note",
+                      {"only `grade` checks this rule, so the replay does not report it"});
+    }
     if (!example->reason.empty()) reason = example->reason;
   }
+  if (finding.rule == "isolation") reason = without_anomaly_name(reason);
   if (reason.empty()) reason = concealed_reason(grading, context, test, finding);
   const auto room = [&] {
     return kFeedbackLines - std::min(kFeedbackLines, out.size() + seeds.size() + screen_lines(end));
@@ -195,7 +212,7 @@ std::string feedback_text(const Grading& grading, const FeedbackContext& context
     for (ExcerptLine& line : shown.lines) {
       line.text = without_folder(line.text, context.program_folder);
     }
-    append_trace(out, test, shown, left);
+    append_trace(out, shown, left);
   }
   out.insert(out.end(), end.begin(), end.end());
   return join(out, "\n") + "\n";

@@ -15,6 +15,9 @@ struct FeedbackContext {
   bool has_course_secret = false;
 };
 
+// Takes the test's hint first, then the lab's wording, then the grader's or the property's own.
+RuleText text_of_rule(const Grading& grading, const LabTest& test, const std::string& rule);
+
 // `example` may be null.
 std::string feedback_text(const Grading& grading, const FeedbackContext& context,
                           const LabTest& test, const Finding& finding, const Example* example);

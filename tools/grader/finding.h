@@ -33,6 +33,9 @@ struct Finding {
   uint64_t fingerprint = 0;  // of the example's violation; 0 if there is none
   bool worth_shrinking = false;
   SeedTally visible{}, hidden{};
+
+  // Returns whether the rule is a bound of the test, of which a replay knows nothing.
+  bool only_grader_checks() const { return rule == "progress" || rule == "limits"; }
 };
 
 inline Finding failure(std::string rule, std::string reason) {

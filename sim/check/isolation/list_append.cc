@@ -252,7 +252,7 @@ void ListAppend::check_final(uint32_t t, uint32_t key, uint32_t version) {
   out_.findings.add({Anomaly::G1b,
                      Order::Data,
                      {writer, t},
-                     transactions_.name(t) + " read a list of " + transactions_.key_text(key) +
+                     transactions_.name(t) + " read a list at key " + transactions_.key_text(key) +
                          " that ends with " + transactions_.tokens.text(writes_[slot].value) +
                          ", but " + transactions_.name(writer) +
                          " appended more to it in the same transaction"});
@@ -329,7 +329,7 @@ void ListAppend::report_internal(Anomaly kind, uint32_t t, const MicroOp& op,
   if (!out_.findings.count(kind)) return;
   const std::string what =
       kind == Anomaly::FutureRead
-          ? " read a list of " + transactions_.key_text(op.key) + " that "
+          ? " read a list at key " + transactions_.key_text(op.key) + " that "
           : " read " + transactions_.key_text(op.key) + " as " + list_text(op) + ", which ";
   out_.findings.add({kind, Order::Data, {t}, transactions_.name(t) + what + why});
 }

@@ -82,21 +82,22 @@ void ListVersions::report_element(uint32_t key, Token element, uint32_t slot, bo
     findings.add({Anomaly::Garbage,
                   Order::Data,
                   {reader},
-                  who + " read a list of " + where + " that contains " + what +
+                  who + " read a list at key " + where + " that contains " + what +
                       ", which no transaction appended"});
   } else if (repeated) {
     if (!findings.count(Anomaly::DuplicateElements)) return;
-    findings.add({Anomaly::DuplicateElements,
-                  Order::Data,
-                  {reader},
-                  who + " read a list of " + where + " that contains " + what + " more than once"});
+    findings.add(
+        {Anomaly::DuplicateElements,
+         Order::Data,
+         {reader},
+         who + " read a list at key " + where + " that contains " + what + " more than once"});
   } else {
     if (!findings.count(Anomaly::G1a)) return;
     const uint32_t writer = writes_[slot].transaction;
     findings.add({Anomaly::G1a,
                   Order::Data,
                   {writer, reader},
-                  who + " read a list of " + where + " that contains " + what + ", which " +
+                  who + " read a list at key " + where + " that contains " + what + ", which " +
                       transactions_.name(writer) + " appended before it failed"});
   }
 }

@@ -2,7 +2,7 @@
 
 Derive a class from Node, give it a method `on_X(self, message)` for each message type X, and call
 its `run()`. Handlers and timers run one at a time, so you need no locks. They must not sleep or
-wait. Standard output carries the messages, so use `log` instead of `print`.
+wait. `log` and `print` write lines that Ordain shows in traces.
 """
 from __future__ import annotations
 
@@ -25,6 +25,8 @@ ABORTED = 14
 NO_SUCH_KEY = 20
 PRECONDITION_FAILED = 22
 CONFLICT = 30
+
+sys.stdout = sys.stderr  # for `print`, since standard output carries the messages
 
 _encode = json.JSONEncoder(separators=(",", ":")).encode
 
