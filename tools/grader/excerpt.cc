@@ -14,7 +14,7 @@ namespace {
 
 constexpr size_t kKeptEntries = 5000;
 constexpr int kMostSharedTerms = 4, kSharedTermWeight = 3, kRepeatPenalty = 3;
-constexpr int kLateWeight = 4, kShrunkLateWeight = 16, kTriggerWeight = 50;
+constexpr int kLateWeight = 4, kShrunkCauseWeight = 16, kTriggerWeight = 50;
 constexpr std::string_view kLateTopic = "a late message";
 
 // Returns the words that contain a digit, such as "n1" and "7", and also "term 7".
@@ -34,13 +34,14 @@ std::set<std::string> numbered_terms(const std::string& text) {
 }
 
 // Leaves out the hashes among an entry's fields, which tell a reader nothing.
-std::string readable_text(TimelineEntry entry) {
-  for (size_t at = 0; (at = entry.fields.find("_hash=")) != std::string::npos;) {
-    const size_t space = entry.fields.rfind(' ', at);
+std::string readable_text(const TimelineEntry& entry) {
+  std::string text = entry.text_with_fields();
+  for (size_t at = 0; (at = text.find("_hash=")) != std::string::npos;) {
+    const size_t space = text.rfind(' ', at);
     const size_t begin = space == std::string::npos ? 0 : space;
-    entry.fields.erase(begin, entry.fields.find(' ', at) - begin);
+    text.erase(begin, text.find(' ', at) - begin);
   }
-  return entry.text_with_fields();
+  return text;
 }
 
 void mark_as_late(TimelineEntry& entry) {
@@ -119,7 +120,8 @@ std::vector<ExcerptLine> Excerpt::ranked(const std::string& reason, uint64_t las
           entry.kind == EventKind::fact && entry.importance == Importance::detail;
       if (is_detail && shared == 0 && entry.event != last_event) continue;
       int weight = weight_of_kind(entry) + kSharedTermWeight * std::min(shared, kMostSharedTerms);
-      if (entry.topic == kLateTopic) weight += is_shrunk_ ? kShrunkLateWeight : kLateWeight;
+      if (entry.topic == kLateTopic) weight += is_shrunk_ ? kShrunkCauseWeight : kLateWeight;
+      if (entry.kind == EventKind::crash && is_shrunk_) weight += kShrunkCauseWeight;
       if (entry.event == trigger) weight += kTriggerWeight;
       weighted.emplace_back(&entry, entry.event == last_event ? weight + 100 : weight);
     }
