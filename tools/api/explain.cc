@@ -97,14 +97,16 @@ ToldWhy explain_real_servers(const Registry& registry, const PreparedRun& failin
                              const Control& control) {
   ToldWhy out;
   const bool shrinks = !is_shrunk(failing.scenario);
-  ShrinkOutcome outcome = shrinks ? shrink_for_why(registry, failing, control) : ShrinkOutcome{};
+  const WhySubject subject = subject_of_why(failing, control);
+  ShrinkOutcome outcome =
+      shrinks ? shrink_for_why(registry, failing, subject, control) : ShrinkOutcome{};
   if (outcome.recurs) {
     out.conclude(std::move(outcome.steps), StepsOrigin::shrunk);
     out.cause = cause_among_faults(read_scenario(outcome.scenario, "the shrunk run", registry));
   } else {
-    out.conclude(
-        steps_to_first_violation(failing, fact_phrases(failing.scenario, registry), control),
-        shrinks ? StepsOrigin::not_shrunk : StepsOrigin::already_shrunk);
+    out.conclude(steps_to_violation(failing, subject.violation,
+                                    fact_phrases(failing.scenario, registry), control),
+                 shrinks ? StepsOrigin::not_shrunk : StepsOrigin::already_shrunk);
     if (shrinks) return out;
     out.cause = cause_among_faults(failing.scenario);
   }
