@@ -78,6 +78,7 @@ void report_anomaly(const std::vector<OpRecord>& history, const Judgement& judge
   const std::vector<check::Operation>& operations = judged.history.operations;
   std::string reason = anomaly.name + ": " + readable_explanation(anomaly.explanation);
   std::optional<size_t> last;
+  std::vector<std::string> times;
   for (const uint32_t index : anomaly.cycle) {
     if (index >= operations.size()) continue;
     const check::Operation& op = operations[index];
@@ -85,10 +86,11 @@ void report_anomaly(const std::vector<OpRecord>& history, const Judgement& judge
     const size_t begin = op.line - 1, end = completion_of(history, begin);
     last = std::max(last.value_or(0), end);
     if (anomaly.cycle.size() > kMostTimedOperations || end == begin) continue;
-    reason += '\n' + judged.history.client(op.process) + "'s " + call_of(history[begin]).text +
-              " ran from " + format_seconds(history[begin].time.ns) + " to " +
-              format_seconds(history[end].time.ns);
+    times.push_back(judged.history.client(op.process) + "'s " + call_of(history[begin]).text +
+                    " ran from " + format_seconds(history[begin].time.ns) + " to " +
+                    format_seconds(history[end].time.ns));
   }
+  if (!times.empty()) reason += "\n(" + join(times, ";\n") + ")";
   const OpRecord& at = history[last.value_or(history.size() - 1)];
   report.violated(kConsistent, reason, at.event, at.time, at.client, anomaly.name);
 }
@@ -102,8 +104,16 @@ std::string property_for(const HistoryCheck& how, const std::vector<OpRecord>& h
 }
 
 void report_refusal(const std::vector<OpRecord>& history, const Problem& problem, Report& report) {
-  const std::string reason =
-      Problem{"", problem.message, problem.allowed, problem.suggestion}.text();
+  std::string reason = Problem{"", problem.message, problem.allowed, problem.suggestion}.text();
+  for (const auto& [flag, key] :
+       {std::pair<std::string_view, std::string_view>{"--model NAME", "check.model"},
+        {"--model", "check.model"},
+        {"--property", "check.property"},
+        {"--initial", "check.initial"}}) {
+    for (size_t at = 0; (at = reason.find(flag, at)) != reason.npos;) {
+      reason.replace(at, flag.size(), "the cluster file's " + std::string(key));
+    }
+  }
   const uint64_t line =
       problem.place.starts_with("line ") ? parse_u64(problem.place.substr(5)).value_or(0) : 0;
   if (line == 0 || line > history.size()) {

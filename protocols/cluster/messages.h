@@ -39,6 +39,10 @@ BOOST_DESCRIBE_STRUCT(Overdue, (), (command))
 // The facts.
 struct ServerReady {};
 BOOST_DESCRIBE_STRUCT(ServerReady, (), ())
+struct RestartProgress {
+  std::string pending;  // empty once the restarted server's port accepts connections
+};
+BOOST_DESCRIBE_STRUCT(RestartProgress, (), (pending))
 struct ClientsStarted {};
 BOOST_DESCRIBE_STRUCT(ClientsStarted, (), ())
 struct ClientExited {};

@@ -1,5 +1,7 @@
 #include "protocols/cluster/properties.h"
 
+#include <algorithm>
+#include <map>
 #include <memory>
 #include <set>
 #include <utility>
@@ -41,8 +43,8 @@ class Consistent final : public PropertyOf<Consistent> {
   std::vector<OpRecord> history_;
 };
 
-// Keeps the run going until the final reads are over. A client may hang by its own fault, so this
-// goal is never violated.
+// Keeps the run going until the final reads are over and restarted servers listen again. A client
+// may hang by its own fault, and a recovery may be slow, so this goal is never violated.
 class ClientsFinish final : public PropertyOf<ClientsFinish> {
  public:
   static constexpr std::string_view kName = "clients_finish";
@@ -50,12 +52,24 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
   explicit ClientsFinish(const ClusterPlan& plan) : first_(plan.servers), clients_(plan.clients) {}
   std::string_view name() const override { return kName; }
   PropertyKind kind() const override { return PropertyKind::eventually; }
-  std::vector<const FactType*> facts() const override { return fact_types<ClientExited>(); }
-  void on_fact(const FactEvent& event, Report& /*report*/) override {
-    exited_.insert(event.node.value - first_);
+  std::vector<const FactType*> facts() const override {
+    return fact_types<ClientExited, RestartProgress>();
   }
-  void on_heal(const std::vector<NodeId>& /*core*/) override { healed_ = true; }
+  void on_fact(const FactEvent& event, Report& /*report*/) override {
+    if (event.fact.is<RestartProgress>()) {
+      restarts_[event.node] = event.fact.as<RestartProgress>().pending;
+    } else {
+      exited_.insert(event.node.value - first_);
+    }
+  }
+  void on_heal(const std::vector<NodeId>& core) override {
+    healed_ = true;
+    std::erase_if(restarts_, [&](const auto& entry) {
+      return std::find(core.begin(), core.end(), entry.first) == core.end();
+    });
+  }
   std::string pending() const override {
+    if (std::string server = pending_restart(); !server.empty()) return server;
     for (uint32_t i = 0; i < clients_; ++i) {
       if (!exited_.contains(i)) return "c" + std::to_string(i + 1) + " has not exited";
     }
@@ -65,13 +79,24 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
   void finish(Report& report) override {
     report.decided(kName);  // drops the general advice to raise the bound
     if (!healed_ || pending().empty()) return;
+    if (const std::string server = pending_restart(); !server.empty()) {
+      return report.undecided("becomes_ready", server + "; read its log in node-logs");
+    }
     report.undecided(kName, pending() +
                                 "; a client must exit after it reads the line \"final\" from "
                                 "standard input, and its requests need timeouts");
   }
 
  private:
+  std::string pending_restart() const {
+    for (const auto& entry : restarts_) {
+      if (!entry.second.empty()) return entry.second;
+    }
+    return "";
+  }
+
   uint32_t first_, clients_;
+  std::map<NodeId, std::string> restarts_;
   std::set<uint32_t> exited_;
   bool healed_ = false;
 };
@@ -85,14 +110,16 @@ PropertyEntry reported_by_nodes(const char* name, const char* about) {
 
 std::vector<PropertyEntry> cluster_properties(const HistoryCheck& how) {
   return {
-      {std::string(kConsistent), "the clients' history passes the cluster file's check",
+      {std::string(kConsistent), "the clients' history must pass the cluster file's check",
        PropertyKind::always,
        [how](const ClusterPlan& plan) { return std::make_unique<Consistent>(how, plan.servers); }},
-      reported_by_nodes("no_crash", "no server exits, and no client exits with an error"),
-      reported_by_nodes("becomes_ready", "every server becomes ready, and the set-up succeeds"),
-      reported_by_nodes("well_formed", "clients print only operations that fit the model"),
+      reported_by_nodes("no_crash",
+                        "a server must not exit, and a client must not exit with an error"),
+      reported_by_nodes("becomes_ready",
+                        "every server must become ready, and the set-up must succeed"),
+      reported_by_nodes("well_formed", "clients must print only operations that fit the model"),
       {std::string(ClientsFinish::kName),
-       "every client exits after its final reads; otherwise the run is undecided",
+       "clients must exit and restarted servers must listen; otherwise the run is undecided",
        PropertyKind::eventually,
        [](const ClusterPlan& plan) { return std::make_unique<ClientsFinish>(plan); }}};
 }

@@ -91,7 +91,7 @@ Protocol protocol(Layout layout) {
   out.config = config_table();
   out.workloads = {{"programs", "the cluster file's clients choose their own operations", nullptr}};
   out.properties = cluster_properties(shared->check);
-  out.facts = fact_types<ServerReady, ClientsStarted, ClientExited>();
+  out.facts = fact_types<ServerReady, ClientsStarted, ClientExited, RestartProgress>();
   out.max_servers = kMostHosts;
   out.core = [](const ClusterPlan& plan) { return plan.servers; };
   out.build = [shared](const ClusterPlan& plan) { return build_hosts(plan, shared); };

@@ -9,6 +9,7 @@ namespace {
 
 // The readiness probe seems to come from this port of the set-up host, but uses no link.
 constexpr uint16_t kProbePort = 1;
+constexpr Duration kRestartProbeInterval = milliseconds(500);
 
 const ServerLayout& own_layout(const Server::Ctx& ctx) {
   return *ctx.config().servers[ctx.self().value];
@@ -28,6 +29,12 @@ void Server::on_start(Ctx& ctx) {
   how.disk = files_.start(ctx);
   if (files_.is_blank()) how.files = ctx.config().layout->files(how.node);
   carry_out(host_.start(std::move(how), ctx.config(), ctx), ctx);
+  // Only the port is checked again: a log line or command may apply to the first start alone.
+  const ServerLayout& layout = own_layout(ctx);
+  if (!restarted_ || layout.ready_port == 0) return;
+  ctx.fact(RestartProgress{layout.host.name + " has not accepted connections on TCP port " +
+                           std::to_string(layout.ready_port) + " since its restart"});
+  ctx.set_timer(Timer::poll, kRestartProbeInterval);
 }
 
 void Server::on(const Frame& frame, NodeId /*from*/, Ctx& ctx) {
@@ -67,13 +74,19 @@ void Server::on(const Overdue& overdue, NodeId /*from*/, Ctx& ctx) {
   if (!layout.ready_log.empty() && !has_logged_) {
     throw failure("no log line contains " + to_json(shortened(layout.ready_log, 100)), "log");
   }
-  throw failure("TCP port " + std::to_string(layout.ready_port) +
-                    " accepts no connections; a server must listen on 0.0.0.0 or its own "
-                    "address, not on 127.0.0.1",
-                "port");
+  throw failure(
+      "TCP port " + std::to_string(layout.ready_port) +
+          " accepts no connections; check that the server uses the port that the "
+          "cluster file names, and listens on 0.0.0.0 or its own address, not on 127.0.0.1",
+      "port");
 }
 
-void Server::on_timer(Timer /*timer*/, Ctx& ctx) { step({}, ctx); }
+void Server::on_timer(Timer timer, Ctx& ctx) {
+  if (timer != Timer::poll) return step({}, ctx);
+  if (!probe_answer_) probe_port(ctx);
+  if (!probe_answer_) return ctx.set_timer(Timer::poll, kRestartProbeInterval);
+  ctx.fact(RestartProgress{});
+}
 
 void Server::on_kill(Ctx& ctx) {
   killed_ = true;

@@ -52,6 +52,10 @@ Scenario read_scenario(Value tree, const std::string& source, const Registry& re
   if (const Value* engine = tree.at_pointer("/repro/engine")) {
     refuse_newer_engine(source, engine->text);  // before its unknown keys are reported
   }
+  if (tree.find("protocol") == nullptr && tree.at_pointer("/clients/command") != nullptr) {
+    throw InputError(source, Problem{"1:1", "this is a cluster file, not a scenario", "",
+                                     "run it with `ordain test --cluster FILE`"});
+  }
   apply_settings(tree, settings);
   keep_old_semantics(tree);
   drop_foreign_reach(tree);

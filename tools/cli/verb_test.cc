@@ -187,6 +187,7 @@ int TestCommand::one_run() {
       const Registry& registry = bound_registry();
       const Scenario shown = saved.shrunk ? api::load(registry, saved.repro) : run.scenario;
       run.cause = api::explain(registry, api::prepare(registry, shown), display_.control());
+      if (run.cause && saved.shrunk) run.cause->shrunk = true;
     }
   }
   const std::string again = seed_command(scenario_.seed);

@@ -26,6 +26,16 @@ std::string_view without_spaces(std::string_view text) {
   return text.substr(0, text.find_last_not_of(' ') + 1);
 }
 
+// Returns whether the text has nothing but tags that begin or end blocks.
+bool has_only_block_tags(std::string_view text) {
+  while (text.starts_with("{{") && text.find("}}") != text.npos) {
+    const std::string_view tag = without_spaces(text.substr(2, text.find("}}") - 2));
+    if (tag != "end" && tag.find(' ') == tag.npos) return false;
+    text.remove_prefix(text.find("}}") + 2);
+  }
+  return text.empty();
+}
+
 class Expansion {
  public:
   enum class Use : uint8_t { text, argument };
@@ -93,8 +103,14 @@ class Expansion {
     const std::string subject(without_spaces(head.substr(keyword.size())));
     if (repeats) {
       std::string separator(bar < tag.size() ? tag.substr(bar + 1) : ",");
-      if (separator == " " && use_ == Use::argument) separator = kArgumentEnd;
-      return for_each_node(role_named(subject), keyword == "others", separator, depth);
+      const bool splits =
+          separator == " " && use_ == Use::argument && has_only_block_tags(text_.substr(0, at_));
+      if (splits) separator = kArgumentEnd;
+      std::string out = for_each_node(role_named(subject), keyword == "others", separator, depth);
+      if (splits && !has_only_block_tags(text_.substr(at_))) {
+        std::replace(out.begin(), out.end(), kArgumentEnd, ' ');
+      }
+      return out;
     }
     const std::optional<Node> named = find_node(file_, subject);
     const bool matches = named ? *named == node : node.role == &role_named(subject);

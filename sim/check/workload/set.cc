@@ -118,24 +118,28 @@ void check_set(ObjectCheck& check) {
   check.expect_verbs({Verb::Read, Verb::Add, Verb::Broadcast});
   std::vector<uint32_t> reads = check.reads();
   if (reads.empty()) return check.undecided_without_read("the set was never read");
-  if (check.workload() == Workload::Set) reads = {reads.back()};
+  const auto is_final = [&](uint32_t i) { return check.op(i).is_final; };
+  const bool is_plain = check.workload() == Workload::Set;
+  if (is_plain) {
+    const uint32_t last = reads.back();
+    std::erase_if(reads, [&](uint32_t i) { return i != last && !is_final(i); });
+  }
   SetElements elements = added_elements(check);
   for (const uint32_t i : reads) check_present_elements(check, i, elements);
 
   // Every final read must be complete; without :final? marks, the read that began last.
-  const auto is_final = [&](uint32_t i) { return check.op(i).is_final; };
-  if (check.workload() != Workload::Set && check.has_final_marks()) {
+  if (!is_plain && check.has_final_marks()) {
     reads.erase(
         std::remove_if(reads.begin(), reads.end(), [&](uint32_t i) { return !is_final(i); }),
         reads.end());
-  } else {
+  } else if (!is_plain) {
     doubt_last_reads(check, reads, elements);
     reads = {reads.back()};
   }
   if (reads.empty())
     return check.undecided_without_read("no final read completed, and other reads may be stale");
   for (const uint32_t i : reads)
-    if (check_absent_elements(check, i, i == reads.back(), elements) != 0)
+    if (check_absent_elements(check, i, !is_plain && i == reads.back(), elements) != 0)
       check.count_observation();
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "sim/base/interrupted.h"
+#include "sim/base/text.h"
 #include "sim/core/output.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
@@ -17,16 +18,19 @@ namespace {
 
 class ClusterSteps {
  public:
-  explicit ClusterSteps(const Narrator& narrator) : narrator_(narrator) {}
+  ClusterSteps(const Narrator& narrator, const Violation& violation)
+      : narrator_(narrator), violation_(violation) {}
 
   void take(const TraceEvent& event) {
     constexpr size_t kMostMilestones = 40;
     recent_.take(event);
     const bool completes = event.kind == EventKind::operation && event.op.phase != OpPhase::invoke;
     if (completes || is_fault(event)) numbered_.push_back(event.number);
+    if (completes && is_blamed(event)) blamed_.emplace(event.number, event);
     const bool is_milestone =
         is_notable(event) ||
         (event.kind == EventKind::fact && narrator_.entry(event, Importance::notable)) ||
+        is_about_files(event) ||
         (is_remark(event) && remarks_.insert(event.payload.as<LogLine>().text).second);
     if (!is_milestone) return;
     if (shown_.size() == kMostMilestones)
@@ -35,7 +39,10 @@ class ClusterSteps {
   }
 
   NumberedSteps finish(uint64_t last_event, const Names& names, std::vector<TraceEvent>* events) {
-    for (TraceEvent& event : recent_.before(last_event)) shown_.emplace(event.number, event);
+    for (TraceEvent& event : recent_.before(last_event)) {
+      if (!is_startup_log(event)) shown_.emplace(event.number, event);
+    }
+    shown_.insert(blamed_.begin(), blamed_.end());
     constexpr size_t kLastHighlighted = 4;
     NumberedSteps out;
     out.count = numbered_.size();
@@ -47,7 +54,8 @@ class ClusterSteps {
       step.numbered = step.number > 0 && *std::prev(after) == number;
       step.follows_gap =
           step.number - std::exchange(previous, step.number) > (step.numbered ? 1 : 0);
-      step.highlighted = is_fault(event) || shown_.size() - out.steps.size() < kLastHighlighted;
+      step.highlighted = is_fault(event) || is_about_files(event) || blamed_.contains(number) ||
+                         shown_.size() - out.steps.size() < kLastHighlighted;
       step.kind = event.kind;
       step.event = number;
       step.time = event.time;
@@ -63,7 +71,27 @@ class ClusterSteps {
     return is_notable(event) && event.kind != EventKind::phase;
   }
 
+  static bool is_about_files(const TraceEvent& event) {
+    if (!is_remark(event)) return false;
+    const std::string& text = event.payload.as<LogLine>().text;
+    return text.starts_with("ordain: the power loss dropped") ||
+           text.starts_with("ordain: bit rot");
+  }
+
+  // The reason says when the operations of an anomaly ran.
+  bool is_blamed(const TraceEvent& completion) const {
+    return violation_.reason.find(" to " + format_seconds(completion.time.ns)) != std::string::npos;
+  }
+
+  // What a server logged before the first step says little about a wrong history.
+  bool is_startup_log(const TraceEvent& event) const {
+    return violation_.property == "consistent" && event.kind == EventKind::log &&
+           !numbered_.empty() && event.number < numbered_.front();
+  }
+
   const Narrator& narrator_;
+  const Violation& violation_;
+  std::map<uint64_t, TraceEvent> blamed_;  // by number
   RecentActivity recent_;
   std::vector<uint64_t> numbered_;        // the event of each step
   std::map<uint64_t, TraceEvent> shown_;  // by number
@@ -77,7 +105,7 @@ NumberedSteps record_cluster_steps(const RunSpec& spec, uint64_t seed, const Vio
   Run run(spec, seed, {.record_trace = true});
   const Names names(run.world());
   const Narrator narrator(names, options.phrases);
-  ClusterSteps steps(narrator);
+  ClusterSteps steps(narrator, violation);
   Trace& trace = run.world().trace();
   // A node that fails is stopped in the event of its violation, which is no fault.
   const auto precedes = [&](const TraceEvent& event) {
