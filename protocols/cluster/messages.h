@@ -40,9 +40,9 @@ BOOST_DESCRIBE_STRUCT(Overdue, (), (command))
 struct ServerReady {};
 BOOST_DESCRIBE_STRUCT(ServerReady, (), ())
 struct RestartProgress {
-  std::string pending;  // empty once the restarted server's port accepts connections
+  uint16_t closed_port = 0;  // 0 once the restarted server's port accepts connections
 };
-BOOST_DESCRIBE_STRUCT(RestartProgress, (), (pending))
+BOOST_DESCRIBE_STRUCT(RestartProgress, (), (closed_port))
 struct ClientsStarted {};
 BOOST_DESCRIBE_STRUCT(ClientsStarted, (), ())
 struct ClientExited {};

@@ -49,7 +49,8 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
  public:
   static constexpr std::string_view kName = "clients_finish";
 
-  explicit ClientsFinish(const ClusterPlan& plan) : first_(plan.servers), clients_(plan.clients) {}
+  ClientsFinish(const ClusterPlan& plan, std::vector<std::string> servers)
+      : first_(plan.servers), clients_(plan.clients), servers_(std::move(servers)) {}
   std::string_view name() const override { return kName; }
   PropertyKind kind() const override { return PropertyKind::eventually; }
   std::vector<const FactType*> facts() const override {
@@ -57,7 +58,7 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
   }
   void on_fact(const FactEvent& event, Report& /*report*/) override {
     if (event.fact.is<RestartProgress>()) {
-      restarts_[event.node] = event.fact.as<RestartProgress>().pending;
+      restarts_[event.node] = event.fact.as<RestartProgress>().closed_port;
     } else {
       exited_.insert(event.node.value - first_);
     }
@@ -89,14 +90,17 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
 
  private:
   std::string pending_restart() const {
-    for (const auto& entry : restarts_) {
-      if (!entry.second.empty()) return entry.second;
+    for (const auto& [node, port] : restarts_) {
+      if (port == 0 || node.value >= servers_.size()) continue;
+      return servers_[node.value] + " has not accepted connections on TCP port " +
+             std::to_string(port) + " since its restart";
     }
     return "";
   }
 
   uint32_t first_, clients_;
-  std::map<NodeId, std::string> restarts_;
+  std::vector<std::string> servers_;
+  std::map<NodeId, uint16_t> restarts_;
   std::set<uint32_t> exited_;
   bool healed_ = false;
 };
@@ -108,7 +112,8 @@ PropertyEntry reported_by_nodes(const char* name, const char* about) {
 
 }  // namespace
 
-std::vector<PropertyEntry> cluster_properties(const HistoryCheck& how) {
+std::vector<PropertyEntry> cluster_properties(const HistoryCheck& how,
+                                              const std::vector<std::string>& servers) {
   return {
       {std::string(kConsistent), "the clients' history must pass the cluster file's check",
        PropertyKind::always,
@@ -120,8 +125,9 @@ std::vector<PropertyEntry> cluster_properties(const HistoryCheck& how) {
       reported_by_nodes("well_formed", "clients must print only operations that fit the model"),
       {std::string(ClientsFinish::kName),
        "clients must exit and restarted servers must listen; otherwise the run is undecided",
-       PropertyKind::eventually,
-       [](const ClusterPlan& plan) { return std::make_unique<ClientsFinish>(plan); }}};
+       PropertyKind::eventually, [servers](const ClusterPlan& plan) {
+         return std::make_unique<ClientsFinish>(plan, servers);
+       }}};
 }
 
 }  // namespace ordain::cluster

@@ -1,6 +1,7 @@
 // The properties of a cluster. Its nodes report some of them, by throwing NodeError.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "protocols/cluster/layout.h"
@@ -8,6 +9,8 @@
 
 namespace ordain::cluster {
 
-std::vector<PropertyEntry> cluster_properties(const HistoryCheck& how);
+// `servers` are the host names of the servers that faults may target.
+std::vector<PropertyEntry> cluster_properties(const HistoryCheck& how,
+                                              const std::vector<std::string>& servers);
 
 }  // namespace ordain::cluster

@@ -7,7 +7,6 @@
 #include "protocols/cluster/properties.h"
 #include "protocols/cluster/server.h"
 #include "protocols/cluster/setup.h"
-#include "sim/core/server_names.h"
 
 namespace ordain::cluster {
 namespace {
@@ -90,7 +89,7 @@ Protocol protocol(Layout layout) {
   out.about = "Real servers and their clients over TCP and UDP, named with --cluster.";
   out.config = config_table();
   out.workloads = {{"programs", "the cluster file's clients choose their own operations", nullptr}};
-  out.properties = cluster_properties(shared->check);
+  out.properties = cluster_properties(shared->check, names_of_servers(*shared, true));
   out.facts = fact_types<ServerReady, ClientsStarted, ClientExited, RestartProgress>();
   out.max_servers = kMostHosts;
   out.core = [](const ClusterPlan& plan) { return plan.servers; };
@@ -107,7 +106,7 @@ Protocol protocol(Layout layout) {
   out.tolerates.liveness_bound = seconds(60);
   std::vector<std::string> services = names_of_servers(*shared, false);
   services.emplace_back(kSetupHost);
-  out.naming = naming_with_hosts(names_of_servers(*shared, true), std::move(services));
+  out.naming = {true, std::move(services), names_of_servers(*shared, true)};
   out.runs_programs = true;
   out.launcher = shared->launcher;
   return out;

@@ -32,8 +32,7 @@ void Server::on_start(Ctx& ctx) {
   // Only the port is checked again: a log line or command may apply to the first start alone.
   const ServerLayout& layout = own_layout(ctx);
   if (!restarted_ || layout.ready_port == 0) return;
-  ctx.fact(RestartProgress{layout.host.name + " has not accepted connections on TCP port " +
-                           std::to_string(layout.ready_port) + " since its restart"});
+  ctx.fact(RestartProgress{layout.ready_port});
   ctx.set_timer(Timer::poll, kRestartProbeInterval);
 }
 

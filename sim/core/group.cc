@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "sim/core/server_names.h"
 
 namespace ordain {
 
@@ -26,12 +25,12 @@ std::string Groups::name(NodeId node) const {
   const uint32_t number = group.inside(node).value;
   const std::string prefix = group.name.empty() ? "" : group.name + '.';
   if (number < group.servers) {
-    const auto hosts = server_names(group.naming);
+    const auto& hosts = group.naming.servers;
     if (number < hosts.size()) return prefix + hosts[number];
     return prefix + 'n' + std::to_string(group.naming.from_zero ? number : number + 1);
   }
   const uint32_t service = number - group.servers - group.clients;
-  if (service < service_names(group.naming).size()) return prefix + group.naming.services[service];
+  if (service < group.naming.services.size()) return prefix + group.naming.services[service];
   return prefix + 'c' + std::to_string(number - group.servers + 1);
 }
 
@@ -48,7 +47,8 @@ std::optional<NodeId> Groups::find(std::string_view name) const {
   if (!group) return std::nullopt;
   if (point != name.npos) name.remove_prefix(point + 1);
   const Group& members = groups_[*group];
-  const auto hosts = server_names(members.naming), services = service_names(members.naming);
+  const auto& hosts = members.naming.servers;
+  const auto& services = members.naming.services;
   for (uint32_t i = 0; i < hosts.size() && i < members.servers; ++i) {
     if (hosts[i] == name) return members.outside(NodeId(i));
   }

@@ -28,6 +28,8 @@ struct NodeNaming {
   bool from_zero = false;  // the servers are n0, n1, ...; sentences use these names as they are
   // The nodes behind the clients. No fault targets them, and the liveness phase keeps them.
   std::vector<std::string> services{};
+  // The host names of real servers, such as etcd1; empty if the servers are numbered.
+  std::vector<std::string> servers{};
 };
 
 struct Group {
@@ -114,5 +116,10 @@ class Groups {
   std::vector<Host> hosts_;
   std::vector<Region> regions_;
 };
+
+// Returns whether the nodes are those of a cluster file.
+inline bool has_real_servers(const Groups& groups) {
+  return groups.size() > 0 && !groups[0].naming.servers.empty();
+}
 
 }  // namespace ordain

@@ -1,7 +1,5 @@
 #include "sim/run/run_spec.h"
 
-#include "sim/core/server_names.h"
-
 namespace ordain {
 
 Cast make_cast(const RunSpec& spec) {
@@ -19,7 +17,7 @@ Cast make_cast(const RunSpec& spec) {
       out.tables.push_back(std::move(table));
     }
     size.clients = size.size - (group.of_groups ? 0 : group.servers);
-    size.clients -= static_cast<uint32_t>(service_names(group.naming).size());
+    size.clients -= static_cast<uint32_t>(group.naming.services.size());
     sizes.push_back(std::move(size));
   }
   out.groups = number_nodes(sizes);

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "sim/core/server_names.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/group_reader.h"
@@ -250,7 +249,7 @@ void Loader::number_nodes() {
     const uint32_t unbuilt = group.of_groups ? plan.servers : 0;
     const Protocol* protocol = registry_.find(group.protocol);
     const NodeNaming naming = protocol != nullptr ? protocol->naming : NodeNaming{};
-    auto size = static_cast<uint32_t>(plan.servers + plan.clients + service_names(naming).size());
+    auto size = static_cast<uint32_t>(plan.servers + plan.clients + naming.services.size());
     if (out_.groups.size() > 1 && reading_.clean()) {
       size = 0;
       for (const auto& table : protocol->build(plan)) size += table->size();

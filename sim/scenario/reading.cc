@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "sim/core/server_names.h"
 
 namespace ordain {
 namespace {
@@ -22,7 +21,7 @@ std::string allowed_nodes(const Groups& nodes) {
       out.push_back(first + '1' + (count == 1 ? "" : " to " + first + std::to_string(count)));
   };
   for (const Group& group : nodes) {
-    const auto hosts = server_names(group.naming);
+    const auto& hosts = group.naming.servers;
     out.insert(out.end(), hosts.begin(), hosts.end());
     if (hosts.empty()) range(group, 'n', group.own_servers());
     range(group, 'c', group.clients);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/core/server_names.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/explore/shrink/shrink.h"
 #include "sim/run/export/event_text.h"

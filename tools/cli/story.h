@@ -5,7 +5,6 @@
 #include <set>
 #include <string>
 
-#include "sim/core/server_names.h"
 #include "sim/run/export/recent_activity.h"
 #include "sim/run/export/timeline_summary.h"
 #include "tools/cli/terminal.h"

@@ -3,7 +3,6 @@
 #include "protocols/maelstrom/message.h"
 #include "sim/base/text.h"
 #include "sim/core/output.h"
-#include "sim/core/server_names.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/counterexample_text.h"

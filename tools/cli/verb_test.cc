@@ -5,7 +5,6 @@
 #include <memory>
 
 #include "sim/base/error.h"
-#include "sim/core/server_names.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/fuzz_report.h"

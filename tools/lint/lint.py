@@ -64,6 +64,10 @@ def is_test(path: str) -> bool:
     return "tests" in Path(path).parts or ".test." in path
 
 
+def has_coroutines(file: str) -> bool:
+    return not is_test(file) and b"co_await " in Path(file).read_bytes()
+
+
 def concatenated(files: list[str]) -> list[tuple[str, str]]:
     """Returns the lines of one translation unit of these files, each with its file. Tests get a
     namespace each, as in the build."""
@@ -84,7 +88,8 @@ def concatenated(files: list[str]) -> list[tuple[str, str]]:
 
 def batch_of(file: str) -> tuple[str, ...]:
     """Names the files that are checked as one unit, since each unit pays for the same headers."""
-    if file == "tools/api/without_explain.h":  # defines the same functions as explain.cc
+    # without_explain.h defines the same functions as explain.cc.
+    if file == "tools/api/without_explain.h" or has_coroutines(file):
         return (file,)
     parts = Path(file).parent.parts
     stands_alone = is_test(file) or parts[:2] in [("tools", "new"), ("tools", "package")]
@@ -103,8 +108,9 @@ def clang_tidy(files: list[str]) -> str:
 
     def flags(file: str) -> list[str]:
         # In tests the analyzer does not follow calls: GoogleTest's macros have too many paths.
+        # Nor does it in files with coroutines, whose promise objects it takes as uninitialised.
         # Elsewhere its limit for each function is that of Clang's shallow mode.
-        limit = "ipa=none" if is_test(file) else "max-nodes=75000"
+        limit = "ipa=none" if is_test(file) or has_coroutines(file) else "max-nodes=75000"
         return [*CXX_FLAGS, "-Xclang", "-analyzer-config", "-Xclang", limit]
 
     def stamp(file: str) -> Path:

@@ -6,7 +6,6 @@
 
 #include "sim/base/text.h"
 #include "sim/core/output.h"
-#include "sim/core/server_names.h"
 #include "sim/run/export/event_sentence.h"
 #include "tools/api/save_failures.h"
 #include "tools/report/run_plots.h"

@@ -7,7 +7,6 @@
 
 #include "sim/base/interrupted.h"
 #include "sim/base/text.h"
-#include "sim/core/server_names.h"
 #include "sim/explore/counterexample/record_cluster_steps.h"
 #include "sim/explore/counterexample/step_wording.h"
 #include "sim/run/export/event_sentence.h"
@@ -283,7 +282,7 @@ std::string ending_of(const Violation& violation) {
 
 NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& violation,
                            const RecordStepsOptions& options) {
-  if (!server_names(spec.group().naming).empty()) {
+  if (!spec.group().naming.servers.empty()) {
     return record_cluster_steps(spec, seed, violation, options);
   }
   const bool programs = options.phrases.shows_messages;

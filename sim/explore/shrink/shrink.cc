@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "sim/core/server_names.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/shrink/concretise.h"
 #include "sim/explore/shrink/explain.h"

@@ -1,7 +1,6 @@
 #include "sim/run/export/event_sentence.h"
 
 #include "sim/base/text.h"
-#include "sim/core/server_names.h"
 #include "sim/core/vector_clock.h"
 #include "sim/fault/fault_spec.h"
 #include "sim/run/export/event_text.h"

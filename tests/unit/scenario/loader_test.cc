@@ -223,6 +223,7 @@ TEST(Faults, ClocksJumpDriftAndFreeze) {
 TEST(Faults, EveryKindIsWrittenAsItWasRead) {
   const std::multimap<std::string, std::string> spelled{
       {"crash", R"("leader")"},
+      {"kill", R"("n1")"},
       {"restart", R"("crashed")"},
       {"pause", R"("n2")"},
       {"resume", R"(["n2", "c1"])"},
