@@ -38,6 +38,11 @@ void leave_page_cache(Barrier& unit) {
   }
 }
 
+uint64_t count_unforced_records(const Barrier& unit) {
+  return std::count_if(unit.unforced.begin(), unit.unforced.end(),
+                       [](const Effect& write) { return !write.payload.is<FileChangeRecord>(); });
+}
+
 }  // namespace
 
 void World::start() {
@@ -163,6 +168,7 @@ void World::stop(NodeId node) {
   if (DiskUnit* unit = disk_of(node)) {
     loss = unit->disk.crash(node, now_, unit->config, choices_, may_damage(node, unit->config));
     if (loss.lost_unsynced + loss.lost_acknowledged == 0) leave_page_cache(*unit);
+    loss.lost_unsynced += count_unforced_records(*unit);
     unit->forget();
     if (loss.lost_acknowledged > 0) damaged_[node.value] = 1;
   }

@@ -64,6 +64,11 @@ TEST(Kill, ACrashWhileTheNodeIsDownCutsThePower) {
   EXPECT_EQ(events_of(world, EventKind::start).back().time, test::at(milliseconds(25)));
 }
 
+TEST(Kill, ACrashCountsUnforcedRecordsAsLost) {
+  const World world = run_lab(writing_lab({crash_at(20)}), seconds(1));
+  EXPECT_EQ(events_of(world, EventKind::crash).at(0).b, 1U);
+}
+
 TEST(Kill, DoesNothingToACrashedNode) {
   const World world = run_lab(writing_lab({crash_at(20, 20), kill_at(25, 1)}), seconds(1));
   EXPECT_EQ(test::puppet(world, 0).kept, Numbers{1});
