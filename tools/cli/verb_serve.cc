@@ -103,11 +103,10 @@ void ServeVerb::serve(const std::string& page, const std::string& scenarios) con
   bind_programs(program, registry);
   if (runs_program) limits.threads = 1;  // only the thread that has started a process can trace it
   const explorer::Access access = explorer::access_of_this_machine(allowed_hosts);
-  explorer::Site site(
-      {page, scenarios, platform::own_executable(), "",
-       runs_program || simulates_on_server(scenarios), ReproOptions().folder,
-       options_for_jobs(program), access},
-      registry);
+  explorer::Site site({page, scenarios, platform::own_executable(), "",
+                       runs_program || simulates_on_server(scenarios), ReproOptions().folder,
+                       options_for_jobs(program), access},
+                      registry);
   explorer::HttpServer server(
       address, port, [&](const explorer::Request& request) { return site.start(request); }, limits);
   const std::string local = address == "0.0.0.0" ? "127.0.0.1" : address == "::" ? "::1" : address;
