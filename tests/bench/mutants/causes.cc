@@ -96,7 +96,7 @@ bool judge_causes(const std::vector<Row>& rows, const Plan& plan) {
   }
   std::printf("a faulty step is shown for %zu of %zu mutants, among %zu steps in all\n", good,
               chosen.size(), highlighted);
-  return 3 * good >= 2 * chosen.size();
+  return 4 * good >= 3 * chosen.size();
 }
 
 }  // namespace ordain::bench

@@ -7,7 +7,7 @@ namespace ordain::bench {
 
 // Takes plan.causes mutants, spread evenly, each in its own scenario and hidden from the shrinker.
 // A step is faulty if it goes otherwise without the mutant (planted_steps.h). Prints each result,
-// and returns whether a faulty step is shown for two of three mutants.
+// and returns whether a faulty step is shown for three of four mutants.
 bool judge_causes(const std::vector<Row>& rows, const Plan& plan);
 
 }  // namespace ordain::bench
