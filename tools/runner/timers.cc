@@ -43,15 +43,10 @@ Outcome read_clock(Call& call) {
   return call.answer(0);
 }
 
-// Very short sleeps in a row end later and later, as yields do. Go's monitor thread makes one every
-// 20 microseconds while any other thread is busy, and each of them would be a step.
+// A server's very short sleep is a way to poll, and lasts as long as the longest nap. Go's monitor
+// thread makes one every 20 microseconds while any other thread is busy, and each would be a step.
 constexpr int64_t kLongestPollingSleep = kMillisecond / 20;
-
-Outcome sleep_as_poll(Call& call, const Deadline& requested) {
-  call.nap();
-  const Deadline nap = call.thread.wait.deadline;
-  return call.park({.what = Wait::For::time, .deadline = nap.at > requested.at ? nap : requested});
-}
+constexpr int64_t kPollingNap = 32 * vdso::kLead;
 
 Outcome sleep_until_due(Call& call, size_t request_argument, bool absolute) {
   const MachineClock& clock = call.machine.clock;
@@ -71,7 +66,7 @@ Outcome sleep_until_due(Call& call, size_t request_argument, bool absolute) {
         {.deadline = count_idle_call(call.machine, call.thread).value_or(Deadline{end.at})});
   }
   if (call.machine.network && !absolute && time <= kLongestPollingSleep) {
-    return sleep_as_poll(call, end);
+    return call.park({.what = Wait::For::time, .deadline = {clock.now + kPollingNap}});
   }
   call.thread.idle_calls = 0;
   return call.park({.what = Wait::For::time, .deadline = end});
