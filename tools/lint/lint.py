@@ -82,7 +82,8 @@ def concatenated(files: list[str]) -> list[tuple[str, str]]:
         text = re.sub(relative, rf'#include "{Path(file).parent}/\1"', text)
         lines = text.splitlines(keepends=True)
         parts += [(line, file) for line in lines if line not in included]
-        included.update(line for line in lines if line.startswith("#include "))
+        unconditional = re.sub(r"(?ms)^#ifdef .*?^#e", "", text)  # CXX_FLAGS defines no macro
+        included.update(re.findall(r"(?m)^#include .*\n", unconditional))
     return parts
 
 
