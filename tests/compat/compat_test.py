@@ -30,7 +30,7 @@ class PublicHeaders(unittest.TestCase):
     def test_are_at_most_twenty_and_all_documented(self):
         names = [path.name for path in PUBLIC.rglob("*") if path.is_file()]
         self.assertLessEqual(len(names), 20)
-        manual = (ROOT / "tools/docs/library.md").read_text()
+        manual = (ROOT / "tools/docs/cpp-api.md").read_text()
         self.assertEqual([name for name in names if f"/ordain/{name})" not in manual], [])
 
     def test_suffice_for_the_project_template(self):
