@@ -5,8 +5,7 @@
 #include <ctime>
 #include <utility>
 
-#include "tools/runner/call_names.h"
-#include "tools/runner/network/socket_call.h"
+#include "tools/runner/call_table.h"
 
 namespace ordain::runner {
 namespace {
@@ -23,22 +22,13 @@ void add_to_hash(Machine& machine, const Thread& thread) {
 }
 
 Outcome dispatch(Call& call) {
-  if (call.machine.network) {
-    for (const auto handler :
-         {handle_transfer_call, handle_descriptor_call, handle_connection_call, handle_option_call,
-          handle_host_file_call, handle_interface_call, handle_server_call}) {
-      const Outcome outcome = handler(call);
-      if (outcome != Outcome::unknown) return outcome;
-    }
-  }
-  for (const auto handler :
-       {handle_futex_call, handle_polling_call, handle_time_call, handle_signal_call,
-        handle_process_call, handle_lookup_call, handle_name_call, handle_contents_call,
-        handle_storage_call, handle_socket_call, handle_host_call}) {
-    const Outcome outcome = handler(call);
+  const SystemCall* known = find_system_call(call.number);
+  if (known == nullptr) return call.refuse_unsupported();
+  if (known->socket_handler != nullptr && call.machine.network) {
+    const Outcome outcome = known->socket_handler(call);
     if (outcome != Outcome::unknown) return outcome;
   }
-  return call.refuse(ENOSYS, "", "the runner does not support this call");
+  return known->handler != nullptr ? known->handler(call) : call.pass();
 }
 
 }  // namespace
@@ -71,6 +61,10 @@ Outcome Call::answer(long result) {
 Outcome Call::refuse(int error, const std::string& detail, const std::string& why) {
   machine.refuse(call_name(number) + (detail.empty() ? "" : "(" + detail + ")"), why);
   return answer(-error);
+}
+
+Outcome Call::refuse_unsupported() {
+  return refuse(ENOSYS, "", "the runner does not support this call");
 }
 
 Outcome Call::park(Wait wait) {

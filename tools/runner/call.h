@@ -12,7 +12,7 @@
 namespace ordain::runner {
 
 enum class Outcome : uint8_t {
-  unknown,  // the handler does not know this call
+  unknown,  // the call is left to the next handler
   resume,   // the thread continues; the kernel executes the call unless it has been answered
   suspend,  // the thread is parked or gone
 };
@@ -34,6 +34,7 @@ struct Call {
     return answer(tracee.put(address, value) ? 0 : -EFAULT);
   }
   Outcome refuse(int error, const std::string& detail, const std::string& why);
+  Outcome refuse_unsupported();
   Outcome park(Wait wait);
   // Ends the call for a signal. The kernel restarts it if the handler has SA_RESTART.
   Outcome interrupt();
@@ -57,18 +58,5 @@ std::optional<Deadline> count_idle_call(const Machine& machine, Thread& thread);
 
 // Handles the call at which the thread rests.
 Outcome handle_call(Machine& machine, Thread& thread);
-
-// The handlers, each in the file of its subject.
-Outcome handle_futex_call(Call& call);
-Outcome handle_polling_call(Call& call);
-Outcome handle_time_call(Call& call);
-Outcome handle_signal_call(Call& call);
-Outcome handle_process_call(Call& call);
-Outcome handle_lookup_call(Call& call);
-Outcome handle_name_call(Call& call);
-Outcome handle_contents_call(Call& call);
-Outcome handle_storage_call(Call& call);
-Outcome handle_socket_call(Call& call);
-Outcome handle_host_call(Call& call);
 
 }  // namespace ordain::runner

@@ -7,8 +7,8 @@
 
 #include <algorithm>
 
-#include "tools/runner/call.h"
 #include "tools/runner/durability.h"
+#include "tools/runner/handlers.h"
 #include "tools/runner/sparse_files.h"
 
 namespace ordain::runner {

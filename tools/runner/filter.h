@@ -7,9 +7,8 @@
 
 namespace ordain::runner {
 
-// Lets calls pass that do not wait, reveal nothing about the host and change nothing outside the
-// process. Fails optional calls that every runtime can do without. Traces all others.
-const std::vector<sock_filter>& main_filter(bool has_disk, bool has_network = false);
+// Returns the filter that call_table.h describes. It traces calls that the table does not have.
+const std::vector<sock_filter>& main_filter(bool has_network);
 
 // Traces writes too. A process gets it when it first opens a file in its folder for writing.
 const std::vector<sock_filter>& write_filter();

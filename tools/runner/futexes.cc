@@ -1,11 +1,10 @@
 #include "tools/runner/futexes.h"
 
 #include <linux/futex.h>
-#include <sys/syscall.h>
 
 #include <algorithm>
 
-#include "tools/runner/call.h"
+#include "tools/runner/handlers.h"
 
 namespace ordain::runner {
 namespace {
@@ -56,8 +55,7 @@ Outcome wait_on_futex(Call& call, int command) {
 // A shared futex is found by its address, which suffices for memory that a fork has passed on. If
 // another process has private memory there, its thread wakes spuriously, which futexes allow.
 Outcome wake_waiters(Call& call, uint32_t bits) {
-  const bool is_shared = call.machine.network && call.process.shares_memory &&
-                         (call.integer(1) & FUTEX_PRIVATE_FLAG) == 0;
+  const bool is_shared = call.process.shares_memory && (call.integer(1) & FUTEX_PRIVATE_FLAG) == 0;
   const int most = std::max(call.integer(2), 1);
   long count = 0;
   for (const auto& [id, process] : call.machine.processes) {
@@ -87,8 +85,7 @@ long wake_futex(Machine& machine, int process, uint64_t address, int count, uint
   return static_cast<long>(woken.size());
 }
 
-Outcome handle_futex_call(Call& call) {
-  if (call.number != SYS_futex) return Outcome::unknown;
+Outcome use_futex(Call& call) {
   switch (const int command = call.integer(1) & FUTEX_CMD_MASK) {
     case FUTEX_WAIT:
     case FUTEX_WAIT_BITSET:

@@ -1,16 +1,14 @@
 // Questions about the computer, which have fixed answers, and random bytes from the seed.
 #include <sys/resource.h>
-#include <sys/syscall.h>
 #include <sys/sysinfo.h>
 #include <sys/times.h>
 #include <sys/utsname.h>
 
 #include <algorithm>
 
-#include "tools/runner/call.h"
+#include "tools/runner/handlers.h"
 
 namespace ordain::runner {
-namespace {
 
 Outcome answer_getrandom(Call& call) {
   const std::string bytes = call.machine.random.bytes(std::min(call.arguments[1], kMebibyte));
@@ -35,6 +33,7 @@ Outcome answer_uname(Call& call) {
 }
 
 Outcome use_resource_limit(Call& call) {
+  if (call.integer(0) == 0) return set_descriptor_limit(call, 2);  // the filter allows the others
   if (call.integer(0) != call.process.id) {
     return call.refuse(ESRCH, "", "a node can use only its own limits");
   }
@@ -42,46 +41,32 @@ Outcome use_resource_limit(Call& call) {
   return call.answer(call.tracee.call(call.number, call.arguments));
 }
 
-}  // namespace
+// Servers ask for more descriptors than they use. The request succeeds for every user, and the real
+// limit stays.
+Outcome set_descriptor_limit(Call& call, size_t limit) {
+  if (call.arguments[limit] == 0) return call.pass();
+  auto wanted = call.tracee.get<rlimit>(call.arguments[limit]);
+  wanted = {std::min<rlim_t>(wanted.rlim_cur, kMostDescriptors), kMostDescriptors};
+  call.tracee.put(vdso::kScratch, wanted);
+  call.arguments[limit] = vdso::kScratch;
+  return call.answer(call.tracee.call(call.number, call.arguments));
+}
 
-Outcome handle_host_call(Call& call) {
-  switch (call.number) {
-    case SYS_getrandom:
-      return answer_getrandom(call);
-    case SYS_uname:
-      return answer_uname(call);
-    case SYS_sysinfo:
-      return answer_sysinfo(call);
-    case SYS_sched_getaffinity:  // one processor
-      if (call.arguments[1] < sizeof(uint64_t)) return call.answer(-EINVAL);
-      return call.answer(call.tracee.put(call.arguments[2], uint64_t{1}) ? 8 : -EFAULT);
-    case SYS_getcpu:
-      call.tracee.put(call.arguments[0], 0);
-      call.tracee.put(call.arguments[1], 0);
-      return call.answer(0);
-    case SYS_getresuid:
-    case SYS_getresgid:
-      call.tracee.put(call.arguments[0], 0);
-      call.tracee.put(call.arguments[1], 0);
-      return call.answer_with(call.arguments[2], 0);
-    case SYS_sched_getparam:
-      return call.answer_with(call.arguments[1], 0);
-    case SYS_sched_getscheduler:
-    case SYS_sched_get_priority_min:
-    case SYS_sched_get_priority_max:
-      return call.answer(0);
-    case SYS_getpriority:
-      return call.answer(20);  // a nice value of 0
-    case SYS_getrusage:
-      return call.answer_with(call.arguments[1], rusage{});
-    case SYS_times:
-      call.tracee.put(call.arguments[0], tms{});
-      return call.answer(call.machine.clock.monotonic() / (10 * kMillisecond));
-    case SYS_prlimit64:
-      return use_resource_limit(call);
-    default:
-      return Outcome::unknown;
-  }
+// Reports one processor.
+Outcome answer_affinity(Call& call) {
+  if (call.arguments[1] < sizeof(uint64_t)) return call.answer(-EINVAL);
+  return call.answer(call.tracee.put(call.arguments[2], uint64_t{1}) ? 8 : -EFAULT);
+}
+
+Outcome answer_getcpu(Call& call) {
+  call.tracee.put(call.arguments[0], 0);
+  call.tracee.put(call.arguments[1], 0);
+  return call.answer(0);
+}
+
+Outcome answer_times(Call& call) {
+  call.tracee.put(call.arguments[0], tms{});
+  return call.answer(call.machine.clock.monotonic() / (10 * kMillisecond));
 }
 
 }  // namespace ordain::runner

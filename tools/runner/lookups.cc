@@ -13,7 +13,7 @@
 #include <cstddef>
 #include <cstring>
 
-#include "tools/runner/call.h"
+#include "tools/runner/handlers.h"
 #include "tools/runner/hidden_paths.h"
 #include "tools/runner/paths.h"
 
@@ -47,6 +47,41 @@ struct stat visible_status(Machine& machine, const Place& place) {
   status.st_blocks = (status.st_size + kBlockSize - 1) / kBlockSize * (kBlockSize / 512);
   return status;
 }
+
+// Returns the entries in descending order of their names.
+std::vector<DirectoryEntry> list_directory(Call& call, int number) {
+  std::map<std::string, DirectoryEntry> entries;
+  const auto add_all = [&](Place place) {
+    const bool is_own = place.area == Place::Area::own;
+    const HiddenPaths* hidden = is_own ? nullptr : call.machine.isolation.hidden.get();
+    const auto folder = hidden != nullptr ? hidden->parent(place.real) : HiddenPaths::Parent{};
+    const bool lists_processes = link_target(place.real) == "/proc";
+    for (const std::string& name : names_in(place.real)) {
+      // Scratch folders and the host's processes come and go.
+      if (place.area == Place::Area::borrowed && name.starts_with("ordain-")) continue;
+      if (lists_processes && name != "self") continue;
+      if (lstat((place.real + "/" + name).c_str(), &place.status) != 0) continue;
+      if (hidden != nullptr && hidden->hides(folder, name, place.status)) continue;
+      const struct stat status = visible_status(call.machine, place);
+      entries.try_emplace(name,
+                          DirectoryEntry{name, status.st_ino, uint8_t(IFTODT(status.st_mode))});
+    }
+  };
+  const Place directory = place_of_descriptor(call, number);
+  add_all(directory);
+  if (const auto overlay = call.process.overlays.find(number);
+      overlay != call.process.overlays.end() && directory.area == Place::Area::own) {
+    add_all({.area = Place::Area::borrowed, .real = overlay->second});
+  }
+  std::vector<DirectoryEntry> listing;
+  for (auto next = entries.rbegin(); next != entries.rend(); ++next)
+    listing.push_back(next->second);
+  listing.push_back({"..", 1, DT_DIR});
+  listing.push_back({".", visible_status(call.machine, directory).st_ino, DT_DIR});
+  return listing;
+}
+
+}  // namespace
 
 Outcome answer_stat(Call& call, const Place& place, uint64_t address) {
   if (const int error = place.error_if_missing()) return call.answer(-error);
@@ -87,6 +122,7 @@ Outcome answer_statfs(Call& call, const Place& place) {
 Outcome answer_access(Call& call, const Place& place, int mode) {
   if (const int error = place.error_if_missing()) return call.answer(-error);
   if ((mode & W_OK) != 0 && place.area == Place::Area::outside) return call.answer(-EROFS);
+  if (place.text) return call.answer((mode & X_OK) != 0 ? -EACCES : 0);
   return call.answer(S_ISLNK(place.status.st_mode) ? 0
                                                    : or_errno(access(place.real.c_str(), mode)));
 }
@@ -115,39 +151,6 @@ Outcome answer_getcwd(Call& call) {
   return call.answer(stored ? static_cast<long>(path.size()) : -EFAULT);
 }
 
-// Returns the entries in descending order of their names.
-std::vector<DirectoryEntry> list_directory(Call& call, int number) {
-  std::map<std::string, DirectoryEntry> entries;
-  const auto add_all = [&](Place place) {
-    const bool is_own = place.area == Place::Area::own;
-    const HiddenPaths* hidden = is_own ? nullptr : call.machine.isolation.hidden.get();
-    const auto folder = hidden != nullptr ? hidden->parent(place.real) : HiddenPaths::Parent{};
-    const bool lists_processes = link_target(place.real) == "/proc";
-    for (const std::string& name : names_in(place.real)) {
-      // Scratch folders and the host's processes come and go.
-      if (place.area == Place::Area::borrowed && name.starts_with("ordain-")) continue;
-      if (lists_processes && name != "self") continue;
-      if (lstat((place.real + "/" + name).c_str(), &place.status) != 0) continue;
-      if (hidden != nullptr && hidden->hides(folder, name, place.status)) continue;
-      const struct stat status = visible_status(call.machine, place);
-      entries.try_emplace(name,
-                          DirectoryEntry{name, status.st_ino, uint8_t(IFTODT(status.st_mode))});
-    }
-  };
-  const Place directory = place_of_descriptor(call, number);
-  add_all(directory);
-  if (const auto overlay = call.process.overlays.find(number);
-      overlay != call.process.overlays.end() && directory.area == Place::Area::own) {
-    add_all({.area = Place::Area::borrowed, .real = overlay->second});
-  }
-  std::vector<DirectoryEntry> listing;
-  for (auto next = entries.rbegin(); next != entries.rend(); ++next)
-    listing.push_back(next->second);
-  listing.push_back({"..", 1, DT_DIR});
-  listing.push_back({".", visible_status(call.machine, directory).st_ino, DT_DIR});
-  return listing;
-}
-
 // The real offset only says whether reading has begun, so that rewinddir() works.
 Outcome read_directory(Call& call) {
   const int number = call.integer(0);
@@ -172,51 +175,6 @@ Outcome read_directory(Call& call) {
   if (records.empty() && !listing.empty()) return call.answer(-EINVAL);
   const bool stored = call.tracee.write(call.arguments[1], records);
   return call.answer(stored ? static_cast<long>(records.size()) : -EFAULT);
-}
-
-}  // namespace
-
-Outcome handle_lookup_call(Call& call) {
-  const auto path = [&](Links links) { return resolve(call, AT_FDCWD, call.arguments[0], links); };
-  const auto at = [&](int flags) {
-    return resolve_at(call, call.integer(0), call.arguments[1], flags);
-  };
-  switch (call.number) {
-    case SYS_stat:
-      return answer_stat(call, path(Links::follow), call.arguments[1]);
-    case SYS_lstat:
-      return answer_stat(call, path(Links::keep_last), call.arguments[1]);
-    case SYS_fstat:
-      return answer_stat(call, place_of_descriptor(call, call.integer(0)), call.arguments[1]);
-    case SYS_newfstatat:
-      return answer_stat(call, at(call.integer(3)), call.arguments[2]);
-    case SYS_statx:
-      return answer_stat(call, at(call.integer(2)), call.arguments[4]);
-    case SYS_statfs:
-      return answer_statfs(call, path(Links::follow));
-    case SYS_fstatfs:
-      return answer_statfs(call, place_of_descriptor(call, call.integer(0)));
-    case SYS_access:
-      return answer_access(call, path(Links::follow), call.integer(1));
-    case SYS_faccessat:
-      return answer_access(call, at(0), call.integer(2));
-    case SYS_faccessat2:
-      return answer_access(call, at(call.integer(3)), call.integer(2));
-    case SYS_readlink:
-      return answer_readlink(call, AT_FDCWD, 0);
-    case SYS_readlinkat:
-      return answer_readlink(call, call.integer(0), 1);
-    case SYS_chdir:
-      return change_directory(call, path(Links::follow));
-    case SYS_fchdir:
-      return change_directory(call, place_of_descriptor(call, call.integer(0)));
-    case SYS_getcwd:
-      return answer_getcwd(call);
-    case SYS_getdents64:
-      return read_directory(call);
-    default:
-      return Outcome::unknown;
-  }
 }
 
 }  // namespace ordain::runner

@@ -134,8 +134,8 @@ struct Process {
   std::map<int, std::vector<DirectoryEntry>> listings{};
   std::map<int, std::string> overlays{};
   std::map<int, SignalFile> signal_files{};  // by descriptor; a child does not inherit them
-  uint32_t user = 0, user_group = 0;         // change only with a network
-  std::map<int, EmulatedId> emulated{};      // by descriptor
+  uint32_t user = 0, user_group = 0;
+  std::map<int, EmulatedId> emulated{};  // by descriptor
 };
 
 struct Machine {

@@ -10,9 +10,10 @@
 #include <cstdio>
 
 #include "sim/core/node_error.h"
-#include "tools/runner/call.h"
 #include "tools/runner/durability.h"
 #include "tools/runner/filter.h"
+#include "tools/runner/handlers.h"
+#include "tools/runner/host_files.h"
 #include "tools/runner/paths.h"
 
 namespace ordain::runner {
@@ -96,6 +97,28 @@ Outcome open_to_change(Call& call, Place place, int flags, mode_t mode) {
   return call.answer(result);
 }
 
+void note_linked(Machine& machine, const Place& from, const Place& to) {
+  Folder& folder = machine.folder;
+  folder.report({.kind = FileChangeKind::link,
+                 .inode = folder.number_of(from.status),
+                 .path = to.inner.substr(1)});
+  machine.note_growth({folder.change_log() != nullptr ? 0 : size_t(from.status.st_size), 1});
+}
+
+void note_renamed(Call& call, const Place& from, const Place& to, unsigned flags) {
+  Folder& folder = call.machine.folder;
+  const uint64_t inode = folder.number_of(from.status);
+  note_parent_modified(call, from);
+  if (to.exists) report_stores(call.machine, inode);  // they reach the disk before the rename
+  folder.report(
+      {.kind = (flags & RENAME_EXCHANGE) != 0 ? FileChangeKind::exchange : FileChangeKind::rename,
+       .inode = inode,
+       .path = from.inner.substr(1),
+       .data = to.inner.substr(1)});
+}
+
+}  // namespace
+
 Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mode) {
   if ((flags & O_TMPFILE) == O_TMPFILE) return call.answer(-EOPNOTSUPP);
   const bool is_exclusive = (flags & O_CREAT) != 0 && (flags & O_EXCL) != 0;
@@ -108,6 +131,7 @@ Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mo
   if (place.area != Place::Area::device && !S_ISREG(type) && !S_ISDIR(type) && !S_ISLNK(type)) {
     return call.refuse(EACCES, place.path, "a node cannot use the host's pipes and devices");
   }
+  if (place.text) return open_host_file(call, *place.text, flags);
   note_opened(call.machine, place);
   if (place.is_direct) return call.pass();
   const long result = open_in_program(call, place, flags, mode);
@@ -144,27 +168,7 @@ Outcome remove_name(Call& call, const Place& place, int flags) {
   return call.answer(0);
 }
 
-void note_linked(Machine& machine, const Place& from, const Place& to) {
-  Folder& folder = machine.folder;
-  folder.report({.kind = FileChangeKind::link,
-                 .inode = folder.number_of(from.status),
-                 .path = to.inner.substr(1)});
-  machine.note_growth({folder.change_log() != nullptr ? 0 : size_t(from.status.st_size), 1});
-}
-
-void note_renamed(Call& call, const Place& from, const Place& to, unsigned flags) {
-  Folder& folder = call.machine.folder;
-  const uint64_t inode = folder.number_of(from.status);
-  note_parent_modified(call, from);
-  if (to.exists) report_stores(call.machine, inode);  // they reach the disk before the rename
-  folder.report(
-      {.kind = (flags & RENAME_EXCHANGE) != 0 ? FileChangeKind::exchange : FileChangeKind::rename,
-       .inode = inode,
-       .path = from.inner.substr(1),
-       .data = to.inner.substr(1)});
-}
-
-Outcome rename_or_link(Call& call, const Place& from, Place to, unsigned flags = 0) {
+Outcome rename_or_link(Call& call, const Place& from, Place to, unsigned flags) {
   const bool links = call.number == SYS_link || call.number == SYS_linkat;
   // For a rename, the kernel looks up both directories before the file.
   if (!links && from.error == 0 && (to.error == ENOTDIR || to.error == ELOOP)) {
@@ -199,7 +203,7 @@ Outcome change_owner(Call& call, const Place& place) {
 }
 
 // Only utimensat() can set a time other than the present.
-Outcome change_times(Call& call, const Place& place, uint64_t times = 0) {
+Outcome change_times(Call& call, const Place& place, uint64_t times) {
   if (const auto settled = check_change(call, place)) return *settled;
   const uint64_t modified = times + sizeof(timespec);
   if (times != 0 && call.tracee.get<timespec>(modified).tv_nsec == UTIME_OMIT)
@@ -222,93 +226,11 @@ Outcome truncate_file(Call& call, const Place& place) {
   return call.answer(result);
 }
 
-Outcome handle_attribute_call(Call& call) {
-  const auto path = [&](Links links) { return resolve(call, AT_FDCWD, call.arguments[0], links); };
-  const auto at = [&](int flags) {
-    return call.arguments[1] == 0 ? place_of_descriptor(call, call.integer(0))
-                                  : resolve_at(call, call.integer(0), call.arguments[1], flags);
-  };
-  switch (call.number) {
-    case SYS_chmod:
-      return change_mode(call, path(Links::follow), call.integer(1));
-    case SYS_fchmod:
-      return change_mode(call, place_of_descriptor(call, call.integer(0)), call.integer(1));
-    case SYS_fchmodat:
-      return change_mode(call, at(0), call.integer(2));
-    case SYS_chown:
-      return change_owner(call, path(Links::follow));
-    case SYS_lchown:
-      return change_owner(call, path(Links::keep_last));
-    case SYS_fchown:
-      return change_owner(call, place_of_descriptor(call, call.integer(0)));
-    case SYS_fchownat:
-      return change_owner(call, at(call.integer(4)));
-    case SYS_utime:
-    case SYS_utimes:
-      return change_times(call, path(Links::follow));
-    case SYS_futimesat:
-      return change_times(call, at(0));
-    case SYS_utimensat:
-      return change_times(call, at(call.integer(3)), call.arguments[2]);
-    case SYS_truncate:
-      return truncate_file(call, path(Links::follow));
-    case SYS_umask: {
-      const mode_t before = call.process.umask;
-      call.process.umask = call.integer(0) & ACCESSPERMS;
-      call.tracee.call(SYS_umask, {call.process.umask & ~S_IRWXU});
-      return call.answer(before);
-    }
-    default:
-      return Outcome::unknown;
-  }
-}
-
-}  // namespace
-
-Outcome handle_name_call(Call& call) {
-  const auto name = [&](size_t path) {
-    return resolve(call, AT_FDCWD, call.arguments[path], Links::keep_last);
-  };
-  const auto name_at = [&](size_t directory, Links links = Links::keep_last) {
-    return resolve(call, call.integer(directory), call.arguments[directory + 1], links);
-  };
-  switch (call.number) {
-    case SYS_open:
-      return open_file(call, AT_FDCWD, call.arguments[0], call.integer(1), call.integer(2));
-    case SYS_openat:
-      return open_file(call, call.integer(0), call.arguments[1], call.integer(2), call.integer(3));
-    case SYS_creat:
-      return open_file(call, AT_FDCWD, call.arguments[0], O_WRONLY | O_CREAT | O_TRUNC,
-                       call.integer(1));
-    case SYS_mkdir:
-      return make_directory(call, name(0), call.integer(1));
-    case SYS_mkdirat:
-      return make_directory(call, name_at(0), call.integer(2));
-    case SYS_symlink:
-      return make_symlink(call, name(1));
-    case SYS_symlinkat:
-      return make_symlink(call, name_at(1));
-    case SYS_unlink:
-      return remove_name(call, name(0), 0);
-    case SYS_rmdir:
-      return remove_name(call, name(0), AT_REMOVEDIR);
-    case SYS_unlinkat:
-      return remove_name(call, name_at(0), call.integer(2));
-    case SYS_rename:
-    case SYS_link:
-      return rename_or_link(call, name(0), name(1));
-    case SYS_renameat:
-      return rename_or_link(call, name_at(0), name_at(2));
-    case SYS_renameat2:
-      return rename_or_link(call, name_at(0), name_at(2), call.integer(4));
-    case SYS_linkat: {
-      const bool follows = (call.integer(4) & AT_SYMLINK_FOLLOW) != 0;
-      return rename_or_link(call, name_at(0, follows ? Links::follow : Links::keep_last),
-                            name_at(2));
-    }
-    default:
-      return handle_attribute_call(call);
-  }
+Outcome set_umask(Call& call) {
+  const mode_t before = call.process.umask;
+  call.process.umask = call.integer(0) & ACCESSPERMS;
+  call.tracee.call(SYS_umask, {call.process.umask & ~S_IRWXU});
+  return call.answer(before);
 }
 
 }  // namespace ordain::runner

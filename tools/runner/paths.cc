@@ -7,6 +7,7 @@
 #include <mutex>
 
 #include "tools/runner/hidden_paths.h"
+#include "tools/runner/host_files.h"
 
 namespace ordain::runner {
 namespace {
@@ -149,6 +150,9 @@ Links links_for(int at_flags) {
 Place resolve(Call& call, int directory, uint64_t address, Links links) {
   const std::optional<std::string> path = call.tracee.read_path(address);
   if (!path || path->empty()) return {.error = path ? ENOENT : EFAULT};
+  if (const std::optional<std::string> text = host_file(call, *path)) {
+    return {.path = *path, .exists = true, .status = host_file_status(text->size()), .text = text};
+  }
   std::string base;
   if (!path->starts_with('/')) {
     const std::string link = proc_entry(call.process.real, "fd/" + std::to_string(directory));
@@ -179,6 +183,8 @@ Place place_of_descriptor(Call& call, int number) {
     place.area = Area::device;
   } else if (is_within(target, "/proc")) {
     place.path = kSelf;
+  } else if (target.starts_with("/memfd:")) {
+    place.status = host_file_status(place.status.st_size);
   }
   return place;
 }

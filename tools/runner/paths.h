@@ -35,6 +35,7 @@ struct Place {
   bool exists = false;
   bool is_direct = false;  // the kernel would resolve the program's path to the same file
   struct stat status {};
+  std::optional<std::string> text{};  // of a file of host_files.h, which has no real path
 };
 
 enum class Links : uint8_t { follow, keep_last };

@@ -13,15 +13,13 @@
 
 #include <algorithm>
 
-#include "tools/runner/call.h"
+#include "tools/runner/handlers.h"
 #include "tools/runner/network/readiness.h"
 #include "tools/runner/network/socket_call.h"
 #include "tools/runner/timers.h"
 
 namespace ordain::runner {
 namespace {
-
-constexpr long kEpollPwait2 = 441;  // missing from older headers
 
 struct PollRequest {
   std::vector<WatchedFile> files{};
@@ -51,30 +49,6 @@ Outcome read_random_device(Call& call) {
   const std::string bytes = call.machine.random.bytes(std::min(buffer.iov_len, kMebibyte));
   const bool stored = call.tracee.write(reinterpret_cast<uint64_t>(buffer.iov_base), bytes);
   return call.answer(stored ? static_cast<long>(bytes.size()) : -EFAULT);
-}
-
-Outcome read_when_ready(Call& call) {
-  const int number = call.integer(0);
-  if (number == 0) {
-    call.machine.input_reader = call.thread.id;
-    call.thread.first_spin.reset();
-  }
-  if (call.waited) return call.waited->has_ready_file ? pass_descriptors(call) : call.interrupt();
-  call.machine.streams.feed();
-  std::vector<WatchedFile> files{{number, POLLIN}};
-  if (any_ready(call.process, files)) {
-    return is_random_device(files[0].file) ? read_random_device(call) : pass_descriptors(call);
-  }
-  const int status = fcntl(files[0].file.get(), F_GETFL);
-  const int flags = call.number == SYS_recvfrom  ? call.integer(3)
-                    : call.number == SYS_recvmsg ? call.integer(2)
-                                                 : 0;
-  if ((status & O_NONBLOCK) != 0 || (flags & MSG_DONTWAIT) != 0) return call.answer_idle(-EAGAIN);
-  const bool is_empty_read = call.number == SYS_read && call.arguments[2] == 0;
-  if (is_empty_read || call.number == SYS_pread64 || (status & O_ACCMODE) == O_WRONLY)
-    return call.pass();
-  call.thread.idle_calls = 0;
-  return call.park({.what = Wait::For::files, .deadline = {}, .files = std::move(files)});
 }
 
 std::vector<pollfd> poll_entries(const Call& call) {
@@ -177,7 +151,7 @@ std::vector<WatchedSocket> take_sockets(const Call& call, std::vector<WatchedFil
 short current_events(const Call& call, int number, short events) {
   const Network& network = *call.machine.network;
   const EmulatedId id = emulated_file(call.process, number);
-  int found = id == 0 || network.texts.contains(id) ? 0 : emulated_events(network, id);
+  int found = id == 0 ? 0 : emulated_events(network, id);
   if (!network.sockets.contains(id)) {
     const Descriptor file = call.process.file(number);
     pollfd entry{file.get(), events, 0};
@@ -239,6 +213,32 @@ Outcome pass_for_signal(Call& call, const Wait& wait) {
   return call.pass();
 }
 
+}  // namespace
+
+Outcome read_when_ready(Call& call) {
+  const int number = call.integer(0);
+  if (number == 0) {
+    call.machine.input_reader = call.thread.id;
+    call.thread.first_spin.reset();
+  }
+  if (call.waited) return call.waited->has_ready_file ? pass_descriptors(call) : call.interrupt();
+  call.machine.streams.feed();
+  std::vector<WatchedFile> files{{number, POLLIN}};
+  if (any_ready(call.process, files)) {
+    return is_random_device(files[0].file) ? read_random_device(call) : pass_descriptors(call);
+  }
+  const int status = fcntl(files[0].file.get(), F_GETFL);
+  const int flags = call.number == SYS_recvfrom  ? call.integer(3)
+                    : call.number == SYS_recvmsg ? call.integer(2)
+                                                 : 0;
+  if ((status & O_NONBLOCK) != 0 || (flags & MSG_DONTWAIT) != 0) return call.answer_idle(-EAGAIN);
+  const bool is_empty_read = call.number == SYS_read && call.arguments[2] == 0;
+  if (is_empty_read || call.number == SYS_pread64 || (status & O_ACCMODE) == O_WRONLY)
+    return call.pass();
+  call.thread.idle_calls = 0;
+  return call.park({.what = Wait::For::files, .deadline = {}, .files = std::move(files)});
+}
+
 Outcome poll_when_ready(Call& call) {
   if (call.waited) {
     if (call.waited->has_ready_file || has_ready_socket(call.machine, call.waited->sockets)) {
@@ -269,29 +269,6 @@ Outcome poll_when_ready(Call& call) {
     if (request.timeout > 0) wait.deadline = call.machine.clock.after(request.timeout);
   }
   return call.park(std::move(wait));
-}
-
-}  // namespace
-
-Outcome handle_polling_call(Call& call) {
-  switch (call.number) {
-    case SYS_read:
-    case SYS_readv:
-    case SYS_pread64:
-    case SYS_recvfrom:
-    case SYS_recvmsg:
-      return read_when_ready(call);
-    case SYS_poll:
-    case SYS_ppoll:
-    case SYS_select:
-    case SYS_pselect6:
-    case SYS_epoll_wait:
-    case SYS_epoll_pwait:
-    case kEpollPwait2:
-      return poll_when_ready(call);
-    default:
-      return Outcome::unknown;
-  }
 }
 
 }  // namespace ordain::runner

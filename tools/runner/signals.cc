@@ -11,7 +11,7 @@
 #include <cstring>
 #include <utility>
 
-#include "tools/runner/call.h"
+#include "tools/runner/handlers.h"
 #include "tools/runner/instructions.h"
 #include "tools/runner/processes.h"
 
@@ -91,6 +91,77 @@ bool pass_to_signal_file(Process& process, int signal) {
   return false;
 }
 
+}  // namespace
+
+void send_signal(Machine& machine, Process& process, int thread_id, int signal,
+                 const SignalOrigin& origin) {
+  if (process.status) return;
+  if (signal == SIGKILL) return end_process(machine, process, SIGKILL);
+  if (signal == SIGSTOP && process.id == machine.first_id) {
+    return machine.finish(ProgramEnd::killed, "was stopped by SIGSTOP");
+  }
+  if (signal == SIGSTOP || signal == SIGCONT) process.stopped = signal == SIGSTOP;
+  Thread* receiver = choose_receiver(machine, process, thread_id, signal);
+  if (receiver == nullptr || signal == SIGSTOP) return;
+  const bool is_blocked = (receiver->tracee.blocked_signals() & signal_bit(signal)) != 0;
+  if (!is_blocked && disposition(process, signal) == Disposition::ignored) return;
+  process.origins[signal] = origin;
+  if (is_blocked && pass_to_signal_file(process, signal)) return;
+  receiver->queued |= signal_bit(signal);
+}
+
+bool has_deliverable_signal(const Thread& thread) {
+  const SignalSet pending = thread.queued | (thread.wait.mask ? thread.raised : 0);
+  return pending != 0 && (pending & ~effective_mask(thread)) != 0;
+}
+
+void raise_queued_signals(const Process& process, Thread& thread) {
+  thread.queued |= thread.tracee.take_held_signals();
+  thread.raised |= thread.queued;
+  for (; thread.queued != 0; thread.queued &= thread.queued - 1) {
+    syscall(SYS_tgkill, process.real, thread.tracee.id(), std::countr_zero(thread.queued) + 1);
+  }
+}
+
+int on_signal_stop(Machine& machine, Thread& thread, int signal) {
+  Process& process = machine.process_of(thread);
+  Tracee& tracee = thread.tracee;
+  siginfo_t info{};
+  ptrace(PTRACE_GETSIGINFO, tracee.id(), 0, &info);
+  tracee.load_registers();
+  if (signal == SIGSEGV && info.si_code == SI_KERNEL &&
+      emulate_instruction(machine.clock, tracee)) {
+    return 0;
+  }
+  thread.raised &= ~signal_bit(signal);
+  if (const std::optional<long> number = std::exchange(thread.interrupted_call, std::nullopt)) {
+    constexpr long kRestartSys = -512;  // the kernel's ERESTARTSYS
+    tracee.edit_registers().orig_rax = *number;
+    tracee.edit_registers().rax = kRestartSys;
+  }
+  if (signal == SIGXFSZ) {
+    machine.finish(ProgramEnd::too_much_output,
+                   "stored more than " + in_mebibytes(machine.limits.folder_bytes) + " in files");
+  }
+  const Disposition action = disposition(process, signal);
+  if (action == Disposition::fatal) end_process(machine, process, signal);
+  if (action != Disposition::handled) return 0;
+  if (info.si_code <= 0) {  // not a fault
+    info = describe_signal(process, signal);
+    ptrace(PTRACE_SETSIGINFO, tracee.id(), 0, &info);
+  }
+  return signal;
+}
+
+std::string signal_name(int signal) {
+  static constexpr const char* kNames[] = {
+      "HUP",  "INT",  "QUIT", "ILL",    "TRAP",   "ABRT",  "BUS",  "FPE",  "KILL", "USR1", "SEGV",
+      "USR2", "PIPE", "ALRM", "TERM",   "STKFLT", "CHLD",  "CONT", "STOP", "TSTP", "TTIN", "TTOU",
+      "URG",  "XCPU", "XFSZ", "VTALRM", "PROF",   "WINCH", "IO",   "PWR",  "SYS"};
+  if (signal < 1 || signal > SIGSYS) return "signal " + std::to_string(signal);
+  return std::string("SIG") + kNames[signal - 1];
+}
+
 Outcome create_signal_file(Call& call) {
   int number = call.integer(0);
   if (number == -1) {
@@ -166,98 +237,6 @@ Outcome accept_signal(Call& call) {
       {.what = Wait::For::signal,
        .deadline = timeout == 0 ? Deadline{} : call.machine.clock.after(call.duration_at(timeout)),
        .mask = call.tracee.blocked_signals() & ~wanted});
-}
-
-}  // namespace
-
-void send_signal(Machine& machine, Process& process, int thread_id, int signal,
-                 const SignalOrigin& origin) {
-  if (process.status) return;
-  if (signal == SIGKILL) return end_process(machine, process, SIGKILL);
-  if (signal == SIGSTOP && process.id == machine.first_id) {
-    return machine.finish(ProgramEnd::killed, "was stopped by SIGSTOP");
-  }
-  if (signal == SIGSTOP || signal == SIGCONT) process.stopped = signal == SIGSTOP;
-  Thread* receiver = choose_receiver(machine, process, thread_id, signal);
-  if (receiver == nullptr || signal == SIGSTOP) return;
-  const bool is_blocked = (receiver->tracee.blocked_signals() & signal_bit(signal)) != 0;
-  if (!is_blocked && disposition(process, signal) == Disposition::ignored) return;
-  process.origins[signal] = origin;
-  if (is_blocked && pass_to_signal_file(process, signal)) return;
-  receiver->queued |= signal_bit(signal);
-}
-
-bool has_deliverable_signal(const Thread& thread) {
-  const SignalSet pending = thread.queued | (thread.wait.mask ? thread.raised : 0);
-  return pending != 0 && (pending & ~effective_mask(thread)) != 0;
-}
-
-void raise_queued_signals(const Process& process, Thread& thread) {
-  thread.queued |= thread.tracee.take_held_signals();
-  thread.raised |= thread.queued;
-  for (; thread.queued != 0; thread.queued &= thread.queued - 1) {
-    syscall(SYS_tgkill, process.real, thread.tracee.id(), std::countr_zero(thread.queued) + 1);
-  }
-}
-
-int on_signal_stop(Machine& machine, Thread& thread, int signal) {
-  Process& process = machine.process_of(thread);
-  Tracee& tracee = thread.tracee;
-  siginfo_t info{};
-  ptrace(PTRACE_GETSIGINFO, tracee.id(), 0, &info);
-  tracee.load_registers();
-  if (signal == SIGSEGV && info.si_code == SI_KERNEL &&
-      emulate_instruction(machine.clock, tracee)) {
-    return 0;
-  }
-  thread.raised &= ~signal_bit(signal);
-  if (const std::optional<long> number = std::exchange(thread.interrupted_call, std::nullopt)) {
-    constexpr long kRestartSys = -512;  // the kernel's ERESTARTSYS
-    tracee.edit_registers().orig_rax = *number;
-    tracee.edit_registers().rax = kRestartSys;
-  }
-  if (signal == SIGXFSZ) {
-    machine.finish(ProgramEnd::too_much_output,
-                   "stored more than " + in_mebibytes(machine.limits.folder_bytes) + " in files");
-  }
-  const Disposition action = disposition(process, signal);
-  if (action == Disposition::fatal) end_process(machine, process, signal);
-  if (action != Disposition::handled) return 0;
-  if (info.si_code <= 0) {  // not a fault
-    info = describe_signal(process, signal);
-    ptrace(PTRACE_SETSIGINFO, tracee.id(), 0, &info);
-  }
-  return signal;
-}
-
-std::string signal_name(int signal) {
-  static constexpr const char* kNames[] = {
-      "HUP",  "INT",  "QUIT", "ILL",    "TRAP",   "ABRT",  "BUS",  "FPE",  "KILL", "USR1", "SEGV",
-      "USR2", "PIPE", "ALRM", "TERM",   "STKFLT", "CHLD",  "CONT", "STOP", "TSTP", "TTIN", "TTOU",
-      "URG",  "XCPU", "XFSZ", "VTALRM", "PROF",   "WINCH", "IO",   "PWR",  "SYS"};
-  if (signal < 1 || signal > SIGSYS) return "signal " + std::to_string(signal);
-  return std::string("SIG") + kNames[signal - 1];
-}
-
-Outcome handle_signal_call(Call& call) {
-  switch (call.number) {
-    case SYS_kill:
-      return signal_processes(call, call.integer(0), 0, call.integer(1));
-    case SYS_tkill:
-      return signal_processes(call, call.process.id, call.integer(0), call.integer(1));
-    case SYS_tgkill:
-      return signal_processes(call, call.integer(0), call.integer(1), call.integer(2));
-    case SYS_pause:
-    case SYS_rt_sigsuspend:
-      return suspend_until_signal(call);
-    case SYS_signalfd:
-    case SYS_signalfd4:
-      return call.machine.network ? create_signal_file(call) : Outcome::unknown;
-    case SYS_rt_sigtimedwait:
-      return accept_signal(call);
-    default:
-      return Outcome::unknown;
-  }
 }
 
 }  // namespace ordain::runner

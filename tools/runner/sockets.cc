@@ -6,7 +6,7 @@
 
 #include <cstddef>
 
-#include "tools/runner/call.h"
+#include "tools/runner/handlers.h"
 #include "tools/runner/network/socket_call.h"
 
 namespace ordain::runner {
@@ -32,6 +32,8 @@ Outcome create_socket_pair(Call& call) {
   return call.answer(0);
 }
 
+}  // namespace
+
 Outcome refuse_address(Call& call, uint64_t address) {
   std::string path = call.tracee.read_path(address + offsetof(sockaddr_un, sun_path)).value_or("");
   // glibc tries its name service cache for every lookup of a user, and does without it.
@@ -46,32 +48,20 @@ Outcome refuse_address(Call& call, uint64_t address) {
       call.machine.network ? "only AF_UNIX sockets of SOCK_STREAM can have names" : kNoNetwork);
 }
 
-}  // namespace
-
-Outcome handle_socket_call(Call& call) {
-  switch (call.number) {
-    case SYS_socket:
-    case SYS_socketpair:
-      if (call.integer(0) != AF_UNIX) {
-        return call.refuse(EACCES, family_name(call.integer(0)), kNoNetwork);
-      }
-      return call.number == SYS_socket ? call.pass() : create_socket_pair(call);
-    case SYS_connect:
-    case SYS_bind:
-      return refuse_address(call, call.arguments[1]);
-    case SYS_listen:
-    case SYS_accept:
-    case SYS_accept4:
-      return call.refuse(EACCES, "", kNoNetwork);
-    case SYS_sendto:
-      return call.arguments[4] == 0 ? call.pass() : refuse_address(call, call.arguments[4]);
-    case SYS_sendmsg: {
-      const auto address = call.tracee.get<uint64_t>(call.arguments[1]);  // msg_name
-      return address == 0 ? pass_descriptors(call) : refuse_address(call, address);
-    }
-    default:
-      return Outcome::unknown;
+Outcome create_real_socket(Call& call) {
+  if (call.integer(0) != AF_UNIX) {
+    return call.refuse(EACCES, family_name(call.integer(0)), kNoNetwork);
   }
+  return call.number == SYS_socket ? call.pass() : create_socket_pair(call);
+}
+
+Outcome refuse_listener(Call& call) { return call.refuse(EACCES, "", kNoNetwork); }
+
+Outcome send_on_real_socket(Call& call) {
+  const uint64_t address = call.number == SYS_sendto
+                               ? call.arguments[4]
+                               : call.tracee.get<uint64_t>(call.arguments[1]);  // msg_name
+  return address == 0 ? pass_descriptors(call) : refuse_address(call, address);
 }
 
 }  // namespace ordain::runner

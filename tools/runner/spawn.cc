@@ -174,13 +174,13 @@ void spawn(Machine& machine, const Command& command) {
   Pipe traceable = Pipe::open();
   const std::vector<std::string> environment = environment_for(command);
   const bool has_disk = machine.folder.change_log() != nullptr;
-  const std::vector<sock_filter>& filter = main_filter(has_disk, machine.network.has_value());
+  const std::vector<sock_filter>& filter = main_filter(machine.network.has_value());
   ChildSetup setup{{pipes[0].reader.get(), pipes[1].writer.get(), pipes[2].writer.get()},
                    c_strings(command.arguments),
                    c_strings(environment),
                    {static_cast<uint16_t>(filter.size()), const_cast<sock_filter*>(filter.data())},
                    has_disk ? machine.limits.disk_file_size : machine.limits.folder_bytes,
-                   machine.network ? kMostDescriptors : 1024,
+                   kMostDescriptors,
                    user,
                    traceable.writer.get()};
   const auto child = static_cast<pid_t>(checked(fork(), "start a process"));

@@ -8,8 +8,8 @@
 #include <set>
 #include <sstream>
 
-#include "tools/runner/call.h"
 #include "tools/runner/durability.h"
+#include "tools/runner/handlers.h"
 #include "tools/runner/paths.h"
 
 namespace ordain::runner {

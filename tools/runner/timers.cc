@@ -11,7 +11,7 @@
 #include <cstddef>
 #include <ctime>
 
-#include "tools/runner/call.h"
+#include "tools/runner/handlers.h"
 #include "tools/runner/signals.h"
 
 namespace ordain::runner {
@@ -24,53 +24,10 @@ bool is_wall_clock(int clock) {
          clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
 }
 
-// Does what the vDSO does, for programs that make the system call.
-Outcome read_clock(Call& call) {
-  const MachineClock& clock = call.machine.clock;
-  const uint64_t last = vdso::kClock + offsetof(vdso::ClockData, last_reading);
-  int64_t reading = std::max(call.tracee.get<int64_t>(last) + vdso::kTick, clock.monotonic());
-  if (reading > clock.monotonic() + vdso::kLead) return call.nap();
-  call.tracee.put(last, reading);
-  if (call.number != SYS_clock_gettime || is_wall_clock(call.integer(0))) {
-    reading += clock.wall() - clock.monotonic();
-  }
-  if (call.number == SYS_time) {
-    call.tracee.put(call.arguments[0], reading / kSecond);
-    return call.answer(reading / kSecond);
-  }
-  if (call.number == SYS_clock_gettime) call.put_duration(call.arguments[1], reading);
-  if (call.number == SYS_gettimeofday) call.put_duration(call.arguments[0], reading, 1000);
-  return call.answer(0);
-}
-
 // A server's very short sleep is a way to poll, and lasts as long as the longest nap. Go's monitor
 // thread makes one every 20 microseconds while any other thread is busy, and each would be a step.
 constexpr int64_t kLongestPollingSleep = kMillisecond / 20;
 constexpr int64_t kPollingNap = 32 * vdso::kLead;
-
-Outcome sleep_until_due(Call& call, size_t request_argument, bool absolute) {
-  const MachineClock& clock = call.machine.clock;
-  if (call.has_timed_out()) return call.answer(0);
-  if (call.waited) {
-    const int64_t left = std::max<int64_t>(call.waited->deadline.at - clock.now - vdso::kLead, 0);
-    if (!absolute) call.put_duration(call.arguments[request_argument + 1], left);
-    return call.answer(-EINTR);
-  }
-  const int64_t time = call.duration_at(call.arguments[request_argument]);
-  if (time < 0) return call.answer(-EINVAL);
-  const Deadline end =
-      absolute ? clock.when(time, is_wall_clock(call.integer(0))) : clock.after(time);
-  if (end.at == clock.after(0).at) {  // a sleep of no length is a way to poll
-    call.answer(0);
-    return call.park(
-        {.deadline = count_idle_call(call.machine, call.thread).value_or(Deadline{end.at})});
-  }
-  if (call.machine.network && !absolute && time <= kLongestPollingSleep) {
-    return call.park({.what = Wait::For::time, .deadline = {clock.now + kPollingNap}});
-  }
-  call.thread.idle_calls = 0;
-  return call.park({.what = Wait::For::time, .deadline = end});
-}
 
 int64_t time_left(const Call& call, const Timer& timer) {
   if (timer.deadline.at == kNever) return 0;
@@ -100,66 +57,6 @@ Outcome arm_timer(Call& call, Timer& timer, size_t setting, bool absolute, int64
   eventfd_t expirations = 0;
   if (timer.file && timer.file.is_ready(POLLIN)) eventfd_read(timer.file.get(), &expirations);
   return Outcome::resume;
-}
-
-Outcome create_timer(Call& call) {
-  int id = 0;
-  while (call.process.timers.contains(id)) ++id;
-  if (static_cast<size_t>(id) >= call.machine.limits.threads) return call.answer(-EAGAIN);
-  Timer timer{.wall_clock = is_wall_clock(call.integer(0)), .signal = SIGALRM};
-  if (call.arguments[1] != 0) {
-    const auto event = call.tracee.get<sigevent>(call.arguments[1]);
-    timer.signal = event.sigev_notify == SIGEV_NONE ? 0 : event.sigev_signo;
-    timer.value = reinterpret_cast<uint64_t>(event.sigev_value.sival_ptr);
-    if (event.sigev_notify == SIGEV_THREAD_ID) timer.thread = event._sigev_un._tid;
-    if (timer.signal < 0 || timer.signal >= NSIG) return call.answer(-EINVAL);
-  }
-  if (call.integer(0) < 0 || call.integer(0) == CLOCK_PROCESS_CPUTIME_ID ||
-      call.integer(0) == CLOCK_THREAD_CPUTIME_ID) {
-    timer.signal = 0;  // computing takes no virtual time
-  }
-  call.process.timers[id] = timer;
-  return call.answer_with(call.arguments[2], id);
-}
-
-// An eventfd is read and polled like a timerfd, but the runner decides when it is ready.
-Outcome create_timer_file(Call& call) {
-  const long number = call.tracee.call(SYS_eventfd2, {0, call.arguments[1]});
-  if (number >= 0) {
-    call.process.timer_files[number] = {.wall_clock = is_wall_clock(call.integer(0)),
-                                        .file = call.process.file(number)};
-  }
-  return call.answer(number);
-}
-
-Outcome use_timer(Call& call, std::map<int, Timer>& timers) {
-  const auto found = timers.find(call.integer(0));
-  if (found == timers.end()) return call.answer(-EINVAL);
-  switch (call.number) {
-    case SYS_timer_settime:
-    case SYS_timerfd_settime:
-      return arm_timer(call, found->second, 2, (call.integer(1) & TIMER_ABSTIME) != 0);
-    case SYS_timer_delete:
-      timers.erase(found);
-      return call.answer(0);
-    case SYS_timer_getoverrun:
-      return call.answer(0);
-    default:
-      return report_timer(call, found->second, call.arguments[1]);
-  }
-}
-
-Outcome use_alarm(Call& call) {
-  Timer cpu_timer;  // never fires
-  const bool is_real = call.number == SYS_alarm || call.integer(0) == ITIMER_REAL;
-  Timer& timer = is_real ? call.process.timers[kAlarmTimer] : cpu_timer;
-  timer.signal = SIGALRM;
-  if (call.number == SYS_getitimer) return report_timer(call, timer, call.arguments[1], 1000);
-  if (call.number == SYS_setitimer) return arm_timer(call, timer, 1, false, 1000);
-  const int64_t left = time_left(call, timer), duration = uint32_t(call.arguments[0]) * kSecond;
-  timer.interval = 0;
-  timer.deadline = duration == 0 ? Deadline{} : call.machine.clock.after(duration);
-  return call.answer((left + kSecond - 1) / kSecond);
 }
 
 // Returns how often the timer has expired, and sets its next deadline.
@@ -235,44 +132,122 @@ int64_t next_deadline(const Machine& machine) {
   return std::max(earliest, machine.clock.now + 1);
 }
 
-Outcome handle_time_call(Call& call) {
-  switch (call.number) {
-    case SYS_clock_gettime:
-    case SYS_gettimeofday:
-    case SYS_time:
-      return read_clock(call);
-    case vdso::kClockExhausted:
-      call.answer(0);
-      return call.nap();
-    case SYS_clock_getres:
-      call.put_duration(call.arguments[1], 1);
-      return call.answer(0);
-    case SYS_nanosleep:
-      return sleep_until_due(call, 0, false);
-    case SYS_clock_nanosleep:
-      return sleep_until_due(call, 2, (call.integer(1) & TIMER_ABSTIME) != 0);
-    case SYS_sched_yield:
-      call.answer_idle(0);
-      return Outcome::suspend;
-    case SYS_timer_create:
-      return create_timer(call);
-    case SYS_timer_settime:
-    case SYS_timer_gettime:
-    case SYS_timer_getoverrun:
-    case SYS_timer_delete:
-      return use_timer(call, call.process.timers);
-    case SYS_timerfd_create:
-      return create_timer_file(call);
-    case SYS_timerfd_settime:
-    case SYS_timerfd_gettime:
-      return use_timer(call, call.process.timer_files);
-    case SYS_alarm:
-    case SYS_setitimer:
-    case SYS_getitimer:
-      return use_alarm(call);
-    default:
-      return Outcome::unknown;
+// Does what the vDSO does, for programs that make the system call.
+Outcome read_clock(Call& call) {
+  const MachineClock& clock = call.machine.clock;
+  const uint64_t last = vdso::kClock + offsetof(vdso::ClockData, last_reading);
+  int64_t reading = std::max(call.tracee.get<int64_t>(last) + vdso::kTick, clock.monotonic());
+  if (reading > clock.monotonic() + vdso::kLead) return call.nap();
+  call.tracee.put(last, reading);
+  if (call.number != SYS_clock_gettime || is_wall_clock(call.integer(0))) {
+    reading += clock.wall() - clock.monotonic();
   }
+  if (call.number == SYS_time) {
+    call.tracee.put(call.arguments[0], reading / kSecond);
+    return call.answer(reading / kSecond);
+  }
+  if (call.number == SYS_clock_gettime) call.put_duration(call.arguments[1], reading);
+  if (call.number == SYS_gettimeofday) call.put_duration(call.arguments[0], reading, 1000);
+  return call.answer(0);
+}
+
+Outcome sleep_until_due(Call& call, size_t request_argument, bool absolute) {
+  const MachineClock& clock = call.machine.clock;
+  if (call.has_timed_out()) return call.answer(0);
+  if (call.waited) {
+    const int64_t left = std::max<int64_t>(call.waited->deadline.at - clock.now - vdso::kLead, 0);
+    if (!absolute) call.put_duration(call.arguments[request_argument + 1], left);
+    return call.answer(-EINTR);
+  }
+  const int64_t time = call.duration_at(call.arguments[request_argument]);
+  if (time < 0) return call.answer(-EINVAL);
+  const Deadline end =
+      absolute ? clock.when(time, is_wall_clock(call.integer(0))) : clock.after(time);
+  if (end.at == clock.after(0).at) {  // a sleep of no length is a way to poll
+    call.answer(0);
+    return call.park(
+        {.deadline = count_idle_call(call.machine, call.thread).value_or(Deadline{end.at})});
+  }
+  if (call.machine.network && !absolute && time <= kLongestPollingSleep) {
+    return call.park({.what = Wait::For::time, .deadline = {clock.now + kPollingNap}});
+  }
+  call.thread.idle_calls = 0;
+  return call.park({.what = Wait::For::time, .deadline = end});
+}
+
+Outcome create_timer(Call& call) {
+  int id = 0;
+  while (call.process.timers.contains(id)) ++id;
+  if (static_cast<size_t>(id) >= call.machine.limits.threads) return call.answer(-EAGAIN);
+  Timer timer{.wall_clock = is_wall_clock(call.integer(0)), .signal = SIGALRM};
+  if (call.arguments[1] != 0) {
+    const auto event = call.tracee.get<sigevent>(call.arguments[1]);
+    timer.signal = event.sigev_notify == SIGEV_NONE ? 0 : event.sigev_signo;
+    timer.value = reinterpret_cast<uint64_t>(event.sigev_value.sival_ptr);
+    if (event.sigev_notify == SIGEV_THREAD_ID) timer.thread = event._sigev_un._tid;
+    if (timer.signal < 0 || timer.signal >= NSIG) return call.answer(-EINVAL);
+  }
+  if (call.integer(0) < 0 || call.integer(0) == CLOCK_PROCESS_CPUTIME_ID ||
+      call.integer(0) == CLOCK_THREAD_CPUTIME_ID) {
+    timer.signal = 0;  // computing takes no virtual time
+  }
+  call.process.timers[id] = timer;
+  return call.answer_with(call.arguments[2], id);
+}
+
+// An eventfd is read and polled like a timerfd, but the runner decides when it is ready.
+Outcome create_timer_file(Call& call) {
+  const long number = call.tracee.call(SYS_eventfd2, {0, call.arguments[1]});
+  if (number >= 0) {
+    call.process.timer_files[number] = {.wall_clock = is_wall_clock(call.integer(0)),
+                                        .file = call.process.file(number)};
+  }
+  return call.answer(number);
+}
+
+Outcome use_timer(Call& call, std::map<int, Timer>& timers) {
+  const auto found = timers.find(call.integer(0));
+  if (found == timers.end()) return call.answer(-EINVAL);
+  switch (call.number) {
+    case SYS_timer_settime:
+    case SYS_timerfd_settime:
+      return arm_timer(call, found->second, 2, (call.integer(1) & TIMER_ABSTIME) != 0);
+    case SYS_timer_delete:
+      timers.erase(found);
+      return call.answer(0);
+    case SYS_timer_getoverrun:
+      return call.answer(0);
+    default:
+      return report_timer(call, found->second, call.arguments[1]);
+  }
+}
+
+Outcome use_alarm(Call& call) {
+  Timer cpu_timer;  // never fires
+  const bool is_real = call.number == SYS_alarm || call.integer(0) == ITIMER_REAL;
+  Timer& timer = is_real ? call.process.timers[kAlarmTimer] : cpu_timer;
+  timer.signal = SIGALRM;
+  if (call.number == SYS_getitimer) return report_timer(call, timer, call.arguments[1], 1000);
+  if (call.number == SYS_setitimer) return arm_timer(call, timer, 1, false, 1000);
+  const int64_t left = time_left(call, timer), duration = uint32_t(call.arguments[0]) * kSecond;
+  timer.interval = 0;
+  timer.deadline = duration == 0 ? Deadline{} : call.machine.clock.after(duration);
+  return call.answer((left + kSecond - 1) / kSecond);
+}
+
+Outcome answer_resolution(Call& call) {
+  call.put_duration(call.arguments[1], 1);
+  return call.answer(0);
+}
+
+Outcome wait_for_clock(Call& call) {
+  call.answer(0);
+  return call.nap();
+}
+
+Outcome yield_thread(Call& call) {
+  call.answer_idle(0);
+  return Outcome::suspend;
 }
 
 }  // namespace ordain::runner

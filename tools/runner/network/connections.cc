@@ -8,6 +8,7 @@
 
 #include <algorithm>
 
+#include "tools/runner/handlers.h"
 #include "tools/runner/network/socket_call.h"
 #include "tools/runner/paths.h"
 
@@ -19,35 +20,6 @@ constexpr uint32_t kLongestBacklog = 4'096;  // somaxconn
 
 long create_placeholder(Call& call, int flags) {
   return call.tracee.call(SYS_socket, {AF_UNIX, uint64_t(SOCK_DGRAM | flags), 0});
-}
-
-Outcome create_socket(Call& call) {
-  constexpr int kMultipathTcp = 262;  // programs fall back to TCP
-  const int family = call.integer(0), flags = call.integer(1) & kSocketFlags;
-  const int type = call.integer(1) & ~kSocketFlags, protocol = call.integer(2);
-  if (family == AF_UNIX && type != SOCK_STREAM) return call.pass();
-  if (family == AF_INET || family == AF_INET6) {
-    if (protocol == kMultipathTcp) return call.answer(-EPROTONOSUPPORT);
-    const bool is_tcp = type == SOCK_STREAM && (protocol == 0 || protocol == IPPROTO_TCP);
-    const bool is_udp = type == SOCK_DGRAM && (protocol == 0 || protocol == IPPROTO_UDP);
-    if (!is_tcp && !is_udp) {
-      return call.refuse(EPROTONOSUPPORT,
-                         "type " + std::to_string(type) + ", protocol " + std::to_string(protocol),
-                         "only TCP and UDP are simulated");
-    }
-  } else if (family != AF_UNIX && (family != AF_NETLINK || protocol != NETLINK_ROUTE)) {
-    return call.refuse(EAFNOSUPPORT, "family " + std::to_string(family),
-                       "only TCP and UDP are simulated");
-  }
-  const long number = create_placeholder(call, flags);
-  if (number < 0) return call.answer(number);
-  Network& network = *call.machine.network;
-  const EmulatedId id =
-      network.stack.open(type == SOCK_STREAM ? transport::Protocol::tcp : transport::Protocol::udp);
-  network.sockets[id] = {family, (flags & SOCK_NONBLOCK) == 0};
-  network.stack.set_wildcard(id, SocketCall(call, id).wildcard());
-  call.process.emulated[static_cast<int>(number)] = id;
-  return call.answer(number);
 }
 
 Place place_of_socket(Call& call, const std::string& path) {
@@ -97,6 +69,37 @@ Outcome connect_unix_name(const SocketCall& socket, const std::string& name) {
   if (socket.may_wait(0)) return socket.wait(POLLOUT);
   socket.stack.disconnect(socket.id);  // the listener's queue is full
   return call.answer_idle(-EAGAIN);
+}
+
+}  // namespace
+
+Outcome create_socket(Call& call) {
+  constexpr int kMultipathTcp = 262;  // programs fall back to TCP
+  const int family = call.integer(0), flags = call.integer(1) & kSocketFlags;
+  const int type = call.integer(1) & ~kSocketFlags, protocol = call.integer(2);
+  if (family == AF_UNIX && type != SOCK_STREAM) return call.pass();
+  if (family == AF_INET || family == AF_INET6) {
+    if (protocol == kMultipathTcp) return call.answer(-EPROTONOSUPPORT);
+    const bool is_tcp = type == SOCK_STREAM && (protocol == 0 || protocol == IPPROTO_TCP);
+    const bool is_udp = type == SOCK_DGRAM && (protocol == 0 || protocol == IPPROTO_UDP);
+    if (!is_tcp && !is_udp) {
+      return call.refuse(EPROTONOSUPPORT,
+                         "type " + std::to_string(type) + ", protocol " + std::to_string(protocol),
+                         "only TCP and UDP are simulated");
+    }
+  } else if (family != AF_UNIX && (family != AF_NETLINK || protocol != NETLINK_ROUTE)) {
+    return call.refuse(EAFNOSUPPORT, "family " + std::to_string(family),
+                       "only TCP and UDP are simulated");
+  }
+  const long number = create_placeholder(call, flags);
+  if (number < 0) return call.answer(number);
+  Network& network = *call.machine.network;
+  const EmulatedId id =
+      network.stack.open(type == SOCK_STREAM ? transport::Protocol::tcp : transport::Protocol::udp);
+  network.sockets[id] = {family, (flags & SOCK_NONBLOCK) == 0};
+  network.stack.set_wildcard(id, SocketCall(call, id).wildcard());
+  call.process.emulated[static_cast<int>(number)] = id;
+  return call.answer(number);
 }
 
 Outcome bind_socket(const SocketCall& socket) {
@@ -182,35 +185,6 @@ Outcome start_listening(const SocketCall& socket) {
 
 Outcome shut_down(const SocketCall& socket) {
   return socket.call.answer(socket.stack.shutdown(socket.id, socket.call.integer(1)));
-}
-
-}  // namespace
-
-Outcome handle_connection_call(Call& call) {
-  const auto on_socket = [&](Outcome (*handler)(const SocketCall&), Outcome otherwise) {
-    const std::optional<SocketCall> socket = socket_call_of(call);
-    return socket ? handler(*socket) : otherwise;
-  };
-  switch (call.number) {
-    case SYS_socket:
-      return create_socket(call);
-    case SYS_bind:
-      return on_socket(bind_socket, Outcome::unknown);
-    case SYS_connect:
-      return on_socket(connect_socket, Outcome::unknown);
-    case SYS_listen:
-      return on_socket(start_listening, Outcome::unknown);
-    case SYS_accept:
-    case SYS_accept4:
-      return on_socket(accept_connection, Outcome::unknown);
-    case SYS_shutdown:
-      return on_socket(shut_down, Call::pass());
-    case SYS_getsockname:
-    case SYS_getpeername:
-      return on_socket(report_name, Call::pass());
-    default:
-      return Outcome::unknown;
-  }
 }
 
 }  // namespace ordain::runner

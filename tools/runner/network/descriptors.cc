@@ -1,87 +1,18 @@
 // Calls that create, copy, pass, control and close the descriptors of emulated files.
 #include <fcntl.h>
 #include <sys/ioctl.h>
-#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 
 #include <algorithm>
 #include <cstring>
 
+#include "tools/runner/handlers.h"
 #include "tools/runner/network/readiness.h"
 #include "tools/runner/network/socket_call.h"
 
 namespace ordain::runner {
 namespace {
-
-Outcome create_epoll(Call& call) {
-  const long number = call.tracee.call(call.number, call.arguments);
-  if (number >= 0) {
-    const EmulatedId id = call.machine.network->stack.next_stamp();
-    call.machine.network->epolls[id] = {};
-    call.process.emulated[static_cast<int>(number)] = id;
-  }
-  return call.answer(number);
-}
-
-Outcome close_descriptors(Call& call, uint32_t first, uint32_t last) {
-  const size_t closed = std::erase_if(call.process.emulated, [&](const auto& entry) {
-    return uint32_t(entry.first) >= first && uint32_t(entry.first) <= last;
-  });
-  if (closed > 0) close_unused_files(call.machine);
-  return call.pass();
-}
-
-// `target` is the number that the call replaces, or -1.
-Outcome duplicate_descriptor(Call& call, int target) {
-  const EmulatedId id = emulated_file(call.process, call.integer(0));
-  const EmulatedId replaced = emulated_file(call.process, target);
-  if (id == 0 && replaced == 0) return call.pass();
-  const long number = call.tracee.call(call.number, call.arguments);
-  if (number < 0) return call.answer(number);
-  call.process.emulated.erase(static_cast<int>(number));
-  if (id != 0) call.process.emulated[static_cast<int>(number)] = id;
-  if (replaced != 0) close_unused_files(call.machine);
-  return call.answer(number);
-}
-
-Outcome control_descriptor(Call& call) {
-  const int command = call.integer(1);
-  if (command == F_DUPFD || command == F_DUPFD_CLOEXEC) return duplicate_descriptor(call, -1);
-  const std::optional<SocketCall> socket = command == F_SETFL ? socket_call_of(call) : std::nullopt;
-  if (!socket) return Outcome::unknown;
-  socket->open.is_blocking = (call.integer(2) & O_NONBLOCK) == 0;
-  return call.pass();
-}
-
-Outcome control_device(Call& call) {
-  const int request = call.integer(1);
-  if (request != FIONBIO && request != FIONREAD && request != TIOCOUTQ) return Outcome::unknown;
-  const std::optional<SocketCall> socket = socket_call_of(call);
-  if (!socket && request == FIONBIO) return Outcome::unknown;
-  if (!socket) return request == FIONREAD ? call.pass() : call.answer(-ENOTTY);
-  if (request == FIONBIO) {
-    socket->open.is_blocking = call.tracee.get<int>(call.arguments[2]) == 0;
-    return call.pass();
-  }
-  const transport::Socket& state = socket->socket();
-  if (state.backlog) return call.answer(-EINVAL);
-  const size_t size = request == TIOCOUTQ       ? state.connection.unacknowledged()
-                      : state.datagrams.empty() ? state.connection.unread().size()
-                                                : state.datagrams.front().data.size();
-  return call.answer_with(call.arguments[2], static_cast<int>(size));
-}
-
-// Servers ask for more descriptors than they use. The request succeeds for every user, and the real
-// limit stays.
-Outcome set_descriptor_limit(Call& call, size_t limit) {
-  if (call.arguments[limit] == 0) return call.pass();
-  auto wanted = call.tracee.get<rlimit>(call.arguments[limit]);
-  wanted = {std::min<rlim_t>(wanted.rlim_cur, kMostDescriptors), kMostDescriptors};
-  call.tracee.put(vdso::kScratch, wanted);
-  call.arguments[limit] = vdso::kScratch;
-  return call.answer(call.tracee.call(call.number, call.arguments));
-}
 
 std::vector<int> passed_descriptors(const Call& call) {
   const auto header = call.tracee.get<msghdr>(call.arguments[1]);
@@ -132,37 +63,68 @@ Outcome pass_descriptors(Call& call) {
   return call.answer(result);
 }
 
-Outcome handle_descriptor_call(Call& call) {
-  switch (call.number) {
-    case SYS_close:
-      return close_descriptors(call, call.integer(0), call.integer(0));
-    case SYS_close_range: {
-      constexpr int kUnshare = 2;  // the only flag with which it closes anything
-      if ((call.integer(2) & ~kUnshare) != 0) return call.pass();
-      return close_descriptors(call, call.integer(0), call.integer(1));
-    }
-    case SYS_dup:
-      return duplicate_descriptor(call, -1);
-    case SYS_dup2:
-    case SYS_dup3:
-      return duplicate_descriptor(call, call.integer(1));
-    case SYS_fcntl:
-      return control_descriptor(call);
-    case SYS_ioctl:
-      return control_device(call);
-    case SYS_epoll_create:
-    case SYS_epoll_create1:
-      return create_epoll(call);
-    case SYS_epoll_ctl:
-      return control_epoll(call);
-    case SYS_setrlimit:
-      return set_descriptor_limit(call, 1);
-    case SYS_prlimit64:
-      if (call.integer(1) != RLIMIT_NOFILE || call.integer(0) != 0) return Outcome::unknown;
-      return set_descriptor_limit(call, 2);
-    default:
-      return Outcome::unknown;
+Outcome create_epoll(Call& call) {
+  const long number = call.tracee.call(call.number, call.arguments);
+  if (number >= 0) {
+    const EmulatedId id = call.machine.network->stack.next_stamp();
+    call.machine.network->epolls[id] = {};
+    call.process.emulated[static_cast<int>(number)] = id;
   }
+  return call.answer(number);
+}
+
+Outcome close_descriptors(Call& call, uint32_t first, uint32_t last) {
+  const size_t closed = std::erase_if(call.process.emulated, [&](const auto& entry) {
+    return uint32_t(entry.first) >= first && uint32_t(entry.first) <= last;
+  });
+  if (closed > 0) close_unused_files(call.machine);
+  return call.pass();
+}
+
+// `target` is the number that the call replaces, or -1.
+Outcome duplicate_descriptor(Call& call, int target) {
+  const EmulatedId id = emulated_file(call.process, call.integer(0));
+  const EmulatedId replaced = emulated_file(call.process, target);
+  if (id == 0 && replaced == 0) return call.pass();
+  const long number = call.tracee.call(call.number, call.arguments);
+  if (number < 0) return call.answer(number);
+  call.process.emulated.erase(static_cast<int>(number));
+  if (id != 0) call.process.emulated[static_cast<int>(number)] = id;
+  if (replaced != 0) close_unused_files(call.machine);
+  return call.answer(number);
+}
+
+Outcome control_descriptor(Call& call) {
+  const int command = call.integer(1);
+  if (command == F_DUPFD || command == F_DUPFD_CLOEXEC) return duplicate_descriptor(call, -1);
+  const std::optional<SocketCall> socket = command == F_SETFL ? socket_call_of(call) : std::nullopt;
+  if (!socket) return Outcome::unknown;
+  socket->open.is_blocking = (call.integer(2) & O_NONBLOCK) == 0;
+  return call.pass();
+}
+
+Outcome control_device(Call& call) {
+  const int request = call.integer(1);
+  if (request >> 8 == SIOCGIFNAME >> 8) return describe_interface(call);
+  const std::optional<SocketCall> socket = socket_call_of(call);
+  if (!socket && request == FIONBIO) return Outcome::unknown;
+  if (!socket) return request == FIONREAD ? call.pass() : call.answer(-ENOTTY);
+  if (request == FIONBIO) {
+    socket->open.is_blocking = call.tracee.get<int>(call.arguments[2]) == 0;
+    return call.pass();
+  }
+  const transport::Socket& state = socket->socket();
+  if (state.backlog) return call.answer(-EINVAL);
+  const size_t size = request == TIOCOUTQ       ? state.connection.unacknowledged()
+                      : state.datagrams.empty() ? state.connection.unread().size()
+                                                : state.datagrams.front().data.size();
+  return call.answer_with(call.arguments[2], static_cast<int>(size));
+}
+
+Outcome close_descriptor_range(Call& call) {
+  constexpr int kUnshare = 2;  // the only flag with which it closes anything
+  if ((call.integer(2) & ~kUnshare) != 0) return call.pass();
+  return close_descriptors(call, call.integer(0), call.integer(1));
 }
 
 }  // namespace ordain::runner

@@ -5,11 +5,11 @@
 #include <linux/rtnetlink.h>
 #include <net/if_arp.h>
 #include <sys/ioctl.h>
-#include <sys/syscall.h>
 
 #include <algorithm>
 #include <cstring>
 
+#include "tools/runner/handlers.h"
 #include "tools/runner/network/socket_call.h"
 
 namespace ordain::runner {
@@ -127,8 +127,7 @@ void answer_netlink(const SocketCall& socket, const std::string& request) {
   reply(NLMSG_DONE, bytes_of(0));
 }
 
-Outcome handle_interface_call(Call& call) {
-  if (call.number != SYS_ioctl || call.integer(1) >> 8 != SIOCGIFNAME >> 8) return Outcome::unknown;
+Outcome describe_interface(Call& call) {
   const int request = call.integer(1);
   if (request == SIOCGIFCONF) return list_interfaces(call);
   const auto asked = call.tracee.get<ifreq>(call.arguments[2]);

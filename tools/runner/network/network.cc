@@ -37,7 +37,6 @@ void close_unused_files(Machine& machine) {
   const auto is_unused = [&](const auto& entry) { return !used.contains(entry.first); };
   std::erase_if(network.sockets, is_unused);
   std::erase_if(network.epolls, is_unused);
-  std::erase_if(network.texts, is_unused);
   std::erase_if(network.unix_names, [&](const auto& name) { return !used.contains(name.second); });
   for (auto& [id, epoll] : network.epolls) {
     std::erase_if(epoll.interests,

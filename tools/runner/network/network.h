@@ -60,7 +60,6 @@ struct Network {
   transport::Stack stack;
   std::map<EmulatedId, OpenSocket> sockets;
   std::map<EmulatedId, Epoll> epolls;
-  std::map<EmulatedId, size_t> texts;             // the sizes of open files like /etc/hosts
   std::map<std::string, EmulatedId> unix_names;   // by path in the folder, or abstract name
   std::multimap<ino_t, EmulatedId> being_passed;  // with SCM_RIGHTS, by the placeholder's inode
   bool is_kept_by_wait = false;                   // a file has no descriptor but is waited for

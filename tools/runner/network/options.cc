@@ -3,11 +3,11 @@
 #include <netinet/tcp.h>
 #include <poll.h>
 #include <sys/socket.h>
-#include <sys/syscall.h>
 
 #include <algorithm>
 #include <climits>
 
+#include "tools/runner/handlers.h"
 #include "tools/runner/network/socket_call.h"
 
 namespace ordain::runner {
@@ -127,38 +127,6 @@ int64_t* timeout_option(const SocketCall& socket) {
   return names_option(socket.call, SOL_SOCKET, SO_SNDTIMEO) ? &socket.open.send_timeout : nullptr;
 }
 
-Outcome set_option(const SocketCall& socket) {
-  Call& call = socket.call;
-  const uint64_t address = call.arguments[3], size = static_cast<uint32_t>(call.arguments[4]);
-  if (!has_level(socket, call.integer(1))) {
-    return call.answer(socket.open.family == AF_UNIX ? -EOPNOTSUPP : -ENOPROTOOPT);
-  }
-  if (int64_t* timeout = timeout_option(socket)) {
-    if (size < sizeof(timeval)) return call.answer(-EINVAL);
-    const int64_t duration = call.duration_at(address, 1000);
-    if (duration >= 0) *timeout = duration;
-    return call.answer(duration < 0 ? -EDOM : 0);
-  }
-  if (names_option(call, SOL_SOCKET, SO_LINGER)) {
-    if (size < sizeof(linger)) return call.answer(-EINVAL);
-    const auto setting = call.tracee.get<linger>(address);
-    socket.open.linger_time = setting.l_linger;
-    apply_option(socket, setting.l_onoff != 0 ? 1 : 0);
-    return call.answer(0);
-  }
-  const IntegerOption* option = find_integer_option(call);
-  if (option == nullptr) return refuse_option(call);
-  int value = 0;
-  if (size < (option->level == IPPROTO_IP ? 1 : sizeof value)) return call.answer(-EINVAL);
-  if (!call.tracee.read(address, &value, std::min(size, sizeof value))) return call.answer(-EFAULT);
-  if (names_option(call, SOL_SOCKET, SO_RCVLOWAT) && value > 1) return refuse_option(call);
-  const bool is_too_late =
-      names_option(call, IPPROTO_IPV6, IPV6_V6ONLY) && socket.socket().local.port != 0;
-  if (is_too_late || value < option->least || value > option->most) return call.answer(-EINVAL);
-  apply_option(socket, option->is_flag && value != 0 ? 1 : value);
-  return call.answer(0);
-}
-
 std::string describe_connection(const transport::Socket& socket) {
   using Phase = transport::Connection::State;
   const Phase phase = socket.connection.state();
@@ -203,6 +171,40 @@ std::optional<std::string> value_of_option(const SocketCall& socket) {
   return bytes_of(set != socket.open.options.end() ? set->second : option->initial);
 }
 
+}  // namespace
+
+Outcome set_option(const SocketCall& socket) {
+  Call& call = socket.call;
+  const uint64_t address = call.arguments[3], size = static_cast<uint32_t>(call.arguments[4]);
+  if (!has_level(socket, call.integer(1))) {
+    return call.answer(socket.open.family == AF_UNIX ? -EOPNOTSUPP : -ENOPROTOOPT);
+  }
+  if (int64_t* timeout = timeout_option(socket)) {
+    if (size < sizeof(timeval)) return call.answer(-EINVAL);
+    const int64_t duration = call.duration_at(address, 1000);
+    if (duration >= 0) *timeout = duration;
+    return call.answer(duration < 0 ? -EDOM : 0);
+  }
+  if (names_option(call, SOL_SOCKET, SO_LINGER)) {
+    if (size < sizeof(linger)) return call.answer(-EINVAL);
+    const auto setting = call.tracee.get<linger>(address);
+    socket.open.linger_time = setting.l_linger;
+    apply_option(socket, setting.l_onoff != 0 ? 1 : 0);
+    return call.answer(0);
+  }
+  const IntegerOption* option = find_integer_option(call);
+  if (option == nullptr) return refuse_option(call);
+  int value = 0;
+  if (size < (option->level == IPPROTO_IP ? 1 : sizeof value)) return call.answer(-EINVAL);
+  if (!call.tracee.read(address, &value, std::min(size, sizeof value))) return call.answer(-EFAULT);
+  if (names_option(call, SOL_SOCKET, SO_RCVLOWAT) && value > 1) return refuse_option(call);
+  const bool is_too_late =
+      names_option(call, IPPROTO_IPV6, IPV6_V6ONLY) && socket.socket().local.port != 0;
+  if (is_too_late || value < option->least || value > option->most) return call.answer(-EINVAL);
+  apply_option(socket, option->is_flag && value != 0 ? 1 : value);
+  return call.answer(0);
+}
+
 Outcome get_option(const SocketCall& socket) {
   Call& call = socket.call;
   if (!has_level(socket, call.integer(1))) return call.answer(-EOPNOTSUPP);
@@ -211,15 +213,6 @@ Outcome get_option(const SocketCall& socket) {
   const auto room = call.tracee.get<socklen_t>(call.arguments[4]);
   return call.answer(
       socket.store_address(value->substr(0, room), call.arguments[3], call.arguments[4]));
-}
-
-}  // namespace
-
-Outcome handle_option_call(Call& call) {
-  if (call.number != SYS_setsockopt && call.number != SYS_getsockopt) return Outcome::unknown;
-  const std::optional<SocketCall> socket = socket_call_of(call);
-  if (!socket) return call.pass();
-  return call.number == SYS_setsockopt ? set_option(*socket) : get_option(*socket);
 }
 
 }  // namespace ordain::runner

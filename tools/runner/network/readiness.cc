@@ -101,7 +101,7 @@ Outcome control_epoll(Call& call) {
   const int operation = call.integer(1), number = call.integer(2);
   const auto epoll = network.epolls.find(emulated_file(call.process, call.integer(0)));
   const EmulatedId id = emulated_file(call.process, number);
-  if (epoll == network.epolls.end() || id == 0 || network.texts.contains(id)) return call.pass();
+  if (epoll == network.epolls.end() || id == 0) return call.pass();
   if (network.epolls.contains(id)) {  // it has real events too, and the kernel rejects cycles
     const long result = call.tracee.call(call.number, call.arguments);
     if (result < 0) return call.answer(result);

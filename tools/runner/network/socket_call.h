@@ -1,4 +1,4 @@
-// A system call on a simulated socket, and the handlers of the calls that need a network.
+// A system call on a simulated socket.
 #pragma once
 
 #include <optional>
@@ -47,15 +47,6 @@ struct SocketCall {
 EmulatedId emulated_file(const Process& process, int number);
 // Returns the socket of the call's first argument. A parked call keeps the socket that it had.
 std::optional<SocketCall> socket_call_of(Call& call);
-
-// The handlers. They require a network.
-Outcome handle_descriptor_call(Call& call);
-Outcome handle_connection_call(Call& call);
-Outcome handle_transfer_call(Call& call);
-Outcome handle_option_call(Call& call);
-Outcome handle_host_file_call(Call& call);
-Outcome handle_interface_call(Call& call);
-Outcome handle_server_call(Call& call);
 
 // Queues the answers to a netlink request.
 void answer_netlink(const SocketCall& socket, const std::string& request);

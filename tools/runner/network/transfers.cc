@@ -11,6 +11,7 @@
 #include <csignal>
 #include <cstddef>
 
+#include "tools/runner/handlers.h"
 #include "tools/runner/network/socket_call.h"
 #include "tools/runner/signals.h"
 
@@ -150,27 +151,6 @@ bool has_error_after(const SocketCall& socket, size_t done) {
   return done > 0 && (socket.socket().events & POLLERR) != 0;
 }
 
-Outcome send_bytes(const SocketCall& socket) {
-  Call& call = socket.call;
-  const int flags = flags_of(call);
-  if ((flags & MSG_FASTOPEN) != 0) return call.answer(-EOPNOTSUPP);  // as when it is turned off
-  if ((flags & MSG_OOB) != 0) {
-    return call.refuse(EOPNOTSUPP, "MSG_OOB", "urgent data is not simulated");
-  }
-  const Transfer transfer = transfer_of(call);
-  if (socket.open.family == AF_UNIX && transfer.header != 0 &&
-      call.tracee.get<msghdr>(transfer.header).msg_controllen != 0) {
-    return call.refuse(EOPNOTSUPP, "SCM_RIGHTS", "only a socket pair can pass descriptors");
-  }
-  size_t done = transferred_before(call);
-  while (!has_error_after(socket, done) && !call.machine.has_ended()) {
-    const long sent = send_some(socket, transfer, done);
-    if (sent <= 0) return conclude(socket, POLLOUT, flags, done, sent);
-    if ((done += sent) >= transfer.size) break;
-  }
-  return conclude(socket, POLLOUT, flags, done, 0);
-}
-
 // Returns the control message that names the address to which a datagram was sent, if it is wanted.
 std::string packet_info(const SocketCall& socket, uint32_t to) {
   const auto message = [](int level, int type, std::string body) {
@@ -225,6 +205,29 @@ long receive_some(const SocketCall& socket, const Transfer& transfer, int flags,
   const long result = truncates && datagram != nullptr ? available : static_cast<long>(size);
   if ((flags & MSG_PEEK) == 0) socket.stack.consume(socket.id, size);
   return result;
+}
+
+}  // namespace
+
+Outcome send_bytes(const SocketCall& socket) {
+  Call& call = socket.call;
+  const int flags = flags_of(call);
+  if ((flags & MSG_FASTOPEN) != 0) return call.answer(-EOPNOTSUPP);  // as when it is turned off
+  if ((flags & MSG_OOB) != 0) {
+    return call.refuse(EOPNOTSUPP, "MSG_OOB", "urgent data is not simulated");
+  }
+  const Transfer transfer = transfer_of(call);
+  if (socket.open.family == AF_UNIX && transfer.header != 0 &&
+      call.tracee.get<msghdr>(transfer.header).msg_controllen != 0) {
+    return call.refuse(EOPNOTSUPP, "SCM_RIGHTS", "only a socket pair can pass descriptors");
+  }
+  size_t done = transferred_before(call);
+  while (!has_error_after(socket, done) && !call.machine.has_ended()) {
+    const long sent = send_some(socket, transfer, done);
+    if (sent <= 0) return conclude(socket, POLLOUT, flags, done, sent);
+    if ((done += sent) >= transfer.size) break;
+  }
+  return conclude(socket, POLLOUT, flags, done, 0);
 }
 
 Outcome receive_bytes(const SocketCall& socket) {
@@ -295,37 +298,6 @@ Outcome send_from_file(const SocketCall& socket) {
     if (!call.tracee.put(offset_at, offset)) lseek(file.get(), offset, SEEK_SET);
   }
   return conclude(socket, POLLOUT, 0, done, 0);
-}
-
-}  // namespace
-
-Outcome handle_transfer_call(Call& call) {
-  Outcome (*handler)(const SocketCall&) = nullptr;
-  switch (call.number) {
-    case SYS_read:
-    case SYS_readv:
-    case SYS_recvfrom:
-    case SYS_recvmsg:
-      handler = receive_bytes;
-      break;
-    case SYS_write:
-    case SYS_writev:
-    case SYS_sendto:
-    case SYS_sendmsg:
-      handler = send_bytes;
-      break;
-    case SYS_sendmmsg:
-    case SYS_recvmmsg:
-      handler = transfer_messages;
-      break;
-    case SYS_sendfile:
-      handler = send_from_file;
-      break;
-    default:
-      return Outcome::unknown;
-  }
-  const std::optional<SocketCall> socket = socket_call_of(call);
-  return socket ? handler(*socket) : Outcome::unknown;
 }
 
 }  // namespace ordain::runner
