@@ -42,6 +42,16 @@ inline std::optional<Packet> refusal_of(const Packet& packet) {
                 packet.sequence};
 }
 
+// The local end of a closed TCP connection, which keeps its port after its process has ended.
+struct LingeringPort {
+  uint32_t address = 0;
+  uint16_t port = 0;
+  bool reuses_address = false, reuses_port = false;  // its socket's options
+  int64_t until = 0;                                 // on the clock of ProgramInput::now
+  friend bool operator==(const LingeringPort&, const LingeringPort&) = default;
+};
+BOOST_DESCRIBE_STRUCT(LingeringPort, (), (address, port, reuses_address, reuses_port, until))
+
 struct HostEntry {
   std::string name;
   uint32_t address = 0;
