@@ -42,7 +42,7 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
   list("--nemesis", flags.nemesis, "FAULTS",
        "the faults to inject, with commas: partition, kill, power-loss, pause, clock; or none");
   value("--nemesis-interval", flags.nemesis_interval, "SECONDS",
-        "the mean time between a fault's start and end");
+        "scales the length and spacing of faults; capped at half of the time limit");
   value("--topology", flags.topology, "KIND",
         "for broadcast: grid (default), line, total, tree, tree2, tree3 or tree4");
   value("--availability", flags.availability, "SHARE",
