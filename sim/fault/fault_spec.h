@@ -70,6 +70,7 @@ struct MaxDown {
 // Runs that were saved by engines before 0.4 depend on how those engines combined faults: the end
 // of a fault also ended all others of its kind on that node, a hold missed messages in flight, and
 // delays that a fault had caused outlasted the fault and healing.
-enum class FaultSemantics : uint8_t { current, engine_0_3 };
+// engine_0_7 has the current faults. Like engine_0_3, it sets ClusterPlan::before_0_8.
+enum class FaultSemantics : uint8_t { current, engine_0_3, engine_0_7 };
 
 }  // namespace ordain

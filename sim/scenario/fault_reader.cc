@@ -115,7 +115,7 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   if (!chosen || reading.count() > before) return rule;
   rule.action = text.what.action;
   const Value& action = *at.value.find(*chosen);
-  if (context.semantics == FaultSemantics::current) {
+  if (context.semantics != FaultSemantics::engine_0_3) {
     note_named_settings<faults::Link>(action, rule.action);
     note_named_settings<faults::Disk>(action, rule.action);
   }

@@ -35,6 +35,7 @@ class Loader {
     scenario_text::top_table()->read(root, &top_, reading_);
     take_plain_values();
     read_groups(root);
+    read_semantics();
     number_nodes();
     const bool sound_groups = reading_.clean();
     read_world();
@@ -59,6 +60,7 @@ class Loader {
   const RoleEntry* role_of(const std::string& group) const;
   void place_on_hosts(const At& at, const std::string& on, ScenarioGroup& group);
   void number_nodes();
+  void read_semantics();
   void read_world();
   void read_server_keys();
   void read_configs();
@@ -105,6 +107,15 @@ void Loader::take_plain_values() {
                      "the name " + describe(*name) + " contains a control character",
                      "letters, digits, spaces and punctuation");
   }
+}
+
+void Loader::read_semantics() {
+  if (top_.fault_semantics.value == nullptr) return;
+  const auto choice =
+      codec::read_choice(top_.fault_semantics.at(), {"0.3", "0.4", "0.8"}, reading_);
+  if (!choice || *choice == 2) return;
+  out_.fault_semantics = *choice == 0 ? FaultSemantics::engine_0_3 : FaultSemantics::engine_0_7;
+  for (ScenarioGroup& group : out_.groups) group.plan.before_0_8 = true;
 }
 
 void Loader::read_groups(const At& root) {
@@ -309,15 +320,12 @@ void Loader::read_faults_and_swarm() {
     has_leader = has_leader || protocol->has_leader();
     facts.insert(facts.end(), protocol->facts.begin(), protocol->facts.end());
   }
-  const bool old = top_.fault_semantics.value != nullptr &&
-                   codec::read_choice(top_.fault_semantics.at(), {"0.3", "0.4"}, reading_) == 0u;
-  if (old) out_.fault_semantics = FaultSemantics::engine_0_3;
   const FaultContext context{facts, out_.network, out_.disk, out_.fault_semantics, has_leader};
   if (top_.faults.value != nullptr) {
     out_.faults = read_faults(top_.faults.at(), context, reading_);
   }
   if (top_.swarm.value != nullptr) out_.swarm = read_swarm(top_.swarm.at(), context, reading_);
-  out_.swarm.every_link = !old;
+  out_.swarm.every_link = out_.fault_semantics != FaultSemantics::engine_0_3;
   for (const FaultRule& rule : out_.faults) {
     if (out_.swarm.rules.empty() || rule.id == kByPlace || rule.id < kFirstSwarmRule) continue;
     reading_.problem(top_.faults.at(),

@@ -41,6 +41,7 @@ struct ClusterPlan {
   std::shared_ptr<const ClusterPlan> whole;
   uint16_t party = 0;
   bool cold_start = false;  // start a new process, instead of copying a started one
+  bool before_0_8 = false;  // nodes behave as in engines up to 0.7, whose repros depend on it
 };
 
 struct NamedEntry {
