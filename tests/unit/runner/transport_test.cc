@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <functional>
+#include <set>
 
 #include "tools/runner/transport/stack.h"
 
@@ -15,9 +16,11 @@ namespace {
 constexpr uint32_t kClientAddress = 0x0A00'0001;
 constexpr Endpoint kServerEndpoint{0x0A00'0002, 80};
 
+// The seed 0 leaves writes whole.
 struct TwoStacks {
   explicit TwoStacks(uint64_t seed = 0, const SocketOptions& options = {})
       : client(kClientAddress, seed), server(kServerEndpoint.address, seed), random(seed) {
+    if (seed != 0) client.vary_segments(), server.vary_segments();
     listener = server.open(Protocol::tcp);
     server.set_options(listener, options);
     server.bind(listener, kServerEndpoint);
@@ -120,6 +123,80 @@ TEST(Transport, ARequestAndItsReplyTakeTwoPackets) {
   net.run(10 * kSecond);
   EXPECT_EQ(net.sent.size(), 21U);
   EXPECT_EQ(net.client.deadline(), kNoTimer);
+}
+
+using ReadSizes = std::set<std::vector<long>>;
+
+// Returns the sequences of sizes that an eager reader gets under 200 seeds.
+ReadSizes reads_of(const std::vector<size_t>& writes, int64_t pause = 0,
+                   const SocketOptions& options = {}) {
+  ReadSizes all;
+  for (uint64_t seed = 1; seed <= 200; ++seed) {
+    TwoStacks net(seed, options);
+    net.run(kSecond);
+    std::vector<long> sizes;
+    const auto read = [&] {
+      if (const long size = net.server.available(net.far); size > 0) {
+        net.server.consume(net.far, sizes.emplace_back(size));
+      }
+      return false;
+    };
+    for (const size_t size : writes) {
+      net.client.write(net.near, std::string(size, 'x'));
+      if (pause != 0) net.run(pause, read);
+    }
+    net.run(50 * kMillisecond, read);
+    all.insert(sizes);
+  }
+  return all;
+}
+
+TEST(Transport, SplitsOnlyWritesAboveTheSmallestSegment) {
+  EXPECT_EQ(reads_of({48}), (ReadSizes{{48}}));
+  EXPECT_EQ(reads_of({49}), (ReadSizes{{49}, {48, 1}}));
+  EXPECT_GT(reads_of({20'000}).size(), 20U);
+}
+
+TEST(Transport, ConsecutiveWritesArriveJoinedOrApart) {
+  EXPECT_EQ(reads_of({1, 2, 4}), (ReadSizes{{7}, {1, 6}, {3, 4}}));
+  EXPECT_EQ(reads_of({1, 2, 4}, 5 * kMillisecond), (ReadSizes{{1, 2, 4}, {1, 6}}));
+  EXPECT_EQ(reads_of({1, 2, 4}, 5 * kMillisecond, {.has_no_delay = true}), (ReadSizes{{1, 2, 4}}));
+}
+
+TEST(Transport, TheSendBufferGrowsWhenItIsFilled) {
+  TwoStacks net(1);
+  net.run(kSecond);
+  ASSERT_EQ(net.client.room(net.near), 46'080);
+  net.client.write(net.near, std::string(46'080, 'x'));
+  EXPECT_EQ(net.client.socket(net.near).events & POLLOUT, 0);
+  net.run(kSecond);
+  EXPECT_EQ(net.client.room(net.near), 92'160);
+  net.client.set_options(net.near, {.send_buffer = 300'000, .has_fixed_send_buffer = true});
+  EXPECT_EQ(net.client.room(net.near), 300'000);
+}
+
+TEST(Transport, APortInTimeWaitOutlivesTwoProcesses) {
+  const auto bind_at = [](int64_t now, bool reused, bool reuses, bool client_closes = false) {
+    TwoStacks net(0, {.reuses_address = reused});
+    net.run(kSecond);
+    if (client_closes) net.client.close(net.near);
+    net.run(kSecond);
+    net.server.close(net.far);
+    net.server.close(net.listener);
+    Stack second(kServerEndpoint.address, 0), third = second;
+    second.inherit(net.server.lingering_ports());
+    third.inherit(second.lingering_ports());
+    third.advance(now, now, {});
+    const SocketId id = third.open(Protocol::tcp);
+    third.set_options(id, {.reuses_address = reuses});
+    const int error = third.bind(id, kServerEndpoint);
+    return error != 0 ? error : third.listen(id, 1);
+  };
+  EXPECT_EQ(bind_at(61 * kSecond, false, false), -EADDRINUSE);
+  EXPECT_EQ(bind_at(62 * kSecond, false, false), 0);
+  EXPECT_EQ(bind_at(3 * kSecond, false, true), -EADDRINUSE);
+  EXPECT_EQ(bind_at(3 * kSecond, true, true), 0);
+  EXPECT_EQ(bind_at(3 * kSecond, false, false, true), 0);
 }
 
 TEST(Transport, TimeoutsAreThoseOfLinux) {

@@ -108,6 +108,8 @@ void apply_option(const SocketCall& socket, int value) {
   if (is(SOL_SOCKET, SO_REUSEPORT)) options.reuses_port = value != 0;
   if (is(SOL_SOCKET, SO_KEEPALIVE)) options.keeps_alive = value != 0;
   if (is(SOL_SOCKET, SO_SNDBUF)) options.send_buffer = buffer_size(value, 4'608);
+  if (is(SOL_SOCKET, SO_SNDBUF)) options.has_fixed_send_buffer = true;
+  if (is(IPPROTO_TCP, TCP_NODELAY)) options.has_no_delay = value != 0;
   if (is(SOL_SOCKET, SO_RCVBUF)) options.receive_buffer = buffer_size(value, 2'304);
   if (is(SOL_SOCKET, SO_LINGER)) {
     options.resets_on_close = value != 0 && socket.open.linger_time == 0;
@@ -154,7 +156,7 @@ std::optional<std::string> value_of_option(const SocketCall& socket) {
     return bytes_of(family == AF_INET || family == AF_INET6 ? protocol : 0);
   }
   if (is(SO_ACCEPTCONN)) return bytes_of(state.backlog ? 1 : 0);
-  if (is(SO_SNDBUF)) return bytes_of(static_cast<int>(state.connection.options.send_buffer));
+  if (is(SO_SNDBUF)) return bytes_of(static_cast<int>(state.connection.send_capacity()));
   if (is(SO_RCVBUF)) return bytes_of(static_cast<int>(state.connection.options.receive_buffer));
   if (is(SO_PEERCRED)) return bytes_of(ucred{call.machine.first_id, 0, 0});
   if (is(SO_LINGER)) {

@@ -13,7 +13,8 @@ constexpr int64_t kShortestRetry = 200 * kMillisecond, kLongestRetry = 120 * kSe
 constexpr int64_t kGiveUpAfter = 924'600 * kMillisecond;         // tcp_retries2
 constexpr int64_t kOrphanGivesUpAfter = 102'200 * kMillisecond;  // tcp_orphan_retries
 constexpr int kSynAckRetries = 5;
-constexpr size_t kBytesPerAck = 2 * 1'460;
+constexpr size_t kBytesPerAck = 2 * Segmenter::kEthernetSegment;
+constexpr size_t kFirstSendBuffer = 46'080;
 
 // An acknowledgement waits for kLongestAckDelay, or for data that arrives after kShortestAckDelay.
 // Heartbeats at the usual 100 ms thus need one acknowledgement for two, and no timer.
@@ -33,6 +34,12 @@ void Connection::accept(const Packet& syn, uint64_t first, int64_t now) {
   peer_ = {syn.from, syn.from_port};
   begin(State::accepting, first, now);
   learn_peer(syn, now);
+}
+
+void Connection::vary_segments() {
+  if (is_local()) return;
+  segmenter_.emplace(first_);
+  tuned_send_buffer_ = kFirstSendBuffer;
 }
 
 void Connection::begin(State state, uint64_t first, int64_t now) {
@@ -106,6 +113,7 @@ void Connection::receive_acknowledgement(const Packet& packet, int64_t now) {
   if (opens_window) limit_ = packet.acknowledged + packet.window;
   if (packet.acknowledged > acknowledged_ || (was_idle && opens_window)) {
     acknowledged_ = std::max(acknowledged_, packet.acknowledged);
+    if (outgoing_.size() >= tuned_send_buffer_) tuned_send_buffer_ *= 2;
     outgoing_.drop(outgoing_.size() - (written_ - std::min(acknowledged_, written_)));
     if (timed_until_ != 0 && acknowledged_ >= timed_until_) measure_round_trip(now);
     if (retries_ > 0 && packet.missing == 0) resend_until_ = sent_;  // the rest is lost as well
@@ -237,7 +245,7 @@ int64_t Connection::acknowledge_at() const {
 
 int64_t Connection::deadline() const {
   if (state_ == State::unconnected || state_ == State::closed) return kNoTimer;
-  return std::min({retry_at_, give_up_at(), keepalive_at(), acknowledge_at()});
+  return std::min({retry_at_, give_up_at(), keepalive_at(), acknowledge_at(), held_until_});
 }
 
 void Connection::flush(Flush what, int64_t now, Packets& out) {
@@ -263,16 +271,31 @@ void Connection::send_data(int64_t now, Packets& out) {
     send_range(acknowledged_, until, now, out);
     last_sent_at_ = now;
   }
+  if (holds_new_data(now)) return;
   if (retries_ > 0 || sendable() <= sent_) return;  // new data would probably be lost too
   send_range(sent_, sendable(), now, out);
+  new_data_at_ = now;
   if (timed_until_ != 0) return;
   timed_until_ = sent_;
   first_sent_at_ = last_sent_at_ = now;
 }
 
+// Linux's peer would acknowledge after kShortestAckDelay, so the wait ends then at the latest.
+bool Connection::holds_new_data(int64_t now) {
+  const int64_t until = new_data_at_ + kShortestAckDelay;
+  const bool is_small = sent_ < written_ && written_ - sent_ < Segmenter::kEthernetSegment;
+  const bool may_wait = is_small && acknowledged_ < sent_ && now < until && !options.has_no_delay &&
+                        !has_stopped_writing_;
+  const bool holds =
+      may_wait && segmenter_ && (held_until_ != kNoTimer || segmenter_->delays_write());
+  held_until_ = holds ? until : kNoTimer;
+  return holds;
+}
+
 void Connection::send_range(uint64_t from, uint64_t until, int64_t now, Packets& out) {
   while (from < until) {
-    const size_t size = std::min<uint64_t>(std::min(until, written_) - from, kLargestSegment);
+    size_t size = std::min<uint64_t>(std::min(until, written_) - from, kLargestSegment);
+    if (segmenter_ && from >= sent_) size = segmenter_->next_size(from, size);
     const bool is_fin = until > written_ && from + size == written_;
     out.push_back(make_packet(is_fin ? PacketKind::fin : PacketKind::data, from, now));
     out.back().data = outgoing_.view().substr(outgoing_.size() - (written_ - from), size);
@@ -288,6 +311,11 @@ void Connection::resend_one_segment() {
 // A FIN needs no room in the window.
 uint64_t Connection::sendable() const {
   return limit_ < written_ ? limit_ : written_ + (has_stopped_writing_ ? 1 : 0);
+}
+
+size_t Connection::send_capacity() const {
+  if (options.has_fixed_send_buffer) return options.send_buffer;
+  return std::min(options.send_buffer, tuned_send_buffer_);
 }
 
 size_t Connection::free_to_receive() const {
@@ -311,10 +339,11 @@ long Connection::room() {
   if (error_ != 0) return -take_error();
   if (has_stopped_writing_ || state_ == State::unconnected) return -EPIPE;
   if (is_in_handshake()) return -EAGAIN;
-  return static_cast<long>(options.send_buffer - std::min(outgoing_.size(), options.send_buffer));
+  return static_cast<long>(send_capacity() - std::min(outgoing_.size(), send_capacity()));
 }
 
 void Connection::write(std::string_view bytes) {
+  if (segmenter_ && written_ > sent_) segmenter_->note_boundary(written_);
   outgoing_.append(bytes);
   written_ += bytes.size();
 }
@@ -348,6 +377,7 @@ void Connection::close(int64_t now, Packets& out) {
 }
 
 void Connection::abort(int error, int64_t now, Packets& out) {
+  segmenter_.reset();
   if (state_ == State::open) send_data(now, out);  // Linux would have sent it already
   if ((state_ == State::open && !is_finished()) || state_ == State::accepting) {
     out.push_back(make_packet(PacketKind::reset, sent_, now));
@@ -362,7 +392,7 @@ short Connection::events() const {
   if (state_ != State::open || (reads_no_more && has_stopped_writing_)) events |= POLLHUP;
   if (reads_no_more) events |= POLLIN | POLLRDHUP;
   if (!incoming_.empty()) events |= POLLIN;
-  if (has_stopped_writing_ || 3 * outgoing_.size() <= 2 * options.send_buffer) events |= POLLOUT;
+  if (has_stopped_writing_ || 3 * outgoing_.size() <= 2 * send_capacity()) events |= POLLOUT;
   return static_cast<short>(events);
 }
 

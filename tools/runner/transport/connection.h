@@ -7,6 +7,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,6 +17,7 @@
 #include "tools/runner/limits.h"
 #include "tools/runner/transport/byte_queue.h"
 #include "tools/runner/transport/endpoint.h"
+#include "tools/runner/transport/segmenter.h"
 
 namespace ordain::runner::transport {
 
@@ -30,7 +32,9 @@ struct SocketOptions {
   int64_t keepalive_idle = 7'200 * kSecond, keepalive_interval = 75 * kSecond;
   int keepalive_probes = 9;
   int syn_retries = 6;
-  int64_t user_timeout = 0;  // 0: Linux's default
+  int64_t user_timeout = 0;            // 0: Linux's default
+  bool has_fixed_send_buffer = false;  // by SO_SNDBUF; otherwise it grows to `send_buffer`
+  bool has_no_delay = false;
 };
 
 enum class Flush : uint8_t {
@@ -46,6 +50,8 @@ class Connection {
   // Both require the state `unconnected`. `first` is the initial sequence number.
   void connect(Endpoint local, Endpoint peer, uint64_t first, int64_t now);
   void accept(const Packet& syn, uint64_t first, int64_t now);
+  // Lets the seed split and join the writes to another machine. Call it after one of those two.
+  void vary_segments();
 
   void receive(const Packet& packet, int64_t now, Packets& out);
   void fire_timers(int64_t now, Packets& out);
@@ -68,11 +74,13 @@ class Connection {
   State state() const { return state_; }
   short events() const;  // as for poll()
   int take_error() { return std::exchange(error_, 0); }
+  size_t send_capacity() const;
   size_t unacknowledged() const { return outgoing_.size(); }
   size_t buffered() const { return outgoing_.size() + incoming_.size() + early_bytes_; }
   bool is_local() const { return is_internal(peer_.address) || peer_.address == local_.address; }
   bool has_delivered_all() const { return acknowledged_ > written_; }  // including the FIN
   bool is_finished() const { return has_delivered_all() && has_received_all_; }
+  bool ends_in_time_wait() const { return state_ == State::open && has_stopped_first_; }
   bool began_with(const Packet& syn) const { return syn.sequence == peer_first_; }
 
   SocketOptions options;
@@ -92,6 +100,7 @@ class Connection {
   Packet make_packet(PacketKind kind, uint64_t sequence, int64_t now);
   void send_range(uint64_t from, uint64_t until, int64_t now, Packets& out);
   void send_data(int64_t now, Packets& out);
+  bool holds_new_data(int64_t now);
   void resend_one_segment();
   uint64_t sendable() const;
   size_t free_to_receive() const;
@@ -120,6 +129,10 @@ class Connection {
   int64_t round_trip_ = 0;
   uint64_t timed_until_ = 0;  // the end of the segment whose round trip is being measured
   int64_t first_sent_at_ = 0, last_sent_at_ = 0;
+  std::optional<Segmenter> segmenter_;
+  size_t tuned_send_buffer_ = SIZE_MAX;
+  int64_t new_data_at_ = 0;        // when the last was sent
+  int64_t held_until_ = kNoTimer;  // new data waits for this time or for an acknowledgement
 
   // Receiving.
   uint64_t peer_first_ = 0, received_ = 0, peer_end_ = UINT64_MAX;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <tuple>
 
 #include "tools/runner/transport/stack.h"
 
@@ -55,6 +56,39 @@ void Stack::end_lingering() {
     const auto [end, id] = lingering_.front();
     if (end > now_ && lingering_.size() <= kMostLingering) break;
     if (sockets_.contains(id)) erase(id);
+  }
+}
+
+std::vector<LingeringPort> Stack::lingering_ports() const {
+  std::vector<LingeringPort> ports;  // the latest first
+  std::set<std::tuple<Endpoint, bool, bool>> seen;
+  const auto add = [&](const Socket& socket, int64_t until) {
+    const SocketOptions& options = socket.connection.options;
+    if (socket.local.address == kUnixDomain || until <= now_) return;
+    if (!seen.insert({socket.local, options.reuses_address, options.reuses_port}).second) return;
+    ports.push_back({socket.local.address, socket.local.port, options.reuses_address,
+                     options.reuses_port, until});
+  };
+  for (const auto& [id, socket] : sockets_) {
+    const bool is_on_the_way = socket.is_closed && !socket.is_lingering;
+    if (is_on_the_way && socket.connection.ends_in_time_wait()) add(socket, now_ + kLingerTime);
+  }
+  for (auto entry = lingering_.rbegin(); entry != lingering_.rend(); ++entry) {
+    if (sockets_.contains(entry->second)) add(sockets_.at(entry->second), entry->first);
+  }
+  return {ports.rbegin(), ports.rend()};
+}
+
+void Stack::inherit(const std::vector<LingeringPort>& ports) {
+  for (const LingeringPort& port : ports) {
+    const SocketId id = open(Protocol::tcp);
+    Socket& socket = sockets_.at(id);
+    socket.local = {port.address, port.port};
+    socket.connection.options.reuses_address = port.reuses_address;
+    socket.connection.options.reuses_port = port.reuses_port;
+    socket.is_closed = socket.is_lingering = true;
+    ports_.insert({port.port, id});
+    lingering_.emplace_back(port.until, id);
   }
 }
 
@@ -126,6 +160,7 @@ void Stack::answer_syn(SocketId listener, const Packet& syn) {
   socket.listener = listener;
   socket.connection.options = parent.connection.options;
   socket.connection.accept(syn, draw() >> 32, now_);
+  if (varies_segments_) socket.connection.vary_segments();
   parent.half_open.insert(id);
   ports_.insert({syn.to_port, id});
   connections_[{socket.local, socket.peer}] = id;

@@ -145,6 +145,7 @@ int Stack::connect_stream(SocketId id, Endpoint peer) {
   socket.peer = peer;
   socket.is_connecting = true;
   socket.connection.connect(local, peer, draw() >> 32, now_);
+  if (varies_segments_) socket.connection.vary_segments();
   socket.events = 0;
   settle(id);
   return -EINPROGRESS;

@@ -59,6 +59,12 @@ class Stack {
  public:
   Stack(uint32_t address, uint64_t seed) : address_(address), random_(seed ^ address) {}
 
+  void vary_segments() { varies_segments_ = true; }  // of later connections, as in Connection
+  // Returns the ports of closed connections in TIME-WAIT or on the way there, the earliest first.
+  std::vector<LingeringPort> lingering_ports() const;
+  // Takes over such ports from a process that has ended. Requires that there is no socket yet.
+  void inherit(const std::vector<LingeringPort>& ports);
+
   // Sets the time, delivers the packets and fires the timers. The wall clock is mixed into ports
   // and sequence numbers, so that they differ after a restart with the same seed.
   void advance(int64_t now, int64_t wall, const std::vector<Packet>& packets);
@@ -118,6 +124,7 @@ class Stack {
 
   uint32_t address_;
   SplitMix random_;
+  bool varies_segments_ = false;
   int64_t now_ = 0, wall_ = 0;
   uint64_t stamp_ = 0;
   std::map<SocketId, Socket> sockets_;
