@@ -108,6 +108,7 @@ Protocol protocol(Layout layout) {
   services.emplace_back(kSetupHost);
   out.naming = {true, std::move(services), names_of_servers(*shared, true)};
   out.runs_programs = true;
+  out.clients_are_programs = true;
   out.launcher = shared->launcher;
   return out;
 }

@@ -27,6 +27,12 @@ std::string Problem::text() const {
   return out;
 }
 
+Problem problem_at_line(uint32_t line, std::string message, std::string allowed,
+                        std::string suggestion) {
+  return {line == 0 ? "" : "line " + std::to_string(line), std::move(message), std::move(allowed),
+          std::move(suggestion), line};
+}
+
 InputError::InputError(std::string source, std::vector<Problem> problems)
     : std::runtime_error(joined(source, problems)),
       source_(std::move(source)),

@@ -3,6 +3,7 @@
 // violation instead, and a simulated fault an ordinary event.
 #pragma once
 
+#include <cstdint>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -14,9 +15,15 @@ struct Problem {
   std::string message;     // what is wrong: "expected a duration such as \"150ms\", got 7"
   std::string allowed;     // "one of: kv, register", or empty
   std::string suggestion;  // "did you mean \"kv\"?", or empty
+  uint32_t line = 0;       // of a history, from 1; 0 if the problem is not on one line
+  std::string option{};    // the option whose value fits no input, such as "--model", or empty
 
   std::string text() const;
 };
+
+// Returns a problem whose place is this line, or that has no place if the line is 0.
+Problem problem_at_line(uint32_t line, std::string message, std::string allowed = "",
+                        std::string suggestion = "");
 
 // Every problem found in one input (a file, the command line), in the order of their places.
 class InputError : public std::runtime_error {

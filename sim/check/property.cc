@@ -28,7 +28,12 @@ void Report::violated(std::string_view property, std::string reason, uint64_t ev
 }
 
 void Report::undecided(std::string_view property, std::string_view why) {
-  if (undecided_.find(property) == undecided_.end()) undecided_.emplace(property, why);
+  undecided(property, why, UndecidedKind::unchecked);
+}
+
+void Report::undecided(std::string_view property, std::string_view why, UndecidedKind kind) {
+  if (undecided_.find(property) != undecided_.end()) return;
+  undecided_.emplace(property, Undecided{kind, std::string(why), std::string(property)});
 }
 
 void Report::decided(std::string_view property) {
@@ -36,9 +41,12 @@ void Report::decided(std::string_view property) {
   if (said != undecided_.end()) undecided_.erase(said);
 }
 
-std::string Report::undecided() const {
-  if (undecided_.empty()) return "";
-  return undecided_.begin()->first + ": " + undecided_.begin()->second;
+std::string Report::undecided() const { return undecided_cause().text(); }
+
+Undecided Report::undecided_cause() const {
+  return undecided_.empty() ? Undecided{} : undecided_.begin()->second;
 }
+
+std::string Undecided::text() const { return property.empty() ? reason : property + ": " + reason; }
 
 }  // namespace ordain

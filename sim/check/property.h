@@ -30,6 +30,30 @@ struct Violation {
   uint16_t group = 0;        // that broke it
 };
 
+enum class UndecidedKind : uint8_t {
+  none,
+  unchecked,          // a property reached a limit of its own, or does not fit the run
+  too_few_results,    // too few operations succeeded for a check to mean anything
+  still_progressing,  // a liveness property needs more time
+  too_few_healthy,    // the healthy servers cannot make progress
+  // With the following kinds, the run was given up before its end.
+  event_limit,
+  waiting_limit,
+  fault_limit,
+  size_limit,     // OverBudget
+  out_of_memory,  // of the simulator's process
+};
+
+// The cause of an undecided verdict. Code tests `kind` and `property`; `reason` is for people.
+struct Undecided {
+  UndecidedKind kind = UndecidedKind::none;
+  std::string reason{};
+  std::string property{};  // empty if the run itself is the cause
+
+  bool gave_up() const { return kind >= UndecidedKind::event_limit; }
+  std::string text() const;  // "PROPERTY: REASON"
+};
+
 // Where properties report. Only the first violation of each property is kept, in each group.
 class Report {
  public:
@@ -51,18 +75,20 @@ class Report {
   // The property can no longer tell whether it holds: without a violation the run is undecided,
   // unless it can after all once it has seen everything.
   void undecided(std::string_view property, std::string_view why);
+  void undecided(std::string_view property, std::string_view why, UndecidedKind kind);
   void decided(std::string_view property);
 
   const std::vector<Violation>& violations() const { return violations_; }
   const std::map<std::string, uint64_t>& probes() const { return probes_; }
   std::string undecided() const;  // which property, and why; empty: all could be judged
+  Undecided undecided_cause() const;
 
  private:
   const Groups* groups_ = nullptr;
   uint16_t group_ = 0;
   std::vector<Violation> violations_;
   std::map<std::string, uint64_t> probes_;
-  std::map<std::string, std::string, std::less<>> undecided_;  // by property: why
+  std::map<std::string, Undecided, std::less<>> undecided_;  // by property
 };
 
 enum class Lifecycle : uint8_t { started, crashed, restarted };

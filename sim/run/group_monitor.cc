@@ -88,8 +88,10 @@ void GroupMonitor::report_missed_goals(uint64_t event, Time now, Report& report)
     const std::string pending = property->pending();
     if (pending.empty()) continue;
     if (const std::string progress = property->progress(now); !progress.empty()) {
-      report.undecided(property->name(), "still making progress (" + progress +
-                                             "): raise /duration or /liveness/bound");
+      report.undecided(
+          property->name(),
+          "still making progress (" + progress + "): raise /duration or /liveness/bound",
+          UndecidedKind::still_progressing);
     } else {
       report.violated(property->name(), "still pending: " + pending + cause, event, now, kNoNode,
                       property->pending_signature());

@@ -37,10 +37,15 @@ void RunResult::count(const OpEvent& op) {
   operations.failed += op.phase == OpPhase::failed ? 1 : 0;
 }
 
+void RunResult::set_undecided(Undecided cause) {
+  undecided = cause.text();
+  undecided_cause = std::move(cause);
+}
+
 void RunResult::conclude(const Monitor& monitor) {
   violations = monitor.report().violations();
-  if (undecided.empty()) undecided = monitor.report().undecided();
-  if (!violations.empty()) undecided.clear();
+  if (undecided.empty()) set_undecided(monitor.report().undecided_cause());
+  if (!violations.empty()) set_undecided({});
   verdict = !violations.empty()  ? Verdict::violation
             : !undecided.empty() ? Verdict::undecided
                                  : Verdict::pass;
@@ -125,20 +130,27 @@ bool Run::step() {
 }
 
 [[gnu::noinline]] void Run::give_up(bool overflows) {
-  result_.undecided = overflows ? too_much_waits(world_, limits_.waiting)
-                                : "the run was given up at its limit of events";
+  if (overflows) {
+    result_.set_undecided({UndecidedKind::waiting_limit, too_much_waits(world_, limits_.waiting)});
+  } else {
+    result_.set_undecided(
+        {UndecidedKind::event_limit, "the run was given up at its limit of events"});
+  }
   end();
 }
 
 [[gnu::noinline]] void Run::check_faults() {
   if (phase_ == Phase::ended || world_.struck().size() <= limits_.faults) return;
-  result_.undecided = "the run was given up: more than " + std::to_string(limits_.faults) +
-                      " faults were injected (/limits/faults); a fault may trigger itself";
+  result_.set_undecided({UndecidedKind::fault_limit,
+                         "the run was given up: more than " + std::to_string(limits_.faults) +
+                             " faults were injected (/limits/faults); a fault may trigger itself"});
   end();
 }
 
 [[gnu::noinline]] void Run::abandon(const std::bad_alloc& error) {
-  result_.undecided = "the run was given up: " + reason_of(error);
+  const bool has_limit = dynamic_cast<const OverBudget*>(&error) != nullptr;
+  result_.set_undecided({has_limit ? UndecidedKind::size_limit : UndecidedKind::out_of_memory,
+                         "the run was given up: " + reason_of(error)});
   abandoned_ = true;
   end();
 }
@@ -273,7 +285,7 @@ void Run::begin_liveness() {
   observe();
   if (monitor_.goals_reached()) return end();
   if (no_progress_.empty()) return;
-  result_.undecided = no_progress_;
+  result_.set_undecided({UndecidedKind::too_few_healthy, no_progress_});
   end();
 }
 

@@ -52,7 +52,9 @@ struct RunResult {
   std::map<std::string, Bytes> outputs;  // files that a job left, by name
   std::set<uint32_t> limited_rules{};    // the ids of crash rules that max_down restrained
   UnhandledMessages unhandled{};         // not part of the digest
+  Undecided undecided_cause{};           // `undecided` as a value
 
+  void set_undecided(Undecided cause);  // sets both fields
   void count(const OpEvent& op);
   // The verdict and all that it stands on, once the monitor has finished. `undecided` may say
   // already why the run did not come to its end.

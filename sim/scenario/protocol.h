@@ -190,6 +190,13 @@ struct Protocol {
   BlockedFacts blocked{};
   const FactType* recovered = nullptr;
 
+  // Its clients are programs too. They choose their own operations, so the shrinker cannot remove
+  // any, and all messages are packets, which timelines leave out.
+  bool clients_are_programs = false;
+  // Returns how its properties check the history, as an EDN map. Saved histories carry the map in
+  // the field :ordain/check, so that `ordain check` gives the run's verdict. Null: they have none.
+  std::function<std::string(const ClusterPlan&)> history_check{};
+
   // Declares that a server reports F when it becomes the leader. The report with the highest
   // `term` wins, and of equal terms the higher node's: declare_leader(&ViewStarted::view).
   template <class F, class Term>

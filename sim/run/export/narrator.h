@@ -53,6 +53,7 @@ struct FactPhrases {
   Phrase explanation = nullptr;
   std::function<bool(const FactEvent&)> is_milestone = nullptr;
   bool shows_messages = false;  // the servers are programs, which report no facts
+  bool hides_packets = false;   // the messages are packets, which are details even then
 };
 
 class Narrator {
