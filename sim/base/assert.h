@@ -14,10 +14,15 @@ class InternalError : public std::logic_error {
   using std::logic_error::logic_error;
 };
 
+class AssertionError : public InternalError {
+ public:
+  using InternalError::InternalError;
+};
+
 [[noreturn, gnu::cold, gnu::noinline]] inline void assertion_failed(const char* expression,
                                                                     const char* file, int line) {
-  throw InternalError(std::string("assertion failed: ") + expression + " at " + file + ":" +
-                      std::to_string(line));
+  throw AssertionError(std::string("assertion failed: ") + expression + " at " + file + ":" +
+                       std::to_string(line));
 }
 
 }  // namespace ordain

@@ -14,17 +14,23 @@ void Report::violated(std::string_view property, std::string reason, const FactE
 
 void Report::violated(std::string_view property, std::string reason, uint64_t event, Time time,
                       NodeId node, std::string_view signature) {
+  add({std::string(property), std::move(reason), event, time, node}, signature);
+}
+
+void Report::add(Violation violation, std::string_view signature) {
   const bool known = std::any_of(violations_.begin(), violations_.end(), [&](const Violation& v) {
-    return v.group == group_ && v.property == property;
+    return v.group == group_ && v.property == violation.property;
   });
   if (known) return;
-  const uint64_t fingerprint = mix64(name_tag(property) + mix64(name_tag(signature)));
+  violation.fingerprint = mix64(name_tag(violation.property) + mix64(name_tag(signature)));
+  violation.group = group_;
   if (groups_ != nullptr) {
-    reason = GroupNames(*groups_, group_).sentence(reason);
-    if (node.valid()) node = (*groups_)[group_].outside(node);
+    const GroupNames names(*groups_, group_);
+    violation.reason = names.sentence(violation.reason);
+    if (!violation.pending.empty()) violation.pending = names.sentence(violation.pending);
+    if (violation.node.valid()) violation.node = (*groups_)[group_].outside(violation.node);
   }
-  violations_.push_back(
-      {std::string(property), std::move(reason), event, time, node, fingerprint, group_});
+  violations_.push_back(std::move(violation));
 }
 
 void Report::undecided(std::string_view property, std::string_view why) {

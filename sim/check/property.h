@@ -20,6 +20,19 @@ namespace ordain {
 
 BOOST_DEFINE_ENUM_CLASS(PropertyKind, always, sometimes, eventually)
 
+enum class ViolationKind : uint8_t {
+  safety,        // an invariant or a history checker rejected an event
+  liveness,      // a liveness property was still pending at its deadline
+  node_failure,  // a handler threw an exception, or a program failed
+  assertion,     // SIM_ASSERT failed
+};
+
+// The trace events with numbers from `begin` up to, but not including, `end`.
+struct EventRange {
+  uint64_t begin = 0, end = 0;
+  bool empty() const { return begin == end; }
+};
+
 struct Violation {
   std::string property;
   std::string reason;  // one sentence with the numbers: "n2 and n5 were both elected in term 7"
@@ -28,6 +41,14 @@ struct Violation {
   NodeId node;               // in the world
   uint64_t fingerprint = 0;  // the same for the same kind of failure, whatever the schedule
   uint16_t group = 0;        // that broke it
+
+  // A campaign's reports do not save the following fields; a replay of the run has them.
+  ViolationKind kind = ViolationKind::safety;
+  // The numbers of the trace events that prove the violation together with `event`, such as the
+  // write that a read has missed. Every counterexample shows them.
+  std::vector<uint64_t> witnesses{};
+  std::string pending{};  // liveness: the conditions that Property::pending() still named
+  EventRange cycle{};     // liveness: one turn of a livelock; empty if none was detected
 };
 
 enum class UndecidedKind : uint8_t {
@@ -69,6 +90,8 @@ class Report {
                 std::string_view signature = "");
   void violated(std::string_view property, std::string reason, uint64_t event, Time time,
                 NodeId node, std::string_view signature = "");
+  // The same with all details. It sets the fingerprint and the group.
+  void add(Violation violation, std::string_view signature = "");
   // Says of the violation that was just kept where it is: "k3".
   void locate(const std::string& where) { violations_.back().reason.insert(0, where + ": "); }
   void probe(std::string_view name) { ++probes_[std::string(name)]; }

@@ -93,8 +93,11 @@ void GroupMonitor::report_missed_goals(uint64_t event, Time now, Report& report)
           "still making progress (" + progress + "): raise /duration or /liveness/bound",
           UndecidedKind::still_progressing);
     } else {
-      report.violated(property->name(), "still pending: " + pending + cause, event, now, kNoNode,
-                      property->pending_signature());
+      Violation missed{std::string(property->name()), "still pending: " + pending + cause, event,
+                       now, kNoNode};
+      missed.kind = ViolationKind::liveness;
+      missed.pending = pending;
+      report.add(std::move(missed), property->pending_signature());
     }
   }
 }

@@ -65,8 +65,10 @@ void Monitor::broken(const NodeFailure& failure) {
   if (node.valid()) node = (*members_)[group].inside(node);
   listeners(group);
   const bool named = !failure.property.empty();
-  report_.violated(named ? failure.property : "no_exception", failure.what, failure.event,
-                   failure.time, node, named ? failure.signature : failure_signature(failure.what));
+  Violation violation{named ? failure.property : "no_exception", failure.what, failure.event,
+                      failure.time, node};
+  violation.kind = failure.is_assertion ? ViolationKind::assertion : ViolationKind::node_failure;
+  report_.add(std::move(violation), named ? failure.signature : failure_signature(failure.what));
 }
 
 void Monitor::finish() {

@@ -61,6 +61,7 @@ struct NodeFailure {
   uint64_t event = 0;
   std::string property{};  // these two are a NodeError's, and otherwise empty
   std::string signature{};
+  bool is_assertion = false;  // SIM_ASSERT has thrown
 };
 
 // What observers see of the steps since the last take: in each list, in the order of the trace.

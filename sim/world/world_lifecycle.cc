@@ -109,6 +109,7 @@ void World::fail(NodeId node, const std::exception& error) {
   }
   effects_.clear();
   NodeFailure failure{node, error.what(), now_, trace_.count()};
+  failure.is_assertion = dynamic_cast<const AssertionError*>(&error) != nullptr;
   if (const auto* named = dynamic_cast<const NodeError*>(&error)) {
     failure.property = named->property();
     failure.signature = named->signature();

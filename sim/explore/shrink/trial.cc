@@ -36,14 +36,13 @@ RunResult run_correct(const Scenario& scenario, const Registry& registry, uint64
 
 namespace {
 
-// Returns the signature of each clause of a missed goal's reason: one for each node or key that the
-// goal waits for. The livelock report depends on the schedule and is left out.
-std::vector<std::string> pending_clauses(std::string_view reason) {
-  reason = reason.substr(0, reason.find("; livelock: "));
+// Returns the signature of each item in the list that Property::pending() gave: one for each node
+// or key that the property waits for.
+std::vector<std::string> pending_conditions(std::string_view list) {
   std::vector<std::string> out;
-  for (size_t at = 0; at < reason.size();) {
-    const size_t end = std::min(reason.find_first_of(",;()", at), reason.size());
-    std::string clause = failure_signature(reason.substr(at, end - at));
+  for (size_t at = 0; at < list.size();) {
+    const size_t end = std::min(list.find_first_of(",;()", at), list.size());
+    std::string clause = failure_signature(list.substr(at, end - at));
     if (!clause.empty()) out.push_back(std::move(clause));
     at = end + 1;
   }
@@ -144,10 +143,12 @@ bool is_wanted(const Wanted& wanted, const Violation& violation) {
   if (violation.property != wanted.property || violation.fingerprint != wanted.fingerprint) {
     return false;
   }
-  if (is_failed_assertion(wanted.reason)) return violation.reason == wanted.reason;
-  if (!wanted.is_goal || has_signature(violation)) return true;
-  const std::vector<std::string> before = pending_clauses(wanted.reason);
-  const std::vector<std::string> now = pending_clauses(violation.reason);
+  if (violation.kind == ViolationKind::assertion) {
+    return wanted.reason.empty() || violation.reason == wanted.reason;
+  }
+  if (wanted.pending.empty() || has_signature(violation)) return true;
+  const std::vector<std::string> before = pending_conditions(wanted.pending);
+  const std::vector<std::string> now = pending_conditions(violation.pending);
   return std::all_of(now.begin(), now.end(), [&](const std::string& clause) {
     return std::find(before.begin(), before.end(), clause) != before.end();
   });
@@ -157,6 +158,7 @@ Wanted wanted_from(const Scenario& scenario, const Registry& registry, const Run
                    const Violation& violation) {
   Wanted out{violation.property, violation.fingerprint};
   out.reason = violation.reason;
+  out.pending = violation.pending;
   const auto has_mutants = [](const ScenarioGroup& group) { return !group.plan.mutants.empty(); };
   out.by_planted_bug = std::any_of(scenario.groups.begin(), scenario.groups.end(), has_mutants) &&
                        run_correct(scenario, registry, ~uint64_t{0}).violations.empty();

@@ -22,6 +22,7 @@ struct Wanted {
   bool is_goal = false;         // the property is a liveness property
   bool is_late = false;         // that goal is reached with a much longer bound
   uint64_t faults_after_healing = 0;  // of the original run; a candidate may have no more
+  std::string pending{};  // the conditions that the original liveness violation waited for
 };
 
 // Describes a violation of the scenario's run. It runs the scenario again to fill in the flags.

@@ -101,6 +101,7 @@ void SteppedCluster::handle(NodeId id, uint16_t heard, Handler&& handler) {
   } catch (const std::exception& error) {
     NodeFailure& failure =
         seen_.failures.emplace_back(NodeFailure{id, error.what(), now_, events_});
+    failure.is_assertion = dynamic_cast<const AssertionError*>(&error) != nullptr;
     if (const auto* named = dynamic_cast<const NodeError*>(&error)) {
       failure.property = named->property();
       failure.signature = named->signature();
