@@ -7,10 +7,10 @@ sys.dont_write_bytecode = True
 from words_test import HERE, files  # noqa: E402
 
 MAX_BYTES = 14 * 1024
-# The changelog, the generated reference, the lessons and the labs' handouts. Capital letters mark
+# The changelog, the generated references, the lessons and the labs' handouts. Capital letters mark
 # the lesson folder's own documents.
 EXEMPT = ['CHANGELOG.md', 'scenarios/REFERENCE.md', 'scenarios/lessons/[a-z]*.md',
-          'tools/labs/*/README.md']
+          'tools/docs/flags.md', 'tools/labs/*/README.md']
 
 
 def main():
