@@ -32,5 +32,13 @@ TEST(GuideDocument, QuotesWorkingFiles) {
   EXPECT_GE(quotes, 5);
 }
 
+TEST(ServerTutorial, QuotesTheWholeExampleClient) {
+  const std::string root = test::source_dir() + "/";
+  const std::string client = test::read_text(root + "tools/examples/asio/asio_client.py");
+  const std::string quote = "```python" + client.substr(client.find("\nimport ")) + "```";
+  const std::string tutorial = test::read_text(root + "tools/docs/testing-servers.md");
+  EXPECT_NE(tutorial.find(quote), std::string::npos) << quote;
+}
+
 }  // namespace
 }  // namespace ordain
