@@ -1,0 +1,126 @@
+#!/usr/bin/env python3
+"""Measures how soon `ordain test` finds the bugs of the corpus, and tests their corrected twins."""
+import argparse
+import functools
+import json
+import re
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+MOST_RUNS = 20
+MOST_FAULTS = 2
+LEAST_SHARE = 0.9
+SKIPPED = 77
+DEFAULT_FLAGS = {"bin": {"-w": "g-set", "--node-count": "1"}, "cluster": {"--cluster": "set.json"}}
+ROW = "{:32}{:9}{:>6}{:>8}  {}"
+options = argparse.Namespace()
+scratch = tempfile.TemporaryDirectory(prefix="ordain-corpus-")
+
+
+def compile_c(*arguments):
+    subprocess.run(["cc", "-Wall", "-pthread", "-I", HERE.parents[1], *arguments],
+                   cwd=scratch.name, check=True)
+
+
+@functools.cache
+def harness():
+    """Builds an archive, so that a program with its own main() takes only the parts it uses."""
+    sources = sorted(HERE.glob("harness/*.c"))
+    compile_c("-c", *sources)
+    subprocess.run(["ar", "rc", "harness.a", *(f"{source.stem}.o" for source in sources)],
+                   cwd=scratch.name, check=True)
+    return "harness.a"
+
+
+@functools.cache
+def built(name):
+    program = Path(scratch.name, name.replace("/", "-"))
+    compile_c(HERE / f"{name}.c", harness(), "-o", program)
+    return program
+
+
+def selected_tests():
+    """Yields the program's name, the mode and the flags for each line `//   MODE: FLAGS`."""
+    for source in sorted(HERE.glob("*/*.c")):
+        name = f"{source.parent.name}/{source.stem}"
+        for mode, flags in re.findall(r"^//   (bin|cluster): (.*)", source.read_text(), re.M):
+            if re.search(options.only, f"{name} {mode}"):
+                words = flags.split() + options.flags.split()
+                yield name, mode, DEFAULT_FLAGS[mode] | dict(zip(words[::2], words[1::2]))
+
+
+def run(test, version, *more):
+    """Returns the exit status and the JSON report."""
+    name, mode, flags = test
+    words = [options.program, "test", "--no-store", "--until-failure", "--format", "json",
+             "--out", options.out / name / mode, *more, *sum(flags.items(), ())]
+    if mode == "bin":
+        words += ["--bin", built(name), version, "node"]
+    else:
+        words += ["--var", f"program={built(name)}", "--var", f"version={version}"]
+    done = subprocess.run(words, cwd=HERE / "harness", capture_output=True, text=True, check=False)
+    if done.returncode not in (0, 1, 4):
+        print(f"{name}, {mode}: status {done.returncode}\n{done.stderr}")
+        sys.exit(SKIPPED if "programs cannot run here" in done.stderr else 1)
+    return done.returncode, json.loads(done.stdout)
+
+
+def finds_bug(test):
+    shrinking = ["--no-shrink"] if options.no_shrink else []
+    status, report = run(test, "buggy", "--runs", str(MOST_RUNS), *shrinking)
+    if status != 1:
+        print(ROW.format(*test[:2], "-", "-", "MISSED" if status == 0 else "UNDECIDED"))
+        return False
+    failure = report["failures"][0]
+    faults = "-" if options.no_shrink else failure["shrunk"]["faults"]
+    print(ROW.format(*test[:2], failure["runs_to_first"], faults, failure["property"]))
+    return options.no_shrink or faults <= MOST_FAULTS
+
+
+def passes_twin(test):
+    status, report = run(test, "fixed", "--runs", str(max(2, options.twin_runs)), "--no-shrink")
+    if status != 0:
+        reasons = [f"seed {failure['seed']}: {failure['reason']}" for failure in report["failures"]]
+        print(f"{test[0]}, {test[1]}: the twin exits with {status}", *reasons, sep="\n")
+    return status == 0
+
+
+def check_bugs(tests):
+    print(ROW.format("Program", "Mode", "Runs", "Faults", "Violated"))
+    names = {test[0] for test in tests}
+    found = names - {test[0] for test in tests if not finds_bug(test)}
+    shrunk = "" if options.no_shrink else f", and shrink to {MOST_FAULTS} faults"
+    print(f"{len(found)} of {len(names)} bugs are found in each mode in {MOST_RUNS} runs{shrunk}")
+    return len(found) >= LEAST_SHARE * len(names)
+
+
+def check_twins(tests):
+    passed = sum(map(passes_twin, tests))
+    print(f"{passed} of {len(tests)} tests of twins pass {max(2, options.twin_runs)} runs")
+    return passed == len(tests)
+
+
+def main():
+    parts = {"bugs": check_bugs, "twins": check_twins}
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program", type=lambda path: Path(path).resolve(), help="ordain")
+    parser.add_argument("parts", nargs="+", choices=parts)
+    parser.add_argument("--only", default="", help="a regular expression for 'CLASS/NAME MODE'")
+    parser.add_argument("--twin-runs", type=int, default=100)
+    parser.add_argument("--no-shrink", action="store_true")
+    parser.add_argument("--flags", default="", help="flags of `ordain test`, each with a value")
+    parser.add_argument("--out", type=lambda path: Path(path).resolve(), default=scratch.name,
+                        help="a folder that keeps the repros")
+    parser.parse_args(namespace=options)
+    sys.stdout.reconfigure(line_buffering=True)
+    tests = list(selected_tests())
+    if not tests:
+        parser.error(f"no program matches {options.only}")
+    return 0 if all([parts[part](tests) for part in options.parts]) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
