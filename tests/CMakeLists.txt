@@ -135,6 +135,10 @@ foreach(part python go javascript workloads fsync facts shrink)
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/programs_test.py $<TARGET_FILE:ordain> ${part})
   set_tests_properties(programs.${part} PROPERTIES LABELS programs TIMEOUT 600 SKIP_RETURN_CODE 77)
 endforeach()
+add_test(NAME corpus.sample COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/corpus/check.py $<TARGET_FILE:ordain>
+  bugs twins --no-shrink --twin-runs 2 --flags "--time-limit 8 --jobs 1"
+  --only "unlink_first bin|rewrite_in_place bin|background_writer cluster|joined|short_write")
+set_tests_properties(corpus.sample PROPERTIES LABELS corpus TIMEOUT 600 SKIP_RETURN_CODE 77)
 add_test(NAME labs.no_solutions
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $<TARGET_FILE:ordain> no_solutions)
 add_test(NAME labs.solutions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $<TARGET_FILE:ordain>

@@ -138,17 +138,33 @@ print(socket(type=SOCK_DGRAM).sendto(b'x', ('127.0.0.1', udp))))");
   EXPECT_FALSE(udp.is_ready(POLLIN));
 }
 
-TEST_F(Sockets, AServerCanLeaveRootAndAskForDescriptors) {
-  const Driver node = python(R"(
-import resource
+TEST_F(Sockets, OtherCallsDoNotDependOnTheNetwork) {
+  const std::string script = R"(
+import ctypes, mmap, resource, threading, time
+libc = ctypes.CDLL(None)
 resource.setrlimit(resource.RLIMIT_NOFILE, (100000, 100000))
 os.setgid(7), os.setuid(8), os.mkdir('own')
 print(resource.getrlimit(resource.RLIMIT_NOFILE), os.getgid(), os.geteuid())
 print(os.stat('own').st_uid)
 try: os.setuid(0)
-except OSError as error: print(error.errno, open('/proc/self/stat').read().count(' ')))",
-                             Wired(1).start_of(0));
-  EXPECT_EQ(node.seen.out, "(4096, 4096) 7 8\n8\n1 51\n") << node.seen.log;
+except OSError as error: print(error.errno, open('/proc/self/stat').read().count(' '))
+print(os.fstat(os.open('/etc/hosts', 0)) == os.stat('/etc/hosts'))
+print(libc.signalfd(-1, bytes(128), 0) > 0, libc.shmget(0, 4096, 0o600) > 0)
+semaphore = ctypes.byref(ctypes.c_char.from_buffer(mmap.mmap(-1, 4096)))
+libc.sem_init(semaphore, 1, 0)
+if os.fork() == 0: time.sleep(0.01), libc.sem_post(semaphore), os._exit(0)
+print(libc.sem_wait(semaphore), os.wait()[1])
+for wait in int, lambda: time.sleep(9), input:
+    threading.Thread(target=wait, daemon=True).start(), time.sleep(0.01)
+    start = time.monotonic()
+    libc.usleep(10)
+    print(time.monotonic() - start > 0.001)
+os._exit(0))";
+  for (const ProgramStart& how : {ProgramStart{}, Wired(1).start_of(0)}) {
+    const Driver node = python(script, how);
+    EXPECT_EQ(node.seen.out, "(4096, 4096) 7 8\n8\n1 51\nTrue\nTrue True\n0 0\nFalse\nTrue\nFalse\n")
+        << node.seen.log;
+  }
 }
 
 TEST_F(Sockets, ASocketFileSurvivesACopyAndARestart) {
