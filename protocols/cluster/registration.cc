@@ -107,6 +107,7 @@ Protocol protocol(Layout layout) {
   std::vector<std::string> services = names_of_servers(*shared, false);
   services.emplace_back(kSetupHost);
   out.naming = {true, std::move(services), names_of_servers(*shared, true)};
+  out.naming.loses_power = true;
   out.runs_programs = true;
   out.clients_are_programs = true;
   out.launcher = shared->launcher;

@@ -252,6 +252,7 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher) {
   out.tolerates.liveness_bound = seconds(60);
   out.adjust_tolerance = adjust_tolerance;
   out.naming = {true, {kServices.begin(), kServices.end()}};
+  out.naming.loses_power = true;
   out.runs_programs = true;
   out.launcher = std::move(launcher);
   return out;

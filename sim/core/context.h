@@ -15,6 +15,8 @@
 
 namespace ordain {
 
+struct CrashPoint;
+
 // What stands behind a context: for whoever lets nodes run, be it the world, exploration or a test.
 struct CtxSource {
   EffectList* effects = nullptr;
@@ -150,6 +152,12 @@ class Ctx {
     write(EffectKind::truncate_before, static_cast<uint8_t>(area), index);
   }
   void flush() { write(EffectKind::flush, 0, 0); }
+  // Fires the timer when all writes so far are durable.
+  template <class Timer>
+  void set_timer_after_writes(Timer timer, uint64_t key) {
+    set_timer(timer, Duration{}, key);
+    source_.effects->effects.back().after_writes = true;
+  }
 
   // --- what observers see
   template <class F>
@@ -176,6 +184,9 @@ class Ctx {
 
   // Adds a line to the node's log, which timelines show. It does not wait for pending writes.
   void log(std::string line);
+  // For the hosts of programs: logs a line of Ordain's own, and offers a call to waiting faults.
+  void remark(Remark kind, const std::string& text);
+  void crash_point(const CrashPoint& point);
 
   // --- named random choices: the n-th pick of this name by this node, in [0, bound)
   template <class Pick>

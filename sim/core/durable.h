@@ -97,6 +97,9 @@ class Durable {
   // Whether the node's machine has kept its power since the node last ran: it was only killed.
   bool after_kill() const { return after_kill_; }
   void set_after_kill(bool killed) { after_kill_ = killed; }
+  // Decides which of a program's unsynced changes the last crash has kept. 0: the node picks.
+  uint32_t loss_seed() const { return loss_seed_; }
+  void set_loss_seed(uint32_t seed) { loss_seed_ = seed; }
 
   // Carries out a write (effect.h); `torn`: it was only half done.
   void apply(EffectKind kind, uint8_t area, uint64_t index, Payload value, bool torn = false);
@@ -115,6 +118,7 @@ class Durable {
  private:
   std::vector<DurableArea> areas_;
   bool after_kill_ = false;
+  uint32_t loss_seed_ = 0;
 };
 
 }  // namespace ordain

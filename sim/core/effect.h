@@ -42,6 +42,7 @@ struct Effect {
   Duration delay;
   // A send or fact that does not wait behind pending writes; a write that nothing waits for.
   bool urgent = false;
+  bool after_writes = false;  // a timer that waits behind pending writes
 };
 
 constexpr bool is_write(EffectKind kind) {

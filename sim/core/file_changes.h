@@ -26,8 +26,8 @@ namespace ordain {
 //   resize    inode, size
 //   zero      inode, offset, size; the file keeps its size
 //   write     inode, offset, data
-//   sync      inode, of a file or directory
-//   sync_all
+//   sync      inode, of a file or directory; `size` counts the latest changes that it leaves out
+//   sync_all  size, likewise
 BOOST_DEFINE_ENUM_CLASS(FileChangeKind, create, link, remove, rename, exchange, chmod, resize, zero,
                         write, sync, sync_all)
 
@@ -51,6 +51,11 @@ struct FileChangeRecord {
   std::vector<FileChange> changes{};
 };
 BOOST_DESCRIBE_STRUCT(FileChangeRecord, (), (at, changes))
+
+// The forced record for which a sync waits. A crash keeps all records up to it, unless the disk has
+// lied, so that the page cache alone decides what is lost.
+struct PageCacheFlush {};
+BOOST_DESCRIBE_STRUCT(PageCacheFlush, (), ())
 
 // The bytes of a regular file. Copies share their pages.
 struct FileContents {

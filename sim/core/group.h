@@ -30,6 +30,7 @@ struct NodeNaming {
   std::vector<std::string> services{};
   // The host names of real servers, such as etcd1; empty if the servers are numbered.
   std::vector<std::string> servers{};
+  bool loses_power = false;  // sentences say so for a crash, since a program can crash by itself
 };
 
 struct Group {

@@ -13,10 +13,17 @@ struct Output {
 };
 BOOST_DESCRIBE_STRUCT(Output, (), (name, contents))
 
+// Marks a line that Ordain has added to a program's log: a `refusal` of a system call, `data_loss`
+// in its files, a `warning` about its behaviour, or any other `note`.
+BOOST_DEFINE_ENUM_CLASS(Remark, none, note, warning, refusal, data_loss)
+
 // A line of a node's log (Ctx::log).
 struct LogLine {
+  static constexpr std::string_view kRemarkPrefix = "ordain: ";  // of the text of every remark
+
   std::string text;
+  Remark remark = Remark::none;
 };
-BOOST_DESCRIBE_STRUCT(LogLine, (), (text))
+BOOST_DESCRIBE_STRUCT(LogLine, (), (text, remark))
 
 }  // namespace ordain

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/core/crash_point.h"
 #include "sim/core/file_changes.h"
 #include "sim/core/packet.h"
 
@@ -19,6 +20,15 @@ namespace ordain {
 
 // The contents of a node's folder, by relative path. A path that ends with "/" is a directory.
 using ProgramFiles = std::map<std::string, std::string>;
+
+enum class ProgramSemantics : uint8_t { current, engine_0_7 };
+
+// The part of a machine, beside its files, that outlives a kill.
+struct KernelState {
+  std::map<uint64_t, int64_t> modified{};  // on the wall clock, by inode
+  std::vector<LingeringPort> lingering{};
+};
+BOOST_DESCRIBE_STRUCT(KernelState, (), (modified, lingering))
 
 struct ProgramInput {
   int64_t now = 0;          // on the monotonic clock, since the program started; never decreases
@@ -28,6 +38,8 @@ struct ProgramInput {
   std::vector<Packet> packets{};
   // Kills all its processes. The output has what the kernel then does: its last packets and writes.
   bool kill = false;
+  uint64_t syncs_done = 0;          // how many of the syncs in its output are complete
+  bool passes_crash_point = false;  // no fault was injected at the last one, so another may follow
 };
 
 // Why a program has stopped. The last four are limits of the runner, and prove no bug.
@@ -45,12 +57,11 @@ struct ProgramOutput {
   static constexpr int64_t kNever = std::numeric_limits<int64_t>::max();
 
   struct Piece {
-    std::string text;  // from standard output
-    // Set if the program called fsync after that text: all that now survives a power loss.
-    std::optional<ProgramFiles> synced{};
-    size_t log_end = 0;                 // how much of `log` the program had written by then
-    std::vector<Packet> packets{};      // sent along with the text
-    std::vector<FileChange> changes{};  // made after both; only with ProgramStart::disk
+    std::string text;                      // from standard output
+    std::optional<ProgramFiles> synced{};  // never set; `changes` has the syncs
+    size_t log_end = 0;                    // how much of `log` the program had written by then
+    std::vector<Packet> packets{};         // sent along with the text
+    std::vector<FileChange> changes{};     // made after both; a sync ends the piece
     friend bool operator==(const Piece&, const Piece&) = default;
   };
   std::vector<Piece> pieces{};
@@ -62,6 +73,11 @@ struct ProgramOutput {
   // network".
   std::vector<std::string> refused{};
   uint64_t calls = 0;  // a hash of the system calls that the runner has handled so far
+  std::optional<int> exit_status{};  // if its first process has exited
+  int signal = 0;                    // that has killed its first process
+  std::optional<CrashPoint> crash_point{};
+  bool is_busy = false;                         // a thread waits for a sync or behind a crash point
+  std::shared_ptr<const KernelState> kernel{};  // after a kill
 };
 
 class Program {
@@ -79,11 +95,15 @@ struct ProgramStart {
   ProgramFiles files{};
   bool cold = false;  // start a new process, even if a started one could be copied
   std::shared_ptr<const ProgramNetwork> network{};  // null: sockets with addresses are refused
-  // If set, the folder starts as this image plus `files`, and the output has `changes` and no
-  // `synced`.
+  // The folder starts as this image, if there is one, plus `files`.
   std::shared_ptr<const FileImage> disk{};
   std::string node{};  // its name, by which a cluster's launcher chooses the command
   std::vector<std::string> environment{};  // "NAME=VALUE", which a cluster's launcher adds
+  ProgramSemantics semantics = ProgramSemantics::current;
+  bool sync_blocks = false;   // a sync parks its thread until ProgramInput::syncs_done includes it
+  bool crash_points = false;  // a step has at most one file change, sync or send
+  int64_t uptime = 0;         // the time for which the machine has run earlier programs
+  std::shared_ptr<const KernelState> kernel{};  // null unless the last program was killed
 };
 
 // Starts the program that the user has named. A scenario never names one.

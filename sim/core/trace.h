@@ -59,6 +59,8 @@ struct FaultNote {
   std::vector<NodeId> from, to;  // of a hold, a link fault or a one-way partition
   std::vector<std::vector<NodeId>> sides;  // of a partition that separates sets of nodes
   std::vector<std::string> settings;       // the keys that a link or disk fault names
+  NodeId caller{};                         // the node at whose crash point the fault was injected
+  std::string call{};                      // "after truncating data.json"
 };
 
 struct TraceEvent {

@@ -24,7 +24,7 @@ struct Barrier {
   void carry_out(EffectList& asked, Release&& release, Submit&& submit) {
     bool writes = false;  // queued but not yet submitted
     for (Effect& effect : asked.effects) {
-      if (is_timer(effect.kind)) {
+      if (is_timer(effect.kind) && !effect.after_writes) {
         release(effect, asked);
         continue;
       }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/throughput.h"
+#include "sim/core/file_changes.h"
 
 namespace ordain {
 namespace {
@@ -126,6 +127,7 @@ Disk::CrashLoss Disk::crash(NodeId self, Time now, const DiskConfig& config, con
                             bool may_lose_acknowledged) {
   ++crashes_;
   contents_.set_after_kill(false);
+  contents_.set_loss_seed(0);
   settle(now);
   if (!may_lose_acknowledged) {
     for (const Op& op : cached_) apply(op);
@@ -141,6 +143,7 @@ Disk::CrashLoss Disk::crash(NodeId self, Time now, const DiskConfig& config, con
   CrashLoss loss;
   if (exposed == 0) return loss;
   loss.kept = exposed - choices.pick(site_of(DiskAspect::lost, self, crashes_), exposed + 1);
+  if (loss.kept >= acknowledged && ops.back().value.is<PageCacheFlush>()) loss.kept = exposed;
   for (uint64_t i = 0; i < loss.kept; ++i) apply(ops[i]);
   loss.lost_acknowledged = acknowledged > loss.kept ? acknowledged - loss.kept : 0;
   loss.lost_unsynced = exposed - loss.kept - loss.lost_acknowledged;

@@ -81,6 +81,7 @@ class Disk {
   bool read_fails(NodeId self, const DiskConfig& config, const Choices& choices);
   uint64_t rot(NodeId self, const DiskConfig& config, const Choices& choices);
   void wipe();
+  void set_loss_seed(uint32_t seed) { contents_.set_loss_seed(seed); }
 
   const Durable& contents() const { return contents_; }
   void encode(Encoder& out) const;  // the contents and what is on its way to them

@@ -46,6 +46,9 @@ void FaultEngine::reset(std::vector<FaultRule> rules) {
   std::sort(places_.begin(), places_.end());
   states_.assign(rules_.size(), State{});
   stopped_ = false;
+  has_crash_points_ = std::any_of(rules_.begin(), rules_.end(), [](const FaultRule& rule) {
+    return rule.crash_point.has_value();
+  });
   watches_facts_ = std::any_of(rules_.begin(), rules_.end(), [](const FaultRule& rule) {
     return rule.trigger.kind == TriggerKind::fact;
   });
@@ -111,6 +114,12 @@ Duration FaultEngine::lasts(StrikeId id, const Choices& choices) const {
   const FaultRule& rule = this->rule(id);
   if (rule.for_high.ns <= 0) return {};
   return {choose_between(FaultAspect::duration, rule.for_low.ns, rule.for_high.ns, id, choices)};
+}
+
+uint32_t FaultEngine::loss_seed(StrikeId id, const Choices& choices) const {
+  constexpr int64_t kLossSeeds = 60'000;
+  if (rule(id).loss_seed != 0 || !has_crash_points_) return rule(id).loss_seed;
+  return static_cast<uint32_t>(choose_between(FaultAspect::amount, 1, kLossSeeds, id, choices));
 }
 
 }  // namespace ordain

@@ -13,7 +13,8 @@ namespace ordain {
 struct Strike {
   StrikeId id;
   Time at;
-  NodeId reporter;  // of the fact that set it off, if one did
+  NodeId reporter;          // of the fact that set it off, if one did
+  bool has_waited = false;  // for a crash point
 };
 
 class FaultEngine {
@@ -36,6 +37,8 @@ class FaultEngine {
   bool next(StrikeId struck, Time now, const Choices& choices, Strike& out);
   // How long this strike lasts before it is undone; 0: for good.
   Duration lasts(StrikeId id, const Choices& choices) const;
+  // Returns a crash's Durable::loss_seed(). It is sampled only if some rule has a crash point.
+  uint32_t loss_seed(StrikeId id, const Choices& choices) const;
 
  private:
   struct State {
@@ -51,6 +54,7 @@ class FaultEngine {
   std::vector<std::pair<uint32_t, uint32_t>> places_;  // (id, place), by id
   bool watches_facts_ = false;
   bool stopped_ = false;
+  bool has_crash_points_ = false;
 };
 
 bool matches(const FactPattern& pattern, const FactEvent& event, NodeId reporter);

@@ -3,11 +3,13 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/base/describe.h"
 #include "sim/base/id.h"
+#include "sim/core/crash_point.h"
 #include "sim/core/fact.h"
 #include "sim/fault/action.h"
 
@@ -40,6 +42,16 @@ struct Trigger {
   Duration after_low, after_high;  // strikes so much later
 };
 
+// The call for which a kill or crash waits once it is due.
+struct CrashPointPattern {
+  std::optional<CallKind> call{};
+  std::string file{};             // empty: any
+  std::optional<NodeId> node{};   // default: any of the fault's targets
+  std::optional<uint32_t> nth{};  // default: 1 if the call or file is named, and otherwise sampled
+  bool after_restart = false;     // only file changes and syncs of newly restarted programs count
+  Duration within = seconds(5);   // after which the fault is injected without a call
+};
+
 // A rule's choices are named by its id, so that taking a rule away leaves those of the others as
 // they were. Rules of a scenario stand at their place in the list unless they say otherwise; those
 // of a swarm come after all of these.
@@ -54,6 +66,8 @@ struct FaultRule {
   // Undone again after a time drawn from this range (crash: restarted, partition: healed, ...);
   // 0: not by itself.
   Duration for_low, for_high;
+  std::optional<CrashPointPattern> crash_point{};
+  uint32_t loss_seed = 0;  // of a crash: see Durable::loss_seed()
 };
 
 // Limits how many servers of each group are down or recovering at once. A server is recovering from

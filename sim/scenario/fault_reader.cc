@@ -87,6 +87,19 @@ void check_leader(const At& at, const Action& action, const FaultContext& contex
   }
 }
 
+void check_program_keys(const At& at, const FaultRule& rule, const FaultContext& context,
+                        Reading& reading) {
+  const bool stops = rule.action.as<faults::Crash>() != nullptr;
+  if ((rule.crash_point || rule.loss_seed != 0) && !context.runs_programs) {
+    reading.problem(at, "\"crash_point\" and \"loss_seed\" apply only to programs", "",
+                    "use \"when\" to aim a fault at a fact");
+  } else if (rule.crash_point && !stops) {
+    reading.problem(at, "\"crash_point\" requires \"kill\" or \"crash\"");
+  } else if (rule.loss_seed != 0 && (!stops || rule.action.as<faults::Kill>() != nullptr)) {
+    reading.problem(at, "\"loss_seed\" requires \"crash\"");
+  }
+}
+
 // A link or disk fault changes the settings whose keys it has.
 template <class Kind>
 void note_named_settings(const Value& text, Action& action) {
@@ -107,6 +120,8 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   rule.name = text.name;
   rule.for_low = text.lasts.low;
   rule.for_high = text.lasts.high;
+  rule.crash_point = text.crash_point;
+  rule.loss_seed = text.loss_seed.value_or(0);
   static const std::vector<std::string> actions = action_table().keys();
   const bool sound = reading.count() == before;
   const auto trigger = exactly_one(at, {"at", "every", "when"}, "trigger", sound, reading);
@@ -125,6 +140,7 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
     reading.problem(at, "this fault's target has no server", "a region with servers, or nodes");
   }
   check_duration(at, rule, reading);
+  check_program_keys(at, rule, context, reading);
   check_leader(at, rule.action, context, reading);
   return rule;
 }

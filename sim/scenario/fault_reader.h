@@ -17,6 +17,7 @@ struct FaultContext {
   const DiskConfig& disk;
   FaultSemantics semantics = FaultSemantics::current;
   bool has_leader = false;  // declared by a protocol; a fact named `elected` counts without it
+  bool runs_programs = false;
 };
 
 inline constexpr size_t kMaxFaults = 10'000;

@@ -20,6 +20,22 @@ std::shared_ptr<const Table<When>> when_table() {
   return table;
 }
 
+std::shared_ptr<const Table<CrashPointPattern>> crash_point_table() {
+  using Pattern = CrashPointPattern;
+  return Table<Pattern>("crash_point")
+      .field("call", &Pattern::call, "the kind of call; default: any")
+      .field("file", &Pattern::file, "the call's file, relative to the node's folder; default: any")
+      .field("node", &Pattern::node, "the node that makes the call; default: any target")
+      .field("nth", &Pattern::nth,
+             "waits for the n-th such call; default: 1 with `call` or `file`, otherwise sampled")
+      .at_least(1)
+      .field("after_restart", &Pattern::after_restart,
+             "counts only the file changes and syncs of programs that restart meanwhile")
+      .field("within", &Pattern::within, "the longest wait, after which the fault is injected")
+      .at_least(0)
+      .share();
+}
+
 void add_triggers(Table<Rule>& table) {
   table
       .field("id", &Rule::id,
@@ -36,6 +52,12 @@ void add_triggers(Table<Rule>& table) {
       .maybe_object("when", &Rule::when, when_table(), "injects the fault when a fact is reported")
       .field("after", &Rule::after, "the delay between the trigger and the injection")
       .field("times", &Rule::times, "with `every`: the maximum number of injections; 0: unlimited")
+      .maybe_object("crash_point", &Rule::crash_point, crash_point_table(),
+                    "delays a `kill` or `crash` of a program until one of its system calls")
+      .field("loss_seed", &Rule::loss_seed,
+             "decides which unsynced changes to a program's files survive a `crash`; 1: none; 2: "
+             "all; default: sampled")
+      .at_least(1)
       .field("for", &Rule::lasts, "reverts the fault after a time sampled from this range");
 }
 

@@ -2,6 +2,7 @@
 // the field table, private to this folder.
 #pragma once
 
+#include "sim/fault/fault_spec.h"
 #include "sim/scenario/action_text.h"
 #include "sim/scenario/config_tables.h"
 
@@ -27,6 +28,8 @@ struct Rule {
   std::optional<uint32_t> times;
   Pair<Duration> lasts;
   SpelledAction what;
+  std::optional<CrashPointPattern> crash_point{};
+  std::optional<uint32_t> loss_seed{};
 };
 
 std::shared_ptr<const Table<Rule>> rule_table();

@@ -40,6 +40,8 @@ class FaultWriter {
     write_trigger(rule.trigger, out);
     out.set(rule.action.text().name, write_action(rule.action, context_));
     if (rule.for_high.ns > 0) out.set("for", range(rule.for_low, rule.for_high));
+    if (rule.crash_point) out.set("crash_point", crash_point(*rule.crash_point));
+    if (rule.loss_seed != 0) out.set("loss_seed", Value::number(int64_t{rule.loss_seed}));
     return out;
   }
 
@@ -61,6 +63,19 @@ class FaultWriter {
         break;
     }
     if (trigger.after_high.ns > 0) out.set("after", range(trigger.after_low, trigger.after_high));
+  }
+
+  Value crash_point(const CrashPointPattern& pattern) const {
+    Value out = Value::object();
+    if (pattern.call) out.set("call", Value::string(std::string(enum_name(*pattern.call))));
+    if (!pattern.file.empty()) out.set("file", Value::string(pattern.file));
+    if (pattern.node) out.set("node", node(*pattern.node));
+    if (pattern.nth) out.set("nth", Value::number(int64_t{*pattern.nth}));
+    if (pattern.after_restart) out.set("after_restart", Value::boolean(true));
+    if (pattern.within != CrashPointPattern().within) {
+      out.set("within", Codec<Duration>::write(pattern.within));
+    }
+    return out;
   }
 
   Value when(const Trigger& trigger) const {

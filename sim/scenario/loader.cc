@@ -315,12 +315,14 @@ void Loader::read_configs() {
 
 void Loader::read_faults_and_swarm() {
   std::vector<const FactType*> facts;
-  bool has_leader = false;
+  bool has_leader = false, programs = false;
   for (const Protocol* protocol : protocols_) {
     has_leader = has_leader || protocol->has_leader();
+    programs = programs || protocol->runs_programs;
     facts.insert(facts.end(), protocol->facts.begin(), protocol->facts.end());
   }
-  const FaultContext context{facts, out_.network, out_.disk, out_.fault_semantics, has_leader};
+  const FaultContext context{facts,      out_.network, out_.disk, out_.fault_semantics,
+                             has_leader, programs};
   if (top_.faults.value != nullptr) {
     out_.faults = read_faults(top_.faults.at(), context, reading_);
   }

@@ -25,6 +25,23 @@ void keep_old_semantics(Value& tree) {
   }
 }
 
+bool mentions_crash_point(const Value& tree) {
+  return tree.find("crash_point") != nullptr ||
+         std::any_of(tree.items.begin(), tree.items.end(), mentions_crash_point);
+}
+
+// The setting goes into the tree, so that a run keeps its timing when the shrinker removes faults.
+void enable_crash_points(Value& tree, const Registry& registry) {
+  const Value* name = tree.find("protocol");
+  const Protocol* protocol = name != nullptr ? registry.find(name->text) : nullptr;
+  if (protocol == nullptr || !protocol->runs_programs || !mentions_crash_point(tree)) return;
+  Value* config = tree.find("config");
+  if (config == nullptr) config = &tree.set("config", Value::object());
+  if (config->is(Value::Kind::object) && config->find("crash_points") == nullptr) {
+    config->set("crash_points", Value::boolean(true));
+  }
+}
+
 // The probes that a file must reach are its own protocol's, not those of one given with --set.
 void drop_foreign_reach(Value& tree) {
   const Value* protocol = tree.find("protocol");
@@ -61,6 +78,7 @@ Scenario read_scenario(Value tree, const std::string& source, const Registry& re
   }
   apply_settings(tree, settings);
   keep_old_semantics(tree);
+  enable_crash_points(tree, registry);
   drop_foreign_reach(tree);
   if (names_a_swarm(tree)) {
     tree = with_default_swarm(std::move(tree), source, registry, settings, files);

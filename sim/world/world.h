@@ -20,6 +20,7 @@
 #include "sim/core/event_queue.h"
 #include "sim/core/trace.h"
 #include "sim/disk/barrier.h"
+#include "sim/fault/crash_points.h"
 #include "sim/fault/declared_facts.h"
 #include "sim/fault/fault_engine.h"
 #include "sim/fault/layers.h"
@@ -100,7 +101,9 @@ struct StruckFault {
   // in the order of `nodes`.
   Action action;
   std::vector<int64_t> amounts;
-  bool changed = true;  // false if everything was already as the fault asks
+  bool changed = true;                        // false if everything was already as the fault asks
+  std::shared_ptr<const ReachedCall> call{};  // null unless it was injected at a crash point
+  uint32_t loss_seed = 0;
 };
 
 class World {
@@ -296,6 +299,9 @@ class World {
 
   // world_faults.cc
   void strike(uint32_t slot);
+  void end_wait(StrikeId id);
+  void inject(StrikeId id, Action& action, std::shared_ptr<const ReachedCall> call);
+  void reach_crash_point(NodeId node, const CrashPoint& point);
   uint16_t struck_group(const Target& target, StrikeId id, NodeId reporter) const;
   std::vector<NodeId> resolve(const Target& target, StrikeId id, NodeId reporter,
                               uint64_t set = kFirstSet) const;
@@ -369,6 +375,7 @@ class World {
   std::vector<StruckFault> struck_;
   std::map<std::string, Bytes> outputs_;
   std::vector<Strike> strikes_;  // scratch
+  CrashPoints crash_points_;
 };
 
 [[gnu::always_inline]] inline uint32_t World::schedule(Time at, PendingKind kind, NodeId node) {

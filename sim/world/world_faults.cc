@@ -14,7 +14,10 @@ struct World::Striking {
   bool ending = false;
   StruckFault& struck = world.struck_[index];
 
-  void begin(const faults::Crash&) { stop_each(&World::stop); }
+  void begin(const faults::Crash&) {
+    struck.loss_seed = world.faults_.loss_seed(struck.id, world.choices_);
+    stop_each(&World::stop);
+  }
   void begin(const faults::Kill&) { stop_each(&World::kill); }
   void stop_each(void (World::*stop)(NodeId)) {
     for (NodeId node : struck.nodes) {
@@ -24,7 +27,9 @@ struct World::Striking {
       const bool loses_power =
           stop == &World::stop && has_power(world.population_.status(node), world.disk_of(node));
       mark(world.is_up(node) || loses_power || (held ? outlasts : struck.lasts.ns > 0));
+      DiskUnit* unit = world.is_up(node) || loses_power ? world.disk_of(node) : nullptr;
       act(stop, node);
+      if (unit != nullptr) unit->disk.set_loss_seed(struck.loss_seed);
     }
   }
   void end(const faults::Crash&) {
@@ -253,6 +258,10 @@ struct World::Striking {
     out.strike = id();
     out.name = struck.name;
     out.ends = ending;
+    if (struck.call) {
+      out.caller = struck.call->node;
+      out.call = struck.call->point.phrase();
+    }
     const Action& action = struck.action;
     if (const auto* partition = action.as<faults::Partition>()) {
       describe_partition(*partition, world.view(kAnyGroup), out);
@@ -299,6 +308,7 @@ void World::schedule_strikes(const std::vector<Strike>& strikes) {
     pool_[slot].from = NodeId(strike.id.rule);
     pool_[slot].number = strike.id.strike;
     pool_[slot].incarnation = strike.reporter.value;
+    pool_[slot].flags = strike.has_waited ? 1 : 0;
   }
 }
 
@@ -348,14 +358,46 @@ std::vector<NodeId> World::resolve(const Target& target, StrikeId id, NodeId rep
 void World::strike(uint32_t slot) {
   const StrikeId id{pool_[slot].from.value, static_cast<uint32_t>(pool_[slot].number)};
   const NodeId reporter(pool_[slot].incarnation);
+  const bool has_waited = pool_[slot].flags != 0;
   pool_.release(slot);
   if (faults_.stopped()) return;
+  if (has_waited) return end_wait(id);
   const FaultRule& rule = faults_.rule(id);
   Strike next;
   if (faults_.next(id, now_, choices_, next)) schedule_strikes({next});
   const Site skip{Stream::fault, static_cast<uint8_t>(FaultAspect::skip), id.rule, id.strike, 0};
   if (choices_.overridden(skip, 0) != 0) return;
   Action action = drawn(rule.action, id, reporter);
+  if (rule.crash_point && action.as<faults::Crash>() != nullptr) {
+    const std::vector<NodeId>& targets = action.target()->nodes;
+    if (targets.empty() && rule.action.target()->kind != TargetKind::reporter) return;
+    if (crash_points_.await(id, *rule.crash_point, targets, choices_)) {
+      return schedule_strikes({{id, now_ + rule.crash_point->within, kNoNode, true}});
+    }
+  }
+  inject(id, action, nullptr);
+}
+
+// The node makes no further call at this instant, so the strikes directly follow this one.
+void World::reach_crash_point(NodeId node, const CrashPoint& point) {
+  if (faults_.stopped() || !groups_->is_server(node)) return;
+  for (const StrikeId id : crash_points_.on_call(node, point, now_)) {
+    schedule_strikes({{id, now_, kNoNode, true}});
+  }
+}
+
+void World::end_wait(StrikeId id) {
+  std::optional<CrashPoints::Wait> wait = crash_points_.take(id);
+  if (!wait) return;
+  const auto call = wait->reached ? std::make_shared<const ReachedCall>(*wait->reached) : nullptr;
+  if (call && wait->targets.empty()) wait->targets = groups_->whole_hosts({call->node});
+  Action action = faults_.rule(id).action;
+  *action.target() = {TargetKind::nodes, wait->targets};
+  inject(id, action, call);
+}
+
+// Requires that the action's targets are named.
+void World::inject(StrikeId id, Action& action, std::shared_ptr<const ReachedCall> call) {
   const bool whole_cluster = action.target() == nullptr || action.as<faults::Partition>();
   std::vector<NodeId> nodes = whole_cluster ? std::vector<NodeId>{} : action.target()->nodes;
   if (action.as<faults::Clock>()) {  // a machine has one
@@ -369,7 +411,8 @@ void World::strike(uint32_t slot) {
   if (!whole_cluster && nodes.empty()) return;  // no leader, nobody crashed: nothing to strike
   if (!reaches_a_link(action)) return;
   const Duration lasts = faults_.lasts(id, choices_);
-  struck_.push_back({now_, id, nodes, lasts, rule.name, action, {}, false});
+  struck_.push_back(
+      {now_, id, nodes, lasts, faults_.rule(id).name, action, {}, false, std::move(call)});
   note(std::string(action.text().name));
   const auto index = static_cast<uint32_t>(struck_.size() - 1);
   std::visit([&](const auto& kind) { Striking{*this, index}.begin(kind); }, action.kind());

@@ -89,6 +89,8 @@ void World::output(NodeId node, const Effect& effect) {
     return trace_.message(now_, EventKind::log, 0, effect.channel, node, kNoNode, 0, 0,
                           effect.payload);
   }
+  if (effect.payload.is<CrashPoint>())
+    return reach_crash_point(node, effect.payload.as<CrashPoint>());
   const Output& made = effect.payload.as<Output>();
   if (!JobResultName::parse(made.name))
     trace_.message(now_, EventKind::output, 0, effect.channel, node, kNoNode, 0, 0, effect.payload);

@@ -62,6 +62,12 @@ FaultRule listed(const StruckFault& struck, Time at) {
   out.trigger.at = at;
   out.action = struck.action;
   out.for_low = out.for_high = struck.lasts;
+  out.loss_seed = struck.loss_seed;
+  if (const ReachedCall* call = struck.call.get()) {
+    out.trigger.at = call->from;
+    out.crash_point = call->pattern;
+    if (struck.nodes != std::vector{call->node}) out.crash_point->node = call->node;
+  }
   return out;
 }
 

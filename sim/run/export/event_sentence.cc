@@ -115,10 +115,14 @@ std::string disk_fault_sentence(const TraceEvent& event, const std::string& node
 std::string crash_predicate(const TraceEvent& event, const Names& names) {
   if (is_liveness_stop(event)) return "is stopped for the liveness check";
   if (event.detail != 0) return "is killed";
-  if (event.note && has_real_servers(names.groups())) return "loses power";
+  if (event.note && names.groups()[0].naming.loses_power) return "loses power";
   if (event.b == 0) return "crashes";
   const std::string part = event.a == 0 ? "" : std::to_string(event.b) + " of ";
   return "crashes and loses " + part + count(event.a + event.b, "unsynced record");
+}
+
+std::string call_phrase(const TraceEvent& event) {
+  return event.note && event.note->caller == event.node ? " " + event.note->call : "";
 }
 
 std::string message_sentence(const TraceEvent& event, const Names& names) {
@@ -192,7 +196,7 @@ std::string unnamed_event_sentence(const TraceEvent& event, const Names& names) 
     case EventKind::start:
       return node + (event.a == 0 ? " starts" : " restarts");
     case EventKind::crash:
-      return node + " " + crash_predicate(event, names);
+      return node + " " + crash_predicate(event, names) + call_phrase(event);
     case EventKind::pause:
       return node + " pauses";
     case EventKind::resume:
