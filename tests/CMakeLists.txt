@@ -90,7 +90,7 @@ function(ordain_test name)
 endfunction()
 
 file(GLOB folders LIST_DIRECTORIES true CONFIGURE_DEPENDS * unit/*)
-list(FILTER folders EXCLUDE REGEX "/tests/(unit|support|bench|fuzz|consumer)$")
+list(FILTER folders EXCLUDE REGEX "/tests/(unit|support|released|bench|fuzz|consumer)$")
 if(NOT "${CMAKE_SYSTEM_NAME} ${CMAKE_SYSTEM_PROCESSOR}" STREQUAL "Linux x86_64")
   list(FILTER folders EXCLUDE REGEX "/tests/unit/runner$")
 endif()

@@ -22,7 +22,8 @@ std::vector<std::string> documents() {
   std::vector<std::string> out;
   for (fs::recursive_directory_iterator at(source_dir()), end; at != end; ++at) {
     const std::string name = at->path().filename().string();
-    if (at->is_directory() && (name == "build" || name == "node_modules" || name[0] == '.')) {
+    if (at->is_directory() &&
+        (name == "build" || name == "node_modules" || name == "released" || name[0] == '.')) {
       at.disable_recursion_pending();
     } else if (name.ends_with(".md")) {
       out.push_back(fs::relative(at->path(), source_dir()).string());

@@ -13,6 +13,7 @@ namespace fs = std::filesystem;
 bool is_left_out(const fs::path& folder) {
   const std::string name = folder.filename().string();
   return name == "node_modules" || name == "build" || name == "dist" || name == ".git" ||
+         name == "released" ||                      // never edited
          name == "consumer" || name == "template";  // other projects: their includes are installed
 }
 
