@@ -38,6 +38,9 @@ struct Command {
                        (), ())
 
   bool is_no_op() const { return function == Function::none; }
+  bool is_retry_of(const Command& other) const {
+    return sequence == other.sequence && client == other.client;
+  }
   // Whether it changes nothing, so that it need not be executed everywhere.
   bool reads() const { return function == Function::get || function == Function::read; }
 

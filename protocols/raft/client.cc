@@ -1,4 +1,6 @@
 // Client interaction: section 8, with the sessions of the thesis (6.3) for exactly-once semantics.
+#include <algorithm>
+
 #include "protocols/raft/server.h"
 
 namespace ordain::raft {
@@ -20,7 +22,19 @@ void Server::handle(const kv::Request& request, NodeId client, Ctx& ctx) {
     return ctx.send(client,
                     kv::Reply{command.sequence, {kv::Status::redirect, false, 0}, transfer_to});
   }
+  if (!ctx.config().broken(Mutant::retry_storm) && is_replicating(command)) return;
   append_as_leader(command, ctx);
+}
+
+// Returns whether the command is an uncommitted entry of this term, whose client gets a reply when
+// it commits. If each retry were appended, a queue longer than the clients' timeout would keep
+// growing. An entry of an earlier term does not count: it commits only with one of this term.
+bool Server::is_replicating(const kv::Command& command) const {
+  const uint64_t settled = std::max(commit_index, log.base_index());
+  for (uint64_t i = log.last_index(); i > settled && log.term_at(i) == current_term; --i) {
+    if (!log.holds_configuration(i) && command.is_retry_of(log.entry(i).command)) return true;
+  }
+  return false;
 }
 
 // A read, where reads do (thesis, 6.4): at the leader, or at a follower that knows of one.

@@ -408,6 +408,10 @@ constexpr MutantInfo kMutants[] = {
      "reads set to read_index, requests delayed for longer than a term, and leaders that are "
      "re-elected",
      &needs_read_index},
+    {Mutant::retry_storm, "rf.retry_storm",
+     "a leader appends every retry of a command that it is already replicating",
+     "operations_complete", "Ordain 0.8",
+     "clients whose retries arrive faster than the leader commits", &needs_clients_of_two},
 };
 
 }  // namespace

@@ -71,7 +71,8 @@ enum class Mutant : uint8_t {
   lazy_leader_init,
   stale_ack,
   snap_drops_log,
-  stale_refusal
+  stale_refusal,
+  retry_storm
 };
 
 struct Config;

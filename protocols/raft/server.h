@@ -284,6 +284,7 @@ struct Server {
 
   // client.cc
   void handle(const kv::Request& request, NodeId client, Ctx& ctx);
+  bool is_replicating(const kv::Command& command) const;
   bool bypasses_log(const kv::Command& command, const Ctx& ctx) const;
   void reply_to_client(NodeId client, uint64_t sequence, const kv::Result& result, Ctx& ctx);
 

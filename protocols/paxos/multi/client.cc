@@ -1,5 +1,7 @@
 // Client interaction: PMMC 2.1's replicas answer their clients; here the leader's does. Reads that
 // bypass the log: "Paxos Made Live", 5.2 (leases) and 5.4 (epochs).
+#include <algorithm>
+
 #include "protocols/paxos/multi/server.h"
 
 namespace ordain::multi_paxos {
@@ -16,7 +18,21 @@ void Server::on(const kv::Request& request, NodeId client, Ctx& ctx) {
     return reply_to_client(client, command.sequence, *known, ctx);
   }
   if (serve_locally(command, ctx)) return;
+  if (!ctx.config().broken(Mutant::retry_storm) && is_replicating(command)) return;
   collect(Payload::make(command), ctx);
+}
+
+// Returns whether the command waits for a slot or has one in this ballot, so that its client will
+// get a reply. If each retry were queued, a queue longer than the clients' timeout would keep
+// growing.
+bool Server::is_replicating(const kv::Command& command) const {
+  const auto same = [&](const Payload& value) {
+    return value.is<kv::Command>() && command.is_retry_of(value.as<kv::Command>());
+  };
+  for (uint64_t slot = slot_out; slot < slot_in; ++slot) {
+    if (log.holds(slot, ballot) && same(log.at(slot).as<PValue>().value)) return true;
+  }
+  return std::any_of(waiting.begin(), waiting.end(), same);
 }
 
 // Only a leader that has executed whatever earlier ones may have decided has the latest state.

@@ -82,6 +82,10 @@ const std::vector<MutantInfo>& mutants() {
        "a new leader replaces the timestamp of a value that may have been chosen", "safe_at",
        "Ongaro's thesis, 6.3; Paxos Made Simple, section 3",
        "time-dependent commands, and a leader change with slots in flight", &needs_a_window},
+      {Mutant::retry_storm, "mp.retry_storm",
+       "a leader queues every retry of a command that it is already replicating",
+       "operations_complete", "Ordain 0.8",
+       "clients whose retries arrive faster than the leader commits", &needs_clients_of_two},
   };
   return table;
 }

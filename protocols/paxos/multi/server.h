@@ -269,6 +269,7 @@ struct Server {
 
   // client.cc
   bool serve_locally(const kv::Command& command, Ctx& ctx);
+  bool is_replicating(const kv::Command& command) const;
   bool has_unasked_reads() const;
   bool serve_as_replica(const kv::Command& command, Ctx& ctx);
   void confirm_reads(Ctx& ctx);
