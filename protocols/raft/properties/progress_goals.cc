@@ -7,18 +7,19 @@
 namespace ordain::raft {
 
 void LeaderElectedInCore::on_lifecycle(NodeId node, Lifecycle, const FactEvent&, Report&) {
-  servers_[node].leads = 0;
+  servers_[node].leads = {};
 }
 
-kv::CoreLeaders<uint64_t>::Standing LeaderElectedInCore::of_core() const {
+LeaderElectedInCore::Leaders::Standing LeaderElectedInCore::of_core() const {
   return servers_.of_core([&](NodeId node) { return members_.has(node); });
 }
 
 std::string LeaderElectedInCore::pending() const {
   if (reached()) return "";
   const auto core = of_core();
-  const std::string now = "the healthy quorum has reached term " + std::to_string(core.reached);
-  if (core.leads > 0) return now + " but its leader is still in term " + std::to_string(core.leads);
+  const std::string now =
+      "the healthy quorum has reached term " + std::to_string(core.reached.value_or(0));
+  if (core.leads) return now + " but its leader is still in term " + std::to_string(*core.leads);
   const std::string refused = refused_.fact.type == nullptr ? "" : tell(refused_);
   return now + " and has no leader" +
          (refused.empty() ? "" : "; most recently, " + name_of(refused_.node) + " " + refused);

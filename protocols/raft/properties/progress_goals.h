@@ -2,6 +2,8 @@
 // configuration owe nothing.
 #pragma once
 
+#include <optional>
+
 #include "protocols/kv/ledgers/healing.h"
 #include "protocols/raft/facts.h"
 #include "protocols/raft/properties/log_configurations.h"
@@ -19,7 +21,7 @@ class LeaderElectedInCore : public Hears<LeaderElectedInCore, TermAdvanced, Elec
                                       PropertyKind::eventually};
   void on(const TermAdvanced& now, const FactEvent& at, Report&) { servers_[at.node] = {now.term}; }
   void on(const Elected& won, const FactEvent& at, Report&) { servers_[at.node].leads = won.term; }
-  void on(const SteppedDown&, const FactEvent& at, Report&) { servers_[at.node].leads = 0; }
+  void on(const SteppedDown&, const FactEvent& at, Report&) { servers_[at.node].leads = {}; }
   void on(const VoteRefused&, const FactEvent& at, Report&) { refused_ = at; }
   void on(const auto& configuration, const FactEvent&, Report&) { members_.on_fact(configuration); }
   void on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, Report&) override;
@@ -28,9 +30,10 @@ class LeaderElectedInCore : public Hears<LeaderElectedInCore, TermAdvanced, Elec
   std::string pending() const override;
 
  private:
-  kv::CoreLeaders<uint64_t>::Standing of_core() const;
+  using Leaders = kv::CoreLeaders<std::optional<uint64_t>>;  // a library may lead in term 0
+  Leaders::Standing of_core() const;
 
-  kv::CoreLeaders<uint64_t> servers_;
+  Leaders servers_;
   CommittedMembers members_;
   FactEvent refused_;  // the last vote that was
 };

@@ -193,6 +193,13 @@ TEST(RaftExactlyOnce, OneIndexOnSeveralServersARepetitionWithoutEffectAndNoOpsDo
   EXPECT_FALSE(told.fact(n1, Applied{4, 0, 0, c1, 9}).broken());
 }
 
+TEST(RaftLeaderElectedInCore, AcceptsALeaderInTermZero) {
+  Told<LeaderElectedInCore> told;
+  told.property.on_heal({n1});
+  told.fact(n1, Elected{0, 0, {}});
+  EXPECT_TRUE(told.property.reached());
+}
+
 TEST(RaftLeaderElectedInCore, NeedsALeaderInTheCoreThatNobodyInItIsBeyond) {
   Told<LeaderElectedInCore> told;
   told.fact(n5, TermAdvanced{3}).fact(n5, Elected{3, 0, {}});
