@@ -1,14 +1,10 @@
 #include "protocols/kv/client.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ordain::kv {
 namespace {
-
-// A client that cannot read its count draws one from far above, as a client with a random session
-// id would.
-constexpr uint64_t kCounted = uint64_t{1} << 16;
-constexpr uint64_t kUncounted = uint64_t{1} << 22;
 
 OpEvent event_of(const Command& command, OpPhase phase) {
   OpEvent event;
@@ -35,7 +31,8 @@ bool answers_with_value(Function function) {
 
 void Lane::encode(Encoder& out) const {
   for_each_field(*this, [&](std::string_view name, const auto& field) {
-    if (resent || name != "resent") ordain::encode(out, field);
+    const bool unset = name == "resent" ? !resent : name == "fresh" && fresh == Fresh::none;
+    if (!unset) ordain::encode(out, field);
   });
 }
 
@@ -128,12 +125,17 @@ void Client::think(uint64_t lane, Ctx& ctx, Duration first) {
 
 void Client::invoke(uint64_t lane, Ctx& ctx) {
   const auto& config = ctx.config();
-  if (issued >= config.share(self.value - config.servers)) return;
-  ++issued;
   Lane& asking = lanes[lane];
-  asking = {draw_command(asking, ctx), server, 1, false, false, asking.hold};
+  const bool fresh = is_issued(asking.fresh);
+  if (!fresh && issued >= config.share(self.value - config.servers)) return;
+  ++issued;
+  asking.command = draw_command(asking, ctx);
+  asking.server = server;
+  ++asking.attempts;
   asking.command.floor = floor();
-  ctx.operation(event_of(asking.command, OpPhase::invoke));
+  OpEvent event = event_of(asking.command, OpPhase::invoke);
+  event.fresh = fresh;
+  ctx.operation(event);
   if (!needs_session(ctx)) ask(server, asking, ctx);
   wait(asking, lane, ctx);
 }
@@ -142,7 +144,9 @@ void Client::try_again(uint64_t lane, Ctx& ctx) {
   const auto& config = ctx.config();
   Lane& waiting = lanes[lane];
   if (waiting.command.sequence == 0) return;
-  if (waiting.attempts >= config.attempts) {
+  // With one attempt, the service may lack sessions: the check then retries with a new operation.
+  const bool persists = is_issued(waiting.fresh) && config.attempts > 1;
+  if (!persists && waiting.attempts >= config.attempts) {
     server = next_to(waiting.server, config);
     return complete(lane, waiting.sent ? OpPhase::indeterminate : OpPhase::failed, {}, ctx);
   }
@@ -166,6 +170,10 @@ void Client::ask_next(Lane& lane, uint64_t number, Ctx& ctx) {
 // come back at once (Brooker, "Exponential Backoff and Jitter", 2015: equal jitter).
 void Client::wait(const Lane& lane, uint64_t number, Ctx& ctx) {
   const auto& config = ctx.config();
+  if (number < lanes.size() ? lane.fresh != Fresh::none : checks_liveness()) {
+    ctx.set_timer(Timer::retry, timeout_of_check(lane, config), number);
+    return;
+  }
   if (config.backoff == 1 || lane.attempts <= 1) {
     ctx.set_timer(Timer::retry, config.timeout, number);
     return;
@@ -188,6 +196,7 @@ void Client::ask(NodeId to, Lane& lane, Ctx& ctx) {
 void Client::complete(uint64_t lane, OpPhase phase, const Result& result, Ctx& ctx) {
   OpEvent event = event_of(lanes[lane].command, phase);
   event.asked = lanes[lane].sent;
+  event.fresh = satisfies_check(lanes[lane], phase, ctx.config());
   if (phase == OpPhase::ok) {
     if (answers_with_value(event.function)) event.value = result.value;
     event.has_value = result.has_value;
@@ -196,9 +205,10 @@ void Client::complete(uint64_t lane, OpPhase phase, const Result& result, Ctx& c
   ctx.operation(event);
   Hold hold = lanes[lane].hold;
   learn(event, hold, ctx);
-  lanes[lane] = {};
+  const Lane ended = std::exchange(lanes[lane], {});
   lanes[lane].hold = hold;
   ctx.cancel_timer(Timer::retry, lane);
+  if (ended.fresh != Fresh::none) return continue_fresh(lane, ended, event, ctx);
   think(lane, ctx);
 }
 

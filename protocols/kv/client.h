@@ -22,6 +22,7 @@
 
 #include "protocols/kv/client_config.h"
 #include "protocols/kv/command.h"
+#include "protocols/kv/fresh.h"
 #include "sim/base/small_map.h"
 #include "sim/core/context.h"
 #include "sim/core/durable.h"
@@ -56,9 +57,11 @@ struct Lane {
   bool sent = false;      // to anybody
   Hold hold;
   bool resent = false;  // to a restarted site, which may have executed it before its crash
-  BOOST_DESCRIBE_CLASS(Lane, (), (command, server, attempts, followed, sent, hold, resent), (), ())
+  Fresh fresh = Fresh::none;
+  BOOST_DESCRIBE_CLASS(Lane, (), (command, server, attempts, followed, sent, hold, resent, fresh),
+                       (), ())
 
-  // Adds `resent` only if it is set, so that it changes no digest of other protocols.
+  // Adds `resent` and `fresh` only if they are set, so that they change no other digest.
   void encode(Encoder& out) const;
 };
 
@@ -92,6 +95,7 @@ struct Client {
   void on_start(Ctx& ctx);
   void on(const Reply& reply, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, uint64_t lane, Ctx& ctx);
+  void on_liveness_phase(Ctx& ctx);
 
  private:
   void think(uint64_t lane, Ctx& ctx, Duration first = {});  // and wait before that
@@ -107,13 +111,20 @@ struct Client {
 
   // client_workload.cc: what it asks for, and what it learns from the answers
   Command draw_command(const Lane& lane, Ctx& ctx);
-  void draw_on_registers(Command& command, Ctx& ctx);
+  void draw_on_registers(Fresh fresh, Command& command, Ctx& ctx);
   void draw_transaction(Command& command, Ctx& ctx);
-  void draw_on_locks(const Hold& hold, Command& command, Ctx& ctx);
-  void draw_on_queues(Command& command, Ctx& ctx);
-  void draw_on_accounts(Command& command, Ctx& ctx);
+  void draw_on_locks(Fresh fresh, const Hold& hold, Command& command, Ctx& ctx);
+  void draw_on_queues(Fresh fresh, Command& command, Ctx& ctx);
+  void draw_on_accounts(Fresh fresh, Command& command, Ctx& ctx);
   int64_t unique_value(const Command& command, Ctx& ctx) const;
   void learn(const OpEvent& event, Hold& hold, Ctx& ctx);
+
+  // client_liveness.cc
+  bool checks_liveness() const;
+  void begin_fresh(uint64_t lane, Fresh stage, Ctx& ctx);
+  void continue_fresh(uint64_t lane, const Lane& ended, const OpEvent& event, Ctx& ctx);
+  static bool satisfies_check(const Lane& lane, OpPhase phase, const Config& config);
+  static Duration timeout_of_check(const Lane& lane, const Config& config);
 
   // client_session.cc
   bool needs_session(Ctx& ctx) const;
@@ -128,5 +139,10 @@ struct Client {
 // operations' of their incarnation.
 inline constexpr uint64_t kPerIncarnation = uint64_t{1} << 24;
 inline constexpr uint64_t kForSessions = uint64_t{1} << 23;
+
+// A client that cannot read its count draws one from far above, as a client with a random session
+// id would.
+inline constexpr uint64_t kCounted = uint64_t{1} << 16;
+inline constexpr uint64_t kUncounted = uint64_t{1} << 22;
 
 }  // namespace ordain::kv

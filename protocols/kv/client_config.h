@@ -55,6 +55,8 @@ struct ClientConfig {
     return opens_sessions() || (service == Service::locks && lease.ns > 0);
   }
 
+  bool checks_liveness = true;  // issues fresh operations after healing (protocols/kv/fresh.h)
+
   // Operations are dealt out evenly; the first clients get what is left over.
   uint64_t share(uint32_t client) const {
     return operations / clients + (client < operations % clients ? 1 : 0);

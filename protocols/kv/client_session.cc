@@ -22,7 +22,7 @@ void Client::care_for(Function what, Ctx& ctx) {
     caring.command.new_value = config.max_sessions;
   }
   ask(server, caring, ctx);
-  ctx.set_timer(Timer::retry, config.timeout, lanes.size());
+  wait(caring, lanes.size(), ctx);
 }
 
 void Client::hear_of_session(const Reply& reply, NodeId from, Ctx& ctx) {

@@ -11,6 +11,11 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(PartChoice, uint8_t, read, write, compare_and_writ
 constexpr uint64_t kPartChoices = 3;
 constexpr uint32_t kMaxTransactionKeys = Transaction::kMaxParts / 2;
 
+bool draws_read(Fresh fresh, Client::Ctx& ctx) {
+  if (is_issued(fresh)) return fresh == Fresh::read;
+  return ctx.config().reads.hit(ctx.pick(ClientPick::function, 0));
+}
+
 }  // namespace
 
 Command Client::draw_command(const Lane& lane, Ctx& ctx) {
@@ -21,16 +26,16 @@ Command Client::draw_command(const Lane& lane, Ctx& ctx) {
   command.key = config.keys > 1 ? ctx.pick(Pick::key, config.keys) : 0;
   switch (config.service) {
     case Service::registers:
-      draw_on_registers(command, ctx);
+      draw_on_registers(lane.fresh, command, ctx);
       break;
     case Service::locks:
-      draw_on_locks(lane.hold, command, ctx);
+      draw_on_locks(lane.fresh, lane.hold, command, ctx);
       break;
     case Service::queues:
-      draw_on_queues(command, ctx);
+      draw_on_queues(lane.fresh, command, ctx);
       break;
     case Service::accounts:
-      draw_on_accounts(command, ctx);
+      draw_on_accounts(lane.fresh, command, ctx);
       break;
   }
   return command;
@@ -43,12 +48,27 @@ int64_t Client::unique_value(const Command& command, Ctx& ctx) const {
   return static_cast<int64_t>(command.sequence * config.clients - (self.value - config.servers));
 }
 
-void Client::draw_on_registers(Command& command, Ctx& ctx) {
+void Client::draw_on_registers(Fresh fresh, Command& command, Ctx& ctx) {
   const auto& config = ctx.config();
+  if (is_issued(fresh)) {
+    const bool writes = fresh == Fresh::write;
+    const int64_t value = writes ? unique_value(command, ctx) : 0;
+    if (config.transactions.num < config.transactions.den) {
+      command.function = writes ? config.write : config.read;
+      command.value = value;
+      return;
+    }
+    Transaction parts;  // the service may know nothing but transactions
+    parts.add({writes ? PartKind::write : PartKind::read, writes, command.key, value});
+    command.key = 0;
+    command.function = Function::txn;
+    command.body = Payload::make(parts);
+    return;
+  }
   if (config.transactions.num > 0 && config.transactions.hit(ctx.pick(Pick::transaction, 0))) {
     return draw_transaction(command, ctx);
   }
-  if (config.reads.hit(ctx.pick(Pick::function, 0))) {
+  if (draws_read(fresh, ctx)) {
     command.function = config.read;
     return;
   }
@@ -90,9 +110,9 @@ void Client::draw_transaction(Command& command, Ctx& ctx) {
   command.body = Payload::make(parts);
 }
 
-void Client::draw_on_locks(const Hold& hold, Command& command, Ctx& ctx) {
+void Client::draw_on_locks(Fresh fresh, const Hold& hold, Command& command, Ctx& ctx) {
   const auto& config = ctx.config();
-  if (config.reads.hit(ctx.pick(Pick::function, 0))) {
+  if (draws_read(fresh, ctx)) {
     command.function = Function::read;
     return;
   }
@@ -112,9 +132,8 @@ void Client::draw_on_locks(const Hold& hold, Command& command, Ctx& ctx) {
   command.new_value = static_cast<int64_t>(hold.token);
 }
 
-void Client::draw_on_queues(Command& command, Ctx& ctx) {
-  const auto& config = ctx.config();
-  if (config.reads.hit(ctx.pick(Pick::function, 0))) {
+void Client::draw_on_queues(Fresh fresh, Command& command, Ctx& ctx) {
+  if (draws_read(fresh, ctx)) {
     command.function = Function::dequeue;
     return;
   }
@@ -123,11 +142,11 @@ void Client::draw_on_queues(Command& command, Ctx& ctx) {
 }
 
 // An audit of all accounts, or a transfer from one to another.
-void Client::draw_on_accounts(Command& command, Ctx& ctx) {
+void Client::draw_on_accounts(Fresh fresh, Command& command, Ctx& ctx) {
   constexpr uint64_t kMostMoved = 50;
   const auto& config = ctx.config();
   Transaction parts;
-  if (config.reads.hit(ctx.pick(Pick::function, 0))) {
+  if (draws_read(fresh, ctx)) {
     for (uint32_t key = 0; key < config.keys; ++key) parts.add({PartKind::read, false, key, 0});
   } else {
     const uint64_t from = command.key;

@@ -1,5 +1,9 @@
 #include "protocols/kv/operations_complete.h"
 
+#include <algorithm>
+
+#include "sim/base/text.h"
+
 namespace ordain::kv {
 
 OperationsComplete::OperationsComplete(const ClientConfig& config) : servers_(config.servers) {
@@ -9,11 +13,18 @@ OperationsComplete::OperationsComplete(const ClientConfig& config) : servers_(co
 }
 
 void OperationsComplete::on_operation(const OpRecord& record, Report&) {
-  if (record.op.phase == OpPhase::invoke) return;
-  const uint64_t ended = ++ended_[record.client];
-  if (waiting_.empty()) return;
   const OpEvent& op = record.op;
+  if (op.phase == OpPhase::invoke) {
+    if (!op.fresh) return;
+    fresh_[record.client] = op.function;
+    first_fresh_ = std::min(first_fresh_, record.time);
+    return;
+  }
+  const uint64_t ended = ++ended_[record.client];
+  if (!healed_) return;
+  if (op.fresh) fresh_.erase(record.client);
   const bool answered = op.asked && (op.phase == OpPhase::ok || op.phase == OpPhase::failed);
+  if (answered) answered_.insert(record.client);
   if (answered || ended >= shares_[record.client]) waiting_.erase(record.client);
 }
 
@@ -21,9 +32,11 @@ void OperationsComplete::on_operation(const OpRecord& record, Report&) {
 void OperationsComplete::on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, Report&) {
   if (what != Lifecycle::restarted || shares_.count(node) == 0) return;
   ended_[node] = 0;
+  if (healed_ && shares_[node] > 0) waiting_.insert(node);
 }
 
 void OperationsComplete::on_heal(const std::vector<NodeId>& core) {
+  healed_ = true;
   for (NodeId node : core) {
     const auto share = shares_.find(node);
     if (share != shares_.end() && ended_[node] < share->second) waiting_.insert(node);
@@ -31,12 +44,27 @@ void OperationsComplete::on_heal(const std::vector<NodeId>& core) {
 }
 
 std::string OperationsComplete::pending() const {
-  if (waiting_.empty()) return "";
-  std::string names;
-  for (NodeId client : waiting_) {
-    names += (names.empty() ? "c" : ", c") + std::to_string(client.value - servers_ + 1);
+  std::vector<std::string> unanswered, operations;
+  for (const auto& [client, share] : shares_) {
+    const auto fresh = fresh_.find(client);
+    if (fresh == fresh_.end() && !waiting_.contains(client)) continue;
+    const std::string name = "c" + std::to_string(client.value - servers_ + 1);
+    if (fresh == fresh_.end() || !answered_.contains(client)) {
+      unanswered.push_back(name);
+    } else {
+      operations.push_back(name + "'s " + std::string(enum_name(fresh->second)));
+    }
   }
-  return "no response since healing for " + names;
+  if (!unanswered.empty()) return "no response since healing for " + join(unanswered, ", ");
+  if (operations.empty()) return "";
+  return "an operation issued after healing has not succeeded: " + join(operations, ", ");
+}
+
+// A bound that suits the workload may be too short for an election and two more operations.
+std::string OperationsComplete::progress(Time now) const {
+  constexpr Duration kLeastTime = seconds(2);
+  if (!waiting_.empty() || fresh_.empty() || now - first_fresh_ >= kLeastTime) return "";
+  return "the liveness checks ran for only " + format_duration(now - first_fresh_);
 }
 
 }  // namespace ordain::kv

@@ -1,6 +1,6 @@
-// Liveness as clients see it: after healing, each client of the core gets an answer to an operation
-// that was under way then or was invoked later, or has nothing left to ask. Giving up
-// (indeterminate) is no answer.
+// Liveness as clients see it: after healing, each client's fresh operations (fresh.h) are answered.
+// A client that issues none needs one response, unless it has no operations left. Giving up
+// (indeterminate) is no response.
 #pragma once
 
 #include <map>
@@ -14,20 +14,26 @@ namespace ordain::kv {
 class OperationsComplete : public Hears<OperationsComplete> {
  public:
   static constexpr PropertyText kText{
-      "operations_complete", "after healing, each client gets a response or has no operations left",
+      "operations_complete", "after healing, each client gets responses to its new requests",
       PropertyKind::eventually};
   explicit OperationsComplete(const ClientConfig& config);
   bool wants_operations() const override { return true; }
   void on_operation(const OpRecord& record, Report&) override;
   void on_lifecycle(NodeId node, Lifecycle what, const FactEvent& place, Report&) override;
   void on_heal(const std::vector<NodeId>& core) override;
+  bool reached() const override { return waiting_.empty() && fresh_.empty(); }
   std::string pending() const override;
+  std::string progress(Time now) const override;
 
  private:
   uint32_t servers_;
   std::map<NodeId, uint64_t> shares_;  // how many operations each client issues in all
   std::map<NodeId, uint64_t> ended_;   // operations that are over, whatever their outcome
   std::set<NodeId> waiting_;           // clients of the core without an answer since the healing
+  bool healed_ = false;
+  std::set<NodeId> answered_;         // clients with a response since healing
+  std::map<NodeId, Function> fresh_;  // the fresh operation that each client waits for
+  Time first_fresh_ = Time::max();
 };
 
 }  // namespace ordain::kv

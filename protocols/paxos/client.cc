@@ -35,7 +35,26 @@ void Client::on_timer(Timer timer, Ctx& ctx) {
   timer == Timer::think ? propose(ctx) : try_again(ctx);
 }
 
+void Client::on_liveness_phase(Ctx& ctx) {
+  if (!ctx.config().checks_liveness) return;
+  fresh = kv::Fresh::due;
+  if (proposed == kNoValue) {
+    ctx.cancel_timer(Timer::think);
+    return think(ctx);
+  }
+  attempts = 1;
+  if (timeout(ctx.config()) < ctx.config().timeout)
+    ctx.set_timer(Timer::retry, timeout(ctx.config()));
+}
+
+Duration Client::timeout(const Config& config) const {
+  if (fresh == kv::Fresh::none) return config.timeout;
+  return kv::fresh_timeout(config.timeout, config.timeout, attempts, config.servers);
+}
+
 void Client::think(Ctx& ctx) {
+  fresh = fresh == kv::Fresh::due ? kv::Fresh::write : kv::Fresh::none;
+  if (kv::is_issued(fresh)) return propose(ctx);
   const auto& config = ctx.config();
   if (issued >= config.share(self.value - config.servers)) return;
   ctx.set_timer(Timer::think, ctx.pick(Pick::think_time, config.think_low, config.think_high));
@@ -59,7 +78,7 @@ void Client::ask(Ctx& ctx) {
   } else {
     ctx.send(server, request);
   }
-  ctx.set_timer(Timer::retry, config.timeout);
+  ctx.set_timer(Timer::retry, timeout(config));
 }
 
 void Client::on(const Decided& answer, NodeId, Ctx& ctx) {
@@ -75,7 +94,8 @@ void Client::try_again(Ctx& ctx) {
   const auto& config = ctx.config();
   if (proposed == kNoValue) return;
   server = NodeId((server.value + 1) % config.asked);
-  if (attempts >= config.attempts) return end(OpPhase::indeterminate, ctx);
+  const bool gives_up = attempts >= config.attempts && !kv::is_issued(fresh);
+  if (gives_up) return end(OpPhase::indeterminate, ctx);
   ask(ctx);
 }
 
@@ -100,6 +120,7 @@ OpEvent Client::proposal(OpPhase phase) const {
   event.number = 2 * sequence() - 1;
   event.value = kNoValue;
   event.new_value = proposed;
+  event.fresh = kv::is_issued(fresh);
   return event;
 }
 

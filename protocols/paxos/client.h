@@ -13,6 +13,7 @@
 
 #include <variant>
 
+#include "protocols/kv/fresh.h"
 #include "protocols/paxos/client_config.h"
 #include "protocols/paxos/messages.h"
 #include "sim/core/context.h"
@@ -45,8 +46,10 @@ struct Client {
   uint64_t issued = 0;        // proposals of this incarnation
   Value proposed = kNoValue;  // under way
   uint32_t attempts = 0;
+  kv::Fresh fresh = kv::Fresh::none;  // one proposal is both the write and the read
   BOOST_DESCRIBE_CLASS(Client, (),
-                       (self, server, incarnation, count_lost, issued, proposed, attempts), (), ())
+                       (self, server, incarnation, count_lost, issued, proposed, attempts, fresh),
+                       (), ())
 
   Client(const Config& config, NodeId id);
   static Client recover(const Config& config, NodeId id, const Durable& disk);
@@ -54,8 +57,10 @@ struct Client {
   void on_start(Ctx& ctx);
   void on(const Decided& answer, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
+  void on_liveness_phase(Ctx& ctx);
 
  private:
+  Duration timeout(const Config& config) const;
   void think(Ctx& ctx);
   void propose(Ctx& ctx);
   void ask(Ctx& ctx);

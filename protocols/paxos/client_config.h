@@ -24,6 +24,8 @@ struct ClientConfig {
   Duration timeout = milliseconds(300);  // of one try
   uint32_t attempts = 20;                // before a proposal is given up
 
+  bool checks_liveness = true;  // issues fresh operations after healing (protocols/kv/fresh.h)
+
   // Proposals are dealt out evenly; the first clients get what is left over.
   uint64_t share(uint32_t client) const {
     return operations / clients + (client < operations % clients ? 1 : 0);

@@ -6,10 +6,19 @@
 #include "sim/check/by_node.h"
 
 namespace ordain {
+namespace {
+
+bool is_progress_fact(std::string_view kind) {
+  return kind == "committed" || kind == "applied" || kind == "executed" || kind == "decided" ||
+         kind == "chosen" || kind == "learned";
+}
+
+}  // namespace
 
 void LivelockDetector::on_fact(const FactEvent& event) {
   last_fact_ = event.time;
   const std::string_view kind = event.fact.type->name;
+  if (is_progress_fact(kind)) on_progress();
   const auto place =
       std::lower_bound(now_.begin(), now_.end(), event.node.value,
                        [](const auto& entry, uint32_t node) { return entry.first < node; });
@@ -26,18 +35,31 @@ void LivelockDetector::on_fact(const FactEvent& event) {
   }
   ++found->second.count;
   found->second.last = event.time;
+  found->second.previous_event = std::exchange(found->second.last_event, event.event);
 }
 
 std::string LivelockDetector::describe() const { return describe_at(last_fact_); }
 
-std::string LivelockDetector::describe_at(Time now) const {
+auto LivelockDetector::recurring(Time now) const -> const std::pair<const State, Visits>* {
   const auto most = std::max_element(
       visits_.begin(), visits_.end(),
       [](const auto& a, const auto& b) { return a.second.count < b.second.count; });
-  if (most == visits_.end() || most->second.count <= kOften) return "";
+  if (most == visits_.end() || most->second.count <= kOften) return nullptr;
   const Visits& visits = most->second;
   const Duration period = (visits.last - visits.first) / static_cast<int64_t>(visits.count - 1);
-  if ((now - last_fact_) / static_cast<int64_t>(kOften) > period) return "";
+  return (now - last_fact_) / static_cast<int64_t>(kOften) > period ? nullptr : &*most;
+}
+
+EventRange LivelockDetector::cycle_at(Time now) const {
+  const auto* most = recurring(now);
+  if (most == nullptr) return {};
+  return {most->second.previous_event + 1, most->second.last_event + 1};
+}
+
+std::string LivelockDetector::describe_at(Time now) const {
+  const auto* most = recurring(now);
+  if (most == nullptr) return "";
+  const Visits& visits = most->second;
   std::vector<std::string> nodes;
   for (const auto& [node, kind] : most->first) {
     nodes.push_back(name_of(NodeId(node)) + " " + std::string(kind));

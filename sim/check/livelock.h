@@ -2,6 +2,9 @@
 // again and again. The abstract state is what each node reported last, by kind of fact and without
 // its numbers: terms and indices may grow for ever in a livelock (Raft's split votes do).
 //
+// Progress starts the search again: a response to a client, or a fact named Committed, Applied,
+// Executed, Decided, Chosen or Learned.
+//
 // It only explains a goal that was missed; by itself a recurring state is no violation.
 #pragma once
 
@@ -11,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/check/property.h"
 #include "sim/core/fact.h"
 
 namespace ordain {
@@ -18,6 +22,7 @@ namespace ordain {
 class LivelockDetector {
  public:
   void on_fact(const FactEvent& event);
+  void on_progress() { visits_.clear(); }
 
   // "livelock: the same state (n1 became_candidate, n2 voted) came back 41 times in 9.8s", or ""
   // when none came back `kOften` times.
@@ -25,6 +30,8 @@ class LivelockDetector {
   // The same at the deadline `now`, but "" if the nodes have long stopped reporting: that is a
   // hang.
   std::string describe_at(Time now) const;
+  // Returns the last turn of the livelock that describe_at() reports, or an empty range.
+  EventRange cycle_at(Time now) const;
 
   static constexpr uint64_t kOften = 10;
 
@@ -36,7 +43,10 @@ class LivelockDetector {
   struct Visits {
     uint64_t count = 0;
     Time first, last;
+    uint64_t previous_event = 0, last_event = 0;
   };
+  // Returns the state of the livelock, or null if there is none.
+  const std::pair<const State, Visits>* recurring(Time now) const;
 
   State now_;  // by node
   Time last_fact_;

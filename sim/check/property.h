@@ -60,6 +60,7 @@ enum class UndecidedKind : uint8_t {
   // With the following kinds, the run was given up before its end.
   event_limit,
   waiting_limit,
+  message_limit,
   fault_limit,
   size_limit,     // OverBudget
   out_of_memory,  // of the simulator's process
@@ -100,6 +101,10 @@ class Report {
   void undecided(std::string_view property, std::string_view why);
   void undecided(std::string_view property, std::string_view why, UndecidedKind kind);
   void decided(std::string_view property);
+  // Records that a request outside the history was answered. Without any response, a run whose
+  // clients sent requests is undecided.
+  void note_response() { has_response_ = true; }
+  bool has_response() const { return has_response_; }
 
   const std::vector<Violation>& violations() const { return violations_; }
   const std::map<std::string, uint64_t>& probes() const { return probes_; }
@@ -112,6 +117,7 @@ class Report {
   std::vector<Violation> violations_;
   std::map<std::string, uint64_t> probes_;
   std::map<std::string, Undecided, std::less<>> undecided_;  // by property
+  bool has_response_ = false;
 };
 
 enum class Lifecycle : uint8_t { started, crashed, restarted };

@@ -32,9 +32,13 @@ struct OpEvent {
   bool has_value = false;  // a read's result: false is nil
   Payload body;       // txn: a Transaction, with what it read once ok; call: argument, then result
   bool asked = true;  // false: it failed before anybody was asked, and has observed nothing
+  // Of an invocation: the liveness check waits for this operation. Of a completion: the response
+  // satisfies the check.
+  bool fresh = false;
 };
 BOOST_DESCRIBE_STRUCT(OpEvent, (),
-                      (phase, function, number, key, value, new_value, has_value, body, asked))
+                      (phase, function, number, key, value, new_value, has_value, body, asked,
+                       fresh))
 
 // ctx.operation(own_operation(OpPhase::invoke, 1, Add{7})); later OpPhase::ok with its result.
 template <class Body>

@@ -49,6 +49,7 @@ void GroupMonitor::subscribe() {
 
 void GroupMonitor::on_operation(const OpRecord& record, Report& report) {
   news_ = true;
+  if (healed_ && record.op.phase == OpPhase::ok) livelock_.on_progress();
   for (size_t i : operation_watchers_) properties_[i]->on_operation(record, report);
 }
 
@@ -97,6 +98,7 @@ void GroupMonitor::report_missed_goals(uint64_t event, Time now, Report& report)
                        now, kNoNode};
       missed.kind = ViolationKind::liveness;
       missed.pending = pending;
+      missed.cycle = livelock_.cycle_at(now);
       report.add(std::move(missed), property->pending_signature());
     }
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/over_budget.h"
+#include "sim/base/text.h"
 #include "sim/core/node_error.h"
 #include "sim/fault/targets.h"
 
@@ -22,6 +23,23 @@ std::string too_much_waits(const World& world, uint64_t limit) {
   if (most == messages.end()) return out;
   return out + ", " + std::to_string(most->second) + " of them messages " +
          std::string(most->first);
+}
+
+uint64_t default_message_limit(uint64_t nodes) {
+  constexpr uint64_t kPerLink = 2'000;
+  constexpr uint64_t kLeastMessageLimit = 100'000;
+  return std::max(kLeastMessageLimit, kPerLink * nodes * nodes);
+}
+
+// Returns the three most frequent types of the messages in flight: "9000 Ping, 12 Pong".
+std::string frequent_messages(const World& world) {
+  std::multimap<uint64_t, std::string_view, std::greater<>> by_count;
+  for (const auto& [name, times] : world.messages_waiting()) by_count.emplace(times, name);
+  std::vector<std::string> out;
+  for (const auto& [times, name] : by_count) {
+    if (out.size() < 3) out.push_back(std::to_string(times) + " " + std::string(name));
+  }
+  return join(out, ", ");
 }
 
 std::string too_few_are_healthy(const std::string& group) {
@@ -62,7 +80,16 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
       monitor_(spec, world_) {
   for (const GroupSpec& group : spec.groups) {
     sizes_.push_back({group.clients, group.quorum, group.awaits_recovery, group.can_progress});
+    runs_programs_ = runs_programs_ || group.build_cold;
   }
+  // A scenario that sets its own limit on pending events expects many messages.
+  const bool current = spec.fault_semantics == FaultSemantics::current;
+  if (limits_.messages == 0) {
+    const bool by_nodes = current && limits_.waiting == RunLimits{}.waiting;
+    limits_.messages = by_nodes ? default_message_limit(world_.size()) : limits_.waiting;
+  }
+  if (!current) liveness_.grace = {};
+  needs_response_ = current;
   result_.seed = seed;
   world_.choices().set_strategy(options_.strategy);
   world_.choices().set_recording(options_.choices);
@@ -112,20 +139,88 @@ bool Run::step() {
   }
   if (!world_.observations().empty()) {
     observe();
-    if (phase_ == Phase::liveness && monitor_.goals_reached()) end();
+    if (phase_ == Phase::liveness && monitor_.goals_reached()) reach_goals();
   }
   if (options_.stop_at_violation && !monitor_.report().violations().empty()) end();
   // A step may leave no trace: a fault that finds nobody to strike.
   const bool endless = std::max(++steps_, world_.trace().count()) >= limits_.events;
   const bool overflows = world_.most_waiting() > limits_.waiting;
   if ((endless || overflows) && phase_ != Phase::ended) give_up(overflows);
-  if (steps_ % kStepsPerFaultCheck == 0) check_faults();
+  if (steps_ % kStepsPerFaultCheck != 0) return;
+  check_faults();
+  check_messages();
 }
 
 // These two end a phase or the run. Apart, they cost a step no registers.
 [[gnu::noinline]] void Run::end_phase() {
   if (phase_ == Phase::safety && liveness_.on) return begin_liveness();
-  if (phase_ == Phase::liveness) monitor_.report_missed_goals(world_.trace().count(), world_.now());
+  if (phase_ == Phase::liveness) return reach_deadline();
+  end();
+}
+
+[[gnu::noinline]] void Run::reach_goals() {
+  result_.liveness.outcome = grace_periods_ > 0 ? LivenessOutcome::late : LivenessOutcome::on_time;
+  result_.liveness.waited = world_.now() - healed_at_;
+  end();
+}
+
+// A pending run gets one grace period, and more while all its pending properties show progress.
+void Run::reach_deadline() {
+  constexpr uint32_t kMostGracePeriods = 10;
+  Monitor missed = monitor_;
+  missed.report_missed_goals(world_.trace().count(), world_.now());
+  const bool stuck = missed.report().violations().size() > report().violations().size();
+  const bool has_grace = liveness_.grace > Duration{};
+  Duration waited = world_.now() - healed_at_;
+  if (has_grace && grace_periods_ < (stuck ? 1 : kMostGracePeriods)) {
+    if (!stuck || !ends_alike_after_grace(missed.report())) return extend_deadline();
+    waited = waited + liveness_.grace;
+  }
+  end();
+  if (stuck && !damaged_quorum_.empty()) {
+    return result_.set_undecided({UndecidedKind::too_few_healthy, damaged_quorum_});
+  }
+  monitor_ = std::move(missed);
+  if (!stuck) return;
+  result_.liveness.outcome = has_grace ? LivenessOutcome::never : LivenessOutcome::missed_deadline;
+  result_.liveness.waited = waited;
+}
+
+void Run::extend_deadline() {
+  ++grace_periods_;
+  deadline_ = deadline_ + liveness_.grace;
+}
+
+// Runs the grace period on a copy. If that changes no violation, this run can end at the bound,
+// which keeps its trace short.
+bool Run::ends_alike_after_grace(const Report& at_bound) const {
+  constexpr uint64_t kMoreEvents = 100;  // tools fit the limit to the trace, which the copy omits
+  if (runs_programs_ || !world_.copyable()) return false;
+  Run ahead = *this;
+  ahead.options_.record_history = false;
+  ahead.world_.trace().set_recording(false);
+  ahead.world_.choices().set_recording(nullptr);
+  ahead.limits_.events = std::max(limits_.events, world_.trace().count() * kMoreEvents);
+  ahead.damaged_quorum_.clear();
+  ahead.extend_deadline();
+  while (ahead.step()) {
+  }
+  const std::vector<Violation>& before = at_bound.violations();
+  const std::vector<Violation>& after = ahead.report().violations();
+  return std::equal(before.begin(), before.end(), after.begin(), after.end(),
+                    [](const Violation& a, const Violation& b) {
+                      return a.fingerprint == b.fingerprint && a.group == b.group;
+                    });
+}
+
+[[gnu::noinline]] void Run::check_messages() {
+  if (phase_ == Phase::ended || world_.most_waiting() <= limits_.messages) return;
+  const MessageCounts& all = world_.messages();
+  if (all.sent + all.duplicated <= all.delivered + all.dropped + limits_.messages) return;
+  result_.set_undecided(
+      {UndecidedKind::message_limit,
+       "the run was given up: a message storm put more than " + std::to_string(limits_.messages) +
+           " messages in flight (/limits/messages): " + frequent_messages(world_)});
   end();
 }
 
@@ -162,6 +257,9 @@ inline void Run::observe() {
   }
   for (const OpRecord& record : seen.operations) {
     result_.count(record.op);
+    const bool ok = record.op.phase == OpPhase::ok;
+    if (ok || (record.op.phase == OpPhase::failed && record.op.asked)) needs_response_ = false;
+    if (ok && phase_ == Phase::liveness) ++result_.liveness.ok_operations;
     if (options_.record_history) result_.history.push_back(record);
   }
   monitor_.observe(seen);
@@ -183,6 +281,25 @@ bool Run::can_progress(uint16_t group, const std::vector<NodeId>& nodes) const {
   return declared.can_progress(healthy);
 }
 
+// Returns the servers with undamaged disks, in the group's numbers.
+std::vector<NodeId> Run::sound_servers(uint16_t group) const {
+  const Group& members = world_.groups()[group];
+  std::vector<NodeId> sound;
+  for (NodeId number(0); number.value < members.servers; ++number.value) {
+    const bool party = number.value < members.parties;
+    if (party || !world_.is_damaged(members.outside(number))) sound.push_back(number);
+  }
+  return sound;
+}
+
+// Returns whether damaged disks have left the group too few servers. It may recover all the same.
+// Programs are exempt: their quorum is all servers only so that healing stops none.
+bool Run::lacks_sound_quorum(uint16_t group) const {
+  const std::vector<NodeId> sound = sound_servers(group);
+  if (runs_programs_ || sound.size() == world_.groups()[group].servers) return false;
+  return sound.size() < sizes_[group].quorum || !monitor_.core_suffices(group, sound);
+}
+
 // A random set of a group's servers that holds a quorum, among those whose disks kept what they
 // promised, in the group's numbers. One that the properties know not to suffice is drawn again;
 // after a few draws everybody sound is in, and where that does not suffice either but all servers
@@ -191,12 +308,9 @@ bool Run::can_progress(uint16_t group, const std::vector<NodeId>& nodes) const {
 std::vector<NodeId> Run::choose_core(uint16_t group) {
   constexpr uint32_t kDraws = 20;
   const Group& members = world_.groups()[group];
-  std::vector<NodeId> sound, all;
-  for (uint32_t i = 0; i < members.servers; ++i) {
-    all.push_back(NodeId(i));
-    const bool party = i < members.parties;
-    if (party || !world_.is_damaged(members.outside(NodeId(i)))) sound.push_back(NodeId(i));
-  }
+  const std::vector<NodeId> sound = sound_servers(group);
+  std::vector<NodeId> all;
+  for (uint32_t i = 0; i < members.servers; ++i) all.push_back(NodeId(i));
   const auto most = static_cast<int64_t>(sound.size());
   const int64_t least = members.parties > 0 ? most : std::min<int64_t>(sizes_[group].quorum, most);
   const auto suffices = [&](const std::vector<NodeId>& servers) {
@@ -272,18 +386,20 @@ std::vector<std::vector<NodeId>> Run::choose_cores() {
 void Run::begin_liveness() {
   phase_ = Phase::liveness;
   world_.choices().set_strategy(nullptr);  // progress is owed to every fair schedule, not to a foe
+  healed_at_ = deadline_;
   deadline_ = deadline_ + liveness_.bound;
   const std::vector<std::vector<NodeId>> cores = choose_cores();
   for (uint16_t g = 0; g < cores.size(); ++g) {
     const Group& group = world_.groups()[g];
     for (const NodeId node : cores[g])
       if (node.value >= group.parties) result_.core.push_back(group.outside(node));
+    if (lacks_sound_quorum(g)) damaged_quorum_ = too_few_are_healthy(group.name);
     monitor_.heal(g, cores[g]);
     if (!can_progress(g, cores[g])) no_progress_ = too_few_are_healthy(group.name);
   }
   world_.heal(result_.core);
   observe();
-  if (monitor_.goals_reached()) return end();
+  if (monitor_.goals_reached()) return reach_goals();
   if (no_progress_.empty()) return;
   result_.set_undecided({UndecidedKind::too_few_healthy, no_progress_});
   end();
@@ -296,6 +412,10 @@ RunResult Run::finish() {
   if (!abandoned_) monitor_.finish();  // the properties may have seen half a step
   RunResult out = std::move(result_);
   out.digest = world_.final_digest();
+  const bool unanswered = needs_response_ && out.operations.invoked > 0 && !report().has_response();
+  if (unanswered && liveness_.on && out.undecided.empty() && report().undecided().empty()) {
+    out.set_undecided({UndecidedKind::too_few_results, "no request of a client was ever answered"});
+  }
   out.conclude(monitor_);
   out.virtual_time = world_.now();
   out.events = world_.trace().count();

@@ -22,6 +22,20 @@ namespace ordain {
 // undecided: no violation, but the run hit a limit, or a property could not judge it all.
 BOOST_DEFINE_ENUM_CLASS(Verdict, pass, violation, undecided)
 
+// How the liveness phase ended.
+//   unchecked        it did not begin, a safety violation ended it, or it is undecided
+//   on_time          every liveness property held within the bound
+//   late             every one held within the grace period
+//   missed_deadline  one was pending at the bound, and there is no grace period
+//   never            one was still pending after the grace period
+BOOST_DEFINE_ENUM_CLASS(LivenessOutcome, unchecked, on_time, late, missed_deadline, never)
+
+struct LivenessResult {
+  LivenessOutcome outcome = LivenessOutcome::unchecked;
+  Duration waited{};           // from healing to the outcome
+  uint64_t ok_operations = 0;  // those of RunResult::operations.ok that ended after healing
+};
+
 struct RunOptions {
   bool record_trace = false;
   bool record_history = false;
@@ -53,6 +67,7 @@ struct RunResult {
   std::set<uint32_t> limited_rules{};    // the ids of crash rules that max_down restrained
   UnhandledMessages unhandled{};         // not part of the digest
   Undecided undecided_cause{};           // `undecided` as a value
+  LivenessResult liveness{};
 
   void set_undecided(Undecided cause);  // sets both fields
   void count(const OpEvent& op);
@@ -84,12 +99,19 @@ class Run {
   void observe();
   void begin_liveness();
   void end_phase();
+  void reach_goals();
+  void reach_deadline();
+  void extend_deadline();
+  bool ends_alike_after_grace(const Report& at_bound) const;
+  void check_messages();
   void take_step();
   void give_up(bool overflows);
   void check_faults();
   void abandon(const std::bad_alloc& error);
   void end();
   bool can_progress(uint16_t group, const std::vector<NodeId>& nodes) const;
+  std::vector<NodeId> sound_servers(uint16_t group) const;
+  bool lacks_sound_quorum(uint16_t group) const;
   std::vector<NodeId> choose_core(uint16_t group);
   void widen_to_max_down(uint16_t group, std::vector<NodeId>& core) const;
   std::vector<std::vector<NodeId>> choose_cores();  // by group
@@ -113,6 +135,11 @@ class Run {
   RunResult result_;
   std::string no_progress_;
   bool abandoned_ = false;  // in the middle of a step
+  Time healed_at_;
+  uint32_t grace_periods_ = 0;  // that have begun
+  bool runs_programs_ = false;
+  bool needs_response_ = true;  // false once a request has been answered
+  std::string damaged_quorum_;  // why a pending liveness property is no violation; "" if it is one
 };
 
 RunResult run(const RunSpec& spec, uint64_t seed, const RunOptions& options = {});

@@ -25,13 +25,18 @@ namespace ordain {
 struct LivenessSpec {
   bool on = true;
   Duration bound = seconds(10);
+  Duration grace{};  // after `bound`: a run that needs it is late, and passes. 0: a deadline
 };
+
+// The grace period of a scenario that states no bound.
+inline constexpr Duration kDefaultGrace = seconds(90);
 
 // A run beyond one of them is undecided. Each event that waits takes some hundred bytes of memory.
 struct RunLimits {
   uint64_t events = 100'000'000;
   uint64_t waiting = 10'000'000;  // at once: messages under way, armed timers, disk writes, faults
   uint64_t faults = 1'000'000;    // injected; the run keeps a record of each
+  uint64_t messages = 0;          // in flight at once; 0: by the number of nodes
 };
 
 // A group of nodes that runs one protocol, with the properties that it must keep.

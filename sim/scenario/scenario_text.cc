@@ -38,17 +38,20 @@ struct Codec<st::Liveness> {
     if (at.value.is(Value::Kind::boolean)) {
       out.spec.on = at.value.flag;
     } else {
+      if (at.value.find("bound") != nullptr) out.spec.grace = {};
       st::liveness_table()->read(at, &out.spec, reading);
     }
   }
   static Value write(const st::Liveness& value) {
-    return Value::object().with("bound", Codec<Duration>::write(value.spec.bound));
+    return Value::object()
+        .with("bound", Codec<Duration>::write(value.spec.bound))
+        .with("grace", Codec<Duration>::write(value.spec.grace));
   }
   static Value schema(const Limits&) {
     return Value::object().with(
         "anyOf", Value::array({Codec<bool>::schema({}), st::liveness_table()->schema()}));
   }
-  static std::string words() { return "`false`, or an object with `bound`"; }
+  static std::string words() { return "`false`, or an object with `bound` and `grace`"; }
 };
 
 namespace scenario_text {
@@ -63,6 +66,10 @@ std::shared_ptr<const Table<RunLimits>> limits_table() {
           .field("waiting", &RunLimits::waiting,
                  "a run with more pending messages, timers, writes and faults is undecided")
           .at_least(1)
+          .at_most(kMostWaiting)
+          .field("messages", &RunLimits::messages,
+                 "a run with more messages in flight is undecided; 0: 2,000 times the square of "
+                 "the number of nodes, and at least 100,000")
           .at_most(kMostWaiting)
           .field("faults", &RunLimits::faults, "a run that injects more faults is undecided")
           .at_least(1)
@@ -262,6 +269,10 @@ std::shared_ptr<const Table<LivenessSpec>> liveness_table() {
           .field("bound", &LivenessSpec::bound,
                  "the time after healing within which each liveness property must hold")
           .at_least(milliseconds(1))
+          .at_most(kMaxDuration)
+          .field("grace", &LivenessSpec::grace,
+                 "further time in which a run is late but passes; 90s if no bound is given")
+          .at_least(Duration{})
           .at_most(kMaxDuration)
           .share();
   return table;

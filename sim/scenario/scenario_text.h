@@ -20,7 +20,7 @@ struct Expect {
 
 // "liveness": false, or an object.
 struct Liveness {
-  LivenessSpec spec;
+  LivenessSpec spec{.grace = kDefaultGrace};
 };
 
 // A number, or text such as "0x1f" for what a JSON number cannot carry.

@@ -116,6 +116,22 @@ std::string core_text(const RunReport& report) {
          node_list(stopped, report.names, ", ") + " stopped";
 }
 
+// Returns what follows core_text().
+std::string lateness_text(const RunReport& report) {
+  const LivenessResult& liveness = report.result.liveness;
+  const std::string waited = approximate_duration(liveness.waited) + " after healing";
+  switch (liveness.outcome) {
+    case LivenessOutcome::late:
+      return "; late: recovered " + waited;
+    case LivenessOutcome::never:
+      return "; never recovered: still pending " + waited;
+    case LivenessOutcome::missed_deadline:
+      return "; missed the deadline " + waited + " (/liveness/bound)";
+    default:
+      return "";
+  }
+}
+
 // What the swarm drew: ranges of the scenario, then faults.
 std::vector<std::string> drawn_of(const RunReport& report) {
   std::vector<std::string> out = report.scenario.drawn;
@@ -181,7 +197,7 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
   add("swarm", with_rounded_durations(join(drawn_of(report), ", ")));
   add("faults", faults_text(result));
   if (!result.core.empty() && report.scenario.protocol != "cluster") {
-    add("liveness", core_text(report));
+    add("liveness", core_text(report) + lateness_text(report));
   } else if (!result.core.empty() && result.verdict == Verdict::pass) {
     add("liveness",
         "checked only that clients exit, and that restarted servers with a readiness port listen "
@@ -220,6 +236,14 @@ void write_messages(JsonWriter& out, const RunResult& result) {
   out.field("dropped", messages.dropped);
   out.field("duplicated", messages.duplicated);
   out.field("unhandled", unhandled);
+  out.end_object();
+}
+
+void write_liveness(JsonWriter& out, const LivenessResult& liveness) {
+  out.key("liveness");
+  out.begin_object();
+  out.field("outcome", liveness.outcome);
+  out.field("waited_ns", liveness.waited.ns);
   out.end_object();
 }
 
@@ -332,6 +356,7 @@ void write_members(JsonWriter& out, const RunReport& report) {
   }
   write_counts(out, "faults", result.faults);
   write_counts(out, "probes", result.probes);
+  if (!report.live) write_liveness(out, result.liveness);
   out.field("swarm", drawn_of(report));
   if (!report.by_hand.empty()) out.field("by_hand", report.by_hand);
   if (report.prediction != nullptr) {

@@ -14,7 +14,9 @@ std::string CheckedSites::too_short(Time now) const {
   return "the liveness checks ran for only " + format_duration(now - began_at_);
 }
 
-void FreshTransactionCommits::on(const FreshCommitted& committed, const FactEvent& at, Report&) {
+void FreshTransactionCommits::on(const FreshCommitted& committed, const FactEvent& at,
+                                 Report& report) {
+  report.note_response();
   (committed.writes ? written_ : read_) = committed.sites;
   if (committed.writes) written_at_ = at.time;
 }

@@ -44,7 +44,7 @@ class DecidedInCore : public Hears<DecidedInCore, Accepted, Recovered, Learned> 
 class OperationsComplete : public Hears<OperationsComplete> {
  public:
   static constexpr PropertyText kText{
-      "operations_complete", "after healing, each client gets a response or has no operations left",
+      "operations_complete", "after healing, each client gets responses to its new requests",
       PropertyKind::eventually};
   explicit OperationsComplete(const Setting& setting);
   bool wants_operations() const override { return true; }
@@ -52,6 +52,8 @@ class OperationsComplete : public Hears<OperationsComplete> {
   void on_lifecycle(NodeId node, Lifecycle what, const FactEvent& place, Report& report) override;
   void on_heal(const std::vector<NodeId>& core) override { proposals_.on_heal(core); }
   std::string pending() const override { return proposals_.pending(); }
+  bool reached() const override { return proposals_.reached(); }
+  std::string progress(Time now) const override { return proposals_.progress(now); }
 
  private:
   kv::OperationsComplete proposals_;

@@ -37,7 +37,26 @@ void Client::on_timer(Timer timer, Ctx& ctx) {
   timer == Timer::think ? invoke(ctx) : try_again(ctx);
 }
 
+void Client::on_liveness_phase(Ctx& ctx) {
+  if (!ctx.config().checks_liveness) return;
+  fresh = kv::Fresh::due;
+  if (operation == 0) {
+    ctx.cancel_timer(Timer::think);
+    return think(ctx);
+  }
+  attempts = 1;
+  if (timeout(ctx.config()) < ctx.config().timeout)
+    ctx.set_timer(Timer::retry, timeout(ctx.config()));
+}
+
+Duration Client::timeout(const Config& config) const {
+  if (fresh == kv::Fresh::none) return config.timeout;
+  return kv::fresh_timeout(config.timeout, config.timeout, attempts, config.servers);
+}
+
 void Client::think(Ctx& ctx) {
+  fresh = kv::next_stage(fresh);
+  if (kv::is_issued(fresh)) return invoke(ctx);
   const Config& config = ctx.config();
   if (issued >= config.share(self.value - config.servers)) return;
   ctx.set_timer(Timer::think, ctx.pick(Pick::think_time, config.think_low, config.think_high));
@@ -49,7 +68,9 @@ void Client::invoke(Ctx& ctx) {
   const Config& config = ctx.config();
   ++issued;
   operation = sequence() * config.clients - (self.value - config.servers);
-  function = config.reads.hit(ctx.pick(Pick::function, 0)) ? Function::get : Function::put;
+  const bool reads = kv::is_issued(fresh) ? fresh == kv::Fresh::read
+                                          : config.reads.hit(ctx.pick(Pick::function, 0));
+  function = reads ? Function::get : Function::put;
   key = ctx.pick(Pick::key, config.keys);
   attempts = 0;
   ctx.operation(event(OpPhase::invoke));
@@ -64,14 +85,15 @@ void Client::ask(Ctx& ctx) {
     ctx.send(server,
              Put{operation, key, static_cast<int64_t>(operation), seen[key], writer(), issued});
   }
-  ctx.set_timer(Timer::retry, ctx.config().timeout);
+  ctx.set_timer(Timer::retry, timeout(ctx.config()));
 }
 
 void Client::try_again(Ctx& ctx) {
   const Config& config = ctx.config();
   if (operation == 0) return;
   server = NodeId((server.value + 1) % config.servers);
-  if (attempts >= config.attempts) return end(event(OpPhase::indeterminate), ctx);
+  const bool gives_up = attempts >= config.attempts && !kv::is_issued(fresh);
+  if (gives_up) return end(event(OpPhase::indeterminate), ctx);
   ask(ctx);
 }
 
@@ -108,6 +130,7 @@ OpEvent Client::event(OpPhase phase) const {
   out.function = function;
   out.number = sequence();
   out.key = key;
+  out.fresh = kv::is_issued(fresh);
   if (function == Function::put) out.value = static_cast<int64_t>(operation);
   return out;
 }

@@ -13,6 +13,7 @@
 #include <map>
 #include <variant>
 
+#include "protocols/kv/fresh.h"
 #include "protocols/sharding/ring/client_config.h"
 #include "protocols/sharding/ring/messages.h"
 #include "sim/core/context.h"
@@ -48,9 +49,10 @@ struct Client {
   Function function = Function::none;
   uint64_t key = 0;
   uint32_t attempts = 0;
+  kv::Fresh fresh = kv::Fresh::none;
   BOOST_DESCRIBE_CLASS(Client, (),
                        (self, server, incarnation, count_lost, issued, seen, operation, function,
-                        key, attempts),
+                        key, attempts, fresh),
                        (), ())
 
   Client(const Config& config, NodeId id);
@@ -60,8 +62,10 @@ struct Client {
   void on(const Got& got, NodeId from, Ctx& ctx);
   void on(const Stored& stored, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
+  void on_liveness_phase(Ctx& ctx);
 
  private:
+  Duration timeout(const Config& config) const;
   void think(Ctx& ctx);
   void invoke(Ctx& ctx);
   void ask(Ctx& ctx);

@@ -167,7 +167,9 @@ Scenario quiet_scenario(const Scenario& failing, const Recording& recording, boo
   const Duration total = failing.duration + failing.liveness.bound;
   const Duration bound = is_job ? total : std::min(total, LivenessSpec{}.bound);
   if (bound > failing.liveness.bound) {
-    tree.set("liveness", Value::object().with("bound", Codec<Duration>::write(bound)));
+    tree.set("liveness", Value::object()
+                             .with("bound", Codec<Duration>::write(bound))
+                             .with("grace", Codec<Duration>::write(failing.liveness.grace)));
   }
   return read_scenario(std::move(tree), failing.source, registry);
 }

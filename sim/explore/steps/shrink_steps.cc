@@ -90,6 +90,7 @@ class StepShrinker {
     ReplaySetting setting{prepare_run(quiet, registry_).spec, failing_.seed, std::move(links),
                           horizon, task_.is_wanted};
     setting.spec.limits.events = std::min(setting.spec.limits.events, task_.budget);
+    setting.spec.liveness.grace = {};  // only the result is checked with it
     return std::make_unique<Replayer>(std::move(setting));
   }
 

@@ -90,7 +90,8 @@ bool AimedFaults::is_replaced(uint32_t place) const {
 }
 
 LivenessSpec AimedFaults::liveness() const {
-  return {scenario_.liveness.on, scenario_.liveness.bound + scenario_.duration - plan_.duration};
+  return {scenario_.liveness.on, scenario_.liveness.bound + scenario_.duration - plan_.duration,
+          scenario_.liveness.grace};
 }
 
 Overrides AimedFaults::switched_off() const {
@@ -137,7 +138,8 @@ std::vector<std::string> AimedFaults::settings() const {
   if (plan_.duration == scenario_.duration) return out;
   out.push_back("/duration=" + format_duration(plan_.duration));
   if (scenario_.liveness.on) {
-    out.push_back(R"(/liveness={"bound": ")" + format_duration(liveness().bound) + "\"}");
+    out.push_back(R"(/liveness={"bound": ")" + format_duration(liveness().bound) +
+                  R"(", "grace": ")" + format_duration(liveness().grace) + "\"}");
   }
   return out;
 }

@@ -50,6 +50,7 @@ ROWS = [
     ("bytes that a task", "kMostBytes", "protocols/rdd/program"),
     ("events, by default", "events", "sim/run/run_spec.h"),
     ("events that wait", "waiting", "sim/run/run_spec.h"),
+    ("messages in flight", "kLeastMessageLimit", "sim/run"),
     ("injected faults", "faults", "sim/run/run_spec.h"),
     ("events kept", "kMostKeptEvents", "tools/api"),
     ("servers and clients", "kMaxExploredNodes", "sim/scenario"),

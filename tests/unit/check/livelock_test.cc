@@ -42,6 +42,18 @@ TEST(Livelock, IsNoneOnceTheNodesHaveLongStopped) {
   EXPECT_EQ(detector.describe_at(Time{seconds(10).ns}), "");
 }
 
+TEST(Livelock, HasACycleUntilThereIsProgress) {
+  LivelockDetector detector;
+  for (uint64_t number = 0; number < 40; number += 2) {
+    detector.on_fact({Fact::of(Asked{}), NodeId(0), Time{}, number});
+    detector.on_fact({Fact::of(Refused{}), NodeId(0), Time{}, number + 1});
+  }
+  EXPECT_EQ(detector.cycle_at(Time{}).begin, 37u);
+  EXPECT_EQ(detector.cycle_at(Time{}).end, 39u);
+  detector.on_progress();
+  EXPECT_TRUE(detector.cycle_at(Time{}).empty());
+}
+
 TEST(Livelock, IsNoneWhereOneFactIsRepeated) {
   LivelockDetector detector;
   for (uint64_t round = 0; round < 100; ++round) detector.on_fact(event(Served{round}, 0, 1));

@@ -191,6 +191,21 @@ TEST(KvOperationsComplete, NeedsAnAnswerAfterTheHealingAndGivingUpIsNone) {
   EXPECT_EQ(property.pending(), "");
 }
 
+TEST(KvOperationsComplete, ARefusedFreshOperationStaysPending) {
+  OperationsComplete property(config());
+  Report report;
+  property.on_heal({kClient});
+  OpRecord put = record(OpPhase::invoke);
+  put.op.function = Function::put;
+  put.op.fresh = true;
+  property.on_operation(put, report);
+  property.on_operation(record(OpPhase::failed), report);
+  EXPECT_EQ(property.pending(), "an operation issued after healing has not succeeded: c1's put");
+  put.op.phase = OpPhase::ok;
+  property.on_operation(put, report);
+  EXPECT_TRUE(property.reached());
+}
+
 TEST(KvOperationsComplete, AClientThatHasNothingLeftToAskIsNotWaitedFor) {
   ClientConfig one = config();
   one.operations = 1;

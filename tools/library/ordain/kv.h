@@ -26,7 +26,8 @@
 // PROPERTIES
 //
 //   linearizable          Each operation takes effect at one instant between call and response.
-//   operations_complete   After healing, each client gets a response or has no operations left.
+//   operations_complete   After healing, each client issues a fresh write and a fresh read, and
+//                         retries them until they succeed.
 #pragma once
 
 // IWYU pragma: begin_exports
