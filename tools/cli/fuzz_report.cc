@@ -8,6 +8,7 @@
 #include "sim/explore/campaign/lost_run.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/counterexample_text.h"
+#include "tools/cli/evidence_report.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
@@ -20,6 +21,7 @@ namespace {
 struct Totals {
   uint64_t runs = 0, longest = 0, events = 0, verified = 0;
   std::map<std::string, uint64_t> probes;
+  Evidence evidence;
 };
 
 Totals totals_of(const CampaignOutcome& outcome) {
@@ -28,6 +30,7 @@ Totals totals_of(const CampaignOutcome& outcome) {
     out.runs += each.runs;
     out.longest = std::max(out.longest, each.span);
     out.events += each.events;
+    out.evidence.add(each.evidence);
     out.verified += each.verified;
     for (const auto& [name, runs] : each.probes) out.probes[name] += runs;
   }
@@ -185,6 +188,7 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
     out +=
         labelled(palette, "differs", "nondeterminism: seed " + std::to_string(seed) + ", " + what);
   }
+  out += evidence_text(outcome, palette);
   std::vector<std::string> hit;
   for (const auto& [name, runs] : outcome.probes) {
     if (runs > 0) hit.push_back(name + " " + std::to_string(runs));
@@ -275,6 +279,8 @@ void write_scenario_member(JsonWriter& out, const CampaignScenario& scenario,
     out.field("unreached", outcome.unreached);
     out.field("reach_missed", outcome.reach_missed);
   }
+  write_evidence_members(out, outcome.evidence);
+  out.field("faults_without_effect", outcome.evidence.faults_without_effect());
   out.end_object();
 }
 
@@ -357,6 +363,7 @@ std::string fuzz_json(const FuzzReport& report) {
     write_scenario_member(out, report.scenarios[i], outcome.scenarios[i]);
   }
   out.end_array();
+  write_evidence_members(out, totals.evidence);
   out.field("verified", totals.verified);
   out.field("interrupted", outcome.interrupted);
   out.field("wall_ms", outcome.wall_ms);

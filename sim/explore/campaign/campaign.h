@@ -65,6 +65,7 @@ struct ScenarioOutcome {
   // The probes of the scenario's "reach" that no run hit, and whether that makes it undecided.
   std::vector<std::string> unreached{};
   bool reach_missed = false;
+  Evidence evidence{};
 };
 
 // A shorter campaign is not required to hit the probes of "reach", unless it cannot hit them.

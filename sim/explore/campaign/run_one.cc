@@ -125,6 +125,7 @@ RunSummary summary_of(const RunOrder& order, const GuidedRun& guided, const RunR
   out.counts = {result.events, result.struck.size(), result.operations.invoked,
                 guided.spec().group().servers};
   out.probes = result.probes;
+  out.evidence = evidence_of(guided.scenario(), result, guided.aims() != nullptr);
   for (const auto& [names, times] : result.unhandled) {
     out.probes[kUnhandledMark + names.first + kUnhandledMark + names.second] = times;
   }

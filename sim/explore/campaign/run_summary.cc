@@ -89,9 +89,8 @@ std::string encode_summary(const RunSummary& summary) {
   out.number(summary.verified ? 1 : 0);
   out.text(summary.divergence);
   out.text(summary.engine.empty() ? kEngineVersion : summary.engine);
-  if (!summary.settings.empty()) {
-    out.list(summary.settings, [&](const std::string& setting) { out.text(setting); });
-  }
+  out.list(summary.settings, [&](const std::string& setting) { out.text(setting); });
+  write_evidence(out, summary.evidence);
   return out.take();
 }
 
@@ -119,6 +118,7 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
   out.engine = in.at_end() ? std::string(file_engine) : in.text();
   if (out.engine == kEngineVersion) out.engine.clear();
   if (!in.at_end()) in.list([&] { out.settings.push_back(in.text()); });
+  out.evidence = read_evidence(in);
   return out;
 }
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/explore/campaign/evidence.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/strategy/strategy.h"
 #include "sim/run/run.h"
@@ -34,6 +35,7 @@ struct RunSummary {
   std::string engine;      // the version that made the run; empty: this one
   // Of a failing run: how its strategy changed the scenario, as `--set` options.
   std::vector<std::string> settings{};
+  Evidence evidence{};
 
   uint64_t index() const { return learned.index; }
   uint64_t seed() const { return learned.seed; }

@@ -276,6 +276,7 @@ std::string encode_block(const BlockReport& block) {
     out.number(differed.first);
     out.text(differed.second);
   });
+  write_evidence(out, outcome.evidence);
   return out.take();
 }
 
@@ -302,6 +303,7 @@ BlockReport decode_block(std::string_view bytes, std::string_view file_engine) {
     const uint64_t seed = in.number();
     outcome.nondeterministic.emplace_back(seed, in.text());
   });
+  outcome.evidence = read_evidence(in);
   return out;
 }
 

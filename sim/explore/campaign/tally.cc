@@ -28,6 +28,7 @@ void Tally::add(RunSummary summary) {
   ++outcome_.runs;
   outcome_.span = std::max(outcome_.span, summary.index() + 1);
   outcome_.events += summary.counts.events;
+  outcome_.evidence.add(summary.evidence);
   outcome_.verified += summary.verified ? 1 : 0;
   for (const auto& [name, times] : summary.probes) outcome_.probes[name] += times > 0 ? 1 : 0;
   if (!summary.divergence.empty()) {
@@ -43,6 +44,7 @@ void Tally::add(const ScenarioOutcome& block) {
   outcome_.runs += block.runs;
   outcome_.span = std::max(outcome_.span, block.span);
   outcome_.events += block.events;
+  outcome_.evidence.add(block.evidence);
   outcome_.verified += block.verified;
   for (const auto& [name, runs] : block.probes) outcome_.probes[name] += runs;
   for (const auto& differed : block.nondeterministic) {

@@ -1,0 +1,113 @@
+#include "sim/explore/campaign/evidence.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "sim/run/run.h"
+#include "sim/scenario/scenario.h"
+
+namespace ordain {
+namespace {
+
+// In the order of saved files.
+constexpr std::array kEvidenceCounts{&Evidence::runs,
+                                     &Evidence::invoked,
+                                     &Evidence::ok,
+                                     &Evidence::runs_without_ok,
+                                     &Evidence::runs_ok_only_after_healing,
+                                     &Evidence::recovered_runs,
+                                     &Evidence::late_runs};
+
+void count_fault_rules(const Scenario& scenario, const RunResult& result, bool aimed,
+                       Evidence& out) {
+  std::set<uint32_t> effective;
+  for (const StruckFault& fault : result.struck) {
+    if (fault.changed) effective.insert(fault.id.rule);
+  }
+  const auto note = [&](const char* list, uint32_t place, const FaultRule& rule, uint32_t id) {
+    if (aimed && !effective.contains(id)) return;
+    out.faults[list + std::to_string(place) + " (" + std::string(rule.action.text().name) + ")"] =
+        effective.count(id);
+  };
+  for (uint32_t i = 0; i < scenario.faults.size(); ++i) {
+    const FaultRule& rule = scenario.faults[i];
+    note("/faults/", i, rule, rule.id == kByPlace ? i : rule.id);
+  }
+  for (uint32_t i = 0; i < scenario.swarm.rules.size(); ++i) {
+    note("/swarm/faults/", i, scenario.swarm.rules[i], kFirstSwarmRule + i);
+  }
+}
+
+void count_fault_rates(const Scenario& scenario, const RunResult& result, Evidence& out) {
+  const auto note = [&](const char* name, Ratio rate, const std::optional<Range<Ratio>>& range,
+                        bool happened) {
+    if (rate.num > 0 || range) out.faults[name] = happened ? 1 : 0;
+  };
+  const LinkConfig& link = scenario.network.all;
+  const DiskConfig& disk = scenario.disk;
+  const SwarmSpec& swarm = scenario.swarm;
+  note("loss", link.loss, swarm.loss, result.messages.lost > 0);
+  note("duplicate", link.duplicate, swarm.duplicate, result.messages.duplicated > 0);
+  note("corrupt", link.corrupt, swarm.corrupt, result.faults.contains("corrupt"));
+  note("stall", disk.stall, swarm.stall, result.faults.contains("stall"));
+  note("torn", disk.torn, swarm.torn, result.faults.contains("torn_write"));
+  note("lying", disk.lying, swarm.lying, result.faults.contains("lying_fsync"));
+  note("bit_rot", disk.bit_rot, swarm.bit_rot, result.faults.contains("bit_rot"));
+}
+
+}  // namespace
+
+void Evidence::add(const Evidence& more) {
+  for (const auto member : kEvidenceCounts) this->*member += more.*member;
+  longest_recovery = std::max(longest_recovery, more.longest_recovery);
+  for (const auto& [name, times] : more.faults) faults[name] += times;
+}
+
+std::vector<std::string> Evidence::faults_without_effect() const {
+  std::vector<std::string> out;
+  for (const auto& [name, times] : faults) {
+    if (times == 0) out.push_back(name);
+  }
+  return out;
+}
+
+Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aimed) {
+  Evidence out{.runs = 1, .invoked = result.operations.invoked, .ok = result.operations.ok};
+  bool has_clients = out.invoked > 0;
+  for (const ScenarioGroup& group : scenario.groups) has_clients |= group.plan.clients > 0;
+  const LivenessResult& liveness = result.liveness;
+  if (has_clients && out.ok == 0) out.runs_without_ok = 1;
+  if (out.ok > 0 && out.ok == liveness.ok_operations) out.runs_ok_only_after_healing = 1;
+  if (liveness.outcome == LivenessOutcome::late) out.late_runs = 1;
+  if (liveness.outcome == LivenessOutcome::on_time || out.late_runs > 0) {
+    out.recovered_runs = 1;
+    out.longest_recovery = liveness.waited;
+  }
+  count_fault_rules(scenario, result, aimed, out);
+  count_fault_rates(scenario, result, out);
+  return out;
+}
+
+void write_evidence(WireWriter& out, const Evidence& evidence) {
+  for (const auto member : kEvidenceCounts) out.number(evidence.*member);
+  out.number(static_cast<uint64_t>(evidence.longest_recovery.ns));
+  out.list(evidence.faults, [&](const auto& fault) {
+    out.text(fault.first);
+    out.number(fault.second);
+  });
+}
+
+Evidence read_evidence(WireReader& in) {
+  Evidence out;
+  if (in.at_end()) return out;
+  for (const auto member : kEvidenceCounts) out.*member = in.number();
+  out.longest_recovery.ns = static_cast<int64_t>(in.number());
+  in.list([&] {
+    std::string name = in.text();
+    out.faults[std::move(name)] = in.number();
+  });
+  return out;
+}
+
+}  // namespace ordain

@@ -1,0 +1,54 @@
+#include "tools/cli/evidence_report.h"
+
+#include "sim/base/json_writer.h"
+#include "sim/base/text.h"
+#include "tools/cli/result_line.h"
+#include "tools/cli/run_report.h"
+
+namespace ordain::cli {
+
+std::string evidence_text(const ScenarioOutcome& outcome, const Palette& palette) {
+  const Evidence& evidence = outcome.evidence;
+  std::string out;
+  if (evidence.invoked > 0 || evidence.runs_without_ok > 0) {
+    std::string text = std::to_string(evidence.ok) + " of " + std::to_string(evidence.invoked) +
+                       " succeeded; " + count(evidence.runs_without_ok, "run") + " had no success";
+    if (evidence.runs_ok_only_after_healing > 0) {
+      text += ", and " + std::to_string(evidence.runs_ok_only_after_healing) +
+              " had none before healing";
+    }
+    out += labelled(palette, "operations", text);
+  }
+  if (evidence.longest_recovery > Duration{}) {
+    std::string text = count(evidence.recovered_runs, "run") + " recovered within " +
+                       approximate_duration(evidence.longest_recovery) + " of healing";
+    if (evidence.late_runs > 0) text += ", " + std::to_string(evidence.late_runs) + " of them late";
+    out += labelled(palette, "liveness", text);
+  }
+  if (const std::vector<std::string> idle = evidence.faults_without_effect(); !idle.empty()) {
+    out += labelled(palette, "faults", "never took effect: " + some_of(idle));
+  }
+  if (out.empty() || evidence.runs == outcome.runs) return out;
+  return out + labelled(palette, "",
+                        "these figures cover " + std::to_string(evidence.runs) + " of " +
+                            count(outcome.runs, "run"));
+}
+
+void write_evidence_members(JsonWriter& out, const Evidence& evidence) {
+  out.key("operations");
+  out.begin_object();
+  out.field("runs_counted", evidence.runs);
+  out.field("invoked", evidence.invoked);
+  out.field("ok", evidence.ok);
+  out.field("runs_without_ok", evidence.runs_without_ok);
+  out.field("runs_ok_only_after_healing", evidence.runs_ok_only_after_healing);
+  out.end_object();
+  out.key("liveness");
+  out.begin_object();
+  out.field("recovered_runs", evidence.recovered_runs);
+  out.field("late_runs", evidence.late_runs);
+  out.field("longest_recovery_ns", evidence.longest_recovery.ns);
+  out.end_object();
+}
+
+}  // namespace ordain::cli
