@@ -129,6 +129,7 @@ OpEvent Client::reading(Value value, OpPhase phase) const {
   event.phase = phase;
   event.function = Function::read;
   event.number = 2 * sequence();
+  event.fresh = kv::is_issued(fresh);
   if (phase != OpPhase::ok) return event;
   event.value = value;
   event.has_value = true;

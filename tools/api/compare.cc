@@ -1,6 +1,7 @@
 #include <ordain/compare.h>
 
 #include <algorithm>
+#include <set>
 
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/other_protocol.h"
@@ -35,6 +36,28 @@ void run_variant(const Registry& registry, const Scenario& sampled, const Varian
              sampled.seed, options.outage, options.control);
 }
 
+// Keeps the liveness check's fresh operations out of measurements: they may come long after the
+// workload, and meet stopped servers.
+class FreshOperationFilter {
+ public:
+  bool removes(const TraceEvent& event) {
+    if (event.kind != EventKind::operation) return false;
+    const std::pair id{event.node, event.op.number};
+    if (event.op.fresh) fresh_.insert(id);
+    if (fresh_.contains(id)) return true;
+    kept_.count(event.op);
+    return false;
+  }
+  void correct_counts(RunResult& result) const {
+    auto& counts = result.operations = kept_.operations;
+    counts.indeterminate = counts.invoked - counts.ok - counts.failed;
+  }
+
+ private:
+  std::set<std::pair<NodeId, uint64_t>> fresh_;
+  RunResult kept_;
+};
+
 }  // namespace
 
 void Measurements::add(const RunResult& result, const Expectation& expect,
@@ -61,9 +84,11 @@ RunResult Measurements::run(const RunSpec& spec, const Expectation& expect, uint
   std::vector<NodeId> leaders(spec.groups.size(), kNoNode);  // the meter knows of one group only
   uint64_t elections = 0, leader_changes = 0;
   Time last_response;
+  FreshOperationFilter filter;
   DriveOptions options;
   options.stop = control.stop;
   options.see = [&](const TraceEvent& event) {
+    if (filter.removes(event)) return;
     meter.take(event);
     const bool responds = event.op.phase == OpPhase::ok || event.op.phase == OpPhase::failed;
     if (event.kind == EventKind::operation && responds) last_response = event.time;
@@ -75,6 +100,7 @@ RunResult Measurements::run(const RunSpec& spec, const Expectation& expect, uint
     leader = event.node;
   };
   RunResult result = drive(spec, seed, options);
+  filter.correct_counts(result);
   RunMeasures measured = meter.finish();
   measured.elections = elections;
   measured.leader_changes = leader_changes;

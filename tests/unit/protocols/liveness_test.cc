@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "protocols/builtin.h"
+#include "sim/base/error.h"
 #include "sim/run/run.h"
 #include "sim/scenario/prepared_run.h"
 #include "tests/support/mute_servers.h"
@@ -24,11 +25,21 @@ RunResult raft_with(const Settings& settings, uint64_t seed = 1) {
   return run(spec_with("raft", settings), seed, {.record_history = true});
 }
 
+// An adapter's library need not be installed.
+bool is_missing(const Protocol& protocol) {
+  try {
+    spec_with(protocol.name, {});
+    return false;
+  } catch (const InputError&) {
+    return protocol.name == "libraft";
+  }
+}
+
 TEST(Liveness, ServersThatDoNotAnswerNeverPass) {
   int tested = 0;
   for (const Protocol& protocol : builtin_registry().protocols()) {
     if (protocol.workloads.empty() || protocol.role_only || protocol.runs_programs) continue;
-    if (protocol.name == "libraft") continue;  // optional, and effect mutators do not reach it
+    if (is_missing(protocol)) continue;
     SCOPED_TRACE(protocol.name);
     ++tested;
     EXPECT_EQ(test::wrong_liveness_verdicts(
