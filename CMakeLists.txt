@@ -32,14 +32,18 @@ include(tools/cmake/dependencies.cmake)
 include(tools/cmake/layers.cmake)
 
 # The files that partial builds leave out: those that `run` does not need, and those with sockets.
-# Of cause/ and counterexample/, `run` needs only the results' types. CMake allows nine groups.
-set(ordain_beyond_run "/sim/explore/(exhaustive|shrink|steps)/|/sim/check/(order|verdict|workload)/|\
-/sim/explore/(cause/[cfw]|cause/trials|counterexample/[lr]|counterexample/step_)|\
-/tools/api/(catalogue|check|explain|explore|fuzz|load_history|replay|save_failures|shrink)\\.cc$|\
-/tools/files/(history_files|launchers|report_folder|shard_of_job)\\.cc$|\
-/tools/report/(check_.*|lanes)\\.cc$|\
-/tools/cli/(verb_(check|complete|explore|fuzz|list|manual|merge|new|replay|shrink|validate)|\
-(check|fuzz|explore)_.*|campaign_end)\\.cc$")
+# Each is a list of patterns. Of cause/ and counterexample/, `run` needs only the results' types.
+set(ordain_beyond_run
+  "/sim/check/(order|verdict|workload)/"
+  "/sim/check/(import/(event_order|f|jepsen|record|value_keys)|isolation/import_)"
+  "/sim/explore/(exhaustive|shrink|steps)/"
+  "/sim/explore/campaign/(blocks|campaign|same_campaign|shard_report|time_shares)"
+  "/sim/explore/(cause/[cfw]|cause/trials|counterexample/[lr]|counterexample/step_)"
+  "/tools/api/(catalogue|check|explain|explore|fuzz|load_history|replay|save_failures|shrink)\\.cc$"
+  "/tools/files/(history_files|launchers|report_folder|shard_of_job)\\.cc$"
+  "/tools/report/(check_.*|lanes)\\.cc$"
+  "/tools/cli/verb_(check|complete|explore|fuzz|list|manual|merge|new|replay|shrink|validate)\\.cc$"
+  "/tools/cli/((check|fuzz|explore)_.*|campaign_end)\\.cc$")
 # The files that need processes or a file system, which the WebAssembly module does not have.
 set(ordain_beyond_page "/sim/(explore/(campaign|exhaustive|shrink|steps)|platform)/|/lesson_file\\.cc$|\
 /tools/api/(catalogue|explain|explore|fuzz|load|load_history|replay|save|save_failures|shrink)\\.cc$")
@@ -120,10 +124,9 @@ ordain_layer(tools_explorer_server tools/explorer/server tools_explorer)
 ordain_layer(tools_live tools/live tools_api)
 ordain_layer(tools_programs tools/programs tools_report tools_runner protocols_maelstrom_registration)
 ordain_layer(tools_clusters tools/clusters tools_programs protocols_cluster_registration)
-ordain_cold_layers(tools_explorer_server tools_live tools_clusters)
-if(ordain_release)  # it answers one question at a time, mostly in the page
-  ordain_cold_layers(tools_explorer tools_files tools_programs tools_report)
-endif()
+ordain_cold_layers(sim_scenario sim_platform protocols_adapter protocols_libraft protocols_cluster
+  protocols_maelstrom tools_process tools_files tools_runner tools_api tools_explorer tools_report
+  tools_explorer_server tools_live tools_programs tools_clusters)
 if(ORDAIN_SANITIZE MATCHES undefined)  # Clang 14 cannot put its check of functions' types into coroutines
   target_compile_options(tools_live PRIVATE -fno-sanitize=function)
 endif()
@@ -144,8 +147,7 @@ if(ordain_clusters)
   target_link_libraries(ordain_lib PUBLIC tools_clusters)
   set_property(SOURCE tools/cli/subcommands.cc APPEND PROPERTY COMPILE_DEFINITIONS ORDAIN_CLUSTERS)
 endif()
-set_source_files_properties(tools/cli/subcommands.cc PROPERTIES
-  SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
+set_source_files_properties(tools/cli/subcommands.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 include(tools/cmake/library.cmake)
 if(ordain_labs)
   include(tools/cmake/labs.cmake)

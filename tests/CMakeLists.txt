@@ -4,7 +4,9 @@
 #   *_slow_test.cc  -> tests_slow, what is too slow for a build without optimisation.
 # Each executable's name without tests_ is the label of its tests: ctest -L unit_net, ctest -LE slow.
 find_package(GTest REQUIRED)
-add_compile_options(${ordain_cold})
+if(ordain_release)
+  add_compile_options(-Og)  # the cheapest to compile
+endif()
 set(together ${CMAKE_UNITY_BUILD})
 set(CMAKE_UNITY_BUILD OFF)  # done here, as test files call their helpers alike
 include(GoogleTest)
@@ -37,17 +39,18 @@ if(NOT ORDAIN_TESTS)
   return()
 endif()
 
-# Where many files are compiled at once, the tests are, too: `out` are files that hold twenty tests each.
+# Where many files are compiled at once, the tests are, too: `out` are files that hold 24 tests each.
 # There each test's file has a namespace within its own, so that helpers called alike stay apart.
 function(ordain_together name out)
   set(tests ${ARGN})
   list(FILTER tests INCLUDE REGEX "_test\\.cc$")
-  set(files ${ARGN})
-  list(FILTER files EXCLUDE REGEX "_test\\.cc$")
+  set(helpers ${ARGN})
+  list(FILTER helpers EXCLUDE REGEX "_test\\.cc$")
+  set(files "")
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${tests})
   set(number 0)
   foreach(test ${tests})
-    math(EXPR batch "${number} / 20")
+    math(EXPR batch "${number} / 24")
     set(file ${CMAKE_CURRENT_BINARY_DIR}/together/${name}_${batch}.cc)
     if(NOT file IN_LIST files)
       list(APPEND files ${file})
@@ -59,10 +62,11 @@ function(ordain_together name out)
     file(APPEND ${file}.new "#line 1 \"${test}\"\n${text}")
     math(EXPR number "${number} + 1")
   endforeach()
+  foreach(helper ${helpers})  # last, so that no test sees their private names
+    file(APPEND ${file}.new "#include \"${helper}\"\n")
+  endforeach()
   foreach(file ${files})
-    if(EXISTS ${file}.new)
-      configure_file(${file}.new ${file} COPYONLY)  # leaves what has not changed alone
-    endif()
+    configure_file(${file}.new ${file} COPYONLY)  # leaves what has not changed alone
   endforeach()
   set(${out} ${files} PARENT_SCOPE)
 endfunction()
@@ -173,18 +177,28 @@ endforeach()
 foreach(part unit browser)
   add_test(NAME page.${part} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/page.sh ${part})
   set_tests_properties(page.${part} PROPERTIES LABELS page TIMEOUT 2400 SKIP_RETURN_CODE 77
-    RUN_SERIAL ON ENVIRONMENT "ORDAIN_PROGRAM=${PROJECT_BINARY_DIR}/ordain")
+    ENVIRONMENT "ORDAIN_PROGRAM=${PROJECT_BINARY_DIR}/ordain")
 endforeach()
 
-# Headers without a .cc of their name are compiled alone, once, where that is cheap. (Each other one
-# is the first include of its .cc: tests/tidy/layers.cc.)
+# The headers of earlier releases compile together. Those with sockets are slow to compile and were
+# never installed.
+file(STRINGS compat/headers.txt released)
+list(FILTER released EXCLUDE REGEX "^tools/(live|explorer)/")
+list(TRANSFORM released REPLACE "(.+)" "#include \"\\1\"\n")
+list(JOIN released "" released)
+file(CONFIGURE OUTPUT released_headers.cc CONTENT "${released}")
+add_library(released_headers OBJECT ${CMAKE_CURRENT_BINARY_DIR}/released_headers.cc)
+target_include_directories(released_headers PRIVATE ${PROJECT_SOURCE_DIR}/tools/library)
+
+# For `./dev accept analysis`: headers without a .cc of their name are compiled alone. (Each other
+# one is the first include of its .cc: tests/tidy/layers.cc.)
 if(CMAKE_BUILD_TYPE STREQUAL Release)
   set(headers "")
   foreach(folder sim protocols tools tests)
     file(GLOB_RECURSE some RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.h)
     list(APPEND headers ${some})
   endforeach()
-  list(FILTER headers EXCLUDE REGEX "node_modules|tests/consumer")
+  list(FILTER headers EXCLUDE REGEX "node_modules|tests/(consumer|released)")
   set(alone "")
   foreach(header ${headers})
     string(REGEX REPLACE "\\.h$" ".cc" source ${header})
@@ -193,16 +207,8 @@ if(CMAKE_BUILD_TYPE STREQUAL Release)
       list(APPEND alone ${CMAKE_CURRENT_BINARY_DIR}/alone/${source})
     endif()
   endforeach()
-  # One more unit includes the headers of earlier releases together. Those with sockets are slow to
-  # compile and were never installed.
-  file(STRINGS compat/headers.txt released)
-  list(FILTER released EXCLUDE REGEX "^tools/(live|explorer)/")
-  list(TRANSFORM released REPLACE "(.+)" "#include \"\\1\"\n")
-  list(JOIN released "" released)
-  file(CONFIGURE OUTPUT alone/released.cc CONTENT "${released}")
-  list(APPEND alone ${CMAKE_CURRENT_BINARY_DIR}/alone/released.cc)
   if(alone)
-    add_library(headers_alone OBJECT ${alone})
+    add_library(headers_alone OBJECT EXCLUDE_FROM_ALL ${alone})
     target_include_directories(headers_alone PRIVATE ${PROJECT_SOURCE_DIR}/tools/library)
     set_target_properties(headers_alone PROPERTIES UNITY_BUILD OFF)
     target_compile_options(headers_alone PRIVATE -O0)

@@ -12,7 +12,9 @@ endif()
 file(GLOB sources CONFIGURE_DEPENDS mutants/*.cc)
 add_executable(ordain_mutants ${sources} figures.cc)
 add_dependencies(ordain_mutants ordain) # whose saved failures it judges
-target_compile_options(ordain_mutants PRIVATE ${ordain_cold})  # it counts runs, not time
+if(ordain_release)
+  target_compile_options(ordain_mutants PRIVATE -Og)  # as the tests: it counts runs, not time
+endif()
 target_precompile_headers(ordain_mutants REUSE_FROM tests_support)
 target_link_libraries(ordain_mutants PRIVATE ordain_lib tests_support)
 set_target_properties(ordain_mutants PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})

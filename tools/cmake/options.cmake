@@ -29,13 +29,11 @@ if(PROJECT_IS_TOP_LEVEL)  # an enclosing project keeps its debug information
 endif()
 set(CMAKE_CXX_FLAGS_FIRST "-Og")  # cheaper to compile than -O0
 set(CMAKE_CXX_FLAGS_PAGE "-O2")
-set(CMAKE_CXX_FLAGS_SANITIZE "-O1 -g1 -fno-omit-frame-pointer")
-# For what takes long to optimise and no time to run: the tests' macros, the verbs' command lines.
+set(CMAKE_CXX_FLAGS_SANITIZE "-O0 -g1 -fno-omit-frame-pointer")
+# For what takes long to optimise and no time to run: reading scenarios, the verbs' command lines.
 set(ordain_cold "")
 if(ordain_release)
-  set(ordain_cold -O1)
-elseif(CMAKE_BUILD_TYPE STREQUAL Sanitize)
-  set(ordain_cold -O0)
+  set(ordain_cold -Os)  # it compiles in half the time of -O3
 endif()
 
 # "auto": the level v3 of x86-64 (AVX2, BMI2, popcnt), if this machine has it: a twentieth fewer
@@ -94,8 +92,8 @@ if(ORDAIN_SANITIZE)
   add_compile_options(-fsanitize=${ORDAIN_SANITIZE} -fno-sanitize-recover=all)
   if(ORDAIN_SANITIZE MATCHES address)  # it sees the access itself: without a check before each, a third is compiled faster
     add_compile_options(-fno-sanitize=null,alignment,object-size,pointer-overflow,vptr)
-    # A call for each check, and the simpler choice of instructions: another third.
-    add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-fsanitize-address-outline-instrumentation -mllvm -fast-isel>")
+    # A call for each check compiles faster still.
+    add_compile_options("$<$<CXX_COMPILER_ID:Clang>:-fsanitize-address-outline-instrumentation>")
   endif()
   add_link_options(-fsanitize=${ORDAIN_SANITIZE})
 endif()
@@ -104,12 +102,15 @@ if(NOT PROJECT_IS_TOP_LEVEL)  # the enclosing project chooses the linker and the
   return()
 endif()
 
-find_program(LLD ld.lld)
-if(LLD AND ORDAIN_TESTS)  # each of their fifty programs holds nearly everything
-  add_link_options(-fuse-ld=lld)
+find_program(ORDAIN_LINKER NAMES ld.lld ld.gold)
+if(ORDAIN_TESTS AND ORDAIN_LINKER MATCHES "(lld|gold)$")  # each of their fifty programs holds nearly everything
+  add_link_options(-fuse-ld=${CMAKE_MATCH_1})
 endif()
 
-find_program(CCACHE ccache)
+# Only a new build folder looks for ccache: adding it later would compile everything again.
+if(NOT DEFINED CCACHE)
+  find_program(CCACHE ccache)
+endif()
 if(CCACHE)
   # What ccache asks for to cache compilations that use a precompiled header (the tests).
   set(CMAKE_CXX_COMPILER_LAUNCHER
