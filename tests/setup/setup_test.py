@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """The set-up scripts, against a fake apt and fake cgroup files."""
 import os
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -164,6 +165,81 @@ class Families(unittest.TestCase):
         self.assertEqual(self.families("fuzz", "rdd/swarm.json", "paxos/swarm.json"), "paxos rdd")
         for words in (["serve"], ["fuzz", "raft"], ["run", "x.json", "--set", "/protocol=paxos"]):
             self.assertEqual(self.families(*words), "all")
+
+
+class Builds(unittest.TestCase):
+    """Runs ./dev in a copy, with a cmake that only keeps its options and a ninja that only logs."""
+    FAKES = {
+        "cmake": 'cd "build/$2"; shift 2; touch build.ninja; echo "configure ${PWD##*/}" >>$LOG\n'
+                 'printf "%s\\n" "$@" | sed "s/^-D//; s/=/:STRING=/" >CMakeCache.txt',
+        "ninja": 'case "$*" in *" -n "*) [ -e "$2/ordain" ] ||\n'
+                 '  seq -f "[1/9] Building CXX object %g.o" 40; exit ;; esac\n'
+                 'printf "#!/bin/sh\\necho ${2##*/} \\$1 >>$LOG" >"$2/ordain"\n'
+                 'chmod +x "$2/ordain"',
+        "ctest": 'echo "ctest ${2##*/}" >>$LOG; echo "$*"',
+    }
+
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.root = Path(folder.name)
+        shutil.copytree(SETUP, self.root / "tools/setup",
+                        ignore=shutil.ignore_patterns("node_modules"))
+        for name in ("dev", "CMakePresets.json"):
+            shutil.copy2(SETUP.parents[1] / name, self.root)
+        for name in ("protocols", "scenarios"):
+            (self.root / name).symlink_to(SETUP.parents[1] / name)
+        (self.root / "tools/setup/packages.sh").write_text(
+            'need() { echo "need $*"; }; unpack_chart_js() { :; }; need_example() { :; }')
+        for name, text in self.FAKES.items():
+            (self.root / name).write_text(f"#!/bin/sh\n{text}\n")
+            (self.root / name).chmod(0o755)
+
+    def dev(self, command):
+        """Returns what was configured and run, and keeps the output."""
+        log = self.root / "log"
+        log.write_text("")
+        self.output = subprocess.check_output(
+            ["./dev", *command.split()], cwd=self.root, text=True, stderr=subprocess.STDOUT,
+            env={"PATH": f"{self.root}:{os.environ['PATH']}", "LOG": log})
+        return log.read_text().splitlines()
+
+    def option(self, preset, name):
+        cache = (self.root / "build" / preset / "CMakeCache.txt").read_text()
+        return dict(line.split(":STRING=") for line in cache.splitlines())["ORDAIN_" + name]
+
+    def test_the_first_build_grows_into_that_of_the_tests(self):
+        self.assertEqual(self.dev("run scenarios/raft/swarm.json"),
+                         ["configure first", "first run"])
+        self.assertRegex(self.output, r"building part of Ordain in build/first: about \d+ min")
+        self.assertEqual(self.option("first", "RUN_ONLY"), "ON")
+        self.dev("run scenarios/rdd/swarm.json")
+        self.dev("run scenarios/paxos/swarm.json")
+        self.assertEqual(self.option("first", "PROTOCOLS"), "ping,raft,paxos,rdd")
+        self.assertEqual(self.dev("test"), ["configure first", "ctest first"])
+        self.assertEqual(self.dev("list protocols"), ["first list"])
+        self.assertNotIn("building", self.output)
+
+    def test_the_first_search_serves_later_commands_and_grows_into_the_release(self):
+        self.dev("fuzz scenarios/raft/swarm.json")
+        self.assertEqual(self.option("release", "WHOLE"), "OFF")
+        self.assertEqual(self.dev("list mutants raft"), ["release list"])
+        self.assertEqual(self.dev("run scenarios/raft/swarm.json --why"), ["release run"])
+        self.assertEqual(self.dev("build ordain"), ["configure release"])
+        self.assertEqual(self.option("release", "WHOLE"), "ON")
+        self.assertEqual(self.dev("test"), ["ctest release"])
+        self.assertEqual(os.listdir(self.root / "build"), ["release"])
+
+    def test_the_tests_leave_out_the_explorer_and_name_its_command(self):
+        self.dev("test")
+        self.assertNotRegex(self.output, "need .*(npm|wasi|chromium|clang)")
+        self.assertIn("-LE ^page$", self.output)
+        self.assertIn("./dev test page", self.output)
+
+    def test_a_test_of_a_program_runs_ordain(self):
+        for command in ("test -w echo --bin node", "test --bin=node", "test --cluster c.json"):
+            self.assertEqual(self.dev(command)[-1], "first test")
+            self.assertEqual(self.option("first", "TESTS"), "OFF")
 
 
 if __name__ == "__main__":

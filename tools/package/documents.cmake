@@ -39,6 +39,7 @@ execute_process(COMMAND "${program}" complete -- "" OUTPUT_VARIABLE verbs COMMAN
 string(REGEX REPLACE "\t[^\n]*" "" verbs "${verbs}")
 string(REGEX MATCHALL "[a-z]+" verbs "${verbs}")
 list(JOIN verbs "|" any_verb)
+string(REPLACE "|test|" "|" any_verb "${any_verb}")  # `./dev test` runs Ordain's own tests
 foreach(path IN LISTS CMAKE_INSTALL_MANIFEST_FILES)
   if(path MATCHES "\\.md$" AND NOT path MATCHES "/(CONTRIBUTING|CHANGELOG|installing)\\.md$"
       AND NOT IS_SYMLINK "$ENV{DESTDIR}${path}")
