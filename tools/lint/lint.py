@@ -2,6 +2,7 @@
 """Runs the linters on every file that exempt.txt does not list, and the type checkers on those
 that are not tests. Exits with 1 if any of them has a finding."""
 import argparse
+import functools
 import hashlib
 import json
 import os
@@ -22,6 +23,9 @@ LANGUAGES = {
     ".bash": "shell", ".js": "web", ".mjs": "web", ".cjs": "web", ".ts": "web", ".svelte": "web",
     ".go": "go",
 }
+
+# These take most of clang-tidy's time, and run only with --deep.
+DEEP_CHECKS = ["clang-analyzer-*", "bugprone-reserved-identifier", "bugprone-stringview-nullptr"]
 
 # A check takes files and returns its findings, or "" if it has none.
 Check = Callable[[list[str]], str]
@@ -53,6 +57,8 @@ def new_files() -> dict[str, list[str]]:
     files: dict[str, list[str]] = {language: [] for language in LANGUAGES.values()}
     for folder, subfolders, names in os.walk("."):
         skipped = {"node_modules"} | ({"build", ".git", ".cache"} if folder == "." else set())
+        if folder == "./tests":
+            skipped.add("released")  # never edited
         subfolders[:] = sorted(set(subfolders) - skipped)
         for path in (Path(folder, name) for name in sorted(names)):
             if str(path) not in exempt and path.is_file() and (language := language_of(path)):
@@ -97,13 +103,32 @@ def batch_of(file: str) -> tuple[str, ...]:
     return parts[:2] if stands_alone else parts[:1]
 
 
-def clang_tidy(files: list[str]) -> str:
+@functools.cache
+def includes_of(file: str) -> list[str]:
+    """Returns the project's files that this one includes directly, under any condition."""
+    names = re.findall(r'(?m)^#\s*include ["<](.+?)[">]', Path(file).read_text("utf-8"))
+    paths = (os.path.normpath(os.path.join(folder, name))
+             for name in names for folder in (os.path.dirname(file), ".", "tools/library"))
+    return list(filter(os.path.isfile, paths))
+
+
+def with_includes(file: str) -> list[str]:
+    found = [file]
+    for each in found:
+        found += sorted(set(includes_of(each)) - set(found))
+    return found
+
+
+def clang_tidy(files: list[str], deep: bool) -> str:
     """Checks each file, and a header together with the source file of its name if that is new.
     A file that has passed is not checked again until it, a header or the configuration changes."""
     headers = "|".join(re.escape(file) for file in files if file.endswith((".h", ".hpp")))
     command = ["clang-tidy", "--quiet", "--config-file=.clang-tidy",
                f"--header-filter=(^|/)({headers})$" if headers else "--header-filter=^$"]
     setup = run(["clang-tidy", "--version"]).stdout + Path(".clang-tidy").read_text("utf-8")
+    if not deep:
+        command.append("--checks=" + ",".join("-" + check for check in DEEP_CHECKS))
+        setup += command[-1]
     cache = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache"), "ordain", "clang-tidy")
     cache.mkdir(parents=True, exist_ok=True)
 
@@ -116,9 +141,8 @@ def clang_tidy(files: list[str]) -> str:
 
     def stamp(file: str) -> Path:
         key = hashlib.sha256((setup + " ".join(flags(file))).encode())
-        for path in filter(os.path.isfile, run(["clang++", "-M", *CXX_FLAGS, file]).stdout.split()):
-            is_new = os.path.normpath(path) in files
-            key.update(f"{path} {is_new}".encode() + Path(path).read_bytes())
+        for path in with_includes(file):
+            key.update(f"{path} {path in files}".encode() + Path(path).read_bytes())
         return cache / key.hexdigest()
 
     def suspects_of(batch: list[str]) -> set[str]:
@@ -229,7 +253,9 @@ def tool(*command: str) -> Check:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("root", nargs="?", type=Path, default=HERE.parent.parent)
-    os.chdir(parser.parse_args().root)
+    parser.add_argument("--deep", action="store_true", help="add Clang's static analyzer")
+    options = parser.parse_args()
+    os.chdir(options.root)
     files = new_files()
     eslint = tool(str(HERE / "node_modules/.bin/eslint"), "--max-warnings=0",
                   "--config", str(HERE / "eslint.config.mjs"))
@@ -242,7 +268,7 @@ def main() -> int:
          [f for f in files["web"] if f.endswith((".ts", ".svelte")) and not is_test(f)]),
         ("gofmt", gofmt, files["go"]),
         ("go vet", go_vet, files["go"]),
-        ("clang-tidy", clang_tidy, files["c++"]),
+        ("clang-tidy", functools.partial(clang_tidy, deep=options.deep), files["c++"]),
     ]
     failed = False
     for name, check, some in checks:
