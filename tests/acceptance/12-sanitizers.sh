@@ -1,6 +1,16 @@
 #!/usr/bin/env bash
-# All tests under the sanitizers. CI runs only those of the code that reads files and sockets.
+# All tests under the sanitizers. CI runs only those of the readers, live mode and the runner.
 # shellcheck source=tests/acceptance/lines.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lines.sh"
 
+# Runs the tests with several threads. Under the address randomisation of newer kernels, the
+# sanitizer may not find room for its shadow memory.
+thread_sanitizer() {
+  local fixed=(setarch -R)
+  "${fixed[@]}" true 2>/dev/null || fixed=()
+  ORDAIN_PRESET=tsan ./dev build tests_jobs &&
+    "${fixed[@]}" ctest --test-dir build/tsan --output-on-failure --no-tests=error -L '^jobs$'
+}
+
 line 'tests with the address and undefined-behaviour sanitizers' tests/sanitize.sh
+line 'tests of several jobs with the thread sanitizer' thread_sanitizer
