@@ -11,12 +11,12 @@ namespace ordain::raft {
 // A leader is heard from by its AppendEntries; a server that comes back from a crash may have heard
 // from one just before, and may have promised it not to vote for another.
 void Server::heard_from_leader(Ctx& ctx) {
-  if (ctx.config().notes_contact()) heard_at = ctx.now();
+  if (ctx.config().notes_contact()) heard_at = ctx.config().clock(ctx);
 }
 
 void Server::heard_from(Progress& follower, const AppendEntriesReply& reply, Ctx& ctx) {
   const auto& config = ctx.config();
-  if (config.notes_contact()) follower.heard_at = ctx.now();
+  if (config.notes_contact()) follower.heard_at = ctx.config().clock(ctx);
   if (config.reads == Reads::log) return;
   follower.acknowledged_round = std::max(follower.acknowledged_round, reply.round);
   follower.acknowledged_at = std::max(follower.acknowledged_at, reply.sent_at);
@@ -25,7 +25,7 @@ void Server::heard_from(Progress& follower, const AppendEntriesReply& reply, Ctx
 // When a quorum had been heard from last, this leader included.
 LocalTime Server::quorum_heard_at(const Ctx& ctx) const {
   return reached_by_quorum(ctx, [&](NodeId server) {
-    return server == self ? ctx.now() : progress[server.value].heard_at;
+    return server == self ? ctx.config().clock(ctx) : progress[server.value].heard_at;
   });
 }
 
@@ -34,7 +34,7 @@ LocalTime Server::quorum_heard_at(const Ctx& ctx) const {
 bool Server::hears_a_leader(const Ctx& ctx) const {
   const LocalTime heard = role == Role::leader ? quorum_heard_at(ctx) : heard_at;
   if (heard == kNever) return false;
-  const Duration since = ctx.now() - heard;
+  const Duration since = ctx.config().clock(ctx) - heard;
   return since >= Duration{} && since < ctx.config().election_low;
 }
 
@@ -56,7 +56,7 @@ bool Server::ignores(const RequestVote& request, NodeId candidate, Ctx& ctx) {
 bool Server::has_lost_its_quorum(const Ctx& ctx) const {
   const auto& config = ctx.config();
   if (!config.check_quorum || config.broken(Mutant::no_checkquorum)) return false;
-  return ctx.now() - quorum_heard_at(ctx) > config.election_high;
+  return ctx.config().clock(ctx) - quorum_heard_at(ctx) > config.election_high;
 }
 
 }  // namespace ordain::raft

@@ -110,7 +110,7 @@ void Server::send_snapshot(NodeId follower, Ctx& ctx) {
 void Server::handle(const InstallSnapshotReply& reply, NodeId follower, Ctx& ctx) {
   if (role != Role::leader || reply.term < current_term) return;
   Progress& to = progress[follower.value];
-  if (ctx.config().notes_contact()) to.heard_at = ctx.now();
+  if (ctx.config().notes_contact()) to.heard_at = ctx.config().clock(ctx);
   if (to.state != Following::snapshot) return;
   if (to.sending.as<Snapshot>().last_index != reply.last_index) return;
   if (!reply.done) {

@@ -6,7 +6,7 @@
 // quorum heard them later. It is measured on two clocks, this one and the voter's, so it lasts only
 //   (minimum election timeout) * (1 - drift) / (1 + drift)
 // on this one: clocks that keep to the bound let it end here before a voter is free, whichever way
-// they are off. A clock that jumps or stands still keeps to no bound. Leases trust clocks.
+// they are off. Both clocks are monotonic, because one that jumps keeps to no bound.
 //
 // A leader that has sent TimeoutNow has freed its followers of their promise, and a message may
 // take any time: it holds no lease for the rest of its term, even if the transfer comes to nothing
@@ -31,10 +31,10 @@ bool Server::holds_lease(const Ctx& ctx) const {
   if (role != Role::leader || config.reads != Reads::lease) return false;
   if (lease_forfeited && !config.broken(Mutant::lease_survives_transfer)) return false;
   const LocalTime begin = reached_by_quorum(ctx, [&](NodeId server) {
-    return server == self ? ctx.now() : progress[server.value].acknowledged_at;
+    return server == self ? ctx.config().clock(ctx) : progress[server.value].acknowledged_at;
   });
   if (begin == kNever) return false;
-  const Duration since = ctx.now() - begin;
+  const Duration since = ctx.config().clock(ctx) - begin;
   return since >= Duration{} && since < lease_length(config);
 }
 

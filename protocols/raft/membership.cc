@@ -132,7 +132,7 @@ bool Server::would_answer(const Configuration& next, const ServerSet& fresh, con
   answering.insert(self);
   next.members().for_each([&](NodeId server) {
     const Progress& its = progress[server.value];
-    const bool lately = ctx.now() - its.heard_at < ctx.config().election_high;
+    const bool lately = ctx.config().clock(ctx) - its.heard_at < ctx.config().election_high;
     if (its.match_index > 0 && lately) answering.insert(server);
   });
   return next.has_quorum(answering);
@@ -184,7 +184,7 @@ void Server::begin_change(Configuration next, Ctx& ctx) {
 // with the rest of the cluster", in rounds: each brings over what the leader's log held at its
 // beginning. A round shorter than an election timeout is quick enough; ten slow ones are not.
 void Server::begin_staging(const Configuration& next, const ServerSet& fresh, Ctx& ctx) {
-  staging = {next, fresh, 1, log.last_index(), ctx.now()};
+  staging = {next, fresh, 1, log.last_index(), ctx.config().clock(ctx)};
   report_change(next, ctx);
   fresh.for_each([&](NodeId server) { progress[server.value] = fresh_progress(ctx); });
   send_heartbeats(ctx);
@@ -197,9 +197,10 @@ void Server::staging_progress(Ctx& ctx) {
     reached = reached && progress[server.value].match_index >= staging.goal;
   });
   if (!reached) return;
-  const bool quick = ctx.now() - staging.began < ctx.config().election_high;
+  const bool quick = ctx.config().clock(ctx) - staging.began < ctx.config().election_high;
   if (!quick && staging.round < kRounds) {
-    staging = {staging.next, staging.servers, staging.round + 1, log.last_index(), ctx.now()};
+    staging = {staging.next, staging.servers, staging.round + 1, log.last_index(),
+               ctx.config().clock(ctx)};
     return;
   }
   const Staging done = std::exchange(staging, Staging{});

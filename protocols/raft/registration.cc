@@ -260,6 +260,7 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   config.mutants = planted_mutants(mutants(), plan);
   config.machine_mutants = kv::planted_mutants(plan);
   if (plan.before_0_8) config.mutants.add(Mutant::retry_storm);
+  config.before_0_8 = plan.before_0_8;
   const OperatorConfig schedule{plan.servers, config.admin};
   const SubmitterConfig script{config.requests, kv::client_config(plan).write};
   std::vector<std::unique_ptr<NodeTable>> out;

@@ -81,7 +81,7 @@ void Server::replicate(Ctx& ctx) {
 Progress Server::fresh_progress(const Ctx& ctx) const {
   Progress fresh;
   fresh.next_index = log.last_index() + 1;
-  if (ctx.config().notes_contact()) fresh.heard_at = ctx.now();
+  if (ctx.config().notes_contact()) fresh.heard_at = ctx.config().clock(ctx);
   return fresh;
 }
 
@@ -155,7 +155,7 @@ void Server::send_append(NodeId follower, uint64_t entries, SharedAppend& shared
   if (!shared.message || shared.next_index != next || shared.entries != entries) {
     AppendEntries request{current_term, next - 1, log.term_at(next - 1), commit_index, round,
                           {},           {}};
-    if (ctx.config().reads == Reads::lease) request.sent_at = ctx.now();
+    if (ctx.config().reads == Reads::lease) request.sent_at = ctx.config().clock(ctx);
     request.entries.reserve(entries);
     for (uint64_t i = 0; i < entries; ++i) request.entries.push_back(log.payload(next + i));
     shared = {next, entries, Payload::make(std::move(request))};

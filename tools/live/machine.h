@@ -21,6 +21,7 @@ struct Input {
   LocalTime now;         // on the node's clock
   uint64_t key = 0;      // of a timer
   Payload message;
+  Duration clock_offset{};  // CtxSource's; not described, because tapes store it apart (tape.cc)
 };
 BOOST_DESCRIBE_STRUCT(Input, (), (kind, timer, channel, from, now, key, message))
 

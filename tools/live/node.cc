@@ -138,7 +138,11 @@ Time Node::now() const { return {origin_ ? steady_now() - *origin_ : 0}; }
 
 void Node::step(const Input& input, const Durable* disk) {
   Input whole = input;
-  whole.now = clock_.read(now());
+  const Time moment = now();
+  whole.now = clock_.read(moment);
+  // A change of drift applies from a moment in the past, and must not set this clock back.
+  monotonic_ = std::max(monotonic_, whole.now - clock_.steps(moment));
+  whole.clock_offset = whole.now - monotonic_;
   if (tape_) {
     tape_->record({machine_.state_hash(), derive_key(begin_.seed, begin_.incarnation), whole,
                    disk == nullptr ? std::nullopt : std::optional(*disk)},

@@ -66,6 +66,7 @@ class Node {
   Mail mail_;
   std::optional<int64_t> origin_;  // once it runs
   Clock clock_;
+  LocalTime monotonic_;  // its last reading
   Timers timers_;
   Slowness slowness_;
   Time busy_until_;  // with messages, while it is slow

@@ -24,13 +24,24 @@ Tape::~Tape() { ::close(file_); }
 // In one piece, so that a killed process leaves whole inputs.
 void Tape::record(const TapedInput& input, const Catalogue& catalogue) {
   std::string frame;
-  append_frame(frame, bytes_of(input, catalogue), kMostFileFrameBytes);
+  std::string bytes = bytes_of(input, catalogue);
+  if (input.input.clock_offset.ns != 0) bytes += bytes_of(input.input.clock_offset, catalogue);
+  append_frame(frame, bytes, kMostFileFrameBytes);
   const ssize_t written = ::write(file_, frame.data(), frame.size());
   if (written != static_cast<ssize_t>(frame.size()))
     throw std::system_error(written < 0 ? errno : ENOSPC, std::generic_category(), "the recording");
 }
 
 namespace {
+
+// The clock's offset follows the described fields, unless it is 0 or the tape predates it.
+std::optional<TapedInput> read_taped_input(std::string_view frame, const Catalogue& catalogue) {
+  ByteReader in(catalogue, frame);
+  TapedInput out;
+  in.get(out);
+  if (in.ok() && !in.at_end()) in.get(out.input.clock_offset);
+  return in.ok() && in.at_end() ? std::optional(std::move(out)) : std::nullopt;
+}
 
 // Reads the fields of a TapedInput that precede its message, whose layout may have changed.
 Input input_without_message(std::string_view frame, const Catalogue& catalogue) {
@@ -57,7 +68,7 @@ uint64_t play_tape(const std::string& path, const RunSpec& spec, NodeId node,
   uint64_t number = 0;
   Framing found = Framing::whole;
   for (; (found = take_frame(rest, frame, kMostFileFrameBytes)) == Framing::whole; ++number) {
-    const std::optional<TapedInput> taped = read_as<TapedInput>(frame, catalogue);
+    const std::optional<TapedInput> taped = read_taped_input(frame, catalogue);
     if (!taped) {
       if (!viewer.unreadable)
         throw fail(number, "cannot be read: it was recorded by a different version");

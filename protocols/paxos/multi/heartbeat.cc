@@ -42,9 +42,9 @@ void Server::send_heartbeats(Ctx& ctx) {
   if (config.reads == Reads::local) {
     send_heartbeats_to_readers(ctx);
   } else {
-    ctx.broadcast(Heartbeat{ballot, slot_out - 1, round, ctx.now()});
+    ctx.broadcast(Heartbeat{ballot, slot_out - 1, round, ctx.config().clock(ctx)});
   }
-  ctx.send(self, HeartbeatReply{ballot, round, ctx.now()});
+  ctx.send(self, HeartbeatReply{ballot, round, ctx.config().clock(ctx)});
   if (config.leases()) give_lease(self, ctx);
 }
 
@@ -60,7 +60,8 @@ void Server::on(const Heartbeat& heartbeat, NodeId from, Ctx& ctx) {
     give_lease(from, ctx);
   }
   if (heartbeat.may_read) take_read_lease(heartbeat, ctx);
-  ctx.send(from, HeartbeatReply{heartbeat.ballot, heartbeat.round, heartbeat.sent, ctx.now()});
+  ctx.send(from, HeartbeatReply{heartbeat.ballot, heartbeat.round, heartbeat.sent,
+                                ctx.config().clock(ctx)});
 }
 
 void Server::on(const HeartbeatReply& reply, NodeId from, Ctx& ctx) {
@@ -70,9 +71,10 @@ void Server::on(const HeartbeatReply& reply, NodeId from, Ctx& ctx) {
   pulse.round = reply.round;
   pulse.asked = reply.at;
   if (ctx.config().reads == Reads::local) {  // the read lease that this reply earns (readers.cc)
-    pulse.reads_to = std::max(pulse.reads_to, ctx.now() + ctx.config().longest_lease());
+    pulse.reads_to =
+        std::max(pulse.reads_to, ctx.config().clock(ctx) + ctx.config().longest_lease());
   }
-  pulse.lease = ctx.config().broken(Mutant::lease_clock) ? ctx.now() : reply.sent;
+  pulse.lease = ctx.config().broken(Mutant::lease_clock) ? ctx.config().clock(ctx) : reply.sent;
   if (!reads.empty()) confirm_reads(ctx);
   if (lease_held || !lease_holds(ctx)) return;
   lease_held = true;
@@ -82,20 +84,21 @@ void Server::on(const HeartbeatReply& reply, NodeId from, Ctx& ctx) {
 void Server::give_lease(NodeId to, Ctx& ctx) {
   lease_given = true;
   lease_to = to;
-  lease_until = ctx.now() + ctx.config().lease;
+  lease_until = ctx.config().clock(ctx) + ctx.config().lease;
 }
 
 // A new lease replaces the last one, which is safe only if no later leader holds that. A late
 // heartbeat of an earlier leader therefore gets none; nor does any leader while a lease may run
 // whose holder was forgotten in a crash.
 bool Server::may_give_lease(const Ballot& leader, Ctx& ctx) const {
-  const bool holder_unknown = lease_given && !lease_to.valid() && ctx.now() < lease_until;
+  const bool holder_unknown =
+      lease_given && !lease_to.valid() && ctx.config().clock(ctx) < lease_until;
   return leader >= leading && !holder_unknown;
 }
 
 bool Server::lease_forbids(NodeId candidate, Ctx& ctx) const {
   if (ctx.config().broken(Mutant::lease_not_blocking)) return false;
-  return lease_given && candidate != lease_to && ctx.now() < lease_until;
+  return lease_given && candidate != lease_to && ctx.config().clock(ctx) < lease_until;
 }
 
 // A quorum of those who decide on the slots to come has answered a heartbeat that is `fresh`.
@@ -112,7 +115,7 @@ bool Server::lease_holds(Ctx& ctx) const {
   const auto& config = ctx.config();
   if (!config.leases()) return false;
   const Duration safe = config.shortest_lease();
-  return quorum_of_pulses([&](const Pulse& p) { return ctx.now() < p.lease + safe; });
+  return quorum_of_pulses([&](const Pulse& p) { return ctx.config().clock(ctx) < p.lease + safe; });
 }
 
 // Reads that came before a heartbeat which a quorum has answered: the leader was one when they

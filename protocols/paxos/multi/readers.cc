@@ -19,7 +19,7 @@ bool Server::readers_have(const Commander& commander, Ctx& ctx) const {
   if (config.reads != Reads::local || config.broken(Mutant::commit_on_subset)) return true;
   for (uint32_t i = 0; i < pulses.size(); ++i) {
     if (NodeId(i) == self || commander.accepted.has(NodeId(i))) continue;
-    if (ctx.now() < pulses[i].reads_to) return false;
+    if (ctx.config().clock(ctx) < pulses[i].reads_to) return false;
   }
   return true;
 }
@@ -27,7 +27,7 @@ bool Server::readers_have(const Commander& commander, Ctx& ctx) const {
 void Server::expect_readers(Ctx& ctx) {
   const auto& config = ctx.config();
   if (config.reads != Reads::local) return;
-  for (Pulse& pulse : pulses) pulse.reads_to = ctx.now() + config.longest_lease();
+  for (Pulse& pulse : pulses) pulse.reads_to = ctx.config().clock(ctx) + config.longest_lease();
 }
 
 // An earlier leader may have acknowledged the slots that phase 1 reported, and a replica need not
@@ -38,7 +38,8 @@ void Server::send_heartbeats_to_readers(Ctx& ctx) {
     if (NodeId(i) == self) continue;
     const Pulse& pulse = pulses[i];
     const bool gives = leased && pulse.round > 0;
-    ctx.send(NodeId(i), Heartbeat{ballot, slot_out - 1, round, ctx.now(), gives, pulse.asked});
+    ctx.send(NodeId(i),
+             Heartbeat{ballot, slot_out - 1, round, ctx.config().clock(ctx), gives, pulse.asked});
   }
 }
 
@@ -51,7 +52,7 @@ void Server::take_read_lease(const Heartbeat& heartbeat, Ctx& ctx) {
 }
 
 bool Server::may_read(Ctx& ctx) const {
-  return reading && !lost && ctx.now() < read_until && log.last() < slot_out;
+  return reading && !lost && ctx.config().clock(ctx) < read_until && log.last() < slot_out;
 }
 
 }  // namespace ordain::multi_paxos

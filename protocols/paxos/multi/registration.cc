@@ -118,6 +118,7 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   config.mutants = planted_mutants(mutants(), plan);
   config.machine_mutants = kv::planted_mutants(plan);
   if (plan.before_0_8) config.mutants.add(Mutant::retry_storm);
+  config.before_0_8 = plan.before_0_8;
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Server>(std::move(config), plan.servers, out);
   add_nodes<kv::Client>(kv::client_config(plan), plan.clients, out);

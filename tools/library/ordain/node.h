@@ -52,6 +52,9 @@
 //       The node's id, the number of servers in its group, and its Config.
 //   now()
 //       The node's own clock. Faults can offset it, change its rate, stop it or set it back.
+//   monotonic()
+//       The clock of the node's timers, for leases and timeouts. It can drift, but never jumps or
+//       stops. Compare only readings that one node has taken since its last start.
 //   send(to, message), broadcast(message), send_to_all(message)
 //       broadcast() sends to the other servers, and send_to_all() to this node as well. The network
 //       may lose, delay, duplicate and reorder messages. A message to the node itself bypasses the
