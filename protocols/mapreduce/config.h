@@ -16,6 +16,7 @@
 #include "protocols/mapreduce/mutants.h"
 #include "sim/base/id.h"
 #include "sim/base/throughput.h"
+#include "sim/core/durable.h"
 
 namespace ordain::mapreduce {
 
@@ -54,6 +55,11 @@ struct Config : Planted<Mutant> {
 
   bool identity = false;          // a node that restarts with an empty disk halts
   mutable bool prepared = false;  // `plan` and `expected` are final
+  bool before_0_8 = false;        // ClusterPlan's
+
+  bool expects_identity(const Durable& disk) const {
+    return identity && (before_0_8 || !disk.unused());
+  }
 
   uint32_t copies() const { return std::min(replicas, workers); }
   // The i-th of the workers that have an input block from the beginning.

@@ -56,7 +56,7 @@ void Master::save(Ctx& ctx) {
 // report will tell.
 Master Master::recover(const Config& config, NodeId self, const Durable& disk) {
   Master out(config, self);
-  out.damage = damage_of(disk, config.identity);
+  out.damage = damage_of(disk, config.expects_identity(disk));
   if (out.damage != DiskDamage::none) return out;
   if (const Life* last = disk.find<Life>(Area::life)) out.life = last->number + 1;
   if (const auto* kept = disk.find<Checkpoint>(Area::checkpoint)) {

@@ -9,7 +9,7 @@ namespace ordain::mapreduce {
 
 Worker Worker::recover(const Config& config, NodeId self, const Durable& disk) {
   Worker out(config, self);
-  out.damage = damage_of(disk, config.identity);
+  out.damage = damage_of(disk, config.expects_identity(disk));
   if (out.damage != DiskDamage::none) return out;
   if (const Life* last = disk.find<Life>(Area::life)) out.life = last->number + 1;
   const DurableArea& kept = disk.area(static_cast<uint8_t>(Area::blocks));

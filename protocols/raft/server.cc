@@ -1,5 +1,7 @@
 #include "protocols/raft/server.h"
 
+#include <utility>
+
 namespace ordain::raft {
 
 Server::Server(const Config& config, NodeId id) : self(id) {
@@ -27,6 +29,8 @@ Server Server::recover(const Config& config, NodeId id, const Durable& disk) {
 void Server::read_identity(const Config& config, const Durable& disk) {
   if (!config.membership.identity || config.broken(Mutant::member_reborn)) return;
   if (disk.find<Identity>(Area::identity) != nullptr) return;
+  lacks_identity = disk.unused() && !config.before_0_8;
+  if (lacks_identity) return;
   halted = true;
   halt = {HaltReason::lost_disk, 0};
 }
@@ -111,7 +115,8 @@ void Server::on_start(Ctx& ctx) {
   }
   const auto& config = ctx.config();
   const MembershipConfig& membership = config.membership;
-  if (membership.identity && !recovered) ctx.put(Area::identity, Identity{self});
+  if (membership.identity && (!recovered || std::exchange(lacks_identity, false)))
+    ctx.put(Area::identity, Identity{self});
   configuration = configuration_at(log.last_index(), configuration_index, ctx);
   const bool may_change = !membership.voters.empty() || !config.admin.empty();
   if (configuration_index != 0 || may_change) {

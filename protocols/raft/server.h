@@ -154,7 +154,8 @@ struct Server {
 
   // Of a server that recovers.
   bool recovered = false;
-  uint64_t torn = 0;  // torn entries at the end of the disk's log, to be cut
+  bool lacks_identity = false;  // only from recover() to on_start(), and so not described
+  uint64_t torn = 0;            // torn entries at the end of the disk's log, to be cut
   Leftover leftover = Leftover::none;
   bool halted = false;
   Halted halt;

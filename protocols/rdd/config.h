@@ -14,6 +14,7 @@
 #include "protocols/rdd/program/serial.h"
 #include "sim/base/id.h"
 #include "sim/base/throughput.h"
+#include "sim/core/durable.h"
 
 namespace ordain::rdd {
 
@@ -59,6 +60,11 @@ struct Config : Planted<Mutant> {
   uint64_t random_program = 0;    // a seed for generate_program() that replaces `program`; 0: none
   bool identity = false;          // a node that restarts with an empty disk halts
   mutable bool prepared = false;  // `plan` and `expected` are final
+  bool before_0_8 = false;        // ClusterPlan's
+
+  bool expects_identity(const Durable& disk) const {
+    return identity && (before_0_8 || !disk.unused());
+  }
 
   uint32_t copies() const { return std::min(replicas, executors); }
   // The i-th of the executors that have a block of the input from the beginning.

@@ -16,7 +16,7 @@ Driver::Driver(const Config& config, NodeId)
 
 Driver Driver::recover(const Config& config, NodeId self, const Durable& disk) {
   Driver out(config, self);
-  out.damage = mapreduce::damage_of(disk, config.identity);
+  out.damage = mapreduce::damage_of(disk, config.expects_identity(disk));
   if (const Start* last = disk.find<Start>(Area::start)) out.life = last->life + 1;
   out.valid_from.assign(out.valid_from.size(), out.life << 32);
   return out;

@@ -7,7 +7,7 @@ namespace ordain::rdd {
 
 Executor Executor::recover(const Config& config, NodeId self, const Durable& disk) {
   Executor out(config, self);
-  out.damage = mapreduce::damage_of(disk, config.identity);
+  out.damage = mapreduce::damage_of(disk, config.expects_identity(disk));
   if (out.damage != DiskDamage::none) return out;
   if (const Start* last = disk.find<Start>(Area::start)) out.life = last->life + 1;
   const DurableArea& kept = disk.area(static_cast<uint8_t>(Area::blocks));

@@ -101,6 +101,11 @@ class Durable {
   uint32_t loss_seed() const { return loss_seed_; }
   void set_loss_seed(uint32_t seed) { loss_seed_ = seed; }
 
+  // Whether the disk is known to have completed no write since it was provisioned. Its node has
+  // then promised nothing, whereas the node of a wiped disk may have.
+  bool unused() const { return unused_; }
+  void set_unused(bool unused) { unused_ = unused; }
+
   // Carries out a write (effect.h); `torn`: it was only half done.
   void apply(EffectKind kind, uint8_t area, uint64_t index, Payload value, bool torn = false);
 
@@ -118,6 +123,7 @@ class Durable {
  private:
   std::vector<DurableArea> areas_;
   bool after_kill_ = false;
+  bool unused_ = false;
   uint32_t loss_seed_ = 0;
 };
 

@@ -46,6 +46,7 @@ void Disk::write_through(Effect& write) {
 
 uint64_t Disk::end_write_through(uint64_t records) {
   done_ += records;
+  contents_.set_unused(false);
   return ++writes_;
 }
 
@@ -102,6 +103,7 @@ uint64_t Disk::end_write(Time now, const DiskConfig& config) {
       apply(op);
     }
   }
+  contents_.set_unused(false);
   return done_;
 }
 

@@ -47,6 +47,8 @@ class Disk {
     bool torn = false;
   };
 
+  Disk() { contents_.set_unused(true); }
+
   // Queues one record operation, or a flush: the operations before it are a write of their own.
   void queue(const Effect& write);
   // The number of the last queued record operation: effects behind it wait for it.
