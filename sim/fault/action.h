@@ -21,9 +21,9 @@ namespace ordain {
 // with the highest term, if it is up. `writing` is one server whose disk is at a write: a rule that
 // aims at it strikes more often the more is written, and never between writes. `majority` and
 // `minority` are random sets of that size. `reporter` is whoever reported the fact that set the
-// fault off.
+// fault off. `any_client` is one client that is up.
 BOOST_DEFINE_ENUM_CLASS(TargetKind, nodes, leader, follower, followers, any, majority, minority,
-                        crashed, paused, writing, all, reporter)
+                        crashed, paused, writing, all, reporter, any_client)
 
 // A group by its number, where a world has several.
 inline constexpr uint16_t kAnyGroup = 0xFFFF;

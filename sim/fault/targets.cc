@@ -97,7 +97,8 @@ std::vector<NodeId> resolve_target(const Target& target, const ClusterView& view
   if (!target.within.empty()) {
     ClusterView region = view;
     region.servers = all_but(view.servers, all_but(view.servers, target.within));
-    if (region.servers.empty()) return {};
+    region.clients = all_but(view.clients, all_but(view.clients, target.within));
+    if (region.servers.empty() && target.kind != TargetKind::any_client) return {};
     const std::vector<NodeId> found = resolve_target({target.kind, {}}, region, id, choices, set);
     return all_but(found, all_but(found, target.within));  // the leader may be elsewhere
   }
@@ -134,6 +135,8 @@ std::vector<NodeId> resolve_target(const Target& target, const ClusterView& view
           1);
     case TargetKind::all:
       return all;
+    case TargetKind::any_client:
+      return some(view.clients, 1);
     case TargetKind::reporter:
       return view.reporter.valid() ? std::vector{view.reporter} : std::vector<NodeId>{};
   }

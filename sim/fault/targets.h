@@ -24,6 +24,7 @@ struct ClusterView {
   std::vector<uint8_t> paused;     // by node
   std::vector<uint8_t> writing;    // by node: its disk is at a write
   const Groups* groups = nullptr;  // who stands on one machine; null: nobody
+  std::vector<NodeId> clients{};   // of the group, if they are up
 
   // With everybody who stands on a machine with one of them.
   std::vector<NodeId> whole_hosts(std::vector<NodeId> some) const {

@@ -82,6 +82,7 @@ Value types:
 - **nodes**: one node, a region, a list of these, `"servers"` or `"clients"`.
 - **target** of a fault, chosen when it is injected: a node, a list of nodes, `leader`, `follower`
   (one), `followers`, `any` (one that is up), `majority` and `minority` (random sets of servers),
+  `any_client` (one that is up),
   `crashed`, `paused`, `writing` (one with a disk write in progress), `all`; a region; or one of
   these words within a region or group, as in `any of east`.
 

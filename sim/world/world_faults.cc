@@ -323,6 +323,10 @@ ClusterView World::view(uint16_t group, NodeId reporter) const {
       if (group == g || group == kAnyGroup) out.servers.push_back(out.everybody.back());
     }
   }
+  for (const NodeId client : groups_->clients()) {
+    if (is_up(client) && (group == kAnyGroup || group == this->group(client)))
+      out.clients.push_back(client);
+  }
   if (group != kAnyGroup) out.leader = leaders_[group].node;
   out.reporter = reporter;
   if (!groups_->hosts().empty()) out.groups = groups_.get();
@@ -347,7 +351,7 @@ uint16_t World::struck_group(const Target& target, StrikeId id, NodeId reporter)
 std::vector<NodeId> World::resolve(const Target& target, StrikeId id, NodeId reporter,
                                    uint64_t set) const {
   const bool anywhere = target.kind == TargetKind::crashed || target.kind == TargetKind::paused ||
-                        target.kind == TargetKind::all ||
+                        target.kind == TargetKind::all || target.kind == TargetKind::any_client ||
                         (!target.within.empty() &&
                          (target.kind == TargetKind::any || target.kind == TargetKind::writing));
   const uint16_t group =
