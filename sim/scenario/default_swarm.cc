@@ -5,33 +5,14 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/codec.h"
+#include "sim/scenario/default_ranges.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/loader.h"
+#include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
 namespace default_swarm {
 namespace {
-
-struct Kind {
-  const char* name;
-  bool Tolerance::*tolerated;
-};
-
-constexpr Kind kKinds[] = {
-    {"loss", &Tolerance::loss},
-    {"duplication", &Tolerance::duplication},
-    {"reordering", &Tolerance::reordering},
-    {"long_delays", &Tolerance::long_delays},
-    {"partitions", &Tolerance::partitions},
-    {"pauses", &Tolerance::pauses},
-    {"crashes", &Tolerance::crashes},
-    {"corruption", &Tolerance::corruption},
-    {"slow_nodes", &Tolerance::slow_nodes},
-    {"torn_writes", &Tolerance::torn_writes},
-    {"bit_rot", &Tolerance::bit_rot},
-    {"clock_skew", &Tolerance::clock_skew},
-    {"clock_drift", &Tolerance::clock_drift},
-};
 
 // What a cluster must have for a fault to make sense in it.
 enum class Needs : uint8_t { nothing, disks, leader, clients, no_limit };
@@ -127,6 +108,31 @@ constexpr RuleRow kRules[] = {
      {1000, 5000},
      {500, 3000},
      R"("clock": {"target": "any", "drift_ppm": [-200000, 200000]})"},
+    {&Tolerance::client_pauses,
+     Needs::clients,
+     {500, 3000},
+     {50, 3000},
+     R"("pause": "any_client")"},
+    {&Tolerance::client_crashes,
+     Needs::clients,
+     {1000, 4000},
+     {10, 2000},
+     R"("crash": "any_client")"},
+};
+
+// Faults for work that would end before the rules above begin. Each fires kEarlyFaults times, and
+// `every` counts message delays.
+constexpr int64_t kEarlyFaults = 3;
+constexpr RuleRow kEarlyRules[] = {
+    {&Tolerance::crashes, Needs::nothing, {1, 6}, {1, 200}, R"("crash": "any")"},
+    {&Tolerance::crashes, Needs::nothing, {2, 20}, {50, 2000}, R"("crash": "any")"},
+    {&Tolerance::partitions, Needs::nothing, {1, 10}, {50, 1500}, R"("partition": "random")"},
+    {&Tolerance::pauses, Needs::nothing, {1, 10}, {50, 1500}, R"("pause": "any")"},
+    {&Tolerance::long_delays,
+     Needs::nothing,
+     {1, 6},
+     {50, 1000},
+     R"("hold": {"from": "any", "to": "all"})"},
 };
 
 constexpr Duration kFullDuration = seconds(10);
@@ -144,37 +150,32 @@ Value placed(Value value, Place place) {
   return value;
 }
 
-uint32_t max_down_of(const Protocol& protocol, const ClusterPlan& plan, const Tolerance& own) {
-  if (own.max_down) return *own.max_down;
-  const uint32_t spare = plan.servers - std::min(protocol.quorum(plan), plan.servers);
-  // A cluster that needs every server still has to survive a restart, unless a restarted server
-  // needs the others to recover.
-  if (spare == 0 && protocol.recovered == nullptr) return 1;
-  return protocol.core ? spare : MaxDown::kMinority;
+void set_member(Value& tree, const char* object, const char* key, Value value) {
+  if (tree.find(object) == nullptr) tree.set(object, Value::object());
+  tree.find(object)->set(key, std::move(value));
 }
 
 class Expansion {
  public:
-  Expansion(const Scenario& scenario, const Registry& registry) : scenario_(scenario) {
-    uint32_t smallest_minority = MaxDown::kUnlimited;
+  Expansion(const Scenario& scenario, const Registry& registry)
+      : scenario_(scenario), registry_(registry) {
+    common_.restrict_to(scenario, registry);
+    for (const Scenario& drawn : sample_ranges(scenario, registry))
+      common_.restrict_to(drawn, registry);
     for (const ScenarioGroup& group : scenario.groups) {
       const Protocol& protocol = *registry.find(group.protocol);
-      Tolerance own = protocol.tolerates;
-      if (protocol.adjust_tolerance) protocol.adjust_tolerance(group.plan, own);
-      for (const Kind& kind : kKinds) common_.*kind.tolerated &= own.*kind.tolerated;
-      common_.liveness_bound = std::max(common_.liveness_bound, own.liveness_bound);
       // A program need not report its elections.
       leader_ = leader_ || (protocol.has_leader() && !protocol.runs_programs);
-      clients_ = clients_ || group.plan.clients > 0;
-      if (group.of_groups) continue;
-      const uint32_t limit = max_down_of(protocol, group.plan, own);
-      max_down_ = std::min(max_down_, limit);
-      if (limit != MaxDown::kMinority) continue;
-      smallest_minority = std::min(smallest_minority, (group.plan.servers - 1) / 2);
     }
-    if (max_down_ < MaxDown::kMinority) max_down_ = std::min(max_down_, smallest_minority);
+    std::vector<bool> has_disk;  // by node
     for (const auto& table : make_cast(make_run_spec(scenario, registry)).tables) {
       disks_ = disks_ || table->uses_disk();
+      has_disk.insert(has_disk.end(), table->size(), table->uses_disk());
+    }
+    // A client without a disk would number its requests from the beginning again.
+    for (const NodeId client : scenario.nodes.clients()) {
+      common_.kinds.client_crashes &= common_.kinds.diskless_client_crashes ||
+                                      (client.value < has_disk.size() && has_disk[client.value]);
     }
   }
 
@@ -182,12 +183,17 @@ class Expansion {
     if (!codec::is_list(list, reading)) return;
     for (size_t i = 0; i < list.value.items.size(); ++i) {
       const auto kind = codec::read_choice(list.element(i), default_swarm_kinds(), reading);
-      if (kind) common_.*kKinds[*kind].tolerated = false;
+      if (kind) common_.kinds.*kKinds[*kind].tolerated = false;
     }
   }
 
-  Value swarm() const {
+  Value swarm(const Value& written) {
+    Tolerance& kinds = common_.kinds;
+    kinds.client_pauses &= kinds.pauses;
+    kinds.client_crashes &= kinds.crashes;
     Value out = Value::object();
+    Value ranges = default_ranges(scenario_, written, registry_, common_);
+    if (!ranges.keys.empty()) out.set("config", std::move(ranges));
     for (const RangeRow& row : kRanges) {
       if (!applies(row.kind, row.needs) || is_set(row.setting)) continue;
       out.set(row.key, read_json(row.range, "the default swarm"));
@@ -196,22 +202,30 @@ class Expansion {
     for (const RuleRow& row : kRules) {
       if (applies(row.kind, row.needs)) faults.items.push_back(rule(row));
     }
+    if (common_.always_clients && !kinds.short_work) return out;
+    for (const RuleRow& row : kEarlyRules) {
+      if (applies(row.kind, row.needs)) faults.items.push_back(early_rule(row));
+    }
     return out;
   }
 
   // Adds the settings outside "swarm" that keep runs within the tolerance.
   void add_settings(Value& tree) const {
-    if (common_.crashes && max_down_ != MaxDown::kUnlimited && !is_set("/max_down")) {
-      tree.set("max_down", max_down_ == MaxDown::kMinority ? Value::string("minority")
-                                                           : Value::number(max_down_));
+    const uint32_t down = common_.down.setting(), damaged = common_.damaged.setting();
+    if (common_.kinds.crashes && down != MaxDown::kUnlimited && !is_set("/max_down")) {
+      tree.set("max_down",
+               down == MaxDown::kMinority ? Value::string("minority") : Value::number(down));
     }
-    if (common_.liveness_bound && !is_set("/liveness")) {
-      const Value bound = Value::string(format_duration(*common_.liveness_bound));
+    if (common_.kinds.liveness_bound && !is_set("/liveness")) {
+      const Value bound = Value::string(format_duration(*common_.kinds.liveness_bound));
       tree.set("liveness", Value::object().with("bound", bound));
     }
-    if (!common_.reordering && !is_set("/network/fifo")) {
-      if (!is_set("/network")) tree.set("network", Value::object());
-      tree.find("network")->set("fifo", Value::boolean(true));
+    if (!common_.kinds.reordering && !is_set("/network/fifo")) {
+      set_member(tree, "network", "fifo", Value::boolean(true));
+    }
+    if (applies(&Tolerance::bit_rot, Needs::disks) && damaged < MaxDown::kMinority &&
+        !is_set("/disk/budget")) {
+      set_member(tree, "disk", "budget", Value::number(damaged));
     }
   }
 
@@ -220,9 +234,10 @@ class Expansion {
 
   bool applies(bool Tolerance::*kind, Needs needs) const {
     const bool met = needs == Needs::nothing || (needs == Needs::disks && disks_) ||
-                     (needs == Needs::leader && leader_) || (needs == Needs::clients && clients_) ||
-                     (needs == Needs::no_limit && max_down_ == MaxDown::kUnlimited);
-    return met && common_.*kind;
+                     (needs == Needs::leader && leader_) ||
+                     (needs == Needs::clients && common_.always_clients) ||
+                     (needs == Needs::no_limit && common_.down.setting() == MaxDown::kUnlimited);
+    return met && common_.kinds.*kind;
   }
 
   // A shorter run gets shorter and more frequent faults, down to a tenth.
@@ -233,10 +248,15 @@ class Expansion {
                           milliseconds(range.high) * tenths / 10);
   }
 
+  Duration usual_delay() const {
+    const Distribution& delay = scenario_.network.all.delay;
+    return delay.kind == Distribution::Kind::bimodal ? delay.high : delay.longest();
+  }
+
   // Most messages keep the scenario's delays, and one in ten is late.
   Value long_tail() const {
     const Distribution& usual = scenario_.network.all.delay;
-    const Duration high = usual.kind == Distribution::Kind::bimodal ? usual.high : usual.longest();
+    const Duration high = usual_delay();
     Value modes = Value::object()
                       .with("fast", duration_range(usual.shortest(), high))
                       .with("slow", duration_range(high, std::max(kLongestTail, high * 2)))
@@ -253,11 +273,17 @@ class Expansion {
     return out;
   }
 
+  Value early_rule(const RuleRow& row) const {
+    const Duration delay = std::clamp(usual_delay(), milliseconds(1), seconds(1));
+    return rule(row)
+        .with("every", duration_range(delay * row.every.low, delay * row.every.high))
+        .with("times", Value::number(kEarlyFaults));
+  }
+
   const Scenario& scenario_;
-  Tolerance common_ = Tolerance::everything();  // what all groups tolerate
-  uint32_t max_down_ = MaxDown::kUnlimited;
+  const Registry& registry_;
+  CommonTolerance common_;
   bool leader_ = false;
-  bool clients_ = false;
   bool disks_ = false;
 };
 
@@ -270,6 +296,11 @@ void overlay(const Value& request, Value& swarm) {
     if (key.name == "faults" && own.is(Value::Kind::array)) {
       const std::vector<Value>& usual = swarm.find("faults")->items;
       own.items.insert(own.items.end(), usual.begin(), usual.end());
+    }
+    const Value* ranges = key.name == "config" ? swarm.find("config") : nullptr;
+    if (ranges != nullptr && own.is(Value::Kind::object)) {  // a later range wins
+      own.keys.insert(own.keys.begin(), ranges->keys.begin(), ranges->keys.end());
+      own.items.insert(own.items.begin(), ranges->items.begin(), ranges->items.end());
     }
     swarm.erase(key.name);
     swarm.set(key.name, std::move(own));
@@ -286,6 +317,23 @@ void add_clients(Value& tree, const Registry& registry) {
   tree.set("clients", Value::object().with("count", Value::number(3)));
 }
 
+// Returns whether `swarm` has all that overlay() takes from the request.
+bool fulfils(const Value& swarm, const Value& request) {
+  for (size_t i = 0; i < request.keys.size(); ++i) {
+    const std::string& key = request.keys[i].name;
+    if (key == "base" || key == "without") continue;
+    if (swarm.find(key) == nullptr) return false;
+    Value found = *swarm.find(key);
+    if (key == "faults" && found.is(Value::Kind::array))
+      found.items.resize(request.items[i].items.size());
+    const bool same = key == "config"
+                          ? fulfils(found, request.items[i])
+                          : write_value_inline(found) == write_value_inline(request.items[i]);
+    if (!same) return false;
+  }
+  return true;
+}
+
 }  // namespace
 }  // namespace default_swarm
 
@@ -296,6 +344,7 @@ bool names_a_swarm(const Value& tree) {
 
 Value with_default_swarm(Value tree, const std::string& source, const Registry& registry,
                          const std::vector<std::string>& settings, InputSource* files) {
+  const Value written = tree;
   const Value request = std::exchange(*tree.find("swarm"), Value::object());
   // The ranges stay, because they decide which mutants the scenario may name.
   if (const Value* ranges = request.find("config")) tree.find("swarm")->set("config", *ranges);
@@ -310,12 +359,40 @@ Value with_default_swarm(Value tree, const std::string& source, const Registry& 
     expansion.leave_out({*without, &at, "/without"}, reading);
   }
   if (!reading.clean()) throw InputError(source, reading.problems());
-  Value swarm = default_swarm::placed(expansion.swarm(), request.place);
+  Value swarm = default_swarm::placed(expansion.swarm(written), request.place);
   default_swarm::overlay(request, swarm);
   Value out = scenario.tree;
   out.set("swarm", std::move(swarm));
   expansion.add_settings(out);
   return out;
+}
+
+Value without_default_ranges(const Scenario& scenario) {
+  Value tree = scenario.tree;
+  Value* swarm = tree.find("swarm");
+  if (!scenario.unexpanded || swarm == nullptr) return tree;
+  swarm->erase("config");
+  if (const Value* own = scenario.unexpanded->at_pointer("/swarm/config"))
+    swarm->set("config", *own);
+  return tree;
+}
+
+std::optional<Value> with_saved_expansion(const Scenario& scenario, const Value& saved) {
+  const Value* swarm = saved.find("swarm");
+  if (!scenario.unexpanded || swarm == nullptr) return std::nullopt;
+  Value tree = *scenario.unexpanded;
+  if (!default_swarm::fulfils(*swarm, *tree.find("swarm"))) return std::nullopt;
+  tree.set("swarm", *swarm);
+  if (const Value* clients = scenario.tree.find("clients")) tree.set("clients", *clients);
+  for (const char* key : {"max_down", "liveness"}) {
+    if (tree.find(key) == nullptr && saved.find(key) != nullptr) tree.set(key, *saved.find(key));
+  }
+  for (const auto& [object, key] : {std::pair("network", "fifo"), std::pair("disk", "budget")}) {
+    const std::string pointer = pointer_step(object) + pointer_step(key);
+    if (tree.at_pointer(pointer) != nullptr || saved.at_pointer(pointer) == nullptr) continue;
+    default_swarm::set_member(tree, object, key, *saved.at_pointer(pointer));
+  }
+  return tree;
 }
 
 std::vector<std::string> default_swarm_kinds() {

@@ -5,6 +5,7 @@
 // saved from the tree therefore stands alone, even if a later release changes the default.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,13 @@ bool names_a_swarm(const Value& tree);
 // applied `settings` already.
 Value with_default_swarm(Value tree, const std::string& source, const Registry& registry,
                          const std::vector<std::string>& settings, InputSource* files);
+
+// Returns the scenario's tree, with the workload and the cluster's size as its author wrote them.
+Value without_default_ranges(const Scenario& scenario);
+
+// Returns the scenario's tree with the expansion that an earlier release wrote into `saved`, or
+// nothing if the scenario does not ask for such a swarm.
+std::optional<Value> with_saved_expansion(const Scenario& scenario, const Value& saved);
 
 // Returns the names that "without" accepts.
 std::vector<std::string> default_swarm_kinds();

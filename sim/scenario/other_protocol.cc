@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/scenario/default_swarm.h"
 #include "sim/scenario/scenario_text.h"
 
 namespace ordain {
@@ -15,7 +16,10 @@ bool contains(const std::vector<std::string>& words, std::string_view word) {
 class Translation {
  public:
   Translation(const Scenario& scenario, const Protocol& protocol, OtherProtocol& out)
-      : scenario_(scenario), protocol_(protocol), out_(out), tree_(scenario.tree) {}
+      : scenario_(scenario),
+        protocol_(protocol),
+        out_(out),
+        tree_(without_default_ranges(scenario)) {}
 
   Value run(const Value& config) {
     tree_.set("protocol", Value::string(protocol_.name));

@@ -80,10 +80,14 @@ Scenario read_scenario(Value tree, const std::string& source, const Registry& re
   keep_old_semantics(tree);
   enable_crash_points(tree, registry);
   drop_foreign_reach(tree);
+  std::shared_ptr<Value> unexpanded;
   if (names_a_swarm(tree)) {
+    unexpanded = std::make_shared<Value>(tree);
     tree = with_default_swarm(std::move(tree), source, registry, settings, files);
+    if (const Value* found = tree.find("inputs")) unexpanded->set("inputs", *found);
   }
   Scenario out = decode_scenario(std::move(tree), source, registry, settings, files);
+  out.unexpanded = std::move(unexpanded);
   Reading reading(settings);
   check_ranges(out, registry, reading);
   if (!reading.clean()) throw InputError(source, reading.problems());

@@ -72,6 +72,8 @@ struct Scenario {
   MaxDown max_down{};
   FaultSemantics fault_semantics = FaultSemantics::current;
   std::vector<std::string> reach{};  // the probes that a campaign must hit
+  // The tree before the default swarm was expanded; null if it does not ask for that swarm.
+  std::shared_ptr<const Value> unexpanded{};
 
   // The `repro` object of a saved failure, or null.
   const Value* repro() const { return tree.find("repro"); }

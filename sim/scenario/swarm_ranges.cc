@@ -1,6 +1,7 @@
 #include "sim/scenario/swarm_ranges.h"
 
 #include <algorithm>
+#include <variant>
 
 #include "sim/base/text.h"
 #include "sim/fault/targets.h"
@@ -152,11 +153,11 @@ Drawn draw_settings(const Scenario& scenario, const Value& ranges, const Choices
   return out;
 }
 
-// What is wrong with a scenario that has this value; nothing if some draw goes with it ("reads"
-// through the log, where "follower_reads" is off too).
-std::optional<Problem> refusal(const Scenario& scenario, const DrawnReader& reader,
-                               const Value& ranges, const std::string& value) {
-  std::optional<Problem> first;
+// Returns a valid draw that has this value, with others if it needs them ("reads" through the log,
+// where "follower_reads" is off too). If there is none, returns the problem of the value alone.
+std::variant<Scenario, Problem> draw_with(const Scenario& scenario, const DrawnReader& reader,
+                                          const Value& ranges, const std::string& value) {
+  Problem first;
   for (uint64_t attempt = 0; attempt <= kAttempts; ++attempt) {
     std::vector<std::string> settings;
     if (attempt > 0) {
@@ -164,13 +165,25 @@ std::optional<Problem> refusal(const Scenario& scenario, const DrawnReader& read
     }
     settings.push_back(value);
     try {
-      reader.read(settings);
-      return std::nullopt;
+      return reader.read(settings);
     } catch (const InputError& error) {
-      if (!first) first = error.problems().front();
+      if (attempt == 0) first = error.problems().front();
     }
   }
   return first;
+}
+
+// A value that hides a mutant is never drawn, and is no mistake.
+Scenario with_correct_tree(Scenario scenario) {
+  scenario.tree.erase("mutants");
+  if (Value* groups = scenario.tree.find("groups")) {
+    for (Value& group : groups->items) group.erase("mutants");
+  }
+  return scenario;
+}
+
+bool sets_ranges(const Key& range) {
+  return range.name == "/swarm" || range.name.starts_with(kPlace);
 }
 
 // The first valid draw among the attempts from `first` to before `end`.
@@ -245,6 +258,33 @@ void require_armed_draw(const Scenario& scenario, const Registry& registry,
   }
 }
 
+std::vector<Scenario> sample_ranges(const Scenario& scenario, const Registry& registry) {
+  if (!has_ranges(scenario.tree)) return {};
+  const Value& ranges = *scenario.tree.at_pointer(kPlace);
+  if (ranges.items.size() > kMostRanges ||
+      std::any_of(ranges.keys.begin(), ranges.keys.end(), sets_ranges))
+    return {};
+  const Scenario correct = with_correct_tree(scenario);
+  const DrawnReader reader(correct, registry);
+  std::vector<Scenario> out;
+  for (size_t i = 0; i < ranges.items.size(); ++i) {
+    const std::optional<RangeValues> values = RangeValues::of(ranges.items[i]);
+    if (!values) continue;
+    for (const int64_t end : values->places()) {
+      auto drawn =
+          draw_with(scenario, reader, ranges, setting(ranges.keys[i].name, values->at(end)));
+      if (auto* valid = std::get_if<Scenario>(&drawn)) out.push_back(std::move(*valid));
+    }
+  }
+  for (uint64_t attempt = 0; ranges.items.size() > 1 && attempt < 2 * kAttempts; ++attempt) {
+    try {
+      out.push_back(reader.read(draw_settings(scenario, ranges, Choices(1), attempt).settings));
+    } catch (const InputError&) {  // no run has this combination
+    }
+  }
+  return out;
+}
+
 void check_ranges(const Scenario& scenario, const Registry& registry, Reading& reading) {
   if (!has_ranges(scenario.tree)) return;
   const Value* ranges = scenario.tree.at_pointer(kPlace);
@@ -252,11 +292,7 @@ void check_ranges(const Scenario& scenario, const Registry& registry, Reading& r
   if (ranges->items.size() > kMostRanges) {
     return reading.problem(at, "too many ranges", "at most " + std::to_string(kMostRanges));
   }
-  Scenario correct = scenario;  // a value that hides a mutant is never drawn, and is no mistake
-  correct.tree.erase("mutants");
-  if (Value* groups = correct.tree.find("groups")) {
-    for (Value& group : groups->items) group.erase("mutants");
-  }
+  const Scenario correct = with_correct_tree(scenario);
   const DrawnReader reader(correct, registry);
   for (size_t i = 0; i < ranges->items.size(); ++i) {
     const std::optional<RangeValues> values = RangeValues::of(ranges->items[i]);
@@ -266,14 +302,15 @@ void check_ranges(const Scenario& scenario, const Registry& registry, Reading& r
       continue;
     }
     const std::string& pointer = ranges->keys[i].name;
-    if (pointer == "/swarm" || pointer.starts_with(kPlace)) {  // checking them would recurse
+    if (sets_ranges(ranges->keys[i])) {  // checking them would recurse
       reading.problem(at.key(i), "a range must not set the swarm's own ranges",
                       "a setting such as \"/nodes\" or \"/config/heartbeat\"");
       continue;
     }
     for (const int64_t end : values->places()) {
       const Value value = values->at(end);
-      const auto wrong = refusal(scenario, reader, *ranges, setting(pointer, value));
+      const auto drawn = draw_with(scenario, reader, *ranges, setting(pointer, value));
+      const Problem* wrong = std::get_if<Problem>(&drawn);
       if (!wrong) continue;
       reading.problem(at.key(i),
                       write_value_inline(value) + " makes the scenario invalid: " + wrong->message,

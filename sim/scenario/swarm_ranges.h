@@ -29,6 +29,10 @@ bool has_ranges(const Value& tree);
 std::optional<Scenario> draw_ranges(const Scenario& scenario, const Registry& registry,
                                     uint64_t seed);
 
+// Returns valid draws that together have both ends of each range (each value of `any`), and some
+// combinations. It ignores mutants, and the ranges that check_ranges() refuses.
+std::vector<Scenario> sample_ranges(const Scenario& scenario, const Registry& registry);
+
 // Requires of each range that it is one, and that both ends (each of `any`) make a valid scenario,
 // be it together with some of the other ranges.
 void check_ranges(const Scenario& scenario, const Registry& registry, Reading& reading);

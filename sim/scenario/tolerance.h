@@ -23,7 +23,7 @@ struct Tolerance {
   bool corruption = false;   // damaged messages, which a checksum detects
   bool slow_nodes = false;   // overloaded servers and stalled disks
   bool torn_writes = false;  // a crash leaves half a record behind
-  bool bit_rot = false;      // durable records fail their checksum, on a minority of the servers
+  bool bit_rot = false;      // durable records fail their checksum, on servers that can be spared
   bool clock_skew = false;   // clocks differ and jump
   bool clock_drift = false;  // clocks run at a wrong rate, or stop
 
@@ -32,6 +32,15 @@ struct Tolerance {
   std::optional<uint32_t> max_down{};
   // How long progress may take after healing. Unset: a scenario's default.
   std::optional<Duration> liveness_bound{};
+
+  bool client_pauses = true;   // only together with `pauses`
+  bool client_crashes = true;  // only together with `crashes`, and if the clients have disks
+  bool workloads = true;       // other numbers of clients, and idle and busy ones
+  bool cluster_sizes = true;   // one or two more servers than the scenario has
+  bool diskless_client_crashes = false;  // clients may crash even if they have no disks
+  // The work takes only a few message delays, so further faults are placed at the start. A scenario
+  // without clients always gets these.
+  bool short_work = false;
 
   // Returns the tolerance of a protocol that depends on no timing, checks what it reads, and
   // recovers from its disks even if all servers crash.

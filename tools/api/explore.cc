@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "sim/explore/exhaustive/timed_repro.h"
+#include "sim/scenario/default_swarm.h"
 #include "sim/scenario/size_limits.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/explore_verdict.h"
@@ -15,7 +16,9 @@ namespace ordain::api {
 namespace {
 
 Scenario explorable(const Registry& registry, const Scenario& scenario) {
-  Scenario out = prepare(registry, scenario).scenario;
+  Scenario out = scenario;
+  out.tree = without_default_ranges(scenario);
+  out = prepare(registry, out).scenario;
   require_one_group(out, "exploration");
   require_explorable_size(out);
   if (out.explore.operations && out.group().plan.clients > 0) {

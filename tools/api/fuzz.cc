@@ -56,6 +56,7 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
   campaign.progress = [&](const CampaignProgress& at) {
     options.control.report({"runs", at.runs, total, count(at.failures, "distinct failure")});
   };
+  keep_saved_swarms(scenarios, registry, campaign);
   try {
     return run_campaign(scenarios, registry, campaign);
   } catch (const OtherInputError& other) {

@@ -86,9 +86,7 @@ void register_protocol(Registry& registry) {
   out.build = build;
   out.check_config = check_config;
   out.tell = tell;
-  out.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {
-    tolerance.bit_rot = config_of(plan).faults >= (plan.servers - 1) / 2;
-  };
+  out.tolerates.bit_rot = true;
   registry.add(std::move(out));
 }
 

@@ -90,6 +90,7 @@ void register_protocol(Registry& registry) {
   fast.tell = paxos::tell;
   fast.initial = 0;  // until a value is chosen
   fast.tolerates = Tolerance::everything();
+  fast.tolerates.short_work = true;
   registry.add(std::move(fast));
 }
 

@@ -111,6 +111,7 @@ void register_protocol(Registry& registry) {
   paxos.tell = tell;
   paxos.initial = 0;  // until a value is chosen
   paxos.tolerates = Tolerance::everything();
+  paxos.tolerates.short_work = true;
   registry.add(std::move(paxos));
 }
 

@@ -210,9 +210,6 @@ void register_protocol(Registry& registry) {
   out.tell = tell;
   out.eventually_consistent = true;
   out.tolerates = Tolerance::everything();
-  out.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {
-    tolerance.bit_rot = config_of(plan).w > (plan.servers - 1) / 2;  // one copy must survive
-  };
   registry.add(std::move(out));
 }
 

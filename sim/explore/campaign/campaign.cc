@@ -17,7 +17,10 @@
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/strategy/coverage.h"
 #include "sim/run/engine_version.h"
+#include "sim/scenario/default_swarm.h"
+#include "sim/scenario/json_reader.h"
 #include "sim/scenario/repro.h"
+#include "sim/scenario/saved_inputs.h"
 
 namespace ordain {
 namespace {
@@ -91,12 +94,21 @@ void keep_new(std::vector<Covered>& coverage, const KnownStates& seen) {
                  coverage.end());
 }
 
-// Returns the strategy that the campaign's resume file or reports were made with, or "".
-std::string saved_strategy(const CampaignOptions& options) {
-  if (options.report.empty()) return ResumeHeader(read_records(options.resume).head).strategy;
+struct SavedCampaign {
+  std::string strategy, engine;
+  std::vector<std::string> scenarios;
+};
+
+// Reads the header of the campaign's resume file or reports; empty if there are none.
+SavedCampaign saved_campaign(const CampaignOptions& options) {
+  if (options.report.empty()) {
+    const ResumeHeader header(read_records(options.resume).head);
+    return {header.strategy, header.engine, header.scenarios};
+  }
   const std::string& report = options.peer_report.empty() ? options.report : options.peer_report;
   const auto header = read_shard_header(report, read_records(report).head);
-  return header ? WireReader(header->campaign).text() : "";
+  if (!header) return {};
+  return {WireReader(header->campaign).text(), header->engine, scenario_texts(*header)};
 }
 
 class Campaign {
@@ -363,10 +375,25 @@ RunSummary Campaign::lost(const Track& track, uint64_t index, const WorkResult& 
 
 }  // namespace
 
+void keep_saved_swarms(std::vector<CampaignScenario>& scenarios, const Registry& registry,
+                       const CampaignOptions& options) {
+  const SavedCampaign saved = saved_campaign(options);
+  if (saved.engine == kEngineVersion || saved.scenarios.size() != scenarios.size()) return;
+  for (size_t i = 0; i < scenarios.size(); ++i) {
+    Scenario& own = scenarios[i].scenario;
+    try {
+      std::optional<Value> tree = with_saved_expansion(own, read_json(saved.scenarios[i], ""));
+      if (!tree || !compare_saved(saved.scenarios[i], options.saved_text(*tree)).same) continue;
+      own = read_scenario(std::move(*tree), own.source, registry);
+    } catch (const InputError&) {  // run_campaign() refuses the file
+    }
+  }
+}
+
 CampaignOutcome run_campaign(const std::vector<CampaignScenario>& scenarios,
                              const Registry& registry, const CampaignOptions& options) {
   CampaignOptions continued = options;
-  if (options.strategy == kDefaultStrategy && saved_strategy(options) == "portfolio") {
+  if (options.strategy == kDefaultStrategy && saved_campaign(options).strategy == "portfolio") {
     continued.strategy = "portfolio";
   }
   return Campaign(scenarios, registry, continued).run();

@@ -221,6 +221,10 @@ bool is_same_campaign(const std::string& file, const ShardHeader& found, const S
                             ReportedCampaign(other.campaign).texts);
 }
 
+std::vector<std::string> scenario_texts(const ShardHeader& header) {
+  return ReportedCampaign(header.campaign).texts;
+}
+
 std::string differing_options(const ShardHeader& found, const ShardHeader& other) {
   const CampaignOptions first = ReportedCampaign(found.campaign).options;
   const CampaignOptions second = ReportedCampaign(other.campaign).options;

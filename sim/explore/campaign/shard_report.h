@@ -26,6 +26,7 @@ std::optional<ShardHeader> read_shard_header(const std::string& file, const std:
 // Whether the shard in `file` is of the same campaign as the other, wherever each found its files.
 // Throws like has_same_scenarios.
 bool is_same_campaign(const std::string& file, const ShardHeader& found, const ShardHeader& other);
+std::vector<std::string> scenario_texts(const ShardHeader& header);
 // Returns the options in which the two campaigns differ, such as "--runs"; empty if there is none.
 std::string differing_options(const ShardHeader& found, const ShardHeader& other);
 

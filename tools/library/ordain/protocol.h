@@ -42,6 +42,9 @@
 //                                `clock_skew` and `clock_drift` are off. `max_down` limits the
 //                                servers that are down at once, by default to those that a quorum
 //                                can spare. `liveness_bound` is the time allowed after healing.
+//                                `client_pauses`, `client_crashes`, `workloads` and
+//                                `cluster_sizes` are on, but a client without a disk crashes only
+//                                with `diskless_client_crashes`. `short_work` adds early faults.
 //   adjust_tolerance             Changes a copy of `tolerates` for one configuration.
 //   min_servers, max_servers     Scenarios with other sizes are refused.
 //   check_config                 Returns a std::vector<Problem> of invalid combinations, each as

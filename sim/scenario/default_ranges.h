@@ -1,0 +1,14 @@
+// The ranges (swarm_ranges.h) by which the default swarm varies the workload and the cluster's
+// size.
+#pragma once
+
+#include "sim/scenario/common_tolerance.h"
+
+namespace ordain::default_swarm {
+
+// Returns only values that are valid for the scenario and rule out no fault, and restricts `common`
+// to them. `written` is the scenario's tree as its author wrote it.
+Value default_ranges(const Scenario& scenario, const Value& written, const Registry& registry,
+                     CommonTolerance& common);
+
+}  // namespace ordain::default_swarm
