@@ -113,4 +113,13 @@ class Instance {
 
 using Factory = std::function<std::unique_ptr<Instance>(Env&)>;
 
+// Returns the Env of the instance that this thread is calling, or null.
+Env* current_env();
+
 }  // namespace ordain::adapter
+
+// Replacements for the C library's generators, which sample from current_env().
+extern "C" {
+int ordain_rand() noexcept;
+long ordain_random() noexcept;
+}

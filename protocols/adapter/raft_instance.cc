@@ -161,10 +161,12 @@ void RaftInstance::report_progress(const RaftStatus& now) {
     const RaftProgress before = same_term ? known->second : RaftProgress{};
     const auto [next, match] = progress;
     if (next < before.next_index) env_.fact(raft::BackedOff{follower, next});
-    if (match == before.match_index) continue;
+    const bool has_next = next != 0 || before.next_index != 0;  // an adapter may leave it at 0
+    const bool next_fell = next != before.next_index && next <= match;
+    if (match == before.match_index && !next_fell) continue;
     const uint64_t prefix =
         match > storage_.last_index() ? raft::kNoPrefix : storage_.prefix_hash(match);
-    env_.fact(raft::Matched{follower, match, next, now.term, prefix});
+    env_.fact(raft::Matched{follower, match, has_next ? next : match + 1, now.term, prefix});
   }
 }
 

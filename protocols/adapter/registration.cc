@@ -46,7 +46,8 @@ void refuse_live_mode(Catalogue& /*types*/) {
 constexpr auto kRaftProperties = std::to_array<std::string_view>(
     {"election_safety", "vote_once", "leader_append_only", "log_matching", "leader_completeness",
      "state_machine_safety", "term_monotonic", "commit_monotonic", "commit_own_term",
-     "commit_truth", "committed_kept", "match_truth", "leader_elected_in_core"});
+     "commit_truth", "committed_kept", "match_monotonic", "next_gt_match", "match_truth",
+     "leader_elected_in_core"});
 
 // A library may apply later entries before the snapshot that it has installed is durable, so only
 // SnapshotLoaded says how far its state machine is.

@@ -1,6 +1,7 @@
 #include "protocols/adapter/session.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/text.h"
 #include "sim/check/by_node.h"
@@ -9,6 +10,20 @@
 
 namespace ordain::adapter::detail {
 namespace {
+
+thread_local Env* running_env = nullptr;
+
+// Sets current_env() for its lifetime, which must enclose run_guarded(): a crash skips destructors.
+class EnvScope {
+ public:
+  explicit EnvScope(Env& env) : outer_(std::exchange(running_env, &env)) {}
+  EnvScope(const EnvScope&) = delete;
+  EnvScope& operator=(const EnvScope&) = delete;
+  ~EnvScope() { running_env = outer_; }
+
+ private:
+  Env* outer_;
+};
 
 std::string action_text(const Action& action) {
   using Kind = Action::Kind;
@@ -49,12 +64,14 @@ std::string line_at(const std::string& text, size_t offset) {
 Session::~Session() {
   env_.input_.samples = nullptr;
   Instance* closing = instance_.release();
+  const EnvScope scope(env_);
   platform::run_guarded([closing] { delete closing; });
 }
 
 StepOutput Session::step(const StepInput& input) {
   env_.input_ = input;
   env_.output_ = {};
+  const EnvScope scope(env_);
   std::string crash = platform::run_guarded([&] { dispatch(input); });
   if (!crash.empty()) {
     platform::abandon(instance_.release());
@@ -111,7 +128,17 @@ void SessionDriver::diverged(uint64_t step, const std::string& once,
       (step == 0 ? "at their start" : "in step " + std::to_string(step)) + "\n  the first " +
       line_at(once, offset) + "\n  the second " + line_at(again, offset) +
       "\nLook for a global or static variable, uninitialised memory, an address, or a clock or "
-      "random generator that does not come from adapter::Env");
+      "random generator that does not come from adapter::Env. If the library calls rand, compile "
+      "it with -Drand=ordain_rand");
 }
 
 }  // namespace ordain::adapter::detail
+
+ordain::adapter::Env* ordain::adapter::current_env() { return detail::running_env; }
+
+int ordain_rand() noexcept {
+  ordain::adapter::Env* env = ordain::adapter::current_env();
+  return env == nullptr ? 0 : static_cast<int>(env->random(uint64_t{1} << 31));
+}
+
+long ordain_random() noexcept { return ordain_rand(); }

@@ -49,6 +49,9 @@
 //   fail(reason)             Stops the server after this call, and violates `no_library_error`.
 //                            `reason` follows the server's name: "could not load its log".
 //
+// current_env() returns the Env of the call in progress, for callbacks without a context pointer.
+// The C functions ordain_rand and ordain_random use it: compile a library with -Drand=ordain_rand.
+//
 // A failed assert() or a fatal signal violates `no_crash`, and an exception `no_exception`.
 //
 // RAFT
