@@ -34,10 +34,15 @@ size_t check_sweep_keys(const std::vector<SweepKey>& keys) {
   return points;
 }
 
+// The default swarm is expanded for each point, so that it follows the swept settings.
+const Value& tree_to_sweep(const Scenario& scenario) {
+  return scenario.unexpanded ? *scenario.unexpanded : scenario.tree;
+}
+
 // The swarm samples after settings are applied, so its range would replace a swept value.
 void drop_swept_ranges(const Scenario& scenario, const std::vector<SweepKey>& keys,
                        SweepPoint& point) {
-  const Value* ranges = scenario.tree.at_pointer("/swarm/config");
+  const Value* ranges = tree_to_sweep(scenario).at_pointer("/swarm/config");
   if (ranges == nullptr) return;
   Value kept = *ranges;
   for (const Key& range : ranges->keys) {
@@ -101,10 +106,10 @@ void load_point(const Registry& registry, const Scenario& scenario, const SweepO
         translate_protocol(registry, scenario, point.values[k], point);
     }
     point.settings.insert(point.settings.end(), swept.begin(), swept.end());
-    point.scenario = keys.empty() ? scenario
-                     : options.load
-                         ? options.load(point.settings)
-                         : read_scenario(scenario.tree, scenario.source, registry, point.settings);
+    point.scenario = keys.empty()   ? scenario
+                     : options.load ? options.load(point.settings)
+                                    : read_scenario(tree_to_sweep(scenario), scenario.source,
+                                                    registry, point.settings);
     prepare(registry, point.scenario, options.seeds.first);
   } catch (const InputError& error) {
     throw as_sweep_error(error, swept);
