@@ -82,6 +82,9 @@ ordain_layer(sim_world sim/world sim_fault sim_machine)
 ordain_layer(sim_check sim/check sim_core)
 ordain_layer(sim_run sim/run sim_world sim_check)
 ordain_layer(sim_scenario sim/scenario sim_run)
+if(NOT ORDAIN_WASM)
+  ordain_layer(sim_program sim/program sim_scenario)  # only maelstrom and cluster link it
+endif()
 ordain_layer(sim_platform sim/platform sim_base ${CMAKE_DL_LIBS})
 ordain_layer(sim_explore sim/explore sim_scenario sim_platform)
 if(ORDAIN_POSIX_ONLY)
@@ -124,7 +127,7 @@ ordain_layer(tools_explorer_server tools/explorer/server tools_explorer)
 ordain_layer(tools_live tools/live tools_api)
 ordain_layer(tools_programs tools/programs tools_report tools_runner protocols_maelstrom_registration)
 ordain_layer(tools_clusters tools/clusters tools_programs protocols_cluster_registration)
-ordain_cold_layers(sim_scenario sim_platform protocols_adapter protocols_libraft protocols_cluster
+ordain_cold_layers(sim_scenario sim_program sim_platform protocols_adapter protocols_libraft protocols_cluster
   protocols_maelstrom tools_process tools_files tools_runner tools_api tools_explorer tools_report
   tools_explorer_server tools_live tools_programs tools_clusters)
 if(ORDAIN_SANITIZE MATCHES undefined)  # Clang 14 cannot put its check of functions' types into coroutines

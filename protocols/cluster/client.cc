@@ -31,7 +31,7 @@ void Client::on_start(Ctx& ctx) {
 
 void Client::on(const Frame& frame, NodeId /*from*/, Ctx& ctx) {
   if (!host_.accepts(frame, ctx.config(), ctx)) return;
-  carry_out(host_.step({.packets = {frame.packet}}, ctx.config(), ctx), ctx);
+  carry_out(host_.step({.packets = {frame.packet}}, ctx), ctx);
 }
 
 void Client::on(const StartClient& /*start*/, NodeId from, Ctx& ctx) {
@@ -41,13 +41,13 @@ void Client::on(const StartClient& /*start*/, NodeId from, Ctx& ctx) {
   ProgramStart how = host_.prepare(ctx.config(), ctx);
   how.files = ctx.config().layout->files(how.node);
   how.environment = client_variables(how.seed, ctx);
-  carry_out(host_.start(std::move(how), ctx.config(), ctx), ctx);
+  carry_out(host_.start(std::move(how), ctx), ctx);
 }
 
 void Client::on_timer(Timer timer, Ctx& ctx) {
   if (!host_.is_running()) return;
   const char* text = timer == Timer::final_reads ? "final\n" : "";
-  carry_out(host_.step({.text = text}, ctx.config(), ctx), ctx);
+  carry_out(host_.step({.text = text}, ctx), ctx);
 }
 
 void Client::on_liveness_phase(Ctx& ctx) {
@@ -57,12 +57,12 @@ void Client::on_liveness_phase(Ctx& ctx) {
 
 void Client::carry_out(const ProgramOutput& output, Ctx& ctx) {
   host_.log(output, Host::Stdout::kept, ctx);
-  if (!host_.is_running() && !Host::has_succeeded(output)) {
-    throw host_.crash(ctx.config().name(ctx.self()), output);
+  if (!host_.is_running() && output.exit_status != 0) {
+    throw host_.crash(output);
   }
   for (const ProgramOutput::Piece& piece : output.pieces) {
     record(piece.text, ctx);
-    for (const Packet& packet : piece.packets) Host::send(packet, ctx.config(), ctx);
+    for (const Packet& packet : piece.packets) host_.route(packet, ctx.config(), ctx);
   }
   if (host_.is_running()) return;
   record("\n", ctx);
@@ -71,7 +71,7 @@ void Client::carry_out(const ProgramOutput& output, Ctx& ctx) {
 
 void Client::record(const std::string& text, Ctx& ctx) {
   try {
-    for (const std::string& line : maelstrom::complete_lines(partial_line_, text)) {
+    for (const std::string& line : hosting::complete_lines(partial_line_, text)) {
       if (line.find_first_not_of(" \t") != std::string::npos) ctx.operation(operations_.read(line));
     }
   } catch (const NodeError& error) {

@@ -8,6 +8,7 @@
 #include "protocols/cluster/layout.h"
 #include "sim/base/id.h"
 #include "sim/base/time.h"
+#include "sim/program/host_settings.h"
 
 namespace ordain::cluster {
 
@@ -16,6 +17,7 @@ struct ScenarioConfig {
   Duration faults_end = seconds(10);
   Duration recovery = seconds(3);
   bool shuffle_threads = true;
+  hosting::HostSettings host{};
 };
 
 // The nodes are, in this order: the servers that faults hit, the clients, the other servers, and

@@ -1,12 +1,12 @@
 // The timers, named picks and disk areas of a cluster's nodes.
 #pragma once
 
-#include "sim/base/describe.h"
+#include "sim/program/host_resources.h"
 
 namespace ordain::cluster {
 
-BOOST_DEFINE_ENUM_CLASS(HostTimer, wake, poll, overdue, final_reads)
-BOOST_DEFINE_ENUM_CLASS(HostPick, start_seed, thread_order, unsynced_write)
-BOOST_DEFINE_ENUM_CLASS(HostArea, files)
+BOOST_DEFINE_ENUM_CLASS(HostTimer, wake, synced, poll, overdue, final_reads)
+using hosting::HostArea;
+using hosting::HostPick;
 
 }  // namespace ordain::cluster

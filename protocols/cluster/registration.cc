@@ -20,6 +20,7 @@ std::shared_ptr<const AnyTable> config_table() {
       .at_least(0)
       .field("shuffle_threads", &ScenarioConfig::shuffle_threads,
              "whether the seed orders and preempts a program's threads")
+      .inlined(&ScenarioConfig::host, hosting::host_settings_table())
       .share();
 }
 
@@ -50,6 +51,7 @@ std::vector<std::unique_ptr<NodeTable>> build_hosts(const ClusterPlan& plan,
   config->first_client = plan.servers;
   config->clients = plan.clients;
   config->verify = plan.cold_start;
+  config->host.before_0_8 = plan.before_0_8;
   const auto add_host = [&](HostEntry host, const ServerLayout* server) {
     config->hosts.push_back(std::move(host));
     config->servers.push_back(server);
@@ -96,7 +98,7 @@ Protocol protocol(Layout layout) {
   out.build = [shared](const ClusterPlan& plan) { return build_hosts(plan, shared); };
   out.check_config = [shared](const ClusterPlan& plan) { return check_sizes(plan, *shared); };
   out.tell = describe_fact;
-  out.cluster_settings = {"faults_end", "recovery"};
+  out.cluster_settings = {"faults_end", "recovery", "file_system", "crash_points"};
   out.prepare = [shared](const ClusterPlan&) -> std::vector<Problem> {
     if (shared->launcher) return {};
     return {{"", "this scenario's nodes are those of a cluster file, and none is named", "",

@@ -19,19 +19,17 @@ const ServerLayout& own_layout(const Server::Ctx& ctx) {
 
 Server Server::recover(const Config& config, NodeId self, const Durable& disk) {
   Server out(config, self);
-  out.restarted_ = true;
-  out.files_ = NodeFiles::recover(disk);
+  out.host_.mount(config.host, &disk);
   return out;
 }
 
 void Server::on_start(Ctx& ctx) {
   ProgramStart how = host_.prepare(ctx.config(), ctx);
-  how.disk = files_.start(ctx);
-  if (files_.is_blank()) how.files = ctx.config().layout->files(how.node);
-  carry_out(host_.start(std::move(how), ctx.config(), ctx), ctx);
+  if (host_.files().is_blank()) how.files = ctx.config().layout->files(how.node);
+  carry_out(host_.start(std::move(how), ctx), ctx);
   // Only the port is checked again: a log line or command may apply to the first start alone.
   const ServerLayout& layout = own_layout(ctx);
-  if (!restarted_ || layout.ready_port == 0) return;
+  if (!host_.has_restarted() || layout.ready_port == 0) return;
   ctx.fact(RestartProgress{layout.ready_port});
   ctx.set_timer(Timer::poll, kRestartProbeInterval);
 }
@@ -42,7 +40,7 @@ void Server::on(const Frame& frame, NodeId /*from*/, Ctx& ctx) {
 
 void Server::on(const CheckReady& /*check*/, NodeId from, Ctx& ctx) {
   const ServerLayout& layout = own_layout(ctx);
-  if (killed_ || (!layout.ready_log.empty() && !has_logged_)) return;
+  if (host_.was_killed() || (!layout.ready_log.empty() && !has_logged_)) return;
   if (layout.ready_port != 0 && !probe_answer_) probe_port(ctx);
   if (layout.ready_port != 0 && !probe_answer_) return;
   if (!std::exchange(ready_, true)) ctx.fact(ServerReady{});
@@ -80,20 +78,17 @@ void Server::on(const Overdue& overdue, NodeId /*from*/, Ctx& ctx) {
       "port");
 }
 
-void Server::on_timer(Timer timer, Ctx& ctx) {
-  if (timer != Timer::poll) return step({}, ctx);
+void Server::on_timer(Timer timer, uint64_t key, Ctx& ctx) {
+  if (timer != Timer::poll) return carry_out(host_.on_timer(key, ctx), ctx);
   if (!probe_answer_) probe_port(ctx);
   if (!probe_answer_) return ctx.set_timer(Timer::poll, kRestartProbeInterval);
   ctx.fact(RestartProgress{});
 }
 
-void Server::on_kill(Ctx& ctx) {
-  killed_ = true;
-  step({.kill = true}, ctx);
-}
+void Server::on_kill(Ctx& ctx) { carry_out(host_.kill(ctx), ctx); }
 
 void Server::step(ProgramInput input, Ctx& ctx) {
-  carry_out(host_.step(std::move(input), ctx.config(), ctx), ctx);
+  carry_out(host_.step(std::move(input), ctx), ctx);
 }
 
 void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
@@ -101,17 +96,21 @@ void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
   for (const std::string& line : host_.log(output, Host::Stdout::logged, ctx)) {
     has_logged_ = has_logged_ || line.find(layout.ready_log) != std::string::npos;
   }
-  if (!host_.is_running() && !killed_) throw host_.crash(layout.host.name, output);
+  if (!host_.is_running() && !host_.was_killed()) {
+    const NodeError crash = host_.crash(output);
+    const std::string hint =
+        output.exit_status == 0 ? "\nA server must stay in the foreground" : "";
+    throw NodeError(crash.property(), crash.what() + hint, crash.signature());
+  }
   for (const ProgramOutput::Piece& piece : output.pieces) {
     for (const Packet& packet : piece.packets) {
       if (packet.to != kSetupAddress || packet.to_port != kProbePort) {
-        Host::send(packet, ctx.config(), ctx);
+        host_.route(packet, ctx.config(), ctx);
       } else if (packet.kind == PacketKind::syn_ack) {
         probe_answer_ = packet;
       }
     }
-    // The packets that follow an fsync wait for it, and a power loss drops them with it.
-    files_.record(piece.changes, ctx);
+    host_.store(piece, ctx);
   }
 }
 

@@ -5,7 +5,6 @@
 #include <variant>
 
 #include "protocols/cluster/host.h"
-#include "protocols/cluster/node_files.h"
 #include "sim/core/node_table.h"
 
 namespace ordain::cluster {
@@ -19,18 +18,18 @@ class Server {
   using Pick = HostPick;
   using Area = HostArea;
 
-  Server(const Config& /*config*/, NodeId /*self*/) {}
+  Server(const Config& config, NodeId /*self*/) { host_.mount(config.host, nullptr); }
   static Server recover(const Config& config, NodeId self, const Durable& disk);
 
   void on_start(Ctx& ctx);
   void on(const Frame& frame, NodeId from, Ctx& ctx);
   void on(const CheckReady& check, NodeId from, Ctx& ctx);
   void on(const Overdue& overdue, NodeId from, Ctx& ctx);
-  void on_timer(Timer timer, Ctx& ctx);
+  void on_timer(Timer timer, uint64_t key, Ctx& ctx);
   void on_kill(Ctx& ctx);
 
   void encode(Encoder& out) const { host_.encode(out); }
-  void write_json(JsonWriter& out) const { host_.write_json(out, ready_ || restarted_); }
+  void write_json(JsonWriter& out) const { host_.write_json(out, ready_ || host_.has_restarted()); }
 
  private:
   void step(ProgramInput input, Ctx& ctx);
@@ -38,9 +37,6 @@ class Server {
   void probe_port(Ctx& ctx);
 
   Host host_;
-  NodeFiles files_;
-  bool restarted_ = false;
-  bool killed_ = false;
   bool ready_ = false;
   bool has_logged_ = false;             // the text that shows readiness
   std::optional<Packet> probe_answer_;  // the port has accepted the probe's connection

@@ -21,7 +21,7 @@ void Setup::on_start(Ctx& ctx) {
 
 void Setup::on(const Frame& frame, NodeId /*from*/, Ctx& ctx) {
   if (!host_.accepts(frame, ctx.config(), ctx)) return;
-  carry_out(host_.step({.packets = {frame.packet}}, ctx.config(), ctx), ctx);
+  carry_out(host_.step({.packets = {frame.packet}}, ctx), ctx);
 }
 
 void Setup::on(const Ready& /*ready*/, NodeId from, Ctx& ctx) {
@@ -31,7 +31,7 @@ void Setup::on(const Ready& /*ready*/, NodeId from, Ctx& ctx) {
 }
 
 void Setup::on_timer(Timer timer, Ctx& ctx) {
-  if (timer == Timer::wake) return carry_out(host_.step({}, ctx.config(), ctx), ctx);
+  if (timer == Timer::wake) return carry_out(host_.step({}, ctx), ctx);
   timer == Timer::poll ? advance(ctx) : give_up(ctx);
 }
 
@@ -45,7 +45,7 @@ void Setup::advance(Ctx& ctx) {
     host_ = {};
     ProgramStart how = host_.prepare(config, ctx);
     how.node = config.layout->setup[next_step_].id;
-    return carry_out(host_.start(std::move(how), config, ctx), ctx);
+    return carry_out(host_.start(std::move(how), ctx), ctx);
   }
   if (awaited_.empty() && !std::exchange(has_started_clients_, true)) {
     ctx.cancel_timer(Timer::overdue);
@@ -61,10 +61,10 @@ void Setup::advance(Ctx& ctx) {
 void Setup::carry_out(const ProgramOutput& output, Ctx& ctx) {
   host_.log(output, Host::Stdout::logged, ctx);
   for (const ProgramOutput::Piece& piece : output.pieces) {
-    for (const Packet& packet : piece.packets) Host::send(packet, ctx.config(), ctx);
+    for (const Packet& packet : piece.packets) host_.route(packet, ctx.config(), ctx);
   }
   if (host_.is_running()) return;
-  const bool succeeded = Host::has_succeeded(output);
+  const bool succeeded = output.exit_status == 0;
   last_failure_ = succeeded ? "" : output.why_ended + host_.evidence();
   next_step_ += succeeded ? 1 : 0;
   ctx.set_timer(Timer::poll, succeeded ? Duration{} : kRetryInterval);

@@ -11,6 +11,7 @@
 
 #include "protocols/maelstrom/message.h"
 #include "sim/base/ratio.h"
+#include "sim/program/host_settings.h"
 
 namespace ordain::maelstrom {
 
@@ -58,6 +59,7 @@ struct Config {
   uint32_t start_seeds = 4;
   bool shuffle_threads = true;
   Reports reports = Reports::none;  // the facts whose liveness goals apply
+  hosting::HostSettings host{};
 };
 
 // All that clients, services and checkers know about a test.

@@ -195,9 +195,9 @@ void FactReader::truncate() {
   log_.truncate_from(from);
 }
 
-void FactReader::release(Ctx& ctx) {
+void FactReader::release(Ctx& ctx, bool behind_writes) {
   truncate();
-  for (const auto& report : std::exchange(held_, {})) report(ctx);
+  for (const auto& report : std::exchange(held_, {})) report(ctx, behind_writes);
 }
 
 void FactReader::write_state(JsonWriter& out) const {

@@ -11,10 +11,11 @@
 #include "protocols/maelstrom/message.h"
 #include "protocols/maelstrom/reported_log.h"
 #include "sim/core/context.h"
+#include "sim/program/stderr_tail.h"
 
 namespace ordain::maelstrom {
 
-inline constexpr std::string_view kFactPrefix = "ordain-fact ";
+using hosting::kFactPrefix;
 
 class FactReader {
  public:
@@ -27,7 +28,9 @@ class FactReader {
   // Notes that the program has got a message, so that a later snapshot is not from its disk.
   void end_recovery() { recovering_ = false; }
   // Reports the facts of the lines that were read since the last call.
-  void release(Ctx& ctx);
+  // With `behind_writes`, they wait for the node's disk.
+  void release(Ctx& ctx, bool behind_writes = true);
+  bool has_unreleased() const { return !held_.empty(); }
   // Writes the fields for the explorer's Raft view, if the program has reported a Raft fact.
   void write_state(JsonWriter& out) const;
 
@@ -48,13 +51,14 @@ class FactReader {
   void truncate();
   template <class F>
   void add(const F& fact) {
-    held_.emplace_back([fact](Ctx& ctx) { ctx.fact(fact); });
+    held_.emplace_back(
+        [fact](Ctx& ctx, bool waits) { waits ? ctx.fact(fact) : ctx.fact_urgent(fact); });
   }
 
   Roster roster_;
   NodeId self_;
   bool recovering_ = false;
-  std::vector<std::function<void(Ctx&)>> held_;
+  std::vector<std::function<void(Ctx&, bool)>> held_;
 
   bool reports_raft_ = false;
   std::string_view role_ = "follower";

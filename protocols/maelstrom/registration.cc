@@ -118,6 +118,7 @@ std::shared_ptr<const AnyTable> config_table() {
              "whether the seed orders and preempts a program's threads")
       .field("reports", &Config::reports,
              "the protocol whose facts the programs report; adds its liveness properties")
+      .inlined(&Config::host, hosting::host_settings_table())
       .share();
 }
 
@@ -190,6 +191,9 @@ std::vector<std::unique_ptr<NodeTable>> build_cluster(
   server.roster = settings->roster;
   server.launcher = launcher;
   server.cold_start = plan.cold_start;
+  server.host = settings->host;
+  server.host.before_0_8 = plan.before_0_8;
+  if (plan.before_0_8) server.host.file_system = hosting::FileSystem::only_synced;
   if (settings->workload == Workload::broadcast) {
     server.setup = std::make_shared<const Value>(
         typed_body("topology").with("topology", topology_map(settings->topology, plan.servers)));
@@ -242,7 +246,7 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher) {
   out.tell = tell;
   out.cluster_settings = {"rate",      "topology",       "availability",       "consistency_models",
                           "key_count", "max_txn_length", "max_writes_per_key", "timeout",
-                          "reports"};
+                          "reports",   "file_system",    "crash_points"};
   out.shrinkable = {{"/rate", true}, {"/key_count"}, {"/max_txn_length", true}};
   out.prepare = [bound = launcher != nullptr](const ClusterPlan&) -> std::vector<Problem> {
     if (bound) return {};

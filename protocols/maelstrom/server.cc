@@ -31,42 +31,24 @@ NodeError unknown_node(const Message& message, const std::string& field, const R
                    "unknown_" + field);
 }
 
-std::string recovered_text(const ProgramFiles& files) {
-  std::vector<std::string> names;
-  for (const auto& [name, contents] : files) {
-    if (!name.ends_with('/'))
-      names.push_back(name + " (" + std::to_string(contents.size()) + " bytes)");
-  }
-  return "(after the power loss, the node's folder has " +
-         (names.empty() ? "no files: none were synced"
-                        : "only what was synced: " + shortened(join(names, ", "), 300)) +
-         ')';
-}
-
 }  // namespace
 
 Server Server::recover(const Config& config, NodeId self, const Durable& disk) {
   Server out(config, self);
-  out.restarted_ = true;
-  const SyncedFiles* kept = disk.find<SyncedFiles>(Area::files_at_kill);
-  out.after_kill_ = disk.after_kill() && kept != nullptr;
-  if (!out.after_kill_) kept = disk.find<SyncedFiles>(Area::files);
-  if (kept != nullptr) out.recovered_files_ = kept->files;
+  out.host_.mount(config.host, &disk);
   return out;
 }
 
 void Server::on_start(Ctx& ctx) {
   const Config& config = ctx.config();
   if (!config.launcher) throw RunAborted("no program was named for the servers; use --bin");
-  facts_ = {config.roster, ctx.self(), restarted_};
-  if (restarted_) {
-    ctx.log(after_kill_ ? "(after the kill, the node's folder has all that was written)"
-                        : recovered_text(recovered_files_));
-  }
-  const uint64_t seed = program_.pick_seed<Pick>(config.start_seeds, config.shuffle_threads, ctx);
-  ProgramDriver driver{
-      config.launcher, {seed, ctx.now().ns, std::move(recovered_files_)}, own_name(ctx)};
-  carry_out(program_.start(std::move(driver), config.cold_start, ctx), ctx);
+  facts_ = {config.roster, ctx.self(), host_.has_restarted()};
+  const uint64_t megabytes = std::max(kClusterMegabytes / ctx.servers(), kLeastServerMegabytes);
+  ProgramStart how =
+      host_.prepare({own_name(ctx), config.launcher, config.start_seeds, config.shuffle_threads,
+                     config.cold_start, megabytes, 0, "standard error"},
+                    ctx);
+  carry_out(host_.start(std::move(how), ctx), ctx);
 
   std::vector<std::string> names;
   for (uint32_t i = 0; i < ctx.servers(); ++i) names.push_back(config.roster.name(NodeId(i)));
@@ -81,7 +63,7 @@ void Server::on_start(Ctx& ctx) {
 }
 
 void Server::on(const Message& message, NodeId from, Ctx& ctx) {
-  if (killed_) return;
+  if (host_.was_killed()) return;
   // Maelstrom initializes all servers before the workload, so programs rely on that. An init
   // handler may wait for a service, though, and in the end also for a peer.
   if (!initialized_ && ctx.config().roster.is_client(from)) return held_.push_back(message);
@@ -90,9 +72,9 @@ void Server::on(const Message& message, NodeId from, Ctx& ctx) {
   advance(ctx);
 }
 
-void Server::on_timer(Timer timer, Ctx& ctx) {
-  if (timer == Timer::wake) {
-    step("", ctx);
+void Server::on_timer(Timer timer, uint64_t key, Ctx& ctx) {
+  if (timer == Timer::wake || timer == Timer::synced) {
+    carry_out(host_.on_timer(key, ctx), ctx);
     return advance(ctx);
   }
   if (timer == Timer::release_peers) {
@@ -102,26 +84,17 @@ void Server::on_timer(Timer timer, Ctx& ctx) {
   const std::string late =
       own_name(ctx) + " did not answer " + awaited_ + " within " + format_duration(kInitTimeout);
   // A restarted program may rightly wait for peers that a fault has cut off.
-  if (restarted_) return ctx.log("ordain: " + late);
+  if (host_.has_restarted()) return ctx.remark(Remark::warning, late);
   std::string reason = late + '\n';
   reason += partial_line_.empty()
                 ? "Reply with " + awaited_ +
                       "_ok and in_reply_to, and flush standard output after each line"
                 : "It wrote " + shortened(partial_line_, 100) + " without a newline";
-  if (!stderr_.lines().empty()) reason += "\n" + stderr_.text();
+  if (!host_.tail().lines().empty()) reason += "\n" + host_.tail().text();
   throw NodeError(std::string(AllInitialize::kName), reason, awaited_);
 }
 
-void Server::on_kill(Ctx& ctx) {
-  killed_ = true;
-  const ProgramOutput output = program_.step({.kill = true}, ctx);
-  SyncedFiles kept;
-  for (const ProgramOutput::Piece& piece : output.pieces) {
-    if (piece.synced) kept.files = *piece.synced;
-  }
-  ctx.put(Area::files_at_kill, std::move(kept));
-  program_ = {};
-}
+void Server::on_kill(Ctx& ctx) { host_.kill(ctx); }
 
 void Server::introduce(Value body, Ctx& ctx) {
   awaited_ = member(body, "type").text;
@@ -138,7 +111,7 @@ void Server::advance(Ctx& ctx) {
   }
   initialized_ = true;
   ctx.cancel_timer(Timer::init_timeout);
-  ctx.fact(Initialized{restarted_});
+  ctx.fact(Initialized{host_.has_restarted()});
   release_peers(ctx);
   for (const Message& message : std::exchange(held_, {})) feed(message, ctx);
 }
@@ -151,41 +124,41 @@ void Server::release_peers(Ctx& ctx) {
 
 void Server::feed(const Message& message, Ctx& ctx) {
   if (message.src() != kIntroducer) facts_.end_recovery();
-  step(message.input_line(program_.steps() * ctx.servers() + ctx.self().value), ctx);
+  const uint64_t id = host_.program().steps() * ctx.servers() + ctx.self().value;
+  carry_out(host_.step({.text = message.input_line(id)}, ctx), ctx);
 }
 
-void Server::step(std::string text, Ctx& ctx) {
-  count_bytes(text.size(), ctx);
-  carry_out(program_.step({.text = std::move(text)}, ctx), ctx);
-}
-
+// A fact waits for the program's next message or its next wait for input, so that a program may
+// report a vote before it syncs it. Another thread's message during that sync does not count.
 void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
-  count_bytes(output.log.size(), ctx);
-  for (const std::string& call : output.refused) ctx.log("ordain: refused " + call);
+  const hosting::NodeFiles& files = host_.files();
+  if (!facts_.has_unreleased()) syncs_before_facts_ = files.syncs_done();
+  const auto release_facts = [&] {
+    facts_.release(ctx, ctx.config().host.before_0_8);
+    syncs_before_facts_ = files.syncs_done();
+  };
   const std::vector<std::vector<std::string>> reported = take_log(output, ctx);
   if (output.end != ProgramEnd::running) {
     const std::string when =
         initialized_ || awaited_.empty() ? "" : " after it was sent " + awaited_;
-    throw stderr_.crash(own_name(ctx) + " " + output.why_ended + when, output.why_ended);
+    throw host_.crash(output, when);
   }
   try {
     for (size_t i = 0; i < output.pieces.size(); ++i) {
       const ProgramOutput::Piece& piece = output.pieces[i];
-      count_bytes(piece.text.size(), ctx);
+      const bool awaits_sync = facts_.has_unreleased() && files.is_syncing() &&
+                               files.syncs_done() == syncs_before_facts_;
       for (const std::string& line : reported[i]) facts_.read(line);
-      // A fact waits for the next message, so a program may report a vote before it syncs it.
-      if (!piece.text.empty()) facts_.release(ctx);
-      for (std::string& line : complete_lines(partial_line_, piece.text))
+      if (!piece.text.empty() && !awaits_sync) release_facts();
+      for (std::string& line : hosting::complete_lines(partial_line_, piece.text))
         route(std::move(line), ctx);
-      // The messages that follow wait for this write, and a crash loses them with it.
-      if (piece.synced) ctx.put(Area::files, SyncedFiles{*piece.synced});
+      host_.store(piece, ctx);
     }
     for (const std::string& line : reported.back()) facts_.read(line);
   } catch (const NodeError& error) {
     throw NodeError(error.property(), own_name(ctx) + " " + error.what(), error.signature());
   }
-  facts_.release(ctx);
-  program_.arm(Timer::wake, output, ctx);
+  if (!output.is_busy) release_facts();
 }
 
 // Logs the lines of standard error, except facts. Returns those for each piece, and for the rest.
@@ -197,7 +170,8 @@ std::vector<std::vector<std::string>> Server::take_log(const ProgramOutput& outp
     const bool ended = output.end != ProgramEnd::running;
     // The error line of a crash may precede an fsync, so the whole log is one part then.
     const size_t end = last ? output.log.size() : ended ? 0 : output.pieces[i].log_end;
-    for (std::string& line : stderr_.take(output.log.substr(begin, end - begin), last && ended)) {
+    for (std::string& line :
+         host_.tail().take(output.log.substr(begin, end - begin), last && ended)) {
       if (line.starts_with(kFactPrefix)) {
         reported[i].push_back(std::move(line));
       } else {
@@ -220,7 +194,7 @@ void Server::route(std::string line, Ctx& ctx) {
   if (!roster.find(message.src())) throw unknown_node(message, "src", roster);
   if (to->value >= roster.servers) message.body();  // blames the sender if it cannot be read
   count_message(message, *to, ctx);
-  ctx.send(*to, std::move(message));
+  host_.send(*to, std::move(message), ctx);
 }
 
 void Server::take_answer(const Message& answer) {
@@ -236,16 +210,8 @@ void Server::take_answer(const Message& answer) {
   awaited_.clear();
 }
 
-void Server::count_bytes(size_t bytes, const Ctx& ctx) {
-  const uint64_t megabytes = std::max(kClusterMegabytes / ctx.servers(), kLeastServerMegabytes);
-  bytes_ += bytes;
-  if (bytes_ <= megabytes * 1'000'000) return;
-  throw OverBudget(own_name(ctx) + " has read and written more than " + std::to_string(megabytes) +
-                   " MB of messages and log lines; log less, or shorten the test");
-}
-
 void Server::count_message(const Message& message, NodeId to, const Ctx& ctx) {
-  const int64_t second = program_.now() / seconds(1).ns;
+  const int64_t second = host_.program().now() / seconds(1).ns;
   if (second != traffic_.second) traffic_ = {second};
   if (ctx.config().roster.is_client(to)) {
     ++traffic_.to_clients;
@@ -267,7 +233,7 @@ void Server::count_message(const Message& message, NodeId to, const Ctx& ctx) {
 }
 
 void Server::encode(Encoder& out) const {
-  out.word(program_.input_hash());
+  host_.encode(out);
   out.word(held_.size() + held_from_peers_.size());
 }
 
@@ -275,7 +241,7 @@ void Server::write_json(JsonWriter& out) const {
   out.begin_object();
   out.field("initialized", initialized_);
   facts_.write_state(out);
-  out.field("last_log_lines", stderr_.lines());
+  out.field("last_log_lines", host_.tail().lines());
   out.end_object();
 }
 

@@ -1,8 +1,6 @@
 // A server whose code is an unmodified program that speaks Maelstrom's protocol.
 //
-// The server introduces the program to the cluster, passes messages in and out as lines, wakes the
-// program at its deadlines, and keeps its synced files on the node's disk. After a kill, the
-// program restarts with its unsynced files too.
+// The server introduces the program to the cluster, and passes messages in and out as lines.
 #pragma once
 
 #include <map>
@@ -13,10 +11,9 @@
 
 #include "protocols/maelstrom/fact_reader.h"
 #include "protocols/maelstrom/server_config.h"
-#include "protocols/maelstrom/stderr_tail.h"
-#include "protocols/maelstrom/stepped_program.h"
 #include "sim/check/property.h"
 #include "sim/core/node_table.h"
+#include "sim/program/host.h"
 
 namespace ordain::maelstrom {
 
@@ -26,30 +23,22 @@ struct Initialized {
 };
 BOOST_DESCRIBE_STRUCT(Initialized, (), (after_restart))
 
-// What survives a power loss in a node's folder.
-struct SyncedFiles {
-  ProgramFiles files;
-};
-BOOST_DESCRIBE_STRUCT(SyncedFiles, (), (files))
-
 class Server {
  public:
   using Config = ServerConfig;
   using Ctx = Context<Server>;
   using Messages = std::variant<Message>;
-  enum class Timer : uint8_t { wake, init_timeout, release_peers };
-  enum class Pick : uint8_t { start_seed, thread_order };
-  enum class Area : uint8_t { files, files_at_kill };
-  BOOST_DESCRIBE_NESTED_ENUM(Timer, wake, init_timeout, release_peers)
-  BOOST_DESCRIBE_NESTED_ENUM(Pick, start_seed, thread_order)
-  BOOST_DESCRIBE_NESTED_ENUM(Area, files, files_at_kill)
+  enum class Timer : uint8_t { wake, synced, init_timeout, release_peers };
+  BOOST_DESCRIBE_NESTED_ENUM(Timer, wake, synced, init_timeout, release_peers)
+  using Pick = hosting::HostPick;
+  using Area = hosting::HostArea;
 
-  Server(const Config& /*config*/, NodeId /*self*/) {}
+  Server(const Config& config, NodeId /*self*/) { host_.mount(config.host, nullptr); }
   static Server recover(const Config& config, NodeId self, const Durable& disk);
 
   void on_start(Ctx& ctx);
   void on(const Message& message, NodeId from, Ctx& ctx);
-  void on_timer(Timer timer, Ctx& ctx);
+  void on_timer(Timer timer, uint64_t key, Ctx& ctx);
   void on_kill(Ctx& ctx);
 
   void encode(Encoder& out) const;
@@ -60,18 +49,13 @@ class Server {
   void advance(Ctx& ctx);
   void release_peers(Ctx& ctx);
   void feed(const Message& message, Ctx& ctx);
-  void step(std::string text, Ctx& ctx);
   void carry_out(const ProgramOutput& output, Ctx& ctx);
   std::vector<std::vector<std::string>> take_log(const ProgramOutput& output, Ctx& ctx);
   void route(std::string line, Ctx& ctx);
   void take_answer(const Message& answer);
-  void count_bytes(size_t bytes, const Ctx& ctx);
   void count_message(const Message& message, NodeId to, const Ctx& ctx);
 
-  SteppedProgram program_;
-  ProgramFiles recovered_files_;
-  bool restarted_ = false, after_kill_ = false, killed_ = false;
-  uint64_t bytes_ = 0;  // that the program has read and written
+  hosting::Host host_;
   // The traffic in the current second of the program's clock.
   struct Traffic {
     int64_t second = 0;
@@ -87,8 +71,8 @@ class Server {
   bool holds_peers_ = true;    // until then, but for one second at most
   std::vector<Message> held_from_peers_;
   std::string partial_line_;
-  StderrTail stderr_;
   FactReader facts_;
+  uint64_t syncs_before_facts_ = 0;  // that were complete when the oldest unreleased fact was read
 };
 
 // Keeps a short run going until every server has initialized, or its timeout has expired.

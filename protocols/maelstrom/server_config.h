@@ -5,6 +5,7 @@
 
 #include "protocols/maelstrom/message.h"
 #include "sim/core/program.h"
+#include "sim/program/host_settings.h"
 
 namespace ordain::maelstrom {
 
@@ -18,6 +19,7 @@ struct ServerConfig {
   std::shared_ptr<const Value> setup{};
   std::shared_ptr<ProgramLauncher> launcher{};
   bool cold_start = false;  // ClusterPlan's
+  hosting::HostSettings host{};
 };
 
 }  // namespace ordain::maelstrom

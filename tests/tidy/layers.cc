@@ -42,6 +42,7 @@ const std::map<std::string, std::vector<std::string>>& arrows() {
       {"sim/check", {"sim/core"}},
       {"sim/run", {"sim/world", "sim/check"}},
       {"sim/scenario", {"sim/run"}},
+      {"sim/program", {"sim/scenario"}},
       {"sim/platform", {"sim/base"}},
       {"sim/explore", {"sim/scenario", "sim/platform"}},
       {"protocols", {"sim/scenario"}},
@@ -53,7 +54,7 @@ const std::map<std::string, std::vector<std::string>>& arrows() {
       {"tools/explorer", {"tools/api"}},
       {"tools/live", {"tools/api"}},
       {"tools/new", {"tools/files"}},
-      {"tools/programs", {"tools/report", "tools/runner", "protocols/maelstrom"}},
+      {"tools/programs", {"tools/report", "tools/runner", "sim/program", "protocols/maelstrom"}},
       {"tools/clusters", {"tools/programs", "protocols/cluster"}},
       {"tools/grader", {"tools/programs", "tools/new"}},
       {"tools/cli",
@@ -113,8 +114,9 @@ std::vector<std::string> allowed_layers(const SourceFile& file) {
   const std::string layer = layer_of(file.path);
   if (!layer.starts_with("protocols/")) return layers_below(layer);
   std::vector<std::string> out = layers_below("sim/check");
-  if (layer == "protocols/maelstrom") return layers_below("sim/scenario");  // it reads JSON
-  if (layer == "protocols/cluster") return layers_below("sim/scenario");    // it exports histories
+  if (layer == "protocols/maelstrom" || layer == "protocols/cluster") {
+    return layers_below("sim/program");
+  }
   if (layer == "protocols/adapter") out.push_back("sim/platform");
   if (is_registration(file.path)) out.push_back("sim/scenario");
   return out;

@@ -40,7 +40,8 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
   value("--latency", flags.latency, "MS", "the mean delay between servers, at least 0.1 ms");
   value("--latency-dist", flags.latency_dist, "KIND", "constant, uniform or exponential");
   list("--nemesis", flags.nemesis, "FAULTS",
-       "the faults to inject, with commas: partition, kill, power-loss, pause, clock; or none");
+       "the faults to inject, with commas: partition, kill, process-kill, power-loss, pause, "
+       "clock; or none");
   value("--nemesis-interval", flags.nemesis_interval, "SECONDS",
         "scales the length and spacing of faults; capped at half of the time limit");
   value("--topology", flags.topology, "KIND",

@@ -117,8 +117,8 @@ function(ordain_protocol protocol)
   endif()
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS protocols/${protocol}/*.cc)
   set(registration "")
-  if(protocol STREQUAL maelstrom)  # its messages are JSON trees, which sim/scenario reads
-    list(APPEND below sim_scenario)
+  if(protocol STREQUAL maelstrom)
+    list(APPEND below sim_program)
   endif()
   if(protocol STREQUAL adapter)  # it guards against a library's crashes
     list(APPEND below sim_platform)

@@ -132,6 +132,13 @@ class LabChecker {
       test.scenario =
           load_scenario(read_text_file(path, kMaxFileBytes), path, registry_, test.settings);
       require_one_group(test.scenario, "a lab");
+      // The thresholds of an older lab assume that a program's fsync returns at once.
+      const bool is_old = lab_.engine == "0.5" || lab_.engine == "0.6" || lab_.engine == "0.7";
+      if (is_old && registry_.find(test.scenario.protocol)->runs_programs &&
+          test.scenario.tree.find("fault_semantics") == nullptr) {
+        test.scenario =
+            read_scenario(test.scenario.tree, path, registry_, {R"(/fault_semantics="0.4")"});
+      }
       return true;
     } catch (const InputError& error) {
       for (const Problem& each : error.problems()) {

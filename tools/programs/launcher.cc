@@ -8,6 +8,7 @@
 #include <fstream>
 #include <map>
 #include <mutex>
+#include <tuple>
 
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
@@ -73,8 +74,10 @@ struct Model {
   ProgramOutput output;
 };
 
-// By launcher and seed. A traced process belongs to one thread, and a forked worker inherits none.
-using Models = std::map<std::pair<const NodeFolders*, uint64_t>, Model>;
+// By launcher, seed and settings. A traced process belongs to one thread, and a forked worker
+// inherits none.
+using Models =
+    std::map<std::tuple<const NodeFolders*, uint64_t, ProgramSemantics, bool, bool>, Model>;
 
 // Returns null once the thread is ending, when a static launcher may still be destroyed.
 Models* models_of_this_thread() {
@@ -95,6 +98,7 @@ void append_output(ProgramOutput& all, ProgramOutput more) {
   more.pieces.insert(more.pieces.begin(), all.pieces.begin(), all.pieces.end());
   more.refused.insert(more.refused.begin(), all.refused.begin(), all.refused.end());
   more.log.insert(0, all.log);
+  if (!more.crash_point) more.crash_point = all.crash_point;
   all = std::move(more);
 }
 
@@ -126,7 +130,8 @@ class ProcessLauncher final : public ProgramLauncher {
   ~ProcessLauncher() override {
     Models* models = models_of_this_thread();
     if (models == nullptr) return;
-    std::erase_if(*models, [&](const auto& entry) { return entry.first.first == folders_.get(); });
+    std::erase_if(*models,
+                  [&](const auto& entry) { return std::get<0>(entry.first) == folders_.get(); });
   }
 
   Started start(const ProgramStart& how) override {
@@ -190,7 +195,8 @@ class ProcessLauncher final : public ProgramLauncher {
   // Returns no program if the caller has to start one.
   Started copy_model(const ProgramStart& how) const {
     Models& models = *models_of_this_thread();
-    const Models::key_type key{folders_.get(), how.seed};
+    const Models::key_type key{folders_.get(), how.seed, how.semantics, how.sync_blocks,
+                               how.crash_points};
     auto found = models.find(key);
     if (found == models.end()) {
       if (models.size() >= kMostModels) return {};

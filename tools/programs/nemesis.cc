@@ -32,20 +32,36 @@ class NemesisRules {
              action);
   }
 
-  // Stops one node at a time, and less often the nodes of `many`.
-  void add_stops(const char* kind, const char* many) {
-    add(Value::object().with(kind, Value::string("any")).with("for", tenths(1, 5)), 5, 16);
-    add(Value::object().with(kind, Value::string(many)).with("for", tenths(1, 3)), 12, 32);
+  // Stops one node at a time, and less often the nodes of `many`. `extra` has further keys.
+  void add_stops(const char* kind, const char* many, const Value& extra = Value::object()) {
+    add(joined(stop(kind, "any", tenths(1, 5)), extra), 5, 16);
+    add(joined(stop(kind, many, tenths(1, 3)), extra), 12, 32);
+  }
+
+  // Aims kills or crashes at system calls, and stops restarted nodes again in their recovery. The
+  // first fault of each rule still comes before the time limit.
+  void add_crashes(const char* kind) {
+    add_stops(kind, "all", Value::object().with("crash_point", within(3)));
+    const Value recovery = within(16).with("after_restart", Value::boolean(true));
+    add(stop(kind, "reporter", range_value(tenth_ / 4, tenth_)).with("crash_point", recovery), 4,
+        16);
   }
 
   Value take() { return std::move(rules_); }
 
  private:
+  static Value stop(const char* kind, const char* target, Value lasts) {
+    return Value::object().with(kind, Value::string(target)).with("for", std::move(lasts));
+  }
+  static Value joined(Value first, const Value& second) {
+    for (size_t i = 0; i < second.keys.size(); ++i) first.set(second.keys[i].name, second.items[i]);
+    return first;
+  }
+  Value within(int64_t count) const {
+    return Value::object().with("within", duration_value(tenth_ * count));
+  }
   void add_rule(Value trigger, const Value& action) {
-    for (size_t i = 0; i < action.keys.size(); ++i) {
-      trigger.set(action.keys[i].name, action.items[i]);
-    }
-    rules_.items.push_back(std::move(trigger));
+    rules_.items.push_back(joined(std::move(trigger), action));
   }
 
   Duration tenth_;
@@ -57,7 +73,7 @@ class NemesisRules {
 }  // namespace
 
 std::vector<std::string> nemesis_names() {
-  return {"partition", "kill", "power-loss", "pause", "clock"};
+  return {"partition", "kill", "process-kill", "power-loss", "pause", "clock"};
 }
 
 Value duration_value(Duration duration) { return Value::string(format_duration(duration)); }
@@ -78,10 +94,12 @@ void add_nemesis(Value& scenario, const Nemesis& nemesis) {
         Value::object().with("partition", Value::string("random")).with("for", rules.tenths(5, 15)),
         5, 20);
   }
-  if (wants("kill") && nemesis.kills_processes) rules.add_stops("kill", "all");
-  if (wants("power-loss") || (wants("kill") && !nemesis.kills_processes)) {
-    rules.add_stops("crash", "all");
-    // A crash can interrupt an fsync only if that takes time.
+  const bool kills = wants("process-kill") || (wants("kill") && nemesis.kills_processes);
+  const bool cuts_power = wants("power-loss") || (wants("kill") && !nemesis.kills_processes);
+  if (kills) rules.add_crashes("kill");
+  if (cuts_power) rules.add_crashes("crash");
+  if (kills || cuts_power) {
+    // Other threads can overtake an fsync only if that takes time.
     const Value latency = range_value(milliseconds(1), milliseconds(10));
     scenario.set("disk", Value::object().with("latency", Value::object().with("uniform", latency)));
   }

@@ -159,6 +159,7 @@ Value config_of(const TestFlags& flags) {
   const Duration timeout = flag_duration("--latency", flags.latency, "ms", Duration{}) * 10;
   if (std::count(faults.begin(), faults.end(), "kill") > 0 ||
       std::count(faults.begin(), faults.end(), "power-loss") > 0 ||
+      std::count(faults.begin(), faults.end(), "process-kill") > 0 ||
       (flags.workload == "lin-kv" && timeout > seconds(1))) {
     out.set("timeout", duration_value(std::max(timeout, seconds(1))));
   }

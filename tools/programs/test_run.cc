@@ -13,7 +13,6 @@
 namespace ordain::programs {
 namespace {
 
-constexpr std::string_view kRemarkPrefix = "ordain: ";
 constexpr size_t kMostRemarks = 20;
 constexpr size_t kMostMessageTypes = 1000;
 // A message makes a few events: its sending, its delivery, log lines and timers.
@@ -91,11 +90,12 @@ class TestObserver {
   }
 
   void add_log_line(const TraceEvent& event) {
-    const std::string& line = event.payload.as<LogLine>().text;
-    append_line(event, line);
-    if (!line.starts_with(kRemarkPrefix) || remarked_.size() == kMostRemarks) return;
-    const std::string remark = shortened(line.substr(kRemarkPrefix.size()), 200);
-    if (is_cluster_ && !remark.starts_with("refused ")) return;  // the timeline has the others
+    const auto& line = event.payload.as<LogLine>();
+    append_line(event, line.text);
+    // The timeline has the remarks about files.
+    const bool is_listed = line.remark == Remark::refusal || line.remark == Remark::warning;
+    if (!is_listed || remarked_.size() == kMostRemarks) return;
+    const std::string remark = shortened(line.text.substr(LogLine::kRemarkPrefix.size()), 200);
     if (!remarked_.insert(remark).second) return;
     const std::string place = names_->node(event.node) + " at " + format_seconds(event.time.ns);
     out_.remarks.push_back(is_cluster_ ? place + ": " + remark : remark);

@@ -45,14 +45,13 @@ Outcome on_socket(Call& call) {
   return socket ? Handler(*socket) : Outcome::unknown;
 }
 
-Outcome use_file(Call& call) {
-  Outcome outcome = handle_contents_call(call);
-  if (outcome == Outcome::unknown) outcome = handle_storage_call(call);
-  return outcome != Outcome::unknown ? outcome : call.answer(-ENOSYS);
-}
-
 Outcome answer_zero(Call& call) { return call.answer(0); }
 Outcome refuse_call(Call& call) { return call.refuse_unsupported(); }
+
+constexpr SystemCall with_effect(SystemCall call) {
+  call.may_have_effect = true;
+  return call;
+}
 
 constexpr int kCreatFlags = O_WRONLY | O_CREAT | O_TRUNC;
 
@@ -78,6 +77,7 @@ const ArgumentRule kPrlimitRules[] = {{1, {RLIMIT_NOFILE}, kTrace}, {0, {0}, kAl
 
 // clang-format off
 #define CALL(name, ...) {SYS_##name, #name, __VA_ARGS__}
+#define EFFECT(name, ...) with_effect({SYS_##name, #name, __VA_ARGS__})
 #define DO(...) [](Call& call) { return __VA_ARGS__; }
 #define REFUSED(name) CALL(name, kTrace, refuse_call)
 
@@ -88,21 +88,21 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(recvfrom, kTrace, read_when_ready, on_socket<receive_bytes>),
     CALL(recvmsg, kTrace, read_when_ready, on_socket<receive_bytes>),
     CALL(pread64, kTrace, read_when_ready),
-    CALL(write, kTraceWrites, use_file, on_socket<send_bytes>),
-    CALL(writev, kTraceWrites, use_file, on_socket<send_bytes>),
-    CALL(pwrite64, kTraceWrites, use_file),
-    CALL(pwritev, kTraceWrites, use_file),
-    CALL(sendfile, kTrace, use_file, on_socket<send_from_file>),
-    CALL(pwritev2, kTrace, use_file),
-    CALL(copy_file_range, kTrace, use_file),
-    CALL(ftruncate, kTrace, use_file),
-    CALL(fallocate, kTrace, use_file),
-    CALL(fsync, kTrace, use_file),
-    CALL(fdatasync, kTrace, use_file),
-    CALL(sync, kTrace, use_file),
-    CALL(syncfs, kTrace, use_file),
-    CALL(msync, kTrace, use_file),
-    CALL(flock, kTrace, use_file),
+    EFFECT(write, kTraceWrites, write_own_file, on_socket<send_bytes>),
+    EFFECT(writev, kTraceWrites, write_own_file, on_socket<send_bytes>),
+    EFFECT(pwrite64, kTraceWrites, write_own_file),
+    EFFECT(pwritev, kTraceWrites, write_own_file),
+    EFFECT(sendfile, kTrace, copy_to_own_file, on_socket<send_from_file>),
+    EFFECT(pwritev2, kTrace, write_own_file),
+    EFFECT(copy_file_range, kTrace, copy_to_own_file),
+    EFFECT(ftruncate, kTrace, truncate_own_file),
+    EFFECT(fallocate, kTrace, allocate_own_file),
+    EFFECT(fsync, kTrace, sync_file),
+    EFFECT(fdatasync, kTrace, sync_file),
+    EFFECT(sync, kTrace, sync_everything),
+    EFFECT(syncfs, kTrace, sync_everything),
+    EFFECT(msync, kTrace, sync_mappings),
+    CALL(flock, kTrace, lock_file),
     CALL(preadv, kAllow),
     CALL(lseek, kAllow),
     CALL(fadvise64, kAllow),
@@ -116,8 +116,8 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(dup, kAllow, nullptr, DO(duplicate_descriptor(call, -1))),
     CALL(dup2, kAllow, nullptr, DO(duplicate_descriptor(call, call.integer(1)))),
     CALL(dup3, kAllow, nullptr, DO(duplicate_descriptor(call, call.integer(1)))),
-    CALL(fcntl, kTrace, use_file, control_descriptor, kFcntlRules),
-    CALL(ioctl, fail_with(ENOTTY), use_file, control_device, kIoctlRules),
+    CALL(fcntl, kTrace, control_file, control_descriptor, kFcntlRules),
+    CALL(ioctl, fail_with(ENOTTY), set_status_flags, control_device, kIoctlRules),
     CALL(eventfd, kAllow),
     CALL(eventfd2, kAllow),
     CALL(pipe, kAllow),
@@ -139,7 +139,7 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(set_robust_list, kIgnore),  // LMDB needs robust mutexes; no owner's death is reported
 
     // Memory
-    CALL(mmap, kTrace, use_file, nullptr, kMmapRules),
+    CALL(mmap, kTrace, map_shared, nullptr, kMmapRules),
     CALL(madvise, kAllow, nullptr, nullptr, kMadviseRules),
     CALL(munmap, kAllow),
     CALL(mprotect, kAllow),
@@ -163,9 +163,9 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(listen, kTrace, refuse_listener, on_socket<start_listening>),
     CALL(accept, kTrace, refuse_listener, on_socket<accept_connection>),
     CALL(accept4, kTrace, refuse_listener, on_socket<accept_connection>),
-    CALL(sendto, kTrace, send_on_real_socket, on_socket<send_bytes>),
-    CALL(sendmsg, kTrace, send_on_real_socket, on_socket<send_bytes>),
-    CALL(sendmmsg, kTrace, refuse_call, on_socket<transfer_messages>),
+    EFFECT(sendto, kTrace, send_on_real_socket, on_socket<send_bytes>),
+    EFFECT(sendmsg, kTrace, send_on_real_socket, on_socket<send_bytes>),
+    EFFECT(sendmmsg, kTrace, refuse_call, on_socket<transfer_messages>),
     CALL(recvmmsg, kTrace, refuse_call, on_socket<transfer_messages>),
     CALL(shutdown, kAllow, nullptr, on_socket<shut_down>),
     CALL(getsockname, kAllow, nullptr, on_socket<report_name>),
@@ -281,29 +281,29 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(flistxattr, fail_with(EOPNOTSUPP)),
 
     // Names and attributes
-    CALL(open, kTrace,
+    EFFECT(open, kTrace,
          DO(open_file(call, AT_FDCWD, call.arguments[0], call.integer(1), call.integer(2)))),
-    CALL(openat, kTrace,
+    EFFECT(openat, kTrace,
          DO(open_file(call, call.integer(0), call.arguments[1], call.integer(2), call.integer(3)))),
-    CALL(creat, kTrace,
+    EFFECT(creat, kTrace,
          DO(open_file(call, AT_FDCWD, call.arguments[0], kCreatFlags, call.integer(1)))),
-    CALL(mkdir, kTrace, DO(make_directory(call, by_name(call, 0), call.integer(1)))),
-    CALL(mkdirat, kTrace, DO(make_directory(call, by_name_at(call, 0), call.integer(2)))),
-    CALL(symlink, kTrace, DO(make_symlink(call, by_name(call, 1)))),
-    CALL(symlinkat, kTrace, DO(make_symlink(call, by_name_at(call, 1)))),
-    CALL(unlink, kTrace, DO(remove_name(call, by_name(call, 0), 0))),
-    CALL(rmdir, kTrace, DO(remove_name(call, by_name(call, 0), AT_REMOVEDIR))),
-    CALL(unlinkat, kTrace, DO(remove_name(call, by_name_at(call, 0), call.integer(2)))),
-    CALL(rename, kTrace, DO(rename_or_link(call, by_name(call, 0), by_name(call, 1)))),
-    CALL(link, kTrace, DO(rename_or_link(call, by_name(call, 0), by_name(call, 1)))),
-    CALL(renameat, kTrace, DO(rename_or_link(call, by_name_at(call, 0), by_name_at(call, 2)))),
-    CALL(renameat2, kTrace,
+    EFFECT(mkdir, kTrace, DO(make_directory(call, by_name(call, 0), call.integer(1)))),
+    EFFECT(mkdirat, kTrace, DO(make_directory(call, by_name_at(call, 0), call.integer(2)))),
+    EFFECT(symlink, kTrace, DO(make_symlink(call, by_name(call, 1)))),
+    EFFECT(symlinkat, kTrace, DO(make_symlink(call, by_name_at(call, 1)))),
+    EFFECT(unlink, kTrace, DO(remove_name(call, by_name(call, 0), 0))),
+    EFFECT(rmdir, kTrace, DO(remove_name(call, by_name(call, 0), AT_REMOVEDIR))),
+    EFFECT(unlinkat, kTrace, DO(remove_name(call, by_name_at(call, 0), call.integer(2)))),
+    EFFECT(rename, kTrace, DO(rename_or_link(call, by_name(call, 0), by_name(call, 1)))),
+    EFFECT(link, kTrace, DO(rename_or_link(call, by_name(call, 0), by_name(call, 1)))),
+    EFFECT(renameat, kTrace, DO(rename_or_link(call, by_name_at(call, 0), by_name_at(call, 2)))),
+    EFFECT(renameat2, kTrace,
          DO(rename_or_link(call, by_name_at(call, 0), by_name_at(call, 2), call.integer(4)))),
-    CALL(linkat, kTrace,
+    EFFECT(linkat, kTrace,
          DO(rename_or_link(call, by_name_at(call, 0, call.integer(4)), by_name_at(call, 2)))),
-    CALL(chmod, kTrace, DO(change_mode(call, by_path(call), call.integer(1)))),
-    CALL(fchmod, kTrace, DO(change_mode(call, by_descriptor(call), call.integer(1)))),
-    CALL(fchmodat, kTrace, DO(change_mode(call, by_path_at(call, 0), call.integer(2)))),
+    EFFECT(chmod, kTrace, DO(change_mode(call, by_path(call), call.integer(1)))),
+    EFFECT(fchmod, kTrace, DO(change_mode(call, by_descriptor(call), call.integer(1)))),
+    EFFECT(fchmodat, kTrace, DO(change_mode(call, by_path_at(call, 0), call.integer(2)))),
     CALL(chown, kTrace, DO(change_owner(call, by_path(call)))),
     CALL(lchown, kTrace, DO(change_owner(call, by_name(call, 0)))),
     CALL(fchown, kTrace, DO(change_owner(call, by_descriptor(call)))),
@@ -313,7 +313,7 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(futimesat, kTrace, DO(change_times(call, by_optional_path(call, 0)))),
     CALL(utimensat, kTrace,
          DO(change_times(call, by_optional_path(call, call.integer(3)), call.arguments[2]))),
-    CALL(truncate, kTrace, DO(truncate_file(call, by_path(call)))),
+    EFFECT(truncate, kTrace, DO(truncate_file(call, by_path(call)))),
     CALL(umask, kTrace, set_umask),
 
     // The computer
@@ -366,6 +366,7 @@ constexpr SystemCall kSystemCalls[] = {
 #undef REFUSED
 #undef DO
 #undef CALL
+#undef EFFECT
 // clang-format on
 
 }  // namespace

@@ -41,6 +41,7 @@ struct SystemCall {
   // A call without rules is then always traced.
   Handler socket_handler = nullptr;
   std::span<const ArgumentRule> rules{};  // the first that applies decides
+  bool may_have_effect = false;           // it may change a file, sync or send
 };
 
 std::span<const SystemCall> system_calls();

@@ -14,9 +14,37 @@ bool has_no_name(const Descriptor& file) {
   return fstat(file.get(), &status) != 0 || status.st_nlink == 0;
 }
 
+CallKind call_of(FileChangeKind kind) {
+  switch (kind) {
+    case FileChangeKind::create:
+    case FileChangeKind::link:
+      return CallKind::create;
+    case FileChangeKind::remove:
+      return CallKind::remove;
+    case FileChangeKind::rename:
+    case FileChangeKind::exchange:
+      return CallKind::rename;
+    case FileChangeKind::chmod:
+      return CallKind::chmod;
+    case FileChangeKind::resize:
+      return CallKind::truncate;
+    case FileChangeKind::sync:
+    case FileChangeKind::sync_all:
+      return CallKind::sync;
+    default:
+      return CallKind::write;
+  }
+}
+
 }  // namespace
 
 void ChangeLog::add(FileChange change) {
+  ++count_;
+  syncs_ += change.is_sync() ? 1 : 0;
+  const uint64_t inode = change.kind == FileChangeKind::sync_all ? FileImage::kRoot : change.inode;
+  last_call_ = {call_of(change.kind), change.path.empty() ? names_[inode] : change.path};
+  if (last_call_.call == CallKind::create) name_file(inode, change.path);
+  if (last_call_.call == CallKind::rename) name_file(inode, change.data);
   if (change.kind == FileChangeKind::remove || change.kind == FileChangeKind::rename) {
     std::erase_if(watched_, [](const auto& entry) { return has_no_name(entry.second.file); });
   } else if (const auto found = watched_.find(change.inode); found != watched_.end()) {

@@ -1,4 +1,4 @@
-// Calls that change or map a file's contents, with ProgramStart::disk. Each change is reported.
+// Calls that change or map a file's contents. Each change is reported.
 #include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
@@ -9,6 +9,7 @@
 
 #include "tools/runner/durability.h"
 #include "tools/runner/handlers.h"
+#include "tools/runner/paths.h"
 #include "tools/runner/sparse_files.h"
 
 namespace ordain::runner {
@@ -44,11 +45,12 @@ Outcome answer_written(Call& call, const ContentsFile& target, uint64_t offset, 
   return call.answer(size);
 }
 
-// Leaves other descriptors to the other handlers.
+}  // namespace
+
 Outcome write_own_file(Call& call) {
   ContentsFile target(call, 0);
   const bool has_flags = call.number == SYS_pwritev2;
-  if (target.inode == nullptr && !has_flags) return Outcome::unknown;
+  if (target.inode == nullptr && !has_flags) return call.pass();
   if (target.inode == nullptr) return call.answer(target.file ? -ENOSYS : -EBADF);
   if (has_flags) {
     const int flags = call.integer(5);
@@ -120,50 +122,30 @@ Outcome allocate_own_file(Call& call) {
   return call.answer(0);
 }
 
-void watch_mapping(Call& call, ChangeLog& log) {
-  if ((call.integer(3) & MAP_ANONYMOUS) != 0) return;
+Outcome map_shared(Call& call) {
+  const bool has_file = (call.integer(3) & MAP_ANONYMOUS) == 0;
+  if (!has_file || place_of_descriptor(call, call.integer(4)).area != Place::Area::outside) {
+    call.process.shares_memory = true;
+  }
+  if (!has_file) return call.pass();
   const ContentsFile mapped(call, 4);
-  if (mapped.inode == nullptr || mapped.before.st_nlink == 0) return;
-  if ((mapped.flags & O_ACCMODE) != O_RDWR) return;
-  log.watch(mapped.inode->number, mapped.file.link(), (call.integer(2) & PROT_WRITE) != 0);
+  if (mapped.inode != nullptr && mapped.before.st_nlink > 0 &&
+      (mapped.flags & O_ACCMODE) == O_RDWR) {
+    call.machine.folder.change_log().watch(mapped.inode->number, mapped.file.link(),
+                                           (call.integer(2) & PROT_WRITE) != 0);
+  }
+  return call.pass();
 }
 
-// Ignores write hints, and O_DIRECT, whose alignment rules depend on the host.
-Outcome control_own_file(Call& call) {
-  if (call.integer(1) == F_SET_RW_HINT) return call.answer(0);
-  if (call.integer(1) != F_SETFL || (call.integer(2) & O_DIRECT) == 0) return Outcome::unknown;
-  if (ContentsFile(call, 0).inode == nullptr) return Outcome::unknown;
+// Standard output and error stay blocking: the runner empties them only when they are full, and a
+// program must not notice that. O_DIRECT is ignored, because its alignment rules depend on the
+// host.
+Outcome set_status_flags(Call& call) {
+  const ContentsFile target(call, 0);
+  if (call.machine.streams.is_output(target.file)) return call.answer(0);
+  if (target.inode == nullptr || call.number != SYS_fcntl) return call.pass();
   call.arguments[2] &= ~uint64_t{O_DIRECT};
   return call.answer(call.tracee.call(call.number, call.arguments));
-}
-
-}  // namespace
-
-Outcome handle_contents_call(Call& call) {
-  ChangeLog* log = call.machine.folder.change_log();
-  if (log == nullptr) return Outcome::unknown;
-  switch (call.number) {
-    case SYS_write:
-    case SYS_writev:
-    case SYS_pwrite64:
-    case SYS_pwritev:
-    case SYS_pwritev2:
-      return write_own_file(call);
-    case SYS_sendfile:
-    case SYS_copy_file_range:
-      return copy_to_own_file(call);
-    case SYS_ftruncate:
-      return truncate_own_file(call);
-    case SYS_fallocate:
-      return allocate_own_file(call);
-    case SYS_fcntl:
-      return control_own_file(call);
-    case SYS_mmap:
-      watch_mapping(call, *log);
-      return Outcome::unknown;
-    default:
-      return Outcome::unknown;
-  }
 }
 
 }  // namespace ordain::runner

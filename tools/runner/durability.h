@@ -1,4 +1,4 @@
-// Reports what becomes durable: as changes with ProgramStart::disk, and otherwise as whole images.
+// Reports syncs, and the changes to a node's files that precede them.
 #pragma once
 
 #include <string>
@@ -16,7 +16,5 @@ void report_stores(Machine& machine, uint64_t inode);
 
 // Ends a step's output with the changes since the last sync.
 void report_remaining_changes(Machine& machine);
-// Without ProgramStart::disk, reports the files that a kill leaves behind as if they were synced.
-void report_files_at_kill(Machine& machine);
 
 }  // namespace ordain::runner

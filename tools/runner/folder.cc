@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <set>
 
 #include "sim/core/node_error.h"
 #include "tools/runner/sparse_files.h"
@@ -60,7 +59,7 @@ Folder::Folder(const Folder& original) : Folder(original.scratch_) {
     lstat(to.c_str(), &copied);
     if (known == original.inodes_.end()) return;
     inodes_[copied.st_ino] = known->second;
-    if (log_) log_->move_watch(known->second.number, to);
+    log_.move_watch(known->second.number, to);
   });
 }
 
@@ -70,6 +69,10 @@ Folder::~Folder() {
 
 void Folder::restore(const ProgramStart& start, int64_t now) {
   if (start.disk) restore_image(*start.disk, now);
+  for (auto& [real, inode] : inodes_) {
+    if (!start.kernel || !start.kernel->modified.contains(inode.number)) continue;
+    inode.modified = start.kernel->modified.at(inode.number);
+  }
   for (const auto& [name, contents] : start.files) {
     std::string inner;  // without empty names and ".", which an image must not have
     for (const char letter : "/" + name) {
@@ -86,7 +89,6 @@ void Folder::restore(const ProgramStart& start, int64_t now) {
 }
 
 void Folder::restore_image(const FileImage& image, int64_t now) {
-  log_.emplace();
   last_number_ = image.last_inode;
   std::map<uint64_t, std::string> first_names;
   for (const auto& [name, number] : image.names) {  // a directory precedes its entries
@@ -107,6 +109,7 @@ void Folder::restore_image(const FileImage& image, int64_t now) {
     }
     struct stat status {};
     lstat(real.c_str(), &status);
+    log_.name_file(number, name);
     const size_t stored = inode.contents.pages.size() * FileContents::kPage;
     inodes_[status.st_ino] = {.number = number, .modified = now, .stored = stored};
     bound_ = {bound_.bytes + stored, bound_.entries + 1};
@@ -119,8 +122,7 @@ void Folder::add_initial_file(const std::string& inner, const std::string& conte
   write_at(create_file(real, 0644), 0, contents);
   Inode& inode = note_created(real, now);
   inode.stored = contents.size();
-  if (!log_) inode.durable = std::make_shared<std::string>(contents);
-  if (log_) log_->add({.inode = inode.number, .data = contents});
+  log_.add({.inode = inode.number, .data = contents});
 }
 
 std::string Folder::real_path(const std::string& inner) {
@@ -169,10 +171,6 @@ void Folder::note_resized(const struct stat& before, uint64_t size) {
   report({.kind = FileChangeKind::resize, .inode = inode->number, .size = size});
 }
 
-void Folder::report(FileChange change) {
-  if (log_) log_->add(std::move(change));
-}
-
 void Folder::note_modified(const std::string& real, int64_t now) {
   struct stat status {};
   if (real == root_ || stat(real.c_str(), &status) != 0) return;  // a copy has a new root
@@ -188,33 +186,13 @@ void Folder::make_parents(const std::string& inner, int64_t now) {
   }
 }
 
-void Folder::sync(const std::string& real) {
-  struct stat status {};
-  if (stat(real.c_str(), &status) != 0 || !S_ISREG(status.st_mode)) return;
-  if (Inode* inode = find(status))
-    inode->durable = std::make_shared<std::string>(contents_of(real));
-}
-
-void Folder::sync_all() {
-  walk([&](const std::string& inner, const struct stat& status) {
-    if (S_ISREG(status.st_mode)) sync(root_ + inner);
+std::map<uint64_t, int64_t> Folder::modification_times() const {
+  std::map<uint64_t, int64_t> times;
+  walk([&](const std::string&, const struct stat& status) {
+    const auto found = inodes_.find(status.st_ino);
+    if (found != inodes_.end()) times[found->second.number] = found->second.modified;
   });
-}
-
-ProgramFiles Folder::durable_image() {
-  ProgramFiles image;
-  std::set<ino_t> named;
-  walk([&](const std::string& inner, const struct stat& status) {
-    if (S_ISDIR(status.st_mode)) image[inner.substr(1) + "/"];
-    Inode* inode = find(status);
-    if (!S_ISREG(status.st_mode) || inode == nullptr) return;
-    image[inner.substr(1)] = inode->durable ? *inode->durable : "";
-    named.insert(status.st_ino);
-  });
-  for (auto& [real, inode] : inodes_) {
-    if (!named.contains(real)) inode.durable.reset();  // it can never get a name again
-  }
-  return image;
+  return times;
 }
 
 Folder::Usage Folder::grow(Usage by, Usage limit) {
@@ -232,8 +210,8 @@ Folder::Usage Folder::grow(Usage by, Usage limit) {
 // The real number of blocks would depend on the host's file system.
 size_t Folder::bytes_in(const struct stat& status) {
   const Inode* inode = find(status);
-  if (!log_ || inode == nullptr) return status.st_size;
-  return std::max(inode->stored, log_->watched_bytes(inode->number)) / status.st_nlink;
+  if (inode == nullptr) return status.st_size;
+  return std::max(inode->stored, log_.watched_bytes(inode->number)) / status.st_nlink;
 }
 
 void Folder::walk(const Visitor& visit, const std::string& inner) const {

@@ -1,11 +1,7 @@
-// A node's own files, and the part of them that survives a power loss.
+// A node's own files.
 //
-// The program uses real files, in a real folder that is created on first use. A file's contents are
-// durable as of its last fsync. Names are durable as of the last fsync of anything, as in a file
-// system with one journal. A crash therefore undoes each creation, rename and removal that no fsync
-// has followed, and a file that was never synced comes back empty. Links and modes do not survive.
-//
-// With ProgramStart::disk, the folder only logs its changes, and the node decides what is durable.
+// The program uses real files, in a real folder that is created on first use. The folder logs their
+// changes, and the node decides which of those are durable.
 //
 // An `inner` path is relative to the folder, and is either empty or starts with "/".
 #pragma once
@@ -30,8 +26,7 @@ class Folder {
   struct Inode {
     uint64_t number = 1;
     int64_t modified = 0;  // on the wall clock
-    std::shared_ptr<const std::string> durable{};
-    size_t stored = 0;  // with a change log: an upper bound of its bytes outside holes
+    size_t stored = 0;     // an upper bound of its bytes outside holes
   };
   struct Usage {
     size_t bytes = 0, entries = 0;
@@ -56,13 +51,9 @@ class Folder {
   // Creates the directories above `inner`.
   void make_parents(const std::string& inner, int64_t now);
 
-  ChangeLog* change_log() { return log_ ? &*log_ : nullptr; }
-  void report(FileChange change);  // does nothing without a change log
-
-  // Makes the contents of the regular file at `real` durable.
-  void sync(const std::string& real);
-  void sync_all();
-  ProgramFiles durable_image();
+  ChangeLog& change_log() { return log_; }
+  void report(FileChange change) { log_.add(std::move(change)); }
+  std::map<uint64_t, int64_t> modification_times() const;  // by Inode::number
 
   // Adds to an upper bound of the usage, and measures it only if the bound is above `limit`.
   Usage grow(Usage by, Usage limit);
@@ -81,7 +72,7 @@ class Folder {
   std::map<ino_t, Inode> inodes_;
   uint64_t last_number_ = 1;
   Usage bound_;
-  std::optional<ChangeLog> log_;
+  ChangeLog log_;
 };
 
 }  // namespace ordain::runner

@@ -53,6 +53,7 @@ Outcome answer_getcwd(Call& call);
 Outcome read_directory(Call& call);
 
 // names.cc
+void trace_writes(Call& call);  // adds write_filter() to the process, once
 Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mode);
 Outcome make_directory(Call& call, Place place, mode_t mode);
 Outcome make_symlink(Call& call, Place place);
@@ -64,9 +65,20 @@ Outcome change_times(Call& call, const Place& place, uint64_t times = 0);
 Outcome truncate_file(Call& call, const Place& place);
 Outcome set_umask(Call& call);
 
-// contents.cc and storage.cc
-Outcome handle_contents_call(Call& call);
-Outcome handle_storage_call(Call& call);
+// contents.cc
+Outcome write_own_file(Call& call);
+Outcome copy_to_own_file(Call& call);
+Outcome truncate_own_file(Call& call);
+Outcome allocate_own_file(Call& call);
+Outcome map_shared(Call& call);
+Outcome set_status_flags(Call& call);
+
+// storage.cc
+Outcome sync_file(Call& call);
+Outcome sync_everything(Call& call);
+Outcome sync_mappings(Call& call);
+Outcome lock_file(Call& call);
+Outcome control_file(Call& call);
 
 // host.cc
 Outcome answer_getrandom(Call& call);

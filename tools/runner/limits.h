@@ -19,12 +19,10 @@ struct Limits {
   size_t memory = 1024 * kMebibyte;  // really used, by all processes together
   size_t output_per_step = 16 * kMebibyte;
   size_t unread_input = 64 * kMebibyte;
-  size_t folder_bytes = 64 * kMebibyte;
-  // With ProgramStart::disk, these two replace folder_bytes. Holes do not count for the first.
-  size_t disk_bytes = 512 * kMebibyte;
+  size_t disk_bytes = 512 * kMebibyte;  // without holes
   size_t disk_file_size = size_t{1} << 42;
   size_t folder_entries = 10'000;
-  size_t disk_bytes_per_step = 256 * kMebibyte;  // written, plus the size of each durable image
+  size_t disk_bytes_per_step = 256 * kMebibyte;  // written
   size_t threads = 2'000;
   size_t processes = 64;
 };

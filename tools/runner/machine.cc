@@ -29,16 +29,19 @@ Descriptor Process::file(int number) const {
 Machine::Machine(const Command& command, const ProgramStart& start, const Limits& chosen)
     : limits(chosen),
       isolation(command.isolation),
-      clock{.wall_offset = start.wall_offset},
+      clock{.wall_offset = start.wall_offset, .uptime = start.uptime},
       random(start.seed),
       folder(command.scratch),
       first_id(5'000'000 + static_cast<int>(random.next() % 4'000'000)),
       next_id(first_id) {
   if (start.network) network.emplace(start.network, start.seed);
+  if (network && start.kernel) network->stack.inherit(start.kernel->lingering);
+  pacing.sync_blocks = start.sync_blocks;
+  pacing.has_crash_points = start.crash_points;
   const UserScope as_user(isolation.user);
   folder.restore(start, clock.wall());
-  // The initial files are a piece of their own, so all output waits for them.
-  if (ChangeLog* log = folder.change_log()) streams.add_changes(log->take());
+  // The initial files are a piece of their own.
+  streams.add_changes(folder.change_log().take());
 }
 
 void Machine::finish(ProgramEnd how, const std::string& why) {
@@ -54,7 +57,7 @@ void Machine::refuse(const std::string& call, const std::string& why) {
 }
 
 void Machine::note_growth(Folder::Usage by) {
-  const size_t most = folder.change_log() != nullptr ? limits.disk_bytes : limits.folder_bytes;
+  const size_t most = limits.disk_bytes;
   const Folder::Usage used = folder.grow(by, {most, limits.folder_entries});
   disk_bytes_in_step += by.bytes;
   if (used.bytes > most) {
@@ -63,7 +66,7 @@ void Machine::note_growth(Folder::Usage by) {
     finish(ProgramEnd::too_much_output,
            "created more than " + std::to_string(limits.folder_entries) + " files");
   } else if (disk_bytes_in_step > limits.disk_bytes_per_step) {
-    finish(ProgramEnd::too_much_output, "wrote or synced more than " +
+    finish(ProgramEnd::too_much_output, "wrote more than " +
                                             in_mebibytes(limits.disk_bytes_per_step) +
                                             " of files without waiting");
   }
@@ -80,16 +83,6 @@ void Machine::note_written(Folder::Inode& inode, uint64_t offset, uint64_t size,
     finish(ProgramEnd::too_much_output,
            "stored more than " + in_mebibytes(limits.disk_bytes) + " in a removed file");
   }
-}
-
-void Machine::publish_durable_image() {
-  constexpr size_t kEntryOverhead = 128;
-  ProgramFiles image = folder.durable_image();
-  for (const auto& [name, contents] : image) {
-    disk_bytes_in_step += kEntryOverhead + name.size() + contents.size();
-  }
-  streams.mark_synced(std::move(image));
-  note_growth({});
 }
 
 void Machine::kill(Process& process, int status) {

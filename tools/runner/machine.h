@@ -33,13 +33,14 @@ struct MachineClock {
   static constexpr int64_t kUptime = 1'000 * kSecond;
   static constexpr int64_t kDate = 1'750'000'000 * kSecond;
 
-  int64_t monotonic() const { return kUptime + now; }
+  int64_t monotonic() const { return kUptime + uptime + now; }
   int64_t wall() const { return kDate + wall_offset + now; }
   Deadline after(int64_t duration) const;
   Deadline when(int64_t reading, bool on_wall) const;
 
   int64_t now = 0, wall_offset = 0;
   int64_t cycles = 0;  // the last result of RDTSC
+  int64_t uptime = 0;  // ProgramStart's
 };
 
 struct WatchedFile {
@@ -69,6 +70,8 @@ struct Wait {
   std::optional<SignalSet> mask{};  // replaces the thread's signal mask while it waits
   std::vector<WatchedSocket> sockets{};
   size_t transferred = 0;  // by a call on a socket, before it had to wait
+  uint64_t sync = 0;       // the number of the sync for which an answered call waits
+  bool is_behind_crash_point = false;
 };
 
 struct Thread {
@@ -138,6 +141,14 @@ struct Process {
   std::map<int, EmulatedId> emulated{};  // by descriptor
 };
 
+// The state of syncs and crash points; see pacing.h.
+struct Pacing {
+  bool sync_blocks = false, has_crash_points = false;
+  uint64_t syncs_done = 0, sends = 0;
+  bool is_at_crash_point = false;
+  std::optional<CrashPoint> unreported{};
+};
+
 struct Machine {
   Machine(const Command& command, const ProgramStart& start, const Limits& chosen);
 
@@ -149,10 +160,8 @@ struct Machine {
   void refuse(const std::string& call, const std::string& why);
   // Ends the program if its folder has grown beyond a limit.
   void note_growth(Folder::Usage by);
-  // Does the same for a write with ProgramStart::disk, which has left the file at `file_size`.
+  // Does the same for a write that has left the file at `file_size`.
   void note_written(Folder::Inode& inode, uint64_t offset, uint64_t size, uint64_t file_size);
-  // Reports the folder's durable image, after the output so far.
-  void publish_durable_image();
   // Kills and reaps the real process. Its threads are marked as gone.
   void kill(Process& process, int status);
   void kill_all();
@@ -179,6 +188,8 @@ struct Machine {
   std::vector<std::string> new_refusals;
   ProgramEnd end = ProgramEnd::running;
   std::string why_ended;
+  std::optional<int> wait_status;  // of the first process, if it has ended by itself
+  Pacing pacing;
 };
 
 std::string in_mebibytes(size_t bytes);

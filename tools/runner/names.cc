@@ -63,22 +63,8 @@ void note_parent_modified(Call& call, const Place& place) {
                                     call.machine.clock.wall());
 }
 
-void trace_writes(Call& call) {
-  if (call.process.traces_writes) return;
-  const std::vector<sock_filter>& code = write_filter();
-  const uint64_t code_at = vdso::kScratch + sizeof(sock_fprog);
-  call.tracee.put(vdso::kScratch, std::array<uint64_t, 2>{code.size(), code_at});
-  call.tracee.write(code_at,
-                    {reinterpret_cast<const char*>(code.data()), code.size() * sizeof code[0]});
-  constexpr uint64_t kFlags = SECCOMP_FILTER_FLAG_TSYNC | SECCOMP_FILTER_FLAG_SPEC_ALLOW;
-  if (call.tracee.call(SYS_seccomp, {SECCOMP_SET_MODE_FILTER, kFlags, vdso::kScratch}) != 0) {
-    throw RunAborted("the runner cannot install its seccomp filter for writes");
-  }
-  call.process.traces_writes = true;
-}
-
 long open_in_program(Call& call, const Place& place, uint64_t flags, uint64_t mode) {
-  if (call.machine.folder.change_log() != nullptr) flags &= ~uint64_t{O_DIRECT};
+  flags &= ~uint64_t{O_DIRECT};
   return call.tracee.call(SYS_open, {call.tracee.stage(place.real), flags, mode | kOwnerMayEdit});
 }
 
@@ -102,7 +88,7 @@ void note_linked(Machine& machine, const Place& from, const Place& to) {
   folder.report({.kind = FileChangeKind::link,
                  .inode = folder.number_of(from.status),
                  .path = to.inner.substr(1)});
-  machine.note_growth({folder.change_log() != nullptr ? 0 : size_t(from.status.st_size), 1});
+  machine.note_growth({.entries = 1});
 }
 
 void note_renamed(Call& call, const Place& from, const Place& to, unsigned flags) {
@@ -118,6 +104,20 @@ void note_renamed(Call& call, const Place& from, const Place& to, unsigned flags
 }
 
 }  // namespace
+
+void trace_writes(Call& call) {
+  if (call.process.traces_writes) return;
+  const std::vector<sock_filter>& code = write_filter();
+  const uint64_t code_at = vdso::kScratch + sizeof(sock_fprog);
+  call.tracee.put(vdso::kScratch, std::array<uint64_t, 2>{code.size(), code_at});
+  call.tracee.write(code_at,
+                    {reinterpret_cast<const char*>(code.data()), code.size() * sizeof code[0]});
+  constexpr uint64_t kFlags = SECCOMP_FILTER_FLAG_TSYNC | SECCOMP_FILTER_FLAG_SPEC_ALLOW;
+  if (call.tracee.call(SYS_seccomp, {SECCOMP_SET_MODE_FILTER, kFlags, vdso::kScratch}) != 0) {
+    throw RunAborted("the runner cannot install its seccomp filter for writes");
+  }
+  call.process.traces_writes = true;
+}
 
 Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mode) {
   if ((flags & O_TMPFILE) == O_TMPFILE) return call.answer(-EOPNOTSUPP);
@@ -221,7 +221,6 @@ Outcome truncate_file(Call& call, const Place& place) {
     Folder& folder = call.machine.folder;
     folder.note_modified(place.real, call.machine.clock.wall());
     folder.note_resized(place.status, call.arguments[1]);
-    if (folder.change_log() == nullptr) call.machine.note_growth({.bytes = call.arguments[1]});
   }
   return call.answer(result);
 }

@@ -113,6 +113,7 @@ void end_process(Machine& machine, Process& process, int status) {
   machine.kill(process, status);
   close_unused_files(machine);
   if (process.id == machine.first_id) {
+    if (!machine.has_ended()) machine.wait_status = status;
     if (WIFEXITED(status)) {
       machine.finish(ProgramEnd::exited,
                      "exited with status " + std::to_string(WEXITSTATUS(status)));

@@ -9,8 +9,8 @@
 #include <climits>
 #include <utility>
 
-#include "tools/runner/call.h"
 #include "tools/runner/network/readiness.h"
+#include "tools/runner/pacing.h"
 #include "tools/runner/processes.h"
 #include "tools/runner/signals.h"
 #include "tools/runner/timers.h"
@@ -78,6 +78,7 @@ bool Scheduler::poll_files() {
 bool Scheduler::is_ready(const Thread& thread) {
   const Wait& wait = thread.wait;
   if (machine_.process_of(thread).stopped) return false;
+  if (wait.sync != 0) return wait.sync <= machine_.pacing.syncs_done;
   if (wait.woken || wait.has_ready_file || wait.deadline.at <= machine_.clock.now) return true;
   if (wait.what == Wait::For::turn || wait.what == Wait::For::vfork ||
       wait.what == Wait::For::ever) {
@@ -110,7 +111,8 @@ void Scheduler::run(Thread& thread) {
   if (thread.spinning_since && !has_signal && watchdog_.still_spins(thread)) return;
   thread.spinning_since.reset();
   for (size_t calls = 1;; ++calls) {
-    if (thread.tracee.is_in_call() && handle_call(machine_, thread) == Outcome::suspend) return;
+    if (thread.tracee.is_in_call() && handle_paced_call(machine_, thread) == Outcome::suspend)
+      return;
     if (thread.gone || machine_.has_ended() || machine_.process_of(thread).stopped) return;
     if (!run_to_next_call(thread) || preempts(thread, calls)) return;
   }

@@ -141,7 +141,7 @@ int on_signal_stop(Machine& machine, Thread& thread, int signal) {
   }
   if (signal == SIGXFSZ) {
     machine.finish(ProgramEnd::too_much_output,
-                   "stored more than " + in_mebibytes(machine.limits.folder_bytes) + " in files");
+                   "stored more than " + in_mebibytes(machine.limits.disk_bytes) + " in files");
   }
   const Disposition action = disposition(process, signal);
   if (action == Disposition::fatal) end_process(machine, process, signal);

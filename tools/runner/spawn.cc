@@ -173,13 +173,12 @@ void spawn(Machine& machine, const Command& command) {
   run_as(user, [&] { pipes = machine.streams.connect(); });  // only the owner can open /dev/stdout
   Pipe traceable = Pipe::open();
   const std::vector<std::string> environment = environment_for(command);
-  const bool has_disk = machine.folder.change_log() != nullptr;
   const std::vector<sock_filter>& filter = main_filter(machine.network.has_value());
   ChildSetup setup{{pipes[0].reader.get(), pipes[1].writer.get(), pipes[2].writer.get()},
                    c_strings(command.arguments),
                    c_strings(environment),
                    {static_cast<uint16_t>(filter.size()), const_cast<sock_filter*>(filter.data())},
-                   has_disk ? machine.limits.disk_file_size : machine.limits.folder_bytes,
+                   machine.limits.disk_file_size,
                    kMostDescriptors,
                    user,
                    traceable.writer.get()};

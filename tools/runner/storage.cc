@@ -1,10 +1,8 @@
-// Calls on open files that matter for durability or limits: write, fsync, truncate and locks.
+// Calls that sync, lock or control open files.
 #include <fcntl.h>
 #include <sys/file.h>
 #include <sys/mman.h>
-#include <sys/syscall.h>
 
-#include <algorithm>
 #include <set>
 #include <sstream>
 
@@ -15,24 +13,18 @@
 namespace ordain::runner {
 namespace {
 
-Outcome change_contents(Call& call) {
-  Machine& machine = call.machine;
-  const Descriptor file = call.process.file(call.integer(0));
-  struct stat before {};
-  if (fstat(file.get(), &before) != 0 || !S_ISREG(before.st_mode)) return call.pass();
-  Folder::Inode* inode = machine.folder.find(before);
-  if (inode == nullptr) return call.pass();  // fails: other files are open only for reading
-  if (call.number == SYS_fallocate && call.integer(1) != 0) return call.answer(-EOPNOTSUPP);
-  const long result = call.tracee.call(call.number, call.arguments);
-  if (result < 0) return call.answer(result);
-  inode->modified = machine.clock.wall();
-  struct stat after {};
-  fstat(file.get(), &after);
-  machine.note_growth({.bytes = size_t(std::max<long>(result, after.st_size - before.st_size))});
-  if (result > 0 && (fcntl(file.get(), F_GETFL) & O_DSYNC) != 0) {  // O_SYNC includes this bit
-    sync_own_file(machine, file.link());
-  }
-  return call.answer(result);
+// Tries a lock without blocking, and again after a nap.
+Outcome wait_for_lock(Call& call, uint64_t nonblocking_command) {
+  const long result =
+      call.tracee.call(call.number, {call.arguments[0], nonblocking_command, call.arguments[2]});
+  return result == -EAGAIN || result == -EACCES ? call.nap() : call.answer(result);
+}
+
+}  // namespace
+
+Outcome sync_everything(Call& call) {
+  sync_own_files(call.machine);
+  return call.answer(0);
 }
 
 Outcome sync_file(Call& call) {
@@ -59,25 +51,16 @@ Outcome sync_mappings(Call& call) {
   for (const std::string& real : files) {
     struct stat status {};
     if (!call.machine.folder.inner_path(real) || lstat(real.c_str(), &status) != 0) continue;
-    ChangeLog* log = call.machine.folder.change_log();  // mprotect() may have made it writable
-    if (log != nullptr) log->watch(call.machine.folder.number_of(status), real, true);
+    ChangeLog& log = call.machine.folder.change_log();  // mprotect() may have made it writable
+    log.watch(call.machine.folder.number_of(status), real, true);
     sync_own_file(call.machine, real);
   }
   return call.answer(0);
 }
 
-// Tries a lock without blocking, and again after a nap.
-Outcome wait_for_lock(Call& call, uint64_t nonblocking_command) {
-  const long result =
-      call.tracee.call(call.number, {call.arguments[0], nonblocking_command, call.arguments[2]});
-  return result == -EAGAIN || result == -EACCES ? call.nap() : call.answer(result);
-}
-
-// Standard output and error stay blocking. The runner empties them only when they are full, and a
-// program must not notice that.
-Outcome set_status_flags(Call& call) {
-  const bool is_output = call.machine.streams.is_output(call.process.file(call.integer(0)));
-  return is_output ? call.answer(0) : call.pass();
+Outcome lock_file(Call& call) {
+  if ((call.integer(1) & LOCK_NB) != 0) return call.pass();
+  return wait_for_lock(call, call.arguments[1] | LOCK_NB);
 }
 
 // The filter passes the harmless commands.
@@ -89,52 +72,13 @@ Outcome control_file(Call& call) {
       return wait_for_lock(call, F_SETLK);
     case F_OFD_SETLKW:
       return wait_for_lock(call, F_OFD_SETLK);
+    case F_SET_RW_HINT:
+      return call.answer(0);
     case F_SETPIPE_SZ:
       return call.answer(-EPERM);  // as above the system's limit, so programs expect it
     default:
       return call.refuse(EINVAL, "command " + std::to_string(command),
                          "the runner does not support this command");
-  }
-}
-
-Outcome map_shared(Call& call) {
-  const bool is_constant = (call.integer(3) & MAP_ANONYMOUS) == 0 &&
-                           place_of_descriptor(call, call.integer(4)).area == Place::Area::outside;
-  if (!is_constant) call.process.shares_memory = true;
-  return call.pass();
-}
-
-}  // namespace
-
-Outcome handle_storage_call(Call& call) {
-  switch (call.number) {
-    case SYS_write:
-    case SYS_writev:
-    case SYS_pwrite64:
-    case SYS_pwritev:
-    case SYS_ftruncate:
-    case SYS_fallocate:
-      return change_contents(call);
-    case SYS_fsync:
-    case SYS_fdatasync:
-      return sync_file(call);
-    case SYS_sync:
-    case SYS_syncfs:
-      sync_own_files(call.machine);
-      return call.answer(0);
-    case SYS_msync:
-      return sync_mappings(call);
-    case SYS_flock:
-      if ((call.integer(1) & LOCK_NB) != 0) return call.pass();
-      return wait_for_lock(call, call.arguments[1] | LOCK_NB);
-    case SYS_fcntl:
-      return control_file(call);
-    case SYS_ioctl:  // only FIONBIO is traced
-      return set_status_flags(call);
-    case SYS_mmap:
-      return map_shared(call);
-    default:
-      return Outcome::unknown;
   }
 }
 

@@ -15,7 +15,7 @@ namespace {
 constexpr size_t kInputBlock = 8192;
 
 bool ends_with_sync(const ProgramOutput::Piece& piece) {
-  return piece.synced || (!piece.changes.empty() && piece.changes.back().is_sync());
+  return !piece.changes.empty() && piece.changes.back().is_sync();
 }
 
 }  // namespace
@@ -69,11 +69,15 @@ void Streams::add_packets(size_t piece, std::vector<Packet> packets) {
   }
 }
 
-void Streams::mark_synced(ProgramFiles files) {
+void Streams::note_send() {
   drain();
   open_piece();
-  pieces_.back().synced = std::move(files);
   pieces_.back().log_end = log_.size();
+  last_sending_piece_ = pieces_.size();
+}
+
+void Streams::end_log_of_piece() {
+  if (last_sending_piece_ != pieces_.size()) pieces_.back().log_end = log_.size();
 }
 
 void Streams::add_changes(std::vector<FileChange> changes) {
@@ -82,14 +86,14 @@ void Streams::add_changes(std::vector<FileChange> changes) {
   open_piece();
   std::vector<FileChange>& all = pieces_.back().changes;
   std::move(changes.begin(), changes.end(), std::back_inserter(all));
-  pieces_.back().log_end = log_.size();
+  end_log_of_piece();
 }
 
 void Streams::take_output(ProgramOutput& output) {
-  if (!pieces_.empty() && !ends_with_sync(pieces_.back())) pieces_.back().log_end = log_.size();
+  if (!pieces_.empty() && !ends_with_sync(pieces_.back())) end_log_of_piece();
   output.pieces = std::exchange(pieces_, {});
   output.log = std::exchange(log_, {});
-  drained_ = packet_bytes_ = 0;
+  drained_ = packet_bytes_ = last_sending_piece_ = 0;
 }
 
 std::string& Streams::open_piece() {

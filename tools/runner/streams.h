@@ -32,8 +32,8 @@ class Streams {
   // Requires that the piece is an ended one, or the next.
   void add_packets(size_t piece, std::vector<Packet> packets);
   size_t packet_bytes_in_step() const { return packet_bytes_; }
-  // Ends the current piece of output with a durable image.
-  void mark_synced(ProgramFiles files);
+  // Notes that a write to standard output begins, so that later log lines follow the piece's text.
+  void note_send();
   // Adds changes to the current piece. A sync at their end also ends the piece.
   void add_changes(std::vector<FileChange> changes);
   // Moves this step's output to `output`.
@@ -41,6 +41,7 @@ class Streams {
 
  private:
   std::string& open_piece();
+  void end_log_of_piece();
 
   std::array<Descriptor, 3> ends_;
   Descriptor input_reader_;  // keeps SIGPIPE from Ordain if the program closes its input
@@ -49,6 +50,7 @@ class Streams {
   std::vector<ProgramOutput::Piece> pieces_;
   std::string log_;
   size_t drained_ = 0, packet_bytes_ = 0;
+  size_t last_sending_piece_ = 0;  // from 1
 };
 
 }  // namespace ordain::runner

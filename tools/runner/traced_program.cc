@@ -1,5 +1,6 @@
 #include "tools/runner/traced_program.h"
 
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -9,6 +10,7 @@
 #include "tools/runner/copying.h"
 #include "tools/runner/durability.h"
 #include "tools/runner/network/readiness.h"
+#include "tools/runner/pacing.h"
 #include "tools/runner/scheduler.h"
 #include "tools/runner/spawn.h"
 #include "tools/runner/supervision.h"
@@ -57,9 +59,15 @@ ProgramOutput TracedProgram::step(const ProgramInput& input) {
   machine_.disk_bytes_in_step = 0;
   if (input.kill) {
     machine_.finish(ProgramEnd::killed, "was killed by SIGKILL");
-    report_files_at_kill(machine_);
-    return collect_output(calls_before);
+    ProgramOutput output = collect_output(calls_before);
+    KernelState kernel{machine_.folder.modification_times()};
+    if (machine_.network) kernel.lingering = machine_.network->stack.lingering_ports();
+    output.kernel = std::make_shared<const KernelState>(std::move(kernel));
+    output.signal = SIGKILL;
+    return output;
   }
+  machine_.pacing.syncs_done = input.syncs_done;
+  if (input.passes_crash_point) machine_.pacing.is_at_crash_point = false;
   machine_.streams.add_input(input.text);
   advance_clock(machine_, input.now, input.wall_offset);
   Scheduler(machine_, input.schedule, supervision.cpu()).run_until_idle();
@@ -74,6 +82,7 @@ ProgramOutput TracedProgram::step(const ProgramInput& input) {
 // Most acknowledgements and TCP timers wake no thread. Such a step makes no system call.
 bool TracedProgram::concerns_only_network(const ProgramInput& input) const {
   if (unstarted_ || machine_.has_ended() || input.kill || !input.text.empty()) return false;
+  if (input.syncs_done != machine_.pacing.syncs_done) return false;
   if (input.wall_offset != machine_.clock.wall_offset || input.now >= next_deadline(machine_)) {
     return false;
   }
@@ -104,6 +113,12 @@ ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
   output.why_ended = machine_.why_ended;
   output.refused = std::exchange(machine_.new_refusals, {});
   output.calls = machine_.call_hash;
+  if (const std::optional<int> status = machine_.wait_status) {
+    if (WIFEXITED(*status)) output.exit_status = WEXITSTATUS(*status);
+    if (WIFSIGNALED(*status)) output.signal = WTERMSIG(*status);
+  }
+  output.crash_point = std::exchange(machine_.pacing.unreported, std::nullopt);
+  output.is_busy = has_paced_thread(machine_);
   // How far a program gets before it hits a limit depends on real time. The start of its log does
   // not, and helps to find the cause.
   if (output.end > ProgramEnd::killed) {

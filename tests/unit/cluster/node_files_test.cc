@@ -1,15 +1,15 @@
 // What a kill and a power loss leave of a program's files.
-#include "protocols/cluster/node_files.h"
+#include "sim/program/node_files.h"
 
 #include <gtest/gtest.h>
 
 #include <bit>
 #include <set>
 
-#include "protocols/cluster/host_resources.h"
 #include "sim/core/output.h"
+#include "sim/program/host_resources.h"
 
-namespace ordain::cluster {
+namespace ordain::hosting {
 namespace {
 
 using Kind = FileChangeKind;
@@ -119,7 +119,10 @@ struct Host {
     }
   }
   void record(const Changes& changes) {
-    act([&](Ctx& ctx) { files.record(changes, ctx); });
+    act([&](Ctx& ctx) {
+      files.record(changes, ctx);
+      while (files.is_syncing()) files.complete_syncs(files.syncs_done() + 1, ctx);
+    });
   }
   FileImage restart(bool after_kill) {
     disk.set_after_kill(after_kill);
@@ -179,6 +182,18 @@ TEST(NodeFiles, TheOutcomeOfAPowerLossIsFinal) {
   EXPECT_EQ(outcomes, (Outcomes{"f=", "f=a", "f=ab"}));
 }
 
+TEST(NodeFiles, ASyncCountsWhenItIsCompleteAndCoversOnlyEarlierWrites) {
+  for (const uint64_t completed : {0, 1}) {
+    Host host;
+    host.disk.set_loss_seed(1);
+    host.act([&](Ctx& ctx) {
+      host.files.record({create("f", 2), write(2, 0, "a"), sync(2), write(2, 1, "b")}, ctx);
+      host.files.complete_syncs(completed, ctx);
+    });
+    EXPECT_EQ(listing(host.restart(false)), completed == 0 ? "" : "f=a");
+  }
+}
+
 TEST(NodeFiles, OldChangesAreWrittenBack) {
   Host host;
   host.pick_zero();
@@ -195,15 +210,16 @@ TEST(NodeFiles, TheLogStaysShort) {
   host.record({create("f", 2)});
   for (int i = 0; i < 40; ++i) {
     host.record({write(2, 0, std::string(1 << 20, char('A' + i))), sync(2)});
-    ASSERT_LE(host.records().size(), 17U);
+    ASSERT_LE(host.records().size(), 26U);
   }
   EXPECT_EQ(listing(host.restart(false), 1 << 19), "f=hh");
-  EXPECT_EQ(host.records().size(), 1U);
+  EXPECT_EQ(host.records().size(), 2U);
 }
 
 TEST(NodeFiles, SurvivesTornRottenAndWipedRecords) {
   Host host;
-  host.record({create("f", 2), write(2, 0, "a"), sync(2), write(2, 1, "b")});
+  host.record({create("f", 2), write(2, 0, "a"), sync(2)});
+  host.record({write(2, 1, "b")});
   host.records().back().torn = host.records().back().rotten = true;
   EXPECT_EQ(listing(host.restart(false)), "f=a");
   host.records().back().rotten = true;
@@ -216,4 +232,4 @@ TEST(NodeFiles, SurvivesTornRottenAndWipedRecords) {
 }
 
 }  // namespace
-}  // namespace ordain::cluster
+}  // namespace ordain::hosting

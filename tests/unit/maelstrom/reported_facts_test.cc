@@ -70,9 +70,13 @@ class ScriptedProgram final : public Program {
         R"({"src":")" + id_ + R"(","dest":")" + to + R"(","body":)" + body + "}\n";
   }
   void act(const std::string& part, ProgramOutput& out) const {
+    // After an fsync, only another thread runs. No test lets the fsync complete.
+    if (part == "other thread sends") return send(out, "n2", "{}");
+    if (out.is_busy) return;
     if (part == "send") return send(out, "n2", "{}");
     if (part != "fsync") return static_cast<void>(out.log += fact_line(part));
-    out.pieces.back().synced = ProgramFiles{{"state", "x"}};
+    out.pieces.back().changes = {{.kind = FileChangeKind::sync_all}};
+    out.is_busy = true;
     out.pieces.back().log_end = out.log.size();
     out.pieces.emplace_back();
   }
@@ -175,6 +179,8 @@ TEST(ReportedFacts, LegalHistoriesPass) {
 }
 
 TEST(ReportedFacts, ACrashInAnFsyncLosesAVoteUnlessItWasSent) {
+  EXPECT_EQ(
+      violation_of({"n0 voted 1 n1; fsync; other thread sends", "n0 voted 1 n2"}, kEarlyCrash), "");
   EXPECT_EQ(violation_of({"n0 voted 1 n1; fsync; send", "n0 voted 1 n2"}, kEarlyCrash), "");
   EXPECT_EQ(violation_of({"n0 voted 1 n1; send; fsync", "n0 voted 1 n2"}, kEarlyCrash),
             "vote_once: n0 voted for n1 and for n2 in term 1");

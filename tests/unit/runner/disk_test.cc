@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <sstream>
 
-#include "protocols/cluster/page_cache.h"
+#include "sim/program/page_cache.h"
 #include "tests/support/paths.h"
 #include "tests/unit/runner/driver.h"
 
@@ -127,17 +127,6 @@ m[4097] = 1; input())",
   EXPECT_EQ(summary(last.pieces.at(0).changes), Lines{"write 4096+2"});
 }
 
-TEST_F(DiskChanges, WithoutADiskMsyncIsDurableAndAKillReportsAllFiles) {
-  Driver node = python(R"(import mmap
-f = os.open('f', os.O_RDWR | os.O_CREAT)
-os.write(f, b'a')
-m = mmap.mmap(f, 0)
-m[0] = ord('b'); m.flush(); os.write(f, b'c'); input())");
-  EXPECT_EQ(node.images, (std::vector<ProgramFiles>{{{"f", "b"}}}));
-  const ProgramOutput last = node.program->step({.now = node.now, .kill = true});
-  EXPECT_EQ(last.pieces.at(0).synced, (ProgramFiles{{"f", "bc"}}));
-}
-
 TEST_F(DiskChanges, SharedRobustMutexesCanBeCreated) {
   const Driver node = python(R"(import ctypes
 libc, attributes, mutex = ctypes.CDLL(None), (ctypes.c_int * 2)(), (ctypes.c_long * 8)()
@@ -159,7 +148,7 @@ TEST_F(DiskChanges, RunawayWritersAreStopped) {
   EXPECT_EQ(why_ended("os.unlink('f')\nwhile True: os.write(f, bytes(99999))"),
             "stored more than 2 MiB in a removed file");
   EXPECT_EQ(why_ended("while True: os.pwrite(f, bytes(99999), 0)"),
-            "wrote or synced more than 4 MiB of files without waiting");
+            "wrote more than 4 MiB of files without waiting");
   EXPECT_EQ(why_ended("import mmap\nos.ftruncate(f, 3 << 20)\nm = mmap.mmap(f, 0)\n"
                       "m[:] = b'x' * len(m); m.flush()"),
             "stored more than 2 MiB in files");
@@ -187,13 +176,13 @@ for i in range(1, 5):
     open(str(i), 'w').close()
 db.close())",
                                on_disk());
-    cluster::PageCache cache;
+    hosting::PageCache cache;
     FileImage all;
     for (size_t i = 0; i < node.changes.size(); ++i) {
       cache.apply({0, {node.changes[i]}});
       size_t committed = 0;
       for (const auto& [path, inode] : cache.visible().names) committed += path.size() == 1 ? 1 : 0;
-      cluster::PageCache torn = cache;
+      hosting::PageCache torn = cache;
       torn.tear_unsynced(i);
       add_as_directory(torn.on_disk(), std::to_string(committed) + "-" + std::to_string(i), all);
     }

@@ -19,7 +19,6 @@ Driver& Driver::send(const std::string& text) {
   const ProgramOutput output = program->step({now, wall_offset, text, schedule ? schedule++ : 0});
   for (const ProgramOutput::Piece& piece : output.pieces) {
     seen.out += piece.text;
-    if (piece.synced) images.push_back(*piece.synced);
     changes.insert(changes.end(), piece.changes.begin(), piece.changes.end());
   }
   seen.log += output.log;

@@ -32,7 +32,6 @@ struct Driver {
   int64_t now = 0, wall_offset = 0, wake_at = 0;
   uint64_t schedule = 0;  // counts up with each step, unless it is 0
   Transcript seen;
-  std::vector<ProgramFiles> images;
   std::vector<FileChange> changes;
   std::vector<std::string> refused;
   ProgramEnd end = ProgramEnd::running;

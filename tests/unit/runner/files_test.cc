@@ -8,6 +8,7 @@
 
 #include <filesystem>
 
+#include "sim/program/page_cache.h"
 #include "tests/unit/runner/driver.h"
 #include "tools/runner/os.h"
 
@@ -16,6 +17,22 @@ namespace {
 
 using Files = RunnerTest;
 using Images = std::vector<ProgramFiles>;
+
+// Returns the small files that a power loss after each sync keeps, with FileSystem::only_synced.
+Images synced_images(const Driver& node) {
+  hosting::PageCache cache(hosting::FileSystem::only_synced);
+  Images images;
+  for (const FileChange& change : node.changes) {
+    cache.apply({0, {change}});
+    if (!change.is_sync()) continue;
+    ProgramFiles& files = images.emplace_back();
+    for (const auto& [name, number] : cache.on_disk().names) {
+      const FileImage::Inode& inode = cache.on_disk().inodes.at(number);
+      files[name + (S_ISDIR(inode.mode) ? "/" : "")] = inode.contents.page(0);
+    }
+  }
+  return images;
+}
 
 TEST_F(Files, ContentsAreDurableAsOfTheirLastSync) {
   const Driver node = python(R"(
@@ -26,17 +43,11 @@ os.fdatasync(a)
 os.write(os.open('s', os.O_WRONLY | os.O_CREAT | os.O_DSYNC), b'now')
 os.unlink('s'), os.sync()
 os.unlink('b'))");
-  EXPECT_EQ(node.images, (Images{{{"a", "one"}, {"b", ""}},
-                                 {{"b", ""}, {"d/", ""}, {"d/c", "one"}},
-                                 {{"b", ""}, {"d/", ""}, {"d/c", "onetwo"}},
-                                 {{"b", ""}, {"d/", ""}, {"d/c", "onetwo"}, {"s", "now"}},
-                                 {{"b", "lost"}, {"d/", ""}, {"d/c", "onetwo"}}}));
-}
-
-TEST_F(Files, ASyncSplitsTheOutput) {
-  const auto program = launch(command({"/bin/sh", "-c", "echo a; echo x > f; sync f; echo b"}), {});
-  using Pieces = std::vector<ProgramOutput::Piece>;
-  EXPECT_EQ(program->step({}).pieces, (Pieces{{"a\n", ProgramFiles{{"f", "x\n"}}}, {"b\n"}}));
+  EXPECT_EQ(synced_images(node), (Images{{{"a", "one"}, {"b", ""}},
+                                         {{"b", ""}, {"d/", ""}, {"d/c", "one"}},
+                                         {{"b", ""}, {"d/", ""}, {"d/c", "onetwo"}},
+                                         {{"b", ""}, {"d/", ""}, {"d/c", "onetwo"}, {"s", "now"}},
+                                         {{"b", "lost"}, {"d/", ""}, {"d/c", "onetwo"}}}));
 }
 
 TEST_F(Files, RestoredFilesAreInEveryNameOfTheFolderAndStayDurable) {
@@ -44,7 +55,7 @@ TEST_F(Files, RestoredFilesAreInEveryNameOfTheFolderAndStayDurable) {
   const Driver node =
       shell("cat d/f /tmp/d/f ~/d/f $TMPDIR/e/../d/f; echo new > d/f; sync e", {.files = files});
   EXPECT_EQ(node.seen.out, "xxxx");
-  EXPECT_EQ(node.images, Images{files});
+  EXPECT_EQ(synced_images(node), (Images{files, files}));
 }
 
 TEST_F(Files, OrderTimesAndInodesAreVirtual) {

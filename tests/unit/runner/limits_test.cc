@@ -84,7 +84,7 @@ TEST_F(BadPrograms, ThatUseTooMuchMemory) {
 }
 
 TEST_F(BadPrograms, ThatWriteTooMuch) {
-  limits.output_per_step = limits.folder_bytes = kMebibyte;
+  limits.output_per_step = limits.disk_bytes = kMebibyte;
   limits.disk_bytes_per_step = 4 * kMebibyte;
   limits.folder_entries = 50;
   constexpr ProgramEnd kEnd = ProgramEnd::too_much_output;
@@ -93,8 +93,8 @@ TEST_F(BadPrograms, ThatWriteTooMuch) {
   expect_end(shell("yes > file"), kEnd, "stored more than 1 MiB in files");
   expect_end(shell("for f in a b; do head -c 600000 /dev/zero > $f; done"), kEnd, "stored more");
   expect_end(shell("while :; do : > $((i += 1)); done"), kEnd, "created more than 50 files");
-  expect_end(shell("head -c 900000 /dev/zero > f; while :; do sync f; done"), kEnd,
-             "wrote or synced more than 4 MiB");
+  expect_end(shell("while :; do head -c 900000 /dev/zero > f; done"), kEnd,
+             "wrote more than 4 MiB");
 }
 
 TEST_F(BadPrograms, ThatMultiply) {

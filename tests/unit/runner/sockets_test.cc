@@ -92,7 +92,7 @@ end.send(b'be'), end.send(b'fore'), os.fsync(file), end.send(b'after'), input())
   wired.run_for(kSecond);
   const ProgramOutput output = wired.nodes[1].program->step({.now = kSecond, .text = "\n"});
   ASSERT_EQ(output.pieces.size(), 2U);
-  EXPECT_TRUE(output.pieces[0].synced);
+  EXPECT_TRUE(output.pieces[0].changes.at(0).is_sync());
   EXPECT_EQ(output.pieces[0].packets.at(0).data, "before");
   EXPECT_EQ(output.pieces[1].packets.at(0).data, "after");
 }
@@ -162,7 +162,8 @@ for wait in int, lambda: time.sleep(9), input:
 os._exit(0))";
   for (const ProgramStart& how : {ProgramStart{}, Wired(1).start_of(0)}) {
     const Driver node = python(script, how);
-    EXPECT_EQ(node.seen.out, "(4096, 4096) 7 8\n8\n1 51\nTrue\nTrue True\n0 0\nFalse\nTrue\nFalse\n")
+    EXPECT_EQ(node.seen.out,
+              "(4096, 4096) 7 8\n8\n1 51\nTrue\nTrue True\n0 0\nFalse\nTrue\nFalse\n")
         << node.seen.log;
   }
 }

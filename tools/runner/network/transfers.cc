@@ -110,6 +110,7 @@ long send_one_datagram(const SocketCall& socket, const Transfer& transfer) {
     return -ENETUNREACH;
   }
   const int error = socket.stack.send_datagram(socket.id, to, std::move(*bytes));
+  ++socket.call.machine.pacing.sends;
   note_buffered(socket.call.machine, sizeof(Packet) + transfer.size);
   return error != 0 ? error : static_cast<long>(transfer.size);
 }
@@ -125,6 +126,7 @@ long send_some(const SocketCall& socket, const Transfer& transfer, size_t done) 
       gather(socket.call, transfer, done, std::min<size_t>(room, transfer.size - done));
   if (!bytes) return -EFAULT;
   socket.stack.write(socket.id, *bytes);
+  ++socket.call.machine.pacing.sends;
   note_buffered(socket.call.machine, bytes->size());
   return static_cast<long>(bytes->size());
 }
@@ -292,6 +294,7 @@ Outcome send_from_file(const SocketCall& socket) {
     const long size = or_errno(pread(file.get(), bytes.data(), bytes.size(), offset));
     if (size <= 0) return conclude(socket, POLLOUT, 0, done, size);
     socket.stack.write(socket.id, std::string_view(bytes).substr(0, size));
+    ++socket.call.machine.pacing.sends;
     note_buffered(call.machine, size);
     done += size;
     offset += size;

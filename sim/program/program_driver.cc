@@ -1,4 +1,4 @@
-#include "protocols/maelstrom/program_driver.h"
+#include "sim/program/program_driver.h"
 
 #include <algorithm>
 
@@ -7,7 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/core/node_error.h"
 
-namespace ordain::maelstrom {
+namespace ordain::hosting {
 namespace {
 
 void check_runner_limits(const ProgramOutput& output, const std::string& node) {
@@ -60,7 +60,6 @@ std::string ProgramDriver::describe(const ProgramOutput& output) {
     if (!piece.changes.empty()) {
       out += "made changes to files with the hash " + hex64(hash_of(piece.changes)) + '\n';
     }
-    if (piece.synced) out += "synced files with the hash " + hex64(hash_of(*piece.synced)) + '\n';
   }
   describe_lines("logged ", output.log, out);
   if (output.end != ProgramEnd::running) return out + output.why_ended;
@@ -81,4 +80,4 @@ void ProgramDriver::diverged(uint64_t step, const std::string& first,
       "\nLikely cause: " + launcher->likely_nondeterminism());
 }
 
-}  // namespace ordain::maelstrom
+}  // namespace ordain::hosting

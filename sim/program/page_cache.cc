@@ -1,4 +1,4 @@
-#include "protocols/cluster/page_cache.h"
+#include "sim/program/page_cache.h"
 
 #include <algorithm>
 #include <array>
@@ -9,7 +9,7 @@
 #include "sim/base/rng.h"
 #include "sim/base/time.h"
 
-namespace ordain::cluster {
+namespace ordain::hosting {
 namespace {
 
 // Linux's dirty_expire_centisecs and dirty_writeback_centisecs.
@@ -80,21 +80,24 @@ void PageCache::apply(const FileChangeRecord& record) {
     next_writeback_ = record.at + kWritebackInterval.ns;
   }
   for (const FileChange& change : record.changes) {
-    if (change.kind == FileChangeKind::write) {
+    const bool sizes = change.kind == FileChangeKind::resize || change.kind == FileChangeKind::zero;
+    if (change.kind == FileChangeKind::write || (only_synced_ && sizes)) {
       dirty_[change.inode].push_back({next_++, record.at, change});
       dirty_bytes_ += change.data.size();
     } else if (change.kind == FileChangeKind::sync) {
-      commit_before(next_);
-      write_back(change.inode, next_);
-    } else if (change.kind != FileChangeKind::sync_all) {
+      commit_before(next_ - change.size);
+      write_back(change.inode, next_ - change.size);
+    } else if (change.kind == FileChangeKind::sync_all) {
+      flush_before(next_ - change.size);
+    } else {
       journal_.push_back({next_++, record.at, change});
     }
-    if (change.kind == FileChangeKind::sync_all || dirty_bytes_ > kMostDirtyBytes) sync_all();
+    if (dirty_bytes_ > kMostDirtyBytes) sync_all();
   }
 }
 
 bool PageCache::is_writeback_due(int64_t now) const {
-  return !is_clean() && now >= next_writeback_;
+  return !only_synced_ && !is_clean() && now >= next_writeback_;
 }
 
 FileImage PageCache::visible() const {
@@ -176,7 +179,8 @@ void PageCache::commit_before(uint64_t end) {
     const bool is_rename = change.kind == Kind::rename;
     const auto name = disk_.names.find(is_rename ? change.data : change.path);
     const uint64_t displaced = name == disk_.names.end() ? 0 : name->second;
-    if (change.kind == Kind::resize || change.kind == Kind::zero || (is_rename && displaced != 0)) {
+    const bool replaces = is_rename && displaced != 0 && !only_synced_;
+    if (change.kind == Kind::resize || change.kind == Kind::zero || replaces) {
       write_back(change.inode, number);
     }
     disk_.apply(change);
@@ -203,4 +207,4 @@ void PageCache::flush_before(uint64_t end) {
   for (auto next = dirty_.begin(); next != dirty_.end();) write_back((next++)->first, end);
 }
 
-}  // namespace ordain::cluster
+}  // namespace ordain::hosting

@@ -1,13 +1,13 @@
-#include "protocols/maelstrom/stderr_tail.h"
+#include "sim/program/stderr_tail.h"
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
-#include "protocols/maelstrom/fact_reader.h"
 #include "sim/base/text.h"
 #include "sim/run/signature.h"
 
-namespace ordain::maelstrom {
+namespace ordain::hosting {
 namespace {
 
 constexpr size_t kTailLines = 10;
@@ -64,4 +64,4 @@ NodeError StderrTail::crash(const std::string& what, const std::string& signatur
   return {"no_crash", reason, signature + ": " + failure_signature(error_line_)};
 }
 
-}  // namespace ordain::maelstrom
+}  // namespace ordain::hosting

@@ -1,4 +1,4 @@
-#include "protocols/maelstrom/stepped_program.h"
+#include "sim/program/stepped_program.h"
 
 #include <algorithm>
 #include <utility>
@@ -6,7 +6,7 @@
 #include "sim/base/hash.h"
 #include "sim/base/rng.h"
 
-namespace ordain::maelstrom {
+namespace ordain::hosting {
 
 uint64_t SteppedProgram::mix_seed(uint64_t drawn, const Ctx& ctx) {
   return mix64(mix64((drawn << 32) + ctx.self().value + 1) +
@@ -41,4 +41,4 @@ ProgramOutput SteppedProgram::step(ProgramInput input, const Ctx& ctx) {
   return output;
 }
 
-}  // namespace ordain::maelstrom
+}  // namespace ordain::hosting

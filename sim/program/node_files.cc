@@ -1,15 +1,15 @@
-#include "protocols/cluster/node_files.h"
+#include "sim/program/node_files.h"
 
 #include <algorithm>
 #include <array>
 #include <string>
 #include <utility>
 
-#include "protocols/cluster/host_resources.h"
 #include "sim/base/rng.h"
 #include "sim/base/text.h"
+#include "sim/program/host_resources.h"
 
-namespace ordain::cluster {
+namespace ordain::hosting {
 namespace {
 
 // A checkpoint shares the files' pages, so it is cheap. It bounds the log's memory and its replay.
@@ -44,14 +44,18 @@ std::string describe_file_loss(PageCache::Loss loss, const FileImage& before) {
   if (loss.metadata > 0) {
     parts.push_back(files_counted(loss.metadata, "change") + " of names, modes or sizes");
   }
-  return parts.empty() ? "the unsynced writes survived the power loss"
-                       : "the power loss dropped unsynced data: " + join(parts, ", ");
+  return join(parts, ", ");
 }
 
 }  // namespace
 
-NodeFiles NodeFiles::recover(const Durable& disk) {
-  NodeFiles out;
+NodeFiles::NodeFiles(HostSettings settings)
+    : settings_(settings), state_{PageCache(settings.file_system)} {}
+
+NodeFiles NodeFiles::recover(const Durable& disk, HostSettings settings) {
+  NodeFiles out(settings);
+  out.loss_seed_ = disk.loss_seed();
+  if (const auto* whole = disk.find<Checkpoint>(HostArea::files)) out.state_ = *whole;
   out.restart_ = disk.after_kill() ? Restart::after_kill : Restart::after_power_loss;
   const DurableArea& area = disk.area(static_cast<uint8_t>(HostArea::files));
   out.next_index_ = area.first_index;
@@ -69,11 +73,13 @@ NodeFiles NodeFiles::recover(const Durable& disk) {
 
 std::shared_ptr<const FileImage> NodeFiles::start(Ctx& ctx) {
   if (restart_ == Restart::after_power_loss) lose_power(ctx);
-  if (restart_ == Restart::after_kill) ctx.log("ordain: the kill lost no write to files");
-  if (rotten_ > 0) ctx.log("ordain: bit rot flips " + files_counted(rotten_, "bit") + " in files");
+  if (restart_ == Restart::after_kill) ctx.remark(Remark::note, "the kill lost no write to files");
+  if (rotten_ > 0) {
+    ctx.remark(Remark::data_loss, "bit rot flips " + files_counted(rotten_, "bit") + " in files");
+  }
   for (; rotten_ > 0; --rotten_) state_.cache.flip_bit(state_.hash + rotten_);
-  if (std::exchange(restart_, Restart::none) != Restart::none) {
-    // No packet may depend on this outcome before it is durable.
+  if (std::exchange(restart_, Restart::none) != Restart::none && !has_one_record()) {
+    // A second power loss must not decide anew what the first has kept.
     ctx.truncate_from(HostArea::files, next_index_);
     write_checkpoint(ctx);
   }
@@ -83,21 +89,28 @@ std::shared_ptr<const FileImage> NodeFiles::start(Ctx& ctx) {
 void NodeFiles::lose_power(Ctx& ctx) {
   PageCache& cache = state_.cache;
   if (cache.is_clean()) {
-    return ctx.log(cache.on_disk().names.empty()
-                       ? "ordain: the node restarts with an empty folder"
-                       : "ordain: after the power loss, the files are as of their last sync");
+    return ctx.remark(Remark::note,
+                      cache.on_disk().names.empty()
+                          ? "the node restarts with an empty folder"
+                          : "after the power loss, the files are as of their last sync");
   }
   const FileImage before = cache.visible();
-  const uint64_t fate = ctx.pick(HostPick::unsynced_write, kUnsyncedFates.size());
-  const uint64_t seed = ctx.pick(HostPick::unsynced_write, kTearSeeds);
+  uint64_t fate = 0, seed = loss_seed_;
+  if (settings_.file_system == FileSystem::ext4 && loss_seed_ != 0) {
+    fate = (loss_seed_ - 1) % kUnsyncedFates.size();
+  } else if (settings_.file_system == FileSystem::ext4) {
+    fate = ctx.pick(HostPick::unsynced_write, kUnsyncedFates.size());
+    seed = ctx.pick(HostPick::unsynced_write, kTearSeeds);
+  }
   if (kUnsyncedFates.at(fate) == UnsyncedFate::keep) cache.sync_all();
   const bool tears = kUnsyncedFates.at(fate) == UnsyncedFate::tear;
   PageCache::Loss loss = tears ? cache.tear_unsynced(seed) : cache.drop_unsynced();
-  ctx.log("ordain: " + describe_file_loss(std::move(loss), before));
+  const std::string lost = describe_file_loss(std::move(loss), before);
+  lost.empty() ? ctx.remark(Remark::note, "the unsynced writes survived the power loss")
+               : ctx.remark(Remark::data_loss, "the power loss dropped unsynced data: " + lost);
   state_.hash = mix64(state_.hash + fate * kTearSeeds + (tears ? seed : 0));
 }
 
-// A sync is a record of its own, so that a crash during its disk write can tear the data.
 void NodeFiles::record(const std::vector<FileChange>& changes, Ctx& ctx) {
   const int64_t now = ctx.monotonic().ns;
   if (changes.empty() && state_.cache.is_writeback_due(now)) append({now}, ctx);
@@ -105,10 +118,30 @@ void NodeFiles::record(const std::vector<FileChange>& changes, Ctx& ctx) {
     const auto sync = std::find_if(first, changes.end(),
                                    [](const FileChange& change) { return change.is_sync(); });
     const auto last = sync == first ? sync + 1 : sync;
-    append({now, {first, last}}, ctx);
+    sync == first ? begin_sync(*sync, ctx) : append({now, {first, last}}, ctx);
     first = last;
   }
   if (log_bytes_ > kBytesPerCheckpoint) write_checkpoint(ctx);
+}
+
+void NodeFiles::begin_sync(const FileChange& sync, Ctx& ctx) {
+  if (settings_.before_0_8) return append({ctx.monotonic().ns, {sync}}, ctx);
+  syncs_.push_back({sync, state_.cache.changes()});
+  ctx.append(HostArea::files, next_index_++, PageCacheFlush{});
+  ctx.set_timer_after_writes(HostTimer::synced, syncs_done_ + syncs_.size());
+}
+
+void NodeFiles::complete_syncs(uint64_t up_to, Ctx& ctx) {
+  for (; syncs_done_ < up_to; ++syncs_done_, syncs_.pop_front()) {
+    FileChange& sync = syncs_.front().change;
+    sync.size = state_.cache.changes() - syncs_.front().covers;
+    append({ctx.monotonic().ns, {sync}}, ctx);
+  }
+}
+
+void NodeFiles::outlive_program(Ctx& ctx) {
+  complete_syncs(syncs_done_ + syncs_.size(), ctx);
+  if (has_one_record()) ctx.put(HostArea::files, state_);
 }
 
 void NodeFiles::apply(const FileChangeRecord& record, uint64_t hash) {
@@ -119,10 +152,16 @@ void NodeFiles::apply(const FileChangeRecord& record, uint64_t hash) {
 
 void NodeFiles::append(FileChangeRecord record, Ctx& ctx) {
   apply(record, hash_of(record));
+  const bool is_forced =
+      settings_.before_0_8 && !record.changes.empty() && record.changes.back().is_sync();
+  if (has_one_record()) {
+    if (is_forced) ctx.put(HostArea::files, state_);
+    return;
+  }
   for (const FileChange& change : record.changes) {
     log_bytes_ += kBytesPerFileChange + change.data.size();
   }
-  if (!record.changes.empty() && record.changes.back().is_sync()) {
+  if (is_forced) {
     ctx.append(HostArea::files, next_index_++, std::move(record));
   } else {
     ctx.append_unforced(HostArea::files, next_index_++, std::move(record));
@@ -132,6 +171,7 @@ void NodeFiles::append(FileChangeRecord record, Ctx& ctx) {
 void NodeFiles::write_checkpoint(Ctx& ctx) {
   ctx.append(HostArea::files, next_index_, state_);
   ctx.truncate_before(HostArea::files, next_index_++);
+  if (!settings_.before_0_8) ctx.append(HostArea::files, next_index_++, PageCacheFlush{});
   log_bytes_ = 0;
 }
 
@@ -147,4 +187,4 @@ void NodeFiles::Checkpoint::write_json(JsonWriter& out) const {
   out.end_object();
 }
 
-}  // namespace ordain::cluster
+}  // namespace ordain::hosting

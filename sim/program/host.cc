@@ -1,0 +1,129 @@
+#include "sim/program/host.h"
+
+#include <algorithm>
+
+#include "sim/base/over_budget.h"
+#include "sim/base/text.h"
+
+namespace ordain::hosting {
+
+void Host::mount(const HostSettings& settings, const Durable* contents) {
+  settings_ = settings;
+  has_disk_ = true;
+  restarted_ = contents != nullptr;
+  files_ = restarted_ ? NodeFiles::recover(*contents, settings) : NodeFiles(settings);
+  if (restarted_ && contents->after_kill()) {
+    predecessor_ = contents->area(static_cast<uint8_t>(HostArea::kernel)).single.value;
+  }
+}
+
+ProgramStart Host::prepare(HostOptions options, Ctx& ctx) {
+  options_ = std::move(options);
+  tail_ = StderrTail(options_.log_name);
+  ProgramStart how;
+  how.seed = program_.pick_seed<HostPick>(options_.start_seeds, options_.shuffle_threads, ctx);
+  how.wall_offset = ctx.now().ns;
+  how.node = options_.name;
+  if (!has_disk_) return how;
+  how.disk = files_.start(ctx);
+  how.cold = restarted_;
+  if (settings_.before_0_8) how.semantics = ProgramSemantics::engine_0_7;
+  how.sync_blocks = !settings_.before_0_8;
+  how.crash_points = settings_.crash_points;
+  if (predecessor_) inherit_kernel(how, ctx);
+  return how;
+}
+
+// A program starts a head start before its node, but its clock must not go back.
+void Host::inherit_kernel(ProgramStart& how, const Ctx& ctx) {
+  const auto& last = predecessor_.as<KilledProgram>();
+  const int64_t downtime = ctx.monotonic().ns - last.at - ProgramLauncher::kHeadStart;
+  const int64_t since_its_start = last.ran_for + std::max(downtime, milliseconds(1).ns);
+  how.uptime = uptime_ = last.uptime + since_its_start;
+  KernelState kernel = last.kernel;
+  for (LingeringPort& port : kernel.lingering) port.until -= since_its_start;
+  how.kernel = std::make_shared<const KernelState>(std::move(kernel));
+}
+
+ProgramOutput Host::start(ProgramStart how, Ctx& ctx) {
+  ProgramDriver driver{options_.launcher, std::move(how), options_.name};
+  return finish_step(program_.start(std::move(driver), options_.verify, ctx), ctx);
+}
+
+ProgramOutput Host::step(ProgramInput input, Ctx& ctx) {
+  kept_bytes_ += input.text.size();
+  for (const Packet& packet : input.packets) kept_bytes_ += packet.data.size();
+  input.syncs_done = files_.syncs_done();
+  // A fault is injected at the instant of its crash point, but other events may come first.
+  input.passes_crash_point = last_crash_point_ != ctx.monotonic().ns;
+  return finish_step(program_.step(std::move(input), ctx), ctx);
+}
+
+ProgramOutput Host::on_timer(uint64_t key, Ctx& ctx) {
+  files_.complete_syncs(key, ctx);  // the key of `wake` is 0
+  return step({}, ctx);
+}
+
+ProgramOutput Host::kill(Ctx& ctx) {
+  ProgramOutput output = step({.kill = true}, ctx);
+  for (const ProgramOutput::Piece& piece : output.pieces) store(piece, ctx);
+  files_.outlive_program(ctx);
+  killed_ = true;
+  if (output.kernel && !settings_.before_0_8) {
+    ctx.put(HostArea::kernel,
+            KilledProgram{*output.kernel, uptime_, program_.now(), ctx.monotonic().ns});
+  }
+  return output;
+}
+
+void Host::store(const ProgramOutput::Piece& piece, Ctx& ctx) {
+  if (has_disk_ && !killed_) files_.record(piece.changes, ctx);
+}
+
+ProgramOutput Host::finish_step(ProgramOutput output, Ctx& ctx) {
+  constexpr size_t kRefusalsKept = 5;
+  running_ = output.end == ProgramEnd::running;
+  running_ ? program_.arm(HostTimer::wake, output, ctx) : ctx.cancel_timer(HostTimer::wake);
+  count_bytes(output);
+  for (const std::string& call : output.refused) {
+    ctx.remark(Remark::refusal, "refused " + call);
+    if (refused_.size() == kRefusalsKept) refused_.erase(refused_.begin());
+    refused_.push_back(call + " (at " + format_seconds(ctx.monotonic().ns) + ")");
+  }
+  if (output.crash_point) {
+    CrashPoint point = *output.crash_point;
+    point.starts_burst = std::exchange(was_idle_, false);
+    point.starts_recovery = restarted_ && !last_crash_point_;
+    last_crash_point_ = ctx.monotonic().ns;
+    ctx.crash_point(point);
+  }
+  was_idle_ = was_idle_ || !output.is_busy;
+  return output;
+}
+
+void Host::count_bytes(const ProgramOutput& output) {
+  kept_bytes_ += options_.bytes_per_step + output.log.size();
+  for (const ProgramOutput::Piece& piece : output.pieces) kept_bytes_ += piece.text.size();
+  if (kept_bytes_ <= options_.megabytes * 1'000'000) return;
+  throw OverBudget(options_.name + " has used its " + std::to_string(options_.megabytes) +
+                   " MB for messages, log lines and wake-ups, in " +
+                   std::to_string(program_.steps()) +
+                   " steps; send fewer requests, log less, or shorten the test");
+}
+
+std::string Host::refusals() const {
+  if (refused_.empty()) return "";
+  return "\nOrdain refused these system calls:\n  " + join(refused_, "\n  ");
+}
+
+std::string Host::evidence() const {
+  return (tail_.lines().empty() ? "\nIts log is empty" : '\n' + tail_.text()) + refusals();
+}
+
+NodeError Host::crash(const ProgramOutput& output, const std::string& when) const {
+  const NodeError plain =
+      tail_.crash(options_.name + " " + output.why_ended + when, output.why_ended);
+  return {plain.property(), plain.what() + refusals(), plain.signature()};
+}
+
+}  // namespace ordain::hosting

@@ -1,0 +1,95 @@
+// The machine that runs one program on a node. It steps the program, keeps its log and its files,
+// and reports its crash points. The node only carries the program's lines or packets.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/program/host_resources.h"
+#include "sim/program/node_files.h"
+#include "sim/program/stderr_tail.h"
+#include "sim/program/stepped_program.h"
+
+namespace ordain::hosting {
+
+struct HostOptions {
+  std::string name;
+  std::shared_ptr<ProgramLauncher> launcher;
+  uint64_t start_seeds = 1;
+  bool shuffle_threads = true;
+  bool verify = false;  // see SteppedProgram::start()
+  // A run keeps its programs' inputs and outputs. This is the host's budget for them.
+  uint64_t megabytes = 0, bytes_per_step = 0;
+  const char* log_name = "log";
+};
+
+// The record that a kill leaves for the next start.
+struct KilledProgram {
+  KernelState kernel{};
+  int64_t uptime = 0;  // ProgramStart's
+  int64_t ran_for = 0;
+  int64_t at = 0;  // on the node's monotonic clock
+};
+BOOST_DESCRIBE_STRUCT(KilledProgram, (), (kernel, uptime, ran_for, at))
+
+class Host {
+ public:
+  // Gives the host a disk, before prepare(). `contents` is null at the node's first start. Without
+  // a disk, a program's syncs return at once, and it has no crash points.
+  void mount(const HostSettings& settings, const Durable* contents);
+  // Returns how a program starts here by default. Call it once, before start().
+  ProgramStart prepare(HostOptions options, Ctx& ctx);
+
+  // These four throw OverBudget if the run would keep too much. The node must pass each piece of
+  // the output to store(), after it has sent the piece's messages. kill() does that itself.
+  ProgramOutput start(ProgramStart how, Ctx& ctx);
+  ProgramOutput step(ProgramInput input, Ctx& ctx);
+  ProgramOutput on_timer(uint64_t key, Ctx& ctx);  // for either HostTimer
+  ProgramOutput kill(Ctx& ctx);
+
+  void store(const ProgramOutput::Piece& piece, Ctx& ctx);
+  template <class M>
+  void send(NodeId to, M message, Ctx& ctx) const {
+    settings_.before_0_8 ? ctx.send(to, std::move(message))
+                         : ctx.send_urgent(to, std::move(message));
+  }
+
+  bool is_running() const { return running_; }
+  bool has_restarted() const { return restarted_; }
+  bool was_killed() const { return killed_; }
+  const NodeFiles& files() const { return files_; }
+  const SteppedProgram& program() const { return program_; }
+  StderrTail& tail() { return tail_; }
+  const StderrTail& tail() const { return tail_; }
+
+  // Returns the end of the log and the refused system calls, each after a line break.
+  std::string evidence() const;
+  // Returns the violation for a program that has ended. `when` follows the sentence's predicate.
+  NodeError crash(const ProgramOutput& output, const std::string& when = "") const;
+
+  void encode(Encoder& out) const { out.word(program_.input_hash()); }
+
+ private:
+  void inherit_kernel(ProgramStart& how, const Ctx& ctx);
+  ProgramOutput finish_step(ProgramOutput output, Ctx& ctx);
+  void count_bytes(const ProgramOutput& output);
+  std::string refusals() const;
+
+  HostOptions options_;
+  HostSettings settings_;
+  SteppedProgram program_;
+  NodeFiles files_;
+  StderrTail tail_;
+  std::vector<std::string> refused_;  // the last few
+  Payload predecessor_;               // a KilledProgram, or empty
+  int64_t uptime_ = 0;
+  std::optional<int64_t> last_crash_point_;  // on the node's monotonic clock
+  bool was_idle_ = true;                     // since then
+  bool has_disk_ = false, restarted_ = false, running_ = false, killed_ = false;
+  uint64_t kept_bytes_ = 0;  // about as many as Replayed keeps
+};
+
+}  // namespace ordain::hosting

@@ -1,0 +1,18 @@
+#include "sim/program/host_settings.h"
+
+#include "sim/scenario/field_table.h"
+
+namespace ordain::hosting {
+
+const Table<HostSettings>& host_settings_table() {
+  static const auto table = Table<HostSettings>("host")
+                                .field("file_system", &HostSettings::file_system,
+                                       "the rules for the unsynced changes that a power loss keeps")
+                                .field("crash_points", &HostSettings::crash_points,
+                                       "whether a fault can follow each file change or send; on if "
+                                       "a fault has a `crash_point`")
+                                .share();
+  return *table;
+}
+
+}  // namespace ordain::hosting

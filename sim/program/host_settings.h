@@ -1,0 +1,25 @@
+// The scenario's settings for the machines that run programs.
+#pragma once
+
+#include "sim/base/describe.h"
+
+namespace ordain {
+template <class C>
+class Table;
+}  // namespace ordain
+
+namespace ordain::hosting {
+
+// page_cache.h has the rules of each.
+BOOST_DEFINE_ENUM_CLASS(FileSystem, ext4, only_synced)
+
+struct HostSettings {
+  FileSystem file_system = FileSystem::ext4;
+  bool crash_points = false;
+  bool before_0_8 = false;  // ClusterPlan's
+};
+
+// Returns the keys, for a protocol's "config".
+const Table<HostSettings>& host_settings_table();
+
+}  // namespace ordain::hosting

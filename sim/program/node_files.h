@@ -1,0 +1,83 @@
+// Keeps a program's files on its node's disk, through kills and power losses.
+//
+// The disk holds a log: a checkpoint of the whole file system, then the changes since, which are
+// unforced. A sync waits for a forced write, and enters the log when that is complete. page_cache.h
+// has the rules of a power loss. A rotten record flips one bit in the files' data.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <memory>
+#include <vector>
+
+#include "sim/core/context.h"
+#include "sim/core/durable.h"
+#include "sim/core/file_changes.h"
+#include "sim/program/page_cache.h"
+
+namespace ordain::hosting {
+
+class NodeFiles {
+ public:
+  NodeFiles() = default;
+  explicit NodeFiles(HostSettings settings);  // for a node's first start
+  static NodeFiles recover(const Durable& disk, HostSettings settings = {});
+
+  // Returns the folder with which the program starts. After a power loss, first decides which
+  // unsynced changes survive, and logs what is lost.
+  std::shared_ptr<const FileImage> start(Ctx& ctx);
+  // Returns whether no sync has ever completed: at the first start, after a wipe, or after a power
+  // loss during the first sync. The program then needs its initial files, ProgramStart::files.
+  bool is_blank() const { return !state_.has_synced; }
+  // Stores the changes of a piece of output. A call without changes lets old ones reach the disk.
+  // Each sync sets the timer `synced`, whose key is the sync's number, from 1.
+  void record(const std::vector<FileChange>& changes, Ctx& ctx);
+  void complete_syncs(uint64_t up_to, Ctx& ctx);
+  uint64_t syncs_done() const { return syncs_done_; }
+  bool is_syncing() const { return !syncs_.empty(); }
+  // Completes the syncs that a killed program has begun.
+  void outlive_program(Ctx& ctx);
+
+  void encode(Encoder& out) const { out.word(next_index_); }
+  void write_json(JsonWriter& out) const;  // the size of each file on the disk
+
+  // The log's first record.
+  struct Checkpoint {
+    void encode(Encoder& out) const { out.word(hash); }
+    void write_json(JsonWriter& out) const;
+
+    PageCache cache{};
+    bool has_synced = false;
+    uint64_t hash = 0;  // of the earlier records
+  };
+
+ private:
+  enum class Restart : uint8_t { none, after_kill, after_power_loss };
+
+  struct PendingSync {
+    FileChange change;
+    uint64_t covers = 0;  // PageCache::changes() at its start
+  };
+
+  // Engines before 0.8 stored a Maelstrom node's files as one record, at each sync.
+  bool has_one_record() const {
+    return settings_.before_0_8 && settings_.file_system == FileSystem::only_synced;
+  }
+  void begin_sync(const FileChange& sync, Ctx& ctx);
+  void apply(const FileChangeRecord& record, uint64_t hash);
+  void append(FileChangeRecord record, Ctx& ctx);
+  void write_checkpoint(Ctx& ctx);
+  void lose_power(Ctx& ctx);
+
+  HostSettings settings_;
+  Checkpoint state_;
+  std::deque<PendingSync> syncs_;
+  uint64_t syncs_done_ = 0;
+  uint32_t loss_seed_ = 0;
+  Restart restart_ = Restart::none;
+  uint64_t next_index_ = 1;
+  uint64_t log_bytes_ = 0;  // since the checkpoint
+  uint64_t rotten_ = 0;     // records, at recovery
+};
+
+}  // namespace ordain::hosting

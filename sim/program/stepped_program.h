@@ -1,0 +1,52 @@
+// A node's program with its clock and its order of threads.
+#pragma once
+
+#include <cstdint>
+
+#include "sim/core/context.h"
+#include "sim/core/replayed.h"
+#include "sim/program/program_driver.h"
+
+namespace ordain::hosting {
+
+class SteppedProgram {
+ public:
+  // Picks the order of threads and returns a seed. Each node and each restart gets another one.
+  template <class Pick>
+  uint64_t pick_seed(uint64_t seeds, bool shuffle_threads, Ctx& ctx) {
+    const uint64_t drawn = ctx.pick(Pick::start_seed, seeds);
+    if (shuffle_threads) thread_seed_ = ctx.pick(Pick::thread_order, kThreadOrders);
+    return mix_seed(drawn, ctx);
+  }
+
+  // With `verify`, a second process starts cold and gets the same inputs; its outputs must match.
+  ProgramOutput start(ProgramDriver driver, bool verify, const Ctx& ctx);
+  // Fills in the input's times and schedule.
+  ProgramOutput step(ProgramInput input, const Ctx& ctx);
+
+  // Sets the timer to the output's deadline, or cancels it.
+  template <class Timer>
+  void arm(Timer timer, const ProgramOutput& output, Ctx& ctx) const {
+    if (output.wake_at == ProgramOutput::kNever) return ctx.cancel_timer(timer);
+    ctx.set_timer(timer, Duration{output.wake_at - ProgramLauncher::kHeadStart} - uptime(ctx));
+  }
+
+  uint64_t steps() const { return program_.steps(); }
+  int64_t now() const { return now_; }  // on the program's monotonic clock
+  uint64_t input_hash() const { return input_hash_; }
+
+ private:
+  static constexpr uint64_t kThreadOrders = uint64_t{1} << 16;
+
+  static uint64_t mix_seed(uint64_t drawn, const Ctx& ctx);
+  Duration uptime(const Ctx& ctx) const { return ctx.monotonic() - started_; }
+
+  Replayed<ProgramDriver> program_;
+  Replayed<ProgramDriver> cold_twin_;
+  LocalTime started_;  // on the node's monotonic clock
+  int64_t now_ = ProgramLauncher::kHeadStart;
+  uint64_t thread_seed_ = 0;
+  uint64_t input_hash_ = 0;
+};
+
+}  // namespace ordain::hosting
