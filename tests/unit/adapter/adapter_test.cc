@@ -17,7 +17,7 @@ namespace ordain {
 namespace {
 
 BOOST_DEFINE_ENUM_CLASS(Variant, correct, blocking, early_announcement, no_sync, global, assertion,
-                        segfault, error, exception, stray_message)
+                        segfault, error, exception, stray_message, random_gaps)
 
 // The library.
 struct Issuer {
@@ -34,6 +34,8 @@ void issuer_stored(Issuer* issuer, uint64_t ticket) {
 
 int issuer_tick(Issuer* issuer) {
   static uint64_t shared = 0;
+  if (issuer->variant == Variant::random_gaps)
+    issuer->last += ordain_rand() % 2 + ordain_random() % 2;
   const uint64_t ticket = issuer->variant == Variant::global ? ++shared : ++issuer->last;
   assert(issuer->variant != Variant::assertion || ticket < 3);
   if (issuer->variant == Variant::segfault && ticket == 3) std::raise(SIGSEGV);
@@ -124,6 +126,14 @@ std::string first_violation(const std::string& variant) {
   const RunResult result = tickets(variant).run();
   if (result.violations.empty()) return "none";
   return result.violations[0].property + ": " + result.violations[0].reason;
+}
+
+TEST(Adapter, TheReplacementsOfRandSampleFromTheRun) {
+  const RunResult result = tickets("random_gaps").run();
+  EXPECT_EQ(result.verdict, Verdict::pass);
+  EXPECT_EQ(result.digest, tickets("random_gaps").run().digest);
+  EXPECT_NE(result.digest, tickets("correct").run().digest);
+  EXPECT_EQ(adapter::current_env(), nullptr);
 }
 
 TEST(Adapter, CorrectLibraryPassesWithCrashes) {

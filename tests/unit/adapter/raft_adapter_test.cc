@@ -12,7 +12,8 @@ namespace {
 
 using adapter::RaftRole;
 
-BOOST_DEFINE_ENUM_CLASS(RaftBug, none, acknowledges_early, ignores_logs_in_votes, skips_restore)
+BOOST_DEFINE_ENUM_CLASS(RaftBug, none, acknowledges_early, ignores_logs_in_votes, skips_restore,
+                        trusts_late_rejections, trusts_late_acceptances)
 struct SmallRaftConfig {
   RaftBug bug = RaftBug::none;
 };
@@ -61,8 +62,10 @@ class SmallRaft : public adapter::RaftInstance {
     if (rpc.kind == Rpc::Kind::grant && state_.role == RaftRole::candidate) count_vote(from);
     if (rpc.kind == Rpc::Kind::append) follow(from, rpc);
     if (rpc.kind == Rpc::Kind::accept) accepted(from, rpc.index);
-    if (rpc.kind == Rpc::Kind::reject && state_.role == RaftRole::leader)
-      state_.progress[from].next_index = rpc.index;
+    if (rpc.kind == Rpc::Kind::reject && state_.role == RaftRole::leader) {
+      auto& [next, match] = state_.progress[from];
+      next = has(RaftBug::trusts_late_rejections) ? rpc.index : std::max(rpc.index, match + 1);
+    }
   }
 
  private:
@@ -131,7 +134,9 @@ class SmallRaft : public adapter::RaftInstance {
   }
   void accepted(NodeId from, uint64_t index) {
     if (state_.role != RaftRole::leader) return;
-    state_.progress[from] = {index + 1, std::max(index, state_.progress[from].match_index)};
+    if (!has(RaftBug::trusts_late_acceptances))
+      index = std::max(index, state_.progress[from].match_index);
+    state_.progress[from] = {index + 1, index};
     uint32_t copies = 0;
     for (const auto& [peer, progress] : state_.progress) copies += progress.match_index >= index;
     if (2 * copies > env().servers() && storage().term_at(index) == state_.term) commit(index);
@@ -193,6 +198,8 @@ TEST(RaftAdapter, FindsEachBug) {
   EXPECT_EQ(property("acknowledges_early"), "match_truth");
   EXPECT_EQ(property("ignores_logs_in_votes"), "leader_completeness");
   EXPECT_EQ(property("skips_restore"), "no_library_error");
+  EXPECT_EQ(property("trusts_late_rejections"), "next_gt_match");
+  EXPECT_EQ(property("trusts_late_acceptances"), "match_monotonic");
 }
 
 }  // namespace
