@@ -135,6 +135,9 @@ add_test(NAME Documents.flags COMMAND ${PROJECT_SOURCE_DIR}/tools/docs/flags.py 
 set_tests_properties(words.terms words.self_test words.size Documents.flags PROPERTIES LABELS words)
 add_test(NAME compat.library COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat/compat_test.py)
 set_tests_properties(compat.library PROPERTIES LABELS compat)
+add_test(NAME configurations.sample COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/acceptance/configurations.py
+  $<TARGET_FILE:ordain> --runs 2 --pairs 3 --every 4)
+set_tests_properties(configurations.sample PROPERTIES LABELS configurations TIMEOUT 600)
 foreach(part python go javascript workloads fsync facts shrink)
   add_test(NAME programs.${part}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/programs_test.py $<TARGET_FILE:ordain> ${part})

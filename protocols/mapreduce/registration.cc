@@ -263,8 +263,7 @@ Protocol protocol(std::string name, std::vector<JobEntry> jobs) {
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "mapreduce");
   out.tolerates = Tolerance::everything();
-  out.tolerates.bit_rot = false;                // the master cannot be spared
-  out.tolerates.liveness_bound = seconds(120);  // the job may have to start again
+  out.tolerates.bit_rot = false;  // the master cannot be spared
   out.facts = fact_types<TaskStarted, AttemptGivenUp, MapCompleted, OutputCommitted, RoundEnded,
                          WorkerLost, RecordSkipped, MasterRecovered, BlockKept, Shuffled,
                          CountersRead, OutputRead, CopyReplaced, Computing, Serving, Halted>();

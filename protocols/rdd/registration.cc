@@ -245,8 +245,7 @@ Protocol protocol(std::string name, const Functions& functions) {
   out.properties = property_entries();
   out.mutants = mutant_entries(mutants(), "rdd");
   out.tolerates = Tolerance::everything();
-  out.tolerates.bit_rot = false;                // the driver cannot be spared
-  out.tolerates.liveness_bound = seconds(120);  // the job may have to start again
+  out.tolerates.bit_rot = false;  // the driver cannot be spared
   out.facts =
       fact_types<DatasetDefined, StageDefined, ProgramStarted, TaskStarted, TaskGivenUp, TaskEnded,
                  OutputLost, ExecutorLost, FetchFailed, StageRolledBack, JobStarted, JobEnded,
