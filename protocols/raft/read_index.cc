@@ -109,10 +109,11 @@ void Server::serve_follower_reads(Ctx& ctx) {
   reads.erase(std::remove_if(reads.begin(), reads.end(), served), reads.end());
 }
 
-// To a client, what it asked for; to a server, the index that it asked for.
+// To a client, what it asked for; to a server, the index that it asked for. A replicated node
+// (protocols/replicated) is a client of its own server.
 void Server::answer_read(const PendingRead& read, Ctx& ctx) {
   const kv::Command& command = read.command;
-  if (read.from.value < ctx.servers()) {
+  if (read.from.value < ctx.servers() && (read.from != self || ctx.config().before_0_8)) {
     return ctx.send_urgent(
         read.from, ReadIndexReply{current_term, command.client, command.sequence, commit_index});
   }

@@ -29,6 +29,7 @@ Protocol role(const Registry& registry, std::string name, std::string about,
     config->log = plan.config_as<raft::Config>();
     config->log.application = kv::Application(DiskImage{});
     config->log.before_0_8 = plan.before_0_8;
+    if (!plan.before_0_8) config->log.no_op = true;  // no client would commit the first entry
     if (plan.whole) config->node = config_of(*plan.whole);
     std::vector<std::unique_ptr<NodeTable>> tables;
     add_nodes<Server<N>>(std::move(config), plan.servers, tables);
