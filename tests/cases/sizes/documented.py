@@ -68,7 +68,7 @@ ROWS = [
     ("fields of a fact", "kFactWords", "sim/core"),
     ("MiB of memory", "memory", RUNNER),
     ("files and folders", "folder_entries", RUNNER),
-    ("MiB of files with `--cluster`", "disk_bytes", RUNNER),
+    ("MiB of files, not", "disk_bytes", RUNNER),
     ("processes at once", "processes", RUNNER),
     ("threads at once", "threads", RUNNER),
     ("MiB of unread", "unread_input", RUNNER),
