@@ -1,0 +1,54 @@
+#!/usr/bin/env python3
+"""Compares the CPU time that two builds of Ordain need to test programs, with and without kills."""
+import argparse
+import os
+import resource
+import shutil
+import subprocess
+import tempfile
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+EXAMPLES = ROOT / "tools/examples"
+TESTS = {
+    "C node": ["--runs", 20, "-w", "g-set", "--node-count", 1, "--rate", 20,
+               "--bin", "./set_node", "atomic"],
+    "C server": ["--runs", 5, "--cluster", "set.json"],
+    "Python nodes": ["-w", "g-counter", "--node-count", 3, "--rate", 20, "--runs", 2,
+                     "--bin", EXAMPLES / "maelstrom/python/durable_counter.py"],
+    "Python server": ["--runs", 2, "--cluster", "cluster.json", "--var", "mode=correct"],
+    "etcd": ["--cluster", EXAMPLES / "etcd/cluster.json"],
+}
+
+
+def cpu_seconds(ordain, nemesis, flags, folder):
+    command = [ordain, "test", "--seed", 1, "--jobs", 1, "--no-store", "--time-limit", 10,
+               "--nemesis", nemesis, *flags]
+    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+    done = subprocess.run(list(map(str, command)), cwd=folder, capture_output=True, text=True)
+    after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("builds", nargs=2, type=os.path.abspath, metavar="ORDAIN")
+    parser.add_argument("--only", action="append", choices=TESTS)
+    parser.add_argument("--repeats", type=int, default=3, help="of which the fastest counts")
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory() as folder:
+        shutil.copytree(ROOT / "tests/cases/durability", folder, dirs_exist_ok=True)
+        for name in ("set_node", "set_cluster"):
+            subprocess.run(["cc", "-w", name + ".c", "-o", name], cwd=folder, check=True)
+        for name in options.only or TESTS:
+            for nemesis in ("none", "kill"):
+                times = [[cpu_seconds(each, nemesis, TESTS[name], folder)
+                          for each in options.builds] for _ in range(options.repeats)]
+                old, new = map(min, zip(*times))
+                print(f"{name:14} {nemesis:5} {old:6.2f} s {new:6.2f} s {new / old:5.2f} times",
+                      flush=True)
+
+
+if __name__ == "__main__":
+    main()
