@@ -33,7 +33,8 @@ std::vector<PropertyEntry> properties(uint32_t (*core)(const ClusterPlan&)) {
     out.push_back({std::string(row.text.name), std::string(row.text.about), row.text.kind,
                    [make = row.make, core](const ClusterPlan& plan) {
                      return make({plan.servers, core(plan)});
-                   }});
+                   },
+                   row.text.since});
   }
   add_probes({{"distributed", "a transaction spanned several sites", &kFactType<VotesRequested>,
                distributed},

@@ -27,6 +27,7 @@ struct PropertyText {
   std::string_view name;
   std::string_view about;
   PropertyKind kind = PropertyKind::always;
+  uint32_t since = 0;  // see PropertyEntry::since
 };
 
 template <class P, class... Facts>

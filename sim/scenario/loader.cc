@@ -7,6 +7,7 @@
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/group_reader.h"
 #include "sim/scenario/max_down.h"
+#include "sim/scenario/newer_properties.h"
 #include "sim/scenario/reach_reader.h"
 #include "sim/scenario/regions.h"
 #include "sim/scenario/server_settings.h"
@@ -418,7 +419,8 @@ void Loader::read_expect() {
     reading_.problem(violates, "\"properties\" leaves out " + *text.violates +
                                    ", so its violation cannot be detected");
   }
-  out_.expect = {Verdict::violation, *text.violates};
+  out_.expect = {Verdict::violation, *text.violates,
+                 newer_properties(*text.violates, protocols_, top_.properties.value)};
 }
 
 void Loader::read_choices() {

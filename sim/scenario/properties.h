@@ -14,10 +14,10 @@ template <class Setting>
 void add_properties(const std::vector<PropertyRow<Setting>>& rows,
                     Setting (*setting_of)(const ClusterPlan&), std::vector<PropertyEntry>& to) {
   for (const PropertyRow<Setting>& row : rows) {
-    to.push_back({std::string(row.text.name), std::string(row.text.about), row.text.kind,
-                  [make = row.make, setting_of](const ClusterPlan& plan) {
-                    return make(setting_of(plan));
-                  }});
+    to.push_back(
+        {std::string(row.text.name), std::string(row.text.about), row.text.kind,
+         [make = row.make, setting_of](const ClusterPlan& plan) { return make(setting_of(plan)); },
+         row.text.since});
   }
 }
 

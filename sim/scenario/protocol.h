@@ -60,6 +60,9 @@ struct PropertyEntry {
   std::string about;
   PropertyKind kind = PropertyKind::always;
   std::function<std::unique_ptr<Property>(const ClusterPlan&)> make;
+  // The release that added the property to an existing protocol: 4 for 0.4. Its violation does not
+  // fail a scenario that expects, and gets, the violation of an older property.
+  uint32_t since = 0;
 };
 
 // A part that a protocol gives to some of a scenario's groups: a group of this name, with or

@@ -57,10 +57,17 @@ std::string Expectation::text() const {
 }
 
 bool Expectation::met(Verdict ended, const std::vector<Violation>& violations) const {
-  return ended == verdict && (violates.empty() || std::all_of(violations.begin(), violations.end(),
-                                                              [&](const Violation& v) {
-                                                                return v.property == violates;
-                                                              }));
+  if (ended != verdict || violates.empty()) return ended == verdict;
+  bool found = violations.empty();
+  for (const Violation& violation : violations) {
+    if (violation.property != violates && !tolerates(violation.property)) return false;
+    found |= violation.property == violates;
+  }
+  return found;
+}
+
+bool Expectation::tolerates(const std::string& property) const {
+  return std::find(tolerated.begin(), tolerated.end(), property) != tolerated.end();
 }
 
 Scenario read_scenario(Value tree, const std::string& source, const Registry& registry,

@@ -258,7 +258,8 @@ std::shared_ptr<const Table<Expect>> expect_table() {
   static const auto table =
       Table<Expect>("expect")
           .field("verdict", &Expect::verdict, "the expected verdict")
-          .field("violates", &Expect::violates, "the only property that is expected to be violated")
+          .field("violates", &Expect::violates,
+                 "the property that must be violated; only newer ones may be violated too")
           .share();
   return table;
 }

@@ -301,6 +301,10 @@ std::string fuzz_text(const FuzzReport& report, const Palette& palette) {
   const bool several = report.scenarios.size() > 1;
   for (size_t i = 0; i < report.scenarios.size(); ++i) {
     out += "\n" + scenario_text(report, i, palette);
+    if (missed_its_violation(report.outcome.scenarios[i])) {
+      out += labelled(palette, "hint", "Try more runs, or add the faults that the bug needs.") +
+             older_rules_text(report.scenarios[i].scenario, palette);
+    }
   }
   out += (several ? "\n" : "") + totals_text(report, palette);
   // A long report repeats its result at the end, where a terminal leaves it in view.

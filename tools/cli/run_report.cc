@@ -140,6 +140,31 @@ std::vector<std::string> drawn_of(const RunReport& report) {
   return out;
 }
 
+// Returns what to do about a simulated run that lacks the violation which its scenario expects.
+std::string missing_violation_text(const RunReport& report, const Palette& palette) {
+  const Expectation& expect = report.scenario.expect;
+  const std::vector<Violation>& violations = report.result.violations;
+  if (expect.verdict != Verdict::violation || report.expected() || report.live ||
+      !report.headline.empty() || report.result.verdict == Verdict::undecided) {
+    return "";
+  }
+  for (const Violation& violation : violations) {
+    if (violation.property == expect.violates) return "";
+  }
+  if (!violations.empty() && expect.tolerates(violations.front().property)) {
+    const std::string& newer = violations.front().property;
+    return labelled(palette, "hint",
+                    newer + " is a newer property than " + expect.violates +
+                        ", and may have ended the run early. To leave it out, add \"-" + newer +
+                        R"(" to "properties".)");
+  }
+  return labelled(palette, "hint",
+                  "A seed may give another run after a change to the protocol or to Ordain. If the "
+                  "bug is still there, search for it with `" +
+                      command_of("fuzz") + "SCENARIO`, and keep the repro that it saves.") +
+         older_rules_text(report.scenario, palette);
+}
+
 // Returns the violations, their causes, and the commands that lead further.
 std::string findings_text(const RunReport& report, const Palette& palette) {
   const std::vector<Violation>& violations = report.result.violations;
@@ -277,6 +302,12 @@ std::string verdict_text(const Expectation& expect, Verdict verdict,
   std::string out = undecided || violations.empty() ? otherwise : violated_text(violations);
   if (expect.verdict == Verdict::pass) return out;
   if (expect.met(verdict, violations)) {
+    std::vector<Violation> newer = violations;
+    std::erase_if(newer, [&](const Violation& each) { return !expect.tolerates(each.property); });
+    if (!newer.empty()) {
+      return expect.violates + " is violated, as the scenario expects; the newer " +
+             violated_text(newer) + " too";
+    }
     return undecided ? "the run is undecided, as the scenario expects: " + out
                      : out + ", as the scenario expects";
   }
@@ -284,6 +315,14 @@ std::string verdict_text(const Expectation& expect, Verdict verdict,
   if (expect.verdict == Verdict::undecided) return out + "an undecided run";
   if (expect.violates.empty()) return out + "a violation";
   return out + (violations.empty() ? "" : "only ") + "a violation of " + expect.violates;
+}
+
+std::string older_rules_text(const Scenario& scenario, const Palette& palette) {
+  if (scenario.tree.find("fault_semantics") != nullptr || scenario.repro() != nullptr) return "";
+  return labelled(
+      palette, "hint",
+      "A scenario for an earlier release may need that release's rules: add the key "
+      R"("fault_semantics" with "0.4" for Ordain 0.4 to 0.8, or "0.3" for older ones.)");
 }
 
 std::string some_of(const std::vector<std::string>& names) {
@@ -383,7 +422,8 @@ std::string report_text(const RunReport& report, const Palette& palette) {
   const std::string headline = report.headline.empty()
                                    ? result_line(word_of(report), run_verdict_text(report), palette)
                                    : report.headline;
-  const std::string result = headline + findings_text(report, palette) + "\n";
+  const std::string result =
+      headline + findings_text(report, palette) + missing_violation_text(report, palette) + "\n";
   const std::string why = report.why == nullptr ? "" : why_text(*report.why, palette) + "\n";
   return (report.timeline.empty() ? "\n" + result : result + report.timeline + "\n") +
          statistics_text(report, palette) + "\n" + why + headline +

@@ -61,6 +61,8 @@ void write_members(JsonWriter& out, const RunReport& report);
 // outcome, or one without violations.
 std::string verdict_text(const Expectation& expect, Verdict verdict,
                          const std::vector<Violation>& violations, const std::string& otherwise);
+// Returns a hint for a scenario that misses its violation, unless it already selects its rules.
+std::string older_rules_text(const Scenario& scenario, const Palette& palette);
 // Rounds each duration in the text: "every 1.808767865s" becomes "every 1.81s".
 std::string with_rounded_durations(std::string text);
 

@@ -83,7 +83,11 @@ void Tally::check_reach() {
 }
 
 ScenarioOutcome Tally::finish() {
-  const auto& failures = outcome_.failures;
+  auto& failures = outcome_.failures;
+  if (std::any_of(failures.begin(), failures.end(), [](const auto& f) { return f.expected; })) {
+    for (auto& failure : failures)
+      failure.expected |= expect_.tolerates(failure.violation.property);
+  }
   const bool nothing_else =
       std::all_of(failures.begin(), failures.end(), [](const auto& f) { return f.expected; });
   outcome_.as_expected = outcome_.runs > 0 && nothing_else &&

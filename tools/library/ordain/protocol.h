@@ -139,8 +139,8 @@ void add_property(Protocol& protocol) {
       return std::make_unique<P>();
     }
   };
-  protocol.properties.push_back(
-      {std::string(P::kText.name), std::string(P::kText.about), P::kText.kind, make});
+  protocol.properties.push_back({std::string(P::kText.name), std::string(P::kText.about),
+                                 P::kText.kind, make, P::kText.since});
 }
 
 // Adds a coverage probe that counts the facts of type F. The texts must be string literals.
