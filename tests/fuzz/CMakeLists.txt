@@ -3,9 +3,10 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cc)
 list(FILTER sources EXCLUDE REGEX "/replay\\.cc$")
 if(ORDAIN_FUZZ)
-  # What reads and judges input tells libFuzzer how far it has got. The engine and the protocols do not:
+  # What reads and judges input tells libFuzzer how far it has got. The engine and other protocols do not:
   # every test would pay for it in every event.
-  ordain_own_options(-fsanitize=fuzzer-no-link sim_check sim_scenario tools_explorer tools_live ordain_lib)
+  ordain_own_options(-fsanitize=fuzzer-no-link sim_check sim_scenario tools_explorer tools_live ordain_lib
+    tools_clusters tools_grader protocols_cluster protocols_maelstrom)
   set_source_files_properties(${PROJECT_SOURCE_DIR}/sim/base/text.cc ${PROJECT_SOURCE_DIR}/sim/core/wire.cc
     ${PROJECT_SOURCE_DIR}/protocols/rdd/program/parse.cc ${PROJECT_SOURCE_DIR}/protocols/rdd/functions/numbers.cc
     ${PROJECT_SOURCE_DIR}/protocols/mapreduce/job/records.cc
@@ -18,7 +19,7 @@ endif()
 foreach(source ${sources})
   cmake_path(GET source STEM name)
   add_executable(fuzz_${name} ${source})
-  target_link_libraries(fuzz_${name} PRIVATE ordain_lib)
+  target_link_libraries(fuzz_${name} PRIVATE ordain_lib tests_outside)
   if(ORDAIN_FUZZ)
     target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
   else()
