@@ -152,6 +152,14 @@ add_test(NAME labs.no_solutions
 add_test(NAME labs.solutions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $<TARGET_FILE:ordain>
   skeletons references --secrets 1 --lab break-it)
 set_tests_properties(labs.no_solutions labs.solutions PROPERTIES LABELS labs TIMEOUT 600 SKIP_RETURN_CODE 77)
+file(GLOB labs RELATIVE ${PROJECT_SOURCE_DIR}/tools/labs CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/labs/*/lab.json)
+list(TRANSFORM labs REPLACE "/.*" "")
+foreach(lab ${labs})
+  add_test(NAME labs.${lab}
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $<TARGET_FILE:ordain> samples --lab ${lab} --lang python)
+  set_tests_properties(labs.${lab} PROPERTIES LABELS labs TIMEOUT 600 SKIP_RETURN_CODE 77)
+endforeach()
+add_subdirectory(compat)
 add_subdirectory(fuzz)
 add_subdirectory(consumer)  # a project of its own, which .ci/run also builds against the package
 target_compile_definitions(visits PRIVATE ORDAIN_DATA_FOLDER="${PROJECT_SOURCE_DIR}/build")

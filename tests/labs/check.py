@@ -14,6 +14,16 @@ from gradescope_results import checked_results  # noqa: E402
 from submissions import HERE, Submission, bugs_of, run, scratch, secret_file  # noqa: E402
 
 MOST_CPU_SECONDS = 180
+# The test of each lab that `samples` grades.
+SAMPLES = {
+    "at-most-once": "the server restarts",
+    "break-it": "votedFor is not persistent",
+    "broadcast": "broadcast with partitions",
+    "kv-raft": "restarts",
+    "raft": "power loss",
+    "two-phase-commit": "a coordinator crashes",
+    "write-tests": "known mutants",
+}
 options = argparse.Namespace()
 
 
@@ -38,6 +48,18 @@ def references():
             assert marks["score"] == marks["max_score"] > 0, (str(submission), number, marks)
         print(f"{submission}: full marks under {options.secrets} secrets;"
               f" {submission.cpu_seconds:.0f} CPU s each", flush=True)
+
+
+def samples():
+    """Grades one test of each reference solution, with crashes if the lab has them."""
+    chosen = list(submissions())
+    assert chosen, "no lab was selected"
+    for submission in chosen:
+        name = SAMPLES[submission.lab]
+        marks = submission.solve().grade("--test", name, "--jobs", "1")
+        assert [test["name"] for test in marks["tests"]] == [name], marks
+        assert marks["score"] == marks["max_score"] > 0, (str(submission), marks)
+        print(f"{submission}: full marks for \"{name}\"; {submission.cpu_seconds:.0f} CPU s")
 
 
 def skeletons():
@@ -148,7 +170,7 @@ def gradescope():
 
 
 if __name__ == "__main__":
-    checks = {each.__name__: each for each in (references, skeletons, bugs, repeats, cpu,
+    checks = {each.__name__: each for each in (references, samples, skeletons, bugs, repeats, cpu,
                                                no_solutions, gradescope)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("ordain", type=os.path.abspath)

@@ -13,6 +13,8 @@ beforeAll(async () => {
   writeFileSync(join(folder, 'lessons/README.md'), 'No lessons yet.');
   for (const file of ['raft/swarm.json', 'ping/happy.json', 'mutants/raft/dup_votes.json'])
     copyFileSync(join(kRoot, 'scenarios', file), join(folder, basename(file)));
+  mkdirSync(join(folder, 'raft'));
+  copyFileSync(join(kRoot, 'scenarios/raft/leader_crash.json'), join(folder, 'raft/leader_crash.json'));
   server = spawn(kProgram, ['serve', folder, '--port', '0'], {cwd: home, stdio: ['ignore', 'pipe', 'inherit']});
   for await (const said of server.stdout!) if ((url = /http:\S+/.exec((printed = String(said)))?.[0] ?? '')) break;
   reader = await Reader.start();
@@ -84,4 +86,16 @@ it('has a failure shortened, and opens the shortest run', async () => {
   await page.waitForURL(/text=/);
   await page.locator('.when .bad').getByText(/^\s*Violated: /).waitFor();
   await expect.poll(events, {timeout: 60_000}).toBeLessThan(before / 10); // the long run is shown until the short one is there
+});
+
+it('opens the links of release 0.8.0 at their steps', async () => {
+  const links = readFileSync(join(kRoot, 'tests/released/0.7/links.txt'), 'utf8').trim().split('\n');
+  const fields = (link: string) => Object.fromEntries(new URLSearchParams(link.split('#/run?')[1]));
+  expect(links).toHaveLength(2);
+  for (const link of links) {
+    const page = await reader.open(link, {url});
+    await page.locator('.say').waitFor();
+    // The button writes the link from the open run, not from the address bar.
+    await expect.poll(async () => fields(await copied(page, 'Copy link')), {timeout: 60_000}).toMatchObject(fields(link));
+  }
 });

@@ -1,0 +1,78 @@
+#!/usr/bin/env python3
+"""Runs the unedited scenarios of each release, which must still end as they expect."""
+import argparse
+import json
+import subprocess
+import sys
+import tarfile
+import tempfile
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+
+
+def released_scenarios():
+    """Yields each file's name, as in "0.3/raft/happy", and its bytes."""
+    for path in sorted(HERE.parent.glob("released/*/scenarios.tar.xz")):
+        with tarfile.open(path) as archive:
+            for member in filter(tarfile.TarInfo.isfile, archive):
+                name = member.name.removeprefix("scenarios").removesuffix(".json")
+                yield path.parent.name + name, archive.extractfile(member).read()
+
+
+def without_wording(scenario):
+    faults = [rule | {"name": ""} for rule in scenario.get("faults", [])]
+    return json.dumps(scenario | {"about": "", "faults": faults})
+
+
+def ordain(text, verb, *flags):
+    done = subprocess.run([options.program, verb, "-", *flags], input=text, check=False,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+    return done.returncode, " ".join(done.stdout.decode().split())
+
+
+def problem_with(text, remedy):
+    """Returns what is wrong, or None. A scenario with a remedy misses its violation. Its report
+    must then name that remedy, and the remedy must work."""
+    verb = "replay" if "repro" in json.loads(text) else "run"
+    if remedy is None:
+        status, report = ordain(text, verb, "--quiet")
+        return report if status != 0 else None
+    status, report = ordain(text, verb)
+    advice = "ordain fuzz" if remedy == "fuzz" else f'"{remedy}"'
+    if status != 1 or advice not in report:
+        return f"missed_violations.txt requires status 1 and the advice {advice}: {report[:300]}"
+    if remedy == "fuzz":
+        status, report = ordain(text, "fuzz", "--quiet", "--seed", "1", "--runs", "2000", "--jobs",
+                                "1", "--until-failure", "--no-shrink", "--out", scratch)
+    else:
+        status, report = ordain(text, verb, "--quiet", "--set", f'/fault_semantics="{remedy}"')
+    return f"the advice does not help: {report}" if status != 0 else None
+
+
+def main():
+    lines = (HERE / "missed_violations.txt").read_text().splitlines()
+    remedies = dict(line.split() for line in lines if line and not line.startswith("#"))
+    distinct = {}
+    for name, text in released_scenarios():
+        distinct.setdefault(without_wording(json.loads(text)), (name, text))
+    scenarios = dict(distinct.values())
+    assert remedies.keys() <= scenarios.keys(), remedies.keys() - scenarios.keys()
+    chosen = [name for name in scenarios if options.only in name]
+    assert chosen, "no scenario was selected"
+    wrong = 0
+    for name in chosen:
+        if (problem := problem_with(scenarios[name], remedies.get(name))) is not None:
+            print(f"WRONG {name}: {problem}", flush=True)
+            wrong += 1
+    print(f"{len(chosen) - wrong} passed, {wrong} failed")
+    return 1 if wrong else 0
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program", type=lambda path: Path(path).resolve(), help="ordain")
+    parser.add_argument("--only", default="", help="a part of the scenarios' names")
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory() as scratch:
+        sys.exit(main())
