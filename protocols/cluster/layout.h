@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/check/value.h"
+#include "sim/check/verdict/test_plan.h"
 #include "sim/core/program.h"
 
 namespace ordain::cluster {
@@ -34,12 +34,7 @@ struct SetupStep {
   std::string server{};  // whose readiness it checks
 };
 
-// As the options of `ordain check`; empty: inferred.
-struct HistoryCheck {
-  std::string model{};
-  std::string property{};
-  std::optional<check::Value> initial{};
-};
+using HistoryCheck = check::verdict::TestPlan;
 
 struct Layout {
   std::vector<ServerLayout> servers{};

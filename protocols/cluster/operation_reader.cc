@@ -1,11 +1,14 @@
 #include "protocols/cluster/operation_reader.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/check/import/edn.h"
+#include "sim/check/import/fields.h"
+#include "sim/check/model/responses.h"
 #include "sim/core/node_error.h"
 
 namespace ordain::cluster {
@@ -27,8 +30,11 @@ std::string with_hint(const std::string& text, const std::string& hint) {
   return hint.empty() ? text : text + "; " + hint;
 }
 
-Datum parse_event(const std::string& line) {
-  if (line[line.find_first_not_of(" \t")] != '{') {
+Datum parse_event(std::string_view line) {
+  constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+  if (line.starts_with(kByteOrderMark)) line.remove_prefix(kByteOrderMark.size());
+  const size_t first = line.find_first_not_of(" \t");
+  if (first == line.npos || line[first] != '{') {
     refuse_line("it is not a JSON object; print log lines to standard error", "not_json");
   }
   try {
@@ -41,23 +47,64 @@ Datum parse_event(const std::string& line) {
   }
 }
 
-// Other keys are allowed, as in Jepsen. But an ignored value or key would falsify the history.
-void refuse_misspelt_keys(const Datum& event) {
-  const std::pair<std::string_view, const char*> synonyms[] = {
-      {"val", "value"}, {"v", "value"}, {"result", "value"}, {"output", "value"},
-      {"k", "key"},     {"op", "f"},    {"function", "f"}};
-  for (size_t i = 0; i < event.items().size(); i += 2) {
-    const std::string_view key = event.items()[i].text();
-    if (key == "time" || key == "final?") continue;
-    std::string meant = nearest(key, {"type", "value", "key", "final", "process"}).value_or("");
-    for (const auto& [word, usual] : synonyms) {
-      if (key == word) meant = usual;
-    }
-    if (meant.empty() || event.field(meant) != nullptr) continue;
-    refuse_line("Ordain does not read the key " + to_json(std::string(key)) + "; did you mean \"" +
-                    meant + "\"?",
-                "unknown_key");
+[[noreturn]] void refuse_key(std::string_view key, const std::string& meant) {
+  refuse_line("Ordain does not read the key " + to_json(std::string(key)) + "; did you mean \"" +
+                  meant + "\"?",
+              "unknown_key");
+}
+
+// Returns whether the word is `meant` with its letters in another order or case, or without one.
+bool is_misspelling(std::string_view word, std::string meant) {
+  for (const char letter : word) {
+    const size_t at = meant.find(letter >= 'A' && letter <= 'Z' ? letter - 'A' + 'a' : letter);
+    if (at == std::string::npos) return false;
+    meant.erase(at, 1);
   }
+  return meant.size() <= 1;
+}
+
+// Other keys are allowed, as in Jepsen. Refuses a line that lacks `meant` and has another key for
+// which `replaces` returns true, because the history would be false without that key.
+void refuse_substitutes(const Datum& event, const char* meant,
+                        const std::function<bool(std::string_view, const Datum&)>& replaces) {
+  if (event.field(meant) != nullptr) return;
+  const std::vector<Datum>& items = event.items();
+  for (size_t i = 0; i < items.size(); i += 2) {
+    if (replaces(items[i].text(), items[i + 1])) refuse_key(items[i].text(), meant);
+  }
+}
+
+bool may_be_value(std::string_view key, const Datum& /*value*/) {
+  return check::is_named_like_value(key) || is_misspelling(key, "value");
+}
+
+bool is_reading_transaction(const Datum& value) {
+  return std::any_of(value.items().begin(), value.items().end(), [](const Datum& part) {
+    return part.items().size() == 3 && part.items()[0].text() == "r";
+  });
+}
+
+// Sets the value of a successful operation. Returns whether it is a result, and not the argument.
+bool take_result(const Datum& event, check::NamedCall& call) {
+  const check::Verb verb = check::verb_of(call.f);
+  const Datum result = member_of(event, "value");
+  const bool lacks_reads =
+      verb == check::Verb::Txn && result.is_nil() && is_reading_transaction(call.value);
+  if (lacks_reads || (check::returns_value(verb) && event.field("value") == nullptr)) {
+    refuse_substitutes(event, "value", may_be_value);
+    refuse_line("a successful " + call.f + " needs a \"value\"" +
+                    (lacks_reads ? " with the results of its reads"
+                                 : ", which is null if it found nothing"),
+                "value");
+  }
+  // A reply of false may be a refusal.
+  refuse_substitutes(event, "value", [&](std::string_view key, const Datum& value) {
+    return may_be_value(key, value) &&
+           (value.is_false() || (call.value.is_nil() && !check::is_acknowledgement(value)));
+  });
+  const bool is_result = call.value.is_nil() || check::returns_value(verb);
+  if (is_result || !result.is_nil()) call.value = result;
+  return is_result;
 }
 
 OpPhase phase_of(const Datum& event) {
@@ -82,26 +129,14 @@ bool is_marked_final(const Datum& event) {
   return member_of(event, "final").is_true() || member_of(event, "final?").is_true();
 }
 
-// Returns "write x 3" or "read x = 3", and the error if there is one.
-std::string call_text(const check::NamedCall& call, bool has_result) {
-  constexpr size_t kLongest = 80;
-  const auto plain = [](const Datum& value) {
-    return shortened(value.is_text() ? std::string(value.text()) : value.edn(), kLongest);
-  };
-  std::string out = (call.is_final ? "final " : "") + call.f;
-  if (!call.key.is_nil()) out += " " + plain(call.key);
-  if (has_result || !call.value.is_nil()) {
-    out += (has_result ? " = " : " ") + shortened(call.value.edn(), kLongest);
-  }
-  return call.error.is_nil() ? out : out + ": " + plain(call.error);
-}
-
 }  // namespace
 
 OpEvent OperationReader::read(const std::string& line) {
   try {
     const Datum event = parse_event(line);
-    refuse_misspelt_keys(event);
+    refuse_substitutes(event, "final", [](std::string_view key, const Datum& value) {
+      return value.is_true() && key != "fail" && is_misspelling(key, "final");
+    });
     const OpPhase phase = phase_of(event);
     return phase == OpPhase::invoke ? invoke(event) : complete(event, phase);
   } catch (const NodeError& error) {
@@ -118,6 +153,13 @@ OpEvent OperationReader::invoke(const Datum& event) {
   if (!is_function_name(call.f)) {
     refuse_line(R"("f" must be the operation's name, such as "read")", "function");
   }
+  if (check::needs_argument(check::verb_of(call.f)))
+    refuse_substitutes(event, "value", may_be_value);
+  refuse_substitutes(event, "key", [&](std::string_view key, const Datum& value) {
+    if (key == "k" || is_misspelling(key, "key")) return true;
+    return check::is_named_like_key(key) &&
+           first_objects_.emplace(key, value).first->second != value;
+  });
   call.key = member_of(event, "key");
   call.value = member_of(event, "value");
   call.is_final = is_marked_final(event);
@@ -144,12 +186,11 @@ OpEvent OperationReader::complete(const Datum& event, OpPhase phase) {
   if ((!function.is_nil() && function.text() != call.f) || (!key.is_nil() && key != call.key)) {
     refuse_line("its \"f\" or \"key\" is not that of the invocation, " + call.text, "mismatch");
   }
-  const bool has_result = phase == OpPhase::ok && call.value.is_nil();
-  if (has_result && call.f == "read" && event.field("value") == nullptr) {
-    refuse_line("a successful read needs a \"value\", which is null if it found nothing", "value");
+  const bool has_result = phase == OpPhase::ok && take_result(event, call);
+  // A drain that timed out may list the elements that it had taken by then.
+  if (phase == OpPhase::indeterminate && check::verb_of(call.f) == check::Verb::Drain) {
+    call.value = member_of(event, "value", call.value);
   }
-  const Datum result = member_of(event, "value");
-  if (phase == OpPhase::ok && !result.is_nil()) call.value = result;
   call.exact = has_result && call.value.is_nil();
   call.error = member_of(event, "error");
   call.is_final = call.is_final || is_marked_final(event);

@@ -22,7 +22,8 @@ class OperationReader {
   OpEvent invoke(const check::Value& event);
   OpEvent complete(const check::Value& event, OpPhase phase);
 
-  std::map<check::Value, Open> open_;  // by "process"
+  std::map<check::Value, Open> open_;                  // by "process"
+  std::map<std::string, check::Value> first_objects_;  // of the keys with names such as "register"
   uint64_t invoked_ = 0;
 };
 

@@ -112,6 +112,7 @@ Protocol protocol(Layout layout) {
   out.naming.loses_power = true;
   out.runs_programs = true;
   out.clients_are_programs = true;
+  out.history_check = [shared](const ClusterPlan&) { return shared->check.as_map().edn(); };
   out.launcher = shared->launcher;
   return out;
 }

@@ -37,15 +37,15 @@ constexpr HistoryCheck kHistoryChecks[] = {
      check_availability},
     {{"echo_matches", "echo: each reply carries its request's payload"},
      runs_workload<Workload::echo>,
-     check_echo},
+     check_consistency},
     {{"unique_ids", "unique-ids: no id is generated twice"},
      runs_workload<Workload::unique_ids>,
-     check_ids},
+     check_consistency},
     {{"set_converges",
       "broadcast, g-set: final reads have every acknowledged element, and no read invents one",
       PropertyKind::eventually},
      [](const Settings& settings) { return is_set(settings.workload); },
-     check_final_sets},
+     check_consistency},
     {{"counter_converges",
       "g-counter, pn-counter: a final read is the sum of the acknowledged and some indeterminate "
       "adds",
@@ -54,7 +54,7 @@ constexpr HistoryCheck kHistoryChecks[] = {
      check_final_counts},
     {{"isolation", "txn-list-append, txn-rw-register: the history satisfies `consistency_models`"},
      [](const Settings& settings) { return is_transactional(settings.workload); },
-     check_transactions},
+     check_consistency},
     {{"log_consistent",
       "kafka: offsets and messages match one to one, offsets increase, and polls skip nothing"},
      runs_workload<Workload::kafka>,
@@ -87,11 +87,7 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
 
   void finish(Report& report) override {
     if (!applies_ || (measures_time() && !report.violations().empty())) return;
-    const Judgement judged = row_->check(recording_, settings_);
-    if (judged.kind == Judgement::Kind::undecided) report.undecided(name(), judged.reason);
-    if (judged.kind != Judgement::Kind::violated) return;
-    const OpRecord& at = recording_.last_record(judged.operation);
-    report.violated(name(), judged.reason, at.event, at.time, at.client, judged.signature);
+    recording_.report(row_->check(recording_, settings_), name(), report);
   }
 
  private:
@@ -122,8 +118,8 @@ class LinearizableRegisters final
   void finish(Report& report) override {
     RunProperty::finish(own_report_);
     forward_violation(report);
-    const std::string why = own_report_.undecided();
-    if (!why.empty()) report.undecided(name(), why.substr(why.find(' ') + 1));
+    const Undecided cause = own_report_.undecided_cause();
+    if (cause.kind != UndecidedKind::none) report.undecided(name(), cause.reason, cause.kind);
   }
 
  private:
@@ -135,8 +131,7 @@ class LinearizableRegisters final
 
   void forward_violation(Report& report) const {
     for (const Violation& found : own_report_.violations()) {
-      report.violated(name(), found.reason, found.event, found.time, found.node,
-                      hex64(found.fingerprint));
+      report.add(found, hex64(found.fingerprint));
     }
   }
 

@@ -258,6 +258,9 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher) {
   out.naming = {true, {kServices.begin(), kServices.end()}};
   out.naming.loses_power = true;
   out.runs_programs = true;
+  out.history_check = [](const ClusterPlan& plan) {
+    return test_plan(settings_of(plan)).as_map().edn();
+  };
   out.launcher = std::move(launcher);
   return out;
 }

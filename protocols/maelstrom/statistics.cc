@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "protocols/maelstrom/recording.h"
+#include "sim/check/named_call.h"
 
 namespace ordain::maelstrom {
 namespace {
@@ -82,19 +83,20 @@ SetStatistics set_statistics(const std::vector<check::Operation>& operations) {
 }  // namespace
 
 Statistics statistics(std::string_view workload, const std::vector<OpRecord>& history) {
-  Recording recording;
-  for (const OpRecord& record : history) recording.add(record);
   Statistics out;
-  for (const check::Operation& op : recording.operations()) {
-    for (OutcomeCounts* counts : {&out.total, &out.by_function[op.f]}) {
-      ++counts->invoked;
-      ++(op.outcome == check::Outcome::Ok       ? counts->ok
-         : op.outcome == check::Outcome::Failed ? counts->failed
-                                                : counts->indeterminate);
+  for (const OpRecord& record : history) {
+    const OpPhase phase = record.op.phase;
+    for (OutcomeCounts* counts : {&out.total, &out.by_function[check::named_call(record.op)->f]}) {
+      counts->invoked += phase == OpPhase::invoke ? 1 : 0;
+      counts->ok += phase == OpPhase::ok ? 1 : 0;
+      counts->failed += phase == OpPhase::failed ? 1 : 0;
+      counts->indeterminate = counts->invoked - counts->ok - counts->failed;
     }
   }
-  if (workload == "broadcast" || workload == "g-set")
-    out.set = set_statistics(recording.operations());
+  if (workload != "broadcast" && workload != "g-set") return out;
+  Recording recording;
+  for (const OpRecord& record : history) recording.add(record);
+  out.set = set_statistics(recording.history().operations);
   return out;
 }
 

@@ -1,5 +1,7 @@
 #include "sim/check/history.h"
 
+#include <algorithm>
+
 namespace ordain::check {
 
 std::string_view name_of(Outcome outcome) {
@@ -23,6 +25,18 @@ std::optional<Value> History::given_initial(const Value& key) const {
 std::string History::client(int64_t process) const {
   const auto named = names.find(process);
   return named == names.end() ? "client " + std::to_string(process) : named->second;
+}
+
+std::string History::option(std::string name) const {
+  if (!options_are_keys) return "--" + name;
+  std::replace(name.begin(), name.end(), '-', '_');
+  return "check." + name;
+}
+
+std::string History::server(size_t index) const {
+  const int64_t process = operations[index].process;
+  const auto named = servers.find(process);
+  return named == servers.end() ? client(process) + "'s server" : named->second;
 }
 
 std::string History::describe(size_t index) const {

@@ -74,6 +74,16 @@ struct History {
   // Each names the option that settles it.
   std::vector<std::string> doubts{};
   bool eventual = false;  // an event says :consistency :eventual
+  // Only the histories of `ordain test` have these.
+  Value test{};                              // the map of verdict/test_plan.h
+  std::map<uint32_t, Value> errors{};        // by operation
+  std::map<int64_t, std::string> servers{};  // by process: the server that gets its requests
+  bool options_are_keys = false;             // a cluster file sets the checker's options
+
+  // Returns an option as the user sets it: "--initial-by-key", or "check.initial_by_key".
+  std::string option(std::string name) const;
+  // Returns the name of the server that got an operation's request: "n2", or "client 3's server".
+  std::string server(size_t index) const;
 
   // Returns the initial state of the object with this key, if it is given and not merely assumed.
   std::optional<Value> given_initial(const Value& key) const;

@@ -1,5 +1,7 @@
 #include "sim/check/named_call.h"
 
+#include "sim/base/text.h"
+
 namespace ordain::check {
 namespace {
 
@@ -44,6 +46,19 @@ void NamedCall::write_json(JsonWriter& out) const {
   field("error", error);
   if (is_final) out.field("final", true);
   out.end_object();
+}
+
+std::string call_text(const NamedCall& call, bool has_result) {
+  constexpr size_t kLongest = 80;
+  const auto plain = [](const Value& value) {
+    return shortened(value.is_text() ? std::string(value.text()) : value.edn(), kLongest);
+  };
+  std::string out = (call.is_final ? "final " : "") + call.f;
+  if (!call.key.is_nil()) out += " " + plain(call.key);
+  if (has_result || !call.value.is_nil()) {
+    out += (has_result ? " = " : " ") + shortened(call.value.edn(), kLongest);
+  }
+  return call.error.is_nil() ? out : out + ": " + plain(call.error);
 }
 
 }  // namespace ordain::check

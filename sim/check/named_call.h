@@ -25,6 +25,9 @@ struct NamedCall {
   void write_json(JsonWriter& out) const;
 };
 
+// Returns "write x 3" or "read x = 3", and the error if there is one.
+std::string call_text(const NamedCall& call, bool has_result);
+
 // Returns null if the operation has another body.
 inline const NamedCall* named_call(const OpEvent& op) {
   return op.body.is<NamedCall>() ? &op.body.as<NamedCall>() : nullptr;

@@ -47,8 +47,9 @@ struct Violation {
   // The numbers of the trace events that prove the violation together with `event`, such as the
   // write that a read has missed. Every counterexample shows them.
   std::vector<uint64_t> witnesses{};
-  std::string pending{};  // liveness: the conditions that Property::pending() still named
-  EventRange cycle{};     // liveness: one turn of a livelock; empty if none was detected
+  std::string pending{};       // liveness: the conditions that Property::pending() still named
+  EventRange cycle{};          // liveness: one turn of a livelock; empty if none was detected
+  std::string plain_reason{};  // for students, without technical terms; empty: use `reason`
 };
 
 enum class UndecidedKind : uint8_t {

@@ -1,5 +1,6 @@
 #include <ordain/run.h>
 
+#include "sim/check/import/edn.h"
 #include "sim/check/isolation/strict_serializable.h"
 #include "sim/check/lin/run_property.h"
 #include "tools/api/run_steps.h"
@@ -13,6 +14,11 @@ HistoryStore history_store(const Registry& registry, const ScenarioGroup& group)
   HistoryStore store;
   if (group.plan.clients == 0) return store;
   const Protocol& protocol = *registry.find(group.protocol);
+  if (protocol.history_check) {
+    const std::string map = protocol.history_check(group.plan);
+    check::FormReader reader(map, protocol.name, check::FormReader::Dialect::Edn);
+    store.test = reader.next().value_or(check::Form{}).value;
+  }
   store.bank = group.plan.workload == "bank";
   bool strong = false;
   store.eventual = protocol.eventually_consistent;

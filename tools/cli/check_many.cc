@@ -19,9 +19,7 @@ using FilesByStatus = std::array<size_t, 5>;
 
 // Returns whether the error lies in the command line, so that every file would repeat it.
 bool names_unknown_choice(const InputError& error) {
-  return error.source().empty() && !error.problems().empty() &&
-         error.problems().front().place.starts_with("--") &&
-         error.problems().front().message.starts_with("unknown ");
+  return !error.problems().empty() && !error.problems().front().option.empty();
 }
 
 int report_unchecked(const std::string& path, const std::string& error, int status,

@@ -53,7 +53,8 @@ std::string levels_in_brief(const CheckRequest& request, const Judgement& judgem
   const bool all = std::all_of(levels.begin(), levels.end(),
                                [](const auto& each) { return each.second == Answer::Holds; });
   if (all) return "every level holds";
-  return request.property.empty() ? "holds" : request.property + " holds";
+  const std::string& required = request.property.empty() ? judgement.required : request.property;
+  return required.empty() ? "holds" : required + " holds";
 }
 
 std::string verdict_words(const CheckRequest& request, const Judgement& judgement) {

@@ -30,11 +30,13 @@ std::string first_present(const std::vector<std::string>& names,
   return "";
 }
 
-// Whether a file in a Jepsen test is a history of its own. Most are logs, results, or the test's
-// history in another format.
+// Whether a file in a test of Jepsen or Ordain is a history of its own. Most are logs, results, or
+// the test's history in another format.
 bool is_further_history(const fs::path& path, bool beside_history) {
   const std::string name = path.filename().string();
-  if (name == "results.edn" || name.ends_with(".log") || name.ends_with(".txt")) return false;
+  if (name == "results.edn" || name == "results.json" || name == "scenario.json" ||
+      name.ends_with(".log") || name.ends_with(".txt"))
+    return false;
   if (name.starts_with("history.")) return !beside_history;
   std::string start(4096, '\0');
   std::ifstream(path, std::ios::binary)
@@ -77,7 +79,7 @@ void add_histories_below(const fs::path& folder, FolderKind kind, HistoryFiles& 
       first_present(names, {"history.edn", "history.edn.gz", "history.txt", "jepsen.log"});
   const bool is_test =
       !history.empty() &&
-      !first_present(names, {"results.edn", "test.jepsen", "test.fressian"}).empty();
+      !first_present(names, {"results.edn", "test.jepsen", "test.fressian", "node-logs"}).empty();
   if (is_test && kind == FolderKind::plain) kind = FolderKind::jepsen_test;
   const auto is_history = [&](const std::string& name) {
     if (kind == FolderKind::independent || !has_history_ending(name)) return false;

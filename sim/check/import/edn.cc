@@ -35,8 +35,7 @@ FormReader::FormReader(std::string_view text, std::string source, Dialect dialec
 }
 
 void FormReader::fail(uint32_t line, std::string message, std::string allowed) const {
-  throw InputError(
-      source_, Problem{"line " + std::to_string(line), std::move(message), std::move(allowed), ""});
+  throw InputError(source_, problem_at_line(line, std::move(message), std::move(allowed)));
 }
 
 // Blanks are white space and, in EDN, commas and comments.

@@ -11,8 +11,9 @@ namespace {
 
 // Fields that are read, and the metadata that Jepsen's tests commonly add.
 constexpr std::string_view kKnownFields[] = {
-    "type",  "f",     "value",   "process", "time",  "index",     "key",      "client", "exact",
-    "group", "final", "initial", "final?",  "error", "exception", "op-index", "node"};
+    "type",   "f",      "value",     "process",  "time",  "index",
+    "key",    "client", "exact",     "group",    "final", "initial",
+    "final?", "error",  "exception", "op-index", "node",  "ordain/check"};
 constexpr std::string_view kValueLikeFields[] = {
     "value",  "val",    "v",   "values", "input",  "arg",      "args",    "argument",  "data",
     "output", "result", "res", "ret",    "return", "response", "success", "succeeded", "ok"};
@@ -40,6 +41,14 @@ std::string field_list(const std::set<std::string>& names) {
 }
 
 }  // namespace
+
+bool is_named_like_value(std::string_view field) {
+  return is_listed(lower_case(std::string(field)), kValueLikeFields);
+}
+
+bool is_named_like_key(std::string_view field) {
+  return is_listed(lower_case(std::string(field)), kKeyLikeFields);
+}
 
 EventFields::EventFields(const Reading& reading)
     : key_name_(reading.key_field.empty() ? "key" : reading.key_field),
@@ -77,13 +86,12 @@ void EventFields::note_unread(const Value& map, const Event& event) {
     const Value& value = items[i + 1];
     if (value.is_nil() || is_listed(items[i].text(), kKnownFields)) continue;
     const std::string name(items[i].text());
-    const std::string lower = lower_case(name);
     if (name == key_name_ || std::count(value_names_.begin(), value_names_.end(), name) != 0)
       continue;
-    if (is_listed(lower, kKeyLikeFields)) {
+    if (is_named_like_key(name)) {
       if (event.key.is_nil() && first_keys_.emplace(name, value).first->second != value)
         key_suspects_.insert(name);
-    } else if (is_listed(lower, kValueLikeFields)) {
+    } else if (is_named_like_value(name)) {
       // Beside a value, only false matters: the operation may have been refused.
       if (value.is_false() || (event.value.is_nil() && !is_acknowledgement(value)))
         value_suspects_.insert(name);

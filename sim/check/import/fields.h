@@ -11,6 +11,10 @@
 
 namespace ordain::check {
 
+// Return whether other tools keep an event's value, or its key, in a field of this name.
+bool is_named_like_value(std::string_view field);
+bool is_named_like_key(std::string_view field);
+
 class EventFields {
  public:
   explicit EventFields(const Reading& reading);

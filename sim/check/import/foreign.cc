@@ -50,28 +50,28 @@ constexpr Foreign kForeign[] = {
     {{"start-time", "nodes"}, "a test's description", "check the history.edn beside it"},
 };
 
-// Returns the name of the unsupported workload that has this operation, or null.
-const char* unsupported_workload(const Operation& op) {
-  if (op.f == "echo") return "echo";
-  bool kafka = op.f == "send" || op.f == "poll" || op.f == "subscribe" || op.f == "assign";
+// Jepsen's kafka workload has consumer groups and transactions, which Maelstrom's lacks.
+bool needs_jepsens_kafka(const Operation& op) {
+  bool kafka = op.f == "subscribe";
   if (op.f == "txn")
     for (const Value& part : op.argument.items()) {
       const std::string_view f = part.items().empty() ? "" : part.items().front().text();
       kafka |= f == "send" || f == "poll";
     }
-  return kafka ? "kafka" : nullptr;
+  return kafka;
 }
 
 }  // namespace
 
 void refuse_unsupported_workload(const History& history) {
   for (const Operation& op : history.operations)
-    if (const char* workload = unsupported_workload(op))
-      throw InputError(history.source,
-                       Problem{"line " + std::to_string(op.line),
-                               "\"" + op.f + "\" is an operation of the " + workload +
-                                   " workload, which is not supported",
-                               "", "use the checker that Jepsen or Maelstrom has for it"});
+    if (needs_jepsens_kafka(op))
+      throw InputError(
+          history.source,
+          problem_at_line(
+              op.line,
+              "\"" + op.f + "\" is an operation of Jepsen's kafka workload, which is not supported",
+              "", "use the checker that Jepsen has for it"));
 }
 
 void refuse_packed(std::string_view text, const std::string& source) {
@@ -84,8 +84,7 @@ void refuse_packed(std::string_view text, const std::string& source) {
 void refuse_foreign_map(const Value& map, const std::string& source, uint32_t line) {
   for (const Foreign& foreign : kForeign)
     if (map.field(foreign.fields[0]) != nullptr && map.field(foreign.fields[1]) != nullptr)
-      throw InputError(source,
-                       Problem{"line " + std::to_string(line), foreign.what, "", foreign.remedy});
+      throw InputError(source, problem_at_line(line, foreign.what, "", foreign.remedy));
 }
 
 }  // namespace ordain::check

@@ -65,9 +65,9 @@ const std::vector<std::string>& format_names() {
 Format parse_format(std::string_view name) {
   for (const Named& named : kNames)
     if (name == named.name) return named.format;
-  throw InputError(
-      "", Problem{"--input", "unknown history format \"" + std::string(name) + "\"",
-                  "one of: " + join(format_names(), ", "), did_you_mean(name, format_names())});
+  throw InputError("", Problem{"--input", "unknown history format \"" + std::string(name) + "\"",
+                               "one of: " + join(format_names(), ", "),
+                               did_you_mean(name, format_names()), 0, "--input"});
 }
 
 Format detect_format(std::string_view file_name, std::string_view text) {

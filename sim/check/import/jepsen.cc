@@ -136,6 +136,11 @@ void Reader::take(const Form& form) {
   const Value* group = map.field("group");
   event.group = label_of(group != nullptr && group->is_nil() ? nullptr : group);
   event.initial = label_of(map.field("initial"));
+  if (const Value* test = record_.events.empty() ? map.field("ordain/check") : nullptr) {
+    if (!test->is_map()) bad_line(record_.source, form.line, "the :ordain/check must be a map");
+    record_.test = *test;
+  }
+  if (record_.test.is_map()) event.error = label_of(map.field("error"));
   for (const char* name : {"final?", "final"})
     if (const Value* marked = map.field(name)) event.is_final |= marked->is_true();
   if (const Value* promise = map.field("consistency"))

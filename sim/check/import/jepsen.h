@@ -12,6 +12,7 @@
 //   :final?   true for a read that was made after the system had time to converge
 //   :group    part of the key: the stores of different groups are separate objects
 //   :initial  the initial state of the event's object
+//   :ordain/check   in the first event: how `ordain test` checked the history
 //
 // Other fields are ignored, unless they may hold the value or the key (fields.h). Everything else
 // that is malformed is an InputError with its line.

@@ -68,9 +68,9 @@ class LogReader {
 
  private:
   [[noreturn]] void fail(std::string message, std::string allowed, std::string suggestion) const {
-    throw InputError(out_.record.source,
-                     Problem{"line " + std::to_string(line_), std::move(message),
-                             std::move(allowed), std::move(suggestion)});
+    throw InputError(
+        out_.record.source,
+        problem_at_line(line_, std::move(message), std::move(allowed), std::move(suggestion)));
   }
   void take_line(std::string_view line);
   void take(const Told& told);

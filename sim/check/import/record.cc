@@ -26,6 +26,7 @@ struct Client {
 struct Annotations {
   uint32_t group = Event::kNoLabel;
   uint32_t initial = Event::kNoLabel;
+  uint32_t error = Event::kNoLabel;
   bool exact = false;
 };
 
@@ -74,8 +75,8 @@ std::string process_name(const History& history, int64_t process) {
 
 void Matcher::fail(const Event& event, const std::string& does, std::string allowed) const {
   throw InputError(history_.source,
-                   Problem{"line " + std::to_string(event.line),
-                           process_name(history_, event.process) + does, std::move(allowed), ""});
+                   problem_at_line(event.line, process_name(history_, event.process) + does,
+                                   std::move(allowed)));
 }
 
 uint32_t Matcher::next_position(const Event& event) {
@@ -98,6 +99,7 @@ void Matcher::add(Event& event) {
   Annotations& annotations = annotations_[client.operation];
   if (event.group != Event::kNoLabel) annotations.group = event.group;
   if (event.initial != Event::kNoLabel) annotations.initial = event.initial;
+  annotations.error = event.error;
   annotations.exact |= event.exact;
 }
 
@@ -215,9 +217,10 @@ class MissingInvocations {
   [[noreturn]] void no_client(const Event& event) const {
     throw InputError(
         record_.source,
-        Problem{"line " + std::to_string(event.line),
-                "a process without a number reports :info for an operation that it never invoked",
-                ":process :nemesis for events that do not come from a client", ""});
+        problem_at_line(
+            event.line,
+            "a process without a number reports :info for an operation that it never invoked",
+            ":process :nemesis for events that do not come from a client"));
   }
 
   Record& record_;
@@ -235,15 +238,17 @@ void apply_labels(History& history, const std::vector<Annotations>& annotations,
       history.has_groups = true;
       groups.insert(annotations[i].group);
     }
+    if (annotations[i].error != Event::kNoLabel)
+      history.errors.emplace(i, labels[annotations[i].error]);
     if (annotations[i].initial == Event::kNoLabel) continue;
     const Value& initial = labels[annotations[i].initial];
     const Value& known = history.initials.emplace(op.key, initial).first->second;
     if (known != initial)
       throw InputError(history.source,
-                       Problem{"line " + std::to_string(op.line),
-                               ":initial " + initial.edn() + " contradicts the :initial " +
-                                   known.edn() + " of an earlier event",
-                               "one initial state for each key of a group", ""});
+                       problem_at_line(op.line,
+                                       ":initial " + initial.edn() + " contradicts the :initial " +
+                                           known.edn() + " of an earlier event",
+                                       "one initial state for each key of a group"));
   }
   if (groups.size() > 1)
     history.notes.push_back("the field :group splits the history into " +
@@ -279,6 +284,16 @@ void settle_nil(Operation& op, bool exact, Reading::Nil nil) {
   op.result_unknown &= op.result.is_nil() && nil != Reading::Nil::Observed;
 }
 
+// The record of a test leaves nothing open.
+Reading settled_by(const Value& test, Reading reading) {
+  if (!test.is_map()) return reading;
+  if (reading.order == Reading::Order::Recognised) reading.order = Reading::Order::File;
+  if (reading.nil == Reading::Nil::Recognised) reading.nil = Reading::Nil::Observed;
+  if (reading.keys == Reading::Keys::Recognised)
+    reading.keys = test.field("keys") != nullptr ? Reading::Keys::Pairs : Reading::Keys::None;
+  return reading;
+}
+
 }  // namespace
 
 bool name_client(Record& record, const Value& process, Event& event) {
@@ -301,8 +316,10 @@ bool name_client(Record& record, const Value& process, Event& event) {
   return true;
 }
 
-History assemble(Record record, const Reading& reading) {
+History assemble(Record record, const Reading& wanted) {
+  const Reading reading = settled_by(record.test, wanted);
   History history;
+  history.test = record.test;
   history.source = record.source;
   history.names = std::move(record.called);
   history.doubts = std::move(record.doubts);

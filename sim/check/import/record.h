@@ -32,7 +32,8 @@ struct Event {
   uint32_t group = kNoLabel;    // index into Record::labels
   uint32_t initial = kNoLabel;  // index into Record::labels
   bool is_final = false;
-  bool exact = false;  // a nil was observed, whatever the reading says
+  bool exact = false;         // a nil was observed, whatever the reading says
+  uint32_t error = kNoLabel;  // index into Record::labels; only with Record::test
 };
 
 struct Record {
@@ -42,9 +43,10 @@ struct Record {
   std::map<int64_t, std::string> called;               // by number: clients that have a name, too
   uint32_t others = 0;                                 // events of the nemesis
   uint32_t odd_time = 0;              // the line of a :time that is no whole number; 0: none
-  std::vector<Value> labels{};        // the distinct values of :group and :initial
+  std::vector<Value> labels{};        // the values of :group, :initial and :error
   std::vector<std::string> doubts{};  // see History::doubts
   bool eventual = false;              // see History::eventual
+  Value test{};                       // see History::test
 };
 
 // Says of whom an event speaks: an integer, or any text, is a client; a text that spells a number
@@ -54,6 +56,6 @@ bool name_client(Record& record, const Value& process, Event& event);
 // Matches completions to invocations by process, puts the events in order and the keys in their
 // place. Throws InputError, with the event's line, when a process invokes while it has an open
 // operation. One that goes on after an indeterminate outcome gets a new number.
-History assemble(Record record, const Reading& reading);
+History assemble(Record record, const Reading& wanted);
 
 }  // namespace ordain::check

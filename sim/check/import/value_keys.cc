@@ -78,10 +78,10 @@ void take_key(const History& history, Operation& op) {
   if (found == nullptr) found = key_in(op.result);
   if (found == nullptr) {
     if (op.outcome != Outcome::Ok && takes_no_argument(op)) return;  // it says nothing
-    throw InputError(history.source,
-                     Problem{"line " + std::to_string(op.line),
-                             "the :value must be a pair [key value]: " + op.argument.edn(),
-                             "a pair in every :value, or --keys none", ""});
+    throw InputError(
+        history.source,
+        problem_at_line(op.line, "the :value must be a pair [key value]: " + op.argument.edn(),
+                        "a pair in every :value, or --keys none"));
   }
   const Value key = *found;
   if (verb_of(op.f) != Verb::Txn) op.key = key;

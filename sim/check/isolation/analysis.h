@@ -27,6 +27,9 @@ struct CycleLink {
   std::string why;
 };
 
+// Returns the links' sentences as one.
+std::string reasons_of(const std::vector<CycleLink>& cycle);
+
 struct Finding {
   Anomaly kind = Anomaly::Garbage;
   Order order = Order::Data;

@@ -146,13 +146,11 @@ std::vector<CycleLink> Words::links(const std::vector<InferredStep>& whole) cons
 
 // "T0 -ww-> T1 -rw-> T0: ...; and ..."
 std::string in_words(const std::vector<CycleLink>& cycle) {
-  std::string names, reasons;
+  std::string names;
   for (size_t i = 0; i < cycle.size(); ++i) {
     names += 'T' + std::to_string(cycle[i].transaction) + std::string(arrow(cycle[i].kind));
-    reasons += cycle[i].why;
-    reasons += i + 2 < cycle.size() ? "; " : i + 2 == cycle.size() ? "; and " : "";
   }
-  return names + 'T' + std::to_string(cycle.front().transaction) + ": " + reasons;
+  return names + 'T' + std::to_string(cycle.front().transaction) + ": " + reasons_of(cycle);
 }
 
 std::vector<uint32_t> members(const std::vector<CycleLink>& cycle) {
@@ -205,6 +203,15 @@ Finding explain(const Transactions& transactions, Level level, const Refutation&
   if (refutation.searched) finding.explanation += "; ";
   finding.explanation += in_words(finding.cycles.front());
   return finding;
+}
+
+std::string reasons_of(const std::vector<CycleLink>& cycle) {
+  std::string reasons;
+  for (size_t i = 0; i < cycle.size(); ++i) {
+    reasons += cycle[i].why;
+    reasons += i + 2 < cycle.size() ? "; " : i + 2 == cycle.size() ? "; and " : "";
+  }
+  return reasons;
 }
 
 }  // namespace ordain::check::isolation

@@ -28,11 +28,11 @@ class EventImporter {
 
  private:
   [[noreturn]] void fail(const Operation& op, const std::string& message) const {
-    throw InputError(history_.source,
-                     Problem{op.line == 0 ? "" : "line " + std::to_string(op.line), message,
-                             "a transaction of micro-operations [:r key value], [:w key value] or "
-                             "[:append key value]",
-                             ""});
+    throw InputError(
+        history_.source,
+        problem_at_line(op.line, message,
+                        "a transaction of micro-operations [:r key value], [:w key value] or "
+                        "[:append key value]"));
   }
   DataType find_type() const;
   void take(const Operation& op);
@@ -86,6 +86,8 @@ void EventImporter::take_read(const Operation& op, Token key, const Value& value
   if (op.outcome != Outcome::Ok) return;  // never observed
   if (out_.type == DataType::Register) {
     if (value.is_sequence()) fail(op, "a read of a register returned a list");
+    if (!initial.is_nil() && !initial.is_map() && !out_.initial_texts.contains(key))
+      out_.initial_texts.emplace(key, initial.edn());
     return out_.add(Micro::Read, key, value.is_nil() || value == initial ? kInitial : token(value));
   }
   if (!value.is_nil() && value.kind() != Value::Kind::Vector) {

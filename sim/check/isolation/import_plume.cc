@@ -24,10 +24,9 @@ class PlumeReader {
 
  private:
   [[noreturn]] void fail(const std::string& message) const {
-    throw InputError(source_, Problem{"line " + std::to_string(line_), message,
-                                      "r(<key>,<value>,<session>,<transaction>) or w(...), "
-                                      "non-negative decimals, no spaces",
-                                      ""});
+    throw InputError(source_, problem_at_line(line_, message,
+                                              "r(<key>,<value>,<session>,<transaction>) or w(...), "
+                                              "non-negative decimals, no spaces"));
   }
   void read_line(std::string_view line);
   int64_t number(std::string_view& rest, char end, const char* what) const;

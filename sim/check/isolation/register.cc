@@ -76,8 +76,8 @@ void Register::on_read(uint32_t t, const MicroOp& op, KeyState& state) {
   }
   if (state.read && op.value != state.value) {
     report(Anomaly::NonRepeatableRead, {t},
-           read_text(t, op) + " although it had read " + transactions_.tokens.text(state.value) +
-               " before");
+           read_text(t, op) + " although it had read " +
+               transactions_.value_text(op.key, state.value) + " before");
     on_external_read(t, op, state);
     return;
   }
@@ -133,7 +133,7 @@ void Register::replaces_version(uint32_t slot, uint32_t key, KeyState& state) {
   const Token value = state.version < writes_.size() ? writes_[state.version].value : kInitial;
   report(Anomaly::LostUpdate, {first, second},
          transactions_.name(first) + " and " + transactions_.name(second) + " both read " +
-             transactions_.key_text(key) + " = " + transactions_.tokens.text(value) +
+             transactions_.key_text(key) + " = " + transactions_.value_text(key, value) +
              ", and both wrote it");
 }
 
@@ -251,7 +251,7 @@ void Register::report(Anomaly kind, std::vector<uint32_t> who, const std::string
 
 std::string Register::read_text(uint32_t t, const MicroOp& op) const {
   return transactions_.name(t) + " read " + transactions_.key_text(op.key) + " = " +
-         transactions_.tokens.text(op.value);
+         transactions_.value_text(op);
 }
 
 }  // namespace ordain::check::isolation

@@ -69,7 +69,8 @@ std::vector<Token> Transactions::elements(const MicroOp& op) const {
 }
 
 std::string Transactions::value_text(const MicroOp& op) const {
-  if (op.kind != Micro::ReadPrefix && op.kind != Micro::ReadOther) return tokens.text(op.value);
+  if (op.kind != Micro::ReadPrefix && op.kind != Micro::ReadOther)
+    return value_text(op.key, op.value);
   const std::vector<Token> all = elements(op);
   constexpr size_t kShown = 8;
   std::string text = all.size() > kShown ? "[... " : "[";
@@ -77,6 +78,11 @@ std::string Transactions::value_text(const MicroOp& op) const {
     text += tokens.text(all[i]) + (i + 1 < all.size() ? " " : "");
   }
   return text + "]";
+}
+
+std::string Transactions::value_text(uint32_t key, Token value) const {
+  const auto initial = value == kInitial ? initial_texts.find(keys_[key]) : initial_texts.end();
+  return initial == initial_texts.end() ? tokens.text(value) : initial->second;
 }
 
 std::string Transactions::name(uint32_t t) const {

@@ -86,6 +86,7 @@ class Transactions {
   bool has_real_time = true;  // whether invoked and completed mean anything
   std::string source;         // file name, for messages
   TokenTable tokens;
+  std::map<Token, std::string> initial_texts;  // by key: the initial values other than nil
 
   // Requires: invocations in order; the micro-operations that follow belong to this transaction.
   void begin_transaction(const Transaction& head);
@@ -114,6 +115,7 @@ class Transactions {
   std::vector<Token> elements(const MicroOp& op) const;
   // The value read or written; of a long list the last few: "3", "[... 7 8 9]".
   std::string value_text(const MicroOp& op) const;
+  std::string value_text(uint32_t key, Token value) const;  // of a register
   // "T3", and the line it came from when known: "T3 (line 12)".
   std::string name(uint32_t t) const;
 

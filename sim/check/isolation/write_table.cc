@@ -58,12 +58,12 @@ void WriteTable::refuse_repeated(const Transactions& transactions, uint32_t key)
     const uint32_t line = transactions[b.transaction].line;
     throw InputError(
         transactions.source,
-        Problem{line == 0 ? "" : "line " + std::to_string(line),
-                "the value " + transactions.tokens.text(b.value) + " of key " +
-                    transactions.key_text(key) + " is written twice, by " +
-                    transactions.name(a.transaction) + " and by " +
-                    transactions.name(b.transaction),
-                "unique values for each key, so that a read identifies the write that it saw", ""});
+        problem_at_line(
+            line,
+            "the value " + transactions.tokens.text(b.value) + " of key " +
+                transactions.key_text(key) + " is written twice, by " +
+                transactions.name(a.transaction) + " and by " + transactions.name(b.transaction),
+            "unique values for each key, so that a read identifies the write that it saw"));
   }
 }
 

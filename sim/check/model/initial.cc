@@ -151,7 +151,7 @@ void expect_initial_state(Model model, const Value& initial, const std::string& 
     for (size_t i = step - 1; i < initial.items().size(); i += step)
       fits &= initial.items()[i].is_int();
     if (!fits)
-      expected = "its balances, such as '{0 50, 1 50}', or with --property workload their total";
+      expected = "its balances, such as '{0 50, 1 50}', or with the property workload their total";
   }
   if (expected == nullptr || (initial.is_nil() && model != Model::Bank)) return;
   throw InputError(

@@ -92,9 +92,9 @@ const std::vector<std::string>& model_names() {
 Model parse_model(std::string_view name) {
   for (const NamedModel& named : kModels)
     if (name == named.name) return named.model;
-  throw InputError(
-      "", Problem{"--model", "unknown model \"" + std::string(name) + "\"",
-                  "one of: " + join(model_names(), ", "), did_you_mean(name, model_names())});
+  throw InputError("", Problem{"--model", "unknown model \"" + std::string(name) + "\"",
+                               "one of: " + join(model_names(), ", "),
+                               did_you_mean(name, model_names()), 0, "--model"});
 }
 
 Verb verb_of(std::string_view f) {
@@ -157,17 +157,18 @@ Model guess_model(const History& history) {
 
 void misfit(const History& history, const Operation& op, Model model, std::string message) {
   const Verb verb = verb_of(op.f);
-  std::string allowed = "--model NAME selects another model: " + join(model_names(), ", ");
-  if (verb >= Verb::Broadcast) allowed = "--property workload checks it";
+  std::string allowed =
+      history.option("model") + " selects another model: " + join(model_names(), ", ");
+  if (verb >= Verb::Broadcast) allowed = history.option("property") + " workload checks it";
   if (verb == Verb::Unknown) {
     std::vector<std::string> names;
     for (const NamedVerb& named : kVerbs) names.emplace_back(named.name);
     allowed = "no model or workload supports this operation; supported: " + join(names, ", ");
   }
-  throw InputError(history.source,
-                   Problem{op.line == 0 ? "" : "line " + std::to_string(op.line),
-                           std::move(message) + " (checked as " + std::string(name_of(model)) + ")",
-                           std::move(allowed), ""});
+  throw InputError(history.source, problem_at_line(op.line,
+                                                   std::move(message) + " (checked as " +
+                                                       std::string(name_of(model)) + ")",
+                                                   std::move(allowed)));
 }
 
 }  // namespace ordain::check

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/check/value.h"
+
 namespace ordain::check::order {
 
 enum class Holds : uint8_t { Yes, No, Unknown };
@@ -13,6 +15,7 @@ struct Finding {
   std::string name;
   std::vector<uint32_t> operations;  // indices into History::operations
   std::string words;
+  Value element{};  // of a set, if the finding is about one
 };
 
 struct Verdict {

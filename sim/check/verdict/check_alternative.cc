@@ -38,14 +38,24 @@ void undecided(Judgement& out, std::string why) {
   out.anomalies = {{"undecided", {}, std::move(why)}};
 }
 
-void hangs_on(Judgement& out, const std::vector<std::string>& differs) {
+void hangs_on(Judgement& out, const std::vector<std::string>& differs, bool has_option) {
   std::string why =
       "the history is ambiguous: the default interpretation shows a violation, but the property "
       "holds with " +
       join(differs, " and ");
-  if (differs.back().starts_with("--"))
+  if (has_option)
     why += "\nTo get a verdict, give the option with the value that describes your test.";
   undecided(out, std::move(why));
+}
+
+std::string as_argument(const History& history, const check::Value& value) {
+  if (history.options_are_keys) return shortened(value.json(), 400);
+  const std::string text = shortened(value.edn(), 400);
+  return value.is_int() || value.is_nil() ? text : "'" + text + "'";
+}
+
+std::string initial_option(const History& history, const check::Value& state, bool by_key) {
+  return history.option(by_key ? "initial-by-key" : "initial") + " " + as_argument(history, state);
 }
 
 }  // namespace ordain::check::verdict::readings

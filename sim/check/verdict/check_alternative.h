@@ -18,6 +18,7 @@ struct Choice {
   Reading reading;
   std::vector<std::string> differs;
   bool can_be_checked = true;
+  bool has_option = true;  // an option selects the last difference
 };
 
 History read(const CheckRequest& request, const Reading& reading);
@@ -31,6 +32,14 @@ bool is_violated(const CheckRequest& request, History history);
 
 void undecided(Judgement& out, std::string why);
 
-void hangs_on(Judgement& out, const std::vector<std::string>& differs);
+void hangs_on(Judgement& out, const std::vector<std::string>& differs, bool has_option = true);
+
+// Returns a value as the user writes it: in a shell, or in a cluster file.
+std::string as_argument(const History& history, const check::Value& value);
+// Returns the option that gives this initial state: "--initial 0".
+std::string initial_option(const History& history, const check::Value& state, bool by_key = false);
+
+// Checks the likeliest reading of the request's record, and then those that the record leaves open.
+Judgement judge_every_reading(const CheckRequest& request, History history);
 
 }  // namespace ordain::check::verdict::readings

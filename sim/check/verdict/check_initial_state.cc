@@ -10,12 +10,6 @@
 namespace ordain::check::verdict::readings {
 namespace {
 
-// Returns the value as the argument of an option in a shell.
-std::string as_argument(const check::Value& value) {
-  const std::string text = shortened(value.edn(), 400);
-  return value.is_int() ? text : "'" + text + "'";
-}
-
 bool is_collection(std::optional<check::Model> model) {
   return model == check::Model::Set || model == check::Model::Queue ||
          model == check::Model::Stack || model == check::Model::Log;
@@ -50,15 +44,12 @@ History starting_from(History history, const check::InitialGuess& guess) {
   return history;
 }
 
-std::string as_option(const check::InitialGuess& guess) {
-  return (guess.by_key ? "--initial-by-key " : "--initial ") + as_argument(guess.state);
-}
-
 // Returns the option for the guess and the default that it replaces: "--initial 0, not nil".
 std::string against_default(const check::InitialGuess& guess, const Judgement& refuted) {
-  if (refuted.state_model == check::Model::Counter) return as_option(guess) + ", not 0";
+  const std::string option = initial_option(refuted.history, guess.state, guess.by_key);
+  if (refuted.state_model == check::Model::Counter) return option + ", not 0";
   const bool empty = is_collection(refuted.state_model) || refuted.model == "list-append";
-  return as_option(guess) + (empty ? ", not empty" : ", not nil");
+  return option + (empty ? ", not empty" : ", not nil");
 }
 
 }  // namespace
@@ -95,8 +86,9 @@ void doubt_levels(const CheckRequest& request, Judgement& out) {
       depends |=
           out.levels[i].second == Answer::Violated && other->levels[i].second != Answer::Violated;
     if (!depends && guess.state == unwritten.value)
-      out.history.notes.push_back("nothing writes " + as_argument(guess.state) +
-                                  "; if it is the initial value, use " + as_option(guess));
+      out.history.notes.push_back("nothing writes " + as_argument(out.history, guess.state) +
+                                  "; if it is the initial value, use " +
+                                  initial_option(out.history, guess.state, guess.by_key));
     if (!depends) continue;
     if (other->answer == Answer::Holds && other->anomalies.empty())
       return hangs_on(out, {against_default(guess, out)});
@@ -110,9 +102,8 @@ void doubt_levels(const CheckRequest& request, Judgement& out) {
         {"undecided",
          {},
          "the unknown levels depend on the initial state, and the first reads suggest " +
-             against_default(guess, out) +
-             "\nThe anomalies below assume that state; --initial nil shows those of an empty "
-             "one."});
+             against_default(guess, out) + "\nThe anomalies below assume that state; " +
+             initial_option(out.history, {}) + " shows those of an empty one."});
     return;
   }
 }
@@ -139,10 +130,12 @@ void doubt_opening_balances(const CheckRequest& request, Judgement& out) {
   std::string why = std::string(
                         "the opening balances are not known, since no read precedes the transfers: "
                         "give them with ") +
-                    (keyed ? "--initial or --initial-by-key" : "--initial");
+                    out.history.option("initial") +
+                    (keyed ? " or " + out.history.option("initial-by-key") : "");
   if (out.answer == Answer::Holds)
-    return undecided(out, why + "; the history holds with " +
-                              as_argument(keyed ? check::Value::map(estimates) : estimates.back()));
+    return undecided(
+        out, why + "; the history holds with " +
+                 as_argument(out.history, keyed ? check::Value::map(estimates) : estimates.back()));
   CheckRequest totals = request;
   totals.property = "workload";
   totals.model = "bank";
@@ -165,7 +158,7 @@ void note_unadded_elements(const CheckRequest& request, Judgement& out) {
   out.history.notes.push_back(
       "the violation involves only elements that no operation adds; if they were present "
       "initially, use " +
-      as_option({keyed ? check::Value::map(entries) : entries.back(), keyed}));
+      initial_option(out.history, keyed ? check::Value::map(entries) : entries.back(), keyed));
 }
 
 }  // namespace ordain::check::verdict::readings

@@ -1,7 +1,6 @@
 #include "sim/check/verdict/check_isolation.h"
 
 #include <algorithm>
-#include <map>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
@@ -50,38 +49,95 @@ void count_observations(const Transactions& transactions, Judgement& out) {
   }
 }
 
-// The checker calls the initial value of every register nil. Puts the given values in its place.
-void name_initial_values(const check::Value& initial,
-                         std::vector<check::isolation::Finding>& findings) {
-  std::map<std::string, std::string> by_key;
-  for (size_t i = 0; initial.is_map() && i < initial.items().size(); i += 2)
-    by_key.emplace(initial.items()[i].edn(), initial.items()[i + 1].edn());
-  const auto rewrite = [&](std::string& text) {
-    std::string value = initial.is_map() ? "nil" : initial.edn();
-    for (size_t at = text.find(" read "); at != text.npos; at = text.find(" read ", at + 1)) {
-      const size_t key = at + 6, equals = text.find(" = ", key);
-      if (text.compare(key, 10, "nil before") == 0) {  // of the key that was named last
-        text.replace(key, 3, value);
-      } else if (equals != text.npos) {
-        const auto own = by_key.find(text.substr(key, equals - key));
-        if (initial.is_map()) value = own == by_key.end() ? "nil" : own->second;
-        if (text.compare(equals, 6, " = nil") == 0) text.replace(equals + 3, 3, value);
-      }
-    }
-  };
-  for (check::isolation::Finding& finding : findings) {
-    rewrite(finding.explanation);
-    for (auto& cycle : finding.cycles)
-      for (check::isolation::CycleLink& link : cycle) rewrite(link.why);
+// A model lies between two levels that can be checked. It is violated if the weaker one is, holds
+// if the stronger one does, and is undecided otherwise.
+struct ConsistencyModel {
+  std::string_view name;
+  Level weaker;
+  Level stronger = weaker;
+};
+
+constexpr ConsistencyModel kConsistencyModels[] = {
+    {"read-uncommitted", Level::ReadUncommitted},
+    {"read-committed", Level::ReadCommitted},
+    {"snapshot-isolation", Level::SnapshotIsolation},
+    {"repeatable-read", Level::RepeatableRead},
+    {"serializable", Level::Serializable},
+    {"strong-session-snapshot-isolation", Level::StrongSessionSnapshotIsolation},
+    {"strong-session-serializable", Level::StrongSessionSerializable},
+    {"strict-serializable", Level::StrictSerializable},
+    {"strong-serializable", Level::StrictSerializable},
+    {"strong-snapshot-isolation", Level::StrongSessionSnapshotIsolation, Level::StrictSerializable},
+    {"monotonic-atomic-view", Level::ReadCommitted, Level::SnapshotIsolation},
+    {"monotonic-view", Level::ReadCommitted, Level::SnapshotIsolation},
+    {"cursor-stability", Level::ReadCommitted, Level::SnapshotIsolation},
+    {"read-atomic", Level::ReadCommitted, Level::SnapshotIsolation},
+    {"consistent-view", Level::ReadCommitted, Level::SnapshotIsolation},
+    {"parallel-snapshot-isolation", Level::ReadCommitted, Level::SnapshotIsolation},
+    {"update-serializable", Level::ReadCommitted, Level::Serializable},
+};
+
+Answer answer_at(const Judgement& judged, Level level) {
+  for (const auto& [name, answer] : judged.levels) {
+    if (name == level_name(level)) return answer;
   }
+  return Answer::Unknown;
+}
+
+ModelVerdict decide_model(const Judgement& judged, const ConsistencyModel& model) {
+  ModelVerdict out{Answer::Violated, std::string(model.name)};
+  if (answer_at(judged, model.weaker) == Answer::Violated) {
+    for (const check::isolation::Finding& finding : judged.findings) {
+      if (out.finding == nullptr && refutes(finding.kind, finding.order, model.weaker))
+        out.finding = &finding;
+    }
+    return out;
+  }
+  const Answer stronger = answer_at(judged, model.stronger);
+  if (stronger == Answer::Holds) return {};
+  out.answer = Answer::Unknown;
+  out.why_unknown =
+      stronger == Answer::Unknown
+          ? "the search budget ran out: the transactions have too many possible orders"
+          : "the history is " + std::string(level_name(model.weaker)) + " but not " +
+                std::string(level_name(model.stronger)) + ", and Ordain cannot check " + out.model +
+                ", which lies between them";
+  return out;
 }
 
 }  // namespace
+
+std::vector<std::string> consistency_model_names() {
+  std::vector<std::string> out;
+  for (const ConsistencyModel& model : kConsistencyModels) out.emplace_back(model.name);
+  return out;
+}
+
+ModelVerdict decide_models(const Judgement& judged, const std::vector<std::string>& names) {
+  const std::vector<std::string> known = consistency_model_names();
+  for (const std::string& name : names) {
+    if (std::find(known.begin(), known.end(), name) != known.end()) continue;
+    throw InputError(judged.history.source,
+                     Problem{"", "unknown consistency model \"" + name + "\"",
+                             "one of: " + join(known, ", "), did_you_mean(name, known)});
+  }
+  ModelVerdict out;
+  for (const ConsistencyModel& model : kConsistencyModels) {
+    if (std::find(names.begin(), names.end(), model.name) == names.end()) continue;
+    ModelVerdict verdict = decide_model(judged, model);
+    if (verdict.answer == Answer::Violated) return verdict;
+    if (out.answer == Answer::Holds) out = std::move(verdict);
+  }
+  return out;
+}
 
 std::vector<std::string> isolation_properties() {
   std::vector<std::string> names = {"isolation"};
   for (size_t i = 0; i < check::isolation::kLevels; ++i) {
     names.emplace_back(check::isolation::level_name(static_cast<Level>(i)));
+  }
+  for (const ConsistencyModel& model : kConsistencyModels) {
+    if (!check::isolation::level_named(model.name)) names.emplace_back(model.name);
   }
   return names;
 }
@@ -107,7 +163,6 @@ Judgement judge_isolation(const CheckRequest& request, check::History history) {
   options.cycle_steps = std::min(options.cycle_steps, request.max_steps);
   Result result = check::isolation::check_isolation(transactions, options);
   const bool lists = transactions.type == check::isolation::DataType::ListAppend;
-  if (!lists) name_initial_values(out.history.initial, result.anomalies);
   out.model = lists ? "list-append" : "rw-register";
   out.operations = result.transactions;
   count_observations(transactions, out);
@@ -122,6 +177,13 @@ Judgement judge_isolation(const CheckRequest& request, check::History history) {
     out.anomalies.push_back({finding.name(), finding.transactions, finding.explanation});
   }
   out.findings = result.anomalies;
+  if (!request.property.empty() && request.property != "isolation" &&
+      !check::isolation::level_named(request.property)) {
+    const ModelVerdict verdict = decide_models(out, {request.property});
+    out.answer = verdict.answer;
+    if (out.answer == Answer::Unknown)
+      out.anomalies.push_back({"undecided", {}, verdict.why_unknown});
+  }
   out.transactions = std::move(transactions);
   return out;
 }

@@ -43,6 +43,7 @@ struct Anomaly {
   std::string name;
   std::vector<uint32_t> cycle;  // operations' indices
   std::string explanation;
+  check::Value element{};  // of a set, if the anomaly is about one
 };
 
 struct Judgement {
@@ -64,6 +65,7 @@ struct Judgement {
   std::string property{};                     // empty for isolation levels
   std::optional<check::Model> state_model{};  // the model that has the objects' kind of state
   std::vector<check::Value> refuted_keys{};   // of the objects that are not linearizable
+  std::string required{};  // the isolation levels that the history's test asked for
 };
 
 const char* name_of(Answer answer);
@@ -76,6 +78,7 @@ std::vector<std::string> property_names();
 Judgement judge_as_read(const CheckRequest& request, check::History history);
 
 // Reads the request's text and judges it, in whichever way it may be meant (check_readings.cc).
+// The history of an `ordain test` is checked as that test did (test_verdict.h).
 Judgement judge(const CheckRequest& request);
 
 }  // namespace ordain::check::verdict

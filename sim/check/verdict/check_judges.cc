@@ -30,7 +30,7 @@ check::lin::Options lin_options(const CheckRequest& request, const History& hist
   options.initial = request.initial;
   options.negative_balances = request.negative_balances;
   if (request.initial)
-    check::expect_initial_state(options.model, *request.initial, "", "--initial");
+    check::expect_initial_state(options.model, *request.initial, "", history.option("initial"));
   for (const auto& [key, initial] : history.initials)
     check::expect_initial_state(options.model, initial, history.source,
                                 key.is_nil() ? ":initial" : "key " + key.edn());
@@ -43,7 +43,9 @@ check::lin::Options lin_options(const CheckRequest& request, const History& hist
   return options;
 }
 
-const char* spent_text(check::lin::Spent spent) {
+const char* spent_text(check::lin::Spent spent, const History& history) {
+  if (history.options_are_keys && spent != check::lin::Spent::Width)
+    return "the search reached its limit; `ordain check` can search the saved history for longer";
   switch (spent) {
     case check::lin::Spent::Steps:
       return "the search reached its step limit (--max-steps)";
@@ -61,7 +63,7 @@ void note_unknown(const check::lin::Report& report, Judgement& out) {
   for (const check::lin::ObjectReport& object : report.objects) {
     if (object.verdict != check::lin::Verdict::Unknown) continue;
     const std::string which = object.key.is_nil() ? "" : "key " + object.key.edn() + ": ";
-    out.anomalies.push_back({"undecided", {}, which + spent_text(object.spent)});
+    out.anomalies.push_back({"undecided", {}, which + spent_text(object.spent, out.history)});
   }
 }
 
@@ -113,7 +115,7 @@ Judgement from_order(const check::order::Verdict& verdict, History history, std:
                 : out.answer == Answer::Holds ? property
                                               : "not_" + property;
   for (const check::order::Finding& finding : verdict.findings)
-    out.anomalies.push_back({finding.name, finding.operations, finding.words});
+    out.anomalies.push_back({finding.name, finding.operations, finding.words, finding.element});
   out.history = std::move(history);
   std::vector<std::string>& notes = out.history.notes;
   for (const std::string& note : verdict.notes)
@@ -183,7 +185,7 @@ bool observes(const check::Operation& op) {
     case check::Verb::Drain:
       return true;
     default:
-      return false;
+      return op.f == "echo" || op.f == "poll";
   }
 }
 
@@ -285,9 +287,9 @@ void apply_initial_options(const CheckRequest& request, History& history) {
   }
   if (any || keys.empty()) return;
   throw InputError(history.source,
-                   Problem{"--initial-by-key", "no operation has any of these keys",
+                   Problem{history.option("initial-by-key"), "no operation has any of these keys",
                            keys.rbegin()->is_nil()
-                               ? "--initial, for a history without keys"
+                               ? history.option("initial") + ", for a history without keys"
                                : "keys as the history spells them, such as " + keys.rbegin()->edn(),
                            ""});
 }
@@ -333,7 +335,7 @@ Judgement judge_as_read(const CheckRequest& request, History history) {
   }
   throw InputError("", Problem{"--property", "unknown property \"" + property + "\"",
                                "one of: " + join(property_names(), ", "),
-                               did_you_mean(property, property_names())});
+                               did_you_mean(property, property_names()), 0, "--property"});
 }
 
 }  // namespace ordain::check::verdict

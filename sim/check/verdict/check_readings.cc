@@ -9,6 +9,7 @@
 #include "sim/check/verdict/check_initial_state.h"
 #include "sim/check/verdict/check_judgement.h"
 #include "sim/check/verdict/check_recording.h"
+#include "sim/check/verdict/test_verdict.h"
 #include "sim/check/verdict/unwritten_value.h"
 
 namespace ordain::check::verdict::readings {
@@ -51,6 +52,7 @@ bool holds_otherwise(const CheckRequest& request, const Judgement& refuted, cons
   if (unwritten.spelt_alike) {
     choice.differs.push_back(
         "numbers and strings with the same digits treated as equal (record them with one type)");
+    choice.has_option = false;
     return holds(request, with_numbers(history));
   }
   return holds_from_other_state(request, refuted, history,
@@ -75,8 +77,7 @@ bool refute_by_totals(CheckRequest request, Judgement& out) {
 }
 
 // Judges the likeliest reading. Values that fit no model may be pairs [key value].
-Judgement judge_likeliest(const CheckRequest& request, const Reading& reading) {
-  History history = read(request, reading);
+Judgement judge_likeliest(const CheckRequest& request, History history) {
   if (!history.doubts.empty()) {
     Judgement out;
     out.verdict = "unknown";
@@ -89,7 +90,7 @@ Judgement judge_likeliest(const CheckRequest& request, const Reading& reading) {
   try {
     return judge_as_read(request, std::move(history));
   } catch (const InputError& error) {
-    if (!may_have_keys || !error.problems().front().place.starts_with("line")) throw;
+    if (!may_have_keys || error.problems().front().line == 0) throw;
     std::vector<Problem> problems = error.problems();
     problems.front().suggestion = "if each value is a pair [key value], use --keys pairs";
     throw InputError(error.source(), std::move(problems));
@@ -105,12 +106,12 @@ void try_other_readings(const CheckRequest& request, const Reading& reading, Jud
     } catch (const InputError&) {  // it cannot be read so
       continue;
     }
-    if (choice.can_be_checked) return hangs_on(first, choice.differs);
+    if (choice.can_be_checked) return hangs_on(first, choice.differs, choice.has_option);
     return undecided(
         first,
         "0 is read before it is written, so it may be the initial value, and this property needs "
-        "writes that differ from that value; use --initial nil if the registers were initially "
-        "empty");
+        "writes that differ from that value; use " +
+            initial_option(first.history, {}) + " if the registers were initially empty");
   }
 }
 
@@ -130,12 +131,19 @@ void note_assumptions(const CheckRequest& request, Judgement& out) {
   note_unadded_elements(request, out);
 }
 
-Judgement judge_every_reading(const CheckRequest& request) {
-  // The stricter reading of nil first: what holds then holds in any case.
-  Reading reading = request.reading;
-  const bool nil_is_open = reading.nil == Reading::Nil::Recognised;
-  if (nil_is_open) reading.nil = Reading::Nil::Observed;
-  Judgement first = judge_likeliest(request, reading);
+// The stricter reading of nil comes first: what holds then holds in any case.
+Reading first_reading(Reading reading) {
+  if (reading.nil == Reading::Nil::Recognised) reading.nil = Reading::Nil::Observed;
+  return reading;
+}
+
+}  // namespace
+
+Judgement judge_every_reading(const CheckRequest& request, History history) {
+  Reading reading = first_reading(request.reading);
+  const bool nil_is_open =
+      request.reading.nil == Reading::Nil::Recognised && !history.test.is_map();
+  Judgement first = judge_likeliest(request, std::move(history));
   if (first.answer == Answer::Unknown && refute_by_totals(request, first)) return first;
   if (first.answer == Answer::Holds) doubt_responses(request, first);
   if (first.answer == Answer::Holds && first.observed == 0)
@@ -168,9 +176,10 @@ Judgement judge_every_reading(const CheckRequest& request) {
   return first;
 }
 
-}  // namespace
 }  // namespace ordain::check::verdict::readings
 
 ordain::check::verdict::Judgement ordain::check::verdict::judge(const CheckRequest& request) {
-  return readings::judge_every_reading(request);
+  History history = readings::read(request, readings::first_reading(request.reading));
+  if (follows_test_plan(request, history)) return judge_test(request, std::move(history));
+  return readings::judge_every_reading(request, std::move(history));
 }

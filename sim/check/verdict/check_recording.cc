@@ -30,7 +30,8 @@ void doubt_updates(const CheckRequest& request, const Reading& reading, Judgemen
       return undecided(out,
                        "the history shows a violation, but the property holds if the updates that "
                        "returned false did not happen: "
-                       "record them as :fail, or count them with --responses ignored");
+                       "record them as :fail, or count them with " +
+                           out.history.option("responses") + " ignored");
   }
   const std::string_view whole_lines = check::without_cut_line(request.text);
   if (request.format != check::Format::JepsenLog || whole_lines.size() == request.text.size())
@@ -47,6 +48,7 @@ void doubt_responses(const CheckRequest& request, Judgement& out) {
   if (!out.state_model || request.responses == Responses::Ignored) return;
   const auto ignored = check::first_ignored_response(out.history, *out.state_model);
   if (!ignored) return;
+  const std::string option = out.history.option("responses");
   std::string why = "the response of " + at_line(out.history, *ignored) + " was not checked";
   const bool counter = out.model == "counter" && out.history.operations[*ignored].result.is_int();
   if (counter && request.responses == Responses::Recognised) {
@@ -62,10 +64,11 @@ void doubt_responses(const CheckRequest& request, Judgement& out) {
       return doubt_responses(stricter, out);
     }
     why +=
-        ", and the responses are neither the counter's values after the updates nor those before: "
-        "--responses after or --responses before checks them as such";
+        ", and the responses are neither the counter's values after the updates nor those "
+        "before: " +
+        option + " after or " + option + " before checks them as such";
   }
-  undecided(out, why + "; --responses ignored accepts the history without them");
+  undecided(out, why + "; " + option + " ignored accepts the history without them");
 }
 
 void doubt_lock_names(CheckRequest request, Reading reading, Judgement& out) {
@@ -77,6 +80,14 @@ void doubt_lock_names(CheckRequest request, Reading reading, Judgement& out) {
     if (op.argument.is_nil() || has_token) return;
   }
   request.model = "lock";
+  if (out.history.test.is_map()) {  // a running test has no text to read again
+    History named = out.history;
+    for (check::Operation& op : named.operations) op.key = op.argument;
+    if (!holds(request, std::move(named))) return;
+    return undecided(out,
+                     "one lock shows a violation, but the property holds if each value names a "
+                     "lock: print the lock's name as the key, and no value");
+  }
   reading.key_field = "value";
   try {
     if (!holds(request, read(request, reading))) return;

@@ -29,7 +29,9 @@ void check_balances(ObjectCheck& check, uint32_t read, const Value& balances) {
     } else if (!items[b].is_int()) {
       check.refuse(read, "a balance must be an integer, got " + items[b].edn());
     } else if (items[b].number() < 0 && !check.options().negative_balances) {
-      check.violation("negative balance", {read}, words() + "; --negative-balances allows that");
+      check.violation(
+          "negative balance", {read},
+          words() + "; " + check.history().option("negative-balances") + " allows that");
     }
   }
 }
@@ -64,7 +66,7 @@ int64_t commonest_total(const std::vector<Value>& reads) {
 
 // Reports what the reads cannot show without a given initial state.
 void report_guesses(ObjectCheck& check, const std::vector<Value>& reads, int64_t total) {
-  const std::string option = "--initial " + std::to_string(total);
+  const std::string option = check.history().option("initial") + " " + std::to_string(total);
   if (estimate_opening(check.history(), check.operations()).source != Opening::Source::Read)
     return check.undecided("every read totals " + std::to_string(total) +
                            ", but none precedes the transfers: " + option +
@@ -74,9 +76,9 @@ void report_guesses(ObjectCheck& check, const std::vector<Value>& reads, int64_t
            account_not_in(balances, reads.front()) != nullptr;
   };
   if (std::any_of(reads.begin(), reads.end(), differs))
-    check.undecided(
-        "the reads do not all show the same accounts: " + option +
-        " checks only the total, and --initial with the opening balances requires every account");
+    check.undecided("the reads do not all show the same accounts: " + option +
+                    " checks only the total, and " + check.history().option("initial") +
+                    " with the opening balances requires every account");
 }
 
 }  // namespace

@@ -35,7 +35,7 @@ order::Verdict ObjectCheck::run() {
     const bool is_total = workload_ == Workload::Bank && initial_.is_int();
     if (model && !initial_.is_nil() && !is_total)
       expect_initial_state(*model, initial_, history_.source,
-                           options_.initial ? "--initial" : ":initial");
+                           options_.initial ? history_.option("initial") : ":initial");
     check_object();
   }
   key_ = Value();
@@ -64,6 +64,10 @@ void ObjectCheck::check_object() {
       return check_set(*this);
     case Workload::TotalQueue:
       return check_total_queue(*this);
+    case Workload::Echo:
+      return check_echo(*this);
+    case Workload::Kafka:
+      return check_kafka(*this);
     case Workload::UniqueIds:
       return check_unique_ids(*this);
   }
@@ -72,6 +76,10 @@ void ObjectCheck::check_object() {
 std::string ObjectCheck::describe(uint32_t i) const {
   return shortened(history_.describe(i), 200) +
          (op(i).line == 0 ? "" : " (line " + std::to_string(op(i).line) + ")");
+}
+
+std::string ObjectCheck::server(uint32_t i) const {
+  return history_.server(i) + (op(i).line == 0 ? "" : " (line " + std::to_string(op(i).line) + ")");
 }
 
 std::vector<uint32_t> ObjectCheck::reads() const {
@@ -97,22 +105,23 @@ void ObjectCheck::expect_verbs(std::initializer_list<Verb> verbs) const {
 }
 
 void ObjectCheck::refuse(uint32_t i, const std::string& message) const {
-  throw InputError(
-      history_.source,
-      Problem{op(i).line == 0 ? "" : "line " + std::to_string(op(i).line),
-              message + " (checked as " + name_of(workload_) + ")",
-              "--model NAME selects another workload: " + join(workload_names(), ", "), ""});
+  throw InputError(history_.source,
+                   problem_at_line(op(i).line, message + " (checked as " + name_of(workload_) + ")",
+                                   history_.option("model") + " selects another workload: " +
+                                       join(workload_names(), ", ")));
 }
 
 std::string ObjectCheck::with_key(const std::string& text) const {
   return key_.is_nil() ? text : "key " + key_.edn() + ": " + text;
 }
 
-void ObjectCheck::violation(const char* name, std::vector<uint32_t> operations, std::string words) {
+void ObjectCheck::violation(const char* name, std::vector<uint32_t> operations, std::string words,
+                            Value element) {
   if (verdict_.holds != order::Holds::No) verdict_.findings.clear();
   verdict_.holds = order::Holds::No;
   if (verdict_.findings.size() < kMostFindings)
-    verdict_.findings.push_back({name, std::move(operations), std::move(words)});
+    verdict_.findings.push_back(
+        {name, std::move(operations), std::move(words), std::move(element)});
 }
 
 void ObjectCheck::undecided(const std::string& reason) {

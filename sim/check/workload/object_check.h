@@ -25,6 +25,7 @@ class ObjectCheck {
   const Options& options() const { return options_; }
   const Operation& op(uint32_t i) const { return history_.operations[i]; }
   std::string describe(uint32_t i) const;
+  std::string server(uint32_t i) const;  // with the operation's line
 
   // The current object's operations that did not fail, in order of invocation.
   const std::vector<uint32_t>& operations() const { return operations_; }
@@ -43,7 +44,8 @@ class ObjectCheck {
 
   // A history in which nothing was observed is undecided.
   void count_observation() { ++verdict_.steps; }
-  void violation(const char* name, std::vector<uint32_t> operations, std::string words);
+  void violation(const char* name, std::vector<uint32_t> operations, std::string words,
+                 Value element = {});
   void undecided(const std::string& reason);
   // Gives the reason, unless a read that would have counted returned nil: then names --nil.
   void undecided_without_read(const std::string& reason);
@@ -65,7 +67,9 @@ class ObjectCheck {
 
 void check_bank(ObjectCheck& check);
 void check_counter(ObjectCheck& check);
+void check_echo(ObjectCheck& check);
 void check_eventual_counter(ObjectCheck& check);  // g-counter and pn-counter
+void check_kafka(ObjectCheck& check);
 void check_long_fork(ObjectCheck& check);
 void check_set(ObjectCheck& check);  // set, set-full and broadcast
 void check_total_queue(ObjectCheck& check);

@@ -54,14 +54,16 @@ void check_present_elements(ObjectCheck& check, uint32_t read, SetElements& elem
     if (found == elements.end() || found->second.first_invoked > check.op(read).complete) {
       check.violation(
           "unexpected", {read},
-          check.describe(read) + " contains " + values[v].edn() + ", which had not been added");
+          check.describe(read) + " contains " + values[v].edn() + ", which had not been added",
+          values[v]);
       continue;
     }
     keep_earlier(check, found->second.observed_by, read);
     if (check.workload() == Workload::SetFull && copies == found->second.attempts + 1)
       check.violation(
           "duplicate", {read},
-          check.describe(read) + " contains " + values[v].edn() + " more often than it was added");
+          check.describe(read) + " contains " + values[v].edn() + " more often than it was added",
+          values[v]);
   }
 }
 
@@ -81,10 +83,11 @@ size_t check_absent_elements(ObjectCheck& check, uint32_t read, bool last,
     if (witness) {
       check.violation(
           "lost", {*witness, read},
-          check.describe(read) + " lacks " + value.edn() + " after " + check.describe(*witness));
+          check.describe(read) + " lacks " + value.edn() + " after " + check.describe(*witness),
+          value);
     } else if (element.initial) {
       check.violation("lost", {read},
-                      check.describe(read) + " lacks the initial element " + value.edn());
+                      check.describe(read) + " lacks the initial element " + value.edn(), value);
     }
   }
   return values.size();

@@ -28,7 +28,9 @@ constexpr Named kNames[] = {{Workload::Bank, "bank", Model::Bank},
                             {Workload::PnCounter, "pn-counter", Model::Counter},
                             {Workload::UniqueIds, "unique-ids", std::nullopt},
                             {Workload::TotalQueue, "total-queue", Model::Queue},
-                            {Workload::TotalQueue, "queue", Model::Queue}};
+                            {Workload::TotalQueue, "queue", Model::Queue},
+                            {Workload::Echo, "echo", std::nullopt},
+                            {Workload::Kafka, "kafka", std::nullopt}};
 
 bool is_counter_update(Verb verb) {
   return verb == Verb::Increment || verb == Verb::Decrement || verb == Verb::AddAndGet ||
@@ -79,14 +81,21 @@ const std::vector<std::string>& workload_names() {
 Workload parse_workload(std::string_view name) {
   for (const Named& named : kNames)
     if (name == named.name) return named.workload;
-  throw InputError(
-      "", Problem{"--model", "unknown workload \"" + std::string(name) + "\"",
-                  "one of: " + join(workload_names(), ", "), did_you_mean(name, workload_names())});
+  throw InputError("", Problem{"--model", "unknown workload \"" + std::string(name) + "\"",
+                               "one of: " + join(workload_names(), ", "),
+                               did_you_mean(name, workload_names()), 0, "--model"});
+}
+
+std::optional<Workload> workload_with(std::string_view f) {
+  if (f == "echo") return Workload::Echo;
+  if (f == "send" || f == "poll" || f == "assign") return Workload::Kafka;
+  return std::nullopt;
 }
 
 bool has_workload_operations(const History& history) {
-  return std::any_of(history.operations.begin(), history.operations.end(),
-                     [](const Operation& op) { return verb_of(op.f) >= Verb::Broadcast; });
+  return std::any_of(history.operations.begin(), history.operations.end(), [](const Operation& op) {
+    return verb_of(op.f) >= Verb::Broadcast || workload_with(op.f);
+  });
 }
 
 bool has_final_reads(const History& history) {
@@ -104,6 +113,7 @@ Workload guess_workload(const History& history) {
   bool updates = false;
   for (const Operation& op : history.operations) {
     const Verb verb = verb_of(op.f);
+    if (const std::optional<Workload> own = workload_with(op.f)) return *own;
     if (verb == Verb::Transfer) return Workload::Bank;
     if (verb == Verb::Broadcast) return Workload::Broadcast;
     if (verb == Verb::Generate) return Workload::UniqueIds;

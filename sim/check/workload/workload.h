@@ -23,7 +23,9 @@ enum class Workload : uint8_t {
   GCounter,
   PnCounter,
   UniqueIds,
-  TotalQueue
+  TotalQueue,
+  Echo,
+  Kafka
 };
 
 const char* name_of(Workload workload);
@@ -50,5 +52,8 @@ struct Options {
 // operation or an initial state that does not fit the workload.
 order::Verdict check_workload(const History& history, Workload workload,
                               const Options& options = {});
+
+// Returns echo or kafka if the function belongs to one of them. No model has these functions.
+std::optional<Workload> workload_with(std::string_view f);
 
 }  // namespace ordain::check::workload

@@ -36,6 +36,7 @@ void write_edn(const HistoryLine& line, std::string& out) {
   if (line.exact) out += ", :exact true";
   if (line.initial) out += ", :initial " + line.initial->edn();
   if (line.eventual) out += ", :consistency :eventual";
+  if (line.test.is_map()) out += ", :ordain/check " + line.test.edn();
   out += '}';
 }
 
@@ -82,6 +83,10 @@ void write_json_line(const HistoryLine& line, std::string& text) {
     write_value(out, *line.initial);
   }
   if (line.eventual) out.field("consistency", std::string_view("eventual"));
+  if (line.test.is_map()) {
+    out.key("ordain/check");
+    write_value(out, line.test);
+  }
   out.end_object();
 }
 

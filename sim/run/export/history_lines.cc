@@ -4,6 +4,7 @@
 #include <set>
 #include <string>
 
+#include "sim/check/client_processes.h"
 #include "sim/check/named_call.h"
 #include "sim/check/recorded.h"
 #include "sim/core/group_names.h"
@@ -11,42 +12,7 @@
 namespace ordain {
 namespace {
 
-// A client's processes: one for each operation that it has open. A process whose operation is
-// indeterminate never acts again.
-class Processes {
- public:
-  Processes(std::string client, uint64_t first, uint64_t clients)
-      : client_(std::move(client)), next_(first), clients_(clients) {}
-
-  std::string_view client() const { return client_; }
-  uint64_t of(const OpEvent& op) {
-    if (op.phase != OpPhase::invoke) return end(op);
-    if (idle_.empty()) {
-      idle_.insert(next_);
-      next_ += clients_;
-    }
-    const uint64_t process = *idle_.begin();
-    idle_.erase(idle_.begin());
-    open_[op.number] = process;
-    return process;
-  }
-
- private:
-  uint64_t end(const OpEvent& op) {
-    const auto open = open_.find(op.number);
-    if (open == open_.end()) return next_;  // its invocation was not recorded
-    const uint64_t process = open->second;
-    open_.erase(open);
-    if (op.phase != OpPhase::indeterminate) idle_.insert(process);
-    return process;
-  }
-
-  std::string client_;
-  uint64_t next_;
-  uint64_t clients_;
-  std::set<uint64_t> idle_;
-  std::map<uint64_t, uint64_t> open_;  // by the operation's number
-};
+using Processes = check::ClientProcesses;
 
 bool is_register_function(Function function) {
   return function == Function::read || function == Function::write || function == Function::cas ||
@@ -137,6 +103,7 @@ class HistoryLines {
       line.time = history_.back().time;
       line.phase = OpPhase::indeterminate;
       line.client = {};
+      line.test = {};
       line.initial.reset();
       emit(std::move(line));
     }
@@ -188,6 +155,11 @@ class HistoryLines {
       line.exact = call->exact;
       line.is_final = call->is_final;
       line.error = call->error;
+      if (lines_ == 0 && stores_.size() == 1 && store.test.is_map()) {
+        line.test = call->key.is_nil() ? store.test
+                                       : store.test.with(check::Value::keyword("keys"),
+                                                         check::Value::boolean(true));
+      }
     }
     if (!called && store.introduced.insert(line.key).second) {
       line.initial = store.initial;

@@ -20,6 +20,7 @@ struct HistoryStore {
   bool bank = false;                    // even if the run made no transfer
   bool fenced_locks = false;            // without leases, a refused release is an observation
   bool eventual = false;                // the store promises eventual consistency only
+  check::Value test{};                  // Protocol::history_check
 };
 
 enum class HistoryDialect : uint8_t { ordain, jepsen };
@@ -46,6 +47,7 @@ struct HistoryLine {
   // These two are set only for a check::NamedCall.
   bool is_final = false;
   check::Value error{};
+  check::Value test{};  // only on the first event
 };
 
 // Calls `write` for each event in order. The line's views are valid during the call only.

@@ -1,0 +1,128 @@
+#include "sim/check/verdict/test_verdict.h"
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+#include "sim/check/verdict/check_alternative.h"
+#include "sim/check/verdict/test_rules.h"
+
+namespace ordain::check::verdict {
+namespace {
+
+constexpr uint64_t kStepsOfClusterCheck = 50'000'000;
+
+// Maelstrom's clients c1, c2, ... send their requests to the servers n0, n1, ... in turn.
+void name_servers(const TestPlan& plan, History& history) {
+  if (plan.workload.empty()) return;
+  for (const auto& [process, client] : history.names) {
+    const uint64_t number = client.empty() ? 0 : parse_u64(client.substr(1)).value_or(0);
+    if (number > 0) history.servers[process] = "n" + std::to_string((number - 1) % plan.servers);
+  }
+}
+
+// Ordain's own clients leave nothing open, so their history has only one reading.
+Judgement check_workload_history(CheckRequest request, const TestPlan& plan, History history) {
+  const bool registers = plan.workload == "lin-kv";
+  request.property = !plan.consistency_models.empty() ? "isolation"
+                     : registers                      ? "linearizable"
+                                                      : "workload";
+  request.model = registers ? check::name_of(Model::Register) : std::string_view(plan.workload);
+  return judge_as_read(request, std::move(history));
+}
+
+Judgement check_cluster_history(CheckRequest request, const TestPlan& plan, History history) {
+  // With final reads, a set or counter is Jepsen's workload, whose other reads may be stale.
+  const bool is_workload = plan.property.empty() &&
+                           (plan.model == "set" || plan.model == "counter") &&
+                           std::any_of(history.operations.begin(), history.operations.end(),
+                                       [](const Operation& op) { return op.is_final; });
+  request.model = plan.model;
+  request.property = is_workload ? "workload" : plan.property;
+  if (!request.initial && request.initial_by_key.is_nil()) {
+    request.initial = plan.initial;
+    request.initial_by_key = plan.initial_by_key;
+  }
+  if (request.responses == Responses::Recognised) {
+    if (plan.responses == "ignored") request.responses = Responses::Ignored;
+    if (plan.responses == "after") request.responses = Responses::After;
+    if (plan.responses == "before") request.responses = Responses::Before;
+  }
+  request.negative_balances |= plan.negative_balances;
+  return readings::judge_every_reading(request, std::move(history));
+}
+
+// Leaves the checker's details in `judged`.
+Ruling rule_on_consistency(const CheckRequest& request, const TestPlan& plan, History history,
+                           Judgement& judged) {
+  if (!plan.workload.empty()) {
+    judged = check_workload_history(request, plan, std::move(history));
+    return workload_consistency(judged, plan);
+  }
+  // Lines that were printed late have wrong times, which would accuse a correct server.
+  if (Ruling usable = cluster_progress(history); usable.kind != Ruling::Kind::holds) {
+    judged.verdict = "unknown";
+    judged.operations = history.operations.size();
+    judged.history = std::move(history);
+    return usable;
+  }
+  judged = check_cluster_history(request, plan, std::move(history));
+  return cluster_consistency(judged);
+}
+
+}  // namespace
+
+Ruling judge_test(TestRule rule, History history) {
+  const TestPlan plan = plan_of(history);
+  name_servers(plan, history);
+  if (rule == TestRule::availability) return workload_availability(history, plan);
+  if (rule == TestRule::progress) {
+    return plan.workload.empty() ? cluster_progress(history) : workload_progress(history, plan);
+  }
+  CheckRequest request;
+  if (plan.workload.empty()) request.max_steps = kStepsOfClusterCheck;
+  Judgement judged;
+  return rule_on_consistency(request, plan, std::move(history), judged);
+}
+
+Judgement judge_test(const CheckRequest& request, History history) {
+  const TestPlan plan = plan_of(history);
+  name_servers(plan, history);
+  Judgement out;
+  Ruling ruling = rule_on_consistency(request, plan, std::move(history), out);
+  if (!out.levels.empty() && request.property.empty()) {
+    out.required = plan.workload.empty() ? plan.property : join(plan.consistency_models, " and ");
+  }
+  if (ruling.kind == Ruling::Kind::violated) {
+    out.answer = Answer::Violated;
+    return out;
+  }
+  if (Ruling share = workload_availability(out.history, plan); share.kind != Ruling::Kind::holds) {
+    out.answer = Answer::Violated;
+    out.verdict = "not_available";
+    out.anomalies = {{"not available", std::move(share.operations), std::move(share.reason)}};
+    return out;
+  }
+  if (ruling.kind == Ruling::Kind::holds && !plan.workload.empty()) {
+    ruling = workload_progress(out.history, plan);
+  }
+  if (ruling.kind == Ruling::Kind::holds) {
+    out.answer = Answer::Holds;
+  } else if (ruling.lacks_results) {
+    readings::undecided(out, ruling.reason);
+  } else if (!plan.consistency_models.empty()) {  // the other levels keep their verdicts
+    out.answer = Answer::Unknown;
+    out.anomalies.insert(out.anomalies.begin(), {"undecided", {}, ruling.reason});
+  }
+  return out;
+}
+
+bool follows_test_plan(const CheckRequest& request, const History& history) {
+  const auto agrees = [&](const std::string& wanted, const char* key) {
+    const Value* planned = history.test.field(key);
+    return wanted.empty() || (planned != nullptr && planned->text() == wanted);
+  };
+  return history.test.is_map() && agrees(request.property, "property") &&
+         (agrees(request.model, "model") || agrees(request.model, "workload"));
+}
+
+}  // namespace ordain::check::verdict

@@ -1,0 +1,213 @@
+// The rules for the histories of Maelstrom's workloads.
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "sim/base/text.h"
+#include "sim/check/verdict/check_isolation.h"
+#include "sim/check/verdict/test_rules.h"
+
+namespace ordain::check::verdict {
+namespace {
+
+// So many operations of one function without a success are no coincidence.
+constexpr uint64_t kTellingAttempts = 10;
+
+std::string quoted_value(const Value& value) { return shortened(value.json(), 60); }
+
+std::string end_time(const Operation& op) {
+  return format_seconds(std::max({op.invoke_time, op.complete_time, int64_t{0}}));
+}
+
+// Returns a clause about the operation's error, which starts with "; ", or "" if it met none.
+std::string failure_example(const History& history, const TestPlan& plan, uint32_t operation) {
+  const auto error = history.errors.find(operation);
+  if (error == history.errors.end()) return "";
+  const std::string server = "; " + history.server(operation);
+  const std::string& f = history.operations[operation].f;
+  if (!is_pair(error->second)) {
+    return server + " did not answer " + f + " within " + format_duration(plan.timeout);
+  }
+  const Value &code = error->second.items()[0], &text = error->second.items()[1];
+  return server + " answered " + f + " with the error " + std::string(code.text()) +
+         (text.text().empty() ? "" : ", " + quoted_value(text));
+}
+
+bool has_final_read(const History& history) {
+  return std::any_of(history.operations.begin(), history.operations.end(),
+                     [](const Operation& op) { return op.is_final; });
+}
+
+// Is undecided if some server that has a client has answered no final read.
+Ruling final_reads_exist(const History& history, const TestPlan& plan) {
+  if (!has_final_read(history)) {
+    return Ruling::too_few_results(
+        "the run ended before the final reads, which follow 10s after healing");
+  }
+  std::set<std::string> answered;
+  for (size_t i = 0; i < history.operations.size(); ++i) {
+    const Operation& op = history.operations[i];
+    const bool is_read = op.is_final && op.f != "assign" && op.outcome == Outcome::Ok;
+    if (is_read) answered.insert(history.server(i));
+  }
+  for (uint32_t i = 0; i < std::min(plan.servers, plan.clients); ++i) {
+    const std::string server = "n" + std::to_string(i);
+    if (answered.contains(server)) continue;
+    return Ruling::too_few_results("no final read at " + server + " succeeded");
+  }
+  return {};
+}
+
+std::string duplicate_id_reason(const History& history, const Anomaly& found) {
+  const std::vector<Operation>& all = history.operations;
+  uint32_t first = found.cycle.front(), second = found.cycle.back();
+  if (all[second].complete < all[first].complete) std::swap(first, second);
+  return history.server(second) + " generated the id " + quoted_value(all[second].result) +
+         ", which " + history.server(first) + " had generated at " + end_time(all[first]);
+}
+
+std::string set_reason(const History& history, const Anomaly& found) {
+  const std::string server = history.server(found.cycle.back());
+  const std::string element = quoted_value(found.element);
+  if (found.name != "lost") {
+    return server + "'s read contains " + element +
+           (found.name == "duplicate" ? " more often than it was added"
+                                      : ", which had not been added");
+  }
+  const Operation& witness = history.operations[found.cycle.front()];
+  return server + "'s final read lacks " + element + ", which " +
+         history.server(found.cycle.front()) +
+         (witness.f == "read" ? " returned at " : " acknowledged at ") + end_time(witness);
+}
+
+std::string counter_reason(const History& history, uint32_t read) {
+  uint64_t sum = 0, indeterminate = 0;
+  for (const Operation& op : history.operations) {
+    if (op.f != "add") continue;
+    if (op.outcome == Outcome::Ok) sum += static_cast<uint64_t>(op.argument.number());
+    if (op.outcome == Outcome::Indeterminate) ++indeterminate;
+  }
+  std::string reason =
+      history.server(read) + "'s final read returned " + history.operations[read].result.edn() +
+      ", but the acknowledged adds sum to " + std::to_string(static_cast<int64_t>(sum));
+  if (indeterminate == 0) return reason;
+  return reason + ", and no subset of the indeterminate adds (" + std::to_string(indeterminate) +
+         ") explains the difference";
+}
+
+Ruling workload_violation(const Judgement& judged, const TestPlan& plan) {
+  if (judged.anomalies.empty()) return Ruling::violation({}, "", judged.verdict);
+  const History& history = judged.history;
+  const Anomaly& found = judged.anomalies.front();
+  const bool is_set = judged.state_model == Model::Set;
+  const bool is_counter = judged.state_model == Model::Counter;
+  // The checkers take the last reads for final ones if none is marked, and those may be stale.
+  if ((is_counter || (is_set && found.name == "lost")) && !has_final_read(history)) {
+    return final_reads_exist(history, plan);
+  }
+  return Ruling::violation(found.cycle, is_set || plan.workload == "kafka" ? found.name : "",
+                           is_set       ? set_reason(history, found)
+                           : is_counter ? counter_reason(history, found.cycle.back())
+                           : plan.workload == "unique-ids" ? duplicate_id_reason(history, found)
+                                                           : found.explanation);
+}
+
+Ruling isolation_ruling(const Judgement& judged, const TestPlan& plan) {
+  const ModelVerdict verdict = decide_models(judged, plan.consistency_models);
+  if (verdict.answer == Answer::Holds) return {};
+  if (verdict.answer == Answer::Unknown) return Ruling::undecided(verdict.why_unknown);
+  const isolation::Finding* found = verdict.finding;
+  const std::string& model = verdict.model;
+  if (found == nullptr) return Ruling::violation({}, model, "the history is not " + model);
+  std::vector<std::string> ends;
+  ends.reserve(found->transactions.size());
+  for (const uint32_t t : found->transactions) {
+    ends.push_back("T" + std::to_string(t) + " ended at " + end_time(judged.history.operations[t]) +
+                   " on " + judged.history.server(t));
+  }
+  const std::string legend = ends.empty() ? "" : " (" + shortened(join(ends, ", "), 200) + ")";
+  Ruling out =
+      Ruling::violation(found->transactions, model,
+                        found->name() + " violates " + model + ": " + found->explanation + legend);
+  out.plain_reason =
+      (found->cycles.size() == 1 ? "transaction " + isolation::reasons_of(found->cycles.front())
+                                 : found->explanation) +
+      legend;
+  return out;
+}
+
+}  // namespace
+
+Ruling workload_progress(const History& history, const TestPlan& plan) {
+  struct Tally {
+    uint64_t attempts = 0;
+    uint64_t successes = 0;
+    uint32_t first = 0;
+  };
+  const std::vector<Operation>& all = history.operations;
+  if (all.empty()) {
+    return Ruling::too_few_results("no operation was invoked; raise the rate or the time limit");
+  }
+  std::map<std::string, Tally> tallies;
+  uint64_t successes = 0;
+  for (uint32_t i = 0; i < all.size(); ++i) {
+    if (all[i].is_final && all[i].f == "assign") continue;  // it asks no server
+    Tally& tally = tallies.try_emplace(all[i].f, Tally{.first = i}).first->second;
+    const bool succeeded = all[i].outcome == Outcome::Ok && !history.errors.contains(i);
+    ++tally.attempts;
+    tally.successes += succeeded ? 1 : 0;
+    successes += succeeded ? 1 : 0;
+  }
+  if (successes == 0) {
+    return Ruling::too_few_results("no operation succeeded" + failure_example(history, plan, 0));
+  }
+  for (const auto& [f, tally] : tallies) {
+    if (tally.successes > 0 || tally.attempts < kTellingAttempts || f == "cas") continue;
+    return Ruling::too_few_results("none of " + std::to_string(tally.attempts) + " " + f +
+                                   " operations succeeded" +
+                                   failure_example(history, plan, tally.first));
+  }
+  return {};
+}
+
+Ruling workload_availability(const History& history, const TestPlan& plan) {
+  uint64_t ended = 0;
+  std::vector<uint32_t> unsuccessful;
+  for (uint32_t i = 0; i < history.operations.size(); ++i) {
+    const Outcome outcome = history.operations[i].outcome;
+    if (outcome == Outcome::Indeterminate && !history.errors.contains(i)) continue;  // still open
+    ++ended;
+    if (outcome != Outcome::Ok) unsuccessful.push_back(i);
+  }
+  const Ratio wanted = plan.availability;
+  const uint64_t ok = ended - unsuccessful.size();
+  if (unsuccessful.empty() || ok * wanted.den >= ended * wanted.num) return {};
+  const bool total = wanted.num == wanted.den;
+  return Ruling::violation({total ? unsuccessful.front() : unsuccessful.back()}, "",
+                           std::to_string(ok) + " of " + std::to_string(ended) +
+                               " operations succeeded, but " +
+                               (total ? "all" : format_ratio(wanted)) + " must" +
+                               failure_example(history, plan, unsuccessful.front()));
+}
+
+Ruling workload_consistency(const Judgement& judged, const TestPlan& plan) {
+  if (!plan.consistency_models.empty()) return isolation_ruling(judged, plan);
+  if (judged.answer == Answer::Violated) return workload_violation(judged, plan);
+  const bool is_log = plan.workload == "kafka";
+  if (is_log || judged.state_model == Model::Set || judged.state_model == Model::Counter) {
+    Ruling reads = final_reads_exist(judged.history, plan);
+    if (reads.kind != Ruling::Kind::holds) return reads;
+  }
+  if (judged.answer == Answer::Holds) return {};
+  if (plan.workload == "unique-ids") return Ruling::too_few_results("no id was generated");
+  // The rule of progress is undecided too, and says why.
+  if ((is_log || plan.workload == "echo") &&
+      workload_progress(judged.history, plan).kind != Ruling::Kind::holds) {
+    return {};
+  }
+  Ruling out = Ruling::undecided(judged.anomalies.empty() ? "" : judged.anomalies[0].explanation);
+  out.lacks_results = judged.property == "workload";
+  return out;
+}
+
+}  // namespace ordain::check::verdict
