@@ -12,7 +12,8 @@
 #include "sim/check/verdict/check_judgement.h"
 #include "sim/check/workload/workload.h"
 #include "sim/scenario/json_reader.h"
-#include "tools/clusters/object_reader.h"
+#include "sim/scenario/scenario.h"
+#include "tools/clusters/codecs.h"
 #include "tools/clusters/role_reader.h"
 #include "tools/files/read_file.h"
 #include "tools/programs/nemesis.h"
@@ -20,29 +21,89 @@
 namespace ordain::clusters {
 namespace {
 
+struct CheckFields {
+  Raw model, property, initial, initial_by_key, responses;
+  bool negative_balances = false;
+};
+
+struct BuildFields {
+  CommandTemplate command;
+  Raw inputs;
+};
+
+struct TopFields : programs::ClusterDefaults {
+  Raw schema, title, roles, client_role, variables, packages, faults;
+  std::vector<CommandTemplate> setup;
+  CheckFields check;
+  BuildFields build;
+};
+
+std::shared_ptr<const Table<CheckFields>> check_table() {
+  return Table<CheckFields>("check")
+      .field("model", &CheckFields::model, "the data type or workload")
+      .field("property", &CheckFields::property, "the consistency model")
+      .field("initial", &CheckFields::initial, "the initial state of every object")
+      .field("initial_by_key", &CheckFields::initial_by_key, "initial states by key")
+      .field("responses", &CheckFields::responses, "the meaning of the results of updates")
+      .field("negative_balances", &CheckFields::negative_balances,
+             "whether a bank allows overdrafts")
+      .share();
+}
+
+Table<TopFields> cluster_table() {
+  const auto build = Table<BuildFields>("build")
+                         .field("command", &BuildFields::command,
+                                R"(such as ["g++", "{{dir}}/server.cc", "-o", "server"])")
+                         .required()
+                         .field("inputs", &BuildFields::inputs, "the files that the command reads")
+                         .share();
+  Table<TopFields> out("cluster file");
+  out.field("$schema", &TopFields::schema, "ignored")
+      .field("name", &TopFields::title, "the test's name")
+      .field("about", &TopFields::about, "the test's description")
+      .field("servers", &TopFields::roles,
+             R"(the roles, such as {"db": {"count": 3, "command": ["mydb"]}})")
+      .required()
+      .field("clients", &TopFields::client_role,
+             R"(such as {"count": 3, "command": ["./client.py"]})")
+      .required()
+      .field("setup", &TopFields::setup, "commands that run once the servers are ready")
+      .object("check", &TopFields::check, check_table(), "how the history is checked")
+      .field("variables", &TopFields::variables, "placeholders that --var overrides")
+      .object("build", &TopFields::build, build, "how the programs are built")
+      .field("packages", &TopFields::packages, "the Debian packages that provide the commands")
+      .field("nemesis", &TopFields::faults, "the kinds of faults");
+  const auto duration = [&](const char* key, Duration TopFields::*member, Duration least,
+                            const char* about) {
+    out.field(key, member, about).at_least(least).at_most(kMaxDuration / 2);
+  };
+  duration("startup", &TopFields::startup, {}, "when the faults begin");
+  duration("time_limit", &TopFields::time_limit, milliseconds(1), "how long the faults go on");
+  duration("recovery", &TopFields::recovery, {}, "the time from healing to the final reads");
+  duration("nemesis_interval", &TopFields::nemesis_interval, milliseconds(1),
+           "the time scale of the faults");
+  duration("latency", &TopFields::latency, {}, "the mean delay of a packet");
+  return out;
+}
+
 class FileReader {
  public:
   explicit FileReader(ClusterFile& out) : out_(out) {}
 
   void read(const At& root) {
-    ObjectReader top(root, reading_);
-    top.optional("$schema", [](const At&) {});
-    top.optional("name", [&](const At& at) { read_name(at); });
-    top.optional("about", [&](const At& at) { out_.defaults.about = read_text(at, reading_); });
-    top.required("servers", R"(the roles, such as {"db": {"count": 3, "command": ["mydb"]}})",
-                 [&](const At& at) { read_servers(at); });
-    top.required("clients", R"(such as {"count": 3, "command": ["./client.py"]})",
-                 [&](const At& at) { read_clients(at, out_, reading_); });
-    top.optional("setup", [&](const At& at) {
-      for_each_element(at, reading_,
-                       [&](const At& one) { out_.setup.push_back(read_command(one, reading_)); });
-    });
-    top.optional("check", [&](const At& at) { read_check(at); });
-    top.optional("variables", [&](const At& at) { read_variables(at); });
-    top.optional("build", [&](const At& at) { read_build(at); });
-    top.optional("packages", [&](const At& at) { read_packages(at); });
-    read_defaults(top);
-    top.refuse_other_keys();
+    TopFields top;
+    top.name = out_.defaults.name;
+    cluster_table().read(root, &top, reading_);
+    out_.defaults = static_cast<const programs::ClusterDefaults&>(top);
+    out_.setup = top.setup;
+    out_.build_command = top.build.command;
+    if (top.title.value != nullptr) read_name(top.title.at());
+    if (top.roles.value != nullptr) read_servers(top.roles.at());
+    if (top.client_role.value != nullptr) read_clients(top.client_role.at(), out_, reading_);
+    out_.defaults.clients = out_.clients.count;
+    read_check(top.check);
+    read_variables(top.variables);
+    read_lists(top);
     if (!reading_.clean()) throw InputError(out_.path, reading_.problems());
   }
 
@@ -69,7 +130,7 @@ class FileReader {
 
  private:
   void read_name(const At& at) {
-    const std::string name = read_text(at, reading_);
+    const std::string name = at.value.is(Value::Kind::string) ? at.value.text : "";
     const auto is_control = [](char c) { return static_cast<unsigned char>(c) < ' ' || c == 0x7F; };
     if (name.empty() || std::any_of(name.begin(), name.end(), is_control)) {
       return reading_.expected(at, "a name on one line");
@@ -81,7 +142,7 @@ class FileReader {
     std::set<std::string> names;
     uint32_t address = cluster::kFirstServerAddress;
     const size_t problems = reading_.count();
-    for_each_member(at, reading_, [&](const std::string& name, const At& member) {
+    for_each_member(raw(at), reading_, [&](const std::string& name, const At& member) {
       Role& role = out_.servers.emplace_back(read_role(name, member, out_, reading_));
       role.first_address = std::exchange(address, address + role.count);
       out_.defaults.servers += role.has_faults ? role.count : 0;
@@ -99,35 +160,39 @@ class FileReader {
                      R"(add a role without "faults": false)");
   }
 
-  void read_check(const At& at) {
+  void read_check(const CheckFields& fields) {
     std::vector<std::string> models = check::model_names();
     for (const std::string& name : check::workload::workload_names()) {
       if (std::count(models.begin(), models.end(), name) == 0) models.push_back(name);
     }
-    ObjectReader object(at, reading_);
-    object.optional("model", [&](const At& member) {
-      const std::string& name = member.value.text;
-      if (name == "list-append" || name == "rw-register" || name == "txn") {
-        return reading_.problem(member, "transactions need no model", "",
-                                R"(name an isolation level: "property": "serializable")");
-      }
-      out_.check.model = read_one_of(member, models, reading_);
-    });
-    object.optional("property", [&](const At& member) {
-      out_.check.property = read_one_of(member, check::verdict::property_names(), reading_);
-    });
-    object.optional("initial", [&](const At& member) {
-      const std::string list = "[" + write_value_inline(member.value) + "]";
-      check::FormReader reader(list, out_.path, check::FormReader::Dialect::Json);
-      out_.check.initial = reader.next().value_or(check::Form{}).value;
-    });
-    object.refuse_other_keys();
+    cluster::HistoryCheck& how = out_.check;
+    const std::string model = fields.model.value != nullptr ? fields.model.value->text : "";
+    if (model == "list-append" || model == "rw-register" || model == "txn") {
+      reading_.problem(fields.model.at(), "transactions need no model", "",
+                       R"(name an isolation level: "property": "serializable")");
+    } else {
+      how.model = read_one_of(fields.model, models, reading_);
+    }
+    how.property = read_one_of(fields.property, check::verdict::property_names(), reading_);
+    how.responses = read_one_of(fields.responses, {"ignored", "after", "before"}, reading_);
+    how.negative_balances = fields.negative_balances;
+    if (fields.initial.value != nullptr) how.initial = state_of(*fields.initial.value);
+    if (fields.initial_by_key.value == nullptr) return;
+    how.initial_by_key = state_of(*fields.initial_by_key.value);
+    if (how.initial_by_key.is_map()) return;
+    reading_.expected(fields.initial_by_key.at(), R"(initial states by key, such as {"x": 1})");
   }
 
-  void read_variables(const At& at) {
+  check::Value state_of(const Value& json) const {
+    const std::string list = "[" + write_value_inline(json) + "]";
+    check::FormReader reader(list, out_.path, check::FormReader::Dialect::Json);
+    return reader.next().value_or(check::Form{}).value;
+  }
+
+  void read_variables(const Raw& variables) {
     const std::vector<std::string> taken{"name", "index",  "address", "dir", "build", "port",
                                          "each", "others", "if",      "end", "unless"};
-    for_each_member(at, reading_, [&](const std::string& name, const At& member) {
+    for_each_member(variables, reading_, [&](const std::string& name, const At& member) {
       if (!is_word(name, "_-") || std::count(taken.begin(), taken.end(), name) > 0) {
         reading_.problem(member, to_json(name) + " cannot name a variable",
                          "lower-case letters, digits, _ and -, but none of: " + join(taken, ", "));
@@ -137,49 +202,24 @@ class FileReader {
         return;
       }
       if (member.value.items.empty()) return reading_.expected(member, "at least one value");
-      for_each_element(member, reading_, [&](const At& choice) {
+      for_each_element(raw(member), reading_, [&](const At& choice) {
         choices_[name].push_back(read_template(choice, reading_).text);
       });
       out_.variables[name] = choices_[name].front();
     });
   }
 
-  void read_build(const At& at) {
-    ObjectReader object(at, reading_);
-    object.required("command", R"(such as ["g++", "{{dir}}/server.cc", "-o", "server"])",
-                    [&](const At& member) { out_.build_command = read_command(member, reading_); });
-    object.optional("inputs", [&](const At& member) {
-      for_each_element(member, reading_, [&](const At& input) {
-        out_.build_inputs.push_back(read_template(input, reading_));
-      });
+  void read_lists(const TopFields& top) {
+    for_each_element(top.build.inputs, reading_, [&](const At& input) {
+      out_.build_inputs.push_back(read_template(input, reading_));
     });
-    object.refuse_other_keys();
-  }
-
-  void read_packages(const At& at) {
-    for_each_element(at, reading_, [&](const At& element) {
-      if (!is_word(element.value.text, "+-."))
-        reading_.expected(element, "a Debian package's name");
-      out_.packages.push_back(element.value.text);
+    for_each_element(top.packages, reading_, [&](const At& name) {
+      if (!is_word(name.value.text, "+-.")) reading_.expected(name, "a Debian package's name");
+      out_.packages.push_back(name.value.text);
     });
-  }
-
-  void read_defaults(ObjectReader& top) {
-    programs::ClusterDefaults& defaults = out_.defaults;
-    const auto duration = [&](const char* key, Duration& target, Duration least) {
-      top.optional(key, [&](const At& at) { read_duration(at, least, target, reading_); });
-    };
-    duration("startup", defaults.startup, {});
-    duration("time_limit", defaults.time_limit, milliseconds(1));
-    duration("recovery", defaults.recovery, {});
-    duration("nemesis_interval", defaults.nemesis_interval, milliseconds(1));
-    duration("latency", defaults.latency, {});
-    top.optional("nemesis", [&](const At& at) {
-      for_each_element(at, reading_, [&](const At& fault) {
-        defaults.nemesis.push_back(read_one_of(fault, programs::nemesis_names(), reading_));
-      });
+    for_each_element(top.faults, reading_, [&](const At& fault) {
+      out_.defaults.nemesis.push_back(read_one_of(raw(fault), programs::nemesis_names(), reading_));
     });
-    defaults.clients = out_.clients.count;
   }
 
   ClusterFile& out_;

@@ -6,13 +6,59 @@
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
-#include "tools/clusters/object_reader.h"
+#include "tools/clusters/codecs.h"
 #include "tools/files/read_file.h"
 
 namespace ordain::clusters {
 namespace {
 
-constexpr uint32_t kHighestPort = 65535;
+struct ReadyFields {
+  Raw port;
+  Template log;
+  CommandTemplate command;
+};
+
+struct RoleFields {
+  uint32_t count = 1;
+  CommandTemplate command;
+  Raw env, files, ports;
+  std::optional<ReadyFields> ready;
+  bool faults = true;
+};
+
+struct FileFields {
+  Raw from;
+};
+
+Table<RoleFields> clients_table() {
+  return Table<RoleFields>("role")
+      .field("count", &RoleFields::count, "the number of nodes")
+      .at_least(1)
+      .at_most(cluster::kMostHosts)
+      .field("command", &RoleFields::command, "a list of the program and its arguments")
+      .required()
+      .field("env", &RoleFields::env, "environment variables by name")
+      .field("files", &RoleFields::files, "the first contents of the node's folder, by path");
+}
+
+Table<RoleFields> role_table() {
+  const auto ready =
+      Table<ReadyFields>("ready")
+          .field("port", &ReadyFields::port, "a TCP port that must accept connections")
+          .field("log", &ReadyFields::log, "a text that a log line must contain")
+          .field("command", &ReadyFields::command, "a command that must exit with 0")
+          .share();
+  return clients_table()
+      .field("ports", &RoleFields::ports, "port numbers by name")
+      .maybe_object("ready", &RoleFields::ready, ready, "when a node counts as ready")
+      .field("faults", &RoleFields::faults, "whether faults may hit the role");
+}
+
+uint16_t read_port(const At& at, Reading& reading) {
+  uint16_t port = 1;
+  Codec<uint16_t>::read(at, port, {1, std::nullopt}, reading);
+  return port;
+}
 
 Template read_template_file(const At& at, ClusterFile& file, Reading& reading) {
   Template out = read_template(at, reading);
@@ -30,16 +76,17 @@ Template read_template_file(const At& at, ClusterFile& file, Reading& reading) {
 Template read_contents(const At& at, ClusterFile& file, Reading& reading) {
   Template out{"", at.value.place, at.pointer()};
   if (at.value.is(Value::Kind::array)) {
-    for_each_element(at, reading,
+    for_each_element(raw(at), reading,
                      [&](const At& line) { out.text += read_template(line, reading).text + '\n'; });
     return out;
   }
   if (!at.value.is(Value::Kind::object)) return read_template(at, reading);
-  ObjectReader object(at, reading);
-  object.required("from", "the path of a template",
-                  [&](const At& path) { out = read_template_file(path, file, reading); });
-  object.refuse_other_keys();
-  return out;
+  FileFields fields;
+  Table<FileFields>("file")
+      .field("from", &FileFields::from, "the path of a template")
+      .required()
+      .read(at, &fields, reading);
+  return fields.from.value == nullptr ? out : read_template_file(fields.from.at(), file, reading);
 }
 
 bool stays_in_folder(const std::string& name) {
@@ -51,14 +98,14 @@ bool stays_in_folder(const std::string& name) {
                       [](const auto& part) { return part == ".." || part == "."; });
 }
 
-void read_files(const At& at, Role& role, ClusterFile& file, Reading& reading) {
-  for_each_member(at, reading, [&](const std::string& path, const At& contents) {
+void read_files(const Raw& files, Role& role, ClusterFile& file, Reading& reading) {
+  for_each_member(files, reading, [&](const std::string& path, const At& contents) {
     if (!stays_in_folder(path)) {
       reading.problem(contents, "the file must be in the node's folder",
                       R"(a relative path without "." and "..", such as "conf/db.conf")");
     }
     const auto is_below = [&](const Key& other) { return other.name.starts_with(path + '/'); };
-    if (std::any_of(at.value.keys.begin(), at.value.keys.end(), is_below)) {
+    if (std::any_of(files.value->keys.begin(), files.value->keys.end(), is_below)) {
       reading.problem(contents, "this is both a file and a folder", "",
                       "end a folder's name with /");
     }
@@ -66,38 +113,48 @@ void read_files(const At& at, Role& role, ClusterFile& file, Reading& reading) {
   });
 }
 
-// Reads the keys that servers and clients share.
-void read_program(ObjectReader& object, Role& role, ClusterFile& file, Reading& reading) {
-  object.optional(
-      "count", [&](const At& at) { role.count = read_number(at, cluster::kMostHosts, reading); });
-  object.required("command", "a list of the program and its arguments",
-                  [&](const At& at) { role.command = read_command(at, reading); });
-  object.optional("env", [&](const At& at) {
-    for_each_member(at, reading, [&](const std::string& name, const At& value) {
-      if (name.empty() || name.find_first_of(std::string_view("=\0", 2)) != std::string::npos) {
-        reading.problem(value, to_json(name) + " cannot name a variable", "a name without =");
-      }
-      role.environment[name] = read_template(value, reading);
-    });
+void read_ports(const RoleFields& fields, Role& role, Reading& reading) {
+  if (fields.ports.value != nullptr && !fields.ports.value->is(Value::Kind::object)) {
+    return reading.expected(fields.ports.at(), R"(port numbers by name, such as {"api": 7000})");
+  }
+  for_each_member(fields.ports, reading, [&](const std::string& port, const At& number) {
+    role.ports[port] = read_port(number, reading);
+    if (role.ready_port == 0 && !fields.ready) role.ready_port = role.ports[port];
   });
-  object.optional("files", [&](const At& at) { read_files(at, role, file, reading); });
 }
 
-void read_readiness(const At& at, Role& role, Reading& reading) {
-  role.ready_port = 0;
-  ObjectReader object(at, reading);
-  object.optional("port", [&](const At& port) {
-    if (!port.value.is(Value::Kind::string) || role.ports.empty()) {
-      role.ready_port = static_cast<uint16_t>(read_number(port, kHighestPort, reading));
-    } else if (const std::string name = read_one_of(port, keys_of(role.ports), reading);
-               !name.empty()) {
-      role.ready_port = role.ports.at(name);
+void read_readiness(const ReadyFields& ready, Role& role, Reading& reading) {
+  role.ready_log = ready.log;
+  role.ready_command = ready.command;
+  if (ready.port.value == nullptr) return;
+  if (!ready.port.value->is(Value::Kind::string) || role.ports.empty()) {
+    role.ready_port = read_port(ready.port.at(), reading);
+  } else if (const std::string name = read_one_of(ready.port, keys_of(role.ports), reading);
+             !name.empty()) {
+    role.ready_port = role.ports.at(name);
+  }
+}
+
+void read_program(const Table<RoleFields>& table, const At& at, Role& role, ClusterFile& file,
+                  Reading& reading) {
+  RoleFields fields;
+  table.read(at, &fields, reading);
+  if (at.value.find("args") != nullptr || at.value.find("arguments") != nullptr) {
+    reading.problem(at, "arguments have no key of their own", "",
+                    R"(add the arguments to the list "command")");
+  }
+  role.count = fields.count;
+  role.command = fields.command;
+  role.has_faults = fields.faults;
+  for_each_member(fields.env, reading, [&](const std::string& name, const At& value) {
+    if (name.empty() || name.find_first_of(std::string_view("=\0", 2)) != std::string::npos) {
+      reading.problem(value, to_json(name) + " cannot name a variable", "a name without =");
     }
+    role.environment[name] = read_template(value, reading);
   });
-  object.optional("log", [&](const At& text) { role.ready_log = read_template(text, reading); });
-  object.optional("command",
-                  [&](const At& command) { role.ready_command = read_command(command, reading); });
-  object.refuse_other_keys();
+  read_files(fields.files, role, file, reading);
+  read_ports(fields, role, reading);
+  if (fields.ready) read_readiness(*fields.ready, role, reading);
 }
 
 }  // namespace
@@ -111,30 +168,12 @@ Role read_role(const std::string& name, const At& at, ClusterFile& file, Reading
                     "a host name of lower-case letters, digits and -, but not c, port or setup");
   }
   Role role{name};
-  ObjectReader object(at, reading);
-  read_program(object, role, file, reading);
-  object.optional("ports", [&](const At& ports) {
-    if (!ports.value.is(Value::Kind::object)) {
-      return reading.expected(ports, R"(port numbers by name, such as {"api": 7000})");
-    }
-    for_each_member(ports, reading, [&](const std::string& port, const At& number) {
-      role.ports[port] = static_cast<uint16_t>(read_number(number, kHighestPort, reading));
-      if (role.ready_port == 0) role.ready_port = role.ports[port];
-    });
-  });
-  object.optional("ready", [&](const At& ready) { read_readiness(ready, role, reading); });
-  object.optional("faults", [&](const At& faults) {
-    if (!faults.value.is(Value::Kind::boolean)) reading.expected(faults, "true or false");
-    role.has_faults = faults.value.flag;
-  });
-  object.refuse_other_keys();
+  read_program(role_table(), at, role, file, reading);
   return role;
 }
 
 void read_clients(const At& at, ClusterFile& file, Reading& reading) {
-  ObjectReader object(at, reading);
-  read_program(object, file.clients, file, reading);
-  object.refuse_other_keys();
+  read_program(clients_table(), at, file.clients, file, reading);
 }
 
 }  // namespace ordain::clusters
