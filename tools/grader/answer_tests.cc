@@ -49,7 +49,7 @@ Finding check_without_mutant(const Grading& grading, const LabTest& test, const 
       return failure_in(grading, test, run, "false_alarm",
                         "even without a mutant, " + violation_sentence(*violation));
     }
-    if (run.result.undecided.ends_with("limit of events")) {
+    if (run.result.undecided_cause.kind == UndecidedKind::event_limit) {
       return failure_in(grading, test, run, "limits",
                         "the run has more than " + count(test.limits.events, "event"));
     }

@@ -76,7 +76,7 @@ void Examples::shrink_into(Scenario& scenario, Example& example) {
   shrink_work_ += grading_.meter.work - work_before;
   if (!outcome.recurs) return;
   scenario = read_scenario(outcome.scenario, scenario.source, grading_.registry);
-  example.reason = outcome.violation.reason;
+  example.reason = reason_for_students(outcome.violation);
   example.size = count(outcome.shrunk.faults, "fault") + ", " +
                  count(outcome.shrunk.operations, "operation") + ", " +
                  count(outcome.shrunk.nodes, "node");

@@ -85,16 +85,6 @@ size_t screen_lines(const Lines& lines) {
   return out;
 }
 
-// Removes what a student need not know from a reason such as "G-single violates serializable:
-// T1 -rw-> T0 -process-> T1: T1 read ...". The sentences after it say the same.
-std::string without_anomaly_name(std::string reason) {
-  for (const std::string_view mark : {" violates ", "-> T"}) {
-    const size_t colon = reason.find(": ");
-    if (colon != std::string::npos && reason.find(mark) < colon) reason.erase(0, colon + 2);
-  }
-  return reason.starts_with('T') ? "transaction " + reason : reason;
-}
-
 std::string seeds_text(const Finding& finding, bool is_shown) {
   Lines parts;
   uint64_t skipped = 0;
@@ -195,7 +185,6 @@ std::string feedback_text(const Grading& grading, const FeedbackContext& context
     }
     if (!example->reason.empty()) reason = example->reason;
   }
-  if (finding.rule == "isolation") reason = without_anomaly_name(reason);
   if (reason.empty()) reason = concealed_reason(grading, context, test, finding);
   const auto room = [&] {
     return kFeedbackLines - std::min(kFeedbackLines, out.size() + seeds.size() + screen_lines(end));

@@ -63,4 +63,8 @@ struct Grading {
   bool shows(const LabTest& test) const { return reveal || test.visibility == Visibility::visible; }
 };
 
+inline const std::string& reason_for_students(const Violation& violation) {
+  return violation.plain_reason.empty() ? violation.reason : violation.plain_reason;
+}
+
 }  // namespace ordain::grader

@@ -14,7 +14,6 @@ namespace {
 // they stop when the failing runs have done this much work (meter.h).
 constexpr uint64_t kWorkOfFailingRuns = 12'000;
 constexpr Duration kStartPhase = milliseconds(50);  // clients send nothing earlier
-constexpr std::string_view kGivenUp = "the run was given up";
 
 // Counts the facts and the messages between servers.
 class RunCounts {
@@ -124,21 +123,20 @@ std::string runaway_text(ProgramEnd end) {
 }
 
 Finding abandoned_run(const RunResult& result, const RunCounts& counts, uint64_t most_events) {
-  const std::string& why = result.undecided;
-  if (why.ends_with("no more memory")) return ungraded("the grader ran out of memory");
-  if (!why.ends_with("limit of events")) return failure("limits", why);
+  const UndecidedKind kind = result.undecided_cause.kind;
+  if (kind == UndecidedKind::out_of_memory) return ungraded("the grader ran out of memory");
+  if (kind != UndecidedKind::event_limit) return failure("limits", result.undecided);
   return failure("limits", "the run reached its limit of " + count(most_events, "event") + " at " +
                                format_seconds(result.virtual_time.ns) + counts.commonest_message());
 }
 
 // A checker is undecided either because too few operations succeeded, or because of its own limits.
 Finding undecided_run(const RunResult& result, const ClusterPlan& plan) {
-  const size_t colon = result.undecided.find(": ");
-  const std::string property = result.undecided.substr(0, colon);
-  if (property == "operations_succeed" && plan.clients == 0) return {};
-  const bool lacks_results = property == "operations_succeed" || property == "unique_ids" ||
-                             property == "log_consistent" || property.ends_with("_converges");
-  return lacks_results ? failure("progress", result.undecided.substr(colon + 2))
+  const Undecided& cause = result.undecided_cause;
+  if (cause.property == "operations_succeed" && plan.clients == 0) return {};
+  const bool lacks_results = cause.kind == UndecidedKind::too_few_results ||
+                             cause.kind == UndecidedKind::still_progressing;
+  return lacks_results ? failure("progress", cause.reason)
                        : ungraded("the run is undecided: " + result.undecided);
 }
 
@@ -161,14 +159,14 @@ SeedResult grade_seed(const Grading& grading, const LabTest& test, const Scenari
   const RunResult result = api::run(grading.registry, prepared, options).result;
   if (!result.violations.empty()) {
     const Violation& violation = result.violations.front();
-    SeedResult out{failure(violation.property, violation.reason)};
+    SeedResult out{failure(violation.property, reason_for_students(violation))};
     out.fails_at_start = violation.property == "initializes" || violation.time.ns <= kStartPhase.ns;
     out.finding.fingerprint = violation.fingerprint;
     out.finding.worth_shrinking = !out.fails_at_start;
     return out;
   }
   if (meter.stopped != ProgramEnd::running) return {ungraded(runaway_text(meter.stopped))};
-  if (result.undecided.starts_with(kGivenUp)) {
+  if (result.undecided_cause.gave_up()) {
     return {abandoned_run(result, counts, scenario.limits.events)};
   }
   std::string reason = missing_progress(test.progress, result, counts);

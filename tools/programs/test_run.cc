@@ -42,15 +42,16 @@ class TestObserver {
 
   // Adds the likely cause to the reason of a run that has reached its limit of events.
   void explain_limit(RunResult& result, const RunLimits& limits) const {
-    const bool of_events = result.undecided.find("limit of events") != std::string::npos;
-    if (!of_events && result.undecided.find("/limits/waiting") == std::string::npos) return;
+    const UndecidedKind kind = result.undecided_cause.kind;
+    const bool of_events = kind == UndecidedKind::event_limit;
+    if (!of_events && kind != UndecidedKind::waiting_limit) return;
     const auto most =
         std::max_element(sent_.begin(), sent_.end(),
                          [](const auto& a, const auto& b) { return a.second < b.second; });
     const bool storm =
         most != sent_.end() &&
         (!of_events || result.messages.sent * kEventsPerStormMessage > result.events);
-    result.undecided =
+    const std::string reason =
         (storm ? "message storm: " + std::to_string(most->second) + " of the " +
                      std::to_string(result.messages.sent) + " messages were \"" + most->first + "\""
                : "the nodes woke up or logged too often") +
@@ -58,6 +59,7 @@ class TestObserver {
         " at " + format_seconds(result.virtual_time.ns) + "; to allow more, add --set /limits/" +
         (of_events ? "events=" + std::to_string(limits.events * 10)
                    : "waiting=" + std::to_string(limits.waiting * 10));
+    result.set_undecided({kind, reason});
   }
 
   void write_plots(const api::RunOutcome& run) {
