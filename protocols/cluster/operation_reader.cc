@@ -161,6 +161,8 @@ OpEvent OperationReader::invoke(const Datum& event) {
            first_objects_.emplace(key, value).first->second != value;
   });
   call.key = member_of(event, "key");
+  if (call.key.is_sequence() || call.key.is_map())
+    refuse_line(R"("key" must be a string or a number)", "model");
   call.value = member_of(event, "value");
   call.is_final = is_marked_final(event);
   call.text = call_text(call, false);

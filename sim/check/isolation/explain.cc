@@ -66,8 +66,8 @@ std::string Words::missed(uint32_t from, uint32_t to, uint32_t key) const {
              " without the " + value(written(to, key, false)) + " that " + transactions_.name(to) +
              " appended";
     }
-    return transactions_.name(from) + " read " + name + " = " + value(op.value) + ", which " +
-           transactions_.name(to) + " overwrote with " + value(written(to, key, true));
+    return transactions_.name(from) + " read " + name + " = " + transactions_.value_text(op) +
+           ", which " + transactions_.name(to) + " overwrote with " + value(written(to, key, true));
   }
   return transactions_.name(from) + " did not see the value that " + transactions_.name(to) +
          " wrote to " + name;

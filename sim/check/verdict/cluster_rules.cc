@@ -67,6 +67,8 @@ Ruling cluster_consistency(const Judgement& judged) {
   const Anomaly& anomaly = all.front();
   Ruling out = Ruling::violation({}, anomaly.name,
                                  anomaly.name + ": " + readable_explanation(anomaly.explanation));
+  if (judged.explanation && judged.explanation->proof)
+    out.related = judged.explanation->proof->witnesses;
   std::vector<std::string> times;
   for (const uint32_t index : anomaly.cycle) {
     if (index >= judged.history.operations.size()) continue;

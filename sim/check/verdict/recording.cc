@@ -84,6 +84,9 @@ void Recording::report(const Ruling& ruling, std::string_view property, Report& 
   }
   const OpRecord& at = shown.empty() ? records_.back() : records_[*shown.rbegin()];
   Violation violation{std::string(property), ruling.reason, at.event, at.time, at.client};
+  for (const uint32_t operation : ruling.related) {
+    shown.insert({spans_[operation].first, spans_[operation].last});
+  }
   for (const size_t index : shown) violation.witnesses.push_back(records_[index].event);
   violation.plain_reason = ruling.plain_reason;
   out.add(std::move(violation), ruling.signature);

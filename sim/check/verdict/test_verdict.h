@@ -28,6 +28,7 @@ struct Ruling {
   std::vector<uint32_t> operations{};  // that prove the violation
   bool lacks_results = false;          // undecided because of the system, and not of the checker
   std::string plain_reason{};          // see Violation::plain_reason
+  std::vector<uint32_t> related{};     // further witnesses, which may end after the violation
 
   static Ruling violation(std::vector<uint32_t> operations, std::string signature,
                           std::string reason) {

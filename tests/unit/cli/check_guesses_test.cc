@@ -315,8 +315,8 @@ TEST(CheckWorkloads, AQueueLosesAnElementOnlyIfNothingCanHaveTakenIt) {
 }
 
 TEST(CheckWorkloads, WhatIsNotSupportedIsRefusedAsSuch) {
-  EXPECT_TRUE(Checked(update("send", "[[:send 1 2]]"))
-                  .is("refused", "kafka workload, which is not supported"));
+  EXPECT_TRUE(
+      Checked(update("subscribe", "[1]")).is("refused", "kafka workload, which is not supported"));
   EXPECT_TRUE(Checked(update("txn", "[[:poll]]")).is("refused", "kafka"));
   EXPECT_TRUE(Checked(R"({"call": 1, "return": 2, "input": 3})").is("refused", "not supported"));
   EXPECT_TRUE(Checked(update("rotate", "1")).is("refused", "no model or workload supports"));
