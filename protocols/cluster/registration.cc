@@ -99,6 +99,7 @@ Protocol protocol(Layout layout) {
   out.check_config = [shared](const ClusterPlan& plan) { return check_sizes(plan, *shared); };
   out.tell = describe_fact;
   out.cluster_settings = {"faults_end", "recovery", "file_system", "crash_points"};
+  out.shrinkable = {{"/faults_end", true}};
   out.prepare = [shared](const ClusterPlan&) -> std::vector<Problem> {
     if (shared->launcher) return {};
     return {{"", "this scenario's nodes are those of a cluster file, and none is named", "",

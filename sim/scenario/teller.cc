@@ -31,10 +31,11 @@ Teller explainer(const Scenario& scenario, const Registry& registry) {
 
 FactPhrases fact_phrases(const Scenario& scenario, const Registry& registry) {
   std::vector<std::vector<const FactType*>> by_group;
-  bool programs = false;
+  bool programs = false, packets = false;
   for (const ScenarioGroup& group : scenario.groups) {
     const Protocol* protocol = registry.find(group.protocol);
     programs = programs || (protocol != nullptr && protocol->runs_programs);
+    packets = packets || (protocol != nullptr && protocol->clients_are_programs);
     by_group.push_back(protocol == nullptr ? std::vector<const FactType*>() : protocol->turns);
   }
   return {teller(scenario, registry), explainer(scenario, registry),
@@ -42,7 +43,7 @@ FactPhrases fact_phrases(const Scenario& scenario, const Registry& registry) {
             const std::vector<const FactType*>& types = by_group[event.group];
             return std::find(types.begin(), types.end(), event.fact.type) != types.end();
           },
-          programs};
+          programs, packets};
 }
 
 }  // namespace ordain

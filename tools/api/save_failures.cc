@@ -71,6 +71,7 @@ class Saver {
     ordain::ShrinkOptions how;
     how.time = options_.shrink_time;
     how.max_replays = options_.shrink_replays;
+    how.exact_replays = options_.exact_replays;
     how.jobs = options_.workers.jobs;
     how.stop = control_.stop;
     const ShrinkOutcome outcome =

@@ -21,6 +21,7 @@ ShrinkOutcome shrink(const Registry& registry, const Scenario& failing,
   if (!options.save_as.empty()) file.emplace("--out", options.save_as, failing.source);
   ordain::ShrinkOptions limits;
   limits.max_replays = options.max_replays;
+  limits.exact_replays = options.exact_replays;
   limits.max_steps = options.max_steps;
   limits.time = options.time;
   limits.jobs = options.jobs;

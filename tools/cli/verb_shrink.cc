@@ -41,7 +41,7 @@ struct ShrinkVerb {
   std::string seed;
   std::string file;
   std::string time = "60s";
-  uint64_t replays = ShrinkOptions{}.max_replays;
+  std::optional<uint64_t> replays;
   std::optional<uint64_t> steps;
   unsigned jobs = 1;
   bool diagram = false;
@@ -80,9 +80,9 @@ std::string ShrinkVerb::file_for(const Scenario& failing) const {
 
 ShrinkOutcome ShrinkVerb::work(const Scenario& failing) const {
   ProgressDisplay display(output.quiet);
-  return api::shrink(
-      bound_registry(), failing,
-      {replays, read_duration("--time", time), jobs, file_for(failing), display.control(), steps});
+  return api::shrink(bound_registry(), failing,
+                     {replays.value_or(ShrinkOptions{}.max_replays), read_duration("--time", time),
+                      jobs, file_for(failing), display.control(), steps, replays.has_value()});
 }
 
 void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) const {
@@ -188,8 +188,11 @@ void add_shrink_verb(CLI::App& app, int& status) {
       ->option_text("FILE");
   verb->add_option("--time", options->time, "time limit; default: " + options->time)
       ->option_text("TIME");
-  verb->add_option("--replays", options->replays,
-                   "maximum candidates to replay; default: " + std::to_string(options->replays))
+  verb->add_option(
+          "--replays", options->replays,
+          "maximum candidates to replay; default: " + std::to_string(ShrinkOptions{}.max_replays) +
+              ", or " + std::to_string(kProgramReplays) + " with --bin and " +
+              std::to_string(kClusterReplays) + " with --cluster")
       ->option_text("N");
   verb->add_option("--steps", options->steps,
                    "maximum steps to replay; 0: do not shrink by steps; default: 1000 per replay")

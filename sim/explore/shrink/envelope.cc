@@ -73,6 +73,10 @@ bool is_reduced(const Value* before, const Value* after) {
     if (after == nullptr) return before->items.empty() || is_list_of_objects(*before);
     return after->items.size() <= before->items.size();
   }
+  if (before->is(Value::Kind::string)) {
+    const std::optional<Duration> was = duration_of(before), is = duration_of(after);
+    if (was && is) return *is <= *was;
+  }
   return after != nullptr && number_at(*after, "", ~uint64_t{0}) <= number_at(*before, "", 0);
 }
 

@@ -49,8 +49,8 @@ void Search::begin_pass(std::string name, uint64_t share, uint64_t most) {
 }
 
 bool Search::exhausted() {
-  cut_short_ = cut_short_ || replays_ >= options_.max_replays ||
-               (options_.stop && options_.stop()) || Clock::now() >= end_;
+  cut_short_ =
+      cut_short_ || replays_ >= options_.max_replays || is_stopped() || Clock::now() >= end_;
   return cut_short_;
 }
 
@@ -64,7 +64,8 @@ bool Search::over() {
 
 std::vector<Trial> Search::try_all(const std::vector<const Value*>& candidates) const {
   std::vector<Trial> out(candidates.size());
-  const uint64_t most = std::max(original_.events * kMostGrowth, kLeastEvents);
+  const uint64_t most =
+      allows_longer_ ? ~uint64_t{0} : std::max(original_.events * kMostGrowth, kLeastEvents);
   const auto work = [&](size_t i) { out[i] = judge_.try_out(*candidates[i], most); };
 #ifdef __STDCPP_THREADS__
   std::vector<std::thread> others;
@@ -84,9 +85,10 @@ bool Search::is_familiar(const Trial& trial) const {
 bool Search::may_replace(const Trial& trial, uint64_t most_events) const {
   const StorySize& now = trial_.size;
   const StorySize& then = trial.size;
+  const bool is_longer = then.operations > now.operations || then.faults > original_.faults ||
+                         then.events > most_events;
   return trial.ending == Ending::same && is_familiar(trial) && trial.struck <= trial_.struck &&
-         then.operations <= now.operations && then.nodes <= now.nodes &&
-         then.faults <= original_.faults && then.events <= most_events;
+         then.nodes <= now.nodes && (allows_longer_ || !is_longer);
 }
 
 bool Search::is_smaller(const Trial& trial) const {
@@ -180,7 +182,7 @@ std::vector<bool> Search::recurs(const std::vector<Value>& candidates) {
   const Clock::time_point latest = end_ + std::chrono::nanoseconds(options_.time.ns / 4);
   std::vector<bool> out;
   for (size_t next = 0; next < candidates.size();) {
-    if ((options_.stop && options_.stop()) || Clock::now() >= latest) break;
+    if (is_stopped() || Clock::now() >= latest) break;
     std::vector<const Value*> few;
     for (; next < candidates.size() && few.size() < jobs; ++next) {
       few.push_back(&candidates[next]);

@@ -72,6 +72,10 @@ class Search {
   void charge(uint64_t replays) { replays_ += replays; }
   // While this is on, candidates with another seed are skipped, and cost no replay.
   void keep_seed(bool on) { keeps_seed_ = on; }
+  // Accepts more operations, events and noise from now on. Clients that choose their own
+  // operations get more done when there are fewer faults.
+  void allow_longer_runs() { allows_longer_ = true; }
+  bool is_stopped() const { return options_.stop && options_.stop(); }
   // The pass has used up its part, or there is no budget left.
   bool over();
   // No budget is left, or somebody has called it off.
@@ -109,6 +113,7 @@ class Search {
   std::set<std::string> slipped_;
   bool cut_short_ = false;
   bool keeps_seed_ = false;
+  bool allows_longer_ = false;
   using Clock = std::chrono::steady_clock;
   Clock::time_point end_;
   uint64_t pass_replays_;  // it ends when there were so many in all

@@ -7,7 +7,6 @@
 #include "sim/explore/shrink/concretise.h"
 #include "sim/explore/shrink/explain.h"
 #include "sim/explore/shrink/passes.h"
-#include "sim/explore/shrink/shrink_cluster.h"
 #include "sim/explore/shrink/step_stage.h"
 #include "sim/explore/shrink/tree.h"
 #include "sim/scenario/prepared_run.h"
@@ -134,6 +133,10 @@ const Value* known_origin(const Scenario& failing, const char* key) {
   return failing.repro() == nullptr ? nullptr : failing.repro()->find(key);
 }
 
+bool has_program_clients(const Scenario& scenario, const Registry& registry) {
+  return registry.find(scenario.groups.front().protocol)->clients_are_programs;
+}
+
 Value shrunk_repro(const Scenario& failing, const shrinking::Search& search,
                    const Registry& registry, const ShrinkOutcome& outcome,
                    const Explanation& explanation) {
@@ -143,14 +146,14 @@ Value shrunk_repro(const Scenario& failing, const shrinking::Search& search,
                          ? *origin
                          : Value::string(failing.name + ", seed " + std::to_string(failing.seed));
   const std::string& reason = outcome.violation.reason;
-  tree.set(
-      "about",
-      Value::string(
-          (has_real_servers(failing.nodes) ? outcome.violation.property + " is violated" : reason) +
-          ". Shrunk from " + from.text + "." +
-          (outcome.by_steps
-               ? " The overrides put each step in its place; what is 3600s late never happens."
-               : "")));
+  tree.set("about",
+           Value::string(
+               (has_program_clients(failing, registry) ? outcome.violation.property + " is violated"
+                                                       : reason) +
+               ". Shrunk from " + from.text + "." +
+               (outcome.by_steps
+                    ? " The overrides put each step in its place; what is 3600s late never happens."
+                    : "")));
   const Scenario shrunk = read_scenario(tree, failing.source, registry);
   Value out = make_repro(shrunk, search.replay({}), outcome.violation.fingerprint);
   Value& repro = *out.find("repro");
@@ -238,22 +241,8 @@ void describe_best(const Scenario& failing, const Registry& registry, shrinking:
   out.story = join(explanation.lines, "\n") + "\n";
   out.mermaid = explanation.mermaid;
   out.steps = explanation.steps;
+  if (has_program_clients(failing, registry)) out.shrunk.steps = out.steps.count;
   out.scenario = shrunk_repro(failing, search, registry, out, explanation);
-}
-
-ShrinkOutcome shrink_real_servers(const Scenario& failing, const Registry& registry,
-                                  const Judge& judge, Start start, const ShrinkOptions& options,
-                                  ShrinkOutcome out) {
-  ShrunkCluster best = shrink_cluster(
-      judge, {std::move(start.tree), std::move(start.trial), start.replays}, options);
-  out.shrunk = best.trial.size;
-  out.replays = best.replays;
-  out.minimal = best.minimal;
-  out.in_budget = best.in_budget;
-  shrinking::Search last(judge, std::move(best.tree), std::move(best.trial), options);
-  describe_best(failing, registry, last, out);
-  out.shrunk.steps = out.steps.count;
-  return out;
 }
 
 ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
@@ -278,20 +267,22 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   out.recurs = true;
   out.original_digest = found.digest;
   out.original = size_of(found, static_cast<uint32_t>(failing.nodes.servers().size()));
-  if (has_real_servers(failing.nodes)) {
-    return shrink_real_servers(failing, registry, judge_of(registry, wanted), std::move(start),
-                               options, std::move(out));
-  }
   StepStage stage(failing, registry, wanted, options);
-  out.original.steps = stage.count_steps(start.tree);
-
   const Value first = start.tree;
   shrinking::Search search(guarded_judge(failing, first, registry, wanted, timing),
                            std::move(start.tree), std::move(start.trial), options, start.replays);
-  std::optional<StepStage::Result> stepped =
-      has_programs(failing, registry) ? shrink_programs(stage, search, options.max_replays, out)
-                                      : shrink_native(first, stage, search, out);
-  stepped = keep_smaller(std::move(stepped), stage, search, out);
+  std::optional<StepStage::Result> stepped;
+  if (has_program_clients(failing, registry)) {
+    out.minimal = run_server_passes(search);
+    out.shrunk = search.trial().size;
+    out.in_budget = !search.cut_short();
+  } else {
+    out.original.steps = stage.count_steps(first);
+    stepped = has_programs(failing, registry)
+                  ? shrink_programs(stage, search, options.max_replays, out)
+                  : shrink_native(first, stage, search, out);
+    stepped = keep_smaller(std::move(stepped), stage, search, out);
+  }
   out.replays = search.replays();
   out.slips = search.slips();
   out.slipped.assign(search.slipped().begin(), search.slipped().end());
@@ -314,8 +305,10 @@ ShrinkOutcome shrink(const Scenario& failing, const Registry& registry,
   ShrinkOptions limits = options;
   if (has_programs(failing, registry)) {
     limits.jobs = 1;  // the candidates of several jobs would fork from threads
-    const uint64_t usual = has_real_servers(failing.nodes) ? kClusterReplays : kProgramReplays;
-    if (limits.max_replays == ShrinkOptions{}.max_replays) limits.max_replays = usual;
+    const uint64_t usual =
+        has_program_clients(failing, registry) ? kClusterReplays : kProgramReplays;
+    if (!limits.exact_replays && limits.max_replays == ShrinkOptions{}.max_replays)
+      limits.max_replays = usual;
   }
   return shrink_drawn(prepare_run(failing, registry).scenario, registry, limits);
 }

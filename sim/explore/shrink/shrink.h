@@ -49,10 +49,11 @@ struct ShrinkProgress {
 };
 
 inline constexpr uint64_t kProgramReplays = 150;
+inline constexpr uint64_t kClusterReplays = 20;
 
 struct ShrinkOptions {
   // Of the passes; the explanation takes a few hundred more. With this default, a protocol that
-  // runs programs gets kProgramReplays.
+  // runs programs gets kProgramReplays or kClusterReplays, unless `exact_replays` is set.
   uint64_t max_replays = 5000;
   Duration time =
       seconds(60);  // of the wall clock; then the best so far is explained, in a quarter more
@@ -61,6 +62,7 @@ struct ShrinkOptions {
   std::function<void(const ShrinkProgress&)> progress;  // after each improvement
   // Steps to replay while shrinking by steps; 0 turns that off. Unset: 1000 for each replay.
   std::optional<uint64_t> max_steps{};
+  bool exact_replays = false;  // max_replays applies to programs even if it has its default value
 };
 
 struct ShrinkOutcome {

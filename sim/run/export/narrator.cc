@@ -39,7 +39,7 @@ std::optional<TimelineEntry> Narrator::take(const TraceEvent& event, Importance 
 }
 
 std::optional<TimelineEntry> Narrator::entry(const TraceEvent& event, Importance least) const {
-  const bool shows_messages = phrases_.shows_messages && !has_real_servers(names_.groups());
+  const bool shows_messages = phrases_.shows_messages && !phrases_.hides_packets;
   const Importance importance = importance_at_most(event, shows_messages);
   if (importance < least) return std::nullopt;
   TimelineEntry out;

@@ -24,7 +24,8 @@ struct ReproOptions {
   bool shrink = true;
   Duration shrink_time = seconds(20);
   uint64_t shrink_replays = ordain::ShrinkOptions{}.max_replays;
-  WorkerLimits workers;  // fuzz() and merge() take these from the campaign
+  WorkerLimits workers;        // fuzz() and merge() take these from the campaign
+  bool exact_replays = false;  // programs get `shrink_replays` even if it has its default value
 };
 
 struct FuzzOptions {
@@ -84,6 +85,7 @@ struct ShrinkOptions {
   std::string save_as{};  // the file for the shrunk repro; empty: it is not saved
   Control control{};
   std::optional<uint64_t> max_steps{};  // to replay while shrinking by steps; 0 turns that off
+  bool exact_replays = false;  // programs get `max_replays` even if it has its default value
 };
 
 // Returns the smallest run found that has the same violation as `failing`, which is a repro or a

@@ -1,0 +1,98 @@
+// The passes for real servers, whose replays take seconds. Any change alters the rest of such a
+// run, and the clients choose their own operations. So these passes only remove faults and clients,
+// move faults to the start, and end the run early.
+#include <algorithm>
+
+#include "sim/explore/shrink/noise.h"
+#include "sim/explore/shrink/passes.h"
+#include "sim/explore/shrink/tree.h"
+
+namespace ordain::shrinking {
+namespace {
+
+Duration time_at(const Value& object, const char* key) {
+  return duration_of(object.find(key)).value_or(Duration{});
+}
+
+// Clients may wait for their time limit before the final reads, so it moves too.
+Value healing_at(Value tree, Duration time) {
+  tree.set("duration", duration_value(time));
+  return with_member(std::move(tree), "config", "faults_end", duration_value(time));
+}
+
+// This makes all further replays cheaper, so it is outside the budget.
+void end_after_violation(Search& search, Duration slack) {
+  const Time violated = search.trial().violation.time;
+  const Duration duration = time_at(search.best(), "duration");
+  if (violated.ns >= duration.ns || search.is_stopped()) return;
+  Value tree = ending_after(search.best(), std::min(violated + slack, Time{duration.ns - ms}));
+  std::vector<Value> faults = faults_of(tree);
+  std::erase_if(faults, [&](const Value& fault) { return time_at(fault, "at").ns > violated.ns; });
+  search.insist(with_faults(std::move(tree), std::move(faults)));
+}
+
+// Most failures need one fault, and most often one of the last.
+void keep_one_fault(Search& search) {
+  constexpr size_t kMostTriedAlone = 6;
+  const std::vector<Value> all = faults_of(search.best());
+  std::vector<Value> candidates{with_faults(search.best(), {})};
+  for (size_t i = 0; i < std::min(all.size(), kMostTriedAlone); ++i) {
+    candidates.push_back(with_faults(search.best(), {all[all.size() - 1 - i]}));
+  }
+  search.first_of(candidates);
+}
+
+// The original run had a fault at `start`, so the servers were meant to be up by then.
+void start_faults_at(Search& search, Duration start) {
+  std::vector<Value> faults = faults_of(search.best());
+  if (faults.empty()) return;
+  const Duration shift = time_at(faults.front(), "at") - start;
+  if (shift < seconds(1)) return;
+  for (Value& fault : faults) {
+    if (time_at(fault, "at") < shift) return;  // it waits for a fact
+    fault.set("at", duration_value(time_at(fault, "at") - shift));
+  }
+  const Duration duration = time_at(search.best(), "duration") - shift;
+  Value tree = with_faults(search.best(), std::move(faults));
+  tree.set("duration", duration_value(duration));
+  search.attempt(search.trial().in_liveness ? healing_at(tree, duration) : tree);
+}
+
+// For a violation that only the final reads show.
+void end_with_faults(Search& search) {
+  const Duration duration = time_at(search.best(), "duration");
+  if (search.trial().violation.time.ns < duration.ns) return;
+  Duration end = faults_of(search.best()).empty() ? duration / 4 : Duration{};
+  for (const Value& fault : faults_of(search.best())) {
+    end = std::max(end, time_at(fault, "at") + time_at(fault, "for"));
+  }
+  if (end + seconds(1) >= duration) return;
+  search.attempt(healing_at(search.best(), Duration{end.ns / ms * ms + ms}));
+}
+
+}  // namespace
+
+bool run_server_passes(Search& search) {
+  search.keep_seed(true);
+  search.allow_longer_runs();
+  const std::vector<Value>& faults = faults_of(search.best());
+  const Duration first_fault = faults.empty() ? Duration{} : time_at(faults.front(), "at");
+  search.begin_pass("truncate", 1);
+  end_after_violation(search, seconds(2));  // with other faults, it may come a little later
+  search.begin_pass("quiet network", 1);
+  if (const auto quiet = without_noise(search.best(), noise_kinds())) search.attempt(*quiet);
+  search.begin_pass("drop faults", 1);
+  keep_one_fault(search);
+  drop_faults(search);
+  const bool minimal = !search.cut_short();
+  search.begin_pass("earlier", 1);
+  start_faults_at(search, first_fault);
+  end_with_faults(search);
+  search.begin_pass("fewer clients", 1, 2);
+  fewer_clients(search);
+  search.begin_pass("truncate", 1);
+  end_after_violation(search, {});
+  return minimal;
+}
+
+}  // namespace ordain::shrinking
