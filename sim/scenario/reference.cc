@@ -17,7 +17,7 @@ std::string cell(const std::string& text) {
 
 // "from 1 to 1000" of whole numbers; the schema has the limits of everything else.
 std::string limits_of(const Field& field) {
-  if (field.words.rfind("whole number", 0) != 0) return "";
+  if (!field.words.starts_with(Codec<int64_t>::words())) return "";
   const auto& [low, high] = field.limits;
   if (low && high) return ", " + std::to_string(*low) + " to " + std::to_string(*high);
   if (high) return ", at most " + std::to_string(*high);

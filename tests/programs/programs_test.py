@@ -2,6 +2,7 @@
 """For each workload, a correct node passes and a node with a typical bug fails."""
 import argparse
 import json
+import subprocess
 import sys
 from pathlib import Path
 
@@ -17,15 +18,27 @@ MOST_SEEDS_FOR_FSYNC = 8
 options = argparse.Namespace()
 
 
+def run_and_check(node, flags):
+    """Runs one test, and requires the same status from `check` of its history."""
+    status, report = ordain(options.program, f"{CLUSTER} {flags} --history saved.edn", node)
+    if all(found["property"] != "election_safety" for found in report["violations"]):
+        checked = subprocess.run([options.program, "check", "saved.edn"], cwd=scratch.name,
+                                 capture_output=True, check=False)
+        assert checked.returncode == status, (flags, status, checked)
+    return status, report
+
+
 def passes(node, flags):
-    seeds = f"--runs {options.seeds}" if options.seeds > 1 else "--seed 1"
-    status, report = ordain(options.program, f"{CLUSTER} {flags} {seeds}", node)
+    if options.seeds > 1:
+        status, report = ordain(options.program, f"{CLUSTER} {flags} --runs {options.seeds}", node)
+    else:
+        status, report = run_and_check(node, f"{flags} --seed 1")
     assert status == 0 and report["statistics"]["operations"]["ok"] > 10, (flags, status, report)
 
 
 def first_failure(node, flags, violated, most_seeds):
     for seed in range(1, most_seeds + 1):
-        status, report = ordain(options.program, f"{CLUSTER} {flags} --seed {seed}", node)
+        status, report = run_and_check(node, f"{flags} --seed {seed}")
         if status != 0:
             assert status == 1 and report["violations"][0]["property"] == violated, (flags, report)
             return seed

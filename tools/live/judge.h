@@ -44,7 +44,9 @@ class Judge {
   bool goals_reached() { return monitor_.goals_reached(); }
   void miss_goals() { monitor_.report_missed_goals(trace_.count(), settled_); }
   // The run does not come to its end.
-  void give_up(std::string why) { result_.undecided = std::move(why); }
+  void give_up(std::string why) {
+    result_.set_undecided({UndecidedKind::unchecked, std::move(why)});
+  }
   bool found_violation() const { return !monitor_.report().violations().empty(); }
 
   // The verdict, and everything that was seen. Once.

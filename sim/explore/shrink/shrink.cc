@@ -162,6 +162,7 @@ Value shrunk_repro(const Scenario& failing, const shrinking::Search& search,
   repro.set("original", original != nullptr ? *original : size_value(outcome.original));
   repro.set("shrunk", size_value(outcome.shrunk));
   repro.set("minimal", Value::boolean(outcome.minimal));
+  repro.set("reason", Value::string(reason.substr(0, reason.find('\n'))));
   repro.set("story", Value::strings(explanation.lines));
   return ordered(std::move(out));
 }

@@ -314,6 +314,17 @@ TEST(CheckWorkloads, AQueueLosesAnElementOnlyIfNothingCanHaveTakenIt) {
   EXPECT_TRUE(Checked(put + call("dequeue", "nil", "1")).workload().is("unknown", ":drain"));
 }
 
+TEST(CheckWorkloads, EchoAndKafkaOfOtherToolsAreChecked) {
+  EXPECT_TRUE(Checked(call("echo", "1", "{:echo 1}")).is("holds"));
+  EXPECT_TRUE(Checked(call("echo", "1", "{:echo 2}")).is("violated", "echoed 2 instead of 1"));
+  const std::string send = call("send", "[[:send 1 7]]", "[[:send 1 [0 7]]]");
+  const std::string poll = call("poll", "[[:poll]]", "[[:poll {1 [[0 7]]}]]");
+  EXPECT_TRUE(Checked(send + poll + update("assign", "[1]") + poll).is("holds"));
+  EXPECT_TRUE(Checked(poll + send).is("violated", "no client had sent"));
+  EXPECT_TRUE(Checked(send).is("unknown", "no poll returned it"));
+  EXPECT_TRUE(Checked(update("send", "[[:send 1 2]]")).is("refused", "[offset message]"));
+}
+
 TEST(CheckWorkloads, WhatIsNotSupportedIsRefusedAsSuch) {
   EXPECT_TRUE(
       Checked(update("subscribe", "[1]")).is("refused", "kafka workload, which is not supported"));

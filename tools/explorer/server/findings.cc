@@ -52,8 +52,9 @@ std::string text_at(const Value& object, std::string_view member) {
   return value != nullptr && value->is(Value::Kind::string) ? value->text : "";
 }
 
-// The last line of a shrunk run's story says what is wrong with it.
+// Repros of releases up to 0.8 have the reason only in the last line of their story.
 std::string reason_of(const Value& repro) {
+  if (repro.find("reason") != nullptr) return text_at(repro, "reason");
   const Value* story = repro.find("story");
   if (story == nullptr || story->items.empty()) return "";
   const std::string& last = story->items.back().text;
