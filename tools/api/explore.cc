@@ -2,7 +2,10 @@
 #include <ordain/run.h>
 
 #include <chrono>
+#include <utility>
 
+#include "sim/base/text.h"
+#include "sim/explore/exhaustive/path_walk.h"
 #include "sim/explore/exhaustive/timed_repro.h"
 #include "sim/scenario/default_swarm.h"
 #include "sim/scenario/size_limits.h"
@@ -28,15 +31,17 @@ Scenario explorable(const Registry& registry, const Scenario& scenario) {
 }
 
 // Saves the repro in `file` if that is open, or else under its default name if `save` is set.
-Counterexample counterexample_of(const Registry& registry, const Scenario& scenario, Search& search,
-                                 const FoundViolation& found, bool save,
-                                 std::optional<OutputFile>& file) {
+// Returns nothing if the timed run of the path does not violate the property.
+std::optional<Counterexample> counterexample_of(const Registry& registry, const Scenario& scenario,
+                                                Search& search, const FoundViolation& found,
+                                                bool save, std::optional<OutputFile>& file) {
   Counterexample out;
   out.violation = found.violation;
   out.steps = static_cast<uint32_t>(found.path.steps.size());
   out.story = tell_path(search.model(), found.path, teller(scenario, registry));
   const auto timed = timed_repro(scenario, registry, search.model(), found, out.no_repro);
   if (!timed) {
+    if (std::string why; schedule_path(search.model(), found.path, why)) return std::nullopt;
     out.no_repro = "this path cannot be replayed as a simulated run: " + out.no_repro;
     return out;
   }
@@ -54,6 +59,14 @@ Counterexample counterexample_of(const Registry& registry, const Scenario& scena
   out.repro = file->path();
   file.reset();
   return out;
+}
+
+std::string refuted_paths_text(const std::vector<std::string>& properties) {
+  return "the search stops all clocks, and its path to a violation of " +
+         join(properties, " and of ") +
+         " does not lead there when they run: use `fuzz` for a protocol that reads its clock, or "
+         "exclude the property with \"-" +
+         properties.front() + "\" in /properties";
 }
 
 }  // namespace
@@ -98,10 +111,18 @@ ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
   if (out.result.undecided.empty()) {
     out.result.undecided = why_nothing_is_checked(bounded, registry, false);
   }
-  for (const FoundViolation& found : out.result.violations) {
-    out.counterexamples.push_back(
-        counterexample_of(registry, bounded, search, found, options.save_repros, file));
+  std::vector<std::string> refuted;
+  for (FoundViolation& found : std::exchange(out.result.violations, {})) {
+    found.violation = violation_on_path(search.model(), found);
+    if (auto path =
+            counterexample_of(registry, bounded, search, found, options.save_repros, file)) {
+      out.counterexamples.push_back(std::move(*path));
+      out.result.violations.push_back(std::move(found));
+    } else {
+      refuted.push_back(found.violation.property);
+    }
   }
+  if (!refuted.empty()) out.result.undecided = refuted_paths_text(refuted);
   out.status = out.result.cut == CutBy::interrupted
                    ? Status::interrupted
                    : status_of(bounded, out.result, out.counterexamples);

@@ -41,7 +41,8 @@ std::string completeness(const ExploreResult& result) {
                  ? "complete: every schedule within the bounds was explored"
                  : "not complete: every schedule was explored, but not all were checked";
     case CutBy::violation:
-      return "not complete: stopped at the first violation";
+      return result.violations.empty() ? "not complete: stopped at a path that a timed run refutes"
+                                       : "not complete: stopped at the first violation";
     case CutBy::depth:
       return "not complete: paths beyond the depth bound were not explored";
     case CutBy::max_states:

@@ -157,6 +157,18 @@ Ledgers::After Ledgers::hear(uint32_t ledger, uint32_t batch) {
   return after;
 }
 
+std::vector<Violation> Ledgers::check(const std::vector<LocalEffects::Seen>& events) const {
+  Report report;
+  report.speak_for(groups_, 0);
+  for (const Kind& kind : kinds_) {
+    const std::unique_ptr<Property> property = kind.fresh->clone();
+    for (const LocalEffects::Seen& seen : events) {
+      if (wants(kind, seen)) tell(*property, seen, report);
+    }
+  }
+  return report.violations();
+}
+
 std::map<std::string, bool> Ledgers::probes() const {
   std::map<std::string, bool> out;
   for (const Kind& kind : kinds_) {

@@ -43,6 +43,9 @@ class Ledgers {
   const std::vector<Violations>& violations() const { return violations_; }
   // Every probe there is, with whether it was ever hit.
   std::map<std::string, bool> probes() const;
+  // Returns the violations that fresh properties report for these events. Merged states may differ
+  // in fields that only a reason uses, so those of violations() may name the wrong node.
+  std::vector<Violation> check(const std::vector<LocalEffects::Seen>& events) const;
   // The first word of a property that could no longer tell (Report::undecided); empty: none.
   const std::string& undecided() const { return undecided_; }
   uint64_t count() const { return ledgers_.size(); }

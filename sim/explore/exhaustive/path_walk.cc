@@ -54,4 +54,16 @@ void walk(GlobalModel& model, const ExplorePath& path,
   for (size_t k = 0; k < path.steps.size(); ++k) walk.take(k + 1, path.steps[k]);
 }
 
+Violation violation_on_path(GlobalModel& model, const FoundViolation& found) {
+  std::vector<LocalEffects::Seen> seen;
+  walk(model, found.path, [&](const WalkedStep& step) {
+    if (step.effects == nullptr) return;
+    seen.insert(seen.end(), step.effects->seen.begin(), step.effects->seen.end());
+  });
+  for (const Violation& violation : model.graph().ledgers().check(seen)) {
+    if (violation.property == found.violation.property) return violation;
+  }
+  return found.violation;
+}
+
 }  // namespace ordain

@@ -21,4 +21,7 @@ struct WalkedStep {
 void walk(GlobalModel& model, const ExplorePath& path,
           const std::function<void(const WalkedStep&)>& see);
 
+// Returns the violation with the reason that this very path gives (Ledgers::check).
+Violation violation_on_path(GlobalModel& model, const FoundViolation& found);
+
 }  // namespace ordain
