@@ -4,6 +4,7 @@
 
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/explore/shrink/shrink.h"
+#include "sim/explore/shrink/witnesses.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/drive.h"
@@ -47,7 +48,9 @@ WhySubject subject_of_why(const PreparedRun& failing, const Control& control) {
 NumberedSteps steps_to_violation(const PreparedRun& failing, const Violation& violation,
                                  FactPhrases phrases, const Control& control) {
   phrases.shows_messages = phrases.shows_messages || has_programs(failing.spec);
-  return record_steps(failing.spec, failing.scenario.seed, violation,
+  const uint64_t seed = failing.scenario.seed;
+  return record_steps(failing.spec, seed,
+                      shrinking::with_witnesses(failing.spec, seed, violation, control.stop),
                       {std::move(phrases), nullptr, control.stop});
 }
 
@@ -117,7 +120,9 @@ ToldWhy explain_real_servers(const Registry& registry, const PreparedRun& failin
 
 NumberedSteps counterexample(const Registry& registry, const PreparedRun& failing,
                              const Violation& violation, const Control& control) {
-  return record_steps(failing.spec, failing.scenario.seed, violation,
+  const uint64_t seed = failing.scenario.seed;
+  return record_steps(failing.spec, seed,
+                      shrinking::with_witnesses(failing.spec, seed, violation, control.stop),
                       {fact_phrases(failing.scenario, registry), nullptr, control.stop});
 }
 
@@ -144,7 +149,9 @@ ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Cont
 
 ToldWhy explain(const PreparedRun& failing, const Control& control) {
   const WhySubject subject = subject_of_why(failing, control);
-  NumberedSteps steps = steps_to_violation(failing, subject.violation, {}, control);
+  FactPhrases phrases;
+  phrases.hides_packets = has_real_servers(failing.scenario.nodes);
+  NumberedSteps steps = steps_to_violation(failing, subject.violation, phrases, control);
   ToldWhy out = search_counterfactual(failing, {}, control);
   out.conclude(std::move(steps), StepsOrigin::not_shrunk);
   out.cause.insert(0, subject.remark);

@@ -1,6 +1,7 @@
 #include "tools/cli/counterexample_text.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
@@ -15,9 +16,10 @@ constexpr char kTiedSpace = '\x01';
 // Prints three columns: the number, the time or a label, and the text.
 class StepPrinter {
  public:
-  StepPrinter(const NumberedSteps& steps, const Palette& palette)
+  StepPrinter(const NumberedSteps& steps, const Palette& palette, StepDetail detail)
       : steps_(steps),
         palette_(palette),
+        brief_(detail == StepDetail::brief),
         number_width_(std::max<size_t>(3, std::to_string(steps.count).size())) {
     if (!steps.steps.empty()) {
       label_width_ = std::max(label_width_, format_seconds(steps.steps.back().time.ns).size() + 1);
@@ -25,17 +27,84 @@ class StepPrinter {
   }
 
   std::string print() {
+    constexpr uint64_t kLongGap = 10;  // the numbers alone show a shorter one
     uint64_t last = 0;
+    bool in_cycle = false;
     for (const NumberedStep& step : steps_.steps) {
-      if (step.follows_gap) print_gap(last + 1, step.number - (step.numbered ? 1 : 0));
+      const uint64_t before = step.number - (step.numbered ? 1 : 0);
+      if (step.follows_gap && (!brief_ || (!in_cycle && before >= last + kLongGap))) {
+        print_gap(last + 1, before);
+      }
+      if (step.in_cycle && !std::exchange(in_cycle, true)) {
+        row("", "cycle", "steps like these repeat until the end:", Colour::yellow);
+      }
       print_step(step);
+      if (step.kind == EventKind::phase) print_states();
       last = step.number;
     }
     row("", steps_.liveness ? "never" : "failure", steps_.ending, Colour::red);
-    return out_ + idle_timers_text(steps_.idle_timers, palette_);
+    print_timing();
+    return out_ + (brief_ ? legend() : idle_timers_text(steps_.idle_timers, palette_));
   }
 
  private:
+  std::string legend() const {
+    uint64_t omitted = steps_.count;
+    bool has_witness = false;
+    for (const NumberedStep& step : steps_.steps) {
+      omitted -= step.numbered ? 1 : 0;
+      has_witness = has_witness || step.is_witness;
+    }
+    const std::string text = std::string(has_witness ? "(* witness; " : "(") +
+                             (omitted > 0 ? count(omitted, "step") + " omitted; " : "") +
+                             "`replay --verbose` prints all details)";
+    return wrapped(palette_, palette_.paint(Colour::dim, text), "  ");
+  }
+
+  void print_timing() {
+    std::vector<std::string> delayed;
+    if (steps_.delays_messages) delayed.emplace_back("messages");
+    if (!steps_.overdue_nodes.empty()) {
+      delayed.push_back("timers of " + shortened(join(steps_.overdue_nodes, ", "), room()));
+    }
+    if (delayed.empty()) return;
+    row("", "timing",
+        join(delayed, " and ") + " are delayed freely; `shrink --steps 0` adds no delays",
+        Colour::dim);
+  }
+
+  // Servers with the same state share a row.
+  void print_states() {
+    constexpr size_t kMostBriefRows = 6;
+    std::vector<std::pair<std::string, std::string>> rows;  // the nodes, and their state
+    for (const HealedState& state : steps_.at_healing) {
+      const std::string text = state.changes.empty() ? "as at the start"
+                               : brief_              ? state.summary
+                                                     : changes_text(state.changes);
+      const auto same = std::find_if(rows.begin(), rows.end(),
+                                     [&](const auto& other) { return other.second == text; });
+      if (same != rows.end()) {
+        same->first += ", " + state.node;
+      } else {
+        rows.emplace_back(state.node, text);
+      }
+    }
+    for (size_t i = 0; i < rows.size(); ++i) {
+      if (brief_ && i == kMostBriefRows)
+        return row("", "...", "other states are omitted", Colour::dim);
+      row("", "state", rows[i].first + ": " + rows[i].second, Colour::plain);
+    }
+  }
+
+  std::string changes_text(const std::vector<FieldChange>& changes) const {
+    std::vector<std::string> parts;
+    for (const FieldChange& change : changes) {
+      std::string& text = parts.emplace_back(change.text());
+      if (text.size() < room()) std::replace(text.begin(), text.end(), ' ', kTiedSpace);
+    }
+    return join(parts, "; ");
+  }
+
   void print_gap(uint64_t first, uint64_t last) {
     const std::string from = std::to_string(first);
     const std::string what = first > last ? "entries without a number are"
@@ -49,20 +118,29 @@ class StepPrinter {
   void print_step(const NumberedStep& step) {
     const bool ordinary = step.kind == EventKind::deliver || step.kind == EventKind::timer ||
                           step.kind == EventKind::durable || step.event == 0;
+    const bool is_start = step.kind == EventKind::start && !step.numbered;
+    if (brief_ && is_start && step.key_reports.empty()) return;
     row(step.numbered ? std::to_string(step.number) : "", format_seconds(step.time.ns),
-        step.headline(), ordinary ? Colour::bold : Colour::yellow);
-    if (!step.late.empty()) row("", "late", step.late, Colour::yellow);
-    std::vector<std::string> changes;
-    for (const FieldChange& change : step.changes) {
-      std::string& text = changes.emplace_back(change.text());
-      if (text.size() < room()) std::replace(text.begin(), text.end(), ' ', kTiedSpace);
+        brief_ ? step.summary : step.headline(), ordinary ? Colour::bold : Colour::yellow,
+        step.is_witness);
+    for (const StepReport& report : merged(brief_ ? step.key_reports : all_reports(step))) {
+      row("", report.kind, report.text, colour_of_label(report.kind));
     }
-    if (step.omitted_changes > 0) changes.push_back(count(step.omitted_changes, "more change"));
-    if (!changes.empty()) row("", "state", join(changes, "; "), Colour::plain);
-    for (const StepReport& report : merged(step.reports)) {
-      const bool checked = report.kind == "fact" || report.kind == "op";
-      row("", report.kind, report.text, checked ? Colour::cyan : Colour::dim);
-    }
+  }
+
+  std::vector<StepReport> all_reports(const NumberedStep& step) const {
+    std::vector<StepReport> out;
+    if (!step.late.empty()) out.push_back({"late", step.late});
+    if (!step.changes.empty()) out.push_back({"state", changes_text(step.changes)});
+    if (step.omitted_changes > 0)
+      out.push_back({"state", count(step.omitted_changes, "more change")});
+    out.insert(out.end(), step.reports.begin(), step.reports.end());
+    return out;
+  }
+
+  static Colour colour_of_label(const std::string& label) {
+    if (label == "fact" || label == "op") return Colour::cyan;
+    return label == "late" ? Colour::yellow : label == "state" ? Colour::plain : Colour::dim;
   }
 
   static std::vector<StepReport> merged(const std::vector<StepReport>& reports) {
@@ -78,12 +156,13 @@ class StepPrinter {
   }
 
   void row(const std::string& number, const std::string& label, const std::string& text,
-           Colour colour) {
+           Colour colour, bool is_marked = false) {
     const auto right = [](const std::string& word, size_t width) {
       return std::string(width - std::min(width, word.size()), ' ') + word;
     };
     const std::string head = right(number, number_width_) +
-                             palette_.paint(Colour::dim, right(label, label_width_)) + "  ";
+                             palette_.paint(Colour::dim, right(label, label_width_)) +
+                             (is_marked ? "* " : "  ");
     std::string lines = hanging(palette_, head, palette_.paint(colour, breakable(text)), column());
     std::replace(lines.begin(), lines.end(), kTiedSpace, ' ');
     out_ += lines;
@@ -110,6 +189,7 @@ class StepPrinter {
 
   const NumberedSteps& steps_;
   const Palette& palette_;
+  bool brief_;
   size_t number_width_;
   size_t label_width_ = 8;
   std::string out_;
@@ -118,13 +198,22 @@ class StepPrinter {
 }  // namespace
 
 std::string counterexample_text(const NumberedSteps& steps, const std::string& remark,
-                                const Palette& palette) {
+                                const Palette& palette, StepDetail detail) {
   const std::string about = steps.length() + (remark.empty() ? "" : "; " + remark);
-  return wrapped(palette, "Counterexample (" + about + "):") + steps_text(steps, palette);
+  return wrapped(palette, "Counterexample (" + about + "):") + steps_text(steps, palette, detail);
 }
 
-std::string steps_text(const NumberedSteps& steps, const Palette& palette) {
-  return StepPrinter(steps, palette).print();
+// Every step of a shrunk safety violation may matter, so it gets more room than a cycle needs.
+std::string steps_text(const NumberedSteps& steps, const Palette& palette, StepDetail detail) {
+  if (detail == StepDetail::full) return StepPrinter(steps, palette, detail).print();
+  constexpr size_t kLivenessLines = 58, kSafetyLines = 98;  // with the heading, 60 and 100
+  const size_t room = steps.liveness ? kLivenessLines : kSafetyLines;
+  for (size_t most = std::min(room, steps.steps.size());; --most) {
+    const NumberedSteps shown = steps.only(most_relevant(steps.ratings(), most));
+    std::string out = StepPrinter(shown, palette, detail).print();
+    const auto lines = static_cast<size_t>(std::count(out.begin(), out.end(), '\n'));
+    if (lines <= room || most == 0) return out;
+  }
 }
 
 std::string idle_timers_text(uint64_t timers, const Palette& palette) {

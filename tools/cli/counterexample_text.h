@@ -10,11 +10,15 @@ namespace ordain::cli {
 
 inline constexpr const char* kShrunkRemark = "shrunk, so its nodes and values may differ";
 
+// `brief` has the short form of as many steps as fit a page; `full` has all that was recorded.
+enum class StepDetail : uint8_t { brief, full };
+
 // Returns the steps under a heading with their number and the `remark`, which may be empty.
 std::string counterexample_text(const NumberedSteps& steps, const std::string& remark,
-                                const Palette& palette);
+                                const Palette& palette, StepDetail detail = StepDetail::brief);
 // Returns the steps without a heading.
-std::string steps_text(const NumberedSteps& steps, const Palette& palette);
+std::string steps_text(const NumberedSteps& steps, const Palette& palette,
+                       StepDetail detail = StepDetail::brief);
 // Returns a line that counts the timer steps that were folded, or "" for none.
 std::string idle_timers_text(uint64_t timers, const Palette& palette);
 

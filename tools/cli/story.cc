@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/core/output.h"
+#include "sim/explore/counterexample/selector.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 #include "sim/world/liveness_stop.h"
@@ -15,6 +16,7 @@ namespace {
 constexpr int kTimeWidth = 10;
 constexpr size_t kColumn = kTimeWidth + 2;  // where text begins
 constexpr size_t kLastEntries = 20;
+constexpr size_t kRecentEvents = 50'000;  // a history is checked only at the end of its run
 
 Colour colour_of(EventKind kind, bool liveness_stop) {
   if (kind == EventKind::fact) return Colour::cyan;
@@ -30,9 +32,13 @@ Colour colour_of(EventKind kind, bool liveness_stop) {
 }  // namespace
 
 void Story::take(const TraceEvent& event) {
-  if (has_real_servers_) recent_.take(event);
+  const bool is_own_line = event.kind == EventKind::log && !is_notable_remark(event);
+  if (has_real_servers_ && (is_own_line || is_completion(event))) {
+    if (recent_.size() == kRecentEvents) recent_.pop_front();
+    recent_.push_back(event);
+  }
   if (has_real_servers_ && event.kind == EventKind::log) {
-    if (!is_remark(event) || !remarks_.insert(event.payload.as<LogLine>().text).second) return;
+    if (is_own_line || !remarks_.insert(event.payload.as<LogLine>().text).second) return;
   }
   std::optional<TimelineEntry> entry = narrator_.take(event, Importance::routine);
   if (!entry) return;
@@ -55,8 +61,8 @@ std::string Story::text(const Violation* violation) const {
   }
   for (const TimelineEntry& entry : last_) out += entry_lines(entry, palette_);
   if (!has_real_servers_ || violation == nullptr) return out;
-  const std::vector<TraceEvent> recent = recent_.before(violation->event);
-  if (!recent.empty()) out += "\nThe last operations and log lines before the violation:\n";
+  const std::vector<TraceEvent> recent = select_events(*violation, recent_);
+  if (!recent.empty()) out += "\nThe relevant operations and log lines before the violation:\n";
   for (const TraceEvent& event : recent) {
     out += entry_lines(narrator_.entry(event).value_or(TimelineEntry{}), palette_);
   }

@@ -2,10 +2,10 @@
 // entries, and the condenser (timeline_summary.h) chooses the rows.
 #pragma once
 
+#include <deque>
 #include <set>
 #include <string>
 
-#include "sim/run/export/recent_activity.h"
 #include "sim/run/export/timeline_summary.h"
 #include "tools/cli/terminal.h"
 
@@ -18,7 +18,8 @@ class Story {
   // With `shows_messages` (FactPhrases), the last entries are never summarised. Of real servers,
   // it shows operations and log lines only just before a violation.
   Story(const Names& names, Tell tell, Palette palette, bool shows_messages = false)
-      : narrator_(names, {std::move(tell), nullptr, nullptr, shows_messages}),
+      : narrator_(names, {std::move(tell), nullptr, nullptr, shows_messages,
+                          has_real_servers(names.groups())}),
         palette_(palette),
         has_real_servers_(has_real_servers(names.groups())),
         shows_messages_(shows_messages && !has_real_servers_) {}
@@ -33,7 +34,7 @@ class Story {
   Palette palette_;
   bool has_real_servers_;
   bool shows_messages_;
-  RecentActivity recent_;
+  std::deque<TraceEvent> recent_;  // the latest completed operations and log lines
   std::set<std::string> remarks_;
   std::deque<TimelineEntry> last_;
 };

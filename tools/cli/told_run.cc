@@ -84,6 +84,9 @@ std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_viola
   if (prints_ && options_.verbose) {
     const std::string idle = idle_timers_text(idle_timers_ + (timer_ ? 1 : 0), palette_);
     write_to(options_.output.people(), idle + std::exchange(timeline, ""));
+    const NumberedSteps& steps = run.cause ? run.cause->counterexample : run.steps;
+    const char* remark = run.cause && run.cause->shrunk ? kShrunkRemark : "";
+    if (!steps.empty()) timeline = counterexample_text(steps, remark, palette_, StepDetail::full);
   } else if (prints_) {
     const std::string events = run.steps.empty() ? story_->text(run.violation())
                                                  : counterexample_text(run.steps, "", palette_);

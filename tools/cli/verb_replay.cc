@@ -238,7 +238,7 @@ int ReplayVerb::execute() const {
     return 0;
   }
   ToldRunOptions printing = told;
-  const bool shows_steps = told.output.json() || !(told.output.quiet || told.verbose || timeline);
+  const bool shows_steps = told.output.json() || !(told.output.quiet || timeline);
   printing.counterexample = shows_steps && is_shrunk(loaded);
   const Replayed replayed = replay(loaded, printing);
   print(replayed, stopwatch.ms());

@@ -45,6 +45,7 @@ struct ShrinkVerb {
   std::optional<uint64_t> steps;
   unsigned jobs = 1;
   bool diagram = false;
+  bool verbose = false;
 
   int execute() const;
 
@@ -106,16 +107,12 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
   text += labelled(palette, "",
                    palette.paint(Colour::dim, "fingerprint " + hex64(violation.fingerprint)));
   text += reproduce;
-  if (!output.quiet) text += "\n" + counterexample_text(outcome.steps, "", palette) + "\n";
+  const StepDetail detail = verbose ? StepDetail::full : StepDetail::brief;
+  if (!output.quiet) text += "\n" + counterexample_text(outcome.steps, "", palette, detail) + "\n";
   if (diagram) text += "```mermaid\n" + outcome.mermaid + "```\n\n";
   text += labelled(palette, "before", size_text(outcome.original));
   text += labelled(palette, "after", size_text(outcome.shrunk));
   text += labelled(palette, "search", effort);
-  if (outcome.by_steps) {
-    text += labelled(palette, "timing",
-                     "messages and timers were delayed freely; if the protocol is safe only with "
-                     "bounded delays, use --steps 0");
-  }
   if (!outcome.slipped.empty()) {
     text += labelled(palette, "also seen",
                      "other violations, with their fingerprints: " + join(outcome.slipped, ", "));
@@ -200,6 +197,7 @@ void add_shrink_verb(CLI::App& app, int& status) {
   verb->add_option("--jobs,-j", options->jobs, "candidates to replay in parallel")
       ->check(CLI::Range(1, 256))
       ->option_text("N");
+  verb->add_flag("--verbose,-v", options->verbose, "print every field and fact of each step");
   verb->add_flag("--diagram", options->diagram, "also print a Mermaid sequence diagram");
   add_program_options(*verb, options->program);
   add_output_options(*verb, options->output);

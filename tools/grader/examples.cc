@@ -9,7 +9,6 @@
 #include "sim/core/node_error.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/repro.h"
-#include "sim/scenario/teller.h"
 #include "tools/files/output_file.h"
 #include "tools/files/program_files.h"
 #include "tools/files/warnings.h"
@@ -85,18 +84,11 @@ void Examples::shrink_into(Scenario& scenario, Example& example) {
 void Examples::replay_and_save(const LabTest& test, const Scenario& scenario,
                                const Finding& finding, Example& example) {
   const Registry& registry = grading_.registry;
-  std::optional<Names> names;
-  std::optional<Excerpt> excerpt;
   api::RunOptions options;
   options.control.stop = grading_.control.stop;
-  options.on_start = [&](const Names& started) {
-    excerpt.emplace(names.emplace(started), fact_phrases(scenario, registry),
-                    !example.size.empty());
-  };
   std::optional<uint64_t> first_crash;
   options.on_event = [&](const TraceEvent& event) {
     if (event.kind == EventKind::crash && !first_crash) first_crash = event.number;
-    excerpt->take(event);
   };
   api::RunOutcome run = api::run(registry, scenario, options);
   const Violation* violation = run.violation();
@@ -107,9 +99,12 @@ void Examples::replay_and_save(const LabTest& test, const Scenario& scenario,
                    ": the failure does not recur, so the program is not deterministic; "
                    "`ordain run --verify` finds the cause");
   }
-  example.lines = violation != nullptr
-                      ? excerpt->ranked(violation->reason, violation->event, kExcerptLines)
-                      : excerpt->ranked("", run.result.events, kExcerptLines);
+  Violation end;  // for a run that breaks only a rule of the grader
+  end.event = run.result.events;
+  example.lines =
+      excerpt_of(api::counterexample(registry, api::prepare(registry, scenario),
+                                     violation != nullptr ? *violation : end, options.control),
+                 kExcerptLines);
   if (options_.folder.empty()) return;
   Value repro = example.size.empty() ? make_repro(run.scenario, run.result) : scenario.tree;
   repro.erase("$schema");

@@ -85,7 +85,10 @@ void StrictSerializable::finish(Report& report) {
       if (heard_[t].completed != kOpen && heard_[t].record.event > last->record.event)
         last = &heard_[t];
     const OpRecord& at = last->record;
-    report.violated(name(), found.explanation, at.event, at.time, at.client);
+    Violation violation{std::string(name()), found.explanation, at.event, at.time, at.client};
+    for (const uint32_t t : found.transactions)
+      violation.witnesses.push_back(heard_[t].record.event);
+    report.add(std::move(violation));
   } catch (const InputError& error) {
     report.undecided(name(), error.what());
   }

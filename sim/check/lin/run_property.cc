@@ -27,6 +27,18 @@ std::optional<Proof> prove_last_response(History history, const OnlineOptions& o
   return prove(history, options.model, options.initial, last);
 }
 
+// Returns each operation's completion, or its invocation if it has none.
+std::vector<uint64_t> events_of_proof(const Proof& proof, const History& history,
+                                      const std::vector<OpRecord>& records) {
+  std::vector<uint64_t> out;
+  for (const uint32_t witness : proof.witnesses) {
+    const Operation& op = history.operations[witness];
+    out.push_back(records[op.outcome == Outcome::Ok ? op.complete : op.invoke].event);
+  }
+  if (!out.empty()) out.push_back(records.back().event);
+  return out;
+}
+
 }  // namespace
 
 void RunProperty::on_operation(const OpRecord& record, ordain::Report& report) {
@@ -38,8 +50,9 @@ void RunProperty::on_operation(const OpRecord& record, ordain::Report& report) {
       return checker_.invoke(id, record.client.value, said.f, said.key, said.value);
     case OpPhase::ok:
       if (checker_.ok() && !checker_.complete(id, said.value)) {
-        const std::optional<Proof> proof = prove_last_response(recorded(), options_);
-        if (proof) violated(report, proof->claim, record);
+        const History history = recorded();
+        const std::optional<Proof> proof = prove_last_response(history, options_);
+        if (proof) violated(report, proof->claim, record, events_of_proof(*proof, history, heard_));
       }
       break;
     case OpPhase::failed:
@@ -57,8 +70,11 @@ void RunProperty::on_operation(const OpRecord& record, ordain::Report& report) {
 }
 
 // The function tells kinds of failure apart.
-void RunProperty::violated(ordain::Report& report, std::string why, const OpRecord& at) const {
-  report.violated(name(), std::move(why), at.event, at.time, at.client, said_by(at).f);
+void RunProperty::violated(ordain::Report& report, std::string why, const OpRecord& at,
+                           std::vector<uint64_t> witnesses) const {
+  Violation violation{std::string(name()), std::move(why), at.event, at.time, at.client};
+  violation.witnesses = std::move(witnesses);
+  report.add(std::move(violation), said_by(at).f);
 }
 
 // What was heard, as one history; an event's position is its place in heard_.

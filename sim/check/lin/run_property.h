@@ -44,7 +44,8 @@ class RunProperty : public Property {
 
  private:
   History recorded() const;
-  void violated(ordain::Report& report, std::string why, const OpRecord& at) const;
+  void violated(ordain::Report& report, std::string why, const OpRecord& at,
+                std::vector<uint64_t> witnesses = {}) const;
 
   OnlineOptions options_;
   OnlineChecker checker_;

@@ -30,12 +30,18 @@ bool has_irregular_step(const NumberedSteps& steps) {
 std::string advice_text(const NumberedSteps& steps) {
   if (steps.liveness) {
     return "No step violates a liveness property, and Ordain cannot tell which one prevents "
-           "progress. Check what is still pending, and the steps around healing.";
+           "progress. Check what is still pending, the state at healing and the steps that repeat.";
   }
   if (steps.count == 0) return "The property is violated as the nodes start.";
   const std::string late = late_steps_text(steps);
-  return "Ordain cannot tell which step is faulty. Check the last steps" +
-         (late.empty() ? "" : " and " + late) + " first.";
+  const bool has_witness = std::any_of(
+      steps.steps.begin(), steps.steps.end(),
+      [&](const NumberedStep& step) { return step.is_witness && step.number < steps.count; });
+  return std::string("Ordain cannot tell which step is faulty. Check ") +
+         (!has_witness   ? ""
+          : late.empty() ? "the witnesses (*) and "
+                         : "the witnesses (*), ") +
+         "the last steps" + (late.empty() ? "" : " and " + late) + " first.";
 }
 
 }  // namespace

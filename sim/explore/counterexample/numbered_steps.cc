@@ -1,5 +1,6 @@
 #include "sim/explore/counterexample/numbered_steps.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/run/export/event_text.h"
@@ -7,10 +8,10 @@
 namespace ordain {
 namespace {
 
-void write_step_effects(const NumberedStep& step, JsonWriter& out) {
+void write_field_changes(const std::vector<FieldChange>& changes, JsonWriter& out) {
   out.key("changes");
   out.begin_array();
-  for (const FieldChange& change : step.changes) {
+  for (const FieldChange& change : changes) {
     out.begin_object();
     out.field("path", change.path);
     if (!change.before.empty()) out.field("before", change.before);
@@ -19,6 +20,10 @@ void write_step_effects(const NumberedStep& step, JsonWriter& out) {
     out.end_object();
   }
   out.end_array();
+}
+
+void write_step_effects(const NumberedStep& step, JsonWriter& out) {
+  write_field_changes(step.changes, out);
   if (step.omitted_changes > 0) out.field("omitted_changes", step.omitted_changes);
   out.key("reports");
   out.begin_array();
@@ -36,6 +41,9 @@ void write_numbered_step(const NumberedStep& step, std::string_view time_name, J
   if (step.numbered) out.field("number", step.number);
   if (step.follows_gap) out.field("follows_gap", true);
   out.field("highlighted", step.highlighted);
+  if (step.is_witness) out.field("witness", true);
+  if (step.in_cycle) out.field("in_cycle", true);
+  if (step.overdue.ns > 0) out.field("overdue_ns", step.overdue.ns);
   out.field("kind", step.kind);
   out.field("event", step.event);
   out.field(time_name, step.time);
@@ -53,6 +61,25 @@ void write_numbered_step(const NumberedStep& step, std::string_view time_name, J
 
 }  // namespace
 
+std::vector<size_t> by_relevance(const std::vector<Relevance>& steps) {
+  std::vector<size_t> out;
+  for (size_t i = steps.size(); i-- > 0;) {
+    if (steps[i] != Relevance::idle) out.push_back(i);
+  }
+  std::sort(out.begin(), out.end(),
+            [&](size_t a, size_t b) { return std::pair(steps[a], a) > std::pair(steps[b], b); });
+  return out;
+}
+
+std::vector<bool> most_relevant(const std::vector<Relevance>& steps, size_t most) {
+  std::vector<bool> out(steps.size());
+  size_t taken = 0;
+  for (const size_t i : by_relevance(steps)) {
+    out[i] = taken++ < most || steps[i] == Relevance::witness;
+  }
+  return out;
+}
+
 std::string NumberedSteps::length() const {
   if (after_healing == 0) return ordain::count(count, "step");
   if (after_healing == count) return ordain::count(count, "step") + " of the liveness phase";
@@ -61,14 +88,27 @@ std::string NumberedSteps::length() const {
 }
 
 NumberedSteps NumberedSteps::highlights() const {
-  NumberedSteps out{{}, count, idle_timers, liveness, ending, after_healing};
+  std::vector<bool> selected;
+  selected.reserve(steps.size());
+  for (const NumberedStep& step : steps) selected.push_back(step.highlighted);
+  return only(selected);
+}
+
+NumberedSteps NumberedSteps::only(const std::vector<bool>& selected) const {
+  NumberedSteps out = *this;
+  out.steps.clear();
   bool gap = false;
-  for (const NumberedStep& step : steps) {
-    gap = gap || step.follows_gap || !step.highlighted;
-    if (!step.highlighted) continue;
-    out.steps.push_back(step);
-    out.steps.back().follows_gap = std::exchange(gap, false);
+  for (size_t i = 0; i < steps.size(); ++i) {
+    gap = gap || steps[i].follows_gap || !selected[i];
+    if (selected[i]) out.steps.emplace_back(steps[i]).follows_gap = std::exchange(gap, false);
   }
+  return out;
+}
+
+std::vector<Relevance> NumberedSteps::ratings() const {
+  std::vector<Relevance> out;
+  out.reserve(steps.size());
+  for (const NumberedStep& step : steps) out.push_back(step.relevance);
   return out;
 }
 
@@ -83,6 +123,19 @@ void NumberedSteps::write(JsonWriter& out, std::string_view time_name) const {
   out.end_array();
   out.field("liveness", liveness);
   out.field("ending", ending);
+  if (delays_messages) out.field("delays_messages", true);
+  if (!overdue_nodes.empty()) out.field("overdue_nodes", overdue_nodes);
+  if (liveness) {
+    out.key("at_healing");
+    out.begin_array();
+    for (const HealedState& state : at_healing) {
+      out.begin_object();
+      out.field("node", state.node);
+      write_field_changes(state.changes, out);
+      out.end_object();
+    }
+    out.end_array();
+  }
   out.end_object();
 }
 

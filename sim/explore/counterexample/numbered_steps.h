@@ -12,6 +12,23 @@
 
 namespace ordain {
 
+// How much a step says about the failure (selector.h). --why shows the steps from `recent` on.
+enum class Relevance : uint8_t {
+  idle,  // a repetition, or a timer without consequences
+  routine,
+  notable,  // it completes an operation, or reports a fact that has a sentence
+  fault,    // or another node's part in the cycle
+  recent,   // one of the last steps before the violation, or before healing
+  suspect,  // one of the latest faults, and late or lost messages
+  cycle,    // of a liveness violation
+  witness,  // or the violating step, or the healing
+};
+
+// Returns the indices of the steps that are not idle, by relevance and then from the latest.
+std::vector<size_t> by_relevance(const std::vector<Relevance>& steps);
+// Returns for each step whether it is among the first `most` in that order, or a witness.
+std::vector<bool> most_relevant(const std::vector<Relevance>& steps, size_t most);
+
 struct StepReport {
   std::string kind;  // "fact", "op", "log", "self" (a message to itself), "lost", "fault" or "more"
   std::string text;
@@ -39,7 +56,22 @@ struct NumberedStep {
   uint64_t omitted_changes = 0;
   std::vector<StepReport> reports;
 
+  Relevance relevance = Relevance::routine;
+  bool is_witness = false;  // it has one of Violation::witnesses
+  bool in_cycle = false;    // steps like it repeat until the end of a liveness violation
+  Duration overdue{};       // of a timer that an override has delayed
+  // The short form: the headline with only its key fields, and the reports that say what the step
+  // means. These can also have the kinds "late" and "state".
+  std::string summary{};
+  std::vector<StepReport> key_reports{};
+
   std::string headline() const { return fields.empty() ? text : text + ": " + fields; }
+};
+
+struct HealedState {
+  std::string node;
+  std::vector<FieldChange> changes;  // since the start of the run
+  std::string summary;               // the key ones: "role=leader term=2"
 };
 
 struct NumberedSteps {
@@ -49,10 +81,15 @@ struct NumberedSteps {
   bool liveness = false;       // no step violates the property; a goal is never reached
   std::string ending;          // the violation as a sentence; empty if nothing was recorded
   uint64_t after_healing = 0;  // of `count`, the steps of the liveness phase if `liveness` is set
+  std::vector<HealedState> at_healing{};     // with `liveness`: the servers that are up
+  bool delays_messages = false;              // overrides do, as after shrinking by steps
+  std::vector<std::string> overdue_nodes{};  // overrides make a timer of these nodes overdue
 
   std::string length() const;  // "17 steps", "4 steps, then 528 after healing"
   bool empty() const { return ending.empty(); }
   NumberedSteps highlights() const;  // omits the steps that are not highlighted
+  NumberedSteps only(const std::vector<bool>& selected) const;
+  std::vector<Relevance> ratings() const;  // of each entry of `steps`
 
   // Writes an object. `time_name` is the key for virtual time.
   void write(JsonWriter& out, std::string_view time_name) const;

@@ -1,5 +1,5 @@
 // Computes the numbered steps of any timed run, shrunk or not. It simulates the run once for the
-// events, and once more for the states around the steps that it keeps. It never copies a run.
+// events, and again for the states around the steps that it keeps. It never copies a run.
 #pragma once
 
 #include <functional>
@@ -13,7 +13,8 @@ namespace ordain {
 
 struct RecordStepsOptions {
   // With `shows_messages` the servers are programs: their state is not compared, and their timer
-  // steps without any effect are only counted.
+  // steps without any effect are only counted. With `hides_packets`, only faults and completed
+  // operations are steps.
   FactPhrases phrases{};
   std::vector<TraceEvent>* events = nullptr;  // receives the events of the kept steps, in order
   std::function<bool()> stop{};               // if it returns true, Interrupted is thrown

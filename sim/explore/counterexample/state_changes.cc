@@ -160,8 +160,7 @@ class StateDiff {
 
 std::string readable_number(std::string_view key, std::string_view digits) {
   if (digits == "-9223372036854775808" || digits == "9223372036854775807") return "never";
-  const bool hash = key.ends_with("hash") || key.ends_with("checksum") || key.ends_with("digest");
-  if (hash && digits.size() > 8) return std::string(digits.substr(0, 4)) + "...";
+  if (names_a_hash(key) && digits.size() > 8) return std::string(digits.substr(0, 4)) + "...";
   const auto value = static_cast<int64_t>(parse_u64(digits).value_or(0));
   const std::string time = time_with_unit(key, value);
   return time.empty() ? std::string(digits) : time;
@@ -182,6 +181,21 @@ std::vector<FieldChange> state_changes(std::string_view before, std::string_view
   StateDiff diff(limit);
   diff.compare("", before, after, 0);
   return diff.take();
+}
+
+std::vector<JsonField> json_fields(std::string_view json) {
+  JsonMembers members;
+  if (json.starts_with('{')) read_members(json, members);
+  std::vector<JsonField> out;
+  out.reserve(members.size());
+  for (const auto& [key, value] : members) out.push_back({key.substr(1, key.size() - 2), value});
+  return out;
+}
+
+size_t json_length(std::string_view list) { return json_parts(list).size(); }
+
+bool names_a_hash(std::string_view key) {
+  return key.ends_with("hash") || key.ends_with("checksum") || key.ends_with("digest");
 }
 
 std::string ordinal_of(size_t index) {

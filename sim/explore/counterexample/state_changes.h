@@ -22,6 +22,15 @@ struct FieldChange {
 std::vector<FieldChange> state_changes(std::string_view before, std::string_view after,
                                        size_t limit);
 
+struct JsonField {
+  std::string_view key, value;  // the value is JSON
+};
+// Returns the members of an object, and nothing for another value. They refer to `json`.
+std::vector<JsonField> json_fields(std::string_view json);
+size_t json_length(std::string_view list);
+
+bool names_a_hash(std::string_view key);
+
 // Returns "1st", "2nd", ... for index 0, 1, ...: protocols count from 0 or from 1.
 std::string ordinal_of(size_t index);
 

@@ -22,25 +22,39 @@ std::string drop_remark(const TraceEvent& drop) {
 class StepWording {
  public:
   StepWording(const TracedStep& step, const Names& names, const FactPhrases& phrases)
-      : step_(step), names_(names), narrator_(names, phrases), verbatim_(phrases.shows_messages) {}
+      : step_(step),
+        names_(names),
+        narrator_(names, phrases),
+        verbatim_(phrases.shows_messages),
+        is_start_(step.first_call == 0 && !phrases.hides_packets) {}
 
   NumberedStep word() {
     TraceEvent event = step_.trigger;
     // To a reader, the duplicate is the copy that arrives second.
     if (event.kind == EventKind::deliver) event.b = step_.journey.delivered_in > 0 ? 1 : 0;
-    const bool is_start = step_.first_call == 0;
+    out_.relevance = step_.relevance;
+    out_.highlighted = step_.relevance >= Relevance::recent;
+    out_.is_witness = step_.is_witness;
+    out_.in_cycle = step_.in_cycle;
+    out_.overdue = step_.overdue;
     out_.number = step_.number;
     out_.numbered = step_.numbered;
-    out_.kind = is_start ? EventKind::start : event.kind;
+    out_.kind = is_start_ ? EventKind::start : event.kind;
     out_.event = event.number;
     out_.time = event.time;
-    if (event.node.valid() && !is_start) out_.node = names_.node(event.node);
-    out_.text = is_start ? "the nodes start" : single_line(event_sentence(event, names_));
+    if (event.node.valid() && !is_start_) out_.node = names_.node(event.node);
+    out_.text = is_start_ ? "the nodes start"
+                          : single_line(narrator_.entry(event).value_or(TimelineEntry{}).text);
+    if (step_.overdue.ns > 0) out_.text += ", " + approximate_duration(step_.overdue) + " overdue";
     if (event.kind == EventKind::deliver) {
       out_.message = single_line(event.payload.name());
       out_.fields = fields_of(event);
       out_.sent_in = step_.journey.sent_in;
       out_.late = step_.journey.text(names_);
+      if (step_.is_late && out_.late.empty()) {
+        out_.late = "sent in step " + std::to_string(out_.sent_in) +
+                    " in response to a late message, and delayed";
+      }
     }
     for (const TraceEvent& effect : step_.effects) add_effect(effect);
     cut_reports();
@@ -129,6 +143,7 @@ class StepWording {
   const Names& names_;
   Narrator narrator_;
   bool verbatim_;
+  bool is_start_;
   bool open_facts_ = false;  // the last report consists of facts without a sentence
   NumberedStep out_;
 };

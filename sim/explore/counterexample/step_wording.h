@@ -2,12 +2,12 @@
 #pragma once
 
 #include "sim/explore/counterexample/numbered_steps.h"
-#include "sim/explore/counterexample/step_window.h"
+#include "sim/explore/counterexample/traced_step.h"
 #include "sim/run/export/narrator.h"
 
 namespace ordain {
 
-// Fills in everything but the state changes, the gap and the highlight.
+// Fills in everything but the state changes, the gap and the short form.
 NumberedStep word_step(const TracedStep& step, const Names& names, const FactPhrases& phrases);
 
 }  // namespace ordain

@@ -2,13 +2,14 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/counterexample/record_steps.h"
+#include "sim/explore/shrink/witnesses.h"
 #include "sim/run/export/mermaid.h"
 #include "sim/scenario/teller.h"
 
 namespace ordain::shrinking {
 namespace {
 
-constexpr size_t kStoryLineBytes = 120;
+constexpr size_t kStoryLineBytes = 120, kStorySteps = 60;
 
 // Leaves out the state changes, which `replay` prints.
 std::vector<std::string> story_lines(const NumberedSteps& steps, const Violation& violation) {
@@ -41,9 +42,10 @@ Explanation explain(const Scenario& scenario, const Violation& violation,
   const RunSpec spec = prepare_run(scenario, registry).spec;
   std::vector<TraceEvent> events;
   Explanation out;
-  out.steps =
-      record_steps(spec, scenario.seed, violation, {fact_phrases(scenario, registry), &events});
-  out.lines = story_lines(out.steps, violation);
+  out.steps = record_steps(spec, scenario.seed, with_witnesses(spec, scenario.seed, violation),
+                           {fact_phrases(scenario, registry), &events});
+  out.lines =
+      story_lines(out.steps.only(most_relevant(out.steps.ratings(), kStorySteps)), violation);
   for (const NumberedStep& step : out.steps.steps) {
     out.deliveries += step.kind == EventKind::deliver ? 1 : 0;
   }

@@ -2,8 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include <cstdlib>
 #include <sstream>
 
+#include "sim/explore/shrink/witnesses.h"
 #include "tests/support/lab.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/story.h"
@@ -88,13 +90,55 @@ TEST(RecordSteps, CutALongRunAndKeepItsFaultsAndItsLastStep) {
   spec.faults = {test::rule_at(milliseconds(200), test::action_on<faults::Crash>({kThird}))};
   const NumberedSteps steps = steps_of(spec);
   EXPECT_EQ(steps.count, 2 * 401U + 1);
-  EXPECT_LE(steps.steps.size(), 60U);
+  EXPECT_LE(steps.steps.size(), 200U);
   EXPECT_EQ(steps.steps.back().number, steps.count);
   const std::string text = cli::steps_text(steps, {});
-  EXPECT_NE(text.find("...  steps 10 to "), text.npos) << text;
+  EXPECT_NE(text.find("...  steps 1 to "), text.npos) << text;
   EXPECT_NE(text.find("n3 crashes"), text.npos) << text;
-  EXPECT_TRUE(text.ends_with("failure  safe is violated: 666\n")) << text;
+  EXPECT_NE(text.find("failure  safe is violated: 666\n"), text.npos) << text;
+  EXPECT_LE(std::count(text.begin(), text.end(), '\n'), 100);
   EXPECT_EQ(steps.highlights().steps.size(), 4U) << "the crash and the last three steps";
+}
+
+// It is violated by 666 after 7, and crashes unless the first number that it sees is 1.
+struct NotAfterSeven : PropertyOf<NotAfterSeven, NeverForbidden> {
+  void on_fact(const FactEvent& event, Report& report) override {
+    const uint64_t number = event.fact.as<Noted>().number;
+    if (!std::exchange(has_begun, true) && number != 1) std::abort();
+    has_seven = has_seven || number == 7;
+    if (has_seven) NeverForbidden::on_fact(event, report);
+  }
+  bool has_begun = false, has_seven = false;
+};
+
+TEST(RecordSteps, KeepTheInferredWitnessesOfALongRun) {
+  RunSpec spec = spec_of(counting(3000), seconds(4));
+  spec.duration = seconds(5);
+  spec.group().properties = {[] { return std::make_unique<NotAfterSeven>(); }};
+  const Violation violation = shrinking::with_witnesses(spec, 1, run(spec, 1).violations.at(0));
+  std::vector<std::string> witnesses;
+  for (const NumberedStep& step : record_steps(spec, 1, violation).highlights().steps) {
+    if (step.is_witness) witnesses.push_back(step.fields);
+  }
+  EXPECT_EQ(witnesses, (std::vector<std::string>{"number=1", "number=7", "number=666"}));
+}
+
+TEST(RecordSteps, ShowAFactOrElseTheStateWithoutDeclarations) {
+  const NumberedSteps steps = steps_of(spec_of(counting(1), milliseconds(50)));
+  ASSERT_EQ(steps.steps.at(1).key_reports.size(), 1U);
+  EXPECT_NE(steps.steps[1].key_reports[0].text.find("number: 1 -> 2"), std::string::npos);
+  EXPECT_EQ(steps.steps.at(2).summary, "n2 receives Poke from n1: number=1");
+  ASSERT_EQ(steps.steps[2].key_reports.size(), 1U);
+  EXPECT_EQ(steps.steps[2].key_reports[0].text, "n2 noted number=1");
+}
+
+TEST(RecordSteps, MarkAnOverdueTimer) {
+  RunSpec spec = spec_of(counting(0));
+  const Site site{Stream::clock, static_cast<uint8_t>(ClockAspect::late), 0, 0, 1};
+  spec.overrides = std::make_shared<const Overrides>(Overrides{{site, 30'000'000}});
+  const std::string text = cli::steps_text(steps_of(spec), {});
+  EXPECT_NE(text.find("n1's first timer fires, 30ms overdue"), text.npos) << text;
+  EXPECT_NE(text.find("timing  timers of n1 are delayed"), text.npos) << text;
 }
 
 TEST(RecordSteps, EndWithAHandlerThatThrows) {

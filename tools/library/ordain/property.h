@@ -28,6 +28,10 @@
 // on which later verdicts depend, because the model checker merges states that are equal in it.
 // FactEvent has the reporting `node`, the true `time` and the `event` number.
 //
+// A counterexample marks the events that witness a violation. Ordain finds them by giving subsets
+// of the run's events to copies of the property, in a child process. To name them yourself, put
+// their `event` numbers into Violation::witnesses and call report.add().
+//
 // The third member of PropertyText is the kind:
 //
 //   always       The default: an invariant, which calls report.violated().

@@ -1,0 +1,189 @@
+#include "sim/explore/counterexample/selector.h"
+
+#include <set>
+#include <tuple>
+
+#include "sim/check/named_call.h"
+#include "sim/core/output.h"
+#include "sim/run/export/event_sentence.h"
+
+namespace ordain {
+namespace {
+
+constexpr size_t kRecentOfServers = 3, kRecentInAll = 6;
+constexpr size_t kSuspectsOfAKind = 3, kSuspectLosses = 2;
+
+void raise_to(Relevance relevance, TracedStep& step) {
+  step.relevance = std::max(step.relevance, relevance);
+}
+
+// Real servers have no steps of their own, so each entry is one event. The last few operations on
+// the failing key and the last few log lines give the context.
+void rate_single_events(const Violation& violation, std::vector<TracedStep>& steps) {
+  constexpr size_t kContext = 8, kRecent = 4, kSuspectFaults = 20;
+  const check::NamedCall* failing = check::named_call(steps.back().trigger.op);
+  if (steps.back().trigger.number != violation.event) failing = nullptr;
+  size_t operations = 0, lines = 0, faults = 0, shown = 0;
+  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
+    const TraceEvent& event = step->trigger;
+    bool matters = true;
+    if (event.kind == EventKind::operation) {
+      const check::NamedCall* call = check::named_call(event.op);
+      const bool other_key = call != nullptr && failing != nullptr && call->key != failing->key;
+      matters = !other_key && ++operations <= kContext;
+    } else if (event.kind == EventKind::log && !is_notable_remark(event)) {
+      const bool at_startup = failing != nullptr && step->number == 0;
+      matters = !at_startup && ++lines <= kContext;
+    }
+    step->relevance = !matters             ? Relevance::idle
+                      : ++shown <= kRecent ? Relevance::recent
+                                           : Relevance::notable;
+    const bool loses_data =
+        event.kind == EventKind::log && event.payload.as<LogLine>().remark == Remark::data_loss;
+    if (loses_data || (is_notable(event) && event.kind != EventKind::phase)) {
+      raise_to(++faults <= kSuspectFaults ? Relevance::suspect : Relevance::notable, *step);
+    }
+    if (step->is_witness || event.number == violation.event) raise_to(Relevance::witness, *step);
+  }
+}
+
+bool reports_something(const TracedStep& step) {
+  return std::any_of(step.effects.begin(), step.effects.end(),
+                     [](const TraceEvent& event) { return event.kind != EventKind::deliver; });
+}
+
+void rate_by_content(const Groups& groups, const FactPhrases& phrases,
+                     std::vector<TracedStep>& steps) {
+  const auto has_sentence = [&](const TraceEvent& event) {
+    return is_completion(event) || (event.kind == EventKind::fact && phrases.predicate &&
+                                    !phrases.predicate(fact_of(event, groups)).empty());
+  };
+  std::set<std::tuple<EventKind, uint8_t, std::string_view>> in_cycle;
+  for (TracedStep& step : steps) {
+    const TraceEvent& trigger = step.trigger;
+    step.loss_matters = false;
+    step.relevance = step.repeats ? Relevance::idle : Relevance::routine;
+    if (!step.repeats && std::any_of(step.effects.begin(), step.effects.end(), has_sentence)) {
+      step.relevance = Relevance::notable;
+    }
+    if (is_notable(trigger)) raise_to(Relevance::fault, step);
+    if (step.in_cycle) {  // other nodes often take the same steps
+      const std::string_view message = trigger.payload ? trigger.payload.name() : "";
+      const bool is_first = in_cycle.emplace(trigger.kind, trigger.detail, message).second;
+      raise_to(is_first ? Relevance::cycle : Relevance::fault, step);
+    }
+    const bool heals = step.after_healing && trigger.kind == EventKind::phase;
+    if (step.is_witness || heals) raise_to(Relevance::witness, step);
+  }
+}
+
+// A timer whose messages never arrive is idle if it only repeats itself, or if its node takes no
+// further part. Without witnesses, any reported fact may be a part.
+void rate_idle_timers(bool has_witnesses, std::vector<TracedStep>& steps) {
+  const auto is_unheard = [](const TracedStep& step) {
+    return step.trigger.kind == EventKind::timer && !step.is_received &&
+           step.relevance <= Relevance::notable;
+  };
+  std::set<std::pair<NodeId, uint8_t>> fired;
+  for (TracedStep& step : steps) {
+    if (!is_unheard(step) || !step.sends || reports_something(step)) continue;
+    if (!fired.emplace(step.trigger.node, step.trigger.detail).second) {
+      step.relevance = Relevance::idle;
+    }
+  }
+  std::set<NodeId> act_later;
+  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
+    if (is_unheard(*step) && !act_later.contains(step->trigger.node) &&
+        (has_witnesses || !reports_something(*step))) {
+      step->relevance = Relevance::idle;
+    } else {
+      act_later.insert(step->trigger.node);
+    }
+  }
+}
+
+// Raises the last steps, and the latest late messages and faults. For a liveness violation these
+// are the last ones before healing. Clients only pass on what servers did, so their steps do not
+// count towards the last ones. With `losses`, a lost message counts as a fault.
+void rate_latest(const Groups& groups, bool losses, std::vector<TracedStep>& steps) {
+  const bool is_short = steps.back().number <= kRecentInAll;
+  size_t servers = 0, all = 0, out_of_order = 0, timed_out = 0, faults = 0;
+  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
+    const bool is_fault = step->numbered && is_notable(step->trigger);
+    if (step->relevance == Relevance::idle || (step->after_healing && !is_fault)) continue;
+    if (is_short || (servers < kRecentOfServers && all < kRecentInAll)) {
+      raise_to(Relevance::recent, *step);
+    }
+    if (step->numbered && groups.is_server(step->trigger.node)) ++servers;
+    if (step->numbered) ++all;
+    size_t rank = kSuspectsOfAKind + 1;
+    if (step->journey.is_out_of_order()) {
+      rank = ++out_of_order;
+    } else if (step->is_late) {
+      rank = ++timed_out + out_of_order;
+    } else if (is_fault || (losses && !step->drops.empty())) {
+      rank = ++faults;
+    }
+    if (rank <= kSuspectsOfAKind) raise_to(Relevance::suspect, *step);
+  }
+}
+
+// Raises the latest steps with a lost or undelivered message whose receiver went on without it.
+void rate_losses(std::vector<TracedStep>& steps) {
+  std::set<NodeId> act_later;
+  const auto is_missed = [&](const TraceEvent& drop) { return act_later.contains(drop.node); };
+  size_t raised = 0;
+  for (auto step = steps.rbegin(); step != steps.rend() && raised < kSuspectLosses; ++step) {
+    if (step->relevance == Relevance::idle && !step->loses_after_healing) continue;
+    if (step->loses_after_healing ||
+        std::any_of(step->drops.begin(), step->drops.end(), is_missed)) {
+      raise_to(Relevance::suspect, *step);
+      step->loss_matters = true;
+      ++raised;
+    }
+    if (step->numbered && !is_notable(step->trigger)) act_later.insert(step->trigger.node);
+  }
+}
+
+}  // namespace
+
+bool is_notable_remark(const TraceEvent& event) {
+  if (event.kind != EventKind::log) return false;
+  const Remark remark = event.payload.as<LogLine>().remark;
+  return remark == Remark::refusal || remark == Remark::data_loss;
+}
+
+void rate_steps(const Violation& violation, const Groups& groups, const FactPhrases& phrases,
+                std::vector<TracedStep>& steps) {
+  if (steps.empty()) return;
+  if (phrases.hides_packets) return rate_single_events(violation, steps);
+  rate_by_content(groups, phrases, steps);
+  const auto is_in_cycle = [](const TracedStep& step) { return step.in_cycle; };
+  if (std::none_of(steps.begin(), steps.end(), is_in_cycle)) {
+    raise_to(Relevance::witness, steps.back());
+  }
+  rate_idle_timers(!violation.witnesses.empty(), steps);
+  rate_latest(groups, phrases.shows_messages, steps);
+  rate_losses(steps);
+}
+
+std::vector<TraceEvent> select_events(const Violation& violation,
+                                      const std::deque<TraceEvent>& events) {
+  std::vector<TracedStep> steps;
+  uint64_t operations = 0;
+  for (const TraceEvent& event : events) {
+    if (event.number > violation.event) break;
+    TracedStep& step = steps.emplace_back();
+    step.trigger = event;
+    step.number = operations += is_completion(event) ? 1 : 0;
+    step.is_witness = is_witness(violation, event);
+  }
+  if (!steps.empty()) rate_single_events(violation, steps);
+  std::vector<TraceEvent> out;
+  for (const TracedStep& step : steps) {
+    if (step.relevance != Relevance::idle) out.push_back(step.trigger);
+  }
+  return out;
+}
+
+}  // namespace ordain

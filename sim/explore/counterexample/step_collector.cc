@@ -1,0 +1,248 @@
+#include "sim/explore/counterexample/step_collector.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/core/output.h"
+#include "sim/run/export/event_sentence.h"
+#include "sim/run/export/event_text.h"
+#include "sim/scenario/scenario.h"
+#include "sim/world/liveness_stop.h"
+
+namespace ordain {
+namespace {
+
+constexpr size_t kKeptSteps = 200;
+constexpr size_t kSparedSteps = 1000;  // the latest ones, whose messages may yet be lost
+
+bool is_numbered(const TraceEvent& event) {
+  const EventKind kind = event.kind;
+  if (kind == EventKind::crash) return !is_liveness_stop(event);
+  return kind == EventKind::deliver || kind == EventKind::timer || kind == EventKind::durable ||
+         kind == EventKind::start || kind == EventKind::clock || is_wipe(event);
+}
+
+bool is_reported(const TraceEvent& event) {
+  const EventKind kind = event.kind;
+  if (kind == EventKind::clock) return event.a != 0 || event.b != 0;
+  return kind == EventKind::fact || kind == EventKind::operation || kind == EventKind::log ||
+         kind == EventKind::output || kind == EventKind::deliver || kind == EventKind::corrupt ||
+         is_notable(event);
+}
+
+void add_drop(const TraceEvent& event, TracedStep& sender) {
+  constexpr size_t kMostDrops = 64;
+  if (sender.drops.size() < kMostDrops) return sender.drops.push_back(event);
+  ++sender.omitted_drops;
+}
+
+}  // namespace
+
+void StepCollector::take_call(const std::vector<TraceEvent>& events, Call call) {
+  call_ = call;
+  current_ = nullptr;
+  if (steps_.size() > 4 * kSparedSteps) discard_steps(kSparedSteps);
+  if (phrases_.hides_packets) {
+    for (const TraceEvent& event : events) take_single(event);
+  } else if (phrases_.shows_messages && !call.violates && events.size() == 1 &&
+             events.front().kind == EventKind::timer) {
+    ++idle_timers_;
+  } else {
+    for (const TraceEvent& event : events) take(event);
+  }
+}
+
+std::vector<TracedStep> StepCollector::finish(Time end) {
+  for (auto& [id, message] : undelivered_) {
+    TraceEvent& send = message.send;
+    const bool withheld = send.b >= static_cast<uint64_t>(kMaxDuration.ns);
+    if (send.time == end || !(withheld || messages_.is_slow(end - send.time))) continue;
+    std::swap(send.node, send.peer);  // as in a drop
+    if (TracedStep* sender = find(message.sender)) add_drop(send, *sender);
+  }
+  for (TracedStep& step : steps_) {
+    if (!step.after_healing || !step.numbered) continue;
+    const Shape shape = shape_of(step.trigger);
+    step.in_cycle = step.in_cycle && after_healing_[shape] > 2;
+    // The cycle also stands for its first turn.
+    step.repeats = step.repeats || (after_healing_[shape] > 2 && in_cycle_.contains(shape));
+  }
+  discard_steps(1);
+  return std::move(steps_);
+}
+
+void StepCollector::take(const TraceEvent& event) {
+  const bool arrives = event.kind == EventKind::deliver || event.kind == EventKind::drop;
+  if (arrives && event.node != event.peer) take_arrival(event);
+  if (event.kind == EventKind::drop) {
+    messages_.take(event, count_);
+    return;
+  }
+  if (event.kind == EventKind::phase && violation_.kind == ViolationKind::liveness && !healed_) {
+    healed_ = true;
+    before_healing_ = count_;
+    settled_ = event.time + (violation_.time - event.time) / 2;
+  }
+  const bool to_itself = arrives && event.node == event.peer;
+  if (to_itself) current_ = step_in_progress(event);
+  const bool begins = current_ == nullptr || !(to_itself || continues(*current_, event));
+  if (begins) current_ = &begin_step(event, call_.number > 0 && is_numbered(event));
+  TracedStep& step = *current_;
+  const MessageJourney journey = messages_.take(event, step.number);
+  step.last_call = call_.number;
+  step.is_witness = step.is_witness || is_witness(violation_, event);
+  if (event.kind == EventKind::send && event.node == event.peer) {
+    self_sent_[event.node] = step.number;
+  } else if (event.kind == EventKind::send) {
+    undelivered_[message_of(event)] = {event, step.index};
+    step.sends = true;
+  }
+  if (begins) step.journey = journey;
+  if (begins && to_itself) step.journey.sent_in = self_sent_[event.node];
+  if ((!begins || call_.number == 0) && is_reported(event)) add_effect(event, step);
+}
+
+// Real servers have thousands of packets and wake-ups even in the shortest run, so only faults and
+// completed operations count as steps.
+void StepCollector::take_single(const TraceEvent& event) {
+  // A node that fails is stopped in the event of its violation, which is no fault.
+  if (event.number + (event.kind == EventKind::crash ? 1 : 0) > violation_.event) return;
+  if (event.kind == EventKind::log) {
+    const auto& line = event.payload.as<LogLine>();
+    if (line.remark == Remark::refusal && !refusals_.insert(line.text).second) return;
+  } else if (event.kind == EventKind::fact) {
+    if (!phrases_.predicate || phrases_.predicate(fact_of(event, names_.groups())).empty()) return;
+  } else if (!is_completion(event) && !is_notable(event)) {
+    return;
+  }
+  const bool is_fault = is_notable(event) && event.kind != EventKind::phase;
+  begin_step(event, is_fault || is_completion(event)).is_witness = is_witness(violation_, event);
+}
+
+void StepCollector::take_arrival(const TraceEvent& event) {
+  const auto message = undelivered_.extract(message_of(event));
+  TracedStep* sender = message ? find(message.mapped().sender) : nullptr;
+  if (sender == nullptr) return;
+  if (event.kind == EventKind::deliver) {
+    sender->is_received = true;
+    return;
+  }
+  add_drop(event, *sender);
+  if (healed_ && is_lost_by_its_link(event)) sender->loses_after_healing = true;
+}
+
+// Returns whether the event belongs to the step that has begun earlier in this call.
+bool StepCollector::continues(const TracedStep& step, const TraceEvent& event) const {
+  if (call_.number == 0) return true;
+  const TraceEvent& trigger = step.trigger;
+  const bool own = step.numbered && trigger.node == event.node;
+  switch (event.kind) {
+    case EventKind::start:
+    case EventKind::clock:
+      return false;
+    case EventKind::crash:  // of a handler that has thrown
+      return own && trigger.kind != EventKind::crash && !event.note;
+    case EventKind::durable:
+      return own;
+    case EventKind::disk_fault:
+      return own && !is_wipe(event);
+    default:
+      return !is_notable(event);
+  }
+}
+
+TracedStep& StepCollector::begin_step(const TraceEvent& event, bool numbered) {
+  TracedStep& step = steps_.emplace_back();
+  step.index = entries_++;
+  step.numbered = numbered;
+  step.number = count_ += numbered ? 1 : 0;
+  step.first_call = call_.number;
+  step.trigger = event;
+  step.after_healing = healed_;
+  if (event.kind == EventKind::timer) step.overdue = call_.overdue;
+  if (healed_ && numbered) place_in_cycle(step);
+  return step;
+}
+
+void StepCollector::add_effect(const TraceEvent& event, TracedStep& step) const {
+  constexpr size_t kAtEachEnd = 24;
+  std::vector<TraceEvent>& effects = step.effects;
+  if (effects.size() >= 2 * kAtEachEnd) {
+    const auto spare = std::find_if(effects.begin() + kAtEachEnd, effects.end(),
+                                    [&](const auto& one) { return !is_witness(violation_, one); });
+    if (spare != effects.end()) {
+      effects.erase(spare);
+      ++step.omitted_effects;
+    }
+  }
+  effects.push_back(event);
+}
+
+StepCollector::Shape StepCollector::shape_of(const TraceEvent& trigger) {
+  return {trigger.node, trigger.peer, trigger.kind, trigger.detail,
+          trigger.payload ? trigger.payload.name() : ""};
+}
+
+// A livelock has a known turn. A cluster that hangs repeats only heartbeats and retries: its turn
+// has one step of each shape, from the first timer after the middle of the phase.
+void StepCollector::place_in_cycle(TracedStep& step) {
+  const TraceEvent& trigger = step.trigger;
+  const EventRange turn = violation_.cycle;
+  const Shape shape = shape_of(trigger);
+  step.repeats = ++after_healing_[shape] > 1;
+  const bool may_begin =
+      trigger.kind == EventKind::timer || trigger.time - settled_ > violation_.time - trigger.time;
+  const bool inside = turn.empty() ? trigger.time >= settled_ && (may_begin || !in_cycle_.empty())
+                                   : turn.begin <= trigger.number && trigger.number < turn.end;
+  step.in_cycle = inside && in_cycle_.insert(shape).second;
+}
+
+// A message to the node itself arrives at once, and is part of the step that sent it.
+TracedStep* StepCollector::step_in_progress(const TraceEvent& event) {
+  for (auto step = steps_.rbegin(); step != steps_.rend(); ++step) {
+    if (step->trigger.time != event.time) break;
+    if (step->first_call == 0 || (step->numbered && step->trigger.node == event.node)) {
+      return &*step;
+    }
+    if (call_.violates) break;
+  }
+  return nullptr;
+}
+
+TracedStep* StepCollector::find(uint64_t index) {
+  const auto found = std::partition_point(
+      steps_.begin(), steps_.end(), [&](const TracedStep& step) { return step.index < index; });
+  return found != steps_.end() && found->index == index ? &*found : nullptr;
+}
+
+// In a busy run, timers fire during many ordinary deliveries.
+void StepCollector::mark_late_messages() {
+  constexpr uint64_t kBusySteps = 60;
+  std::set<uint64_t> late;
+  for (TracedStep& step : steps_) {
+    MessageJourney& journey = step.journey;
+    const bool busy = count_ - after_healing() > kBusySteps || step.after_healing;
+    if (busy && !journey.slow) journey.timed_out = kNoNode;
+    if (journey.is_late()) late.insert(step.number);
+    step.is_late = journey.is_out_of_order() || journey.timed_out.valid() ||
+                   (journey.slow && late.contains(journey.sent_in));
+  }
+}
+
+// Keeps the most relevant steps, and the last `spared` ones.
+void StepCollector::discard_steps(size_t spared) {
+  mark_late_messages();
+  rate_steps(violation_, names_.groups(), phrases_, steps_);
+  if (steps_.size() <= kKeptSteps) return;
+  std::vector<Relevance> ratings;
+  ratings.reserve(steps_.size());
+  for (const TracedStep& step : steps_) ratings.push_back(step.relevance);
+  const std::vector<bool> selected = most_relevant(ratings, kKeptSteps);
+  std::vector<TracedStep> kept;
+  for (size_t i = 0; i < steps_.size(); ++i) {
+    if (selected[i] || i + spared >= steps_.size()) kept.push_back(std::move(steps_[i]));
+  }
+  steps_ = std::move(kept);
+}
+
+}  // namespace ordain

@@ -1,0 +1,72 @@
+// Groups a run's trace events into steps. It keeps a run of any length in bounded memory, by
+// discarding the steps that the selector (selector.h) rates lowest.
+#pragma once
+
+#include <map>
+#include <set>
+#include <tuple>
+#include <vector>
+
+#include "sim/explore/counterexample/selector.h"
+
+namespace ordain {
+
+class StepCollector {
+ public:
+  // The arguments must outlive the collector.
+  StepCollector(const Violation& violation, const Names& names, const FactPhrases& phrases)
+      : violation_(violation), names_(names), phrases_(phrases) {}
+
+  struct Call {
+    uint64_t number = 0;    // of Run::step(), from 1; 0 is the start
+    bool violates = false;  // its step must come last
+    Duration overdue{};     // of the timer that it fires
+  };
+  void take_call(const std::vector<TraceEvent>& events, Call call);
+  // Returns the kept steps with their relevance. Call it once, with the time of the last call.
+  std::vector<TracedStep> finish(Time end);
+
+  uint64_t count() const { return count_; }
+  uint64_t after_healing() const { return healed_ ? count_ - before_healing_ : 0; }
+  uint64_t idle_timers() const { return idle_timers_; }
+
+ private:
+  struct Undelivered {
+    TraceEvent send;
+    uint64_t sender = 0;  // the index of its step
+  };
+  // A step without its data: the node, the peer, and the timer or the type of message.
+  using Shape = std::tuple<NodeId, NodeId, EventKind, uint8_t, std::string_view>;
+  static Shape shape_of(const TraceEvent& trigger);
+
+  void take(const TraceEvent& event);
+  void take_single(const TraceEvent& event);
+  void take_arrival(const TraceEvent& event);
+  bool continues(const TracedStep& step, const TraceEvent& event) const;
+  TracedStep& begin_step(const TraceEvent& event, bool numbered);
+  void add_effect(const TraceEvent& event, TracedStep& step) const;
+  void place_in_cycle(TracedStep& step);
+  TracedStep* step_in_progress(const TraceEvent& event);
+  TracedStep* find(uint64_t index);
+  void mark_late_messages();
+  void discard_steps(size_t spared);
+
+  const Violation& violation_;
+  const Names& names_;
+  const FactPhrases& phrases_;
+  Call call_;
+  std::vector<TracedStep> steps_;
+  TracedStep* current_ = nullptr;  // the step that this call has last added to
+  LateMessages messages_;
+  std::map<MessageId, Undelivered> undelivered_;
+  std::map<NodeId, uint64_t> self_sent_;  // the last step that sent a message to its own node
+  std::set<std::string> refusals_;
+  uint64_t entries_ = 0, count_ = 0, before_healing_ = 0, idle_timers_ = 0;
+
+  bool healed_ = false;
+  Time settled_;                             // the middle of the liveness phase
+  std::map<Shape, uint64_t> after_healing_;  // how often each occurs
+  std::set<Shape> in_cycle_;
+};
+
+}  // namespace ordain

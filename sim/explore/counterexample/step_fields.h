@@ -1,0 +1,42 @@
+// Chooses the key fields of messages, facts and states by their values alone, so that a protocol
+// needs no declarations for a short counterexample.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/core/trace.h"
+#include "sim/explore/counterexample/state_changes.h"
+#include "sim/run/export/names.h"
+
+namespace ordain {
+
+class KeyFields {
+ public:
+  // `names` must outlive this object. The numbers of programs may mean anything, so they are
+  // `verbatim`: none is taken for a hash or a time.
+  KeyFields(const Names& names, bool verbatim) : names_(names), verbatim_(verbatim) {}
+
+  // Notes the fields of a delivered message, to find those that differ between messages of a type.
+  void learn(const TraceEvent& delivery);
+  // Returns the most informative fields of a delivery or a fact that fit into `room` bytes.
+  std::string of(const TraceEvent& event, size_t room) const;
+
+ private:
+  std::string json_of(const TraceEvent& event) const;
+
+  const Names& names_;
+  bool verbatim_;
+  std::map<std::pair<std::string, std::string>, std::set<std::string>> values_;  // by type and key
+};
+
+// Returns the simplest changes that fit into `room` bytes: "role: follower -> leader; term: 1 ->
+// 2".
+std::string key_changes(const std::vector<FieldChange>& changes, size_t room);
+// The same with only their new values: "role=leader term=2".
+std::string key_values(const std::vector<FieldChange>& changes, size_t room);
+
+}  // namespace ordain

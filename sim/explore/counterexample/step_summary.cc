@@ -1,0 +1,143 @@
+#include "sim/explore/counterexample/step_summary.h"
+
+#include "sim/base/text.h"
+#include "sim/explore/counterexample/step_fields.h"
+#include "sim/run/export/event_sentence.h"
+#include "sim/run/export/event_text.h"
+
+namespace ordain {
+namespace {
+
+class StepSummariser {
+ public:
+  StepSummariser(const Violation& violation, const Names& names, const FactPhrases& phrases)
+      : violation_(violation),
+        names_(names),
+        narrator_(names, phrases),
+        programs_(phrases.shows_messages),
+        fields_(names, programs_) {}
+
+  void learn(const TracedStep& step) {
+    if (step.trigger.kind == EventKind::deliver) fields_.learn(step.trigger);
+  }
+
+  void summarise(const TracedStep& step, bool is_last, NumberedStep& out) const {
+    const EventKind kind = step.trigger.kind;
+    std::vector<StepReport>& reports = out.key_reports;
+    reports = meaning_of(step);
+    const bool has_meaning = !reports.empty();
+    out.summary = headline_of(step, is_last, out);
+    // A client's step is its operation.
+    if (has_meaning && reports[0].kind == "op" && step.numbered && !is_notable(step.trigger)) {
+      out.summary = reports[0].text;
+      if (kind == EventKind::deliver) {
+        out.summary += " on " + out.message + " from " + names_.node(step.trigger.peer);
+      }
+      reports.erase(reports.begin());
+    }
+    // A restart matters for the state that it loses.
+    const bool restarts = kind == EventKind::start;
+    if (step.numbered && names_.groups().is_server(step.trigger.node) &&
+        (!has_meaning || restarts)) {
+      const std::string changes = key_changes(out.changes, kSummaryWidth * (restarts ? 2 : 1));
+      if (!changes.empty()) reports.push_back({"state", changes});
+    }
+    const bool is_suspect = step.relevance >= Relevance::suspect && !step.in_cycle;
+    if (!out.late.empty() && is_suspect) reports.insert(reports.begin(), {"late", out.late});
+    add_logs_and_losses(step, out);
+  }
+
+ private:
+  std::string headline_of(const TracedStep& step, bool is_last, const NumberedStep& worded) const {
+    if (worded.kind != EventKind::deliver) return worded.text;
+    const size_t width = is_last || programs_ ? kSummaryWidth * 7 / 4 : kSummaryWidth;
+    const size_t room = width - std::min(width, worded.text.size() + 2);
+    const std::string fields = fields_.of(step.trigger, room);
+    return fields.empty() ? worded.text : worded.text + ": " + fields;
+  }
+
+  // Returns the step's witnesses, and then as many sentences as fill two lines. Facts without a
+  // sentence appear only if there is nothing else, the last ones first.
+  std::vector<StepReport> meaning_of(const TracedStep& step) const {
+    std::map<uint64_t, StepReport> chosen;  // by event
+    size_t used = 0;
+    const auto choose = [&](const TraceEvent& event, size_t room) {
+      if (chosen.contains(event.number)) return;
+      StepReport report = report_of(event);
+      if (used > 0 && used + report.text.size() > room) return;
+      used += report.text.size() + 2;
+      chosen.emplace(event.number, std::move(report));
+    };
+    for (const TraceEvent& event : step.effects) {
+      const bool is_checked = event.kind == EventKind::fact || event.kind == EventKind::operation;
+      if (is_checked && (is_witness(violation_, event) || event.number == violation_.event)) {
+        choose(event, ~size_t{0});
+      }
+    }
+    for (const TraceEvent& event : step.effects) {
+      if (has_sentence(event)) choose(event, 2 * kSummaryWidth);
+    }
+    const bool needs_facts = chosen.empty() && step.first_call > 0;
+    for (auto event = step.effects.rbegin(); needs_facts && event != step.effects.rend(); ++event) {
+      if (event->kind == EventKind::fact) choose(*event, kSummaryWidth);
+    }
+    std::vector<StepReport> out;
+    out.reserve(chosen.size());
+    for (auto& [event, report] : chosen) out.push_back(std::move(report));
+    return out;
+  }
+
+  bool has_sentence(const TraceEvent& event) const {
+    if (event.kind == EventKind::fact) {
+      return narrator_.entry(event, Importance::notable).has_value();
+    }
+    return event.kind != EventKind::deliver && event.kind != EventKind::log &&
+           event.kind != EventKind::output;
+  }
+
+  StepReport report_of(const TraceEvent& event) const {
+    if (has_sentence(event)) {
+      const std::string text = narrator_.entry(event).value_or(TimelineEntry{}).text;
+      const char* other = event.kind == EventKind::operation ? "op" : "fault";
+      return {event.kind == EventKind::fact ? "fact" : other,
+              shortened(single_line(text), 3 * kSummaryWidth)};
+    }
+    std::string text = names_.node(event.node) + " ";
+    text += event.fact.type->name;
+    const size_t room = kSummaryWidth - std::min(kSummaryWidth, text.size() + 1);
+    const std::string fields = fields_.of(event, room);
+    return {"fact", fields.empty() ? text : text + " " + fields};
+  }
+
+  void add_logs_and_losses(const TracedStep& step, NumberedStep& out) const {
+    constexpr int kLastLogLines = 3;
+    const auto is_log = [](const StepReport& report) { return report.kind == "log"; };
+    auto lines = std::count_if(out.reports.begin(), out.reports.end(), is_log);
+    for (const StepReport& report : out.reports) {
+      const bool is_key_loss = report.kind == "lost" && (step.loss_matters || programs_);
+      if (is_key_loss || (is_log(report) && lines-- <= kLastLogLines)) {
+        out.key_reports.push_back(report);
+      }
+    }
+  }
+
+  const Violation& violation_;
+  const Names& names_;
+  Narrator narrator_;
+  bool programs_;
+  KeyFields fields_;
+};
+
+}  // namespace
+
+void summarise_steps(const std::vector<TracedStep>& traced, const Violation& violation,
+                     const Names& names, const FactPhrases& phrases,
+                     std::vector<NumberedStep>& worded) {
+  StepSummariser summariser(violation, names, phrases);
+  for (const TracedStep& step : traced) summariser.learn(step);
+  for (size_t i = 0; i < traced.size(); ++i) {
+    summariser.summarise(traced[i], i + 1 == traced.size(), worded[i]);
+  }
+}
+
+}  // namespace ordain

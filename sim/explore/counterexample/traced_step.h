@@ -1,0 +1,37 @@
+// A step of a counterexample as its trace events, before it is put into words.
+#pragma once
+
+#include <vector>
+
+#include "sim/explore/counterexample/late_messages.h"
+#include "sim/explore/counterexample/numbered_steps.h"
+
+namespace ordain {
+
+struct TracedStep {
+  uint64_t index = 0;   // among all entries, numbered or not
+  uint64_t number = 0;  // as in NumberedStep
+  bool numbered = false;
+  uint64_t first_call = 0, last_call = 0;  // of Run::step(), from 1; 0 is the start
+  TraceEvent trigger;
+  MessageJourney journey;
+  bool is_late = false;             // the message has a `late` note
+  Duration overdue;                 // of a timer that an override has delayed
+  std::vector<TraceEvent> effects;  // of very many, the witnesses, the first and the last ones
+  uint64_t omitted_effects = 0;
+  std::vector<TraceEvent> drops;  // of messages that it sent; of kind `send` if still in flight
+  uint64_t omitted_drops = 0;
+  bool sends = false;                // to another node
+  bool is_received = false;          // one of those messages is delivered
+  bool loses_after_healing = false;  // only an override can do that
+  bool is_witness = false;           // it has an event that witnesses the violation
+  bool after_healing = false;        // in the liveness phase of a liveness violation
+  bool repeats = false;              // that phase already has a step with this node and trigger
+  bool in_cycle = false;
+
+  // The selector sets these.
+  Relevance relevance = Relevance::routine;
+  bool loss_matters = false;  // a receiver went on without one of its messages
+};
+
+}  // namespace ordain
