@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/core/node_error.h"
+#include "sim/explore/counterexample/late_timers.h"
 
 namespace ordain::stepwise {
 
@@ -50,6 +51,10 @@ void SteppedCluster::begin(const Step& step, Time at) {
   step_ = &step;
   now_ = at;
   asked_.clear();
+}
+
+void SteppedCluster::set_punctual(const std::vector<bool>& nodes) {
+  for (size_t i = 0; i < nodes_.size(); ++i) nodes_[i].punctual = i < nodes.size() && nodes[i];
 }
 
 void SteppedCluster::start(const Step& first, Timetable* timetable) {
@@ -297,6 +302,8 @@ void SteppedCluster::set_timer(NodeId id, const Effect& effect) {
   } else if (!timer.exact) {
     timer.deadline = now_ + std::clamp(node.clock.to_virtual(effect.delay), Duration{}, kForever);
   }
+  if (node.punctual) timer.latest = timer.deadline + kNegligibleDelay / 2;
+  if (timer.exact) timer.latest = timer.deadline;
   node.timers.push_back(timer);
 }
 
@@ -313,9 +320,14 @@ void SteppedCluster::cancel_timer(NodeId id, const Effect& effect) {
     processors_of(id).give_up(now_, id, static_cast<uint32_t>(timer.nth));
     follow_plan(processors_of(id));
   }
-  if (timetable_ != nullptr && !timer.exact) {
-    timetable_->does_not_fire(id, timer.nth, now_ - timer.deadline);
-  }
+  abandon_timer(id, timer);
+}
+
+void SteppedCluster::abandon_timer(NodeId id, const Timer& timer) {
+  if (timetable_ == nullptr || timer.exact) return;
+  const Duration overdue = now_ - timer.deadline;
+  if (node(id).punctual) return timetable_->fires(id, timer.nth, overdue + nanoseconds(1));
+  timetable_->does_not_fire(id, timer.nth, overdue);
 }
 
 Processors& SteppedCluster::processors_of(NodeId id) {
@@ -325,19 +337,22 @@ Processors& SteppedCluster::processors_of(NodeId id) {
 void SteppedCluster::follow_plan(const Processors& processors) {
   for (const Processors::Work& work : processors.work()) {
     for (Timer& timer : nodes_[work.node.value].timers) {
-      if (timer.works && timer.nth == work.number) timer.deadline = processors.done_at(now_, work);
+      if (timer.works && timer.nth == work.number) {
+        timer.latest = timer.deadline = processors.done_at(now_, work);
+      }
     }
   }
 }
 
-std::pair<const SteppedCluster::Timer*, NodeId> SteppedCluster::first_exact_timer() const {
+std::pair<const SteppedCluster::Timer*, NodeId> SteppedCluster::first_urgent_timer() const {
   const Timer* first = nullptr;
   NodeId owner;
-  for (NodeId id(0); exact_timers_set_ > 0 && id.value < size(); ++id.value) {
+  for (NodeId id(0); id.value < size(); ++id.value) {
+    if (exact_timers_set_ == 0 && !node(id).punctual) continue;
     for (const Timer& timer : node(id).timers) {
-      if (!timer.exact) continue;
+      if (timer.latest == Time::max()) continue;
       if (first == nullptr ||
-          std::pair(timer.deadline, timer.nth) < std::pair(first->deadline, first->nth)) {
+          std::pair(timer.latest, timer.nth) < std::pair(first->latest, first->nth)) {
         first = &timer;
         owner = id;
       }
@@ -350,9 +365,7 @@ std::pair<const SteppedCluster::Timer*, NodeId> SteppedCluster::first_exact_time
 void SteppedCluster::abandon_pending(NodeId id) {
   if (timetable_ == nullptr) return;
   const Node& node = nodes_[id.value];
-  for (const Timer& timer : node.timers) {
-    if (!timer.exact) timetable_->does_not_fire(id, timer.nth, now_ - timer.deadline);
-  }
+  for (const Timer& timer : node.timers) abandon_timer(id, timer);
   if (node.writing()) timetable_->stays_unsynced(id, node.write, now_ - node.write_began);
 }
 

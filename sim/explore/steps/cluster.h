@@ -24,6 +24,7 @@ class SteppedCluster : private Strategy {
     uint8_t name = 0;
     bool exact = false;  // it ends work or a read, which no override can postpone
     bool works = false;
+    Time latest = Time::max();  // no other step may happen from then on
   };
   struct Message {
     Payload payload;
@@ -42,6 +43,7 @@ class SteppedCluster : private Strategy {
   struct Node {
     bool up = false;
     bool damaged = false;
+    bool punctual = false;  // its timers cannot be delayed
     uint32_t starts = 0;
     uint64_t timers_set = 0;
     std::vector<Timer> timers;
@@ -59,6 +61,8 @@ class SteppedCluster : private Strategy {
   SteppedCluster(const SteppedCluster&) = delete;
   SteppedCluster& operator=(const SteppedCluster&) = delete;
 
+  // Takes effect at the next start. The list has a flag for each node; empty: none is punctual.
+  void set_punctual(const std::vector<bool>& nodes);
   // Starts all nodes at time 0. From then on `timetable`, if not null, notes what happens.
   void start(const Step& first, Timetable* timetable);
   // Each of these takes one step, which must be possible, at `at`. `place` is the index of the
@@ -79,8 +83,8 @@ class SteppedCluster : private Strategy {
   const Link& link(NodeId from, NodeId to) const { return links_[from.value * size() + to.value]; }
   const Clock& faultless_clock(NodeId id) const { return first_clocks_[id.value]; }
   bool may_damage(NodeId id) const;
-  // Returns the exact timer that is due first, and its node; or null.
-  std::pair<const Timer*, NodeId> first_exact_timer() const;
+  // Returns the exact or punctual timer that is due first, and its node; or null.
+  std::pair<const Timer*, NodeId> first_urgent_timer() const;
   Observations& observations() { return seen_; }
   // Estimates what the handlers have cost since the start, in steps of a usual protocol.
   uint64_t cost() const {
@@ -110,6 +114,7 @@ class SteppedCluster : private Strategy {
   void cancel_timer(NodeId id, const Effect& effect);
   Processors& processors_of(NodeId id);
   void follow_plan(const Processors& processors);
+  void abandon_timer(NodeId id, const Timer& timer);
   void abandon_pending(NodeId id);
   void submit_write(NodeId id);
   void complete_write(NodeId id);

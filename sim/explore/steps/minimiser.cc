@@ -48,6 +48,9 @@ bool Minimiser::attempt_without(const Selects& goes) {
 bool Minimiser::remove() {
   for (size_t before = best_.size() + 1; best_.size() < before;) {
     before = best_.size();
+    StepList prompt = best_;  // punctual timers fill every wait
+    for (Step& step : prompt) step.at = Time{};
+    attempt(std::move(prompt), Fallback::none, best_.size());
     make_writes_instant();
     remove_in_halves([](const Step& step) { return !step.has_cause(); }, true);
     remove_in_halves([](const Step&) { return true; }, false);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/explore/counterexample/late_timers.h"
 #include "sim/scenario/codec.h"
 #include "sim/scenario/fault_writer.h"
 #include "sim/scenario/prepared_run.h"
@@ -39,6 +40,24 @@ LinkRules rules_of_every_link(const Scenario& scenario) {
     out.reorders = out.reorders || (link->settings & setting_bit<LinkConfig>("delay")) != 0;
   }
   return out;
+}
+
+bool delays_timers(const FaultRule& rule) {
+  return rule.action.as<faults::Pause>() != nullptr || rule.action.as<faults::Slow>() != nullptr;
+}
+
+// Returns whether a target of `original` can be the node of `failing`, whose numbers may differ.
+bool may_select(const Target& target, const Groups& original, const Groups& failing, NodeId node) {
+  const auto has_it = [&](const std::vector<NodeId>& nodes) {
+    return std::any_of(nodes.begin(), nodes.end(),
+                       [&](NodeId other) { return original.name(other) == failing.name(node); });
+  };
+  if (target.kind == TargetKind::nodes) return has_it(target.nodes);
+  if (!target.within.empty() && !has_it(target.within)) return false;
+  if (target.group != kAnyGroup && original[target.group].name != failing[failing.of(node)].name) {
+    return false;
+  }
+  return failing.is_server(node) == (target.kind != TargetKind::any_client);
 }
 
 NetworkConfig quiet_links(NetworkConfig network, bool keep_jitter) {
@@ -134,6 +153,30 @@ std::vector<LinkRules> link_rules(const Scenario& original, const Scenario& fail
     out[i].loses = everywhere.loses || own.loses || recording.lost.count(link) > 0;
     out[i].reorders =
         !config.fifo && (everywhere.reorders || own.reorders || recording.overtook.count(link) > 0);
+  }
+  return out;
+}
+
+std::vector<bool> punctual_nodes(const Scenario& original, const Scenario& failing,
+                                 const RunSpec& spec) {
+  const Cast cast = make_cast(spec);
+  std::vector<bool> out;
+  for (const auto& table : cast.tables) out.resize(out.size() + table->size(), true);
+  for (const Scenario* scenario : {&original, &failing}) {
+    for (const FaultRule& rule : every_rule_of(*scenario)) {
+      for (NodeId node(0); delays_timers(rule) && node.value < out.size(); ++node.value) {
+        if (!may_select(*rule.action.target(), scenario->nodes, cast.groups, node)) continue;
+        for (const NodeId id : cast.groups.whole_hosts({node})) out[id.value] = false;
+      }
+    }
+  }
+  if (!spec.overrides) return out;
+  for (const auto& [site, value] : *spec.overrides) {
+    const auto aspect = static_cast<ClockAspect>(site.aspect);
+    const bool delays = site.stream == Stream::clock &&
+                        (aspect == ClockAspect::late || aspect == ClockAspect::after) &&
+                        value > static_cast<uint64_t>(kNegligibleDelay.ns);
+    if (delays && site.a < out.size()) out[site.a] = false;
   }
   return out;
 }

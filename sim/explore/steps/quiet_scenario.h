@@ -23,6 +23,12 @@ bool has_free_crashes(const Scenario& scenario);
 std::vector<LinkRules> link_rules(const Scenario& original, const Scenario& failing,
                                   const Recording& recording, const Registry& registry);
 
+// Returns for each node of `failing` whether its timers always fire on time: no rule of
+// `original` can pause or slow it, and no rule or override of `failing` does. `spec` is that of
+// `failing`.
+std::vector<bool> punctual_nodes(const Scenario& original, const Scenario& failing,
+                                 const RunSpec& spec);
+
 // Returns the scenario without faults, overrides and timed properties, with instant disks and the
 // recorded clocks. Its links have their shortest delay, unless it `heals`: progress may need
 // jitter.

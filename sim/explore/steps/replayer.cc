@@ -83,7 +83,9 @@ bool Replayer::is_about_time(StepList steps) {
 
 void Replayer::continue_from(const Replayer& larger, const std::vector<NodeId>& old_ids) {
   setting_.links.clear();
+  setting_.punctual.clear();
   for (const NodeId from : old_ids) {
+    setting_.punctual.push_back(larger.cluster_.node(from).punctual);
     for (const NodeId to : old_ids) setting_.links.push_back(larger.rules(from, to));
   }
   limits_.continue_from(larger.limits_, old_ids);
@@ -108,6 +110,7 @@ void Replayer::play(StepList& steps, Fallback fallback, Timetable* timetable) {
   abandoned_before_ = Time{};
   monitor_.emplace(first_monitor_);
   limits_.begin_replay();
+  cluster_.set_punctual(setting_.punctual);
   cluster_.start(steps.front(), timetable);
   observe();
   taken_.assign(1, steps.front());
@@ -120,8 +123,9 @@ void Replayer::play(StepList& steps, Fallback fallback, Timetable* timetable) {
       taken_.push_back(std::move(steps[next++]));
     } else if (!blocked_) {
       ++next;
-    } else {
-      fire(taken_.emplace_back(exact_step(steps, next + 1)), Fallback::none);
+    } else if (!fire(taken_.emplace_back(urgent_step(steps, next + 1)), Fallback::none)) {
+      taken_.pop_back();
+      break;
     }
     observe();
   }
@@ -130,10 +134,10 @@ void Replayer::play(StepList& steps, Fallback fallback, Timetable* timetable) {
   if (timetable != nullptr) close_timetable();
 }
 
-// Returns the step for the exact timer that is due: one of the next few in the list, or a new one.
-Step Replayer::exact_step(StepList& steps, size_t from) {
+// Returns the step for the urgent timer that is due: one of the next few in the list, or a new one.
+Step Replayer::urgent_step(StepList& steps, size_t from) {
   constexpr size_t kLookAhead = 200;
-  const auto [timer, node] = cluster_.first_exact_timer();
+  const auto [timer, node] = cluster_.first_urgent_timer();
   for (size_t i = from; i < std::min(steps.size(), from + kLookAhead); ++i) {
     Step& step = steps[i];
     if (step.kind == Step::Kind::timer && step.node == node && step.timer == timer->name &&
@@ -175,13 +179,13 @@ void Replayer::observe() {
 std::optional<Time> Replayer::moment(const Step& step, Time earliest) {
   const Time at = std::max({cluster_.now() + gap_, step.at, earliest});
   if (at > setting_.horizon) return std::nullopt;
-  const SteppedCluster::Timer* exact = cluster_.first_exact_timer().first;
-  blocked_ = exact != nullptr && exact->deadline <= at;
+  const SteppedCluster::Timer* urgent = cluster_.first_urgent_timer().first;
+  blocked_ = urgent != nullptr && urgent->latest <= at;
   return !blocked_ && limits_.admit_clocks(at) ? std::optional(at) : std::nullopt;
 }
 
 bool Replayer::take(Step& step, Fallback fallback) {
-  if (step.kind == Step::Kind::start) return false;  // exact_step() has taken it
+  if (step.kind == Step::Kind::start) return false;  // urgent_step() has taken it
   if (step.kind == Step::Kind::due && !choose_due(step)) return false;
   const SteppedCluster::Node& node = cluster_.node(step.node);
   const bool needs_down = step.kind == Step::Kind::restart || step.kind == Step::Kind::wipe;
@@ -312,8 +316,15 @@ bool Replayer::fire(Step& step, Fallback fallback) {
   }
   if (!place) return false;
   const SteppedCluster::Timer& timer = timers[*place];
-  const bool is_due = &timer == cluster_.first_exact_timer().first;
-  const std::optional<Time> at = is_due ? timer.deadline : moment(step, timer.deadline);
+  std::optional<Time> at;
+  if (timer.latest == Time::max()) {
+    at = moment(step, timer.deadline);
+  } else {
+    const SteppedCluster::Timer* first = cluster_.first_urgent_timer().first;
+    at = timer.exact ? timer.deadline : std::max(timer.deadline, cluster_.now() + nanoseconds(1));
+    blocked_ = &timer != first && first->latest <= *at && *at <= setting_.horizon;
+    if (blocked_ || !(timer.exact || limits_.admit_clocks(*at))) return false;
+  }
   if (!at || *at > setting_.horizon) return false;
   step.key = timer.key;
   cluster_.fire(step, *at, *place);

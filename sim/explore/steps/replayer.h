@@ -1,7 +1,8 @@
 // Replays a list of steps leniently, as in DEMi (Scott et al., NSDI 2016): a step that matches
 // nothing is skipped. Every replay is a legal timed run. Time increases, no timer fires early, no
 // message is faster than its link, and links lose or reorder only where their rules allow it. The
-// end of work or of a read cannot wait: its step is moved forward, or inserted, when it is due.
+// end of work or of a read cannot wait, nor can the timer of a punctual node: its step is moved
+// forward, or inserted, when it is due.
 #pragma once
 
 #include <functional>
@@ -25,6 +26,7 @@ struct ReplaySetting {
   std::vector<LinkRules> links;  // by sender, then receiver
   Time horizon;                  // no step is later
   std::function<bool(const Violation&)> is_wanted;
+  std::vector<bool> punctual{};  // by node: no fault can delay its timers
 };
 
 // The message that a delivery takes if none has its content or comes from the same step.
@@ -58,7 +60,7 @@ class Replayer {
  private:
   void play(StepList& steps, Fallback fallback, Timetable* timetable);
   bool take(Step& step, Fallback fallback);
-  Step exact_step(StepList& steps, size_t from);
+  Step urgent_step(StepList& steps, size_t from);
   bool choose_enabled(Step& step) const;
   bool choose_due(Step& step);
   bool choose_due_message(Step& step) const;
@@ -80,7 +82,7 @@ class Replayer {
   std::optional<Monitor> monitor_;
   Duration gap_ = nanoseconds(1);
   bool timeless_ = false;
-  bool blocked_ = false;  // the latest step has to wait for an exact timer
+  bool blocked_ = false;  // the latest step has to wait for an urgent timer
   uint32_t next_id_ = 0;
   StepList taken_;
   Time abandoned_before_;  // `due` steps pass over messages that could have arrived before this

@@ -84,11 +84,15 @@ class StepShrinker {
     return stopped_ || work() >= std::min(task_.budget / 8 * allowance.eighths, allowance.work);
   }
 
-  std::unique_ptr<Replayer> replayer_for(const Scenario& quiet,
-                                         std::vector<LinkRules> links) const {
+  std::unique_ptr<Replayer> replayer_for(const Scenario& quiet, std::vector<LinkRules> links,
+                                         std::vector<bool> punctual) const {
     const Time horizon = std::min(Time{} + kMaxDuration, recording_.steps.back().at + seconds(2));
-    ReplaySetting setting{prepare_run(quiet, registry_).spec, failing_.seed, std::move(links),
-                          horizon, task_.is_wanted};
+    ReplaySetting setting{prepare_run(quiet, registry_).spec,
+                          failing_.seed,
+                          std::move(links),
+                          horizon,
+                          task_.is_wanted,
+                          std::move(punctual)};
     setting.spec.limits.events = std::min(setting.spec.limits.events, task_.budget);
     setting.spec.liveness.grace = {};  // only the result is checked with it
     return std::make_unique<Replayer>(std::move(setting));
@@ -98,7 +102,9 @@ class StepShrinker {
   bool shrink_as(bool heals) {
     retire(replayer_);
     quiet_ = quiet_scenario(failing_, recording_, heals, registry_);
-    replayer_ = replayer_for(quiet_, link_rules(original_, failing_, recording_, registry_));
+    replayer_ =
+        replayer_for(quiet_, link_rules(original_, failing_, recording_, registry_),
+                     punctual_nodes(original_, failing_, prepare_run(failing_, registry_).spec));
     steps_ = recording_.steps;
     if (has_free_crashes(original_)) {
       for (Step& step : steps_) step.awaits = nullptr;
@@ -245,7 +251,7 @@ class StepShrinker {
     retire(candidate_);
     out_.work += kWorkOfLoading;
     Scenario quiet = read_scenario(smaller.tree, failing_.source, registry_);
-    candidate_ = replayer_for(quiet, {});
+    candidate_ = replayer_for(quiet, {}, {});
     if (smaller.kept.front().size() != candidate_->size()) return false;
     // A rough list loses a few steps under any setting.
     const size_t gain = smaller.optional_change.empty() ? 0 : is_rough_ ? steps_.size() / 4 : 1;

@@ -3,8 +3,9 @@
 // and the rest is written as an ordinary scenario whose overrides put each step at its moment
 // (timetable.h).
 //
-// That delays messages and timers at will. It is sound only for a protocol that is safe under any
-// timing, and for a property that does not measure time.
+// That delays messages at will, and the timers of nodes that the scenario can pause or slow. It is
+// sound only for a protocol that is safe under any delays, and for a property that does not measure
+// time.
 #pragma once
 
 #include <functional>
