@@ -48,6 +48,7 @@ std::optional<std::string> host_file(const Call& call, const std::string& path) 
       {"/proc/stat", "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nbtime 1749999000\n"},
       {"/proc/loadavg", "0.00 0.00 0.00 1/1 1\n"},
       {"/proc/meminfo", "MemTotal: 2097152 kB\nMemFree: 2097152 kB\nMemAvailable: 2097152 kB\n"}};
+  if (call.machine.semantics == ProgramSemantics::engine_0_7 && !call.machine.network) return {};
   static const ProgramNetwork alone{{"node"}, {}};
   const ProgramNetwork& place = call.machine.network ? *call.machine.network->place : alone;
   if (path == "/etc/hosts") return hosts_file(place);

@@ -33,8 +33,10 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
       random(start.seed),
       folder(command.scratch),
       first_id(5'000'000 + static_cast<int>(random.next() % 4'000'000)),
-      next_id(first_id) {
+      next_id(first_id),
+      semantics(start.semantics) {
   if (start.network) network.emplace(start.network, start.seed);
+  if (network && semantics == ProgramSemantics::current) network->stack.vary_segments();
   if (network && start.kernel) network->stack.inherit(start.kernel->lingering);
   pacing.sync_blocks = start.sync_blocks;
   pacing.has_crash_points = start.crash_points;

@@ -190,6 +190,7 @@ struct Machine {
   std::string why_ended;
   std::optional<int> wait_status;  // of the first process, if it has ended by itself
   Pacing pacing;
+  ProgramSemantics semantics;
 };
 
 std::string in_mebibytes(size_t bytes);

@@ -24,10 +24,24 @@ bool is_wall_clock(int clock) {
          clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
 }
 
-// A server's very short sleep is a way to poll, and lasts as long as the longest nap. Go's monitor
-// thread makes one every 20 microseconds while any other thread is busy, and each would be a step.
+// A very short sleep beside other threads is a way to poll, and lasts as long as the longest nap.
+// Go's monitor thread makes one every 20 microseconds while any other thread is busy, and each
+// would be a step. It must be prompt only to take the work of a thread that blocks in read().
 constexpr int64_t kLongestPollingSleep = kMillisecond / 20;
 constexpr int64_t kPollingNap = 32 * vdso::kLead;
+
+bool stretches_short_sleeps(const Call& call) {
+  const Machine& machine = call.machine;
+  if (machine.semantics == ProgramSemantics::engine_0_7) return machine.network.has_value();
+  bool has_others = false;
+  for (const auto& [id, other] : machine.threads) {
+    if (other.process != call.process.id || other.gone || id == call.thread.id) continue;
+    const bool is_read = other.tracee.registers().orig_rax == SYS_read;
+    if (is_read && other.wait.what == Wait::For::files) return false;
+    has_others = true;
+  }
+  return has_others;
+}
 
 int64_t time_left(const Call& call, const Timer& timer) {
   if (timer.deadline.at == kNever) return 0;
@@ -168,7 +182,7 @@ Outcome sleep_until_due(Call& call, size_t request_argument, bool absolute) {
     return call.park(
         {.deadline = count_idle_call(call.machine, call.thread).value_or(Deadline{end.at})});
   }
-  if (call.machine.network && !absolute && time <= kLongestPollingSleep) {
+  if (!absolute && time <= kLongestPollingSleep && stretches_short_sleeps(call)) {
     return call.park({.what = Wait::For::time, .deadline = {clock.now + kPollingNap}});
   }
   call.thread.idle_calls = 0;

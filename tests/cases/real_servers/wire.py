@@ -15,6 +15,7 @@ def ask(host, request, timeout, port=7000):
 
 def listen(address):
     listener = _socket.socket()
+    listener.setsockopt(_socket.SOL_SOCKET, _socket.SO_REUSEADDR, 1)
     listener.bind((address, 7000))
     listener.listen()
     return listener
