@@ -43,13 +43,13 @@ set(ordain_beyond_run
   "/tools/files/(history_files|launchers|report_folder|shard_of_job)\\.cc$"
   "/tools/report/(check_.*|lanes)\\.cc$"
   "/tools/cli/verb_(check|complete|explore|fuzz|list|manual|merge|new|replay|shrink|validate)\\.cc$"
-  "/tools/cli/((check|fuzz|explore)_.*|campaign_end)\\.cc$")
+  "/tools/cli/((check|fuzz|explore)_.*|campaign_end|in_process)\\.cc$")
 # The files that need processes or a file system, which the WebAssembly module does not have.
 set(ordain_beyond_page "/sim/(explore/(campaign|exhaustive|shrink|steps)|platform)/|/lesson_file\\.cc$|\
 /tools/api/(catalogue|explain|explore|fuzz|load|load_history|replay|save|save_failures|shrink)\\.cc$")
 set(ordain_with_sockets "/tools/cli/(verb_serve|verb_live|live_.*)\\.cc$")
 # The files of `ordain test`, which are built only with the family maelstrom.
-set(ordain_with_programs "/tools/cli/(verb_test|test_.*)\\.cc$")
+set(ordain_with_programs "/tools/cli/test_.*\\.cc$")
 set(ordain_programs OFF)
 set(ordain_clusters OFF)  # --cluster, which needs the family cluster
 if(ORDAIN_PROTOCOLS MATCHES cluster OR (ORDAIN_WHOLE AND ORDAIN_PROTOCOLS STREQUAL default))
@@ -109,9 +109,9 @@ if(NOT ORDAIN_WASM)
   ordain_layer(tools_files tools/files sim_explore tools_process)
   set(ordain_files tools_files)
   if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
-    ordain_layer(tools_runner tools/runner sim_core)
+    ordain_layer(tools_runner tools/programs/runner sim_core)
   else()  # it only says why it is unavailable
-    ordain_library(tools_runner SOURCES ${PROJECT_SOURCE_DIR}/tools/runner/runner.cc ON sim_core)
+    ordain_library(tools_runner SOURCES ${PROJECT_SOURCE_DIR}/tools/programs/runner/runner.cc ON sim_core)
   endif()
 endif()
 ordain_layer(tools_api tools/api sim_explore ${ordain_files} Threads::Threads)
@@ -126,7 +126,7 @@ include(tools/cmake/report.cmake)
 ordain_layer(tools_explorer_server tools/explorer/server tools_explorer)
 ordain_layer(tools_live tools/live tools_api)
 ordain_layer(tools_programs tools/programs tools_report tools_runner protocols_maelstrom_registration)
-ordain_layer(tools_clusters tools/clusters tools_programs protocols_cluster_registration)
+ordain_layer(tools_clusters tools/programs/clusters tools_programs protocols_cluster_registration)
 ordain_cold_layers(sim_scenario sim_program sim_platform protocols_adapter protocols_libraft protocols_cluster
   protocols_maelstrom tools_process tools_files tools_runner tools_api tools_explorer tools_report
   tools_explorer_server tools_live tools_programs tools_clusters)

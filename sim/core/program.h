@@ -1,7 +1,7 @@
 // An unmodified program as a deterministic function from inputs to outputs.
 //
-// tools/runner implements Program for Linux processes, and tools/programs starts them. Protocols
-// see only these interfaces, so they make no system call. All times are in nanoseconds.
+// tools/programs/runner implements Program for Linux processes, and tools/programs starts them.
+// Protocols see only these interfaces, so they make no system call. All times are in nanoseconds.
 #pragma once
 
 #include <cstdint>

@@ -9,7 +9,7 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 PUBLIC = ROOT / "tools/library/ordain"
-TEMPLATE = ROOT / "tools/new/template"
+TEMPLATE = ROOT / "tools/library/new/template"
 
 
 class EarlierRelease(unittest.TestCase):

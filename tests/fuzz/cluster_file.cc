@@ -1,11 +1,11 @@
 // A cluster file is refused, or read with all its placeholders expanded. No command runs.
-#include "tools/clusters/cluster_file.h"
+#include "tools/programs/clusters/cluster_file.h"
 
 #include <algorithm>
 
 #include "sim/scenario/json_reader.h"
 #include "tests/support/process.h"
-#include "tools/clusters/placeholders.h"
+#include "tools/programs/clusters/placeholders.h"
 
 namespace {
 

@@ -13,8 +13,8 @@ namespace {
 TEST(GuideDocument, QuotesWorkingFiles) {
   const std::string root = test::source_dir() + "/";
   std::string files;
-  for (const char* folder :
-       {"tools/new/template/src", "tools/new/template/scenarios", "tests/guide/tickets"}) {
+  for (const char* folder : {"tools/library/new/template/src",
+                             "tools/library/new/template/scenarios", "tests/guide/tickets"}) {
     for (const auto& entry : std::filesystem::directory_iterator(root + folder)) {
       files += test::read_text(entry.path().string());
     }

@@ -3,7 +3,7 @@
 
 #include "sim/scenario/prepared_run.h"
 #include "tests/support/mute_servers.h"
-#include "tools/new/template/src/registration.h"
+#include "tools/library/new/template/src/registration.h"
 
 namespace ordain {
 namespace {

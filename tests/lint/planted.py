@@ -30,7 +30,7 @@ class Lint(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             files = {name.format(age): text for name, text in FAULTS.items()
                      for age in ("exempt", "added")}
-            files["tools/lint/exempt.txt"] = "".join(n.format("exempt") + "\n" for n in FAULTS)
+            files["tools/setup/lint/exempt.txt"] = "".join(n.format("exempt") + "\n" for n in FAULTS)
             files["tests/clean_test.cc"] = "int good_name() { return 0; }\n"
             files["sim/clean.cc"] = '#include "sim/exempt.h"\n'
             files["tests/clean.py"] = FAULTS["tools/{}.py"]  # tests need no types
@@ -46,7 +46,7 @@ class Lint(unittest.TestCase):
             shutil.copy(ROOT / ".clang-tidy", folder)
             shutil.copytree(ROOT / "tools/labs/common", Path(folder, "tools/labs/common"))
             Path(folder, WEB, "node_modules").symlink_to(ROOT / WEB / "node_modules")
-            lint = subprocess.run([ROOT / "tools/lint/lint.py", folder], text=True,
+            lint = subprocess.run([ROOT / "tools/setup/lint/lint.py", folder], text=True,
                                   stdout=subprocess.PIPE, check=False)
         self.assertEqual(lint.returncode, 1)
         for name in FAULTS:

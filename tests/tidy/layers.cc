@@ -47,18 +47,20 @@ const std::map<std::string, std::vector<std::string>>& arrows() {
       {"sim/explore", {"sim/scenario", "sim/platform"}},
       {"protocols", {"sim/scenario"}},
       {"tools/process", {"sim/platform"}},
-      {"tools/runner", {"sim/core"}},
+      {"tools/programs/runner", {"sim/core"}},
       {"tools/files", {"sim/explore", "tools/process"}},
       {"tools/api", {"tools/files"}},
       {"tools/report", {"tools/api"}},
       {"tools/explorer", {"tools/api"}},
       {"tools/live", {"tools/api"}},
-      {"tools/new", {"tools/files"}},
-      {"tools/programs", {"tools/report", "tools/runner", "sim/program", "protocols/maelstrom"}},
-      {"tools/clusters", {"tools/programs", "protocols/cluster"}},
-      {"tools/grader", {"tools/programs", "tools/new"}},
+      {"tools/library/new", {"tools/files"}},
+      {"tools/programs",
+       {"tools/report", "tools/programs/runner", "sim/program", "protocols/maelstrom"}},
+      {"tools/programs/clusters", {"tools/programs", "protocols/cluster"}},
+      {"tools/programs/grader", {"tools/programs", "tools/library/new"}},
       {"tools/cli",
-       {"tools/explorer", "tools/live", "tools/grader", "tools/clusters", "protocols"}},
+       {"tools/explorer", "tools/live", "tools/programs/grader", "tools/programs/clusters",
+        "protocols"}},
       {"tools/library", {"tools/cli", "protocols/kv", "protocols/adapter"}},
       {"tools/wasm", {"tools/explorer", "protocols"}},
   };
@@ -79,7 +81,7 @@ const std::vector<Library>& libraries() {
   static const std::vector<Library> table{
       {"boost/asio", {"tools/explorer/", "tools/live/"}},
       {"boost/beast", {"tools/explorer/", "tools/process/gunzip.cc"}},
-      {"boost/crc", {"tools/process/gunzip.cc", "tools/grader/zip.cc"}},
+      {"boost/crc", {"tools/process/gunzip.cc", "tools/programs/grader/zip.cc"}},
       {"boost/describe", {"sim/", "protocols/", "tools/"}},
       {"boost/mp11", {"sim/", "protocols/", "tools/"}},
       {"CLI/", {"tools/cli/"}},
@@ -140,6 +142,8 @@ std::string layer_of(const std::string& path) {
   const size_t first = path.find('/');
   if (path.starts_with("tests/")) return "tests";
   const size_t second = path.find('/', first + 1);
+  const std::string nested = path.substr(0, path.find('/', second + 1));
+  if (second != std::string::npos && arrows().contains(nested)) return nested;
   return path.substr(0, second == std::string::npos ? first : second);
 }
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "tools/cli/terminal.h"
-#include "tools/grader/grade.h"
+#include "tools/programs/grader/grade.h"
 
 namespace ordain::cli {
 

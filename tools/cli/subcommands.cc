@@ -25,12 +25,12 @@
 #endif
 
 #ifdef ORDAIN_PROGRAMS
-#include "tools/cli/verb_test.h"
+#include "tools/cli/test_command.h"
 #include "tools/programs/binding.h"
 #endif
 
 #ifdef ORDAIN_CLUSTERS
-#include "tools/clusters/binding.h"
+#include "tools/programs/clusters/binding.h"
 #endif
 
 #ifdef ORDAIN_LABS

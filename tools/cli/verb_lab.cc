@@ -7,8 +7,8 @@
 #include "tools/cli/options.h"
 #include "tools/cli/page_file.h"
 #include "tools/cli/paragraph.h"
-#include "tools/grader/autograder.h"
-#include "tools/grader/bundled_labs.h"
+#include "tools/programs/grader/autograder.h"
+#include "tools/programs/grader/bundled_labs.h"
 
 namespace ordain::cli {
 namespace {

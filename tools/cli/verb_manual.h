@@ -1,5 +1,5 @@
 // `ordain manual [--of SUBCOMMAND]` prints a man page, made from the same definitions as `--help`.
-// Installing runs it (tools/package/documents.cmake).
+// Installing runs it (tools/setup/package/documents.cmake).
 #pragma once
 
 #include <CLI/CLI.hpp>

@@ -8,7 +8,7 @@
 #include "tools/cli/options.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/typed_command.h"
-#include "tools/new/project.h"
+#include "tools/library/new/project.h"
 
 namespace ordain::cli {
 namespace {

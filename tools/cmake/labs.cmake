@@ -1,7 +1,7 @@
 # The grader, with the labs and the Gradescope scripts embedded. Solutions are in tests/, not here.
 set(embedded_source ${PROJECT_BINARY_DIR}/embedded_labs.cc)
 file(GLOB_RECURSE embedded RELATIVE ${PROJECT_SOURCE_DIR}/tools CONFIGURE_DEPENDS
-  ${PROJECT_SOURCE_DIR}/tools/labs/* ${PROJECT_SOURCE_DIR}/tools/grader/gradescope/*)
+  ${PROJECT_SOURCE_DIR}/tools/labs/* ${PROJECT_SOURCE_DIR}/tools/programs/grader/gradescope/*)
 # Whatever building or grading in these folders leaves behind stays out.
 list(FILTER embedded INCLUDE REGEX "\\.(md|json|py|go|mod|sh)$|/run_autograder$")
 list(FILTER embedded EXCLUDE REGEX "/feedback/|/\\.")
@@ -13,14 +13,14 @@ foreach(path ${embedded})
 endforeach()
 file(CONFIGURE OUTPUT ${embedded_source} @ONLY CONTENT [[
 // Written by tools/cmake/labs.cmake.
-#include "tools/grader/bundled_labs.h"
+#include "tools/programs/grader/bundled_labs.h"
 
 std::vector<ordain::ProjectFile> ordain::grader::embedded_files() {
   return {
 @embedded_entries@  };
 }
 ]])
-ordain_layer(tools_grader tools/grader tools_programs tools_new)
+ordain_layer(tools_grader tools/programs/grader tools_programs tools_new)
 target_sources(tools_grader PRIVATE ${embedded_source})
 set_source_files_properties(${embedded_source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_link_libraries(ordain_lib PUBLIC tools_grader)

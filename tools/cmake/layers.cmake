@@ -77,9 +77,8 @@ function(ordain_layer name folder)
   if(ORDAIN_WASM)  # a page has no processes
     list(FILTER sources EXCLUDE REGEX "${ordain_beyond_page}")
   endif()
-  if(NOT folder MATCHES "/server$")  # a layer of its own: its library takes long to compile
-    list(FILTER sources EXCLUDE REGEX "/server/")
-  endif()
+  # These subfolders are layers of their own.
+  list(FILTER sources EXCLUDE REGEX "/${folder}/(server|runner|clusters|grader)/")
   ordain_library(${name} SOURCES ${sources} ON ${ARGN})
 endfunction()
 

@@ -1,13 +1,12 @@
 # The target `ordain::ordain` for add_subdirectory and FetchContent, and the program's version text.
 if(NOT ORDAIN_RUN_ONLY)
   include(${CMAKE_CURRENT_LIST_DIR}/project_template.cmake)
-  ordain_library(tools_new SOURCES tools/new/project.cc ${template_source} ON tools_files)
+  ordain_library(tools_new SOURCES tools/library/new/project.cc ${template_source} ON tools_files)
   target_link_libraries(ordain_lib PUBLIC tools_new)
 endif()
 
 # The code of the public headers that the program itself does not need.
-ordain_library(library_support SOURCES tools/library/in_process.cc tools/library/authoring.cc
-  ON ordain_lib)
+ordain_library(library_support SOURCES tools/library/authoring.cc ON ordain_lib)
 set_target_properties(library_support PROPERTIES UNITY_BUILD OFF EXCLUDE_FROM_ALL ON)
 
 add_library(ordain_library INTERFACE)

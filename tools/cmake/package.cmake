@@ -19,8 +19,8 @@ install(TARGETS ordain_archive EXPORT ordain ARCHIVE DESTINATION ${CMAKE_INSTALL
 install(DIRECTORY tools/library/ordain sim protocols DESTINATION ${headers} FILES_MATCHING PATTERN "*.h")
 install(DIRECTORY tools/api tools/files tools/report DESTINATION ${headers}/tools
   FILES_MATCHING PATTERN "*.h")
-install(FILES tools/library/in_process.h DESTINATION ${headers}/tools/library)
-install(FILES tools/cli/program.h tools/cli/typed_command.h DESTINATION ${headers}/tools/cli)
+install(FILES tools/cli/in_process.h tools/cli/program.h tools/cli/typed_command.h
+  DESTINATION ${headers}/tools/cli)
 
 set(config ${CMAKE_INSTALL_LIBDIR}/cmake/ordain)
 install(EXPORT ordain NAMESPACE ordain:: FILE ordain-targets.cmake DESTINATION ${config})
@@ -47,8 +47,8 @@ install(CODE "
   set(data [[${CMAKE_INSTALL_DATADIR}/ordain]])
   set(documents [[${CMAKE_INSTALL_DOCDIR}]])
   set(manuals [[${CMAKE_INSTALL_MANDIR}/man1]])")
-install(SCRIPT tools/package/documents.cmake)
+install(SCRIPT tools/setup/package/documents.cmake)
 
 if(PROJECT_IS_TOP_LEVEL AND CMAKE_SYSTEM_NAME STREQUAL Linux)
-  include(tools/package/cpack.cmake)
+  include(tools/setup/package/cpack.cmake)
 endif()

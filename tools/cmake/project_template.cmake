@@ -1,5 +1,5 @@
-# Embeds tools/new/template in the program, and sets template_source to the generated file.
-set(template ${PROJECT_SOURCE_DIR}/tools/new/template)
+# Embeds tools/library/new/template in the program, and sets template_source to the generated file.
+set(template ${PROJECT_SOURCE_DIR}/tools/library/new/template)
 set(template_source ${PROJECT_BINARY_DIR}/project_template.cc)
 file(GLOB_RECURSE template_files RELATIVE ${template} CONFIGURE_DEPENDS ${template}/*)
 list(FILTER template_files EXCLUDE REGEX "^(build|ordain-failures)")
@@ -11,7 +11,7 @@ foreach(path ${template_files})
 endforeach()
 file(CONFIGURE OUTPUT ${template_source} @ONLY CONTENT [[
 // Written by tools/cmake/project_template.cmake.
-#include "tools/new/project.h"
+#include "tools/library/new/project.h"
 
 std::vector<ordain::ProjectFile> ordain::project_template() {
   return {

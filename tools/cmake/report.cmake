@@ -1,6 +1,6 @@
 # Compiles the script of the pages with plots, and the licence of their library, into tools_report.
 set(script ${PROJECT_SOURCE_DIR}/tools/report/plots.js)
-set(licence ${PROJECT_SOURCE_DIR}/tools/package/notices/chart-js.txt)
+set(licence ${PROJECT_SOURCE_DIR}/tools/setup/package/notices/chart-js.txt)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${script} ${licence})
 file(READ ${script} script)
 file(READ ${licence} licence)

@@ -6,7 +6,7 @@
 #include "sim/base/error.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/launcher.h"
-#include "tools/runner/runner.h"
+#include "tools/programs/runner/runner.h"
 
 namespace ordain::programs {
 namespace {

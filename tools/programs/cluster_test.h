@@ -1,4 +1,5 @@
-// What `ordain test` needs of a cluster file. tools/clusters reads it, in builds that have that.
+// What `ordain test` needs of a cluster file. tools/programs/clusters reads it, in builds that have
+// that.
 #pragma once
 
 #include <cstdint>

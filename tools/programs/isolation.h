@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "tools/programs/launcher.h"
-#include "tools/runner/runner.h"
+#include "tools/programs/runner/runner.h"
 
 namespace ordain::programs {
 

@@ -15,7 +15,7 @@
 #include "sim/base/text.h"
 #include "tools/process/temporary_folder.h"
 #include "tools/programs/isolation.h"
-#include "tools/runner/runner.h"
+#include "tools/programs/runner/runner.h"
 
 namespace ordain::programs {
 namespace {

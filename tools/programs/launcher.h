@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/core/program.h"
-#include "tools/runner/runner.h"
+#include "tools/programs/runner/runner.h"
 
 namespace ordain::programs {
 

@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <sstream>
 
-#include "tools/runner/traced_program.h"
+#include "tools/programs/runner/traced_program.h"
 
 namespace ordain::runner {
 

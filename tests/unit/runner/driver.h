@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "tests/support/process.h"
-#include "tools/runner/limits.h"
-#include "tools/runner/runner.h"
+#include "tools/programs/runner/limits.h"
+#include "tools/programs/runner/runner.h"
 
 namespace ordain::runner {
 

@@ -10,7 +10,7 @@
 
 #include "sim/program/page_cache.h"
 #include "tests/unit/runner/driver.h"
-#include "tools/runner/os.h"
+#include "tools/programs/runner/os.h"
 
 namespace ordain::runner {
 namespace {

@@ -8,7 +8,7 @@
 #include "sim/base/error.h"
 #include "tests/unit/runner/driver.h"
 #include "tools/programs/launcher.h"
-#include "tools/runner/os.h"
+#include "tools/programs/runner/os.h"
 
 namespace ordain::runner {
 namespace {

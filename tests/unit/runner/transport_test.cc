@@ -8,7 +8,7 @@
 #include <functional>
 #include <set>
 
-#include "tools/runner/transport/stack.h"
+#include "tools/programs/runner/transport/stack.h"
 
 namespace ordain::runner::transport {
 namespace {

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "tools/runner/limits.h"
-#include "tools/runner/os.h"
-#include "tools/runner/runner.h"
+#include "tools/programs/runner/limits.h"
+#include "tools/programs/runner/os.h"
+#include "tools/programs/runner/runner.h"
 
 namespace ordain::runner {
 

@@ -42,7 +42,7 @@ export function notices(root: string): {page: Plugin; worker: () => Plugin[]} {
   const text = (): string => [
     `The Ordain explorer\n\n${read(root, 'LICENSE')}`,
     ...noticesOf(folders),
-    ...kInCore.map(name => read(root, 'tools/package/notices', `${name}.txt`)),
+    ...kInCore.map(name => read(root, 'tools/setup/package/notices', `${name}.txt`)),
   ].join(kRule);
 
   const page: Plugin = {

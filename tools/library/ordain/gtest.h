@@ -25,8 +25,8 @@
 #include <string>
 
 #include "sim/platform/platform.h"
+#include "tools/cli/in_process.h"
 #include "tools/cli/typed_command.h"
-#include "tools/library/in_process.h"
 
 namespace ordain::gtest {
 

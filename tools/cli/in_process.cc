@@ -1,0 +1,192 @@
+#include "tools/cli/in_process.h"
+
+#include <optional>
+#include <utility>
+
+#include "sim/base/text.h"
+#include "sim/explore/counterexample/record_steps.h"
+#include "sim/scenario/teller.h"
+#include "tools/cli/check_report.h"
+#include "tools/cli/counterexample_text.h"
+#include "tools/cli/explore_report.h"
+#include "tools/cli/fuzz_report.h"
+#include "tools/cli/paragraph.h"
+#include "tools/cli/run_report.h"
+#include "tools/cli/story.h"
+#include "tools/files/typed_command.h"
+
+namespace ordain::gtest::detail {
+namespace {
+
+constexpr const char* kUnnamedProgram = "PROGRAM";
+
+Registry bundled_and(Registration more) {
+  Registry registry = builtin_registry();
+  if (more != nullptr) more(registry);
+  return registry;
+}
+
+bool is_conclusive(api::Status status) {
+  return status == api::Status::passed || status == api::Status::failed;
+}
+
+// Collects the timeline of a run, in addition to the caller's own callbacks.
+class RunRecorder {
+ public:
+  RunRecorder(const Registry& registry, const Scenario& scenario, api::RunOptions& options) {
+    options.on_start = [this, phrases = fact_phrases(scenario, registry),
+                        own = options.on_start](const Names& names) {
+      story_.emplace(names_.emplace(names), phrases.predicate, cli::Palette(),
+                     phrases.shows_messages);
+      if (own) own(names);
+    };
+    options.on_event = [this, own = options.on_event](const TraceEvent& event) {
+      if (story_) story_->take(event);
+      if (own) own(event);
+    };
+  }
+
+  Findings findings(const api::RunOutcome& run, const std::string& command) const {
+    const cli::Palette plain;
+    cli::RunReport report{run.scenario, run.result, run.names, false, command};
+    report.unasked = run.unsent_operations;
+    report.why = run.cause ? &*run.cause : nullptr;
+    report.planted = run.mutants;
+    report.timeline = story_ ? story_->text() : "";
+    if (!run.steps.empty()) report.timeline = cli::counterexample_text(run.steps, "", plain);
+    std::string text =
+        cli::header_text(run.scenario, run.result.seed, plain) + cli::report_text(report, plain);
+    for (const Problem& warning : run.warnings) text += "warning: " + warning.text() + "\n";
+    if (run.divergence) {
+      text += cli::wrapped(plain, "NONDETERMINISTIC: two runs differ at event " +
+                                      std::to_string(run.divergence->event) + ": " +
+                                      run.divergence->what);
+    }
+    const bool conclusive = !run.divergence && run.result.verdict != Verdict::undecided;
+    return {run.status, run.result.violations, conclusive, std::move(text)};
+  }
+
+ private:
+  std::optional<Names> names_;
+  std::optional<cli::Story> story_;  // refers to names_
+};
+
+}  // namespace
+
+Runner::Runner(Registration more, const std::string& path, SimulationOptions options)
+    : registry_(bundled_and(more)),
+      path_(path),
+      options_(std::move(options)),
+      scenario_(api::load(registry_, path, {options_.settings, options_.inputs})) {
+  if (options_.program.empty()) options_.program = more != nullptr ? kUnnamedProgram : "ordain";
+}
+
+// Also names the program for the commands that the reports themselves contain.
+std::string Runner::command(const std::string& subcommand) const {
+  set_program_name(options_.program);
+  std::string out = command_of(subcommand) + shell_word(path_);
+  for (const std::string& setting : options_.settings) out += " --set " + shell_quoted(setting);
+  for (const std::string& input : options_.inputs) out += " --input " + shell_quoted(input);
+  return out;
+}
+
+std::string Runner::footer(const std::string& call) const {
+  std::string out = "To debug this in a test, call " + call + ".\n";
+  if (options_.program == kUnnamedProgram) {
+    out += "PROGRAM is your program that calls ordain::program(); see <ordain/main.h>.\n";
+  }
+  return out;
+}
+
+Reported<api::RunOutcome> Runner::run(const api::RunOptions& options) const {
+  api::RunOptions recording = options;
+  RunRecorder recorder(registry_, scenario_, recording);
+  api::RunOutcome outcome = api::run(registry_, scenario_, recording);
+  const std::string seed = std::to_string(outcome.result.seed);
+  Findings findings = recorder.findings(outcome, command("run") + " --seed " + seed);
+  findings.report += footer("run(" + seed + ")");
+  return {std::move(outcome), std::move(findings)};
+}
+
+Reported<api::SeedsOutcome> Runner::run_seeds(api::Seeds seeds) const {
+  if (seeds.first > seeds.last) {
+    throw InputError("run_seeds", Problem{"", "the first seed is above the last", "", ""});
+  }
+  api::SeedsOutcome outcome = api::run_seeds(registry_, scenario_, seeds, {.until_failure = true});
+  const uint64_t shown = outcome.failures.empty() ? seeds.first : outcome.failures[0].result.seed;
+  Findings findings = run({.seed = shown}).findings;
+  // The outcome does not list the violations that the scenario expects.
+  if (findings.violations.empty() && shown != seeds.first) {
+    findings.violations = api::run(registry_, scenario_, {.seed = seeds.first}).result.violations;
+  }
+  findings.status = outcome.status;
+  findings.report =
+      std::string(api::name_of(outcome.status)) + " after " + count(outcome.runs, "seed") +
+      (outcome.failures.empty() ? ". The first run:\n\n" : ". The last run:\n\n") + findings.report;
+  return {std::move(outcome), std::move(findings)};
+}
+
+Reported<api::FuzzOutcome> Runner::fuzz(const api::FuzzOptions& options) const {
+  set_program_name(options_.program);
+  api::FuzzOutcome outcome = api::fuzz(registry_, scenario_, options);
+  Findings findings{
+      outcome.status,
+      {},
+      is_conclusive(outcome.status),
+      cli::fuzz_text({outcome.scenarios, outcome.campaign, outcome.failures, outcome.options}, {})};
+  for (const DistinctFailure& failure : outcome.campaign.scenarios.front().failures) {
+    findings.violations.push_back(failure.violation);
+  }
+  if (!outcome.failures.empty()) findings.report += footer("replay() on a Simulation of the repro");
+  return {std::move(outcome), std::move(findings)};
+}
+
+Reported<api::ExploreOutcome> Runner::explore(const api::ExploreOptions& options) const {
+  const std::string again = command("explore");
+  api::ExploreOutcome outcome = api::explore(registry_, scenario_, options);
+  cli::ExploreReport report{outcome.scenario, outcome.result, outcome.counterexamples,
+                            outcome.wall_ms};
+  Findings findings{outcome.status, {}, is_conclusive(outcome.status), ""};
+  for (api::Counterexample& path : report.violations) {
+    findings.violations.push_back(path.violation);
+    if (path.repro.empty() && path.no_repro.empty()) path.no_repro = "the command below saves one";
+  }
+  findings.report = cli::explore_text(report, {}) + "reproduce  " + again + "\n";
+  findings.report += footer("explore()");
+  return {std::move(outcome), std::move(findings)};
+}
+
+Reported<api::ReplayOutcome> Runner::replay(api::ReplayOptions options) const {
+  options.run.number_steps = options.run.number_steps || is_shrunk(scenario_);
+  RunRecorder recorder(registry_, scenario_, options.run);
+  api::ReplayOutcome outcome = api::replay(registry_, scenario_, options);
+  Findings findings =
+      recorder.findings(outcome.run, command("replay") + (outcome.lenient ? " --lenient" : ""));
+  findings.status = outcome.status;
+  const char* headline = outcome.status == api::Status::passed ? "The saved run recurs.\n\n"
+                         : outcome.same_verdict ? "The verdict recurs, but the digest differs.\n\n"
+                                                : "The saved run does not recur.\n\n";
+  findings.report = headline + findings.report + footer("replay()");
+  return {std::move(outcome), std::move(findings)};
+}
+
+Reported<api::Judgement> check_history(const api::CheckRequest& request) {
+  api::Judgement judgement = api::check(request);
+  const api::Status status = api::status_of(judgement.answer);
+  Findings findings{
+      status, {}, is_conclusive(status), cli::check_text(request, judgement, {.colour = "never"})};
+  if (status == api::Status::failed) {
+    Violation& violation = findings.violations.emplace_back();
+    violation.property = request.property.empty() ? judgement.property : request.property;
+    if (!judgement.anomalies.empty()) violation.reason = judgement.anomalies.front().explanation;
+  }
+  if (!request.path.empty()) {
+    findings.report += "reproduce  ordain check " + shell_word(request.path);
+    if (!request.property.empty()) findings.report += " --property " + request.property;
+    if (!request.model.empty()) findings.report += " --model " + request.model;
+    findings.report += "\n";
+  }
+  return {std::move(judgement), std::move(findings)};
+}
+
+}  // namespace ordain::gtest::detail

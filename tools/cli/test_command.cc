@@ -1,0 +1,297 @@
+#include "tools/cli/test_command.h"
+
+#include <ordain/load.h>
+
+#include <memory>
+
+#include "sim/base/error.h"
+#include "sim/scenario/teller.h"
+#include "tools/api/save_failures.h"
+#include "tools/cli/fuzz_report.h"
+#include "tools/cli/progress.h"
+#include "tools/cli/result_line.h"
+#include "tools/cli/run_many.h"
+#include "tools/cli/run_report.h"
+#include "tools/cli/scenario_files.h"
+#include "tools/cli/story.h"
+#include "tools/cli/test_options.h"
+#include "tools/cli/test_report.h"
+#include "tools/process/interrupt.h"
+#include "tools/report/seeds_junit.h"
+
+namespace ordain::cli {
+namespace {
+
+constexpr const char* kTestExamples = R"(Examples:
+  ordain test -w echo --bin ./node --node-count 1 --time-limit 10
+  ordain test -w broadcast --bin ./node --time-limit 20 --nemesis partition
+  ordain test -w lin-kv --bin ./node --nemesis partition,kill --runs 50 -j 4
+  ordain test -w g-counter --bin python3 node.py --set /network/loss=5%
+  ordain test -w kafka --bin ./node --seed 7 --log-stderr -- --node-option
+  ordain test --cluster cluster.json --nemesis partition,power-loss --runs 20
+
+The program reads and writes Maelstrom's JSON messages on its standard streams.
+A cluster file names real servers and their clients, and has its own defaults.
+The same flags and seed give the same run. A failure is shrunk and saved for
+`ordain replay`. The history, logs and plots are in store/latest; with --runs
+they are those of the first failure, or else of the first seed.
+
+Exit status: 0 passed, 1 failed, 2 bad input, 3 nondeterministic, 4 undecided,
+130 interrupted.)";
+
+constexpr Duration kProgramRunTime = seconds(600);
+
+Scenario scenario_of_test(const TestOptions& options, const BoundProgram& bound) {
+  const Registry& registry = bound_registry();
+  const auto& cluster = bound.cluster();
+  Scenario out =
+      cluster ? programs::load_cluster_scenario(registry, *cluster, options.flags, options.settings)
+              : programs::load_test_scenario(registry, options.flags, options.settings);
+  if (!options.settings.empty()) warn(out, api::warnings(out));
+  if (!options.seed.empty()) out.seed = parse_seed(options.seed);
+  return out;
+}
+
+// The default folder is no reason to refuse a test, unlike one that the user has named.
+std::unique_ptr<programs::ResultsFolder> open_results(const TestOptions& options,
+                                                      const std::string& name) {
+  const std::string store = options.store.empty() ? "store" : options.store;
+  try {
+    return std::make_unique<programs::ResultsFolder>(options.no_store ? "" : store, name);
+  } catch (const InputError& error) {
+    if (!options.store.empty()) throw;
+    write_lines(stderr, "warning", "no results are kept: " + error.problems().front().text());
+    return std::make_unique<programs::ResultsFolder>("", name);
+  }
+}
+
+// One execution of the command. Its constructor opens every output.
+class TestCommand {
+ public:
+  TestCommand(const TestOptions& options, const BoundProgram& bound, std::string typed);
+  int one_run();
+  int many_runs();
+
+ private:
+  programs::TestRun simulate(uint64_t seed, bool explain);
+  bool is_logged(EventKind kind) const;
+  std::string seed_command(uint64_t seed) const;
+  std::string results_line() const;
+  void finish(const std::string& json, const std::string& text);
+
+  const Stopwatch stopwatch_;
+  const TestOptions& options_;
+  const OutputOptions& output_;
+  const Palette palette_;
+  const std::string typed_;  // the command, without its seed
+  const Scenario scenario_;
+  RunOutputs files_;
+  SummaryFiles junit_;
+  std::unique_ptr<programs::ResultsFolder> results_;
+  api::ReproOptions repros_;
+  std::optional<api::ReproFolder> repro_folder_;
+  ProgressDisplay display_;
+  std::optional<Names> names_;
+  std::optional<Story> story_;
+};
+
+TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, std::string typed)
+    : options_(options),
+      output_(options.end.output),
+      palette_(output_.palette()),
+      typed_(std::move(typed)),
+      scenario_(scenario_of_test(options, bound)),
+      files_(options.files, scenario_),
+      junit_("", options.end.junit),
+      results_(open_results(options, scenario_.name)),
+      repros_(options.end.repros),
+      display_(output_.quiet || options.log_stderr || options.log_net_send ||
+               options.log_net_recv) {
+  repros_.shrink = !options.end.no_shrink;
+  repros_.shrink_time = read_duration("--shrink-time", options.end.shrink_time);
+  repros_.workers.jobs = options.jobs;
+  repros_.workers.time = kProgramRunTime;
+  if (repros_.folder.empty()) repros_.folder = results_->path();
+  if (repros_.folder.empty() && options.runs > 0) repros_.folder = api::ReproOptions{}.folder;
+  if (!options.end.repros.folder.empty()) repro_folder_.emplace(repros_.folder);
+  if (options.saved_scenario.empty()) return;
+  OutputFile saved("--save-scenario", options.saved_scenario);
+  saved.write(programs::text_with_seed(scenario_));
+  saved.close();
+}
+
+bool TestCommand::is_logged(EventKind kind) const {
+  return (kind == EventKind::log && options_.log_stderr) ||
+         (kind == EventKind::send && options_.log_net_send) ||
+         (kind == EventKind::deliver && options_.log_net_recv);
+}
+
+std::string TestCommand::seed_command(uint64_t seed) const {
+  return typed_ + " --seed " + std::to_string(seed);
+}
+
+std::string TestCommand::results_line() const {
+  return results_->path().empty() ? "" : labelled_command(palette_, "results", results_->path());
+}
+
+programs::TestRun TestCommand::simulate(uint64_t seed, bool explain) {
+  Scenario seeded = scenario_;
+  seeded.seed = seed;
+  api::RunOptions how;
+  how.keep_trace = files_.wants_trace();
+  how.verify = options_.verify && options_.runs == 0;
+  how.explain = explain;
+  how.control = display_.control();
+  how.on_start = [&](const Names& names) {
+    story_.emplace(names_.emplace(names), teller(seeded, bound_registry()), palette_, true);
+  };
+  how.on_event = [&](const TraceEvent& event) {
+    files_.take(event, *names_);
+    story_->take(event);
+    if (is_logged(event.kind)) write_to(stderr, logged_line(event, *names_));
+  };
+  programs::TestRun test = programs::run_test(bound_registry(), seeded, how, *results_);
+  display_.finish();
+  const api::RunOutcome& run = test.run;
+  files_.write(run.scenario, run.result, run.names);
+  if (files_.wants_repro() && !run.divergence) {
+    files_.write_repro(run.scenario, run.result, run.cause);
+  }
+  if (!options_.settings.empty()) warn(scenario_, run.warnings);
+  // The report of a cluster lists them.
+  if (has_real_servers(seeded.nodes) && !output_.quiet && !output_.json()) return test;
+  for (const std::string& remark : test.remarks) write_lines(stderr, "warning", remark);
+  return test;
+}
+
+void TestCommand::finish(const std::string& json, const std::string& text) {
+  display_.finish();
+  write_to(stdout, output_.json() ? json : text);
+  results_->append("results.json", json);
+  results_->keep();
+}
+
+int TestCommand::one_run() {
+  const bool shrinks = repros_.shrink && !repros_.folder.empty();
+  programs::TestRun test = simulate(scenario_.seed, options_.why && !shrinks);
+  api::RunOutcome& run = test.run;
+  api::SavedFailure saved;
+  if (run.violation() != nullptr && test.verified && !repros_.folder.empty()) {
+    if (repros_.shrink && !output_.quiet && is_terminal(stderr)) {
+      write_to(stderr, run.violation()->property + " is violated; shrinking (Ctrl-C stops it)\n");
+    }
+    saved = programs::save_test_failure(bound_registry(), run, repros_, display_.control());
+    if (!saved.trouble.empty()) write_lines(stderr, "warning", saved.trouble);
+    if (options_.why && shrinks && !interrupted()) {  // explains the run that the report shows
+      const Registry& registry = bound_registry();
+      const Scenario shown = saved.shrunk ? api::load(registry, saved.repro) : run.scenario;
+      run.cause = api::explain(registry, api::prepare(registry, shown), display_.control());
+      if (run.cause && saved.shrunk) run.cause->shrunk = true;
+    }
+  }
+  const std::string again = seed_command(scenario_.seed);
+  RunReport report{run.scenario, run.result, run.names, test.verified,
+                   saved.repro.empty() ? again : saved.failure.again};
+  if (run.cause) {
+    report.why = &*run.cause;
+    report.without = without_command(*run.cause, again);
+  }
+  report.timeline = saved.shrunk ? shrunk_lines(saved, palette_) : story_->text(run.violation());
+  report.workload_statistics =
+      workload_lines(test, palette_) + labelled(palette_, "seed", std::to_string(scenario_.seed));
+  if (run.divergence) {
+    report.headline = status_line(run.status, "two runs of one seed differ", palette_);
+  }
+  std::string json;
+  JsonWriter out(json);
+  out.begin_object();
+  write_members(out, report);
+  write_repro_members(out, saved);
+  write_test_members(out, test, results_->path());
+  out.field("wall_ms", stopwatch_.ms());
+  out.end_object();
+  finish(json + "\n", !output_.quiet   ? report_text(report, palette_) + results_line()
+                      : run.divergence ? report.headline
+                                       : quiet_text(report, palette_));
+  if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
+  if (junit_.wants_junit()) {
+    junit_.write_junit({report::junit_suite(run, [&](uint64_t) { return report.replay; })});
+  }
+  return interrupted() ? kInterruptedStatus : static_cast<int>(run.status);
+}
+
+int TestCommand::many_runs() {
+  api::FuzzOptions how{{}, repros_, display_.control()};
+  how.campaign.strategy = "random";  // the seed alone then reproduces a run
+  how.campaign.runs = options_.runs;
+  how.campaign.first_seed = scenario_.seed;
+  how.campaign.until_failure = options_.until_failure;
+  how.campaign.workers = repros_.workers;
+  api::FuzzOutcome outcome = api::fuzz(bound_registry(), scenario_, how);
+  if (options_.verify) programs::verify_all_runs(bound_registry(), outcome, how.control);
+  display_.finish();
+  const FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
+  std::string json = fuzz_json(report), details;
+  try {
+    const uint64_t seed =
+        outcome.failures.empty() ? scenario_.seed : outcome.failures.front().failure.first.seed();
+    const programs::TestRun test = simulate(seed, options_.why);
+    std::string members;
+    JsonWriter out(members);
+    out.begin_object();
+    write_test_members(out, test, results_->path());
+    out.end_object();
+    json = json.substr(0, json.rfind('}')) + "," + members.substr(1) + "\n";
+    details = "\n" + labelled_command(palette_, "seed " + std::to_string(seed), seed_command(seed));
+    if (!test.run.result.undecided.empty()) {
+      details += labelled(palette_, "undecided", test.run.result.undecided);
+    }
+    details += workload_lines(test, palette_);
+    if (test.run.cause) details += labelled(palette_, "why", test.run.cause->text());
+  } catch (const Interrupted&) {
+    outcome.status = api::Status::interrupted;
+  }
+  finish(json, output_.quiet ? fuzz_quiet_text(report, palette_)
+                             : fuzz_text(report, palette_) + details + results_line());
+  if (!options_.end.junit.empty()) {
+    OutputFile file("--junit", options_.end.junit);
+    file.write(junit_xml(outcome.scenarios, outcome.campaign));
+    file.close();
+  }
+  return static_cast<int>(outcome.status);
+}
+
+// Returns the command with the options that decide the run, but without its seed.
+std::string typed_test_command(const CLI::App& verb) {
+  std::string out = command_of("test");
+  out.pop_back();
+  for (const CLI::Option* option : verb.get_options()) {
+    if (option->get_group() != kTestFlagsGroup) continue;
+    for (const std::string& value : option->results()) {
+      out += " --" + option->get_lnames().front() + " " + shell_quoted(value);
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+void add_test_verb(CLI::App& app, int& status) {
+  CLI::App* verb = app.add_subcommand("test", "Test a Maelstrom node in any language, or a server");
+  verb->footer(kTestExamples);
+  auto options = std::make_shared<TestOptions>();
+  add_test_options(*verb, *options);
+  verb->callback([verb, options, &status] {
+    settle_test_flags(*verb, *options);
+    warn_of_ignored_options(*verb);
+    if (options->test_count > 1) {
+      options->runs = options->test_count;
+      options->until_failure = true;
+    }
+    const BoundProgram bound(options->program);
+    TestCommand command(*options, bound, typed_test_command(*verb));
+    status = options->runs == 0 ? command.one_run() : command.many_runs();
+  });
+}
+
+}  // namespace ordain::cli

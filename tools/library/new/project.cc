@@ -1,0 +1,138 @@
+#include "tools/library/new/project.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+#include <filesystem>
+#include <string_view>
+#include <system_error>
+
+#include "sim/base/error.h"
+#include "sim/platform/platform.h"
+
+namespace ordain {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::string_view kNamePlaceholder = "my_protocol";
+constexpr size_t kLongestProjectName = 64;
+
+// CMake's own targets and files, and Ordain's targets in a project that builds it from source.
+bool is_reserved_target(const std::string& name) {
+  constexpr std::string_view kNames =
+      " all clean depend help install package package_source preinstall test edit_cache"
+      " rebuild_cache list_install_components cmake_force cmake_check_build_system default_target"
+      " Makefile CMakeFiles Testing debug optimized general library_support tools sim ";
+  if (kNames.find(" " + name + " ") != std::string_view::npos) return true;
+  return name == "ordain" || name == "protocols" || name.starts_with("ordain_") ||
+         name.starts_with("protocols_") || name.starts_with("sim_") || name.starts_with("tools_");
+}
+
+std::string project_name(const fs::path& folder, const std::vector<std::string>& taken) {
+  std::string name;
+  for (const char c : folder.filename().string()) {
+    if ((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9')) {
+      name += c;
+    } else if (!name.empty() && name.back() != '_') {
+      name += c == '-' ? '-' : '_';
+    }
+  }
+  name.resize(std::min(name.size(), kLongestProjectName));
+  name.erase(name.find_last_not_of("_-") + 1);
+  if (name.empty()) return std::string(kNamePlaceholder);
+  const bool is_taken = std::find(taken.begin(), taken.end(), name) != taken.end();
+  return is_taken || is_reserved_target(name) ? "my_" + name : name;
+}
+
+std::string with_project_name(std::string text, const std::string& name) {
+  for (size_t at = 0; (at = text.find(kNamePlaceholder, at)) != text.npos; at += name.size()) {
+    text.replace(at, kNamePlaceholder.size(), name);
+  }
+  return text;
+}
+
+// Returns the CMake lines that lead to the source tree or the package of the running program.
+std::string location_hints() {
+  const auto line = [](const std::string& variable, const fs::path& folder) {
+    return "set(" + variable + " [==[" + folder.string() + "]==])\n";
+  };
+  std::string out = "# Written by `ordain new`: where Ordain is on this machine.\n";
+  const fs::path folder = fs::path(platform::own_executable()).parent_path();
+  if (folder.filename() == "bin") out += line("ordain_prefix_hint", folder.parent_path());
+  std::error_code ignored;
+  for (fs::path above = folder; above.has_relative_path(); above = above.parent_path()) {
+    if (fs::exists(above / "tools/library/ordain/version.h", ignored)) {
+      return out + line("ordain_source_hint", above);
+    }
+  }
+  return out;
+}
+
+fs::path whole_path(const std::string& folder) {
+  std::error_code ignored;
+  const fs::path whole = fs::absolute(folder, ignored).lexically_normal();
+  return whole.has_filename() ? whole : whole.parent_path();
+}
+
+void require_unused(const std::string& folder) {
+  const auto refuse = [&](const std::string& message) {
+    throw InputError(folder, Problem{"", message, "", "choose another name; nothing was changed"});
+  };
+  if (!fs::exists(fs::symlink_status(folder))) return;
+  if (!fs::is_directory(folder)) refuse("this exists and is not a folder");
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
+    if (entry.path().filename() != ".git") refuse("this folder is not empty");
+  }
+}
+
+// Creates a file and the folders above it, and adds each to `created`. It never replaces a file.
+void create_project_file(const fs::path& path, const std::string& text,
+                         std::vector<fs::path>& created) {
+  fs::path folder;
+  for (const fs::path& part : path.parent_path()) {
+    folder /= part;
+    if (!fs::is_directory(folder) && fs::create_directory(folder)) created.push_back(folder);
+  }
+  std::FILE* file = std::fopen(path.c_str(), "wx");
+  if (file == nullptr) throw std::system_error(errno, std::generic_category());
+  created.push_back(path);
+  const bool written = std::fwrite(text.data(), 1, text.size(), file) == text.size();
+  if (std::fclose(file) != 0 || !written) throw std::system_error(errno, std::generic_category());
+  constexpr auto kExecute = fs::perms::owner_exec | fs::perms::group_exec | fs::perms::others_exec;
+  if (text.starts_with("#!")) fs::permissions(path, kExecute, fs::perm_options::add);
+}
+
+}  // namespace
+
+void write_new_folder(const std::string& folder, const std::vector<ProjectFile>& files) {
+  std::vector<fs::path> created;
+  try {
+    require_unused(folder);
+    // The path may lead back to an existing folder through a missing one: "missing/..".
+    require_unused(whole_path(folder).string());
+    for (const ProjectFile& file : files) {
+      create_project_file(fs::path(folder) / file.path, file.text, created);
+    }
+  } catch (const std::system_error& error) {
+    std::error_code ignored;
+    for (; !created.empty(); created.pop_back()) fs::remove(created.back(), ignored);
+    throw InputError(folder, Problem{"", "cannot write the project: " + error.code().message(), "",
+                                     "choose a folder that you can write to"});
+  }
+}
+
+NewProject write_project(const std::string& folder, const std::vector<std::string>& taken) {
+  if (folder.empty()) {
+    throw InputError("NAME", Problem{"", "the name is empty", "", "try `ordain new my_kv`"});
+  }
+  NewProject project{project_name(whole_path(folder), taken), {}};
+  std::vector<ProjectFile> files = project_template();
+  for (ProjectFile& file : files) file.text = with_project_name(file.text, project.name);
+  files.push_back({"ordain-location.cmake", location_hints()});
+  for (const ProjectFile& file : files) project.files.push_back(file.path);
+  write_new_folder(folder, files);
+  return project;
+}
+
+}  // namespace ordain

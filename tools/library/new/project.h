@@ -1,0 +1,31 @@
+// Writes a new project from tools/library/new/template, in which "my_protocol" stands for its name.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace ordain {
+
+struct ProjectFile {
+  std::string path;  // relative to the project
+  std::string text;
+};
+
+// Returns the template's files, which the build embeds.
+std::vector<ProjectFile> project_template();
+
+// Writes the files into `folder`, which must be missing, or empty except for `.git`. Scripts become
+// executable. Throws InputError, after removing what it has written.
+void write_new_folder(const std::string& folder, const std::vector<ProjectFile>& files);
+
+struct NewProject {
+  std::string name;  // of its protocol and its program
+  std::vector<std::string> files;
+};
+
+// Writes a project into `folder`, which must be missing, or empty except for `.git`. Its name is
+// the folder's, changed if CMake would refuse it or if it is in `taken`. Throws InputError, after
+// removing what it has written.
+NewProject write_project(const std::string& folder, const std::vector<std::string>& taken);
+
+}  // namespace ordain

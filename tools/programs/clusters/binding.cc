@@ -1,0 +1,159 @@
+#include "tools/programs/clusters/binding.h"
+
+#include <algorithm>
+#include <functional>
+#include <memory>
+#include <utility>
+
+#include "protocols/cluster/registration.h"
+#include "tools/programs/binding.h"
+#include "tools/programs/clusters/commands.h"
+#include "tools/programs/clusters/native_build.h"
+
+namespace ordain::clusters {
+namespace {
+
+// Collects the mistakes of several checks, each once.
+class Mistakes {
+ public:
+  void check(const std::function<void()>& action) {
+    try {
+      action();
+    } catch (const InputError& error) {
+      const Problem& found = error.problems().front();
+      const auto is_same = [&](const Problem& known) { return known.place == found.place; };
+      if (std::none_of(problems_.begin(), problems_.end(), is_same)) problems_.push_back(found);
+    }
+  }
+  void throw_if_any(const ClusterFile& file) const {
+    if (!problems_.empty()) throw InputError(file.path, problems_);
+  }
+
+ private:
+  std::vector<Problem> problems_;
+};
+
+// A command with the node whose placeholders it has.
+struct NodeCommand {
+  const CommandTemplate* command;
+  Node node;
+  cluster::SetupStep step{};  // if the set-up host runs it
+};
+
+// Returns the commands of the set-up host, in their order.
+std::vector<NodeCommand> setup_commands(const ClusterFile& file) {
+  std::vector<NodeCommand> out;
+  for (const Role& role : file.servers) {
+    for (Node node{&role, 1}; !role.ready_command.empty() && node.index <= role.count;
+         ++node.index) {
+      out.push_back({&role.ready_command,
+                     node,
+                     {"ready " + node.name(), "its readiness command", node.name()}});
+    }
+  }
+  for (size_t i = 0; i < file.setup.size(); ++i) {
+    const std::string number = std::to_string(i + 1);
+    out.push_back({&file.setup[i], {}, {"setup " + number, "command " + number}});
+  }
+  return out;
+}
+
+std::vector<NodeCommand> all_commands(const ClusterFile& file) {
+  std::vector<NodeCommand> out;
+  const auto add = [&](const Role& role) {
+    for (uint32_t i = 1; i <= role.count; ++i) out.push_back({&role.command, {&role, i}});
+  };
+  for (const Role& role : file.servers) add(role);
+  add(file.clients);
+  for (NodeCommand& each : setup_commands(file)) out.push_back(std::move(each));
+  return out;
+}
+
+void check_placeholders(const ClusterFile& file) {
+  Mistakes mistakes;
+  for (const NodeCommand& each : all_commands(file)) {
+    const auto check = [&](const Template& text) {
+      mistakes.check([&] { expand(text, file, each.node); });
+    };
+    std::for_each(each.command->begin(), each.command->end(), check);
+    if (!each.step.id.empty()) continue;
+    const Role& role = *each.node.role;
+    check(role.ready_log);
+    for (const auto* texts : {&role.environment, &role.files}) {
+      for (const auto& entry : *texts) check(entry.second);
+    }
+  }
+  mistakes.throw_if_any(file);
+}
+
+void check_programs(const ClusterFile& file) {
+  Mistakes mistakes;
+  for (const NodeCommand& each : all_commands(file)) {
+    mistakes.check([&] { absolute_command(*each.command, file, each.node); });
+  }
+  mistakes.throw_if_any(file);
+}
+
+programs::ProgramCommand command_of_node(const ClusterFile& file, const std::string& id) {
+  // Python would otherwise hold back log lines and operations.
+  programs::ProgramCommand out{"", {}, {"PYTHONUNBUFFERED=1"}};
+  if (const std::optional<Node> node = find_node(file, id)) {
+    out.arguments = absolute_command(node->role->command, file, *node);
+    if (node->role->environment.contains("PYTHONUNBUFFERED")) out.environment.clear();
+    for (const auto& [name, value] : node->role->environment) {
+      out.environment.push_back(name + '=' + expand(value, file, *node));
+    }
+  }
+  for (const NodeCommand& each : setup_commands(file)) {
+    if (each.step.id == id) out.arguments = absolute_command(*each.command, file, each.node);
+  }
+  out.bin = out.arguments.at(0);
+  out.arguments.erase(out.arguments.begin());
+  return out;
+}
+
+ProgramFiles files_of_node(const ClusterFile& file, const std::string& name) {
+  ProgramFiles out;
+  const std::optional<Node> node = find_node(file, name);
+  if (!node) return out;
+  for (const auto& [path, contents] : node->role->files) {
+    for (size_t end = 0; (end = path.find('/', end + 1)) != std::string::npos;) {
+      out[path.substr(0, end + 1)];
+    }
+    if (!path.ends_with('/')) out[path] = expand(contents, file, *node);
+  }
+  return out;
+}
+
+cluster::Layout layout_of(const std::shared_ptr<const ClusterFile>& file) {
+  cluster::Layout out;
+  for (const Role& role : file->servers) {
+    for (Node node{&role, 1}; node.index <= role.count; ++node.index) {
+      out.servers.push_back({{node.name(), role.first_address + node.index - 1},
+                             role.has_faults,
+                             role.ready_port,
+                             expand(role.ready_log, *file, node)});
+    }
+  }
+  for (NodeCommand& each : setup_commands(*file)) out.setup.push_back(std::move(each.step));
+  out.check = file->check;
+  out.files = [file](const std::string& node) { return files_of_node(*file, node); };
+  out.launcher = programs::make_cluster_launcher(
+      [file](const std::string& node) { return command_of_node(*file, node); }, file->hashes);
+  return out;
+}
+
+}  // namespace
+
+programs::BoundCluster bind_cluster(const std::string& path,
+                                    const std::vector<std::string>& variables) {
+  const auto file = std::make_shared<ClusterFile>(read_cluster_file(path, variables));
+  check_placeholders(*file);
+  if (!file->build_command.empty()) file->build_folder = build_natively(*file);
+  check_programs(*file);
+  programs::BoundCluster out{cluster::protocol(layout_of(file)), file->defaults};
+  programs::warn_of_real_randomness();
+  return out;
+}
+
+}  // namespace ordain::clusters

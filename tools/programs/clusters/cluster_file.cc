@@ -1,0 +1,257 @@
+#include "tools/programs/clusters/cluster_file.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+#include <utility>
+
+#include "sim/base/hash.h"
+#include "sim/base/text.h"
+#include "sim/check/import/edn.h"
+#include "sim/check/model/model.h"
+#include "sim/check/verdict/check_judgement.h"
+#include "sim/check/workload/workload.h"
+#include "sim/scenario/json_reader.h"
+#include "sim/scenario/scenario.h"
+#include "tools/files/read_file.h"
+#include "tools/programs/clusters/codecs.h"
+#include "tools/programs/clusters/role_reader.h"
+#include "tools/programs/nemesis.h"
+
+namespace ordain::clusters {
+namespace {
+
+struct CheckFields {
+  Raw model, property, initial, initial_by_key, responses;
+  bool negative_balances = false;
+};
+
+struct BuildFields {
+  CommandTemplate command;
+  Raw inputs;
+};
+
+struct TopFields : programs::ClusterDefaults {
+  Raw schema, title, roles, client_role, variables, packages, faults;
+  std::vector<CommandTemplate> setup;
+  CheckFields check;
+  BuildFields build;
+};
+
+std::shared_ptr<const Table<CheckFields>> check_table() {
+  return Table<CheckFields>("check")
+      .field("model", &CheckFields::model, "the data type or workload")
+      .field("property", &CheckFields::property, "the consistency model")
+      .field("initial", &CheckFields::initial, "the initial state of every object")
+      .field("initial_by_key", &CheckFields::initial_by_key, "initial states by key")
+      .field("responses", &CheckFields::responses, "the meaning of the results of updates")
+      .field("negative_balances", &CheckFields::negative_balances,
+             "whether a bank allows overdrafts")
+      .share();
+}
+
+Table<TopFields> cluster_table() {
+  const auto build = Table<BuildFields>("build")
+                         .field("command", &BuildFields::command,
+                                R"(such as ["g++", "{{dir}}/server.cc", "-o", "server"])")
+                         .required()
+                         .field("inputs", &BuildFields::inputs, "the files that the command reads")
+                         .share();
+  Table<TopFields> out("cluster file");
+  out.field("$schema", &TopFields::schema, "ignored")
+      .field("name", &TopFields::title, "the test's name")
+      .field("about", &TopFields::about, "the test's description")
+      .field("servers", &TopFields::roles,
+             R"(the roles, such as {"db": {"count": 3, "command": ["mydb"]}})")
+      .required()
+      .field("clients", &TopFields::client_role,
+             R"(such as {"count": 3, "command": ["./client.py"]})")
+      .required()
+      .field("setup", &TopFields::setup, "commands that run once the servers are ready")
+      .object("check", &TopFields::check, check_table(), "how the history is checked")
+      .field("variables", &TopFields::variables, "placeholders that --var overrides")
+      .object("build", &TopFields::build, build, "how the programs are built")
+      .field("packages", &TopFields::packages, "the Debian packages that provide the commands")
+      .field("nemesis", &TopFields::faults, "the kinds of faults");
+  const auto duration = [&](const char* key, Duration TopFields::*member, Duration least,
+                            const char* about) {
+    out.field(key, member, about).at_least(least).at_most(kMaxDuration / 2);
+  };
+  duration("startup", &TopFields::startup, {}, "when the faults begin");
+  duration("time_limit", &TopFields::time_limit, milliseconds(1), "how long the faults go on");
+  duration("recovery", &TopFields::recovery, {}, "the time from healing to the final reads");
+  duration("nemesis_interval", &TopFields::nemesis_interval, milliseconds(1),
+           "the time scale of the faults");
+  duration("latency", &TopFields::latency, {}, "the mean delay of a packet");
+  return out;
+}
+
+class FileReader {
+ public:
+  explicit FileReader(ClusterFile& out) : out_(out) {}
+
+  void read(const At& root) {
+    TopFields top;
+    top.name = out_.defaults.name;
+    cluster_table().read(root, &top, reading_);
+    out_.defaults = static_cast<const programs::ClusterDefaults&>(top);
+    out_.setup = top.setup;
+    out_.build_command = top.build.command;
+    if (top.title.value != nullptr) read_name(top.title.at());
+    if (top.roles.value != nullptr) read_servers(top.roles.at());
+    if (top.client_role.value != nullptr) read_clients(top.client_role.at(), out_, reading_);
+    out_.defaults.clients = out_.clients.count;
+    read_check(top.check);
+    read_variables(top.variables);
+    read_lists(top);
+    if (!reading_.clean()) throw InputError(out_.path, reading_.problems());
+  }
+
+  void assign(const std::string& assignment) {
+    const size_t equals = assignment.find('=');
+    const std::string name = assignment.substr(0, equals);
+    const auto refuse = [&](const std::string& message, const std::string& word,
+                            const std::vector<std::string>& known) {
+      throw InputError("--var " + assignment,
+                       Problem{"", message, known.empty() ? "" : "one of: " + join(known, ", "),
+                               did_you_mean(word, known)});
+    };
+    if (equals == std::string::npos) refuse("expected NAME=VALUE", "", {});
+    if (!out_.variables.contains(name)) {
+      refuse(out_.path + " has no variable " + to_json(name), name, keys_of(out_.variables));
+    }
+    const std::string value = assignment.substr(equals + 1);
+    const std::vector<std::string>& allowed = choices_[name];
+    if (!allowed.empty() && std::count(allowed.begin(), allowed.end(), value) == 0) {
+      refuse(to_json(value) + " is not allowed", value, allowed);
+    }
+    out_.variables[name] = value;
+  }
+
+ private:
+  void read_name(const At& at) {
+    const std::string name = at.value.is(Value::Kind::string) ? at.value.text : "";
+    const auto is_control = [](char c) { return static_cast<unsigned char>(c) < ' ' || c == 0x7F; };
+    if (name.empty() || std::any_of(name.begin(), name.end(), is_control)) {
+      return reading_.expected(at, "a name on one line");
+    }
+    out_.defaults.name = name;
+  }
+
+  void read_servers(const At& at) {
+    std::set<std::string> names;
+    uint32_t address = cluster::kFirstServerAddress;
+    const size_t problems = reading_.count();
+    for_each_member(raw(at), reading_, [&](const std::string& name, const At& member) {
+      Role& role = out_.servers.emplace_back(read_role(name, member, out_, reading_));
+      role.first_address = std::exchange(address, address + role.count);
+      out_.defaults.servers += role.has_faults ? role.count : 0;
+      for (uint32_t i = 1; i <= role.count; ++i) {
+        if (names.insert(role.node_name(i)).second) continue;
+        reading_.problem(member, "two nodes are named " + role.node_name(i), "", "rename a role");
+      }
+    });
+    if (names.size() > cluster::kMostHosts) {
+      reading_.problem(at, "there are " + std::to_string(names.size()) + " servers",
+                       "at most " + std::to_string(cluster::kMostHosts));
+    }
+    if (out_.defaults.servers > 0 || reading_.count() > problems) return;
+    reading_.problem(at, "there is no role that faults may hit", "",
+                     R"(add a role without "faults": false)");
+  }
+
+  void read_check(const CheckFields& fields) {
+    std::vector<std::string> models = check::model_names();
+    for (const std::string& name : check::workload::workload_names()) {
+      if (std::count(models.begin(), models.end(), name) == 0) models.push_back(name);
+    }
+    cluster::HistoryCheck& how = out_.check;
+    const std::string model = fields.model.value != nullptr ? fields.model.value->text : "";
+    if (model == "list-append" || model == "rw-register" || model == "txn") {
+      reading_.problem(fields.model.at(), "transactions need no model", "",
+                       R"(name an isolation level: "property": "serializable")");
+    } else {
+      how.model = read_one_of(fields.model, models, reading_);
+    }
+    how.property = read_one_of(fields.property, check::verdict::property_names(), reading_);
+    how.responses = read_one_of(fields.responses, {"ignored", "after", "before"}, reading_);
+    how.negative_balances = fields.negative_balances;
+    if (fields.initial.value != nullptr) how.initial = state_of(*fields.initial.value);
+    if (fields.initial_by_key.value == nullptr) return;
+    how.initial_by_key = state_of(*fields.initial_by_key.value);
+    if (how.initial_by_key.is_map()) return;
+    reading_.expected(fields.initial_by_key.at(), R"(initial states by key, such as {"x": 1})");
+  }
+
+  check::Value state_of(const Value& json) const {
+    const std::string list = "[" + write_value_inline(json) + "]";
+    check::FormReader reader(list, out_.path, check::FormReader::Dialect::Json);
+    return reader.next().value_or(check::Form{}).value;
+  }
+
+  void read_variables(const Raw& variables) {
+    const std::vector<std::string> taken{"name", "index",  "address", "dir", "build", "port",
+                                         "each", "others", "if",      "end", "unless"};
+    for_each_member(variables, reading_, [&](const std::string& name, const At& member) {
+      if (!is_word(name, "_-") || std::count(taken.begin(), taken.end(), name) > 0) {
+        reading_.problem(member, to_json(name) + " cannot name a variable",
+                         "lower-case letters, digits, _ and -, but none of: " + join(taken, ", "));
+      }
+      if (!member.value.is(Value::Kind::array)) {
+        out_.variables[name] = read_template(member, reading_).text;
+        return;
+      }
+      if (member.value.items.empty()) return reading_.expected(member, "at least one value");
+      for_each_element(raw(member), reading_, [&](const At& choice) {
+        choices_[name].push_back(read_template(choice, reading_).text);
+      });
+      out_.variables[name] = choices_[name].front();
+    });
+  }
+
+  void read_lists(const TopFields& top) {
+    for_each_element(top.build.inputs, reading_, [&](const At& input) {
+      out_.build_inputs.push_back(read_template(input, reading_));
+    });
+    for_each_element(top.packages, reading_, [&](const At& name) {
+      if (!is_word(name.value.text, "+-.")) reading_.expected(name, "a Debian package's name");
+      out_.packages.push_back(name.value.text);
+    });
+    for_each_element(top.faults, reading_, [&](const At& fault) {
+      out_.defaults.nemesis.push_back(read_one_of(raw(fault), programs::nemesis_names(), reading_));
+    });
+  }
+
+  ClusterFile& out_;
+  Reading reading_;
+  std::map<std::string, std::vector<std::string>> choices_;  // by variable; empty: any value
+};
+
+}  // namespace
+
+ClusterFile read_cluster_file(const std::string& path,
+                              const std::vector<std::string>& assignments) {
+  namespace fs = std::filesystem;
+  std::error_code ignored;
+  if (fs::is_directory(path, ignored) && fs::exists(fs::path(path) / "cluster.json", ignored)) {
+    return read_cluster_file((fs::path(path) / "cluster.json").string(), assignments);
+  }
+  const std::string text = read_text_file(path, kMaxFileBytes);
+  const Value tree = read_json(text, path);
+  if (tree.find("protocol") != nullptr) {
+    throw InputError(path, Problem{"", "this is a scenario, and not a cluster file", "",
+                                   "name the file that has the servers' commands"});
+  }
+  const fs::path folder = fs::weakly_canonical(
+      is_stream(path) ? fs::current_path() : fs::absolute(path).parent_path(), ignored);
+  ClusterFile out{path, folder.string()};
+  if (folder.has_filename()) out.defaults.name = folder.filename().string();
+  FileReader reader(out);
+  reader.read(At{tree});
+  for (const std::string& assignment : assignments) reader.assign(assignment);
+  out.hashes["the cluster file"] = hex64(hash_of(text));
+  out.hashes["the values of --var"] = hex64(hash_of(out.variables));
+  return out;
+}
+
+}  // namespace ordain::clusters

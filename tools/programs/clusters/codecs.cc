@@ -1,0 +1,79 @@
+#include "tools/programs/clusters/codecs.h"
+
+#include <algorithm>
+
+namespace ordain {
+
+using clusters::CommandTemplate;
+using clusters::Template;
+
+void Codec<Template>::read(const At& at, Template& out, const Limits& /*limits*/,
+                           Reading& reading) {
+  out = clusters::read_template(at, reading);
+}
+
+void Codec<CommandTemplate>::read(const At& at, CommandTemplate& out, const Limits& /*limits*/,
+                                  Reading& reading) {
+  if (!at.value.is(Value::Kind::array) || at.value.items.empty()) {
+    return reading.problem(
+        at, "expected a command, got " + describe(at.value),
+        R"(a list of the program and its arguments, such as ["mydb", "--port", "7000"])",
+        R"(for a shell, write ["sh", "-c", "..."])");
+  }
+  for (size_t i = 0; i < at.value.items.size(); ++i)
+    out.push_back(clusters::read_template(at.element(i), reading));
+}
+
+Value Codec<CommandTemplate>::write(const CommandTemplate& value) {
+  Value out = Value::array();
+  for (const Template& word : value) out.items.push_back(Value::string(word.text));
+  return out;
+}
+
+}  // namespace ordain
+
+namespace ordain::clusters {
+
+void for_each_element(const Raw& field, Reading& reading,
+                      const std::function<void(const At&)>& read) {
+  if (field.value == nullptr) return;
+  const At at = field.at();
+  if (!codec::is_list(at, reading)) return;
+  for (size_t i = 0; i < at.value.items.size(); ++i) read(at.element(i));
+}
+
+void for_each_member(const Raw& field, Reading& reading,
+                     const std::function<void(const std::string&, const At&)>& read) {
+  if (field.value == nullptr) return;
+  const At at = field.at();
+  if (!at.value.is(Value::Kind::object)) return reading.expected(at, "an object");
+  for (size_t i = 0; i < at.value.items.size(); ++i) read(at.value.keys[i].name, at.key(i));
+}
+
+std::string read_one_of(const Raw& field, const std::vector<std::string>& names, Reading& reading) {
+  if (field.value == nullptr) return "";
+  const std::optional<size_t> found = codec::read_choice(field.at(), names, reading);
+  return found ? names[*found] : "";
+}
+
+Template read_template(const At& at, Reading& reading) {
+  const Value& value = at.value;
+  Template out{value.text, value.place, at.pointer()};
+  if (value.is(Value::Kind::boolean)) {
+    out.text = value.flag ? "true" : "false";
+  } else if (!value.is(Value::Kind::string) && !value.is(Value::Kind::number)) {
+    reading.expected(at, "a string");
+  } else if (value.text.find('\0') != std::string::npos) {
+    reading.problem(at, "the text contains a null character");
+  }
+  return out;
+}
+
+bool is_word(std::string_view text, std::string_view others) {
+  const auto is_plain = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'); };
+  return !text.empty() && is_plain(text.front()) &&
+         std::all_of(text.begin(), text.end(),
+                     [&](char c) { return is_plain(c) || others.find(c) != others.npos; });
+}
+
+}  // namespace ordain::clusters

@@ -1,0 +1,60 @@
+#include "tools/programs/clusters/commands.h"
+
+#include <filesystem>
+
+#include "sim/base/text.h"
+#include "tools/programs/executable.h"
+
+namespace ordain::clusters {
+namespace {
+
+bool is_plain_file(const std::filesystem::path& path) {
+  std::error_code ignored;
+  return std::filesystem::is_regular_file(path, ignored);
+}
+
+// Returns "" if a name without "/" is found nowhere. Debian puts servers into /usr/sbin, which is
+// not in a user's PATH.
+std::string program_path(const std::string& name, const ClusterFile& file) {
+  const std::filesystem::path beside = std::filesystem::path(file.folder) / name;
+  if (name.find('/') != std::string::npos || is_plain_file(beside)) return beside.string();
+  if (std::string found = programs::find_in_path(name).string(); !found.empty()) return found;
+  return is_plain_file("/usr/sbin/" + name) ? "/usr/sbin/" + name : "";
+}
+
+std::string advice_for_missing(const std::string& name, const ClusterFile& file) {
+  if (name.find(' ') != std::string::npos) return "give each argument as an element of the list";
+  if (file.packages.empty()) return "install it, or correct the name";
+  return "install it: sudo apt-get install " + join(file.packages, " ");
+}
+
+}  // namespace
+
+std::vector<std::string> absolute_command(const CommandTemplate& command, const ClusterFile& file,
+                                          Node node) {
+  std::vector<std::string> words = expand(command, file, node);
+  const std::string name = words.front(), path = program_path(name, file);
+  if (path.empty() || (name.starts_with("/usr/") && !is_plain_file(path))) {
+    throw mistake_in(command.front(), file,
+                     {"", "the program " + to_json(shortened(name, 200)) + " was not found", "",
+                      advice_for_missing(name, file)});
+  }
+  try {
+    words.front() = programs::absolute_arguments({path}).front();
+  } catch (const InputError& error) {
+    Problem problem = error.problems().front();
+    problem.message = path + ": " + problem.message;
+    if (problem.suggestion.find("--bin") != std::string::npos) {
+      problem.suggestion = "build it for Linux, or put its interpreter first in the command";
+    }
+    throw mistake_in(command.front(), file, problem);
+  }
+  for (size_t i = 1; i < words.size(); ++i) {
+    const bool is_own = node.role != nullptr && node.role->files.contains(words[i]);
+    const std::filesystem::path beside = std::filesystem::path(file.folder) / words[i];
+    if (!is_own && is_plain_file(beside)) words[i] = beside.string();
+  }
+  return words;
+}
+
+}  // namespace ordain::clusters

@@ -1,0 +1,179 @@
+#include "tools/programs/clusters/role_reader.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/base/hash.h"
+#include "sim/base/text.h"
+#include "sim/scenario/json_reader.h"
+#include "tools/files/read_file.h"
+#include "tools/programs/clusters/codecs.h"
+
+namespace ordain::clusters {
+namespace {
+
+struct ReadyFields {
+  Raw port;
+  Template log;
+  CommandTemplate command;
+};
+
+struct RoleFields {
+  uint32_t count = 1;
+  CommandTemplate command;
+  Raw env, files, ports;
+  std::optional<ReadyFields> ready;
+  bool faults = true;
+};
+
+struct FileFields {
+  Raw from;
+};
+
+Table<RoleFields> clients_table() {
+  return Table<RoleFields>("role")
+      .field("count", &RoleFields::count, "the number of nodes")
+      .at_least(1)
+      .at_most(cluster::kMostHosts)
+      .field("command", &RoleFields::command, "a list of the program and its arguments")
+      .required()
+      .field("env", &RoleFields::env, "environment variables by name")
+      .field("files", &RoleFields::files, "the first contents of the node's folder, by path");
+}
+
+Table<RoleFields> role_table() {
+  const auto ready =
+      Table<ReadyFields>("ready")
+          .field("port", &ReadyFields::port, "a TCP port that must accept connections")
+          .field("log", &ReadyFields::log, "a text that a log line must contain")
+          .field("command", &ReadyFields::command, "a command that must exit with 0")
+          .share();
+  return clients_table()
+      .field("ports", &RoleFields::ports, "port numbers by name")
+      .maybe_object("ready", &RoleFields::ready, ready, "when a node counts as ready")
+      .field("faults", &RoleFields::faults, "whether faults may hit the role");
+}
+
+uint16_t read_port(const At& at, Reading& reading) {
+  uint16_t port = 1;
+  Codec<uint16_t>::read(at, port, {1, std::nullopt}, reading);
+  return port;
+}
+
+Template read_template_file(const At& at, ClusterFile& file, Reading& reading) {
+  Template out = read_template(at, reading);
+  const std::string path = (std::filesystem::path(file.folder) / out.text).string();
+  try {
+    out.text = read_file(path, kMaxFileBytes);
+    file.hashes[path] = hex64(hash_of(out.text));
+  } catch (const InputError& error) {
+    const Problem& why = error.problems().front();
+    reading.problem(at, path + ": " + why.message, why.allowed, why.suggestion);
+  }
+  return out;
+}
+
+Template read_contents(const At& at, ClusterFile& file, Reading& reading) {
+  Template out{"", at.value.place, at.pointer()};
+  if (at.value.is(Value::Kind::array)) {
+    for_each_element(raw(at), reading,
+                     [&](const At& line) { out.text += read_template(line, reading).text + '\n'; });
+    return out;
+  }
+  if (!at.value.is(Value::Kind::object)) return read_template(at, reading);
+  FileFields fields;
+  Table<FileFields>("file")
+      .field("from", &FileFields::from, "the path of a template")
+      .required()
+      .read(at, &fields, reading);
+  return fields.from.value == nullptr ? out : read_template_file(fields.from.at(), file, reading);
+}
+
+bool stays_in_folder(const std::string& name) {
+  constexpr size_t kLongestPath = 250;
+  const std::filesystem::path path(name);
+  return !name.empty() && name.size() <= kLongestPath && name.find('\0') == std::string::npos &&
+         name.find("//") == std::string::npos && path.is_relative() &&
+         std::none_of(path.begin(), path.end(),
+                      [](const auto& part) { return part == ".." || part == "."; });
+}
+
+void read_files(const Raw& files, Role& role, ClusterFile& file, Reading& reading) {
+  for_each_member(files, reading, [&](const std::string& path, const At& contents) {
+    if (!stays_in_folder(path)) {
+      reading.problem(contents, "the file must be in the node's folder",
+                      R"(a relative path without "." and "..", such as "conf/db.conf")");
+    }
+    const auto is_below = [&](const Key& other) { return other.name.starts_with(path + '/'); };
+    if (std::any_of(files.value->keys.begin(), files.value->keys.end(), is_below)) {
+      reading.problem(contents, "this is both a file and a folder", "",
+                      "end a folder's name with /");
+    }
+    role.files[path] = read_contents(contents, file, reading);
+  });
+}
+
+void read_ports(const RoleFields& fields, Role& role, Reading& reading) {
+  if (fields.ports.value != nullptr && !fields.ports.value->is(Value::Kind::object)) {
+    return reading.expected(fields.ports.at(), R"(port numbers by name, such as {"api": 7000})");
+  }
+  for_each_member(fields.ports, reading, [&](const std::string& port, const At& number) {
+    role.ports[port] = read_port(number, reading);
+    if (role.ready_port == 0 && !fields.ready) role.ready_port = role.ports[port];
+  });
+}
+
+void read_readiness(const ReadyFields& ready, Role& role, Reading& reading) {
+  role.ready_log = ready.log;
+  role.ready_command = ready.command;
+  if (ready.port.value == nullptr) return;
+  if (!ready.port.value->is(Value::Kind::string) || role.ports.empty()) {
+    role.ready_port = read_port(ready.port.at(), reading);
+  } else if (const std::string name = read_one_of(ready.port, keys_of(role.ports), reading);
+             !name.empty()) {
+    role.ready_port = role.ports.at(name);
+  }
+}
+
+void read_program(const Table<RoleFields>& table, const At& at, Role& role, ClusterFile& file,
+                  Reading& reading) {
+  RoleFields fields;
+  table.read(at, &fields, reading);
+  if (at.value.find("args") != nullptr || at.value.find("arguments") != nullptr) {
+    reading.problem(at, "arguments have no key of their own", "",
+                    R"(add the arguments to the list "command")");
+  }
+  role.count = fields.count;
+  role.command = fields.command;
+  role.has_faults = fields.faults;
+  for_each_member(fields.env, reading, [&](const std::string& name, const At& value) {
+    if (name.empty() || name.find_first_of(std::string_view("=\0", 2)) != std::string::npos) {
+      reading.problem(value, to_json(name) + " cannot name a variable", "a name without =");
+    }
+    role.environment[name] = read_template(value, reading);
+  });
+  read_files(fields.files, role, file, reading);
+  read_ports(fields, role, reading);
+  if (fields.ready) read_readiness(*fields.ready, role, reading);
+}
+
+}  // namespace
+
+Role read_role(const std::string& name, const At& at, ClusterFile& file, Reading& reading) {
+  constexpr size_t kLongestRoleName = 40;
+  if (!is_word(name, "-") || name.front() <= '9' || name.size() > kLongestRoleName || name == "c" ||
+      (name.starts_with('c') && parse_u64(name.substr(1))) || name == "port" ||
+      name == cluster::kSetupHost) {
+    reading.problem(at, to_json(shortened(name, 60)) + " cannot name a role",
+                    "a host name of lower-case letters, digits and -, but not c, port or setup");
+  }
+  Role role{name};
+  read_program(role_table(), at, role, file, reading);
+  return role;
+}
+
+void read_clients(const At& at, ClusterFile& file, Reading& reading) {
+  read_program(clients_table(), at, file.clients, file, reading);
+}
+
+}  // namespace ordain::clusters

@@ -1,0 +1,100 @@
+#include "tools/programs/grader/autograder.h"
+
+#include <filesystem>
+
+#include "sim/platform/libraries.h"
+#include "sim/platform/platform.h"
+#include "tools/files/output_file.h"
+#include "tools/files/read_file.h"
+#include "tools/programs/grader/bundled_labs.h"
+#include "tools/programs/grader/secret.h"
+#include "tools/programs/grader/zip.h"
+
+namespace ordain::grader {
+namespace {
+
+using ZipEntries = std::map<std::string, ZipEntry>;
+
+constexpr uint64_t kLargestPackedFile = 2'000'000'000;
+constexpr uint32_t kPrivateFile = 0600, kExecutableFile = 0755;
+
+std::string packaged_language(const Lab& lab, const AutograderOptions& options) {
+  if (!lab.runs_program()) return "none";
+  const std::string& language = options.language.empty() ? lab.language : options.language;
+  if (language.empty()) return "any";
+  if (language == "python" || language == "go") return language;
+  throw InputError(options.language.empty() ? lab.path : "--lang",
+                   Problem{"", "the autograder cannot build the language " + to_json(language),
+                           "one of: python, go", "use --lang python, and edit the two scripts"});
+}
+
+// The libraries and their loader make the program independent of the autograder's distribution.
+void add_own_program(ZipEntries& entries) {
+  constexpr size_t kElfMachine = 18;
+  constexpr char kElfAmd64 = 62;
+  std::string program = read_file(platform::own_executable(), kLargestPackedFile);
+  if (!program.starts_with("\177ELF") || program.at(kElfMachine) != kElfAmd64) {
+    throw InputError("", Problem{"", "Gradescope needs an Ordain for x86-64 Linux", "",
+                                 "run this command on such a machine, or in a container"});
+  }
+  entries["ordain/bin/ordain"] = {std::move(program), kExecutableFile};
+  for (const std::filesystem::path library : platform::loaded_libraries()) {
+    entries["ordain/lib/" + library.filename().string()] = {read_file(library, kLargestPackedFile),
+                                                            kExecutableFile};
+  }
+}
+
+// A student need not submit the helper library. The lab's own copy comes first.
+void add_support_files(const Lab& lab, ZipEntries& entries) {
+  for (const std::string language : {"python", "go"}) {
+    for (ProjectFile& file : embedded_folder("labs/common/" + language)) {
+      std::error_code ignored;
+      const std::string own = lab.file(file.path);
+      if (std::filesystem::exists(own, ignored)) file.text = read_file(own, kLargestPackedFile);
+      entries["support/" + language + "/" + file.path] = {std::move(file.text)};
+    }
+  }
+}
+
+}  // namespace
+
+void write_autograder(const Lab& lab, const AutograderOptions& options) {
+  const std::string secret = read_course_secret(options.secret_file);
+  if (secret.empty()) {
+    throw InputError("--secret-file",
+                     Problem{"", "the archive needs a course secret", "",
+                             "make one with `head -c 24 /dev/urandom | base64 > secret.txt`"});
+  }
+  ZipEntries entries;
+  for (ProjectFile& script : embedded_folder("programs/grader/gradescope")) {
+    entries[script.path] = {std::move(script.text), kExecutableFile};
+  }
+  const int64_t limit = std::max<int64_t>(options.time_limit.ns / seconds(1).ns, 1);
+  entries["settings"] = {"language=" + packaged_language(lab, options) +
+                         "\ntime_limit=" + std::to_string(limit) + "\n"};
+  entries["secret"] = {secret + "\n", kPrivateFile};
+  entries["lab/lab.json"] = {read_file(lab.path, kLargestPackedFile), kPrivateFile};
+  for (const LabTest& test : lab.tests) {
+    const std::string path = std::filesystem::path(test.scenario_file).lexically_normal();
+    entries["lab/" + path] = {read_file(lab.file(path), kLargestPackedFile), kPrivateFile};
+  }
+  add_support_files(lab, entries);
+  add_own_program(entries);
+  for (const std::string page : {"index.html", "run.html"}) {
+    if (options.page_folder.empty()) break;
+    entries["ordain/share/ordain/page/" + page] = {
+        read_file(options.page_folder + "/" + page, kLargestPackedFile)};
+  }
+  OutputFile file("--out", options.archive);
+  const auto make_private = [](const std::string& path) {
+    std::error_code ignored;
+    if (!std::filesystem::is_regular_file(path, ignored)) return;
+    std::filesystem::permissions(path, static_cast<std::filesystem::perms>(kPrivateFile), ignored);
+  };
+  make_private(file.flush());
+  make_private(options.archive);  // a replaced file passes on its permissions
+  file.write(zip_archive(entries));
+  file.close();
+}
+
+}  // namespace ordain::grader

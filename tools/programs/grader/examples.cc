@@ -1,0 +1,139 @@
+#include "tools/programs/grader/examples.h"
+
+#include <ordain/fuzz.h>
+#include <ordain/run.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/core/node_error.h"
+#include "sim/run/export/event_text.h"
+#include "sim/scenario/repro.h"
+#include "tools/files/output_file.h"
+#include "tools/files/program_files.h"
+#include "tools/files/warnings.h"
+#include "tools/files/write_repro.h"
+#include "tools/programs/grader/feedback.h"
+
+namespace ordain::grader {
+namespace {
+
+constexpr uint64_t kShrinkReplays = 60;
+constexpr uint64_t kShrinkWork = 40'000;  // for one run (meter.h)
+constexpr uint64_t kAllShrinkWork = 3 * kShrinkWork;
+constexpr size_t kExcerptLines = 10;
+
+bool has_crash_rule(const Scenario& scenario) {
+  const Value* faults = scenario.tree.find("faults");
+  return faults != nullptr &&
+         std::any_of(faults->items.begin(), faults->items.end(),
+                     [](const Value& fault) { return fault.find("crash") != nullptr; });
+}
+
+// The saved run violates no property, so only its description can say what is wrong with it.
+void describe_lost_points(const Grading& grading, const LabTest& test, const Finding& finding,
+                          Scenario& scenario) {
+  const std::string hint = text_of_rule(grading, test, finding.rule).hint;
+  scenario.about = "This run fails the test " + to_json(test.name) + " by the rule `" +
+                   finding.rule + "`: " + finding.reason +
+                   ". Only `ordain grade` checks this rule, so a replay does not report it." +
+                   (hint.empty() ? "" : " " + hint);
+  scenario.tree.set("about", Value::string(scenario.about));
+}
+
+}  // namespace
+
+Example Examples::make(const LabTest& test, const Finding& finding) {
+  Scenario scenario = load_scenario(finding.example, test.scenario_file, grading_.registry);
+  Example out{scenario.seed};
+  if (finding.status == TestStatus::not_graded) return out;
+  if (finding.only_grader_checks()) describe_lost_points(grading_, test, finding, scenario);
+  try {
+    if (finding.worth_shrinking) {
+      const bool is_first = shrunk_rules_.insert(finding.rule).second;
+      if (shrink_work_ < (is_first ? kAllShrinkWork : kShrinkWork)) shrink_into(scenario, out);
+    }
+    replay_and_save(test, scenario, finding, out);
+  } catch (const Interrupted&) {
+    return out;
+  } catch (const RunAborted& error) {
+    if (!grading_.control.stopped()) report_warning(error.what());
+  }
+  return out;
+}
+
+void Examples::shrink_into(Scenario& scenario, Example& example) {
+  const uint64_t work_before = grading_.meter.work;
+  api::ShrinkOptions options;
+  options.max_replays = kShrinkReplays;
+  options.time = seconds(1'000'000);  // the result must not depend on the machine's speed
+  options.control.stop = [&, last = work_before +
+                                    std::min(kShrinkWork, kAllShrinkWork - shrink_work_)] {
+    return grading_.meter.work > last;
+  };
+  const ShrinkOutcome outcome = api::shrink(grading_.registry, scenario, options);
+  shrink_work_ += grading_.meter.work - work_before;
+  if (!outcome.recurs) return;
+  scenario = read_scenario(outcome.scenario, scenario.source, grading_.registry);
+  example.reason = reason_for_students(outcome.violation);
+  example.size = count(outcome.shrunk.faults, "fault") + ", " +
+                 count(outcome.shrunk.operations, "operation") + ", " +
+                 count(outcome.shrunk.nodes, "node");
+}
+
+void Examples::replay_and_save(const LabTest& test, const Scenario& scenario,
+                               const Finding& finding, Example& example) {
+  const Registry& registry = grading_.registry;
+  api::RunOptions options;
+  options.control.stop = grading_.control.stop;
+  std::optional<uint64_t> first_crash;
+  options.on_event = [&](const TraceEvent& event) {
+    if (event.kind == EventKind::crash && !first_crash) first_crash = event.number;
+  };
+  api::RunOutcome run = api::run(registry, scenario, options);
+  const Violation* violation = run.violation();
+  example.lacks_crash = violation != nullptr && has_crash_rule(test.scenario) &&
+                        (!first_crash || *first_crash > violation->event);
+  if (finding.fingerprint != 0 && violation == nullptr) {
+    report_warning("test " + std::to_string(test.number) +
+                   ": the failure does not recur, so the program is not deterministic; "
+                   "`ordain run --verify` finds the cause");
+  }
+  Violation end;  // for a run that breaks only a rule of the grader
+  end.event = run.result.events;
+  example.lines =
+      excerpt_of(api::counterexample(registry, api::prepare(registry, scenario),
+                                     violation != nullptr ? *violation : end, options.control),
+                 kExcerptLines);
+  if (options_.folder.empty()) return;
+  Value repro = example.size.empty() ? make_repro(run.scenario, run.result) : scenario.tree;
+  repro.erase("$schema");
+  ProgramLauncher* launcher = launcher_of(registry, scenario.protocol);
+  if (launcher != nullptr && options_.lists_files) record_program_files(repro, *launcher);
+  const std::string name = std::to_string(test.number) + "-" + safe_file_name(finding.rule);
+  example.repro = save(name + ".json", write_scenario(repro));
+  if (example.repro.empty() || !options_.page) return;
+  run.scenario.source = example.repro;  // the page's command names this file
+  const std::string page = options_.page(run.scenario, registry);
+  if (!page.empty()) example.page = save(name + ".html", page);
+}
+
+// The score does not depend on these files, so an error is only a warning.
+std::string Examples::save(const std::string& name, const std::string& text) const {
+  std::string path = (std::filesystem::path(options_.folder) / name).string();
+  try {
+    std::error_code ignored;
+    std::filesystem::create_directories(options_.folder, ignored);
+    // The folder may be a student's, and a link in it must not redirect root's write.
+    if (std::filesystem::is_symlink(path, ignored)) std::filesystem::remove(path, ignored);
+    OutputFile file("--out", path);
+    file.write(text);
+    file.close();
+    return path;
+  } catch (const InputError& error) {
+    report_warning(error.what());
+    return "";
+  }
+}
+
+}  // namespace ordain::grader

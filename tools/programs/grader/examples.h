@@ -1,0 +1,54 @@
+// Makes the run that illustrates a failure: it shrinks the run, and saves its repro and its page.
+//
+// Each test gets its own run, since different bugs can have the same fingerprint. Shrinking has a
+// budget of replays and of the program's steps, most of which goes to the first failure of a rule.
+#pragma once
+
+#include <functional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "tools/programs/grader/excerpt.h"
+#include "tools/programs/grader/finding.h"
+
+namespace ordain::grader {
+
+struct Example {
+  uint64_t seed = 0;
+  std::string reason{};      // of the violation, if the run was shrunk; nodes and values may differ
+  std::string size{};        // "2 faults, 1 operation, 3 nodes", if it was shrunk
+  bool lacks_crash = false;  // the test crashes a node, but this run fails without a crash
+  std::vector<ExcerptLine> lines{};
+  std::string repro{}, page{};  // paths; empty if they were not saved
+};
+
+struct ExampleOptions {
+  std::string folder;  // empty: nothing is saved
+  // Whether a repro lists the files that the program has read, which hidden runs influence too.
+  bool lists_files = false;
+  // Returns the explorer with the scenario's run, as one file. It may be null, or return "".
+  std::function<std::string(const Scenario&, const Registry&)> page{};
+};
+
+class Examples {
+ public:
+  Examples(const Grading& grading, ExampleOptions options)
+      : grading_(grading), options_(std::move(options)) {}
+
+  // Requires a finding with an example. The result is incomplete if the time limit is reached.
+  Example make(const LabTest& test, const Finding& finding);
+
+ private:
+  void shrink_into(Scenario& scenario, Example& example);
+  void replay_and_save(const LabTest& test, const Scenario& scenario, const Finding& finding,
+                       Example& example);
+  std::string save(const std::string& name, const std::string& text) const;
+
+  const Grading& grading_;
+  ExampleOptions options_;
+  std::set<std::string> shrunk_rules_;
+  uint64_t shrink_work_ = 0;
+};
+
+}  // namespace ordain::grader

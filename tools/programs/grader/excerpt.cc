@@ -1,0 +1,33 @@
+#include "tools/programs/grader/excerpt.h"
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+
+namespace ordain::grader {
+
+// A step is reduced to its facts, unless its trigger is late, a fault, or the last one.
+std::vector<ExcerptLine> excerpt_of(const NumberedSteps& steps, size_t most) {
+  std::vector<ExcerptLine> out;
+  for (const size_t i : by_relevance(steps.ratings())) {
+    const NumberedStep& step = steps.steps[i];
+    std::vector<std::string> lines;
+    bool is_late = false;
+    for (const StepReport& report : step.key_reports) {
+      is_late = is_late || report.kind == "late";
+      if (report.kind == "fact" && (step.is_witness || lines.empty())) lines.push_back(report.text);
+      if (report.kind == "lost" && lines.empty()) {
+        lines.push_back("lost: " + step.node + "'s " + report.text);
+      }
+    }
+    if (lines.empty() || is_late || step.kind == EventKind::start || i + 1 == steps.steps.size()) {
+      lines.insert(lines.begin(), (is_late ? "(late) " : "") + step.summary);
+    }
+    for (size_t line = 0; line < lines.size() && out.size() < most; ++line) {
+      out.push_back({step.event + line, format_seconds(step.time.ns, 8) + "  " + lines[line]});
+    }
+  }
+  return out;
+}
+
+}  // namespace ordain::grader

@@ -1,0 +1,210 @@
+#include "tools/programs/grader/feedback.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/base/utf8.h"
+#include "sim/run/export/event_text.h"
+#include "tools/files/typed_command.h"
+
+namespace ordain::grader {
+namespace {
+
+using Lines = std::vector<std::string>;
+
+constexpr size_t kFeedbackLines = 14, kFeedbackWidth = 78, kLabelWidth = 8;
+constexpr size_t kTextWidth = kFeedbackWidth - kLabelWidth;
+constexpr size_t kLeastTraceLines = 3;
+
+// Returns the bytes in the first `columns` characters.
+size_t bytes_of_columns(std::string_view text, size_t columns) {
+  size_t bytes = 0;
+  for (; columns > 0 && bytes < text.size(); --columns) {
+    bytes += first_character(text.substr(bytes)).size;
+  }
+  return bytes;
+}
+
+std::string clipped(const std::string& text, size_t columns) {
+  if (bytes_of_columns(text, columns) == text.size()) return text;
+  return text.substr(0, bytes_of_columns(text, columns - 3)) + "...";
+}
+
+// Breaks the text at blanks. The last of the `most` lines ends with "..." if there is more.
+Lines broken_into_lines(const std::string& text, size_t most) {
+  Lines out;
+  for (std::string rest = single_line(text); !rest.empty();) {
+    const size_t fits = bytes_of_columns(rest, kTextWidth);
+    if (fits == rest.size() || out.size() + 1 >= most) {
+      out.push_back(clipped(rest, kTextWidth));
+      break;
+    }
+    const size_t blank = rest.rfind(' ', fits);
+    const size_t end = blank == std::string::npos || blank < fits / 3 ? fits : blank;
+    out.push_back(rest.substr(0, end));
+    rest.erase(0, rest.find_first_not_of(' ', end));
+  }
+  return out;
+}
+
+// Keeps the first paragraph, and the last lines of what follows it, such as a stack trace.
+Lines reason_lines(const std::string& reason, size_t most) {
+  Lines rest;
+  for (size_t at = reason.find('\n'); at != std::string::npos;) {
+    const size_t end = reason.find('\n', at + 1);
+    const std::string line = single_line(reason.substr(at + 1, end - at - 1));
+    const bool has_words = line.find_first_not_of(" ^~") != std::string::npos;
+    if (has_words && !line.starts_with(' ')) {
+      for (std::string& part : broken_into_lines(line, 2)) rest.push_back(std::move(part));
+    } else if (has_words) {
+      rest.push_back(clipped("  " + line.substr(line.find_first_not_of(' ')), kTextWidth));
+    }
+    at = end;
+  }
+  Lines out = broken_into_lines(reason.substr(0, reason.find('\n')),
+                                rest.empty() ? most : std::max<size_t>(most / 2, 1));
+  const size_t kept = std::min(rest.size(), most - out.size());
+  out.insert(out.end(), rest.end() - static_cast<ptrdiff_t>(kept), rest.end());
+  return out;
+}
+
+void append_labelled(Lines& out, std::string label, const Lines& lines) {
+  for (const std::string& line : lines) {
+    label.resize(kLabelWidth, ' ');
+    out.push_back(std::exchange(label, "") + line);
+  }
+}
+
+size_t screen_lines(const Lines& lines) {
+  constexpr size_t kScreen = 80;
+  size_t out = 0;
+  for (const std::string& line : lines) {
+    const bool fits = bytes_of_columns(line, kFeedbackWidth) == line.size();
+    out += fits ? 1 : (line.size() + 2 + kScreen - 1) / kScreen;
+  }
+  return out;
+}
+
+std::string seeds_text(const Finding& finding, bool is_shown) {
+  Lines parts;
+  uint64_t skipped = 0;
+  for (const auto& [tally, kind] : {std::pair(finding.visible, is_shown ? "visible" : "fixed"),
+                                    std::pair(finding.hidden, "hidden")}) {
+    skipped += tally.planned - tally.run;
+    if (tally.run == 0) continue;
+    parts.push_back(std::to_string(tally.failed) + " of " + std::to_string(tally.run) + " " + kind);
+  }
+  if (parts.empty()) return "";
+  return join(parts, " and ") + " seeds fail" +
+         (skipped == 0 ? "" : "; " + std::to_string(skipped) + " more not run");
+}
+
+std::string concealed_reason(const Grading& grading, const FeedbackContext& context,
+                             const LabTest& test, const Finding& finding) {
+  if (finding.status == TestStatus::not_graded) return "a hidden run is undecided";
+  if (!grading.shows(test)) return "this test is hidden, so its details are not shown";
+  return std::string("only hidden seeds fail, so the run is not shown. ") +
+         (context.has_course_secret ? "More seeds in your lab.json may find the same failure."
+                                    : "These are practice seeds: add --reveal to see it.");
+}
+
+Lines command_lines(const Grading& grading, const FeedbackContext& context, const LabTest& test,
+                    const Example& example) {
+  const std::string program = test.runs_program() ? context.program_words : "";
+  const std::string lab = std::filesystem::path(grading.lab.path).filename().string();
+  Lines out;
+  append_labelled(
+      out, "replay",
+      {example.repro.empty()
+           ? command_of("grade") + shell_word(lab) + " --test " + shell_quoted(test.name) + program
+           : command_of("replay") + shell_word(example.repro) + program});
+  if (!example.page.empty()) append_labelled(out, "page", {shell_word(example.page)});
+  return out;
+}
+
+void append_trace(Lines& out, const Example& example, size_t room) {
+  if (example.lines.empty() || room < 2) return;
+  std::string source = "seed " + std::to_string(example.seed);
+  source += example.size.empty() ? ", key events:" : ", shrunk to " + example.size + ":";
+  append_labelled(out, "trace", {clipped(source, kTextWidth)});
+  std::vector<ExcerptLine> lines = example.lines;
+  lines.resize(std::min(lines.size(), room - 1));
+  std::sort(lines.begin(), lines.end(), [](auto& a, auto& b) { return a.event < b.event; });
+  for (const ExcerptLine& line : lines) {
+    out.push_back(clipped(single_line(line.text), kFeedbackWidth));
+  }
+}
+
+std::string without_folder(std::string text, const std::string& folder) {
+  for (size_t at = 0; folder.size() > 1 && (at = text.find(folder, at)) != std::string::npos;) {
+    text.erase(at, folder.size());
+  }
+  return text;
+}
+
+}  // namespace
+
+RuleText text_of_rule(const Grading& grading, const LabTest& test, const std::string& rule) {
+  RuleText out, fallback;
+  if (grading.lab.rules.contains(rule)) out = grading.lab.rules.at(rule);
+  if (grader_rules().contains(rule)) fallback = grader_rules().at(rule);
+  for (const PropertyEntry& property : grading.registry.find(test.scenario.protocol)->properties) {
+    if (property.name == rule) fallback.title = property.about;
+  }
+  if (out.title.empty()) out.title = fallback.title;
+  if (out.hint.empty()) out.hint = fallback.hint;
+  if (test.hints.contains(rule)) out.hint = test.hints.at(rule);
+  return out;
+}
+
+std::string feedback_text(const Grading& grading, const FeedbackContext& context,
+                          const LabTest& test, const Finding& finding, const Example* example) {
+  RuleText rule = text_of_rule(grading, test, finding.rule);
+  // The test's own hint is about its crashes, so it would mislead.
+  if (example != nullptr && example->lacks_crash && grading.lab.rules.contains(finding.rule)) {
+    rule.hint = grading.lab.rules.at(finding.rule).hint;
+  }
+  Lines out, seeds, end;
+  if (finding.status == TestStatus::not_graded) {
+    append_labelled(out, "result", {"not graded; this is not a score of 0"});
+  } else {
+    const std::string title = rule.title.empty() ? "" : ": " + rule.title;
+    const std::string source = rule.source.empty() ? "" : " (" + rule.source + ")";
+    append_labelled(out, "rule", broken_into_lines(finding.rule + title + source, 2));
+    append_labelled(seeds, "seeds", broken_into_lines(seeds_text(finding, grading.shows(test)), 1));
+    append_labelled(end, "hint", broken_into_lines(rule.hint, 4));
+  }
+  std::string reason = finding.reason;
+  if (example != nullptr) {
+    for (std::string& line : command_lines(grading, context, test, *example)) {
+      end.push_back(std::move(line));
+    }
+    if (finding.only_grader_checks() && !example->repro.empty()) {
+      append_labelled(end, "note",
+                      {"only `grade` checks this rule, so the replay does not report it"});
+    }
+    if (!example->reason.empty()) reason = example->reason;
+  }
+  if (reason.empty()) reason = concealed_reason(grading, context, test, finding);
+  const auto room = [&] {
+    return kFeedbackLines - std::min(kFeedbackLines, out.size() + seeds.size() + screen_lines(end));
+  };
+  const size_t for_trace = example == nullptr || example->lines.empty() ? 0 : kLeastTraceLines;
+  const size_t for_reason = std::max(room(), for_trace + 1) - for_trace;
+  append_labelled(out, "what",
+                  reason_lines(without_folder(reason, context.program_folder),
+                               for_trace == 0 ? for_reason : std::min<size_t>(for_reason, 5)));
+  const size_t left = room();
+  out.insert(out.end(), seeds.begin(), seeds.end());
+  if (example != nullptr) {
+    Example shown = *example;
+    for (ExcerptLine& line : shown.lines) {
+      line.text = without_folder(line.text, context.program_folder);
+    }
+    append_trace(out, shown, left);
+  }
+  out.insert(out.end(), end.begin(), end.end());
+  return join(out, "\n") + "\n";
+}
+
+}  // namespace ordain::grader

@@ -1,0 +1,25 @@
+// Puts a lost or ungraded test into words. With a heading and an indent of two, the text has at
+// most 15 lines of 80 columns. A command stays on one line, and counts for the lines that it fills.
+#pragma once
+
+#include <string>
+
+#include "tools/programs/grader/examples.h"
+#include "tools/programs/grader/finding.h"
+
+namespace ordain::grader {
+
+struct FeedbackContext {
+  std::string program_words;   // " --bin node.py", or ""
+  std::string program_folder;  // absolute, with its slash; it is removed from stack traces
+  bool has_course_secret = false;
+};
+
+// Takes the test's hint first, then the lab's wording, then the grader's or the property's own.
+RuleText text_of_rule(const Grading& grading, const LabTest& test, const std::string& rule);
+
+// `example` may be null.
+std::string feedback_text(const Grading& grading, const FeedbackContext& context,
+                          const LabTest& test, const Finding& finding, const Example* example);
+
+}  // namespace ordain::grader

@@ -1,0 +1,52 @@
+// Grades a submission. The result depends only on the lab, the submission, the secret and the
+// engine version. Whatever a limit of real time or memory ends is "not graded", and never a zero.
+#pragma once
+
+#include <ordain/control.h>
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/programs/grader/examples.h"
+#include "tools/programs/grader/finding.h"
+#include "tools/programs/launcher.h"
+
+namespace ordain::grader {
+
+struct GradeOptions {
+  programs::ProgramCommand program{};  // the lab's files and the secret join its hidden paths
+  std::string user{};                  // as for prepare_student_program()
+  std::string submission{};            // default: the lab's folder
+  std::vector<std::string> parts{}, tests{};  // both empty: all tests
+  std::string secret_file{};
+  bool reveal = false;
+  std::string build_log{};  // a file; if it is given, every test of the program fails with its text
+  ExampleOptions examples{};
+  unsigned jobs = 1;
+  std::optional<Duration> time_limit{};  // of the wall clock
+  api::Control control{};
+};
+
+struct GradedTest {
+  const LabTest* test = nullptr;
+  Finding finding{};
+  std::string feedback{};  // empty if it passed
+  std::string repro{}, page{};
+};
+
+struct Marks {
+  std::vector<GradedTest> tests;  // the selected ones, which point into the lab
+  bool practice = false;          // a test used the practice secret
+  std::string isolation_warning;  // the program could have read something that is hidden
+
+  Hundredths score() const;
+  Hundredths max_score() const;
+  Hundredths not_graded() const;  // the points of those tests
+  api::Status status() const;     // a lost point takes precedence over an ungraded one
+};
+
+// Throws InputError for bad options. A bad submission loses points instead.
+Marks grade(const Registry& registry, const Lab& lab, const GradeOptions& options);
+
+}  // namespace ordain::grader

@@ -1,0 +1,262 @@
+#include "tools/programs/grader/lab.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include "sim/run/engine_version.h"
+#include "sim/scenario/json_reader.h"
+#include "tools/files/path_claims.h"
+#include "tools/files/read_file.h"
+#include "tools/files/warnings.h"
+#include "tools/process/lies_in.h"
+#include "tools/programs/grader/lab_tables.h"
+
+namespace ordain::grader {
+namespace {
+
+// Checks what the field tables cannot, and loads the scenarios.
+class LabChecker {
+ public:
+  LabChecker(const Value& tree, Lab& lab, const Registry& registry, Reading& reading)
+      : tree_(tree), lab_(lab), registry_(registry), reading_(reading) {}
+
+  void check() {
+    const Value* tests = tree_.find("tests");
+    if (tests != nullptr && tests->is(Value::Kind::array) && lab_.tests.empty()) {
+      problem("/tests", "the lab has no tests");
+    }
+    for (size_t i = 0; i < lab_.tests.size(); ++i) {
+      lab_.tests[i].number = i + 1;
+      check_test(lab_.tests[i], "/tests/" + std::to_string(i));
+    }
+    if (!all_loaded_) return;  // the names of the rules come from the scenarios' protocols
+    for (const auto& [name, text] : grader_rules()) rules_.insert(name);
+    const std::vector<std::string> rules(rules_.begin(), rules_.end());
+    check_keys("/rules", "rule", rules);
+    for (size_t i = 0; i < lab_.tests.size(); ++i) {
+      check_keys("/tests/" + std::to_string(i) + "/hints", "rule", rules);
+    }
+  }
+
+ private:
+  // The tables have already reported a value that is missing or of another type.
+  bool has(const std::string& pointer, Value::Kind kind) const {
+    const Value* value = tree_.at_pointer(pointer);
+    return value != nullptr && value->is(kind);
+  }
+
+  void problem(const std::string& pointer, std::string message, std::string allowed = "",
+               std::string suggestion = "") {
+    const Value* value = tree_.at_pointer(pointer);
+    reading_.problem(value != nullptr ? value->place : Place{}, pointer, std::move(message),
+                     std::move(allowed), std::move(suggestion));
+  }
+
+  void require_known(const std::string& pointer, const std::string& what, const std::string& name,
+                     const std::vector<std::string>& known) {
+    constexpr size_t kMostListed = 40;
+    if (std::find(known.begin(), known.end(), name) != known.end()) return;
+    const bool listed = !known.empty() && known.size() <= kMostListed;
+    problem(pointer, "unknown " + what + " " + to_json(shortened(name, 60)),
+            listed ? "one of: " + join(known, ", ") : "", reading_.suggest(name, known));
+  }
+
+  void check_text(const std::string& pointer, const std::string& what,
+                  const std::vector<std::string>& known) {
+    if (!has(pointer, Value::Kind::string)) return;
+    require_known(pointer, what, tree_.at_pointer(pointer)->text, known);
+  }
+
+  void check_keys(const std::string& pointer, const std::string& what,
+                  const std::vector<std::string>& known) {
+    if (!has(pointer, Value::Kind::object)) return;
+    for (const Key& key : tree_.at_pointer(pointer)->keys) {
+      require_known(pointer + pointer_step(key.name), what, key.name, known);
+    }
+  }
+
+  bool check_path(const std::string& pointer) {
+    if (!has(pointer, Value::Kind::string)) return false;
+    const std::string& text = tree_.at_pointer(pointer)->text;
+    const std::filesystem::path path = text;
+    const bool inside = !text.empty() && text.find('\0') == std::string::npos &&
+                        path.is_relative() && std::count(path.begin(), path.end(), "..") == 0;
+    if (!inside) problem(pointer, "the path must be relative, and must not contain \"..\"");
+    return inside;
+  }
+
+  void check_test(LabTest& test, const std::string& at) {
+    if (!has(at, Value::Kind::object)) return;
+    for (size_t i = 0; i < test.needs.size(); ++i) {
+      check_text(at + "/needs/" + std::to_string(i), "earlier test", names_);
+    }
+    const bool repeated = std::count(names_.begin(), names_.end(), test.name) > 0;
+    if (has(at + "/name", Value::Kind::string) && (repeated || test.name.empty())) {
+      problem(at + "/name", repeated ? "an earlier test has this name" : "the name is empty");
+    }
+    names_.push_back(test.name);
+    const auto given = [&](const char* key) { return tree_.at_pointer(at + key) != nullptr; };
+    std::string task;
+    if (int{given("/scenario")} + int{given("/expose")} + int{given("/catch")} != 1) {
+      all_loaded_ = false;
+      return problem(at, R"(a test needs exactly one of "scenario", "expose" and "catch")");
+    }
+    if (test.expose) {
+      task = "/expose";
+      test.scenario_file = test.expose->scenario;
+      check_path(at + "/expose/answer");
+    } else if (test.catches) {
+      task = "/catch";
+      test.scenario_file = test.catches->scenario;
+      check_path(at + "/catch/answers");
+    }
+    if (!load(test, at + task + "/scenario")) {
+      all_loaded_ = false;
+      return;
+    }
+    const Protocol& protocol = *registry_.find(test.scenario.protocol);
+    for (const PropertyEntry& property : protocol.properties) rules_.insert(property.name);
+    test.runs_program() ? check_program_test(test, at, protocol)
+                        : check_answer_test(test, at, task, protocol);
+  }
+
+  bool load(LabTest& test, const std::string& pointer) {
+    if (!check_path(pointer)) return false;
+    const std::string path = lab_.file(test.scenario_file);
+    if (!lies_in(resolved_path(lab_.file(".")), resolved_path(path))) {
+      problem(pointer, "the path leads out of the lab's folder", "", "copy the file into it");
+      return false;
+    }
+    try {
+      test.scenario =
+          load_scenario(read_text_file(path, kMaxFileBytes), path, registry_, test.settings);
+      require_one_group(test.scenario, "a lab");
+      // The thresholds of an older lab assume that a program's fsync returns at once.
+      const bool is_old = lab_.engine == "0.5" || lab_.engine == "0.6" || lab_.engine == "0.7";
+      if (is_old && registry_.find(test.scenario.protocol)->runs_programs &&
+          test.scenario.tree.find("fault_semantics") == nullptr) {
+        test.scenario =
+            read_scenario(test.scenario.tree, path, registry_, {R"(/fault_semantics="0.4")"});
+      }
+      return true;
+    } catch (const InputError& error) {
+      for (const Problem& each : error.problems()) {
+        std::string text = InputError(error.source(), each).what();
+        if (reported_.insert(text).second) problem(pointer, std::move(text));
+      }
+      return false;
+    }
+  }
+
+  void check_program_test(const LabTest& test, const std::string& at, const Protocol& protocol) {
+    if (!protocol.runs_programs) {
+      return problem(at + "/scenario", "the protocol \"" + protocol.name + "\" runs no program", "",
+                     "write a scenario with `ordain test --save-scenario`");
+    }
+    std::vector<std::string> facts;
+    for (const FactType* type : protocol.facts) facts.emplace_back(type->name);
+    check_keys(at + "/progress/facts", "fact", facts);
+    check_keys(at + "/limits/facts", "fact", facts);
+    if (test.progress.ok > 0 && test.scenario.group().plan.clients == 0) {
+      problem(at + "/progress/ok", "the scenario has no clients, so no operation can succeed");
+    }
+  }
+
+  void check_answer_test(const LabTest& test, const std::string& at, const std::string& task,
+                         const Protocol& protocol) {
+    if (protocol.runs_programs) {
+      return problem(at + task + "/scenario", "programs have no mutants", "",
+                     "use a built-in protocol, such as \"raft\"");
+    }
+    for (const char* key : {"/progress", "/limits/messages", "/limits/messages_per_operation",
+                            "/limits/facts", "/limits/disk_bytes"}) {
+      if (tree_.at_pointer(at + key) != nullptr) problem(at + key, "this applies only to programs");
+    }
+    const std::vector<std::string>& allow = test.expose ? test.expose->allow : test.catches->allow;
+    for (size_t i = 0; i < allow.size(); ++i) {
+      if (allow[i].starts_with('/')) continue;
+      problem(at + task + "/allow/" + std::to_string(i),
+              "expected a JSON pointer, such as \"/config/election_timeout\"");
+    }
+    const std::vector<std::string> mutants = names_of(protocol.mutants);
+    check_text(at + "/expose/mutant", "mutant", mutants);
+    check_text(at + "/expose/violates", "property", names_of(protocol.properties));
+    if (!has(at + "/catch/mutants", Value::Kind::array)) return;
+    const std::vector<std::string>& listed = test.catches->mutants;
+    for (size_t i = 0; i < listed.size(); ++i) {
+      check_text(at + "/catch/mutants/" + std::to_string(i), "mutant", mutants);
+    }
+    if (listed.empty() || std::set(listed.begin(), listed.end()).size() < listed.size()) {
+      problem(at + "/catch/mutants", "list at least one mutant, and each only once");
+    } else if (test.catches->hidden > listed.size()) {
+      problem(at + "/catch/hidden", "the list has only " + std::to_string(listed.size()));
+    }
+  }
+
+  const Value& tree_;
+  Lab& lab_;
+  const Registry& registry_;
+  Reading& reading_;
+  std::vector<std::string> names_;  // of the tests so far
+  std::set<std::string> rules_;
+  std::set<std::string> reported_;  // errors of scenarios, which several tests may share
+  bool all_loaded_ = true;
+};
+
+}  // namespace
+
+std::string hundredths_text(Hundredths amount) {
+  std::string out = std::to_string(amount / 100);
+  if (amount % 100 == 0) return out;
+  out += "." + std::to_string(100 + amount % 100).substr(1);
+  return out.ends_with('0') ? out.substr(0, out.size() - 1) : out;
+}
+
+const std::map<std::string, RuleText>& grader_rules() {
+  static const std::map<std::string, RuleText> rules{
+      {"progress", {"Points for safety require progress in every run", "", ""}},
+      {"limits", {"Every run must stay within the test's limits", "", ""}},
+      {"needs", {"An earlier test must pass first", "", ""}},
+      {"build", {"The submission must compile", "", ""}},
+      {"answer", {"The answer must be a scenario that the lab allows", "", ""}},
+      {"expose", {"The mutant must violate a property", "", ""}},
+      {"catch", {"Each mutant must violate a property in one of the scenarios", "", ""}},
+      {"false_alarm",
+       {"A scenario must pass without the mutant", "",
+        "Which of its faults is beyond what the protocol promises to tolerate?"}}};
+  return rules;
+}
+
+std::string Lab::file(const std::string& relative) const {
+  return (std::filesystem::path(path).parent_path() / relative).string();
+}
+
+bool Lab::runs_program() const {
+  return std::any_of(tests.begin(), tests.end(),
+                     [](const LabTest& test) { return test.runs_program(); });
+}
+
+Lab read_lab(const std::string& path, const Registry& registry) {
+  Lab out;
+  std::error_code ignored;
+  const bool is_folder = std::filesystem::is_directory(path, ignored);
+  out.path = is_folder ? (std::filesystem::path(path) / "lab.json").string() : path;
+  const Value tree = read_json(read_text_file(out.path, kMaxFileBytes), out.path);
+  if (tree.find("lab") == nullptr && tree.find("protocol") != nullptr) {
+    throw InputError(out.path, Problem{"", "this is a scenario, not a lab", "", "name lab.json"});
+  }
+  Reading reading;
+  read_lab_keys({tree}, out, reading);
+  LabChecker(tree, out, registry, reading).check();
+  if (!reading.clean()) throw InputError(out.path, reading.problems());
+  if (out.title.empty()) out.title = out.name;
+  if (!out.engine.empty() && out.engine != kEngineVersion) {
+    report_warning(out.path + " was made for engine " + shortened(out.engine, 20) +
+                   ", and this is engine " + std::string(kEngineVersion) +
+                   "; the same seed may give another run and another score");
+  }
+  return out;
+}
+
+}  // namespace ordain::grader

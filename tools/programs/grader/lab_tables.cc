@@ -1,0 +1,165 @@
+#include "tools/programs/grader/lab_tables.h"
+
+#include "sim/base/decimal.h"
+#include "sim/scenario/field_table.h"
+
+namespace ordain::grader {
+namespace {
+
+constexpr int64_t kMostSeeds = 10'000;
+constexpr Hundredths kLargestAmount = 100'000'000;
+
+// Returns a field that `read` decodes into a member.
+template <class Struct, class Member, class Read>
+Field decoded_field(const char* key, Member Struct::*member, Read read, const char* about) {
+  Field out;
+  out.key = key;
+  out.about = about;
+  out.read = [member, read](const At& at, void* object, const Limits&, Reading& reading) {
+    read(at, static_cast<Struct*>(object)->*member, reading);
+  };
+  return out;
+}
+
+void read_hundredths(const At& at, Hundredths& out, Reading& reading) {
+  const std::optional<FixedPoint> amount =
+      at.value.is(Value::Kind::number) ? parse_fixed_point(at.value.text, 2) : std::nullopt;
+  if (!amount || !amount->exact || amount->value < 0 || amount->value > kLargestAmount) {
+    return reading.expected(at, "a number from 0 to 1000000 with at most two decimals");
+  }
+  out = amount->value;
+}
+
+void read_optional_hundredths(const At& at, std::optional<Hundredths>& out, Reading& reading) {
+  read_hundredths(at, out.emplace(), reading);
+}
+
+void read_seeds(const At& at, std::vector<uint64_t>& out, Reading& reading) {
+  if (at.value.is(Value::Kind::array)) {
+    return Codec<std::vector<uint64_t>>::read(at, out, {}, reading);
+  }
+  uint32_t last = 0;
+  Codec<uint32_t>::read(at, last, {0, kMostSeeds}, reading);
+  for (uint64_t seed = 1; seed <= last; ++seed) out.push_back(seed);
+}
+
+template <class T>
+void read_by_name(const At& at, std::map<std::string, T>& out, Reading& reading) {
+  if (!at.value.is(Value::Kind::object)) return reading.expected(at, "an object");
+  for (size_t i = 0; i < at.value.keys.size(); ++i) {
+    T& entry = out[at.value.keys[i].name];
+    if constexpr (std::is_same_v<T, RuleText>) {
+      Table<RuleText>("rule")
+          .field("title", &RuleText::title, "the rule's name in the paper")
+          .field("source", &RuleText::source, "the paper and its section")
+          .field("hint", &RuleText::hint, "what a student should check")
+          .read(at.key(i), &entry, reading);
+    } else {
+      Codec<T>::read(at.key(i), entry, {}, reading);
+    }
+  }
+}
+
+auto minimums_table() {
+  return Table<Minimums>("progress")
+      .field("ok", &Minimums::ok, "the fewest successful operations in a run")
+      .field("ok_share", &Minimums::ok_share, "the lowest share of successful operations")
+      .field(decoded_field("facts", &Minimums::facts, read_by_name<uint64_t>,
+                           "the fewest reports of each fact"))
+      .share();
+}
+
+auto maximums_table() {
+  return Table<Maximums>("limits")
+      .field("events", &Maximums::events, "the most events in a run")
+      .at_least(1)
+      .at_most(kMaxEvents)
+      .field("messages", &Maximums::messages, "the most messages between servers")
+      .field(decoded_field("messages_per_operation", &Maximums::messages_per_operation,
+                           read_optional_hundredths, "the same for each invoked operation"))
+      .field(decoded_field("facts", &Maximums::facts, read_by_name<uint64_t>,
+                           "the most reports of each fact"))
+      .field("disk_bytes", &Maximums::disk_bytes, "the most synced bytes on one server")
+      .field("stable_latency", &Maximums::stable_latency,
+             "broadcast, g-set: the longest time for which reads may lack an acknowledged element")
+      .share();
+}
+
+template <class Task>
+Table<Task> answer_table(const char* name) {
+  return Table<Task>(name)
+      .field("scenario", &AnswerLimits::scenario, "the scenario from which an answer starts")
+      .required()
+      .field("allow", &AnswerLimits::allow, "further settings that an answer may change")
+      .field("max_nodes", &AnswerLimits::max_nodes, "the most servers in an answer")
+      .at_least(1)
+      .field("max_duration", &AnswerLimits::max_duration, "the longest duration of an answer")
+      .at_least(0);
+}
+
+auto expose_table() {
+  return answer_table<ExposeTask>("expose")
+      .field("mutant", &ExposeTask::mutant, "the mutant to expose")
+      .required()
+      .field("answer", &ExposeTask::answer, "the student's scenario file")
+      .required()
+      .field("violates", &ExposeTask::violates, "the property to violate; default: any")
+      .field("max_faults", &ExposeTask::max_faults, "the most faults up to the violation")
+      .share();
+}
+
+auto catch_table() {
+  return answer_table<CatchTask>("catch")
+      .field("mutants", &CatchTask::mutants, "the mutants to catch")
+      .required()
+      .field("hidden", &CatchTask::hidden, "how many of the mutants the secret picks")
+      .field("answers", &CatchTask::answers, "the folder with the student's scenarios")
+      .required()
+      .field("max_scenarios", &CatchTask::max_scenarios, "the most scenarios in that folder")
+      .at_least(1)
+      .share();
+}
+
+auto lab_test_table() {
+  return Table<LabTest>("test")
+      .field("name", &LabTest::name, "a name that no other test has")
+      .required()
+      .field("part", &LabTest::part, "the part of the lab, for --part")
+      .field(decoded_field("points", &LabTest::points, read_hundredths, "the test's points"))
+      .required()
+      .field("scenario", &LabTest::scenario_file, "the scenario in which the program runs")
+      .field("set", &LabTest::settings, "changes to the scenario, as for --set")
+      .field(decoded_field("seeds", &LabTest::seeds, read_seeds, "N for seeds 1 to N, or a list"))
+      .field("hidden_seeds", &LabTest::hidden_seeds, "the number of seeds from the secret")
+      .at_most(kMostSeeds)
+      .field("visibility", &LabTest::visibility, "when a student sees the result")
+      .field("needs", &LabTest::needs, "earlier tests that must pass")
+      .object("progress", &LabTest::progress, minimums_table(), "minimums for every run")
+      .object("limits", &LabTest::limits, maximums_table(), "maximums for every run")
+      .field(decoded_field("hints", &LabTest::hints, read_by_name<std::string>,
+                           "this test's own hints, by rule"))
+      .maybe_object("expose", &LabTest::expose, expose_table(), "a mutant to expose")
+      .maybe_object("catch", &LabTest::catches, catch_table(), "mutants to catch")
+      .share();
+}
+
+}  // namespace
+
+void read_lab_keys(const At& root, Lab& lab, Reading& reading) {
+  Table<Lab>("lab")
+      .field("lab", &Lab::format, "the version of the format, which is 1")
+      .required()
+      .at_least(1)
+      .at_most(1)
+      .field("name", &Lab::name, "a short name, such as \"raft\"")
+      .required()
+      .field("title", &Lab::title, "the name in reports")
+      .field("engine", &Lab::engine, "the engine version for which the lab was made")
+      .field("language", &Lab::language, "the students' language")
+      .field(decoded_field("rules", &Lab::rules, read_by_name<RuleText>, "the rules' wording"))
+      .objects("tests", &Lab::tests, lab_test_table(), "the list of tests")
+      .required()
+      .read(root, &lab, reading);
+}
+
+}  // namespace ordain::grader

@@ -1,0 +1,111 @@
+#include "tools/programs/runner/call.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <ctime>
+#include <utility>
+
+#include "tools/programs/runner/call_table.h"
+
+namespace ordain::runner {
+namespace {
+
+constexpr int kFreeIdleCalls = 20;
+constexpr int kNapDoublings = 5;  // from 50 microseconds to 1.6 milliseconds
+
+void add_to_hash(Machine& machine, const Thread& thread) {
+  const user_regs_struct& registers = thread.tracee.registers();
+  const unsigned long long id = thread.id;
+  for (const uint64_t word : {id, registers.orig_rax, registers.rip, registers.rsp}) {
+    machine.call_hash = SplitMix(machine.call_hash ^ word).next();
+  }
+}
+
+Outcome dispatch(Call& call) {
+  const SystemCall* known = find_system_call(call.number);
+  if (known == nullptr) return call.refuse_unsupported();
+  if (known->socket_handler != nullptr && call.machine.network) {
+    const Outcome outcome = known->socket_handler(call);
+    if (outcome != Outcome::unknown) return outcome;
+  }
+  return known->handler != nullptr ? known->handler(call) : call.pass();
+}
+
+}  // namespace
+
+Call::Call(Machine& owner, Thread& caller)
+    : machine(owner), thread(caller), process(owner.process_of(caller)), tracee(caller.tracee) {
+  const user_regs_struct& now = tracee.registers();
+  number = static_cast<int>(now.orig_rax);
+  arguments = {now.rdi, now.rsi, now.rdx, now.r10, now.r8, now.r9};
+  if (thread.wait.what != Wait::For::turn) waited = std::exchange(thread.wait, {});
+}
+
+int64_t Call::duration_at(uint64_t address, int64_t unit) const {
+  constexpr int64_t kMostSeconds = 4'000'000'000;  // sums of such durations still fit 63 bits
+  timespec time{};
+  if (!tracee.read(address, &time, sizeof time)) return -1;
+  if (time.tv_sec < 0 || time.tv_nsec < 0 || time.tv_nsec >= kSecond) return -1;
+  return std::min<int64_t>(time.tv_sec, kMostSeconds) * kSecond + time.tv_nsec * unit;
+}
+
+void Call::put_duration(uint64_t address, int64_t duration, int64_t unit) const {
+  tracee.put(address, timespec{duration / kSecond, duration % kSecond / unit});
+}
+
+Outcome Call::answer(long result) {
+  tracee.skip_call(result);
+  return Outcome::resume;
+}
+
+Outcome Call::refuse(int error, const std::string& detail, const std::string& why) {
+  machine.refuse(call_name(number) + (detail.empty() ? "" : "(" + detail + ")"), why);
+  return answer(-error);
+}
+
+Outcome Call::refuse_unsupported() {
+  return refuse(ENOSYS, "", "the runner does not support this call");
+}
+
+Outcome Call::park(Wait wait) {
+  thread.wait = std::move(wait);
+  return Outcome::suspend;
+}
+
+Outcome Call::interrupt() {
+  thread.interrupted_call = number;
+  return answer(-EINTR);
+}
+
+Outcome Call::answer_idle(long result) {
+  answer(result);
+  const std::optional<Deadline> end = count_idle_call(machine, thread);
+  return end ? park({.deadline = *end}) : Outcome::resume;
+}
+
+Outcome Call::nap() {
+  thread.idle_calls = std::max(thread.idle_calls, kFreeIdleCalls);
+  return park({.deadline = count_idle_call(machine, thread).value_or(Deadline{})});
+}
+
+std::optional<Deadline> count_idle_call(const Machine& machine, Thread& thread) {
+  const int naps = thread.idle_calls - kFreeIdleCalls;
+  if (naps < kNapDoublings) ++thread.idle_calls;
+  if (naps < 0) return std::nullopt;
+  return Deadline{machine.clock.now + (vdso::kLead << naps)};
+}
+
+Outcome handle_call(Machine& machine, Thread& thread) {
+  Call call(machine, thread);
+  if (!call.waited) add_to_hash(machine, thread);
+  const size_t piece = machine.streams.ended_pieces();
+  const Outcome outcome = dispatch(call);
+  if (!machine.network) return outcome;
+  if (machine.streams.ended_pieces() > piece) {  // what was written before a sync leaves before it
+    machine.streams.add_packets(piece, machine.network->stack.take_packets(transport::Flush::data));
+  }
+  if (call.waited && machine.network->is_kept_by_wait) close_unused_files(machine);
+  return outcome;
+}
+
+}  // namespace ordain::runner

@@ -1,0 +1,151 @@
+// Calls that change or map a file's contents. Each change is reported.
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+#include <sys/uio.h>
+#include <unistd.h>
+
+#include <algorithm>
+
+#include "tools/programs/runner/durability.h"
+#include "tools/programs/runner/handlers.h"
+#include "tools/programs/runner/paths.h"
+#include "tools/programs/runner/sparse_files.h"
+
+namespace ordain::runner {
+namespace {
+
+// One of the program's descriptors.
+struct ContentsFile {
+  ContentsFile(Call& call, size_t argument) : file(call.process.file(call.integer(argument))) {
+    if (fstat(file.get(), &before) != 0 || !S_ISREG(before.st_mode)) return;
+    inode = call.machine.folder.find(before);
+    flags = fcntl(file.get(), F_GETFL);
+  }
+  uint64_t position() const { return lseek(file.get(), 0, SEEK_CUR); }
+
+  Descriptor file;
+  struct stat before {};
+  Folder::Inode* inode = nullptr;  // null unless it is a regular file of the node
+  int flags = 0;
+};
+
+// Reports the `size` bytes that the kernel has written at `offset`, and answers the call.
+Outcome answer_written(Call& call, const ContentsFile& target, uint64_t offset, long size) {
+  if (size <= 0) return call.answer(size);
+  Machine& machine = call.machine;
+  target.inode->modified = machine.clock.wall();
+  machine.note_written(*target.inode, offset, size, size_of(target.file));
+  if (target.before.st_nlink > 0 && !machine.has_ended()) {
+    machine.folder.report({.inode = target.inode->number,
+                           .offset = offset,
+                           .data = read_at(open_to_read(target.file.link()), offset, size)});
+  }
+  if ((target.flags & O_DSYNC) != 0) sync_own_file(machine, target.file.link());
+  return call.answer(size);
+}
+
+}  // namespace
+
+Outcome write_own_file(Call& call) {
+  ContentsFile target(call, 0);
+  const bool has_flags = call.number == SYS_pwritev2;
+  if (target.inode == nullptr && !has_flags) return call.pass();
+  if (target.inode == nullptr) return call.answer(target.file ? -ENOSYS : -EBADF);
+  if (has_flags) {
+    const int flags = call.integer(5);
+    if ((flags & ~(RWF_HIPRI | RWF_DSYNC | RWF_SYNC | RWF_APPEND)) != 0) {
+      return call.answer(-EOPNOTSUPP);
+    }
+    if ((flags & (RWF_DSYNC | RWF_SYNC)) != 0) target.flags |= O_DSYNC;
+    if ((flags & RWF_APPEND) != 0) target.flags |= O_APPEND;
+    call.arguments[5] = flags & RWF_APPEND;
+  }
+  const bool has_offset =
+      call.number != SYS_write && call.number != SYS_writev && call.arguments[3] != ~0UL;
+  const uint64_t offset = (target.flags & O_APPEND) != 0 ? target.before.st_size
+                          : has_offset                   ? call.arguments[3]
+                                                         : target.position();
+  return answer_written(call, target, offset, call.tracee.call(call.number, call.arguments));
+}
+
+// Copying between file systems depends on the host, so copy_file_range stays within the folder.
+Outcome copy_to_own_file(Call& call) {
+  const bool sends = call.number == SYS_sendfile;
+  const ContentsFile source(call, sends ? 1 : 0), target(call, sends ? 0 : 2);
+  if (!source.file || !target.file) return call.answer(-EBADF);
+  if (target.inode == nullptr || !S_ISREG(source.before.st_mode)) return call.answer(-EINVAL);
+  if (!sends && source.inode == nullptr) return call.answer(-EXDEV);
+  const bool has_offset = !sends && call.arguments[3] != 0;
+  const uint64_t offset =
+      has_offset ? call.tracee.get<uint64_t>(call.arguments[3]) : target.position();
+  return answer_written(call, target, offset, call.tracee.call(call.number, call.arguments));
+}
+
+Outcome truncate_own_file(Call& call) {
+  const ContentsFile target(call, 0);
+  if (target.inode == nullptr) return call.pass();
+  const long result = call.tracee.call(call.number, call.arguments);
+  if (result == 0) {
+    target.inode->modified = call.machine.clock.wall();
+    call.machine.folder.note_resized(target.before, call.arguments[1]);
+  }
+  return call.answer(result);
+}
+
+// Allocates nothing, so that the space costs nothing and the host's file system does not matter.
+Outcome allocate_own_file(Call& call) {
+  const ContentsFile target(call, 0);
+  if (target.inode == nullptr) return call.pass();
+  const int action = call.integer(1) & ~FALLOC_FL_KEEP_SIZE;
+  const bool keeps_size = action != call.integer(1);
+  const uint64_t offset = call.arguments[2], end = offset + call.arguments[3];
+  if (int64_t(offset) < 0 || int64_t(call.arguments[3]) <= 0) return call.answer(-EINVAL);
+  const bool zeroes =
+      action == FALLOC_FL_ZERO_RANGE || (action == FALLOC_FL_PUNCH_HOLE && keeps_size);
+  if (action != 0 && !zeroes) return call.answer(-EOPNOTSUPP);
+  if ((target.flags & O_ACCMODE) == O_RDONLY) return call.answer(-EBADF);
+  if (end > call.machine.limits.disk_file_size) return call.answer(-EFBIG);
+
+  Folder& folder = call.machine.folder;
+  const uint64_t size = target.before.st_size;
+  if (zeroes && offset < size) {
+    const uint64_t length = std::min(end, size) - offset;
+    punch_hole(target.file, offset, length);
+    folder.report({FileChangeKind::zero, 0, target.inode->number, offset, length});
+  }
+  if (!keeps_size && end > size) {
+    checked(TEMP_FAILURE_RETRY(ftruncate(target.file.get(), end)), "resize a node's file");
+    folder.note_resized(target.before, end);
+  }
+  target.inode->modified = call.machine.clock.wall();
+  return call.answer(0);
+}
+
+Outcome map_shared(Call& call) {
+  const bool has_file = (call.integer(3) & MAP_ANONYMOUS) == 0;
+  if (!has_file || place_of_descriptor(call, call.integer(4)).area != Place::Area::outside) {
+    call.process.shares_memory = true;
+  }
+  if (!has_file) return call.pass();
+  const ContentsFile mapped(call, 4);
+  if (mapped.inode != nullptr && mapped.before.st_nlink > 0 &&
+      (mapped.flags & O_ACCMODE) == O_RDWR) {
+    call.machine.folder.change_log().watch(mapped.inode->number, mapped.file.link(),
+                                           (call.integer(2) & PROT_WRITE) != 0);
+  }
+  return call.pass();
+}
+
+// Standard output and error stay blocking: the runner empties them only when they are full, and a
+// program must not notice that. O_DIRECT is ignored, because its alignment rules depend on the
+// host.
+Outcome set_status_flags(Call& call) {
+  const ContentsFile target(call, 0);
+  if (call.machine.streams.is_output(target.file)) return call.answer(0);
+  if (target.inode == nullptr || call.number != SYS_fcntl) return call.pass();
+  call.arguments[2] &= ~uint64_t{O_DIRECT};
+  return call.answer(call.tracee.call(call.number, call.arguments));
+}
+
+}  // namespace ordain::runner

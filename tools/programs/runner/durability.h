@@ -1,0 +1,20 @@
+// Reports syncs, and the changes to a node's files that precede them.
+#pragma once
+
+#include <string>
+
+#include "tools/programs/runner/machine.h"
+
+namespace ordain::runner {
+
+// Handles an fsync of the node's file or directory at the real path.
+void sync_own_file(Machine& machine, const std::string& real);
+void sync_own_files(Machine& machine);
+
+// Adds the stores to a mapped file to the folder's changes.
+void report_stores(Machine& machine, uint64_t inode);
+
+// Ends a step's output with the changes since the last sync.
+void report_remaining_changes(Machine& machine);
+
+}  // namespace ordain::runner

@@ -1,0 +1,228 @@
+#include "tools/programs/runner/folder.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+
+#include "sim/core/node_error.h"
+#include "tools/programs/runner/sparse_files.h"
+
+namespace ordain::runner {
+namespace {
+
+Descriptor create_file(const std::string& path, mode_t mode) {
+  const int flags = O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC;
+  Descriptor file(checked(open(path.c_str(), flags, mode), "create a node's file"));
+  fchmod(file.get(), mode);
+  return file;
+}
+
+void create_directory(const std::string& path, mode_t mode) {
+  checked(mkdir(path.c_str(), mode), "create a node's directory");
+  chmod(path.c_str(), mode);  // regardless of Ordain's umask
+}
+
+// Throws if a name could lead out of the folder.
+void check_inner_path(const std::string& root, const std::string& inner) {
+  bool escapes = (inner + "/").find("/../") != inner.npos;
+  for (size_t end = 0; !escapes && (end = inner.find('/', end + 1)) != inner.npos;) {
+    escapes = !link_target(root + inner.substr(0, end)).empty();
+  }
+  if (escapes) throw RunAborted("a node's file lies outside its folder: " + inner.substr(1));
+}
+
+}  // namespace
+
+// Delegates, so that the destructor runs if copying throws.
+Folder::Folder(const Folder& original) : Folder(original.scratch_) {
+  last_number_ = original.last_number_;
+  bound_ = original.bound_;
+  log_ = original.log_;
+  std::map<ino_t, std::string> copies;
+  original.walk([&](const std::string& inner, const struct stat& status) {
+    const std::string from = original.root_ + inner, to = real_path(inner);
+    const auto [first, is_first] = copies.try_emplace(status.st_ino, to);
+    if (!is_first) {
+      checked(link(first->second.c_str(), to.c_str()), "link a node's file");
+    } else if (S_ISDIR(status.st_mode)) {
+      create_directory(to, status.st_mode & ALLPERMS);
+    } else if (S_ISLNK(status.st_mode)) {
+      checked(symlink(link_target(from).c_str(), to.c_str()), "link a node's file");
+    } else if (S_ISSOCK(status.st_mode)) {
+      checked(mknod(to.c_str(), status.st_mode, 0), "create a node's socket file");
+    } else {
+      copy_contents(open_to_read(from), create_file(to, status.st_mode & ALLPERMS));
+    }
+    const auto known = original.inodes_.find(status.st_ino);
+    struct stat copied {};
+    lstat(to.c_str(), &copied);
+    if (known == original.inodes_.end()) return;
+    inodes_[copied.st_ino] = known->second;
+    log_.move_watch(known->second.number, to);
+  });
+}
+
+Folder::~Folder() {
+  if (exists()) janitor_->remove_folder(root_);
+}
+
+void Folder::restore(const ProgramStart& start, int64_t now) {
+  if (start.disk) restore_image(*start.disk, now);
+  for (auto& [real, inode] : inodes_) {
+    if (!start.kernel || !start.kernel->modified.contains(inode.number)) continue;
+    inode.modified = start.kernel->modified.at(inode.number);
+  }
+  for (const auto& [name, contents] : start.files) {
+    std::string inner;  // without empty names and ".", which an image must not have
+    for (const char letter : "/" + name) {
+      if (letter == '/' && inner.ends_with("/.")) inner.pop_back();
+      if (letter != '/' || !inner.ends_with('/')) inner += letter;
+    }
+    check_inner_path(real_path(""), inner);
+    make_parents(inner, now);
+    bound_.bytes += contents.size();
+    ++bound_.entries;
+    if (!inner.ends_with('/')) add_initial_file(inner, contents, now);
+  }
+  if (!start.files.empty()) report({.kind = FileChangeKind::sync_all});
+}
+
+void Folder::restore_image(const FileImage& image, int64_t now) {
+  last_number_ = image.last_inode;
+  std::map<uint64_t, std::string> first_names;
+  for (const auto& [name, number] : image.names) {  // a directory precedes its entries
+    check_inner_path(real_path(""), "/" + name);
+    const std::string real = real_path("/" + name);
+    const FileImage::Inode& inode = image.inodes.at(number);
+    const auto [first, is_first] = first_names.try_emplace(number, real);
+    if (!is_first) {
+      checked(link(first->second.c_str(), real.c_str()), "link a node's file");
+    } else if (S_ISDIR(inode.mode)) {
+      create_directory(real, inode.mode & ACCESSPERMS);
+    } else if (S_ISLNK(inode.mode)) {
+      checked(symlink(inode.target.c_str(), real.c_str()), "link a node's file");
+    } else if (S_ISSOCK(inode.mode)) {
+      checked(mknod(real.c_str(), inode.mode, 0), "create a node's socket file");
+    } else {
+      write_contents(inode.contents, create_file(real, inode.mode & ACCESSPERMS));
+    }
+    struct stat status {};
+    lstat(real.c_str(), &status);
+    log_.name_file(number, name);
+    const size_t stored = inode.contents.pages.size() * FileContents::kPage;
+    inodes_[status.st_ino] = {.number = number, .modified = now, .stored = stored};
+    bound_ = {bound_.bytes + stored, bound_.entries + 1};
+  }
+}
+
+void Folder::add_initial_file(const std::string& inner, const std::string& contents, int64_t now) {
+  const std::string real = real_path(inner);
+  if (unlink(real.c_str()) == 0) report({.kind = FileChangeKind::remove, .path = inner.substr(1)});
+  write_at(create_file(real, 0644), 0, contents);
+  Inode& inode = note_created(real, now);
+  inode.stored = contents.size();
+  log_.add({.inode = inode.number, .data = contents});
+}
+
+std::string Folder::real_path(const std::string& inner) {
+  if (!exists()) {
+    janitor_ = Janitor::of(scratch_);
+    root_ = janitor_->make_folder();
+    struct stat status {};
+    stat(root_.c_str(), &status);
+    device_ = status.st_dev;
+    inodes_[status.st_ino] = {};
+  }
+  return root_ + inner;
+}
+
+std::optional<std::string> Folder::inner_path(const std::string& real) const {
+  if (!exists() || !is_within(real, root_)) return std::nullopt;
+  return real.substr(root_.size());
+}
+
+Folder::Inode* Folder::find(const struct stat& status) {
+  const auto found = inodes_.find(status.st_ino);
+  return found == inodes_.end() || status.st_dev != device_ ? nullptr : &found->second;
+}
+
+uint64_t Folder::number_of(const struct stat& status) {
+  const Inode* inode = find(status);
+  return inode != nullptr ? inode->number : 0;
+}
+
+Folder::Inode& Folder::note_created(const std::string& real, int64_t now) {
+  struct stat status {};
+  lstat(real.c_str(), &status);
+  note_modified(real.substr(0, real.rfind('/')), now);
+  report({.kind = FileChangeKind::create,
+          .mode = status.st_mode & (S_IFMT | ACCESSPERMS),
+          .inode = ++last_number_,
+          .path = real.substr(root_.size() + 1),
+          .data = S_ISLNK(status.st_mode) ? link_target(real) : ""});
+  return inodes_[status.st_ino] = {.number = last_number_, .modified = now};
+}
+
+void Folder::note_resized(const struct stat& before, uint64_t size) {
+  Inode* inode = find(before);
+  if (inode == nullptr || size == static_cast<uint64_t>(before.st_size)) return;
+  inode->stored = std::min(inode->stored, size);
+  report({.kind = FileChangeKind::resize, .inode = inode->number, .size = size});
+}
+
+void Folder::note_modified(const std::string& real, int64_t now) {
+  struct stat status {};
+  if (real == root_ || stat(real.c_str(), &status) != 0) return;  // a copy has a new root
+  if (Inode* inode = find(status)) inode->modified = now;
+}
+
+void Folder::make_parents(const std::string& inner, int64_t now) {
+  for (size_t end = 0; (end = inner.find('/', end + 1)) != inner.npos;) {
+    const std::string parent = real_path(inner.substr(0, end));
+    if (mkdir(parent.c_str(), 0755) != 0) continue;
+    chmod(parent.c_str(), 0755);
+    note_created(parent, now);
+  }
+}
+
+std::map<uint64_t, int64_t> Folder::modification_times() const {
+  std::map<uint64_t, int64_t> times;
+  walk([&](const std::string&, const struct stat& status) {
+    const auto found = inodes_.find(status.st_ino);
+    if (found != inodes_.end()) times[found->second.number] = found->second.modified;
+  });
+  return times;
+}
+
+Folder::Usage Folder::grow(Usage by, Usage limit) {
+  bound_.bytes += by.bytes;
+  bound_.entries += by.entries;
+  if (bound_.bytes <= limit.bytes && bound_.entries <= limit.entries) return bound_;
+  bound_ = {};
+  walk([&](const std::string&, const struct stat& status) {
+    bound_.bytes += S_ISREG(status.st_mode) ? bytes_in(status) : 0;
+    ++bound_.entries;
+  });
+  return bound_;
+}
+
+// The real number of blocks would depend on the host's file system.
+size_t Folder::bytes_in(const struct stat& status) {
+  const Inode* inode = find(status);
+  if (inode == nullptr) return status.st_size;
+  return std::max(inode->stored, log_.watched_bytes(inode->number)) / status.st_nlink;
+}
+
+void Folder::walk(const Visitor& visit, const std::string& inner) const {
+  if (!exists()) return;
+  for (const std::string& name : names_in(root_ + inner)) {
+    const std::string entry = inner + "/" + name;
+    struct stat status {};
+    if (lstat((root_ + entry).c_str(), &status) != 0) continue;
+    visit(entry, status);
+    if (S_ISDIR(status.st_mode)) walk(visit, entry);
+  }
+}
+
+}  // namespace ordain::runner

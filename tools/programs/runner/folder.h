@@ -1,0 +1,78 @@
+// A node's own files.
+//
+// The program uses real files, in a real folder that is created on first use. The folder logs their
+// changes, and the node decides which of those are durable.
+//
+// An `inner` path is relative to the folder, and is either empty or starts with "/".
+#pragma once
+
+#include <sys/stat.h>
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "sim/core/program.h"
+#include "tools/programs/runner/change_log.h"
+#include "tools/programs/runner/janitor.h"
+
+namespace ordain::runner {
+
+class Folder {
+ public:
+  // What the program sees in place of the real inode's details.
+  struct Inode {
+    uint64_t number = 1;
+    int64_t modified = 0;  // on the wall clock
+    size_t stored = 0;     // an upper bound of its bytes outside holes
+  };
+  struct Usage {
+    size_t bytes = 0, entries = 0;
+  };
+
+  explicit Folder(std::string scratch) : scratch_(std::move(scratch)) {}
+  Folder(const Folder& original);  // copies the files
+  Folder& operator=(const Folder&) = delete;
+  ~Folder();
+
+  void restore(const ProgramStart& start, int64_t now);
+
+  bool exists() const { return !root_.empty(); }
+  std::string real_path(const std::string& inner);  // creates the folder if necessary
+  std::optional<std::string> inner_path(const std::string& real) const;
+
+  Inode* find(const struct stat& status);         // null for a file that is not the node's
+  uint64_t number_of(const struct stat& status);  // 0 for such a file
+  Inode& note_created(const std::string& real, int64_t now);
+  void note_modified(const std::string& real, int64_t now);
+  void note_resized(const struct stat& before, uint64_t size);
+  // Creates the directories above `inner`.
+  void make_parents(const std::string& inner, int64_t now);
+
+  ChangeLog& change_log() { return log_; }
+  void report(FileChange change) { log_.add(std::move(change)); }
+  std::map<uint64_t, int64_t> modification_times() const;  // by Inode::number
+
+  // Adds to an upper bound of the usage, and measures it only if the bound is above `limit`.
+  Usage grow(Usage by, Usage limit);
+
+ private:
+  void restore_image(const FileImage& image, int64_t now);
+  void add_initial_file(const std::string& inner, const std::string& contents, int64_t now);
+  size_t bytes_in(const struct stat& status);
+
+  using Visitor = std::function<void(const std::string& inner, const struct stat&)>;
+  void walk(const Visitor& visit, const std::string& inner = "") const;
+
+  std::string scratch_, root_;
+  std::shared_ptr<Janitor> janitor_;
+  dev_t device_ = 0;
+  std::map<ino_t, Inode> inodes_;
+  uint64_t last_number_ = 1;
+  Usage bound_;
+  ChangeLog log_;
+};
+
+}  // namespace ordain::runner

@@ -1,0 +1,118 @@
+#include "tools/programs/runner/machine.h"
+
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+
+#include "tools/programs/runner/user_scope.h"
+
+namespace ordain::runner {
+
+Deadline MachineClock::after(int64_t duration) const {
+  return {now + std::max<int64_t>(duration, 0) + vdso::kLead};
+}
+
+Deadline MachineClock::when(int64_t reading, bool on_wall) const {
+  return {after(reading - (on_wall ? wall() : monotonic())).at, on_wall};
+}
+
+Descriptor Process::file(int number) const {
+  const long copy = syscall(SYS_pidfd_getfd, handle.get(), number, 0);
+  if (copy < 0 && errno != EBADF) checked(copy, "inspect a program's file");
+  return Descriptor(copy);
+}
+
+// The ids lie above every real process id, so a call that is not translated reaches no process.
+Machine::Machine(const Command& command, const ProgramStart& start, const Limits& chosen)
+    : limits(chosen),
+      isolation(command.isolation),
+      clock{.wall_offset = start.wall_offset, .uptime = start.uptime},
+      random(start.seed),
+      folder(command.scratch),
+      first_id(5'000'000 + static_cast<int>(random.next() % 4'000'000)),
+      next_id(first_id),
+      semantics(start.semantics) {
+  if (start.network) network.emplace(start.network, start.seed);
+  if (network && semantics == ProgramSemantics::current) network->stack.vary_segments();
+  if (network && start.kernel) network->stack.inherit(start.kernel->lingering);
+  pacing.sync_blocks = start.sync_blocks;
+  pacing.has_crash_points = start.crash_points;
+  const UserScope as_user(isolation.user);
+  folder.restore(start, clock.wall());
+  // The initial files are a piece of their own.
+  streams.add_changes(folder.change_log().take());
+}
+
+void Machine::finish(ProgramEnd how, const std::string& why) {
+  if (has_ended()) return;
+  end = how;
+  why_ended = why;
+}
+
+void Machine::refuse(const std::string& call, const std::string& why) {
+  constexpr size_t kMostRefusals = 100;
+  const std::string text = call + ": " + why;
+  if (refusals.size() < kMostRefusals && refusals.insert(text).second) new_refusals.push_back(text);
+}
+
+void Machine::note_growth(Folder::Usage by) {
+  const size_t most = limits.disk_bytes;
+  const Folder::Usage used = folder.grow(by, {most, limits.folder_entries});
+  disk_bytes_in_step += by.bytes;
+  if (used.bytes > most) {
+    finish(ProgramEnd::too_much_output, "stored more than " + in_mebibytes(most) + " in files");
+  } else if (used.entries > limits.folder_entries) {
+    finish(ProgramEnd::too_much_output,
+           "created more than " + std::to_string(limits.folder_entries) + " files");
+  } else if (disk_bytes_in_step > limits.disk_bytes_per_step) {
+    finish(ProgramEnd::too_much_output, "wrote more than " +
+                                            in_mebibytes(limits.disk_bytes_per_step) +
+                                            " of files without waiting");
+  }
+}
+
+void Machine::note_written(Folder::Inode& inode, uint64_t offset, uint64_t size,
+                           uint64_t file_size) {
+  constexpr uint64_t kPage = FileContents::kPage;
+  const uint64_t in_pages = (offset % kPage + size + kPage - 1) / kPage * kPage;
+  inode.stored = std::min(inode.stored + in_pages, file_size);
+  folder.grow({.bytes = in_pages - size}, {SIZE_MAX, SIZE_MAX});
+  note_growth({.bytes = size});
+  if (inode.stored > limits.disk_bytes) {  // the folder does not count a file without a name
+    finish(ProgramEnd::too_much_output,
+           "stored more than " + in_mebibytes(limits.disk_bytes) + " in a removed file");
+  }
+}
+
+void Machine::kill(Process& process, int status) {
+  if (process.status) return;
+  process.status = status;
+  if (process.handle) {
+    syscall(SYS_pidfd_send_signal, process.handle.get(), SIGKILL, nullptr, 0);
+  } else if (process.real > 0) {
+    ::kill(process.real, SIGKILL);
+  }
+  // The first thread has the lowest id, and can only be reaped last.
+  for (auto entry = threads.rbegin(); entry != threads.rend(); ++entry) {
+    Thread& thread = entry->second;
+    if (thread.process != process.id || thread.gone) continue;
+    thread.tracee.reap();
+    thread.gone = true;
+    thread.wait.files.clear();
+  }
+  process.handle = {};
+  process.timers.clear();
+  process.timer_files.clear();
+  process.signal_files.clear();
+}
+
+void Machine::kill_all() {
+  for (auto& [id, process] : processes) kill(process, SIGKILL);
+}
+
+std::string in_mebibytes(size_t bytes) { return std::to_string(bytes / kMebibyte) + " MiB"; }
+
+}  // namespace ordain::runner

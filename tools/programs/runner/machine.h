@@ -1,0 +1,198 @@
+// The state of one program: its processes and threads, clock, streams and folder.
+//
+// One thread runs at a time, and none waits in the kernel: a system call that would block is parked
+// at its entry, and `Wait` records why. All ids are virtual unless they are called real.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sim/core/program.h"
+#include "tools/programs/runner/folder.h"
+#include "tools/programs/runner/limits.h"
+#include "tools/programs/runner/network/network.h"
+#include "tools/programs/runner/os.h"
+#include "tools/programs/runner/runner.h"
+#include "tools/programs/runner/streams.h"
+#include "tools/programs/runner/tracee.h"
+
+namespace ordain::runner {
+
+inline constexpr int64_t kNever = ProgramOutput::kNever;
+inline constexpr char kHome[] = "/ordain-node";  // the folder's name for the program
+
+struct Deadline {
+  int64_t at = kNever;   // since the program started
+  bool on_wall = false;  // moves when the wall clock jumps
+};
+
+struct MachineClock {
+  static constexpr int64_t kUptime = 1'000 * kSecond;
+  static constexpr int64_t kDate = 1'750'000'000 * kSecond;
+
+  int64_t monotonic() const { return kUptime + uptime + now; }
+  int64_t wall() const { return kDate + wall_offset + now; }
+  Deadline after(int64_t duration) const;
+  Deadline when(int64_t reading, bool on_wall) const;
+
+  int64_t now = 0, wall_offset = 0;
+  int64_t cycles = 0;  // the last result of RDTSC
+  int64_t uptime = 0;  // ProgramStart's
+};
+
+struct WatchedFile {
+  int number = 0;
+  short events = 0;
+  Descriptor file{};  // the runner's copy, fetched when needed
+};
+
+struct Wait {
+  enum class For : uint8_t {
+    turn,  // the call has not been handled, or is already answered
+    time,
+    futex,
+    files,
+    child,
+    signal,
+    vfork,
+    ever
+  };
+  For what = For::turn;
+  Deadline deadline{0};
+  bool woken = false;
+  uint64_t address = 0, ticket = 0;  // of a futex, and the position in its queue
+  uint32_t bits = 0;
+  std::vector<WatchedFile> files{};
+  bool has_ready_file = false;      // when the scheduler last looked
+  std::optional<SignalSet> mask{};  // replaces the thread's signal mask while it waits
+  std::vector<WatchedSocket> sockets{};
+  size_t transferred = 0;  // by a call on a socket, before it had to wait
+  uint64_t sync = 0;       // the number of the sync for which an answered call waits
+  bool is_behind_crash_point = false;
+};
+
+struct Thread {
+  Tracee tracee;
+  int id = 0, process = 0;
+  Wait wait{};
+  bool gone = false;
+  int idle_calls = 0;                       // yields and empty polls since the last real wait
+  uint64_t clear_at_exit = 0;               // the address for CLONE_CHILD_CLEARTID
+  SignalSet queued = 0;                     // signals that wait in the runner
+  SignalSet raised = 0;                     // signals that wait in the kernel
+  std::optional<long> interrupted_call{};   // SA_RESTART decides whether it is repeated
+  std::optional<int64_t> spinning_since{};  // it is parked in a loop without system calls
+  std::optional<int64_t> first_spin{};      // since it last looked for input
+  bool has_spun = false;
+};
+
+struct Timer {
+  Deadline deadline{};
+  int64_t interval = 0;
+  bool wall_clock = false;
+  int signal = 0, thread = 0;  // to notify; thread 0 is any
+  uint64_t value = 0;          // for the signal's si_value
+  Descriptor file{};           // the eventfd that stands in for a timerfd
+};
+
+// The part of a siginfo_t that is not the signal's number.
+struct SignalOrigin {
+  int code = 0, process = 0;
+  uint64_t value = 0;
+};
+
+// A pipe that stands in for a signalfd.
+struct SignalFile {
+  SignalSet signals = 0;
+  Pipe pipe{};
+};
+
+struct DirectoryEntry {
+  std::string name;
+  uint64_t inode = 0;
+  uint8_t type = 0;
+};
+
+struct Process {
+  // Returns the runner's copy of one of the process's descriptors; empty if it is not open.
+  Descriptor file(int number) const;
+
+  int id = 0, parent = 0, group = 0;
+  pid_t real = 0;
+  Descriptor handle{};          // a pidfd
+  std::optional<int> status{};  // for wait(), once it has ended
+  int64_t cpu_seen = 0;         // its real CPU time at the last look
+  int vfork_parent = 0;         // the thread that waits for its exec or exit
+  bool stopped = false, shares_memory = false, traces_writes = false;
+  std::optional<std::pair<int64_t, int64_t>> published_clock{};
+  std::string directory = kHome;
+  mode_t umask = 022;
+  std::map<int, Timer> timers{}, timer_files{};  // by id, and by descriptor
+  std::map<int, SignalOrigin> origins{};         // of pending signals
+  // By descriptor: entries that getdents has yet to return, last first; and directories that also
+  // show the entries of one in the real /tmp.
+  std::map<int, std::vector<DirectoryEntry>> listings{};
+  std::map<int, std::string> overlays{};
+  std::map<int, SignalFile> signal_files{};  // by descriptor; a child does not inherit them
+  uint32_t user = 0, user_group = 0;
+  std::map<int, EmulatedId> emulated{};  // by descriptor
+};
+
+// The state of syncs and crash points; see pacing.h.
+struct Pacing {
+  bool sync_blocks = false, has_crash_points = false;
+  uint64_t syncs_done = 0, sends = 0;
+  bool is_at_crash_point = false;
+  std::optional<CrashPoint> unreported{};
+};
+
+struct Machine {
+  Machine(const Command& command, const ProgramStart& start, const Limits& chosen);
+
+  bool has_ended() const { return end != ProgramEnd::running; }
+  Process& process_of(const Thread& thread) { return processes.at(thread.process); }
+  // Records why the program ends, unless it has already ended.
+  void finish(ProgramEnd how, const std::string& why);
+  // Reports a refused call, once.
+  void refuse(const std::string& call, const std::string& why);
+  // Ends the program if its folder has grown beyond a limit.
+  void note_growth(Folder::Usage by);
+  // Does the same for a write that has left the file at `file_size`.
+  void note_written(Folder::Inode& inode, uint64_t offset, uint64_t size, uint64_t file_size);
+  // Kills and reaps the real process. Its threads are marked as gone.
+  void kill(Process& process, int status);
+  void kill_all();
+
+  Limits limits;
+  Isolation isolation;
+  MachineClock clock;
+  SplitMix random;
+  Streams streams;
+  Folder folder;
+  std::optional<Network> network;
+  std::map<int, Process> processes;
+  std::map<int, Thread> threads;
+  int first_id = 0, next_id = 0;
+  int last_scheduled = 0, input_reader = 0;  // threads
+  uint64_t futex_tickets = 0, call_hash = 0, steps = 0;
+  size_t disk_bytes_in_step = 0;
+  int64_t stores_reported_at = 0;              // to mapped files
+  int64_t cpu_debt = 0, cpu_debt_paid_at = 0;  // see Limits
+  std::map<ino_t, ino_t> socket_peers;
+  std::map<int, uint64_t> segments;  // the sizes of System V segments that are not yet attached
+  std::set<std::string> borrowed_directories;  // in the real /tmp, with a file that was opened
+  std::set<std::string> refusals;
+  std::vector<std::string> new_refusals;
+  ProgramEnd end = ProgramEnd::running;
+  std::string why_ended;
+  std::optional<int> wait_status;  // of the first process, if it has ended by itself
+  Pacing pacing;
+  ProgramSemantics semantics;
+};
+
+std::string in_mebibytes(size_t bytes);
+
+}  // namespace ordain::runner

@@ -1,0 +1,235 @@
+// Calls that open files or change names and attributes. Only the node's folder can be changed.
+//
+// The owner always keeps the permission to read and write. The runner can then copy and remove
+// every file, and a program behaves the same for root as for other users.
+#include <fcntl.h>
+#include <linux/seccomp.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <cstdio>
+
+#include "sim/core/node_error.h"
+#include "tools/programs/runner/durability.h"
+#include "tools/programs/runner/filter.h"
+#include "tools/programs/runner/handlers.h"
+#include "tools/programs/runner/host_files.h"
+#include "tools/programs/runner/paths.h"
+
+namespace ordain::runner {
+namespace {
+
+constexpr mode_t kOwnerMayEdit = S_IRUSR | S_IWUSR;
+
+Outcome refuse_change(Call& call, const Place& place) {
+  const bool is_cache = place.path.find("/__pycache__") != place.path.npos ||
+                        place.path.starts_with("/tmp/hsperfdata_");
+  if (is_cache) return call.answer(-EROFS);  // Python and the JVM do without them
+  if (place.path == "/dev/tty") return call.answer(-ENXIO);
+  return call.refuse(EROFS, place.path, "a node can change only its own folder");
+}
+
+// These two return nothing if the change may go ahead, and otherwise settle the call.
+std::optional<Outcome> check_change(Call& call, const Place& place) {
+  if (const int error = place.error_if_missing()) return call.answer(-error);
+  if (place.area != Place::Area::own) return refuse_change(call, place);
+  return std::nullopt;
+}
+
+// Also makes `place` the name in the folder, where it may shadow a borrowed file.
+std::optional<Outcome> check_creation(Call& call, Place& place) {
+  if (place.error != 0 && place.area != Place::Area::hidden) return call.answer(-place.error);
+  if (place.area == Place::Area::borrowed) place.exists = false;
+  if (place.area != Place::Area::own && place.area != Place::Area::borrowed) {
+    return refuse_change(call, place);
+  }
+  Folder& folder = call.machine.folder;
+  place.area = Place::Area::own;
+  place.real = folder.real_path(place.inner);
+  if (is_within(place.path, "/tmp")) folder.make_parents(place.inner, call.machine.clock.wall());
+  return std::nullopt;
+}
+
+Outcome answer_created(Call& call, const Place& place, long result) {
+  if (result >= 0) {
+    call.machine.folder.note_created(place.real, call.machine.clock.wall());
+    call.machine.note_growth({.entries = 1});
+  }
+  return call.answer(result);
+}
+
+void note_parent_modified(Call& call, const Place& place) {
+  call.machine.folder.note_modified(place.real.substr(0, place.real.rfind('/')),
+                                    call.machine.clock.wall());
+}
+
+long open_in_program(Call& call, const Place& place, uint64_t flags, uint64_t mode) {
+  flags &= ~uint64_t{O_DIRECT};
+  return call.tracee.call(SYS_open, {call.tracee.stage(place.real), flags, mode | kOwnerMayEdit});
+}
+
+Outcome open_to_change(Call& call, Place place, int flags, mode_t mode) {
+  const bool creates = (flags & O_CREAT) != 0;
+  if (const auto settled = creates ? check_creation(call, place) : check_change(call, place)) {
+    return *settled;
+  }
+  trace_writes(call);
+  const long result = open_in_program(call, place, flags | O_NOFOLLOW, mode);
+  if (!place.exists) return answer_created(call, place, result);
+  if (result >= 0 && (flags & O_TRUNC) != 0) {
+    call.machine.folder.note_modified(place.real, call.machine.clock.wall());
+    if ((flags & O_PATH) == 0) call.machine.folder.note_resized(place.status, 0);
+  }
+  return call.answer(result);
+}
+
+void note_linked(Machine& machine, const Place& from, const Place& to) {
+  Folder& folder = machine.folder;
+  folder.report({.kind = FileChangeKind::link,
+                 .inode = folder.number_of(from.status),
+                 .path = to.inner.substr(1)});
+  machine.note_growth({.entries = 1});
+}
+
+void note_renamed(Call& call, const Place& from, const Place& to, unsigned flags) {
+  Folder& folder = call.machine.folder;
+  const uint64_t inode = folder.number_of(from.status);
+  note_parent_modified(call, from);
+  if (to.exists) report_stores(call.machine, inode);  // they reach the disk before the rename
+  folder.report(
+      {.kind = (flags & RENAME_EXCHANGE) != 0 ? FileChangeKind::exchange : FileChangeKind::rename,
+       .inode = inode,
+       .path = from.inner.substr(1),
+       .data = to.inner.substr(1)});
+}
+
+}  // namespace
+
+void trace_writes(Call& call) {
+  if (call.process.traces_writes) return;
+  const std::vector<sock_filter>& code = write_filter();
+  const uint64_t code_at = vdso::kScratch + sizeof(sock_fprog);
+  call.tracee.put(vdso::kScratch, std::array<uint64_t, 2>{code.size(), code_at});
+  call.tracee.write(code_at,
+                    {reinterpret_cast<const char*>(code.data()), code.size() * sizeof code[0]});
+  constexpr uint64_t kFlags = SECCOMP_FILTER_FLAG_TSYNC | SECCOMP_FILTER_FLAG_SPEC_ALLOW;
+  if (call.tracee.call(SYS_seccomp, {SECCOMP_SET_MODE_FILTER, kFlags, vdso::kScratch}) != 0) {
+    throw RunAborted("the runner cannot install its seccomp filter for writes");
+  }
+  call.process.traces_writes = true;
+}
+
+Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mode) {
+  if ((flags & O_TMPFILE) == O_TMPFILE) return call.answer(-EOPNOTSUPP);
+  const bool is_exclusive = (flags & O_CREAT) != 0 && (flags & O_EXCL) != 0;
+  const bool keeps_link = is_exclusive || (flags & O_NOFOLLOW) != 0;
+  const Place place = resolve(call, directory, path, keeps_link ? Links::keep_last : Links::follow);
+  const bool changes = (flags & (O_ACCMODE | O_CREAT | O_TRUNC)) != O_RDONLY;
+  if (changes && place.area != Place::Area::device) return open_to_change(call, place, flags, mode);
+  if (const int error = place.error_if_missing()) return call.answer(-error);
+  const mode_t type = place.status.st_mode;
+  if (place.area != Place::Area::device && !S_ISREG(type) && !S_ISDIR(type) && !S_ISLNK(type)) {
+    return call.refuse(EACCES, place.path, "a node cannot use the host's pipes and devices");
+  }
+  if (place.text) return open_host_file(call, *place.text, flags);
+  note_opened(call.machine, place);
+  if (place.is_direct) return call.pass();
+  const long result = open_in_program(call, place, flags, mode);
+  // An interpreter lists the directory of its script to find the modules beside it.
+  call.process.overlays.erase(result);
+  if (place.area == Place::Area::own && call.machine.borrowed_directories.contains(place.path)) {
+    call.process.overlays[result] = place.path;
+  }
+  return call.answer(result);
+}
+
+Outcome make_directory(Call& call, Place place, mode_t mode) {
+  if (place.exists && place.area != Place::Area::borrowed) return call.answer(-EEXIST);
+  if (const auto settled = check_creation(call, place)) return *settled;
+  const long result = or_errno(mkdir(place.real.c_str(), S_IRWXU));
+  if (result == 0) chmod(place.real.c_str(), (mode & ACCESSPERMS & ~call.process.umask) | S_IRWXU);
+  return answer_created(call, place, result);
+}
+
+Outcome make_symlink(Call& call, Place place) {
+  const std::optional<std::string> target = call.tracee.read_path(call.arguments[0]);
+  if (!target) return call.answer(-EFAULT);
+  if (const auto settled = check_creation(call, place)) return *settled;
+  return answer_created(call, place, or_errno(symlink(target->c_str(), place.real.c_str())));
+}
+
+Outcome remove_name(Call& call, const Place& place, int flags) {
+  if (const auto settled = check_change(call, place)) return *settled;
+  if (place.inner.empty()) return call.answer(-EBUSY);
+  const long result = or_errno(unlinkat(AT_FDCWD, place.real.c_str(), flags));
+  if (result != 0) return call.answer(result);
+  note_parent_modified(call, place);
+  call.machine.folder.report({.kind = FileChangeKind::remove, .path = place.inner.substr(1)});
+  return call.answer(0);
+}
+
+Outcome rename_or_link(Call& call, const Place& from, Place to, unsigned flags) {
+  const bool links = call.number == SYS_link || call.number == SYS_linkat;
+  // For a rename, the kernel looks up both directories before the file.
+  if (!links && from.error == 0 && (to.error == ENOTDIR || to.error == ELOOP)) {
+    return call.answer(-to.error);
+  }
+  if (const auto settled = check_change(call, from)) return *settled;
+  if (const auto settled = check_creation(call, to)) return *settled;
+  if (from.inner.empty() || to.inner.empty()) return call.answer(-EBUSY);
+  if ((flags & RENAME_WHITEOUT) != 0) return call.answer(-EINVAL);
+  const char *source = from.real.c_str(), *target = to.real.c_str();
+  const long result =
+      or_errno(links ? link(source, target) : renameat2(AT_FDCWD, source, AT_FDCWD, target, flags));
+  if (result != 0) return call.answer(result);
+  note_parent_modified(call, to);
+  links ? note_linked(call.machine, from, to) : note_renamed(call, from, to, flags);
+  return call.answer(0);
+}
+
+Outcome change_mode(Call& call, const Place& place, mode_t mode) {
+  if (const auto settled = check_change(call, place)) return *settled;
+  mode = (mode & ACCESSPERMS) | (S_ISDIR(place.status.st_mode) ? S_IRWXU : kOwnerMayEdit);
+  if (chmod(place.real.c_str(), mode) != 0) return call.answer(-errno);
+  Folder& folder = call.machine.folder;
+  folder.report({FileChangeKind::chmod, (place.status.st_mode & S_IFMT) | mode,
+                 folder.number_of(place.status)});
+  return call.answer(0);
+}
+
+Outcome change_owner(Call& call, const Place& place) {
+  if (const auto settled = check_change(call, place)) return *settled;
+  return call.answer(0);  // the owner stays
+}
+
+// Only utimensat() can set a time other than the present.
+Outcome change_times(Call& call, const Place& place, uint64_t times) {
+  if (const auto settled = check_change(call, place)) return *settled;
+  const uint64_t modified = times + sizeof(timespec);
+  if (times != 0 && call.tracee.get<timespec>(modified).tv_nsec == UTIME_OMIT)
+    return call.answer(0);
+  const int64_t time = times == 0 ? -1 : call.duration_at(modified);
+  call.machine.folder.note_modified(place.real, time < 0 ? call.machine.clock.wall() : time);
+  return call.answer(0);
+}
+
+Outcome truncate_file(Call& call, const Place& place) {
+  if (const auto settled = check_change(call, place)) return *settled;
+  const long result =
+      call.tracee.call(SYS_truncate, {call.tracee.stage(place.real), call.arguments[1]});
+  if (result == 0) {
+    Folder& folder = call.machine.folder;
+    folder.note_modified(place.real, call.machine.clock.wall());
+    folder.note_resized(place.status, call.arguments[1]);
+  }
+  return call.answer(result);
+}
+
+Outcome set_umask(Call& call) {
+  const mode_t before = call.process.umask;
+  call.process.umask = call.integer(0) & ACCESSPERMS;
+  call.tracee.call(SYS_umask, {call.process.umask & ~S_IRWXU});
+  return call.answer(before);
+}
+
+}  // namespace ordain::runner

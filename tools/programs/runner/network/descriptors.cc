@@ -1,0 +1,130 @@
+// Calls that create, copy, pass, control and close the descriptors of emulated files.
+#include <fcntl.h>
+#include <sys/ioctl.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+
+#include <algorithm>
+#include <cstring>
+
+#include "tools/programs/runner/handlers.h"
+#include "tools/programs/runner/network/readiness.h"
+#include "tools/programs/runner/network/socket_call.h"
+
+namespace ordain::runner {
+namespace {
+
+std::vector<int> passed_descriptors(const Call& call) {
+  const auto header = call.tracee.get<msghdr>(call.arguments[1]);
+  std::string control(std::min<size_t>(header.msg_controllen, 4'096), '\0');
+  call.tracee.read(reinterpret_cast<uint64_t>(header.msg_control), control.data(), control.size());
+  std::vector<int> numbers;
+  cmsghdr message{};
+  for (size_t at = 0; at + sizeof message <= control.size(); at += CMSG_ALIGN(message.cmsg_len)) {
+    std::memcpy(&message, &control[at], sizeof message);
+    if (message.cmsg_len < sizeof message || message.cmsg_len > control.size() - at) break;
+    if (message.cmsg_level != SOL_SOCKET || message.cmsg_type != SCM_RIGHTS) continue;
+    for (size_t in = sizeof message; in + sizeof(int) <= message.cmsg_len; in += sizeof(int)) {
+      std::memcpy(&numbers.emplace_back(), &control[at + in], sizeof(int));
+    }
+  }
+  return numbers;
+}
+
+}  // namespace
+
+Outcome pass_descriptors(Call& call) {
+  if (!call.machine.network) return call.pass();
+  Network& network = *call.machine.network;
+  const auto inode = [&](int number) { return call.process.file(number).identity().second; };
+  if (call.number == SYS_sendmsg) {
+    std::vector<int> numbers = passed_descriptors(call);
+    std::erase_if(numbers, [&](int number) {
+      return !network.sockets.contains(emulated_file(call.process, number));
+    });
+    if (numbers.empty()) return call.pass();
+    call.arguments[2] |= MSG_DONTWAIT;
+    const long result = call.tracee.call(call.number, call.arguments);
+    for (const int number : numbers) {
+      if (result >= 0) network.being_passed.emplace(inode(number), call.process.emulated[number]);
+    }
+    return call.answer(result);
+  }
+  if (call.number != SYS_recvmsg || network.being_passed.empty()) return call.pass();
+  call.arguments[2] |= MSG_DONTWAIT;
+  const long result = call.tracee.call(call.number, call.arguments);
+  if (result < 0) return call.answer(result);
+  for (const int number : passed_descriptors(call)) {
+    const auto passed = network.being_passed.find(inode(number));
+    if (passed == network.being_passed.end()) continue;
+    call.process.emulated[number] = passed->second;
+    if ((call.integer(2) & MSG_PEEK) == 0) network.being_passed.erase(passed);
+  }
+  return call.answer(result);
+}
+
+Outcome create_epoll(Call& call) {
+  const long number = call.tracee.call(call.number, call.arguments);
+  if (number >= 0) {
+    const EmulatedId id = call.machine.network->stack.next_stamp();
+    call.machine.network->epolls[id] = {};
+    call.process.emulated[static_cast<int>(number)] = id;
+  }
+  return call.answer(number);
+}
+
+Outcome close_descriptors(Call& call, uint32_t first, uint32_t last) {
+  const size_t closed = std::erase_if(call.process.emulated, [&](const auto& entry) {
+    return uint32_t(entry.first) >= first && uint32_t(entry.first) <= last;
+  });
+  if (closed > 0) close_unused_files(call.machine);
+  return call.pass();
+}
+
+// `target` is the number that the call replaces, or -1.
+Outcome duplicate_descriptor(Call& call, int target) {
+  const EmulatedId id = emulated_file(call.process, call.integer(0));
+  const EmulatedId replaced = emulated_file(call.process, target);
+  if (id == 0 && replaced == 0) return call.pass();
+  const long number = call.tracee.call(call.number, call.arguments);
+  if (number < 0) return call.answer(number);
+  call.process.emulated.erase(static_cast<int>(number));
+  if (id != 0) call.process.emulated[static_cast<int>(number)] = id;
+  if (replaced != 0) close_unused_files(call.machine);
+  return call.answer(number);
+}
+
+Outcome control_descriptor(Call& call) {
+  const int command = call.integer(1);
+  if (command == F_DUPFD || command == F_DUPFD_CLOEXEC) return duplicate_descriptor(call, -1);
+  const std::optional<SocketCall> socket = command == F_SETFL ? socket_call_of(call) : std::nullopt;
+  if (!socket) return Outcome::unknown;
+  socket->open.is_blocking = (call.integer(2) & O_NONBLOCK) == 0;
+  return call.pass();
+}
+
+Outcome control_device(Call& call) {
+  const int request = call.integer(1);
+  if (request >> 8 == SIOCGIFNAME >> 8) return describe_interface(call);
+  const std::optional<SocketCall> socket = socket_call_of(call);
+  if (!socket && request == FIONBIO) return Outcome::unknown;
+  if (!socket) return request == FIONREAD ? call.pass() : call.answer(-ENOTTY);
+  if (request == FIONBIO) {
+    socket->open.is_blocking = call.tracee.get<int>(call.arguments[2]) == 0;
+    return call.pass();
+  }
+  const transport::Socket& state = socket->socket();
+  if (state.backlog) return call.answer(-EINVAL);
+  const size_t size = request == TIOCOUTQ       ? state.connection.unacknowledged()
+                      : state.datagrams.empty() ? state.connection.unread().size()
+                                                : state.datagrams.front().data.size();
+  return call.answer_with(call.arguments[2], static_cast<int>(size));
+}
+
+Outcome close_descriptor_range(Call& call) {
+  constexpr int kUnshare = 2;  // the only flag with which it closes anything
+  if ((call.integer(2) & ~kUnshare) != 0) return call.pass();
+  return close_descriptors(call, call.integer(0), call.integer(1));
+}
+
+}  // namespace ordain::runner

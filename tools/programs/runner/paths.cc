@@ -1,0 +1,225 @@
+#include "tools/programs/runner/paths.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <mutex>
+
+#include "tools/programs/runner/hidden_paths.h"
+#include "tools/programs/runner/host_files.h"
+
+namespace ordain::runner {
+namespace {
+
+using Area = Place::Area;
+constexpr std::string_view kTmp = "/tmp", kSelf = "/proc/self";
+
+std::set<std::string>& opened_files() {
+  static auto* files = new std::set<std::string>;  // outlives static Programs
+  return *files;
+}
+
+bool is_one_of(std::string_view text, std::initializer_list<std::string_view> options) {
+  return std::find(options.begin(), options.end(), text) != options.end();
+}
+
+bool look_up(Place& place, std::string real) {
+  place.exists = lstat(real.c_str(), &place.status) == 0;
+  if (!place.exists && errno != ENOENT && errno != ENOTDIR) place.error = errno;
+  place.real = std::move(real);
+  return place.exists;
+}
+
+bool look_up_on_host(const Machine& machine, Place& place) {
+  const HiddenPaths* hidden = machine.isolation.hidden.get();
+  if (!look_up(place, place.path) || hidden == nullptr || place.path == "/") return place.exists;
+  const size_t slash = place.path.rfind('/');
+  const HiddenPaths::Parent folder = hidden->parent(place.path.substr(0, slash));
+  if (hidden->hides(folder, place.path.substr(slash + 1), place.status)) {
+    place.exists = false;
+    place.status = {};
+  }
+  return place.exists;
+}
+
+Area area_of(std::string_view path) {
+  // The JVM would map a file there, and a process with shared memory cannot be copied.
+  if (path.starts_with("/tmp/hsperfdata_")) return Area::hidden;
+  if (is_within(path, kHome) || is_within(path, kTmp)) return Area::own;
+  if (is_one_of(path, {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom"})) {
+    return Area::device;
+  }
+  const bool is_shown =
+      is_within(path, "/proc/self/fd") ||
+      is_one_of(path,
+                {"/dev", "/dev/fd", "/dev/stdin", "/dev/stdout", "/dev/stderr", "/proc", kSelf,
+                 "/proc/self/cwd", "/proc/self/exe", "/proc/self/maps", "/proc/self/cmdline"});
+  const bool is_kernel = is_within(path, "/proc") || is_within(path, "/sys");
+  return (is_kernel || is_within(path, "/dev")) && !is_shown ? Area::hidden : Area::outside;
+}
+
+// Requires that no directory in `path` is a link.
+Place locate(Call& call, const std::string& path) {
+  Place place{.area = area_of(path), .path = path.empty() ? "/" : path};
+  Folder& folder = call.machine.folder;
+  if (place.area == Area::own) {
+    const bool in_tmp = is_within(path, kTmp);
+    place.inner = path.substr(in_tmp ? kTmp.size() : sizeof kHome - 1);
+    const bool may_exist = folder.exists() || place.inner.empty();
+    if (may_exist && look_up(place, folder.real_path(place.inner))) return place;
+    const int own_error = place.error;
+    if (in_tmp && look_up_on_host(call.machine, place)) place.area = Area::borrowed;
+    place.error = own_error;  // a closed folder in the real /tmp does not block the name
+  } else if (is_within(path, kSelf) && place.area != Area::hidden) {
+    look_up(place, "/proc/" + std::to_string(call.process.real) + path.substr(kSelf.size()));
+  } else if (place.area != Area::hidden) {
+    look_up_on_host(call.machine, place);
+  }
+  return place;
+}
+
+std::string as_seen(const Machine& machine, const std::string& real) {
+  const std::optional<std::string> inner = machine.folder.inner_path(real);
+  return inner ? kHome + *inner : real;
+}
+
+// Pushes the names of a path on a stack, so that the first one is on top.
+void push_names(std::string_view path, std::vector<std::string>& stack) {
+  while (!path.empty()) {
+    const size_t slash = path.rfind('/'), begin = slash == path.npos ? 0 : slash + 1;
+    if (begin < path.size()) stack.emplace_back(path.substr(begin));
+    path = path.substr(0, slash == path.npos ? 0 : slash);
+  }
+}
+
+std::string descend(const Call& call, const std::string& directory, const std::string& name) {
+  if (name == ".") return directory;
+  if (name == "..") return directory.substr(0, directory.rfind('/'));
+  const bool is_self =
+      directory == "/proc" && (name == "thread-self" || name == std::to_string(call.process.id));
+  return is_self ? std::string(kSelf) : directory + "/" + name;
+}
+
+// A link in /proc/self/fd may lead to a pipe, which has no path.
+Place open_stream(Place link) {
+  link.exists = stat(link.real.c_str(), &link.status) == 0;
+  link.area = Area::device;
+  return link;
+}
+
+Place walk_path(Call& call, const std::string& path, Links links, bool is_direct) {
+  constexpr int kMostLinks = 40;
+  std::vector<std::string> names;
+  push_names(path, names);
+  std::string at;
+  for (int followed = 0; !names.empty();) {
+    const std::string parent = at;
+    at = descend(call, at, names.back());
+    names.pop_back();
+    const bool is_last = names.empty();
+    is_direct &= at != kHome;
+    if (!is_last && (at == kHome || at == kTmp)) continue;  // without creating the folder
+    Place place = locate(call, at);
+    is_direct &= place.area != Area::own && !is_within(at, "/proc");
+    place.is_direct = is_direct;
+    if (place.exists && S_ISLNK(place.status.st_mode) && (!is_last || links == Links::follow)) {
+      if (++followed > kMostLinks) return {.error = ELOOP};
+      const std::string target = read_link(call, place);
+      if (is_within(at, kSelf) && !target.starts_with('/') && is_last) return open_stream(place);
+      push_names(target + (target.ends_with('/') ? "." : ""), names);
+      at = target.starts_with('/') ? "" : parent;
+      continue;
+    }
+    if (is_last) return place;
+    if (!place.exists || !S_ISDIR(place.status.st_mode)) {
+      place.error = place.exists ? ENOTDIR : place.error_if_missing();
+      place.exists = false;
+      return place;
+    }
+  }
+  return locate(call, at);
+}
+
+}  // namespace
+
+Links links_for(int at_flags) {
+  return (at_flags & AT_SYMLINK_NOFOLLOW) != 0 ? Links::keep_last : Links::follow;
+}
+
+Place resolve(Call& call, int directory, uint64_t address, Links links) {
+  const std::optional<std::string> path = call.tracee.read_path(address);
+  if (!path || path->empty()) return {.error = path ? ENOENT : EFAULT};
+  if (const std::optional<std::string> text = host_file(call, *path)) {
+    return {.path = *path, .exists = true, .status = host_file_status(text->size()), .text = text};
+  }
+  std::string base;
+  if (!path->starts_with('/')) {
+    const std::string link = proc_entry(call.process.real, "fd/" + std::to_string(directory));
+    base =
+        directory == AT_FDCWD ? call.process.directory : as_seen(call.machine, link_target(link));
+    if (!base.starts_with('/')) return {.error = base.empty() ? EBADF : ENOTDIR};
+  }
+  Place place = walk_path(call, base + "/" + *path, links, base.empty());
+  const bool needs_directory = path->ends_with('/') && place.exists;
+  if (needs_directory && S_ISLNK(place.status.st_mode)) {
+    place = walk_path(call, base + "/" + *path, Links::follow, false);
+  }
+  if (needs_directory && place.exists && !S_ISDIR(place.status.st_mode)) place.error = ENOTDIR;
+  return place;
+}
+
+Place place_of_descriptor(Call& call, int number) {
+  if (number == AT_FDCWD) return walk_path(call, call.process.directory, Links::follow, false);
+  Place place{.real = proc_entry(call.process.real, "fd/" + std::to_string(number))};
+  place.exists = stat(place.real.c_str(), &place.status) == 0;
+  if (!place.exists) return {.error = EBADF};
+  const std::string target = link_target(place.real);
+  place.path = as_seen(call.machine, target);
+  if (std::optional<std::string> inner = call.machine.folder.inner_path(target)) {
+    place.area = Area::own;
+    place.inner = std::move(*inner);
+  } else if (!target.starts_with('/')) {
+    place.area = Area::device;
+  } else if (is_within(target, "/proc")) {
+    place.path = kSelf;
+  } else if (target.starts_with("/memfd:")) {
+    place.status = host_file_status(place.status.st_size);
+  }
+  return place;
+}
+
+Place resolve_at(Call& call, int directory, uint64_t address, int at_flags) {
+  const bool names_descriptor =
+      (at_flags & AT_EMPTY_PATH) != 0 && call.tracee.get<char>(address) == '\0';
+  return names_descriptor ? place_of_descriptor(call, directory)
+                          : resolve(call, directory, address, links_for(at_flags));
+}
+
+std::string read_link(const Call& call, const Place& place) {
+  if (place.path == "/proc/self/cwd") return call.process.directory;
+  std::string target = link_target(place.real);
+  if (!is_within(place.path, kSelf)) return target;
+  if (target.starts_with('/')) return as_seen(call.machine, target);
+  return target.substr(0, target.find(':')) + ":[1]";  // without the real inode number
+}
+
+void note_opened(Machine& machine, const Place& place) {
+  const bool is_host_file = place.area == Area::outside || place.area == Area::borrowed;
+  if (!is_host_file || !S_ISREG(place.status.st_mode) || is_within(place.path, "/proc")) return;
+  if (access(place.real.c_str(), R_OK) != 0) return;
+  note_opened_outside(place.real);
+  if (place.area == Area::borrowed) {
+    machine.borrowed_directories.insert(place.real.substr(0, place.real.rfind('/')));
+  }
+}
+
+void note_opened_outside(const std::string& path) {
+  static std::mutex mutex;
+  const std::lock_guard lock(mutex);
+  opened_files().insert(path);
+}
+
+const std::set<std::string>& opened_outside() { return opened_files(); }
+
+}  // namespace ordain::runner

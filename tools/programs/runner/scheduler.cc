@@ -1,0 +1,165 @@
+#include "tools/programs/runner/scheduler.h"
+
+#include <sys/ptrace.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <climits>
+#include <utility>
+
+#include "tools/programs/runner/network/readiness.h"
+#include "tools/programs/runner/pacing.h"
+#include "tools/programs/runner/processes.h"
+#include "tools/programs/runner/signals.h"
+#include "tools/programs/runner/timers.h"
+
+namespace ordain::runner {
+namespace {
+
+constexpr int64_t kLongestStall = 3 * kMillisecond;
+constexpr size_t kLongestTurn = 1000;         // calls
+constexpr uint64_t kStepsBetweenChecks = 64;  // short steps escape the watchdog's timer
+
+}  // namespace
+
+Scheduler::Scheduler(Machine& machine, uint64_t seed, int cpu)
+    : machine_(machine), watchdog_(machine), cpu_(cpu) {
+  if (seed != 0) order_.emplace(seed);
+}
+
+void Scheduler::run_until_idle() {
+  // Since the last step, only input and timers can have made a file ready.
+  files_may_differ_ =
+      std::any_of(machine_.processes.begin(), machine_.processes.end(), [](const auto& entry) {
+        return entry.second.status || !entry.second.timer_files.empty() ||
+               !entry.second.signal_files.empty();
+      });
+  for (; !machine_.has_ended(); files_may_differ_ = true) {
+    forget_the_dead();
+    if (machine_.streams.feed()) files_may_differ_ = true;
+    const bool may_have_output = !files_may_differ_ || poll_files();
+    if (Thread* thread = choose()) {
+      run(*thread);
+      continue;
+    }
+    if (!may_have_output) break;
+    const bool was_maybe_full = machine_.streams.drain() >= PIPE_BUF / 2;
+    watchdog_.check_output();
+    if (!was_maybe_full) break;  // otherwise a thread may now be able to write
+  }
+  if (++machine_.steps % kStepsBetweenChecks != 0) return;
+  watchdog_.check_memory();
+  watchdog_.check_cpu();
+}
+
+// Finds the threads whose files are ready, with one system call. Returns whether the output pipes
+// hold anything.
+bool Scheduler::poll_files() {
+  polled_ = {{machine_.streams.end(1).get(), POLLIN, 0},
+             {machine_.streams.end(2).get(), POLLIN, 0}};
+  for (auto& [id, thread] : machine_.threads) {
+    for (WatchedFile& watched : thread.wait.files) {
+      if (!watched.file) watched.file = machine_.process_of(thread).file(watched.number);
+      polled_.push_back({watched.file.get(), watched.events, 0});
+    }
+  }
+  checked(TEMP_FAILURE_RETRY(poll(polled_.data(), polled_.size(), 0)), "poll a program's files");
+  auto entry = polled_.begin() + 2;
+  for (auto& [id, thread] : machine_.threads) {
+    const auto first = std::exchange(entry, entry + std::ssize(thread.wait.files));
+    thread.wait.has_ready_file = std::any_of(
+        first, entry, [](const pollfd& file) { return file.fd < 0 || file.revents != 0; });
+  }
+  return ((polled_[0].revents | polled_[1].revents) & POLLIN) != 0;
+}
+
+bool Scheduler::is_ready(const Thread& thread) {
+  const Wait& wait = thread.wait;
+  if (machine_.process_of(thread).stopped) return false;
+  if (wait.sync != 0) return wait.sync <= machine_.pacing.syncs_done;
+  if (wait.woken || wait.has_ready_file || wait.deadline.at <= machine_.clock.now) return true;
+  if (wait.what == Wait::For::turn || wait.what == Wait::For::vfork ||
+      wait.what == Wait::For::ever) {
+    return false;
+  }
+  return has_deliverable_signal(thread) ||
+         (!wait.sockets.empty() && has_ready_socket(machine_, wait.sockets));
+}
+
+Thread* Scheduler::choose() {
+  std::map<int, Thread>& threads = machine_.threads;
+  ready_.clear();
+  auto next = threads.upper_bound(machine_.last_scheduled);
+  for (size_t left = threads.size(); left > 0 && (order_ || ready_.empty()); --left, ++next) {
+    if (next == threads.end()) next = threads.begin();
+    if (is_ready(next->second)) ready_.push_back(&next->second);
+  }
+  if (ready_.empty()) return nullptr;
+  Thread* chosen = ready_[order_ ? order_->next() % ready_.size() : 0];
+  machine_.last_scheduled = chosen->id;
+  return chosen;
+}
+
+// Runs the thread until it is parked or gone.
+void Scheduler::run(Thread& thread) {
+  thread.tracee.move_to_cpu(cpu_);
+  publish_clock(machine_, thread);
+  if (thread.wait.what == Wait::For::turn || !thread.tracee.is_in_call()) thread.wait = {};
+  const bool has_signal = (thread.queued | thread.raised) != 0;
+  if (thread.spinning_since && !has_signal && watchdog_.still_spins(thread)) return;
+  thread.spinning_since.reset();
+  for (size_t calls = 1;; ++calls) {
+    if (thread.tracee.is_in_call() && handle_paced_call(machine_, thread) == Outcome::suspend)
+      return;
+    if (thread.gone || machine_.has_ended() || machine_.process_of(thread).stopped) return;
+    if (!run_to_next_call(thread) || preempts(thread, calls)) return;
+  }
+}
+
+// Returns false if the thread is parked or gone instead.
+bool Scheduler::run_to_next_call(Thread& thread) {
+  Process& process = machine_.process_of(thread);
+  raise_queued_signals(process, thread);
+  for (int signal = 0; !thread.gone && !machine_.has_ended();) {
+    thread.tracee.resume(std::exchange(signal, 0));
+    const std::optional<int> status = watchdog_.await_stop(thread);
+    if (!status) return false;
+    const int event = *status >> 16;
+    if (!WIFSTOPPED(*status)) {
+      end_process(machine_, process, *status);
+    } else if (event == PTRACE_EVENT_SECCOMP) {
+      count_stop();
+      thread.tracee.load_registers();
+      thread.interrupted_call.reset();
+      return true;
+    } else if (event == 0) {
+      count_stop();
+      signal = on_signal_stop(machine_, thread, WSTOPSIG(*status));
+    }
+  }
+  return false;
+}
+
+bool Scheduler::preempts(Thread& thread, size_t calls_in_turn) {
+  if (machine_.has_ended() || calls_in_turn >= kLongestTurn) return true;
+  if (!order_ || machine_.threads.size() == 1 || order_->next() % 8 != 0) return false;
+  if (order_->next() % 4 == 0) {
+    thread.wait.deadline.at = machine_.clock.now + int64_t(order_->next() % kLongestStall);
+  }
+  return true;
+}
+
+void Scheduler::count_stop() {
+  if (++stops_ <= machine_.limits.calls_per_step) return;
+  watchdog_.end_as_busy("made " + std::to_string(machine_.limits.calls_per_step) + " system calls");
+}
+
+void Scheduler::forget_the_dead() {
+  std::erase_if(machine_.threads, [](const auto& entry) { return entry.second.gone; });
+  std::erase_if(machine_.processes,
+                [](const auto& entry) { return entry.second.status && entry.second.parent == 0; });
+}
+
+}  // namespace ordain::runner

@@ -1,0 +1,27 @@
+// Signals among a program's own processes.
+//
+// A signal waits in the runner until its thread runs, so that it always arrives at a system call.
+#pragma once
+
+#include <string>
+
+#include "tools/programs/runner/machine.h"
+
+namespace ordain::runner {
+
+// Sends a signal to a thread or, if `thread_id` is 0, to the first one that would accept it.
+void send_signal(Machine& machine, Process& process, int thread_id, int signal,
+                 const SignalOrigin& origin);
+
+// Returns whether a pending signal ends the thread's wait.
+bool has_deliverable_signal(const Thread& thread);
+
+// Hands the thread's queued signals to the kernel, just before the thread resumes.
+void raise_queued_signals(const Process& process, Thread& thread);
+
+// Handles a stop for a signal. Returns the signal that the thread must receive, or 0.
+int on_signal_stop(Machine& machine, Thread& thread, int signal);
+
+std::string signal_name(int signal);
+
+}  // namespace ordain::runner

@@ -1,0 +1,236 @@
+#include "tools/programs/runner/spawn.h"
+
+#include <asm/prctl.h>
+#include <elf.h>
+#include <fcntl.h>
+#include <linux/seccomp.h>
+#include <sys/mman.h>
+#include <sys/personality.h>
+#include <sys/prctl.h>
+#include <sys/ptrace.h>
+#include <sys/resource.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <cstdlib>
+#include <cstring>
+
+#include "sim/core/node_error.h"
+#include "tools/programs/runner/filter.h"
+#include "tools/programs/runner/paths.h"
+#include "tools/programs/runner/processes.h"
+#include "tools/programs/runner/user_scope.h"
+
+namespace ordain::runner {
+namespace {
+
+// Only PATH comes from Ordain's environment: `#!/usr/bin/env python3` must find the user's Python.
+std::vector<std::string> environment_for(const Command& command) {
+  const char* path = std::getenv("PATH");
+  std::map<std::string, std::string> values{
+      {"PATH", path != nullptr ? path : "/usr/local/bin:/usr/bin:/bin"},
+      {"HOME", kHome},
+      {"PWD", kHome},
+      {"TMPDIR", kHome},
+      {"USER", "node"},
+      {"LANG", "C.UTF-8"},
+      {"TZ", "UTC"},
+      {"PYTHONDONTWRITEBYTECODE", "1"}};
+  for (const std::string& setting : command.environment) {
+    const size_t equals = std::min(setting.find('='), setting.size());
+    values[setting.substr(0, equals)] = setting.substr(std::min(equals + 1, setting.size()));
+  }
+  std::vector<std::string> settings;
+  settings.reserve(values.size());
+  for (const auto& [name, value] : values) settings.push_back(name + "=" + value);
+  return settings;
+}
+
+std::vector<const char*> c_strings(const std::vector<std::string>& texts) {
+  std::vector<const char*> pointers(texts.size() + 1);
+  std::transform(texts.begin(), texts.end(), pointers.begin(),
+                 [](const std::string& text) { return text.c_str(); });
+  return pointers;
+}
+
+void fix_limit(int resource, rlim_t value) {
+  rlimit limit{};
+  syscall(SYS_getrlimit, resource, &limit);
+  limit.rlim_cur = limit.rlim_max = std::min(value, limit.rlim_max);
+  syscall(SYS_setrlimit, resource, &limit);
+}
+
+// All that the child needs, computed beforehand: after fork() it must not allocate.
+struct ChildSetup {
+  std::array<int, 3> streams;
+  std::vector<const char*> arguments, environment;
+  sock_fprog filter;
+  rlim_t file_size, descriptors;
+  std::optional<Account> user;
+  int traceable;  // a pipe, for one byte once the runner can attach
+};
+
+// Makes raw system calls, which sanitizers do not intercept. If execve fails, the runner sees its
+// error as the argument of exit_group.
+[[noreturn]] void become_program(ChildSetup& setup) {
+  syscall(SYS_prctl, PR_SET_DUMPABLE, 1, 0, 0, 0);  // any UserScope has cleared it
+  syscall(SYS_write, setup.traceable, "", 1);
+  for (int& stream : setup.streams) stream = fcntl(stream, F_DUPFD, 3);
+  for (int number = 0; number < 3; ++number) syscall(SYS_dup2, setup.streams[number], number);
+  syscall(SYS_close_range, 3, ~0U, 0);
+  setsid();
+  const std::array<uint64_t, 4> zeros{};  // the default action, and the empty mask
+  for (int signal = 1; signal < NSIG; ++signal) syscall(SYS_rt_sigaction, signal, &zeros, 0, 8);
+  syscall(SYS_rt_sigprocmask, SIG_SETMASK, &zeros, 0, 8);
+  umask(022);
+  fix_limit(RLIMIT_CORE, 0);
+  fix_limit(RLIMIT_STACK, 8 * kMebibyte);
+  fix_limit(RLIMIT_NOFILE, setup.descriptors);
+  fix_limit(RLIMIT_FSIZE, setup.file_size);
+  // With STICKY_TIMEOUTS, select() does not write real time into its timeout.
+  personality(ADDR_NO_RANDOMIZE | STICKY_TIMEOUTS);
+  char attached = 0;
+  if (syscall(SYS_read, 0, &attached, 1) == 1 && syscall(SYS_chdir, "/") == 0 &&
+      (!setup.user || become_user(*setup.user)) &&
+      syscall(SYS_prctl, PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
+      syscall(SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV, 0, 0, 0) == 0 &&
+      syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW,
+              &setup.filter) == 0) {
+    syscall(SYS_execve, setup.arguments[0], setup.arguments.data(), setup.environment.data());
+  }
+  for (;;) syscall(SYS_exit_group, errno);
+}
+
+std::string first_line_of(const std::string& path) {
+  const std::string start = contents_of(path, 1);
+  return start.substr(0, start.find('\n'));
+}
+
+std::string why_not_started(const std::string& path, int error) {
+  const std::string line = first_line_of(path), interpreter = interpreter_of(path);
+  if (line.starts_with("#!") && access(path.c_str(), X_OK) == 0) {
+    if (line.ends_with('\r')) return "its #! line ends with a carriage return; use Unix line ends";
+    return "the interpreter \"" + interpreter + "\" of its #! line " +
+           (error == ENOENT ? "does not exist" : "cannot be executed");
+  }
+  if (error == ENOEXEC) return "it is neither an x86-64 Linux executable nor a script with #!";
+  if (error == ENOENT && !line.empty()) return "the dynamic loader that it names does not exist";
+  return std::strerror(error);
+}
+
+// No stub is mapped yet, so one temporarily replaces the program's first instructions.
+void map_vdso(Tracee& tracee) {
+  const uint64_t entry = tracee.registers().rip;
+  const auto original = tracee.get<std::array<uint64_t, 2>>(entry);
+  std::array<uint64_t, 2> stub{};
+  static_assert(sizeof stub == vdso::kCallStubSize);
+  std::memcpy(stub.data(), &vdso::image()[vdso::kCallStub - vdso::kBase], sizeof stub);
+  const auto patch = [&](const std::array<uint64_t, 2>& code) {
+    checked(ptrace(PTRACE_POKETEXT, tracee.id(), entry, code[0]), "patch a program");
+    checked(ptrace(PTRACE_POKETEXT, tracee.id(), entry + 8, code[1]), "patch a program");
+  };
+  patch(stub);
+  tracee.come_to_rest(entry);
+  const long mapped = tracee.call(SYS_mmap,
+                                  {vdso::kBase, vdso::kSize, PROT_READ | PROT_WRITE | PROT_EXEC,
+                                   MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED_NOREPLACE, ~0UL, 0},
+                                  entry);
+  patch(original);
+  if (mapped != vdso::kBase || !tracee.write(vdso::kBase, vdso::image())) {
+    throw RunAborted("the runner cannot map its code into the program at address 0x70000000");
+  }
+}
+
+// The auxiliary vector follows the arguments and the environment on the stack.
+void edit_auxiliary_vector(Machine& machine, const Tracee& tracee) {
+  uint64_t at = tracee.registers().rsp;
+  at += (tracee.get<uint64_t>(at) + 2) * sizeof(uint64_t);
+  while (tracee.get<uint64_t>(at) != 0) at += sizeof(uint64_t);
+  for (at += sizeof(uint64_t);; at += sizeof(Elf64_auxv_t)) {
+    const auto [type, value] = tracee.get<std::array<uint64_t, 2>>(at);
+    if (type == AT_NULL) return;
+    if (type == AT_SYSINFO_EHDR) tracee.put(at + sizeof type, vdso::kBase);
+    if (type >= AT_UID && type <= AT_EGID) tracee.put(at + sizeof type, uint64_t{0});
+    if (type == AT_RANDOM) tracee.write(value, machine.random.bytes(16));
+  }
+}
+
+}  // namespace
+
+std::string interpreter_of(const std::string& path) {
+  const std::string line = first_line_of(path);
+  if (!line.starts_with("#!")) return "";
+  const size_t begin = std::min(line.find_first_not_of(" \t", 2), line.size());
+  return line.substr(begin, line.find_first_of(std::string_view(" \t\0", 3), begin) - begin);
+}
+
+void spawn(Machine& machine, const Command& command) {
+  const std::optional<Account>& user = machine.isolation.user;
+  std::array<Pipe, 3> pipes;
+  run_as(user, [&] { pipes = machine.streams.connect(); });  // only the owner can open /dev/stdout
+  Pipe traceable = Pipe::open();
+  const std::vector<std::string> environment = environment_for(command);
+  const std::vector<sock_filter>& filter = main_filter(machine.network.has_value());
+  ChildSetup setup{{pipes[0].reader.get(), pipes[1].writer.get(), pipes[2].writer.get()},
+                   c_strings(command.arguments),
+                   c_strings(environment),
+                   {static_cast<uint16_t>(filter.size()), const_cast<sock_filter*>(filter.data())},
+                   machine.limits.disk_file_size,
+                   kMostDescriptors,
+                   user,
+                   traceable.writer.get()};
+  const auto child = static_cast<pid_t>(checked(fork(), "start a process"));
+  if (child == 0) become_program(setup);
+  traceable.writer = {};
+
+  const int id = machine.next_id++;
+  Thread& thread = add_process(machine, {.id = id, .group = id}, Tracee(child));
+  constexpr long kOptions = PTRACE_O_EXITKILL | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACEEXEC;
+  char byte = 0;
+  checked(TEMP_FAILURE_RETRY(read(traceable.reader.get(), &byte, 1)), "start a process");
+  checked(ptrace(PTRACE_SEIZE, child, 0, kOptions), "attach to a process with ptrace");
+  checked(write(pipes[0].writer.get(), "", 1), "start a process");
+  const UserScope as_user(user);
+  for (;; thread.tracee.resume()) {
+    const int event = thread.tracee.wait() >> 16;
+    if (event == PTRACE_EVENT_EXEC) break;
+    thread.tracee.load_registers();
+    const user_regs_struct& registers = thread.tracee.registers();
+    if (event == PTRACE_EVENT_SECCOMP && registers.orig_rax == SYS_exit_group) {
+      const std::string why =
+          why_not_started(command.arguments[0], static_cast<int>(registers.rdi));
+      return machine.finish(ProgramEnd::exited, "could not be started: " + why);
+    }
+  }
+  note_opened_outside(command.arguments[0]);
+  prepare_image(machine, thread);
+}
+
+void prepare_image(Machine& machine, Thread& thread) {
+  constexpr uint64_t kCodeSegment64 = 0x33;
+  Tracee& tracee = thread.tracee;
+  Process& process = machine.process_of(thread);
+  tracee.load_registers();
+  if (tracee.registers().cs != kCodeSegment64) {
+    return machine.finish(ProgramEnd::exited, "could not be started: it is a 32-bit program");
+  }
+  tracee.skip_call(0);
+  map_vdso(tracee);
+  edit_auxiliary_vector(machine, tracee);
+  if (traps_cpuid()) tracee.call(SYS_arch_prctl, {ARCH_SET_CPUID, 0});
+  const std::string executable = link_target(proc_entry(process.real, "exe"));
+  if (!machine.folder.inner_path(executable)) note_opened_outside(executable);
+
+  thread.clear_at_exit = 0;
+  process.published_clock.reset();
+  process.shares_memory = false;
+  std::erase_if(process.timers, [](const auto& entry) { return entry.first >= 0; });
+  std::erase_if(process.emulated, [&](const auto& entry) { return !process.file(entry.first); });
+  close_unused_files(machine);
+  release_vfork_parent(machine, process);
+}
+
+}  // namespace ordain::runner

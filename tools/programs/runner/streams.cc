@@ -1,0 +1,104 @@
+#include "tools/programs/runner/streams.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace ordain::runner {
+namespace {
+
+// Linux shrinks new pipes to this size once a user has many. Larger blocks would then be read in
+// other portions.
+constexpr size_t kInputBlock = 8192;
+
+bool ends_with_sync(const ProgramOutput::Piece& piece) {
+  return !piece.changes.empty() && piece.changes.back().is_sync();
+}
+
+}  // namespace
+
+std::array<Pipe, 3> Streams::connect() {
+  std::array<Pipe, 3> pipes{Pipe::open(), Pipe::open(), Pipe::open()};
+  ends_ = {pipes[0].writer, pipes[1].reader, pipes[2].reader};
+  input_reader_ = pipes[0].reader;
+  fcntl(input_reader_.get(), F_SETPIPE_SZ, kInputBlock);
+  for (const Descriptor& own : ends_) fcntl(own.get(), F_SETFL, O_NONBLOCK);
+  return pipes;
+}
+
+bool Streams::is_output(const Descriptor& file) const {
+  return file.identity() == ends_[1].identity() || file.identity() == ends_[2].identity();
+}
+
+bool Streams::feed() {
+  if (backlog_.empty() || input_reader_.is_ready(POLLIN)) return false;
+  const size_t size = std::min(unread_input(), kInputBlock);
+  fed_ += std::max<ssize_t>(write(ends_[0].get(), &backlog_[fed_], size), 0);
+  if (2 * fed_ >= backlog_.size()) backlog_.erase(0, std::exchange(fed_, 0));
+  return true;
+}
+
+// A single read empties a pipe atomically, so a writer that it wakes cannot race with it.
+size_t Streams::drain() {
+  pollfd pipes[] = {{ends_[1].get(), POLLIN, 0}, {ends_[2].get(), POLLIN, 0}};
+  if (TEMP_FAILURE_RETRY(poll(pipes, 2, 0)) <= 0) return 0;
+  size_t total = 0;
+  char block[65536];
+  for (const pollfd& entry : pipes) {
+    const ssize_t size = (entry.revents & POLLIN) != 0 ? read(entry.fd, block, sizeof block) : 0;
+    if (size <= 0) continue;
+    (&entry == pipes ? open_piece() : log_).append(block, size);
+    total += size;
+  }
+  drained_ += total;
+  return total;
+}
+
+size_t Streams::ended_pieces() const {
+  return pieces_.size() - (pieces_.empty() || ends_with_sync(pieces_.back()) ? 0 : 1);
+}
+
+void Streams::add_packets(size_t piece, std::vector<Packet> packets) {
+  if (!packets.empty() && piece == pieces_.size()) open_piece();
+  for (Packet& packet : packets) {
+    packet_bytes_ += sizeof packet + packet.data.size();
+    pieces_[piece].packets.push_back(std::move(packet));
+  }
+}
+
+void Streams::note_send() {
+  drain();
+  open_piece();
+  pieces_.back().log_end = log_.size();
+  last_sending_piece_ = pieces_.size();
+}
+
+void Streams::end_log_of_piece() {
+  if (last_sending_piece_ != pieces_.size()) pieces_.back().log_end = log_.size();
+}
+
+void Streams::add_changes(std::vector<FileChange> changes) {
+  if (changes.empty()) return;
+  if (changes.back().is_sync()) drain();
+  open_piece();
+  std::vector<FileChange>& all = pieces_.back().changes;
+  std::move(changes.begin(), changes.end(), std::back_inserter(all));
+  end_log_of_piece();
+}
+
+void Streams::take_output(ProgramOutput& output) {
+  if (!pieces_.empty() && !ends_with_sync(pieces_.back())) end_log_of_piece();
+  output.pieces = std::exchange(pieces_, {});
+  output.log = std::exchange(log_, {});
+  drained_ = packet_bytes_ = last_sending_piece_ = 0;
+}
+
+std::string& Streams::open_piece() {
+  if (pieces_.empty() || ends_with_sync(pieces_.back())) pieces_.emplace_back();
+  return pieces_.back().text;
+}
+
+}  // namespace ordain::runner

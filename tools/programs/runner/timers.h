@@ -1,0 +1,20 @@
+// Clocks, sleeps and timers in virtual time.
+#pragma once
+
+#include "tools/programs/runner/machine.h"
+
+namespace ordain::runner {
+
+// Sets the clocks, and fires the timers that are due.
+void advance_clock(Machine& machine, int64_t now, int64_t wall_offset);
+
+// Updates the clock in the thread's vDSO, if it is out of date.
+void publish_clock(Machine& machine, const Thread& thread);
+
+// Drops the timerfds that the process has closed. An epoll instance would otherwise report them.
+void forget_closed_timers(Process& process);
+
+// Returns the earliest deadline of a thread or timer.
+int64_t next_deadline(const Machine& machine);
+
+}  // namespace ordain::runner

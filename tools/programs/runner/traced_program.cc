@@ -1,0 +1,144 @@
+#include "tools/programs/runner/traced_program.h"
+
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/core/node_error.h"
+#include "tools/programs/runner/copying.h"
+#include "tools/programs/runner/durability.h"
+#include "tools/programs/runner/network/readiness.h"
+#include "tools/programs/runner/pacing.h"
+#include "tools/programs/runner/scheduler.h"
+#include "tools/programs/runner/spawn.h"
+#include "tools/programs/runner/supervision.h"
+#include "tools/programs/runner/timers.h"
+#include "tools/programs/runner/user_scope.h"
+
+namespace ordain::runner {
+
+TracedProgram::TracedProgram(const Command& command, const ProgramStart& start,
+                             const Limits& limits)
+    : machine_(command, start, limits),
+      unstarted_(command),
+      owning_process_(getpid()),
+      owning_thread_(this_thread_id()) {}
+
+TracedProgram::TracedProgram(const Machine& machine)
+    : machine_(machine), owning_process_(getpid()), owning_thread_(this_thread_id()) {
+  machine_.threads.clear();
+  machine_.processes.erase(machine_.first_id);
+}
+
+TracedProgram::~TracedProgram() {
+  if (owning_process_ == getpid()) machine_.kill_all();
+  restore_affinity();
+}
+
+ProgramOutput TracedProgram::step(const ProgramInput& input) {
+  if (owning_thread_ != this_thread_id()) {
+    throw RunAborted("a program can be run only by the thread that has started it");
+  }
+  const uint64_t calls_before = machine_.call_hash;
+  if (machine_.has_ended()) return collect_output(calls_before);
+  if (machine_.network) {
+    const int64_t now = std::max(input.now, machine_.clock.now);
+    machine_.network->stack.advance(now, now + input.wall_offset, input.packets);
+    for (const Packet& packet : input.packets) note_buffered(machine_, packet.data.size());
+    if (concerns_only_network(input)) {
+      machine_.clock.now = now;
+      return collect_output(calls_before);
+    }
+  }
+  const Supervision supervision;
+  if (unstarted_) spawn(machine_, *unstarted_);
+  unstarted_.reset();
+  const UserScope as_user(machine_.isolation.user);
+  machine_.disk_bytes_in_step = 0;
+  if (input.kill) {
+    machine_.finish(ProgramEnd::killed, "was killed by SIGKILL");
+    ProgramOutput output = collect_output(calls_before);
+    KernelState kernel{machine_.folder.modification_times()};
+    if (machine_.network) kernel.lingering = machine_.network->stack.lingering_ports();
+    output.kernel = std::make_shared<const KernelState>(std::move(kernel));
+    output.signal = SIGKILL;
+    return output;
+  }
+  machine_.pacing.syncs_done = input.syncs_done;
+  if (input.passes_crash_point) machine_.pacing.is_at_crash_point = false;
+  machine_.streams.add_input(input.text);
+  advance_clock(machine_, input.now, input.wall_offset);
+  Scheduler(machine_, input.schedule, supervision.cpu()).run_until_idle();
+  if (machine_.streams.unread_input() > machine_.limits.unread_input) {
+    machine_.finish(ProgramEnd::too_much_memory, "left more than " +
+                                                     in_mebibytes(machine_.limits.unread_input) +
+                                                     " of its standard input unread");
+  }
+  return collect_output(calls_before);
+}
+
+// Most acknowledgements and TCP timers wake no thread. Such a step makes no system call.
+bool TracedProgram::concerns_only_network(const ProgramInput& input) const {
+  if (unstarted_ || machine_.has_ended() || input.kill || !input.text.empty()) return false;
+  if (input.syncs_done != machine_.pacing.syncs_done) return false;
+  if (input.wall_offset != machine_.clock.wall_offset || input.now >= next_deadline(machine_)) {
+    return false;
+  }
+  return std::none_of(machine_.threads.begin(), machine_.threads.end(), [&](const auto& entry) {
+    return !entry.second.gone && has_ready_socket(machine_, entry.second.wait.sockets);
+  });
+}
+
+ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
+  ProgramOutput output;
+  if (machine_.has_ended()) {
+    machine_.kill_all();
+    machine_.streams.drain();
+    close_unused_files(machine_);
+  } else {
+    output.wake_at = next_deadline(machine_);
+  }
+  report_remaining_changes(machine_);
+  if (machine_.network) {
+    transport::Stack& stack = machine_.network->stack;
+    machine_.streams.add_packets(machine_.streams.ended_pieces(),
+                                 stack.take_packets(transport::Flush::all));
+    const int64_t timer = std::max(stack.deadline(), machine_.clock.now + 1);
+    if (!machine_.has_ended()) output.wake_at = std::min(output.wake_at, timer);
+  }
+  machine_.streams.take_output(output);
+  output.end = machine_.end;
+  output.why_ended = machine_.why_ended;
+  output.refused = std::exchange(machine_.new_refusals, {});
+  output.calls = machine_.call_hash;
+  if (const std::optional<int> status = machine_.wait_status) {
+    if (WIFEXITED(*status)) output.exit_status = WEXITSTATUS(*status);
+    if (WIFSIGNALED(*status)) output.signal = WTERMSIG(*status);
+  }
+  output.crash_point = std::exchange(machine_.pacing.unreported, std::nullopt);
+  output.is_busy = has_paced_thread(machine_);
+  // How far a program gets before it hits a limit depends on real time. The start of its log does
+  // not, and helps to find the cause.
+  if (output.end > ProgramEnd::killed) {
+    constexpr size_t kKeptLog = 4096;
+    output.pieces.clear();
+    output.log.resize(std::min(output.log.size(), kKeptLog));
+    output.calls = calls_before;
+  }
+  return output;
+}
+
+std::unique_ptr<Program> TracedProgram::copy() {
+  if (owning_thread_ != this_thread_id() || !may_be_copied(machine_)) return nullptr;
+  const Supervision supervision;
+  const UserScope as_user(machine_.isolation.user);
+  if (!unstarted_) machine_.threads.at(machine_.first_id).tracee.move_to_cpu(supervision.cpu());
+  auto other = std::make_unique<TracedProgram>(machine_);
+  other->unstarted_ = unstarted_;
+  if (!unstarted_ && !fork_machine(machine_, other->machine_)) return nullptr;
+  return other;
+}
+
+}  // namespace ordain::runner

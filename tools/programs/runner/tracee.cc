@@ -1,0 +1,223 @@
+#include "tools/programs/runner/tracee.h"
+
+#include <elf.h>
+#include <sched.h>
+#include <sys/ptrace.h>
+#include <sys/syscall.h>
+#include <sys/uio.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <climits>
+#include <csignal>
+#include <cstring>
+#include <utility>
+
+#include "sim/core/node_error.h"
+#include "tools/programs/runner/os.h"
+
+namespace ordain::runner {
+namespace {
+
+constexpr uint64_t kSyscallInstructionSize = 2;
+
+[[noreturn]] void abort_for_lost_thread() {
+  throw RunAborted("a program was killed from outside Ordain, perhaps for lack of memory");
+}
+
+void control(__ptrace_request request, pid_t id, uint64_t address, const void* data) {
+  if (ptrace(request, id, address, data) >= 0) return;
+  if (errno == ESRCH) abort_for_lost_thread();
+  checked(-1, "control a program with ptrace");
+}
+
+}  // namespace
+
+bool Tracee::read(uint64_t address, void* to, size_t size) const {
+  const iovec local{to, size}, remote{reinterpret_cast<void*>(address), size};
+  return process_vm_readv(id_, &local, 1, &remote, 1, 0) == static_cast<ssize_t>(size);
+}
+
+bool Tracee::write(uint64_t address, std::string_view bytes) const {
+  const iovec local{const_cast<char*>(bytes.data()), bytes.size()};
+  const iovec remote{reinterpret_cast<void*>(address), bytes.size()};
+  return process_vm_writev(id_, &local, 1, &remote, 1, 0) == static_cast<ssize_t>(bytes.size());
+}
+
+std::optional<std::string> Tracee::read_path(uint64_t address) const {
+  std::string path;
+  char block[512];
+  while (path.size() < PATH_MAX) {
+    const uint64_t at = address + path.size();
+    const size_t size = sizeof block - at % sizeof block;  // never crosses into the next page
+    if (!read(at, block, size)) break;
+    const size_t length = strnlen(block, size);
+    path.append(block, length);
+    if (length < size) return path;
+  }
+  return std::nullopt;
+}
+
+uint64_t Tracee::stage(const std::string& path) const {
+  write(vdso::kScratch, {path.c_str(), path.size() + 1});
+  return vdso::kScratch;
+}
+
+user_regs_struct& Tracee::edit_registers() {
+  edited_ = true;
+  return registers_;
+}
+
+void Tracee::load_registers() {
+  control(PTRACE_GETREGS, id_, 0, &registers_);
+  edited_ = false;
+}
+
+void Tracee::skip_call(long result) {
+  edit_registers().orig_rax = -1;
+  registers_.rax = result;
+}
+
+SignalSet Tracee::blocked_signals() const {
+  SignalSet mask = 0;
+  control(PTRACE_GETSIGMASK, id_, sizeof mask, &mask);
+  return mask;
+}
+
+void Tracee::copy_processor_state(const Tracee& from) {
+  edit_registers() = from.registers_;
+  held_ = from.held_;
+  char extended[32768];
+  iovec area{extended, sizeof extended};
+  control(PTRACE_GETREGSET, from.id_, NT_X86_XSTATE, &area);
+  control(PTRACE_SETREGSET, id_, NT_X86_XSTATE, &area);
+  const SignalSet mask = from.blocked_signals();
+  control(PTRACE_SETSIGMASK, id_, sizeof mask, &mask);
+}
+
+void Tracee::resume(int signal) {
+  if (unreported_stop_) return;
+  if (std::exchange(edited_, false)) control(PTRACE_SETREGS, id_, 0, &registers_);
+  control(PTRACE_CONT, id_, 0, reinterpret_cast<void*>(static_cast<intptr_t>(signal)));
+}
+
+bool Tracee::single_step() {
+  if (std::exchange(edited_, false)) control(PTRACE_SETREGS, id_, 0, &registers_);
+  int status = 0;
+  do {
+    control(PTRACE_SINGLESTEP, id_, 0, nullptr);
+    status = wait();
+  } while (status >> 16 == PTRACE_EVENT_STOP);
+  load_registers();
+  if (WSTOPSIG(status) != SIGTRAP) unreported_stop_ = status;
+  return !unreported_stop_;
+}
+
+std::optional<int> Tracee::try_wait() {
+  if (unreported_stop_) return std::exchange(unreported_stop_, std::nullopt);
+  int status = 0;
+  if (waitpid(id_, &status, __WALL) >= 0) return status;
+  if (errno != EINTR) checked(-1, "wait for a program");
+  return std::nullopt;
+}
+
+int Tracee::wait() {
+  for (;;) {
+    const std::optional<int> status = try_wait();
+    if (status && WIFSTOPPED(*status)) return *status;
+    // The kernel does not report a first thread's death while other threads are unreaped.
+    if (status || state() == 'Z') abort_for_lost_thread();
+  }
+}
+
+void Tracee::reap() const {
+  int status = 0;
+  while (TEMP_FAILURE_RETRY(waitpid(id_, &status, __WALL)) > 0 && WIFSTOPPED(status)) {
+    ptrace(PTRACE_CONT, id_, 0, 0);
+  }
+}
+
+char Tracee::state() const {
+  const std::string line = contents_of(proc_entry(id_, "task/" + std::to_string(id_) + "/stat"));
+  const size_t name_end = line.rfind(") ");
+  return name_end == line.npos ? 'Z' : line[name_end + 2];
+}
+
+void Tracee::move_to_cpu(int cpu) {
+  if (cpu < 0 || std::exchange(cpu_, cpu) == cpu) return;
+  cpu_set_t only{};
+  CPU_SET(cpu, &only);
+  sched_setaffinity(id_, sizeof only, &only);
+}
+
+// The call at which the thread rests is replaced, and returns into the stub. The stub ends in
+// another traced call, so the thread rests again.
+long Tracee::call(long number, const Arguments& arguments, uint64_t stub) {
+  user_regs_struct start = registers_;
+  start.orig_rax = number;
+  start.rip = stub + kSyscallInstructionSize;
+  start.rdi = arguments[0], start.rsi = arguments[1], start.rdx = arguments[2];
+  start.r10 = arguments[3], start.r8 = arguments[4], start.r9 = arguments[5];
+  return run_stub(start);
+}
+
+bool Tracee::call_all(std::vector<BatchedCall> calls) {
+  calls.emplace_back();
+  const size_t size = calls.size() * sizeof(BatchedCall);
+  if (vdso::kScratch + size > vdso::kBase + vdso::kSize) return false;
+  write(vdso::kScratch, {reinterpret_cast<const char*>(calls.data()), size});
+  user_regs_struct start = registers_;
+  start.orig_rax = -1;
+  start.rip = vdso::kBatchStub;
+  start.rbx = vdso::kScratch;
+  return run_stub(start) == 0;
+}
+
+void Tracee::come_to_rest(uint64_t stub) {
+  registers_.orig_rax = -1;
+  call(-1, {}, stub);
+}
+
+std::optional<Tracee> Tracee::clone(uint64_t flags, uint64_t stack, uint64_t storage) {
+  flags |= CLONE_PTRACE | ((flags & CLONE_THREAD) != 0 ? 0 : CLONE_PARENT);
+  const long id = call(SYS_clone, {flags, stack, 0, 0, storage});
+  if (id == -EINVAL) return std::nullopt;
+  if (id < 0) errno = static_cast<int>(-id);
+  Tracee child(static_cast<pid_t>(checked(id, "create a thread or process")));
+  user_regs_struct end{};
+  child.finish_stub(end);
+  child.edit_registers() = registers_;
+  child.registers_.rsp = end.rsp;
+  child.registers_.fs_base = end.fs_base;
+  child.cpu_ = cpu_;
+  return child;
+}
+
+SignalSet Tracee::take_held_signals() { return std::exchange(held_, 0); }
+
+long Tracee::run_stub(const user_regs_struct& start) {
+  control(PTRACE_SETREGS, id_, 0, &start);
+  control(PTRACE_CONT, id_, 0, nullptr);
+  edited_ = true;
+  user_regs_struct end{};
+  return finish_stub(end);
+}
+
+long Tracee::finish_stub(user_regs_struct& end) {
+  for (;; control(PTRACE_CONT, id_, 0, nullptr)) {
+    const int status = wait(), event = status >> 16, signal = WSTOPSIG(status);
+    if (event == PTRACE_EVENT_EXEC) return kExecuted;
+    if (event == PTRACE_EVENT_SECCOMP) {
+      control(PTRACE_GETREGS, id_, 0, &end);
+      if (end.orig_rax == vdso::kStubDone) return static_cast<long>(end.rdi);
+    } else if (event == 0) {
+      if ((held_ & signal_bit(signal)) != 0 && (signal == SIGSEGV || signal == SIGILL)) {
+        throw RunAborted("a program has overwritten the runner's code at address 0x70000000");
+      }
+      held_ |= signal_bit(signal);
+    }
+  }
+}
+
+}  // namespace ordain::runner

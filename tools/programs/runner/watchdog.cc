@@ -1,0 +1,202 @@
+#include "tools/programs/runner/watchdog.h"
+
+#include <poll.h>
+#include <sys/ptrace.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <ctime>
+#include <utility>
+
+#include "tools/programs/runner/processes.h"
+#include "tools/programs/runner/spins.h"
+#include "tools/programs/runner/supervision.h"
+
+namespace ordain::runner {
+namespace {
+
+constexpr int64_t kLongestKernelWait = 30 * kSecond;      // real time
+constexpr int64_t kFirstSpinSearch = 100 * kMillisecond;  // CPU time
+constexpr int64_t kLongestSpin = kSecond;                 // virtual time
+constexpr int64_t kLongestSpinNap = 20 * kMillisecond;    // virtual time
+
+int64_t cpu_time_of(pid_t process) {
+  clockid_t clock = 0;
+  timespec used{};
+  if (clock_getcpuclockid(process, &clock) == 0) clock_gettime(clock, &used);
+  return used.tv_sec * kSecond + used.tv_nsec;
+}
+
+std::string computed_for(int64_t time) {
+  return "computed for " + (time % kSecond == 0 ? std::to_string(time / kSecond) + " s"
+                                                : std::to_string(time / kMillisecond) + " ms");
+}
+
+// Returns whether the kernel has left a call with the intention to restart it.
+bool is_restarting(const Tracee& tracee) {
+  const auto result = static_cast<long>(tracee.registers().rax);
+  return tracee.is_in_call() && result <= -512 && result >= -516;
+}
+
+bool is_write_call(uint64_t number) {
+  return number == SYS_write || number == SYS_writev || number == SYS_sendto ||
+         number == SYS_sendmsg;
+}
+
+}  // namespace
+
+std::optional<int> Watchdog::await_stop(Thread& thread) {
+  Tracee& tracee = thread.tracee;
+  cpu_since_stop_ = asleep_ = 0;
+  has_sample_ = false;
+  next_spin_search_ = thread.has_spun ? kMillisecond : kFirstSpinSearch;
+  while (!machine_.has_ended() && !thread.gone) {
+    if (const std::optional<int> status = tracee.try_wait()) return status;
+    // The timer runs across steps, so its first signal does not show that this step is long.
+    if (!std::exchange(was_interrupted_, true)) continue;
+    const Finding finding = examine(thread);
+    if (finding == Finding::none) continue;
+    ptrace(PTRACE_INTERRUPT, tracee.id(), 0, 0);
+    const int status = tracee.wait();
+    if (status >> 16 != PTRACE_EVENT_STOP) return status;
+    tracee.load_registers();
+    if (finding == Finding::blocked ? park_if_blocked(thread) : park_if_spinning(thread)) break;
+    if (cpu_since_stop_ > machine_.limits.cpu_between_calls) {
+      end_as_busy(computed_for(machine_.limits.cpu_between_calls));
+    }
+    tracee.resume();
+    has_sample_ = false;  // single steps are not the program's work
+  }
+  return std::nullopt;
+}
+
+Watchdog::Finding Watchdog::examine(Thread& thread) {
+  Process& process = machine_.process_of(thread);
+  const int64_t used = check_cpu();
+  // A loop that allocates should run into the memory limit, however slow page faults are.
+  const size_t memory = check_memory();
+  const bool has_grown = memory > most_memory_ + kMebibyte / 4;
+  most_memory_ = std::max(most_memory_, memory);
+  if (std::exchange(has_sample_, true) && !has_grown) cpu_since_stop_ += used;
+
+  const char state = thread.tracee.state();
+  if (state == 'Z') end_process(machine_, process, SIGKILL);
+  if (state == 'S' && relieve_output(thread)) return Finding::none;
+  if (machine_.has_ended() || thread.gone) return Finding::none;
+  if (state == 'S') {
+    const std::string call = contents_of(proc_entry(thread.tracee.id(), "syscall"));
+    if (is_write_call(number_after(call, "", 10))) return Finding::blocked;
+    if ((asleep_ += kLookEvery) > kLongestKernelWait) {
+      machine_.finish(ProgramEnd::busy_loop, "hung in a system call that the runner cannot park");
+    }
+  }
+  if (state != 'R' || cpu_since_stop_ < next_spin_search_) return Finding::none;
+  next_spin_search_ = std::min(std::max(4 * cpu_since_stop_, kFirstSpinSearch),
+                               machine_.limits.cpu_between_calls + 1);
+  return Finding::busy;
+}
+
+// Empties the output pipes for as long as the thread fills them. Returns whether they held
+// anything.
+bool Watchdog::relieve_output(const Thread& thread) {
+  if (machine_.streams.drain() == 0) return false;
+  do {
+    check_output();
+    sched_yield();
+  } while (!machine_.has_ended() && thread.tracee.state() == 'S' && machine_.streams.drain() > 0);
+  return true;
+}
+
+// The thread has filled a pipe that another thread must empty. If it has written some bytes, it
+// sees a short write. Otherwise it repeats the call when there is room.
+bool Watchdog::park_if_blocked(Thread& thread) {
+  Tracee& tracee = thread.tracee;
+  if (!is_restarting(tracee)) return false;
+  user_regs_struct& registers = tracee.edit_registers();
+  registers.rax = registers.orig_rax;
+  registers.rip -= 2;
+  tracee.come_to_rest();
+  thread.wait = {.what = Wait::For::files,
+                 .deadline = {},
+                 .files = {{static_cast<int>(registers.rdi), POLLOUT}}};
+  return true;
+}
+
+// A spin is an endless loop if it lasts long and no other thread serves the program's input.
+bool Watchdog::park_if_spinning(Thread& thread) {
+  if (is_restarting(thread.tracee) || !stop_in_spin(thread.tracee)) return false;
+  thread.tracee.come_to_rest();
+  const int64_t now = machine_.clock.now, since = thread.spinning_since.value_or(now);
+  thread.spinning_since = since;
+  thread.first_spin = thread.first_spin.value_or(now);
+  thread.has_spun = true;
+  thread.wait = {.deadline = {now + std::clamp((now - since) / 2, vdso::kLead, kLongestSpinNap)}};
+  const bool is_served = machine_.input_reader != 0 && machine_.input_reader != thread.id;
+  const bool is_alone = machine_.threads.size() == 1 && machine_.process_of(thread).timers.empty();
+  if (is_alone || (!is_served && now - *thread.first_spin > kLongestSpin)) {
+    machine_.finish(ProgramEnd::busy_loop, "is stuck in an endless loop");
+  }
+  return true;
+}
+
+bool Watchdog::still_spins(Thread& thread) {
+  // The first single step only leaves the call at which the thread rests.
+  return thread.tracee.single_step() && park_if_spinning(thread);
+}
+
+size_t Watchdog::check_memory() {
+  size_t kibibytes = 0;
+  for (const auto& [id, process] : machine_.processes) {
+    if (process.status || process.vfork_parent != 0) continue;
+    const std::string status = contents_of(proc_entry(process.real, "status"));
+    for (const char* kind : {"RssAnon:", "RssShmem:", "VmSwap:", "VmPTE:"}) {
+      kibibytes += number_after(status, kind, 10);
+    }
+  }
+  if (kibibytes * 1024 > machine_.limits.memory) {
+    machine_.finish(ProgramEnd::too_much_memory,
+                    "used more than " + in_mebibytes(machine_.limits.memory) + " of memory");
+  }
+  return kibibytes * 1024;
+}
+
+int64_t Watchdog::check_cpu() {
+  int64_t used = 0;
+  for (auto& [id, process] : machine_.processes) {
+    if (process.status) continue;
+    const int64_t total = std::max(cpu_time_of(process.real), process.cpu_seen);
+    used += total - std::exchange(process.cpu_seen, total);
+  }
+  const int64_t now = machine_.clock.now;
+  const int64_t elapsed = now - std::exchange(machine_.cpu_debt_paid_at, now);
+  machine_.cpu_debt = std::max<int64_t>(machine_.cpu_debt + used - elapsed, 0);
+  if (machine_.cpu_debt > machine_.limits.cpu_debt) {
+    end_as_busy(computed_for(machine_.limits.cpu_debt));
+  }
+  return used;
+}
+
+void Watchdog::check_output() {
+  if (machine_.streams.drained_in_step() > machine_.limits.output_per_step) end_as_flooding();
+}
+
+// Whether a loop that prints first reaches the limit of time or of output depends on the computer's
+// speed, so both end alike.
+void Watchdog::end_as_busy(const std::string& activity) {
+  constexpr size_t kFlood = kMebibyte / 4;
+  if (machine_.streams.drained_in_step() > kFlood) end_as_flooding();
+  machine_.finish(ProgramEnd::busy_loop,
+                  activity + " without waiting; it may be in an endless loop");
+}
+
+void Watchdog::end_as_flooding() {
+  machine_.finish(ProgramEnd::too_much_output,
+                  "kept writing to stdout or stderr without waiting (the limit is " +
+                      in_mebibytes(machine_.limits.output_per_step) + " at a time)");
+}
+
+}  // namespace ordain::runner

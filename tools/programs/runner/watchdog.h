@@ -1,0 +1,45 @@
+// Looks after a thread that runs for long without a stop, and enforces the limits of a step.
+//
+// Real time decides only when the runner looks, and never what a program within its limits sees.
+#pragma once
+
+#include <optional>
+
+#include "tools/programs/runner/machine.h"
+
+namespace ordain::runner {
+
+class Watchdog {
+ public:
+  explicit Watchdog(Machine& machine) : machine_(machine) {}
+
+  // Returns the wait status of the running thread's next stop. Returns nothing if the thread has
+  // been parked instead, or if it or the program has ended.
+  std::optional<int> await_stop(Thread& thread);
+
+  // Continues a thread that was parked in a spin loop. Returns whether it still spins.
+  bool still_spins(Thread& thread);
+
+  size_t check_memory();  // returns the bytes in use
+  int64_t check_cpu();    // returns the CPU time since the last check
+  void check_output();
+  // Ends the program because it does not wait. `activity` says what it has done instead.
+  void end_as_busy(const std::string& activity);
+
+ private:
+  enum class Finding : uint8_t { none, blocked, busy };
+  Finding examine(Thread& thread);
+  bool relieve_output(const Thread& thread);
+  void end_as_flooding();
+  bool park_if_blocked(Thread& thread);
+  bool park_if_spinning(Thread& thread);
+
+  Machine& machine_;
+  size_t most_memory_ = 0;
+  bool was_interrupted_ = false;  // in this step
+  // Since the thread's last stop:
+  int64_t cpu_since_stop_ = 0, next_spin_search_ = 0, asleep_ = 0;
+  bool has_sample_ = false;
+};
+
+}  // namespace ordain::runner
