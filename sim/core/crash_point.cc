@@ -7,7 +7,7 @@ namespace ordain {
 std::string CrashPoint::phrase() const {
   const std::string name = file == "."    ? "its folder"
                            : file.empty() ? "a file"
-                                          : single_line(shortened(file, 80));
+                                          : shortened(file, 80);
   switch (call) {
     case CallKind::create:
       return "after creating " + name;

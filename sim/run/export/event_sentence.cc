@@ -122,7 +122,7 @@ std::string crash_predicate(const TraceEvent& event, const Names& names) {
 }
 
 std::string call_phrase(const TraceEvent& event) {
-  return event.note && event.note->caller == event.node ? " " + event.note->call : "";
+  return event.note && event.note->caller == event.node ? " " + single_line(event.note->call) : "";
 }
 
 std::string message_sentence(const TraceEvent& event, const Names& names) {
