@@ -52,7 +52,7 @@ std::string program_footer() {
   if (const std::string folder = scenarios_folder(); !folder.empty()) {
     out += "Scenarios: " + folder + "/README.md\nGlossary: " + folder + "/GLOSSARY.md\n";
   }
-  return out + "The same scenario and seed always give the same run.";
+  return out + "The same scenario and seed give the same run.";
 }
 
 int complain(const std::string& message, int status) {
