@@ -22,6 +22,10 @@ bool too_late(const FaultRule& rule, const Scenario& scenario) {
   return earliest(rule) > Time{} + scenario.duration;
 }
 
+bool names_a_call(const FaultRule& rule) {
+  return rule.crash_point && (rule.crash_point->call || !rule.crash_point->file.empty());
+}
+
 // Why the rule changed nothing in this run, or "".
 std::string idle_reason(const FaultRule& rule, uint32_t id, const RunResult& result,
                         const Heeded& heeded, bool ended) {
@@ -37,7 +41,9 @@ std::string idle_reason(const FaultRule& rule, uint32_t id, const RunResult& res
   }
   if (struck) return std::string(rule.action.text().in_vain);
   if (result.limited_rules.count(id) > 0) return "\"max_down\" allows no further server to stop";
-  if (!ended) return "";  // the run was over before
+  if (!ended) return "";                                   // the run was over before
+  if (rule.crash_point && !names_a_call(rule)) return "";  // a sampled call may not occur
+  if (rule.crash_point) return "no target made the call of its \"crash_point\"";
   const std::string nobody = rule.action.as<faults::Partition>() != nullptr
                                  ? "its target matched no node, or it separated no two nodes"
                                  : "its target matched no node";
@@ -61,6 +67,15 @@ void check_faults(const Scenario& scenario, const RunResult& result, const Heede
       reading.problem(
           list.element(i),
           "this crash spared some of its targets: \"max_down\" allows no further server to stop");
+    }
+    const auto at_call = [&](const StruckFault& fault) {
+      return fault.id.rule == id && fault.call;
+    };
+    if (reason.empty() && ended && names_a_call(rule) &&
+        std::none_of(result.struck.begin(), result.struck.end(), at_call)) {
+      reading.problem(list.element(i),
+                      "no target made the call of this \"crash_point\" in time, so the fault was "
+                      "injected without it");
     }
     if (reason.empty()) continue;
     reading.problem(list.element(i), "this " + std::string(rule.action.text().name) +

@@ -30,6 +30,12 @@ bool is_reported(const TraceEvent& event) {
          is_notable(event);
 }
 
+// A program takes several such steps for each sync.
+bool is_internal_to_host(const TraceEvent& event) {
+  const EventKind kind = event.kind;
+  return kind == EventKind::timer || kind == EventKind::write || kind == EventKind::durable;
+}
+
 void add_drop(const TraceEvent& event, TracedStep& sender) {
   constexpr size_t kMostDrops = 64;
   if (sender.drops.size() < kMostDrops) return sender.drops.push_back(event);
@@ -44,8 +50,8 @@ void StepCollector::take_call(const std::vector<TraceEvent>& events, Call call) 
   if (steps_.size() > 4 * kSparedSteps) discard_steps(kSparedSteps);
   if (phrases_.hides_packets) {
     for (const TraceEvent& event : events) take_single(event);
-  } else if (phrases_.shows_messages && !call.violates && events.size() == 1 &&
-             events.front().kind == EventKind::timer) {
+  } else if (phrases_.shows_messages && !call.violates && !events.empty() &&
+             std::all_of(events.begin(), events.end(), is_internal_to_host)) {
     ++idle_timers_;
   } else {
     for (const TraceEvent& event : events) take(event);
