@@ -104,7 +104,8 @@ void NodeFiles::lose_power(Ctx& ctx) {
   }
   if (kUnsyncedFates.at(fate) == UnsyncedFate::keep) cache.sync_all();
   const bool tears = kUnsyncedFates.at(fate) == UnsyncedFate::tear;
-  PageCache::Loss loss = tears ? cache.tear_unsynced(seed) : cache.drop_unsynced();
+  const auto how = settings_.before_0_8 ? PageCache::Tears::independent : PageCache::Tears::aimed;
+  PageCache::Loss loss = tears ? cache.tear_unsynced(seed, how) : cache.drop_unsynced();
   const std::string lost = describe_file_loss(std::move(loss), before);
   lost.empty() ? ctx.remark(Remark::note, "the unsynced writes survived the power loss")
                : ctx.remark(Remark::data_loss, "the power loss dropped unsynced data: " + lost);

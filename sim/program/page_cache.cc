@@ -5,6 +5,7 @@
 #include <limits>
 #include <set>
 #include <utility>
+#include <vector>
 
 #include "sim/base/rng.h"
 #include "sim/base/time.h"
@@ -34,17 +35,33 @@ class FileTearer {
     lost_in_eight_ = kRates[draws.next(kRates.size())];
   }
 
+  // Chooses a boundary inside one of the writes, if there is one. Then either all parts after it
+  // are lost, or only the part before it.
+  void aim(const std::vector<const FileChange*>& writes) {
+    FileContents copy = file_;
+    FileTearer trial(copy, draws_);
+    trial.lost_in_eight_ = 0;
+    for (const FileChange* change : writes) trial.write(change->offset, change->data);
+    if (trial.inner_parts_.empty()) return;
+    const uint64_t cut = trial.inner_parts_[draws_.next(trial.inner_parts_.size())];
+    const bool leaves_hole = draws_.next(3) == 0;
+    first_lost_ = leaves_hole ? cut - 1 : cut;
+    end_of_lost_ = leaves_hole ? cut : UINT64_MAX;
+    lost_in_eight_ = 0;
+  }
+
   // Returns the number of bytes that are lost.
   uint64_t write(uint64_t offset, std::string_view data) {
     uint64_t lost = 0;
-    while (!data.empty()) {
+    for (const uint64_t start = offset; !data.empty(); ++parts_) {
+      if (offset != start) inner_parts_.push_back(parts_);
       const bool grows = offset + part_of(data, offset, kPage).size() > file_.size;
       const uint64_t unit = grows || file_.page(offset / kPage).empty() ? kPage : kSector;
       const std::string_view part = part_of(data, offset, unit);
       const uint64_t first = offset / unit * unit / kSector, end = first + unit / kSector;
       const auto stale = stale_sectors_.lower_bound(first);
       if ((grows && !may_grow_) || (stale != stale_sectors_.end() && *stale < end) ||
-          draws_.next(8) < lost_in_eight_) {
+          (first_lost_ <= parts_ && parts_ < end_of_lost_) || draws_.next(8) < lost_in_eight_) {
         for (uint64_t sector = first; sector < end; ++sector) stale_sectors_.insert(sector);
         may_grow_ = may_grow_ && !grows;
         lost += part.size();
@@ -67,6 +84,8 @@ class FileTearer {
   FileContents& file_;
   TearDraws& draws_;
   uint64_t lost_in_eight_ = 0;
+  uint64_t parts_ = 0, first_lost_ = 0, end_of_lost_ = 0;  // parts are numbered across writes
+  std::vector<uint64_t> inner_parts_;                      // those that do not begin a write
   std::set<uint64_t> stale_sectors_;
   bool may_grow_ = true;
 };
@@ -118,7 +137,7 @@ PageCache::Loss PageCache::drop_unsynced() {
 }
 
 // Nothing survives of the changes after the journal's last commit, because they may depend on it.
-PageCache::Loss PageCache::tear_unsynced(uint64_t seed) {
+PageCache::Loss PageCache::tear_unsynced(uint64_t seed, Tears tears) {
   TearDraws draws(seed);
   const uint64_t first = first_since(std::numeric_limits<int64_t>::min());
   const uint64_t end = draws.next(2) == 0 ? next_ : first + draws.next(next_ - first + 1);
@@ -130,14 +149,17 @@ PageCache::Loss PageCache::tear_unsynced(uint64_t seed) {
     FileContents& file = on_disk->second.contents;
     FileTearer tearer(file, draws);
     const uint64_t written_back = draws.next(2) == 0 ? 0 : draws.next(writes.size());
-    for (uint64_t i = 0; !writes.empty() && writes.front().number < end; ++i, writes.pop_front()) {
-      const FileChange& change = writes.front().change;
-      if (i < written_back) {
-        file.apply(change);
-      } else if (const uint64_t lost = tearer.write(change.offset, change.data); lost > 0) {
-        torn[inode] += lost;
-      }
+    std::vector<const FileChange*> in_flight;
+    size_t count = 0;
+    for (; count < writes.size() && writes[count].number < end; ++count) {
+      const FileChange& change = writes[count].change;
+      count < written_back ? file.apply(change) : in_flight.push_back(&change);
     }
+    if (tears == Tears::aimed && draws.next(4) != 0) tearer.aim(in_flight);
+    for (const FileChange* change : in_flight) {
+      if (const uint64_t lost = tearer.write(change->offset, change->data)) torn[inode] += lost;
+    }
+    writes.erase(writes.begin(), writes.begin() + static_cast<int64_t>(count));
   }
   Loss loss = drop_unsynced();
   for (const auto& [inode, bytes] : torn) loss.bytes[inode] += bytes;

@@ -64,6 +64,18 @@ TEST(PowerLoss, KeepsAPrefixOfAppendsThatEndsWithAWriteOrAPage) {
   EXPECT_EQ(after_power_loss(large, 2048), (Outcomes{"f=", "f=xx", "f=xxxx", "f=xxxxx"}));
 }
 
+TEST(PowerLoss, OftenKeepsOnlyTheStartOfAWrite) {
+  PageCache cache;
+  cache.apply({0, {create("f", 2), sync(2), write(2, 0, std::string(8192, 'x'))}});
+  int halves = 0;
+  for (uint64_t seed = 0; seed < 200; ++seed) {
+    PageCache torn = cache;
+    torn.tear_unsynced(seed);
+    halves += listing(torn.visible(), 4096) == "f=x" ? 1 : 0;
+  }
+  EXPECT_GT(halves, 50);
+}
+
 TEST(PowerLoss, TearsOverwritesBySectorsEachAsOfSomeMoment) {
   const Changes changes{create("f", 2), write(2, 0, std::string(1024, 'a')), sync(2),
                         write(2, 0, std::string(1024, 'b')), write(2, 0, "c")};
