@@ -13,6 +13,6 @@ int receive_request(int link) {
   if (fixed) return receive_line(link, line) ? atoi(line) : -1;
   const ssize_t size = recv(link, line, 100, 0);
   if (size <= 0) return -1;
-  line[size] = 0;
+  assert(line[size - 1] == '\n');
   return atoi(line);
 }

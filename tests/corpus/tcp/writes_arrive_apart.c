@@ -10,5 +10,6 @@ void send_request(int link, int number) {
 int receive_request(int link) {
   int words[2] = {0};
   const ssize_t size = recv(link, words, sizeof words, fixed ? MSG_WAITALL : 0);
-  return size >= (fixed ? 8 : 1) ? words[1] : -1;
+  assert(fixed || size != 4);
+  return size == sizeof words ? words[1] : -1;
 }
