@@ -100,6 +100,17 @@ void check_program_keys(const At& at, const FaultRule& rule, const FaultContext&
   }
 }
 
+// Returns why no call can have the pattern's file, or null.
+const char* file_problem(const CrashPointPattern& pattern) {
+  if (pattern.file.empty()) return nullptr;
+  if (pattern.call && CrashPoint{*pattern.call}.is_send()) return "a send has no file";
+  const std::string path = "/" + pattern.file + "/";
+  const auto has = [&](const char* part) { return path.find(part) != std::string::npos; };
+  const bool is_plain = pattern.file == "." || !(has("//") || has("/./") || has("/../"));
+  return is_plain ? nullptr
+                  : "the file must be a plain path in the node's folder, such as wal/0.log";
+}
+
 // A link or disk fault changes the settings whose keys it has.
 template <class Kind>
 void note_named_settings(const Value& text, Action& action) {
@@ -121,6 +132,10 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   rule.for_low = text.lasts.low;
   rule.for_high = text.lasts.high;
   rule.crash_point = text.crash_point;
+  if (rule.crash_point && rule.crash_point->file.starts_with("./") &&
+      rule.crash_point->file != "./") {
+    rule.crash_point->file.erase(0, 2);
+  }
   rule.loss_seed = text.loss_seed.value_or(0);
   static const std::vector<std::string> actions = action_table().keys();
   const bool sound = reading.count() == before;
@@ -141,6 +156,9 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   }
   check_duration(at, rule, reading);
   check_program_keys(at, rule, context, reading);
+  if (const char* problem = rule.crash_point ? file_problem(*rule.crash_point) : nullptr) {
+    reading.problem({*at.value.find("crash_point"), &at, "/crash_point"}, problem);
+  }
   check_leader(at, rule.action, context, reading);
   return rule;
 }
