@@ -58,7 +58,7 @@ std::string summary_of_checks(const HistoryFiles& found, const FilesByStatus& fi
                     " not checked\n";
   if (found.skipped > 0) {
     out += "note: skipped " + count(found.skipped, "file") +
-           " (other extensions, or other files of a Jepsen test)\n";
+           " (other extensions, or other files of a test)\n";
   }
   if (files[1] + files[4] > 0) out += "note: check one file alone to see the explanation\n";
   return out;

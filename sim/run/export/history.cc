@@ -3,6 +3,7 @@
 #include <string>
 
 #include "sim/base/json_writer.h"
+#include "sim/check/import/number.h"
 
 namespace ordain {
 namespace {
@@ -44,6 +45,10 @@ void write_value(JsonWriter& out, const check::Value& value) {
   if (value.is_nil()) return out.null();
   if (value.kind() == check::Value::Kind::Bool) return out.boolean(value.is_true());
   if (value.is_int()) return out.integer(value.number());
+  if (value.kind() == check::Value::Kind::Symbol) {  // JSON has decimal numbers, but no ratios
+    const std::optional<check::Value> number = check::canonical_number(value.text());
+    if (number && number->text().find('/') == std::string::npos) return out.number(number->edn());
+  }
   if (value.is_text()) return out.string(value.text());
   if (value.is_map()) {
     out.begin_object();
