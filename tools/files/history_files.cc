@@ -30,6 +30,12 @@ std::string first_present(const std::vector<std::string>& names,
   return "";
 }
 
+// Returns whether `ordain test` wrote these sorted names. The nodes' logs come first.
+bool is_folder_of_own_test(const std::vector<std::string>& names) {
+  return !first_present(names, {"node-logs"}).empty() &&
+         (names.size() == 1 || !first_present(names, {"results.json"}).empty());
+}
+
 // Whether a file in a test of Jepsen or Ordain is a history of its own. Most are logs, results, or
 // the test's history in another format.
 bool is_further_history(const fs::path& path, bool beside_history) {
@@ -77,6 +83,11 @@ void add_histories_below(const fs::path& folder, FolderKind kind, HistoryFiles& 
   std::sort(names.begin(), names.end());
   const std::string history =
       first_present(names, {"history.edn", "history.edn.gz", "history.txt", "jepsen.log"});
+  if (history.empty() && is_folder_of_own_test(names)) {
+    out.files.push_back(
+        {folder.string(), Problem{"", "this test was stopped before it saved a history", "", ""}});
+    return;
+  }
   const bool is_test =
       !history.empty() &&
       !first_present(names, {"results.edn", "test.jepsen", "test.fressian", "node-logs"}).empty();
