@@ -42,6 +42,11 @@ std::string frequent_messages(const World& world) {
   return join(out, ", ");
 }
 
+// Requires that the history has no response.
+bool has_only_requests(const RunResult& result, const Report& report) {
+  return result.operations.invoked > 0 && !report.has_response();
+}
+
 std::string too_few_are_healthy(const std::string& group) {
   return "liveness was not checked: the healthy servers" + (group.empty() ? "" : " of " + group) +
          " cannot make progress; limit crashes with /max_down, or disk faults with /disk/budget";
@@ -158,7 +163,10 @@ bool Run::step() {
   end();
 }
 
+// A run without any response goes on until the first one, which may be in flight. Programs have
+// properties for this.
 [[gnu::noinline]] void Run::reach_goals() {
+  if (needs_response_ && !runs_programs_ && has_only_requests(result_, report())) return;
   result_.liveness.outcome = grace_periods_ > 0 ? LivenessOutcome::late : LivenessOutcome::on_time;
   result_.liveness.waited = world_.now() - healed_at_;
   end();
@@ -167,6 +175,7 @@ bool Run::step() {
 // A pending run gets one grace period, and more while all its pending properties show progress.
 void Run::reach_deadline() {
   constexpr uint32_t kMostGracePeriods = 10;
+  if (monitor_.goals_reached()) return end();  // only a response is missing
   Monitor missed = monitor_;
   missed.report_missed_goals(world_.trace().count(), world_.now());
   const bool stuck = missed.report().violations().size() > report().violations().size();
@@ -412,7 +421,7 @@ RunResult Run::finish() {
   if (!abandoned_) monitor_.finish();  // the properties may have seen half a step
   RunResult out = std::move(result_);
   out.digest = world_.final_digest();
-  const bool unanswered = needs_response_ && out.operations.invoked > 0 && !report().has_response();
+  const bool unanswered = needs_response_ && has_only_requests(out, report());
   if (unanswered && liveness_.on && out.undecided.empty() && report().undecided().empty()) {
     out.set_undecided({UndecidedKind::too_few_results, "no request of a client was ever answered"});
   }

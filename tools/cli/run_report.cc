@@ -124,7 +124,7 @@ std::string lateness_text(const RunReport& report) {
     case LivenessOutcome::late:
       return "; late: recovered " + waited;
     case LivenessOutcome::never:
-      return "; never recovered: still pending " + waited;
+      return "; never recovered: still pending " + waited + " (/liveness/grace)";
     case LivenessOutcome::missed_deadline:
       return "; missed the deadline " + waited + " (/liveness/bound)";
     default:

@@ -120,8 +120,15 @@ TEST(Liveness, TooFewSoundServersLeaveTheRunUndecided) {
 }
 
 TEST(Liveness, ARunWithoutAnyResponseIsUndecidedWhateverItsProperties) {
-  const RunResult result = raft_with({"/network/loss=100%", R"(/properties=["linearizable"])"});
+  const RunResult result = raft_with({"/network/delay=1000s", R"(/properties=["linearizable"])"});
   EXPECT_EQ(result.undecided_cause.kind, UndecidedKind::too_few_results);
+}
+
+TEST(Liveness, ARunWaitsForItsFirstResponse) {
+  const RunResult result =
+      raft_with({"/duration=5ms", "/clients/think=1ms", R"(/properties=["linearizable"])"});
+  EXPECT_EQ(result.verdict, Verdict::pass);
+  EXPECT_EQ(result.operations.ok, 1U);
 }
 
 TEST(Liveness, AMessageStormEndsEarlyAndNamesItsMessages) {
