@@ -19,6 +19,10 @@ void Client::care_for(Function what, Ctx& ctx) {
   caring.command.floor = floor();
   if (what == Function::open_session) {
     caring.command.value = config.session_expiry.ns;
+    // A session that expires within a round trip would fail the liveness check of any service.
+    if (config.session_expiry.ns > 0 && checks_liveness()) {
+      caring.command.value = std::max(config.session_expiry, seconds(10)).ns;
+    }
     caring.command.new_value = config.max_sessions;
   }
   ask(server, caring, ctx);

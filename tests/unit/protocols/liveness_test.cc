@@ -74,6 +74,7 @@ TEST(Liveness, UnusualClientsDoNotAccuseACorrectCluster) {
       {"/clients/think=1000s"},
       {"/clients/start=1000s"},
       {"/clients/max_sessions=1"},
+      {"/clients/session_expiry=100us"},
       {"/clients/transactions=100%"},
       {"/clients/outstanding=4", "/clients/operations=100", "/network/loss=100%"},
       {"/clients/workload=lock", "/clients/keys=1", "/clients/lease=0s"},
@@ -87,6 +88,14 @@ TEST(Liveness, UnusualClientsDoNotAccuseACorrectCluster) {
       EXPECT_EQ(result.verdict, Verdict::pass) << settings.front() << ", seed " << seed;
       EXPECT_GE(result.liveness.ok_operations, 3U) << settings.front();
     }
+  }
+}
+
+TEST(Liveness, AWaitingClientDoesNotAccuseACommitProtocol) {
+  for (const char* waits :
+       {"/clients/timeout=300s", "/clients/think=300s", "/clients/start=300s"}) {
+    const RunSpec spec = spec_with("two_phase_commit", {waits, "/network/loss=100%"});
+    EXPECT_EQ(run(spec, 1).verdict, Verdict::pass) << waits;
   }
 }
 
