@@ -51,7 +51,9 @@ void count_fault_rates(const Scenario& scenario, const RunResult& result, Eviden
   const SwarmSpec& swarm = scenario.swarm;
   note("loss", link.loss, swarm.loss, result.messages.lost > 0);
   note("duplicate", link.duplicate, swarm.duplicate, result.messages.duplicated > 0);
-  note("corrupt", link.corrupt, swarm.corrupt, result.faults.contains("corrupt"));
+  // A corruption that the checksum detects is counted as a lost message.
+  note("corrupt", link.corrupt, swarm.corrupt,
+       result.faults.contains("corrupt") || result.messages.lost > 0);
   note("stall", disk.stall, swarm.stall, result.faults.contains("stall"));
   note("torn", disk.torn, swarm.torn, result.faults.contains("torn_write"));
   note("lying", disk.lying, swarm.lying, result.faults.contains("lying_fsync"));
