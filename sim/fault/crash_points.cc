@@ -18,6 +18,10 @@ bool matches_call(const CrashPointPattern& pattern, const CrashPoint& point) {
   return pattern.call == CallKind::send ? point.is_send() : pattern.call == point.call;
 }
 
+bool is_sampled(const CrashPointPattern& pattern) {
+  return !pattern.nth && !pattern.call && pattern.file.empty();
+}
+
 // A name with a counter or a random part is likely to differ in a shrunk run.
 bool is_fixed_name(const std::string& file) {
   const auto has = [&](unsigned char low, unsigned char high) {
@@ -27,12 +31,19 @@ bool is_fixed_name(const std::string& file) {
   return !has('0', '9') && !has(128, 255) && !(has('a', 'z') && has('A', 'Z'));
 }
 
+// A strike without a target can wait long at no cost. It counts its calls from the next rare one,
+// such as the start of a compaction, whose node then enters its pattern.
+bool awaits_rare_call(const CrashPoints::Wait& wait) {
+  const CrashPointPattern& pattern = wait.pattern;
+  return wait.targets.empty() && !pattern.node && !pattern.after_restart && is_sampled(pattern);
+}
+
 }  // namespace
 
 bool CrashPoints::await(StrikeId id, const CrashPointPattern& pattern, std::vector<NodeId> targets,
                         const Choices& choices) {
   Wait wait{id, std::move(targets), pattern, pattern.nth.value_or(1)};
-  if (!pattern.nth && !pattern.call && pattern.file.empty()) sample_call(wait, choices);
+  if (is_sampled(pattern)) sample_call(wait, choices);
   if (wait.calls_left == 0) return false;
   waits_.push_back(std::move(wait));
   return true;
@@ -53,7 +64,9 @@ void CrashPoints::sample_call(Wait& wait, const Choices& choices) const {
   }
   if (wait.pattern.after_restart) {
     wait.calls_left = 1 + sample(way < 3 ? 2 : way < 6 ? 4 : way < 7 ? 8 : kLongestBurst);
-  } else if (way == 0 && !wait.targets.empty()) {
+  } else if (wait.targets.empty()) {
+    wait.calls_left = way < 2 ? 1 : 1 + sample(way < 5 ? 4 : 8);
+  } else if (way == 0) {
     wait.calls_left = 0;
   } else if (way < 4 || recurring.empty()) {
     wait.calls_left = 1 + sample(8);
@@ -68,9 +81,16 @@ std::vector<StrikeId> CrashPoints::on_call(NodeId node, const CrashPoint& point,
   std::vector<TimedCall>& burst = bursts_[node];
   if (point.starts_burst || burst.size() == kLongestBurst) burst.clear();
   burst.push_back({now, point});
-  ++counts_[point.call];
+  const uint64_t count = ++counts_[point.call];
+  const uint64_t usual = std::max(counts_[CallKind::write], counts_[CallKind::sync]);
+  const bool is_rare =
+      4 * count <= usual && !point.is_send() && !burst.front().point.starts_recovery;
   std::vector<StrikeId> due;
   for (Wait& wait : waits_) {
+    if (awaits_rare_call(wait)) {
+      if (!is_rare) continue;
+      wait.pattern.node = node;
+    }
     const CrashPointPattern& pattern = wait.pattern;
     const bool is_watched = pattern.node ? pattern.node == node
                                          : wait.targets.empty() || lists_node(wait.targets, node);

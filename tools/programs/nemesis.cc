@@ -38,13 +38,15 @@ class NemesisRules {
     add(joined(stop(kind, many, tenths(1, 3)), extra), 12, 32);
   }
 
-  // Aims kills or crashes at system calls, and stops restarted nodes again in their recovery. The
-  // first fault of each rule still comes before the time limit.
+  // Aims kills or crashes at system calls. The first fault of add_stops() still comes before the
+  // time limit. The other two rules inject a fault only in a recovery, and after a rare call.
   void add_crashes(const char* kind) {
     add_stops(kind, "all", Value::object().with("crash_point", within(3)));
     const Value recovery = within(16).with("after_restart", Value::boolean(true));
-    add(stop(kind, "reporter", range_value(tenth_ / 4, tenth_)).with("crash_point", recovery), 4,
-        16);
+    for (const Value& point : {recovery, within(16)}) {
+      add(stop(kind, "reporter", range_value(tenth_ / 4, tenth_)).with("crash_point", point), 4,
+          16);
+    }
   }
 
   Value take() { return std::move(rules_); }
