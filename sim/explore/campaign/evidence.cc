@@ -26,8 +26,9 @@ void count_fault_rules(const Scenario& scenario, const RunResult& result, bool a
     if (fault.changed) effective.insert(fault.id.rule);
   }
   const auto note = [&](const char* list, uint32_t place, const FaultRule& rule, uint32_t id) {
-    // A fault that waits for a recovery has nothing to do in a program without files.
-    const bool is_optional = aimed || (rule.crash_point && rule.crash_point->after_restart);
+    // A fault that waits for a recovery or a rare call may have nothing to do.
+    const bool is_optional =
+        aimed || (rule.crash_point && rule.action.target()->kind == TargetKind::reporter);
     if (is_optional && !effective.contains(id)) return;
     out.faults[list + std::to_string(place) + " (" + std::string(rule.action.text().name) + ")"] =
         effective.count(id);
