@@ -161,7 +161,8 @@ for wait in int, lambda: time.sleep(9), input:
     print(time.monotonic() - start > 0.001)
 os._exit(0))";
   for (const ProgramStart& how : {ProgramStart{}, Wired(1).start_of(0)}) {
-    const Driver node = python(script, how);
+    Driver node = python(script, how);
+    node.run_for(kSecond);
     EXPECT_EQ(node.seen.out,
               "(4096, 4096) 7 8\n8\n1 51\nTrue\nTrue True\n0 0\nFalse\nTrue\nFalse\n")
         << node.seen.log;

@@ -159,8 +159,9 @@ TEST(Transport, SplitsOnlyWritesAboveTheSmallestSegment) {
 
 TEST(Transport, ConsecutiveWritesArriveJoinedOrApart) {
   EXPECT_EQ(reads_of({1, 2, 4}), (ReadSizes{{7}, {1, 6}, {3, 4}}));
-  EXPECT_EQ(reads_of({1, 2, 4}, 5 * kMillisecond), (ReadSizes{{1, 2, 4}, {1, 6}}));
-  EXPECT_EQ(reads_of({1, 2, 4}, 5 * kMillisecond, {.has_no_delay = true}), (ReadSizes{{1, 2, 4}}));
+  const std::vector<size_t> writes{8, 1, 2, 4};  // the first is acknowledged at once
+  EXPECT_EQ(reads_of(writes, 5 * kMillisecond), (ReadSizes{{8, 1, 2, 4}, {8, 1, 6}}));
+  EXPECT_EQ(reads_of(writes, 5 * kMillisecond, {.has_no_delay = true}), (ReadSizes{{8, 1, 2, 4}}));
 }
 
 TEST(Transport, TheSendBufferGrowsWhenItIsFilled) {
