@@ -1,6 +1,7 @@
 #include "sim/scenario/default_swarm.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "sim/base/text.h"
@@ -334,6 +335,19 @@ bool fulfils(const Value& swarm, const Value& request) {
   return true;
 }
 
+// Returns whether `swarm` has a range or a rule that `other` lacks.
+bool has_more_faults(const Value& swarm, const Value& other) {
+  for (const Key& key : swarm.keys) {
+    if (other.find(key.name) == nullptr) return true;
+  }
+  const Value* rules = swarm.find("faults");
+  if (rules == nullptr) return false;
+  std::set<std::string> known;
+  for (const Value& rule : other.find("faults")->items) known.insert(write_value_inline(rule));
+  return std::any_of(rules->items.begin(), rules->items.end(),
+                     [&](const Value& rule) { return !known.contains(write_value_inline(rule)); });
+}
+
 }  // namespace
 }  // namespace default_swarm
 
@@ -382,6 +396,10 @@ std::optional<Value> with_saved_expansion(const Scenario& scenario, const Value&
   if (!scenario.unexpanded || swarm == nullptr) return std::nullopt;
   Value tree = *scenario.unexpanded;
   if (!default_swarm::fulfils(*swarm, *tree.find("swarm"))) return std::nullopt;
+  if (tree.at_pointer("/swarm/without") != nullptr &&
+      default_swarm::has_more_faults(*swarm, *scenario.tree.find("swarm"))) {
+    return std::nullopt;
+  }
   tree.set("swarm", *swarm);
   if (const Value* clients = scenario.tree.find("clients")) tree.set("clients", *clients);
   for (const char* key : {"max_down", "liveness"}) {
