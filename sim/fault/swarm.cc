@@ -79,7 +79,9 @@ void draw_rules(const SwarmSpec& spec, const Drawer& drawer, std::vector<FaultRu
     if (!drawer.on(100 + i)) continue;
     FaultRule rule = spec.rules[i];
     rule.id = kFirstSwarmRule + i;
-    const std::string what(rule.action.text().name);
+    const Target* target = rule.action.target();
+    const bool of_client = target != nullptr && target->kind == TargetKind::any_client;
+    const std::string what = (of_client ? "client " : "") + std::string(rule.action.text().name);
     if (rule.trigger.kind == TriggerKind::fact) {
       out.on.push_back(what + " at each " + std::string(rule.trigger.fact.type->name));
       faults.push_back(std::move(rule));

@@ -124,6 +124,18 @@ struct Drawn {
   std::vector<std::string> told;  // "nodes 7"
 };
 
+// Leaves out the settings of the clients that a drawn workload only repeats.
+std::string drawn_text(const Scenario& scenario, const std::string& pointer, Value value) {
+  const Value* own = pointer == "/clients" ? scenario.tree.find("clients") : nullptr;
+  for (size_t i = 0; own != nullptr && i < own->keys.size(); ++i) {
+    const Value* drawn = value.find(own->keys[i].name);
+    if (drawn != nullptr && write_value_inline(*drawn) == write_value_inline(own->items[i])) {
+      value.erase(own->keys[i].name);
+    }
+  }
+  return pointer.substr(1) + " " + write_value_inline(value);
+}
+
 // Returns nothing if this attempt leaves the setting as the scenario has it.
 std::optional<Value> draw_range(const Scenario& scenario, const Value& ranges, uint32_t place,
                                 const Choices& choices, uint64_t attempt) {
@@ -148,7 +160,7 @@ Drawn draw_settings(const Scenario& scenario, const Value& ranges, const Choices
     if (!value) continue;
     const std::string& pointer = ranges.keys[i].name;
     out.settings.push_back(setting(pointer, *value));
-    out.told.push_back(pointer.substr(1) + " " + write_value_inline(*value));
+    out.told.push_back(drawn_text(scenario, pointer, *value));
   }
   return out;
 }
