@@ -61,6 +61,10 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
       restarts_[event.node] = event.fact.as<RestartProgress>().closed_port;
     } else {
       exited_.insert(event.node.value - first_);
+      for (const auto& [node, port] : restarts_) {
+        if (healed_ && port != 0 && node.value < servers_.size())
+          late_server_ = servers_[node.value];
+      }
     }
   }
   void on_heal(const std::vector<NodeId>& core) override {
@@ -79,6 +83,7 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
   std::string progress(Time /*now*/) const override { return pending(); }
   void finish(Report& report) override {
     report.decided(kName);  // drops the general advice to raise the bound
+    name_late_server(report);
     if (!healed_ || pending().empty()) return;
     if (const std::string server = pending_restart(); !server.empty()) {
       return report.undecided("becomes_ready", server + "; read its log in node-logs");
@@ -89,6 +94,18 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
   }
 
  private:
+  // Adds the likely cause to a history that is undecided.
+  void name_late_server(Report& report) const {
+    const Undecided cause = report.undecided_cause();
+    if (cause.property != kConsistent || late_server_.empty()) return;
+    report.decided(kConsistent);
+    report.undecided(
+        kConsistent,
+        cause.reason + "; " + late_server_ +
+            " was not listening yet at the final reads, so raise the cluster file's \"recovery\"",
+        cause.kind);
+  }
+
   std::string pending_restart() const {
     for (const auto& [node, port] : restarts_) {
       if (port == 0 || node.value >= servers_.size()) continue;
@@ -102,6 +119,7 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
   std::vector<std::string> servers_;
   std::map<NodeId, uint16_t> restarts_;
   std::set<uint32_t> exited_;
+  std::string late_server_;  // that was still restarting when a client exited
   bool healed_ = false;
 };
 
