@@ -123,8 +123,9 @@ TEST(Liveness, ARunThatNeverRecoversEndsAtTheBound) {
 }
 
 TEST(Liveness, TooFewSoundServersLeaveTheRunUndecided) {
-  const RunSpec spec = spec_with("paxos", {"/config/q1=1", "/config/q2=3", "/clients/think=10s",
-                                           R"(/faults=[{"at": "1s", "wipe": "n1"}])"});
+  const RunSpec spec =
+      spec_with("paxos", {"/config/q1=1", "/config/q2=3", "/disk/bit_rot=100%",
+                          R"(/faults=[{"at": "1s", "crash": "all", "for": "10ms"}])"});
   EXPECT_EQ(run(spec, 1).undecided_cause.kind, UndecidedKind::too_few_healthy);
 }
 
