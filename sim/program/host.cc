@@ -6,6 +6,20 @@
 #include "sim/base/text.h"
 
 namespace ordain::hosting {
+namespace {
+
+// Explains the EADDRINUSE that a restarted server is about to get.
+void note_blocked_ports(const KernelState& kernel, Ctx& ctx) {
+  constexpr uint16_t kFirstEphemeralPort = 32'768;
+  for (const LingeringPort& port : kernel.lingering) {
+    if (port.reuses_address || port.reuses_port || port.until <= 0) continue;
+    if (port.port >= kFirstEphemeralPort) continue;
+    ctx.remark(Remark::note, "TCP port " + std::to_string(port.port) +
+                                 " is still in TIME_WAIT, and was bound without SO_REUSEADDR");
+  }
+}
+
+}  // namespace
 
 void Host::mount(const HostSettings& settings, const Durable* contents) {
   settings_ = settings;
@@ -31,6 +45,7 @@ ProgramStart Host::prepare(HostOptions options, Ctx& ctx) {
   how.sync_blocks = !settings_.before_0_8;
   how.crash_points = settings_.crash_points;
   if (predecessor_) inherit_kernel(how, ctx);
+  if (how.kernel) note_blocked_ports(*how.kernel, ctx);
   return how;
 }
 
