@@ -30,17 +30,22 @@ bool is_wall_clock(int clock) {
 constexpr int64_t kLongestPollingSleep = kMillisecond / 20;
 constexpr int64_t kPollingNap = 32 * vdso::kLead;
 
-bool stretches_short_sleeps(const Call& call) {
+// Returns the end of such a sleep, or nothing for an ordinary one. A lone thread naps only once it
+// has made several in a row.
+std::optional<Deadline> end_of_polling_sleep(Call& call, Deadline requested) {
   const Machine& machine = call.machine;
-  if (machine.semantics == ProgramSemantics::engine_0_7) return machine.network.has_value();
+  const Deadline nap{machine.clock.now + kPollingNap};
+  if (machine.semantics == ProgramSemantics::engine_0_7) {
+    return machine.network ? std::optional(nap) : std::nullopt;
+  }
   bool has_others = false;
   for (const auto& [id, other] : machine.threads) {
     if (other.process != call.process.id || other.gone || id == call.thread.id) continue;
     const bool is_read = other.tracee.registers().orig_rax == SYS_read;
-    if (is_read && other.wait.what == Wait::For::files) return false;
+    if (is_read && other.wait.what == Wait::For::files) return std::nullopt;
     has_others = true;
   }
-  return has_others;
+  return has_others || count_idle_call(machine, call.thread) ? nap : requested;
 }
 
 int64_t time_left(const Call& call, const Timer& timer) {
@@ -182,8 +187,9 @@ Outcome sleep_until_due(Call& call, size_t request_argument, bool absolute) {
     return call.park(
         {.deadline = count_idle_call(call.machine, call.thread).value_or(Deadline{end.at})});
   }
-  if (!absolute && time <= kLongestPollingSleep && stretches_short_sleeps(call)) {
-    return call.park({.what = Wait::For::time, .deadline = {clock.now + kPollingNap}});
+  if (!absolute && time <= kLongestPollingSleep) {
+    const std::optional<Deadline> later = end_of_polling_sleep(call, end);
+    if (later) return call.park({.what = Wait::For::time, .deadline = *later});
   }
   call.thread.idle_calls = 0;
   return call.park({.what = Wait::For::time, .deadline = end});
