@@ -73,7 +73,9 @@ TEST(ShrinkOutcomes, AShrunkReproHasNothingMoreToGive) {
 
 // Late votes of two elections add up by themselves.
 TEST(ShrinkOutcomes, LostMessagesThatOnlyOneScheduleNeedsGo) {
-  const Scenario failing = load("mutants/raft/stale_vote_resp.json");
+  const Scenario failing =
+      load("mutants/raft/stale_vote_resp.json",
+           {"/seed=27", R"(/mutants=["rf.stale_vote_resp", "rf.retry_storm"])"});
   const ShrinkOutcome outcome = shrunk(failing, 1'000);
   ASSERT_TRUE(outcome.recurs);
   EXPECT_LE(outcome.shrunk.faults, 1u);

@@ -132,7 +132,9 @@ TEST(StepStage, AnInterruptLeavesAReproOfTheStepsSoFar) {
   options.max_replays = 1;
   options.max_steps = 100'000'000;
   options.stop = [asked = 0]() mutable { return ++asked > 30; };
-  const Scenario failing = test::load(test::scenario_path("mutants/raft/stale_vote_resp"));
+  const Scenario failing =
+      test::load(test::scenario_path("mutants/raft/stale_vote_resp"),
+                 {"/seed=27", R"(/mutants=["rf.stale_vote_resp", "rf.retry_storm"])"});
   const ShrinkOutcome outcome = shrink(failing, builtin_registry(), options);
   EXPECT_TRUE(outcome.by_steps);
   EXPECT_FALSE(outcome.in_budget);
