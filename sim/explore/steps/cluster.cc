@@ -40,6 +40,7 @@ bool SteppedCluster::answer(const Site& site, uint64_t bound, uint64_t& value) {
       if (pick.stream == asked.stream && pick.aspect == asked.aspect && pick.node == asked.node &&
           pick.nth == asked.nth) {
         value = bound == 0 ? pick.value : pick.value % bound;
+        if (pick.value == StepPick::kGreatest) value = bound - 1;
       }
     }
   }

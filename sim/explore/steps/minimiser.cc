@@ -25,6 +25,11 @@ bool erase_picks(Step& step, Goes goes) {
   return true;
 }
 
+StepList without_waits(StepList steps) {
+  for (Step& step : steps) step.at = Time{};
+  return steps;
+}
+
 }  // namespace
 
 Minimiser::Minimiser(Replayer& replayer, StepList& steps, std::function<bool()> is_over)
@@ -48,9 +53,7 @@ bool Minimiser::attempt_without(const Selects& goes) {
 bool Minimiser::remove() {
   for (size_t before = best_.size() + 1; best_.size() < before;) {
     before = best_.size();
-    StepList prompt = best_;  // punctual timers fill every wait
-    for (Step& step : prompt) step.at = Time{};
-    attempt(std::move(prompt), Fallback::none, best_.size());
+    attempt(without_waits(best_), Fallback::none, best_.size());  // punctual timers fill a wait
     make_writes_instant();
     remove_in_halves([](const Step& step) { return !step.has_cause(); }, true);
     remove_in_halves([](const Step&) { return true; }, false);
@@ -191,6 +194,7 @@ void Minimiser::edit(StepList& steps) {
     case 9:
       return swap_servers(steps, i, j);
     case 6:
+      if (random(2) == 0) return change_timeouts(steps[random(steps.size())], 2);
       return change_pick(steps[random(steps.size())]);
     default:
       return move_step(steps, i, j);
@@ -247,6 +251,35 @@ void Minimiser::swap_servers(StepList& steps, size_t one, size_t other) {
   }
 }
 
+bool Minimiser::fit_timers() {
+  constexpr uint64_t kMostTries = 2000, kEnoughFits = 20;
+  const StepList sketch = best_;
+  uint64_t fits = 0;
+  for (uint64_t i = 0; i < kMostTries && fits < kEnoughFits && (i < 2 || !is_over_()); ++i) {
+    StepList steps = i % 4 == 1 ? sketch : without_waits(sketch);
+    for (size_t s = 0; i > 1 && s < steps.size(); ++s) change_timeouts(steps[s], 1 + i % 3);
+    for (uint64_t edits = i % 2 * (i > 100 ? random(3) : 0); edits > 0 && steps.size() > 2; --edits)
+      edit(steps);
+    if (!replayer_.fails(steps, Fallback::newest)) continue;
+    if (fits++ == 0 || steps.size() < best_.size()) best_ = std::move(steps);
+    if (best_.size() <= sketch.size()) break;
+  }
+  return fits > 0;
+}
+
+// A timer that the failure needs should be short, and any other one long. A large choice of a node
+// is usually a timeout in nanoseconds.
+void Minimiser::change_timeouts(Step& step, uint64_t one_in) {
+  constexpr uint64_t kLarge = 10'000;
+  if (!step.picks) return;
+  StepPicks picks = *step.picks;
+  for (StepPick& pick : picks) {
+    if (pick.stream != Stream::node || pick.value < kLarge || random(one_in) != 0) continue;
+    pick.value = random(2) == 0 ? kLarge : StepPick::kGreatest;
+  }
+  step.picks = std::make_shared<const StepPicks>(std::move(picks));
+}
+
 // Changes a choice of a node, such as the server that a client asks.
 void Minimiser::change_pick(Step& step) {
   if (!step.picks) return;
@@ -298,9 +331,7 @@ void Minimiser::deliver_early() {
 
 // Lets each step happen as soon as it can, and then spaces the steps by round durations.
 void Minimiser::remove_waits() {
-  StepList prompt = best_;
-  for (Step& step : prompt) step.at = Time{};
-  if (!attempt(std::move(prompt), Fallback::none, best_.size())) {
+  if (!attempt(without_waits(best_), Fallback::none, best_.size())) {
     for (size_t i = 1; i < best_.size(); ++i) {
       const int64_t exact = best_[i].at.ns, grain = milliseconds(1).ns;
       for (const int64_t rounder : {int64_t{0}, exact / grain * grain}) {

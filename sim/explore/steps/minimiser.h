@@ -17,6 +17,9 @@ class Minimiser {
   // Leaves a local minimum by random edits, until they have gained nothing in `stall_limit` units
   // of work for each squared step.
   void walk(uint64_t stall_limit);
+  // Looks for timeouts and waits with which steps that failed with free timers fail with punctual
+  // ones, in as few steps as possible. Returns whether it found any.
+  bool fit_timers();
   // Makes the steps easier to read, and no longer.
   void tidy();
 
@@ -36,6 +39,7 @@ class Minimiser {
   void edit(StepList& steps);
   void erase_effects(StepList& steps, size_t cause, size_t last, uint64_t timers);
   void swap_servers(StepList& steps, size_t one, size_t other);
+  void change_timeouts(Step& step, uint64_t one_in);
   void change_pick(Step& step);
 
   void deliver_early();

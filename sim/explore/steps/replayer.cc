@@ -85,11 +85,12 @@ void Replayer::continue_from(const Replayer& larger, const std::vector<NodeId>& 
   setting_.links.clear();
   setting_.punctual.clear();
   for (const NodeId from : old_ids) {
-    setting_.punctual.push_back(larger.cluster_.node(from).punctual);
+    setting_.punctual.push_back(larger.setting_.punctual.at(from.value));
     for (const NodeId to : old_ids) setting_.links.push_back(larger.rules(from, to));
   }
   limits_.continue_from(larger.limits_, old_ids);
   next_id_ = larger.next_id_;
+  frees_timers_ = larger.frees_timers_;
 }
 
 bool Replayer::has_wanted(const std::vector<Violation>& violations) const {
@@ -110,7 +111,7 @@ void Replayer::play(StepList& steps, Fallback fallback, Timetable* timetable) {
   abandoned_before_ = Time{};
   monitor_.emplace(first_monitor_);
   limits_.begin_replay();
-  cluster_.set_punctual(setting_.punctual);
+  cluster_.set_punctual(frees_timers_ ? std::vector<bool>() : setting_.punctual);
   cluster_.start(steps.front(), timetable);
   observe();
   taken_.assign(1, steps.front());

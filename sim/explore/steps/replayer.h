@@ -48,6 +48,8 @@ class Replayer {
   void continue_from(const Replayer& larger, const std::vector<NodeId>& old_ids);
   // Returns an id for a new step.
   uint32_t new_id() { return next_id_++; }
+  // Lets even punctual nodes delay their timers. Such a replay is only a sketch of a legal one.
+  void free_timers(bool free) { frees_timers_ = free; }
   // Sets the least time between two steps.
   void set_gap(Duration gap) { gap_ = gap; }
   const ReplaySetting& setting() const { return setting_; }
@@ -81,6 +83,7 @@ class Replayer {
   Monitor first_monitor_;
   std::optional<Monitor> monitor_;
   Duration gap_ = nanoseconds(1);
+  bool frees_timers_ = false;
   bool timeless_ = false;
   bool blocked_ = false;  // the latest step has to wait for an urgent timer
   uint32_t next_id_ = 0;

@@ -30,7 +30,7 @@ bool is_same_schedule(const StepList& a, const StepList& b) {
 
 // A part of the search ends when the work in all reaches either limit.
 struct Allowance {
-  uint64_t eighths = 0;  // of the budget
+  uint64_t eighths = 0;  // of the current stage's budget
   uint64_t work = ~uint64_t{0};
 };
 
@@ -81,7 +81,8 @@ class StepShrinker {
       stopped_ = task_.stop && task_.stop();
     }
     if (task_.replays && out_.replays + replayer_->replays() >= *task_.replays) return true;
-    return stopped_ || work() >= std::min(task_.budget / 8 * allowance.eighths, allowance.work);
+    const uint64_t share = spent_ + (limit_ - spent_) / 8 * allowance.eighths;
+    return stopped_ || work() >= std::min(share, allowance.work);
   }
 
   std::unique_ptr<Replayer> replayer_for(const Scenario& quiet, std::vector<LinkRules> links,
@@ -98,8 +99,16 @@ class StepShrinker {
     return std::make_unique<Replayer>(std::move(setting));
   }
 
-  // Returns whether the recorded steps reproduce the failure in this way.
-  bool shrink_as(bool heals) {
+  void begin_stage(uint64_t limit) {
+    limit_ = limit;
+    spent_ = std::min(work(), limit);
+    irrelevant_.clear();
+  }
+
+  // Starts from the recorded steps, and returns whether they reproduce the failure.
+  bool restart(bool heals, bool frees_timers) {
+    group_ = 0;
+    changed_.clear();
     retire(replayer_);
     quiet_ = quiet_scenario(failing_, recording_, heals, registry_);
     replayer_ =
@@ -109,12 +118,37 @@ class StepShrinker {
     if (has_free_crashes(original_)) {
       for (Step& step : steps_) step.awaits = nullptr;
     }
-    if (!reproduce()) return false;
+    replayer_->free_timers(frees_timers);
+    return reproduce();
+  }
+
+  // Punctual timers tie the steps together, so that few can be removed singly. The search therefore
+  // first makes a sketch with free timers, and then fits the timers to it. If none fit, the sketch
+  // may be a failure that correct code has too, and the search starts again without one.
+  bool make_punctual(bool heals) {
+    const std::vector<bool>& punctual = replayer_->setting().punctual;
+    if (std::find(punctual.begin(), punctual.end(), true) == punctual.end()) return true;
+    begin_stage(task_.budget / 8 * 5);
+    minimise();
+    begin_stage(task_.budget);
+    replayer_->free_timers(false);
+    const bool fits = minimiser(3).fit_timers();
+    begin_stage(task_.budget);
+    return fits || restart(heals, false);
+  }
+
+  // Returns whether the recorded steps reproduce the failure in this way.
+  bool shrink_as(bool heals) {
+    if (!restart(heals, !task_.replays)) return false;
     if (!heals && replayer_->is_about_time(steps_)) return true;
     if (task_.replays) {
       out_.in_budget = minimiser(8).remove();
-    } else {
-      minimise();
+    } else if (!make_punctual(heals)) {
+      return false;
+    } else if (minimise()) {
+      restore_idle_settings();
+      minimiser(8).tidy();
+      out_.in_budget = minimiser(8).remove();  // tidying may have made another step redundant
     }
     if (!replayer_->limits().is_recovery_known(steps_)) return true;
     Timetable timetable = replayer_->timetable(steps_);
@@ -144,15 +178,15 @@ class StepShrinker {
   }
 
   // A list that is slow to shrink may gain much more from a smaller scenario. If it stays long,
-  // half of the budget is left for another run that the caller may find.
-  void minimise() {
+  // half of the budget is left for another run that the caller may find, and the result is false.
+  bool minimise() {
     constexpr uint64_t kStallShare = 20'000;
     constexpr size_t kLong = 300;
     is_rough_ = !minimiser(1).remove();
     if (is_rough_) {
       use_smaller_scenarios();
       if (steps_.size() > kLong) is_rough_ = !minimiser(4).remove();
-      if (steps_.size() > kLong && is_rough_) return;
+      if (steps_.size() > kLong && is_rough_) return false;
       removes_steps();
     }
     do {
@@ -162,9 +196,7 @@ class StepShrinker {
       minimiser(6).walk(task_.budget / kStallShare);
       removes_steps();
     } while (use_smaller_scenario(0, {7}));
-    restore_idle_settings();
-    minimiser(8).tidy();
-    out_.in_budget = minimiser(8).remove();  // tidying may have made another step redundant
+    return true;
   }
 
   bool removes_steps() {
@@ -336,6 +368,7 @@ class StepShrinker {
   bool is_rough_ = false;  // the latest removal of steps did not come to its end
   StepResult out_;
   uint64_t next_question_ = 0;
+  uint64_t spent_ = 0, limit_ = task_.budget;  // the work before and after the current stage
   bool stopped_ = false;
 };
 

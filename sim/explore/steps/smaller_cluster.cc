@@ -54,7 +54,11 @@ void add_fewer_clients(const Scenario& quiet, uint32_t nodes, const StepList& st
   const uint32_t first = quiet.group().plan.servers, clients = quiet.group().plan.clients;
   if (quiet.tree.find("clients") == nullptr) return;
   std::vector<NodeId> all = nodes_except(nodes, kNoNode, kNoNode);
-  const auto is_active = [&](NodeId client) { return takes_part(client, steps); };
+  const auto is_active = [&](NodeId client) {  // a punctual timer fires even in an idle client
+    return std::any_of(steps.begin(), steps.end(), [&](const Step& step) {
+      return step.kind != Step::Kind::timer && (step.node == client || step.from == client);
+    });
+  };
   const auto begin = all.begin() + first;
   const auto active =
       static_cast<uint32_t>(std::stable_partition(begin, begin + clients, is_active) - begin);

@@ -93,6 +93,17 @@ void add_lower_settings(const Scenario& quiet, const Protocol& protocol, const s
   }
 }
 
+void add_fewer_operations(const Scenario& quiet, const std::string& group,
+                          std::vector<SmallerSetting>& out) {
+  for (const char* key : {"/clients/outstanding", "/clients/operations"}) {
+    const Value* value = quiet.tree.at_pointer(group + key);
+    if (value == nullptr || quiet.liveness.on) continue;
+    for (Value& lower : reductions_of(*value)) {
+      out.push_back({with_value_at(quiet.tree, group + key, std::move(lower)), group + key});
+    }
+  }
+}
+
 // Only an input whose text is in the scenario can change.
 void add_shorter_inputs(const Value& tree, std::vector<SmallerSetting>& out) {
   const Value* inputs = tree.find("inputs");
@@ -123,7 +134,10 @@ std::vector<SmallerSetting> smaller_settings(const Scenario& quiet, const Regist
   for (const ScenarioGroup& group : quiet.groups) {
     const Protocol& protocol = *registry.find(group.protocol);
     const std::string pointer = pointer_of(quiet, group);
-    if (described.insert(pointer).second) add_lower_settings(quiet, protocol, pointer, out);
+    if (described.insert(pointer).second) {
+      add_lower_settings(quiet, protocol, pointer, out);
+      add_fewer_operations(quiet, pointer, out);
+    }
     is_job = is_job && protocol.workloads.empty();
   }
   if (is_job) add_shorter_inputs(quiet.tree, out);

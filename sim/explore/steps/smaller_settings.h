@@ -1,5 +1,5 @@
 // Scenarios with the same nodes in which less has to happen before the failure: one of the
-// protocol's shrinkable settings is lower, or a job has less input.
+// protocol's shrinkable settings is lower, clients issue fewer operations, or a job has less input.
 #pragma once
 
 #include <string>

@@ -25,6 +25,8 @@ struct StepPick {
   uint32_t nth = 0;   // among the step's choices with the same stream, aspect and node
   uint64_t value = 0;
 
+  static constexpr uint64_t kGreatest = ~uint64_t{0};  // stands for the choice's greatest value
+
   // A write with this pick becomes durable in a step of its own. Any other write is instant.
   bool is_slow_write() const {
     return stream == Stream::disk && aspect == static_cast<uint8_t>(DiskAspect::latency);
