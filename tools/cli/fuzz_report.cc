@@ -153,7 +153,7 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
   }
   if (!saved.trouble.empty()) out += labelled(palette, "warning", saved.trouble);
   out += labelled(palette, "seed", seed_text(failure, report.options.strategy));
-  if (!failure.first.swarm.empty())
+  if (!failure.first.swarm.empty() && saved.steps.empty())  // the steps say what mattered
     out += labelled(palette, "swarm", with_rounded_durations(join(failure.first.swarm, ", ")));
   if (!is_lost(failure.first))
     out += labelled(palette, "size", sizes(saved.original.value_or(failure.first.counts)));
@@ -188,6 +188,11 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
     out +=
         labelled(palette, "differs", "nondeterminism: seed " + std::to_string(seed) + ", " + what);
   }
+  // The other rows say how much a pass is worth.
+  const auto is_unexpected = [](const DistinctFailure& failure) {
+    return !failure.expected && !is_undecided(failure);
+  };
+  if (std::any_of(outcome.failures.begin(), outcome.failures.end(), is_unexpected)) return out;
   out += evidence_text(outcome, palette);
   std::vector<std::string> hit;
   for (const auto& [name, runs] : outcome.probes) {
