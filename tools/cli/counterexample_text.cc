@@ -68,9 +68,7 @@ class StepPrinter {
       delayed.push_back("timers of " + shortened(join(steps_.overdue_nodes, ", "), room()));
     }
     if (delayed.empty()) return;
-    row("", "timing",
-        join(delayed, " and ") + " are delayed freely; `shrink --steps 0` adds no delays",
-        Colour::dim);
+    row("", "timing", join(delayed, " and ") + " are delayed (see `shrink --steps`)", Colour::dim);
   }
 
   // Servers with the same state share a row.
@@ -203,16 +201,17 @@ std::string counterexample_text(const NumberedSteps& steps, const std::string& r
   return wrapped(palette, "Counterexample (" + about + "):") + steps_text(steps, palette, detail);
 }
 
-// Every step of a shrunk safety violation may matter, so it gets more room than a cycle needs.
+// Every step of a shrunk safety violation may matter, so it is cut only if it is far too long.
 std::string steps_text(const NumberedSteps& steps, const Palette& palette, StepDetail detail) {
   if (detail == StepDetail::full) return StepPrinter(steps, palette, detail).print();
-  constexpr size_t kLivenessLines = 58, kSafetyLines = 98;  // with the heading, 60 and 100
-  const size_t room = steps.liveness ? kLivenessLines : kSafetyLines;
-  for (size_t most = std::min(room, steps.steps.size());; --most) {
+  constexpr size_t kCutLines = 58, kWholeLines = 98;  // with the heading, 60 and 100
+  size_t room = steps.liveness ? kCutLines : kWholeLines;
+  for (size_t most = steps.steps.size();; most = std::min(most - 1, room)) {
     const NumberedSteps shown = steps.only(most_relevant(steps.ratings(), most));
     std::string out = StepPrinter(shown, palette, detail).print();
     const auto lines = static_cast<size_t>(std::count(out.begin(), out.end(), '\n'));
     if (lines <= room || most == 0) return out;
+    room = kCutLines;
   }
 }
 

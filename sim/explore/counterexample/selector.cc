@@ -61,11 +61,14 @@ void rate_by_content(const Groups& groups, const FactPhrases& phrases,
   std::set<std::tuple<EventKind, uint8_t, std::string_view>> in_cycle;
   for (TracedStep& step : steps) {
     const TraceEvent& trigger = step.trigger;
-    step.loss_matters = false;
+    step.missed.clear();
     step.relevance = step.repeats ? Relevance::idle : Relevance::routine;
     if (!step.repeats && std::any_of(step.effects.begin(), step.effects.end(), has_sentence)) {
       step.relevance = Relevance::notable;
     }
+    // A program wakes up after each of its file changes and sends.
+    const bool wakes = phrases.shows_messages && trigger.kind == EventKind::timer;
+    if (wakes && step.effects.empty() && step.drops.empty()) step.relevance = Relevance::idle;
     if (is_notable(trigger)) raise_to(Relevance::fault, step);
     if (step.in_cycle) {  // other nodes often take the same steps
       const std::string_view message = trigger.payload ? trigger.payload.name() : "";
@@ -77,8 +80,8 @@ void rate_by_content(const Groups& groups, const FactPhrases& phrases,
   }
 }
 
-// A timer whose messages never arrive is idle if it only repeats itself, or if its node takes no
-// further part. Without witnesses, any reported fact may be a part.
+// A timer whose messages never arrive is idle if it only repeats itself or invokes an operation, or
+// if its node takes no further part. Without witnesses, any reported fact may be a part.
 void rate_idle_timers(bool has_witnesses, std::vector<TracedStep>& steps) {
   const auto is_unheard = [](const TracedStep& step) {
     return step.trigger.kind == EventKind::timer && !step.is_received &&
@@ -93,7 +96,10 @@ void rate_idle_timers(bool has_witnesses, std::vector<TracedStep>& steps) {
   }
   std::set<NodeId> act_later;
   for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
-    if (is_unheard(*step) && !act_later.contains(step->trigger.node) &&
+    const bool only_invokes = step->effects.size() == 1 &&
+                              step->effects[0].kind == EventKind::operation &&
+                              !is_completion(step->effects[0]);
+    if (is_unheard(*step) && (only_invokes || !act_later.contains(step->trigger.node)) &&
         (has_witnesses || !reports_something(*step))) {
       step->relevance = Relevance::idle;
     } else {
@@ -104,10 +110,10 @@ void rate_idle_timers(bool has_witnesses, std::vector<TracedStep>& steps) {
 
 // Raises the last steps, and the latest late messages and faults. For a liveness violation these
 // are the last ones before healing. Clients only pass on what servers did, so their steps do not
-// count towards the last ones. With `losses`, a lost message counts as a fault.
+// count towards the last ones. With `losses`, it also raises the latest lost messages.
 void rate_latest(const Groups& groups, bool losses, std::vector<TracedStep>& steps) {
   const bool is_short = steps.back().number <= kRecentInAll;
-  size_t servers = 0, all = 0, out_of_order = 0, timed_out = 0, faults = 0;
+  size_t servers = 0, all = 0, out_of_order = 0, timed_out = 0, faults = 0, lost = 0;
   for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
     const bool is_fault = step->numbered && is_notable(step->trigger);
     if (step->relevance == Relevance::idle || (step->after_healing && !is_fault)) continue;
@@ -121,8 +127,10 @@ void rate_latest(const Groups& groups, bool losses, std::vector<TracedStep>& ste
       rank = ++out_of_order;
     } else if (step->is_late) {
       rank = ++timed_out + out_of_order;
-    } else if (is_fault || (losses && !step->drops.empty())) {
+    } else if (is_fault) {
       rank = ++faults;
+    } else if (losses && !step->drops.empty() && ++lost <= kSuspectsOfAKind) {
+      raise_to(Relevance::recent, *step);
     }
     if (rank <= kSuspectsOfAKind) raise_to(Relevance::suspect, *step);
   }
@@ -131,14 +139,17 @@ void rate_latest(const Groups& groups, bool losses, std::vector<TracedStep>& ste
 // Raises the latest steps with a lost or undelivered message whose receiver went on without it.
 void rate_losses(std::vector<TracedStep>& steps) {
   std::set<NodeId> act_later;
-  const auto is_missed = [&](const TraceEvent& drop) { return act_later.contains(drop.node); };
   size_t raised = 0;
   for (auto step = steps.rbegin(); step != steps.rend() && raised < kSuspectLosses; ++step) {
     if (step->relevance == Relevance::idle && !step->loses_after_healing) continue;
-    if (step->loses_after_healing ||
-        std::any_of(step->drops.begin(), step->drops.end(), is_missed)) {
+    // A heartbeat that nothing waits for is often still in flight.
+    const bool is_routine = step->trigger.kind != EventKind::deliver && !reports_something(*step);
+    for (const TraceEvent& drop : step->drops) {
+      if (is_routine && drop.kind == EventKind::send) continue;
+      if (step->loses_after_healing || act_later.contains(drop.node)) step->missed.push_back(drop);
+    }
+    if (!step->missed.empty()) {
       raise_to(Relevance::suspect, *step);
-      step->loss_matters = true;
       ++raised;
     }
     if (step->numbered && !is_notable(step->trigger)) act_later.insert(step->trigger.node);

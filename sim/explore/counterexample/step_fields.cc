@@ -91,7 +91,9 @@ int score_of_change(const FieldChange& change) {
   const bool is_number = value.find_first_of("-0123456789") == 0;
   const bool is_counter = value.size() < 7 && value.find_first_not_of("0123456789") == value.npos;
   return -2 * static_cast<int>(depth) - (value.size() > kShortValue ? 1 : 0) -
-         (is_number && !is_counter ? 5 : 0);
+         (!is_number   ? 0
+          : is_counter ? 1
+                       : 5);
 }
 
 }  // namespace
@@ -115,12 +117,15 @@ std::string KeyFields::of(const TraceEvent& event, size_t room) const {
   const std::string sender = event.peer.valid() ? to_json(names_.node(event.peer)) : "";
   std::vector<ScoredText> parts;
   std::string_view previous;
+  const bool is_wrapped = json_fields(json).size() == 1;
   for (const JsonField& field : unwrapped_fields(json)) {
     const auto seen = values_.find({type, std::string(field.key)});
     const bool varies = seen != values_.end() && seen->second.size() > 1;
     const bool repeats = std::exchange(previous, field.value) == field.value;
     const bool is_blank = is_blank_value(field.value);
     const bool is_number = field.value.find_first_of("-0123456789") == 0;
+    const bool is_data = field.key == "key" || field.key == "value";
+    if (is_wrapped && repeats && !is_data) continue;
     std::string text = field_text(field, std::max(kShortValue, room / 2));
     if (!verbatim_) {
       const bool is_absent = is_blank && !is_number && field.value != "false" && !varies;
@@ -128,12 +133,15 @@ std::string KeyFields::of(const TraceEvent& event, size_t room) const {
       text = with_short_hashes(with_readable_numbers(text));
     }
     // The first field usually identifies the message, and a flag or a list gives its outcome.
+    const bool is_outcome = !is_number && (varies || !is_blank) && field.value[0] != '{';
     const int score = (parts.empty() ? 4 : 0) + (varies ? 2 : 0) + (is_blank ? 0 : 2) +
-                      (!is_number && (varies || !is_blank) ? 3 : 0) - (repeats ? 1 : 0);
+                      (is_outcome || is_data ? 3 : 0) - (repeats ? 1 : 0);
     parts.push_back({std::move(text), score});
   }
   return join_best(parts, " ", room);
 }
+
+bool is_bookkeeping(const FieldChange& change) { return score_of_change(change) < 0; }
 
 std::string key_changes(const std::vector<FieldChange>& changes, size_t room) {
   std::vector<ScoredText> parts;

@@ -33,6 +33,8 @@ class KeyFields {
   std::map<std::pair<std::string, std::string>, std::set<std::string>> values_;  // by type and key
 };
 
+// Returns whether the change is that of a number, of a nested field or of a long value.
+bool is_bookkeeping(const FieldChange& change);
 // Returns the simplest changes that fit into `room` bytes: "role: follower -> leader; term: 1 ->
 // 2".
 std::string key_changes(const std::vector<FieldChange>& changes, size_t room);

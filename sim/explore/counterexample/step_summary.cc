@@ -2,6 +2,7 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/counterexample/step_fields.h"
+#include "sim/explore/counterexample/step_wording.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 
@@ -19,6 +20,9 @@ class StepSummariser {
 
   void learn(const TracedStep& step) {
     if (step.trigger.kind == EventKind::deliver) fields_.learn(step.trigger);
+    for (const TraceEvent& event : step.effects) {
+      has_sentences_ = has_sentences_ || (event.kind == EventKind::fact && has_sentence(event));
+    }
   }
 
   void summarise(const TracedStep& step, bool is_last, NumberedStep& out) const {
@@ -39,11 +43,17 @@ class StepSummariser {
     const bool restarts = kind == EventKind::start;
     if (step.numbered && names_.groups().is_server(step.trigger.node) &&
         (!has_meaning || restarts)) {
-      const std::string changes = key_changes(out.changes, kSummaryWidth * (restarts ? 2 : 1));
+      std::vector<FieldChange> shown = out.changes;
+      const bool is_key_step = out.highlighted && kind != EventKind::timer && !step.in_cycle;
+      if (has_sentences_ && !restarts && !is_key_step && !is_last)
+        std::erase_if(shown, is_bookkeeping);
+      const std::string changes = key_changes(shown, kSummaryWidth * (restarts ? 2 : 1));
       if (!changes.empty()) reports.push_back({"state", changes});
     }
-    const bool is_suspect = step.relevance >= Relevance::suspect && !step.in_cycle;
-    if (!out.late.empty() && is_suspect) reports.insert(reports.begin(), {"late", out.late});
+    const bool is_suspect =
+        !out.late.empty() && step.relevance >= Relevance::suspect && !step.in_cycle &&
+        (step.journey.is_out_of_order() || names_.groups().is_server(step.trigger.peer));
+    if (is_suspect) reports.insert(reports.begin(), {"late", out.late});
     add_logs_and_losses(step, out);
   }
 
@@ -114,17 +124,19 @@ class StepSummariser {
     const auto is_log = [](const StepReport& report) { return report.kind == "log"; };
     auto lines = std::count_if(out.reports.begin(), out.reports.end(), is_log);
     for (const StepReport& report : out.reports) {
-      const bool is_key_loss = report.kind == "lost" && (step.loss_matters || programs_);
-      if (is_key_loss || (is_log(report) && lines-- <= kLastLogLines)) {
-        out.key_reports.push_back(report);
-      }
+      if (is_log(report) && lines-- <= kLastLogLines) out.key_reports.push_back(report);
     }
+    const auto lost = word_drops(programs_ ? step.drops : step.missed, out.node, names_);
+    if (lost.empty()) return;
+    out.key_reports.push_back(
+        {"lost", shortened(single_line(join(lost, "; ")), 2 * kSummaryWidth)});
   }
 
   const Violation& violation_;
   const Names& names_;
   Narrator narrator_;
   bool programs_;
+  bool has_sentences_ = false;  // the protocol describes its important facts
   KeyFields fields_;
 };
 

@@ -117,24 +117,8 @@ class StepWording {
     reports.insert(reports.begin() + place, {"more", "further reports are omitted"});
   }
 
-  // Reports "RequestVote to n2, n3 (partition)" for each type and cause.
   void add_drops() {
-    std::vector<std::string> parts;
-    std::vector<TraceEvent> left = step_.drops;
-    while (!left.empty()) {
-      const TraceEvent first = left.front();
-      std::vector<NodeId> receivers;
-      std::erase_if(left, [&](const TraceEvent& drop) {
-        const bool alike = drop.payload.name() == first.payload.name() && drop.kind == first.kind &&
-                           drop.detail == first.detail && drop.peer == first.peer;
-        if (alike) receivers.push_back(drop.node);
-        return alike;
-      });
-      const std::string sender = names_.node(first.peer);
-      parts.push_back(std::string(first.payload.name()) +
-                      (sender == out_.node ? "" : " from " + sender) + " to " +
-                      node_list(receivers, names_, ", ") + drop_remark(first));
-    }
+    std::vector<std::string> parts = word_drops(step_.drops, out_.node, names_);
     if (step_.omitted_drops > 0) parts.push_back(count(step_.omitted_drops, "more message"));
     if (!parts.empty()) report("lost", join(parts, "; "));
   }
@@ -149,6 +133,25 @@ class StepWording {
 };
 
 }  // namespace
+
+std::vector<std::string> word_drops(std::vector<TraceEvent> drops, const std::string& node,
+                                    const Names& names) {
+  std::vector<std::string> parts;
+  while (!drops.empty()) {
+    const TraceEvent first = drops.front();
+    std::vector<NodeId> receivers;
+    std::erase_if(drops, [&](const TraceEvent& drop) {
+      const bool alike = drop.payload.name() == first.payload.name() && drop.kind == first.kind &&
+                         drop.detail == first.detail && drop.peer == first.peer;
+      if (alike) receivers.push_back(drop.node);
+      return alike;
+    });
+    const std::string sender = names.node(first.peer);
+    parts.push_back(std::string(first.payload.name()) + (sender == node ? "" : " from " + sender) +
+                    " to " + node_list(receivers, names, ", ") + drop_remark(first));
+  }
+  return parts;
+}
 
 NumberedStep word_step(const TracedStep& step, const Names& names, const FactPhrases& phrases) {
   return StepWording(step, names, phrases).word();

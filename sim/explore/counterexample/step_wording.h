@@ -10,4 +10,9 @@ namespace ordain {
 // Fills in everything but the state changes, the gap and the short form.
 NumberedStep word_step(const TracedStep& step, const Names& names, const FactPhrases& phrases);
 
+// Returns "RequestVote to n2, n3 (partition)" for each type and cause. It names the senders other
+// than `node`.
+std::vector<std::string> word_drops(std::vector<TraceEvent> drops, const std::string& node,
+                                    const Names& names);
+
 }  // namespace ordain

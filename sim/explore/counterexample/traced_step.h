@@ -31,7 +31,7 @@ struct TracedStep {
 
   // The selector sets these.
   Relevance relevance = Relevance::routine;
-  bool loss_matters = false;  // a receiver went on without one of its messages
+  std::vector<TraceEvent> missed;  // the drops that probably matter
 };
 
 }  // namespace ordain

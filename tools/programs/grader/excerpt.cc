@@ -1,15 +1,32 @@
 #include "tools/programs/grader/excerpt.h"
 
-#include <algorithm>
-
 #include "sim/base/text.h"
 
 namespace ordain::grader {
 
+namespace {
+
+// Feedback has so few lines that a long list of witnesses must not displace the faults.
+std::vector<size_t> feedback_order(const NumberedSteps& steps) {
+  constexpr int kFirstWitnesses = 3;
+  std::vector<Relevance> ratings = steps.ratings();
+  int witnesses = 0;
+  for (size_t i = ratings.size(); i-- > 0;) {
+    const NumberedStep& step = steps.steps[i];
+    if (!step.is_witness || i + 1 == ratings.size()) continue;
+    const bool invokes = step.kind == EventKind::timer && step.key_reports.empty();
+    if (invokes || ++witnesses >= kFirstWitnesses)
+      ratings[i] = invokes ? Relevance::notable : Relevance::recent;
+  }
+  return by_relevance(ratings);
+}
+
+}  // namespace
+
 // A step is reduced to its facts, unless its trigger is late, a fault, or the last one.
 std::vector<ExcerptLine> excerpt_of(const NumberedSteps& steps, size_t most) {
   std::vector<ExcerptLine> out;
-  for (const size_t i : by_relevance(steps.ratings())) {
+  for (const size_t i : feedback_order(steps)) {
     const NumberedStep& step = steps.steps[i];
     std::vector<std::string> lines;
     bool is_late = false;
