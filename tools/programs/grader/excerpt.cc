@@ -6,17 +6,22 @@ namespace ordain::grader {
 
 namespace {
 
-// Feedback has so few lines that a long list of witnesses must not displace the faults.
+// Feedback may have only three lines. After the last step come the latest crash and two witnesses;
+// further witnesses must not displace the faults and late messages.
 std::vector<size_t> feedback_order(const NumberedSteps& steps) {
-  constexpr int kFirstWitnesses = 3;
+  constexpr int kFirstWitnesses = 2;
   std::vector<Relevance> ratings = steps.ratings();
-  int witnesses = 0;
+  int crashes = 0, witnesses = 0;
   for (size_t i = ratings.size(); i-- > 0;) {
     const NumberedStep& step = steps.steps[i];
-    if (!step.is_witness || i + 1 == ratings.size()) continue;
-    const bool invokes = step.kind == EventKind::timer && step.key_reports.empty();
-    if (invokes || ++witnesses >= kFirstWitnesses)
-      ratings[i] = invokes ? Relevance::notable : Relevance::recent;
+    const bool is_crash = step.kind == EventKind::crash && step.numbered;
+    if (i + 1 == ratings.size() || (is_crash && ++crashes == 1)) {
+      ratings[i] = Relevance::witness;
+    } else if (step.is_witness && step.kind == EventKind::timer && step.key_reports.empty()) {
+      ratings[i] = Relevance::notable;  // an invocation says less than its completion
+    } else if (step.is_witness) {
+      ratings[i] = ++witnesses <= kFirstWitnesses ? Relevance::cycle : Relevance::recent;
+    }
   }
   return by_relevance(ratings);
 }
