@@ -78,6 +78,10 @@ struct ProgramOutput {
   std::optional<CrashPoint> crash_point{};
   bool is_busy = false;                         // a thread waits for a sync or behind a crash point
   std::shared_ptr<const KernelState> kernel{};  // after a kill
+  // The refused calls and hidden paths that may have caused its end, which then proves no bug.
+  std::vector<std::string> gaps{};
+  // The files, loaded in this step, whose code can get random numbers from the processor.
+  std::vector<std::string> real_randomness{};
 };
 
 class Program {
