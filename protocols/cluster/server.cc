@@ -97,7 +97,8 @@ void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
     has_logged_ = has_logged_ || line.find(layout.ready_log) != std::string::npos;
   }
   if (!host_.is_running() && !host_.was_killed()) {
-    const NodeError crash = host_.crash(output);
+    const NodeError crash =
+        ready_ ? host_.crash(output) : host_.early_crash(output, "", "the role's \"env\"");
     const std::string hint =
         output.exit_status == 0 ? "\nA server must stay in the foreground" : "";
     throw NodeError(crash.property(), crash.what() + hint, crash.signature());

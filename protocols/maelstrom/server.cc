@@ -141,7 +141,7 @@ void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
   if (output.end != ProgramEnd::running) {
     const std::string when =
         initialized_ || awaited_.empty() ? "" : " after it was sent " + awaited_;
-    throw host_.crash(output, when);
+    throw initialized_ ? host_.crash(output) : host_.early_crash(output, when, "--env");
   }
   try {
     for (size_t i = 0; i < output.pieces.size(); ++i) {

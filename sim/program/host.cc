@@ -4,6 +4,8 @@
 
 #include "sim/base/over_budget.h"
 #include "sim/base/text.h"
+#include "sim/core/node_undecided.h"
+#include "sim/program/runner_limit.h"
 
 namespace ordain::hosting {
 namespace {
@@ -17,6 +19,11 @@ void note_blocked_ports(const KernelState& kernel, Ctx& ctx) {
     ctx.remark(Remark::note, "TCP port " + std::to_string(port.port) +
                                  " is still in TIME_WAIT, and was bound without SO_REUSEADDR");
   }
+}
+
+[[noreturn]] void give_up_at(const RunnerLimit& limit, StderrTail& tail, Ctx& ctx) {
+  for (std::string& line : tail.take(limit.log, true)) ctx.log(std::move(line));
+  throw NodeUndecided(limit.what() + (tail.lines().empty() ? "" : '\n' + tail.text()));
 }
 
 }  // namespace
@@ -62,7 +69,11 @@ void Host::inherit_kernel(ProgramStart& how, const Ctx& ctx) {
 
 ProgramOutput Host::start(ProgramStart how, Ctx& ctx) {
   ProgramDriver driver{options_.launcher, std::move(how), options_.name};
-  return finish_step(program_.start(std::move(driver), options_.verify, ctx), ctx);
+  try {
+    return finish_step(program_.start(std::move(driver), options_.verify, ctx), ctx);
+  } catch (const RunnerLimit& limit) {
+    give_up_at(limit, tail_, ctx);
+  }
 }
 
 ProgramOutput Host::step(ProgramInput input, Ctx& ctx) {
@@ -71,7 +82,11 @@ ProgramOutput Host::step(ProgramInput input, Ctx& ctx) {
   input.syncs_done = files_.syncs_done();
   // A fault is injected at the instant of its crash point, but other events may come first.
   input.passes_crash_point = last_crash_point_ != ctx.monotonic().ns;
-  return finish_step(program_.step(std::move(input), ctx), ctx);
+  try {
+    return finish_step(program_.step(std::move(input), ctx), ctx);
+  } catch (const RunnerLimit& limit) {
+    give_up_at(limit, tail_, ctx);
+  }
 }
 
 ProgramOutput Host::on_timer(uint64_t key, Ctx& ctx) {
@@ -136,9 +151,26 @@ std::string Host::evidence() const {
 }
 
 NodeError Host::crash(const ProgramOutput& output, const std::string& when) const {
+  if (!output.gaps.empty()) {
+    throw NodeUndecided(options_.name + " " + output.why_ended + " after Ordain had refused " +
+                        join(output.gaps, ", ") + evidence() +
+                        "\nThe program may work on Linux, so this proves no bug");
+  }
   const NodeError plain =
       tail_.crash(options_.name + " " + output.why_ended + when, output.why_ended);
   return {plain.property(), plain.what() + refusals(), plain.signature()};
+}
+
+NodeError Host::early_crash(const ProgramOutput& output, const std::string& when,
+                            const std::string& option) const {
+  NodeError error = crash(output, when);
+  if (restarted_) return error;
+  return {error.property(),
+          error.what() +
+              ("\nA node has a private working folder and HOME, and inherits only PATH; set other "
+               "variables with " +
+               option),
+          error.signature()};
 }
 
 }  // namespace ordain::hosting

@@ -68,7 +68,11 @@ class Host {
   // Returns the end of the log and the refused system calls, each after a line break.
   std::string evidence() const;
   // Returns the violation for a program that has ended. `when` follows the sentence's predicate.
+  // Throws NodeUndecided instead if a gap in the runner may be the cause.
   NodeError crash(const ProgramOutput& output, const std::string& when = "") const;
+  // Does the same before the program is ready, and explains its environment, which `option` sets.
+  NodeError early_crash(const ProgramOutput& output, const std::string& when,
+                        const std::string& option) const;
 
   void encode(Encoder& out) const { out.word(program_.input_hash()); }
 

@@ -3,15 +3,15 @@
 #include <algorithm>
 
 #include "sim/base/hash.h"
-#include "sim/base/over_budget.h"
 #include "sim/base/text.h"
 #include "sim/core/node_error.h"
+#include "sim/program/runner_limit.h"
 
 namespace ordain::hosting {
 namespace {
 
 void check_runner_limits(const ProgramOutput& output, const std::string& node) {
-  if (output.end > ProgramEnd::killed) throw OverBudget(node + " " + output.why_ended);
+  if (output.end > ProgramEnd::killed) throw RunnerLimit(node, output);
 }
 
 void describe_lines(std::string_view verb, std::string_view text, std::string& out) {

@@ -1,8 +1,10 @@
 // Nodes starting, crashing, restarting, pausing; and the healing that begins the liveness phase.
 #include <algorithm>
 
+#include "sim/base/over_budget.h"
 #include "sim/core/file_changes.h"
 #include "sim/core/node_error.h"
+#include "sim/core/node_undecided.h"
 #include "sim/world/killed_node.h"
 #include "sim/world/liveness_stop.h"
 #include "sim/world/world.h"
@@ -108,6 +110,7 @@ void World::fail(NodeId node, const std::exception& error) {
     if (effect.payload.is<LogLine>()) output(node, effect);
   }
   effects_.clear();
+  if (dynamic_cast<const NodeUndecided*>(&error) != nullptr) throw OverBudget(error.what());
   NodeFailure failure{node, error.what(), now_, trace_.count()};
   failure.is_assertion = dynamic_cast<const AssertionError*>(&error) != nullptr;
   if (const auto* named = dynamic_cast<const NodeError*>(&error)) {

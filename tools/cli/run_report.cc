@@ -29,9 +29,10 @@ std::string violated_text(const std::vector<Violation>& violations) {
 
 std::string run_verdict_text(const RunReport& report) {
   const RunResult& result = report.result;
-  return verdict_text(
-      report.scenario.expect, result.verdict, result.violations,
-      result.verdict == Verdict::undecided ? result.undecided : "no property is violated");
+  return verdict_text(report.scenario.expect, result.verdict, result.violations,
+                      result.verdict == Verdict::undecided
+                          ? result.undecided.substr(0, result.undecided.find('\n'))
+                          : "no property is violated");
 }
 
 ResultWord word_of(const RunReport& report) {

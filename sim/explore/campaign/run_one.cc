@@ -141,7 +141,9 @@ void verify_run(const GuidedRun& guided, const RunOrder& order, RunSummary& summ
   if (!summary.answered.empty()) spec.overrides = merged(spec.overrides, summary.answered);
   // Copies of one started program agree even if two starts of it do not.
   const bool compares_starts = spec.group().build_cold && summary.verdict != Verdict::undecided;
-  const bool same = run(spec, summary.seed()).digest == summary.digest;
+  // Real time decides how much a program logs before it reaches a limit of the runner.
+  const bool may_differ = spec.group().build_cold && !compares_starts;
+  const bool same = may_differ || run(spec, summary.seed()).digest == summary.digest;
   const std::optional<Divergence> divergence =
       same && !compares_starts ? std::nullopt : verify(spec, summary.seed());
   summary.verified = same && !divergence;

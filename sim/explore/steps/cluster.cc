@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "sim/base/over_budget.h"
 #include "sim/core/node_error.h"
+#include "sim/core/node_undecided.h"
 #include "sim/explore/counterexample/late_timers.h"
 
 namespace ordain::stepwise {
@@ -102,6 +104,8 @@ void SteppedCluster::handle(NodeId id, uint16_t heard, Handler&& handler) {
     }
   } catch (const std::bad_alloc&) {
     throw;
+  } catch (const NodeUndecided& error) {
+    throw OverBudget(error.what());
   } catch (const RunAborted&) {
     throw;
   } catch (const std::exception& error) {

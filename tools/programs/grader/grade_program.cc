@@ -165,7 +165,8 @@ SeedResult grade_seed(const Grading& grading, const LabTest& test, const Scenari
     out.finding.worth_shrinking = !out.fails_at_start;
     return out;
   }
-  if (meter.stopped != ProgramEnd::running) return {ungraded(runaway_text(meter.stopped))};
+  if (meter.stopped > ProgramEnd::killed) return {ungraded(runaway_text(meter.stopped))};
+  if (meter.stopped != ProgramEnd::running) return {ungraded(result.undecided)};  // after a gap
   if (result.undecided_cause.gave_up()) {
     return {abandoned_run(result, counts, scenario.limits.events)};
   }
@@ -203,7 +204,7 @@ Finding grade_program(const Grading& grading, const LabTest& test) {
     if (status != TestStatus::passed && out.status == TestStatus::passed) {
       out = result.finding;
       if (!grading.shows(test) || (is_hidden && !grading.reveal)) {
-        out = {status, out.rule, grading.meter.stopped == ProgramEnd::running ? "" : out.reason};
+        out = {status, out.rule, grading.meter.stopped <= ProgramEnd::killed ? "" : out.reason};
       } else {
         out.example = programs::text_with_seed(scenario);
       }
