@@ -110,6 +110,26 @@ bool names_a_path(const std::string& argument) {
          (type == fs::file_type::directory && argument.find_first_of("./") != std::string::npos);
 }
 
+// Makes each existing entry of Java's class path absolute. An entry may end with a wildcard.
+std::string absolute_class_path(const std::string& list) {
+  std::vector<std::string> out;
+  std::istringstream entries(list);
+  for (std::string entry; std::getline(entries, entry, ':');) {
+    const bool exists = type_of_file(entry) != fs::file_type::not_found || entry.ends_with('*');
+    out.push_back(exists ? absolute_path(entry) : entry);
+  }
+  return join(out, ":");
+}
+
+// A wrapper script finds its files with `dirname "$0"`, so Maelstrom resolves a link to it. A link
+// within one folder stays, because its name may select the script's behaviour.
+fs::path without_link_to_script(const fs::path& path) {
+  std::ifstream file(path);
+  if (!fs::is_symlink(path) || file.get() != '#') return path;
+  const fs::path target = fs::canonical(path);
+  return fs::equivalent(target.parent_path(), fs::absolute(path).parent_path()) ? path : target;
+}
+
 }  // namespace
 
 fs::path find_in_path(const std::string& name) {
@@ -124,9 +144,14 @@ fs::path find_in_path(const std::string& name) {
 std::vector<std::string> absolute_arguments(const ProgramCommand& command) {
   const fs::path path = find_program(command.bin);
   check_contents(command.bin, path);
-  std::vector<std::string> out{absolute_path(path)};
+  std::vector<std::string> out{absolute_path(without_link_to_script(path))};
   for (const std::string& argument : command.arguments) {
-    out.push_back(names_a_path(argument) ? absolute_path(argument) : argument);
+    const std::string& option = out.back();
+    if (option == "-cp" || option == "-classpath" || option == "--class-path") {
+      out.push_back(absolute_class_path(argument));
+    } else {
+      out.push_back(names_a_path(argument) ? absolute_path(argument) : argument);
+    }
   }
   return out;
 }
