@@ -151,6 +151,11 @@ add_test(NAME corpus.sample COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/corpus/check.py 
   bugs twins --no-shrink --twin-runs 2 --flags "--time-limit 8 --jobs 1"
   --only "unlink_first bin|rewrite_in_place bin|background_writer cluster|joined|short_write")
 set_tests_properties(corpus.sample PROPERTIES LABELS corpus TIMEOUT 600 SKIP_RETURN_CODE 77)
+foreach(part maelstrom hosts cluster lab)
+  add_test(NAME container.${part}
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/container_test.py $<TARGET_FILE:ordain> ${part})
+  set_tests_properties(container.${part} PROPERTIES LABELS container TIMEOUT 600 SKIP_RETURN_CODE 77)
+endforeach()
 add_test(NAME labs.no_solutions
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $<TARGET_FILE:ordain> no_solutions)
 add_test(NAME labs.solutions COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/labs/check.py $<TARGET_FILE:ordain>
@@ -184,7 +189,7 @@ foreach(area ${areas})
     add_test(NAME cases.${area}.${name} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
       COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cases/run $<TARGET_FILE:ordain> --slowdown 10 --only ${area}/${name})
     set_tests_properties(cases.${area}.${name} PROPERTIES LABELS cases TIMEOUT 600
-      SKIP_REGULAR_EXPRESSION "explorer has not been built|programs cannot run here|libraft is not installed")
+      SKIP_REGULAR_EXPRESSION "explorer has not been built|programs cannot run here|libraft is not installed|cannot be mounted here")
   endforeach()
 endforeach()
 

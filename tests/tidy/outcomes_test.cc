@@ -14,6 +14,7 @@ namespace {
 
 // The texts that code may search for.
 const std::vector<std::string> kAllowedPhrases{
+    "many open files",  // EMFILE in the log of a tested program
     // The syntax of users' files and commands.
     "repeat ", ":key \\\"", " of ", "grand total", "```json ", "```json lesson", "```json run",
     "\\n```json lesson", "ordain-fact ", "ordain ", "./dev ", "--set ", "bearer ",

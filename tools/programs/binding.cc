@@ -4,9 +4,7 @@
 
 #include "protocols/maelstrom/registration.h"
 #include "sim/base/error.h"
-#include "tools/files/warnings.h"
 #include "tools/programs/launcher.h"
-#include "tools/programs/runner/runner.h"
 
 namespace ordain::programs {
 namespace {
@@ -30,17 +28,7 @@ ProgramCommand program_command(const std::string& bin, const std::vector<std::st
 
 Protocol bind_program(const std::string& bin, const std::vector<std::string>& arguments,
                       const std::vector<std::string>& variables) {
-  Protocol out = maelstrom::protocol(make_launcher(program_command(bin, arguments, variables)));
-  warn_of_real_randomness();
-  return out;
-}
-
-void warn_of_real_randomness() {
-  if (!runner::traps_cpuid()) {
-    report_warning(
-        "this machine cannot trap CPUID, so a program that uses the processor's random numbers "
-        "(such as C++'s std::random_device) is not deterministic; check yours with --verify");
-  }
+  return maelstrom::protocol(make_launcher(program_command(bin, arguments, variables)));
 }
 
 }  // namespace ordain::programs

@@ -18,7 +18,4 @@ ProgramCommand program_command(const std::string& bin, const std::vector<std::st
 Protocol bind_program(const std::string& bin, const std::vector<std::string>& arguments,
                       const std::vector<std::string>& variables);
 
-// Warns if programs can get random numbers from the processor.
-void warn_of_real_randomness();
-
 }  // namespace ordain::programs

@@ -13,6 +13,7 @@
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
+#include "tools/files/warnings.h"
 #include "tools/process/temporary_folder.h"
 #include "tools/programs/isolation.h"
 #include "tools/programs/runner/runner.h"
@@ -42,13 +43,25 @@ class NodeFolders {
   pid_t owner_ = getpid();
 };
 
+void warn_of_real_randomness(const std::string& file) {
+  thread_local std::set<std::string> named;
+  if (!named.insert(file).second) return;
+  report_warning(file +
+                 " can take random numbers from the processor (RDRAND or RDSEED), and this "
+                 "machine cannot trap CPUID to hide them; check the program with --verify");
+}
+
 // A program that keeps the temporary folder alive, and limits the forks that copies of runs make.
 class LaunchedProgram final : public Program {
  public:
   LaunchedProgram(std::shared_ptr<const NodeFolders> folders, std::unique_ptr<Program> process)
       : folders_(std::move(folders)), process_(std::move(process)) {}
 
-  ProgramOutput step(const ProgramInput& input) override { return process_->step(input); }
+  ProgramOutput step(const ProgramInput& input) override {
+    ProgramOutput output = process_->step(input);
+    for (const std::string& file : output.real_randomness) warn_of_real_randomness(file);
+    return output;
+  }
   std::unique_ptr<Program> copy() override {
     thread_local const auto forks = std::make_shared<char>();
     if (forks.use_count() > kMostForks) return nullptr;
@@ -102,15 +115,6 @@ void append_output(ProgramOutput& all, ProgramOutput more) {
   all = std::move(more);
 }
 
-std::vector<std::string> with_path_variable(std::vector<std::string> environment) {
-  const auto sets_path = [](const std::string& entry) { return entry.starts_with("PATH="); };
-  const char* path = std::getenv("PATH");  // scripts find their interpreters there
-  if (path != nullptr && std::none_of(environment.begin(), environment.end(), sets_path)) {
-    environment.push_back(std::string("PATH=") + path);
-  }
-  return environment;
-}
-
 void require_runner(const char* option) {
   if (const std::string why = runner::why_unavailable(); !why.empty()) {
     throw InputError(option, Problem{"", "programs cannot run here: " + why, "", ""});
@@ -149,9 +153,9 @@ class ProcessLauncher final : public ProgramLauncher {
       if (missing || changed > created_) return "the file " + path + " changed during the test.";
     }
     if (!runner::traps_cpuid()) {
-      return "this processor cannot hide its random number instructions (RDRAND and RDSEED), which "
-             "std::random_device and some libraries use. Seed generators from getrandom() or "
-             "/dev/urandom instead.";
+      return "the program takes random numbers from the processor (RDRAND or RDSEED), which this "
+             "machine cannot always hide. Seed generators from getrandom() or /dev/urandom "
+             "instead.";
     }
     return "the program uses something that Ordain does not control: the instruction RDRAND or "
            "RDSEED without asking CPUID first, or the metadata of files outside its folder.";
@@ -178,7 +182,7 @@ class ProcessLauncher final : public ProgramLauncher {
     ProgramCommand own = command_of_node_(how.node);
     out.arguments = std::move(own.arguments);
     out.arguments.insert(out.arguments.begin(), own.bin);
-    out.environment = with_path_variable(std::move(own.environment));
+    out.environment = std::move(own.environment);
     out.environment.insert(out.environment.end(), how.environment.begin(), how.environment.end());
     return out;
   }
@@ -240,12 +244,11 @@ std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command) {
   const auto folders = std::make_shared<const NodeFolders>();
   const runner::Isolation isolation = prepare_isolation(command, folders->path());
   const std::vector<std::string> arguments = isolated_arguments(command, isolation);
-  const std::vector<std::string> environment = with_path_variable(command.environment);
   std::vector<std::string> settings = command.environment;  // files may move, and are hashed anyway
   std::copy_if(arguments.begin(), arguments.end(), std::back_inserter(settings),
                [](const std::string& word) { return !word.starts_with('/'); });
   return std::make_shared<ProcessLauncher>(
-      folders, runner::Command{arguments, environment, folders->path(), isolation},
+      folders, runner::Command{arguments, command.environment, folders->path(), isolation},
       std::map<std::string, std::string>{{"the arguments or --env", hex64(hash_of(settings))}});
 }
 

@@ -138,8 +138,7 @@ class Repeats : public RunnerTest {
 TEST_F(Repeats, Cpp) {
   REQUIRE_PROGRAM("c++");
   const std::string program = outside.path("noisy");
-  // Without CPUID faulting, std::random_device would use RDSEED.
-  const char* source = traps_cpuid() ? "default" : "/dev/urandom";
+  const char* source = "default";  // of std::random_device
   build({"c++", "-std=c++17", "-pthread", subject("noisy.cpp"), "-o", program});
   expect_identical({program, source});
   repeats = lines = 2;

@@ -151,9 +151,7 @@ programs::BoundCluster bind_cluster(const std::string& path,
   check_placeholders(*file);
   if (!file->build_command.empty()) file->build_folder = build_natively(*file);
   check_programs(*file);
-  programs::BoundCluster out{cluster::protocol(layout_of(file)), file->defaults};
-  programs::warn_of_real_randomness();
-  return out;
+  return {cluster::protocol(layout_of(file)), file->defaults};
 }
 
 }  // namespace ordain::clusters

@@ -1,11 +1,15 @@
 #include "tools/programs/runner/call.h"
 
+#include <sys/syscall.h>
+
 #include <algorithm>
 #include <cerrno>
 #include <ctime>
 #include <utility>
 
 #include "tools/programs/runner/call_table.h"
+#include "tools/programs/runner/host_limits.h"
+#include "tools/programs/runner/quiet_calls.h"
 
 namespace ordain::runner {
 namespace {
@@ -54,12 +58,15 @@ void Call::put_duration(uint64_t address, int64_t duration, int64_t unit) const 
 }
 
 Outcome Call::answer(long result) {
+  if (result < 0) check_host_result(*this, result);
   tracee.skip_call(result);
   return Outcome::resume;
 }
 
 Outcome Call::refuse(int error, const std::string& detail, const std::string& why) {
-  machine.refuse(call_name(number) + (detail.empty() ? "" : "(" + detail + ")"), why);
+  const std::string name = call_name(number) + (detail.empty() ? "" : "(" + detail + ")");
+  machine.refuse(name, why);
+  machine.gaps.note_refusal(name, detail, error);
   return answer(-error);
 }
 
@@ -99,7 +106,14 @@ Outcome handle_call(Machine& machine, Thread& thread) {
   Call call(machine, thread);
   if (!call.waited) add_to_hash(machine, thread);
   const size_t piece = machine.streams.ended_pieces();
+  machine.has_missed_path = false;
+  machine.gaps.begin_call(thread.id);
   const Outcome outcome = dispatch(call);
+  if (outcome == Outcome::resume && !thread.gone && thread.tracee.is_in_call()) {
+    const bool reads = call.number == SYS_read || call.number == SYS_readv;
+    if (reads && call.integer(0) == 0) machine.gaps.note_input();
+    finish_passed_call(machine, thread);
+  }
   if (!machine.network) return outcome;
   if (machine.streams.ended_pieces() > piece) {  // what was written before a sync leaves before it
     machine.streams.add_packets(piece, machine.network->stack.take_packets(transport::Flush::data));

@@ -67,6 +67,7 @@ const ArgumentRule kIoctlRules[] = {{1, {FIONREAD, TIOCOUTQ}, kTraceSockets},
                                     {1, {FIONREAD, FIOCLEX, FIONCLEX}, kAllow},
                                     {1, {FIOASYNC}, kIgnore}};
 const ArgumentRule kPrctlRules[] = {{0, {PR_SET_NAME, PR_GET_NAME, PR_SET_PDEATHSIG}, kAllow},
+                                    {0, {PR_SET_MM}, kTrace},  // for move_image()
                                     {0, {PR_SET_DUMPABLE, PR_SET_KEEPCAPS}, kIgnore}};
 const ArgumentRule kMmapRules[] = {{3, {0}, kAllow, MAP_SHARED}};
 // A copy of the program needs the memory that these two would keep from a child.
@@ -79,7 +80,7 @@ const ArgumentRule kPrlimitRules[] = {{1, {RLIMIT_NOFILE}, kTrace}, {0, {0}, kAl
 #define CALL(name, ...) {SYS_##name, #name, __VA_ARGS__}
 #define EFFECT(name, ...) with_effect({SYS_##name, #name, __VA_ARGS__})
 #define DO(...) [](Call& call) { return __VA_ARGS__; }
-#define REFUSED(name) CALL(name, kTrace, refuse_call)
+#define REFUSED(name) CALL(name, kTrap, refuse_call)
 
 constexpr SystemCall kSystemCalls[] = {
     // Reading and writing
@@ -230,7 +231,7 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(getsid, kTrace, use_process_group),
     CALL(setpgid, kTrace, use_process_group),
     CALL(setsid, kTrace, use_process_group),
-    CALL(prctl, fail_with(EINVAL), nullptr, nullptr, kPrctlRules),
+    CALL(prctl, fail_with(EINVAL), DO(call.answer(-EINVAL)), nullptr, kPrctlRules),
     CALL(getrlimit, kAllow),
     CALL(setrlimit, kAllow, DO(set_descriptor_limit(call, 1)), nullptr, kSetrlimitRules),
     CALL(prlimit64, kTrace, use_resource_limit, nullptr, kPrlimitRules),
@@ -375,7 +376,7 @@ std::span<const SystemCall> system_calls() { return kSystemCalls; }
 
 const SystemCall* find_system_call(long number) {
   static const auto by_number = [] {
-    std::array<const SystemCall*, vdso::kClockExhausted + 1> all{};
+    std::array<const SystemCall*, 512> all{};
     for (const SystemCall& call : kSystemCalls) all.at(call.number) = &call;
     return all;
   }();

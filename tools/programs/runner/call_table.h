@@ -19,6 +19,9 @@ using FilterAction = uint32_t;
 inline constexpr FilterAction kAllow = SECCOMP_RET_ALLOW, kTrace = SECCOMP_RET_TRACE;
 inline constexpr FilterAction kTraceWrites = kTrace | 1;   // allows until write_filter() is added
 inline constexpr FilterAction kTraceSockets = kTrace | 2;  // for a rule that requires a network
+// A container's error outranks kTrace, but not this action. The handler must answer the call.
+inline constexpr FilterAction kTrap = SECCOMP_RET_TRAP;
+inline constexpr uint16_t kQuietly = 4;  // the filter adds it to kTrace or kTrap; see quiet_calls.h
 constexpr FilterAction fail_with(uint32_t error) { return SECCOMP_RET_ERRNO | error; }
 inline constexpr FilterAction kIgnore = fail_with(0);  // the call succeeds and does nothing
 

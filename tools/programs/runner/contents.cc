@@ -9,6 +9,7 @@
 
 #include "tools/programs/runner/durability.h"
 #include "tools/programs/runner/handlers.h"
+#include "tools/programs/runner/host_limits.h"
 #include "tools/programs/runner/paths.h"
 #include "tools/programs/runner/sparse_files.h"
 
@@ -66,7 +67,9 @@ Outcome write_own_file(Call& call) {
   const uint64_t offset = (target.flags & O_APPEND) != 0 ? target.before.st_size
                           : has_offset                   ? call.arguments[3]
                                                          : target.position();
-  return answer_written(call, target, offset, call.tracee.call(call.number, call.arguments));
+  const long size = call.tracee.call(call.number, call.arguments);
+  if (size > 0) check_complete_write(call, offset, size);
+  return answer_written(call, target, offset, size);
 }
 
 // Copying between file systems depends on the host, so copy_file_range stays within the folder.

@@ -124,6 +124,7 @@ class FileCloner {
 std::vector<OpenFile> list_open_files(const Process& process) {
   std::vector<OpenFile> files;
   for (const std::string& name : names_in(proc_entry(process.real, "fd"))) {
+    if (std::stoi(name) == process.lender.number) continue;
     OpenFile& file = files.emplace_back();
     file.number = std::stoi(name);
     file.old = process.file(file.number);

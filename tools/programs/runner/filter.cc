@@ -1,15 +1,28 @@
 #include "tools/programs/runner/filter.h"
 
 #include <linux/audit.h>
+#include <sched.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
 
 #include <cerrno>
 #include <cstddef>
 #include <cstdint>
 
 #include "tools/programs/runner/call_table.h"
+#include "tools/programs/runner/probe.h"
+#include "tools/programs/runner/quiet_calls.h"
 
 namespace ordain::runner {
 namespace {
+
+FilterAction with_quiet_stop(long number, FilterAction action) {
+  // The C library tries these two for every thread.
+  if (action == fail_with(ENOSYS) && number != SYS_clone3 && number != SYS_rseq) {
+    return kTrap | kQuietly;
+  }
+  return action == kAllow && needs_quiet_stop(number) ? kTrace | kQuietly : action;
+}
 
 class FilterBuilder {
  public:
@@ -30,17 +43,25 @@ class FilterBuilder {
   void add(const SystemCall& call, bool has_network) {
     const bool is_for_sockets = has_network && call.socket_handler != nullptr;
     const FilterAction action = is_for_sockets && call.rules.empty() ? kTrace : call.action;
-    if (action == kTrace && call.rules.empty()) return;
+    if (action == kTrap && call.rules.empty()) return;
     const size_t jump = code_.size();
     code_.push_back({BPF_JMP | BPF_JEQ | BPF_K, 0, 0, static_cast<uint32_t>(call.number)});
+    add_container_rules(call.number);
     for (const ArgumentRule& rule : call.rules) {
       if (rule.action == kTraceSockets && !has_network) continue;
-      load(offsetof(seccomp_data, args) + rule.index * sizeof(uint64_t));
-      code_.push_back({BPF_ALU | BPF_AND | BPF_K, 0, 0, rule.mask});
-      on(rule.values, rule.action);
+      load_argument(rule.index, rule.mask);
+      on(rule.values, with_quiet_stop(call.number, rule.action));
     }
-    give(action == kTraceWrites ? kAllow : action);
+    give(with_quiet_stop(call.number, action == kTraceWrites ? kAllow : action));
     code_[jump].jf = static_cast<uint8_t>(code_.size() - jump - 1);
+  }
+
+  // Lets the runner's stubs make the calls that a program may not make.
+  void trace_stubs() {
+    on({vdso::kStubDone}, kTrace);
+    load(offsetof(seccomp_data, instruction_pointer));
+    code_.push_back({BPF_ALU | BPF_AND | BPF_K, 0, 0, ~0xFFFU});
+    on({vdso::kBase}, kTrace);
   }
 
   std::vector<sock_filter> finish(uint32_t otherwise) {
@@ -49,6 +70,30 @@ class FilterBuilder {
   }
 
  private:
+  // Traps the arguments that containers refuse, and hides the socket of lending.h.
+  void add_container_rules(long number) {
+    constexpr uint32_t kNamespaces = CLONE_NEWNS | CLONE_NEWCGROUP | CLONE_NEWUTS | CLONE_NEWIPC |
+                                     CLONE_NEWUSER | CLONE_NEWPID | CLONE_NEWNET;
+    if (number == SYS_socket) {
+      load_argument(0);
+      on({AF_ALG, AF_VSOCK}, kTrap);
+    } else if (number == SYS_clone) {
+      load_argument(0, kNamespaces);
+      code_.push_back({BPF_JMP | BPF_JEQ | BPF_K, 1, 0, 0});
+      give(kTrap);
+    }
+    for (const long guarded : {SYS_read, SYS_write, SYS_writev, SYS_close, SYS_dup, SYS_dup2,
+                               SYS_dup3, SYS_fcntl, SYS_ioctl, SYS_shutdown, SYS_sendto}) {
+      if (number != guarded || has_pidfd_getfd()) continue;
+      load_argument(0);
+      on({static_cast<uint32_t>(descriptor_limit())}, fail_with(EBADF));
+    }
+  }
+
+  void load_argument(size_t index, uint32_t mask = ~0U) {
+    load(offsetof(seccomp_data, args) + index * sizeof(uint64_t));
+    code_.push_back({BPF_ALU | BPF_AND | BPF_K, 0, 0, mask});
+  }
   void load(uint32_t offset) { code_.push_back({BPF_LD | BPF_W | BPF_ABS, 0, 0, offset}); }
   void give(uint32_t action) { code_.push_back({BPF_RET | BPF_K, 0, 0, action}); }
 
@@ -58,7 +103,8 @@ class FilterBuilder {
 std::vector<sock_filter> build_main_filter(bool has_network) {
   FilterBuilder filter;
   for (const SystemCall& call : system_calls()) filter.add(call, has_network);
-  return filter.finish(kTrace);
+  filter.trace_stubs();
+  return filter.finish(kTrap);
 }
 
 std::vector<sock_filter> build_write_filter() {

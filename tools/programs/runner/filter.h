@@ -7,7 +7,7 @@
 
 namespace ordain::runner {
 
-// Returns the filter that call_table.h describes. It traces calls that the table does not have.
+// Returns the filter that call_table.h describes. It traps calls that the table does not have.
 const std::vector<sock_filter>& main_filter(bool has_network);
 
 // Traces writes too. A process gets it when it first opens a file in its folder for writing.

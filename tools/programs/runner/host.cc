@@ -46,7 +46,7 @@ Outcome use_resource_limit(Call& call) {
 Outcome set_descriptor_limit(Call& call, size_t limit) {
   if (call.arguments[limit] == 0) return call.pass();
   auto wanted = call.tracee.get<rlimit>(call.arguments[limit]);
-  wanted = {std::min<rlim_t>(wanted.rlim_cur, kMostDescriptors), kMostDescriptors};
+  wanted = {std::min<rlim_t>(wanted.rlim_cur, descriptor_limit()), descriptor_limit()};
   call.tracee.put(vdso::kScratch, wanted);
   call.arguments[limit] = vdso::kScratch;
   return call.answer(call.tracee.call(call.number, call.arguments));

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "tools/programs/runner/random_code.h"
+
 namespace ordain::runner {
 namespace {
 
@@ -44,7 +46,8 @@ CpuidResult cached_cpuid(uint32_t leaf, uint32_t subleaf) {
 bool emulate_instruction(MachineClock& clock, Tracee& tracee) {
   constexpr uint16_t kCpuid = 0xA20F, kRdtsc = 0x310F, kGroup7 = 0x010F;
   const uint64_t at = tracee.registers().rip;
-  const auto opcode = tracee.get<uint16_t>(at);
+  auto opcode = tracee.get<uint16_t>(at);
+  if (opcode == kReplacedCpuid) opcode = kCpuid;
   const bool is_rdtscp = opcode == kGroup7 && tracee.get<uint8_t>(at + 2) == 0xF9;
   if (opcode != kCpuid && opcode != kRdtsc && !is_rdtscp) return false;
   user_regs_struct& registers = tracee.edit_registers();

@@ -57,6 +57,7 @@ std::vector<DirectoryEntry> list_directory(Call& call, int number) {
     const auto folder = hidden != nullptr ? hidden->parent(place.real) : HiddenPaths::Parent{};
     const bool lists_processes = link_target(place.real) == "/proc";
     for (const std::string& name : names_in(place.real)) {
+      if (is_within(place.path, "/proc") && name == std::to_string(descriptor_limit())) continue;
       // Scratch folders and the host's processes come and go.
       if (place.area == Place::Area::borrowed && name.starts_with("ordain-")) continue;
       if (lists_processes && name != "self") continue;

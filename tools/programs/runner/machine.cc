@@ -20,6 +20,8 @@ Deadline MachineClock::when(int64_t reading, bool on_wall) const {
 }
 
 Descriptor Process::file(int number) const {
+  if (status) return {};
+  if (lender.number >= 0) return lender.borrow(*first_thread, number);
   const long copy = syscall(SYS_pidfd_getfd, handle.get(), number, 0);
   if (copy < 0 && errno != EBADF) checked(copy, "inspect a program's file");
   return Descriptor(copy);
@@ -40,6 +42,10 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
   if (network && start.kernel) network->stack.inherit(start.kernel->lingering);
   pacing.sync_blocks = start.sync_blocks;
   pacing.has_crash_points = start.crash_points;
+  const std::vector<std::string>& variables = command.environment;
+  allows_child_crashes =
+      semantics == ProgramSemantics::engine_0_7 ||
+      std::count(variables.begin(), variables.end(), "ORDAIN_CHILD_CRASHES=allow") > 0;
   const UserScope as_user(isolation.user);
   folder.restore(start, clock.wall());
   // The initial files are a piece of their own.
@@ -100,6 +106,7 @@ void Machine::kill(Process& process, int status) {
     Thread& thread = entry->second;
     if (thread.process != process.id || thread.gone) continue;
     thread.tracee.reap();
+    thread.tracee.lent_files().clear();
     thread.gone = true;
     thread.wait.files.clear();
   }

@@ -12,6 +12,8 @@
 
 #include "sim/core/program.h"
 #include "tools/programs/runner/folder.h"
+#include "tools/programs/runner/gaps.h"
+#include "tools/programs/runner/lending.h"
 #include "tools/programs/runner/limits.h"
 #include "tools/programs/runner/network/network.h"
 #include "tools/programs/runner/os.h"
@@ -118,9 +120,13 @@ struct DirectoryEntry {
 
 struct Process {
   // Returns the runner's copy of one of the process's descriptors; empty if it is not open.
+  // Requires that its first thread rests.
   Descriptor file(int number) const;
 
   int id = 0, parent = 0, group = 0;
+  Lender lender{};
+  uint64_t last_mapping = 0;  // its address; 0 if the kernel chooses addresses
+  Tracee* first_thread = nullptr;
   pid_t real = 0;
   Descriptor handle{};          // a pidfd
   std::optional<int> status{};  // for wait(), once it has ended
@@ -186,6 +192,11 @@ struct Machine {
   std::set<std::string> borrowed_directories;  // in the real /tmp, with a file that was opened
   std::set<std::string> refusals;
   std::vector<std::string> new_refusals;
+  std::vector<std::string> real_randomness;  // for ProgramOutput
+  Gaps gaps;
+  bool has_missed_path = false;  // the last call named a missing file outside the working folder
+  const char* reached_host_limit = nullptr;  // its name
+  bool allows_child_crashes = false;
   ProgramEnd end = ProgramEnd::running;
   std::string why_ended;
   std::optional<int> wait_status;  // of the first process, if it has ended by itself

@@ -23,6 +23,10 @@ long checked(long result, const char* action) {
   std::string reason = std::string("the runner cannot ") + action + ": " + std::strerror(error);
   if (error == EMFILE) reason += "; raise the limit with `ulimit -n`, or use fewer nodes";
   if (error == EAGAIN) reason += "; raise the limit with `ulimit -u`, or use fewer jobs";
+  if (error == EFBIG) reason += "; raise the limit with `ulimit -f`";
+  if (error == ENOSPC || error == EDQUOT) {
+    reason += "; the host's temporary folder is full, so free some space or set TMPDIR";
+  }
   throw RunAborted(reason);
 }
 

@@ -166,6 +166,10 @@ Place resolve(Call& call, int directory, uint64_t address, Links links) {
     place = walk_path(call, base + "/" + *path, Links::follow, false);
   }
   if (needs_directory && place.exists && !S_ISDIR(place.status.st_mode)) place.error = ENOTDIR;
+  call.machine.has_missed_path = !place.exists && !is_within(place.path, kHome);
+  if (place.area == Area::hidden) {
+    call.machine.gaps.note_hidden_path(base.empty() ? *path : base + "/" + *path);
+  }
   return place;
 }
 
@@ -181,6 +185,7 @@ Place place_of_descriptor(Call& call, int number) {
     place.inner = std::move(*inner);
   } else if (!target.starts_with('/')) {
     place.area = Area::device;
+    place.path = target.substr(0, target.find(':'));  // without the real inode number
   } else if (is_within(target, "/proc")) {
     place.path = kSelf;
   } else if (target.starts_with("/memfd:")) {

@@ -23,7 +23,8 @@ namespace ordain::runner {
 namespace {
 
 constexpr char kContainerAdvice[] =
-    "In a container, start it with `--cap-add=SYS_PTRACE --security-opt seccomp=unconfined`";
+    "In a container, use Docker's default profile, or start it with `--cap-add=SYS_PTRACE "
+    "--security-opt seccomp=unconfined`";
 
 std::string forbidden(const std::string& feature, int error) {
   if (error == ENOSYS) {
@@ -47,7 +48,6 @@ struct ChildReport {
   };
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   attempt("close_range", syscall(SYS_close_range, ~0U, ~0U, 0));
-  attempt("personality", personality(ADDR_NO_RANDOMIZE | STICKY_TIMEOUTS));
   attempt("seccomp", prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0));
   attempt("seccomp", syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, 0, &filter));
   attempt("trapping RDTSC", prctl(PR_SET_TSC, PR_TSC_SIGSEGV, 0, 0, 0));
@@ -69,8 +69,7 @@ std::string probe_child(pid_t child, const Pipe& pipe) {
   }
   const Descriptor handle(syscall(SYS_pidfd_open, child, 0));
   if (!handle) return forbidden("pidfd_open", errno);
-  const Descriptor file(syscall(SYS_pidfd_getfd, handle.get(), pipe.reader.get(), 0));
-  if (!file) return forbidden("pidfd_getfd", errno);
+  if (!can_move_heap() && !can_disable_randomisation()) return forbidden("personality", EPERM);
   char byte = 0;
   if (!Tracee(child).read(reinterpret_cast<uint64_t>(kContainerAdvice), &byte, 1)) {
     return forbidden("process_vm_readv", errno);
@@ -97,6 +96,22 @@ std::string probe_kernel() {
 
 // Enabling CPUID changes nothing, but fails where it cannot be disabled.
 bool probe_cpuid_faulting() { return syscall(SYS_arch_prctl, ARCH_SET_CPUID, 1) == 0; }
+
+bool has_pidfd_getfd() {
+  static const bool has = syscall(SYS_pidfd_getfd, -1, 0, 0) < 0 && errno == EBADF;
+  return has;
+}
+
+bool can_disable_randomisation() {
+  const int before = personality(ADDR_NO_RANDOMIZE | STICKY_TIMEOUTS);
+  if (before >= 0) personality(before);
+  return before >= 0;
+}
+
+bool can_move_heap() {
+  unsigned size = 0;
+  return syscall(SYS_prctl, PR_SET_MM, PR_SET_MM_MAP_SIZE, &size, 0L, 0L) == 0;
+}
 
 void allow_many_descriptors() {
   rlimit limit{};

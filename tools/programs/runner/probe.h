@@ -10,6 +10,11 @@ std::string probe_kernel();
 
 bool probe_cpuid_faulting();
 
+// The runner does without any one of these features. A default container has only the last.
+bool has_pidfd_getfd();
+bool can_disable_randomisation();
+bool can_move_heap();
+
 // Raises this process's limit of open files as far as it may. Each program needs about eight.
 void allow_many_descriptors();
 

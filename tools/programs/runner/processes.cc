@@ -44,6 +44,8 @@ Process child_of(const Process& parent, int id) {
   return {.id = id,
           .parent = parent.id,
           .group = parent.group,
+          .lender = parent.lender,
+          .last_mapping = parent.last_mapping,
           .shares_memory = parent.shares_memory,
           .traces_writes = parent.traces_writes,
           .directory = parent.directory,
@@ -71,6 +73,20 @@ bool has_hidden_interpreter(const Isolation& isolation, std::string path) {
     if (stat(path.c_str(), &status) != 0 || !S_ISREG(status.st_mode)) break;
   }
   return false;
+}
+
+// A signal that another process has sent is no crash.
+void end_if_child_crashed(Machine& machine, const Process& child, int status) {
+  constexpr SignalSet kCrashes = signal_bit(SIGSEGV) | signal_bit(SIGABRT) | signal_bit(SIGBUS) |
+                                 signal_bit(SIGILL) | signal_bit(SIGFPE);
+  if (machine.allows_child_crashes || !WIFSIGNALED(status)) return;
+  const int signal = WTERMSIG(status);
+  const auto origin = child.origins.find(signal);
+  if (origin != child.origins.end() && origin->second.process != child.id) return;
+  if ((kCrashes & signal_bit(signal)) == 0) return;
+  const std::string name = contents_of(proc_entry(child.real, "comm"));
+  machine.finish(ProgramEnd::killed, "had a child process (" + name.substr(0, name.find('\n')) +
+                                         ") that was killed by " + signal_name(signal));
 }
 
 SignalOrigin describe_exit(int id, int status) {
@@ -104,12 +120,14 @@ Thread& add_process(Machine& machine, Process process, const Tracee& tracee) {
   Process& added = machine.processes[id] = std::move(process);
   Thread& thread = machine.threads[id] = {tracee, id, id};
   added.real = tracee.id();
+  added.first_thread = &thread.tracee;
   added.handle = Descriptor(checked(syscall(SYS_pidfd_open, added.real, 0), "open a pidfd"));
   return thread;
 }
 
 void end_process(Machine& machine, Process& process, int status) {
   if (process.status) return;
+  if (process.id != machine.first_id) end_if_child_crashed(machine, process, status);
   machine.kill(process, status);
   close_unused_files(machine);
   if (process.id == machine.first_id) {

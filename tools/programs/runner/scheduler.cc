@@ -1,6 +1,5 @@
 #include "tools/programs/runner/scheduler.h"
 
-#include <sys/ptrace.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -12,6 +11,7 @@
 #include "tools/programs/runner/network/readiness.h"
 #include "tools/programs/runner/pacing.h"
 #include "tools/programs/runner/processes.h"
+#include "tools/programs/runner/quiet_calls.h"
 #include "tools/programs/runner/signals.h"
 #include "tools/programs/runner/timers.h"
 
@@ -122,19 +122,19 @@ void Scheduler::run(Thread& thread) {
 bool Scheduler::run_to_next_call(Thread& thread) {
   Process& process = machine_.process_of(thread);
   raise_queued_signals(process, thread);
+  StopKind stop = StopKind::other;
   for (int signal = 0; !thread.gone && !machine_.has_ended();) {
     thread.tracee.resume(std::exchange(signal, 0));
+    if (stop != StopKind::quiet_call) watchdog_.restart(thread);
     const std::optional<int> status = watchdog_.await_stop(thread);
     if (!status) return false;
-    const int event = *status >> 16;
-    if (!WIFSTOPPED(*status)) {
-      end_process(machine_, process, *status);
-    } else if (event == PTRACE_EVENT_SECCOMP) {
+    if (!WIFSTOPPED(*status)) abort_for_lost_thread();
+    stop = take_stop(machine_, thread, *status);
+    if (stop == StopKind::call) {
       count_stop();
-      thread.tracee.load_registers();
       thread.interrupted_call.reset();
       return true;
-    } else if (event == 0) {
+    } else if (stop == StopKind::signal) {
       count_stop();
       signal = on_signal_stop(machine_, thread, WSTOPSIG(*status));
     }
@@ -144,6 +144,8 @@ bool Scheduler::run_to_next_call(Thread& thread) {
 
 bool Scheduler::preempts(Thread& thread, size_t calls_in_turn) {
   if (machine_.has_ended() || calls_in_turn >= kLongestTurn) return true;
+  // The length of a search through the host's PATH must not change the schedule.
+  if (machine_.has_missed_path && machine_.semantics == ProgramSemantics::current) return false;
   if (!order_ || machine_.threads.size() == 1 || order_->next() % 8 != 0) return false;
   if (order_->next() % 4 == 0) {
     thread.wait.deadline.at = machine_.clock.now + int64_t(order_->next() % kLongestStall);

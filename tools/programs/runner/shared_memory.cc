@@ -1,9 +1,9 @@
 // System V shared memory.
 #include <sys/ipc.h>
 #include <sys/mman.h>
-#include <sys/syscall.h>
 
 #include "tools/programs/runner/handlers.h"
+#include "tools/programs/runner/layout.h"
 
 namespace ordain::runner {
 
@@ -22,9 +22,9 @@ Outcome attach_segment(Call& call) {
   const auto segment = call.machine.segments.extract(call.integer(0));
   if (!segment) return call.refuse(EINVAL, "", "a segment can be attached only once");
   call.process.shares_memory = true;
-  return call.answer(
-      call.tracee.call(SYS_mmap, {call.arguments[1], segment.mapped(), PROT_READ | PROT_WRITE,
-                                  MAP_SHARED | MAP_ANONYMOUS, ~0UL, 0}));
+  return call.answer(map_memory(call.process, call.tracee,
+                                {call.arguments[1], segment.mapped(), PROT_READ | PROT_WRITE,
+                                 MAP_SHARED | MAP_ANONYMOUS, ~0UL, 0}));
 }
 
 }  // namespace ordain::runner

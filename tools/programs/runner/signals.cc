@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "tools/programs/runner/handlers.h"
+#include "tools/programs/runner/host_limits.h"
 #include "tools/programs/runner/instructions.h"
 #include "tools/programs/runner/processes.h"
 
@@ -139,10 +140,7 @@ int on_signal_stop(Machine& machine, Thread& thread, int signal) {
     tracee.edit_registers().orig_rax = *number;
     tracee.edit_registers().rax = kRestartSys;
   }
-  if (signal == SIGXFSZ) {
-    machine.finish(ProgramEnd::too_much_output,
-                   "stored more than " + in_mebibytes(machine.limits.disk_bytes) + " in files");
-  }
+  check_host_signal(machine, thread, info);
   const Disposition action = disposition(process, signal);
   if (action == Disposition::fatal) end_process(machine, process, signal);
   if (action != Disposition::handled) return 0;

@@ -20,25 +20,35 @@
 
 #include "sim/core/node_error.h"
 #include "tools/programs/runner/filter.h"
+#include "tools/programs/runner/layout.h"
 #include "tools/programs/runner/paths.h"
 #include "tools/programs/runner/processes.h"
+#include "tools/programs/runner/random_code.h"
 #include "tools/programs/runner/user_scope.h"
 
 namespace ordain::runner {
 namespace {
 
 // Only PATH comes from Ordain's environment: `#!/usr/bin/env python3` must find the user's Python.
-std::vector<std::string> environment_for(const Command& command) {
-  const char* path = std::getenv("PATH");
-  std::map<std::string, std::string> values{
-      {"PATH", path != nullptr ? path : "/usr/local/bin:/usr/bin:/bin"},
-      {"HOME", kHome},
-      {"PWD", kHome},
-      {"TMPDIR", kHome},
-      {"USER", "node"},
-      {"LANG", "C.UTF-8"},
-      {"TZ", "UTC"},
-      {"PYTHONDONTWRITEBYTECODE", "1"}};
+// Runtimes copy it to their heap, so a missing folder pads it to the same length on every host.
+std::string inherited_path(ProgramSemantics semantics) {
+  constexpr size_t kLength = 3072;
+  const char* own = std::getenv("PATH");
+  std::string path = own != nullptr ? own : "/usr/local/bin:/usr/bin:/bin";
+  if (semantics == ProgramSemantics::engine_0_7) return path;
+  path += ":/nonexistent";
+  return path.append(kLength - path.size() % kLength, '/');
+}
+
+std::vector<std::string> environment_for(const Command& command, ProgramSemantics semantics) {
+  std::map<std::string, std::string> values{{"PATH", inherited_path(semantics)},
+                                            {"HOME", kHome},
+                                            {"PWD", kHome},
+                                            {"TMPDIR", kHome},
+                                            {"USER", "node"},
+                                            {"LANG", "C.UTF-8"},
+                                            {"TZ", "UTC"},
+                                            {"PYTHONDONTWRITEBYTECODE", "1"}};
   for (const std::string& setting : command.environment) {
     const size_t equals = std::min(setting.find('='), setting.size());
     values[setting.substr(0, equals)] = setting.substr(std::min(equals + 1, setting.size()));
@@ -71,6 +81,8 @@ struct ChildSetup {
   rlim_t file_size, descriptors;
   std::optional<Account> user;
   int traceable;  // a pipe, for one byte once the runner can attach
+  int lender;     // the socket, or -1
+  bool keeps_layout;
 };
 
 // Makes raw system calls, which sanitizers do not intercept. If execve fails, the runner sees its
@@ -78,20 +90,26 @@ struct ChildSetup {
 [[noreturn]] void become_program(ChildSetup& setup) {
   syscall(SYS_prctl, PR_SET_DUMPABLE, 1, 0, 0, 0);  // any UserScope has cleared it
   syscall(SYS_write, setup.traceable, "", 1);
+  const bool lends = setup.lender >= 0;
+  if (lends) setup.lender = fcntl(setup.lender, F_DUPFD, 3);
   for (int& stream : setup.streams) stream = fcntl(stream, F_DUPFD, 3);
   for (int number = 0; number < 3; ++number) syscall(SYS_dup2, setup.streams[number], number);
-  syscall(SYS_close_range, 3, ~0U, 0);
+  if (lends) {
+    fix_limit(RLIMIT_NOFILE, setup.descriptors + 1);
+    syscall(SYS_dup2, setup.lender, setup.descriptors);
+    syscall(SYS_close_range, 3, setup.descriptors - 1, 0);
+  }
+  syscall(SYS_close_range, lends ? setup.descriptors + 1 : 3, ~0U, 0);
   setsid();
   const std::array<uint64_t, 4> zeros{};  // the default action, and the empty mask
   for (int signal = 1; signal < NSIG; ++signal) syscall(SYS_rt_sigaction, signal, &zeros, 0, 8);
   syscall(SYS_rt_sigprocmask, SIG_SETMASK, &zeros, 0, 8);
   umask(022);
   fix_limit(RLIMIT_CORE, 0);
-  fix_limit(RLIMIT_STACK, 8 * kMebibyte);
+  fix_limit(RLIMIT_STACK, kStackSize);
   fix_limit(RLIMIT_NOFILE, setup.descriptors);
   fix_limit(RLIMIT_FSIZE, setup.file_size);
-  // With STICKY_TIMEOUTS, select() does not write real time into its timeout.
-  personality(ADDR_NO_RANDOMIZE | STICKY_TIMEOUTS);
+  if (setup.keeps_layout) personality(ADDR_NO_RANDOMIZE | STICKY_TIMEOUTS);
   char attached = 0;
   if (syscall(SYS_read, 0, &attached, 1) == 1 && syscall(SYS_chdir, "/") == 0 &&
       (!setup.user || become_user(*setup.user)) &&
@@ -172,22 +190,25 @@ void spawn(Machine& machine, const Command& command) {
   std::array<Pipe, 3> pipes;
   run_as(user, [&] { pipes = machine.streams.connect(); });  // only the owner can open /dev/stdout
   Pipe traceable = Pipe::open();
-  const std::vector<std::string> environment = environment_for(command);
+  const std::vector<std::string> environment = environment_for(command, machine.semantics);
+  Lender lender = Lender::open();
   const std::vector<sock_filter>& filter = main_filter(machine.network.has_value());
   ChildSetup setup{{pipes[0].reader.get(), pipes[1].writer.get(), pipes[2].writer.get()},
                    c_strings(command.arguments),
                    c_strings(environment),
                    {static_cast<uint16_t>(filter.size()), const_cast<sock_filter*>(filter.data())},
                    machine.limits.disk_file_size,
-                   kMostDescriptors,
+                   descriptor_limit(),
                    user,
-                   traceable.writer.get()};
+                   traceable.writer.get(),
+                   lender.programs_end.get(),
+                   keeps_kernel_layout(machine.semantics)};
   const auto child = static_cast<pid_t>(checked(fork(), "start a process"));
   if (child == 0) become_program(setup);
-  traceable.writer = {};
+  traceable.writer = lender.programs_end = {};
 
   const int id = machine.next_id++;
-  Thread& thread = add_process(machine, {.id = id, .group = id}, Tracee(child));
+  Thread& thread = add_process(machine, {.id = id, .group = id, .lender = lender}, Tracee(child));
   constexpr long kOptions = PTRACE_O_EXITKILL | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACEEXEC;
   char byte = 0;
   checked(TEMP_FAILURE_RETRY(read(traceable.reader.get(), &byte, 1)), "start a process");
@@ -219,10 +240,15 @@ void prepare_image(Machine& machine, Thread& thread) {
   }
   tracee.skip_call(0);
   map_vdso(tracee);
+  if (!keeps_kernel_layout(machine.semantics)) move_image(process, tracee);
   edit_auxiliary_vector(machine, tracee);
   if (traps_cpuid()) tracee.call(SYS_arch_prctl, {ARCH_SET_CPUID, 0});
   const std::string executable = link_target(proc_entry(process.real, "exe"));
   if (!machine.folder.inner_path(executable)) note_opened_outside(executable);
+  for (const MemoryRegion& region : memory_regions(tracee)) {
+    if (!region.is_executable || region.name != executable) continue;
+    hide_random_instructions(machine, tracee, "exe", region);
+  }
 
   thread.clear_at_exit = 0;
   process.published_clock.reset();

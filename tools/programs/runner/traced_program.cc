@@ -9,6 +9,7 @@
 #include "sim/core/node_error.h"
 #include "tools/programs/runner/copying.h"
 #include "tools/programs/runner/durability.h"
+#include "tools/programs/runner/host_limits.h"
 #include "tools/programs/runner/network/readiness.h"
 #include "tools/programs/runner/pacing.h"
 #include "tools/programs/runner/scheduler.h"
@@ -18,6 +19,17 @@
 #include "tools/programs/runner/user_scope.h"
 
 namespace ordain::runner {
+namespace {
+
+// A server logs to both of its streams.
+std::string whole_log(const Machine& machine, const ProgramOutput& output) {
+  if (!machine.network) return output.log;
+  std::string text;
+  for (const ProgramOutput::Piece& piece : output.pieces) text += piece.text;
+  return text + output.log;
+}
+
+}  // namespace
 
 TracedProgram::TracedProgram(const Command& command, const ProgramStart& start,
                              const Limits& limits)
@@ -43,6 +55,11 @@ ProgramOutput TracedProgram::step(const ProgramInput& input) {
   }
   const uint64_t calls_before = machine_.call_hash;
   if (machine_.has_ended()) return collect_output(calls_before);
+  machine_.gaps.begin_step(input.now);
+  if (std::any_of(input.packets.begin(), input.packets.end(),
+                  [](const Packet& packet) { return !packet.data.empty(); })) {
+    machine_.gaps.note_input();
+  }
   if (machine_.network) {
     const int64_t now = std::max(input.now, machine_.clock.now);
     machine_.network->stack.advance(now, now + input.wall_offset, input.packets);
@@ -76,7 +93,13 @@ ProgramOutput TracedProgram::step(const ProgramInput& input) {
                                                      in_mebibytes(machine_.limits.unread_input) +
                                                      " of its standard input unread");
   }
-  return collect_output(calls_before);
+  ProgramOutput output = collect_output(calls_before);
+  if (output.end == ProgramEnd::exited || output.end == ProgramEnd::killed) {
+    const std::string log = whole_log(machine_, output);
+    if (output.exit_status != 0) check_failed_program(machine_, log);
+    if (machine_.semantics == ProgramSemantics::current) output.gaps = machine_.gaps.suspects(log);
+  }
+  return output;
 }
 
 // Most acknowledgements and TCP timers wake no thread. Such a step makes no system call.
@@ -112,6 +135,7 @@ ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
   output.end = machine_.end;
   output.why_ended = machine_.why_ended;
   output.refused = std::exchange(machine_.new_refusals, {});
+  output.real_randomness = std::exchange(machine_.real_randomness, {});
   output.calls = machine_.call_hash;
   if (const std::optional<int> status = machine_.wait_status) {
     if (WIFEXITED(*status)) output.exit_status = WEXITSTATUS(*status);
@@ -123,8 +147,8 @@ ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
   // not, and helps to find the cause.
   if (output.end > ProgramEnd::killed) {
     constexpr size_t kKeptLog = 4096;
+    output.log = whole_log(machine_, output).substr(0, kKeptLog);
     output.pieces.clear();
-    output.log.resize(std::min(output.log.size(), kKeptLog));
     output.calls = calls_before;
   }
   return output;

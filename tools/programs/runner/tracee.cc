@@ -22,10 +22,6 @@ namespace {
 
 constexpr uint64_t kSyscallInstructionSize = 2;
 
-[[noreturn]] void abort_for_lost_thread() {
-  throw RunAborted("a program was killed from outside Ordain, perhaps for lack of memory");
-}
-
 void control(__ptrace_request request, pid_t id, uint64_t address, const void* data) {
   if (ptrace(request, id, address, data) >= 0) return;
   if (errno == ESRCH) abort_for_lost_thread();
@@ -33,6 +29,17 @@ void control(__ptrace_request request, pid_t id, uint64_t address, const void* d
 }
 
 }  // namespace
+
+bool closes_descriptors(long number) {
+  return number == SYS_close || number == SYS_close_range || number == SYS_dup2 ||
+         number == SYS_dup3;
+}
+
+void abort_for_lost_thread() {
+  throw RunAborted(
+      "a program was killed from outside Ordain, so the run has no verdict; check the host's "
+      "memory, a container's memory limit and `ulimit -t`");
+}
 
 bool Tracee::read(uint64_t address, void* to, size_t size) const {
   const iovec local{to, size}, remote{reinterpret_cast<void*>(address), size};
@@ -85,6 +92,10 @@ SignalSet Tracee::blocked_signals() const {
   return mask;
 }
 
+void Tracee::block_signals(SignalSet mask) const {
+  control(PTRACE_SETSIGMASK, id_, sizeof mask, &mask);
+}
+
 void Tracee::copy_processor_state(const Tracee& from) {
   edit_registers() = from.registers_;
   held_ = from.held_;
@@ -92,12 +103,12 @@ void Tracee::copy_processor_state(const Tracee& from) {
   iovec area{extended, sizeof extended};
   control(PTRACE_GETREGSET, from.id_, NT_X86_XSTATE, &area);
   control(PTRACE_SETREGSET, id_, NT_X86_XSTATE, &area);
-  const SignalSet mask = from.blocked_signals();
-  control(PTRACE_SETSIGMASK, id_, sizeof mask, &mask);
+  block_signals(from.blocked_signals());
 }
 
 void Tracee::resume(int signal) {
   if (unreported_stop_) return;
+  drop_closed_file(registers_);
   if (std::exchange(edited_, false)) control(PTRACE_SETREGS, id_, 0, &registers_);
   control(PTRACE_CONT, id_, 0, reinterpret_cast<void*>(static_cast<intptr_t>(signal)));
 }
@@ -159,10 +170,12 @@ long Tracee::call(long number, const Arguments& arguments, uint64_t stub) {
   start.rip = stub + kSyscallInstructionSize;
   start.rdi = arguments[0], start.rsi = arguments[1], start.rdx = arguments[2];
   start.r10 = arguments[3], start.r8 = arguments[4], start.r9 = arguments[5];
+  drop_closed_file(start);
   return run_stub(start);
 }
 
 bool Tracee::call_all(std::vector<BatchedCall> calls) {
+  lent_->clear();
   calls.emplace_back();
   const size_t size = calls.size() * sizeof(BatchedCall);
   if (vdso::kScratch + size > vdso::kBase + vdso::kSize) return false;
@@ -191,10 +204,19 @@ std::optional<Tracee> Tracee::clone(uint64_t flags, uint64_t stack, uint64_t sto
   child.registers_.rsp = end.rsp;
   child.registers_.fs_base = end.fs_base;
   child.cpu_ = cpu_;
+  if ((flags & CLONE_FILES) != 0) child.lent_ = lent_;
   return child;
 }
 
 SignalSet Tracee::take_held_signals() { return std::exchange(held_, 0); }
+
+void Tracee::drop_closed_file(const user_regs_struct& call) {
+  if (call.orig_rax == SYS_close) lent_->erase(static_cast<int>(call.rdi));
+  if (call.orig_rax == SYS_dup2 || call.orig_rax == SYS_dup3)
+    lent_->erase(static_cast<int>(call.rsi));
+  if (call.orig_rax == SYS_close_range) lent_->clear();
+  if (call.orig_rax == SYS_execve) lent_ = std::make_shared<LentFiles>();
+}
 
 long Tracee::run_stub(const user_regs_struct& start) {
   control(PTRACE_SETREGS, id_, 0, &start);
@@ -212,6 +234,7 @@ long Tracee::finish_stub(user_regs_struct& end) {
       control(PTRACE_GETREGS, id_, 0, &end);
       if (end.orig_rax == vdso::kStubDone) return static_cast<long>(end.rdi);
     } else if (event == 0) {
+      if (signal == SIGXCPU) abort_for_lost_thread();
       if ((held_ & signal_bit(signal)) != 0 && (signal == SIGSEGV || signal == SIGILL)) {
         throw RunAborted("a program has overwritten the runner's code at address 0x70000000");
       }

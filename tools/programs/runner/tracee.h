@@ -10,11 +10,14 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "tools/programs/runner/os.h"
 #include "tools/programs/runner/vdso.h"
 
 namespace ordain::runner {
@@ -26,12 +29,17 @@ constexpr SignalSet signal_bit(int signal) { return SignalSet{1} << (signal - 1)
 struct BatchedCall {
   int64_t number = -1;
   std::array<uint64_t, 4> arguments{};
-  std::array<uint64_t, 3> data{};
+  std::array<uint64_t, 3> data{};  // or the fifth and sixth arguments
 
   // Returns the address at which the program sees `data` of the batch's entry `index`.
   static uint64_t data_address(size_t index) { return vdso::kScratch + 64 * index + 40; }
 };
 static_assert(sizeof(BatchedCall) == 64);
+
+bool closes_descriptors(long number);  // of a system call
+
+// Throws RunAborted for a program that something other than the runner has killed.
+[[noreturn]] void abort_for_lost_thread();
 
 class Tracee {
  public:
@@ -62,6 +70,7 @@ class Tracee {
   void skip_call(long result);
   bool is_in_call() const { return static_cast<long>(registers_.orig_rax) != -1; }
   SignalSet blocked_signals() const;
+  void block_signals(SignalSet mask) const;
   void copy_processor_state(const Tracee& from);  // all registers, and the signal mask
 
   void resume(int signal = 0);
@@ -86,7 +95,13 @@ class Tracee {
   // Returns and forgets the signals that were held back during the runner's calls.
   SignalSet take_held_signals();
 
+  // The copies that lending.h has fetched, by descriptor. Each is dropped when a thread with this
+  // descriptor table closes the original.
+  using LentFiles = std::map<int, Descriptor>;
+  LentFiles& lent_files() { return *lent_; }
+
  private:
+  void drop_closed_file(const user_regs_struct& call);
   long run_stub(const user_regs_struct& start);
   long finish_stub(user_regs_struct& end);
 
@@ -96,6 +111,7 @@ class Tracee {
   std::optional<int> unreported_stop_;
   SignalSet held_ = 0;
   int cpu_ = -1;
+  std::shared_ptr<LentFiles> lent_ = std::make_shared<LentFiles>();
 };
 
 }  // namespace ordain::runner

@@ -16,7 +16,7 @@ ordain_vdso_begin:
   syscall                       # the kernel steps back here to restart a call
 .Lreport:
   movq %rax, %rdi
-  movl $4000, %eax
+  movl $214, %eax
   syscall
   .balign 16, 0x90
 
@@ -30,6 +30,8 @@ ordain_vdso_begin:
   movq 16(%rbx), %rsi
   movq 24(%rbx), %rdx
   movq 32(%rbx), %r10
+  movq 40(%rbx), %r8
+  movq 48(%rbx), %r9
   syscall
   addq $64, %rbx
   testq %rax, %rax
@@ -55,7 +57,7 @@ ordain_vdso_clock_gettime:
 .Lahead:
   cmpq $50000, %rax
   jle .Lgranted
-  movl $4001, %eax
+  movl $215, %eax
   syscall
   jmp .Lread
 .Lgranted:

@@ -17,9 +17,9 @@ inline constexpr uint64_t kClock = kBase + 0x1000;
 inline constexpr uint64_t kScratch = kClock + 0x40;  // for the arguments of the runner's calls
 inline constexpr uint64_t kSize = 0x20000;
 
-// System call numbers that only the runner knows.
-inline constexpr int kStubDone = 4000;
-inline constexpr int kClockExhausted = 4001;
+// The runner's own calls. Linux does not implement these two, but containers allow them.
+inline constexpr int kStubDone = 214;        // epoll_ctl_old
+inline constexpr int kClockExhausted = 215;  // epoll_wait_old
 
 // Each reading of a clock is kTick later than the last, and at most kLead ahead of the simulation.
 // Every timeout is kLead late, like Linux's timer slack, so that none appears to fire early.

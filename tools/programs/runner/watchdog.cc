@@ -49,11 +49,14 @@ bool is_write_call(uint64_t number) {
 
 }  // namespace
 
-std::optional<int> Watchdog::await_stop(Thread& thread) {
-  Tracee& tracee = thread.tracee;
+void Watchdog::restart(const Thread& thread) {
   cpu_since_stop_ = asleep_ = 0;
   has_sample_ = false;
   next_spin_search_ = thread.has_spun ? kMillisecond : kFirstSpinSearch;
+}
+
+std::optional<int> Watchdog::await_stop(Thread& thread) {
+  Tracee& tracee = thread.tracee;
   while (!machine_.has_ended() && !thread.gone) {
     if (const std::optional<int> status = tracee.try_wait()) return status;
     // The timer runs across steps, so its first signal does not show that this step is long.
@@ -75,7 +78,6 @@ std::optional<int> Watchdog::await_stop(Thread& thread) {
 }
 
 Watchdog::Finding Watchdog::examine(Thread& thread) {
-  Process& process = machine_.process_of(thread);
   const int64_t used = check_cpu();
   // A loop that allocates should run into the memory limit, however slow page faults are.
   const size_t memory = check_memory();
@@ -84,7 +86,7 @@ Watchdog::Finding Watchdog::examine(Thread& thread) {
   if (std::exchange(has_sample_, true) && !has_grown) cpu_since_stop_ += used;
 
   const char state = thread.tracee.state();
-  if (state == 'Z') end_process(machine_, process, SIGKILL);
+  if (state == 'Z') abort_for_lost_thread();
   if (state == 'S' && relieve_output(thread)) return Finding::none;
   if (machine_.has_ended() || thread.gone) return Finding::none;
   if (state == 'S') {

@@ -13,6 +13,8 @@ class Watchdog {
  public:
   explicit Watchdog(Machine& machine) : machine_(machine) {}
 
+  // Starts to measure how long the thread runs without a stop.
+  void restart(const Thread& thread);
   // Returns the wait status of the running thread's next stop. Returns nothing if the thread has
   // been parked instead, or if it or the program has ended.
   std::optional<int> await_stop(Thread& thread);
