@@ -1,0 +1,14 @@
+# An image with Ordain and Python. Build it in the source tree, after `./dev package`:
+#   docker build -t ordain -f tools/examples/container/Dockerfile build/package
+FROM debian:12-slim
+
+# Add the runtimes and servers that your tests need.
+RUN apt-get update \
+    && apt-get install -y --no-install-recommends python3 \
+    && rm -rf /var/lib/apt/lists/*
+
+ADD ordain-*-linux-x86_64.tar.gz /opt/
+RUN ln -s /opt/ordain-*/bin/ordain /usr/local/bin/ordain
+
+WORKDIR /project
+CMD ["ordain", "--help"]
