@@ -93,10 +93,10 @@ print(buffer, os.read(device, 8), os.pread(device, 8, 0)))";
 
 TEST_F(Calls, AnUnsupportedCallIsReportedOnceByName) {
   const Driver node =
-      python("import ctypes\nfor _ in 1, 2: print(ctypes.CDLL(None).inotify_init1(0))");
+      python("import ctypes\nfor _ in 1, 2: print(ctypes.CDLL(None).fanotify_init(0, 0))");
   EXPECT_EQ(node.seen.out, "-1\n-1\n");
   EXPECT_EQ(node.refused,
-            std::vector<std::string>{"inotify_init1: the runner does not support this call"});
+            std::vector<std::string>{"fanotify_init: the runner does not support this call"});
 }
 
 TEST_F(Calls, TheEnvironmentIsFixedButCanBeOverridden) {

@@ -52,8 +52,8 @@ os.unlink('b'))");
 
 TEST_F(Files, RestoredFilesAreInEveryNameOfTheFolderAndStayDurable) {
   const ProgramFiles files{{"d/f", "x"}, {"d/", ""}, {"e/", ""}};
-  const Driver node =
-      shell("cat d/f /tmp/d/f ~/d/f $TMPDIR/e/../d/f; echo new > d/f; sync e", {.files = files});
+  const Driver node = shell(
+      "cat d/f /proc/self/cwd/d/f ~/d/f $PWD/e/../d/f; echo new > d/f; sync e", {.files = files});
   EXPECT_EQ(node.seen.out, "xxxx");
   EXPECT_EQ(synced_images(node), (Images{files, files}));
 }
@@ -151,10 +151,10 @@ for action in (lambda: socket().connect(('127.0.0.1', port)), lambda: end.connec
     try: action()
     except PermissionError: print('no', end=' '))");
   EXPECT_EQ(node.seen.out, "no no no no ");
-  const std::string why = "): there is no network";
-  EXPECT_EQ(node.refused,
-            (std::vector<std::string>{"socket(AF_INET" + why, "connect(" + path + why,
-                                      "sendto(" + path + why, "sendmsg(" + path + why}));
+  const std::string why = "): a node can reach only its own sockets";
+  EXPECT_EQ(node.refused, (std::vector<std::string>{"socket(AF_INET): there is no network",
+                                                    "connect(" + path + why, "sendto(" + path + why,
+                                                    "sendmsg(" + path + why}));
   EXPECT_FALSE(tcp.is_ready(POLLIN));
   EXPECT_FALSE(local.is_ready(POLLIN));
 }

@@ -140,9 +140,10 @@ show(os.listdir, '.'), show(os.path.exists, '../bob'), show(os.path.isdir, '../.
 TEST_P(Isolated, AProgramSeesNothingOfOrdainsProcess) {
   EXPECT_EQ(run("ordain = " + std::to_string(getpid()) + R"(
 show(read, f'/proc/{ordain}/cmdline'), show(read, f'/proc/{ordain}/environ')
-show(os.listdir, '/proc'), show(sorted, os.environ))")
+show(list, (int(id) - os.getpid() for id in os.listdir('/proc') if id.isdigit()))
+show(sorted, os.environ))")
                 .seen.out,
-            "ENOENT ENOENT ['self'] ['HOME', 'LANG', 'PATH', 'PWD', 'PYTHONDONTWRITEBYTECODE', "
+            "ENOENT ENOENT [0] ['HOME', 'LANG', 'PATH', 'PWD', 'PYTHONDONTWRITEBYTECODE', "
             "'TMPDIR', 'TZ', 'USER'] ");
 }
 

@@ -87,7 +87,7 @@ TEST_F(Sockets, PacketsKeepTheirSideOfAnFsync) {
   run_python(wired, 1, R"(
 time.sleep(0.1)
 end, file = create_connection(('n1', 80)), os.open('file', os.O_CREAT | os.O_WRONLY)
-input()
+end.setsockopt(IPPROTO_TCP, TCP_NODELAY, 1), input()
 end.send(b'be'), end.send(b'fore'), os.fsync(file), end.send(b'after'), input())");
   wired.run_for(kSecond);
   const ProgramOutput output = wired.nodes[1].program->step({.now = kSecond, .text = "\n"});
@@ -174,7 +174,7 @@ TEST_F(Sockets, ASocketFileSurvivesACopyAndARestart) {
 from socket import *
 if os.path.exists('name'): sys.exit(oct(os.stat('name').st_mode >> 12))
 listener = socket(AF_UNIX)
-listener.bind('name'), listener.listen(), input()
+listener.bind('name'), listener.close(), input()
 print(socket(AF_UNIX).connect_ex('name')))";
   ProgramStart how = Wired(1).start_of(0);
   const auto image = std::make_shared<FileImage>();
@@ -189,7 +189,7 @@ print(socket(AF_UNIX).connect_ex('name')))";
   Driver copy(program->copy());
   ASSERT_NE(copy.program, nullptr);
   copy.now = kSecond;
-  EXPECT_EQ(copy.send("\n").run_for(kSecond).seen.out, "0\n") << copy.seen.log;
+  EXPECT_EQ(copy.send("\n").run_for(kSecond).seen.out, "111\n") << copy.seen.log;
   EXPECT_EQ(python(script, how).seen.log, "0o14\n");
 }
 

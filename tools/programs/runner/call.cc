@@ -10,6 +10,7 @@
 #include "tools/programs/runner/call_table.h"
 #include "tools/programs/runner/host_limits.h"
 #include "tools/programs/runner/quiet_calls.h"
+#include "tools/programs/runner/signals.h"
 
 namespace ordain::runner {
 namespace {
@@ -75,6 +76,7 @@ Outcome Call::refuse_unsupported() {
 }
 
 Outcome Call::park(Wait wait) {
+  if (wait.mask) claim_signals(machine, thread, ~*wait.mask);
   thread.wait = std::move(wait);
   return Outcome::suspend;
 }

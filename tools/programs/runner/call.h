@@ -28,6 +28,7 @@ struct Call {
 
   static Outcome pass() { return Outcome::resume; }
   Outcome answer(long result);
+  long result() const { return static_cast<long>(tracee.registers().rax); }  // once it is answered
   // Stores a structure for the program, and answers 0 or EFAULT.
   template <class T>
   Outcome answer_with(uint64_t address, const T& value) {

@@ -14,10 +14,13 @@
 #include <csignal>
 #include <ctime>
 
+#include "tools/programs/runner/async_io.h"
 #include "tools/programs/runner/handlers.h"
+#include "tools/programs/runner/local_sockets.h"
 #include "tools/programs/runner/network/readiness.h"
 #include "tools/programs/runner/network/socket_call.h"
 #include "tools/programs/runner/paths.h"
+#include "tools/programs/runner/query_loops.h"
 
 namespace ordain::runner {
 namespace {
@@ -80,6 +83,7 @@ const ArgumentRule kPrlimitRules[] = {{1, {RLIMIT_NOFILE}, kTrace}, {0, {0}, kAl
 #define CALL(name, ...) {SYS_##name, #name, __VA_ARGS__}
 #define EFFECT(name, ...) with_effect({SYS_##name, #name, __VA_ARGS__})
 #define DO(...) [](Call& call) { return __VA_ARGS__; }
+#define QUERY(name, ...) CALL(name, kTrace, DO(note_query(call), __VA_ARGS__))
 #define REFUSED(name) CALL(name, kTrap, refuse_call)
 
 constexpr SystemCall kSystemCalls[] = {
@@ -110,6 +114,18 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(sync_file_range, kIgnore),
     CALL(readahead, kIgnore),
     CALL(splice, fail_with(EINVAL)),  // Go copies by itself only after this error
+
+    // Kernel AIO and inotify
+    CALL(io_setup, kTrace, create_async_context),
+    CALL(io_destroy, kTrace, destroy_async_context),
+    EFFECT(io_submit, kTrace, submit_async_io),
+    CALL(io_getevents, kTrace, collect_async_results),
+    CALL(io_pgetevents, kTrace, collect_async_results),
+    CALL(io_cancel, fail_with(EINVAL)),  // as for every request on a file
+    CALL(inotify_init, kTrace, create_inotify),
+    CALL(inotify_init1, kTrace, create_inotify),
+    CALL(inotify_add_watch, kTrace, add_inotify_watch),
+    CALL(inotify_rm_watch, kAllow),
 
     // Descriptors
     CALL(close, kAllow, nullptr, DO(close_descriptors(call, call.integer(0), call.integer(0)))),
@@ -159,19 +175,20 @@ constexpr SystemCall kSystemCalls[] = {
     // Sockets
     CALL(socket, kTrace, create_real_socket, create_socket),
     CALL(socketpair, kTrace, create_real_socket),
-    CALL(bind, kTrace, DO(refuse_address(call, call.arguments[1])), on_socket<bind_socket>),
-    CALL(connect, kTrace, DO(refuse_address(call, call.arguments[1])), on_socket<connect_socket>),
-    CALL(listen, kTrace, refuse_listener, on_socket<start_listening>),
-    CALL(accept, kTrace, refuse_listener, on_socket<accept_connection>),
-    CALL(accept4, kTrace, refuse_listener, on_socket<accept_connection>),
+    CALL(bind, kTrace, bind_local_socket, on_socket<bind_socket>),
+    CALL(connect, kTrace, connect_local_socket, on_socket<connect_socket>),
+    CALL(listen, kTrace, DO(call.machine.is_legacy() ? refuse_listener(call) : call.pass()),
+         on_socket<start_listening>),
+    CALL(accept, kTrace, accept_local_connection, on_socket<accept_connection>),
+    CALL(accept4, kTrace, accept_local_connection, on_socket<accept_connection>),
     EFFECT(sendto, kTrace, send_on_real_socket, on_socket<send_bytes>),
     EFFECT(sendmsg, kTrace, send_on_real_socket, on_socket<send_bytes>),
     EFFECT(sendmmsg, kTrace, refuse_call, on_socket<transfer_messages>),
     CALL(recvmmsg, kTrace, refuse_call, on_socket<transfer_messages>),
     CALL(shutdown, kAllow, nullptr, on_socket<shut_down>),
-    CALL(getsockname, kAllow, nullptr, on_socket<report_name>),
-    CALL(getpeername, kAllow, nullptr, on_socket<report_name>),
-    CALL(getsockopt, kAllow, nullptr, on_socket<get_option>),
+    CALL(getsockname, kAllow, report_local_name, on_socket<report_name>),
+    CALL(getpeername, kAllow, report_local_name, on_socket<report_name>),
+    CALL(getsockopt, kAllow, get_local_option, on_socket<get_option>),
     CALL(setsockopt, kAllow, nullptr, on_socket<set_option>),
 
     // Time
@@ -222,9 +239,9 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(exit_group, kTrace, exit_thread),
     CALL(wait4, kTrace, DO(wait_for_child(call, call.integer(0), call.integer(2)))),
     CALL(waitid, kTrace, wait_for_child_by_kind),
-    CALL(getpid, kTrace, DO(call.answer(call.process.id))),
-    CALL(getppid, kTrace, DO(call.answer(std::max(call.process.parent, 1)))),
-    CALL(gettid, kTrace, DO(call.answer(call.thread.id))),
+    QUERY(getpid, call.answer(call.process.id)),
+    QUERY(getppid, call.answer(std::max(call.process.parent, 1))),
+    QUERY(gettid, call.answer(call.thread.id)),
     CALL(set_tid_address, kTrace, set_exit_address),
     CALL(getpgrp, kTrace, use_process_group),
     CALL(getpgid, kTrace, use_process_group),
@@ -237,10 +254,10 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(prlimit64, kTrace, use_resource_limit, nullptr, kPrlimitRules),
 
     // Users
-    CALL(getuid, kTrace, DO(call.answer(call.process.user))),
-    CALL(geteuid, kTrace, DO(call.answer(call.process.user))),
-    CALL(getgid, kTrace, DO(call.answer(call.process.user_group))),
-    CALL(getegid, kTrace, DO(call.answer(call.process.user_group))),
+    QUERY(getuid, call.answer(call.process.user)),
+    QUERY(geteuid, call.answer(call.process.user)),
+    QUERY(getgid, call.answer(call.process.user_group)),
+    QUERY(getegid, call.answer(call.process.user_group)),
     CALL(getresuid, kTrace, DO(report_identity(call, call.process.user))),
     CALL(getresgid, kTrace, DO(report_identity(call, call.process.user_group))),
     CALL(setuid, kTrace, DO(change_identity(call, call.process.user, 1))),
@@ -272,7 +289,7 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(readlinkat, kTrace, DO(answer_readlink(call, call.integer(0), 1))),
     CALL(chdir, kTrace, DO(change_directory(call, by_path(call)))),
     CALL(fchdir, kTrace, DO(change_directory(call, by_descriptor(call)))),
-    CALL(getcwd, kTrace, answer_getcwd),
+    QUERY(getcwd, answer_getcwd(call)),
     CALL(getdents64, kTrace, read_directory),
     CALL(getxattr, fail_with(EOPNOTSUPP)),
     CALL(lgetxattr, fail_with(EOPNOTSUPP)),
@@ -290,6 +307,8 @@ constexpr SystemCall kSystemCalls[] = {
          DO(open_file(call, AT_FDCWD, call.arguments[0], kCreatFlags, call.integer(1)))),
     EFFECT(mkdir, kTrace, DO(make_directory(call, by_name(call, 0), call.integer(1)))),
     EFFECT(mkdirat, kTrace, DO(make_directory(call, by_name_at(call, 0), call.integer(2)))),
+    EFFECT(mknod, kTrace, DO(make_special_file(call, by_name(call, 0), call.integer(1)))),
+    EFFECT(mknodat, kTrace, DO(make_special_file(call, by_name_at(call, 0), call.integer(2)))),
     EFFECT(symlink, kTrace, DO(make_symlink(call, by_name(call, 1)))),
     EFFECT(symlinkat, kTrace, DO(make_symlink(call, by_name_at(call, 1)))),
     EFFECT(unlink, kTrace, DO(remove_name(call, by_name(call, 0), 0))),
@@ -319,16 +338,20 @@ constexpr SystemCall kSystemCalls[] = {
 
     // The computer
     CALL(getrandom, kTrace, answer_getrandom),
-    CALL(uname, kTrace, answer_uname),
-    CALL(sysinfo, kTrace, answer_sysinfo),
-    CALL(getrusage, kTrace, DO(call.answer_with(call.arguments[1], rusage{}))),
+    QUERY(uname, answer_uname(call)),
+    QUERY(sysinfo, answer_sysinfo(call)),
+    CALL(getrusage, kTrace, answer_usage),
     CALL(times, kTrace, answer_times),
-    CALL(getcpu, kTrace, answer_getcpu),
-    CALL(sched_getaffinity, kTrace, answer_affinity),
-    CALL(sched_getparam, kTrace, DO(call.answer_with(call.arguments[1], 0))),
-    CALL(sched_getscheduler, kTrace, answer_zero),
-    CALL(sched_get_priority_min, kTrace, answer_zero),
-    CALL(sched_get_priority_max, kTrace, answer_zero),
+    QUERY(getcpu, answer_getcpu(call)),
+    QUERY(sched_getaffinity, answer_affinity(call)),
+    CALL(sched_getparam, kTrace, use_scheduling_policy),
+    CALL(sched_setparam, kTrace, use_scheduling_policy),
+    CALL(sched_getscheduler, kTrace, use_scheduling_policy),
+    CALL(sched_setscheduler, kTrace, use_scheduling_policy),
+    CALL(sched_get_priority_min, kTrace, use_scheduling_policy),
+    CALL(sched_get_priority_max, kTrace, use_scheduling_policy),
+    CALL(sched_rr_get_interval, kTrace,
+         DO(call.answer_with(call.arguments[1], timespec{0, 4 * kMillisecond}))),
     CALL(getpriority, kTrace, DO(call.answer(20))),  // a nice value of 0
     CALL(sched_setaffinity, kIgnore),
     CALL(setpriority, kIgnore),
@@ -350,21 +373,22 @@ constexpr SystemCall kSystemCalls[] = {
     {452, "fchmodat2", fail_with(ENOSYS)},
 
     // These are refused with a warning, like calls that are not listed.
-    REFUSED(mknod), REFUSED(mknodat), REFUSED(setxattr), REFUSED(lsetxattr), REFUSED(fsetxattr),
+    REFUSED(setxattr), REFUSED(lsetxattr), REFUSED(fsetxattr),
     REFUSED(removexattr), REFUSED(lremovexattr), REFUSED(fremovexattr), REFUSED(rt_sigqueueinfo),
     REFUSED(rt_tgsigqueueinfo), REFUSED(pidfd_send_signal), REFUSED(execveat),
-    REFUSED(inotify_init), REFUSED(inotify_init1), REFUSED(fanotify_init), REFUSED(io_setup),
+    REFUSED(fanotify_init),
     REFUSED(tee), REFUSED(vmsplice), REFUSED(semget), REFUSED(msgget), REFUSED(mq_open),
     REFUSED(ptrace), REFUSED(process_vm_readv), REFUSED(process_vm_writev),
     REFUSED(perf_event_open), REFUSED(bpf), REFUSED(userfaultfd), REFUSED(seccomp),
     REFUSED(personality), REFUSED(unshare), REFUSED(setns), REFUSED(mount), REFUSED(umount2),
     REFUSED(chroot), REFUSED(sethostname), REFUSED(settimeofday), REFUSED(clock_settime),
-    REFUSED(adjtimex), REFUSED(clock_adjtime), REFUSED(sched_setscheduler), REFUSED(sched_setparam),
+    REFUSED(adjtimex), REFUSED(clock_adjtime),
     REFUSED(sched_getattr), REFUSED(sched_setattr), REFUSED(ioprio_get), REFUSED(ioprio_set),
     REFUSED(reboot), REFUSED(syslog), REFUSED(keyctl), REFUSED(name_to_handle_at),
 };
 
 #undef REFUSED
+#undef QUERY
 #undef DO
 #undef CALL
 #undef EFFECT

@@ -6,10 +6,12 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <climits>
 
 #include "tools/programs/runner/durability.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/host_limits.h"
+#include "tools/programs/runner/local_sockets.h"
 #include "tools/programs/runner/paths.h"
 #include "tools/programs/runner/sparse_files.h"
 
@@ -46,11 +48,21 @@ Outcome answer_written(Call& call, const ContentsFile& target, uint64_t offset, 
   return call.answer(size);
 }
 
+// The watchdog finds any other write that blocks, but only after some real time.
+bool is_likely_to_block(const Call& call, const ContentsFile& target) {
+  if (call.machine.is_legacy() || (call.number != SYS_write && call.number != SYS_writev))
+    return false;
+  if (S_ISSOCK(target.before.st_mode)) return call.arguments[2] > 0;
+  return S_ISFIFO(target.before.st_mode) && call.arguments[2] > PIPE_BUF &&
+         !call.machine.streams.is_output(target.file);
+}
+
 }  // namespace
 
 Outcome write_own_file(Call& call) {
   ContentsFile target(call, 0);
   const bool has_flags = call.number == SYS_pwritev2;
+  if (call.waited || is_likely_to_block(call, target)) return send_locally(call, target.file);
   if (target.inode == nullptr && !has_flags) return call.pass();
   if (target.inode == nullptr) return call.answer(target.file ? -ENOSYS : -EBADF);
   if (has_flags) {
@@ -77,6 +89,9 @@ Outcome copy_to_own_file(Call& call) {
   const bool sends = call.number == SYS_sendfile;
   const ContentsFile source(call, sends ? 1 : 0), target(call, sends ? 0 : 2);
   if (!source.file || !target.file) return call.answer(-EBADF);
+  if (sends && S_ISSOCK(target.before.st_mode) && S_ISREG(source.before.st_mode) &&
+      !call.machine.is_legacy())
+    return send_file_locally(call, target.file);
   if (target.inode == nullptr || !S_ISREG(source.before.st_mode)) return call.answer(-EINVAL);
   if (!sends && source.inode == nullptr) return call.answer(-EXDEV);
   const bool has_offset = !sends && call.arguments[3] != 0;
@@ -134,8 +149,10 @@ Outcome map_shared(Call& call) {
   const ContentsFile mapped(call, 4);
   if (mapped.inode != nullptr && mapped.before.st_nlink > 0 &&
       (mapped.flags & O_ACCMODE) == O_RDWR) {
-    call.machine.folder.change_log().watch(mapped.inode->number, mapped.file.link(),
-                                           (call.integer(2) & PROT_WRITE) != 0);
+    call.machine.folder.change_log().watch(
+        mapped.inode->number, mapped.file.link(),
+        (call.integer(2) & PROT_WRITE) != 0 &&
+            !is_in_shared_memory(call.machine, mapped.file.link()));
   }
   return call.pass();
 }

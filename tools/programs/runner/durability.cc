@@ -12,7 +12,13 @@ void report_sync(Machine& machine, ChangeLog& log, FileChange sync) {
 
 }  // namespace
 
+bool is_in_shared_memory(const Machine& machine, const std::string& real) {
+  const std::string path = is_within(real, "/proc") ? link_target(real) : real;
+  return is_within(machine.folder.inner_path(path).value_or(""), kInnerShm);
+}
+
 void sync_own_file(Machine& machine, const std::string& real) {
+  if (is_in_shared_memory(machine, real)) return;
   ChangeLog& log = machine.folder.change_log();
   struct stat status {};
   stat(real.c_str(), &status);

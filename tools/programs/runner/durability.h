@@ -7,6 +7,9 @@
 
 namespace ordain::runner {
 
+// Returns whether a real path or a descriptor's link leads into /dev/shm, which has no disk.
+bool is_in_shared_memory(const Machine& machine, const std::string& real);
+
 // Handles an fsync of the node's file or directory at the real path.
 void sync_own_file(Machine& machine, const std::string& real);
 void sync_own_files(Machine& machine);

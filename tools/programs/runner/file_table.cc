@@ -69,7 +69,10 @@ class FileCloner {
 
   Descriptor clone_pipe(const OpenFile& file) {
     NewPipe& made = pipes_[inode_of(file.old)];
-    if (!made.pipe.reader) made.pipe = Pipe::open();
+    if (!made.pipe.reader) {
+      made.pipe = Pipe::open();
+      fcntl(made.pipe.reader.get(), F_SETPIPE_SZ, fcntl(file.old.get(), F_GETPIPE_SZ));
+    }
     const int mode = file.flags & O_ACCMODE;
     bool& is_taken = mode == O_RDONLY ? made.has_reader : made.has_writer;
     if (mode == O_RDWR || std::exchange(is_taken, true)) {  // it was opened through /dev/fd
@@ -108,6 +111,7 @@ class FileCloner {
   }
 
   Descriptor reopen(const OpenFile& file) {
+    if (fcntl(file.old.get(), F_GETPIPE_SZ) >= 0) return {};  // a FIFO
     const std::optional<std::string> inner = original_.folder.inner_path(file.target);
     const std::string path = inner ? copy_.folder.real_path(*inner) : file.target;
     Descriptor fresh(open(path.c_str(), file.flags | O_CLOEXEC));
@@ -210,6 +214,7 @@ size_t add_interests(const OpenFile& epoll, std::vector<BatchedCall>& calls) {
 }  // namespace
 
 bool replace_open_files(const Machine& original, Machine& copy) {
+  if (!original.async_contexts.empty() || !original.host_locks.empty()) return false;
   const Process& old = original.processes.at(original.first_id);
   Process& process = copy.processes.at(copy.first_id);
   Tracee& tracee = copy.threads.at(copy.first_id).tracee;

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cstdio>
 
 #include "sim/core/node_error.h"
 #include "tools/programs/runner/sparse_files.h"
@@ -23,6 +24,11 @@ void create_directory(const std::string& path, mode_t mode) {
   chmod(path.c_str(), mode);  // regardless of Ordain's umask
 }
 
+void create_special_file(const std::string& path, mode_t mode) {
+  checked(mknod(path.c_str(), mode, 0), "create a node's socket file or FIFO");
+  chmod(path.c_str(), mode & ACCESSPERMS);
+}
+
 // Throws if a name could lead out of the folder.
 void check_inner_path(const std::string& root, const std::string& inner) {
   bool escapes = (inner + "/").find("/../") != inner.npos;
@@ -33,6 +39,10 @@ void check_inner_path(const std::string& root, const std::string& inner) {
 }
 
 }  // namespace
+
+bool is_reserved(std::string_view inner) {
+  return std::count(std::begin(kReservedDirectories), std::end(kReservedDirectories), inner) != 0;
+}
 
 // Delegates, so that the destructor runs if copying throws.
 Folder::Folder(const Folder& original) : Folder(original.scratch_) {
@@ -49,8 +59,8 @@ Folder::Folder(const Folder& original) : Folder(original.scratch_) {
       create_directory(to, status.st_mode & ALLPERMS);
     } else if (S_ISLNK(status.st_mode)) {
       checked(symlink(link_target(from).c_str(), to.c_str()), "link a node's file");
-    } else if (S_ISSOCK(status.st_mode)) {
-      checked(mknod(to.c_str(), status.st_mode, 0), "create a node's socket file");
+    } else if (S_ISSOCK(status.st_mode) || S_ISFIFO(status.st_mode)) {
+      create_special_file(to, status.st_mode);
     } else {
       copy_contents(open_to_read(from), create_file(to, status.st_mode & ALLPERMS));
     }
@@ -69,6 +79,7 @@ Folder::~Folder() {
 
 void Folder::restore(const ProgramStart& start, int64_t now) {
   if (start.disk) restore_image(*start.disk, now);
+  if (!start.kernel) clear_shared_memory();
   for (auto& [real, inode] : inodes_) {
     if (!start.kernel || !start.kernel->modified.contains(inode.number)) continue;
     inode.modified = start.kernel->modified.at(inode.number);
@@ -102,8 +113,8 @@ void Folder::restore_image(const FileImage& image, int64_t now) {
       create_directory(real, inode.mode & ACCESSPERMS);
     } else if (S_ISLNK(inode.mode)) {
       checked(symlink(inode.target.c_str(), real.c_str()), "link a node's file");
-    } else if (S_ISSOCK(inode.mode)) {
-      checked(mknod(real.c_str(), inode.mode, 0), "create a node's socket file");
+    } else if (S_ISSOCK(inode.mode) || S_ISFIFO(inode.mode)) {
+      create_special_file(real, inode.mode);
     } else {
       write_contents(inode.contents, create_file(real, inode.mode & ACCESSPERMS));
     }
@@ -113,6 +124,16 @@ void Folder::restore_image(const FileImage& image, int64_t now) {
     const size_t stored = inode.contents.pages.size() * FileContents::kPage;
     inodes_[status.st_ino] = {.number = number, .modified = now, .stored = stored};
     bound_ = {bound_.bytes + stored, bound_.entries + 1};
+  }
+}
+
+// /dev/shm outlives a kill, but not a restart of the machine.
+void Folder::clear_shared_memory() {
+  std::vector<std::string> entries;
+  walk([&](const std::string& inner, const struct stat&) { entries.push_back(inner); }, kInnerShm);
+  for (; !entries.empty(); entries.pop_back()) {
+    checked(std::remove(real_path(entries.back()).c_str()), "remove a node's file");
+    report({.kind = FileChangeKind::remove, .path = entries.back().substr(1)});
   }
 }
 
@@ -133,6 +154,15 @@ std::string Folder::real_path(const std::string& inner) {
     stat(root_.c_str(), &status);
     device_ = status.st_dev;
     inodes_[status.st_ino] = {};
+  }
+  uint64_t number = INT32_MAX;  // above those of ordinary files
+  for (const char* directory : kReservedDirectories) {
+    --number;
+    if (!is_within(inner, directory) || !reserved_.insert(directory).second) continue;
+    create_directory(root_ + directory, ACCESSPERMS | S_ISVTX);
+    struct stat status {};
+    stat((root_ + directory).c_str(), &status);
+    inodes_[status.st_ino] = {.number = number};
   }
   return root_ + inner;
 }
@@ -174,6 +204,7 @@ void Folder::note_resized(const struct stat& before, uint64_t size) {
 void Folder::note_modified(const std::string& real, int64_t now) {
   struct stat status {};
   if (real == root_ || stat(real.c_str(), &status) != 0) return;  // a copy has a new root
+  if (is_reserved(inner_path(real).value_or(""))) return;
   if (Inode* inode = find(status)) inode->modified = now;
 }
 
@@ -220,7 +251,8 @@ void Folder::walk(const Visitor& visit, const std::string& inner) const {
     const std::string entry = inner + "/" + name;
     struct stat status {};
     if (lstat((root_ + entry).c_str(), &status) != 0) continue;
-    visit(entry, status);
+    if (entry == kInnerSockets) continue;
+    if (!is_reserved(entry)) visit(entry, status);
     if (S_ISDIR(status.st_mode)) walk(visit, entry);
   }
 }

@@ -12,6 +12,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "sim/core/program.h"
@@ -20,13 +21,23 @@
 
 namespace ordain::runner {
 
+// Directories in the folder that the program sees elsewhere or not at all. Each is created on first
+// use, which is not a change.
+inline constexpr char kInnerTmp[] = "/.ordain-tmp", kInnerShm[] = "/.ordain-shm";
+inline constexpr char kInnerSockets[] = "/.ordain-sockets";
+inline constexpr const char* kReservedDirectories[] = {kInnerTmp, kInnerShm, kInnerSockets};
+bool is_reserved(std::string_view inner);
+
 class Folder {
  public:
   // What the program sees in place of the real inode's details.
   struct Inode {
     uint64_t number = 1;
-    int64_t modified = 0;  // on the wall clock
-    size_t stored = 0;     // an upper bound of its bytes outside holes
+    int64_t modified = 0;            // on the wall clock
+    size_t stored = 0;               // an upper bound of its bytes outside holes
+    int64_t accessed = -1;           // negative: the same as `modified`
+    std::optional<uint32_t> user{};  // by default, the one who asks
+    uint32_t group = 0;
   };
   struct Usage {
     size_t bytes = 0, entries = 0;
@@ -48,6 +59,7 @@ class Folder {
   Inode& note_created(const std::string& real, int64_t now);
   void note_modified(const std::string& real, int64_t now);
   void note_resized(const struct stat& before, uint64_t size);
+  void add_initial_file(const std::string& inner, const std::string& contents, int64_t now);
   // Creates the directories above `inner`.
   void make_parents(const std::string& inner, int64_t now);
 
@@ -60,7 +72,7 @@ class Folder {
 
  private:
   void restore_image(const FileImage& image, int64_t now);
-  void add_initial_file(const std::string& inner, const std::string& contents, int64_t now);
+  void clear_shared_memory();
   size_t bytes_in(const struct stat& status);
 
   using Visitor = std::function<void(const std::string& inner, const struct stat&)>;
@@ -68,6 +80,7 @@ class Folder {
 
   std::string scratch_, root_;
   std::shared_ptr<Janitor> janitor_;
+  std::set<std::string> reserved_;  // those that exist
   dev_t device_ = 0;
   std::map<ino_t, Inode> inodes_;
   uint64_t last_number_ = 1;

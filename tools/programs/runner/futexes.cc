@@ -49,7 +49,24 @@ Outcome wait_on_futex(Call& call, int command) {
                     .deadline = deadline,
                     .address = address,
                     .ticket = ++call.machine.futex_tickets,
-                    .bits = command == FUTEX_WAIT ? ~0U : static_cast<uint32_t>(bits)});
+                    .bits = command == FUTEX_WAIT ? ~0U : static_cast<uint32_t>(bits),
+                    .shared_value = (operation & FUTEX_PRIVATE_FLAG) == 0
+                                        ? std::optional<uint32_t>(expected)
+                                        : std::nullopt});
+}
+
+// Another mapping of the same file has the futex at the same offset in a page. Its waiters are
+// recognised by their value having changed.
+long wake_in_other_mappings(Machine& machine, uint64_t address) {
+  long count = 0;
+  for (auto& [id, thread] : machine.threads) {
+    Wait& wait = thread.wait;
+    if (thread.gone || !wait.shared_value || wait.woken || wait.address == address) continue;
+    if ((wait.address - address) % FileContents::kPage != 0) continue;
+    wait.woken = thread.tracee.get<uint32_t>(wait.address) != *wait.shared_value;
+    count += wait.woken ? 1 : 0;
+  }
+  return count;
 }
 
 // A shared futex is found by its address, which suffices for memory that a fork has passed on. If
@@ -62,6 +79,8 @@ Outcome wake_waiters(Call& call, uint32_t bits) {
     if (id != call.process.id && !(is_shared && process.shares_memory)) continue;
     count += wake_futex(call.machine, id, call.arguments[0], most, bits);
   }
+  if (is_shared && !call.machine.is_legacy())
+    count += wake_in_other_mappings(call.machine, call.arguments[0]);
   return call.answer(std::min<long>(count, most));
 }
 

@@ -1,6 +1,8 @@
 // The handlers that call_table.cc names, by source file. Those in `network` require a network.
 #pragma once
 
+#include <linux/filter.h>
+
 #include "tools/programs/runner/call.h"
 
 namespace ordain::runner {
@@ -53,9 +55,11 @@ Outcome answer_getcwd(Call& call);
 Outcome read_directory(Call& call);
 
 // names.cc
+void add_filter(Call& call, const std::vector<sock_filter>& code);
 void trace_writes(Call& call);  // adds write_filter() to the process, once
 Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mode);
 Outcome make_directory(Call& call, Place place, mode_t mode);
+Outcome make_special_file(Call& call, Place place, mode_t mode);
 Outcome make_symlink(Call& call, Place place);
 Outcome remove_name(Call& call, const Place& place, int flags);
 Outcome rename_or_link(Call& call, const Place& from, Place to, unsigned flags = 0);
@@ -64,6 +68,15 @@ Outcome change_owner(Call& call, const Place& place);
 Outcome change_times(Call& call, const Place& place, uint64_t times = 0);
 Outcome truncate_file(Call& call, const Place& place);
 Outcome set_umask(Call& call);
+
+// fifos.cc
+Outcome open_fifo(Call& call, const Place& place, int flags);
+Outcome finish_fifo_open(Call& call);  // for a reader that has waited, or after a signal
+
+// inotify.cc
+Outcome create_inotify(Call& call);
+Outcome add_inotify_watch(Call& call);
+Outcome read_inotify_events(Call& call);
 
 // contents.cc
 Outcome write_own_file(Call& call);
@@ -87,7 +100,9 @@ Outcome answer_uname(Call& call);
 Outcome use_resource_limit(Call& call);
 Outcome set_descriptor_limit(Call& call, size_t limit);
 Outcome answer_affinity(Call& call);
+Outcome use_scheduling_policy(Call& call);
 Outcome answer_getcpu(Call& call);
+Outcome answer_usage(Call& call);
 Outcome answer_times(Call& call);
 
 // users.cc

@@ -1,5 +1,7 @@
 // Questions about the computer, which have fixed answers, and random bytes from the seed.
+#include <sched.h>
 #include <sys/resource.h>
+#include <sys/syscall.h>
 #include <sys/sysinfo.h>
 #include <sys/times.h>
 #include <sys/utsname.h>
@@ -7,6 +9,7 @@
 #include <algorithm>
 
 #include "tools/programs/runner/handlers.h"
+#include "tools/programs/runner/query_loops.h"
 
 namespace ordain::runner {
 
@@ -54,8 +57,20 @@ Outcome set_descriptor_limit(Call& call, size_t limit) {
 
 // Reports one processor.
 Outcome answer_affinity(Call& call) {
+  if (call.integer(0) < 0) return call.answer(-ESRCH);
   if (call.arguments[1] < sizeof(uint64_t)) return call.answer(-EINVAL);
   return call.answer(call.tracee.put(call.arguments[2], uint64_t{1}) ? 8 : -EFAULT);
+}
+
+// Every thread has the default policy. As in a container, it may not have a real-time one.
+Outcome use_scheduling_policy(Call& call) {
+  if (call.integer(0) < 0) return call.answer(-EINVAL);
+  if (call.number == SYS_sched_getparam) return call.answer_with(call.arguments[1], 0);
+  if (call.number != SYS_sched_setscheduler && call.number != SYS_sched_setparam)
+    return call.answer(0);
+  if (call.machine.is_legacy()) return call.refuse_unsupported();
+  const int policy = call.number == SYS_sched_setscheduler ? call.integer(1) : SCHED_OTHER;
+  return call.answer(policy == SCHED_FIFO || policy == SCHED_RR ? -EPERM : 0);
 }
 
 Outcome answer_getcpu(Call& call) {
@@ -64,8 +79,19 @@ Outcome answer_getcpu(Call& call) {
   return call.answer(0);
 }
 
+Outcome answer_usage(Call& call) {
+  const int who = call.integer(0);
+  if (who < RUSAGE_CHILDREN || who > RUSAGE_THREAD) return call.answer(-EINVAL);
+  note_cpu_reading(call);
+  const int64_t time = who == RUSAGE_THREAD ? call.thread.cpu_time : call.process.cpu_time;
+  rusage usage{};
+  if (who != RUSAGE_CHILDREN) usage.ru_utime = {time / kSecond, time % kSecond / 1000};
+  return call.answer_with(call.arguments[1], usage);
+}
+
 Outcome answer_times(Call& call) {
-  call.tracee.put(call.arguments[0], tms{});
+  note_cpu_reading(call);
+  call.tracee.put(call.arguments[0], tms{call.process.cpu_time / (10 * kMillisecond), 0, 0, 0});
   return call.answer(call.machine.clock.monotonic() / (10 * kMillisecond));
 }
 

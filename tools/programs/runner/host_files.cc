@@ -7,6 +7,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "tools/programs/runner/paths.h"
+
 namespace ordain::runner {
 namespace {
 
@@ -21,8 +23,7 @@ std::string hosts_file(const ProgramNetwork& place) {
   return text;
 }
 
-// Every process shows the same use of memory, 16 MiB, and no use of the processor.
-std::optional<std::string> process_file(const Process& process, const std::string& path) {
+std::optional<std::string> legacy_process_file(const Process& process, const std::string& path) {
   const std::string id = std::to_string(process.id);
   const auto is = [&](const char* name) {
     return path == std::string("/proc/self/") + name || path == "/proc/" + id + "/" + name;
@@ -35,10 +36,14 @@ std::optional<std::string> process_file(const Process& process, const std::strin
   return text + "\n";
 }
 
-}  // namespace
+using FileTexts = std::map<std::string, std::string, std::less<>>;
 
-std::optional<std::string> host_file(const Call& call, const std::string& path) {
-  static constexpr std::pair<std::string_view, std::string_view> kConstantFiles[] = {
+// describe_machine() completes the empty files, where they are not constant.
+const FileTexts& basic_files() {
+  static const FileTexts files{
+      {"/etc/hosts", ""},
+      {"/etc/hostname", ""},
+      {"/proc/sys/kernel/hostname", ""},
       {"/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\nservices: files\n"},
       {"/etc/resolv.conf", "nameserver 127.0.0.1\n"},
       {"/etc/host.conf", "multi on\n"},
@@ -48,31 +53,120 @@ std::optional<std::string> host_file(const Call& call, const std::string& path) 
       {"/proc/stat", "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nbtime 1749999000\n"},
       {"/proc/loadavg", "0.00 0.00 0.00 1/1 1\n"},
       {"/proc/meminfo", "MemTotal: 2097152 kB\nMemFree: 2097152 kB\nMemAvailable: 2097152 kB\n"}};
-  if (call.machine.semantics == ProgramSemantics::engine_0_7 && !call.machine.network) return {};
-  static const ProgramNetwork alone{{"node"}, {}};
-  const ProgramNetwork& place = call.machine.network ? *call.machine.network->place : alone;
-  if (path == "/etc/hosts") return hosts_file(place);
-  if (path == "/etc/hostname" || path == "/proc/sys/kernel/hostname") return place.self.name + "\n";
-  for (const auto& [known, text] : kConstantFiles) {
-    if (path == known) return std::string(text);
-  }
-  return path.starts_with("/proc/") ? process_file(call.process, path) : std::nullopt;
+  return files;
 }
 
-struct stat host_file_status(size_t size) {
+FileTexts build_file_tree() {
+  const std::string cpu = "/sys/devices/system/cpu/", kernel = "/proc/sys/kernel/";
+  FileTexts files{
+      {"/proc/cpuinfo",
+       "processor\t: 0\nmodel name\t: Simulated processor\ncpu MHz\t\t: 1000.000\n"
+       "physical id\t: 0\nsiblings\t: 1\ncore id\t\t: 0\ncpu cores\t: 1\n"
+       "flags\t\t: fpu tsc cx8 cmov mmx fxsr sse sse2 lm pni ssse3 cx16 sse4_1 sse4_2 popcnt\n\n"},
+      {"/proc/diskstats", ""},
+      {"/proc/filesystems", "nodev\tproc\nnodev\tsysfs\nnodev\ttmpfs\n\text4\n"},
+      {"/proc/uptime", ""},
+      {"/proc/version", "Linux version 6.1.0 #1 SMP\n"},
+      {"/proc/sys/fs/aio-max-nr", "65536\n"},
+      {"/proc/sys/fs/aio-nr", "0\n"},
+      {"/proc/sys/fs/file-max", "1048576\n"},
+      {"/proc/sys/net/ipv4/ip_local_port_range", "32768\t60999\n"},
+      {"/proc/sys/vm/max_map_count", "1048576\n"},
+      {kernel + "cap_last_cap", "40\n"},
+      {kernel + "ngroups_max", "65536\n"},
+      {kernel + "osrelease", "6.1.0\n"},
+      {kernel + "ostype", "Linux\n"},
+      {kernel + "pid_max", "9999999\n"},
+      {kernel + "random/uuid", ""},
+      {cpu + "offline", "\n"},
+      {cpu + "cpu0/topology/core_siblings", "1\n"},
+      {cpu + "cpu0/topology/thread_siblings", "1\n"},
+      {"/sys/kernel/mm/transparent_hugepage/enabled", "always madvise [never]\n"}};
+  for (const char* name : {"online", "possible", "present", "kernel_max", "cpu0/topology/core_id",
+                           "cpu0/topology/physical_package_id", "cpu0/topology/core_siblings_list",
+                           "cpu0/topology/thread_siblings_list"}) {
+    files[cpu + name] = "0\n";
+  }
+  files.insert(basic_files().begin(), basic_files().end());
+  files["/proc/meminfo"] += "Buffers: 0 kB\nCached: 0 kB\nSwapTotal: 0 kB\nSwapFree: 0 kB\n";
+  return files;
+}
+
+std::string random_uuid(SplitMix& random) {
+  std::string text = "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx\n";
+  for (char& digit : text) {
+    if (digit == 'x') digit = "0123456789abcdef"[random.next() % 16];
+  }
+  return text;
+}
+
+std::string describe_machine(Machine& machine, const FileTexts::value_type& file) {
+  static const ProgramNetwork alone{{"node"}, {}};
+  const ProgramNetwork& place = machine.network ? *machine.network->place : alone;
+  const auto& [path, constant] = file;
+  if (path == "/etc/hosts") return hosts_file(place);
+  if (path.ends_with("/hostname")) return place.self.name + "\n";
+  if (path.ends_with("/uuid")) return random_uuid(machine.random);
+  if (path != "/proc/uptime") return constant;
+  const std::string hundredths = std::to_string(machine.clock.monotonic() / (10 * kMillisecond));
+  return std::string(hundredths).insert(hundredths.size() - 2, ".") + " 0.00\n";
+}
+
+}  // namespace
+
+std::optional<HostFile> host_file(const Call& call, const std::string& path) {
+  static const FileTexts files = build_file_tree();
+  if (const auto file = files.find(path); file != files.end()) {
+    return HostFile{describe_machine(call.machine, *file)};
+  }
+  if (!is_within(path, "/proc") && !is_within(path, "/sys")) return std::nullopt;
+  const std::string self = std::to_string(call.process.id), below = path + "/";
+  if (path == "/proc/self") return HostFile{self, S_IFLNK};
+  if (path == "/proc/thread-self")
+    return HostFile{self + "/task/" + std::to_string(call.thread.id), S_IFLNK};
+  if (path == "/proc/net") return HostFile{"self/net", S_IFLNK};
+  if (path == "/proc/mounts") return HostFile{"self/mounts", S_IFLNK};
+  std::string names;
+  for (const auto& [known, text] : files) {
+    if (!known.starts_with(below)) continue;
+    names += known.substr(0, known.find('/', below.size())).substr(below.size()) + "\n";
+  }
+  if (path == "/proc") {
+    names += "self\nthread-self\nnet\nmounts\n";
+    for (const auto& [id, process] : call.machine.processes) names += std::to_string(id) + "\n";
+  }
+  return names.empty() ? std::nullopt : std::optional(HostFile{names, S_IFDIR});
+}
+
+std::optional<std::string> legacy_host_file(const Call& call, const std::string& path) {
+  if (!call.machine.is_legacy() || !call.machine.network) return std::nullopt;
+  const auto file = basic_files().find(path);
+  if (file != basic_files().end()) return describe_machine(call.machine, *file);
+  return legacy_process_file(call.process, path);
+}
+
+std::optional<std::string> simulated_directory(const std::string& target) {
+  if (!target.starts_with("/memfd:/")) return std::nullopt;
+  return target.substr(0, target.find(' ')).substr(target.find(':') + 1);  // without " (deleted)"
+}
+
+struct stat host_file_status(size_t size, mode_t type) {
   struct stat status {};
-  status.st_mode = S_IFREG | 0644;
+  status.st_mode = type | (type == S_IFREG ? 0644 : 0555);
   status.st_size = static_cast<off_t>(size);
   status.st_nlink = 1;
   status.st_mtim.tv_sec = MachineClock::kDate / kSecond;
   return status;
 }
 
-Outcome open_host_file(Call& call, const std::string& text, int flags) {
-  if ((flags & O_DIRECTORY) != 0) return call.answer(-ENOTDIR);
+Outcome open_host_file(Call& call, const Place& place, int flags) {
+  const bool is_directory = S_ISDIR(place.status.st_mode);
+  if ((flags & O_DIRECTORY) != 0 && !is_directory) return call.answer(-ENOTDIR);
+  if (S_ISLNK(place.status.st_mode)) return call.answer(-ELOOP);
+  const std::string text = place.text.value_or(""), name = is_directory ? place.path : "host";
   const long number = call.tracee.call(
-      SYS_memfd_create, {call.tracee.stage("host"), (flags & O_CLOEXEC) != 0 ? MFD_CLOEXEC : 0});
-  if (number < 0) return call.answer(number);
+      SYS_memfd_create, {call.tracee.stage(name), (flags & O_CLOEXEC) != 0 ? MFD_CLOEXEC : 0});
+  if (number < 0 || is_directory) return call.answer(number);
   const Descriptor file = call.process.file(static_cast<int>(number));
   checked(pwrite(file.get(), text.data(), text.size(), 0), "fill a file in memory");
   return call.answer(number);

@@ -1,6 +1,7 @@
-// The files that describe the simulated machine: /etc/hosts, /proc/meminfo and a few others.
+// The files that describe the simulated machine: /etc/hosts and its relatives, /proc and /sys.
 //
-// A program finds them by their absolute paths, and reads each from a new file in memory.
+// A program reads each from a new file in memory. For a directory, that file is empty and has the
+// directory's path as its name.
 #pragma once
 
 #include <sys/stat.h>
@@ -12,9 +13,20 @@
 
 namespace ordain::runner {
 
-// Returns the contents of the file, or nothing if the path names no such file.
-std::optional<std::string> host_file(const Call& call, const std::string& path);
-struct stat host_file_status(size_t size);
-Outcome open_host_file(Call& call, const std::string& text, int flags);
+struct Place;
+
+struct HostFile {
+  std::string text{};  // its contents, a link's target, or a directory's names, one on each line
+  mode_t type = S_IFREG;
+};
+
+// Returns nothing if the canonical path names no such file. process_files.h has /proc/PID.
+std::optional<HostFile> host_file(const Call& call, const std::string& path);
+// Returns the few files that the servers of engine 0.7 had, which they found only by these paths.
+std::optional<std::string> legacy_host_file(const Call& call, const std::string& path);
+struct stat host_file_status(size_t size, mode_t type = S_IFREG);
+Outcome open_host_file(Call& call, const Place& place, int flags);
+// Returns the path of the directory for which an open file stands, given its link in /proc.
+std::optional<std::string> simulated_directory(const std::string& target);
 
 }  // namespace ordain::runner

@@ -12,10 +12,13 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstring>
+#include <sstream>
 
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/hidden_paths.h"
+#include "tools/programs/runner/host_files.h"
 #include "tools/programs/runner/paths.h"
+#include "tools/programs/runner/query_loops.h"
 
 namespace ordain::runner {
 namespace {
@@ -27,7 +30,8 @@ constexpr int64_t kBlockSize = 4096;
 struct stat visible_status(Machine& machine, const Place& place) {
   struct stat status = place.status;
   const bool is_host = place.area == Place::Area::outside || place.area == Place::Area::borrowed;
-  const bool is_stable = is_host && !is_within(place.path, "/proc");
+  const bool is_stable =
+      is_host && !is_within(place.path, "/proc") && !is_within(place.path, "/sys");
   const Folder::Inode* own = place.area == Place::Area::own ? machine.folder.find(status) : nullptr;
   if (!is_stable || !S_ISREG(status.st_mode)) {
     const int64_t time = own != nullptr && own->modified != 0 ? own->modified : MachineClock::kDate;
@@ -36,6 +40,8 @@ struct stat visible_status(Machine& machine, const Place& place) {
   if (!is_stable) {
     status.st_dev = makedev(0, own != nullptr ? 1 : 2);
     status.st_ino = own != nullptr ? own->number : 1;
+    if (S_ISSOCK(status.st_mode) && place.socket_inode != 0) status.st_ino = place.socket_inode;
+    if (place.text && S_ISDIR(status.st_mode)) status.st_ino = hash_of_text(place.path) >> 33;
   }
   if (S_ISDIR(status.st_mode)) {
     status.st_size = kBlockSize;
@@ -43,9 +49,17 @@ struct stat visible_status(Machine& machine, const Place& place) {
   }
   status.st_uid = status.st_gid = 0;
   status.st_atim = status.st_ctim = status.st_mtim;
+  if (own != nullptr && own->accessed >= 0)
+    status.st_atim = {own->accessed / kSecond, own->accessed % kSecond};
   status.st_blksize = kBlockSize;
   status.st_blocks = (status.st_size + kBlockSize - 1) / kBlockSize * (kBlockSize / 512);
   return status;
+}
+
+bool is_withheld(Machine& machine, const std::string& path) {
+  if (machine.is_legacy() || !path.starts_with("/tmp/")) return false;
+  machine.host_tmp.show_if_code(path);
+  return !machine.host_tmp.shows(path);
 }
 
 // Returns the entries in descending order of their names.
@@ -58,6 +72,8 @@ std::vector<DirectoryEntry> list_directory(Call& call, int number) {
     const bool lists_processes = link_target(place.real) == "/proc";
     for (const std::string& name : names_in(place.real)) {
       if (is_within(place.path, "/proc") && name == std::to_string(descriptor_limit())) continue;
+      if (is_own && is_reserved(place.inner + "/" + name)) continue;
+      if (!is_own && is_withheld(call.machine, place.path + "/" + name)) continue;
       // Scratch folders and the host's processes come and go.
       if (place.area == Place::Area::borrowed && name.starts_with("ordain-")) continue;
       if (lists_processes && name != "self") continue;
@@ -69,10 +85,16 @@ std::vector<DirectoryEntry> list_directory(Call& call, int number) {
     }
   };
   const Place directory = place_of_descriptor(call, number);
-  add_all(directory);
+  if (!directory.real.empty()) add_all(directory);
+  std::istringstream simulated(directory.text.value_or(""));
+  for (std::string name; std::getline(simulated, name);) {
+    const Place entry = locate(call, directory.path + "/" + name);
+    const struct stat status = visible_status(call.machine, entry);
+    if (entry.exists) entries[name] = {name, status.st_ino, uint8_t(IFTODT(status.st_mode))};
+  }
   if (const auto overlay = call.process.overlays.find(number);
       overlay != call.process.overlays.end() && directory.area == Place::Area::own) {
-    add_all({.area = Place::Area::borrowed, .real = overlay->second});
+    add_all({.area = Place::Area::borrowed, .path = overlay->second, .real = overlay->second});
   }
   std::vector<DirectoryEntry> listing;
   for (auto next = entries.rbegin(); next != entries.rend(); ++next)
@@ -87,7 +109,12 @@ std::vector<DirectoryEntry> list_directory(Call& call, int number) {
 Outcome answer_stat(Call& call, const Place& place, uint64_t address) {
   if (const int error = place.error_if_missing()) return call.answer(-error);
   struct stat status = visible_status(call.machine, place);
-  if (place.area == Place::Area::own) status.st_uid = call.process.user;
+  note_query(call, place.inner);
+  if (const Folder::Inode* own = call.machine.folder.find(place.status);
+      own != nullptr && place.area == Place::Area::own) {
+    status.st_uid = own->user.value_or(call.process.user);
+    status.st_gid = own->group;
+  }
   if (call.number != SYS_statx) return call.answer_with(address, status);
   struct statx extended {};
   extended.stx_mask = STATX_BASIC_STATS;
@@ -101,7 +128,9 @@ Outcome answer_stat(Call& call, const Place& place, uint64_t address) {
   extended.stx_blocks = status.st_blocks;
   extended.stx_mtime.tv_sec = status.st_mtim.tv_sec;
   extended.stx_mtime.tv_nsec = status.st_mtim.tv_nsec;
-  extended.stx_atime = extended.stx_ctime = extended.stx_btime = extended.stx_mtime;
+  extended.stx_atime.tv_sec = status.st_atim.tv_sec;
+  extended.stx_atime.tv_nsec = status.st_atim.tv_nsec;
+  extended.stx_ctime = extended.stx_btime = extended.stx_mtime;
   extended.stx_rdev_major = major(status.st_rdev);
   extended.stx_rdev_minor = minor(status.st_rdev);
   extended.stx_dev_major = major(status.st_dev);
@@ -112,9 +141,10 @@ Outcome answer_stat(Call& call, const Place& place, uint64_t address) {
 Outcome answer_statfs(Call& call, const Place& place) {
   if (const int error = place.error_if_missing()) return call.answer(-error);
   struct statfs system {};
-  system.f_type = EXT4_SUPER_MAGIC;
+  system.f_type = is_within(place.inner, kInnerShm) ? TMPFS_MAGIC : EXT4_SUPER_MAGIC;
   system.f_bsize = system.f_frsize = kBlockSize;
   system.f_blocks = system.f_bfree = system.f_bavail = system.f_files = system.f_ffree = 1 << 24;
+  if (!call.machine.is_legacy()) system.f_blocks += 1 << 18;  // in use
   system.f_namelen = NAME_MAX;
   system.f_flags = 0x20;  // ST_VALID; without it, glibc reads /proc/mounts
   return call.answer_with(call.arguments[1], system);
@@ -123,7 +153,7 @@ Outcome answer_statfs(Call& call, const Place& place) {
 Outcome answer_access(Call& call, const Place& place, int mode) {
   if (const int error = place.error_if_missing()) return call.answer(-error);
   if ((mode & W_OK) != 0 && place.area == Place::Area::outside) return call.answer(-EROFS);
-  if (place.text) return call.answer((mode & X_OK) != 0 ? -EACCES : 0);
+  if (place.text) return call.answer((mode & X_OK & ~place.status.st_mode) != 0 ? -EACCES : 0);
   return call.answer(S_ISLNK(place.status.st_mode) ? 0
                                                    : or_errno(access(place.real.c_str(), mode)));
 }
@@ -157,7 +187,9 @@ Outcome read_directory(Call& call) {
   const int number = call.integer(0);
   const Descriptor file = call.process.file(number);
   struct stat status {};
-  if (fstat(file.get(), &status) != 0 || !S_ISDIR(status.st_mode)) return call.pass();
+  if (fstat(file.get(), &status) != 0) return call.pass();
+  if (!S_ISDIR(status.st_mode) && !simulated_directory(link_target(file.link())))
+    return call.pass();
   std::vector<DirectoryEntry>& listing = call.process.listings[number];
   if (lseek(file.get(), 0, SEEK_CUR) == 0) {
     listing = list_directory(call, number);

@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <csignal>
 
+#include "tools/programs/runner/spawn.h"
 #include "tools/programs/runner/user_scope.h"
 
 namespace ordain::runner {
@@ -47,6 +48,9 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
       semantics == ProgramSemantics::engine_0_7 ||
       std::count(variables.begin(), variables.end(), "ORDAIN_CHILD_CRASHES=allow") > 0;
   const UserScope as_user(isolation.user);
+  for (const std::string& text : command.arguments) host_tmp.show_paths_in(text);
+  for (const std::string& text : command.environment) host_tmp.show_paths_in(text);
+  if (!command.arguments.empty()) host_tmp.show_paths_in(interpreter_of(command.arguments[0]));
   folder.restore(start, clock.wall());
   // The initial files are a piece of their own.
   streams.add_changes(folder.change_log().take());

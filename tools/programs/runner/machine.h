@@ -13,6 +13,7 @@
 #include "sim/core/program.h"
 #include "tools/programs/runner/folder.h"
 #include "tools/programs/runner/gaps.h"
+#include "tools/programs/runner/host_tmp.h"
 #include "tools/programs/runner/lending.h"
 #include "tools/programs/runner/limits.h"
 #include "tools/programs/runner/network/network.h"
@@ -59,6 +60,8 @@ struct Wait {
     files,
     child,
     signal,
+    fifo,
+    async_io,
     vfork,
     ever
   };
@@ -74,6 +77,17 @@ struct Wait {
   size_t transferred = 0;  // by a call on a socket, before it had to wait
   uint64_t sync = 0;       // the number of the sync for which an answered call waits
   bool is_behind_crash_point = false;
+  std::optional<uint32_t> shared_value{};  // that a futex had, unless it is private
+  int fifo_reader = -1;                    // the descriptor that a parked open() will return
+};
+
+// The queries that a thread has made since it last waited or had an effect; see query_loops.h.
+struct QueryLoop {
+  std::set<uint64_t> seen{};
+  uint64_t effects = 0;  // the machine's count when the loop began
+  size_t repeats = 0;
+  int64_t napped = 0;
+  bool is_nap_due = false, reads_cpu_time = false;
 };
 
 struct Thread {
@@ -88,6 +102,10 @@ struct Thread {
   std::optional<long> interrupted_call{};   // SA_RESTART decides whether it is repeated
   std::optional<int64_t> spinning_since{};  // it is parked in a loop without system calls
   std::optional<int64_t> first_spin{};      // since it last looked for input
+  // The address and value of a timeout into which the kernel is about to write real time.
+  std::optional<std::pair<uint64_t, timespec>> kept_timeout{};
+  QueryLoop loop{};
+  int64_t cpu_time = 0;  // virtual
   bool has_spun = false;
 };
 
@@ -138,6 +156,10 @@ struct Process {
   mode_t umask = 022;
   std::map<int, Timer> timers{}, timer_files{};  // by id, and by descriptor
   std::map<int, SignalOrigin> origins{};         // of pending signals
+  SignalSet unclaimed = 0;            // pending in one thread, but for whichever accepts them first
+  int64_t cpu_time = 0;               // virtual
+  std::array<Timer, 2> cpu_timers{};  // ITIMER_VIRTUAL and ITIMER_PROF, with deadlines in CPU time
+  bool traces_socket_names = false;
   // By descriptor: entries that getdents has yet to return, last first; and directories that also
   // show the entries of one in the real /tmp.
   std::map<int, std::vector<DirectoryEntry>> listings{};
@@ -145,6 +167,30 @@ struct Process {
   std::map<int, SignalFile> signal_files{};  // by descriptor; a child does not inherit them
   uint32_t user = 0, user_group = 0;
   std::map<int, EmulatedId> emulated{};  // by descriptor
+};
+
+// A request of kernel AIO that has been executed.
+struct AsyncResult {
+  std::array<uint64_t, 4> event{};  // an io_event
+  uint64_t sync = 0;                // the number of the sync for which it waits; 0: it is complete
+  Descriptor notified{};            // an eventfd
+};
+
+struct AsyncContext {
+  size_t capacity = 0;
+  std::vector<AsyncResult> results{};
+};
+
+// A flock() on a file of the host, which only this node observes.
+struct HostFileLock {
+  Descriptor file;
+  bool is_exclusive = false;
+};
+
+// The names of AF_UNIX sockets; see local_sockets.h.
+struct LocalNames {
+  std::vector<std::string> given{};       // the bytes of sun_path, by index
+  std::map<std::string, size_t> bound{};  // indexes, by abstract name or by the file's inode
 };
 
 // The state of syncs and crash points; see pacing.h.
@@ -159,6 +205,8 @@ struct Machine {
   Machine(const Command& command, const ProgramStart& start, const Limits& chosen);
 
   bool has_ended() const { return end != ProgramEnd::running; }
+  // Returns whether the run replays a repro that needs the Linux of engine 0.7.
+  bool is_legacy() const { return semantics == ProgramSemantics::engine_0_7; }
   Process& process_of(const Thread& thread) { return processes.at(thread.process); }
   // Records why the program ends, unless it has already ended.
   void finish(ProgramEnd how, const std::string& why);
@@ -188,6 +236,12 @@ struct Machine {
   int64_t stores_reported_at = 0;              // to mapped files
   int64_t cpu_debt = 0, cpu_debt_paid_at = 0;  // see Limits
   std::map<ino_t, ino_t> socket_peers;
+  LocalNames local_names;
+  std::map<std::pair<int, uint64_t>, AsyncContext> async_contexts;  // by process and id
+  std::vector<HostFileLock> host_locks;
+  bool uses_inotify = false;
+  std::map<uint32_t, uint32_t> rename_cookies;  // of inotify, by the kernel's
+  HostTmp host_tmp;
   std::map<int, uint64_t> segments;  // the sizes of System V segments that are not yet attached
   std::set<std::string> borrowed_directories;  // in the real /tmp, with a file that was opened
   std::set<std::string> refusals;

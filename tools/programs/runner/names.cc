@@ -15,6 +15,7 @@
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/host_files.h"
 #include "tools/programs/runner/paths.h"
+#include "tools/programs/runner/process_files.h"
 
 namespace ordain::runner {
 namespace {
@@ -63,13 +64,65 @@ void note_parent_modified(Call& call, const Place& place) {
                                     call.machine.clock.wall());
 }
 
+// A borrowed file that the name has shadowed must not appear again.
+void note_name_removed(Call& call, const Place& place) {
+  note_parent_modified(call, place);
+  HostTmp& host = call.machine.host_tmp;
+  if (is_within(place.path, "/tmp") && host.shows(place.path)) host.hide(place.path);
+}
+
+bool shadows_directory(const Machine& machine, const std::string& path) {
+  if (machine.borrowed_directories.contains(path)) return true;
+  return !machine.is_legacy() && path.starts_with("/tmp/") && machine.host_tmp.shows(path);
+}
+
+// Hides the host's file from this node.
+Outcome remove_borrowed_name(Call& call, const Place& place, int flags) {
+  const bool is_directory = S_ISDIR(place.status.st_mode);
+  if (is_directory != (flags == AT_REMOVEDIR))
+    return call.answer(is_directory ? -EISDIR : -ENOTDIR);
+  for (const std::string& name : names_in(is_directory ? place.real : "")) {
+    if (locate(call, place.path + "/" + name).exists) return call.answer(-ENOTEMPTY);
+  }
+  call.machine.host_tmp.hide(place.path);
+  return call.answer(0);
+}
+
+// pthread_setname_np() names another thread of the process through this file.
+std::optional<std::string> real_thread_name_file(const Call& call, const Place& place) {
+  const std::optional<ProcessPath> in = split_process_path(call.machine, place.path);
+  if (!in || !place.exists || in->process != &call.process || in->rest != "/comm") return {};
+  const pid_t thread = call.machine.threads.at(in->thread).tracee.id();
+  return proc_entry(call.process.real, "task/" + std::to_string(thread) + "/comm");
+}
+
+bool is_mount_point(const Place& place) { return place.inner.empty() || is_reserved(place.inner); }
+
 long open_in_program(Call& call, const Place& place, uint64_t flags, uint64_t mode) {
   flags &= ~uint64_t{O_DIRECT};
   return call.tracee.call(SYS_open, {call.tracee.stage(place.real), flags, mode | kOwnerMayEdit});
 }
 
+// Gives the node its own copy of a borrowed file that it is about to change.
+void copy_borrowed_file(Call& call, Place& place, int flags) {
+  Machine& machine = call.machine;
+  if (place.area != Place::Area::borrowed || machine.is_legacy() || place.error != 0) return;
+  if (!S_ISREG(place.status.st_mode) || (flags & (O_TRUNC | O_EXCL)) != 0) return;
+  note_opened(machine, place);
+  const std::string contents = contents_of(place.real, machine.limits.disk_bytes_per_step + 1);
+  machine.folder.make_parents(place.inner, machine.clock.wall());
+  machine.folder.add_initial_file(place.inner, contents, machine.clock.wall());
+  machine.note_growth({contents.size(), 1});
+  place = locate(call, place.path);
+}
+
 Outcome open_to_change(Call& call, Place place, int flags, mode_t mode) {
   const bool creates = (flags & O_CREAT) != 0;
+  if (creates && place.has_final_slash && place.error == 0) return call.answer(-EISDIR);
+  if (const auto real = real_thread_name_file(call, place)) {
+    return call.answer(open_in_program(call, {.real = *real}, flags, mode));
+  }
+  copy_borrowed_file(call, place, flags);
   if (const auto settled = creates ? check_creation(call, place) : check_change(call, place)) {
     return *settled;
   }
@@ -94,7 +147,7 @@ void note_linked(Machine& machine, const Place& from, const Place& to) {
 void note_renamed(Call& call, const Place& from, const Place& to, unsigned flags) {
   Folder& folder = call.machine.folder;
   const uint64_t inode = folder.number_of(from.status);
-  note_parent_modified(call, from);
+  note_name_removed(call, from);
   if (to.exists) report_stores(call.machine, inode);  // they reach the disk before the rename
   folder.report(
       {.kind = (flags & RENAME_EXCHANGE) != 0 ? FileChangeKind::exchange : FileChangeKind::rename,
@@ -105,39 +158,49 @@ void note_renamed(Call& call, const Place& from, const Place& to, unsigned flags
 
 }  // namespace
 
-void trace_writes(Call& call) {
-  if (call.process.traces_writes) return;
-  const std::vector<sock_filter>& code = write_filter();
+void add_filter(Call& call, const std::vector<sock_filter>& code) {
   const uint64_t code_at = vdso::kScratch + sizeof(sock_fprog);
   call.tracee.put(vdso::kScratch, std::array<uint64_t, 2>{code.size(), code_at});
   call.tracee.write(code_at,
                     {reinterpret_cast<const char*>(code.data()), code.size() * sizeof code[0]});
   constexpr uint64_t kFlags = SECCOMP_FILTER_FLAG_TSYNC | SECCOMP_FILTER_FLAG_SPEC_ALLOW;
   if (call.tracee.call(SYS_seccomp, {SECCOMP_SET_MODE_FILTER, kFlags, vdso::kScratch}) != 0) {
-    throw RunAborted("the runner cannot install its seccomp filter for writes");
+    throw RunAborted("the runner cannot extend its seccomp filter");
   }
+}
+
+void trace_writes(Call& call) {
+  if (!call.process.traces_writes) add_filter(call, write_filter());
   call.process.traces_writes = true;
 }
 
 Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mode) {
+  if (call.waited && (call.waited->fifo_reader >= 0 || !call.waited->woken))
+    return finish_fifo_open(call);
   if ((flags & O_TMPFILE) == O_TMPFILE) return call.answer(-EOPNOTSUPP);
   const bool is_exclusive = (flags & O_CREAT) != 0 && (flags & O_EXCL) != 0;
   const bool keeps_link = is_exclusive || (flags & O_NOFOLLOW) != 0;
   const Place place = resolve(call, directory, path, keeps_link ? Links::keep_last : Links::follow);
+  if (place.area == Place::Area::own && place.error_if_missing() == 0 && (flags & O_PATH) == 0 &&
+      S_ISFIFO(place.status.st_mode)) {
+    return open_fifo(call, place, flags);
+  }
   const bool changes = (flags & (O_ACCMODE | O_CREAT | O_TRUNC)) != O_RDONLY;
   if (changes && place.area != Place::Area::device) return open_to_change(call, place, flags, mode);
   if (const int error = place.error_if_missing()) return call.answer(-error);
   const mode_t type = place.status.st_mode;
-  if (place.area != Place::Area::device && !S_ISREG(type) && !S_ISDIR(type) && !S_ISLNK(type)) {
+  const bool is_hosts = place.area != Place::Area::device &&
+                        (place.area != Place::Area::own || call.machine.is_legacy());
+  if (is_hosts && !S_ISREG(type) && !S_ISDIR(type) && !S_ISLNK(type)) {
     return call.refuse(EACCES, place.path, "a node cannot use the host's pipes and devices");
   }
-  if (place.text) return open_host_file(call, *place.text, flags);
+  if (place.text) return open_host_file(call, place, flags);
   note_opened(call.machine, place);
   if (place.is_direct) return call.pass();
   const long result = open_in_program(call, place, flags, mode);
   // An interpreter lists the directory of its script to find the modules beside it.
   call.process.overlays.erase(result);
-  if (place.area == Place::Area::own && call.machine.borrowed_directories.contains(place.path)) {
+  if (place.area == Place::Area::own && shadows_directory(call.machine, place.path)) {
     call.process.overlays[result] = place.path;
   }
   return call.answer(result);
@@ -146,24 +209,43 @@ Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mo
 Outcome make_directory(Call& call, Place place, mode_t mode) {
   if (place.exists && place.area != Place::Area::borrowed) return call.answer(-EEXIST);
   if (const auto settled = check_creation(call, place)) return *settled;
+  if (call.machine.uses_inotify) {  // a watcher would see the chmod() below
+    const Tracee::Arguments arguments{call.tracee.stage(place.real),
+                                      (mode & ACCESSPERMS) | S_IRWXU};
+    return answer_created(call, place, call.tracee.call(SYS_mkdir, arguments));
+  }
   const long result = or_errno(mkdir(place.real.c_str(), S_IRWXU));
   if (result == 0) chmod(place.real.c_str(), (mode & ACCESSPERMS & ~call.process.umask) | S_IRWXU);
   return answer_created(call, place, result);
 }
 
+Outcome make_special_file(Call& call, Place place, mode_t mode) {
+  if (call.machine.is_legacy()) return call.refuse_unsupported();
+  if (S_ISCHR(mode) || S_ISBLK(mode)) return call.refuse(EPERM, "", "a node cannot create devices");
+  if (place.has_final_slash && !place.exists) return call.answer(-place.error_if_missing());
+  if (const auto settled = check_creation(call, place)) return *settled;
+  mode = (mode & (S_IFMT | ACCESSPERMS)) | kOwnerMayEdit;
+  return answer_created(call, place,
+                        call.tracee.call(SYS_mknod, {call.tracee.stage(place.real), mode}));
+}
+
 Outcome make_symlink(Call& call, Place place) {
   const std::optional<std::string> target = call.tracee.read_path(call.arguments[0]);
   if (!target) return call.answer(-EFAULT);
+  if (place.has_final_slash && !place.exists) return call.answer(-place.error_if_missing());
   if (const auto settled = check_creation(call, place)) return *settled;
   return answer_created(call, place, or_errno(symlink(target->c_str(), place.real.c_str())));
 }
 
 Outcome remove_name(Call& call, const Place& place, int flags) {
+  if (place.area == Place::Area::borrowed && place.error == 0 && !call.machine.is_legacy()) {
+    return remove_borrowed_name(call, place, flags);
+  }
   if (const auto settled = check_change(call, place)) return *settled;
-  if (place.inner.empty()) return call.answer(-EBUSY);
+  if (is_mount_point(place)) return call.answer(-EBUSY);
   const long result = or_errno(unlinkat(AT_FDCWD, place.real.c_str(), flags));
   if (result != 0) return call.answer(result);
-  note_parent_modified(call, place);
+  note_name_removed(call, place);
   call.machine.folder.report({.kind = FileChangeKind::remove, .path = place.inner.substr(1)});
   return call.answer(0);
 }
@@ -176,7 +258,11 @@ Outcome rename_or_link(Call& call, const Place& from, Place to, unsigned flags) 
   }
   if (const auto settled = check_change(call, from)) return *settled;
   if (const auto settled = check_creation(call, to)) return *settled;
-  if (from.inner.empty() || to.inner.empty()) return call.answer(-EBUSY);
+  if (is_mount_point(from) || is_mount_point(to)) return call.answer(-EBUSY);
+  if (is_within(from.inner, kInnerShm) != is_within(to.inner, kInnerShm))
+    return call.answer(-EXDEV);
+  if (to.has_final_slash && !to.exists && !S_ISDIR(from.status.st_mode))
+    return call.answer(links ? -ENOENT : -ENOTDIR);
   if ((flags & RENAME_WHITEOUT) != 0) return call.answer(-EINVAL);
   const char *source = from.real.c_str(), *target = to.real.c_str();
   const long result =
@@ -188,6 +274,8 @@ Outcome rename_or_link(Call& call, const Place& from, Place to, unsigned flags) 
 }
 
 Outcome change_mode(Call& call, const Place& place, mode_t mode) {
+  const bool is_stream = place.area == Place::Area::device && !S_ISCHR(place.status.st_mode);
+  if (is_stream && !call.machine.is_legacy()) return call.answer(0);
   if (const auto settled = check_change(call, place)) return *settled;
   mode = (mode & ACCESSPERMS) | (S_ISDIR(place.status.st_mode) ? S_IRWXU : kOwnerMayEdit);
   if (chmod(place.real.c_str(), mode) != 0) return call.answer(-errno);
@@ -197,14 +285,27 @@ Outcome change_mode(Call& call, const Place& place, mode_t mode) {
   return call.answer(0);
 }
 
+// Only stat() shows the new owner, and only until the next restart.
 Outcome change_owner(Call& call, const Place& place) {
   if (const auto settled = check_change(call, place)) return *settled;
-  return call.answer(0);  // the owner stays
+  Folder::Inode* inode = call.machine.folder.find(place.status);
+  if (inode == nullptr || call.machine.is_legacy() || is_mount_point(place)) return call.answer(0);
+  const size_t user = call.number == SYS_fchownat ? 2 : 1;
+  if (call.integer(user) != -1) inode->user = call.integer(user);
+  if (call.integer(user + 1) != -1) inode->group = call.integer(user + 1);
+  return call.answer(0);
 }
 
 // Only utimensat() can set a time other than the present.
 Outcome change_times(Call& call, const Place& place, uint64_t times) {
   if (const auto settled = check_change(call, place)) return *settled;
+  if (call.machine.uses_inotify && !S_ISLNK(place.status.st_mode))
+    utimensat(AT_FDCWD, place.real.c_str(), nullptr, 0);
+  Folder::Inode* inode = call.machine.folder.find(place.status);
+  if (inode != nullptr && !call.machine.is_legacy() && !is_mount_point(place) &&
+      call.tracee.get<timespec>(times).tv_nsec != UTIME_OMIT) {
+    inode->accessed = call.duration_at(times);
+  }
   const uint64_t modified = times + sizeof(timespec);
   if (times != 0 && call.tracee.get<timespec>(modified).tv_nsec == UTIME_OMIT)
     return call.answer(0);

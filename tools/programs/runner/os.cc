@@ -125,6 +125,12 @@ bool is_within(std::string_view path, std::string_view directory) {
          (path.size() == directory.size() || path[directory.size()] == '/');
 }
 
+uint64_t hash_of_text(std::string_view text) {
+  uint64_t hash = 0;
+  for (const char letter : text) hash = SplitMix(hash ^ static_cast<uint8_t>(letter)).next();
+  return hash;
+}
+
 uint64_t SplitMix::next() {
   state_ += 0x9E3779B97F4A7C15;
   uint64_t mixed = (state_ ^ (state_ >> 30)) * 0xBF58476D1CE4E5B9;

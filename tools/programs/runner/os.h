@@ -60,6 +60,8 @@ uint64_t number_after(std::string_view text, std::string_view label, int base);
 // Returns whether `path` is `directory` or lies below it.
 bool is_within(std::string_view path, std::string_view directory);
 
+uint64_t hash_of_text(std::string_view text);
+
 // The SplitMix64 generator.
 class SplitMix {
  public:

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "tools/programs/runner/async_io.h"
 #include "tools/programs/runner/call_table.h"
 #include "tools/programs/runner/handlers.h"
 
@@ -53,6 +54,7 @@ Outcome handle_paced_call(Machine& machine, Thread& thread) {
       ++pacing.sends;
     }
   }
+  const bool is_async = thread.tracee.registers().orig_rax == SYS_io_submit;
   const Outcome outcome = handle_call(machine, thread);
   if (log.count() == changes && pacing.sends == sends) return outcome;
   if (pacing.has_crash_points && !pacing.is_at_crash_point) {
@@ -63,7 +65,7 @@ Outcome handle_paced_call(Machine& machine, Thread& thread) {
   }
   if (outcome != Outcome::resume || thread.gone || thread.tracee.is_in_call()) return outcome;
   // The call is answered, but its thread sees the answer later.
-  if (pacing.sync_blocks && log.syncs() > syncs) {
+  if (pacing.sync_blocks && log.syncs() > syncs && !is_async) {
     thread.wait = {.deadline = {}, .sync = log.syncs()};
     return Outcome::suspend;
   }
@@ -73,6 +75,7 @@ Outcome handle_paced_call(Machine& machine, Thread& thread) {
 }
 
 bool has_paced_thread(const Machine& machine) {
+  if (has_async_sync(machine)) return true;
   return std::any_of(machine.threads.begin(), machine.threads.end(), [](const auto& entry) {
     const Thread& thread = entry.second;
     return !thread.gone && (thread.wait.sync != 0 || thread.wait.is_behind_crash_point);

@@ -8,12 +8,14 @@
 
 #include "tools/programs/runner/hidden_paths.h"
 #include "tools/programs/runner/host_files.h"
+#include "tools/programs/runner/process_files.h"
+#include "tools/programs/runner/query_loops.h"
 
 namespace ordain::runner {
 namespace {
 
 using Area = Place::Area;
-constexpr std::string_view kTmp = "/tmp", kSelf = "/proc/self";
+constexpr std::string_view kTmp = "/tmp", kShm = "/dev/shm", kSelf = "/proc/self";
 
 std::set<std::string>& opened_files() {
   static auto* files = new std::set<std::string>;  // outlives static Programs
@@ -44,9 +46,6 @@ bool look_up_on_host(const Machine& machine, Place& place) {
 }
 
 Area area_of(std::string_view path) {
-  // The JVM would map a file there, and a process with shared memory cannot be copied.
-  if (path.starts_with("/tmp/hsperfdata_")) return Area::hidden;
-  if (is_within(path, kHome) || is_within(path, kTmp)) return Area::own;
   if (is_one_of(path, {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom"})) {
     return Area::device;
   }
@@ -59,29 +58,59 @@ Area area_of(std::string_view path) {
   return (is_kernel || is_within(path, "/dev")) && !is_shown ? Area::hidden : Area::outside;
 }
 
-// Requires that no directory in `path` is a link.
-Place locate(Call& call, const std::string& path) {
-  Place place{.area = area_of(path), .path = path.empty() ? "/" : path};
-  Folder& folder = call.machine.folder;
-  if (place.area == Area::own) {
-    const bool in_tmp = is_within(path, kTmp);
-    place.inner = path.substr(in_tmp ? kTmp.size() : sizeof kHome - 1);
-    const bool may_exist = folder.exists() || place.inner.empty();
-    if (may_exist && look_up(place, folder.real_path(place.inner))) return place;
-    const int own_error = place.error;
-    if (in_tmp && look_up_on_host(call.machine, place)) place.area = Area::borrowed;
-    place.error = own_error;  // a closed folder in the real /tmp does not block the name
-  } else if (is_within(path, kSelf) && place.area != Area::hidden) {
-    look_up(place, "/proc/" + std::to_string(call.process.real) + path.substr(kSelf.size()));
-  } else if (place.area != Area::hidden) {
-    look_up_on_host(call.machine, place);
+// Returns nothing for a path that does not lead into the folder.
+std::optional<std::string> inner_path_of(const Machine& machine, const std::string& path) {
+  if (is_within(path, kHome)) return path.substr(sizeof kHome - 1);
+  if (is_within(path, kTmp))
+    return (machine.is_legacy() ? "" : kInnerTmp) + path.substr(kTmp.size());
+  if (is_within(path, kShm) && !machine.is_legacy()) return kInnerShm + path.substr(kShm.size());
+  return std::nullopt;
+}
+
+Place locate_own(Machine& machine, const std::string& path, const std::string& inner) {
+  // The JVM would map a file there, and a process with shared memory cannot be copied.
+  if (path.starts_with("/tmp/hsperfdata_")) return {.area = Area::hidden, .path = path};
+  if (is_reserved(inner) && is_within(path, kHome)) return {.path = path};
+  Place place{.area = Area::own, .path = path, .inner = inner};
+  const bool may_exist = machine.folder.exists() || inner.empty() || is_reserved(inner);
+  if (may_exist && look_up(place, machine.folder.real_path(inner))) return place;
+  const int own_error = place.error;
+  const bool may_borrow =
+      is_within(path, kTmp) && (machine.is_legacy() || machine.host_tmp.shows(path));
+  if (may_borrow && look_up_on_host(machine, place)) place.area = Area::borrowed;
+  place.error = own_error;  // a closed folder in the real /tmp does not block the name
+  return place;
+}
+
+Place simulated_place(const std::string& path, const HostFile& file) {
+  return {.path = path,
+          .exists = true,
+          .status = host_file_status(file.text.size(), file.type),
+          .text = file.text};
+}
+
+Place locate_in_process(const Call& call, const std::string& path, const ProcessPath& in) {
+  Place place{.path = path};
+  if (in.process == nullptr) return place;
+  if (const auto file = process_file(call.machine, in)) return simulated_place(path, *file);
+  if (in.process->status) return place;
+  if (in.rest == "/exe" || in.rest == "/maps" || in.descriptor() >= 0) {
+    look_up(place, proc_entry(in.process->real, in.rest.substr(1)));
+    place.socket_inode = socket_inode(call.machine, *in.process, in.descriptor());
+  } else {
+    place.area = Area::hidden;
   }
   return place;
 }
 
 std::string as_seen(const Machine& machine, const std::string& real) {
+  if (const auto directory = simulated_directory(real)) return *directory;
+  if (is_within(real, "/proc") && real.ends_with("/maps")) return "/proc/self/maps";
   const std::optional<std::string> inner = machine.folder.inner_path(real);
-  return inner ? kHome + *inner : real;
+  if (!inner) return real;
+  if (is_within(*inner, kInnerTmp)) return std::string(kTmp) + inner->substr(sizeof kInnerTmp - 1);
+  if (is_within(*inner, kInnerShm)) return std::string(kShm) + inner->substr(sizeof kInnerShm - 1);
+  return kHome + *inner;
 }
 
 // Pushes the names of a path on a stack, so that the first one is on top.
@@ -98,7 +127,7 @@ std::string descend(const Call& call, const std::string& directory, const std::s
   if (name == "..") return directory.substr(0, directory.rfind('/'));
   const bool is_self =
       directory == "/proc" && (name == "thread-self" || name == std::to_string(call.process.id));
-  return is_self ? std::string(kSelf) : directory + "/" + name;
+  return is_self && call.machine.is_legacy() ? std::string(kSelf) : directory + "/" + name;
 }
 
 // A link in /proc/self/fd may lead to a pipe, which has no path.
@@ -106,6 +135,11 @@ Place open_stream(Place link) {
   link.exists = stat(link.real.c_str(), &link.status) == 0;
   link.area = Area::device;
   return link;
+}
+
+std::string with_names(std::string path, const std::vector<std::string>& stack) {
+  for (auto name = stack.rbegin(); name != stack.rend(); ++name) path += "/" + *name;
+  return path;
 }
 
 Place walk_path(Call& call, const std::string& path, Links links, bool is_direct) {
@@ -120,13 +154,18 @@ Place walk_path(Call& call, const std::string& path, Links links, bool is_direct
     const bool is_last = names.empty();
     is_direct &= at != kHome;
     if (!is_last && (at == kHome || at == kTmp)) continue;  // without creating the folder
+    if (parent == kTmp && at.size() > parent.size())
+      call.machine.host_tmp.show_if_code(with_names(at, names));
     Place place = locate(call, at);
-    is_direct &= place.area != Area::own && !is_within(at, "/proc");
+    is_direct &= place.area != Area::own && !place.text && !is_within(at, "/proc");
     place.is_direct = is_direct;
     if (place.exists && S_ISLNK(place.status.st_mode) && (!is_last || links == Links::follow)) {
       if (++followed > kMostLinks) return {.error = ELOOP};
       const std::string target = read_link(call, place);
-      if (is_within(at, kSelf) && !target.starts_with('/') && is_last) return open_stream(place);
+      const bool is_descriptor = is_within(at, "/proc") && !place.text;
+      if (is_descriptor && !target.starts_with('/') && is_last) return open_stream(place);
+      if (place.area != Area::own && !is_within(at, "/proc"))
+        call.machine.host_tmp.show_paths_in(target);
       push_names(target + (target.ends_with('/') ? "." : ""), names);
       at = target.starts_with('/') ? "" : parent;
       continue;
@@ -143,16 +182,33 @@ Place walk_path(Call& call, const std::string& path, Links links, bool is_direct
 
 }  // namespace
 
+Place locate(Call& call, const std::string& path) {
+  Machine& machine = call.machine;
+  if (const auto inner = inner_path_of(machine, path)) return locate_own(machine, path, *inner);
+  if (!machine.is_legacy()) {
+    if (const auto in = split_process_path(machine, path))
+      return locate_in_process(call, path, *in);
+    if (const auto file = host_file(call, path)) return simulated_place(path, *file);
+  }
+  Place place{.area = area_of(path), .path = path.empty() ? "/" : path};
+  if (place.area == Area::hidden) return place;
+  if (is_within(path, kSelf)) {
+    look_up(place, "/proc/" + std::to_string(call.process.real) + path.substr(kSelf.size()));
+  } else {
+    look_up_on_host(machine, place);
+  }
+  return place;
+}
+
 Links links_for(int at_flags) {
   return (at_flags & AT_SYMLINK_NOFOLLOW) != 0 ? Links::keep_last : Links::follow;
 }
 
 Place resolve(Call& call, int directory, uint64_t address, Links links) {
   const std::optional<std::string> path = call.tracee.read_path(address);
-  if (!path || path->empty()) return {.error = path ? ENOENT : EFAULT};
-  if (const std::optional<std::string> text = host_file(call, *path)) {
-    return {.path = *path, .exists = true, .status = host_file_status(text->size()), .text = text};
-  }
+  if (!path) return {.error = call.tracee.get<char>(address) != 0 ? ENAMETOOLONG : EFAULT};
+  if (path->empty()) return {.error = ENOENT};
+  if (const auto text = legacy_host_file(call, *path)) return simulated_place(*path, {*text});
   std::string base;
   if (!path->starts_with('/')) {
     const std::string link = proc_entry(call.process.real, "fd/" + std::to_string(directory));
@@ -161,11 +217,13 @@ Place resolve(Call& call, int directory, uint64_t address, Links links) {
     if (!base.starts_with('/')) return {.error = base.empty() ? EBADF : ENOTDIR};
   }
   Place place = walk_path(call, base + "/" + *path, links, base.empty());
+  place.has_final_slash = path->ends_with('/') && !call.machine.is_legacy();
   const bool needs_directory = path->ends_with('/') && place.exists;
   if (needs_directory && S_ISLNK(place.status.st_mode)) {
     place = walk_path(call, base + "/" + *path, Links::follow, false);
   }
   if (needs_directory && place.exists && !S_ISDIR(place.status.st_mode)) place.error = ENOTDIR;
+  if (place.exists || place.area == Area::own) note_query(call, *path);
   call.machine.has_missed_path = !place.exists && !is_within(place.path, kHome);
   if (place.area == Area::hidden) {
     call.machine.gaps.note_hidden_path(base.empty() ? *path : base + "/" + *path);
@@ -179,7 +237,9 @@ Place place_of_descriptor(Call& call, int number) {
   place.exists = stat(place.real.c_str(), &place.status) == 0;
   if (!place.exists) return {.error = EBADF};
   const std::string target = link_target(place.real);
+  if (const auto directory = simulated_directory(target)) return locate(call, *directory);
   place.path = as_seen(call.machine, target);
+  place.socket_inode = socket_inode(call.machine, call.process, number);
   if (std::optional<std::string> inner = call.machine.folder.inner_path(target)) {
     place.area = Area::own;
     place.inner = std::move(*inner);
@@ -202,11 +262,13 @@ Place resolve_at(Call& call, int directory, uint64_t address, int at_flags) {
 }
 
 std::string read_link(const Call& call, const Place& place) {
+  if (place.text) return *place.text;
   if (place.path == "/proc/self/cwd") return call.process.directory;
   std::string target = link_target(place.real);
-  if (!is_within(place.path, kSelf)) return target;
+  if (!is_within(place.path, "/proc")) return target;
   if (target.starts_with('/')) return as_seen(call.machine, target);
-  return target.substr(0, target.find(':')) + ":[1]";  // without the real inode number
+  const uint64_t inode = std::max<uint64_t>(place.socket_inode, 1);  // never the real one
+  return target.substr(0, target.find(':')) + ":[" + std::to_string(inode) + "]";
 }
 
 void note_opened(Machine& machine, const Place& place) {

@@ -1,10 +1,10 @@
 // The file system as a program sees it.
 //
-// The node's folder appears at kHome, which is the first working directory, and at /tmp. A name
-// that is missing from /tmp is borrowed from the real /tmp. /sys and most of /proc and /dev are
-// hidden, as are the command's hidden paths. Everything else is the host's, and read-only. The
-// runner resolves each path itself, one name at a time, so that neither links nor ".." lead a
-// change out of the folder.
+// The node's folder appears at kHome, which is the first working directory, and two directories in
+// it at /tmp and /dev/shm. A name that is missing from /tmp may be borrowed (host_tmp.h). /proc and
+// /sys are simulated (host_files.h). Most of /dev is hidden, as are the command's hidden paths.
+// Everything else is the host's, and read-only. The runner resolves each path itself, one name at a
+// time, so that neither links nor ".." lead a change out of the folder.
 #pragma once
 
 #include <sys/stat.h>
@@ -36,6 +36,8 @@ struct Place {
   bool is_direct = false;  // the kernel would resolve the program's path to the same file
   struct stat status {};
   std::optional<std::string> text{};  // of a file of host_files.h, which has no real path
+  bool has_final_slash = false;
+  uint64_t socket_inode = 0;  // of a simulated socket
 };
 
 enum class Links : uint8_t { follow, keep_last };
@@ -43,6 +45,8 @@ Links links_for(int at_flags);  // by AT_SYMLINK_NOFOLLOW
 
 // Resolves the path at `address`, relative to the descriptor `directory`.
 Place resolve(Call& call, int directory, uint64_t address, Links links);
+// Looks up a canonical path, in which no directory is a link.
+Place locate(Call& call, const std::string& path);
 // Returns the place of an open file, or of the working directory for AT_FDCWD.
 Place place_of_descriptor(Call& call, int number);
 // Like resolve(), but honours AT_EMPTY_PATH and AT_SYMLINK_NOFOLLOW.

@@ -14,8 +14,10 @@
 #include <algorithm>
 
 #include "tools/programs/runner/handlers.h"
+#include "tools/programs/runner/local_sockets.h"
 #include "tools/programs/runner/network/readiness.h"
 #include "tools/programs/runner/network/socket_call.h"
+#include "tools/programs/runner/query_loops.h"
 #include "tools/programs/runner/timers.h"
 
 namespace ordain::runner {
@@ -37,9 +39,8 @@ bool any_ready(const Process& process, std::vector<WatchedFile>& files) {
   return false;
 }
 
-bool is_random_device(const Descriptor& file) {
-  struct stat status {};
-  return fstat(file.get(), &status) == 0 && S_ISCHR(status.st_mode) &&
+bool is_random_device(const struct stat& status) {
+  return S_ISCHR(status.st_mode) &&
          (status.st_rdev == makedev(1, 8) || status.st_rdev == makedev(1, 9));
 }
 
@@ -49,6 +50,19 @@ Outcome read_random_device(Call& call) {
   const std::string bytes = call.machine.random.bytes(std::min(buffer.iov_len, kMebibyte));
   const bool stored = call.tracee.write(reinterpret_cast<uint64_t>(buffer.iov_base), bytes);
   return call.answer(stored ? static_cast<long>(bytes.size()) : -EFAULT);
+}
+
+Outcome read_ready_file(Call& call, const Descriptor& file, const struct stat& status) {
+  if (is_random_device(status)) return read_random_device(call);
+  if (call.machine.uses_inotify && link_target(file.link()) == "anon_inode:inotify")
+    return read_inotify_events(call);
+  if (const uint64_t inode = call.machine.folder.number_of(status);
+      inode != 0 && S_ISREG(status.st_mode)) {
+    const uint64_t offset =
+        call.number == SYS_pread64 ? call.arguments[3] : lseek(file.get(), 0, SEEK_CUR);
+    note_query(call, (inode << 42) + offset);
+  }
+  return pass_descriptors(call);
 }
 
 std::vector<pollfd> poll_entries(const Call& call) {
@@ -192,9 +206,33 @@ Outcome answer_select(Call& call) {
   return call.answer(count);
 }
 
+// Returns the index of the timeout in which the call leaves the remaining time, or 0.
+size_t updated_timeout(const Call& call) {
+  const size_t index = is_select(call) ? 4 : call.number == SYS_ppoll ? 2 : 0;
+  return call.arguments[index] != 0 ? index : 0;
+}
+
+void store_time_left(const Call& call, Deadline end) {
+  const size_t index = updated_timeout(call);
+  if (index == 0 || call.machine.is_legacy()) return;
+  const int64_t unit = call.number == SYS_select ? 1000 : 1;
+  const int64_t left = std::min(end.at - call.machine.clock.now - vdso::kLead,
+                                call.duration_at(call.arguments[index], unit));
+  call.put_duration(call.arguments[index], std::max<int64_t>(left, 0), unit);
+}
+
+// The kernel gets a copy of the timeout, because it would write real time into it.
+Outcome pass_ready_poll(Call& call) {
+  const size_t index = updated_timeout(call);
+  if (index == 0) return call.pass();
+  call.tracee.put(vdso::kScratch, timespec{});
+  call.arguments[index] = vdso::kScratch;
+  return call.answer(call.tracee.call(call.number, call.arguments));
+}
+
 // Requires that a real file or one of the sockets is ready.
 Outcome answer_ready(Call& call, const std::vector<WatchedSocket>& sockets) {
-  if (sockets.empty()) return call.pass();
+  if (sockets.empty()) return pass_ready_poll(call);
   if (is_poll(call)) return answer_poll(call);
   if (is_select(call)) return answer_select(call);
   return has_ready_socket(call.machine, sockets) ? report_epoll_events(call, sockets[0].id)
@@ -205,6 +243,10 @@ Outcome answer_ready(Call& call, const std::vector<WatchedSocket>& sockets) {
 // placeholder writable, and so gets no files if the call waits for that.
 Outcome pass_for_signal(Call& call, const Wait& wait) {
   call.thread.queued |= call.thread.raised & ~wait.mask.value_or(0);
+  if (const size_t index = updated_timeout(call)) {
+    call.thread.kept_timeout = {call.arguments[index],
+                                call.tracee.get<timespec>(call.arguments[index])};
+  }
   if (std::any_of(wait.sockets.begin(), wait.sockets.end(),
                   [](const WatchedSocket& socket) { return (socket.events & POLLOUT) != 0; })) {
     user_regs_struct& registers = call.tracee.edit_registers();
@@ -221,12 +263,17 @@ Outcome read_when_ready(Call& call) {
     call.machine.input_reader = call.thread.id;
     call.thread.first_spin.reset();
   }
-  if (call.waited) return call.waited->has_ready_file ? pass_descriptors(call) : call.interrupt();
+  const bool has_file = call.waited && !call.waited->files.empty() && call.waited->files[0].file;
+  const Descriptor file = has_file ? call.waited->files[0].file : call.process.file(number);
+  struct stat details {};
+  fstat(file.get(), &details);
+  if (S_ISSOCK(details.st_mode) && call.number != SYS_pread64 && !call.machine.is_legacy())
+    return receive_locally(call, file);
+  if (call.waited)
+    return call.waited->has_ready_file ? read_ready_file(call, file, details) : call.interrupt();
   call.machine.streams.feed();
-  std::vector<WatchedFile> files{{number, POLLIN}};
-  if (any_ready(call.process, files)) {
-    return is_random_device(files[0].file) ? read_random_device(call) : pass_descriptors(call);
-  }
+  std::vector<WatchedFile> files{{number, POLLIN, file}};
+  if (any_ready(call.process, files)) return read_ready_file(call, file, details);
   const int status = fcntl(files[0].file.get(), F_GETFL);
   const int flags = call.number == SYS_recvfrom  ? call.integer(3)
                     : call.number == SYS_recvmsg ? call.integer(2)
@@ -241,6 +288,7 @@ Outcome read_when_ready(Call& call) {
 
 Outcome poll_when_ready(Call& call) {
   if (call.waited) {
+    store_time_left(call, call.waited->deadline);
     if (call.waited->has_ready_file || has_ready_socket(call.machine, call.waited->sockets)) {
       return answer_ready(call, call.waited->sockets);
     }

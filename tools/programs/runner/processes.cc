@@ -89,6 +89,39 @@ void end_if_child_crashed(Machine& machine, const Process& child, int status) {
                                          ") that was killed by " + signal_name(signal));
 }
 
+// Lies behind the paths that handlers stage.
+constexpr uint64_t kScriptLine = vdso::kScratch + 0x4000, kScriptArguments = kScriptLine + 512;
+
+bool is_own_script(const Call& call, const Place& place) {
+  return place.area == Place::Area::own && !call.machine.is_legacy() &&
+         call.arguments[0] != kScriptLine && S_ISREG(place.status.st_mode) &&
+         (place.status.st_mode & S_IXUSR) != 0 && !interpreter_of(place.real).empty();
+}
+
+// The kernel would give the interpreter the script's real path, which the node cannot see.
+Outcome execute_own_script(Call& call, const Place& place) {
+  constexpr size_t kLongestLine = 255, kMostArguments = 8'000;
+  std::string line = contents_of(place.real, 1).substr(0, kLongestLine);
+  line = line.substr(0, line.find('\n'));
+  line.erase(line.find_last_not_of(" \t") + 1).erase(0, line.find_first_not_of(" \t", 2));
+  std::vector<uint64_t> words{kScriptLine};
+  if (const size_t space = line.find_first_of(" \t"); space != line.npos) {
+    words.push_back(kScriptLine + line.find_first_not_of(" \t", space));
+    line[space] = '\0';
+  }
+  words.push_back(call.arguments[0]);
+  for (uint64_t at = call.arguments[1]; words.back() != 0;) {
+    if (words.size() > kMostArguments) return call.answer(-E2BIG);
+    words.push_back(call.tracee.get<uint64_t>(at += sizeof at));
+  }
+  call.tracee.write(kScriptLine, line + '\0');
+  call.tracee.write(kScriptArguments,
+                    {reinterpret_cast<const char*>(words.data()), words.size() * sizeof(uint64_t)});
+  call.arguments[0] = kScriptLine;
+  call.arguments[1] = kScriptArguments;
+  return execute(call);
+}
+
 SignalOrigin describe_exit(int id, int status) {
   const uint64_t value = WIFEXITED(status) ? WEXITSTATUS(status) : WTERMSIG(status);
   return {WIFEXITED(status) ? CLD_EXITED : CLD_KILLED, id, value};
@@ -149,6 +182,7 @@ void end_process(Machine& machine, Process& process, int status) {
   }
   send_signal(machine, machine.processes.at(process.parent), 0, SIGCHLD,
               describe_exit(process.id, status));
+  if (discards_children(machine, machine.processes.at(process.parent))) process.parent = 0;
 }
 
 void release_vfork_parent(Machine& machine, Process& process) {
@@ -207,6 +241,7 @@ Outcome execute(Call& call) {
   Machine& machine = call.machine;
   const Place place = resolve(call, AT_FDCWD, call.arguments[0], Links::follow);
   if (const int error = place.error_if_missing()) return call.answer(-error);
+  if (is_own_script(call, place)) return execute_own_script(call, place);
   // The runner could not trace a program that it cannot read.
   if (!S_ISREG(place.status.st_mode) || access(place.real.c_str(), R_OK | X_OK) != 0) {
     return call.answer(-EACCES);

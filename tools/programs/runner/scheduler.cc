@@ -8,9 +8,11 @@
 #include <climits>
 #include <utility>
 
+#include "tools/programs/runner/async_io.h"
 #include "tools/programs/runner/network/readiness.h"
 #include "tools/programs/runner/pacing.h"
 #include "tools/programs/runner/processes.h"
+#include "tools/programs/runner/query_loops.h"
 #include "tools/programs/runner/quiet_calls.h"
 #include "tools/programs/runner/signals.h"
 #include "tools/programs/runner/timers.h"
@@ -36,6 +38,7 @@ void Scheduler::run_until_idle() {
         return entry.second.status || !entry.second.timer_files.empty() ||
                !entry.second.signal_files.empty();
       });
+  if (complete_async_io(machine_)) files_may_differ_ = true;
   for (; !machine_.has_ended(); files_may_differ_ = true) {
     forget_the_dead();
     if (machine_.streams.feed()) files_may_differ_ = true;
@@ -106,11 +109,13 @@ Thread* Scheduler::choose() {
 void Scheduler::run(Thread& thread) {
   thread.tracee.move_to_cpu(cpu_);
   publish_clock(machine_, thread);
+  if (thread.wait.what != Wait::For::turn) thread.loop = {};
   if (thread.wait.what == Wait::For::turn || !thread.tracee.is_in_call()) thread.wait = {};
   const bool has_signal = (thread.queued | thread.raised) != 0;
   if (thread.spinning_since && !has_signal && watchdog_.still_spins(thread)) return;
   thread.spinning_since.reset();
   for (size_t calls = 1;; ++calls) {
+    claim_unblocked_signals(machine_, thread);
     if (thread.tracee.is_in_call() && handle_paced_call(machine_, thread) == Outcome::suspend)
       return;
     if (thread.gone || machine_.has_ended() || machine_.process_of(thread).stopped) return;
@@ -130,6 +135,8 @@ bool Scheduler::run_to_next_call(Thread& thread) {
     if (!status) return false;
     if (!WIFSTOPPED(*status)) abort_for_lost_thread();
     stop = take_stop(machine_, thread, *status);
+    const auto kept = std::exchange(thread.kept_timeout, std::nullopt);
+    if (kept && stop == StopKind::signal) thread.tracee.put(kept->first, kept->second);
     if (stop == StopKind::call) {
       count_stop();
       thread.interrupted_call.reset();
@@ -143,6 +150,7 @@ bool Scheduler::run_to_next_call(Thread& thread) {
 }
 
 bool Scheduler::preempts(Thread& thread, size_t calls_in_turn) {
+  if (nap_in_query_loop(machine_, thread)) return true;
   if (machine_.has_ended() || calls_in_turn >= kLongestTurn) return true;
   // The length of a search through the host's PATH must not change the schedule.
   if (machine_.has_missed_path && machine_.semantics == ProgramSemantics::current) return false;

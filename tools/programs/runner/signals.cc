@@ -15,6 +15,7 @@
 #include "tools/programs/runner/host_limits.h"
 #include "tools/programs/runner/instructions.h"
 #include "tools/programs/runner/processes.h"
+#include "tools/programs/runner/query_loops.h"
 
 namespace ordain::runner {
 namespace {
@@ -58,17 +59,17 @@ siginfo_t describe_signal(const Process& process, int signal) {
   info.si_signo = signal;
   info.si_code = origin.code;
   info.si_pid = origin.process;
-  info.si_uid = origin.code == SI_TIMER ? 0 : getuid();
+  info.si_uid = origin.code == SI_TIMER ? 0 : process.user;
   info.si_value.sival_ptr = reinterpret_cast<void*>(origin.value);  // also si_status
   return info;
 }
 
-void withdraw_signal(Call& call, int signal) {
-  Thread& thread = call.thread;
+void withdraw_signal(Process& process, Thread& thread, int signal) {
   if ((thread.raised & signal_bit(signal)) != 0) {  // takes it back from the kernel
-    call.tracee.put(vdso::kScratch, std::array<uint64_t, 3>{signal_bit(signal), 0, 0});
-    call.tracee.call(SYS_rt_sigtimedwait, {vdso::kScratch, 0, vdso::kScratch + 8, 8});
+    thread.tracee.put(vdso::kScratch, std::array<uint64_t, 3>{signal_bit(signal), 0, 0});
+    thread.tracee.call(SYS_rt_sigtimedwait, {vdso::kScratch, 0, vdso::kScratch + 8, 8});
   }
+  process.unclaimed &= ~signal_bit(signal);
   thread.queued &= ~signal_bit(signal);
   thread.raised &= ~signal_bit(signal);
 }
@@ -109,6 +110,33 @@ void send_signal(Machine& machine, Process& process, int thread_id, int signal,
   process.origins[signal] = origin;
   if (is_blocked && pass_to_signal_file(process, signal)) return;
   receiver->queued |= signal_bit(signal);
+  if (is_blocked && thread_id == 0 && !machine.is_legacy()) process.unclaimed |= signal_bit(signal);
+}
+
+void claim_signals(Machine& machine, Thread& thread, SignalSet wanted) {
+  Process& process = machine.process_of(thread);
+  if ((process.unclaimed & wanted) == 0) return;
+  for (auto& [id, other] : machine.threads) {
+    if (other.process != process.id || other.gone || id == thread.id) continue;
+    while (const SignalSet left = (other.queued | other.raised) & process.unclaimed & wanted) {
+      const int signal = std::countr_zero(left) + 1;
+      withdraw_signal(process, other, signal);
+      thread.queued |= signal_bit(signal);
+    }
+  }
+}
+
+void claim_unblocked_signals(Machine& machine, Thread& thread) {
+  if (machine.process_of(thread).unclaimed == 0) return;
+  claim_signals(machine, thread, ~thread.tracee.blocked_signals());
+}
+
+bool discards_children(Machine& machine, const Process& parent) {
+  if (machine.is_legacy() || parent.status) return false;
+  Tracee& tracee = machine.threads.at(parent.id).tracee;
+  if (tracee.call(SYS_rt_sigaction, {SIGCHLD, 0, vdso::kScratch, 8}) != 0) return false;
+  const auto [handler, flags] = tracee.get<std::array<uint64_t, 2>>(vdso::kScratch);
+  return handler == reinterpret_cast<uint64_t>(SIG_IGN) || (flags & SA_NOCLDWAIT) != 0;
 }
 
 bool has_deliverable_signal(const Thread& thread) {
@@ -135,6 +163,7 @@ int on_signal_stop(Machine& machine, Thread& thread, int signal) {
     return 0;
   }
   thread.raised &= ~signal_bit(signal);
+  process.unclaimed &= ~signal_bit(signal);
   if (const std::optional<long> number = std::exchange(thread.interrupted_call, std::nullopt)) {
     constexpr long kRestartSys = -512;  // the kernel's ERESTARTSYS
     tracee.edit_registers().orig_rax = *number;
@@ -176,10 +205,11 @@ Outcome create_signal_file(Call& call) {
   const auto file = call.process.signal_files.find(number);
   if (file == call.process.signal_files.end()) return call.answer(-EINVAL);
   const SignalSet wanted = file->second.signals = call.tracee.get<SignalSet>(call.arguments[1]);
+  claim_signals(call.machine, call.thread, wanted);
   for (SignalSet left = (call.thread.queued | call.thread.raised) & wanted; left != 0;
        left &= left - 1) {
     const int signal = std::countr_zero(left) + 1;
-    withdraw_signal(call, signal);
+    withdraw_signal(call.process, call.thread, signal);
     pass_to_signal_file(call.process, signal);
   }
   return call.answer(number);
@@ -188,10 +218,12 @@ Outcome create_signal_file(Call& call) {
 // A `target` of 0 or below names process groups, as in kill().
 Outcome signal_processes(Call& call, int target, int thread_id, int signal) {
   if (signal < 0 || signal >= NSIG) return call.answer(-EINVAL);
+  if (signal == 0) note_query(call, target);
   Machine& machine = call.machine;
   const int group = target == 0 ? call.process.group : -target, sender = call.process.id;
   std::vector<int> receivers;
   for (const auto& [id, process] : machine.processes) {
+    if (process.status && process.parent == 0 && !machine.is_legacy()) continue;  // reaped
     if (id == target || process.group == group || (target == -1 && id != sender)) {
       receivers.push_back(id);
     }
@@ -223,9 +255,10 @@ Outcome suspend_until_signal(Call& call) {
 Outcome accept_signal(Call& call) {
   Thread& thread = call.thread;
   const auto wanted = call.tracee.get<SignalSet>(call.arguments[0]);
+  claim_signals(call.machine, thread, wanted);
   if (const SignalSet pending = (thread.queued | thread.raised) & wanted; pending != 0) {
     const int signal = std::countr_zero(pending) + 1;
-    withdraw_signal(call, signal);
+    withdraw_signal(call.process, call.thread, signal);
     call.tracee.put(call.arguments[1], describe_signal(call.process, signal));
     return call.answer(signal);
   }

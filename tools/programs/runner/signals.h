@@ -13,6 +13,13 @@ namespace ordain::runner {
 void send_signal(Machine& machine, Process& process, int thread_id, int signal,
                  const SignalOrigin& origin);
 
+// These move signals to the thread that were sent to its process while all threads blocked them.
+void claim_signals(Machine& machine, Thread& thread, SignalSet wanted);
+void claim_unblocked_signals(Machine& machine, Thread& thread);
+
+// Returns whether the process ignores SIGCHLD or has SA_NOCLDWAIT, so that it gets no zombies.
+bool discards_children(Machine& machine, const Process& parent);
+
 // Returns whether a pending signal ends the thread's wait.
 bool has_deliverable_signal(const Thread& thread);
 

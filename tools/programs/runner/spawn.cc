@@ -41,10 +41,11 @@ std::string inherited_path(ProgramSemantics semantics) {
 }
 
 std::vector<std::string> environment_for(const Command& command, ProgramSemantics semantics) {
+  const char* tmp = semantics == ProgramSemantics::engine_0_7 ? kHome : "/tmp";
   std::map<std::string, std::string> values{{"PATH", inherited_path(semantics)},
                                             {"HOME", kHome},
                                             {"PWD", kHome},
-                                            {"TMPDIR", kHome},
+                                            {"TMPDIR", tmp},
                                             {"USER", "node"},
                                             {"LANG", "C.UTF-8"},
                                             {"TZ", "UTC"},

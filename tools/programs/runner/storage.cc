@@ -9,6 +9,8 @@
 #include "tools/programs/runner/durability.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/paths.h"
+#include "tools/programs/runner/process_files.h"
+#include "tools/programs/runner/query_loops.h"
 
 namespace ordain::runner {
 namespace {
@@ -18,6 +20,42 @@ Outcome wait_for_lock(Call& call, uint64_t nonblocking_command) {
   const long result =
       call.tracee.call(call.number, {call.arguments[0], nonblocking_command, call.arguments[2]});
   return result == -EAGAIN || result == -EACCES ? call.nap() : call.answer(result);
+}
+
+// Whether a pipe may grow depends on the host. Programs expect EPERM, as above the system's limit.
+Outcome resize_pipe(Call& call) {
+  const Descriptor file = call.process.file(call.integer(0));
+  const Streams& streams = call.machine.streams;
+  const bool is_standard = streams.is_output(file) || file.identity() == streams.end(0).identity();
+  const bool grows = call.integer(2) > fcntl(file.get(), F_GETPIPE_SZ);
+  return is_standard || grows || call.machine.is_legacy() ? call.answer(-EPERM) : call.pass();
+}
+
+bool is_open_in_node(const Machine& machine, const Descriptor& file) {
+  for (const auto& [id, process] : machine.processes) {
+    for (const int number : open_descriptors(process)) {
+      if (file.shares_description_with(process.file(number))) return true;
+    }
+  }
+  return false;
+}
+
+// A real lock would be shared with other nodes and with the host.
+Outcome lock_host_file(Call& call) {
+  const int kind = call.integer(1) & ~LOCK_NB;
+  if (kind != LOCK_SH && kind != LOCK_EX && kind != LOCK_UN) return call.answer(-EINVAL);
+  const Descriptor file = call.process.file(call.integer(0));
+  std::erase_if(call.machine.host_locks, [&](const HostFileLock& lock) {
+    return lock.file.shares_description_with(file) || !is_open_in_node(call.machine, lock.file);
+  });
+  if (kind == LOCK_UN) return call.answer(0);
+  for (const HostFileLock& lock : call.machine.host_locks) {
+    if (lock.file.identity() != file.identity() || (!lock.is_exclusive && kind == LOCK_SH))
+      continue;
+    return kind == call.integer(1) ? call.nap() : call.answer(-EWOULDBLOCK);
+  }
+  call.machine.host_locks.push_back({file, kind == LOCK_EX});
+  return call.answer(0);
 }
 
 }  // namespace
@@ -59,6 +97,9 @@ Outcome sync_mappings(Call& call) {
 }
 
 Outcome lock_file(Call& call) {
+  note_query(call, call.integer(0));
+  const Place place = place_of_descriptor(call, call.integer(0));
+  if (place.exists && place.area == Place::Area::outside) return lock_host_file(call);
   if ((call.integer(1) & LOCK_NB) != 0) return call.pass();
   return wait_for_lock(call, call.arguments[1] | LOCK_NB);
 }
@@ -75,7 +116,7 @@ Outcome control_file(Call& call) {
     case F_SET_RW_HINT:
       return call.answer(0);
     case F_SETPIPE_SZ:
-      return call.answer(-EPERM);  // as above the system's limit, so programs expect it
+      return resize_pipe(call);
     default:
       return call.refuse(EINVAL, "command " + std::to_string(command),
                          "the runner does not support this command");

@@ -12,6 +12,7 @@
 #include <ctime>
 
 #include "tools/programs/runner/handlers.h"
+#include "tools/programs/runner/query_loops.h"
 #include "tools/programs/runner/signals.h"
 
 namespace ordain::runner {
@@ -48,6 +49,21 @@ std::optional<Deadline> end_of_polling_sleep(Call& call, Deadline requested) {
   return has_others || count_idle_call(machine, call.thread) ? nap : requested;
 }
 
+// A negative id encodes a process or thread, with 0 for the caller.
+Outcome read_cpu_clock(Call& call, int clock) {
+  constexpr int kPerThread = 4;
+  Machine& machine = call.machine;
+  const bool of_thread = clock < 0 ? (clock & kPerThread) != 0 : clock == CLOCK_THREAD_CPUTIME_ID;
+  int id = clock < 0 ? ~(clock >> 3) : 0;
+  if (id == 0) id = of_thread ? call.thread.id : call.process.id;
+  if (of_thread ? !machine.threads.contains(id) : !machine.processes.contains(id))
+    return call.answer(-EINVAL);
+  note_cpu_reading(call);
+  call.put_duration(call.arguments[1], of_thread ? machine.threads.at(id).cpu_time
+                                                 : machine.processes.at(id).cpu_time);
+  return call.answer(0);
+}
+
 int64_t time_left(const Call& call, const Timer& timer) {
   if (timer.deadline.at == kNever) return 0;
   return std::max<int64_t>(timer.deadline.at - call.machine.clock.now - vdso::kLead, 1000);
@@ -76,6 +92,24 @@ Outcome arm_timer(Call& call, Timer& timer, size_t setting, bool absolute, int64
   eventfd_t expirations = 0;
   if (timer.file && timer.file.is_ready(POLLIN)) eventfd_read(timer.file.get(), &expirations);
   return Outcome::resume;
+}
+
+Outcome use_interval_timer(Call& call, Timer& timer) {
+  if (call.number == SYS_getitimer) return report_timer(call, timer, call.arguments[1], 1000);
+  return arm_timer(call, timer, 1, false, 1000);
+}
+
+// The deadline is moved to the machine's clock for the length of the call.
+Outcome use_cpu_timer(Call& call) {
+  const int kind = call.integer(0);
+  if (kind != ITIMER_VIRTUAL && kind != ITIMER_PROF) return call.answer(-EINVAL);
+  Timer& timer = call.process.cpu_timers.at(kind - ITIMER_VIRTUAL);
+  timer.signal = kind == ITIMER_VIRTUAL ? SIGVTALRM : SIGPROF;
+  const int64_t idle = call.machine.clock.now - call.process.cpu_time;
+  if (timer.deadline.at != kNever) timer.deadline.at += idle;
+  const Outcome outcome = use_interval_timer(call, timer);
+  if (timer.deadline.at != kNever) timer.deadline.at -= idle;
+  return outcome;
 }
 
 // Returns how often the timer has expired, and sets its next deadline.
@@ -130,13 +164,25 @@ void advance_clock(Machine& machine, int64_t now, int64_t wall_offset) {
   for (auto& [id, process] : machine.processes) fire_timers(machine, process);
 }
 
+void charge_cpu_time(Machine& machine, Thread& thread, int64_t time) {
+  if (machine.is_legacy()) return;
+  Process& process = machine.process_of(thread);
+  thread.cpu_time += time;
+  process.cpu_time += time;
+  for (Timer& timer : process.cpu_timers) {
+    if (expire(timer, process.cpu_time) > 0)
+      send_signal(machine, process, 0, timer.signal, {SI_KERNEL});
+  }
+}
+
 void publish_clock(Machine& machine, const Thread& thread) {
   const MachineClock& clock = machine.clock;
   const std::pair current{clock.monotonic(), clock.wall() - clock.monotonic()};
   auto& published = machine.process_of(thread).published_clock;
   if (published == current) return;
   published = current;
-  thread.tracee.put(vdso::kClock, std::array{current.first, current.second});
+  thread.tracee.put(vdso::kClock, std::array{current.first, current.second,
+                                             machine.is_legacy() ? 0 : vdso::kJump});
 }
 
 void forget_closed_timers(Process& process) {
@@ -153,6 +199,12 @@ int64_t next_deadline(const Machine& machine) {
 
 // Does what the vDSO does, for programs that make the system call.
 Outcome read_clock(Call& call) {
+  if (call.number == SYS_clock_gettime && !call.machine.is_legacy()) {
+    const int id = call.integer(0);
+    if (id > CLOCK_TAI) return call.answer(-EINVAL);
+    if (id < 0 || id == CLOCK_PROCESS_CPUTIME_ID || id == CLOCK_THREAD_CPUTIME_ID)
+      return read_cpu_clock(call, id);
+  }
   const MachineClock& clock = call.machine.clock;
   const uint64_t last = vdso::kClock + offsetof(vdso::ClockData, last_reading);
   int64_t reading = std::max(call.tracee.get<int64_t>(last) + vdso::kTick, clock.monotonic());
@@ -243,12 +295,10 @@ Outcome use_timer(Call& call, std::map<int, Timer>& timers) {
 }
 
 Outcome use_alarm(Call& call) {
-  Timer cpu_timer;  // never fires
-  const bool is_real = call.number == SYS_alarm || call.integer(0) == ITIMER_REAL;
-  Timer& timer = is_real ? call.process.timers[kAlarmTimer] : cpu_timer;
+  if (call.number != SYS_alarm && call.integer(0) != ITIMER_REAL) return use_cpu_timer(call);
+  Timer& timer = call.process.timers[kAlarmTimer];
   timer.signal = SIGALRM;
-  if (call.number == SYS_getitimer) return report_timer(call, timer, call.arguments[1], 1000);
-  if (call.number == SYS_setitimer) return arm_timer(call, timer, 1, false, 1000);
+  if (call.number != SYS_alarm) return use_interval_timer(call, timer);
   const int64_t left = time_left(call, timer), duration = uint32_t(call.arguments[0]) * kSecond;
   timer.interval = 0;
   timer.deadline = duration == 0 ? Deadline{} : call.machine.clock.after(duration);
@@ -262,7 +312,9 @@ Outcome answer_resolution(Call& call) {
 
 Outcome wait_for_clock(Call& call) {
   call.answer(0);
-  return call.nap();
+  call.nap();
+  charge_cpu_time(call.machine, call.thread, call.thread.wait.deadline.at - call.machine.clock.now);
+  return Outcome::suspend;
 }
 
 Outcome yield_thread(Call& call) {

@@ -8,6 +8,9 @@ namespace ordain::runner {
 // Sets the clocks, and fires the timers that are due.
 void advance_clock(Machine& machine, int64_t now, int64_t wall_offset);
 
+// Adds virtual time in which the thread would have been running to its CPU clocks.
+void charge_cpu_time(Machine& machine, Thread& thread, int64_t time);
+
 // Updates the clock in the thread's vDSO, if it is out of date.
 void publish_clock(Machine& machine, const Thread& thread);
 

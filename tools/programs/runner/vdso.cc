@@ -10,7 +10,9 @@ asm(R"(
   .pushsection .rodata
   .set .Lmonotonic, 0x70001000
   .set .Lwall_minus_monotonic, 0x70001008
-  .set .Llast_reading, 0x70001010
+  .set .Ljump, 0x70001010
+  .set .Llast_reading, 0x70001018
+  .set .Lcountdown, 0x70001020
   .balign 16
 ordain_vdso_begin:
   syscall                       # the kernel steps back here to restart a call
@@ -49,8 +51,20 @@ ordain_vdso_gettimeofday:
 ordain_vdso_clock_gettime:
   movl $1, %r8d
 .Lread:
+  movq .Ljump, %rcx
+  jrcxz .Ltick
+  leal -2(%rdi), %eax           # the CPU clocks are 2, 3 and negative
+  cmpl $1, %eax
+  jbe .Lask_runner
+  cmpl $11, %edi
+  ja .Lask_runner
+  decq .Lcountdown
+  testb $14, .Lcountdown
+  jz .Ltick
+  xorl %ecx, %ecx
+.Ltick:
   movq .Llast_reading, %rax
-  addq $100, %rax
+  leaq 100(%rax,%rcx), %rax
   subq .Lmonotonic, %rax        # the lead over the simulation
   jns .Lahead
   xorl %eax, %eax
@@ -79,6 +93,10 @@ ordain_vdso_clock_gettime:
   idivq %r8
   movq %rax, 8(%rsi)
   xorl %eax, %eax
+  ret
+.Lask_runner:
+  movl $228, %eax               # clock_gettime
+  syscall
   ret
 ordain_vdso_end:
   .popsection

@@ -25,11 +25,17 @@ inline constexpr int kClockExhausted = 215;  // epoll_wait_old
 // Every timeout is kLead late, like Linux's timer slack, so that none appears to fire early.
 inline constexpr int64_t kTick = 100;
 inline constexpr int64_t kLead = 50'000;
+// Two successive readings in 16 are later by this as well, so that a loop which times ever more
+// work until it lasts a microsecond comes to an end.
+inline constexpr int64_t kJump = 1'000;
 
 struct ClockData {
   int64_t monotonic;             // written by the runner
   int64_t wall_minus_monotonic;  // written by the runner
-  int64_t last_reading;          // written by the process
+  int64_t
+      jump;  // written by the runner: kJump, or 0 for engine 0.7, which has no CPU clocks either
+  int64_t last_reading;  // written by the process
+  int64_t countdown;     // to the next jump; written by the process
 };
 
 // Returns the contents of the first page.

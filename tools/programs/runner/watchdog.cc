@@ -113,18 +113,27 @@ bool Watchdog::relieve_output(const Thread& thread) {
   return true;
 }
 
-// The thread has filled a pipe that another thread must empty. If it has written some bytes, it
-// sees a short write. Otherwise it repeats the call when there is room.
+// The thread has filled a pipe that another thread must empty. It is parked in its call, and the
+// handler writes the rest. For engine 0.7, it sees a short write, or repeats an empty one.
 bool Watchdog::park_if_blocked(Thread& thread) {
   Tracee& tracee = thread.tracee;
-  if (!is_restarting(tracee)) return false;
-  user_regs_struct& registers = tracee.edit_registers();
-  registers.rax = registers.orig_rax;
-  registers.rip -= 2;
+  const uint64_t number = tracee.registers().orig_rax;
+  const long written = std::max(static_cast<long>(tracee.registers().rax), 0L);
+  const bool continues = !machine_.is_legacy() && is_write_call(number);
+  if (!is_restarting(tracee) && !(continues && written > 0)) return false;
   tracee.come_to_rest();
+  user_regs_struct& registers = tracee.edit_registers();
+  const int file = static_cast<int>(registers.rdi);
+  if (continues) {
+    registers.orig_rax = number;
+  } else {
+    registers.rax = number;
+    registers.rip -= 2;
+  }
   thread.wait = {.what = Wait::For::files,
                  .deadline = {},
-                 .files = {{static_cast<int>(registers.rdi), POLLOUT}}};
+                 .files = {{file, POLLOUT}},
+                 .transferred = static_cast<size_t>(written)};
   return true;
 }
 

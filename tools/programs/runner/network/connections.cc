@@ -26,7 +26,7 @@ Place place_of_socket(Call& call, const std::string& path) {
   return resolve(call, AT_FDCWD, call.tracee.stage(path), Links::follow);
 }
 
-// A named AF_UNIX socket is a TCP socket at an address of its own. Its file only marks the name.
+// For engine 0.7, a named AF_UNIX socket is a TCP socket at an address of its own.
 Outcome bind_unix_name(const SocketCall& socket, const std::string& name) {
   Call& call = socket.call;
   if (socket.socket().local.port != 0) return call.answer(-EINVAL);
@@ -77,7 +77,11 @@ Outcome create_socket(Call& call) {
   constexpr int kMultipathTcp = 262;  // programs fall back to TCP
   const int family = call.integer(0), flags = call.integer(1) & kSocketFlags;
   const int type = call.integer(1) & ~kSocketFlags, protocol = call.integer(2);
-  if (family == AF_UNIX && type != SOCK_STREAM) return call.pass();
+  const bool is_legacy = call.machine.is_legacy();
+  if (family == AF_UNIX && (type != SOCK_STREAM || !is_legacy)) return call.pass();
+  if (family == AF_NETLINK && protocol == NETLINK_SOCK_DIAG && !is_legacy) {
+    return call.answer(-EPROTONOSUPPORT);  // `ss` then reads /proc/net
+  }
   if (family == AF_INET || family == AF_INET6) {
     if (protocol == kMultipathTcp) return call.answer(-EPROTONOSUPPORT);
     const bool is_tcp = type == SOCK_STREAM && (protocol == 0 || protocol == IPPROTO_TCP);

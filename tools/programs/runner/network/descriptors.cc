@@ -14,8 +14,8 @@
 namespace ordain::runner {
 namespace {
 
-std::vector<int> passed_descriptors(const Call& call) {
-  const auto header = call.tracee.get<msghdr>(call.arguments[1]);
+std::vector<int> passed_descriptors(const Call& call, uint64_t address) {
+  const auto header = call.tracee.get<msghdr>(address);
   std::string control(std::min<size_t>(header.msg_controllen, 4'096), '\0');
   call.tracee.read(reinterpret_cast<uint64_t>(header.msg_control), control.data(), control.size());
   std::vector<int> numbers;
@@ -33,34 +33,33 @@ std::vector<int> passed_descriptors(const Call& call) {
 
 }  // namespace
 
+long transfer_message(Call& call, long number, uint64_t header, int flags) {
+  const long result =
+      call.tracee.call(number, {call.arguments[0], header, uint32_t(flags | MSG_DONTWAIT)});
+  if (result < 0 || !call.machine.network) return result;
+  Network& network = *call.machine.network;
+  for (const int passed : passed_descriptors(call, header)) {
+    const ino_t inode = call.process.file(passed).identity().second;
+    if (number == SYS_sendmsg) {
+      const EmulatedId id = emulated_file(call.process, passed);
+      if (network.sockets.contains(id)) network.being_passed.emplace(inode, id);
+    } else if (const auto found = network.being_passed.find(inode);
+               found != network.being_passed.end()) {
+      call.process.emulated[passed] = found->second;
+      if ((flags & MSG_PEEK) == 0) network.being_passed.erase(found);
+    }
+  }
+  return result;
+}
+
 Outcome pass_descriptors(Call& call) {
   if (!call.machine.network) return call.pass();
-  Network& network = *call.machine.network;
-  const auto inode = [&](int number) { return call.process.file(number).identity().second; };
-  if (call.number == SYS_sendmsg) {
-    std::vector<int> numbers = passed_descriptors(call);
-    std::erase_if(numbers, [&](int number) {
-      return !network.sockets.contains(emulated_file(call.process, number));
-    });
-    if (numbers.empty()) return call.pass();
-    call.arguments[2] |= MSG_DONTWAIT;
-    const long result = call.tracee.call(call.number, call.arguments);
-    for (const int number : numbers) {
-      if (result >= 0) network.being_passed.emplace(inode(number), call.process.emulated[number]);
-    }
-    return call.answer(result);
-  }
-  if (call.number != SYS_recvmsg || network.being_passed.empty()) return call.pass();
-  call.arguments[2] |= MSG_DONTWAIT;
-  const long result = call.tracee.call(call.number, call.arguments);
-  if (result < 0) return call.answer(result);
-  for (const int number : passed_descriptors(call)) {
-    const auto passed = network.being_passed.find(inode(number));
-    if (passed == network.being_passed.end()) continue;
-    call.process.emulated[number] = passed->second;
-    if ((call.integer(2) & MSG_PEEK) == 0) network.being_passed.erase(passed);
-  }
-  return call.answer(result);
+  const bool may_carry_socket =
+      call.number == SYS_sendmsg
+          ? !passed_descriptors(call, call.arguments[1]).empty()
+          : call.number == SYS_recvmsg && !call.machine.network->being_passed.empty();
+  if (!may_carry_socket) return call.pass();
+  return call.answer(transfer_message(call, call.number, call.arguments[1], call.integer(2)));
 }
 
 Outcome create_epoll(Call& call) {

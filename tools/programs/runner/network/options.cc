@@ -48,6 +48,7 @@ constexpr IntegerOption kIntegerOptions[] = {
     flag_option(IPPROTO_IP, IP_FREEBIND), flag_option(IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT),
     flag_option(IPPROTO_IPV6, IPV6_V6ONLY), flag_option(IPPROTO_IPV6, IPV6_RECVPKTINFO),
     flag_option(IPPROTO_IPV6, IPV6_RECVERR), flag_option(IPPROTO_IPV6, IPV6_RECVTCLASS),
+    flag_option(IPPROTO_IPV6, IPV6_RECVHOPLIMIT),
     {IPPROTO_IPV6, IPV6_TCLASS}, {IPPROTO_IPV6, IPV6_UNICAST_HOPS, 64},
     {IPPROTO_IPV6, IPV6_MULTICAST_HOPS, 1}, {IPPROTO_IPV6, IPV6_MTU_DISCOVER, 1},
 };
@@ -130,14 +131,8 @@ int64_t* timeout_option(const SocketCall& socket) {
 }
 
 std::string describe_connection(const transport::Socket& socket) {
-  using Phase = transport::Connection::State;
-  const Phase phase = socket.connection.state();
   tcp_info info{};
-  info.tcpi_state = socket.backlog                     ? TCP_LISTEN
-                    : phase == Phase::connecting       ? TCP_SYN_SENT
-                    : phase != Phase::open             ? TCP_CLOSE
-                    : (socket.events & POLLRDHUP) != 0 ? TCP_CLOSE_WAIT
-                                                       : TCP_ESTABLISHED;
+  info.tcpi_state = tcp_state(socket);
   info.tcpi_snd_mss = info.tcpi_rcv_mss = 1'460;
   return bytes_of(info);
 }
@@ -174,6 +169,16 @@ std::optional<std::string> value_of_option(const SocketCall& socket) {
 }
 
 }  // namespace
+
+uint8_t tcp_state(const transport::Socket& socket) {
+  using Phase = transport::Connection::State;
+  const Phase phase = socket.connection.state();
+  return socket.backlog                     ? TCP_LISTEN
+         : phase == Phase::connecting       ? TCP_SYN_SENT
+         : phase != Phase::open             ? TCP_CLOSE
+         : (socket.events & POLLRDHUP) != 0 ? TCP_CLOSE_WAIT
+                                            : TCP_ESTABLISHED;
+}
 
 Outcome set_option(const SocketCall& socket) {
   Call& call = socket.call;

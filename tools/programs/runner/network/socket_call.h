@@ -48,9 +48,14 @@ EmulatedId emulated_file(const Process& process, int number);
 // Returns the socket of the call's first argument. A parked call keeps the socket that it had.
 std::optional<SocketCall> socket_call_of(Call& call);
 
+uint8_t tcp_state(const transport::Socket& socket);  // TCP_LISTEN and so on
+
 // Queues the answers to a netlink request.
 void answer_netlink(const SocketCall& socket, const std::string& request);
-// Passes a sendmsg() or recvmsg() on a socket pair, and tracks the sockets that it carries.
+// Makes a sendmsg() or recvmsg() on the call's real socket without blocking, and tracks the
+// simulated sockets that it carries.
+long transfer_message(Call& call, long number, uint64_t header, int flags);
+// Passes a call on a real file, unless it needs transfer_message().
 Outcome pass_descriptors(Call& call);
 
 template <class T>

@@ -14,72 +14,15 @@
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/network/socket_call.h"
 #include "tools/programs/runner/signals.h"
+#include "tools/programs/runner/transfer.h"
 
 namespace ordain::runner {
 namespace {
 
-// The program's buffers and address for one transfer.
-struct Transfer {
-  int error = 0;
-  std::vector<iovec> buffers{};
-  size_t size = 0;
-  uint64_t name = 0;
-  uint64_t name_size = 0;  // when receiving, its address
-  uint64_t header = 0;     // the address of a msghdr
-};
-
-Transfer transfer_of_vector(const Call& call, uint64_t address, uint64_t count) {
-  if (count > IOV_MAX) return {EINVAL};
-  Transfer transfer{.buffers = std::vector<iovec>(count)};
-  if (!call.tracee.read(address, transfer.buffers.data(), count * sizeof(iovec))) return {EFAULT};
-  for (const iovec& buffer : transfer.buffers) {
-    transfer.size += std::min<size_t>(buffer.iov_len, INT_MAX);
-  }
-  return transfer;
-}
-
-Transfer transfer_of_header(const Call& call, uint64_t address, bool sends) {
-  msghdr header{};
-  if (!call.tracee.read(address, &header, sizeof header)) return {EFAULT};
-  Transfer transfer =
-      transfer_of_vector(call, reinterpret_cast<uint64_t>(header.msg_iov), header.msg_iovlen);
-  transfer.name = header.msg_namelen == 0 ? 0 : reinterpret_cast<uint64_t>(header.msg_name);
-  transfer.name_size = sends ? header.msg_namelen : address + offsetof(msghdr, msg_namelen);
-  transfer.header = address;
-  return transfer;
-}
-
-Transfer transfer_of(const Call& call) {
-  const auto [number, address, size, flags, name, name_size] = call.arguments;
-  if (call.number == SYS_readv || call.number == SYS_writev) {
-    return transfer_of_vector(call, address, static_cast<uint32_t>(size));
-  }
-  if (call.number == SYS_recvmsg || call.number == SYS_sendmsg) {
-    return transfer_of_header(call, address, call.number == SYS_sendmsg);
-  }
-  const bool has_name = call.number == SYS_recvfrom || call.number == SYS_sendto;
-  return {0, {{reinterpret_cast<void*>(address), size}}, size, has_name ? name : 0, name_size};
-}
-
-int flags_of(const Call& call) {
-  if (call.number == SYS_recvmsg || call.number == SYS_sendmsg) return call.integer(2);
-  const bool is_plain = call.number == SYS_read || call.number == SYS_readv ||
-                        call.number == SYS_write || call.number == SYS_writev;
-  return is_plain ? 0 : call.integer(3);
-}
-
 // Copies between `own` and the program's buffers after their first `skip` bytes.
 bool copy_buffers(const Call& call, const Transfer& transfer, size_t skip, iovec own,
                   decltype(process_vm_readv)* copy) {
-  std::vector<iovec> parts;
-  size_t left = own.iov_len;
-  for (const iovec& buffer : transfer.buffers) {
-    const size_t skipped = std::min(skip, buffer.iov_len);
-    const size_t size = std::min(left, buffer.iov_len - skipped);
-    if (size > 0) parts.push_back({static_cast<char*>(buffer.iov_base) + skipped, size});
-    skip -= skipped;
-    left -= size;
-  }
+  const std::vector<iovec> parts = buffers_after(transfer, skip, own.iov_len);
   return parts.empty() ||
          copy(call.tracee.id(), &own, 1, parts.data(), parts.size(), 0) == ssize_t(own.iov_len);
 }
@@ -153,21 +96,35 @@ bool has_error_after(const SocketCall& socket, size_t done) {
   return done > 0 && (socket.socket().events & POLLERR) != 0;
 }
 
-// Returns the control message that names the address to which a datagram was sent, if it is wanted.
-std::string packet_info(const SocketCall& socket, uint32_t to) {
-  const auto message = [](int level, int type, std::string body) {
-    const std::string header = bytes_of(cmsghdr{CMSG_LEN(body.size()), level, type});
-    body.resize(CMSG_ALIGN(body.size()));
-    return header + body;
-  };
+// Appends as much of a control message as fits into the header's buffer.
+void add_control(std::string& control, msghdr& header, int level, int type,
+                 const std::string& body) {
+  const size_t room = header.msg_controllen - control.size();
+  if (room < CMSG_LEN(body.size())) header.msg_flags |= MSG_CTRUNC;
+  if (room < sizeof(cmsghdr)) return;
+  control += bytes_of(cmsghdr{std::min(CMSG_LEN(body.size()), room), level, type}) + body;
+  control.resize(std::min(CMSG_ALIGN(control.size()), header.msg_controllen));
+}
+
+// Returns the control messages that the socket has asked for. Every datagram arrives with the
+// default hop limit and traffic class.
+std::string packet_info(const SocketCall& socket, uint32_t to, msghdr& header) {
+  std::string control;
   const int interface = transport::is_internal(to) ? 1 : 2;
   if (socket.option(IPPROTO_IPV6, IPV6_RECVPKTINFO) != 0) {
     const std::string address =
         socket.encode({to}, "").substr(offsetof(sockaddr_in6, sin6_addr), sizeof(in6_addr));
-    return message(IPPROTO_IPV6, IPV6_PKTINFO, address + bytes_of(interface));
+    add_control(control, header, IPPROTO_IPV6, IPV6_PKTINFO, address + bytes_of(interface));
+  } else if (socket.option(IPPROTO_IP, IP_PKTINFO) != 0) {
+    add_control(control, header, IPPROTO_IP, IP_PKTINFO,
+                bytes_of(in_pktinfo{interface, {htonl(to)}, {htonl(to)}}));
   }
-  if (socket.option(IPPROTO_IP, IP_PKTINFO) == 0) return "";
-  return message(IPPROTO_IP, IP_PKTINFO, bytes_of(in_pktinfo{interface, {htonl(to)}, {htonl(to)}}));
+  if (to != transport::kLoopback6) return control;
+  if (socket.option(IPPROTO_IPV6, IPV6_RECVHOPLIMIT) != 0)
+    add_control(control, header, IPPROTO_IPV6, IPV6_HOPLIMIT, bytes_of(64));
+  if (socket.option(IPPROTO_IPV6, IPV6_RECVTCLASS) != 0)
+    add_control(control, header, IPPROTO_IPV6, IPV6_TCLASS, bytes_of(0));
+  return control;
 }
 
 void store_details(const SocketCall& socket, const Transfer& transfer,
@@ -179,12 +136,8 @@ void store_details(const SocketCall& socket, const Transfer& transfer,
   }
   if (transfer.header == 0) return;
   auto header = tracee.get<msghdr>(transfer.header);
-  std::string control = datagram != nullptr ? packet_info(socket, datagram->to) : "";
   header.msg_flags = datagram != nullptr && datagram->data.size() > transfer.size ? MSG_TRUNC : 0;
-  if (control.size() > header.msg_controllen) {
-    header.msg_flags |= MSG_CTRUNC;
-    control.clear();
-  }
+  const std::string control = datagram != nullptr ? packet_info(socket, datagram->to, header) : "";
   header.msg_controllen = control.size();
   tracee.write(reinterpret_cast<uint64_t>(header.msg_control), control);
   tracee.put(transfer.header, header);

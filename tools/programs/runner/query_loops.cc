@@ -1,0 +1,51 @@
+#include "tools/programs/runner/query_loops.h"
+
+#include <algorithm>
+
+#include "tools/programs/runner/timers.h"
+
+namespace ordain::runner {
+namespace {
+
+constexpr size_t kRepeatsPerNap = 100, kMostQueriesInLoop = 256;
+constexpr int64_t kLongestQueryNap = 5 * kMillisecond;
+
+}  // namespace
+
+void note_query(Call& call, uint64_t subject) {
+  Machine& machine = call.machine;
+  if (machine.is_legacy()) return;
+  QueryLoop& loop = call.thread.loop;
+  const uint64_t effects = machine.folder.change_log().count() + machine.pacing.sends;
+  if (loop.effects != effects || loop.seen.size() > kMostQueriesInLoop) loop = {.effects = effects};
+  if (loop.seen.insert(SplitMix(subject).next() + call.number).second) {
+    loop.repeats = 0;
+    loop.napped = 0;
+  } else if (++loop.repeats % kRepeatsPerNap == 0) {
+    loop.is_nap_due = true;
+  }
+}
+
+void note_query(Call& call, std::string_view subject) { note_query(call, hash_of_text(subject)); }
+
+void note_cpu_reading(Call& call) {
+  note_query(call);
+  call.thread.loop.reads_cpu_time = true;
+  charge_cpu_time(call.machine, call.thread, vdso::kTick);
+}
+
+bool nap_in_query_loop(Machine& machine, Thread& thread) {
+  QueryLoop& loop = thread.loop;
+  if (!std::exchange(loop.is_nap_due, false)) return false;
+  // Nothing can change the answers for a lone thread, so it runs into the limit on calls.
+  const bool is_alone = machine.threads.size() == 1 && machine.process_of(thread).timers.empty();
+  if (is_alone && !loop.reads_cpu_time && loop.repeats > machine.limits.calls_per_step / 10)
+    return false;
+  const int64_t nap = std::clamp(loop.napped / 32, vdso::kLead, kLongestQueryNap);
+  loop.napped += nap;
+  charge_cpu_time(machine, thread, nap);
+  thread.wait.deadline = {machine.clock.now + nap};
+  return true;
+}
+
+}  // namespace ordain::runner
