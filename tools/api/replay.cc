@@ -40,6 +40,37 @@ RunOptions replay_options(const ReplayOptions& options, const PreparedRun& prepa
   return out;
 }
 
+// A shrunk run ends at its violation and keeps only the operations that led there, so correct code
+// may complete too few of them for a check. Without faults, it must complete at least one.
+bool is_too_short_to_decide(const RunOutcome& run) {
+  const RunResult& result = run.result;
+  if (result.undecided_cause.kind != UndecidedKind::too_few_results ||
+      run.scenario.tree.at_pointer("/repro/shrunk") == nullptr) {
+    return false;
+  }
+  const bool has_faults = !result.struck.empty() || !run.scenario.overrides.empty();
+  return has_faults || result.operations.ok + result.operations.failed > 0 ||
+         result.operations.invoked == 0;
+}
+
+ReplayOutcome judge_fix(const Registry& registry, PreparedRun prepared, const Repro& saved,
+                        RunOptions options) {
+  prepared.scenario.expect = {};
+  if (is_lost(saved)) {
+    RunOutcome lost = replay_in_worker(registry, prepared, saved, options.control);
+    const bool same = has_same_verdict(saved, lost.result);
+    if (lost.violation() != nullptr)
+      return {Status::failed, std::move(lost), saved, false, same, true};
+  }
+  options.verify = false;
+  options.stop_at_violation = true;
+  ReplayOutcome out{Status::passed, run(registry, prepared, options), saved};
+  out.same_verdict = has_same_verdict(saved, out.run.result);
+  if (out.run.status != Status::undecided || !is_too_short_to_decide(out.run))
+    out.status = out.run.status;
+  return out;
+}
+
 }  // namespace
 
 bool needs_worker(const Scenario& repro) { return is_lost(read_repro(repro)); }
@@ -48,6 +79,8 @@ ReplayOutcome replay(const Registry& registry, const Scenario& repro,
                      const ReplayOptions& options) {
   const PreparedRun prepared = prepare(registry, repro);
   const Repro saved = read_repro(prepared.scenario);
+  if (options.mode == ReplayMode::expect_pass)
+    return judge_fix(registry, prepared, saved, options.run);
   const bool lenient = options.mode == ReplayMode::automatic ? saved.engine != kEngineVersion
                                                              : options.mode == ReplayMode::lenient;
   const bool in_worker = is_lost(saved);

@@ -27,6 +27,7 @@ constexpr const char* kReplayExamples = R"(Examples:
   ordain run scenarios/ping/corrupted.json --save-repro corrupted.repro.json
   ordain replay corrupted.repro.json
   ordain replay corrupted.repro.json --lenient      after a code change
+  ordain replay corrupted.repro.json --expect-pass  exits with 1 until fixed
   ordain replay corrupted.repro.json --verbose --trace corrupted.shiviz.log
   ordain replay corrupted.repro.json --html page.html
   ordain replay corrupted.repro.json --why          the steps to check first
@@ -35,10 +36,10 @@ constexpr const char* kReplayExamples = R"(Examples:
 
 By default the digest must match. For a repro from an older engine version, only
 the violation must recur. PASSED means that the saved run was reproduced,
-including its violation. After a fix, expect FAILED.
+including its violation. To check a fix, add --expect-pass.
 
 Exit status: 0 reproduced, 1 not reproduced, 2 bad input, 3 nondeterministic,
-130 interrupted.)";
+130 interrupted. With --expect-pass: 0 no violation, 1 a violation, 4 undecided.)";
 
 struct ReplayVerb {
   ScenarioOptions scenario;
@@ -47,6 +48,7 @@ struct ReplayVerb {
   StateOptions state;
   bool lenient = false;
   bool strict = false;
+  bool expect_pass = false;
   bool timeline = false;
   std::string page;
 
@@ -92,7 +94,7 @@ std::string saved_text(const Repro& repro) {
 std::string passes_now(const api::ReplayOutcome& outcome) {
   const bool fixed = outcome.repro.fingerprint && !outcome.in_worker &&
                      outcome.run.result.verdict == Verdict::pass;
-  return fixed ? "; no property is violated now" : "";
+  return fixed ? "; no property is violated now, which --expect-pass accepts" : "";
 }
 
 std::string strict_outcome(const api::ReplayOutcome& outcome) {
@@ -121,12 +123,25 @@ std::string lenient_outcome(const api::ReplayOutcome& outcome) {
          " in this one";
 }
 
+std::string fix_outcome(const api::ReplayOutcome& outcome) {
+  const RunResult& result = outcome.run.result;
+  if (const Violation* violation = outcome.run.violation()) {
+    const bool is_same = violation->property == outcome.repro.property;
+    return violation->property + (is_same ? " is still violated" : " is violated");
+  }
+  if (outcome.status == api::Status::undecided) return result.undecided;
+  return std::string("no property is violated in the saved schedule") +
+         (result.undecided.empty() ? "" : ", which is too short to show progress") +
+         "; try other seeds too";
+}
+
 // Warns of the program's files that differ from those of the saved run, and returns them.
-std::vector<std::string> report_changed_files(const api::ReplayOutcome& outcome) {
+std::vector<std::string> report_changed_files(const api::ReplayOutcome& outcome, bool expected) {
   const Scenario& repro = outcome.run.scenario;
   ProgramLauncher* launcher = launcher_of(bound_registry(), repro.protocol);
   if (launcher == nullptr || outcome.in_worker) return {};
   ChangedFiles files = changed_program_files(repro, *launcher);
+  if (expected) return files.changed;
   if (!files.changed.empty()) {
     write_lines(stderr, "warning", "changed since the run was saved: " + some_of(files.changed));
   }
@@ -144,6 +159,7 @@ ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
   api::ReplayOptions options;
   if (lenient) options.mode = api::ReplayMode::lenient;
   if (strict) options.mode = api::ReplayMode::strict;
+  if (expect_pass) options.mode = api::ReplayMode::expect_pass;
   options.run.control.stop = interrupted;
   if (api::needs_worker(loaded)) return {api::replay(bound_registry(), loaded, options)};
   RunPrinter printer(loaded, loaded.seed, printing);
@@ -156,7 +172,10 @@ ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
 void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   const api::ReplayOutcome& outcome = replayed.outcome;
   const api::RunOutcome& run = outcome.run;
-  const char* mode = lenient ? " --lenient" : strict ? " --strict" : "";
+  const char* mode = expect_pass ? " --expect-pass"
+                     : lenient   ? " --lenient"
+                     : strict    ? " --strict"
+                                 : "";
   RunReport report{run.scenario,
                    run.result,
                    run.names,
@@ -169,12 +188,14 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
     report.why = &*run.cause;
     report.without = without_command(*run.cause, scenario.command("run", run.scenario));
   }
-  const std::vector<std::string> changed_files = report_changed_files(outcome);
-  const bool recurs = outcome.status == api::Status::passed;
+  const std::vector<std::string> changed_files = report_changed_files(outcome, expect_pass);
+  const bool recurs = expect_pass ? outcome.same_verdict : outcome.status == api::Status::passed;
   const Palette palette = told.output.palette();
   const std::string summary =
-      (outcome.lenient || outcome.in_worker ? lenient_outcome(outcome) : strict_outcome(outcome)) +
-      passes_now(outcome) + version_text(outcome);
+      expect_pass ? fix_outcome(outcome)
+                  : (outcome.lenient || outcome.in_worker ? lenient_outcome(outcome)
+                                                          : strict_outcome(outcome)) +
+                        passes_now(outcome) + version_text(outcome);
   const std::string line = unwrapped_result(outcome.status, summary, palette);
   if (!told.output.json()) {
     if (told.output.quiet) return write_to(stdout, line);
@@ -186,7 +207,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   out.begin_object();
   write_members(out, report);
   out.field("recurs", recurs);
-  out.field("mode", outcome.lenient ? "lenient" : "strict");
+  out.field("mode", expect_pass ? "expect_pass" : outcome.lenient ? "lenient" : "strict");
   out.field("saved_by_engine", outcome.repro.engine);
   if (!run.steps.empty()) {
     out.key("counterexample");
@@ -211,6 +232,10 @@ void ReplayVerb::use_page() {
 
 int ReplayVerb::execute() const {
   if (std::filesystem::is_directory(scenario.path)) {
+    if (expect_pass) {
+      throw InputError("--expect-pass",
+                       Problem{"", "a live recording has no schedule to run", "", "name a repro"});
+    }
     warn_of_unwritten(told.files, "a recording is replayed one node at a time");
     replay_live(scenario.path, state, told.output, {strict, told.verbose, scenario.inputs});
     return 0;
@@ -266,6 +291,9 @@ void add_replay_verb(CLI::App& app, int& status) {
   add_why_option(*verb, options->told.why);
   add_program_options(*verb, options->program);
   add_state_options(*verb, options->state);
+  verb->add_flag("--expect-pass", options->expect_pass,
+                 "check a fix: pass only if the saved schedule violates no property")
+      ->excludes("--lenient", "--strict", "--state");
   add_run_output_options(*verb, options->told.files);
   verb->add_option("--html", options->page, "write the run as one HTML file for the explorer")
       ->option_text("FILE");

@@ -14,9 +14,10 @@ namespace ordain::api {
 void save_repro(const Registry& registry, const RunOutcome& run, const std::string& path);
 
 enum class ReplayMode : uint8_t {
-  automatic,  // strict for a repro of this engine version, lenient for an older one
-  strict,     // the digest must be the same
-  lenient,    // the violation must recur; use this after changing the protocol
+  automatic,    // strict for a repro of this engine version, lenient for an older one
+  strict,       // the digest must be the same
+  lenient,      // the violation must recur; use this after changing the protocol
+  expect_pass,  // no property may be violated; use this to check a fix
 };
 
 struct ReplayOptions {
@@ -26,7 +27,7 @@ struct ReplayOptions {
 
 struct ReplayOutcome {
   // passed: the saved run recurs. failed: it does not. nondeterministic: it does not, and two new
-  // runs differ from each other (run.divergence).
+  // runs differ from each other (run.divergence). With expect_pass, it is the new run's own result.
   Status status = Status::passed;
   RunOutcome run;
   Repro repro;           // the saved property, fingerprint, digest and engine version

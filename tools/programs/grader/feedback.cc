@@ -108,16 +108,27 @@ std::string concealed_reason(const Grading& grading, const FeedbackContext& cont
                                     : "These are practice seeds: add --reveal to see it.");
 }
 
+// The first command fails until the program is fixed.
 Lines command_lines(const Grading& grading, const FeedbackContext& context, const LabTest& test,
-                    const Example& example) {
+                    const Finding& finding, const Example& example) {
   const std::string program = test.runs_program() ? context.program_words : "";
-  const std::string lab = std::filesystem::path(grading.lab.path).filename().string();
+  const std::filesystem::path lab = grading.lab.path;
+  const auto grade = [&](const std::filesystem::path& path) {
+    return command_of("grade") + shell_word(path.string()) + " --test " + shell_quoted(test.name) +
+           program;
+  };
   Lines out;
-  append_labelled(
-      out, "replay",
-      {example.repro.empty()
-           ? command_of("grade") + shell_word(lab) + " --test " + shell_quoted(test.name) + program
-           : command_of("replay") + shell_word(example.repro) + program});
+  if (example.repro.empty()) {
+    append_labelled(out, "replay", {grade(lab.filename())});
+  } else if (finding.only_grader_checks()) {
+    append_labelled(out, "replay", {grade(lab)});
+    append_labelled(out, "note",
+                    {"only `grade` checks this rule; the run is in " + shell_word(example.repro)});
+  } else {
+    const char* mode = test.runs_program() ? " --expect-pass" : "";
+    append_labelled(out, "replay",
+                    {command_of("replay") + shell_word(example.repro) + mode + program});
+  }
   if (!example.page.empty()) append_labelled(out, "page", {shell_word(example.page)});
   return out;
 }
@@ -176,12 +187,8 @@ std::string feedback_text(const Grading& grading, const FeedbackContext& context
   }
   std::string reason = finding.reason;
   if (example != nullptr) {
-    for (std::string& line : command_lines(grading, context, test, *example)) {
+    for (std::string& line : command_lines(grading, context, test, finding, *example)) {
       end.push_back(std::move(line));
-    }
-    if (finding.only_grader_checks() && !example->repro.empty()) {
-      append_labelled(end, "note",
-                      {"only `grade` checks this rule, so the replay does not report it"});
     }
     if (!example->reason.empty()) reason = example->reason;
   }
