@@ -39,7 +39,7 @@ set(ordain_beyond_run
   "/sim/explore/(exhaustive|shrink|steps)/"
   "/sim/explore/campaign/(blocks|campaign|same_campaign|shard_report|time_shares)"
   "/sim/explore/(cause/[cfw]|cause/trials|counterexample/[lr]|counterexample/step_)"
-  "/tools/api/(catalogue|check|explain|explore|fuzz|load_history|replay|save_failures|shrink)\\.cc$"
+  "/tools/api/(catalogue|check|explain|explore|fuzz|load_history|replay|save_failures|shrink|tested_program)\\.cc$"
   "/tools/files/(history_files|launchers|report_folder|shard_of_job)\\.cc$"
   "/tools/report/(check_.*|lanes)\\.cc$"
   "/tools/cli/verb_(check|complete|explore|fuzz|list|manual|merge|new|replay|shrink|validate)\\.cc$"

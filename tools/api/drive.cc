@@ -18,7 +18,8 @@ class Driver {
       show_new_events();
       if (options_.stop && options_.stop())
         throw Interrupted{};  // at every step, since one may take a second
-      if (steps % 4096 == 0 && options_.now_and_then) options_.now_and_then(run_.world());
+      const bool is_due = steps % 4096 == 0 || options_.has_slow_steps;
+      if (is_due && options_.now_and_then) options_.now_and_then(run_.world());
     }
     show_new_events();
     return run_.finish();

@@ -10,6 +10,7 @@
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/prepare_groups.h"
 #include "tools/api/save_failures.h"
+#include "tools/api/tested_program.h"
 #include "tools/files/given_inputs.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/portable_scenario.h"
@@ -56,7 +57,15 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
   campaign.progress = [&](const CampaignProgress& at) {
     options.control.report({"runs", at.runs, total, count(at.failures, "distinct failure")});
   };
+  campaign.verifies_programs = false;  // save_failures() does
   keep_saved_swarms(scenarios, registry, campaign);
+  if (!saved_in.empty()) {
+    const TestedProgram program(registry, scenarios, campaign, options.control);
+    campaign.identify_program = [program, &saved_in](const ProgramHashes* saved) {
+      if (saved != nullptr) program.require_same(saved_in, *saved);
+      return program.hashes();
+    };
+  }
   try {
     return run_campaign(scenarios, registry, campaign);
   } catch (const OtherInputError& other) {
@@ -93,7 +102,7 @@ void conclude_campaign(const Registry& registry, ReproOptions repros, const Cont
   repros.workers = out.options.workers;
   out.warnings = take_unhandled(out.campaign);
   if (out.options.report.empty()) {
-    control.report({"failures"});
+    control.report({"failures", 0, 0, "verifying and shrinking"});
     out.failures = save_failures(out.scenarios, registry, out.campaign, repros, control);
   }
   out.campaign.interrupted |= control.stopped();
@@ -173,6 +182,8 @@ FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& path
   };
   MergedCampaign merged = merge_shards(find_shard_reports(paths), registry, load_reported);
   given.check_all_used();
+  const TestedProgram program(registry, merged.scenarios, merged.options, options.control);
+  for (const auto& [file, saved] : merged.programs) program.require_same(file, saved);
   for (const Shard& shard : merged.idle) {
     report_warning(shard_name(shard) + " has reported no runs, so its seeds were not tried");
   }

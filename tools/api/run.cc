@@ -119,6 +119,10 @@ RunOutcome run(const Registry& registry, const PreparedRun& prepared, const RunO
     options.control.report(
         {"events", world.trace().count(), 0, format_seconds(world.now().ns) + " of virtual time"});
   };
+  const Protocol* protocol = registry.find(scenario.protocol);
+  driving.has_slow_steps =
+      options.control.progress && protocol != nullptr && protocol->runs_programs;
+  if (driving.has_slow_steps) options.control.report({"events", 0, 0, "starting the nodes"});
   out.result = drive(prepared.spec, scenario.seed, driving);
   const RunResult& result = out.result;
   out.status = status_of_runs(!scenario.expect.met(result.verdict, result.violations),

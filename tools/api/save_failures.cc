@@ -1,5 +1,7 @@
 #include "tools/api/save_failures.h"
 
+#include <ordain/run.h>
+
 #include <filesystem>
 #include <set>
 
@@ -9,7 +11,7 @@
 #include "sim/explore/shrink/shrink.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/path_claims.h"
-#include "tools/files/read_file.h"
+#include "tools/files/program_files.h"
 #include "tools/files/typed_command.h"
 #include "tools/files/write_repro.h"
 
@@ -18,20 +20,20 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Whether an earlier campaign saved a failure of another scenario there.
-bool holds_another_scenario(const std::string& path, const Scenario& scenario) {
+bool path_exists(const std::string& path) {
   std::error_code none;
-  const std::string original = original_of(path);
-  const std::string& file = fs::is_regular_file(original, none) ? original : path;
-  if (!fs::is_regular_file(file, none)) return false;
-  try {
-    const Value saved = read_json(read_text_file(file, kMaxFileBytes), file);
-    const Value *name = saved.find("name"), *protocol = saved.find("protocol");
-    return name != nullptr && protocol != nullptr &&
-           (name->text != scenario.name || protocol->text != scenario.protocol);
-  } catch (const InputError&) {
-    return false;
-  }
+  return fs::exists(fs::symlink_status(path, none));
+}
+
+// Returns NAME.json for NAME.original.json, and any other path as it is.
+std::string plain_name(const std::string& path) {
+  if (!path.ends_with(kOriginalEnding)) return path;
+  return path.substr(0, path.size() - kOriginalEnding.size()) + ".json";
+}
+
+void set_repro(SavedFailure& saved, const std::string& path) {
+  saved.repro = path;
+  saved.failure.again = command_of("replay") + shell_word(path);
 }
 
 StoryCounts counts_of(const StorySize& size) {
@@ -43,31 +45,55 @@ class Saver {
   Saver(const Registry& registry, const ReproOptions& options, const Control& control)
       : registry_(registry), options_(options), control_(control) {}
 
-  // As it was found; where it does not replay, the run is nondeterministic, and the file says at
-  // least what was seen.
-  Value save(const CampaignScenario& scenario, SavedFailure& saved) {
-    const DistinctFailure& failure = saved.failure;
-    Value tree = make_campaign_repro(scenario.scenario, registry_, failure.first,
-                                     failure.violation.fingerprint, options_.workers);
-    const std::string path = take_path(scenario.scenario, failure.violation);
+  void save(const CampaignScenario& scenario, SavedFailure& saved) {
+    if (is_unfinished(saved.failure.first)) {
+      saved.trouble = "no repro is saved, because the run did not finish";
+      return;
+    }
+    const Value found = found_tree(scenario, saved);
+    const std::string taken = take_path(scenario.scenario, saved.failure.violation, found);
+    const std::string path = options_.shrink ? taken : plain_name(taken);
     try {
-      OutputFile file("--out", path);
-      const std::string why = write_repro(file, tree, scenario.path, registry_);
-      file.close();
-      saved.repro = saved.original_repro = path;
+      if (path != taken || !path_exists(path)) {
+        OutputFile file("--out", path);
+        save_repro_as_found(file, found, scenario.path, registry_);
+      }
       std::error_code none;
-      fs::remove(original_of(path), none);  // it belonged to the file that was replaced
-      if (!why.empty()) saved.trouble = "the repro does not replay: " + why;
+      if (path != taken) fs::remove(taken, none);  // `path` now has the same run
+      set_repro(saved, saved.original_repro = path);
     } catch (const InputError& error) {
       saved.trouble = error.what();
     }
-    return tree;
+  }
+
+  // Replays the file, and verifies a program's run unless that has been done. If the run is
+  // nondeterministic, the file says at least what was seen.
+  void confirm(const CampaignScenario& scenario, SavedFailure& saved, ScenarioOutcome& tally) {
+    const RunSummary& run = saved.failure.first;
+    if (is_unfinished(run) || control_.stopped()) return;
+    const Value found = found_tree(scenario, saved);
+    std::string difference = replay(scenario, found, saved);
+    if (run.verified || !run.divergence.empty() || is_lost(run) ||
+        !registry_.find(scenario.scenario.protocol)->runs_programs ||
+        !verified_.emplace(saved.scenario, run.index()).second) {
+      return;
+    }
+    const PreparedRun prepared = prepare(registry_, read_scenario(found, scenario.path, registry_));
+    if (const std::optional<Divergence> divergence = verify(prepared.spec, run.seed())) {
+      difference = "event " + std::to_string(divergence->event) + ": " + divergence->what;
+    }
+    if (difference.empty()) {
+      ++tally.verified;
+    } else {
+      tally.nondeterministic.emplace_back(run.seed(), difference);
+    }
   }
 
   // The smallest story found within the budget takes its place. What shrinking cannot repeat, or is
   // not allowed to go on with, stays as it was saved.
-  void shrink(const CampaignScenario& scenario, const Value& found, SavedFailure& saved) {
-    if (is_lost(saved.failure.first) || control_.stopped()) return;
+  void shrink(const CampaignScenario& scenario, SavedFailure& saved) {
+    if (saved.repro.empty() || is_lost(saved.failure.first) || control_.stopped()) return;
+    const Value found = found_tree(scenario, saved);
     ordain::ShrinkOptions how;
     how.time = options_.shrink_time;
     how.max_replays = options_.shrink_replays;
@@ -87,8 +113,18 @@ class Saver {
   }
 
  private:
-  // Names are compared in lower case, as some file systems do.
-  std::string take_path(const Scenario& scenario, const Violation& violation) {
+  Value found_tree(const CampaignScenario& scenario, const SavedFailure& saved) const {
+    Value tree = make_campaign_repro(scenario.scenario, registry_, saved.failure.first,
+                                     saved.failure.violation.fingerprint, options_.workers);
+    if (ProgramLauncher* launcher = launcher_of(registry_, scenario.scenario.protocol)) {
+      record_program_files(tree, *launcher);
+    }
+    return tree;
+  }
+
+  // Returns an unused name, or the file that already has this run: NAME.original.json if it has
+  // been shrunk. Names are compared in lower case, as some file systems do.
+  std::string take_path(const Scenario& scenario, const Violation& violation, const Value& found) {
     const std::string stem = options_.folder + "/" + safe_file_name(scenario.name) + "-" +
                              safe_file_name(violation.property) + "-" +
                              hex64(violation.fingerprint);
@@ -96,27 +132,45 @@ class Saver {
       std::string path = stem + (n == 1 ? "" : "-" + std::to_string(n)) + ".json", lower = path;
       for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
       const std::string original = original_of(path);
-      if (is_claimed(path) || is_claimed(original)) continue;  // such as a repro that is fuzzed
-      const bool foreign = holds_another_scenario(path, scenario);
-      forget_input(path);
-      forget_input(original);
-      if (!foreign && taken_.insert(lower).second) return path;
+      // An example is a repro that is being fuzzed.
+      if (is_claimed(path, "--out") || is_claimed(original, "--out")) continue;
+      if (path_exists(original)) path = original;
+      if (path_exists(path) && !holds_same_run(path, found)) continue;
+      if (taken_.insert(lower).second) return path;
+    }
+  }
+
+  // Returns why the repro does not replay, or "". It then lists all files that its program reads.
+  std::string replay(const CampaignScenario& scenario, const Value& found, SavedFailure& saved) {
+    if (saved.repro.empty()) return "";
+    try {
+      OutputFile file("--out", saved.repro);
+      std::string why = write_repro(file, found, scenario.path, registry_);
+      file.close();
+      if (!why.empty()) saved.trouble = "the repro does not replay: " + why;
+      return why;
+    } catch (const InputError& error) {
+      saved.trouble = error.what();
+      return "";
     }
   }
 
   bool replace(const CampaignScenario& scenario, const Value& found, const Value& shrunk,
                SavedFailure& saved) {
-    if (saved.repro.empty()) return false;
+    const std::string path = plain_name(saved.repro);
     try {
-      OutputFile file("--out", saved.repro);
+      OutputFile file("--out", path);
       const std::string why = write_repro(file, shrunk, scenario.path, registry_);
       if (why.empty()) {
-        OutputFile original("--out", original_of(saved.repro));
-        write_repro(original, found, scenario.path,
-                    registry_);  // save() has reported on its replay
-        original.close();
-        saved.original_repro = original_of(saved.repro);
+        if (path != saved.repro) {
+          back_up_other_repro(path, shrunk);
+        } else {
+          OutputFile original("--out", original_of(path));
+          save_repro_as_found(original, found, scenario.path, registry_);
+        }
+        saved.original_repro = original_of(path);
         file.close();
+        set_repro(saved, path);
         return true;
       }
       saved.trouble = "saved without shrinking, because the shrunk run does not replay: " + why;
@@ -130,6 +184,7 @@ class Saver {
   const ReproOptions& options_;
   const Control& control_;
   std::set<std::string> taken_;
+  std::set<std::pair<size_t, uint64_t>> verified_;  // by scenario and run
 };
 
 }  // namespace
@@ -153,24 +208,44 @@ ReproFolder::~ReproFolder() {
   for (const std::string& folder : made_) fs::remove(folder, none);  // only if it is empty
 }
 
-std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& scenarios,
-                                        const Registry& registry, CampaignOutcome& outcome,
-                                        const ReproOptions& options, const Control& control) {
-  Saver saver(registry, options, control);
+std::vector<SavedFailure> save_as_found(const std::vector<CampaignScenario>& scenarios,
+                                        const Registry& registry, const CampaignOutcome& outcome,
+                                        const ReproOptions& options) {
+  const Control unstoppable;
+  Saver saver(registry, options, unstoppable);
   std::vector<SavedFailure> out;
-  std::vector<Value> found;
   for (size_t i = 0; i < scenarios.size(); ++i) {
-    for (DistinctFailure& failure : outcome.scenarios[i].failures) {
+    for (const DistinctFailure& failure : outcome.scenarios[i].failures) {
       SavedFailure& saved = out.emplace_back();
       saved.scenario = i;
       saved.failure = failure;
-      found.push_back(saver.save(scenarios[i], saved));
-      if (!saved.repro.empty()) failure.again = command_of("replay") + shell_word(saved.repro);
-      saved.failure.again = failure.again;
+      saver.save(scenarios[i], saved);
+      if (options.on_saved) options.on_saved(saved);
     }
   }
-  for (size_t i = 0; options.shrink && i < out.size(); ++i) {
-    saver.shrink(scenarios[out[i].scenario], found[i], out[i]);
+  return out;
+}
+
+std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& scenarios,
+                                        const Registry& registry, CampaignOutcome& outcome,
+                                        const ReproOptions& options, const Control& control) {
+  std::vector<SavedFailure> out = save_as_found(scenarios, registry, outcome, options);
+  Saver saver(registry, options, control);
+  try {
+    for (SavedFailure& saved : out) {
+      saver.confirm(scenarios[saved.scenario], saved, outcome.scenarios[saved.scenario]);
+    }
+    for (SavedFailure& saved : out) {
+      if (options.shrink) saver.shrink(scenarios[saved.scenario], saved);
+    }
+  } catch (const Interrupted&) {
+    outcome.interrupted = true;
+  }
+  auto next = out.begin();
+  for (size_t i = 0; i < scenarios.size(); ++i) {
+    for (DistinctFailure& failure : outcome.scenarios[i].failures) {
+      failure.again = (next++)->failure.again;
+    }
   }
   return out;
 }

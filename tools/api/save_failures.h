@@ -22,13 +22,18 @@ class ReproFolder {
 };
 
 // Files are named SCENARIO-PROPERTY-FINGERPRINT.json, with -2, -3, ... added where that name
-// belongs to another failure. All failures are saved as they were found before the first is shrunk.
+// belongs to another run. All failures are saved as they were found before the first is verified.
 // A shrunk repro takes the name only if it replays, and once the original is safe in
 // NAME.original.json, so an interrupt or a full disk loses nothing. Also records each replay
-// command in the outcome.
+// command, and each verification of a program, in the outcome.
 std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& scenarios,
                                         const Registry& registry, CampaignOutcome& outcome,
                                         const ReproOptions& options, const Control& control);
+
+// Does only the first step of save_failures(), which may follow and then uses the same files.
+std::vector<SavedFailure> save_as_found(const std::vector<CampaignScenario>& scenarios,
+                                        const Registry& registry, const CampaignOutcome& outcome,
+                                        const ReproOptions& options);
 
 // Throws InputError for an unknown strategy, or for seeds beyond 64 bits.
 void require_valid(const CampaignOptions& campaign);

@@ -3,6 +3,7 @@
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/save_failures.h"
+#include "tools/files/file_kinds.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/write_repro.h"
 
@@ -19,6 +20,11 @@ ShrinkOutcome shrink(const Registry& registry, const Scenario& failing,
   const PathClaimScope claims;
   std::optional<OutputFile> file;
   if (!options.save_as.empty()) file.emplace("--out", options.save_as, failing.source);
+  if (file && resolved_path(options.save_as) != resolved_path(failing.source)) {
+    // A shrunk run also serves as a scenario, such as a lab's answer. save_repro() keeps a copy.
+    const bool is_repro = peek_json(options.save_as).find("repro") != nullptr;
+    require_kind("--out", options.save_as, is_repro ? FileKind::repro : FileKind::scenario);
+  }
   ordain::ShrinkOptions limits;
   limits.max_replays = options.max_replays;
   limits.exact_replays = options.exact_replays;

@@ -3,6 +3,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/junit.h"
+#include "sim/explore/campaign/lost_run.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/program_options.h"
 #include "tools/process/interrupt.h"
@@ -14,7 +15,7 @@ namespace {
 int campaign_status(const CampaignOutcome& outcome, const std::vector<SavedFailure>& failures) {
   std::string trouble = outcome.trouble;
   for (const SavedFailure& saved : failures) {
-    if (saved.repro.empty()) trouble = saved.trouble;
+    if (saved.repro.empty() && !is_unfinished(saved.failure.first)) trouble = saved.trouble;
   }
   const int status = fuzz_status(outcome);
   if (trouble.empty()) return status;
@@ -23,6 +24,15 @@ int campaign_status(const CampaignOutcome& outcome, const std::vector<SavedFailu
 }
 
 }  // namespace
+
+std::string found_notice(const api::SavedFailure& saved) {
+  const DistinctFailure& failure = saved.failure;
+  if (failure.expected || failure.first.violations.empty()) return "";
+  return "FAILED: " + failure.violation.property + " is violated with seed " +
+         std::to_string(failure.first.seed()) + "\n" +
+         (saved.repro.empty() ? "" : "  saved as " + saved.repro + "\n") +
+         "  Ordain now reruns it for the full report; Ctrl-C skips that.\n";
+}
 
 void add_end_options(CLI::App& verb, EndOptions& options) {
   verb.add_option("--out", options.repros.folder, "save repros here; default: ordain-failures")

@@ -20,6 +20,9 @@ struct EndOptions {
   OutputOptions output;
 };
 
+// Returns the lines that announce a violation before it is verified and shrunk.
+std::string found_notice(const api::SavedFailure& saved);
+
 void add_end_options(CLI::App& verb, EndOptions& options);
 
 // Made before the first run: what cannot be written is told then. Throws InputError.

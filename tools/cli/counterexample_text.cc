@@ -197,6 +197,7 @@ class StepPrinter {
 
 std::string counterexample_text(const NumberedSteps& steps, const std::string& remark,
                                 const Palette& palette, StepDetail detail) {
+  if (steps.empty()) return "";  // an interrupt came before they were recorded
   const std::string about = steps.length() + (remark.empty() ? "" : "; " + remark);
   return wrapped(palette, "Counterexample (" + about + "):") + steps_text(steps, palette, detail);
 }

@@ -155,9 +155,11 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
   out += labelled(palette, "seed", seed_text(failure, report.options.strategy));
   if (!failure.first.swarm.empty() && saved.steps.empty())  // the steps say what mattered
     out += labelled(palette, "swarm", with_rounded_durations(join(failure.first.swarm, ", ")));
-  if (!is_lost(failure.first))
+  if (!is_lost(failure.first) && !is_unfinished(failure.first))
     out += labelled(palette, "size", sizes(saved.original.value_or(failure.first.counts)));
-  if (saved.shrunk)
+  if (saved.shrunk && saved.steps.empty())
+    out += labelled(palette, "shrunk to", sizes(*saved.shrunk));
+  else if (saved.shrunk)
     out += labelled(palette, "shrunk to",
                     count(saved.shrunk_steps, "step") +
                         (saved.steps.liveness ? " before healing, " : ", ") + sizes(*saved.shrunk));
@@ -209,12 +211,16 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
 std::string totals_text(const FuzzReport& report, const Palette& palette) {
   const Totals totals = totals_of(report.outcome);
   const int64_t ms = report.outcome.wall_ms;
-  const std::string out =
-      labelled(palette, "ran",
-               count(totals.runs, "run") + " and " + count(totals.events, "event") + " in " +
-                   approximate_duration(milliseconds(ms)) + " (" +
-                   std::to_string(per_second(totals.runs, ms)) + " runs/s), strategy " +
-                   report.options.strategy);
+  const uint64_t resumed = report.outcome.resumed_runs;
+  std::string out = labelled(palette, "ran",
+                             count(totals.runs, "run") + " and " + count(totals.events, "event") +
+                                 " in " + approximate_duration(milliseconds(ms)) + " (" +
+                                 std::to_string(per_second(totals.runs - resumed, ms)) +
+                                 " runs/s), strategy " + report.options.strategy);
+  if (resumed > 0) {
+    out += labelled(palette, "resumed",
+                    std::to_string(resumed) + " of these runs came from " + report.options.resume);
+  }
   uint64_t repeated = totals.verified;
   for (const ScenarioOutcome& each : report.outcome.scenarios) {
     repeated += each.nondeterministic.size();
@@ -353,7 +359,7 @@ std::string fuzz_json(const FuzzReport& report) {
   out.begin_array();
   for (const SavedFailure& saved : report.failures) write_failure(out, saved, report);
   out.end_array();
-  out.field("runs_per_second", per_second(totals.runs, outcome.wall_ms));
+  out.field("runs_per_second", per_second(totals.runs - outcome.resumed_runs, outcome.wall_ms));
   out.field("events", totals.events);
   out.key("probes");
   out.begin_object();
@@ -376,6 +382,7 @@ std::string fuzz_json(const FuzzReport& report) {
   out.field("verified", totals.verified);
   out.field("interrupted", outcome.interrupted);
   out.field("wall_ms", outcome.wall_ms);
+  if (outcome.resumed_runs > 0) out.field("resumed_runs", outcome.resumed_runs);
   out.end_object();
   return text + "\n";
 }

@@ -25,6 +25,7 @@
 #include "tools/cli/subcommands.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/path_claims.h"
+#include "tools/files/program_files.h"
 #include "tools/files/read_file.h"
 #include "tools/files/typed_command.h"
 #include "tools/files/warnings.h"
@@ -120,6 +121,7 @@ int ordain::program(int argc, char** argv, Registration more, std::string_view b
   keep_freed_memory();
   const PathClaimScope claims;
   set_warning_handler([](const std::string& text) { write_lines(stderr, "warning", text); });
+  set_only_bundled_protocols(more == nullptr);
   if (more != nullptr) {
     register_also(more);
     set_program_name(argv[0]);

@@ -52,7 +52,7 @@ std::string typed_options(const ProgramOptions& options) {
                                         : "--bin " + shell_word(options.bin) + " ";
   for (const std::string& each : options.variables) out += "--var " + shell_quoted(each) + " ";
   for (const std::string& each : options.arguments) out += "--arg " + shell_quoted(each) + " ";
-  for (const std::string& each : options.environment) out += "--env " + shell_quoted(each) + " ";
+  for (const std::string& each : options.environment) out += env_option(each) + " ";
   return out;
 }
 
@@ -81,7 +81,8 @@ void add_bin_options(CLI::App& verb, ProgramOptions& options) {
       ->needs(bin)
       ->option_text("WORD");
   verb.add_option("--env", options.environment,
-                  "set a variable for the program, which does not inherit yours; repeatable")
+                  "set a variable for the program, which does not inherit yours; NAME alone passes "
+                  "yours on; repeatable")
       ->allow_extra_args(false)
       ->needs(bin)
       ->option_text("NAME=VALUE");

@@ -34,6 +34,9 @@ Progress::Progress(bool quiet, uint64_t total, std::string noun)
 std::string Progress::line(uint64_t done, const std::string& note) const {
   const auto spent = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - start_);
   const uint64_t ms = static_cast<uint64_t>(spent.count()) + 1;
+  if (done == 0 && total_ == 0 && !note.empty()) {
+    return note + ", " + std::to_string(ms / 1000) + " s so far";
+  }
   std::string out = std::to_string(done);
   if (total_ > 0) out += " of " + std::to_string(total_);
   out += " " + noun_ + ", " + std::to_string(done * 1000 / ms) + " per second";
@@ -60,13 +63,24 @@ void Progress::finish() {
 api::Control ProgressDisplay::control() {
   return {interrupted, [this](const api::Progress& now) {
             if (now.unit != unit_) finish();
-            if (!progress_) progress_.emplace(quiet_, now.total, unit_ = now.unit);
+            if (!progress_) {
+              progress_.emplace(quiet_, now.total, unit_ = now.unit);
+              set_heartbeat_listener([this] { progress_->advance(latest_.done, latest_.note); });
+            }
+            latest_ = now;
             progress_->advance(now.done, now.note);
           }};
 }
 
-void ProgressDisplay::finish() {
+void ProgressDisplay::note(const std::string& lines) {
   if (progress_) progress_->finish();
+  write_to(stderr, lines);
+}
+
+void ProgressDisplay::finish() {
+  if (!progress_) return;
+  set_heartbeat_listener({});
+  progress_->finish();
   progress_.reset();
 }
 

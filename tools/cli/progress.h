@@ -52,12 +52,14 @@ class ProgressDisplay {
   ProgressDisplay& operator=(const ProgressDisplay&) = delete;
 
   api::Control control();
+  void note(const std::string& lines);  // prints them above the moving line
   void finish();
 
  private:
   bool quiet_;
   std::string unit_;
   std::optional<Progress> progress_;
+  api::Progress latest_;  // repeated while a program runs
 };
 
 }  // namespace ordain::cli

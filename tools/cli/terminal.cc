@@ -10,6 +10,7 @@
 #include <cstring>
 
 #include "sim/base/text.h"
+#include "sim/base/utf8.h"
 #include "tools/cli/paragraph.h"
 
 namespace ordain::cli {
@@ -123,6 +124,11 @@ std::string harmless(std::string_view text) {
     if (taken == 1 && begins_with_control(text)) {
       taken = text[0] == '\xC2' ? 2 : 1;
       out += "\\u" + hex64(static_cast<unsigned char>(text[taken - 1])).substr(12);
+    } else if (static_cast<unsigned char>(text[0]) >= 0x80) {
+      const Utf8Character next = first_character(text);
+      if (next.valid) taken = next.size;
+      out += next.valid ? std::string(text.substr(0, taken))
+                        : "\\u" + hex64(static_cast<unsigned char>(text[0])).substr(12);
     } else {
       out += text.substr(0, taken);
     }

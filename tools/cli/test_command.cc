@@ -2,9 +2,11 @@
 
 #include <ordain/load.h>
 
+#include <algorithm>
 #include <memory>
 
 #include "sim/base/error.h"
+#include "sim/explore/campaign/lost_run.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/fuzz_report.h"
@@ -16,6 +18,9 @@
 #include "tools/cli/story.h"
 #include "tools/cli/test_options.h"
 #include "tools/cli/test_report.h"
+#include "tools/files/path_claims.h"
+#include "tools/files/read_file.h"
+#include "tools/files/write_repro.h"
 #include "tools/process/interrupt.h"
 #include "tools/report/seeds_junit.h"
 
@@ -69,11 +74,19 @@ std::unique_ptr<programs::ResultsFolder> open_results(const TestOptions& options
 class TestCommand {
  public:
   TestCommand(const TestOptions& options, const BoundProgram& bound, std::string typed);
-  int one_run();
-  int many_runs();
+  int execute();
 
  private:
-  programs::TestRun simulate(uint64_t seed, bool explain);
+  int one_run();
+  int many_runs();
+  std::string describe_seed(uint64_t seed, std::string& json);
+  programs::TestRun simulate(uint64_t seed);
+  void secure_failure(const api::RunOutcome& run);
+  void examine(programs::TestRun& test);
+  void begin_stage(const char* name);
+  void set_deadline(const std::string& verdict);
+  void write_output(const std::function<void()>& write);
+  int exit_status(api::Status status);
   bool is_logged(EventKind kind) const;
   std::string seed_command(uint64_t seed) const;
   std::string results_line() const;
@@ -93,6 +106,9 @@ class TestCommand {
   ProgressDisplay display_;
   std::optional<Names> names_;
   std::optional<Story> story_;
+  api::SavedFailure saved_;  // of a single run
+  std::optional<InterruptDeadline> deadline_;
+  std::vector<std::string> output_errors_;
 };
 
 TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, std::string typed)
@@ -111,6 +127,7 @@ TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, 
   repros_.shrink_time = read_duration("--shrink-time", options.end.shrink_time);
   repros_.workers.jobs = options.jobs;
   repros_.workers.time = kProgramRunTime;
+  repros_.workers.memory = options.run_memory_mb << 20;
   if (repros_.folder.empty()) repros_.folder = results_->path();
   if (repros_.folder.empty() && options.runs > 0) repros_.folder = api::ReproOptions{}.folder;
   if (!options.end.repros.folder.empty()) repro_folder_.emplace(repros_.folder);
@@ -134,13 +151,91 @@ std::string TestCommand::results_line() const {
   return results_->path().empty() ? "" : labelled_command(palette_, "results", results_->path());
 }
 
-programs::TestRun TestCommand::simulate(uint64_t seed, bool explain) {
+void TestCommand::begin_stage(const char* name) {
+  if (interrupted()) throw Interrupted{};
+  display_.control().report({name, 0, 0, name});
+}
+
+void TestCommand::set_deadline(const std::string& verdict) {
+  const std::string& folder = results_->path();
+  deadline_.emplace(terminal_bytes("interrupted" + verdict +
+                                   (folder.empty() ? "" : "; the results so far are in " + folder) +
+                                   "\n"));
+}
+
+// An output that cannot be written must not cost the verdict, so its error comes after the report.
+void TestCommand::write_output(const std::function<void()>& write) {
+  try {
+    write();
+  } catch (const InputError& error) {
+    output_errors_.emplace_back(error.what());
+  }
+}
+
+int TestCommand::exit_status(api::Status status) {
+  write_output([&] { results_->require_complete(); });
+  for (const std::string& error : output_errors_) write_lines(stderr, "error", error);
+  if (interrupted()) return kInterruptedStatus;
+  return status == api::Status::passed && !output_errors_.empty() ? 2 : static_cast<int>(status);
+}
+
+// Saves and announces a single run's violation. The reruns that follow take much longer.
+void TestCommand::secure_failure(const api::RunOutcome& run) {
+  if (options_.runs != 0 || run.violation() == nullptr) return;
+  const CampaignOutcome found = programs::as_campaign(run);
+  saved_.failure = found.scenarios.front().failures.front();
+  if (!repros_.folder.empty()) {
+    saved_ = api::save_as_found({{run.scenario, ""}}, bound_registry(), found, repros_).front();
+  }
+  const std::string& named = options_.files.repro;
+  if (!named.empty() && named_descriptor(named) < 0 && !is_stream(named)) {
+    write_output([&] {
+      OutputFile file("--save-repro", named);
+      save_repro_as_found(file, make_repro(run.scenario, run.result), "", bound_registry());
+    });
+  }
+  if (!output_.quiet && run.status == api::Status::failed) display_.note(found_notice(saved_));
+  set_deadline(" after a violation of " + run.violation()->property);
+}
+
+// Verifies, shrinks and explains the run, as far as an interrupt allows.
+void TestCommand::examine(programs::TestRun& test) {
+  const Registry& registry = bound_registry();
+  api::RunOutcome& run = test.run;
+  const bool is_single = options_.runs == 0;  // a campaign verifies and shrinks its own runs
+  try {
+    if (is_single && (options_.verify || run.violation() != nullptr)) {
+      begin_stage("checking determinism");
+      programs::verify_test(registry, scenario_, test);
+    }
+    if (run.divergence) return;
+    if (!saved_.repro.empty()) {
+      begin_stage(repros_.shrink ? "shrinking" : "replaying the repro");
+      CampaignOutcome found = programs::as_campaign(run);
+      saved_ =
+          api::save_failures({{run.scenario, ""}}, registry, found, repros_, display_.control())
+              .front();
+    }
+    if (options_.why && run.violation() != nullptr) {  // explains the run that the report shows
+      begin_stage("explaining");
+      const Scenario shown = saved_.shrunk ? api::load(registry, saved_.repro) : run.scenario;
+      run.cause = api::explain(registry, api::prepare(registry, shown), display_.control());
+      if (run.cause && saved_.shrunk) run.cause->shrunk = true;
+    }
+  } catch (const Interrupted&) {
+    display_.note("interrupted; the report has the results so far\n");
+  }
+  if (!files_.wants_repro()) return;
+  write_output([&] {
+    files_.write_repro(run.scenario, run.result, saved_.shrunk ? std::nullopt : run.cause);
+  });
+}
+
+programs::TestRun TestCommand::simulate(uint64_t seed) {
   Scenario seeded = scenario_;
   seeded.seed = seed;
   api::RunOptions how;
   how.keep_trace = files_.wants_trace();
-  how.verify = options_.verify && options_.runs == 0;
-  how.explain = explain;
   how.control = display_.control();
   how.on_start = [&](const Names& names) {
     story_.emplace(names_.emplace(names), teller(seeded, bound_registry()), palette_, true);
@@ -150,13 +245,13 @@ programs::TestRun TestCommand::simulate(uint64_t seed, bool explain) {
     story_->take(event);
     if (is_logged(event.kind)) write_to(stderr, logged_line(event, *names_));
   };
-  programs::TestRun test = programs::run_test(bound_registry(), seeded, how, *results_);
-  display_.finish();
+  programs::TestRun test =
+      programs::run_test(bound_registry(), seeded, how, *results_,
+                         [&](const api::RunOutcome& ended) { secure_failure(ended); });
   const api::RunOutcome& run = test.run;
-  files_.write(run.scenario, run.result, run.names);
-  if (files_.wants_repro() && !run.divergence) {
-    files_.write_repro(run.scenario, run.result, run.cause);
-  }
+  write_output([&] { files_.write(run.scenario, run.result, run.names); });
+  examine(test);
+  display_.finish();
   if (!options_.settings.empty()) warn(scenario_, run.warnings);
   // The report of a cluster lists them.
   if (has_real_servers(seeded.nodes) && !output_.quiet && !output_.json()) return test;
@@ -165,30 +260,31 @@ programs::TestRun TestCommand::simulate(uint64_t seed, bool explain) {
 }
 
 void TestCommand::finish(const std::string& json, const std::string& text) {
+  deadline_.reset();
   display_.finish();
   write_to(stdout, output_.json() ? json : text);
   results_->append("results.json", json);
-  results_->keep();
+}
+
+int TestCommand::execute() {
+  set_deadline("");
+  try {
+    return options_.runs == 0 ? one_run() : many_runs();
+  } catch (const Interrupted&) {
+    display_.finish();
+    results_->keep();
+    const api::Status status = api::Status::interrupted;
+    write_to(stderr, status_line(status, "the run was interrupted before its verdict", palette_) +
+                         results_line());
+    return exit_status(status);
+  }
 }
 
 int TestCommand::one_run() {
-  const bool shrinks = repros_.shrink && !repros_.folder.empty();
-  programs::TestRun test = simulate(scenario_.seed, options_.why && !shrinks);
-  api::RunOutcome& run = test.run;
-  api::SavedFailure saved;
-  if (run.violation() != nullptr && test.verified && !repros_.folder.empty()) {
-    if (repros_.shrink && !output_.quiet && is_terminal(stderr)) {
-      write_to(stderr, run.violation()->property + " is violated; shrinking (Ctrl-C stops it)\n");
-    }
-    saved = programs::save_test_failure(bound_registry(), run, repros_, display_.control());
-    if (!saved.trouble.empty()) write_lines(stderr, "warning", saved.trouble);
-    if (options_.why && shrinks && !interrupted()) {  // explains the run that the report shows
-      const Registry& registry = bound_registry();
-      const Scenario shown = saved.shrunk ? api::load(registry, saved.repro) : run.scenario;
-      run.cause = api::explain(registry, api::prepare(registry, shown), display_.control());
-      if (run.cause && saved.shrunk) run.cause->shrunk = true;
-    }
-  }
+  const programs::TestRun test = simulate(scenario_.seed);
+  const api::RunOutcome& run = test.run;
+  const api::SavedFailure& saved = saved_;
+  if (!saved.trouble.empty()) write_lines(stderr, "warning", saved.trouble);
   const std::string again = seed_command(scenario_.seed);
   RunReport report{run.scenario, run.result, run.names, test.verified,
                    saved.repro.empty() ? again : saved.failure.again};
@@ -196,7 +292,8 @@ int TestCommand::one_run() {
     report.why = &*run.cause;
     report.without = without_command(*run.cause, again);
   }
-  report.timeline = saved.shrunk ? shrunk_lines(saved, palette_) : story_->text(run.violation());
+  report.timeline =
+      (saved.steps.empty() ? story_->text(run.violation()) : "") + shrunk_lines(saved, palette_);
   report.workload_statistics =
       workload_lines(test, palette_) + labelled(palette_, "seed", std::to_string(scenario_.seed));
   if (run.divergence) {
@@ -215,9 +312,30 @@ int TestCommand::one_run() {
                                        : quiet_text(report, palette_));
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
   if (junit_.wants_junit()) {
-    junit_.write_junit({report::junit_suite(run, [&](uint64_t) { return report.replay; })});
+    write_output([&] {
+      junit_.write_junit({report::junit_suite(run, [&](uint64_t) { return report.replay; })});
+    });
   }
-  return interrupted() ? kInterruptedStatus : static_cast<int>(run.status);
+  return exit_status(run.status);
+}
+
+// Runs one seed of a campaign again for the store. Returns its lines, and adds its keys to `json`.
+std::string TestCommand::describe_seed(uint64_t seed, std::string& json) {
+  const programs::TestRun test = simulate(seed);
+  std::string members;
+  JsonWriter out(members);
+  out.begin_object();
+  write_test_members(out, test, results_->path());
+  out.end_object();
+  json = json.substr(0, json.rfind('}')) + "," + members.substr(1) + "\n";
+  std::string details =
+      "\n" + labelled_command(palette_, "seed " + std::to_string(seed), seed_command(seed));
+  if (!test.run.result.undecided.empty()) {
+    details += labelled(palette_, "undecided", test.run.result.undecided);
+  }
+  details += workload_lines(test, palette_);
+  if (test.run.cause) details += labelled(palette_, "why", test.run.cause->text());
+  return details;
 }
 
 int TestCommand::many_runs() {
@@ -227,38 +345,35 @@ int TestCommand::many_runs() {
   how.campaign.first_seed = scenario_.seed;
   how.campaign.until_failure = options_.until_failure;
   how.campaign.workers = repros_.workers;
+  how.repros.on_saved = [&](const api::SavedFailure& saved) {
+    if (!output_.quiet && !interrupted()) display_.note(found_notice(saved));
+  };
   api::FuzzOutcome outcome = api::fuzz(bound_registry(), scenario_, how);
-  if (options_.verify) programs::verify_all_runs(bound_registry(), outcome, how.control);
+  // This process has no memory limit, so it must not repeat a run that exhausted a worker.
+  const bool repeats = std::none_of(
+      outcome.failures.begin(), outcome.failures.end(),
+      [](const api::SavedFailure& saved) { return is_unfinished(saved.failure.first); });
+  if (options_.verify && repeats) programs::verify_all_runs(bound_registry(), outcome, how.control);
   display_.finish();
   const FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
   std::string json = fuzz_json(report), details;
   try {
     const uint64_t seed =
         outcome.failures.empty() ? scenario_.seed : outcome.failures.front().failure.first.seed();
-    const programs::TestRun test = simulate(seed, options_.why);
-    std::string members;
-    JsonWriter out(members);
-    out.begin_object();
-    write_test_members(out, test, results_->path());
-    out.end_object();
-    json = json.substr(0, json.rfind('}')) + "," + members.substr(1) + "\n";
-    details = "\n" + labelled_command(palette_, "seed " + std::to_string(seed), seed_command(seed));
-    if (!test.run.result.undecided.empty()) {
-      details += labelled(palette_, "undecided", test.run.result.undecided);
-    }
-    details += workload_lines(test, palette_);
-    if (test.run.cause) details += labelled(palette_, "why", test.run.cause->text());
+    if (repeats && !interrupted()) details = describe_seed(seed, json);
   } catch (const Interrupted&) {
     outcome.status = api::Status::interrupted;
   }
   finish(json, output_.quiet ? fuzz_quiet_text(report, palette_)
                              : fuzz_text(report, palette_) + details + results_line());
   if (!options_.end.junit.empty()) {
-    OutputFile file("--junit", options_.end.junit);
-    file.write(junit_xml(outcome.scenarios, outcome.campaign));
-    file.close();
+    write_output([&] {
+      OutputFile file("--junit", options_.end.junit);
+      file.write(junit_xml(outcome.scenarios, outcome.campaign));
+      file.close();
+    });
   }
-  return static_cast<int>(outcome.status);
+  return exit_status(outcome.status);
 }
 
 // Returns the command with the options that decide the run, but without its seed.
@@ -290,7 +405,7 @@ void add_test_verb(CLI::App& app, int& status) {
     }
     const BoundProgram bound(options->program);
     TestCommand command(*options, bound, typed_test_command(*verb));
-    status = options->runs == 0 ? command.one_run() : command.many_runs();
+    status = command.execute();
   });
 }
 

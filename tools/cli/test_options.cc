@@ -70,6 +70,10 @@ void add_repetition_options(CLI::App& verb, TestOptions& options) {
   verb.add_option("--jobs,-j", options.jobs, "worker processes; does not change the result")
       ->check(CLI::Range(1U, 256U))
       ->option_text("N");
+  verb.add_option("--run-memory", options.run_memory_mb,
+                  "the simulator's memory limit for each of --runs; default: 2048")
+      ->check(CLI::Range(uint64_t{64}, uint64_t{1} << 20))
+      ->option_text("MB");
   verb.add_flag("--verify", options.verify, "check determinism even if the run passes");
 }
 

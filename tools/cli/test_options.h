@@ -34,6 +34,7 @@ struct TestOptions {
   std::string saved_scenario;
   RunOutputOptions files;
   EndOptions end;
+  uint64_t run_memory_mb = WorkerLimits{}.memory >> 20;
 };
 
 void add_test_options(CLI::App& verb, TestOptions& options);

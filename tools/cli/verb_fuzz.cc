@@ -14,6 +14,7 @@
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
+#include "tools/files/path_claims.h"
 #include "tools/files/shard_of_job.h"
 #include "tools/process/interrupt.h"
 
@@ -85,8 +86,13 @@ void FuzzVerb::read_options() {
 api::FuzzOutcome FuzzVerb::run() const {
   ProgressDisplay display(end.output.quiet);
   catch_interrupts();
-  return api::fuzz(bound_registry(), paths, {settings, inputs},
-                   {campaign, end.repros, display.control()});
+  api::FuzzOptions options{campaign, end.repros, display.control()};
+  if (program.names_programs() && !end.output.quiet) {
+    options.repros.on_saved = [&](const api::SavedFailure& saved) {
+      display.note(found_notice(saved));
+    };
+  }
+  return api::fuzz(bound_registry(), paths, {settings, inputs}, options);
 }
 
 // Whether none of the campaign's blocks belongs to the shard.
@@ -113,6 +119,9 @@ std::string shard_text(const CampaignOutcome& outcome, const CampaignOptions& op
     return "shard " + std::to_string(shard.number) + "/" + std::to_string(shard.of) + ": " +
            count(runs, "run") + ", " + count(failures, "distinct failure") +
            "\n  report for `merge`: " + options.report + "\n" +
+           (outcome.resumed_runs == 0 ? ""
+                                      : "  " + std::to_string(outcome.resumed_runs) +
+                                            " of these runs came from that file\n") +
            (variables.empty() ? "" : "  chosen by " + join(variables, " and ") + "\n") +
            (empty ? "  this shard is empty: the campaign has fewer blocks of runs than shards\n"
                   : "");
@@ -132,6 +141,7 @@ std::string shard_text(const CampaignOutcome& outcome, const CampaignOptions& op
   out.begin_array();
   for (const std::string& variable : variables) out.string(variable);
   out.end_array();
+  if (outcome.resumed_runs > 0) out.field("resumed_runs", outcome.resumed_runs);
   out.end_object();
   return text + "\n";
 }
@@ -153,6 +163,7 @@ int FuzzVerb::execute() {
   read_options();
   const BoundProgram bound(program);
   if (!campaign.report.empty()) return run_shard();
+  for (const std::string& path : paths) note_input(path);  // before --junit is opened
   CampaignEnd ending(end, campaign.workers);
   return ending.tell(run());
 }

@@ -3,9 +3,12 @@
 #include <CLI/CLI.hpp>
 #include <memory>
 
+#include "sim/explore/campaign/shard_report.h"
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/program_options.h"
+#include "tools/files/path_claims.h"
 #include "tools/process/interrupt.h"
+#include "tools/process/lies_in.h"
 
 namespace ordain::cli {
 namespace {
@@ -33,6 +36,10 @@ struct MergeVerb {
 
 int MergeVerb::execute() {
   const BoundProgram bound(program);
+  for (const std::string& path : paths) {  // the reports are read only after --junit is opened
+    const bool is_inside = lies_in(resolved_path(path), resolved_path(end.junit));
+    if (is_inside && begins_like_shard_report(end.junit)) note_input(end.junit);
+  }
   CampaignEnd ending(end, {});
   catch_interrupts();
   return ending.tell(

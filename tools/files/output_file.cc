@@ -8,6 +8,7 @@
 #include <filesystem>
 
 #include "sim/base/error.h"
+#include "tools/files/file_kinds.h"
 #include "tools/files/path_claims.h"
 
 namespace ordain {
@@ -30,6 +31,7 @@ OutputFile::OutputFile(std::string option, std::string path, std::string replace
   const bool exists = fs::exists(path_, none);
   if (exists || path_.ends_with('/')) open(path_, "ab");  // a read-only file is not replaced
   if (exists && !fs::is_regular_file(path_, none)) return;
+  if (exists && !fs::equivalent(path_, replaceable_, none)) require_kind_of_option(option_, path_);
   target_ = resolved_path(path_).string();
   temporary_ = target_ + "." + std::to_string(getpid()) + ".part";
   open(temporary_, "wb");

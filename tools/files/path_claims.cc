@@ -168,11 +168,6 @@ void note_input(const std::string& path) {
   if (!replaced.option.empty()) refuse_conflict(replaced, input);
 }
 
-void forget_input(const std::string& path) {
-  const std::lock_guard lock(path_claims().mutex);
-  if (const std::optional<FileId> id = regular_file_id(path)) path_claims().existing.erase(*id);
-}
-
 void note_input_folder(const fs::path& folder, const std::string& pattern) {
   const std::lock_guard lock(path_claims().mutex);
   path_claims().input_folders[{resolved_path(folder), pattern}] = folder.string();
@@ -215,10 +210,12 @@ void require_outside_inputs(const std::string& option, const fs::path& path) {
                                    "", "choose a folder outside it"});
 }
 
-bool is_claimed(const std::string& path) {
+bool is_claimed(const std::string& path, const std::string& except) {
   const std::lock_guard lock(path_claims().mutex);
-  return claim_of_file(regular_file_id(path)) != nullptr ||
-         path_claims().outputs.contains(resolved_path(path));
+  const PathClaim* claim = claim_of_file(regular_file_id(path));
+  const auto output = path_claims().outputs.find(resolved_path(path));
+  if (claim == nullptr && output != path_claims().outputs.end()) claim = &output->second;
+  return claim != nullptr && (claim->option.empty() || claim->option != except);
 }
 
 std::vector<fs::path> claimed_outputs_in(const fs::path& folder) {

@@ -23,8 +23,6 @@ class PathClaimScope {
 
 // Records an input. read_file() calls this.
 void note_input(const std::string& path);
-// Undoes note_input() for a file that was only inspected.
-void forget_input(const std::string& path);
 // Records that every file below `folder` that matches `pattern` (input_files.h) is an input.
 void note_input_folder(const std::filesystem::path& folder, const std::string& pattern = "**");
 
@@ -38,7 +36,8 @@ void claim_output_folder(const std::string& option, const std::string& path);
 // Throws if a later run would read the file at `path` as a part of an input folder.
 void require_outside_inputs(const std::string& option, const std::filesystem::path& path);
 
-bool is_claimed(const std::string& path);  // as an input or an output
+// Whether the file is an input, or the output of an option other than `except`.
+bool is_claimed(const std::string& path, const std::string& except = "");
 std::vector<std::filesystem::path> claimed_outputs_in(const std::filesystem::path& folder);
 
 // Returns the absolute path without links. Follows a link whose target does not exist yet, too.

@@ -4,9 +4,12 @@
 #include <set>
 
 #include "sim/core/program.h"
+#include "tools/files/path_claims.h"
 
 namespace ordain {
 namespace {
+
+bool only_bundled_protocols = false;
 
 std::string_view last_component(std::string_view path) { return path.substr(path.rfind('/') + 1); }
 
@@ -16,6 +19,16 @@ ProgramLauncher* launcher_of(const Registry& registry, const std::string& protoc
   const Protocol* found = registry.find(protocol);
   return found != nullptr ? found->launcher.get() : nullptr;
 }
+
+void note_command_inputs(const std::vector<std::string>& words) {
+  for (const std::string& word : words) {
+    note_input(word);
+    note_input(word.substr(word.find('=') + 1));
+  }
+}
+
+bool has_only_bundled_protocols() { return only_bundled_protocols; }
+void set_only_bundled_protocols(bool only) { only_bundled_protocols = only; }
 
 void record_program_files(Value& tree, ProgramLauncher& launcher) {
   Value files = Value::object();

@@ -12,7 +12,15 @@ namespace ordain {
 // Returns null unless the scenario's servers are a program, and the user has named it.
 ProgramLauncher* launcher_of(const Registry& registry, const std::string& protocol);
 
-// Sets "files" in the tree's `repro` object. Requires that the program has run in this process.
+// Records the files that a program's command names as inputs (path_claims.h), also in NAME=FILE.
+void note_command_inputs(const std::vector<std::string>& words);
+
+// Whether this executable is Ordain itself, and not a user's program that links the library.
+bool has_only_bundled_protocols();
+void set_only_bundled_protocols(bool only);
+
+// Sets "files" in the tree's `repro` object. It is complete once the program has run in this
+// process.
 void record_program_files(Value& tree, ProgramLauncher& launcher);
 
 struct ChangedFiles {

@@ -51,6 +51,10 @@ std::string command_of(const std::string& verb) {
          (runs ? program_option_words() : "");
 }
 
+std::string env_option(const std::string& variable) {
+  return "--env " + shell_quoted(variable.substr(0, variable.find('=')));
+}
+
 std::string shell_word(const std::string& text) {
   return shell_quoted(text.size() > 1 && text.front() == '-' ? "./" + text : text);
 }

@@ -13,6 +13,9 @@ void set_program_options(const std::string& words);
 // "ordain replay "; of no verb "ordain ".
 std::string command_of(const std::string& verb);
 
+// Returns "--env NAME" for NAME=VALUE. The value may be a secret, so no report has it.
+std::string env_option(const std::string& variable);
+
 // A word of a command line as a shell reads it back. It is never an option: a file whose name
 // begins with "-" gets "./" in front.
 std::string shell_word(const std::string& text);

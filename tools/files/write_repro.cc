@@ -1,6 +1,8 @@
 #include "tools/files/write_repro.h"
 
+#include <algorithm>
 #include <filesystem>
+#include <set>
 #include <stdexcept>
 
 #include "sim/base/describe.h"
@@ -11,9 +13,11 @@
 #include "sim/run/engine_version.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/prepared_run.h"
+#include "tools/files/file_kinds.h"
 #include "tools/files/portable_scenario.h"
 #include "tools/files/program_files.h"
 #include "tools/files/read_file.h"
+#include "tools/files/warnings.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain {
@@ -64,7 +68,23 @@ std::string replayed_text(const std::string& text, const Value& tree, const Outp
     return replayed(load_scenario(text, file.path(), registry, {}, &inputs), registry);
   } catch (const InputError& error) {
     return error.what();
+  } catch (const Interrupted&) {
+    return "";  // an unchecked repro is better than none
   }
+}
+
+std::set<std::string> program_hashes_in(const Value& repro) {
+  std::set<std::string> out;
+  if (const Value* files = repro.at_pointer("/repro/files")) {
+    for (const Value& hash : files->items) out.insert(hash.text);
+  }
+  return out;
+}
+
+void close_repro(OutputFile& file, const Value& tree, const std::string& source) {
+  std::error_code none;
+  if (!fs::equivalent(file.path(), source, none)) back_up_other_repro(file.path(), tree);
+  file.close();
 }
 
 }  // namespace
@@ -103,9 +123,53 @@ std::string write_repro(OutputFile& file, Value tree, const std::string& source,
 
 void save_repro(OutputFile& file, Value tree, const std::string& source, const Registry& registry) {
   read_json(write_value_inline(tree), file.path());  // a key file may exceed a scenario's limits
+  const Value run = tree;
   const std::string why = write_repro(file, std::move(tree), source, registry);
   if (!why.empty()) throw std::runtime_error(file.path() + " was not saved: " + why);
-  file.close();
+  close_repro(file, run, source);
+}
+
+void save_repro_as_found(OutputFile& file, Value tree, const std::string& source,
+                         const Registry& registry) {
+  move_schema(tree, source, file.path());
+  if (ProgramLauncher* launcher = launcher_of(registry, tree.find("protocol")->text)) {
+    record_program_files(tree, *launcher);
+  }
+  file.write(portable_text(tree, file.path()));
+  close_repro(file, tree, source);
+}
+
+bool holds_same_run(const std::string& path, const Value& tree) {
+  const Value saved = peek_json(path);
+  const auto agree = [&](const std::string& pointer) {
+    const Value *a = saved.at_pointer(pointer), *b = tree.at_pointer(pointer);
+    return a == nullptr || b == nullptr ? a == b : write_value_inline(*a) == write_value_inline(*b);
+  };
+  for (const Value* each : {&saved, &tree}) {
+    for (const auto& key : each->keys) {
+      const bool has_paths = key.name == "$schema" || key.name == "inputs" || key.name == "repro";
+      if (!has_paths && !agree(pointer_step(key.name))) return false;
+    }
+  }
+  // A repro lists the files that were read before it was saved, so either list may be the longer.
+  const std::set<std::string> a = program_hashes_in(saved), b = program_hashes_in(tree);
+  return agree("/repro/digest") && agree("/repro/fingerprint") &&
+         (std::includes(a.begin(), a.end(), b.begin(), b.end()) ||
+          std::includes(b.begin(), b.end(), a.begin(), a.end()));
+}
+
+void back_up_other_repro(const std::string& path, const Value& tree) {
+  if (peek_json(path).keys.empty() || holds_same_run(path, tree)) return;
+  std::error_code error;
+  std::string copy;
+  for (uint64_t n = 1; copy.empty() || fs::exists(fs::symlink_status(copy, error)); ++n) {
+    copy = path + ".~" + std::to_string(n) + "~";
+  }
+  if (!fs::copy_file(path, copy, error)) {
+    throw InputError(path, Problem{"", "the earlier repro cannot be kept: " + error.message(), "",
+                                   "choose another path"});
+  }
+  report_warning(path + " held another run, which is kept as " + copy);
 }
 
 }  // namespace ordain

@@ -29,4 +29,14 @@ std::string write_repro(OutputFile& file, Value tree, const std::string& source,
 // The same for who has nothing else to keep: throws std::runtime_error where it does not replay.
 void save_repro(OutputFile& file, Value tree, const std::string& source, const Registry& registry);
 
+// Saves the run without replaying it, so that it is safe before a slow replay. Closes the file.
+void save_repro_as_found(OutputFile& file, Value tree, const std::string& source,
+                         const Registry& registry);
+
+// Whether the file is a repro of the same run as `tree`, and of the same program.
+bool holds_same_run(const std::string& path, const Value& tree);
+
+// If the file is a repro of another run, copies it to PATH.~N~ and warns. Throws InputError.
+void back_up_other_repro(const std::string& path, const Value& tree);
+
 }  // namespace ordain

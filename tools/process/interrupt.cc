@@ -1,14 +1,46 @@
 #include "tools/process/interrupt.h"
 
+#include <sys/time.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <array>
+#include <atomic>
+#include <chrono>
 #include <csignal>
+#include <cstring>
+#include <thread>
+#include <utility>
 
 namespace ordain {
 namespace {
 
 volatile std::sig_atomic_t pressed = 0;
 bool catches_all = false;
+std::atomic<const char*> deadline_message = nullptr;  // null: there is no deadline
+std::function<void()> heartbeat_listener;
+const pid_t kMainProcess = ::getpid();
+const std::thread::id kMainThread = std::this_thread::get_id();
+
+void set_deadline_timer(suseconds_t microseconds) {
+  const itimerval setting{{}, {0, microseconds}};
+  ::setitimer(ITIMER_REAL, &setting, nullptr);
+}
+
+void cancel_deadline() {
+  if (deadline_message.exchange(nullptr) != nullptr && pressed != 0) set_deadline_timer(0);
+}
+
+// The first signal starts the timer, and the timer's own signal ends the process.
+void enforce_deadline(int signal) {
+  constexpr suseconds_t kDeadline = 800'000;
+  const char* message = deadline_message;
+  if (message == nullptr || ::getpid() != kMainProcess) return;
+  if (pressed == 0) return set_deadline_timer(kDeadline);
+  if (signal != SIGALRM) return;
+  [[maybe_unused]] const ssize_t written = ::write(STDERR_FILENO, message, std::strlen(message));
+  ::_exit(kInterruptedStatus);
+}
 
 void on_interrupt(int signal) {
   pressed = 1;
@@ -23,6 +55,7 @@ bool is_signal_in(const std::array<int, N>& signals, int signal) {
 // The program cannot go on after a fault of its own, but it can if kill(1) sent the same signal.
 void on_any_signal(int signal, siginfo_t* info, void* /*context*/) {
   constexpr std::array kFaults{SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGSYS, SIGTRAP};
+  enforce_deadline(signal);
   pressed = 1;
   if (!is_signal_in(kFaults, signal) || info->si_code == SI_USER) return;
   std::signal(signal, SIG_DFL);
@@ -40,7 +73,32 @@ void catch_interrupts() {
   std::signal(SIGTERM, on_interrupt);
 }
 
-bool interrupted() { return pressed != 0; }
+bool interrupted() {
+  if (pressed == 0) return false;
+  cancel_deadline();
+  return true;
+}
+
+void heartbeat() {
+  if (std::this_thread::get_id() != kMainThread) return;
+  static std::chrono::steady_clock::time_point next;
+  const auto now = std::chrono::steady_clock::now();
+  if (pressed == 0 && now < next) return;
+  next = now + std::chrono::milliseconds(100);
+  if (::getpid() != kMainProcess) return;
+  if (interrupted()) throw Interrupted{};
+  if (heartbeat_listener) heartbeat_listener();
+}
+
+void set_heartbeat_listener(std::function<void()> listener) {
+  heartbeat_listener = std::move(listener);
+}
+
+InterruptDeadline::InterruptDeadline(std::string message) : message_(std::move(message)) {
+  deadline_message = message_.c_str();
+}
+
+InterruptDeadline::~InterruptDeadline() { cancel_deadline(); }
 
 void catch_all_signals() {
   constexpr std::array kHarmless{SIGCHLD, SIGCONT, SIGTSTP, SIGTTIN, SIGTTOU, SIGURG, SIGWINCH};

@@ -13,8 +13,11 @@ std::string assignment_of(const std::string& variable) {
   const size_t equals = variable.find('=');
   if (equals != std::string::npos && equals > 0) return variable;
   if (const char* value = std::getenv(variable.c_str())) return variable + "=" + value;
-  throw InputError("--env", Problem{"", "\"" + variable + "\" has no value",
-                                    "NAME=VALUE, or the name of a variable that is set", ""});
+  throw InputError(
+      "--env",
+      Problem{"", "\"" + variable + "\" has no value",
+              "NAME=VALUE, or the name of a variable that is set",
+              "printed commands omit the values, so add the value or export the variable"});
 }
 
 }  // namespace

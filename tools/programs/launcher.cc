@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <map>
 #include <mutex>
 #include <tuple>
@@ -13,9 +12,12 @@
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
+#include "tools/files/program_files.h"
 #include "tools/files/warnings.h"
+#include "tools/process/interrupt.h"
 #include "tools/process/temporary_folder.h"
 #include "tools/programs/isolation.h"
+#include "tools/programs/runner/heartbeat.h"
 #include "tools/programs/runner/runner.h"
 
 namespace ordain::programs {
@@ -40,6 +42,7 @@ class NodeFolders {
 
  private:
   std::unique_ptr<TemporaryFolder> folder_;
+  std::shared_ptr<void> janitor_ = runner::remove_if_killed(path());
   pid_t owner_ = getpid();
 };
 
@@ -116,9 +119,27 @@ void append_output(ProgramOutput& all, ProgramOutput more) {
 }
 
 void require_runner(const char* option) {
+  runner::heartbeat_hook = heartbeat;
   if (const std::string why = runner::why_unavailable(); !why.empty()) {
     throw InputError(option, Problem{"", "programs cannot run here: " + why, "", ""});
   }
+}
+
+// Files may move, and are hashed anyway, so only their order counts here.
+std::map<std::string, std::string> hashes_of_settings(const std::vector<std::string>& arguments,
+                                                      std::vector<std::string> settings) {
+  std::vector<std::string> files;
+  for (size_t i = 1; i < arguments.size(); ++i) {
+    const std::string& word = arguments[i];
+    if (word.starts_with('/')) {
+      files.push_back(word.substr(word.rfind('/')));
+    } else {
+      settings.push_back(word);
+    }
+  }
+  std::map<std::string, std::string> out{{"the arguments or --env", hex64(hash_of(settings))}};
+  if (files.size() > 1) out["the files in the arguments"] = hex64(hash_of(files));
+  return out;
 }
 
 class ProcessLauncher final : public ProgramLauncher {
@@ -164,7 +185,11 @@ class ProcessLauncher final : public ProgramLauncher {
   std::map<std::string, std::string> files_read() override {
     const std::lock_guard lock(mutex_);
     std::set<std::string> paths = runner::files_opened();
-    if (!command_of_node_) paths.insert(command_.arguments.front());
+    for (const std::string& word : command_.arguments) {
+      std::error_code ignored;
+      if (word.starts_with('/') && std::filesystem::is_regular_file(word, ignored))
+        paths.insert(word);
+    }
     paths.erase("/etc/ld.so.cache");  // it changes with every installed library
     runner::run_as(command_.isolation.user, [&] {
       for (const std::string& path : paths) {
@@ -223,33 +248,16 @@ class ProcessLauncher final : public ProgramLauncher {
 
 }  // namespace
 
-std::string hash_of_file(const std::string& path) {
-  std::error_code ignored;
-  std::ifstream file;
-  if (std::filesystem::is_regular_file(path, ignored)) file.open(path, std::ios::binary);
-  if (!file.is_open()) return "";
-  RunningDigest digest;
-  std::string block(size_t{1} << 16, '\0');
-  // Only as many bytes as it has now: a file in /proc has none, and a log may keep growing.
-  for (uintmax_t left = std::filesystem::file_size(path, ignored); left > 0 && file;) {
-    file.read(block.data(), static_cast<std::streamsize>(std::min<uintmax_t>(left, block.size())));
-    digest.append(block.data(), static_cast<uint64_t>(file.gcount()));
-    left -= static_cast<uintmax_t>(file.gcount());
-  }
-  return digest.value().hex().substr(0, 16);
-}
-
 std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command) {
   require_runner("--bin");
   const auto folders = std::make_shared<const NodeFolders>();
   const runner::Isolation isolation = prepare_isolation(command, folders->path());
   const std::vector<std::string> arguments = isolated_arguments(command, isolation);
-  std::vector<std::string> settings = command.environment;  // files may move, and are hashed anyway
-  std::copy_if(arguments.begin(), arguments.end(), std::back_inserter(settings),
-               [](const std::string& word) { return !word.starts_with('/'); });
+  note_command_inputs(arguments);
+  note_command_inputs(command.environment);
   return std::make_shared<ProcessLauncher>(
       folders, runner::Command{arguments, command.environment, folders->path(), isolation},
-      std::map<std::string, std::string>{{"the arguments or --env", hex64(hash_of(settings))}});
+      hashes_of_settings(arguments, command.environment));
 }
 
 std::shared_ptr<ProgramLauncher> make_cluster_launcher(CommandOfNode command_of_node,

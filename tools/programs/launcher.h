@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/core/program.h"
+#include "tools/process/file_hash.h"
 #include "tools/programs/runner/runner.h"
 
 namespace ordain::programs {
@@ -41,7 +42,6 @@ using CommandOfNode = std::function<ProgramCommand(const std::string& node)>;
 std::shared_ptr<ProgramLauncher> make_cluster_launcher(CommandOfNode command_of_node,
                                                        std::map<std::string, std::string> hashes);
 
-// Returns the hash that ProgramLauncher::files_read() gives, or "" if this is no readable file.
-std::string hash_of_file(const std::string& path);
+using ordain::hash_of_file;
 
 }  // namespace ordain::programs

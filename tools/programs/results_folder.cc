@@ -16,8 +16,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr size_t kResultsBufferBytes = 1 << 16;
-
 std::string local_timestamp() {
   const std::time_t now = std::time(nullptr);
   std::tm parts{};
@@ -54,6 +52,11 @@ ResultsFolder::ResultsFolder(std::string store, const std::string& name)
 }
 
 ResultsFolder::~ResultsFolder() {
+  // Repros are saved here without append().
+  std::error_code error;
+  for (fs::directory_iterator at(path_, error), end; !kept_ && at != end; at.increment(error)) {
+    if (at->is_regular_file(error)) keep();
+  }
   if (!kept_) remove_created();
 }
 
@@ -64,25 +67,33 @@ void ResultsFolder::remove_created() {
 }
 
 void ResultsFolder::append(const std::string& file, std::string_view text) {
-  if (path_.empty()) return;
-  std::string& buffer = buffers_[file];
-  buffer += text;
-  if (buffer.size() >= kResultsBufferBytes) flush(file, buffer);
+  if (path_.empty() || failed_.contains(file)) return;
+  if (!text.empty()) keep();
+  if (file != open_name_) {
+    const fs::path path = fs::path(path_) / file;
+    std::error_code ignored;  // opening the file reports it
+    fs::create_directories(path.parent_path(), ignored);
+    open_file_ = std::ofstream(path, std::ios::binary | std::ios::app);
+    open_name_ = file;
+  }
+  if ((open_file_ << text).flush()) return;
+  if (failed_.empty()) {
+    first_error_ = std::strerror(errno);
+    first_failed_ = path_ + "/" + file;
+  }
+  failed_.insert(file);
+  open_file_.close();
+  // A part of a log is useful. A part of another file misleads, and takes the space of the rest.
+  if (!file.ends_with(".log")) ::unlink((path_ + "/" + file).c_str());
 }
 
-void ResultsFolder::flush(const std::string& file, std::string& buffer) const {
-  const fs::path path = fs::path(path_) / file;
-  std::error_code ignored;  // opening the file reports it
-  fs::create_directories(path.parent_path(), ignored);
-  std::ofstream out(path, std::ios::binary | std::ios::app);
-  if (!(out << buffer).flush()) refuse_store(path.string(), std::strerror(errno));
-  buffer.clear();
+void ResultsFolder::require_complete() const {
+  if (!failed_.empty()) refuse_store(first_failed_, first_error_);
 }
 
 void ResultsFolder::keep() {
-  if (path_.empty()) return;
+  if (path_.empty() || kept_) return;
   kept_ = true;
-  for (auto& [file, buffer] : buffers_) flush(file, buffer);
   // The link is a convenience. A file system may have no links, and a user's own file stays.
   std::error_code error;
   const fs::path latest = store_ / "latest";

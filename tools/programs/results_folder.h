@@ -3,7 +3,8 @@
 #pragma once
 
 #include <filesystem>
-#include <map>
+#include <fstream>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,26 +14,31 @@ namespace ordain::programs {
 class ResultsFolder {
  public:
   // Creates the folder. An empty `store` means no folder, and the other members then write nothing.
-  // Throws InputError, as do the others.
+  // Throws InputError.
   ResultsFolder(std::string store, const std::string& name);
-  ~ResultsFolder();  // removes all that it has created, unless keep() was called
+  ~ResultsFolder();  // removes all that it has created, unless it holds any data
   ResultsFolder(const ResultsFolder&) = delete;
   ResultsFolder& operator=(const ResultsFolder&) = delete;
 
   const std::string& path() const { return path_; }
-  // Adds the text to a file, given by its relative path. It may stay in a buffer until keep().
+  // Adds the text to a file, given by its relative path. Nothing is buffered, so that the logs
+  // survive any end of the process. A file gets no more text after an error.
   void append(const std::string& file, std::string_view text);
-  // Completes the files, and points STORE/latest to the folder.
+  // Keeps the folder, and points STORE/latest to it. The first text does so too.
   void keep();
+  // Throws InputError for the first file that could not be written.
+  void require_complete() const;
 
  private:
-  void flush(const std::string& file, std::string& buffer) const;
   void remove_created();
 
   std::filesystem::path store_;
   std::string path_;
   std::vector<std::filesystem::path> created_;  // the folders above it, the innermost first
-  std::map<std::string, std::string> buffers_;
+  std::string open_name_;                       // of the file that was written last
+  std::ofstream open_file_;
+  std::set<std::string> failed_;
+  std::string first_failed_, first_error_;
   bool kept_ = false;
 };
 

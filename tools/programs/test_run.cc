@@ -172,8 +172,37 @@ void TestRun::write_statistics(JsonWriter& out) const {
   out.end_object();
 }
 
+namespace {
+
+// Collects the history from the events, because an interrupted run returns no result.
+api::RunOutcome run_keeping_history(const Registry& registry, const PreparedRun& prepared,
+                                    api::RunOptions options, ResultsFolder& results) {
+  std::vector<OpRecord> history;
+  options.keep_history = false;
+  options.on_event = [&, also = options.on_event](const TraceEvent& event) {
+    if (event.kind == EventKind::operation) {
+      history.push_back({event.op, event.node, event.time, event.number});
+    }
+    also(event);
+  };
+  try {
+    api::RunOutcome run = api::run(registry, prepared, options);
+    run.result.history = std::move(history);
+    return run;
+  } catch (const Interrupted&) {
+    api::RunOutcome partial{prepared.scenario, {}, Names(make_cast(prepared.spec))};
+    partial.result.history = std::move(history);
+    results.append("scenario.json", text_with_seed(prepared.scenario));
+    results.append("history.edn", api::history_text(registry, partial));
+    throw;
+  }
+}
+
+}  // namespace
+
 TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOptions options,
-                 ResultsFolder& results) {
+                 ResultsFolder& results,
+                 const std::function<void(const api::RunOutcome&)>& on_result) {
   const PreparedRun prepared = api::prepare(registry, scenario);
   const ClusterPlan& plan = prepared.scenario.group().plan;
   TestRun out{{scenario, {}, Names(Groups(), {})}};
@@ -186,20 +215,10 @@ TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOpt
     observer.take(event);
     if (also) also(event);
   };
-  options.keep_history = true;
-  const bool verifies = std::exchange(options.verify, false);
-  const bool explains = std::exchange(options.explain, false);
   api::RunOutcome& run = out.run;
-  run = api::run(registry, prepared, options);
+  run = run_keeping_history(registry, prepared, options, results);
   observer.explain_limit(run.result, prepared.scenario.limits);
-  if (verifies || run.violation() != nullptr) {
-    run.divergence = verify(prepared.spec, scenario.seed);
-    out.verified = !run.divergence;
-    if (run.divergence) run.status = api::Status::nondeterministic;
-  }
-  if (explains && out.verified && run.violation() != nullptr) {
-    run.cause = api::explain(registry, prepared, options.control);
-  }
+  on_result(run);
   out.statistics = maelstrom::statistics(plan.workload, run.result.history);
   results.append("scenario.json", text_with_seed(scenario));
   results.append("history.edn", api::history_text(registry, run));
@@ -207,8 +226,14 @@ TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOpt
   return out;
 }
 
-api::SavedFailure save_test_failure(const Registry& registry, const api::RunOutcome& run,
-                                    const api::ReproOptions& options, const api::Control& control) {
+void verify_test(const Registry& registry, const Scenario& scenario, TestRun& test) {
+  const uint64_t seed = test.run.result.seed;
+  test.run.divergence = verify(api::prepare(registry, scenario, seed).spec, seed);
+  test.verified = !test.run.divergence;
+  if (!test.verified) test.run.status = api::Status::nondeterministic;
+}
+
+CampaignOutcome as_campaign(const api::RunOutcome& run) {
   const RunResult& result = run.result;
   DistinctFailure failure;
   failure.violation = *run.violation();
@@ -216,12 +241,13 @@ api::SavedFailure save_test_failure(const Registry& registry, const api::RunOutc
   failure.first.learned.seed = result.seed;
   failure.first.verdict = result.verdict;
   failure.first.violations = result.violations;
+  failure.first.verified = true;  // that is left to verify_test()
   failure.first.digest = result.digest;
   failure.first.counts = {result.events, result.struck.size(), result.operations.invoked,
                           run.scenario.group().plan.servers};
   CampaignOutcome outcome;
   outcome.scenarios.emplace_back().failures.push_back(std::move(failure));
-  return api::save_failures({{run.scenario, ""}}, registry, outcome, options, control).front();
+  return outcome;
 }
 
 void verify_all_runs(const Registry& registry, api::FuzzOutcome& outcome,

@@ -27,14 +27,18 @@ struct TestRun {
   void write_statistics(JsonWriter& out) const;  // as one object
 };
 
-// Runs the scenario's seed, and verifies it if it violates a property. Writes scenario.json,
-// history.edn, node-logs/ and, if Chart.js is installed, plots.html. Throws as api::run() does.
+// Runs the scenario's seed, and passes the result to `on_result` before any slow work. Writes
+// scenario.json, history.edn, node-logs/ and, if Chart.js is installed, plots.html. Throws as
+// api::run() does; after an interrupt, the folder has the logs and the history so far.
 TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOptions options,
-                 ResultsFolder& results);
+                 ResultsFolder& results,
+                 const std::function<void(const api::RunOutcome&)>& on_result);
 
-// Saves and shrinks the run's violation, as a campaign does. Requires that it has one.
-api::SavedFailure save_test_failure(const Registry& registry, const api::RunOutcome& run,
-                                    const api::ReproOptions& options, const api::Control& control);
+// Compares a cold start of each program with a copy, and records the result. Throws Interrupted.
+void verify_test(const Registry& registry, const Scenario& scenario, TestRun& test);
+
+// Returns the run's violation as a campaign's, for save_failures(). Requires that it has one.
+CampaignOutcome as_campaign(const api::RunOutcome& run);
 
 // Compares a cold start with a copy in each run of a campaign, and records the results in it.
 void verify_all_runs(const Registry& registry, api::FuzzOutcome& outcome,

@@ -8,6 +8,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/core/program.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/record_file.h"
 #include "sim/explore/campaign/same_campaign.h"
@@ -123,6 +124,11 @@ class Campaign {
     }
     if (!options.resume.empty()) open_resume_file(identity_of(scenarios, options));
     if (!options.report.empty()) open_report(shard_head(scenarios, options));
+    for (const Track& track : tracks_) resumed_runs_ += track.tally.outcome().runs;
+    unsaved_hashes_.clear();
+    if (is_saved() && options.identify_program) {
+      note_hashes(options.identify_program(resumed_runs_ > 0 ? &hashes_ : nullptr));
+    }
   }
 
   CampaignOutcome run() {
@@ -141,6 +147,7 @@ class Campaign {
     CampaignOutcome out;
     out.interrupted = options_.stop && options_.stop();
     out.trouble = trouble_;
+    out.resumed_runs = resumed_runs_;
     out.strategy = options_.strategy;
     for (Track& track : tracks_) out.scenarios.push_back(track.tally.finish());
     out.wall_ms = elapsed_ms();
@@ -155,8 +162,19 @@ class Campaign {
     return !trouble_.empty() || (options_.stop && options_.stop()) ||
            (options_.time.ns > 0 && elapsed_ms() >= options_.time.ns / 1'000'000);
   }
+  bool is_saved() const { return resume_ || report_; }
+  const Protocol& protocol(const Track& track) const {
+    return *registry_.find(track.scenario.protocol);
+  }
+  void note_hashes(const ProgramHashes& hashes) {
+    for (const auto& entry : hashes) {
+      if (hashes_.insert(entry).second) unsaved_hashes_.insert(entry);
+    }
+  }
   RunOrder order(const Track& track, uint64_t index) const {
-    return {track.scenario, registry_, *track.strategy, index, options_.first_seed + index};
+    RunOrder out{track.scenario, registry_, *track.strategy, index, options_.first_seed + index};
+    out.verifies_violation = options_.verifies_programs || !protocol(track).runs_programs;
+    return out;
   }
   void open_resume_file(const std::string& head);
   void open_report(const std::string& head);
@@ -177,6 +195,8 @@ class Campaign {
   std::vector<Track> tracks_;
   std::unique_ptr<RecordFile> resume_, report_;  // where asked for
   std::string trouble_;
+  uint64_t resumed_runs_ = 0;
+  ProgramHashes hashes_, unsaved_hashes_;
 };
 
 // The runs of an older engine stay counted, and this engine adds to them.
@@ -264,8 +284,8 @@ void Campaign::batch(Track& track, const CampaignTurn& turn) {
   while (track.next < last && is_elsewhere(track)) track.next = block_of(track.next).end;
   // New workers restart their programs. If the strategy learns nothing at the end of a batch, its
   // workers can run the whole block.
-  const bool whole_block = !track.strategy->learns() && !options_.until_failure &&
-                           registry_.find(track.scenario.protocol)->runs_programs;
+  const bool whole_block =
+      !track.strategy->learns() && !options_.until_failure && protocol(track).runs_programs;
   const uint64_t first = track.next;
   const uint64_t end = std::min(whole_block ? block_of(first).end : batch_end(first), last);
   if (first >= end) {
@@ -278,6 +298,9 @@ void Campaign::batch(Track& track, const CampaignTurn& turn) {
   tasks.work = [&](uint32_t i) {
     RunSummary summary = run_one(order(track, first + i));
     keep_new(summary.learned.coverage, track.seen);
+    if (is_saved() && protocol(track).launcher) {
+      for (const auto& file : protocol(track).launcher->files_read()) summary.program.insert(file);
+    }
     return encode_summary(summary);
   };
   tasks.stop = [&] { return stopped() || elapsed_ms() - batch_began_ms_ >= turn.deadline_ms; };
@@ -318,6 +341,7 @@ void Campaign::remember(std::unique_ptr<RecordFile>& file, const std::string& re
 // A block that this shard has run before it was started again.
 void Campaign::know(const BlockReport& block) {
   Track& track = tracks_.at(block.scenario);
+  note_hashes(block.program);
   track.tally.add(block.outcome);
   track.reported.insert(block.block);
   track.done |= options_.until_failure && !block.outcome.failures.empty();
@@ -329,7 +353,8 @@ void Campaign::end_block(Track& track) {
   if (report_ && (!track.has_gap || options_.runs == 0)) {
     const uint64_t number = block_of(track.next - 1).number;
     const int64_t wall_ms = track.block_ms + elapsed_ms() - batch_began_ms_;
-    remember(report_, encode_block({track.number, number, wall_ms, track.block.finish()}));
+    remember(report_, encode_block({track.number, number, wall_ms, track.block.finish(),
+                                    std::exchange(unsaved_hashes_, {})}));
     remember(report_, "");
   }
   track.block_ms = batch_began_ms_ - elapsed_ms();  // what the batch has taken so far is told
@@ -342,7 +367,9 @@ void Campaign::count(Track& track, RunSummary summary, bool record) {
   const uint64_t index = summary.index();
   keep_new(summary.learned.coverage, track.seen);
   for (const Covered& covered : summary.learned.coverage) track.seen.add(covered.state);
+  note_hashes(std::exchange(summary.program, {}));
   if (record && resume_) {
+    summary.program = std::exchange(unsaved_hashes_, {});
     WireWriter out;
     out.number(track.number);
     out.text(encode_summary(summary));
@@ -364,6 +391,15 @@ void Campaign::count(Track& track, RunSummary summary, bool record) {
 
 RunSummary Campaign::lost(const Track& track, uint64_t index, const WorkResult& result) const {
   RunSummary out = lost_run(index, seed_of_run(order(track, index)), result);
+  if (protocol(track).runs_programs) {  // the program's own processes have limits of their own
+    out.verdict = Verdict::undecided;
+    out.violations.clear();
+    out.undecided = "the simulator itself could not finish the run: " + result.answer;
+    if (result.end == WorkResult::End::exhausted) {
+      out.undecided += "; shorten the test, or raise --run-memory";
+    }
+    return out;
+  }
   out.settings = settings_of_run(order(track, index));
   const auto& known = track.block.outcome().failures;
   const bool first = std::none_of(known.begin(), known.end(), [&](const DistinctFailure& f) {

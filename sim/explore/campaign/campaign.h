@@ -41,6 +41,11 @@ struct CampaignOptions {
   };
   // While `report` does not exist, another shard's report, if any, names the saved strategy.
   std::string peer_report{};
+  // Returns the tested program's hashes, for the resume file or report. `saved` has those of the
+  // runs in that file, and is null if it has no runs. Throws InputError if the program has changed.
+  std::function<ProgramHashes(const ProgramHashes* saved)> identify_program{};
+  // If false, a program's violation is returned unverified, so that it can be saved first.
+  bool verifies_programs = true;
 };
 
 // Failing runs of one scenario with one fingerprint.
@@ -76,7 +81,8 @@ struct CampaignOutcome {
   bool interrupted = false;
   std::string trouble;  // the resume file could not be written any more, which ended the campaign
   int64_t wall_ms = 0;
-  std::string strategy{};  // that it ran with; empty in a merged campaign
+  std::string strategy{};     // that it ran with; empty in a merged campaign
+  uint64_t resumed_runs = 0;  // read from the resume file or report
 };
 
 // If an earlier engine began the campaign's resume file or reports, gives each scenario the default

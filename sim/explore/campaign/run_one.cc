@@ -174,7 +174,7 @@ RunSummary run_one(const RunOrder& order) {
     aims->keep_fired(result);
     if (failed) summary.settings = aims->settings();
   }
-  verify_run(guided, order, summary);
+  if (order.verifies_violation || summary.violations.empty()) verify_run(guided, order, summary);
   if (!failed) summary.answered.clear();
   return summary;
 }

@@ -25,6 +25,7 @@ struct RunOrder {
   SearchStrategy& strategy;
   uint64_t index = 0;
   uint64_t seed = 0;
+  bool verifies_violation = true;  // false: the caller verifies it, after saving it
 };
 
 // Runs with the strategy. A run that fails, and one in kVerifyEach others, is run again with what

@@ -31,6 +31,23 @@ void read_learned(WireReader& in, Learned& learned) {
 
 }  // namespace
 
+void write_hashes(WireWriter& out, const ProgramHashes& hashes) {
+  out.list(hashes, [&](const auto& entry) {
+    out.text(entry.first);
+    out.text(entry.second);
+  });
+}
+
+ProgramHashes read_hashes(WireReader& in) {
+  ProgramHashes out;
+  if (in.at_end()) return out;
+  in.list([&] {
+    std::string name = in.text();
+    out.emplace(std::move(name), in.text());
+  });
+  return out;
+}
+
 void write_violation(WireWriter& out, const Violation& violation) {
   out.text(violation.property);
   out.text(violation.reason);
@@ -91,6 +108,7 @@ std::string encode_summary(const RunSummary& summary) {
   out.text(summary.engine.empty() ? kEngineVersion : summary.engine);
   out.list(summary.settings, [&](const std::string& setting) { out.text(setting); });
   write_evidence(out, summary.evidence);
+  write_hashes(out, summary.program);
   return out.take();
 }
 
@@ -119,6 +137,7 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
   if (out.engine == kEngineVersion) out.engine.clear();
   if (!in.at_end()) in.list([&] { out.settings.push_back(in.text()); });
   out.evidence = read_evidence(in);
+  out.program = read_hashes(in);
   return out;
 }
 

@@ -3,7 +3,9 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/explore/campaign/evidence.h"
@@ -19,6 +21,10 @@ struct StoryCounts {  // as a failure is reported
   uint64_t operations = 0;
   uint64_t nodes = 0;
 };
+
+// The files and settings of the tested program, as pairs of name and hash. A file that changed
+// during a campaign appears twice.
+using ProgramHashes = std::set<std::pair<std::string, std::string>>;
 
 struct RunSummary {
   Learned learned;  // its index and seed, and what the strategy wants to know
@@ -36,6 +42,7 @@ struct RunSummary {
   // Of a failing run: how its strategy changed the scenario, as `--set` options.
   std::vector<std::string> settings{};
   Evidence evidence{};
+  ProgramHashes program{};  // in a resume file: those that no earlier record has
 
   uint64_t index() const { return learned.index; }
   uint64_t seed() const { return learned.seed; }
@@ -45,6 +52,9 @@ std::string encode_summary(const RunSummary& summary);
 // Throws std::out_of_range when the bytes are not such a summary. Summaries before engine 0.4 do
 // not name their engine: they get `file_engine`, the one in the header of their file.
 RunSummary decode_summary(std::string_view bytes, std::string_view file_engine = "");
+
+void write_hashes(WireWriter& out, const ProgramHashes& hashes);
+ProgramHashes read_hashes(WireReader& in);  // empty at the end of a record of an older engine
 
 void write_violation(WireWriter& out, const Violation& violation);
 Violation read_violation(WireReader& in);

@@ -86,6 +86,7 @@ class Shards {
       for (const DistinctFailure& failure : block.outcome.failures) {
         refuse_newer_engine(file, failure.first.engine);  // it may have continued an older file
       }
+      programs_[file].merge(block.program);
       wall_ms += block.wall_ms;
       // A time limit may have cut the block short in one of two reports of this shard.
       ScenarioOutcome& kept = blocks_[{block.scenario, block.block}];
@@ -107,6 +108,7 @@ class Shards {
   uint64_t memory_ = UINT64_MAX;  // the least, under which every exhausted run is exhausted again
   std::set<uint32_t> there_, busy_;  // the shards that have a report, and those that have runs
   std::map<std::pair<uint64_t, uint64_t>, ScenarioOutcome> blocks_;
+  std::map<std::string, ProgramHashes> programs_;
   int64_t longest_ms_ = 0;  // of any shard
 };
 
@@ -166,6 +168,7 @@ MergedCampaign Shards::merge(const ReportedScenarioLoader& load) {
     out.scenarios.push_back(load_scenario_at(i, load));
     out.outcome.scenarios.push_back(merge(out, i));
   }
+  out.programs = programs_;
   out.outcome.wall_ms = longest_ms_;
   for (uint32_t i = 0; out.options.runs == 0 && i < of_; ++i) {
     if (!busy_.contains(i)) out.idle.push_back({i, of_});
@@ -281,6 +284,7 @@ std::string encode_block(const BlockReport& block) {
     out.text(differed.second);
   });
   write_evidence(out, outcome.evidence);
+  write_hashes(out, block.program);
   return out.take();
 }
 
@@ -308,6 +312,7 @@ BlockReport decode_block(std::string_view bytes, std::string_view file_engine) {
     outcome.nondeterministic.emplace_back(seed, in.text());
   });
   outcome.evidence = read_evidence(in);
+  out.program = read_hashes(in);
   return out;
 }
 

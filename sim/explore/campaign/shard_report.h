@@ -39,6 +39,7 @@ struct BlockReport {
   uint64_t block = 0;
   int64_t wall_ms = 0;
   ScenarioOutcome outcome;
+  ProgramHashes program{};  // those that no earlier block of the file has
 };
 std::string encode_block(const BlockReport& block);
 BlockReport decode_block(std::string_view bytes, std::string_view file_engine = "");
@@ -48,6 +49,7 @@ struct MergedCampaign {
   CampaignOptions options;
   CampaignOutcome outcome;
   std::vector<Shard> idle;  // the shards of a campaign without a run limit that reported no runs
+  std::map<std::string, ProgramHashes> programs{};  // by the file of each shard that has runs
 };
 
 // Loads the scenario `path` from its text in the file `report`, and finds its inputs.

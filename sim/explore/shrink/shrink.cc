@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/interrupted.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/shrink/concretise.h"
@@ -137,10 +138,9 @@ bool has_program_clients(const Scenario& scenario, const Registry& registry) {
   return registry.find(scenario.groups.front().protocol)->clients_are_programs;
 }
 
-Value shrunk_repro(const Scenario& failing, const shrinking::Search& search,
+Value shrunk_repro(const Scenario& failing, Value tree, const RunResult& result,
                    const Registry& registry, const ShrinkOutcome& outcome,
                    const Explanation& explanation) {
-  Value tree = search.best();
   const Value* origin = known_origin(failing, "from");
   const Value from = origin != nullptr
                          ? *origin
@@ -155,7 +155,7 @@ Value shrunk_repro(const Scenario& failing, const shrinking::Search& search,
                     ? " The overrides put each step in its place; what is 3600s late never happens."
                     : "")));
   const Scenario shrunk = read_scenario(tree, failing.source, registry);
-  Value out = make_repro(shrunk, search.replay({}), outcome.violation.fingerprint);
+  Value out = make_repro(shrunk, result, outcome.violation.fingerprint);
   Value& repro = *out.find("repro");
   const Value* original = known_origin(failing, "original");
   repro.set("from", from);
@@ -243,7 +243,53 @@ void describe_best(const Scenario& failing, const Registry& registry, shrinking:
   out.mermaid = explanation.mermaid;
   out.steps = explanation.steps;
   if (has_program_clients(failing, registry)) out.shrunk.steps = out.steps.count;
-  out.scenario = shrunk_repro(failing, search, registry, out, explanation);
+  out.scenario =
+      shrunk_repro(failing, search.best(), search.replay({}), registry, out, explanation);
+}
+
+// An interrupt stops programs at once, so no replay can describe the best run.
+void keep_best_so_far(const Scenario& failing, const Registry& registry,
+                      const shrinking::Search& search, ShrinkOutcome& out) {
+  out.violation = search.trial().violation;
+  out.shrunk = search.trial().size;
+  out.replays = search.replays();
+  out.in_budget = out.minimal = out.by_steps = false;
+  out.steps = {};
+  RunResult result;
+  result.seed = read_scenario(search.best(), failing.source, registry).seed;
+  result.digest = search.trial().digest;
+  result.violations = {out.violation};
+  out.scenario = shrunk_repro(failing, search.best(), result, registry, out, {});
+}
+
+void minimise(const Scenario& failing, const Registry& registry, const Wanted& wanted,
+              const ShrinkOptions& options, StepStage& stage, shrinking::Search& search,
+              ShrinkOutcome& out) {
+  const Value first = search.best();
+  std::optional<StepStage::Result> stepped;
+  if (has_program_clients(failing, registry)) {
+    out.minimal = run_server_passes(search);
+    out.shrunk = search.trial().size;
+    out.in_budget = !search.cut_short();
+  } else {
+    out.original.steps = stage.count_steps(first);
+    stepped = has_programs(failing, registry)
+                  ? shrink_programs(stage, search, options.max_replays, out)
+                  : shrink_native(first, stage, search, out);
+    stepped = keep_smaller(std::move(stepped), stage, search, out);
+  }
+  out.replays = search.replays();
+  out.slips = search.slips();
+  out.slipped.assign(search.slipped().begin(), search.slipped().end());
+  out.steps_replayed = stage.work();
+  out.by_steps = stepped.has_value();
+  if (!stepped) {
+    describe_best(failing, registry, search, out);
+    return;
+  }
+  shrinking::Search last(judge_of(registry, wanted), std::move(stepped->tree),
+                         std::move(stepped->trial), options);
+  describe_best(failing, registry, last, out);
 }
 
 ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
@@ -272,30 +318,12 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   const Value first = start.tree;
   shrinking::Search search(guarded_judge(failing, first, registry, wanted, timing),
                            std::move(start.tree), std::move(start.trial), options, start.replays);
-  std::optional<StepStage::Result> stepped;
-  if (has_program_clients(failing, registry)) {
-    out.minimal = run_server_passes(search);
-    out.shrunk = search.trial().size;
-    out.in_budget = !search.cut_short();
-  } else {
-    out.original.steps = stage.count_steps(first);
-    stepped = has_programs(failing, registry)
-                  ? shrink_programs(stage, search, options.max_replays, out)
-                  : shrink_native(first, stage, search, out);
-    stepped = keep_smaller(std::move(stepped), stage, search, out);
+  try {
+    minimise(failing, registry, wanted, options, stage, search, out);
+  } catch (const Interrupted&) {
+    if (search.improvements() == 0) throw;
+    keep_best_so_far(failing, registry, search, out);
   }
-  out.replays = search.replays();
-  out.slips = search.slips();
-  out.slipped.assign(search.slipped().begin(), search.slipped().end());
-  out.steps_replayed = stage.work();
-  out.by_steps = stepped.has_value();
-  if (!stepped) {
-    describe_best(failing, registry, search, out);
-    return out;
-  }
-  shrinking::Search last(judge_of(registry, wanted), std::move(stepped->tree),
-                         std::move(stepped->trial), options);
-  describe_best(failing, registry, last, out);
   return out;
 }
 

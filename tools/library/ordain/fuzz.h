@@ -18,6 +18,8 @@
 
 namespace ordain::api {
 
+struct SavedFailure;
+
 // Where failures are saved, and how long each is shrunk.
 struct ReproOptions {
   std::string folder = "ordain-failures";  // created if there is a failure
@@ -26,6 +28,8 @@ struct ReproOptions {
   uint64_t shrink_replays = ordain::ShrinkOptions{}.max_replays;
   WorkerLimits workers;        // fuzz() and merge() take these from the campaign
   bool exact_replays = false;  // programs get `shrink_replays` even if it has its default value
+  // Called for each failure once it is saved as it was found, before it is verified and shrunk.
+  std::function<void(const SavedFailure&)> on_saved{};
 };
 
 struct FuzzOptions {
@@ -60,7 +64,8 @@ struct FuzzOutcome {
   std::vector<Problem> warnings{};  // about messages that no handler took
 };
 
-// Both throw InputError, and do so before the first run if a file cannot be read or written.
+// Both throw InputError, and do so before the first run if a file cannot be read or written, or if
+// the resume file or report has runs of another build of this executable.
 FuzzOutcome fuzz(const Registry& registry, const Scenario& scenario,
                  const FuzzOptions& options = {});
 FuzzOutcome fuzz(const Registry& registry, const std::vector<std::string>& paths,

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "protocols/cluster/registration.h"
+#include "tools/files/program_files.h"
 #include "tools/programs/binding.h"
 #include "tools/programs/clusters/commands.h"
 #include "tools/programs/clusters/native_build.h"
@@ -89,7 +90,7 @@ void check_placeholders(const ClusterFile& file) {
 void check_programs(const ClusterFile& file) {
   Mistakes mistakes;
   for (const NodeCommand& each : all_commands(file)) {
-    mistakes.check([&] { absolute_command(*each.command, file, each.node); });
+    mistakes.check([&] { note_command_inputs(absolute_command(*each.command, file, each.node)); });
   }
   mistakes.throw_if_any(file);
 }

@@ -4,6 +4,7 @@
 
 #include "sim/platform/libraries.h"
 #include "sim/platform/platform.h"
+#include "tools/files/file_kinds.h"
 #include "tools/files/output_file.h"
 #include "tools/files/read_file.h"
 #include "tools/programs/grader/bundled_labs.h"
@@ -86,6 +87,7 @@ void write_autograder(const Lab& lab, const AutograderOptions& options) {
         read_file(options.page_folder + "/" + page, kLargestPackedFile)};
   }
   OutputFile file("--out", options.archive);
+  require_kind("--out", options.archive, FileKind::archive);
   const auto make_private = [](const std::string& path) {
     std::error_code ignored;
     if (!std::filesystem::is_regular_file(path, ignored)) return;

@@ -41,6 +41,17 @@ void describe_lost_points(const Grading& grading, const LabTest& test, const Fin
   scenario.tree.set("about", Value::string(scenario.about));
 }
 
+// Adds -2, -3, ... if the name belongs to another run, such as that of another submission.
+std::string unused_name(const std::string& folder, const std::string& stem, const Value& repro) {
+  for (uint64_t n = 1;; ++n) {
+    std::string name = n == 1 ? stem : stem + "-" + std::to_string(n);
+    const std::string path = folder + "/" + name + ".json";
+    std::error_code ignored;
+    const bool exists = is_regular_file(std::filesystem::symlink_status(path, ignored));
+    if (!exists || holds_same_run(path, repro)) return name;
+  }
+}
+
 }  // namespace
 
 Example Examples::make(const LabTest& test, const Finding& finding) {
@@ -110,7 +121,8 @@ void Examples::replay_and_save(const LabTest& test, const Scenario& scenario,
   repro.erase("$schema");
   ProgramLauncher* launcher = launcher_of(registry, scenario.protocol);
   if (launcher != nullptr && options_.lists_files) record_program_files(repro, *launcher);
-  const std::string name = std::to_string(test.number) + "-" + safe_file_name(finding.rule);
+  const std::string name = unused_name(
+      options_.folder, std::to_string(test.number) + "-" + safe_file_name(finding.rule), repro);
   example.repro = save(name + ".json", write_scenario(repro));
   if (example.repro.empty() || !options_.page) return;
   run.scenario.source = example.repro;  // the page's command names this file

@@ -85,7 +85,7 @@ std::string students_file(const ProgramCommand& command) {
 
 std::string StudentProgram::words() const {
   std::string out;
-  for (const std::string& each : command.environment) out += " --env " + shell_quoted(each);
+  for (const std::string& each : command.environment) out += " " + env_option(each);
   out += " --bin " + shell_word(command.bin);
   const auto is_option = [](const std::string& word) { return word.starts_with('-'); };
   if (std::any_of(command.arguments.begin(), command.arguments.end(), is_option)) out += " --";

@@ -57,29 +57,34 @@ pid_t start_shell(const Descriptor& input, const std::string& directory) {
   return error == 0 ? shell : 0;
 }
 
+std::string make_directory_in(const std::string& scratch) {
+  std::string directory;
+  char canonical[PATH_MAX];
+  if (realpath(scratch.c_str(), canonical) != nullptr) {
+    directory = std::string(canonical) + "/ordain-nodes-XXXXXX";
+  }
+  if (directory.empty() || mkdtemp(directory.data()) == nullptr) {
+    const int error = errno;
+    const std::string action = "create a folder in " + scratch;
+    errno = error;
+    checked(-1, action.c_str());
+  }
+  return directory;
+}
+
 }  // namespace
 
 std::shared_ptr<Janitor> Janitor::of(const std::string& scratch) {
   thread_local std::map<std::string, std::weak_ptr<Janitor>> janitors;
   std::shared_ptr<Janitor> janitor = janitors[scratch].lock();
   if (!janitor || janitor->owner_ != getpid()) {
-    janitors[scratch] = janitor = std::make_shared<Janitor>(scratch);
+    janitors[scratch] = janitor = std::make_shared<Janitor>(make_directory_in(scratch));
   }
   return janitor;
 }
 
-Janitor::Janitor(const std::string& scratch) : owner_(getpid()) {
+Janitor::Janitor(std::string directory) : owner_(getpid()), directory_(std::move(directory)) {
   const Pipe pipe = Pipe::open();
-  char canonical[PATH_MAX];
-  if (realpath(scratch.c_str(), canonical) != nullptr) {
-    directory_ = std::string(canonical) + "/ordain-nodes-XXXXXX";
-  }
-  if (directory_.empty() || mkdtemp(directory_.data()) == nullptr) {
-    const int error = errno;
-    const std::string action = "create a folder in " + scratch;
-    errno = error;
-    checked(-1, action.c_str());
-  }
   lifeline_ = pipe.writer;
   shell_ = start_shell(pipe.reader, directory_);
 }

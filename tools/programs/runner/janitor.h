@@ -15,7 +15,7 @@ class Janitor {
   // Returns this thread's janitor for `scratch`. It lives as long as any folder uses it.
   static std::shared_ptr<Janitor> of(const std::string& scratch);
 
-  explicit Janitor(const std::string& scratch);
+  explicit Janitor(std::string directory);  // takes over an existing directory
   Janitor(const Janitor&) = delete;
   Janitor& operator=(const Janitor&) = delete;
   ~Janitor();

@@ -10,6 +10,7 @@
 #include <cstdlib>
 
 #include "tools/programs/runner/hidden_paths.h"
+#include "tools/programs/runner/janitor.h"
 #include "tools/programs/runner/paths.h"
 #include "tools/programs/runner/probe.h"
 #include "tools/programs/runner/traced_program.h"
@@ -49,6 +50,10 @@ void run_as(const std::optional<Account>& user, const std::function<void()>& act
   action();
 }
 
+std::shared_ptr<void> remove_if_killed(const std::string& folder) {
+  return std::make_shared<Janitor>(folder);
+}
+
 std::shared_ptr<const HiddenPaths> hide_paths(const std::vector<std::string>& hidden,
                                               const std::vector<std::string>& visible) {
   return std::make_shared<const HiddenPaths>(hidden, visible);
@@ -85,6 +90,8 @@ std::string why_cannot_run_as(const Account&) { return why_unavailable(); }
 void run_as(const std::optional<Account>&, const std::function<void()>&) {
   throw RunAborted(why_unavailable());
 }
+
+std::shared_ptr<void> remove_if_killed(const std::string&) { return nullptr; }
 
 std::shared_ptr<const HiddenPaths> hide_paths(const std::vector<std::string>&,
                                               const std::vector<std::string>&) {

@@ -46,6 +46,9 @@ std::string why_cannot_run_as(const Account& user);
 // Calls `action` with the user's permissions, or with Ordain's if there is no user.
 void run_as(const std::optional<Account>& user, const std::function<void()>& action);
 
+// Has the folder removed when the result is destroyed, or when this process is killed.
+std::shared_ptr<void> remove_if_killed(const std::string& folder);
+
 // hidden_paths.h has the rules. Lists the hidden folders recursively.
 std::shared_ptr<const HiddenPaths> hide_paths(const std::vector<std::string>& hidden,
                                               const std::vector<std::string>& visible);

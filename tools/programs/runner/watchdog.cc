@@ -12,6 +12,7 @@
 #include <ctime>
 #include <utility>
 
+#include "tools/programs/runner/heartbeat.h"
 #include "tools/programs/runner/processes.h"
 #include "tools/programs/runner/spins.h"
 #include "tools/programs/runner/supervision.h"
@@ -58,6 +59,7 @@ void Watchdog::restart(const Thread& thread) {
 std::optional<int> Watchdog::await_stop(Thread& thread) {
   Tracee& tracee = thread.tracee;
   while (!machine_.has_ended() && !thread.gone) {
+    if (const auto hook = heartbeat_hook.load()) hook();
     if (const std::optional<int> status = tracee.try_wait()) return status;
     // The timer runs across steps, so its first signal does not show that this step is long.
     if (!std::exchange(was_interrupted_, true)) continue;

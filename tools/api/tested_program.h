@@ -1,0 +1,31 @@
+// Identifies the program that a campaign tests, so that no saved run counts for another program.
+//
+// A program is its arguments and the files that it reads. A C++ protocol is this executable.
+#pragma once
+
+#include <ordain/control.h>
+
+#include <string>
+#include <vector>
+
+#include "sim/explore/campaign/campaign.h"
+
+namespace ordain::api {
+
+class TestedProgram {
+ public:
+  // Runs the start of a program's first scenario in a worker, to find the files that the command
+  // leads to now. Throws Interrupted.
+  TestedProgram(const Registry& registry, const std::vector<CampaignScenario>& scenarios,
+                const CampaignOptions& options, const Control& control);
+
+  const ProgramHashes& hashes() const { return hashes_; }
+  // Throws InputError if the runs in `file` tested another program. Files may have moved.
+  void require_same(const std::string& file, const ProgramHashes& saved) const;
+
+ private:
+  ProgramHashes hashes_;
+  bool is_bundled_ = false;
+};
+
+}  // namespace ordain::api
