@@ -136,6 +136,20 @@ TEST(InProcess, AKeyValueProtocolRunsHereAndGivesItsHistory) {
   EXPECT_TRUE(with(R"(/mutants=["single.drops_writes"])").violates("linearizable"));
 }
 
+TEST(Program, ACampaignOfAnotherBuildIsRefused) {
+  const std::string file = testing::TempDir() + "visits.resume";
+  std::remove(file.c_str());
+  const std::string command = ordain::shell_word(VISITS_PROGRAM) +
+                              " fuzz crashes.json -q --runs 2 --resume " + ordain::shell_word(file);
+  ordain::api::FuzzOptions options;
+  options.campaign.runs = 2;
+  options.campaign.resume = file;
+  const Simulation simulation(visits::register_protocol, "crashes.json");
+  EXPECT_EQ(simulation.fuzz(options).campaign.resumed_runs, 0U);
+  EXPECT_EQ(simulation.fuzz(options).campaign.resumed_runs, 2U);
+  EXPECT_EQ(std::system((command + " 2>&1 | grep -q 'the program has changed'").c_str()), 0);
+}
+
 // The explorer's simulator lacks this protocol, so the file holds a recording of the run.
 TEST(Program, APageHoldsARecording) {
   const std::string file = testing::TempDir() + "visits_run.html";
