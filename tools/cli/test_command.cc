@@ -8,6 +8,7 @@
 #include "sim/base/error.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/scenario/teller.h"
+#include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/progress.h"
@@ -191,7 +192,8 @@ void TestCommand::secure_failure(const api::RunOutcome& run) {
   if (!named.empty() && named_descriptor(named) < 0 && !is_stream(named)) {
     write_output([&] {
       OutputFile file("--save-repro", named);
-      save_repro_as_found(file, make_repro(run.scenario, run.result), "", bound_registry());
+      save_repro_as_found(file, api::repro_tree(run.scenario, run.result, {}), "",
+                          bound_registry());
     });
   }
   if (!output_.quiet && run.status == api::Status::failed) display_.note(found_notice(saved_));
