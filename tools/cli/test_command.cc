@@ -240,6 +240,7 @@ programs::TestRun TestCommand::simulate(uint64_t seed) {
   how.keep_trace = files_.wants_trace();
   how.control = display_.control();
   how.on_start = [&](const Names& names) {
+    results_->keep();
     story_.emplace(names_.emplace(names), teller(seeded, bound_registry()), palette_, true);
   };
   how.on_event = [&](const TraceEvent& event) {
