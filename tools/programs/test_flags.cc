@@ -263,9 +263,18 @@ Problem with_flag_as_place(Problem problem) {
   return problem;
 }
 
+// The start-up comes before the time limit, so it shortens a test of the longest duration.
+Value within_longest_run(Value tree) {
+  for (Value* end : {tree.find("duration"), tree.find("config")->find("faults_end")}) {
+    if (end != nullptr && parse_duration(end->text) > kMaxDuration)
+      *end = duration_value(kMaxDuration);
+  }
+  return tree;
+}
+
 Scenario load_generated(const Registry& registry, const Value& tree,
                         const std::vector<std::string>& settings) {
-  const std::string text = write_scenario(tree);
+  const std::string text = write_scenario(within_longest_run(tree));
   try {
     Scenario out = api::load_text(registry, text, {settings});
     out.source = "";
