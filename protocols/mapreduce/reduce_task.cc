@@ -54,7 +54,7 @@ void Worker::on(const ReadPieces& read, NodeId from, Ctx& ctx) {
   if (out.pieces.empty()) return;
   uint64_t bytes = 0;
   for (const Piece& piece : out.pieces) bytes += piece.pairs.size();
-  if (activity.due(ctx.now())) ctx.fact(Serving{bytes});
+  if (activity.due(ctx.now())) ctx.fact_urgent(Serving{bytes});
   ctx.send(from, std::move(out));
 }
 

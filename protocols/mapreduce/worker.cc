@@ -44,7 +44,7 @@ void Worker::report_computing(Ctx& ctx) {
     if (task.shuffled && task.result.attempt == 0) busy.push_back(&task.order);
   }
   if (busy.empty() || !activity.due(ctx.now())) return;
-  for (const Assignment* order : busy) ctx.fact(Computing{round, order->kind, order->task});
+  for (const Assignment* order : busy) ctx.fact_urgent(Computing{round, order->kind, order->task});
 }
 
 void Worker::on(const Orders& now, NodeId, Ctx& ctx) {
@@ -146,7 +146,7 @@ void Worker::on(const ReadBlock& read, NodeId from, Ctx& ctx) {
                                  [&](const auto& entry) { return entry.second == reader; });
   const Bytes text = text_of(read.id, ctx);
   if (text.empty()) return;
-  if (activity.due(ctx.now())) ctx.fact(Serving{text.size()});
+  if (activity.due(ctx.now())) ctx.fact_urgent(Serving{text.size()});
   if (waits) return;
   readers.emplace(++reads, reader);
   ctx.read(Timer::read, text.size(), reads);

@@ -28,7 +28,7 @@ void Executor::on(const FetchBlocks& fetch, NodeId from, Ctx& ctx) {
     bytes += block->data.size();
     if (entry == nullptr || entry->on_disk) on_disk += block->data.size();
   }
-  if (bytes > 0 && activity.due(ctx.now())) ctx.fact(Serving{bytes});
+  if (bytes > 0 && activity.due(ctx.now())) ctx.fact_urgent(Serving{bytes});
   const bool waits = std::any_of(readers.begin(), readers.end(), [&](const auto& entry) {
     return entry.second.attempt == fetch.attempt && entry.second.node == from;
   });

@@ -41,7 +41,7 @@ void Executor::report_computing(Ctx& ctx) {
   if (std::none_of(attempts.begin(), attempts.end(), computes) || !activity.due(ctx.now())) return;
   for (const auto& entry : attempts) {
     const TaskOrder& order = entry.second.order;
-    if (computes(entry)) ctx.fact(Computing{order.stage, order.partition});
+    if (computes(entry)) ctx.fact_urgent(Computing{order.stage, order.partition});
   }
 }
 

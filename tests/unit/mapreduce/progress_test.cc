@@ -21,9 +21,12 @@ RunResult run_job(const std::string& name, const Settings& settings, uint64_t se
 }
 
 void expect_slow(const std::string& name, const Settings& settings) {
-  const RunResult result = run_job(name, settings);
+  Settings without_grace = settings;
+  without_grace.emplace_back("/liveness/grace=0s");
+  const RunResult result = run_job(name, without_grace);
   EXPECT_EQ(result.verdict, Verdict::undecided) << name << ' ' << settings.front();
   EXPECT_NE(result.undecided.find("still making progress"), std::string::npos);
+  EXPECT_NE(run_job(name, settings).verdict, Verdict::violation) << name << ' ' << settings.front();
 }
 
 RunResult run_livelock(const std::string& name) {
