@@ -55,6 +55,9 @@ set(ordain_clusters OFF)  # --cluster, which needs the family cluster
 if(ORDAIN_PROTOCOLS MATCHES cluster OR (ORDAIN_WHOLE AND ORDAIN_PROTOCOLS STREQUAL default))
   set(ordain_clusters ON)
 endif()
+if(ORDAIN_PROTOCOLS MATCHES cluster AND NOT ORDAIN_PROTOCOLS MATCHES maelstrom)
+  string(APPEND ORDAIN_PROTOCOLS ",maelstrom")  # `ordain test` links both
+endif()
 if(ordain_clusters OR ORDAIN_PROTOCOLS MATCHES maelstrom)
   set(ordain_programs ON)
 endif()
@@ -99,7 +102,6 @@ set(protocols_libraft_on adapter)
 set(protocols_replicated_on raft)
 set(protocols_commit_on replicated)
 set(protocols_sharding_on commit)
-set(protocols_cluster_on maelstrom)
 ordain_protocols(protocols AT_LEAST ping raft)
 ordain_hot_layers(sim_core sim_net sim_disk sim_world protocols_kv protocols_raft)
 
