@@ -49,7 +49,10 @@ TEST(Compare, CountsWhatARunReportsItself) {
   const json report = compared({"--compare", "raft", "--seed", "7"});
   const json& raft = report["contenders"][0];
   const json run = json::parse(ordain({"run", kRaft, "--seed", "7", "--format", "json"}).out);
-  EXPECT_EQ(raft["operations"], run["operations"]);
+  // A comparison leaves out the write and the read of each of three clients after healing.
+  json workload = run["operations"];
+  for (const char* key : {"invoked", "ok"}) workload[key] = workload[key].get<int>() - 3 * 2;
+  EXPECT_EQ(raft["operations"], workload);
   EXPECT_EQ(raft["messages"]["sent"], run["messages"]["sent"]);
   EXPECT_EQ(raft["virtual_time_ns"], run["virtual_time_ns"]);
   // A leader asks its followers once: client, leader, follower and back.

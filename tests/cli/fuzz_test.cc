@@ -85,7 +85,7 @@ TEST(Fuzz, WritesOneJsonObjectWithTheFixedKeysInOrder) {
   EXPECT_EQ(keys_of(report), (std::vector<std::string>{
                                  "runs", "first_seed", "last_seed", "failures", "runs_per_second",
                                  "events", "probes", "nondeterministic", "strategy", "scenarios",
-                                 "verified", "interrupted", "wall_ms"}));
+                                 "operations", "liveness", "verified", "interrupted", "wall_ms"}));
   EXPECT_EQ(report["runs"], 40);
   EXPECT_EQ(report["first_seed"], "1");
   EXPECT_EQ(report["last_seed"], "20");

@@ -126,8 +126,9 @@ void register_single(ordain::Registry& registry) {
 TEST(InProcess, AKeyValueProtocolRunsHereAndGivesItsHistory) {
   const auto run = Simulation(register_single, "single.json").run();
   EXPECT_TRUE(run.passed());
-  EXPECT_EQ(run.result.history.size(), 2 * 30U);
-  EXPECT_EQ(requests_handled, 30);
+  // After healing, each of the two clients adds a write and a read to the workload's 30.
+  EXPECT_EQ(run.result.history.size(), 2 * 34U);
+  EXPECT_EQ(requests_handled, 34);
   const auto with = [](const std::string& setting) {
     return Simulation(register_single, "single.json", {{setting}}).run();
   };

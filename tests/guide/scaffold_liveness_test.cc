@@ -3,7 +3,10 @@
 
 #include "sim/scenario/prepared_run.h"
 #include "tests/support/mute_servers.h"
-#include "tools/library/new/template/src/registration.h"
+
+namespace app {
+void register_protocol(ordain::Registry& registry);
+}
 
 namespace ordain {
 namespace {

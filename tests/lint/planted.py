@@ -30,7 +30,8 @@ class Lint(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             files = {name.format(age): text for name, text in FAULTS.items()
                      for age in ("exempt", "added")}
-            files["tools/setup/lint/exempt.txt"] = "".join(n.format("exempt") + "\n" for n in FAULTS)
+            exempt = "".join(n.format("exempt") + "\n" for n in FAULTS)
+            files["tools/setup/lint/exempt.txt"] = exempt
             files["tests/clean_test.cc"] = "int good_name() { return 0; }\n"
             files["sim/clean.cc"] = '#include "sim/exempt.h"\n'
             files["tests/clean.py"] = FAULTS["tools/{}.py"]  # tests need no types

@@ -90,16 +90,11 @@ TEST(Raft_8, ACommandThatHasBeenExecutedIsAnsweredWithoutReexecutingIt) {
 
 TEST(Raft_8, ACommandThatIsInTheLogTwiceTakesEffectOnce) {
   Harness n = server();
-  elect(n);
-  n.deliver(kv::Request{write(1, 10)}, kClient);
-  n.deliver(kv::Request{write(1, 10)}, kClient);
-  n.settle();
-  n.deliver(matched(1, 3), kOther);
-  n.deliver(matched(1, 3), kThird);
+  n.deliver(append(2, 0, 0, {entry(1), entry(2)}, 2), kOther);  // two leaders received the command
   const auto applied = n.facts<Applied>();
-  ASSERT_EQ(applied.size(), 3u);  // the no-op and the command twice
-  EXPECT_EQ(applied[1].sequence, 1u);
-  EXPECT_EQ(applied[2].sequence, 0u);
+  ASSERT_EQ(applied.size(), 2u);
+  EXPECT_EQ(applied[0].sequence, 1u);
+  EXPECT_EQ(applied[1].sequence, 0u);
 }
 
 TEST(Raft_8, ALeaderCommitsABlankNoOpEntryAtTheStartOfItsTerm) {

@@ -47,8 +47,11 @@ TEST(ReferenceStoresTest, EveryModelAndWorkloadHasAStore) {
   };
   for (const std::string& name : model_names())
     EXPECT_TRUE(has_store("linearizable", name_of(parse_model(name)))) << name;
-  for (const std::string& name : workload::workload_names())
+  for (const std::string& name : workload::workload_names()) {
+    // tests/unit/maelstrom has the correct and faulty nodes for these two.
+    if (name == "echo" || name == "kafka") continue;
     EXPECT_TRUE(has_store("workload", workload::name_of(workload::parse_workload(name)))) << name;
+  }
 }
 
 TEST(ReferenceStoresTest, ACorrectStoreIsNeverAccused) {

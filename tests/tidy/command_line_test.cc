@@ -32,8 +32,9 @@ std::vector<Finding> check_command_line(const SourceFile& file) {
     for (size_t at = 0, end = 0; at < line.size() && line[0] != '#'; at = end + 1) {
       end = std::find_if_not(line.begin() + at, line.end(), in_name) - line.begin();
       const std::string_view name = line.substr(at, end - at);
+      const bool is_declaration = line.substr(0, at).find("Reported<") != line.npos;
       const bool engine_call = kLibraryNames.contains(name) && line.substr(end).starts_with('(') &&
-                               !line.substr(0, at).ends_with("api::");
+                               !line.substr(0, at).ends_with("api::") && !is_declaration;
       if (engine_call || kEngineNames.contains(name)) {
         out.push_back({file.path, number, std::string(name) + " belongs below tools/cli"});
       }

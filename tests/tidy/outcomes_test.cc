@@ -19,9 +19,10 @@ const std::vector<std::string> kAllowedPhrases{
     "repeat ", ":key \\\"", " of ", "grand total", "```json ", "```json lesson", "```json run",
     "\\n```json lesson", "ordain-fact ", "ordain ", "./dev ", "--set ", "bearer ",
     // The output of other programs and libraries.
-    "No such file", "Cannot find module", "Chart.js v3.", "Chart.js v4.",
+    "No such file", "Cannot find module", "Chart.js v3.", "Chart.js v4.", " (deleted)",
     // Released files hold these: as a mark, in a fingerprint or as their only copy of the reason.
     "assertion failed: ", " at ", " is violated: ", "ordain campaign ", "ordain shard ",
+    "ordain shard 1",
     // The manual page is typeset from the help, and a trace's text drops an article.
     "xit status: ", "a "};
 
@@ -33,7 +34,7 @@ std::string_view name_at(std::string_view code, size_t at) {
 
 // Returns the string literal at this position, or that of the file's constant which is named there.
 std::string literal_at(const std::string& text, const std::string& code, size_t at) {
-  if (at < code.size() && code[at] == 'k') {
+  if (at < code.size() && code[at] == 'k' && code[at + name_at(code, at).size()] != '.') {
     const std::string definition = std::string(name_at(code, at)) + " =";
     at = code.find(definition);
     if (at != code.npos) at = code.find_first_not_of(" \n", at + definition.size());

@@ -74,8 +74,11 @@ class FunctionFinder {
   void open() {
     const bool attached =
         !statement_.empty() && statement_.back() != ' ' && statement_.back() != '\n';
+    const size_t last = statement_.find_last_not_of(" \n");
+    const bool is_element = last != std::string::npos && statement_[last] == ',';
     Kind kind = Kind::scope;
-    if (inside_function() || attached || parentheses_ > 0 || statement_.ends_with("= ")) {
+    if (inside_function() || attached || is_element || parentheses_ > 0 ||
+        statement_.ends_with("= ")) {
       kind = Kind::initialiser;
     } else if (statement_.find('(') != std::string::npos) {
       kind = Kind::function;

@@ -23,7 +23,8 @@ def check():
     opened = ask("POST", "/cores/a", {"do": "open", "scenario": scenario})
     assert opened["digest"] == sys.argv[2], opened
     for step in (opened["steps"], 0, opened["steps"] // 2):
-        assert "started" in json.dumps(ask("POST", "/cores/a", {"do": "at", "step": step}))
+        shown = "started" if step > 0 else "last_log_lines"  # a server may first wait for its disk
+        assert shown in json.dumps(ask("POST", "/cores/a", {"do": "at", "step": step}))
 
     named = json.dumps(json.loads(scenario) | {"bin": "./other", "config": {"bin": "./other"}})
     assert "error" in ask("POST", "/cores/b", {"do": "open", "scenario": named, "bin": "./other"})

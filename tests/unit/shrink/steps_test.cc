@@ -132,9 +132,11 @@ TEST(StepStage, AnInterruptLeavesAReproOfTheStepsSoFar) {
   options.max_replays = 1;
   options.max_steps = 100'000'000;
   options.stop = [asked = 0]() mutable { return ++asked > 30; };
+  // The pauses allow late timers. Without them, the first stage's steps need not be a valid run.
   const Scenario failing =
       test::load(test::scenario_path("mutants/raft/stale_vote_resp"),
-                 {"/seed=27", R"(/mutants=["rf.stale_vote_resp", "rf.retry_storm"])"});
+                 {"/seed=13", R"(/faults/-={"at": "9s", "pause": "any", "for": "1ms"})",
+                  R"(/faults/-={"at": "9s", "pause": "any_client", "for": "1ms"})"});
   const ShrinkOutcome outcome = shrink(failing, builtin_registry(), options);
   EXPECT_TRUE(outcome.by_steps);
   EXPECT_FALSE(outcome.in_budget);
