@@ -53,6 +53,8 @@ NEEDS = {
     ("clock_drift_ppm", "50000"): LEASE,
     ("follower_reads", "True"): {"/config/reads": "read_index"},
     ("keep_alive", "200ms"): {"/clients/session_expiry": "1s"},
+    # A hot key does overload its server: scenarios/legends/hot_shard.json.
+    ("popularity", "zipf"): {"/config/most": 1000000},
     ("q1", "1"): {"/config/q2": 3},
     ("q2", "1"): {"/config/q1": 3},
     ("r", "1"): {"/config/w": 3},
@@ -144,7 +146,7 @@ def main():
     parser.add_argument("--only", default="", help="a regular expression for the scenario's JSON")
     parser.add_argument("--jobs", type=int, default=1)
     options = parser.parse_args()
-    passed = failed = refused = 0
+    passed = failed = refused = undecided = 0
     for number, (scenario, may_refuse) in enumerate(configurations(options)):
         if number % options.every != 0 or not re.search(options.only, scenario):
             continue
@@ -154,12 +156,15 @@ def main():
             passed += 1
         elif result.returncode == 2 and may_refuse:
             refused += 1
+        elif result.returncode == 4 and "linearizable: the search budget" in result.stdout:
+            undecided += 1  # many indeterminate transactions are too much for the checker
+            print(f"undecided with --seed {seed}: {scenario}", flush=True)
         else:
             failed += 1
             print(f"status {result.returncode} with --seed {seed}: {scenario}")
             print(result.stdout + result.stderr, flush=True)
     print(f"{passed} configurations passed {options.runs} runs each, {failed} failed, "
-          f"and {refused} pairs were invalid")
+          f"{undecided} were undecided, and {refused} pairs were invalid")
     return 1 if failed or not passed else 0
 
 

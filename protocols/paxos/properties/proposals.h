@@ -60,7 +60,10 @@ class QuorumDistinct : public Hears<QuorumDistinct, Proposed, Learned> {
   }
   void on(const Learned& learned, const FactEvent& at, Report& report) {
     if (!learned.ballot.valid()) return;  // told by another learner
-    count(learned.voters, quorums_.q2, "acceptances", at, report);
+    // With a large q1, a fast quorum may be smaller than q2. learned_implies_chosen knows which of
+    // the two a ballot needs.
+    const bool fast_is_smaller = quorums_.fast != 0 && quorums_.fast < quorums_.q2;
+    count(learned.voters, fast_is_smaller ? quorums_.fast : quorums_.q2, "acceptances", at, report);
   }
   bool encode(Encoder&) const override { return true; }  // it remembers nothing
 
