@@ -60,6 +60,8 @@ NEEDS = {
     ("r", "1"): {"/config/w": 3},
     ("w", "1"): {"/config/r": 3},
 }
+# A site with these settings needs longer timeouts: protocols/commit/README.md.
+SERIAL_LOG = {"/config/max_batch": 1, "/config/pipeline": False}
 
 
 def fields(schema, pointer):
@@ -102,6 +104,9 @@ def scenario_of(protocol, settings):
             name: {"count": 1 if name == "controller" else 2, "nodes": 3} for name in sorted(names)}
         scenario["clients"] = {"count": 2}
         configured = scenario["groups"][names[-1]]
+    if protocol == "two_phase_site" and SERIAL_LOG.items() <= settings.items():
+        scenario["config"] = {f"{step}_timeout": "1600ms" for step in ("work", "vote", "decision")}
+        scenario["clients"]["timeout"] = "4s"
     configured["nodes"] = 3
     for pointer, value in settings.items():
         *parents, key = pointer[1:].split("/")
