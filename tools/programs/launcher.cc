@@ -207,6 +207,7 @@ class ProcessLauncher final : public ProgramLauncher {
     ProgramCommand own = command_of_node_(how.node);
     out.arguments = std::move(own.arguments);
     out.arguments.insert(out.arguments.begin(), own.bin);
+    out.configuration = std::move(own.configuration);
     out.environment = std::move(own.environment);
     out.environment.insert(out.environment.end(), how.environment.begin(), how.environment.end());
     return out;

@@ -29,6 +29,7 @@ struct ProgramCommand {
   std::vector<std::string> hidden_paths{};
   // Exceptions inside hidden folders. The innermost listed path decides; a path in both is visible.
   std::vector<std::string> visible_paths{};
+  std::string configuration{};  // of a cluster's node; the paths in /tmp that it names are visible
 };
 
 // Throws InputError if the program is hidden or cannot be executed by its user, or if the runner

@@ -42,6 +42,7 @@ TEST_F(OrdinaryLinux, TheHostsTmpShowsOnlyFoldersWithCode) {
   std::string folder = "/tmp/runner-test-XXXXXX";
   ASSERT_NE(mkdtemp(folder.data()), nullptr);
   std::ofstream(folder + "/state") << "old";
+  std::filesystem::permissions(folder + "/state", std::filesystem::perms::owner_all);
   std::ofstream(folder + "/code.py") << "";
   Driver node = python(R"(
 folder = input()
@@ -66,6 +67,19 @@ TEST_F(OrdinaryLinux, SharedMemorySurvivesAKillButNoPowerLoss) {
   EXPECT_EQ(shell(look, how).seen.out, "1\n");
   how.kernel = std::make_shared<const KernelState>();
   EXPECT_EQ(shell(look, how).seen.out, "1\n2\n");
+}
+
+TEST_F(OrdinaryLinux, ACopyKeepsTheTimeoutOfASocketPair) {
+  const Driver node = python(R"(
+from socket import *
+near, far = socketpair()
+near.setsockopt(SOL_SOCKET, SO_RCVTIMEO, b'\1' + bytes(15)), input()
+try: near.recv(1)
+except BlockingIOError: print('timed out'))");
+  Driver copy(node.program->copy());
+  ASSERT_NE(copy.program, nullptr);
+  copy.now = node.now;
+  EXPECT_EQ(copy.send("\n").run_for(2 * kSecond).seen.out, "timed out\n") << copy.seen.log;
 }
 
 TEST_F(OrdinaryLinux, ProcListsAListenerWithItsDescriptor) {

@@ -104,6 +104,9 @@ programs::ProgramCommand command_of_node(const ClusterFile& file, const std::str
     for (const auto& [name, value] : node->role->environment) {
       out.environment.push_back(name + '=' + expand(value, file, *node));
     }
+    for (const auto& [path, contents] : node->role->files) {
+      out.configuration += expand(contents, file, *node) + '\n';
+    }
   }
   for (const NodeCommand& each : setup_commands(file)) {
     if (each.step.id == id) out.arguments = absolute_command(*each.command, file, each.node);

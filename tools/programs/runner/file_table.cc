@@ -100,6 +100,12 @@ class FileCloner {
       const ino_t second = inode_of(sockets_[peer->second] = Descriptor(ends[1]));
       copy_.socket_peers.insert({{first, second}, {second, first}});
     }
+    for (const int option : {SO_RCVTIMEO, SO_SNDTIMEO}) {
+      timeval timeout{};
+      socklen_t size = sizeof timeout;
+      getsockopt(file.old.get(), SOL_SOCKET, option, &timeout, &size);
+      setsockopt(sockets_[inode].get(), SOL_SOCKET, option, &timeout, size);
+    }
     return sockets_[inode];
   }
 

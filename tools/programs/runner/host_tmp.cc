@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "tools/programs/runner/os.h"
+
 namespace ordain::runner {
 namespace {
 
@@ -23,7 +25,9 @@ bool is_code(const std::string& path) {
                              ".jar", ".class", ".dll", ".beam", "/package.json"}) {
     if (path.ends_with(ending)) return true;
   }
-  return (status.st_mode & S_IXUSR) != 0 || path.find(".so.") != path.npos;
+  if ((status.st_mode & S_IXUSR) == 0 && path.find(".so.") == path.npos) return false;
+  const std::string start = contents_of(path, 1);  // data files are often executable too
+  return start.starts_with("\177ELF") || start.starts_with("#!");
 }
 
 bool mentions(const std::string& text, const std::string& entry) {

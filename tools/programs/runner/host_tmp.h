@@ -1,8 +1,9 @@
 // The part of the host's /tmp that shows through a node's own.
 //
 // Programs are often built or unpacked there, so their code must be visible. State that a native
-// run has left there must not be. An entry of /tmp is therefore shown only if the command or its
-// environment names it, or once the node looks up a program, library or script in it.
+// run has left there must not be. An entry of /tmp is therefore shown only if the command, its
+// environment or its configuration names it, or once the node looks up a program, library or script
+// in it.
 #pragma once
 
 #include <set>

@@ -6,6 +6,7 @@
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/un.h>
+#include <unistd.h>
 
 #include <cstddef>
 
@@ -124,7 +125,8 @@ void translate_credentials(const Call& call, uint64_t address) {
   const auto real = call.tracee.get<ucred>(address);
   ucred seen{0, call.process.user, call.process.user_group};
   for (const auto& [id, process] : call.machine.processes) {
-    if (process.real == real.pid) seen = {id, process.user, process.user_group};
+    const bool is_copied_pair = real.pid == getpid() && id == call.machine.first_id;
+    if (process.real == real.pid || is_copied_pair) seen = {id, process.user, process.user_group};
   }
   call.tracee.put(address, seen);
 }

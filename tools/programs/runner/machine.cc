@@ -50,6 +50,7 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
   const UserScope as_user(isolation.user);
   for (const std::string& text : command.arguments) host_tmp.show_paths_in(text);
   for (const std::string& text : command.environment) host_tmp.show_paths_in(text);
+  host_tmp.show_paths_in(command.configuration);
   if (!command.arguments.empty()) host_tmp.show_paths_in(interpreter_of(command.arguments[0]));
   folder.restore(start, clock.wall());
   // The initial files are a piece of their own.

@@ -32,6 +32,7 @@ struct Command {
   std::vector<std::string> environment;  // "NAME=VALUE"; adds to and overrides a fixed one
   std::string scratch;                   // an existing folder, below which node folders are made
   Isolation isolation{};                 // its user must be able to write to `scratch`
+  std::string configuration{};           // further text that names paths in /tmp; see host_tmp.h
 };
 
 // The program starts with the first step. Throws RunAborted if the runner fails.

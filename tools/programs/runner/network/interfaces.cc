@@ -87,6 +87,8 @@ std::string interface_property(const Interface& link, int request) {
       return bytes_of(link.index);
     case SIOCGIFFLAGS:
       return bytes_of(link.flags);
+    case SIOCGIFTXQLEN:
+      return bytes_of(1'000);
     case SIOCGIFMTU:
       return bytes_of(link.mtu);
     case SIOCGIFADDR:
