@@ -3,6 +3,7 @@ import ctypes
 import errno
 import fcntl
 import os
+import select
 import signal
 import socket
 import struct
@@ -122,6 +123,16 @@ def processes_in_proc():
     assert "State:\tZ" in open(path + "/status").read()
     child.wait()
     assert not os.path.exists(path) and "cpu0" in os.listdir("/sys/devices/system/cpu")
+
+
+@check
+def process_handles():
+    handle = os.pidfd_open(os.posix_spawn("/bin/sleep", ["sleep", "9"], {}))
+    assert not select.select([handle], [], [], 0)[0]
+    later(signal.pidfd_send_signal, handle, signal.SIGTERM)
+    assert select.select([handle], [], [])[0]
+    assert os.waitid(os.P_PIDFD, handle, os.WEXITED).si_status == signal.SIGTERM
+    assert error_of(signal.pidfd_send_signal, handle, 0) == "ESRCH"
 
 
 @check

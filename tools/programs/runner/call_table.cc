@@ -20,6 +20,7 @@
 #include "tools/programs/runner/network/readiness.h"
 #include "tools/programs/runner/network/socket_call.h"
 #include "tools/programs/runner/paths.h"
+#include "tools/programs/runner/process_handles.h"
 #include "tools/programs/runner/query_loops.h"
 
 namespace ordain::runner {
@@ -239,6 +240,9 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(exit_group, kTrace, exit_thread),
     CALL(wait4, kTrace, DO(wait_for_child(call, call.integer(0), call.integer(2)))),
     CALL(waitid, kTrace, wait_for_child_by_kind),
+    CALL(pidfd_open, kTrace,
+         DO(call.answer(open_process_handle(call, call.integer(0), call.integer(1))))),
+    CALL(pidfd_send_signal, kTrace, signal_through_handle),
     QUERY(getpid, call.answer(call.process.id)),
     QUERY(getppid, call.answer(std::max(call.process.parent, 1))),
     QUERY(gettid, call.answer(call.thread.id)),
@@ -363,7 +367,6 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(mincore, fail_with(ENOSYS)),
     CALL(pkey_alloc, fail_with(ENOSYS)),
     CALL(io_uring_setup, fail_with(ENOSYS)),
-    CALL(pidfd_open, fail_with(ENOSYS)),
     CALL(openat2, fail_with(ENOSYS)),
     CALL(preadv2, fail_with(ENOSYS)),
     CALL(get_mempolicy, fail_with(ENOSYS)),
@@ -375,7 +378,7 @@ constexpr SystemCall kSystemCalls[] = {
     // These are refused with a warning, like calls that are not listed.
     REFUSED(setxattr), REFUSED(lsetxattr), REFUSED(fsetxattr),
     REFUSED(removexattr), REFUSED(lremovexattr), REFUSED(fremovexattr), REFUSED(rt_sigqueueinfo),
-    REFUSED(rt_tgsigqueueinfo), REFUSED(pidfd_send_signal), REFUSED(execveat),
+    REFUSED(rt_tgsigqueueinfo), REFUSED(execveat),
     REFUSED(fanotify_init),
     REFUSED(tee), REFUSED(vmsplice), REFUSED(semget), REFUSED(msgget), REFUSED(mq_open),
     REFUSED(ptrace), REFUSED(process_vm_readv), REFUSED(process_vm_writev),

@@ -221,6 +221,9 @@ size_t add_interests(const OpenFile& epoll, std::vector<BatchedCall>& calls) {
 
 bool replace_open_files(const Machine& original, Machine& copy) {
   if (!original.async_contexts.empty() || !original.host_locks.empty()) return false;
+  for (const ProcessHandle& handle : original.process_handles) {
+    if (!handle.is_closed()) return false;
+  }
   const Process& old = original.processes.at(original.first_id);
   Process& process = copy.processes.at(copy.first_id);
   Tracee& tracee = copy.threads.at(copy.first_id).tracee;

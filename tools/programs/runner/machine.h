@@ -181,6 +181,15 @@ struct AsyncContext {
   std::vector<AsyncResult> results{};
 };
 
+// See process_handles.h.
+struct ProcessHandle {
+  bool is_closed() const { return writer.is_ready(0); }  // a pipe without readers has POLLERR
+
+  int process = 0;
+  Descriptor writer{};
+  bool is_readable = false;
+};
+
 // A flock() on a file of the host, which only this node observes.
 struct HostFileLock {
   Descriptor file;
@@ -239,6 +248,7 @@ struct Machine {
   LocalNames local_names;
   std::map<std::pair<int, uint64_t>, AsyncContext> async_contexts;  // by process and id
   std::vector<HostFileLock> host_locks;
+  std::vector<ProcessHandle> process_handles;
   bool uses_inotify = false;
   std::map<uint32_t, uint32_t> rename_cookies;  // of inotify, by the kernel's
   HostTmp host_tmp;

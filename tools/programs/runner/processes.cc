@@ -14,6 +14,7 @@
 #include "tools/programs/runner/futexes.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/paths.h"
+#include "tools/programs/runner/process_handles.h"
 #include "tools/programs/runner/signals.h"
 #include "tools/programs/runner/spawn.h"
 
@@ -24,7 +25,8 @@ namespace {
 constexpr uint64_t kRealCloneFlags =
     CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_SIGHAND | CLONE_THREAD | CLONE_SYSVSEM | CLONE_SETTLS;
 constexpr uint64_t kEmulatedCloneFlags = CSIGNAL | CLONE_VFORK | CLONE_PARENT_SETTID |
-                                         CLONE_CHILD_SETTID | CLONE_CHILD_CLEARTID | CLONE_DETACHED;
+                                         CLONE_CHILD_SETTID | CLONE_CHILD_CLEARTID |
+                                         CLONE_DETACHED | CLONE_PIDFD;
 
 bool has_room_for_child(Machine& machine, bool is_thread) {
   const Limits& limits = machine.limits;
@@ -172,6 +174,7 @@ void end_process(Machine& machine, Process& process, int status) {
     return machine.finish(ProgramEnd::killed, "was killed by " + signal_name(WTERMSIG(status)));
   }
   release_vfork_parent(machine, process);
+  update_process_handles(machine, process);
   for (auto& [id, child] : machine.processes) {
     if (child.parent == process.id) child.parent = 0;
   }
@@ -205,6 +208,9 @@ Outcome create_child(Call& call, const Tracee::Arguments& request) {
   Thread& child = is_thread ? machine.threads[id] = {*tracee, id, call.process.id}
                             : add_process(machine, child_of(call.process, id), *tracee);
   if ((flags & CLONE_PARENT_SETTID) != 0) call.tracee.put(parent_id_at, id);
+  if ((flags & CLONE_PIDFD) != 0) {
+    call.tracee.put(parent_id_at, static_cast<int>(open_process_handle(call, id, 0)));
+  }
   if ((flags & CLONE_CHILD_SETTID) != 0) child.tracee.put(child_id_at, id);
   if ((flags & CLONE_CHILD_CLEARTID) != 0) child.clear_at_exit = child_id_at;
   call.answer(id);
@@ -295,6 +301,10 @@ Outcome use_process_group(Call& call) {
 
 Outcome wait_for_child_by_kind(Call& call) {
   const int kind = call.integer(0), id = call.integer(1);
+  if (constexpr int kByHandle = 3; kind == kByHandle) {  // P_PIDFD
+    const std::optional<int> child = process_of_handle(call, id);
+    return child ? wait_for_child(call, *child, call.integer(3)) : call.answer(-EBADF);
+  }
   return wait_for_child(call, kind == P_ALL ? -1 : kind == P_PGID ? -id : id, call.integer(3));
 }
 

@@ -95,6 +95,10 @@ StopKind take_stop(Machine& machine, Thread& thread, int status) {
   }
   if (event != PTRACE_EVENT_SECCOMP) return StopKind::other;
   thread.tracee.load_registers();
+  if (machine.is_legacy() && thread.tracee.registers().orig_rax == SYS_pidfd_open) {
+    thread.tracee.skip_call(-ENOSYS);  // as the filter of engine 0.7 did, unseen by the schedule
+    return StopKind::quiet_call;
+  }
   if (!needs_quiet_stop(static_cast<long>(thread.tracee.registers().orig_rax))) {
     return StopKind::call;
   }
