@@ -5,6 +5,7 @@
 
 #include "protocols/maelstrom/requests.h"
 #include "sim/base/text.h"
+#include "sim/check/packed_list.h"
 #include "sim/core/node_error.h"
 
 namespace ordain::maelstrom {
@@ -235,6 +236,7 @@ void Client::complete(OpPhase phase, Ctx& ctx) {
 
 void Client::record(OpPhase phase, Ctx& ctx) {
   call_.text = call_summary(call_, phase);
+  if (is_set(ctx.config().workload)) call_.value = check::packed_list(call_.value);
   OpEvent op = own_operation(phase, number_, call_);
   op.key = static_cast<uint64_t>(call_.key.number());
   ctx.operation(op);

@@ -4,6 +4,7 @@
 
 #include "protocols/maelstrom/recording.h"
 #include "sim/check/named_call.h"
+#include "sim/check/packed_list.h"
 
 namespace ordain::maelstrom {
 namespace {
@@ -38,7 +39,8 @@ std::map<check::Value, ElementSightings> sightings_of(
   }
   for (const check::Operation& read : operations) {
     if (read.f != "read" || read.outcome != check::Outcome::Ok) continue;
-    for (const check::Value& value : read.result.items()) {
+    const check::Value result = check::unpacked_list(read.result);
+    for (const check::Value& value : result.items()) {
       const auto found = elements.find(value);
       if (found == elements.end()) continue;
       ElementSightings& element = found->second;

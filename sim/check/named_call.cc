@@ -1,6 +1,7 @@
 #include "sim/check/named_call.h"
 
 #include "sim/base/text.h"
+#include "sim/check/packed_list.h"
 
 namespace ordain::check {
 namespace {
@@ -30,7 +31,7 @@ void write_call_value(JsonWriter& out, const Value& value) {
 // The text is left out, so that rewording it changes no digest.
 void NamedCall::encode(Encoder& out) const {
   out.bytes(f);
-  for (const Value* part : {&key, &value, &error}) part->encode(out);
+  for (const Value* part : {&key, &value, &error}) unpacked_list(*part).encode(out);
   out.word(is_final ? 1 : 0);
 }
 
@@ -42,7 +43,7 @@ void NamedCall::write_json(JsonWriter& out) const {
   };
   out.begin_object();
   field("key", key);
-  field("value", value);
+  field("value", unpacked_list(value));
   field("error", error);
   if (is_final) out.field("final", true);
   out.end_object();

@@ -4,6 +4,7 @@
 
 #include "sim/check/import/edn.h"
 #include "sim/check/named_call.h"
+#include "sim/check/packed_list.h"
 
 namespace ordain::check {
 namespace {
@@ -26,7 +27,7 @@ Value parts_of(const OpEvent& op, bool with_reads) {
 // [:Add {"amount" 7}]
 Value described(const Payload& body) {
   if (!body) return {};
-  if (body.is<NamedCall>()) return body.as<NamedCall>().history_value();
+  if (body.is<NamedCall>()) return unpacked_list(body.as<NamedCall>().history_value());
   const std::string fields = "[" + to_json(body) + "]";
   FormReader reader(fields, std::string(body.name()), FormReader::Dialect::Json);
   return Value::vector({Value::keyword(body.name()), reader.next()->value});

@@ -66,7 +66,8 @@ std::string ProgramDriver::describe(const ProgramOutput& output) {
   out += output.wake_at == ProgramOutput::kNever
              ? "waited for input"
              : "waited until " + format_duration(Duration{output.wake_at});
-  return out + " (system calls " + hex64(output.calls) + ')';
+  out += " (system calls " + hex64(output.calls) + ')';
+  return {out.data(), out.size()};  // without spare capacity, since the run keeps every description
 }
 
 void ProgramDriver::diverged(uint64_t step, const std::string& first,

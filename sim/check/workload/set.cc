@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "sim/check/packed_list.h"
 #include "sim/check/workload/object_check.h"
 
 namespace ordain::check::workload {
@@ -37,7 +38,7 @@ SetElements added_elements(const ObjectCheck& check) {
 }
 
 std::vector<Value> sorted_elements(const ObjectCheck& check, uint32_t read) {
-  const Value& result = check.op(read).result;
+  const Value result = unpacked_list(check.op(read).result);
   if (!result.is_sequence() && !result.is_nil())
     check.refuse(read, "a read of a set must return a list of elements");
   std::vector<Value> values = result.items();
