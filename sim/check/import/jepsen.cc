@@ -27,6 +27,7 @@ class Reader {
 
  private:
   void take(const Form& form);
+  void take_test_result(const Value& map);
   Event::Type type_of(const Value& map, uint32_t line) const;
   bool client_of(const Value& map, Event& event);
   void function_of(const Value& map, Event& event) const;
@@ -121,6 +122,14 @@ uint32_t Reader::label_of(const Value* value) {
   return entry->second;
 }
 
+// Adds the result of an `ordain test` to its settings. A test without operations has no others.
+void Reader::take_test_result(const Value& map) {
+  const Value *f = map.field("f"), *value = map.field("value");
+  if (f == nullptr || value == nullptr || f->text() != "ordain/result") return;
+  if (record_.test.is_map() || record_.events.empty())
+    record_.test = record_.test.with(Value::keyword("result"), *value);
+}
+
 void Reader::take(const Form& form) {
   const Value& map = form.value;
   if (!map.is_map())
@@ -129,7 +138,7 @@ void Reader::take(const Form& form) {
   Event event;
   event.line = form.line;
   event.type = type_of(map, form.line);
-  if (!client_of(map, event)) return;
+  if (!client_of(map, event)) return take_test_result(map);
   fields_.read(map, event);
   function_of(map, event);
   fields_.note_unread(map, event);

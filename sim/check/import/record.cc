@@ -179,6 +179,7 @@ class MissingInvocations {
   size_t add() {
     for (size_t i = 0; i < record_.events.size(); ++i) look_at(i);
     if (missing_.empty()) return 0;
+    doubt_processes();
     std::stable_sort(missing_.begin(), missing_.end(),
                      [](const auto& a, const auto& b) { return a.first < b.first; });
     std::deque<Event> all;
@@ -208,10 +209,27 @@ class MissingInvocations {
       Event& invocation = missing_.emplace_back(last.after, event).second;
       invocation.type = Event::Type::Invoke;
       invocation.time = Operation::kNoTime;
+      last_orphans_[event.f] = i;
     }
     last.after = i + 1;
     last.open = invokes;
     last.dead = event.type == Event::Type::Info || (last.dead && !invokes);
+  }
+
+  // An invocation that never completes and a later completion without one may be one operation.
+  void doubt_processes() {
+    for (const auto& [process, last] : last_) {
+      const Event& open = record_.events[last.after - 1];
+      const auto orphan = last_orphans_.find(open.f);
+      if (!last.open || orphan == last_orphans_.end() || orphan->second < last.after) continue;
+      record_.doubts.push_back(
+          "the " + open.f + " on line " + std::to_string(open.line) +
+          " never completes, and the one on line " +
+          std::to_string(record_.events[orphan->second].line) +
+          " was never invoked: if they are one operation, give both the same :process; otherwise "
+          "complete the first with :info");
+      return;
+    }
   }
 
   [[noreturn]] void no_client(const Event& event) const {
@@ -226,6 +244,7 @@ class MissingInvocations {
   Record& record_;
   std::map<int64_t, Last> last_;
   std::vector<std::pair<size_t, Event>> missing_;
+  std::map<std::string, size_t> last_orphans_;  // completions without an invocation, by function
 };
 
 void apply_labels(History& history, const std::vector<Annotations>& annotations,
@@ -322,11 +341,11 @@ History assemble(Record record, const Reading& wanted) {
   history.test = record.test;
   history.source = record.source;
   history.names = std::move(record.called);
-  history.doubts = std::move(record.doubts);
   history.eventual = record.eventual;
   number_clients(record, history);
   const EventOrder order(record, reading.order, history);
   const size_t missing = MissingInvocations(record).add();
+  history.doubts.insert(history.doubts.begin(), record.doubts.begin(), record.doubts.end());
   if (missing != 0)
     history.notes.push_back("operations without an :invoke may have begun at any earlier time: " +
                             std::to_string(missing));

@@ -105,6 +105,18 @@ bool Prover::survey(const Value& initial) {
 
 Proof Prover::never_written() const {
   const std::string value = brief(failing_.result);
+  for (auto op = history_.operations.rbegin(); op != history_.operations.rend(); ++op) {
+    if (op->outcome != Outcome::Failed || op->key != failing_.key ||
+        op->invoke > failing_.complete || written(*op, verb_of(op->f)) != read_)
+      continue;
+    return {completed_read_text(client(failing_), failing_) + ", which only a failed " + op->f +
+                " had tried to store",
+            "Every write of " + value + " is recorded as failed, the last being " +
+                name(index_of(*op)) +
+                ". Either it took effect nevertheless, or its outcome was unknown, as after a "
+                "timeout, and the client must record it as info.",
+            {index_of(*op)}};
+  }
   return {completed_read_text(client(failing_), failing_) + ", which no client had written",
           "No write of " + value + " was invoked before this read returned.",
           {}};

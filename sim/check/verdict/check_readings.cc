@@ -9,11 +9,15 @@
 #include "sim/check/verdict/check_initial_state.h"
 #include "sim/check/verdict/check_judgement.h"
 #include "sim/check/verdict/check_recording.h"
+#include "sim/check/verdict/odd_values.h"
 #include "sim/check/verdict/test_verdict.h"
 #include "sim/check/verdict/unwritten_value.h"
 
 namespace ordain::check::verdict::readings {
 namespace {
+
+constexpr const char* kWithNumbers =
+    "numbers and strings with the same digits treated as equal (record them with one type)";
 
 // Every choice made so far, also with one thing changed.
 template <class Change>
@@ -49,12 +53,13 @@ bool holds_otherwise(const CheckRequest& request, const Judgement& refuted, cons
                      Choice& choice) {
   if (!choice.differs.empty() && holds(request, history)) return true;
   const Unwritten unwritten = unwritten_value(history);
-  if (unwritten.spelt_alike) {
-    choice.differs.push_back(
-        "numbers and strings with the same digits treated as equal (record them with one type)");
+  if ((unwritten.spelt_alike || mixes_numbers_and_strings(history)) &&
+      holds(request, with_numbers(history))) {
+    choice.differs.emplace_back(kWithNumbers);
     choice.has_option = false;
-    return holds(request, with_numbers(history));
+    return true;
   }
+  if (unwritten.spelt_alike) return false;
   return holds_from_other_state(request, refuted, history,
                                 unwritten.value ? unwritten.value : unwritten.early, choice);
 }
@@ -87,9 +92,16 @@ Judgement judge_likeliest(const CheckRequest& request, History history) {
     return out;
   }
   const bool may_have_keys = history.other.keys == Reading::Keys::Pairs;
+  const bool mixes = mixes_numbers_and_strings(history);
+  History copy = mixes ? history : History();
   try {
     return judge_as_read(request, std::move(history));
   } catch (const InputError& error) {
+    if (auto out = mixes ? try_reading(request, with_numbers(std::move(copy))) : std::nullopt;
+        out && out->answer == Answer::Holds) {
+      undecided(*out, std::string("the history fits its model only with ") + kWithNumbers);
+      return std::move(*out);
+    }
     if (!may_have_keys || error.problems().front().line == 0) throw;
     std::vector<Problem> problems = error.problems();
     problems.front().suggestion = "if each value is a pair [key value], use --keys pairs";
@@ -137,6 +149,33 @@ Reading first_reading(Reading reading) {
   return reading;
 }
 
+// Applies the entry :ordain/result of a test that did not pass, as after a crash.
+Judgement with_test_result(Judgement out, const Value& result) {
+  const Value *property = result.field("violated"), *reason = result.field("reason");
+  if (reason == nullptr || out.answer == Answer::Violated) return out;
+  const std::string why(reason->text());
+  if (property != nullptr) {
+    out.answer = Answer::Violated;
+    out.verdict = "test_failed";
+    out.anomalies = {{std::string(property->text()), {}, why}};
+  } else if (out.answer == Answer::Holds || out.operations == 0) {
+    undecided(out, "the test that recorded this history was undecided: " + why);
+  }
+  return out;
+}
+
+Judgement judge_saved_test(const CheckRequest& request, History history) {
+  const Value* saved = history.test.field("result");
+  const Value result = saved != nullptr ? *saved : Value();
+  try {
+    return with_test_result(judge_test(request, std::move(history)), result);
+  } catch (const InputError&) {  // a malformed operation may have failed the test
+    const Value* property = result.field("violated");
+    if (property == nullptr || property->text() != "well_formed") throw;
+    return with_test_result({}, result);
+  }
+}
+
 }  // namespace
 
 Judgement judge_every_reading(const CheckRequest& request, History history) {
@@ -145,6 +184,10 @@ Judgement judge_every_reading(const CheckRequest& request, History history) {
       request.reading.nil == Reading::Nil::Recognised && !history.test.is_map();
   Judgement first = judge_likeliest(request, std::move(history));
   if (first.answer == Answer::Unknown && refute_by_totals(request, first)) return first;
+  if (first.answer == Answer::Holds) {
+    check_repeated_elements(first);
+    if (first.answer == Answer::Violated) return first;
+  }
   if (first.answer == Answer::Holds) doubt_responses(request, first);
   if (first.answer == Answer::Holds && first.observed == 0)
     undecided(first, "nothing to check: " + std::to_string(first.completed) + " of " +
@@ -180,6 +223,7 @@ Judgement judge_every_reading(const CheckRequest& request, History history) {
 
 ordain::check::verdict::Judgement ordain::check::verdict::judge(const CheckRequest& request) {
   History history = readings::read(request, readings::first_reading(request.reading));
-  if (follows_test_plan(request, history)) return judge_test(request, std::move(history));
+  if (follows_test_plan(request, history))
+    return readings::judge_saved_test(request, std::move(history));
   return readings::judge_every_reading(request, std::move(history));
 }

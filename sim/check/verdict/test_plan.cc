@@ -33,13 +33,13 @@ Value TestPlan::as_map() const {
   if (!initial_by_key.is_nil()) add("initial-by-key", initial_by_key);
   add_text("responses", responses);
   if (negative_balances) add("negative-balances", Value::boolean(true));
+  if (!availability.zero()) add_text("availability", format_ratio(availability));
   if (workload.empty()) return Value::map(std::move(entries));
   add_text("workload", workload);
   std::vector<Value> models;
   models.reserve(consistency_models.size());
   for (const std::string_view name : consistency_models) models.emplace_back(name);
   if (!models.empty()) add("consistency-models", Value::vector(std::move(models)));
-  if (!availability.zero()) add_text("availability", format_ratio(availability));
   add("timeout", timeout.ns);
   add("clients", int64_t{clients});
   add("servers", int64_t{servers});

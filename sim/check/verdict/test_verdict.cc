@@ -4,6 +4,8 @@
 
 #include "sim/base/text.h"
 #include "sim/check/verdict/check_alternative.h"
+#include "sim/check/verdict/odd_values.h"
+#include "sim/check/verdict/recovery.h"
 #include "sim/check/verdict/test_rules.h"
 
 namespace ordain::check::verdict {
@@ -66,7 +68,8 @@ Ruling rule_on_consistency(const CheckRequest& request, const TestPlan& plan, Hi
     return usable;
   }
   judged = check_cluster_history(request, plan, std::move(history));
-  return cluster_consistency(judged);
+  return judged.answer == Answer::Holds ? rule_on_successes(judged.history)
+                                        : cluster_consistency(judged);
 }
 
 }  // namespace
@@ -89,6 +92,7 @@ Judgement judge_test(const CheckRequest& request, History history) {
   name_servers(plan, history);
   Judgement out;
   Ruling ruling = rule_on_consistency(request, plan, std::move(history), out);
+  if (!plan.workload.empty()) check_repeated_elements(out);
   if (!out.levels.empty() && request.property.empty()) {
     out.required = plan.workload.empty() ? plan.property : join(plan.consistency_models, " and ");
   }

@@ -26,9 +26,11 @@ Seen number_in(const Seen& value) {
     const auto n = static_cast<int64_t>(*number);
     return std::to_string(negative ? -n : n) == value.text() ? Seen(negative ? -n : n) : value;
   }
-  if (value.kind() != Seen::Kind::Vector) return value;
+  if (value.items().empty()) return value;
   std::vector<Seen> items;
   for (const Seen& item : value.items()) items.push_back(number_in(item));
+  if (value.is_map()) return Seen::map(std::move(items));
+  if (value.kind() == Seen::Kind::Set) return Seen::set(std::move(items));
   return Seen::vector(std::move(items));
 }
 

@@ -22,7 +22,7 @@ std::string end_time(const Operation& op) {
 // Returns a clause about the operation's error, which starts with "; ", or "" if it met none.
 std::string failure_example(const History& history, const TestPlan& plan, uint32_t operation) {
   const auto error = history.errors.find(operation);
-  if (error == history.errors.end()) return "";
+  if (error == history.errors.end() || plan.workload.empty()) return "";
   const std::string server = "; " + history.server(operation);
   const std::string& f = history.operations[operation].f;
   if (!is_pair(error->second)) {
@@ -71,7 +71,8 @@ std::string set_reason(const History& history, const Anomaly& found) {
   const std::string element = quoted_value(found.element);
   if (found.name != "lost") {
     return server + "'s read contains " + element +
-           (found.name == "duplicate" ? " more often than it was added"
+           (found.name == "duplicate" ? " more often than it was added\nOrdain is stricter here: "
+                                        "Maelstrom accepts repeated elements."
                                       : ", which had not been added");
   }
   const Operation& witness = history.operations[found.cycle.front()];
@@ -112,6 +113,18 @@ Ruling workload_violation(const Judgement& judged, const TestPlan& plan) {
                                                            : found.explanation);
 }
 
+// Returns a further line for an anomaly that Maelstrom allows in all of the plan's models.
+std::string stricter_than_maelstrom(isolation::Anomaly anomaly, const TestPlan& plan) {
+  const bool is_internal = anomaly == isolation::Anomaly::Internal;
+  if (!is_internal && anomaly != isolation::Anomaly::Garbage) return "";
+  for (const std::string& model : plan.consistency_models) {
+    if (model != "read-uncommitted" && (model != "read-committed" || !is_internal)) return "";
+  }
+  return std::string("\nOrdain is stricter here: at this level, Maelstrom accepts ") +
+         (is_internal ? "a transaction that misses its own write."
+                      : "a value that was never written.");
+}
+
 Ruling isolation_ruling(const Judgement& judged, const TestPlan& plan) {
   const ModelVerdict verdict = decide_models(judged, plan.consistency_models);
   if (verdict.answer == Answer::Holds) return {};
@@ -129,6 +142,7 @@ Ruling isolation_ruling(const Judgement& judged, const TestPlan& plan) {
   Ruling out =
       Ruling::violation(found->transactions, model,
                         found->name() + " violates " + model + ": " + found->explanation + legend);
+  out.reason += stricter_than_maelstrom(found->kind, plan);
   out.plain_reason =
       (found->cycles.size() == 1 ? "transaction " + isolation::reasons_of(found->cycles.front())
                                  : found->explanation) +
@@ -175,7 +189,9 @@ Ruling workload_availability(const History& history, const TestPlan& plan) {
   std::vector<uint32_t> unsuccessful;
   for (uint32_t i = 0; i < history.operations.size(); ++i) {
     const Outcome outcome = history.operations[i].outcome;
-    if (outcome == Outcome::Indeterminate && !history.errors.contains(i)) continue;  // still open
+    if (outcome == Outcome::Indeterminate &&
+        history.operations[i].complete_time == Operation::kNoTime)
+      continue;  // still open
     ++ended;
     if (outcome != Outcome::Ok) unsuccessful.push_back(i);
   }
