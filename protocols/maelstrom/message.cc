@@ -168,9 +168,11 @@ const Value& Message::body() const {
   try {
     if (!tree_) tree_ = std::make_shared<const Value>(read_json(line_, "message"));
   } catch (const InputError& error) {
-    throw malformed("sent a message that cannot be read (" + error.problems().front().message +
-                        "): " + quoted_line(line_),
-                    "unreadable");
+    throw malformed(
+        "sent a message that cannot be read (" + error.problems().front().message +
+            "): " + quoted_line(line_) +
+            "\nOrdain is stricter here: Maelstrom accepts repeated keys and larger messages.",
+        "unreadable");
   }
   return member(*tree_, "body");
 }

@@ -144,6 +144,7 @@ Settings settings_of(const ClusterPlan& plan) {
   }
   out.roster = {plan.servers, plan.clients};
   out.operations = plan.operations;
+  out.host.before_0_8 = plan.before_0_8;
   if (const auto* options = static_cast<const ClientOptions*>(plan.workload_config.get())) {
     out.start = options->start;
     out.only = {options->only.begin(), options->only.end()};

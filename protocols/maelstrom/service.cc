@@ -4,6 +4,7 @@
 
 #include "protocols/maelstrom/requests.h"
 #include "sim/base/text.h"
+#include "sim/core/output.h"
 
 namespace ordain::maelstrom {
 namespace {
@@ -114,7 +115,14 @@ Value Service::answer_sequential(const Value& body, NodeId caller, Ctx& ctx) {
   StoreAnswer stale = apply_to_key(body, old);
   const bool changes =
       stale.written != nullptr && (old == nullptr || datum_of(*old) != datum_of(*stale.written));
-  if (!changes) return std::move(stale.reply);
+  if (!changes) {
+    const Value* newest = store.find(datum_of(member(body, "key")), store.clock);
+    if (newest != old && !ctx.config().host.before_0_8) {
+      ctx.remark(Remark::note, "this reply is stale, as seq-kv allows; the newest value is " +
+                                   shortened(write_value_inline(*newest), 60));
+    }
+    return std::move(stale.reply);
+  }
   Value reply = answer_newest(body, kSequentialStates);
   seen = store.clock;
   return reply;
