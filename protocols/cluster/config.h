@@ -18,6 +18,7 @@ struct ScenarioConfig {
   Duration recovery = seconds(3);
   bool shuffle_threads = true;
   hosting::HostSettings host{};
+  Ratio availability{};
 };
 
 // The nodes are, in this order: the servers that faults hit, the clients, the other servers, and

@@ -25,6 +25,7 @@ struct ServerLayout {
   bool has_faults = true;
   uint16_t ready_port = 0;  // 0: none
   std::string ready_log{};  // empty: none
+  std::vector<std::string> forbidden_log{};
 };
 
 // A command on the set-up host: a server's readiness check, or one of the file's "setup".

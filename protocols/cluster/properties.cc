@@ -6,8 +6,11 @@
 #include <set>
 #include <utility>
 
+#include "protocols/cluster/config.h"
 #include "protocols/cluster/judge_history.h"
 #include "protocols/cluster/messages.h"
+#include "sim/check/verdict/recording.h"
+#include "sim/check/verdict/recovery.h"
 
 namespace ordain::cluster {
 namespace {
@@ -41,6 +44,41 @@ class Consistent final : public PropertyOf<Consistent> {
   HistoryCheck how_;
   uint32_t servers_;
   std::vector<OpRecord> history_;
+};
+
+// Checks that operations succeed: the required share of them, and again after the faults.
+class Available final : public PropertyOf<Available> {
+ public:
+  static constexpr std::string_view kName = "available";
+
+  explicit Available(const ClusterPlan& plan)
+      : how_{.availability = plan.config_as<ScenarioConfig>().availability,
+             .servers = plan.servers} {}
+  std::string_view name() const override { return kName; }
+  std::vector<const FactType*> facts() const override { return {}; }
+  void on_fact(const FactEvent& /*event*/, Report& /*report*/) override {}
+  bool wants_operations() const override { return true; }
+  bool measures_time() const override { return !how_.availability.zero(); }
+  void on_operation(const OpRecord& record, Report& /*report*/) override {
+    recording_.add(record);
+    if (!healed_ && record.op.phase == OpPhase::invoke) ++before_healing_;
+  }
+  void on_heal(const std::vector<NodeId>& /*core*/) override { healed_ = true; }
+  void finish(Report& report) override {
+    if (!report.violations().empty()) return;
+    const check::History history = recording_.history(how_);
+    recording_.report(judge_test(check::verdict::TestRule::availability, history), kName, report);
+    if (!healed_ || !report.undecided().empty()) return;
+    check::verdict::Ruling ruling = check::verdict::rule_on_recovery(history, before_healing_);
+    ruling.reason += "; if the servers are only slow, raise the cluster file's \"recovery\"";
+    recording_.report(ruling, kName, report);
+  }
+
+ private:
+  HistoryCheck how_;
+  check::verdict::Recording recording_;
+  size_t before_healing_ = 0;
+  bool healed_ = false;
 };
 
 // Keeps the run going until the final reads are over and restarted servers listen again. A client
@@ -143,9 +181,16 @@ std::vector<PropertyEntry> cluster_properties(const HistoryCheck& how,
       reported_by_nodes("well_formed", "clients must print only operations that fit the model"),
       {std::string(ClientsFinish::kName),
        "clients must exit and restarted servers must listen; otherwise the run is undecided",
-       PropertyKind::eventually, [servers](const ClusterPlan& plan) {
+       PropertyKind::eventually,
+       [servers](const ClusterPlan& plan) {
          return std::make_unique<ClientsFinish>(plan, servers);
-       }}};
+       }},
+      reported_by_nodes("no_forbidden_log", "a server must not log a text that its role forbids"),
+      {std::string(Available::kName),
+       "the share `availability` of the operations must succeed; if they still fail after healing, "
+       "the run is undecided",
+       PropertyKind::always,
+       [](const ClusterPlan& plan) { return std::make_unique<Available>(plan); }}};
 }
 
 }  // namespace ordain::cluster

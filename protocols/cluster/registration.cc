@@ -20,6 +20,8 @@ std::shared_ptr<const AnyTable> config_table() {
       .at_least(0)
       .field("shuffle_threads", &ScenarioConfig::shuffle_threads,
              "whether the seed orders and preempts a program's threads")
+      .field("availability", &ScenarioConfig::availability,
+             "the share of operations that must succeed")
       .inlined(&ScenarioConfig::host, hosting::host_settings_table())
       .share();
 }
@@ -98,7 +100,7 @@ Protocol protocol(Layout layout) {
   out.build = [shared](const ClusterPlan& plan) { return build_hosts(plan, shared); };
   out.check_config = [shared](const ClusterPlan& plan) { return check_sizes(plan, *shared); };
   out.tell = describe_fact;
-  out.cluster_settings = {"faults_end", "recovery", "file_system", "crash_points"};
+  out.cluster_settings = {"faults_end", "recovery", "file_system", "crash_points", "availability"};
   out.shrinkable = {{"/faults_end", true}};
   out.prepare = [shared](const ClusterPlan&) -> std::vector<Problem> {
     if (shared->launcher) return {};
@@ -113,7 +115,11 @@ Protocol protocol(Layout layout) {
   out.naming.loses_power = true;
   out.runs_programs = true;
   out.clients_are_programs = true;
-  out.history_check = [shared](const ClusterPlan&) { return shared->check.as_map().edn(); };
+  out.history_check = [shared](const ClusterPlan& plan) {
+    HistoryCheck how = shared->check;
+    how.availability = plan.config_as<ScenarioConfig>().availability;
+    return how.as_map().edn();
+  };
   out.launcher = shared->launcher;
   return out;
 }

@@ -95,6 +95,13 @@ void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
   const ServerLayout& layout = own_layout(ctx);
   for (const std::string& line : host_.log(output, Host::Stdout::logged, ctx)) {
     has_logged_ = has_logged_ || line.find(layout.ready_log) != std::string::npos;
+    for (const std::string& text : layout.forbidden_log) {
+      if (line.find(text) == std::string::npos) continue;
+      throw NodeError("no_forbidden_log",
+                      layout.host.name + " logged a line with " + to_json(shortened(text, 60)) +
+                          ":\n  " + shortened(line, 300),
+                      text);
+    }
   }
   if (!host_.is_running() && !host_.was_killed()) {
     const NodeError crash =

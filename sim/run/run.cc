@@ -47,6 +47,17 @@ bool has_only_requests(const RunResult& result, const Report& report) {
   return result.operations.invoked > 0 && !report.has_response();
 }
 
+// Returns why the operations of client programs say nothing about the faults, or "".
+std::string untested_phase(const RunResult& result) {
+  if (result.liveness.ok_operations == 0) {
+    return "no operation succeeded after the faults ended; the servers must recover, and the "
+           "clients must go on until they read \"final\", or make a final read";
+  }
+  if (result.liveness.ok_operations < result.operations.ok) return "";
+  return "no operation succeeded before the faults ended, so they tested nothing; raise "
+         "--time-limit, or the cluster file's \"startup\"";
+}
+
 std::string too_few_are_healthy(const std::string& group) {
   return "liveness was not checked: the healthy servers" + (group.empty() ? "" : " of " + group) +
          " cannot make progress; limit crashes with /max_down, or disk faults with /disk/budget";
@@ -424,6 +435,11 @@ RunResult Run::finish() {
   const bool unanswered = needs_response_ && has_only_requests(out, report());
   if (unanswered && liveness_.on && out.undecided.empty() && report().undecided().empty()) {
     out.set_undecided({UndecidedKind::too_few_results, "no request of a client was ever answered"});
+  }
+  if (runs_programs_ && has_real_servers(world_.groups()) && !world_.struck().empty() &&
+      !out.core.empty() && out.undecided.empty() && report().undecided().empty()) {
+    const std::string why = untested_phase(out);
+    if (!why.empty()) out.set_undecided({UndecidedKind::too_few_results, why});
   }
   out.conclude(monitor_);
   out.virtual_time = world_.now();

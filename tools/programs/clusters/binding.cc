@@ -136,7 +136,8 @@ cluster::Layout layout_of(const std::shared_ptr<const ClusterFile>& file) {
       out.servers.push_back({{node.name(), role.first_address + node.index - 1},
                              role.has_faults,
                              role.ready_port,
-                             expand(role.ready_log, *file, node)});
+                             expand(role.ready_log, *file, node),
+                             role.forbidden_log});
     }
   }
   for (NodeCommand& each : setup_commands(*file)) out.setup.push_back(std::move(each.step));

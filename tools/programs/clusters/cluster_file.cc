@@ -77,7 +77,7 @@ Table<TopFields> cluster_table() {
                             const char* about) {
     out.field(key, member, about).at_least(least).at_most(kMaxDuration / 2);
   };
-  duration("startup", &TopFields::startup, {}, "when the faults begin");
+  duration("startup", &TopFields::startup, {}, "the earliest time at which the faults begin");
   duration("time_limit", &TopFields::time_limit, milliseconds(1), "how long the faults go on");
   duration("recovery", &TopFields::recovery, {}, "the time from healing to the final reads");
   duration("nemesis_interval", &TopFields::nemesis_interval, milliseconds(1),

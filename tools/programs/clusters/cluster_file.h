@@ -33,6 +33,7 @@ struct Role {
   Template ready_log{};
   CommandTemplate ready_command{};
   bool has_faults = true;
+  std::vector<std::string> forbidden_log{};
 
   std::string node_name(uint32_t index) const { return name + std::to_string(index); }
 };

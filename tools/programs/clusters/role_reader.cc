@@ -21,7 +21,7 @@ struct ReadyFields {
 struct RoleFields {
   uint32_t count = 1;
   CommandTemplate command;
-  Raw env, files, ports;
+  Raw env, files, ports, forbidden_log;
   std::optional<ReadyFields> ready;
   bool faults = true;
 };
@@ -51,6 +51,7 @@ Table<RoleFields> role_table() {
   return clients_table()
       .field("ports", &RoleFields::ports, "port numbers by name")
       .maybe_object("ready", &RoleFields::ready, ready, "when a node counts as ready")
+      .field("forbidden_log", &RoleFields::forbidden_log, "texts that no log line may contain")
       .field("faults", &RoleFields::faults, "whether faults may hit the role");
 }
 
@@ -154,6 +155,12 @@ void read_program(const Table<RoleFields>& table, const At& at, Role& role, Clus
   });
   read_files(fields.files, role, file, reading);
   read_ports(fields, role, reading);
+  for_each_element(fields.forbidden_log, reading, [&](const At& entry) {
+    const std::string& text = role.forbidden_log.emplace_back(entry.value.text);
+    if (!entry.value.is(Value::Kind::string) || text.empty() || text.find('\n') != text.npos) {
+      reading.expected(entry, R"(a part of one line, such as "PANIC")");
+    }
+  });
   if (fields.ready) read_readiness(*fields.ready, role, reading);
 }
 
