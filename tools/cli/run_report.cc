@@ -224,10 +224,6 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
   add("faults", faults_text(result));
   if (!result.core.empty() && report.scenario.protocol != "cluster") {
     add("liveness", core_text(report) + lateness_text(report));
-  } else if (!result.core.empty() && result.verdict == Verdict::pass) {
-    add("liveness",
-        "checked only that clients exit, and that restarted servers with a readiness port listen "
-        "again");
   }
   add("probes", counts_text(result.probes));
   add("coverage", missed_probes(result.probes));

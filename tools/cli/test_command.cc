@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <set>
 
 #include "sim/base/error.h"
 #include "sim/explore/campaign/lost_run.h"
@@ -21,8 +22,11 @@
 #include "tools/cli/test_report.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
+#include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 #include "tools/process/interrupt.h"
+#include "tools/programs/startup.h"
+#include "tools/programs/store_files.h"
 #include "tools/report/seeds_junit.h"
 
 namespace ordain::cli {
@@ -47,13 +51,15 @@ Exit status: 0 passed, 1 failed, 2 bad input, 3 nondeterministic, 4 undecided,
 
 constexpr Duration kProgramRunTime = seconds(600);
 
-Scenario scenario_of_test(const TestOptions& options, const BoundProgram& bound) {
+Scenario scenario_of_test(const TestOptions& options, const BoundProgram& bound,
+                          Duration ready = {}) {
+  programs::TestFlags flags = options.flags;
+  flags.ready = ready;
   const Registry& registry = bound_registry();
   const auto& cluster = bound.cluster();
-  Scenario out =
-      cluster ? programs::load_cluster_scenario(registry, *cluster, options.flags, options.settings)
-              : programs::load_test_scenario(registry, options.flags, options.settings);
-  if (!options.settings.empty()) warn(out, api::warnings(out));
+  Scenario out = cluster
+                     ? programs::load_cluster_scenario(registry, *cluster, flags, options.settings)
+                     : programs::load_test_scenario(registry, flags, options.settings);
   if (!options.seed.empty()) out.seed = parse_seed(options.seed);
   return out;
 }
@@ -78,6 +84,7 @@ class TestCommand {
   int execute();
 
  private:
+  void settle_scenario();
   int one_run();
   int many_runs();
   std::string describe_seed(uint64_t seed, std::string& json);
@@ -98,7 +105,8 @@ class TestCommand {
   const OutputOptions& output_;
   const Palette palette_;
   const std::string typed_;  // the command, without its seed
-  const Scenario scenario_;
+  const BoundProgram& bound_;
+  Scenario scenario_;
   RunOutputs files_;
   SummaryFiles junit_;
   std::unique_ptr<programs::ResultsFolder> results_;
@@ -107,6 +115,7 @@ class TestCommand {
   ProgressDisplay display_;
   std::optional<Names> names_;
   std::optional<Story> story_;
+  std::optional<OutputFile> scenario_file_;
   api::SavedFailure saved_;  // of a single run
   std::optional<InterruptDeadline> deadline_;
   std::vector<std::string> output_errors_;
@@ -117,6 +126,7 @@ TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, 
       output_(options.end.output),
       palette_(output_.palette()),
       typed_(std::move(typed)),
+      bound_(bound),
       scenario_(scenario_of_test(options, bound)),
       files_(options.files, scenario_),
       junit_("", options.end.junit),
@@ -133,9 +143,20 @@ TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, 
   if (repros_.folder.empty() && options.runs > 0) repros_.folder = api::ReproOptions{}.folder;
   if (!options.end.repros.folder.empty()) repro_folder_.emplace(repros_.folder);
   if (options.saved_scenario.empty()) return;
-  OutputFile saved("--save-scenario", options.saved_scenario);
-  saved.write(programs::text_with_seed(scenario_));
-  saved.close();
+  scenario_file_.emplace("--save-scenario", options.saved_scenario);
+}
+
+// Moves the faults and the time limit behind the nodes' start-up.
+void TestCommand::settle_scenario() {
+  if (bound_.cluster() && options_.flags.faults_from == "ready") {
+    const std::optional<Duration> ready = programs::measure_startup(
+        bound_registry(), scenario_, {"ClientsStarted"}, display_.control(), *results_);
+    if (ready) scenario_ = scenario_of_test(options_, bound_, *ready);
+  }
+  if (!options_.settings.empty()) warn(scenario_, api::warnings(scenario_));
+  if (!scenario_file_) return;
+  scenario_file_->write(programs::text_with_seed(scenario_));
+  scenario_file_->close();
 }
 
 bool TestCommand::is_logged(EventKind kind) const {
@@ -253,7 +274,9 @@ programs::TestRun TestCommand::simulate(uint64_t seed) {
                          [&](const api::RunOutcome& ended) { secure_failure(ended); });
   const api::RunOutcome& run = test.run;
   write_output([&] { files_.write(run.scenario, run.result, run.names); });
+  results_->append("timeline.txt", without_colours(story_->text(run.violation())));
   examine(test);
+  programs::write_results_file(test, *results_);
   display_.finish();
   if (!options_.settings.empty()) warn(scenario_, run.warnings);
   // The report of a cluster lists them.
@@ -272,6 +295,7 @@ void TestCommand::finish(const std::string& json, const std::string& text) {
 int TestCommand::execute() {
   set_deadline("");
   try {
+    settle_scenario();
     return options_.runs == 0 ? one_run() : many_runs();
   } catch (const Interrupted&) {
     display_.finish();
@@ -295,8 +319,12 @@ int TestCommand::one_run() {
     report.why = &*run.cause;
     report.without = without_command(*run.cause, again);
   }
-  report.timeline =
-      (saved.steps.empty() ? story_->text(run.violation()) : "") + shrunk_lines(saved, palette_);
+  // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
+  const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
+  if (saved.steps.empty() && (!passed || has_real_servers(run.names.groups()))) {
+    report.timeline = story_->text(run.violation());
+  }
+  report.timeline += shrunk_lines(saved, palette_);
   report.workload_statistics =
       workload_lines(test, palette_) + labelled(palette_, "seed", std::to_string(scenario_.seed));
   if (run.divergence) {
@@ -310,7 +338,10 @@ int TestCommand::one_run() {
   write_test_members(out, test, results_->path());
   out.field("wall_ms", stopwatch_.ms());
   out.end_object();
-  finish(json + "\n", !output_.quiet   ? report_text(report, palette_) + results_line()
+  std::string text = report_text(report, palette_) + results_line();
+  text.erase(0, text.find_first_not_of('\n'));
+  if (passed) text += next_step_line(test, palette_);
+  finish(json + "\n", !output_.quiet   ? text
                       : run.divergence ? report.headline
                                        : quiet_text(report, palette_));
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
@@ -400,6 +431,10 @@ void add_test_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<TestOptions>();
   add_test_options(*verb, *options);
   verb->callback([verb, options, &status] {
+    // The scenario is loaded again after the start-up has been measured.
+    set_warning_handler([seen = std::set<std::string>()](const std::string& text) mutable {
+      if (seen.insert(text).second) write_lines(stderr, "warning", text);
+    });
     settle_test_flags(*verb, *options);
     warn_of_ignored_options(*verb);
     if (options->test_count > 1) {

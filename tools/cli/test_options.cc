@@ -44,6 +44,8 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
        "clock; or none");
   value("--nemesis-interval", flags.nemesis_interval, "SECONDS",
         "scales the length and spacing of faults; capped at half of the time limit");
+  value("--faults-from", flags.faults_from, "WHEN",
+        "when a cluster's faults and time limit begin: ready or boot");
   value("--topology", flags.topology, "KIND",
         "for broadcast: grid (default), line, total, tree, tree2, tree3 or tree4");
   value("--availability", flags.availability, "SHARE",
@@ -120,7 +122,10 @@ void settle_test_flags(const CLI::App& verb, TestOptions& options) {
                                  "name a Maelstrom node with --bin FILE, or real servers with "
                                  "--cluster FILE"});
   }
-  if (options.program.cluster.empty()) return;
+  if (options.program.cluster.empty()) {
+    if (verb.count("--faults-from") == 0) return;
+    throw InputError("--faults-from", Problem{"", "this flag applies only to --cluster", "", ""});
+  }
   const auto refuse = [&](std::initializer_list<const char*> flags, const char* suggestion) {
     for (const char* flag : flags) {
       if (verb.count(flag) == 0) continue;
@@ -129,7 +134,7 @@ void settle_test_flags(const CLI::App& verb, TestOptions& options) {
   };
   refuse({"--node-count", "--nodes", "--nodes-file"}, "set a role's \"count\" in the cluster file");
   refuse({"--consistency-models"}, "set the \"property\" of the cluster file's \"check\"");
-  refuse({"--workload", "--rate", "--topology", "--availability", "--key-count", "--max-txn-length",
+  refuse({"--workload", "--rate", "--topology", "--key-count", "--max-txn-length",
           "--max-writes-per-key"},
          "the clients choose their operations; pass settings to them with --var");
   programs::TestFlags& flags = options.flags;

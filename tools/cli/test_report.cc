@@ -7,6 +7,7 @@
 #include "tools/api/save_failures.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/result_line.h"
+#include "tools/cli/run_report.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::cli {
@@ -31,6 +32,71 @@ std::string set_lines(const maelstrom::SetStatistics& set, const Palette& palett
   return elements + labelled(palette, "", "stable latencies in ms: " + join(parts, ", "));
 }
 
+using programs::Evidence;
+
+std::string successes_text(const Evidence& evidence) {
+  const auto share = [&](Evidence::Phase phase) {
+    const Evidence::Share& counts = evidence.operations.at(phase);
+    return std::to_string(counts.ok) + "/" + std::to_string(counts.ended);
+  };
+  return share(Evidence::before_faults) + " before faults, " + share(Evidence::during_faults) +
+         " during, " + share(Evidence::after_healing) + " after healing";
+}
+
+// Names the clients whose attempts all failed, in the whole run or after healing.
+std::string unserved_clients_text(const Evidence& evidence) {
+  std::vector<std::string> never, not_again, parts;
+  for (const auto& [client, phases] : evidence.by_client) {
+    const auto& [before, during, after] = phases;
+    if (before.ok + during.ok + after.ok == 0) {
+      never.push_back(client);
+    } else if (evidence.has_faults && after.ok == 0 && after.ended > 0) {
+      not_again.push_back(client);
+    }
+  }
+  if (!never.empty()) parts.push_back("no success at all for " + some_of(never));
+  if (!not_again.empty()) parts.push_back("no success after healing for " + some_of(not_again));
+  return join(parts, "; ");
+}
+
+std::string fault_effects_text(const Evidence& evidence, const RunResult& result) {
+  if (!evidence.has_faults) return "no fault was injected";
+  std::vector<std::string> parts;
+  if (evidence.partitions > 0) {
+    parts.push_back(std::to_string(evidence.effective_partitions) + " of " +
+                    count(evidence.partitions, "partition") + " blocked traffic");
+  }
+  for (const auto& [times, noun] : {std::pair{result.messages.dropped, "dropped message"},
+                                    {evidence.restarts, "restart"},
+                                    {evidence.pauses, "pause"},
+                                    {evidence.clock_changes, "clock change"}}) {
+    if (times > 0) parts.push_back(count(times, noun));
+  }
+  if (evidence.data_losses > 0) parts.emplace_back("files lost data");
+  return join(parts, ", ");
+}
+
+std::string evidence_lines(const programs::TestRun& test, const Palette& palette) {
+  const Evidence& evidence = test.evidence;
+  if (test.statistics.total.invoked == 0) return "";
+  std::string out;
+  const auto add = [&](const char* label, const std::string& text) {
+    if (!text.empty()) out += labelled(palette, label, text);
+  };
+  if (evidence.has_faults) add("succeeded", successes_text(evidence));
+  add("clients", unserved_clients_text(evidence));
+  add("outage", evidence.outage.ns == 0
+                    ? "none"
+                    : "longest " + approximate_duration(evidence.outage) +
+                          " without a success, from " + format_seconds(evidence.outage_start.ns));
+  add("effects", fault_effects_text(evidence, test.run.result));
+  if (!evidence.repeated_element.empty() && test.run.result.verdict == Verdict::pass) {
+    add("note", "a final read contains " + evidence.repeated_element +
+                    " twice; this workload tolerates the duplicate");
+  }
+  return out;
+}
+
 std::string story_size_text(const StoryCounts& counts) {
   return api::size_text({counts.events, counts.faults, counts.operations, counts.nodes});
 }
@@ -45,6 +111,7 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
                         std::to_string(counts.failed) + " failed, " +
                         std::to_string(counts.indeterminate) + " indeterminate");
   }
+  out += evidence_lines(test, palette);
   if (has_real_servers(test.run.names.groups())) {
     for (const std::string& remark : test.remarks) out += labelled(palette, "warning", remark);
     return out;
@@ -56,6 +123,19 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
                    " messages per operation: clients " + test.per_operation(test.client_messages) +
                    ", servers " + test.per_operation(test.server_messages));
   return test.statistics.set ? out + set_lines(*test.statistics.set, palette) : out;
+}
+
+std::string next_step_line(const programs::TestRun& test, const Palette& palette) {
+  return labelled(palette, "next",
+                  std::string("this was one schedule; add --runs 20") +
+                      (test.evidence.has_faults ? " to try others" : ", and --nemesis for faults"));
+}
+
+std::string without_colours(std::string text) {
+  for (size_t at = 0; (at = text.find("\x1b[", at)) != std::string::npos;) {
+    text.erase(at, text.find('m', at) - at + 1);
+  }
+  return text;
 }
 
 std::string shrunk_lines(const api::SavedFailure& saved, const Palette& palette) {
@@ -74,6 +154,8 @@ void write_test_members(JsonWriter& out, const programs::TestRun& test,
                         const std::string& results) {
   out.key("statistics");
   test.write_statistics(out);
+  out.key("evidence");
+  test.evidence.write_json(out);
   out.field("remarks", test.remarks);
   out.key("results");
   results.empty() ? out.null() : out.string(results);

@@ -8,8 +8,13 @@
 
 namespace ordain::cli {
 
-// Returns the lines for operations by function, messages per operation and stable latencies.
+// Returns the lines for operations by function, the evidence, messages and stable latencies.
 std::string workload_lines(const programs::TestRun& test, const Palette& palette);
+
+// Returns the advice that follows a single passing run.
+std::string next_step_line(const programs::TestRun& test, const Palette& palette);
+
+std::string without_colours(std::string text);
 
 // Returns the sizes before and after shrinking, and the counterexample; "" if it was not shrunk.
 std::string shrunk_lines(const api::SavedFailure& saved, const Palette& palette);

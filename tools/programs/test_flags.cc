@@ -228,13 +228,23 @@ TestFlags with_cluster_defaults(TestFlags flags, const ClusterDefaults& file) {
 
 Value cluster_tree(const ClusterDefaults& file, const TestFlags& flags) {
   const Duration time_limit = flag_duration("--time-limit", flags.time_limit, "s", milliseconds(1));
-  const Value end = duration_value(file.startup + time_limit);
+  require_one_of("--faults-from", flags.faults_from, {"ready", "boot"});
+  // Other seeds may need a little longer than the measured one.
+  const Duration ready = milliseconds(flags.ready.ns / 1'000'000 * 11 / 10 + 1);
+  const Duration start = flags.faults_from == "boot"  ? Duration{}
+                         : flags.ready > file.startup ? ready
+                                                      : file.startup;
+  const Value end = duration_value(start + time_limit);
   Value tree = Value::object().with("name", Value::string(file.name));
   if (!file.about.empty()) tree.set("about", Value::string(file.about));
   tree.set("protocol", Value::string("cluster"));
   tree.set("nodes", whole_number(file.servers));
   tree.set("config",
            Value::object().with("faults_end", end).with("recovery", duration_value(file.recovery)));
+  if (!flags.availability.empty()) {
+    tree.find("config")->set(
+        "availability", number_or_text(flags.availability == "total" ? "1" : flags.availability));
+  }
   tree.set("clients", Value::object().with("count", whole_number(count_of_clients(flags.concurrency,
                                                                                   file.servers))));
   // As in a local network, packets do not overtake each other.
@@ -244,7 +254,7 @@ Value cluster_tree(const ClusterDefaults& file, const TestFlags& flags) {
   tree.set("liveness",
            Value::object().with("bound", duration_value(file.recovery + kRecoveryBound)));
   Nemesis nemesis = nemesis_of(flags, time_limit, file.servers);
-  nemesis.start = file.startup;
+  nemesis.start = start;
   nemesis.kills_processes = true;
   add_nemesis(tree, nemesis);
   return tree;

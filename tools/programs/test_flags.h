@@ -28,6 +28,8 @@ struct TestFlags {
   std::string key_count;
   std::string max_txn_length;
   std::string max_writes_per_key;
+  std::string faults_from = "ready";
+  Duration ready{};  // not a flag: the result of measure_startup()
 };
 
 // Returns the scenario, with `settings` applied as by --set. Throws InputError, which names the

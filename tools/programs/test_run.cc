@@ -8,6 +8,8 @@
 #include "sim/core/output.h"
 #include "sim/run/export/event_sentence.h"
 #include "tools/api/save_failures.h"
+#include "tools/programs/diagrams.h"
+#include "tools/programs/store_files.h"
 #include "tools/report/run_plots.h"
 
 namespace ordain::programs {
@@ -33,6 +35,9 @@ class TestObserver {
 
   void take(const TraceEvent& event) {
     plots_.take(event, *names_);
+    collector_.take(event, *names_);
+    if (!is_cluster_ && !results_.path().empty()) diagram_.take(event, *names_);
+    if (collector_.evidence().has_faults && is_notable(event)) faults_.push_back(event);
     if (event.kind == EventKind::send) count_message(event);
     if (event.kind == EventKind::log) add_log_line(event);
     if (is_cluster_ && event.node.valid() && is_notable(event)) {
@@ -62,7 +67,16 @@ class TestObserver {
     result.set_undecided({kind, reason});
   }
 
+  const Evidence& evidence() const { return collector_.evidence(); }
+
+  void write_history(const Registry& registry, const api::RunOutcome& run) const {
+    write_history_file(registry, run, faults_, results_);
+  }
+
   void write_plots(const api::RunOutcome& run) {
+    if (results_.path().empty()) return;
+    if (!is_cluster_) results_.append("messages.svg", diagram_.svg(run.names));
+    results_.append("timeline.html", operation_timeline(run));
     std::string library;
     try {
       library = report::read_chart_library();
@@ -111,6 +125,9 @@ class TestObserver {
   bool is_cluster_ = false;
   std::set<std::string> remarked_;
   report::RunPlots plots_;
+  EvidenceCollector collector_;
+  MessageDiagram diagram_;
+  std::vector<TraceEvent> faults_;        // with their ends
   std::map<std::string, uint64_t> sent_;  // by type
 };
 
@@ -176,7 +193,8 @@ namespace {
 
 // Collects the history from the events, because an interrupted run returns no result.
 api::RunOutcome run_keeping_history(const Registry& registry, const PreparedRun& prepared,
-                                    api::RunOptions options, ResultsFolder& results) {
+                                    api::RunOptions options, const TestObserver& observer,
+                                    ResultsFolder& results) {
   std::vector<OpRecord> history;
   options.keep_history = false;
   options.on_event = [&, also = options.on_event](const TraceEvent& event) {
@@ -193,7 +211,8 @@ api::RunOutcome run_keeping_history(const Registry& registry, const PreparedRun&
     api::RunOutcome partial{prepared.scenario, {}, Names(make_cast(prepared.spec))};
     partial.result.history = std::move(history);
     results.append("scenario.json", text_with_seed(prepared.scenario));
-    results.append("history.edn", api::history_text(registry, partial));
+    partial.status = api::Status::interrupted;
+    observer.write_history(registry, partial);
     throw;
   }
 }
@@ -216,12 +235,13 @@ TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOpt
     if (also) also(event);
   };
   api::RunOutcome& run = out.run;
-  run = run_keeping_history(registry, prepared, options, results);
+  run = run_keeping_history(registry, prepared, options, observer, results);
   observer.explain_limit(run.result, prepared.scenario.limits);
   on_result(run);
+  out.evidence = observer.evidence();
   out.statistics = maelstrom::statistics(plan.workload, run.result.history);
   results.append("scenario.json", text_with_seed(scenario));
-  results.append("history.edn", api::history_text(registry, run));
+  observer.write_history(registry, run);
   observer.write_plots(run);
   return out;
 }

@@ -9,6 +9,7 @@
 
 #include "protocols/maelstrom/statistics.h"
 #include "sim/base/json_writer.h"
+#include "tools/programs/evidence.h"
 #include "tools/programs/results_folder.h"
 
 namespace ordain::programs {
@@ -21,6 +22,7 @@ struct TestRun {
   uint64_t server_messages = 0;  // all others, including those of services
   // The distinct remarks that Ordain has added to the nodes' logs, such as refused system calls.
   std::vector<std::string> remarks{};
+  Evidence evidence{};
 
   // Returns the number with two decimals; "0.00" if there was no operation.
   std::string per_operation(uint64_t messages) const;
@@ -28,7 +30,7 @@ struct TestRun {
 };
 
 // Runs the scenario's seed, and passes the result to `on_result` before any slow work. Writes
-// scenario.json, history.edn, node-logs/ and, if Chart.js is installed, plots.html. Throws as
+// scenario.json, history.edn, node-logs/, the diagrams and the plots. Throws as
 // api::run() does; after an interrupt, the folder has the logs and the history so far.
 TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOptions options,
                  ResultsFolder& results,

@@ -4,6 +4,7 @@
 
 #include "sim/base/json_writer.h"
 #include "sim/check/import/number.h"
+#include "sim/run/export/history_edn.h"
 
 namespace ordain {
 namespace {
@@ -20,25 +21,6 @@ std::string_view type_of(OpPhase phase) {
       return "info";
   }
   return "info";
-}
-
-void write_edn(const HistoryLine& line, std::string& out) {
-  out += "{:index " + std::to_string(line.index);
-  out += ", :time " + std::to_string(line.time.ns);
-  out += ", :type :" + std::string(type_of(line.phase));
-  out += ", :process " + std::to_string(line.process);
-  if (!line.client.empty()) out.append(", :client \"").append(line.client).append("\"");
-  out += ", :f :" + std::string(line.function);
-  if (!line.group.empty()) out += ", :group " + check::Value(line.group).edn();
-  if (line.key) out += ", :key " + std::to_string(*line.key);
-  out += ", :value " + line.value.edn();
-  if (line.is_final) out += ", :final? true";
-  if (!line.error.is_nil()) out += ", :error " + line.error.edn();
-  if (line.exact) out += ", :exact true";
-  if (line.initial) out += ", :initial " + line.initial->edn();
-  if (line.eventual) out += ", :consistency :eventual";
-  if (line.test.is_map()) out += ", :ordain/check " + line.test.edn();
-  out += '}';
 }
 
 void write_value(JsonWriter& out, const check::Value& value) {
@@ -97,13 +79,33 @@ void write_json_line(const HistoryLine& line, std::string& text) {
 
 }  // namespace
 
+void write_history_edn(const HistoryLine& line, std::string& out) {
+  out += "{:index " + std::to_string(line.index);
+  out += ", :time " + std::to_string(line.time.ns);
+  out += ", :type :" + std::string(type_of(line.phase));
+  out += ", :process " + std::to_string(line.process);
+  if (!line.client.empty()) out.append(", :client \"").append(line.client).append("\"");
+  out += ", :f :" + std::string(line.function);
+  if (!line.group.empty()) out += ", :group " + check::Value(line.group).edn();
+  if (line.key) out += ", :key " + std::to_string(*line.key);
+  out += ", :value " + line.value.edn();
+  if (line.is_final) out += ", :final? true";
+  if (!line.error.is_nil()) out += ", :error " + line.error.edn();
+  if (line.exact) out += ", :exact true";
+  if (line.initial) out += ", :initial " + line.initial->edn();
+  if (line.eventual) out += ", :consistency :eventual";
+  if (line.test.is_map()) out += ", :ordain/check " + line.test.edn();
+  out += '}';
+}
+
 void export_history(HistoryFormat format, const std::vector<OpRecord>& history, const Groups& nodes,
                     const HistoryOptions& options, TextSink& out) {
   const bool array = format == HistoryFormat::json;
   if (array) out.text() += '[';
   for_each_history_line(history, nodes, options, [&](const HistoryLine& line) {
     if (array && line.index > 0) out.text() += ",\n";
-    format == HistoryFormat::edn ? write_edn(line, out.text()) : write_json_line(line, out.text());
+    format == HistoryFormat::edn ? write_history_edn(line, out.text())
+                                 : write_json_line(line, out.text());
     if (!array) out.text() += '\n';
     out.next();
   });

@@ -1,0 +1,116 @@
+#include "tools/programs/evidence.h"
+
+#include <algorithm>
+
+#include "sim/base/text.h"
+#include "sim/check/named_call.h"
+#include "sim/check/verdict/odd_values.h"
+#include "sim/core/output.h"
+#include "sim/run/export/event_sentence.h"
+
+namespace ordain::programs {
+namespace {
+
+void write_phases(JsonWriter& out, const Evidence::Phases& phases) {
+  constexpr std::array kNames{"before_faults", "during_faults", "after_healing"};
+  for (size_t i = 0; i < phases.size(); ++i) {
+    out.key(kNames.at(i));
+    out.begin_object();
+    out.field("ok", phases.at(i).ok);
+    out.field("ended", phases.at(i).ended);
+    out.end_object();
+  }
+}
+
+}  // namespace
+
+void Evidence::write_json(JsonWriter& out) const {
+  out.begin_object();
+  write_phases(out, operations);
+  out.key("by_client");
+  out.begin_object();
+  for (const auto& [client, phases] : by_client) {
+    out.key(client);
+    out.begin_object();
+    write_phases(out, phases);
+    out.end_object();
+  }
+  out.end_object();
+  out.field("longest_outage_ns", outage.ns);
+  out.field("outage_start_ns", outage_start.ns);
+  out.field("partitions", partitions);
+  out.field("effective_partitions", effective_partitions);
+  out.field("restarts", restarts);
+  out.field("data_losses", data_losses);
+  out.field("pauses", pauses);
+  out.field("clock_changes", clock_changes);
+  out.end_object();
+}
+
+void EvidenceCollector::take(const TraceEvent& event, const Names& names) {
+  const EventKind kind = event.kind;
+  if (kind == EventKind::operation) {
+    take_operation(event, names);
+  } else if (kind == EventKind::phase) {
+    healed_ = event.a > 0;
+  } else if (kind == EventKind::log) {
+    out_.data_losses += event.payload.as<LogLine>().remark == Remark::data_loss ? 1 : 0;
+  } else if (is_notable(event) || kind == EventKind::drop || kind == EventKind::duplicate ||
+             kind == EventKind::corrupt) {
+    take_fault(event);
+  }
+}
+
+void EvidenceCollector::take_fault(const TraceEvent& event) {
+  out_.restarts += event.kind == EventKind::start ? 1 : 0;
+  if (healed_) return;
+  out_.has_faults = true;
+  out_.pauses += event.kind == EventKind::pause ? 1 : 0;
+  out_.clock_changes += event.kind == EventKind::clock ? 1 : 0;
+  if (event.kind == EventKind::partition) {
+    ++out_.partitions;
+    idle_partitions_.insert(event.a);
+  } else if (event.kind == EventKind::heal) {
+    std::erase_if(idle_partitions_,
+                  [&](uint64_t id) { return id == event.a || event.a == ~uint64_t{0}; });
+  } else if (event.kind == EventKind::drop &&
+             static_cast<DropCause>(event.detail) == DropCause::partition) {
+    out_.effective_partitions += idle_partitions_.size();
+    idle_partitions_.clear();
+  }
+}
+
+void EvidenceCollector::take_operation(const TraceEvent& event, const Names& names) {
+  const check::NamedCall& call = *check::named_call(event.op);
+  const std::pair id(event.node, uint64_t{event.op.number});
+  if (event.op.phase == OpPhase::invoke) {
+    has_elements_ = has_elements_ || call.f == "add" || call.f == "broadcast";
+    invoked_[id] = event.time;
+    return;
+  }
+  const Time began = std::max(invoked_[id], last_success_);
+  invoked_.erase(id);
+  const bool ok = event.op.phase == OpPhase::ok;
+  const Evidence::Phase phase = healed_           ? Evidence::after_healing
+                                : out_.has_faults ? Evidence::during_faults
+                                                  : Evidence::before_faults;
+  for (Evidence::Phases* phases : {&out_.operations, &out_.by_client[names.node(event.node)]}) {
+    ++phases->at(phase).ended;
+    phases->at(phase).ok += ok ? 1 : 0;
+  }
+  if (ok && call.is_final && has_elements_) {
+    const std::optional<check::Value> element = check::verdict::repeated_element(call.value);
+    if (element) out_.repeated_element = shortened(element->edn(), 60);
+  }
+  // A cas that finds another value is no outage, and neither is the pause before the final reads.
+  if (call.f == "cas" && event.op.phase == OpPhase::failed) return;
+  const Time since = ok && call.is_final ? began : std::min(began, failing_since_.value_or(began));
+  if (event.time - since > out_.outage) {
+    out_.outage = event.time - since;
+    out_.outage_start = since;
+  }
+  failing_since_ = ok ? std::nullopt : std::optional(since);
+  if (ok) last_success_ = event.time;
+}
+
+}  // namespace ordain::programs
