@@ -12,3 +12,4 @@ line 'the other workloads' nodes workloads
 line 'a missing fsync is found within 8 seeds' nodes fsync
 line 'a broadcast without retries shrinks to 3 nodes and one partition' nodes shrink
 line 'virtual seconds per CPU second' tests/programs/speed.py "$ordain"
+line 'a broadcast test needs at most 4 bytes for each byte of history' tests/bench/broadcast_memory.py "$ordain"
