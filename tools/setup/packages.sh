@@ -47,6 +47,7 @@ available() {
     llvm) command -v llvm-ar >/dev/null ;;
     python3-jsonschema) python3 -c 'import jsonschema' 2>/dev/null || /usr/bin/python3 -c 'import jsonschema' 2>/dev/null ;;
     libjs-chart.js) [ -e "${ORDAIN_CHART_JS:-/usr/$chart_js}" ] || [ -e "$deps/usr/$chart_js" ] ;;
+    libpython3*-testsuite) /usr/bin/python3 -c 'import test.test_select' 2>/dev/null ;;
     golang-go) command -v go >/dev/null ;;
     procps) command -v ps >/dev/null ;;
     xz-utils) command -v xz >/dev/null ;;
