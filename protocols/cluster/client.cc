@@ -52,7 +52,34 @@ void Client::on_timer(Timer timer, Ctx& ctx) {
 
 void Client::on_liveness_phase(Ctx& ctx) {
   healed_ = true;
-  ctx.set_timer(Timer::final_reads, ctx.config().recovery);
+  healed_at_ = ctx.monotonic();
+  recovery_ = ctx.config().recovery;
+  ctx.set_timer(Timer::final_reads, recovery_);
+}
+
+void Client::on(const ExtendRecovery& request, NodeId /*from*/, Ctx& ctx) {
+  const Duration waited = ctx.monotonic() - healed_at_;
+  if (waited >= recovery_ || request.recovery <= recovery_) return;
+  recovery_ = request.recovery;
+  ctx.set_timer(Timer::final_reads, recovery_ - waited);
+}
+
+// Gives a slow recovery, such as a series of elections, more time. All clients must learn of that
+// early enough, or the updates of some would follow the final reads of others.
+void Client::watch_recovery(const OpEvent& op, Ctx& ctx) {
+  constexpr Duration kExtension = seconds(2), kLeastNotice = milliseconds(500),
+                     kMostAdded = seconds(20);
+  if (op.phase == OpPhase::invoke || (op.phase == OpPhase::failed && op.body.name() == "cas"))
+    return;
+  const bool was_failing = std::exchange(is_failing_, op.phase != OpPhase::ok);
+  const Config& config = ctx.config();
+  if (!healed_ || !is_failing_ || config.host.before_0_8) return;
+  if (!was_failing && op.phase == OpPhase::failed) return;  // one refusal is no outage
+  const Duration left = recovery_ - (ctx.monotonic() - healed_at_);
+  if (left < kLeastNotice || left > kExtension || recovery_ >= config.recovery + kMostAdded) return;
+  for (uint32_t i = 0; i < config.clients; ++i) {
+    ctx.send(NodeId(config.first_client + i), ExtendRecovery{recovery_ + kExtension});
+  }
 }
 
 void Client::carry_out(const ProgramOutput& output, Ctx& ctx) {
@@ -72,7 +99,10 @@ void Client::carry_out(const ProgramOutput& output, Ctx& ctx) {
 void Client::record(const std::string& text, Ctx& ctx) {
   try {
     for (const std::string& line : hosting::complete_lines(partial_line_, text)) {
-      if (line.find_first_not_of(" \t") != std::string::npos) ctx.operation(operations_.read(line));
+      if (line.find_first_not_of(" \t") == std::string::npos) continue;
+      const OpEvent op = operations_.read(line);
+      ctx.operation(op);
+      watch_recovery(op, ctx);
     }
   } catch (const NodeError& error) {
     throw NodeError(error.property(), ctx.config().name(ctx.self()) + " " + error.what(),

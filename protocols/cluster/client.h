@@ -14,7 +14,7 @@ class Client {
  public:
   using Config = HostConfig;
   using Ctx = Context<Client>;
-  using Messages = std::variant<Frame, StartClient>;
+  using Messages = std::variant<Frame, StartClient, ExtendRecovery>;
   using Timer = HostTimer;
   using Pick = HostPick;
 
@@ -25,6 +25,7 @@ class Client {
   void on_start(Ctx& ctx);
   void on(const Frame& frame, NodeId from, Ctx& ctx);
   void on(const StartClient& start, NodeId from, Ctx& ctx);
+  void on(const ExtendRecovery& request, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
   void on_liveness_phase(Ctx& ctx);
 
@@ -34,12 +35,16 @@ class Client {
  private:
   void carry_out(const ProgramOutput& output, Ctx& ctx);
   void record(const std::string& text, Ctx& ctx);
+  void watch_recovery(const OpEvent& op, Ctx& ctx);
 
   Host host_;
   OperationReader operations_;
   std::string partial_line_;
   bool started_ = false;
   bool healed_ = false;
+  bool is_failing_ = false;  // the last operation did not succeed
+  LocalTime healed_at_;
+  Duration recovery_{};
 };
 
 }  // namespace ordain::cluster

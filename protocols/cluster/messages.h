@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "sim/base/json_writer.h"
+#include "sim/base/time.h"
 #include "sim/core/packet.h"
 
 namespace ordain::cluster {
@@ -35,6 +36,12 @@ struct Overdue {
   std::string command;  // how its readiness command has failed; empty: it has not run
 };
 BOOST_DESCRIBE_STRUCT(Overdue, (), (command))
+
+// A client whose operations still fail tells all clients to begin their final reads later.
+struct ExtendRecovery {
+  Duration recovery;  // from healing
+};
+BOOST_DESCRIBE_STRUCT(ExtendRecovery, (), (recovery))
 
 // The facts.
 struct ServerReady {};
