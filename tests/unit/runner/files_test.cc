@@ -120,8 +120,9 @@ for path in 'short', f'/proc/self/fd/{file}', f'/dev/fd/{file}': attempt(open, p
 attempt(os.rename, 'own', real + '/file')
 print('done'))");
     EXPECT_EQ(node.seen.out, "done\n") << node.seen.log;
-    EXPECT_EQ(node.refused.at(0),
-              "fchmod(" + folder + "/file): a node can change only its own folder");
+    EXPECT_EQ(
+        node.refused.at(0),
+        "fchmod(" + folder + "/file): a node can change only its own folder, /tmp and /dev/shm");
     stat((folder + "/file").c_str(), &after);
     EXPECT_EQ(names_in(folder), (std::vector<std::string>{"empty", "file"}));
     EXPECT_EQ(contents_of(folder + "/file"), "intact");

@@ -26,6 +26,10 @@ void add_to_hash(Machine& machine, const Thread& thread) {
   }
 }
 
+std::string name_with_detail(long number, const std::string& detail) {
+  return call_name(number) + (detail.empty() ? "" : "(" + detail + ")");
+}
+
 Outcome dispatch(Call& call) {
   const SystemCall* known = find_system_call(call.number);
   if (known == nullptr) return call.refuse_unsupported();
@@ -65,7 +69,7 @@ Outcome Call::answer(long result) {
 }
 
 Outcome Call::refuse(int error, const std::string& detail, const std::string& why) {
-  const std::string name = call_name(number) + (detail.empty() ? "" : "(" + detail + ")");
+  const std::string name = name_with_detail(number, detail);
   machine.refuse(name, why);
   machine.gaps.note_refusal(name, detail, error);
   return answer(-error);
@@ -73,6 +77,11 @@ Outcome Call::refuse(int error, const std::string& detail, const std::string& wh
 
 Outcome Call::refuse_unsupported() {
   return refuse(ENOSYS, "", "the runner does not support this call");
+}
+
+Outcome Call::refuse_quietly(int error, const std::string& detail) {
+  machine.gaps.note_optional_call(name_with_detail(number, detail), error);
+  return answer(-error);
 }
 
 Outcome Call::park(Wait wait) {

@@ -36,6 +36,8 @@ struct Call {
   }
   Outcome refuse(int error, const std::string& detail, const std::string& why);
   Outcome refuse_unsupported();
+  // Refuses what most programs can do without. Only the report of a crash names the call.
+  Outcome refuse_quietly(int error, const std::string& detail = "");
   Outcome park(Wait wait);
   // Ends the call for a signal. The kernel restarts it if the handler has SA_RESTART.
   Outcome interrupt();

@@ -70,8 +70,11 @@ const ArgumentRule kIoctlRules[] = {{1, {FIONREAD, TIOCOUTQ}, kTraceSockets},
                                     {1, {FIONBIO}, kTrace},
                                     {1, {FIONREAD, FIOCLEX, FIONCLEX}, kAllow},
                                     {1, {FIOASYNC}, kIgnore}};
+constexpr uint32_t kNameMapping = 0x53564d41;  // PR_SET_VMA
 const ArgumentRule kPrctlRules[] = {{0, {PR_SET_NAME, PR_GET_NAME, PR_SET_PDEATHSIG}, kAllow},
                                     {0, {PR_SET_MM}, kTrace},  // for move_image()
+                                    // Go and libcap try these at every start.
+                                    {0, {kNameMapping, PR_CAPBSET_READ}, fail_with(EINVAL)},
                                     {0, {PR_SET_DUMPABLE, PR_SET_KEEPCAPS}, kIgnore}};
 const ArgumentRule kMmapRules[] = {{3, {0}, kAllow, MAP_SHARED}};
 // A copy of the program needs the memory that these two would keep from a child.
@@ -114,7 +117,7 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(fadvise64, kAllow),
     CALL(sync_file_range, kIgnore),
     CALL(readahead, kIgnore),
-    CALL(splice, fail_with(EINVAL)),  // Go copies by itself only after this error
+    CALL(splice, missing(EINVAL)),  // Go copies by itself only after this error
 
     // Kernel AIO and inotify
     CALL(io_setup, kTrace, create_async_context),
@@ -140,7 +143,7 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(eventfd2, kAllow),
     CALL(pipe, kAllow),
     CALL(pipe2, kAllow),
-    CALL(memfd_create, kTrace, DO(call.answer(-ENOSYS))),  // traced so that the runner can make it
+    CALL(memfd_create, kTrace, DO(call.refuse_quietly(ENOSYS))),  // the runner itself makes it
 
     // Waiting
     CALL(futex, kTrace, use_futex),
@@ -252,7 +255,7 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(getsid, kTrace, use_process_group),
     CALL(setpgid, kTrace, use_process_group),
     CALL(setsid, kTrace, use_process_group),
-    CALL(prctl, fail_with(EINVAL), DO(call.answer(-EINVAL)), nullptr, kPrctlRules),
+    CALL(prctl, missing(EINVAL), DO(call.answer(-EINVAL)), nullptr, kPrctlRules),
     CALL(getrlimit, kAllow),
     CALL(setrlimit, kAllow, DO(set_descriptor_limit(call, 1)), nullptr, kSetrlimitRules),
     CALL(prlimit64, kTrace, use_resource_limit, nullptr, kPrlimitRules),
@@ -295,12 +298,12 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(fchdir, kTrace, DO(change_directory(call, by_descriptor(call)))),
     QUERY(getcwd, answer_getcwd(call)),
     CALL(getdents64, kTrace, read_directory),
-    CALL(getxattr, fail_with(EOPNOTSUPP)),
-    CALL(lgetxattr, fail_with(EOPNOTSUPP)),
-    CALL(fgetxattr, fail_with(EOPNOTSUPP)),
-    CALL(listxattr, fail_with(EOPNOTSUPP)),
-    CALL(llistxattr, fail_with(EOPNOTSUPP)),
-    CALL(flistxattr, fail_with(EOPNOTSUPP)),
+    CALL(getxattr, missing(EOPNOTSUPP)),
+    CALL(lgetxattr, missing(EOPNOTSUPP)),
+    CALL(fgetxattr, missing(EOPNOTSUPP)),
+    CALL(listxattr, missing(EOPNOTSUPP)),
+    CALL(llistxattr, missing(EOPNOTSUPP)),
+    CALL(flistxattr, missing(EOPNOTSUPP)),
 
     // Names and attributes
     EFFECT(open, kTrace,
@@ -361,19 +364,19 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(setpriority, kIgnore),
 
     // Runtimes try these and do without them, so no warning names them.
-    CALL(clone3, fail_with(ENOSYS)),
+    CALL(clone3, fail_with(ENOSYS)),  // the C library tries these two for every thread
     CALL(rseq, fail_with(ENOSYS)),
-    CALL(membarrier, fail_with(ENOSYS)),
-    CALL(mincore, fail_with(ENOSYS)),
-    CALL(pkey_alloc, fail_with(ENOSYS)),
-    CALL(io_uring_setup, fail_with(ENOSYS)),
-    CALL(openat2, fail_with(ENOSYS)),
-    CALL(preadv2, fail_with(ENOSYS)),
-    CALL(get_mempolicy, fail_with(ENOSYS)),
-    CALL(set_mempolicy, fail_with(ENOSYS)),
-    CALL(mbind, fail_with(ENOSYS)),
-    {449, "futex_waitv", fail_with(ENOSYS)},
-    {452, "fchmodat2", fail_with(ENOSYS)},
+    CALL(membarrier, missing(ENOSYS)),
+    CALL(mincore, missing(ENOSYS)),
+    CALL(pkey_alloc, missing(ENOSYS)),
+    CALL(io_uring_setup, missing(ENOSYS)),
+    CALL(openat2, missing(ENOSYS)),
+    CALL(preadv2, missing(ENOSYS)),
+    CALL(get_mempolicy, missing(ENOSYS)),
+    CALL(set_mempolicy, missing(ENOSYS)),
+    CALL(mbind, missing(ENOSYS)),
+    {449, "futex_waitv", missing(ENOSYS)},
+    {452, "fchmodat2", missing(ENOSYS)},
 
     // These are refused with a warning, like calls that are not listed.
     REFUSED(setxattr), REFUSED(lsetxattr), REFUSED(fsetxattr),

@@ -21,9 +21,12 @@ inline constexpr FilterAction kTraceWrites = kTrace | 1;   // allows until write
 inline constexpr FilterAction kTraceSockets = kTrace | 2;  // for a rule that requires a network
 // A container's error outranks kTrace, but not this action. The handler must answer the call.
 inline constexpr FilterAction kTrap = SECCOMP_RET_TRAP;
-inline constexpr uint16_t kQuietly = 4;  // the filter adds it to kTrace or kTrap; see quiet_calls.h
+inline constexpr uint16_t kQuietly = 4;  // added to kTrace or kTrap; see quiet_calls.h
 constexpr FilterAction fail_with(uint32_t error) { return SECCOMP_RET_ERRNO | error; }
 inline constexpr FilterAction kIgnore = fail_with(0);  // the call succeeds and does nothing
+// Like fail_with(), but the runner notes a gap (gaps.h). The schedule does not see the call.
+inline constexpr int kErrorShift = 8;
+constexpr FilterAction missing(uint32_t error) { return kTrap | kQuietly | error << kErrorShift; }
 
 // Applies if the bits `mask` of an argument have one of the values.
 struct ArgumentRule {

@@ -64,11 +64,12 @@ Outcome write_own_file(Call& call) {
   const bool has_flags = call.number == SYS_pwritev2;
   if (call.waited || is_likely_to_block(call, target)) return send_locally(call, target.file);
   if (target.inode == nullptr && !has_flags) return call.pass();
-  if (target.inode == nullptr) return call.answer(target.file ? -ENOSYS : -EBADF);
+  if (target.inode == nullptr)
+    return target.file ? call.refuse_quietly(ENOSYS) : call.answer(-EBADF);
   if (has_flags) {
     const int flags = call.integer(5);
     if ((flags & ~(RWF_HIPRI | RWF_DSYNC | RWF_SYNC | RWF_APPEND)) != 0) {
-      return call.answer(-EOPNOTSUPP);
+      return call.refuse_quietly(EOPNOTSUPP, "flags " + std::to_string(flags));
     }
     if ((flags & (RWF_DSYNC | RWF_SYNC)) != 0) target.flags |= O_DSYNC;
     if ((flags & RWF_APPEND) != 0) target.flags |= O_APPEND;
@@ -121,7 +122,8 @@ Outcome allocate_own_file(Call& call) {
   if (int64_t(offset) < 0 || int64_t(call.arguments[3]) <= 0) return call.answer(-EINVAL);
   const bool zeroes =
       action == FALLOC_FL_ZERO_RANGE || (action == FALLOC_FL_PUNCH_HOLE && keeps_size);
-  if (action != 0 && !zeroes) return call.answer(-EOPNOTSUPP);
+  if (action != 0 && !zeroes)
+    return call.refuse_quietly(EOPNOTSUPP, "mode " + std::to_string(action));
   if ((target.flags & O_ACCMODE) == O_RDONLY) return call.answer(-EBADF);
   if (end > call.machine.limits.disk_file_size) return call.answer(-EFBIG);
 

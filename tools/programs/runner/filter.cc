@@ -17,10 +17,6 @@ namespace ordain::runner {
 namespace {
 
 FilterAction with_quiet_stop(long number, FilterAction action) {
-  // The C library tries these two for every thread.
-  if (action == fail_with(ENOSYS) && number != SYS_clone3 && number != SYS_rseq) {
-    return kTrap | kQuietly;
-  }
   return action == kAllow && needs_quiet_stop(number) ? kTrace | kQuietly : action;
 }
 

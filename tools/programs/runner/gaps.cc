@@ -49,8 +49,12 @@ void Gaps::note_refusal(const std::string& call, const std::string& detail, int 
   note({call, has_path ? detail : error == ENOSYS ? kNotImplemented : call, Weight::refusal});
 }
 
-void Gaps::note_optional_call(const std::string& name) {
-  note({name, kNotImplemented, is_routine_probe(name) ? Weight::routine : Weight::probe});
+void Gaps::note_optional_call(const std::string& name, int error) {
+  // Other errors have too many causes to identify a gap.
+  const std::string mark = error == ENOSYS       ? kNotImplemented
+                           : error == EOPNOTSUPP ? "peration not supported"
+                                                 : name;
+  note({name, mark, is_routine_probe(name) ? Weight::routine : Weight::probe});
 }
 
 void Gaps::note_hidden_path(const std::string& path) {

@@ -21,7 +21,7 @@ class Gaps {
 
   // `call` includes `detail`, which may be a path.
   void note_refusal(const std::string& call, const std::string& detail, int error);
-  void note_optional_call(const std::string& name);
+  void note_optional_call(const std::string& name, int error);
   void note_hidden_path(const std::string& path);
 
   // Returns the gaps that may have caused an end after this log of the last step, the latest first.

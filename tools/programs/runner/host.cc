@@ -70,7 +70,7 @@ Outcome use_scheduling_policy(Call& call) {
     return call.answer(0);
   if (call.machine.is_legacy()) return call.refuse_unsupported();
   const int policy = call.number == SYS_sched_setscheduler ? call.integer(1) : SCHED_OTHER;
-  return call.answer(policy == SCHED_FIFO || policy == SCHED_RR ? -EPERM : 0);
+  return policy == SCHED_FIFO || policy == SCHED_RR ? call.refuse_quietly(EPERM) : call.answer(0);
 }
 
 Outcome answer_getcpu(Call& call) {

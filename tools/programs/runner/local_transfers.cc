@@ -65,6 +65,33 @@ long send_part(Call& call, const Descriptor& file, const Transfer& transfer, siz
                   : send_to(0, 0);
 }
 
+// The program's buffer may have room for only a part of the time.
+void store_timestamp(const Call& call, uint64_t address, size_t room, int64_t unit) {
+  const int64_t now = call.machine.clock.wall();
+  const timespec time{now / kSecond, now % kSecond / unit};
+  call.tracee.write(address, {reinterpret_cast<const char*>(&time), std::min(room, sizeof time)});
+}
+
+// Replaces the host's ids and times by the node's.
+void translate_control_messages(Call& call, const msghdr& message) {
+  const auto control = reinterpret_cast<uint64_t>(message.msg_control);
+  for (size_t offset = 0; offset + sizeof(cmsghdr) <= message.msg_controllen;) {
+    const auto length = call.tracee.get<size_t>(control + offset);
+    if (length < sizeof(cmsghdr)) return;
+    const uint64_t data = control + offset + sizeof(cmsghdr), size = length - sizeof(cmsghdr);
+    const int type = call.tracee.get<int>(control + offset + offsetof(cmsghdr, cmsg_type));
+    if (type == SCM_CREDENTIALS && size >= sizeof(ucred)) {
+      translate_credentials(call, data);
+    } else if (type == SO_TIMESTAMP || type == SO_TIMESTAMP_NEW) {
+      store_timestamp(call, data, size, 1000);
+    } else if (type == SO_TIMESTAMPNS || type == SO_TIMESTAMPNS_NEW || type == SO_TIMESTAMPING ||
+               type == SO_TIMESTAMPING_NEW) {
+      store_timestamp(call, data, size, 1);
+    }
+    offset += CMSG_ALIGN(length);
+  }
+}
+
 // Returns whether the message has brought control messages.
 bool store_received_details(Call& call, const Transfer& transfer) {
   if (transfer.name == 0 && transfer.header == 0) return false;
@@ -75,11 +102,7 @@ bool store_received_details(Call& call, const Transfer& transfer) {
   call.tracee.put(transfer.header + offsetof(msghdr, msg_controllen), staged.msg_controllen);
   call.tracee.put(transfer.header + offsetof(msghdr, msg_flags), staged.msg_flags);
   if (staged.msg_controllen == 0) return false;
-  const auto control = reinterpret_cast<uint64_t>(staged.msg_control);
-  if (staged.msg_controllen >= CMSG_LEN(sizeof(ucred)) &&
-      call.tracee.get<int>(control + offsetof(cmsghdr, cmsg_type)) == SCM_CREDENTIALS) {
-    translate_credentials(call, control + sizeof(cmsghdr));
-  }
+  translate_control_messages(call, staged);
   trace_writes(call);  // a descriptor may be that of a file
   return true;
 }

@@ -27,7 +27,9 @@ Outcome refuse_change(Call& call, const Place& place) {
                         place.path.starts_with("/tmp/hsperfdata_");
   if (is_cache) return call.answer(-EROFS);  // Python and the JVM do without them
   if (place.path == "/dev/tty") return call.answer(-ENXIO);
-  return call.refuse(EROFS, place.path, "a node can change only its own folder");
+  // The digests of engine 0.7 cover the shorter text.
+  const std::string others = call.machine.is_legacy() ? "" : ", /tmp and /dev/shm";
+  return call.refuse(EROFS, place.path, "a node can change only its own folder" + others);
 }
 
 // These two return nothing if the change may go ahead, and otherwise settle the call.
@@ -177,7 +179,7 @@ void trace_writes(Call& call) {
 Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mode) {
   if (call.waited && (call.waited->fifo_reader >= 0 || !call.waited->woken))
     return finish_fifo_open(call);
-  if ((flags & O_TMPFILE) == O_TMPFILE) return call.answer(-EOPNOTSUPP);
+  if ((flags & O_TMPFILE) == O_TMPFILE) return call.refuse_quietly(EOPNOTSUPP, "O_TMPFILE");
   const bool is_exclusive = (flags & O_CREAT) != 0 && (flags & O_EXCL) != 0;
   const bool keeps_link = is_exclusive || (flags & O_NOFOLLOW) != 0;
   const Place place = resolve(call, directory, path, keeps_link ? Links::keep_last : Links::follow);

@@ -80,7 +80,7 @@ bool has_hidden_interpreter(const Isolation& isolation, std::string path) {
 // A signal that another process has sent is no crash.
 void end_if_child_crashed(Machine& machine, const Process& child, int status) {
   constexpr SignalSet kCrashes = signal_bit(SIGSEGV) | signal_bit(SIGABRT) | signal_bit(SIGBUS) |
-                                 signal_bit(SIGILL) | signal_bit(SIGFPE);
+                                 signal_bit(SIGILL) | signal_bit(SIGFPE) | signal_bit(SIGTRAP);
   if (machine.allows_child_crashes || !WIFSIGNALED(status)) return;
   const int signal = WTERMSIG(status);
   const auto origin = child.origins.find(signal);

@@ -41,9 +41,9 @@ StopKind take_trapped_call(Machine& machine, Thread& thread) {
   ptrace(PTRACE_GETSIGINFO, tracee.id(), 0, &info);
   if (info.si_code != kFromSeccomp) return StopKind::signal;
   tracee.load_registers();
-  if (info.si_errno == kQuietly) {
-    machine.gaps.note_optional_call(call_name(info.si_syscall));
-    tracee.skip_call(-ENOSYS);
+  if (const int error = info.si_errno >> kErrorShift) {
+    machine.gaps.note_optional_call(call_name(info.si_syscall), error);
+    tracee.skip_call(-error);
     return StopKind::quiet_call;
   }
   tracee.skip_call(-ENOSYS);

@@ -80,7 +80,7 @@ Outcome create_socket(Call& call) {
   const bool is_legacy = call.machine.is_legacy();
   if (family == AF_UNIX && (type != SOCK_STREAM || !is_legacy)) return call.pass();
   if (family == AF_NETLINK && protocol == NETLINK_SOCK_DIAG && !is_legacy) {
-    return call.answer(-EPROTONOSUPPORT);  // `ss` then reads /proc/net
+    return call.refuse_quietly(EPROTONOSUPPORT, "NETLINK_SOCK_DIAG");  // `ss` then reads /proc/net
   }
   if (family == AF_INET || family == AF_INET6) {
     if (protocol == kMultipathTcp) return call.answer(-EPROTONOSUPPORT);

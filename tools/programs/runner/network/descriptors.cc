@@ -107,7 +107,7 @@ Outcome control_device(Call& call) {
   if (request >> 8 == SIOCGIFNAME >> 8) return describe_interface(call);
   const std::optional<SocketCall> socket = socket_call_of(call);
   if (!socket && request == FIONBIO) return Outcome::unknown;
-  if (!socket) return request == FIONREAD ? call.pass() : call.answer(-ENOTTY);
+  if (!socket) return request == FIONREAD ? call.pass() : call.refuse_quietly(ENOTTY, "TIOCOUTQ");
   if (request == FIONBIO) {
     socket->open.is_blocking = call.tracee.get<int>(call.arguments[2]) == 0;
     return call.pass();

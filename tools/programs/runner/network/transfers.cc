@@ -167,7 +167,7 @@ long receive_some(const SocketCall& socket, const Transfer& transfer, int flags,
 Outcome send_bytes(const SocketCall& socket) {
   Call& call = socket.call;
   const int flags = flags_of(call);
-  if ((flags & MSG_FASTOPEN) != 0) return call.answer(-EOPNOTSUPP);  // as when it is turned off
+  if ((flags & MSG_FASTOPEN) != 0) return call.refuse_quietly(EOPNOTSUPP, "MSG_FASTOPEN");
   if ((flags & MSG_OOB) != 0) {
     return call.refuse(EOPNOTSUPP, "MSG_OOB", "urgent data is not simulated");
   }
