@@ -21,6 +21,7 @@ namespace {
 
 constexpr uint64_t kEventsOfStart = 500;
 constexpr size_t kMostNamedChanges = 5;
+constexpr char kOwnCode[] = "the executable with the protocol";
 
 // A protocol may be in a shared library. The system's libraries are left out.
 std::string hash_of_own_code() {
@@ -48,9 +49,15 @@ ProgramHashes hashes_after_start(PreparedRun prepared, ProgramLauncher& launcher
   tasks.count = 1;
   tasks.stop = control.stop;
   tasks.work = [&](uint32_t) {
-    prepared.run();
+    const RunResult result = prepared.run();
+    ProgramHashes hashes = files_read();
+    // The digest would show more changes, but it also depends on the program's path.
+    for (const Violation& violation : result.violations) {
+      if (violation.property == "no_crash")
+        hashes.emplace("whether it crashes at its start", "yes");
+    }
     WireWriter out;
-    write_hashes(out, files_read());
+    write_hashes(out, hashes);
     return out.take();
   };
   const std::vector<WorkResult> results = run_forked(tasks, limits);
@@ -116,7 +123,7 @@ TestedProgram::TestedProgram(const Registry& registry,
     ProgramLauncher* launcher = launcher_of(registry, each.scenario.protocol);
     if (!seen.insert(launcher).second) continue;
     if (launcher == nullptr) {
-      hashes_.emplace("the executable with the protocol", hash_of_own_code());
+      hashes_.emplace(kOwnCode, hash_of_own_code());
     } else {
       hashes_.merge(hashes_after_start(prepare(registry, each.scenario, options.first_seed),
                                        *launcher, options.workers, control));
@@ -132,7 +139,16 @@ void TestedProgram::require_same(const std::string& file, const ProgramHashes& s
                           ": this file is from an older release and does not identify the "
                           "tested program; remove it if the program has changed");
   }
-  const std::set<std::string> changed = changed_names(saved, {hashes_.begin(), hashes_.end()});
+  const auto is_of_program = [](const auto& entry) { return entry.first != kOwnCode; };
+  ProgramHashes comparable = saved;
+  if (std::none_of(hashes_.begin(), hashes_.end(), is_of_program) &&
+      std::erase_if(comparable, is_of_program) > 0) {
+    report_warning(file +
+                   ": the tested program was not checked for changes since these runs; name it "
+                   "with --bin or --cluster");
+    if (comparable.empty()) return;
+  }
+  const std::set<std::string> changed = changed_names(comparable, {hashes_.begin(), hashes_.end()});
   if (changed.empty()) return;
   // A campaign over the bundled protocols continues after an upgrade, and on other platforms.
   if (is_bundled_) return report_warning(file + ": it has runs from another build of Ordain");

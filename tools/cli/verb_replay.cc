@@ -141,12 +141,15 @@ std::vector<std::string> report_changed_files(const api::ReplayOutcome& outcome,
   ProgramLauncher* launcher = launcher_of(bound_registry(), repro.protocol);
   if (launcher == nullptr || outcome.in_worker) return {};
   ChangedFiles files = changed_program_files(repro, *launcher);
-  if (expected) return files.changed;
-  if (!files.changed.empty()) {
-    write_lines(stderr, "warning", "changed since the run was saved: " + some_of(files.changed));
+  std::vector<std::string> unexpected = files.changed;
+  // A fix changes files. The other entries are settings, such as the arguments.
+  if (expected)
+    std::erase_if(unexpected, [](const std::string& name) { return name.starts_with('/'); });
+  if (!unexpected.empty()) {
+    write_lines(stderr, "warning", "changed since the run was saved: " + some_of(unexpected));
   }
   // A repro may also list files that other runs of its campaign have read.
-  if (!files.unread.empty() && outcome.repro.digest != outcome.run.digest()) {
+  if (!expected && !files.unread.empty() && outcome.repro.digest != outcome.run.digest()) {
     write_lines(stderr, "warning",
                 "read when the run was saved, but not now: " + some_of(files.unread));
     files.changed.insert(files.changed.end(), files.unread.begin(), files.unread.end());

@@ -1,5 +1,7 @@
 #include "tools/programs/binding.h"
 
+#include <algorithm>
+#include <cctype>
 #include <cstdlib>
 
 #include "protocols/maelstrom/registration.h"
@@ -9,13 +11,22 @@
 namespace ordain::programs {
 namespace {
 
+// The text after a mistyped separator may be a secret.
+std::string without_value(const std::string& variable) {
+  const auto separator = std::find_if(variable.begin(), variable.end(), [](unsigned char each) {
+    return std::isalnum(each) == 0 && each != '_';
+  });
+  return std::string(variable.begin(), separator) + (separator == variable.end() ? "" : "...");
+}
+
 std::string assignment_of(const std::string& variable) {
   const size_t equals = variable.find('=');
   if (equals != std::string::npos && equals > 0) return variable;
   if (const char* value = std::getenv(variable.c_str())) return variable + "=" + value;
   throw InputError(
       "--env",
-      Problem{"", "\"" + variable + "\" has no value",
+      Problem{"",
+              "\"" + without_value(variable) + (equals == 0 ? "\" has no name" : "\" has no value"),
               "NAME=VALUE, or the name of a variable that is set",
               "printed commands omit the values, so add the value or export the variable"});
 }

@@ -135,6 +135,10 @@ std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
   for (size_t i = 0; i < scenarios.size(); ++i) {
     suites.push_back({scenarios[i].scenario.name, scenarios[i].path,
                       cases_of(scenarios[i], outcome.scenarios[i])});
+    if (outcome.interrupted) {
+      suites.back().cases.push_back(
+          {"completion", "interrupted after " + runs_text(outcome.scenarios[i].runs), "", ""});
+    }
   }
   return junit_xml("ordain fuzz", suites);
 }
