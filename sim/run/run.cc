@@ -63,6 +63,12 @@ std::string too_few_are_healthy(const std::string& group) {
          " cannot make progress; limit crashes with /max_down, or disk faults with /disk/budget";
 }
 
+// Terms and counts of retries keep growing in a run that is stuck.
+std::string without_counters(std::string pending) {
+  std::erase_if(pending, [](char c) { return c >= '0' && c <= '9'; });
+  return pending;
+}
+
 }  // namespace
 
 void RunResult::count(const OpEvent& op) {
@@ -211,8 +217,8 @@ void Run::extend_deadline() {
   deadline_ = deadline_ + liveness_.grace;
 }
 
-// Runs the grace period on a copy. If that changes no violation, this run can end at the bound,
-// which keeps its trace short.
+// Runs the grace period on a copy. If no operation succeeds in it and the same conditions stay
+// pending, this run can end at the bound, which keeps its trace short.
 bool Run::ends_alike_after_grace(const Report& at_bound) const {
   constexpr uint64_t kMoreEvents = 100;  // tools fit the limit to the trace, which the copy omits
   if (runs_programs_ || !world_.copyable()) return false;
@@ -223,13 +229,16 @@ bool Run::ends_alike_after_grace(const Report& at_bound) const {
   ahead.limits_.events = std::max(limits_.events, world_.trace().count() * kMoreEvents);
   ahead.damaged_quorum_.clear();
   ahead.extend_deadline();
-  while (ahead.step()) {
+  for (bool more = true; more;) {
+    more = ahead.step();
+    if (ahead.result_.operations.ok != result_.operations.ok) return false;
   }
   const std::vector<Violation>& before = at_bound.violations();
   const std::vector<Violation>& after = ahead.report().violations();
   return std::equal(before.begin(), before.end(), after.begin(), after.end(),
                     [](const Violation& a, const Violation& b) {
-                      return a.fingerprint == b.fingerprint && a.group == b.group;
+                      return a.fingerprint == b.fingerprint && a.group == b.group &&
+                             without_counters(a.pending) == without_counters(b.pending);
                     });
 }
 
