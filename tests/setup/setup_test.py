@@ -208,6 +208,10 @@ class Builds(unittest.TestCase):
         cache = (self.root / "build" / preset / "CMakeCache.txt").read_text()
         return dict(line.split(":STRING=") for line in cache.splitlines())["ORDAIN_" + name]
 
+    def test_help_passes_a_subcommand_on(self):
+        self.assertEqual(self.dev("help") + self.dev("help lint"), [])
+        self.assertEqual(self.dev("help fuzz")[-1], "first fuzz")
+
     def test_the_first_build_grows_into_that_of_the_tests(self):
         self.assertEqual(self.dev("run scenarios/raft/swarm.json"),
                          ["configure first", "first run"])

@@ -55,6 +55,16 @@ std::string unknown_option(const CLI::App& verb, const std::vector<std::string>&
   return "";
 }
 
+// Returns the description of the first required positional argument that is missing, or "".
+std::string missing_argument(const CLI::App& verb) {
+  for (const CLI::Option* option : verb.get_options()) {
+    if (option->get_positional() && option->get_required() && option->count() == 0) {
+      return option->get_description();
+    }
+  }
+  return "";
+}
+
 }  // namespace
 
 std::string explain(const CLI::App& app, const CLI::ParseError& error,
@@ -84,7 +94,8 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
   }
   const std::string help =
       verb != nullptr ? command_of(verb->get_name()) + "--help" : command_of("") + "--help";
-  return Problem{"", error.what(), "see " + help, ""}.text();
+  const std::string wanted = error.get_name() == "RequiredError" ? missing_argument(at) : "";
+  return Problem{"", error.what(), wanted, "see " + help}.text();
 }
 
 }  // namespace ordain::cli
