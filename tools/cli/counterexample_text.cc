@@ -30,7 +30,13 @@ class StepPrinter {
     constexpr uint64_t kLongGap = 10;  // the numbers alone show a shorter one
     uint64_t last = 0;
     bool in_cycle = false;
+    const NumberedStep* healing = nullptr;  // set until the states after it are printed
     for (const NumberedStep& step : steps_.steps) {
+      // The restarts and other repairs at that moment are part of healing.
+      if (healing != nullptr && (is_ordinary(step) || step.time != healing->time)) {
+        print_states();
+        healing = nullptr;
+      }
       const uint64_t before = step.number - (step.numbered ? 1 : 0);
       if (step.follows_gap && (!brief_ || (!in_cycle && before >= last + kLongGap))) {
         print_gap(last + 1, before);
@@ -39,10 +45,11 @@ class StepPrinter {
         row("", "cycle", "steps like these repeat until the end:", Colour::yellow);
       }
       print_step(step);
-      if (step.kind == EventKind::phase) print_states();
+      if (step.kind == EventKind::phase) healing = &step;
       last = step.number;
     }
-    row("", steps_.liveness ? "never" : "failure", steps_.ending, Colour::red);
+    if (healing != nullptr) print_states();
+    row("", "failure", steps_.ending, Colour::red);
     print_timing();
     return out_ + (brief_ ? legend() : idle_timers_text(steps_.idle_timers, palette_));
   }
@@ -63,10 +70,10 @@ class StepPrinter {
 
   void print_timing() {
     std::vector<std::string> delayed;
-    if (steps_.delays_messages) delayed.emplace_back("messages");
     if (!steps_.overdue_nodes.empty()) {
       delayed.push_back("timers of " + shortened(join(steps_.overdue_nodes, ", "), room()));
     }
+    if (steps_.delays_messages) delayed.emplace_back("some messages");
     if (delayed.empty()) return;
     row("", "timing", join(delayed, " and ") + " are delayed (see `shrink --steps`)", Colour::dim);
   }
@@ -90,7 +97,7 @@ class StepPrinter {
     for (size_t i = 0; i < rows.size(); ++i) {
       if (brief_ && i == kMostBriefRows)
         return row("", "...", "other states are omitted", Colour::dim);
-      row("", "state", rows[i].first + ": " + rows[i].second, Colour::plain);
+      row("", "healed", rows[i].first + ": " + rows[i].second, Colour::plain);
     }
   }
 
@@ -113,13 +120,16 @@ class StepPrinter {
     row("", "...", what + " omitted", Colour::dim);
   }
 
+  static bool is_ordinary(const NumberedStep& step) {
+    return step.kind == EventKind::deliver || step.kind == EventKind::timer ||
+           step.kind == EventKind::durable || step.event == 0;
+  }
+
   void print_step(const NumberedStep& step) {
-    const bool ordinary = step.kind == EventKind::deliver || step.kind == EventKind::timer ||
-                          step.kind == EventKind::durable || step.event == 0;
     const bool is_start = step.kind == EventKind::start && !step.numbered;
     if (brief_ && is_start && step.key_reports.empty()) return;
     row(step.numbered ? std::to_string(step.number) : "", format_seconds(step.time.ns),
-        brief_ ? step.summary : step.headline(), ordinary ? Colour::bold : Colour::yellow,
+        brief_ ? step.summary : step.headline(), is_ordinary(step) ? Colour::bold : Colour::yellow,
         step.is_witness);
     for (const StepReport& report : merged(brief_ ? step.key_reports : all_reports(step))) {
       row("", report.kind, report.text, colour_of_label(report.kind));

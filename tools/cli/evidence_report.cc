@@ -1,5 +1,7 @@
 #include "tools/cli/evidence_report.h"
 
+#include <algorithm>
+
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
 #include "tools/cli/result_line.h"
@@ -27,6 +29,10 @@ std::string evidence_text(const ScenarioOutcome& outcome, const Palette& palette
   }
   if (const std::vector<std::string> idle = evidence.faults_without_effect(); !idle.empty()) {
     out += labelled(palette, "faults", "never took effect: " + some_of(idle));
+    const auto is_of_swarm = [](const std::string& name) { return name.starts_with("/swarm/"); };
+    if (std::any_of(idle.begin(), idle.end(), is_of_swarm)) {
+      out += labelled(palette, "", "each path is one fault rule, which `validate --print` shows");
+    }
   }
   if (out.empty() || evidence.runs == outcome.runs) return out;
   return out + labelled(palette, "",

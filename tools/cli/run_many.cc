@@ -4,6 +4,9 @@
 
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
+#include "tools/api/drive.h"
+#include "tools/api/run_steps.h"
+#include "tools/cli/evidence_report.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
@@ -28,7 +31,8 @@ std::string counts_text(const std::string& name, api::Seeds seeds, uint64_t runs
          (undecided > 0 ? ", " + std::to_string(undecided) + " undecided" : "");
 }
 
-std::string seeds_text(const ManyRuns& many, const api::SeedsOutcome& outcome, int64_t wall_ms) {
+std::string seeds_text(const ManyRuns& many, const api::SeedsOutcome& outcome,
+                       const Evidence& evidence, int64_t wall_ms) {
   const Palette palette = many.output.palette();
   std::string out = status_line(outcome.status,
                                 counts_text(many.scenario.name, outcome.seeds, outcome.runs,
@@ -38,6 +42,10 @@ std::string seeds_text(const ManyRuns& many, const api::SeedsOutcome& outcome, i
     out +=
         labelled_command(palette, "reproduce", many.command(outcome.failures.front().result.seed));
   }
+  ScenarioOutcome counted;
+  counted.runs = evidence.runs;
+  counted.evidence = evidence;
+  out += evidence_text(counted, palette);
   if (many.verify) {
     out += labelled(palette, "verified",
                     "determinism check: " + std::to_string(outcome.verified) + " of " +
@@ -72,7 +80,7 @@ void write_failed_seed(JsonWriter& out, const api::FailedSeed& failure) {
 }
 
 std::string seeds_json(const Scenario& scenario, const api::SeedsOutcome& outcome,
-                       int64_t wall_ms) {
+                       const Evidence& evidence, int64_t wall_ms) {
   std::string text;
   JsonWriter out(text);
   out.begin_object();
@@ -84,6 +92,8 @@ std::string seeds_json(const Scenario& scenario, const api::SeedsOutcome& outcom
   out.field("expected", outcome.runs - outcome.unexpected);
   write_failed_seeds(out, outcome);
   out.field("events", outcome.events);
+  write_evidence_members(out, evidence);
+  out.field("faults_without_effect", evidence.faults_without_effect());
   out.key("probes");
   out.begin_object();
   for (const auto& [name, runs] : outcome.probes) out.field(name, runs);
@@ -114,11 +124,19 @@ int run_many(const ManyRuns& many) {
     write_to(many.output.people(),
              wrapped(many.output.palette(), failed_seed_text(result, many.scenario)));
   };
-  const api::SeedsOutcome outcome =
-      api::run_seeds(bound_registry(), many.scenario, {many.first, many.last}, options);
+  api::DriveOptions driving;
+  driving.stop = options.control.stop;
+  Evidence evidence;
+  const auto simulate = [&](const PreparedRun& prepared) {
+    RunResult result = api::drive(prepared.spec, prepared.scenario.seed, driving);
+    evidence.add(evidence_of(prepared.scenario, result, false));
+    return result;
+  };
+  const api::SeedsOutcome outcome = api::run_seeds_with(bound_registry(), many.scenario,
+                                                        {many.first, many.last}, options, simulate);
   display.finish();
-  write_to(stdout, many.output.json() ? seeds_json(many.scenario, outcome, stopwatch.ms())
-                                      : seeds_text(many, outcome, stopwatch.ms()));
+  write_to(stdout, many.output.json() ? seeds_json(many.scenario, outcome, evidence, stopwatch.ms())
+                                      : seeds_text(many, outcome, evidence, stopwatch.ms()));
   warn(many.scenario, outcome.warnings);
   if (many.files != nullptr && many.files->wants_junit()) {
     many.files->write_junit({report::junit_suite(many.scenario, outcome, many.command)});

@@ -195,7 +195,17 @@ std::string findings_text(const RunReport& report, const Palette& palette) {
   return out;
 }
 
-std::string why_text(const ToldWhy& why, const Palette& palette) {
+// Does not repeat the steps of `timeline` merely to leave out one or two.
+std::string why_text(const ToldWhy& why, const std::string& timeline, const Palette& palette) {
+  constexpr int kFewSteps = 2;
+  const std::vector<NumberedStep>& steps = why.counterexample.steps;
+  const auto left_out = std::count_if(steps.begin(), steps.end(), [](const NumberedStep& step) {
+    return !step.highlighted && step.relevance != Relevance::idle;
+  });
+  if (left_out <= kFewSteps &&
+      timeline.find(steps_text(why.counterexample, palette)) != std::string::npos) {
+    return wrapped(palette, "Steps to check first: those of the counterexample above.");
+  }
   const char* source = why.shrunk ? kShrunkRemark : "of this run";
   return wrapped(palette, std::string("Steps to check first (") + source + "):") +
          steps_text(why.counterexample.highlights(), palette);
@@ -421,7 +431,8 @@ std::string report_text(const RunReport& report, const Palette& palette) {
                                    : report.headline;
   const std::string result =
       headline + findings_text(report, palette) + missing_violation_text(report, palette) + "\n";
-  const std::string why = report.why == nullptr ? "" : why_text(*report.why, palette) + "\n";
+  const std::string why =
+      report.why == nullptr ? "" : why_text(*report.why, report.timeline, palette) + "\n";
   return (report.timeline.empty() ? "\n" + result : result + report.timeline + "\n") +
          statistics_text(report, palette) + "\n" + why + headline +
          labelled_command(palette, "reproduce", report.replay);

@@ -117,12 +117,33 @@ std::vector<TraceEvent> events_of(const std::vector<TracedStep>& traced) {
   return out;
 }
 
+// Says how long the run waited for the property, which may be longer than its trace.
+std::string liveness_ending(const Violation& violation, const RunSpec& spec, Run& run) {
+  while (run.step()) {
+  }
+  const LivenessResult liveness = run.finish().liveness;
+  const std::string waited = approximate_duration(liveness.waited) + " after healing";
+  std::string out = violation.property;
+  if (liveness.outcome == LivenessOutcome::missed_deadline) {
+    out += " misses the deadline, " + waited + " (/liveness/bound)";
+  } else {
+    out += " never holds: Ordain waited " + waited;
+    if (violation.time.ns < (spec.duration + liveness.waited).ns) {
+      out += " (the trace ends at " + format_seconds(violation.time.ns) + ")";
+    }
+  }
+  return out + "; pending: " + violation.pending;
+}
+
+bool takes_part(NodeId node, const std::vector<TracedStep>& traced) {
+  return std::any_of(traced.begin(), traced.end(), [&](const TracedStep& step) {
+    return step.numbered && step.relevance != Relevance::idle &&
+           (step.trigger.node == node || step.trigger.peer == node);
+  });
+}
+
 // The reason of a program's failure goes on with its last output, which the steps have too.
 std::string ending_of(const Violation& violation, const FactPhrases& phrases) {
-  if (violation.kind == ViolationKind::liveness) {
-    return violation.property + " still does not hold at " + format_seconds(violation.time.ns) +
-           "; pending: " + violation.pending;
-  }
   const std::string sentence = violation_sentence(violation);
   return phrases.hides_packets ? sentence.substr(0, sentence.find('\n')) : sentence;
 }
@@ -134,7 +155,6 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
   const FactPhrases& phrases = options.phrases;
   NumberedSteps out;
   out.liveness = violation.kind == ViolationKind::liveness;
-  out.ending = single_line(ending_of(violation, phrases));
   Run run(spec, seed, {.record_trace = true, .stop_at_violation = false});
   const Names names(run.world());
   StepCollector collector(violation, names, phrases);
@@ -144,9 +164,14 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
   out.after_healing = collector.after_healing();
   out.idle_timers = collector.idle_timers();
   out.delays_messages = overrides_a_delay(spec);
-  for (const NodeId node : timers.nodes()) out.overdue_nodes.push_back(names.node(node));
 
   std::vector<TracedStep> traced = collector.finish(run.world().now());
+  for (const NodeId node : timers.nodes()) {
+    // A silent server may matter, but a client is free to stay silent.
+    if (names.groups().is_server(node) || takes_part(node, traced)) {
+      out.overdue_nodes.push_back(names.node(node));
+    }
+  }
   uint64_t next = 0;
   const bool quiet_start = !phrases.hides_packets && traced.size() > 1 && traced[0].index == 0 &&
                            traced[0].effects.empty() && traced[0].drops.empty();
@@ -165,6 +190,8 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
   }
   summarise_steps(traced, violation, names, phrases, out.steps);
   if (options.events != nullptr) *options.events = events_of(traced);
+  out.ending = single_line(out.liveness ? liveness_ending(violation, spec, run)
+                                        : ending_of(violation, phrases));
   return out;
 }
 

@@ -156,6 +156,20 @@ void rate_losses(std::vector<TracedStep>& steps) {
   }
 }
 
+// Raises the first steps after healing and the first request, which show how the cycle is entered.
+void rate_first_after_healing(const Groups& groups, std::vector<TracedStep>& steps) {
+  constexpr size_t kFirstSteps = 3;
+  size_t all = 0, requests = 0;
+  for (TracedStep& step : steps) {
+    if (step.in_cycle) return;
+    const TraceEvent& trigger = step.trigger;
+    if (!step.after_healing || !step.numbered || is_notable(trigger)) continue;
+    const bool is_request = trigger.kind == EventKind::deliver && !groups.is_server(trigger.peer);
+    if (++all <= kFirstSteps) raise_to(Relevance::recent, step);
+    if (is_request && ++requests == 1) raise_to(Relevance::recent, step);
+  }
+}
+
 }  // namespace
 
 bool is_notable_remark(const TraceEvent& event) {
@@ -176,6 +190,7 @@ void rate_steps(const Violation& violation, const Groups& groups, const FactPhra
   rate_idle_timers(!violation.witnesses.empty(), steps);
   rate_latest(groups, phrases.shows_messages, steps);
   rate_losses(steps);
+  rate_first_after_healing(groups, steps);
 }
 
 std::vector<TraceEvent> select_events(const Violation& violation,

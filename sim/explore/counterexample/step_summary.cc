@@ -48,7 +48,11 @@ class StepSummariser {
       if (has_sentences_ && !restarts && !is_key_step && !is_last)
         std::erase_if(shown, is_bookkeeping);
       const std::string changes = key_changes(shown, kSummaryWidth * (restarts ? 2 : 1));
-      if (!changes.empty()) reports.push_back({"state", changes});
+      const bool has_others =
+          std::any_of(step.effects.begin(), step.effects.end(),
+                      [&](const TraceEvent& event) { return event.node != step.trigger.node; });
+      const std::string subject = has_others ? out.node + ": " : "";
+      if (!changes.empty()) reports.push_back({"state", subject + changes});
     }
     const bool is_suspect =
         !out.late.empty() && step.relevance >= Relevance::suspect && !step.in_cycle &&

@@ -151,9 +151,9 @@ Value shrunk_repro(const Scenario& failing, Value tree, const RunResult& result,
                (has_program_clients(failing, registry) ? outcome.violation.property + " is violated"
                                                        : reason) +
                ". Shrunk from " + from.text + "." +
-               (outcome.by_steps
-                    ? " The overrides put each step in its place; what is 3600s late never happens."
-                    : "")));
+               (outcome.by_steps ? " To force this order of steps, the file's overrides delay "
+                                   "messages and timers; a delay of 3600s means never."
+                                 : "")));
   const Scenario shrunk = read_scenario(tree, failing.source, registry);
   Value out = make_repro(shrunk, result, outcome.violation.fingerprint);
   Value& repro = *out.find("repro");
