@@ -51,6 +51,11 @@ ProgramStart Host::prepare(HostOptions options, Ctx& ctx) {
   if (settings_.before_0_8) how.semantics = ProgramSemantics::engine_0_7;
   how.sync_blocks = !settings_.before_0_8;
   how.crash_points = settings_.crash_points;
+  if (settings_.offsets_clocks) {
+    // Maelstrom's nodes share one machine's clocks, so the offsets stay far below any latency.
+    how.uptime = uptime_ = static_cast<int64_t>((how.seed >> 16) % microseconds(10).ns);
+    wall_offset_ = static_cast<int64_t>((how.seed >> 40) % microseconds(10).ns);
+  }
   if (predecessor_) inherit_kernel(how, ctx);
   if (how.kernel) note_blocked_ports(*how.kernel, ctx);
   return how;
@@ -79,6 +84,7 @@ ProgramOutput Host::start(ProgramStart how, Ctx& ctx) {
 ProgramOutput Host::step(ProgramInput input, Ctx& ctx) {
   kept_bytes_ += input.text.size();
   for (const Packet& packet : input.packets) kept_bytes_ += packet.data.size();
+  input.wall_offset = wall_offset_;
   input.syncs_done = files_.syncs_done();
   // A fault is injected at the instant of its crash point, but other events may come first.
   input.passes_crash_point = last_crash_point_ != ctx.monotonic().ns;

@@ -89,7 +89,7 @@ class Host {
   StderrTail tail_;
   std::vector<std::string> refused_;  // the last few
   Payload predecessor_;               // a KilledProgram, or empty
-  int64_t uptime_ = 0;
+  int64_t uptime_ = 0, wall_offset_ = 0;
   std::optional<int64_t> last_crash_point_;  // on the node's monotonic clock
   bool was_idle_ = true;                     // since then
   bool has_disk_ = false, restarted_ = false, running_ = false, killed_ = false;

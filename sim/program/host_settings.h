@@ -16,7 +16,8 @@ BOOST_DEFINE_ENUM_CLASS(FileSystem, ext4, only_synced)
 struct HostSettings {
   FileSystem file_system = FileSystem::ext4;
   bool crash_points = false;
-  bool before_0_8 = false;  // ClusterPlan's
+  bool before_0_8 = false;      // ClusterPlan's
+  bool offsets_clocks = false;  // so that two programs differ even at one instant
 };
 
 // Returns the keys, for a protocol's "config".

@@ -31,7 +31,7 @@ ProgramOutput SteppedProgram::step(ProgramInput input, const Ctx& ctx) {
   now_ = std::max(now_ + (has_message ? kMessageTime.ns : 0),
                   ProgramLauncher::kHeadStart + uptime(ctx).ns);
   input.now = now_;
-  input.wall_offset = ctx.now().ns - uptime(ctx).ns;
+  input.wall_offset += ctx.now().ns - uptime(ctx).ns;
   input.schedule = thread_seed_ == 0 ? 0 : mix64((thread_seed_ << 32) + program_.steps());
   input_hash_ = mix64(input_hash_ + static_cast<uint64_t>(now_)) ^
                 hash_bytes(input.text.data(), input.text.size());

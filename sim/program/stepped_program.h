@@ -21,7 +21,7 @@ class SteppedProgram {
 
   // With `verify`, a second process starts cold and gets the same inputs; its outputs must match.
   ProgramOutput start(ProgramDriver driver, bool verify, const Ctx& ctx);
-  // Fills in the input's times and schedule.
+  // Fills in the input's time and schedule, and adds the node's clock to its wall_offset.
   ProgramOutput step(ProgramInput input, const Ctx& ctx);
 
   // Sets the timer to the output's deadline, or cancels it.

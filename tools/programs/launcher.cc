@@ -93,7 +93,8 @@ struct Model {
 // By launcher, seed and settings. A traced process belongs to one thread, and a forked worker
 // inherits none.
 using Models =
-    std::map<std::tuple<const NodeFolders*, uint64_t, ProgramSemantics, bool, bool>, Model>;
+    std::map<std::tuple<const NodeFolders*, uint64_t, ProgramSemantics, bool, bool, int64_t>,
+             Model>;
 
 // Returns null once the thread is ending, when a static launcher may still be destroyed.
 Models* models_of_this_thread() {
@@ -214,8 +215,11 @@ class ProcessLauncher final : public ProgramLauncher {
   }
 
   Model start_cold(const ProgramStart& how) const {
+    // Programs start at different times, since many seed a generator from the clock.
+    const bool is_staggered = how.semantics == ProgramSemantics::current;
+    const auto begin = static_cast<int64_t>(is_staggered ? how.seed % (kHeadStart / 2) : 0);
     Model out{std::make_unique<LaunchedProgram>(folders_, runner::launch(command_for(how), how)),
-              {.wake_at = 0}};
+              {.wake_at = begin}};
     while (out.output.wake_at <= kHeadStart && out.output.end == ProgramEnd::running) {
       append_output(out.output, out.program->step({out.output.wake_at, how.wall_offset}));
     }
@@ -225,8 +229,8 @@ class ProcessLauncher final : public ProgramLauncher {
   // Returns no program if the caller has to start one.
   Started copy_model(const ProgramStart& how) const {
     Models& models = *models_of_this_thread();
-    const Models::key_type key{folders_.get(), how.seed, how.semantics, how.sync_blocks,
-                               how.crash_points};
+    const Models::key_type key{folders_.get(),  how.seed,         how.semantics,
+                               how.sync_blocks, how.crash_points, how.uptime};
     auto found = models.find(key);
     if (found == models.end()) {
       if (models.size() >= kMostModels) return {};
