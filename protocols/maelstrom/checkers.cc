@@ -22,6 +22,8 @@ check::verdict::TestPlan test_plan(const Settings& settings) {
   out.timeout = settings.request_timeout();
   out.clients = settings.roster.clients;
   out.servers = settings.roster.servers;
+  out.version = settings.workload_version;
+  out.node_names = settings.node_names;
   return out;
 }
 

@@ -16,6 +16,8 @@ using LogOffsets = std::map<std::string, int64_t>;
 constexpr uint32_t kFinalAttempts = 3;
 constexpr uint32_t kMostFinalPolls = 1000;
 constexpr Duration kFinalRetryPause = seconds(1);
+constexpr Duration kEmptyPollPause = seconds(5);  // three empty polls span Maelstrom's 10 s
+constexpr Duration kClosingTime = seconds(20);
 constexpr size_t kMostAssignedKeys = 4;
 
 Duration uptime_of(const Ctx& ctx) { return {ctx.monotonic().ns}; }
@@ -68,6 +70,14 @@ LogOffsets assigned_offsets(const Datum& keys, const LogOffsets& current, const 
   return out;
 }
 
+void schedule_cue(Client::Ctx& ctx) {
+  const Settings& settings = ctx.config();
+  const uint64_t rounds = std::max<uint64_t>(settings.operations / settings.roster.clients, 1);
+  const uint64_t round = std::max(ctx.pick(SlotPick::cue, 2 * rounds), rounds) - rounds;
+  const Duration due = round_start(settings, round);
+  ctx.set_timer(Client::Timer::cue, due - milliseconds(1));
+}
+
 }  // namespace
 
 // A restarted client skips the rounds that have begun, and so repeats no number, id or value.
@@ -79,11 +89,15 @@ void Client::on_start(Ctx& ctx) {
   }
   number_ = rounds_;
   msg_id_ = 2 * static_cast<int64_t>(rounds_);
+  if (settings.is_thorough() && ctx.self().value == ctx.servers() && uptime_of(ctx).ns == 0)
+    schedule_cue(ctx);
   schedule_next(ctx);
 }
 
 void Client::on_timer(Timer timer, Ctx& ctx) {
   if (timer == Timer::next_operation) return invoke_slot(ctx);
+  if (timer == Timer::cue) return ctx.fact(FaultCue{number_ == 0});
+  if (timer == Timer::closing_call) return invoke_closing(ctx);
   if (timer == Timer::final_read) {
     stage_ = Stage::final_reads;
     if (awaited_.empty()) invoke_final(ctx);
@@ -102,6 +116,40 @@ void Client::on_timer(Timer timer, Ctx& ctx) {
 
 void Client::on_liveness_phase(Ctx& ctx) {
   ctx.cancel_timer(Timer::next_operation);
+  const Settings& settings = ctx.config();
+  if (!settings.is_thorough()) return await_convergence(ctx);
+  ctx.cancel_timer(Timer::cue);
+  stage_ = Stage::closing;
+  closing_ = {ctx.self().value - ctx.servers(), rounds_begun(settings, uptime_of(ctx))};
+  closing_ends_ = uptime_of(ctx) + kClosingTime;
+  if (awaited_.empty()) invoke_closing(ctx);
+}
+
+// In the workloads without state, only a client that has met a failure needs to see a recovery.
+void Client::invoke_closing(Ctx& ctx) {
+  const Workload workload = ctx.config().workload;
+  const bool is_needed =
+      has_failed_ || (workload != Workload::echo && workload != Workload::unique_ids);
+  std::optional<check::NamedCall> call = closing_call(ctx.config(), closing_);
+  if (!call || !is_needed || uptime_of(ctx) > closing_ends_) return await_convergence(ctx);
+  call->is_final = true;
+  invoke(std::move(*call), ctx);
+}
+
+// Retries back off to about 3 s, at random, so that conflicting clients do not stay in step.
+void Client::continue_closing(OpPhase phase, Ctx& ctx) {
+  if (!call_.is_final) return invoke_closing(ctx);
+  if (phase == OpPhase::ok) {
+    ++closing_.done;
+    closing_.failures = 0;
+    return ctx.set_timer(Timer::closing_call, milliseconds(1));
+  }
+  const uint64_t least = uint64_t{125} << std::min<uint64_t>(closing_.failures++, 4);
+  const auto pause = static_cast<int64_t>(least + ctx.pick(SlotPick::time, least));
+  ctx.set_timer(Timer::closing_call, milliseconds(pause));
+}
+
+void Client::await_convergence(Ctx& ctx) {
   stage_ = Stage::converging;
   if (has_final_reads(ctx.config().workload))
     return ctx.set_timer(Timer::final_read, kTimeToConverge);
@@ -116,7 +164,9 @@ void Client::on(const Message& reply, NodeId from, Ctx& ctx) {
   }
   if (id != msg_id_) return;
   if (reply.type() == "error") return take_error(reply.body(), ctx);
-  take_result(checked_result(ctx.config().workload, awaited_, call_, reply), ctx);
+  const Datum result = checked_result(ctx.config().workload, awaited_, call_, reply);
+  if (ctx.config().is_thorough()) check_integers(awaited_, reply);
+  take_result(result, ctx);
 }
 
 // Skips the slots whose rounds are over.
@@ -148,8 +198,9 @@ void Client::invoke_final(Ctx& ctx) {
   if (settings.workload != Workload::kafka) return invoke({.f = "read", .is_final = true}, ctx);
   if (final_reads_ == 0) {  // rewinds every log, which takes no request
     // Another client may be one round ahead.
+    const uint64_t rounds = std::max(rounds_ + 1, closing_.rounds);
     call_ = {.f = "assign",
-             .value = Datum::vector(kafka_keys_before(settings, rounds_ + 1)),
+             .value = Datum::vector(kafka_keys_before(settings, rounds)),
              .is_final = true};
     offsets_ = assigned_offsets(call_.value, {}, {});
     ++number_;
@@ -201,6 +252,9 @@ void Client::take_result(const Datum& result, Ctx& ctx) {
   call_.value = completed_value(call_, call_.f == "poll" ? polled_
                                        : empty_set       ? Datum::vector({})
                                                          : result);
+  if (call_.f == "assign" && ctx.config().is_thorough() && !result.items().empty()) {
+    call_.value = result;  // the committed offsets
+  }
   complete(OpPhase::ok, ctx);
 }
 
@@ -228,6 +282,8 @@ void Client::complete(OpPhase phase, Ctx& ctx) {
   ctx.cancel_timer(Timer::request_timeout);
   call_.exact = phase == OpPhase::ok && call_.f == "read" && call_.value.is_nil();
   record(phase, ctx);
+  has_failed_ |= phase != OpPhase::ok;
+  if (stage_ == Stage::closing) return continue_closing(phase, ctx);
   if (stage_ == Stage::generating) return schedule_next(ctx);
   if (call_.is_final) return continue_final_reads(phase, ctx);
   if (stage_ == Stage::final_reads) return invoke_final(ctx);
@@ -249,7 +305,8 @@ void Client::continue_final_reads(OpPhase phase, Ctx& ctx) {
   const bool progressed = ok && !highest_offsets(polled_).empty();
   fruitless_reads_ = progressed ? 0 : fruitless_reads_ + 1;
   if (++final_reads_ == kMostFinalPolls || fruitless_reads_ == kFinalAttempts) return finish(ctx);
-  ctx.set_timer(Timer::final_read, progressed ? Duration{} : kFinalRetryPause);
+  const Duration pause = ok && ctx.config().is_thorough() ? kEmptyPollPause : kFinalRetryPause;
+  ctx.set_timer(Timer::final_read, progressed ? Duration{} : pause);
 }
 
 void Client::finish(Ctx& ctx) {

@@ -16,14 +16,21 @@ struct ClientFinished {
 };
 BOOST_DESCRIBE_STRUCT(ClientFinished, (), (operations))
 
+// A trigger for faults. The first client reports it once: in half of the runs just before the first
+// operation, and otherwise before a random round.
+struct FaultCue {
+  bool at_start = false;
+};
+BOOST_DESCRIBE_STRUCT(FaultCue, (), (at_start))
+
 class Client {
  public:
   using Config = Settings;
   using Ctx = Context<Client>;
   using Messages = std::variant<Message>;
   using Pick = SlotPick;
-  enum class Timer : uint8_t { next_operation, request_timeout, final_read };
-  BOOST_DESCRIBE_NESTED_ENUM(Timer, next_operation, request_timeout, final_read)
+  enum class Timer : uint8_t { next_operation, request_timeout, final_read, closing_call, cue };
+  BOOST_DESCRIBE_NESTED_ENUM(Timer, next_operation, request_timeout, final_read, closing_call, cue)
 
   static constexpr Duration kTimeToConverge = seconds(10);  // between healing and the final reads
 
@@ -38,8 +45,11 @@ class Client {
   void write_json(JsonWriter& out) const;
 
  private:
-  enum class Stage : uint8_t { generating, converging, final_reads, finished };
+  enum class Stage : uint8_t { generating, converging, final_reads, finished, closing };
 
+  void invoke_closing(Ctx& ctx);
+  void continue_closing(OpPhase phase, Ctx& ctx);
+  void await_convergence(Ctx& ctx);
   void schedule_next(Ctx& ctx);
   void invoke_slot(Ctx& ctx);
   void invoke_final(Ctx& ctx);
@@ -63,6 +73,9 @@ class Client {
   bool reply_lacked_id_ = false;  // a message looked like its reply, but had no in_reply_to
   uint32_t final_reads_ = 0;
   uint32_t fruitless_reads_ = 0;  // final ones in a row that failed or, in kafka, found nothing
+  bool has_failed_ = false;       // some operation did not succeed
+  ClosingStep closing_;
+  Duration closing_ends_;
 
   // Of kafka: the offset to poll from for each assigned key, and the result of the open poll.
   std::map<std::string, int64_t> offsets_;

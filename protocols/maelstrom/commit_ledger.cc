@@ -44,18 +44,18 @@ Breach CommitLedger::decide(const Decided& decided, NodeId node) {
   for (const auto& [other, outcome] : transaction.outcomes) {
     if (outcome == decided.outcome) continue;
     return {"ac1_agreement",
-            did + ", but " + server_name(other) + " " + past_tense(outcome) + " it"};
+            did + ", but " + roster_.name(other) + " " + past_tense(outcome) + " it"};
   }
   if (decided.outcome == Outcome::abort || transaction.outcomes.size() > 1 || !is_new) return {};
   NodeBits silent = transaction.participants;
   for (const auto& [voter, vote] : transaction.votes) {
     if (vote == Vote::no)
-      return {"ac3_unanimity", did + ", but " + server_name(voter) + " voted no", "no"};
+      return {"ac3_unanimity", did + ", but " + roster_.name(voter) + " voted no", "no"};
     silent.remove(voter);
   }
   std::string names;
   silent.for_each(
-      [&](NodeId server) { names += (names.empty() ? "" : ", ") + server_name(server); });
+      [&](NodeId server) { names += (names.empty() ? "" : ", ") + roster_.name(server); });
   if (names.empty()) return {};
   return {"ac3_unanimity", did + " without a vote from " + names, "missing"};
 }
@@ -67,7 +67,7 @@ void CommitLedger::crash(NodeId node) {
 std::string CommitLedger::pending(std::string_view /*goal*/) const {
   if (uncertain_.empty()) return "";
   const auto& [node, transaction] = *uncertain_.begin();
-  return server_name(node) + " voted yes on transaction " + transaction.name() +
+  return roster_.name(node) + " voted yes on transaction " + transaction.name() +
          ", and has not decided";
 }
 

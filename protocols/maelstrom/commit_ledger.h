@@ -7,6 +7,7 @@
 
 #include "protocols/maelstrom/breach.h"
 #include "protocols/maelstrom/facts.h"
+#include "protocols/maelstrom/message.h"
 #include "sim/check/hears.h"
 
 namespace ordain::maelstrom {
@@ -16,7 +17,7 @@ class CommitLedger {
   static std::vector<PropertyText> properties();
   static std::vector<const FactType*> facts() { return commit_facts(); }
 
-  explicit CommitLedger(uint32_t /*servers*/) {}
+  explicit CommitLedger(Roster roster) : roster_(std::move(roster)) {}
   Breach hear(const Fact& fact, NodeId node);
   // The crash may have lost the report of a durable decision, so the server reports anew what it
   // is uncertain about.
@@ -34,6 +35,7 @@ class CommitLedger {
 
   std::map<Txn, Transaction> transactions_;
   std::set<std::pair<NodeId, Txn>> uncertain_;
+  Roster roster_;
 };
 
 }  // namespace ordain::maelstrom

@@ -60,6 +60,9 @@ struct Config {
   bool shuffle_threads = true;
   Reports reports = Reports::none;  // the facts whose liveness goals apply
   hosting::HostSettings host{};
+  // Saved scenarios and labs depend on version 1. README.md lists the additions of version 2.
+  uint32_t workload_version = 1;
+  std::vector<std::string> node_names{};
 };
 
 // All that clients, services and checkers know about a test.
@@ -70,6 +73,7 @@ struct Settings : Config {
   Duration start{};           // of the first operation, at the earliest
   std::set<uint64_t> only{};  // the numbers of the operations to invoke; empty: all
 
+  bool is_thorough() const { return workload_version >= 2; }
   uint32_t keys() const { return key_count.value_or(workload == Workload::lin_kv ? 2 : 10); }
   Duration request_timeout() const {
     return timeout.value_or(seconds(workload == Workload::lin_kv ? 1 : 5));

@@ -40,7 +40,7 @@ class FactReader::Fields {
   NodeId server(const std::string& key, const Value& name) const {
     const std::optional<NodeId> found = roster_.find(name.text);
     if (!found || found->value >= roster_.servers)
-      refuse(to_json(key) + " must name a server, n0 to n" + std::to_string(roster_.servers - 1));
+      refuse(to_json(key) + " must name a server, " + roster_.server_range());
     return *found;
   }
 

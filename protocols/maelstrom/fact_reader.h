@@ -21,7 +21,7 @@ class FactReader {
  public:
   FactReader() = default;
   FactReader(Roster roster, NodeId self, bool restarted)
-      : roster_(roster), self_(self), recovering_(restarted) {}
+      : roster_(std::move(roster)), self_(self), recovering_(restarted) {}
 
   // Reads a line that starts with kFactPrefix. Throws NodeError if it is malformed.
   void read(const std::string& line);

@@ -98,6 +98,4 @@ std::vector<const FactType*> commit_facts();
 // Returns a predicate for the timeline, or "" for a fact that only --verbose shows.
 std::string tell_reported(const Fact& fact);
 
-inline std::string server_name(NodeId server) { return "n" + std::to_string(server.value); }
-
 }  // namespace ordain::maelstrom

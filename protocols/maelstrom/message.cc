@@ -50,12 +50,20 @@ void write_tree(JsonWriter& out, const Value& value, const Value* omitted = null
 }  // namespace
 
 std::string Roster::name(NodeId node) const {
+  if (node.value < servers && node.value < names.size()) return names[node.value];
   if (node.value < servers) return "n" + std::to_string(node.value);
   if (is_client(node)) return "c" + std::to_string(node.value - servers + 1);
   return std::string(kServices.at(node.value - servers - clients));
 }
 
+std::string Roster::server_range() const {
+  return name(NodeId(0)) + " to " + name(NodeId(servers - 1));
+}
+
 std::optional<NodeId> Roster::find(std::string_view wanted) const {
+  for (uint32_t i = 0; i < servers && i < names.size(); ++i) {
+    if (names[i] == wanted) return NodeId(i);
+  }
   for (uint32_t i = 0; i < kServices.size(); ++i) {
     if (kServices[i] == wanted) return NodeId(servers + clients + i);
   }
@@ -97,6 +105,7 @@ class Message::EnvelopeReader {
       outer_ = name;
       has_body_ = has_body_ || name == "body";
       out_.has_id_ = out_.has_id_ || name == "id";
+      out_.has_unknown_key_ |= name != "src" && name != "dest" && name != "body" && name != "id";
     }
     if (depth_ <= 2) at_type_ = depth_ == 2 && outer_ == "body" && name == "type";
     return true;
@@ -113,8 +122,11 @@ class Message::EnvelopeReader {
   bool end_array() { return depth_-- > 0; }
   static bool null() { return true; }
   static bool boolean(bool /*value*/) { return true; }
-  static bool number_integer(int64_t /*value*/) { return true; }
-  static bool number_unsigned(uint64_t /*value*/) { return true; }
+  bool number_integer(int64_t /*value*/) {
+    out_.has_integer_id_ |= depth_ == 1 && outer_ == "id";
+    return true;
+  }
+  bool number_unsigned(uint64_t /*value*/) { return number_integer(0); }
   static bool number_float(nlohmann::json::number_float_t /*value*/, const std::string& /*text*/) {
     return true;
   }
@@ -175,6 +187,13 @@ const Value& Message::body() const {
         "unreadable");
   }
   return member(*tree_, "body");
+}
+
+void Message::check_envelope() const {
+  if (!has_unknown_key_ && has_id_ == has_integer_id_) return;
+  const std::string flaw =
+      has_unknown_key_ ? "a key other than src, dest, body and id" : "an \"id\" that is no integer";
+  throw malformed("sent a message with " + flaw + ": " + quoted_line(line_), "envelope");
 }
 
 std::string Message::input_line(uint64_t id) const {

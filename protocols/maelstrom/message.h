@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/base/json_writer.h"
 #include "sim/core/node_error.h"
@@ -20,9 +21,11 @@ inline constexpr std::array<std::string_view, 4> kServices{"lin-kv", "seq-kv", "
 struct Roster {
   uint32_t servers = 0;
   uint32_t clients = 0;
+  std::vector<std::string> names{};  // if not empty, they replace n0, n1, ...
 
   std::string name(NodeId node) const;
   std::optional<NodeId> find(std::string_view name) const;
+  std::string server_range() const;  // "n0 to n4"
   bool is_client(NodeId node) const { return node.value - servers < clients; }
 };
 
@@ -44,6 +47,8 @@ class Message {
   const std::string& type() const { return type_; }  // empty if the body has none
   // Throws NodeError if the body is too large to inspect, or has a key twice.
   const Value& body() const;
+  // Throws NodeError if the envelope has an unknown key, or an `id` that is no integer.
+  void check_envelope() const;
   // Returns the line for a program's input. Like Maelstrom, it adds an `id` if there is none.
   std::string input_line(uint64_t id) const;
 
@@ -56,7 +61,7 @@ class Message {
   class EnvelopeReader;
 
   std::string line_, src_, dest_, type_;
-  bool has_id_ = false;
+  bool has_id_ = false, has_integer_id_ = false, has_unknown_key_ = false;
   // Parsed on demand: a tree takes fifty times the memory, and servers only pass lines on.
   mutable std::shared_ptr<const Value> tree_;
 };

@@ -146,9 +146,10 @@ class LinearizableRegisters final
 template <class Ledger>
 class LedgerProperty final : public PropertyOf<LedgerProperty<Ledger>> {
  public:
-  LedgerProperty(PropertyText text, uint32_t servers, bool expected)
+  LedgerProperty(PropertyText text, const Roster& roster, bool expected)
       : text_(text),
-        ledger_(servers),
+        roster_(roster),
+        ledger_(roster),
         is_goal_(expected && text.kind == PropertyKind::eventually) {}
 
   std::string_view name() const override { return text_.name; }
@@ -157,7 +158,8 @@ class LedgerProperty final : public PropertyOf<LedgerProperty<Ledger>> {
   void on_fact(const FactEvent& event, Report& report) override {
     const Breach breach = ledger_.hear(event.fact, event.node);
     if (breach.property != name()) return;
-    report.violated(name(), server_name(event.node) + ' ' + breach.reason, event, breach.signature);
+    report.violated(name(), roster_.name(event.node) + ' ' + breach.reason, event,
+                    breach.signature);
   }
   void on_lifecycle(NodeId node, Lifecycle change, const FactEvent& /*place*/,
                     Report& /*report*/) override {
@@ -168,6 +170,7 @@ class LedgerProperty final : public PropertyOf<LedgerProperty<Ledger>> {
 
  private:
   PropertyText text_;
+  Roster roster_;
   Ledger ledger_;
   bool is_goal_;
 };
@@ -176,7 +179,7 @@ template <class Ledger>
 void add_ledger(Reports reports, std::vector<WorkloadProperty>& out) {
   for (const PropertyText& text : Ledger::properties()) {
     out.push_back({text, [text, reports](const Settings& settings) {
-                     return std::make_unique<LedgerProperty<Ledger>>(text, settings.roster.servers,
+                     return std::make_unique<LedgerProperty<Ledger>>(text, settings.roster,
                                                                      settings.reports == reports);
                    }});
   }

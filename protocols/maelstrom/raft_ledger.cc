@@ -73,8 +73,8 @@ Breach RaftLedger::vote(const Voted& vote, NodeId node) {
   }
   const NodeId first = votes_.try_emplace({node, vote.term}, vote.candidate).first->second;
   if (first == vote.candidate) return {};
-  return {"vote_once", "voted for " + server_name(first) + " and for " +
-                           server_name(vote.candidate) + " in term " + to_string(vote.term)};
+  return {"vote_once", "voted for " + roster_.name(first) + " and for " +
+                           roster_.name(vote.candidate) + " in term " + to_string(vote.term)};
 }
 
 Breach RaftLedger::elect(uint64_t term, NodeId node) {
@@ -82,7 +82,7 @@ Breach RaftLedger::elect(uint64_t term, NodeId node) {
   const NodeId first = leaders_.try_emplace(term, node).first->second;
   if (first != node) {
     return {"election_safety",
-            "and " + server_name(first) + " were both elected in term " + to_string(term)};
+            "and " + roster_.name(first) + " were both elected in term " + to_string(term)};
   }
   size_t votes = 0;
   for (uint32_t i = 0; i < servers_.size(); ++i) {
@@ -123,7 +123,7 @@ Breach RaftLedger::append(const Appended& entry, NodeId node) {
   const Copies fresh{entry.entry_hash, previous, node, {}};
   Copies& copies = copies_.try_emplace({entry.index, entry.term}, fresh).first->second;
   copies.holders.insert(node);
-  const std::string other = server_name(copies.first);
+  const std::string other = roster_.name(copies.first);
   if (copies.previous_term != previous) {
     return breach(" after an entry of term " + to_string(previous) + ", but " + other +
                       " had it after one of term " + to_string(copies.previous_term),
@@ -254,9 +254,9 @@ std::string RaftLedger::pending(std::string_view goal) const {
     const Server& server = servers_[i];
     const uint64_t goal_term = commits_.at(goal_).term;
     if (!server.log.holds(goal_, goal_term))
-      return server_name(NodeId(i)) + " lacks the committed " + entry_name(goal_, goal_term);
+      return roster_.name(NodeId(i)) + " lacks the committed " + entry_name(goal_, goal_term);
     if (server.last_applied >= due) continue;
-    return server_name(NodeId(i)) + " has applied " + to_string(server.last_applied) + " of " +
+    return roster_.name(NodeId(i)) + " has applied " + to_string(server.last_applied) + " of " +
            to_string(due) + " committed entries";
   }
   return "";

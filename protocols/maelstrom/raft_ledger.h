@@ -13,6 +13,7 @@
 
 #include "protocols/maelstrom/breach.h"
 #include "protocols/maelstrom/facts.h"
+#include "protocols/maelstrom/message.h"
 #include "protocols/maelstrom/reported_log.h"
 #include "sim/check/hears.h"
 
@@ -23,7 +24,7 @@ class RaftLedger {
   static std::vector<PropertyText> properties();
   static std::vector<const FactType*> facts() { return raft_facts(); }
 
-  explicit RaftLedger(uint32_t servers) : servers_(servers) {}
+  explicit RaftLedger(const Roster& roster) : servers_(roster.servers), roster_(roster) {}
   Breach hear(const Fact& fact, NodeId node);
   void crash(NodeId node);
   void heal() { goal_ = commits_.empty() ? 0 : commits_.rbegin()->first; }
@@ -74,6 +75,7 @@ class RaftLedger {
   std::map<std::pair<uint64_t, uint64_t>, Copies> copies_;  // by index and term
   std::map<uint64_t, Commit> commits_;                      // by index
   uint64_t goal_ = 0;                                       // the last index committed at healing
+  Roster roster_;
 };
 
 }  // namespace ordain::maelstrom

@@ -9,6 +9,7 @@
 #include "protocols/maelstrom/service.h"
 #include "protocols/maelstrom/topology.h"
 #include "sim/base/decimal.h"
+#include "sim/scenario/server_names.h"
 
 namespace ordain {
 namespace maelstrom {
@@ -118,6 +119,12 @@ std::shared_ptr<const AnyTable> config_table() {
              "whether the seed orders and preempts a program's threads")
       .field("reports", &Config::reports,
              "the protocol whose facts the programs report; adds its liveness properties")
+      .field("workload_version", &Config::workload_version,
+             "2 reads old keys again, adds operations after healing, and enforces Maelstrom's "
+             "schemas in full; `ordain test` sets it")
+      .at_least(1)
+      .at_most(2)
+      .field("node_names", &Config::node_names, "the servers' names; default: n0, n1, ...")
       .inlined(&Config::host, hosting::host_settings_table())
       .share();
 }
@@ -137,12 +144,23 @@ std::vector<WorkloadEntry> workload_entries() {
   return out;
 }
 
+// The names n1, n2, ... continue for any number of servers.
+std::vector<std::string> continued_names(std::vector<std::string> names, uint32_t servers) {
+  for (size_t i = 0; i < servers && !names.empty(); ++i) {
+    const std::string numbered = 'n' + std::to_string(i + 1);
+    if (i == names.size()) names.push_back(numbered);
+    if (names[i] != numbered) break;
+  }
+  return names;
+}
+
 Settings settings_of(const ClusterPlan& plan) {
   Settings out{plan.config_as<Config>()};
   for (size_t i = 0; i < kWorkloadNames.size(); ++i) {
     if (kWorkloadNames[i] == plan.workload) out.workload = static_cast<Workload>(i);
   }
-  out.roster = {plan.servers, plan.clients};
+  out.node_names = continued_names(out.node_names, plan.servers);
+  out.roster = {plan.servers, plan.clients, out.node_names};
   out.operations = plan.operations;
   out.host.before_0_8 = plan.before_0_8;
   if (const auto* options = static_cast<const ClientOptions*>(plan.workload_config.get())) {
@@ -157,6 +175,12 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
   const std::vector<std::string>& models = plan.config_as<Config>().consistency_models;
   const std::string allowed = "one of: " + join(known, ", ");
   std::vector<Problem> out;
+  const std::vector<std::string> names = settings_of(plan).node_names;
+  const std::string problem = problem_with_names(names, {kServices.begin(), kServices.end()});
+  if (!problem.empty()) out.push_back({"/node_names", problem, "", "choose another name"});
+  if (!names.empty() && names.size() < plan.servers) {
+    out.push_back({"/node_names", "there are fewer names than nodes", "", "name every node"});
+  }
   if (models.empty())
     out.push_back({"/consistency_models", "no consistency model is named", allowed, ""});
   for (size_t i = 0; i < models.size(); ++i) {
@@ -172,7 +196,7 @@ std::vector<PropertyEntry> property_entries() {
   std::vector<PropertyEntry> out;
   out.push_back({std::string(AllInitialize::kName), std::string(AllInitialize::kAbout),
                  PropertyKind::eventually, [](const ClusterPlan& plan) {
-                   return std::make_unique<AllInitialize>(plan.servers);
+                   return std::make_unique<AllInitialize>(settings_of(plan).roster);
                  }});
   for (const WorkloadProperty& property : workload_properties()) {
     out.push_back(
@@ -193,11 +217,12 @@ std::vector<std::unique_ptr<NodeTable>> build_cluster(
   server.launcher = launcher;
   server.cold_start = plan.cold_start;
   server.host = settings->host;
+  server.is_thorough = server.host.offsets_clocks = settings->is_thorough();
   server.host.before_0_8 = plan.before_0_8;
   if (plan.before_0_8) server.host.file_system = hosting::FileSystem::only_synced;
   if (settings->workload == Workload::broadcast) {
     server.setup = std::make_shared<const Value>(
-        typed_body("topology").with("topology", topology_map(settings->topology, plan.servers)));
+        typed_body("topology").with("topology", topology_map(settings->topology, server.roster)));
   }
   std::vector<std::unique_ptr<NodeTable>> out;
   out.push_back(std::make_unique<TypedNodes<Server>>(
@@ -237,7 +262,7 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher) {
   out.workloads = workload_entries();
   out.properties = property_entries();
   out.facts = fact_types<Initialized, ClientFinished>();
-  for (const auto& reported : {raft_facts(), commit_facts()})
+  for (const auto& reported : {raft_facts(), commit_facts(), fact_types<FaultCue>()})
     out.facts.insert(out.facts.end(), reported.begin(), reported.end());
   out.declare_leader(&Elected::term);
   out.declare_milestones<Elected>();
@@ -247,7 +272,8 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher) {
   out.tell = tell;
   out.cluster_settings = {"rate",      "topology",       "availability",       "consistency_models",
                           "key_count", "max_txn_length", "max_writes_per_key", "timeout",
-                          "reports",   "file_system",    "crash_points"};
+                          "reports",   "file_system",    "crash_points",       "workload_version",
+                          "node_names"};
   out.shrinkable = {{"/rate", true}, {"/key_count"}, {"/max_txn_length", true}};
   out.prepare = [bound = launcher != nullptr](const ClusterPlan&) -> std::vector<Problem> {
     if (bound) return {};

@@ -122,6 +122,23 @@ std::string operands_text(const check::NamedCall& call, bool ok) {
   return (call.f == "write" ? " = " : " ") + abridged(call.value);
 }
 
+NodeError wrong_field(const std::string& request, const Message& reply, const std::string& field,
+                      const std::string& problem) {
+  return malformed("the field " + to_json(shortened(field, 40)) + " of " + reply.src() +
+                       "'s reply to " + request + " " + problem,
+                   request + "_ok." + shortened(field, 40));
+}
+
+// Returns the first number with a fraction or an exponent, or null.
+const Value* first_non_integer(const Value& value) {
+  if (value.is(Value::Kind::number) && value.text.find_first_of(".eE") != std::string::npos)
+    return &value;
+  for (const Value& item : value.items) {
+    if (const Value* found = first_non_integer(item)) return found;
+  }
+  return nullptr;
+}
+
 }  // namespace
 
 ErrorCode error_code_of(const Value& body) {
@@ -157,10 +174,7 @@ Datum checked_result(Workload workload, const std::string& request, const check:
                      const Message& reply) {
   const std::string type = request + "_ok";
   const auto wrong = [&](const std::string& field, const std::string& problem) {
-    return NodeError("well_formed",
-                     "the field " + to_json(shortened(field, 40)) + " of " + reply.src() +
-                         "'s reply to " + request + " " + problem,
-                     type + "." + shortened(field, 40));
+    return wrong_field(request, reply, field, problem);
   };
   const Value& body = reply.body();
   if (reply.type() != type) {
@@ -188,6 +202,23 @@ Datum checked_result(Workload workload, const std::string& request, const check:
       request == "txn" ? transaction_mismatch(workload, call.value, result) : "";
   if (!mismatch.empty()) throw wrong(field.name, mismatch);
   return result;
+}
+
+void check_integers(const std::string& request, const Message& reply) {
+  const Value& body = reply.body();
+  for (size_t i = 0; i < body.keys.size(); ++i) {
+    const std::string& name = body.keys[i].name;
+    if (name == "msg_id" && !body.items[i].is(Value::Kind::number)) {
+      throw wrong_field(
+          request, reply, name,
+          "is " + describe(body.items[i]) + "; expected an integer, or no such field");
+    }
+    const Value* number = name == "id" ? nullptr : first_non_integer(body.items[i]);
+    if (number == nullptr) continue;
+    throw wrong_field(request, reply, name,
+                      "has " + shortened(number->text, 40) +
+                          "; expected an integer, without a decimal point or an exponent");
+  }
 }
 
 Datum completed_value(const check::NamedCall& call, const Datum& result) {

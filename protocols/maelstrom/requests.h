@@ -32,6 +32,9 @@ Value request_body(Workload workload, const check::NamedCall& call);
 Datum checked_result(Workload workload, const std::string& request, const check::NamedCall& call,
                      const Message& reply);
 
+// Throws NodeError if a successful reply has a msg_id that is no integer, or writes 3 as 3.0.
+void check_integers(const std::string& request, const Message& reply);
+
 // Returns the operation's :value once it has succeeded with this result.
 Datum completed_value(const check::NamedCall& call, const Datum& result);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/maelstrom/requests.h"
 #include "sim/base/over_budget.h"
 #include "sim/base/text.h"
 
@@ -9,7 +10,9 @@ namespace ordain::maelstrom {
 namespace {
 
 constexpr Duration kInitTimeout = seconds(10);
-constexpr Duration kLongestPeerHold = seconds(1);
+constexpr Duration kPeerHold = seconds(1);
+// Servers get `init` at different times, since a program may seed a generator from the clock then.
+constexpr Duration kLongestInitDelay = milliseconds(20);
 constexpr std::string_view kIntroducer = "c0";  // the client that sends `init`; it is no node
 // A run keeps its programs' inputs and outputs, so each server gets a share of this budget.
 constexpr uint64_t kClusterMegabytes = 600;
@@ -24,9 +27,8 @@ std::string own_name(const Server::Ctx& ctx) { return ctx.config().roster.name(c
 NodeError unknown_node(const Message& message, const std::string& field, const Roster& roster) {
   const std::string& name = field == "src" ? message.src() : message.dest();
   return malformed("sent " + std::string(message.message_name()) + " with the " + field + " " +
-                       to_json(shortened(name, 40)) +
-                       ", which is no node\nThe servers are n0 to n" +
-                       std::to_string(roster.servers - 1) + ", and the services " +
+                       to_json(shortened(name, 40)) + ", which is no node\nThe servers are " +
+                       roster.server_range() + ", and the services " +
                        join({kServices.begin(), kServices.end()}, ", "),
                    "unknown_" + field);
 }
@@ -48,12 +50,18 @@ void Server::on_start(Ctx& ctx) {
       host_.prepare({own_name(ctx), config.launcher, config.start_seeds, config.shuffle_threads,
                      config.cold_start, megabytes, 0, "standard error"},
                     ctx);
+  const Duration delay{static_cast<int64_t>((how.seed >> 24) % kLongestInitDelay.ns)};
   carry_out(host_.start(std::move(how), ctx), ctx);
+  if (config.is_thorough && !host_.has_restarted()) return ctx.set_timer(Timer::init, delay);
+  send_init(ctx);
+}
 
+void Server::send_init(Ctx& ctx) {
+  const Config& config = ctx.config();
   std::vector<std::string> names;
   for (uint32_t i = 0; i < ctx.servers(); ++i) names.push_back(config.roster.name(NodeId(i)));
   ctx.set_timer(Timer::init_timeout, kInitTimeout);
-  ctx.set_timer(Timer::release_peers, kLongestPeerHold);
+  ctx.set_timer(Timer::release_peers, kPeerHold);
   introduce(Value::object()
                 .with("type", Value::string("init"))
                 .with("node_id", Value::string(own_name(ctx)))
@@ -77,7 +85,13 @@ void Server::on_timer(Timer timer, uint64_t key, Ctx& ctx) {
     carry_out(host_.on_timer(key, ctx), ctx);
     return advance(ctx);
   }
+  if (timer == Timer::init) return send_init(ctx);
   if (timer == Timer::release_peers) {
+    const bool seems_slow =
+        ctx.config().is_thorough && !host_.has_restarted() && !has_sent_to_peer_;
+    if (seems_slow && ctx.monotonic().ns < (kInitTimeout - kPeerHold).ns) {
+      return ctx.set_timer(Timer::release_peers, kPeerHold);
+    }
     release_peers(ctx);
     return advance(ctx);
   }
@@ -104,7 +118,7 @@ void Server::introduce(Value body, Ctx& ctx) {
 
 // Continues the introduction once the program has answered.
 void Server::advance(Ctx& ctx) {
-  if (initialized_ || !awaited_.empty()) return;
+  if (initialized_ || introductions_ == 0 || !awaited_.empty()) return;
   if (introductions_ == 1 && ctx.config().setup) {
     introduce(*ctx.config().setup, ctx);
     if (!awaited_.empty()) return;
@@ -184,20 +198,26 @@ std::vector<std::vector<std::string>> Server::take_log(const ProgramOutput& outp
 }
 
 void Server::route(std::string line, Ctx& ctx) {
-  if (line.find_first_not_of(" \t") == std::string::npos) return;
+  if (line.find_first_not_of(" \t") == std::string::npos) {
+    if (!ctx.config().is_thorough) return;
+    throw malformed("wrote an empty line to standard output\nEnd each message with one newline",
+                    "not_json");
+  }
   Message message = Message::parse(std::move(line));
-  if (message.dest() == kIntroducer) return take_answer(message);
+  if (ctx.config().is_thorough) message.check_envelope();
+  if (message.dest() == kIntroducer) return take_answer(message, ctx);
   const Roster& roster = ctx.config().roster;
   const std::optional<NodeId> to = roster.find(message.dest());
   if (!to) throw unknown_node(message, "dest", roster);
   // A proxy may forward a request under the client's name.
   if (!roster.find(message.src())) throw unknown_node(message, "src", roster);
   if (to->value >= roster.servers) message.body();  // blames the sender if it cannot be read
+  has_sent_to_peer_ |= to->value < roster.servers;
   count_message(message, *to, ctx);
   host_.send(*to, std::move(message), ctx);
 }
 
-void Server::take_answer(const Message& answer) {
+void Server::take_answer(const Message& answer, const Ctx& ctx) {
   const std::optional<int64_t> request = integer_of(member(answer.body(), "in_reply_to"));
   const bool repeated = request && *request > 0 && *request < int64_t{introductions_};
   if (awaited_.empty() || repeated) return;
@@ -206,6 +226,14 @@ void Server::take_answer(const Message& answer) {
                         "\nThe body needs \"type\": \"" + awaited_ +
                         "_ok\" and \"in_reply_to\": " + std::to_string(introductions_),
                     awaited_);
+  }
+  if (ctx.config().is_thorough && awaited_ != "init") {  // Maelstrom has no schema for init_ok
+    try {
+      checked_result(Workload::broadcast, awaited_, {}, answer);
+      check_integers(awaited_, answer);
+    } catch (const NodeError& error) {
+      throw malformed(std::string("sent a malformed reply: ") + error.what(), error.signature());
+    }
   }
   awaited_.clear();
 }
@@ -247,8 +275,8 @@ void Server::write_json(JsonWriter& out) const {
 
 std::string AllInitialize::pending() const {
   for (const NodeId node : core_) {
-    if (node.value >= servers_ || ready_.contains(node)) continue;
-    return "n" + std::to_string(node.value) + " has not answered init";
+    if (node.value >= roster_.servers || ready_.contains(node)) continue;
+    return roster_.name(node) + " has not answered init";
   }
   return "";
 }

@@ -28,8 +28,8 @@ class Server {
   using Config = ServerConfig;
   using Ctx = Context<Server>;
   using Messages = std::variant<Message>;
-  enum class Timer : uint8_t { wake, synced, init_timeout, release_peers };
-  BOOST_DESCRIBE_NESTED_ENUM(Timer, wake, synced, init_timeout, release_peers)
+  enum class Timer : uint8_t { wake, synced, init_timeout, release_peers, init };
+  BOOST_DESCRIBE_NESTED_ENUM(Timer, wake, synced, init_timeout, release_peers, init)
   using Pick = hosting::HostPick;
   using Area = hosting::HostArea;
 
@@ -45,6 +45,7 @@ class Server {
   void write_json(JsonWriter& out) const;
 
  private:
+  void send_init(Ctx& ctx);
   void introduce(Value body, Ctx& ctx);
   void advance(Ctx& ctx);
   void release_peers(Ctx& ctx);
@@ -52,7 +53,7 @@ class Server {
   void carry_out(const ProgramOutput& output, Ctx& ctx);
   std::vector<std::vector<std::string>> take_log(const ProgramOutput& output, Ctx& ctx);
   void route(std::string line, Ctx& ctx);
-  void take_answer(const Message& answer);
+  void take_answer(const Message& answer, const Ctx& ctx);
   void count_message(const Message& message, NodeId to, const Ctx& ctx);
 
   hosting::Host host_;
@@ -68,7 +69,8 @@ class Server {
   std::string awaited_;         // the type of the one that is unanswered
   bool initialized_ = false;
   std::vector<Message> held_;  // clients' requests, until then
-  bool holds_peers_ = true;    // until then, but for one second at most
+  bool holds_peers_ = true;    // until then, unless the program seems to wait for a peer
+  bool has_sent_to_peer_ = false;
   std::vector<Message> held_from_peers_;
   std::string partial_line_;
   FactReader facts_;
@@ -81,7 +83,7 @@ class AllInitialize final : public PropertyOf<AllInitialize> {
   static constexpr std::string_view kName = "initializes";
   static constexpr std::string_view kAbout = "every program answers init within 10 s of its start";
 
-  explicit AllInitialize(uint32_t servers) : servers_(servers) {}
+  explicit AllInitialize(Roster roster) : roster_(std::move(roster)) {}
   std::string_view name() const override { return kName; }
   PropertyKind kind() const override { return PropertyKind::eventually; }
   std::vector<const FactType*> facts() const override { return fact_types<Initialized>(); }
@@ -94,7 +96,7 @@ class AllInitialize final : public PropertyOf<AllInitialize> {
   std::string pending() const override;
 
  private:
-  uint32_t servers_;
+  Roster roster_;
   std::set<NodeId> ready_;
   std::vector<NodeId> core_;
 };

@@ -20,6 +20,7 @@ struct ServerConfig {
   std::shared_ptr<ProgramLauncher> launcher{};
   bool cold_start = false;  // ClusterPlan's
   hosting::HostSettings host{};
+  bool is_thorough = false;  // Settings::is_thorough()
 };
 
 }  // namespace ordain::maelstrom

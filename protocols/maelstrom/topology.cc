@@ -27,8 +27,8 @@ std::vector<int64_t> neighbour_candidates(Topology topology, int64_t node, int64
 
 }  // namespace
 
-Value topology_map(Topology topology, uint32_t servers) {
-  const Roster roster{servers, 0};
+Value topology_map(Topology topology, const Roster& roster) {
+  const uint32_t servers = roster.servers;
   Value out = Value::object();
   for (uint32_t node = 0; node < servers; ++node) {
     std::vector<std::string> names;

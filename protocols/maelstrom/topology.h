@@ -6,6 +6,6 @@
 namespace ordain::maelstrom {
 
 // Returns an object that maps each server's name to the names of its neighbours.
-Value topology_map(Topology topology, uint32_t servers);
+Value topology_map(Topology topology, const Roster& roster);
 
 }  // namespace ordain::maelstrom

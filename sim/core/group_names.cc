@@ -20,7 +20,8 @@ NodeId node_of(std::string_view word, const Group& group) {
 }  // namespace
 
 std::string GroupNames::sentence(std::string_view text) const {
-  if (group_.naming.from_zero) return std::string(text);
+  // Protocols with services name their nodes themselves, and quote the output of programs.
+  if (group_.naming.from_zero || !group_.naming.services.empty()) return std::string(text);
   std::string out;
   for (size_t at = 0; at < text.size();) {
     size_t end = at;

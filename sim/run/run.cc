@@ -4,6 +4,7 @@
 
 #include "sim/base/over_budget.h"
 #include "sim/base/text.h"
+#include "sim/core/cluster_file_names.h"
 #include "sim/core/node_error.h"
 #include "sim/fault/targets.h"
 
@@ -445,7 +446,7 @@ RunResult Run::finish() {
   if (unanswered && liveness_.on && out.undecided.empty() && report().undecided().empty()) {
     out.set_undecided({UndecidedKind::too_few_results, "no request of a client was ever answered"});
   }
-  if (runs_programs_ && has_real_servers(world_.groups()) && !world_.struck().empty() &&
+  if (runs_programs_ && runs_cluster_file(world_.groups()) && !world_.struck().empty() &&
       !out.core.empty() && out.undecided.empty() && report().undecided().empty()) {
     const std::string why = untested_phase(out);
     if (!why.empty()) out.set_undecided({UndecidedKind::too_few_results, why});

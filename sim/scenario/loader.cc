@@ -10,6 +10,7 @@
 #include "sim/scenario/newer_properties.h"
 #include "sim/scenario/reach_reader.h"
 #include "sim/scenario/regions.h"
+#include "sim/scenario/server_names.h"
 #include "sim/scenario/server_settings.h"
 #include "sim/scenario/site_name.h"
 #include "sim/scenario/size_limits.h"
@@ -260,7 +261,7 @@ void Loader::number_nodes() {
     const ClusterPlan& plan = group.plan;
     const uint32_t unbuilt = group.of_groups ? plan.servers : 0;
     const Protocol* protocol = registry_.find(group.protocol);
-    const NodeNaming naming = protocol != nullptr ? protocol->naming : NodeNaming{};
+    const NodeNaming naming = protocol != nullptr ? naming_of(*protocol, plan) : NodeNaming{};
     auto size = static_cast<uint32_t>(plan.servers + plan.clients + naming.services.size());
     if (out_.groups.size() > 1 && reading_.clean()) {
       size = 0;

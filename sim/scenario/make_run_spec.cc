@@ -5,6 +5,7 @@
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/server_names.h"
 #include "sim/scenario/server_settings.h"
 #include "sim/scenario/swarm_ranges.h"
 
@@ -63,7 +64,7 @@ GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
     for (const auto& table : tables) table->plant(slips);
     return tables;
   };
-  out.naming = protocol.naming;
+  out.naming = naming_of(protocol, group.plan);
   if (protocol.runs_programs) {
     ClusterPlan cold = group.plan;
     cold.cold_start = true;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/core/cluster_file_names.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/explore/shrink/shrink.h"
 #include "sim/explore/shrink/witnesses.h"
@@ -127,7 +128,7 @@ NumberedSteps counterexample(const Registry& registry, const PreparedRun& failin
 }
 
 ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Control& control) {
-  if (has_real_servers(failing.scenario.nodes)) {
+  if (runs_cluster_file(failing.scenario.nodes)) {
     return explain_real_servers(registry, failing, control);
   }
   const WhySubject subject = subject_of_why(failing, control);
@@ -150,7 +151,7 @@ ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Cont
 ToldWhy explain(const PreparedRun& failing, const Control& control) {
   const WhySubject subject = subject_of_why(failing, control);
   FactPhrases phrases;
-  phrases.hides_packets = has_real_servers(failing.scenario.nodes);
+  phrases.hides_packets = runs_cluster_file(failing.scenario.nodes);
   NumberedSteps steps = steps_to_violation(failing, subject.violation, phrases, control);
   ToldWhy out = search_counterfactual(failing, {}, control);
   out.conclude(std::move(steps), StepsOrigin::not_shrunk);

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "sim/base/error.h"
+#include "sim/core/cluster_file_names.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/run_steps.h"
@@ -148,9 +149,12 @@ TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, 
 
 // Moves the faults and the time limit behind the nodes' start-up.
 void TestCommand::settle_scenario() {
-  if (bound_.cluster() && options_.flags.faults_from == "ready") {
+  if (options_.flags.faults_from == "ready") {
+    const auto readiness = bound_.cluster()
+                               ? programs::Readiness{"clients_started"}
+                               : programs::Readiness{"initialized", scenario_.group().plan.servers};
     const std::optional<Duration> ready = programs::measure_startup(
-        bound_registry(), scenario_, {"ClientsStarted"}, display_.control(), *results_);
+        bound_registry(), scenario_, readiness, display_.control(), *results_);
     if (ready) scenario_ = scenario_of_test(options_, bound_, *ready);
   }
   if (!options_.settings.empty()) warn(scenario_, api::warnings(scenario_));
@@ -280,7 +284,7 @@ programs::TestRun TestCommand::simulate(uint64_t seed) {
   display_.finish();
   if (!options_.settings.empty()) warn(scenario_, run.warnings);
   // The report of a cluster lists them.
-  if (has_real_servers(seeded.nodes) && !output_.quiet && !output_.json()) return test;
+  if (runs_cluster_file(seeded.nodes) && !output_.quiet && !output_.json()) return test;
   for (const std::string& remark : test.remarks) write_lines(stderr, "warning", remark);
   return test;
 }
@@ -321,7 +325,7 @@ int TestCommand::one_run() {
   }
   // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
   const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
-  if (saved.steps.empty() && (!passed || has_real_servers(run.names.groups()))) {
+  if (saved.steps.empty() && (!passed || runs_cluster_file(run.names.groups()))) {
     report.timeline = story_->text(run.violation());
   }
   report.timeline += shrunk_lines(saved, palette_);

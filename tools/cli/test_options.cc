@@ -31,7 +31,8 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
   value("--workload,-w", flags.workload, "NAME",
         "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, txn-list-append, "
         "txn-rw-register or kafka");
-  value("--node-count", flags.node_count, "N", "the number of nodes: n0, n1, ...; default: 5");
+  value("--node-count", flags.node_count, "N",
+        "the number of nodes: n0, n1, ...; default: n1 to n5");
   list("--nodes,--node,-n", flags.nodes, "NAMES", "run one node for each name");
   value("--nodes-file", flags.nodes_file, "FILE", "run one node for each line");
   value("--time-limit", flags.time_limit, "SECONDS", "how long clients send, in virtual time");

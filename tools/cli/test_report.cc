@@ -2,6 +2,7 @@
 
 #include "protocols/maelstrom/message.h"
 #include "sim/base/text.h"
+#include "sim/core/cluster_file_names.h"
 #include "sim/core/output.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/save_failures.h"
@@ -112,7 +113,7 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
                         std::to_string(counts.indeterminate) + " indeterminate");
   }
   out += evidence_lines(test, palette);
-  if (has_real_servers(test.run.names.groups())) {
+  if (runs_cluster_file(test.run.names.groups())) {
     for (const std::string& remark : test.remarks) out += labelled(palette, "warning", remark);
     return out;
   }

@@ -6,6 +6,7 @@
 
 #include "protocols/maelstrom/registration.h"
 #include "sim/base/error.h"
+#include "tools/files/warnings.h"
 #include "tools/programs/launcher.h"
 
 namespace ordain::programs {
@@ -31,6 +32,16 @@ std::string assignment_of(const std::string& variable) {
               "printed commands omit the values, so add the value or export the variable"});
 }
 
+// Word processors and web pages replace hyphens with dashes, which turns a flag into an argument.
+void warn_of_dashes(const std::string& argument) {
+  for (const char* dash : {"\u2010", "\u2011", "\u2012", "\u2013", "\u2014", "\u2015", "\u2212"}) {
+    if (!argument.starts_with(dash)) continue;
+    report_warning("\"" + argument +
+                   "\" begins with a typographic dash, so it is passed to the program; if it is a "
+                   "flag, type it with two hyphens");
+  }
+}
+
 }  // namespace
 
 ProgramCommand program_command(const std::string& bin, const std::vector<std::string>& arguments,
@@ -42,6 +53,7 @@ ProgramCommand program_command(const std::string& bin, const std::vector<std::st
 
 Protocol bind_program(const std::string& bin, const std::vector<std::string>& arguments,
                       const std::vector<std::string>& variables) {
+  for (const std::string& argument : arguments) warn_of_dashes(argument);
   return maelstrom::protocol(make_launcher(program_command(bin, arguments, variables)));
 }
 

@@ -104,6 +104,8 @@ void EvidenceCollector::take_operation(const TraceEvent& event, const Names& nam
   }
   // A cas that finds another value is no outage, and neither is the pause before the final reads.
   if (call.f == "cas" && event.op.phase == OpPhase::failed) return;
+  // Nor are the retries at a follower, after the other clients have finished.
+  if (call.is_final && !ok && !failing_since_) return;
   const Time since = ok && call.is_final ? began : std::min(began, failing_since_.value_or(began));
   if (event.time - since > out_.outage) {
     out_.outage = event.time - since;

@@ -49,6 +49,22 @@ class NemesisRules {
     }
   }
 
+  // Each of the two partitions covers its end of the workload in about half of the runs.
+  void add_partitions_at_ends() {
+    const Value action = stop("partition", "random", tenths(1, 4));
+    add_rule(Value::object().with("when", Value::object().with("fact", Value::string("fault_cue"))),
+             action);
+    const Value late = duration_value(start_ + time_limit_ - tenth_ * 5);
+    add_rule(Value::object().with("at", late).with("after", tenths(0, 4)), action);
+  }
+
+  // Few random partitions depose a leader. These do so more often, and sometimes twice in a row.
+  void add_isolations() {
+    const Value minority = Value::object().with("isolate", Value::string("minority"));
+    add_rule(Value::object().with("from", duration_value(start_)).with("every", tenths(3, 19)),
+             Value::object().with("partition", minority).with("for", tenths(2, 6)));
+  }
+
   Value take() { return std::move(rules_); }
 
  private:
@@ -95,6 +111,10 @@ void add_nemesis(Value& scenario, const Nemesis& nemesis) {
     rules.add(
         Value::object().with("partition", Value::string("random")).with("for", rules.tenths(5, 15)),
         5, 20);
+    if (nemesis.adds_short_partitions) rules.add_partitions_at_ends();
+    if (nemesis.adds_short_partitions && nemesis.nodes > 2 &&
+        nemesis.time_limit >= nemesis.interval * 3)
+      rules.add_isolations();
   }
   const bool kills = wants("process-kill") || (wants("kill") && nemesis.kills_processes);
   const bool cuts_power = wants("power-loss") || (wants("kill") && !nemesis.kills_processes);

@@ -18,6 +18,8 @@ struct Nemesis {
   Duration start{};  // from which the interval and the time limit count
   // "kill" stops only the process. Otherwise it is a power loss, as in earlier versions.
   bool kills_processes = false;
+  // They isolate minorities, and may cover both ends of the workload. Needs the fact fault_cue.
+  bool adds_short_partitions = false;
 };
 
 std::vector<std::string> nemesis_names();

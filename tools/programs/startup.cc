@@ -18,7 +18,9 @@ constexpr Duration kLeastStartupWait = seconds(40);
 std::optional<Duration> measure_startup(const Registry& registry, const Scenario& scenario,
                                         Readiness readiness, const api::Control& control,
                                         ResultsFolder& results) {
-  PreparedRun prepared = api::prepare(registry, scenario, 1);
+  Scenario idle = scenario;
+  idle.group().plan.operations = 0;  // the run may stop some events after the nodes are ready
+  PreparedRun prepared = api::prepare(registry, idle, 1);
   prepared.spec.faults.clear();
   prepared.spec.swarm = {};
   prepared.spec.duration = std::max(prepared.spec.duration, kLeastStartupWait);

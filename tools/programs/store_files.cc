@@ -4,6 +4,7 @@
 #include <array>
 
 #include "sim/base/text.h"
+#include "sim/core/cluster_file_names.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/export/history_edn.h"
@@ -106,7 +107,7 @@ void write_history_file(const Registry& registry, const api::RunOutcome& run,
     }
   };
   // A cluster's violations cite the lines of its operations, so its faults come last.
-  const bool interleaves = !has_real_servers(run.names.groups());
+  const bool interleaves = !runs_cluster_file(run.names.groups());
   const HistoryOptions options{HistoryDialect::ordain, api::history_stores(registry, run.scenario)};
   for_each_history_line(history, run.names.groups(), options, [&](HistoryLine line) {
     if (interleaves) write_faults_before(history[line.index].event);

@@ -8,6 +8,7 @@
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/server_names.h"
 #include "tools/files/read_file.h"
 #include "tools/programs/nemesis.h"
 
@@ -53,27 +54,32 @@ Duration flag_duration(const std::string& flag, const std::string& text, const s
                   format_duration(least) + " to " + format_duration(kMaxDuration));
 }
 
-uint64_t count_of_nodes(const TestFlags& flags, const Protocol& protocol) {
+std::vector<std::string> numbered_nodes(uint64_t first, uint64_t count) {
+  std::vector<std::string> out(count);
+  for (std::string& name : out) name = "n" + std::to_string(first++);
+  return out;
+}
+
+// As in Maelstrom, --node-count counts from n0, and the default nodes from n1.
+std::vector<std::string> names_of_nodes(const TestFlags& flags, const Protocol& protocol) {
   if (!flags.node_count.empty()) {
     const uint64_t count = parse_count(flags.node_count).value_or(0);
-    if (count >= 1 && count <= protocol.max_servers) return count;
+    if (count >= 1 && count <= protocol.max_servers) return numbered_nodes(0, count);
     refuse_flag("--node-count", flags.node_count,
                 "a whole number from 1 to " + std::to_string(protocol.max_servers));
   }
   std::vector<std::string> lists = flags.nodes;
   if (!flags.nodes_file.empty()) lists.push_back(read_text_file(flags.nodes_file, kMaxFileBytes));
-  if (lists.empty()) return kDefaultNodeCount;
-  const std::vector<std::string> names = list_words(lists);
+  if (lists.empty()) return numbered_nodes(1, kDefaultNodeCount);
+  std::vector<std::string> names = list_words(lists);
   if (names.empty() || (names.size() == 1 && parse_count(names.front()))) {
     refuse_flag("--nodes", join(names, ","), "a list of names, such as n0,n1,n2",
                 "use --node-count for a number of nodes");
   }
-  for (size_t i = 0; i < names.size(); ++i) {
-    if (names[i] == "n" + std::to_string(i)) continue;
-    report_warning("--nodes: only their number is used; the nodes are named n0, n1, ...");
-    break;
-  }
-  return names.size();
+  const std::string problem = problem_with_names(names, protocol.naming.services);
+  if (problem.empty()) return names;
+  report_warning("--nodes: " + problem + "; the nodes are named n0, n1, ... instead");
+  return numbered_nodes(0, names.size());
 }
 
 uint64_t count_of_clients(const std::string& text, uint64_t nodes) {
@@ -140,8 +146,13 @@ Value network_of(const TestFlags& flags) {
   return Value::object().with("delay", delay_of(flags)).with("links", std::move(links));
 }
 
-Value config_of(const TestFlags& flags) {
-  Value out = Value::object();
+Value config_of(const TestFlags& flags, const std::vector<std::string>& names) {
+  Value out = Value::object().with("workload_version", whole_number(2));
+  if (names != numbered_nodes(0, names.size())) out.set("node_names", Value::strings(names));
+  if ((flags.workload == "kafka" || flags.workload.starts_with("txn-")) &&
+      parse_count(flags.key_count) > uint64_t{16}) {
+    report_warning("--key-count: this workload uses at most 16 keys at a time");
+  }
   for (const auto& [key, text] : {std::pair{"rate", &flags.rate},
                                   {"topology", &flags.topology},
                                   {"availability", &flags.availability},
@@ -169,7 +180,7 @@ Value config_of(const TestFlags& flags) {
 // The limit on events allows a node to flood each request to all others and to wake up every
 // millisecond, with a log line for each message.
 Value limits_of(uint64_t nodes, uint64_t operations, Duration time_limit) {
-  const auto span = static_cast<uint64_t>((time_limit + seconds(15)).ns / seconds(1).ns);
+  const auto span = static_cast<uint64_t>((time_limit + seconds(30)).ns / seconds(1).ns);
   const uint64_t for_requests = operations * nodes * (nodes + 10) * 8;
   const uint64_t events = 100'000 + for_requests + nodes * span * 2500;
   return Value::object()
@@ -188,17 +199,20 @@ Nemesis nemesis_of(const TestFlags& flags, Duration time_limit, uint64_t nodes) 
 
 Value test_tree(const Protocol& protocol, const TestFlags& flags) {
   require_one_of("--workload", flags.workload, names_of(protocol.workloads));
-  const uint64_t nodes = count_of_nodes(flags, protocol);
+  const std::vector<std::string> names = names_of_nodes(flags, protocol);
+  const uint64_t nodes = names.size();
   const Duration time_limit = flag_duration("--time-limit", flags.time_limit, "s", milliseconds(1));
   const uint64_t operations = count_of_operations(flags.rate, time_limit);
-  // An init handler may need a few round trips to a service before the first request.
-  const Duration start = flag_duration("--latency", flags.latency, "ms", Duration{}) * 10;
+  // Other seeds get twice the measured start-up; clients wait for 50 ms in any case. Ten latencies
+  // more let the nodes finish the exchanges that init has begun.
+  const Duration start = milliseconds(std::max<int64_t>(flags.ready.ns / 500'000 - 50, 0)) +
+                         flag_duration("--latency", flags.latency, "ms", Duration{}) * 10;
   Value tree =
       Value::object()
           .with("name", Value::string(flags.workload))
           .with("protocol", Value::string(protocol.name))
           .with("nodes", whole_number(nodes))
-          .with("config", config_of(flags))
+          .with("config", config_of(flags, names))
           .with("clients",
                 Value::object()
                     .with("count", whole_number(count_of_clients(flags.concurrency, nodes)))
@@ -209,7 +223,15 @@ Value test_tree(const Protocol& protocol, const TestFlags& flags) {
           .with("liveness", Value::object().with("bound", duration_value(kRecoveryBound)))
           .with("limits", limits_of(nodes, operations, time_limit));
   if (start.ns > 0) tree.find("clients")->set("start", duration_value(start));
-  add_nemesis(tree, nemesis_of(flags, time_limit, nodes));
+  Nemesis nemesis = nemesis_of(flags, time_limit, nodes);
+  if (!nemesis.faults.empty() && flags.nemesis_interval != TestFlags{}.nemesis_interval &&
+      nemesis.interval > time_limit / 2) {
+    report_warning("--nemesis-interval is limited to half of the time limit, " +
+                   format_duration(time_limit / 2));
+  }
+  nemesis.start = start;
+  nemesis.adds_short_partitions = true;
+  add_nemesis(tree, nemesis);
   return tree;
 }
 

@@ -13,7 +13,7 @@ namespace ordain::programs {
 struct TestFlags {
   std::string workload = "lin-kv";
   std::string node_count;
-  std::vector<std::string> nodes;  // names, of which only the number matters
+  std::vector<std::string> nodes;
   std::string nodes_file;
   std::string concurrency = "1n";
   std::string time_limit = "60";

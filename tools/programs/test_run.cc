@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/core/cluster_file_names.h"
 #include "sim/core/output.h"
 #include "sim/run/export/event_sentence.h"
 #include "tools/api/save_failures.h"
@@ -28,7 +29,7 @@ class TestObserver {
 
   void start(const Names& names) {
     names_.emplace(names);
-    is_cluster_ = has_real_servers(names.groups());
+    is_cluster_ = runs_cluster_file(names.groups());
     const uint32_t logs = is_cluster_ ? names.groups()[0].size : servers_;
     for (uint32_t i = 0; i < logs; ++i) results_.append(log_file(NodeId(i)), "");
   }

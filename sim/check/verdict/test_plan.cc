@@ -36,13 +36,18 @@ Value TestPlan::as_map() const {
   if (!availability.zero()) add_text("availability", format_ratio(availability));
   if (workload.empty()) return Value::map(std::move(entries));
   add_text("workload", workload);
-  std::vector<Value> models;
-  models.reserve(consistency_models.size());
-  for (const std::string_view name : consistency_models) models.emplace_back(name);
-  if (!models.empty()) add("consistency-models", Value::vector(std::move(models)));
+  const auto add_texts = [&](const char* key, const std::vector<std::string>& texts) {
+    std::vector<Value> items;
+    items.reserve(texts.size());
+    for (const std::string_view text : texts) items.emplace_back(text);
+    if (!items.empty()) add(key, Value::vector(std::move(items)));
+  };
+  add_texts("consistency-models", consistency_models);
   add("timeout", timeout.ns);
   add("clients", int64_t{clients});
   add("servers", int64_t{servers});
+  if (version > 1) add("version", int64_t{version});
+  add_texts("nodes", node_names);
   return Value::map(std::move(entries));
 }
 
@@ -68,6 +73,9 @@ TestPlan plan_of(const History& history) {
   out.timeout = {number("timeout")};
   out.clients = static_cast<uint32_t>(number("clients"));
   out.servers = static_cast<uint32_t>(number("servers"));
+  if (number("version") > 0) out.version = static_cast<uint32_t>(number("version"));
+  const Value nodes = setting_of(history, "nodes", Kind::Vector);
+  for (const Value& name : nodes.items()) out.node_names.emplace_back(name.text());
   if (!out.workload.empty() && out.servers == 0) refuse_setting(history, "servers");
   return out;
 }

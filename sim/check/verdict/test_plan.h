@@ -29,6 +29,12 @@ struct TestPlan {
   uint32_t clients = 0;
 
   uint32_t servers = 0;
+  uint32_t version = 1;                   // of a Maelstrom workload
+  std::vector<std::string> node_names{};  // empty: n0, n1, ...
+
+  std::string server_name(uint64_t index) const {
+    return index < node_names.size() ? node_names[index] : "n" + std::to_string(index);
+  }
 
   // Returns the settings that differ from their defaults, as a map.
   Value as_map() const;

@@ -33,6 +33,12 @@ std::string failure_example(const History& history, const TestPlan& plan, uint32
          (text.text().empty() ? "" : ", " + quoted_value(text));
 }
 
+// Maelstrom has no such operations after healing, so they do not count for availability.
+bool is_closing(const Operation& op, const TestPlan& plan) {
+  return op.is_final &&
+         (plan.workload == "lin-kv" || (op.f != "read" && op.f != "poll" && op.f != "assign"));
+}
+
 bool has_final_read(const History& history) {
   return std::any_of(history.operations.begin(), history.operations.end(),
                      [](const Operation& op) { return op.is_final; });
@@ -47,15 +53,58 @@ Ruling final_reads_exist(const History& history, const TestPlan& plan) {
   std::set<std::string> answered;
   for (size_t i = 0; i < history.operations.size(); ++i) {
     const Operation& op = history.operations[i];
-    const bool is_read = op.is_final && op.f != "assign" && op.outcome == Outcome::Ok;
+    const bool is_read =
+        op.is_final && op.f != "assign" && op.f != "send" && op.outcome == Outcome::Ok;
     if (is_read) answered.insert(history.server(i));
   }
   for (uint32_t i = 0; i < std::min(plan.servers, plan.clients); ++i) {
-    const std::string server = "n" + std::to_string(i);
+    const std::string server = plan.server_name(i);
     if (answered.contains(server)) continue;
     return Ruling::too_few_results("no final read at " + server + " succeeded");
   }
   return {};
+}
+
+// A follower may refuse requests, or ignore all of them, but a server must not fall silent for
+// good.
+Ruling silence_ruling(const History& history, const TestPlan& plan) {
+  std::map<std::string, std::vector<uint32_t>> unanswered;  // final ones, since the last reply
+  for (uint32_t i = 0; i < history.operations.size(); ++i) {
+    const Operation& op = history.operations[i];
+    const auto error = history.errors.find(i);
+    if (op.outcome == Outcome::Ok || (error != history.errors.end() && is_pair(error->second))) {
+      unanswered[history.server(i)].clear();
+    } else if (op.is_final && unanswered.contains(history.server(i))) {
+      unanswered[history.server(i)].push_back(i);
+    }
+  }
+  for (const auto& [server, attempts] : unanswered) {
+    if (attempts.empty()) continue;
+    const int64_t span = history.operations[attempts.back()].invoke_time -
+                         history.operations[attempts.front()].invoke_time;
+    if (span < seconds(10).ns) continue;
+    return Ruling::too_few_results(server + " has stopped answering, which Maelstrom accepts" +
+                                   failure_example(history, plan, attempts.front()));
+  }
+  return {};
+}
+
+// Clients retry their closing operations for a long time, so each function must succeed somewhere.
+Ruling recovery_ruling(const History& history, const TestPlan& plan) {
+  const std::vector<Operation>& all = history.operations;
+  std::map<std::string, uint32_t> best;  // by function: a success, or else the last attempt
+  for (uint32_t i = 0; i < all.size(); ++i) {
+    if (!is_closing(all[i], plan)) continue;
+    uint32_t& kept = best.try_emplace(all[i].f, i).first->second;
+    if (all[kept].outcome != Outcome::Ok) kept = i;
+  }
+  for (const auto& [f, i] : best) {
+    if (all[i].outcome == Outcome::Ok) continue;
+    return Ruling::too_few_results("no " + f +
+                                   " succeeded after healing, which Maelstrom does not require" +
+                                   failure_example(history, plan, i));
+  }
+  return silence_ruling(history, plan);
 }
 
 std::string duplicate_id_reason(const History& history, const Anomaly& found) {
@@ -160,7 +209,9 @@ Ruling workload_progress(const History& history, const TestPlan& plan) {
   };
   const std::vector<Operation>& all = history.operations;
   if (all.empty()) {
-    return Ruling::too_few_results("no operation was invoked; raise the rate or the time limit");
+    return Ruling::too_few_results(
+        "no operation was invoked; raise the rate or the time limit. Only the start-up was tested, "
+        "which Maelstrom accepts");
   }
   std::map<std::string, Tally> tallies;
   uint64_t successes = 0;
@@ -170,18 +221,24 @@ Ruling workload_progress(const History& history, const TestPlan& plan) {
     const bool succeeded = all[i].outcome == Outcome::Ok && !history.errors.contains(i);
     ++tally.attempts;
     tally.successes += succeeded ? 1 : 0;
-    successes += succeeded ? 1 : 0;
+    successes += succeeded && !is_closing(all[i], plan) ? 1 : 0;
   }
   if (successes == 0) {
-    return Ruling::too_few_results("no operation succeeded" + failure_example(history, plan, 0));
+    const bool ended_well = all.back().outcome == Outcome::Ok && is_closing(all.back(), plan);
+    const std::string when = ended_well ? " within the time limit" : "";
+    return Ruling::too_few_results("no operation succeeded" + when +
+                                   failure_example(history, plan, 0));
   }
   for (const auto& [f, tally] : tallies) {
-    if (tally.successes > 0 || tally.attempts < kTellingAttempts || f == "cas") continue;
+    // From version 2, the operations after healing include a cas and a read that must succeed.
+    const bool may_be_chance =
+        plan.version < 2 && (tally.attempts < kTellingAttempts || f == "cas");
+    if (tally.successes > 0 || may_be_chance) continue;
     return Ruling::too_few_results("none of " + std::to_string(tally.attempts) + " " + f +
                                    " operations succeeded" +
                                    failure_example(history, plan, tally.first));
   }
-  return {};
+  return plan.version < 2 ? Ruling{} : recovery_ruling(history, plan);
 }
 
 Ruling workload_availability(const History& history, const TestPlan& plan) {
@@ -192,6 +249,7 @@ Ruling workload_availability(const History& history, const TestPlan& plan) {
     if (outcome == Outcome::Indeterminate &&
         history.operations[i].complete_time == Operation::kNoTime)
       continue;  // still open
+    if (is_closing(history.operations[i], plan)) continue;
     ++ended;
     if (outcome != Outcome::Ok) unsuccessful.push_back(i);
   }

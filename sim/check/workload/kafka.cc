@@ -38,6 +38,7 @@ class LogChecker {
       for (const Record& record : records_of(i)) place(record);
     }
     for (const uint32_t i : completed) follow_client(i);
+    check_committed_offsets(completed);
     check_all_polled();
   }
 
@@ -202,11 +203,72 @@ class LogChecker {
     }
   }
 
-  // The workload sets no deadline by which a message at the end of a log must be visible.
+  // Ordain's assigns return the committed offsets. Consumers resume there, so an offset must not
+  // lie beyond a message that no client has consumed. An offset that is too low only repeats some.
+  void check_committed_offsets(const std::vector<uint32_t>& completed) {
+    std::map<Value, int64_t> consumed;  // by key: the highest offset
+    bool has_unknown_commits = false;
+    uint32_t next = 0;
+    for (const uint32_t i : completed) {
+      const Operation& assign = operations_[i];
+      if (assign.f != "assign" || assign.outcome != Outcome::Ok || !assign.result.is_map())
+        continue;
+      for (; next < operations_.size() && operations_[next].invoke < assign.complete; ++next) {
+        if (operations_[next].f != "poll") continue;
+        has_unknown_commits |= operations_[next].outcome != Outcome::Ok;
+        for (const Record& record : records_of(next)) {
+          int64_t& highest = consumed.try_emplace(record.key, record.offset).first->second;
+          highest = std::max(highest, record.offset);
+        }
+      }
+      const std::vector<Value>& offsets = assign.result.items();
+      for (size_t k = 0; k < offsets.size(); k += 2) {
+        const Log& log = logs_[key_of(offsets[k])];
+        const auto highest = consumed.find(key_of(offsets[k]));
+        auto skipped = highest == consumed.end() ? log.records.begin()
+                                                 : log.records.upper_bound(highest->second);
+        for (; skipped != log.records.end() && skipped->first < offsets[k + 1].number();
+             ++skipped) {
+          const Operation& send = operations_[log.sends.at(skipped->second.message)];
+          if (has_unknown_commits && send.invoke < assign.complete) continue;
+          return report(
+              skipped->second, "invented_commit",
+              ", but " + check_.server(i) + " listed the committed offset " +
+                  offsets[k + 1].json() +
+                  " before any client had consumed that message (Maelstrom does not check this)",
+              i);
+        }
+      }
+    }
+  }
+
+  // Returns the last final poll if every client has polled until it found nothing more. Only the
+  // workload's later versions poll for as long as Maelstrom does.
+  std::optional<uint32_t> exhaustive_poll() const {
+    const History& history = check_.history();
+    if (history.test.field("version") == nullptr) return std::nullopt;
+    std::map<std::string, uint32_t> last;
+    for (uint32_t i = 0; i < operations_.size(); ++i)
+      last[history.client(operations_[i].process)] = i;
+    std::optional<uint32_t> out;
+    for (const auto& [client, i] : last) {
+      const Operation& op = operations_[i];
+      if (!op.is_final || op.f != "poll" || op.outcome != Outcome::Ok || !records_of(i).empty())
+        return std::nullopt;
+      out = std::max(out.value_or(0), i);
+    }
+    return out;
+  }
+
+  // A final send goes to a key that the clients need not poll.
   void check_all_polled() {
     for (const auto& [key, log] : logs_) {
       for (const auto& [offset, record] : log.records) {
-        if (record.polled) continue;
+        if (record.polled || operations_[record.operation].is_final) continue;
+        if (const std::optional<uint32_t> poll = exhaustive_poll()) {
+          return report(record, "unseen", ", but no poll returned it, not even the final ones",
+                        poll);
+        }
         return check_.undecided(shown(record) +
                                 ", and no poll returned it: it is lost or very late");
       }

@@ -10,7 +10,7 @@
 namespace ordain::maelstrom {
 namespace {
 
-constexpr Roster kTwoServers{2, 1};
+const Roster kTwoServers{2, 1};
 
 class ServiceUnderTest {
  public:

@@ -337,7 +337,7 @@ TEST(MaelstromWorkloads, ARunNeedsAProgram) {
 
 TEST(MaelstromWorkloads, TopologiesAreMaelstroms) {
   const auto of = [](Topology topology, uint32_t servers, const char* node) {
-    return datum_of(member(topology_map(topology, servers), node)).json();
+    return datum_of(member(topology_map(topology, {servers}), node)).json();
   };
   EXPECT_EQ(of(Topology::grid, 5, "n1"), R"(["n4","n2","n0"])");
   EXPECT_EQ(of(Topology::grid, 5, "n2"), R"(["n1"])");
