@@ -5,5 +5,7 @@
 
 corpus() { tests/corpus/check.py "$ordain" "$@"; }
 
-line 'nine in ten bugs are found in 20 runs, and shrink to 2 faults' corpus bugs
+line 'nine in ten bugs are found in 20 runs, and shrink to 2 faults' \
+  corpus bugs --only '^(?!protocols/)'
+line 'nine in ten protocol bugs are found in 20 runs' corpus bugs --only '^protocols/' --no-shrink
 line 'no corrected twin fails in 100 runs' corpus twins --twin-runs "$(share 100)"

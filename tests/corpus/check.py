@@ -15,7 +15,7 @@ MOST_FAULTS = 2
 LEAST_SHARE = 0.9
 SKIPPED = 77
 DEFAULT_FLAGS = {"bin": {"-w": "g-set", "--node-count": "1"}, "cluster": {"--cluster": "set.json"}}
-ROW = "{:32}{:9}{:>6}{:>8}  {}"
+ROW = "{:42}{:8}{:>6}{:>8}  {}"
 options = argparse.Namespace()
 scratch = tempfile.TemporaryDirectory(prefix="ordain-corpus-")
 
@@ -42,11 +42,18 @@ def built(name):
     return program
 
 
+def declared_tests(name, text):
+    """Yields a name, a mode and flags for each line `//   MODE: FLAGS` or `//   bug NAME: ...`."""
+    for mode, flags in re.findall(r"^//   (bin|cluster): (.*)", text, re.M):
+        yield name, mode, flags
+    for bug in re.findall(r"^//   bug (\w+):", text, re.M):
+        yield f"{name}:{bug}", "bin", " ".join(re.findall(r"^//   flags: (.*)", text, re.M))
+
+
 def selected_tests():
-    """Yields the program's name, the mode and the flags for each line `//   MODE: FLAGS`."""
     for source in sorted(HERE.glob("*/*.c")):
-        name = f"{source.parent.name}/{source.stem}"
-        for mode, flags in re.findall(r"^//   (bin|cluster): (.*)", source.read_text(), re.M):
+        program = f"{source.parent.name}/{source.stem}"
+        for name, mode, flags in declared_tests(program, source.read_text()):
             if re.search(options.only, f"{name} {mode}"):
                 words = flags.split() + options.flags.split()
                 yield name, mode, DEFAULT_FLAGS[mode] | dict(zip(words[::2], words[1::2]))
@@ -58,7 +65,8 @@ def run(test, version, *more):
     words = [options.program, "test", "--no-store", "--until-failure", "--format", "json",
              "--out", options.out / name / mode, *more, *sum(flags.items(), ())]
     if mode == "bin":
-        words += ["--bin", built(name), version, "node"]
+        program, _, bug = name.partition(":")
+        words += ["--bin", built(program), bug or version, "node"]
     else:
         words += ["--var", f"program={built(name)}", "--var", f"version={version}"]
     done = subprocess.run(words, cwd=HERE / "harness", capture_output=True, text=True, check=False)
@@ -98,6 +106,9 @@ def check_bugs(tests):
 
 
 def check_twins(tests):
+    """The bugs of one program share their twin."""
+    twins = [(name.partition(":")[0], mode, flags) for name, mode, flags in tests]
+    tests = [twin for i, twin in enumerate(twins) if twin not in twins[:i]]
     passed = sum(map(passes_twin, tests))
     print(f"{passed} of {len(tests)} tests of twins pass {max(2, options.twin_runs)} runs")
     return passed == len(tests)
