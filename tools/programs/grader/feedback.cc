@@ -49,7 +49,9 @@ Lines broken_into_lines(const std::string& text, size_t most) {
 
 // Keeps the first paragraph, and the last lines of what follows it, such as a stack trace.
 Lines reason_lines(const std::string& reason, size_t most) {
+  constexpr size_t kLeastQuoted = 3;
   Lines rest;
+  size_t quoted_end = 0;  // the program's own lines are indented, and advice may follow them
   for (size_t at = reason.find('\n'); at != std::string::npos;) {
     const size_t end = reason.find('\n', at + 1);
     const std::string line = single_line(reason.substr(at + 1, end - at - 1));
@@ -58,12 +60,15 @@ Lines reason_lines(const std::string& reason, size_t most) {
       for (std::string& part : broken_into_lines(line, 2)) rest.push_back(std::move(part));
     } else if (has_words) {
       rest.push_back(clipped("  " + line.substr(line.find_first_not_of(' ')), kTextWidth));
+      quoted_end = rest.size();
     }
     at = end;
   }
   Lines out = broken_into_lines(reason.substr(0, reason.find('\n')),
                                 rest.empty() ? most : std::max<size_t>(most / 2, 1));
-  const size_t kept = std::min(rest.size(), most - out.size());
+  const size_t room = most - out.size(), advice = rest.size() - quoted_end;
+  if (quoted_end > 0 && advice + std::min(quoted_end, kLeastQuoted) > room) rest.resize(quoted_end);
+  const size_t kept = std::min(rest.size(), room);
   out.insert(out.end(), rest.end() - static_cast<ptrdiff_t>(kept), rest.end());
   return out;
 }
