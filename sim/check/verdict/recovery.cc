@@ -22,7 +22,7 @@ bool seems_timed_out(const Operation& op) {
                                        op.complete_time - op.invoke_time >= milliseconds(200).ns);
 }
 
-// Returns whether a working system may refuse the operation for good, as an empty queue does.
+// Returns whether a working system may refuse the operation permanently, as an empty queue does.
 bool is_ordinary_refusal(const Operation& op) {
   const Verb verb = verb_of(op.f);
   const bool is_conditional = verb == Verb::Cas || verb == Verb::Dequeue || verb == Verb::Pop ||
@@ -70,13 +70,22 @@ Ruling not_recovered(const History& history, const std::string& subject, const A
 
 }  // namespace
 
+std::string tested_function(const Operation& op) {
+  const std::vector<Value>& parts = op.argument.items();
+  if (op.f != "txn" || parts.empty()) return op.f;
+  const auto reads = [](const Value& part) {
+    return !part.items().empty() && part.items().front().text().starts_with('r');
+  };
+  return std::all_of(parts.begin(), parts.end(), reads) ? "read-only txn" : "writing txn";
+}
+
 Ruling rule_on_successes(const History& history) {
   constexpr size_t kTellingFailures = 3, kTellingRefusals = 10;
   const std::vector<Operation>& all = history.operations;
   std::map<std::string, Attempts> functions;
   Attempts finals;
   for (uint32_t i = 0; i < all.size(); ++i) {
-    functions[all[i].f].push_back(i);
+    functions[tested_function(all[i])].push_back(i);
     if (all[i].is_final && !is_ordinary_refusal(all[i])) finals.push_back(i);
   }
   const auto all_failed = [&](const Attempts& attempts) {
@@ -101,14 +110,17 @@ Ruling rule_on_recovery(const History& history, size_t healed) {
   for (uint32_t i = 0; i < all.size(); ++i) {
     if (is_ordinary_refusal(all[i])) continue;
     every.push_back(i);
-    functions[all[i].f].push_back(i);
+    functions[tested_function(all[i])].push_back(i);
     clients[history.client(all[i].process)].push_back(i);
   }
   if (const Attempts failures = lasting_failures(history, every, 0); !failures.empty()) {
     return not_recovered(history, "operation", failures);
   }
   // Until its first success, the whole system may still be recovering.
-  while (healed < all.size() && !has_succeeded(all[healed])) ++healed;
+  // Final reads wait for a slow recovery, so their success excuses no earlier failure.
+  size_t recovered = healed;
+  while (recovered < all.size() && !has_succeeded(all[recovered])) ++recovered;
+  if (recovered == all.size() || !all[recovered].is_final) healed = recovered;
   for (const auto& [f, attempts] : functions) {
     const Attempts failures = lasting_failures(history, attempts, healed);
     if (!failures.empty()) return not_recovered(history, f, failures);

@@ -6,6 +6,9 @@
 
 namespace ordain::check::verdict {
 
+// Returns the operation's function. Transactions that write and those that do not count as two.
+std::string tested_function(const Operation& op);
+
 // Requires a success of each function that was tried repeatedly, and of some final read.
 Ruling rule_on_successes(const History& history);
 

@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/check/verdict/check_isolation.h"
+#include "sim/check/verdict/recovery.h"
 #include "sim/check/verdict/test_rules.h"
 
 namespace ordain::check::verdict {
@@ -65,8 +66,7 @@ Ruling final_reads_exist(const History& history, const TestPlan& plan) {
   return {};
 }
 
-// A follower may refuse requests, or ignore all of them, but a server must not fall silent for
-// good.
+// A follower may refuse requests, or ignore all of them, but a server must not stop answering.
 Ruling silence_ruling(const History& history, const TestPlan& plan) {
   std::map<std::string, std::vector<uint32_t>> unanswered;  // final ones, since the last reply
   for (uint32_t i = 0; i < history.operations.size(); ++i) {
@@ -89,13 +89,62 @@ Ruling silence_ruling(const History& history, const TestPlan& plan) {
   return {};
 }
 
+// A store must not hide a lost key by refusing every read of it.
+Ruling old_keys_ruling(const History& history, const TestPlan& plan) {
+  constexpr size_t kTellingRetries = 5;
+  const std::vector<Operation>& all = history.operations;
+  std::map<Value, std::vector<uint32_t>> unread;  // the failed final reads of each old key
+  for (uint32_t i = 0; i < all.size() && plan.workload == "lin-kv"; ++i) {
+    if (!all[i].is_final) unread.try_emplace(all[i].key);
+    if (!all[i].is_final || all[i].f != "read" || !unread.contains(all[i].key)) continue;
+    unread[all[i].key].push_back(i);
+    if (all[i].outcome == Outcome::Ok) unread.erase(all[i].key);
+  }
+  for (const auto& [key, reads] : unread) {
+    if (reads.size() < kTellingRetries) continue;
+    return Ruling::too_few_results("no read of the key " + quoted_value(key) +
+                                   " succeeded after healing" +
+                                   failure_example(history, plan, reads.back()));
+  }
+  return {};
+}
+
+// One cas in five expects the present value, so 45 mismatches have a probability of 1 in 23,000.
+Ruling changing_cas_ruling(const History& history) {
+  constexpr uint64_t kTellingMismatches = 45;
+  uint64_t mismatches = 0;
+  for (uint32_t i = 0; i < history.operations.size(); ++i) {
+    const Operation& op = history.operations[i];
+    const std::vector<Value>& values = op.argument.items();
+    if (op.f != "cas" || values.size() != 2 || values[0] == values[1]) continue;
+    if (op.outcome == Outcome::Ok) return {};
+    const auto error = history.errors.find(i);
+    if (error == history.errors.end() || !is_pair(error->second)) continue;
+    mismatches += error->second.items()[0].text() == "precondition-failed" ? 1 : 0;
+  }
+  if (mismatches < kTellingMismatches) return {};
+  return Ruling::too_few_results("no cas changed a value, and " + std::to_string(mismatches) +
+                                 " failed their precondition");
+}
+
+// In the workloads without state, a client that has met no failure makes no closing operation.
+bool has_unaffected_server(const History& history, const TestPlan& plan) {
+  if (plan.workload != "echo" && plan.workload != "unique-ids") return false;
+  std::map<std::string, bool> ends_well;
+  for (uint32_t i = 0; i < history.operations.size(); ++i) {
+    ends_well[history.server(i)] = history.operations[i].outcome == Outcome::Ok;
+  }
+  return std::any_of(ends_well.begin(), ends_well.end(), [](const auto& at) { return at.second; });
+}
+
 // Clients retry their closing operations for a long time, so each function must succeed somewhere.
 Ruling recovery_ruling(const History& history, const TestPlan& plan) {
   const std::vector<Operation>& all = history.operations;
+  if (has_unaffected_server(history, plan)) return {};
   std::map<std::string, uint32_t> best;  // by function: a success, or else the last attempt
   for (uint32_t i = 0; i < all.size(); ++i) {
     if (!is_closing(all[i], plan)) continue;
-    uint32_t& kept = best.try_emplace(all[i].f, i).first->second;
+    uint32_t& kept = best.try_emplace(tested_function(all[i]), i).first->second;
     if (all[kept].outcome != Outcome::Ok) kept = i;
   }
   for (const auto& [f, i] : best) {
@@ -104,7 +153,7 @@ Ruling recovery_ruling(const History& history, const TestPlan& plan) {
                                    " succeeded after healing, which Maelstrom does not require" +
                                    failure_example(history, plan, i));
   }
-  return silence_ruling(history, plan);
+  return old_keys_ruling(history, plan);
 }
 
 std::string duplicate_id_reason(const History& history, const Anomaly& found) {
@@ -221,13 +270,20 @@ Ruling workload_progress(const History& history, const TestPlan& plan) {
     const bool succeeded = all[i].outcome == Outcome::Ok && !history.errors.contains(i);
     ++tally.attempts;
     tally.successes += succeeded ? 1 : 0;
-    successes += succeeded && !is_closing(all[i], plan) ? 1 : 0;
+    const bool counts = plan.version < 2 ? succeeded : all[i].outcome == Outcome::Ok;
+    successes += counts && !is_closing(all[i], plan) ? 1 : 0;
   }
   if (successes == 0) {
     const bool ended_well = all.back().outcome == Outcome::Ok && is_closing(all.back(), plan);
     const std::string when = ended_well ? " within the time limit" : "";
     return Ruling::too_few_results("no operation succeeded" + when +
                                    failure_example(history, plan, 0));
+  }
+  if (plan.version >= 2) {
+    if (Ruling out = silence_ruling(history, plan); out.kind != Ruling::Kind::holds) return out;
+    if (tallies.size() == 1 && tallies.contains("read")) {
+      return Ruling::too_few_results("no update was invoked; raise the rate or the time limit");
+    }
   }
   for (const auto& [f, tally] : tallies) {
     // From version 2, the operations after healing include a cas and a read that must succeed.
@@ -238,7 +294,9 @@ Ruling workload_progress(const History& history, const TestPlan& plan) {
                                    " operations succeeded" +
                                    failure_example(history, plan, tally.first));
   }
-  return plan.version < 2 ? Ruling{} : recovery_ruling(history, plan);
+  if (plan.version < 2) return {};
+  if (Ruling out = changing_cas_ruling(history); out.kind != Ruling::Kind::holds) return out;
+  return recovery_ruling(history, plan);
 }
 
 Ruling workload_availability(const History& history, const TestPlan& plan) {
