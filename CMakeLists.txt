@@ -46,7 +46,7 @@ set(ordain_beyond_run
   "/tools/cli/((check|fuzz|explore)_.*|campaign_end|in_process)\\.cc$")
 # The files that need processes or a file system, which the WebAssembly module does not have.
 set(ordain_beyond_page "/sim/(explore/(campaign|exhaustive|shrink|steps)|platform)/|/lesson_file\\.cc$|\
-/tools/api/(catalogue|explain|explore|fuzz|load|load_history|replay|save|save_failures|shrink)\\.cc$")
+/tools/api/(catalogue|explain|explore|fuzz|load|load_history|replay|save|save_failures|shrink|tested_program)\\.cc$")
 set(ordain_with_sockets "/tools/cli/(verb_serve|verb_live|live_.*)\\.cc$")
 # The files of `ordain test`, which are built only with the family maelstrom.
 set(ordain_with_programs "/tools/cli/test_.*\\.cc$")
