@@ -1,4 +1,4 @@
-// The parts of Linux that a program has asked for in vain, and whether they explain its end.
+// The parts of Linux that a program has requested but not got, and whether they explain its end.
 //
 // A program has survived a gap once it takes further input, or runs for three more seconds. Such a
 // gap is harmless, also when it recurs, unless the program's last line names it. Runtimes probe
