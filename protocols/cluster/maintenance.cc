@@ -59,7 +59,8 @@ bool StopPolicy::allows(const ProgramOutput& output) const {
   if (!output.exit_status) return output.signal == signal;
   const int status = *output.exit_status;
   return status == 0 || status == kStatusOfSignals + signal ||
-         std::find(statuses.begin(), statuses.end(), status) != statuses.end();
+         std::find(statuses.begin(), statuses.end(), static_cast<uint32_t>(status)) !=
+             statuses.end();
 }
 
 std::string Procedure::label() const {

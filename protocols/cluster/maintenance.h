@@ -21,7 +21,7 @@ struct StopPolicy {
   int signal = 15;
   std::string signal_name = "SIGTERM";
   Duration grace = seconds(5);
-  std::vector<int> statuses{};  // that are clean, beside 0 and 128 plus the signal
+  std::vector<uint32_t> statuses{};  // that are clean, beside 0 and 128 plus the signal
 };
 
 // A kind of fault with its name. The administrator takes the steps for each target in turn.

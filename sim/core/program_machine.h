@@ -38,6 +38,7 @@ struct ProgramMachine {
   Duration last_uptime{};              // before the last of them
   std::string version{};               // that an upgrade has installed; empty: the initial one
   std::vector<uint32_t> stopped_by{};  // the maintenance faults that forbid a restart, by strike
+  uint64_t stuck_writes = 0;
 };
 
 // The effect with which a host reports that its program has ended by itself. The node then counts

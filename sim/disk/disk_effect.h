@@ -1,10 +1,11 @@
 // The effects of disk faults on programs, which a run counts in RunResult::faults.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <string>
 
-#include "sim/core/program_machine.h"
+#include "sim/base/describe.h"
 
 namespace ordain {
 
@@ -29,9 +30,5 @@ inline uint64_t count_of_effect(const std::map<std::string, uint64_t>& faults,
   const auto found = faults.find(name);
   return found == faults.end() ? 0 : found->second;
 }
-
-// The number of the machine's writes that got stuck. Only a host's copy of the errors has a seed,
-// so the world's copy holds this count in its place.
-inline auto& stuck_writes(auto& machine) { return machine.errors.seed; }
 
 }  // namespace ordain

@@ -54,7 +54,7 @@ ProgramStart Host::prepare(HostOptions options, Ctx& ctx) {
                                 options_.shuffle_threads, ctx);
   how.wall_offset = ctx.now().ns;
   how.node = options_.name;
-  earlier_stuck_writes_ = stuck_writes(ctx.program_machine());
+  earlier_stuck_writes_ = ctx.program_machine().stuck_writes;
   if (!has_disk_) return how;
   how.disk = files_.start(ctx, options_.given_files);
   how.disk_errors = disk_errors(ctx);
@@ -86,7 +86,7 @@ DiskErrors Host::disk_errors(const Ctx& ctx) const {
 // A loop of retries gets ten remarks a second.
 void Host::note_failed_calls(const ProgramOutput& output, Ctx& ctx) {
   saw_disk_fail_ = saw_disk_fail_ || !output.failed_calls.empty() ||
-                   stuck_writes(ctx.program_machine()) > earlier_stuck_writes_;
+                   ctx.program_machine().stuck_writes > earlier_stuck_writes_;
   for (const std::string& call : output.failed_calls) {
     if (call == last_failed_call_ && ctx.monotonic() - last_failure_at_ < milliseconds(100))
       continue;

@@ -33,6 +33,10 @@ inline constexpr uint8_t kArrived = 4;
 // It has passed its receiver's downlink.
 inline constexpr uint8_t kReceived = 8;
 
+// These events have flags instead of kinds, so that users' switches over PendingKind stay complete.
+inline constexpr uint8_t kProgramExit = 1;       // with PendingKind::restart
+inline constexpr uint8_t kMaintenanceOrder = 1;  // with PendingKind::undo
+
 // An order is a sequence number above the slot it uses.
 inline constexpr int kSlotBits = 24;  // 16 million events at once, 2^40 events a run
 inline constexpr uint64_t kSlotMask = (uint64_t{1} << kSlotBits) - 1;

@@ -287,6 +287,7 @@ class World {
 
   // world_lifecycle.cc
   void boot(NodeId node);
+  uint32_t schedule_restart(NodeId node, Duration delay);
   void stop_timers(NodeId node);
   void stop(NodeId node);
   void kill(NodeId node);
@@ -315,7 +316,7 @@ class World {
   void announce_stop(NodeId node);
   bool is_in_maintenance(NodeId node) const;
 
-  // world_faults.cc
+  // world_injection.cc
   void strike(uint32_t slot);
   void end_wait(StrikeId id);
   void inject(StrikeId id, Action& action, std::shared_ptr<const ReachedCall> call);
@@ -323,12 +324,15 @@ class World {
   uint16_t struck_group(const Target& target, StrikeId id, NodeId reporter) const;
   std::vector<NodeId> resolve(const Target& target, StrikeId id, NodeId reporter,
                               uint64_t set = kFirstSet) const;
+  void schedule_strikes(const std::vector<Strike>& strikes);
+  bool reaches_a_link(const Action& drawn) const;
+
+  // world_faults.cc
+  void begin_fault(uint32_t index, const Action& action);  // index: in struck_
   void undo(uint32_t slot);
   struct Striking;
   void end_slowness(NodeId node);
   void set_slowness(NodeId node, Duration service_time, Ratio speed);
-  void schedule_strikes(const std::vector<Strike>& strikes);
-  bool reaches_a_link(const Action& drawn) const;
   bool legacy() const { return semantics_ == FaultSemantics::engine_0_3; }
   Clock& clock(NodeId node);
   void note(std::string kind) { ++fault_counts_[std::move(kind)]; }

@@ -59,7 +59,7 @@ void World::finish_write(NodeId node, DiskUnit& unit) {
   if (unit.config.stuck) {
     unit.stuck_in = population_.status(node).incarnation;
     if (!hosts_program(node)) return;
-    ++stuck_writes(program_machines_[node.value]);
+    ++program_machines_[node.value].stuck_writes;
     note(kStuckWrite);
     const std::string text =
         std::string(LogLine::kRemarkPrefix) + "the disk is stuck, so syncs hang";

@@ -1,7 +1,4 @@
 // What a strike of a fault rule does, and how it is undone.
-#include <algorithm>
-
-#include "sim/fault/maintenance.h"
 #include "sim/world/killed_node.h"
 #include "sim/world/world.h"
 
@@ -310,166 +307,8 @@ struct World::Striking {
   }
 };
 
-void World::schedule_strikes(const std::vector<Strike>& strikes) {
-  for (const Strike& strike : strikes) {
-    const uint32_t slot = schedule(std::max(strike.at, now_), PendingKind::strike, kNoNode);
-    pool_[slot].from = NodeId(strike.id.rule);
-    pool_[slot].number = strike.id.strike;
-    pool_[slot].incarnation = strike.reporter.value;
-    pool_[slot].flags = strike.has_waited ? 1 : 0;
-  }
-}
-
-// The world as one of its groups sees it, or all of them together.
-ClusterView World::view(uint16_t group, NodeId reporter) const {
-  ClusterView out;
-  out.nodes = population_.size();
-  for (uint16_t g = 0; g < groups_->size(); ++g) {
-    const Group& members = (*groups_)[g];
-    for (uint32_t i = 0; i < members.own_servers(); ++i) {
-      out.everybody.push_back(NodeId(members.first + i));
-      if (group == g || group == kAnyGroup) out.servers.push_back(out.everybody.back());
-    }
-  }
-  for (const NodeId client : groups_->clients()) {
-    if (is_up(client) && (group == kAnyGroup || group == this->group(client)))
-      out.clients.push_back(client);
-  }
-  if (group != kAnyGroup) {
-    out.leader = leaders_[group].node;
-    out.leaders = leaders_[group].claims.leaders();
-    out.leader_share = leaders_[group].fact.share;
-  }
-  out.reporter = reporter;
-  if (!groups_->hosts().empty()) out.groups = groups_.get();
-  for (uint32_t i = 0; i < population_.size(); ++i) {
-    out.up.push_back(is_up(NodeId(i)) ? 1 : 0);
-    out.paused.push_back(is_paused(NodeId(i)) ? 1 : 0);
-    const DiskUnit* unit = disk_of(NodeId(i));
-    out.writing.push_back(unit != nullptr && unit->disk.writing() ? 1 : 0);
-  }
-  return out;
-}
-
-uint16_t World::struck_group(const Target& target, StrikeId id, NodeId reporter) const {
-  constexpr uint64_t kDrawn = 4'000;  // above those of the sets of nodes (targets.h)
-  if (groups_->size() == 1) return 0;
-  if (target.group != kAnyGroup) return target.group;
-  if (reporter.valid()) return group(reporter);
-  const int64_t last = groups_->size() - ((*groups_)[groups_->size() - 1].parties > 0 ? 2 : 1);
-  return static_cast<uint16_t>(choose_between(FaultAspect::target, 0, last, id, choices_, kDrawn));
-}
-
-std::vector<NodeId> World::resolve(const Target& target, StrikeId id, NodeId reporter,
-                                   uint64_t set) const {
-  const bool anywhere = target.kind == TargetKind::crashed || target.kind == TargetKind::paused ||
-                        target.kind == TargetKind::all || target.kind == TargetKind::any_client ||
-                        (!target.within.empty() &&
-                         (target.kind == TargetKind::any || target.kind == TargetKind::writing));
-  const uint16_t group =
-      anywhere && target.group == kAnyGroup ? kAnyGroup : struck_group(target, id, reporter);
-  return groups_->whole_hosts(resolve_target(target, view(group, reporter), id, choices_, set));
-}
-
-void World::strike(uint32_t slot) {
-  const StrikeId id{pool_[slot].from.value, static_cast<uint32_t>(pool_[slot].number)};
-  const NodeId reporter(pool_[slot].incarnation);
-  const bool has_waited = pool_[slot].flags != 0;
-  pool_.release(slot);
-  if (faults_.stopped()) return;
-  if (has_waited) return end_wait(id);
-  const FaultRule& rule = faults_.rule(id);
-  Strike next;
-  if (faults_.next(id, now_, choices_, next)) schedule_strikes({next});
-  const Site skip{Stream::fault, static_cast<uint8_t>(FaultAspect::skip), id.rule, id.strike, 0};
-  if (choices_.overridden(skip, 0) != 0) return;
-  Action action = drawn(rule.action, id, reporter);
-  if (rule.crash_point && action.as<faults::Crash>() != nullptr) {
-    const std::vector<NodeId>& targets = action.target()->nodes;
-    if (targets.empty() && rule.action.target()->kind != TargetKind::reporter) return;
-    if (crash_points_.await(id, *rule.crash_point, targets, choices_)) {
-      return schedule_strikes({{id, now_ + rule.crash_point->within, kNoNode, true}});
-    }
-  }
-  inject(id, action, nullptr);
-}
-
-// The node makes no further call at this instant, so the strikes directly follow this one.
-void World::reach_crash_point(NodeId node, const CrashPoint& point) {
-  if (faults_.stopped() || !groups_->is_server(node)) return;
-  for (const StrikeId id : crash_points_.on_call(node, point, now_)) {
-    schedule_strikes({{id, now_, kNoNode, true}});
-  }
-}
-
-void World::end_wait(StrikeId id) {
-  std::optional<CrashPoints::Wait> wait = crash_points_.take(id);
-  if (!wait) return;
-  const auto call = wait->reached ? std::make_shared<const ReachedCall>(*wait->reached) : nullptr;
-  if (call && wait->targets.empty()) wait->targets = groups_->whole_hosts({call->node});
-  Action action = faults_.rule(id).action;
-  *action.target() = {TargetKind::nodes, wait->targets};
-  inject(id, action, call);
-}
-
-// Requires that the action's targets are named.
-void World::inject(StrikeId id, Action& action, std::shared_ptr<const ReachedCall> call) {
-  const bool whole_cluster = action.target() == nullptr || action.as<faults::Partition>();
-  std::vector<NodeId> nodes = whole_cluster ? std::vector<NodeId>{} : action.target()->nodes;
-  if (action.as<faults::Clock>()) {  // a machine has one
-    nodes.erase(std::remove_if(nodes.begin(), nodes.end(),
-                               [&](NodeId node) { return groups_->first_on_host(node) != node; }),
-                nodes.end());
-  }
-  const faults::Maintenance* work = action.maintenance();
-  if (action.as<faults::Crash>() || (work && action.lasts())) {
-    nodes = action.target()->nodes = within_max_down(nodes, id);
-  }
-  if (work && nodes.empty())
-    queue_order(Payload::make(MaintenanceRequest{0, work->kind, work->name}));
-  if (!whole_cluster && nodes.empty()) return;  // no leader, nobody crashed: nothing to strike
-  if (!reaches_a_link(action)) return;
-  const Duration lasts = faults_.lasts(id, choices_);
-  struck_.push_back(
-      {now_, id, nodes, lasts, faults_.rule(id).name, action, {}, false, std::move(call)});
-  note(std::string(action.text().name));
-  const auto index = static_cast<uint32_t>(struck_.size() - 1);
-  const auto begin = [&](const auto& kind) { Striking{*this, index}.begin(kind); };
-  work ? request_maintenance(index) : std::visit(begin, action.kind());
-  if (lasts.ns > 0) {
-    const uint32_t undo_slot = schedule(now_ + lasts, PendingKind::undo, kNoNode);
-    pool_[undo_slot].from = NodeId(id.rule);
-    pool_[undo_slot].number = (uint64_t{index} << 32) | id.strike;
-  }
-}
-
-// Returns false for a partition, hold or link fault that has no node at one of its ends.
-bool World::reaches_a_link(const Action& drawn) const {
-  const auto* partition = drawn.as<faults::Partition>();
-  if (partition == nullptr) {
-    return legacy() || drawn.other() == nullptr || !drawn.other()->nodes.empty();
-  }
-  const std::vector<Cut> cuts = partition_cuts(*partition, view(kAnyGroup), 0);
-  return std::any_of(cuts.begin(), cuts.end(),
-                     [](const Cut& cut) { return !cut.from.empty() && !cut.to.empty(); });
-}
-
-Action World::drawn(const Action& action, StrikeId id, NodeId reporter) const {
-  Action out = action;
-  if (Target* target = out.target()) *target = {TargetKind::nodes, resolve(*target, id, reporter)};
-  if (out.maintenance() && !out.lasts() && out.target()->nodes.empty() &&
-      action.target()->kind == TargetKind::any) {
-    // An upgrade or a task must not be lost while all of its servers are down.
-    out.target()->nodes =
-        choose_some(action.target()->within, 1, FaultAspect::target, id, choices_);
-  }
-  if (Target* other = out.other()) {
-    *other = {TargetKind::nodes, resolve(*other, id, reporter, kOtherSet)};
-  }
-  const auto* partition = out.as<faults::Partition>();
-  if (partition == nullptr) return out;
-  const uint16_t group = struck_group(*action.target(), id, reporter);
-  return drawn_partition(*partition, view(group), id, choices_);
+void World::begin_fault(uint32_t index, const Action& action) {
+  std::visit([&](const auto& kind) { Striking{*this, index}.begin(kind); }, action.kind());
 }
 
 void World::end_slowness(NodeId node) {
@@ -484,7 +323,6 @@ void World::set_slowness(NodeId node, Duration service_time, Ratio speed) {
 }
 
 void World::undo(uint32_t slot) {
-  if (pool_[slot].flags != 0) return follow_order(slot);
   const auto index = static_cast<uint32_t>(pool_[slot].number >> 32);
   pool_.release(slot);
   if (faults_.stopped()) return;

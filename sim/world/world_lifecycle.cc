@@ -197,11 +197,17 @@ void World::restart(NodeId node) {
   layers_.clear(LayerKind::crash, node);
   if (is_in_maintenance(node)) return;
   if (DiskUnit* unit = disk_of(node); unit != nullptr && !read_disk(node, *unit)) {
-    const uint32_t slot = schedule(now_ + kReadRetry, PendingKind::restart, node);
-    pool_[slot].incarnation = status.incarnation;
+    schedule_restart(node, kReadRetry);
     return;
   }
   boot(node);
+}
+
+// Returns the event's slot. The restart does not happen while a fault keeps the node down.
+uint32_t World::schedule_restart(NodeId node, Duration delay) {
+  const uint32_t slot = schedule(now_ + delay, PendingKind::restart, node);
+  pool_[slot].incarnation = population_.status(node).incarnation;
+  return slot;
 }
 
 void World::pause(NodeId node) {

@@ -35,7 +35,8 @@ struct World::Maintainer {
         break;
       case MaintenanceStep::start:
         std::erase(machine.stopped_by, order.strike);
-        return start(order.node);
+        world.schedule_restart(order.node, kLeastDowntime);
+        return;
       case MaintenanceStep::wipe:  // unlike the fault `wipe`, it does not count as damage
         world.disk_of(order.node)->disk.wipe();
         record(order);
@@ -64,12 +65,6 @@ struct World::Maintainer {
     send(node, Payload::make(StopProgram{}));
     order.step = MaintenanceStep::kill;
     world.queue_order(Payload::make(order), order.grace);
-  }
-
-  // The restart does not happen while another fault keeps the node down.
-  void start(NodeId node) {
-    const uint32_t slot = world.schedule(world.now_ + kLeastDowntime, PendingKind::restart, node);
-    world.pool_[slot].incarnation = world.population_.status(node).incarnation;
   }
 
   void record(const MaintenanceOrder& order) {
@@ -106,7 +101,7 @@ void World::request_maintenance(uint32_t strike) {
 // a message for the administrator.
 void World::queue_order(const Payload& order, Duration delay) {
   Pending& pending = pool_[schedule(now_ + delay, PendingKind::undo, kNoNode)];
-  pending.flags = 1;
+  pending.flags = kMaintenanceOrder;
   pending.payload = order;
   if (!order.is<MaintenanceOrder>()) return;
   pending.incarnation = population_.status(order.as<MaintenanceOrder>().node).incarnation;

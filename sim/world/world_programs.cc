@@ -1,7 +1,6 @@
 // The machines of programs: disk errors that the program sees, damaged files, and exits.
 #include <utility>
 
-#include "sim/disk/disk_effect.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -15,8 +14,7 @@ void World::configure_disk(NodeId node, DiskConfig config) {
   DiskUnit& unit = *disk_of(node);
   if (hosts_program(node)) {
     const DiskErrors errors{std::exchange(config.write_error, {}), config.sync_error,
-                            std::exchange(config.capacity, 0), config.free_bytes,
-                            stuck_writes(program_machines_[node.value])};
+                            std::exchange(config.capacity, 0), config.free_bytes};
     if (groups_->is_server(node)) program_machines_[node.value].errors = errors;
   }
   config.stuck = config.stuck && groups_->is_server(node);
@@ -44,9 +42,8 @@ bool World::damage_file(NodeId node, const FileDamage& damage) {
 
 // The node stops in an event of its own, after the other effects of its handler.
 void World::schedule_exit(NodeId node, const Payload& exit) {
-  const uint32_t slot = schedule(now_, PendingKind::restart, node);
-  pool_[slot].incarnation = population_.status(node).incarnation;
-  pool_[slot].flags = 1;
+  const uint32_t slot = schedule_restart(node, {});
+  pool_[slot].flags = kProgramExit;
   pool_[slot].payload = exit;
 }
 
@@ -67,9 +64,7 @@ void World::finish_exit(uint32_t slot) {
     cause.is_exit = true;
     trace_.annotate(event, std::make_shared<const FaultNote>(std::move(cause)));
   }
-  if (!exit.restarts) return;
-  const uint32_t start = schedule(now_ + exit.delay, PendingKind::restart, node);
-  pool_[start].incarnation = population_.status(node).incarnation;
+  if (exit.restarts) schedule_restart(node, exit.delay);
 }
 
 }  // namespace ordain

@@ -122,9 +122,9 @@ void World::dispatch(uint32_t slot) {
     case PendingKind::strike:
       return strike(slot);
     case PendingKind::undo:
-      return undo(slot);
+      return pending.flags == kMaintenanceOrder ? follow_order(slot) : undo(slot);
     case PendingKind::restart: {
-      if (pending.flags != 0) return finish_exit(slot);
+      if (pending.flags == kProgramExit) return finish_exit(slot);
       const NodeId node = pending.node;
       const bool current = pending.incarnation == population_.status(node).incarnation;
       pool_.release(slot);

@@ -56,6 +56,14 @@ std::string read_one_of(const Raw& field, const std::vector<std::string>& names,
   return found ? names[*found] : "";
 }
 
+std::vector<uint32_t> read_exit_statuses(const Raw& field, Reading& reading) {
+  std::vector<uint32_t> out;
+  for_each_element(field, reading, [&](const At& status) {
+    Codec<uint32_t>::read(status, out.emplace_back(), {0, 255}, reading);
+  });
+  return out;
+}
+
 Template read_template(const At& at, Reading& reading) {
   const Value& value = at.value;
   Template out{value.text, value.place, at.pointer()};

@@ -136,11 +136,7 @@ void read_stop_policy(const Raw& field, Role& role, Reading& reading) {
     role.stop.signal = signals.at(name);
     role.stop.signal_name = name;
   }
-  for_each_element(fields.statuses, reading, [&](const At& at) {
-    uint16_t status = 0;
-    Codec<uint16_t>::read(at, status, {0, 255}, reading);
-    role.stop.statuses.push_back(status);
-  });
+  role.stop.statuses = read_exit_statuses(fields.statuses, reading);
 }
 
 void read_versions(const Raw& field, Role& role, ClusterFile& file, Reading& reading) {

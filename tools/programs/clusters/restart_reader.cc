@@ -43,9 +43,7 @@ hosting::RestartPolicy read_restart_policy(const Raw& field, Reading& reading) {
       .at_most(1000)
       .read(field.at(), &fields, reading);
   hosting::RestartPolicy out{.delay = fields.delay, .limit = fields.limit};
-  for_each_element(fields.statuses, reading, [&](const At& status) {
-    Codec<uint32_t>::read(status, out.statuses.emplace_back(), {0, 255}, reading);
-  });
+  out.statuses = read_exit_statuses(fields.statuses, reading);
   for_each_element(fields.signals, reading,
                    [&](const At& name) { out.signals.push_back(read_signal(name, reading)); });
   if (field.value->find("limit") != nullptr && out.statuses.empty() && out.signals.empty()) {
