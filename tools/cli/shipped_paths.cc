@@ -13,6 +13,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::string_view kShippedScenarios = "scenarios/";
+constexpr std::string_view kShippedExamples = "tools/examples/";
 constexpr std::string_view kWildcards = "*?[\\";
 
 // Returns the folder above the shipped `scenarios`, with its slash; "" if that is the working
@@ -41,7 +42,10 @@ std::vector<std::string> shipped_matches(const std::string& root, const std::str
 // A path into a folder that the user has is the user's, even if it matches nothing there: checking
 // shipped files instead would hide a mistake.
 bool may_name_shipped_files(const std::string& word) {
-  if (!word.starts_with(kShippedScenarios) && !word.starts_with("tests/")) return false;
+  if (!word.starts_with(kShippedScenarios) && !word.starts_with(kShippedExamples) &&
+      !word.starts_with("tests/")) {
+    return false;
+  }
   const std::string fixed = word.substr(0, word.find_first_of(kWildcards));
   std::error_code error;
   return !fs::exists(fs::path(fixed).parent_path(), error);
@@ -60,13 +64,19 @@ std::vector<std::string> shipped_arguments(const std::string& word) {
   return out;
 }
 
-// Takes NAME=PATH.
-std::string with_shipped_input(const std::string& value) {
-  const size_t start = value.find('=') + 1;
-  const std::string path = value.substr(start);
+std::string shipped_or_own(const std::string& path) {
   const std::string root = may_name_shipped_files(path) ? shipped_root() : "";
-  if (root.empty() || shipped_matches(root, path).empty()) return value;
-  return value.substr(0, start) + root + path;
+  return root.empty() || shipped_matches(root, path).empty() ? path : root + path;
+}
+
+// The values of other options stay as they are, because they may name outputs.
+std::string with_shipped_value(const std::string& option, const std::string& value) {
+  if (option == "--input") {  // NAME=PATH
+    const size_t start = value.find('=') + 1;
+    return value.substr(0, start) + shipped_or_own(value.substr(start));
+  }
+  const bool names_program = option == "--bin" || option == "--arg" || option == "--cluster";
+  return names_program && value.starts_with(kShippedExamples) ? shipped_or_own(value) : value;
 }
 
 }  // namespace
@@ -89,8 +99,7 @@ std::vector<std::string> with_shipped_paths(const CLI::App& app,
   std::vector<std::string> out{words.front()};
   for (size_t i = 1; i < words.size(); ++i) {
     if (awaits_value(*verbs.front(), words[i - 1]) != nullptr) {
-      // Any other option's value may name an output.
-      out.push_back(words[i - 1] == "--input" ? with_shipped_input(words[i]) : words[i]);
+      out.push_back(with_shipped_value(words[i - 1], words[i]));
       continue;
     }
     for (const std::string& path : shipped_arguments(words[i])) out.push_back(path);

@@ -1,5 +1,6 @@
-// Makes the documents' paths (scenarios/..., tests/...) work outside a checkout, where they name
-// the files that came with the program. The user's own files always take precedence.
+// Makes the documents' paths (scenarios/..., tests/..., tools/examples/...) work outside a
+// checkout, where they name the files that came with the program. The user's own files always take
+// precedence.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -11,7 +12,7 @@ namespace ordain::cli {
 // Returns the option that `word` names if it takes a value, else null.
 const CLI::Option* awaits_value(const CLI::App& verb, const std::string& word);
 
-// Returns the command line (without the program's name) with each positional argument that names
+// Returns the command line (without the program's name) with each input that names
 // shipped files replaced by these files. Expands the wildcards that the shell could not match.
 std::vector<std::string> with_shipped_paths(const CLI::App& app,
                                             const std::vector<std::string>& words);

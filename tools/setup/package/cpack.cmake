@@ -53,5 +53,5 @@ set(CPACK_DEBIAN_PACKAGE_RELEASE 1)
 set(CPACK_DEBIAN_PACKAGE_SECTION science)
 # For writing protocols, and for tests/cases/run. Debian 12 needs the versioned Boost package.
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS
-  "cmake (>= 3.25), g++ (>= 4:12), libboost-dev (>= 1.81) | libboost1.81-dev, libgtest-dev, python3")
+  "cmake (>= 3.25), g++ (>= 4:12), libboost-dev (>= 1.81) | libboost1.81-dev, libgtest-dev, libraft2, python3")
 include(CPack)
