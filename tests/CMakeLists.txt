@@ -151,7 +151,7 @@ foreach(part python go javascript workloads fsync facts shrink)
 endforeach()
 add_test(NAME corpus.sample COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/corpus/check.py $<TARGET_FILE:ordain>
   bugs twins --no-shrink --twin-runs 2 --flags "--time-limit 8 --jobs 1"
-  --only "unlink_first bin|rewrite_in_place bin|background_writer cluster|retried_fsync bin|partial_record bin|joined|short_write|follower_read|send_commits|sent_only_on_add")
+  --only "unlink_first bin|before_sync bin|rewrite_in_place bin|background_writer cluster|retried_fsync bin|partial_record bin|joined|short_write|follower_read|send_commits|sent_only_on_add")
 set_tests_properties(corpus.sample PROPERTIES LABELS corpus TIMEOUT 600 SKIP_RETURN_CODE 77)
 foreach(part maelstrom hosts cluster lab)
   add_test(NAME container.${part}

@@ -11,7 +11,7 @@ class Table;
 namespace ordain::hosting {
 
 // page_cache.h has the rules of each.
-BOOST_DEFINE_ENUM_CLASS(FileSystem, ext4, only_synced)
+BOOST_DEFINE_ENUM_CLASS(FileSystem, ext4, only_synced, noauto_da_alloc)
 
 struct HostSettings {
   FileSystem file_system = FileSystem::ext4;

@@ -138,9 +138,10 @@ void NodeFiles::lose_power(Ctx& ctx) {
   }
   const FileImage before = cache.visible();
   uint64_t fate = 0, seed = loss_seed_;
-  if (settings_.file_system == FileSystem::ext4 && loss_seed_ != 0) {
+  const bool may_keep = settings_.file_system != FileSystem::only_synced;
+  if (may_keep && loss_seed_ != 0) {
     fate = (loss_seed_ - 1) % kUnsyncedFates.size();
-  } else if (settings_.file_system == FileSystem::ext4) {
+  } else if (may_keep) {
     fate = ctx.pick(HostPick::unsynced_write, kUnsyncedFates.size());
     seed = ctx.pick(HostPick::unsynced_write, kTearSeeds);
   }

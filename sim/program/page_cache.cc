@@ -101,7 +101,7 @@ void PageCache::apply(const FileChangeRecord& record) {
   for (const FileChange& change : record.changes) {
     const bool fails = change.kind == FileChangeKind::failed_sync;
     const bool sizes = change.kind == FileChangeKind::resize || change.kind == FileChangeKind::zero;
-    if (change.kind == FileChangeKind::write || (only_synced_ && sizes)) {
+    if (change.kind == FileChangeKind::write || (rules_ == FileSystem::only_synced && sizes)) {
       dirty_[change.inode].push_back({next_++, record.at, change});
       dirty_bytes_ += change.data.size();
     } else if (change.kind == FileChangeKind::sync || fails) {
@@ -119,7 +119,7 @@ void PageCache::apply(const FileChangeRecord& record) {
 }
 
 bool PageCache::is_writeback_due(int64_t now) const {
-  return !only_synced_ && !is_clean() && now >= next_writeback_;
+  return rules_ != FileSystem::only_synced && !is_clean() && now >= next_writeback_;
 }
 
 FileImage PageCache::visible() const {
@@ -214,18 +214,19 @@ uint64_t PageCache::first_since(int64_t time) const {
 
 void PageCache::commit_before(uint64_t end) {
   using Kind = FileChangeKind;
+  const bool forgives = rules_ == FileSystem::ext4;
   std::set<uint64_t> due;  // files that were emptied or have lost a name
   for (; !journal_.empty() && journal_.front().number < end; journal_.pop_front()) {
     const auto& [number, at, change] = journal_.front();
     const bool is_rename = change.kind == Kind::rename;
     const auto name = disk_.names.find(is_rename ? change.data : change.path);
     const uint64_t displaced = name == disk_.names.end() ? 0 : name->second;
-    const bool replaces = is_rename && displaced != 0 && !only_synced_;
+    const bool replaces = is_rename && displaced != 0 && forgives;
     if (change.kind == Kind::resize || change.kind == Kind::zero || replaces) {
       write_back(change.inode, number);
     }
     unwritten_.apply(change, disk_);
-    if (change.kind == Kind::resize && change.size == 0) due.insert(change.inode);
+    if (forgives && change.kind == Kind::resize && change.size == 0) due.insert(change.inode);
     if (displaced != 0 && !disk_.inodes.contains(displaced)) due.insert(displaced);
   }
   for (const uint64_t inode : due) write_back(inode, end);

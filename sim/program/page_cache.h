@@ -10,7 +10,7 @@
 //   sectors survive, each as of some moment; in a hole, whole pages do.
 // - A file's data reaches the disk before a later change of its size, and before a rename that
 //   replaces another file. The data of a file that was truncated to zero goes with the next commit.
-//   (These two are ext4's auto_da_alloc.)
+//   The last two rules do not hold with FileSystem::noauto_da_alloc, as with that option of ext4.
 // - A failed sync commits the journal, but leaves the file's data in unwritten_pages.h. If the
 //   program then bypasses the cache, that data counts as written, because it still reads it.
 //
@@ -40,7 +40,7 @@ class PageCache {
 
   PageCache() = default;
   explicit PageCache(FileSystem rules, FileImage disk = {})
-      : only_synced_(rules == FileSystem::only_synced), disk_(std::move(disk)) {}
+      : rules_(rules), disk_(std::move(disk)) {}
 
   void apply(const FileChangeRecord& record);
   // Returns whether a record of this time would write old changes back, even an empty record.
@@ -80,7 +80,7 @@ class PageCache {
   void write_back(uint64_t inode, uint64_t end, bool fails = false);
   void flush_before(uint64_t end);
 
-  bool only_synced_ = false;
+  FileSystem rules_ = FileSystem::ext4;
   FileImage disk_;
   std::deque<Entry> journal_;
   std::map<uint64_t, std::deque<Entry>> dirty_;  // the writes to each inode; no list is empty

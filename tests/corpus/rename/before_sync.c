@@ -1,0 +1,18 @@
+// Renames the new file before it syncs it, which ext4 forgives only with its default options.
+//   bin: --nemesis power-loss --set /config/file_system=noauto_da_alloc
+//   cluster: --nemesis power-loss --set /config/file_system=noauto_da_alloc
+#include "tests/corpus/harness/harness.h"
+
+void recover(void) { load("state"); }
+
+void add(int number) {
+  remember(number);
+  FILE* file = fopen("draft", "w");
+  fwrite(numbers, sizeof(int), count, file);
+  fflush(file);
+  if (!fixed) rename("draft", "state");
+  fsync(fileno(file));
+  fclose(file);
+  if (fixed) rename("draft", "state");
+  sync_directory();
+}
