@@ -442,6 +442,7 @@ std::string report_text(const RunReport& report, const Palette& palette) {
 }
 
 std::string quiet_text(const RunReport& report, const Palette& palette) {
+  if (!report.headline.empty()) return report.headline;
   std::string out = painted(word_of(report), palette) + ": " + report.scenario.name + ", seed " +
                     std::to_string(report.result.seed);
   const bool plain_pass = report.expected() && report.result.verdict == Verdict::pass;

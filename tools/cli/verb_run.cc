@@ -105,11 +105,16 @@ int RunVerb::one(const PreparedRun& prepared) const {
   }
   report.planted = run.mutants;
   report.timeline = timeline;
+  if (run.divergence) {
+    const std::string summary = "two runs of seed " + std::to_string(loaded.seed) + " differ";
+    report.headline = status_line(run.status, summary, told.output.palette());
+    report.replay = run_command(loaded, loaded.seed) + " --verify";
+  }
   tell(report, told.output, std::chrono::steady_clock::now() - start);
   warn(loaded, run.warnings);
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
   if (files.wants_junit()) {
-    const auto again = [&](uint64_t) { return replay_command(loaded, loaded.seed); };
+    const auto again = [&](uint64_t) { return report.replay; };
     files.write_junit({ordain::report::junit_suite(run, again)});
   }
   return static_cast<int>(run.status);
