@@ -29,6 +29,7 @@
 #include "tools/files/read_file.h"
 #include "tools/files/typed_command.h"
 #include "tools/files/warnings.h"
+#include "tools/process/exit_guard.h"
 #include "tools/process/freed_memory.h"
 #include "tools/process/interrupt.h"
 #include "tools/process/memory_reserve.h"
@@ -120,6 +121,7 @@ int ordain::program(int argc, char** argv, Registration more, std::string_view b
   occupy_standard_descriptors();
   keep_memory_reserve();
   keep_freed_memory();
+  const ExitGuard exit_guard;
   const PathClaimScope claims;
   set_warning_handler([](const std::string& text) { write_lines(stderr, "warning", text); });
   set_only_bundled_protocols(more == nullptr);
