@@ -60,19 +60,32 @@ std::string line_at(const std::string& text, size_t offset) {
 
 }  // namespace
 
-// The run has no place for a failure while closing: the simulated process has already ended.
-Session::~Session() {
+// The run has no place for a failure here: the simulated process has already ended.
+Session::~Session() { close(); }
+
+StepOutput Session::close() {
   env_.input_.samples = nullptr;
   Instance* closing = instance_.release();
   const EnvScope scope(env_);
-  platform::run_guarded([closing] { delete closing; });
+  const std::string crash = platform::run_guarded([closing] { delete closing; });
+  if (crash.empty()) return {};
+  platform::abandon(closing);
+  return {{}, 0, Failure{kNoCrash, crash + " in its adapter's destructor"}};
 }
 
 StepOutput Session::step(const StepInput& input) {
   env_.input_ = input;
   env_.output_ = {};
   const EnvScope scope(env_);
-  std::string crash = platform::run_guarded([&] { dispatch(input); });
+  std::string crash = platform::run_guarded([&] {
+    try {
+      dispatch(input);
+    } catch (const std::exception&) {
+      throw;
+    } catch (...) {  // the engine catches only std::exception
+      throw std::runtime_error("the library threw an exception that is not a std::exception");
+    }
+  });
   if (!crash.empty()) {
     platform::abandon(instance_.release());
     env_.violate(kNoCrash, std::move(crash));

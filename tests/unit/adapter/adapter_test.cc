@@ -17,7 +17,8 @@ namespace ordain {
 namespace {
 
 BOOST_DEFINE_ENUM_CLASS(Variant, correct, blocking, early_announcement, no_sync, global, assertion,
-                        segfault, error, exception, stray_message, random_gaps)
+                        segfault, error, exception, stray_message, random_gaps, thrown_number,
+                        bad_destructor)
 
 // The library.
 struct Issuer {
@@ -40,6 +41,7 @@ int issuer_tick(Issuer* issuer) {
   assert(issuer->variant != Variant::assertion || ticket < 3);
   if (issuer->variant == Variant::segfault && ticket == 3) std::raise(SIGSEGV);
   if (issuer->variant == Variant::exception) throw std::runtime_error("out of paper");
+  if (issuer->variant == Variant::thrown_number) throw 1;
   if (issuer->variant == Variant::error && ticket == 3) return 28;
   issuer->store(issuer->user, ticket);
   if (issuer->variant == Variant::early_announcement) issuer->announce(issuer->user, ticket);
@@ -62,6 +64,7 @@ class Tickets : public adapter::Instance {
     if (env.disk().contains("last")) issuer_.last = std::stoull(env.disk().at("last"));
     wait();
   }
+  ~Tickets() override { assert(issuer_.variant != Variant::bad_destructor); }
   void on_timer(uint64_t /*key*/) override {
     wait();
     if (const int error = issuer_tick(&issuer_)) env_.fail("got error " + std::to_string(error));
@@ -179,6 +182,9 @@ TEST(Adapter, TurnsFailuresIntoViolations) {
 #endif
   expect("error", "no_library_error", "got error 28");
   expect("exception", "no_exception", "out of paper");
+  expect("thrown_number", "no_exception", "not a std::exception");
+  expect("bad_destructor", "no_crash", "in its adapter's destructor");
+  EXPECT_FALSE(verify(tickets("bad_destructor").spec, 1).has_value());
   expect("stray_message", "no_library_error", "sent Ticket to a node that does not exist");
 }
 
