@@ -4,6 +4,7 @@
 
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
+#include "sim/explore/campaign/activity.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
 
@@ -21,6 +22,13 @@ std::string evidence_text(const ScenarioOutcome& outcome, const Palette& palette
     }
     out += labelled(palette, "operations", text);
   }
+  if (const std::vector<std::string> kinds = operations_without_success(evidence); !kinds.empty()) {
+    out += labelled(palette, "", "never succeeded: " + some_of(kinds));
+  }
+  if (properties_had_no_input(evidence)) {
+    out += labelled(palette, "properties",
+                    "none received a fact or an operation, so a pass shows little");
+  }
   if (evidence.longest_recovery > Duration{}) {
     std::string text = count(evidence.recovered_runs, "run") + " recovered within " +
                        approximate_duration(evidence.longest_recovery) + " of healing";
@@ -31,7 +39,9 @@ std::string evidence_text(const ScenarioOutcome& outcome, const Palette& palette
     out += labelled(palette, "faults", "never took effect: " + some_of(idle));
     const auto is_of_swarm = [](const std::string& name) { return name.starts_with("/swarm/"); };
     if (std::any_of(idle.begin(), idle.end(), is_of_swarm)) {
-      out += labelled(palette, "", "each path is one fault rule, which `validate --print` shows");
+      out += labelled(palette, "",
+                      "each path is one fault rule, which `validate --print` shows; other rules "
+                      "may have injected the same kind of fault");
     }
   }
   if (out.empty() || evidence.runs == outcome.runs) return out;
@@ -48,7 +58,11 @@ void write_evidence_members(JsonWriter& out, const Evidence& evidence) {
   out.field("ok", evidence.ok);
   out.field("runs_without_ok", evidence.runs_without_ok);
   out.field("runs_ok_only_after_healing", evidence.runs_ok_only_after_healing);
+  if (const std::vector<std::string> kinds = operations_without_success(evidence); !kinds.empty()) {
+    out.field("never_succeeded", kinds);
+  }
   out.end_object();
+  if (properties_had_no_input(evidence)) out.field("properties_had_no_input", true);
   out.key("liveness");
   out.begin_object();
   out.field("recovered_runs", evidence.recovered_runs);

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "sim/base/text.h"
+#include "sim/explore/campaign/activity.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/drive.h"
 #include "tools/api/run_steps.h"
@@ -38,7 +39,10 @@ std::string seeds_text(const ManyRuns& many, const api::SeedsOutcome& outcome,
                                 counts_text(many.scenario.name, outcome.seeds, outcome.runs,
                                             outcome.unexpected, outcome.undecided),
                                 palette);
-  if (!outcome.failures.empty()) {
+  if (!outcome.nondeterministic.empty()) {
+    out += labelled_command(palette, "reproduce",
+                            many.command(outcome.nondeterministic.front()) + " --verify");
+  } else if (!outcome.failures.empty()) {
     out +=
         labelled_command(palette, "reproduce", many.command(outcome.failures.front().result.seed));
   }
@@ -128,8 +132,12 @@ int run_many(const ManyRuns& many) {
   driving.stop = options.control.stop;
   Evidence evidence;
   const auto simulate = [&](const PreparedRun& prepared) {
-    RunResult result = api::drive(prepared.spec, prepared.scenario.seed, driving);
+    Activity activity;
+    RunSpec spec = prepared.spec;
+    activity.watch(spec);
+    RunResult result = api::drive(spec, prepared.scenario.seed, driving);
     evidence.add(evidence_of(prepared.scenario, result, false));
+    activity.add_to(evidence);
     return result;
   };
   const api::SeedsOutcome outcome = api::run_seeds_with(bound_registry(), many.scenario,

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/disk/disk_effect.h"
+#include "sim/explore/campaign/activity.h"
 #include "sim/run/run.h"
 #include "sim/scenario/scenario.h"
 
@@ -77,7 +78,7 @@ void Evidence::add(const Evidence& more) {
 std::vector<std::string> Evidence::faults_without_effect() const {
   std::vector<std::string> out;
   for (const auto& [name, times] : faults) {
-    if (times == 0) out.push_back(name);
+    if (times == 0 && !name.starts_with(kActivityMark)) out.push_back(name);
   }
   return out;
 }

@@ -1,5 +1,6 @@
 #include "sim/explore/campaign/run_one.h"
 
+#include "sim/explore/campaign/activity.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/watched_run.h"
 #include "sim/explore/strategy/aimed_faults.h"
@@ -41,6 +42,7 @@ class GuidedRun {
     spec_ = std::move(prepared.spec);
     const TimingDemands demands(spec_);
     leaves_picks_ = demands.progress;
+    activity_.watch(spec_);
     if (!demands.progress && !demands.speed) aims_ = order.strategy.aim(scenario_, order.registry);
     if (aims_ != nullptr) {
       aims_->change(spec_);
@@ -61,6 +63,7 @@ class GuidedRun {
   const Scenario& scenario() const { return scenario_; }
   const RunSpec& spec() const { return spec_; }
   const CoverageLog& log() const { return log_; }
+  const Activity& activity() const { return activity_; }
   AimedFaults* aims() const { return aims_; }  // null: the strategy adds no faults
 
   // `note` is told of the strategy's answers, and `note_skip` of the aims that must not fire.
@@ -113,6 +116,7 @@ class GuidedRun {
   Scenario scenario_;
   RunSpec spec_;
   CoverageLog log_;
+  Activity activity_;
   bool leaves_picks_ = false;
   AimedFaults* aims_ = nullptr;
 };
@@ -136,6 +140,7 @@ RunSummary summary_of(const RunOrder& order, const GuidedRun& guided, const RunR
                 guided.spec().group().servers};
   out.probes = result.probes;
   out.evidence = evidence_of(guided.scenario(), result, guided.aims() != nullptr);
+  guided.activity().add_to(out.evidence);
   for (const auto& [names, times] : result.unhandled) {
     out.probes[kUnhandledMark + names.first + kUnhandledMark + names.second] = times;
   }

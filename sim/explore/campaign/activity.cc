@@ -1,0 +1,90 @@
+#include "sim/explore/campaign/activity.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace ordain {
+namespace {
+
+// The mark alone stands for the input of the properties.
+std::string activity_key(std::string_view operation = "") {
+  return std::string(1, kActivityMark).append(operation);
+}
+
+}  // namespace
+
+class Activity::Observer final : public PropertyOf<Observer> {
+ public:
+  Observer(const GroupSpec& group, Activity& activity) : activity_(&activity) {
+    // History checks tend to come last.
+    for (auto make = group.properties.rbegin(); make != group.properties.rend(); ++make) {
+      const std::unique_ptr<Property> property = (*make)();
+      if (property->kind() == PropertyKind::sometimes) continue;
+      checks_operations_ |= property->wants_operations();
+      if (checks_operations_ && group.clients > 0) {
+        // This saves a call for each fact. The counts of operations already show idle clients.
+        activity.has_input_ = true;
+        facts_.clear();
+        return;
+      }
+      for (const FactType* type : property->facts()) {
+        if (std::find(facts_.begin(), facts_.end(), type) == facts_.end()) facts_.push_back(type);
+      }
+    }
+  }
+
+  std::string_view name() const override { return "activity"; }
+  std::vector<const FactType*> facts() const override { return facts_; }
+  void on_fact(const FactEvent& /*event*/, Report& /*report*/) override {
+    activity_->has_input_ = true;
+  }
+  bool wants_operations() const override { return true; }
+  void on_operation(const OpRecord& record, Report& /*report*/) override {
+    const OpEvent& op = record.op;
+    activity_->has_input_ |= checks_operations_;
+    if (op.function != Function::call) {
+      activity_->functions_[op.function] |= op.phase == OpPhase::ok;
+    } else if (op.phase == OpPhase::invoke) {
+      const std::string_view kind = op.body.name().empty() ? "call" : op.body.name();
+      open_calls_[{record.client, op.number}] = &activity_->calls_[std::string(kind)];
+    } else if (const auto call = open_calls_.extract({record.client, op.number})) {
+      *call.mapped() |= op.phase == OpPhase::ok;
+    }
+  }
+
+ private:
+  Activity* activity_;
+  bool checks_operations_ = false;
+  std::vector<const FactType*> facts_;
+  std::map<std::pair<NodeId, uint64_t>, bool*> open_calls_;  // their entries in Activity::calls_
+};
+
+void Activity::watch(RunSpec& spec) {
+  for (GroupSpec& group : spec.groups) {
+    if (group.build_cold) continue;
+    watched_ = true;
+    group.properties.emplace_back([observer = Observer(group, *this)] { return observer.clone(); });
+  }
+}
+
+void Activity::add_to(Evidence& evidence) const {
+  if (watched_) evidence.faults[activity_key()] += has_input_ ? 1 : 0;
+  for (const auto& [function, ok] : functions_)
+    evidence.faults[activity_key(enum_name(function))] += ok ? 1 : 0;
+  for (const auto& [name, ok] : calls_) evidence.faults[activity_key(name)] += ok ? 1 : 0;
+}
+
+std::vector<std::string> operations_without_success(const Evidence& evidence) {
+  std::vector<std::string> out;
+  for (const auto& [key, runs] : evidence.faults) {
+    if (runs == 0 && key.size() > 1 && key.front() == kActivityMark) out.push_back(key.substr(1));
+  }
+  return out;
+}
+
+bool properties_had_no_input(const Evidence& evidence) {
+  const auto found = evidence.faults.find(activity_key());
+  return found != evidence.faults.end() && found->second == 0;
+}
+
+}  // namespace ordain

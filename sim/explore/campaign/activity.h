@@ -1,0 +1,39 @@
+// The evidence of what a run gave its properties to check: operations of each kind, and facts.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "sim/explore/campaign/evidence.h"
+#include "sim/run/run_spec.h"
+
+namespace ordain {
+
+// Evidence::faults carries these counts under names with this prefix, which no fault has, so that
+// workers, resume files and shard reports add them up like the others.
+inline constexpr char kActivityMark = '\t';
+
+class Activity {
+ public:
+  // Adds an observer to each group, which does not change the run. This object must outlive the
+  // runs of `spec`. Programs are left out, because their verdicts have rules for this.
+  void watch(RunSpec& spec);
+  void add_to(Evidence& evidence) const;
+
+ private:
+  class Observer;
+
+  bool watched_ = false;
+  bool has_input_ = false;  // a property received a fact or an operation
+  // Whether each invoked kind of operation succeeded. Calls go by the type of their argument.
+  std::map<Function, bool> functions_;
+  std::map<std::string, bool> calls_;
+};
+
+// Returns the kinds of operation that were invoked, but succeeded in no run.
+std::vector<std::string> operations_without_success(const Evidence& evidence);
+// Returns whether runs were watched, and no property received a fact or an operation in any.
+bool properties_had_no_input(const Evidence& evidence);
+
+}  // namespace ordain
