@@ -134,7 +134,7 @@ add_test(NAME words.self_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/words_te
 add_test(NAME words.size COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/words/size_test.py)
 add_test(NAME Documents.flags COMMAND ${PROJECT_SOURCE_DIR}/tools/docs/flags.py $<TARGET_FILE:ordain>)
 set_tests_properties(words.terms words.self_test words.size Documents.flags PROPERTIES LABELS words)
-foreach(tutorial first_pages programs libraries teaching)
+foreach(tutorial first_pages programs libraries teaching writing_labs)
   add_test(NAME guide.${tutorial}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/guide/tutorials_test.py $<TARGET_FILE:ordain> ${tutorial})
   set_tests_properties(guide.${tutorial} PROPERTIES LABELS guide SKIP_RETURN_CODE 77)

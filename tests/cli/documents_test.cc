@@ -116,7 +116,8 @@ std::vector<std::string> documents_with_commands() {
   std::vector<std::string> out = documents();
   std::erase_if(out, [](const std::string& document) {
     // tests/guide/tutorials_test.py runs these at full length.
-    if (document.starts_with("tools/docs/testing-") || document == "tools/docs/teaching.md") {
+    if (document.starts_with("tools/docs/testing-") || document == "tools/docs/teaching.md" ||
+        document == "tools/docs/writing-labs.md") {
       return true;
     }
     const std::vector<Command> commands = commands_of(document);

@@ -34,12 +34,23 @@ TUTORIALS = {
     "programs": ([DOCS / "testing-programs.md"], missing_lines),
     "servers": ([DOCS / "testing-servers.md"], missing_lines),
     "teaching": ([DOCS / "teaching.md"], missing_lines),
+    "writing_labs": ([DOCS / "writing-labs.md"], missing_lines),
 }
 
 
 def blocks(pages, language):
     return [block for page in pages
             for block in re.findall(rf"(?ms)^ *```{language}\n(.*?)^ *```", page.read_text())]
+
+
+def save_files(pages, folder):
+    """Writes each block that follows "Save ... as `PATH`:"."""
+    for page in pages:
+        for name, text in re.findall(r"(?ms)Save [\w ]+ as `(\S+)`:\n\n```\w+\n(.*?)^```",
+                                     page.read_text()):
+            path = Path(folder, name)
+            path.parent.mkdir(exist_ok=True)
+            path.write_text(text)
 
 
 def script(pages):
@@ -60,6 +71,7 @@ def main():
     with tempfile.TemporaryDirectory() as folder:
         for name in ("scenarios", "tools"):
             Path(folder, name).symlink_to(ROOT / name)
+        save_files(pages, folder)
         done = subprocess.run(
             ["bash", "-xc", script(pages), Path(program).resolve()], cwd=folder, text=True,
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False,
