@@ -10,6 +10,7 @@
 #include "sim/core/node_error.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/explore/shrink/program_budget.h"
+#include "sim/program/host_resources.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/repro.h"
 #include "tools/files/output_file.h"
@@ -42,6 +43,31 @@ void describe_lost_points(const Grading& grading, const LabTest& test, const Fin
                    ". Only `ordain grade` checks this rule, so a replay does not report it." +
                    (hint.empty() ? "" : " " + hint);
   scenario.tree.set("about", Value::string(scenario.about));
+}
+
+// Several nodes can restart at once, so the recorded steps may continue after the violation.
+void end_at(const Violation& violation, NumberedSteps& run) {
+  while (!run.liveness && run.steps.size() > 1 && run.steps.back().event > violation.event) {
+    run.steps.pop_back();
+  }
+}
+
+// The student's program has neither the runner's timers nor its facts. `timers` has the servers'
+// timers, by event.
+void hide_internals(const std::map<uint64_t, hosting::HostTimer>& timers, NumberedSteps& run) {
+  const auto is_internal = [](const StepReport& report) {
+    return !is_reported_fact(report.fact) || report.fact == "fault_cue";
+  };
+  for (NumberedStep& step : run.steps) {
+    if (step.kind != EventKind::timer) continue;
+    if (!step.key_reports.empty() && std::ranges::all_of(step.key_reports, is_internal)) {
+      step.relevance = Relevance::idle;
+    }
+    const auto timer = timers.find(step.event);
+    if (timer == timers.end()) continue;
+    if (timer->second == hosting::HostTimer::synced) step.summary = step.node + "'s fsync returns";
+    if (timer->second == hosting::HostTimer::wake) step.summary = step.node + " wakes up";
+  }
 }
 
 // Adds -2, -3, ... if the name belongs to another run, such as that of another submission.
@@ -109,7 +135,11 @@ void Examples::replay_and_save(const LabTest& test, const Scenario& scenario,
   options.control.stop = grading_.control.stop;
   std::optional<uint64_t> first_crash;
   std::map<uint64_t, std::string> facts;  // their names, by event
+  std::map<uint64_t, hosting::HostTimer> timers;
   options.on_event = [&](const TraceEvent& event) {
+    if (event.kind == EventKind::timer && scenario.nodes.is_server(event.node)) {
+      timers.emplace(event.number, static_cast<hosting::HostTimer>(event.detail));
+    }
     if (event.kind == EventKind::fact) facts.emplace(event.number, event.fact.type->name);
     if (event.kind == EventKind::crash && !first_crash) first_crash = event.number;
   };
@@ -130,9 +160,11 @@ void Examples::replay_and_save(const LabTest& test, const Scenario& scenario,
     if (facts.contains(event)) key_facts.push_back(facts.at(event));
   }
   if (facts.contains(shown.event)) key_facts.push_back(facts.at(shown.event));
-  example.lines = excerpt_of(
-      api::counterexample(registry, api::prepare(registry, scenario), shown, options.control),
-      key_facts, kExcerptLines);
+  NumberedSteps steps =
+      api::counterexample(registry, api::prepare(registry, scenario), shown, options.control);
+  end_at(shown, steps);
+  if (test.runs_program()) hide_internals(timers, steps);
+  example.lines = excerpt_of(steps, key_facts, kExcerptLines);
   if (options_.folder.empty()) return;
   Value repro = example.size.empty() ? make_repro(run.scenario, run.result) : scenario.tree;
   repro.erase("$schema");
