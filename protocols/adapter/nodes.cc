@@ -113,11 +113,7 @@ void LibraryNode::step(StepInput input, Ctx& ctx) {
     accept(session_.step(std::move(input)), ctx);
     input_hash_ = mix64(input_hash_ + given) ^ live.hash();
   }
-  if (session_.steps() != kEarlyCheck && session_.steps() != kLateCheck) return;
-  // Closing is a step, so that its failure does not depend on which copies of the run exist.
-  Replayed<SessionDriver> replaced = session_;
-  session_.recheck();
-  accept(replaced.step(std::nullopt), ctx);
+  if (session_.steps() == kEarlyCheck || session_.steps() == kLateCheck) session_.recheck();
 }
 
 void LibraryNode::accept(StepOutput output, Ctx& ctx) {

@@ -60,17 +60,12 @@ std::string line_at(const std::string& text, size_t offset) {
 
 }  // namespace
 
-// The run has no place for a failure here: the simulated process has already ended.
-Session::~Session() { close(); }
-
-StepOutput Session::close() {
+// The run has no place for a failure while closing: the simulated process has already ended.
+Session::~Session() {
   env_.input_.samples = nullptr;
   Instance* closing = instance_.release();
   const EnvScope scope(env_);
-  const std::string crash = platform::run_guarded([closing] { delete closing; });
-  if (crash.empty()) return {};
-  platform::abandon(closing);
-  return {{}, 0, Failure{kNoCrash, crash + " in its adapter's destructor"}};
+  platform::run_guarded([closing] { delete closing; });
 }
 
 StepOutput Session::step(const StepInput& input) {

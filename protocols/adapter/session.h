@@ -2,7 +2,6 @@
 #pragma once
 
 #include <memory>
-#include <optional>
 #include <string>
 
 #include "protocols/adapter/env.h"
@@ -20,8 +19,6 @@ class Session {
 
   // The first input must be the start. Requires that no earlier step has failed.
   StepOutput step(const StepInput& input);
-  // Destroys the instance. The output has no actions, and a failure if the destructor crashed.
-  StepOutput close();
   // Writes the instance's fields into an open object.
   void write_fields(JsonWriter& out) const;
 
@@ -35,7 +32,7 @@ class Session {
 
 struct SessionDriver {
   using Instance = Session;
-  using Input = std::optional<StepInput>;  // none: close the session
+  using Input = StepInput;
   using Output = StepOutput;
 
   Factory factory;
@@ -43,9 +40,7 @@ struct SessionDriver {
   StepInput first;
 
   std::unique_ptr<Session> start(StepOutput& output) const;
-  static StepOutput step(Session& session, const Input& input) {
-    return input ? session.step(*input) : session.close();
-  }
+  static StepOutput step(Session& session, const StepInput& input) { return session.step(input); }
   static std::unique_ptr<Session> copy(Session& /*session*/) { return nullptr; }
   // Returns one line for each action.
   static std::string describe(const StepOutput& output);

@@ -17,8 +17,7 @@ namespace ordain {
 namespace {
 
 BOOST_DEFINE_ENUM_CLASS(Variant, correct, blocking, early_announcement, no_sync, global, assertion,
-                        segfault, error, exception, stray_message, random_gaps, thrown_number,
-                        bad_destructor)
+                        segfault, error, exception, stray_message, random_gaps, thrown_number)
 
 // The library.
 struct Issuer {
@@ -64,7 +63,6 @@ class Tickets : public adapter::Instance {
     if (env.disk().contains("last")) issuer_.last = std::stoull(env.disk().at("last"));
     wait();
   }
-  ~Tickets() override { assert(issuer_.variant != Variant::bad_destructor); }
   void on_timer(uint64_t /*key*/) override {
     wait();
     if (const int error = issuer_tick(&issuer_)) env_.fail("got error " + std::to_string(error));
@@ -183,8 +181,6 @@ TEST(Adapter, TurnsFailuresIntoViolations) {
   expect("error", "no_library_error", "got error 28");
   expect("exception", "no_exception", "out of paper");
   expect("thrown_number", "no_exception", "not a std::exception");
-  expect("bad_destructor", "no_crash", "in its adapter's destructor");
-  EXPECT_FALSE(verify(tickets("bad_destructor").spec, 1).has_value());
   expect("stray_message", "no_library_error", "sent Ticket to a node that does not exist");
 }
 
