@@ -55,9 +55,7 @@ void end_at(const Violation& violation, NumberedSteps& run) {
 // The student's program has neither the runner's timers nor its facts. `timers` has the servers'
 // timers, by event.
 void hide_internals(const std::map<uint64_t, hosting::HostTimer>& timers, NumberedSteps& run) {
-  const auto is_internal = [](const StepReport& report) {
-    return !is_reported_fact(report.fact) || report.fact == "fault_cue";
-  };
+  const auto is_internal = [](const StepReport& report) { return !is_reported_fact(report.fact); };
   for (NumberedStep& step : run.steps) {
     if (step.kind != EventKind::timer) continue;
     if (!step.key_reports.empty() && std::ranges::all_of(step.key_reports, is_internal)) {

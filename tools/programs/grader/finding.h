@@ -45,9 +45,9 @@ inline Finding ungraded(std::string reason) {
   return {TestStatus::not_graded, "", std::move(reason)};
 }
 
-// Returns false for the two facts that Ordain itself reports in a program's run.
+// Returns false for the facts that Ordain itself reports in a program's run.
 inline bool is_reported_fact(std::string_view name) {
-  return name != "initialized" && name != "client_finished";
+  return name != "initialized" && name != "client_finished" && name != "fault_cue";
 }
 
 // What all tests of one grading share.
