@@ -69,7 +69,8 @@ def main():
     program, tutorial = sys.argv[1:]
     pages, find_missing = TUTORIALS[tutorial]
     with tempfile.TemporaryDirectory() as folder:
-        for name in ("scenarios", "tools"):
+        is_installed = (Path(program).resolve().parent / "../share/ordain").exists()
+        for name in () if is_installed else ("scenarios", "tools"):
             Path(folder, name).symlink_to(ROOT / name)
         save_files(pages, folder)
         done = subprocess.run(
