@@ -4,7 +4,6 @@
 
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
-#include "sim/explore/campaign/activity.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
 
@@ -22,10 +21,10 @@ std::string evidence_text(const ScenarioOutcome& outcome, const Palette& palette
     }
     out += labelled(palette, "operations", text);
   }
-  if (const std::vector<std::string> kinds = operations_without_success(evidence); !kinds.empty()) {
+  if (const auto kinds = evidence.operations_without_success(); !kinds.empty()) {
     out += labelled(palette, "", "never succeeded: " + some_of(kinds));
   }
-  if (properties_had_no_input(evidence)) {
+  if (evidence.properties_had_no_input()) {
     out += labelled(palette, "properties",
                     "none received a fact or an operation, so a pass shows little");
   }
@@ -58,11 +57,11 @@ void write_evidence_members(JsonWriter& out, const Evidence& evidence) {
   out.field("ok", evidence.ok);
   out.field("runs_without_ok", evidence.runs_without_ok);
   out.field("runs_ok_only_after_healing", evidence.runs_ok_only_after_healing);
-  if (const std::vector<std::string> kinds = operations_without_success(evidence); !kinds.empty()) {
+  if (const auto kinds = evidence.operations_without_success(); !kinds.empty()) {
     out.field("never_succeeded", kinds);
   }
   out.end_object();
-  if (properties_had_no_input(evidence)) out.field("properties_had_no_input", true);
+  if (evidence.properties_had_no_input()) out.field("properties_had_no_input", true);
   out.key("liveness");
   out.begin_object();
   out.field("recovered_runs", evidence.recovered_runs);

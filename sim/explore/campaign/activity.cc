@@ -2,16 +2,9 @@
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 namespace ordain {
-namespace {
-
-// The mark alone stands for the input of the properties.
-std::string activity_key(std::string_view operation = "") {
-  return std::string(1, kActivityMark).append(operation);
-}
-
-}  // namespace
 
 class Activity::Observer final : public PropertyOf<Observer> {
  public:
@@ -68,23 +61,11 @@ void Activity::watch(RunSpec& spec) {
 }
 
 void Activity::add_to(Evidence& evidence) const {
-  if (watched_) evidence.faults[activity_key()] += has_input_ ? 1 : 0;
+  evidence.watched_runs += watched_ ? 1 : 0;
+  evidence.runs_with_input += has_input_ ? 1 : 0;
   for (const auto& [function, ok] : functions_)
-    evidence.faults[activity_key(enum_name(function))] += ok ? 1 : 0;
-  for (const auto& [name, ok] : calls_) evidence.faults[activity_key(name)] += ok ? 1 : 0;
-}
-
-std::vector<std::string> operations_without_success(const Evidence& evidence) {
-  std::vector<std::string> out;
-  for (const auto& [key, runs] : evidence.faults) {
-    if (runs == 0 && key.size() > 1 && key.front() == kActivityMark) out.push_back(key.substr(1));
-  }
-  return out;
-}
-
-bool properties_had_no_input(const Evidence& evidence) {
-  const auto found = evidence.faults.find(activity_key());
-  return found != evidence.faults.end() && found->second == 0;
+    evidence.operations[std::string(enum_name(function))] += ok ? 1 : 0;
+  for (const auto& [name, ok] : calls_) evidence.operations[name] += ok ? 1 : 0;
 }
 
 }  // namespace ordain

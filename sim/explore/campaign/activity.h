@@ -3,16 +3,11 @@
 
 #include <map>
 #include <string>
-#include <vector>
 
 #include "sim/explore/campaign/evidence.h"
 #include "sim/run/run_spec.h"
 
 namespace ordain {
-
-// Evidence::faults carries these counts under names with this prefix, which no fault has, so that
-// workers, resume files and shard reports add them up like the others.
-inline constexpr char kActivityMark = '\t';
 
 class Activity {
  public:
@@ -30,10 +25,5 @@ class Activity {
   std::map<Function, bool> functions_;
   std::map<std::string, bool> calls_;
 };
-
-// Returns the kinds of operation that were invoked, but succeeded in no run.
-std::vector<std::string> operations_without_success(const Evidence& evidence);
-// Returns whether runs were watched, and no property received a fact or an operation in any.
-bool properties_had_no_input(const Evidence& evidence);
 
 }  // namespace ordain

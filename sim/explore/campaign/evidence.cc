@@ -5,7 +5,6 @@
 #include <set>
 
 #include "sim/disk/disk_effect.h"
-#include "sim/explore/campaign/activity.h"
 #include "sim/run/run.h"
 #include "sim/scenario/scenario.h"
 
@@ -67,20 +66,49 @@ void count_fault_rates(const Scenario& scenario, const RunResult& result, Eviden
   note("bit_rot", disk.bit_rot, swarm.bit_rot, result.faults.contains("bit_rot"));
 }
 
+using RunsByName = std::map<std::string, uint64_t>;
+
+std::vector<std::string> names_without_runs(const RunsByName& counts) {
+  std::vector<std::string> out;
+  for (const auto& [name, runs] : counts) {
+    if (runs == 0) out.push_back(name);
+  }
+  return out;
+}
+
+void write_runs_by_name(WireWriter& out, const RunsByName& counts) {
+  out.list(counts, [&](const auto& entry) {
+    out.text(entry.first);
+    out.number(entry.second);
+  });
+}
+
+RunsByName read_runs_by_name(WireReader& in) {
+  RunsByName out;
+  in.list([&] {
+    std::string name = in.text();
+    out[std::move(name)] = in.number();
+  });
+  return out;
+}
+
 }  // namespace
 
 void Evidence::add(const Evidence& more) {
   for (const auto member : kEvidenceCounts) this->*member += more.*member;
   longest_recovery = std::max(longest_recovery, more.longest_recovery);
   for (const auto& [name, times] : more.faults) faults[name] += times;
+  watched_runs += more.watched_runs;
+  runs_with_input += more.runs_with_input;
+  for (const auto& [name, times] : more.operations) operations[name] += times;
 }
 
 std::vector<std::string> Evidence::faults_without_effect() const {
-  std::vector<std::string> out;
-  for (const auto& [name, times] : faults) {
-    if (times == 0 && !name.starts_with(kActivityMark)) out.push_back(name);
-  }
-  return out;
+  return names_without_runs(faults);
+}
+
+std::vector<std::string> Evidence::operations_without_success() const {
+  return names_without_runs(operations);
 }
 
 Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aimed) {
@@ -103,10 +131,14 @@ Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aim
 void write_evidence(WireWriter& out, const Evidence& evidence) {
   for (const auto member : kEvidenceCounts) out.number(evidence.*member);
   out.number(static_cast<uint64_t>(evidence.longest_recovery.ns));
-  out.list(evidence.faults, [&](const auto& fault) {
-    out.text(fault.first);
-    out.number(fault.second);
-  });
+  write_runs_by_name(out, evidence.faults);
+}
+
+void write_activity(WireWriter& out, const Evidence& evidence) {
+  if (evidence.watched_runs == 0) return;
+  out.number(evidence.watched_runs);
+  out.number(evidence.runs_with_input);
+  write_runs_by_name(out, evidence.operations);
 }
 
 Evidence read_evidence(WireReader& in) {
@@ -114,11 +146,15 @@ Evidence read_evidence(WireReader& in) {
   if (in.at_end()) return out;
   for (const auto member : kEvidenceCounts) out.*member = in.number();
   out.longest_recovery.ns = static_cast<int64_t>(in.number());
-  in.list([&] {
-    std::string name = in.text();
-    out.faults[std::move(name)] = in.number();
-  });
+  out.faults = read_runs_by_name(in);
   return out;
+}
+
+void read_activity(WireReader& in, Evidence& evidence) {
+  if (in.at_end()) return;
+  evidence.watched_runs = in.number();
+  evidence.runs_with_input = in.number();
+  evidence.operations = read_runs_by_name(in);
 }
 
 }  // namespace ordain

@@ -109,6 +109,7 @@ std::string encode_summary(const RunSummary& summary) {
   out.list(summary.settings, [&](const std::string& setting) { out.text(setting); });
   write_evidence(out, summary.evidence);
   write_hashes(out, summary.program);
+  write_activity(out, summary.evidence);
   return out.take();
 }
 
@@ -138,6 +139,7 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
   if (!in.at_end()) in.list([&] { out.settings.push_back(in.text()); });
   out.evidence = read_evidence(in);
   out.program = read_hashes(in);
+  read_activity(in, out.evidence);
   return out;
 }
 

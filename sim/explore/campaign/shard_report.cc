@@ -285,6 +285,7 @@ std::string encode_block(const BlockReport& block) {
   });
   write_evidence(out, outcome.evidence);
   write_hashes(out, block.program);
+  write_activity(out, outcome.evidence);
   return out.take();
 }
 
@@ -313,6 +314,7 @@ BlockReport decode_block(std::string_view bytes, std::string_view file_engine) {
   });
   outcome.evidence = read_evidence(in);
   out.program = read_hashes(in);
+  read_activity(in, outcome.evidence);
   return out;
 }
 
