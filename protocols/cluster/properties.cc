@@ -10,6 +10,7 @@
 #include "protocols/cluster/judge_history.h"
 #include "protocols/cluster/messages.h"
 #include "protocols/cluster/unfinished_text.h"
+#include "sim/check/named_call.h"
 #include "sim/check/verdict/prefix_checks.h"
 #include "sim/check/verdict/recording.h"
 #include "sim/check/verdict/recovery.h"
@@ -151,6 +152,17 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
       }
     }
   }
+  bool wants_operations() const override { return true; }
+  void on_operation(const OpRecord& record, Report& /*report*/) override {
+    const uint32_t client = record.client.value - first_;
+    if (record.op.phase == OpPhase::ok) {
+      has_success_ = true;
+      failures_.erase(client);
+    } else if (record.op.phase != OpPhase::invoke) {
+      ++failures_[client].attempts;
+      failures_[client].last = record.op;
+    }
+  }
   void on_heal(const std::vector<NodeId>& core) override {
     healed_ = true;
     const auto is_stopped = [&](NodeId node) {
@@ -161,10 +173,8 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
   }
   std::string pending() const override {
     if (std::string server = pending_restart(); !server.empty()) return server;
-    for (uint32_t i = 0; i < clients_; ++i) {
-      if (!exited_.contains(i)) return "c" + std::to_string(i + 1) + " has not exited";
-    }
-    return "";
+    const uint32_t client = first_running_client();
+    return client < clients_ ? "c" + std::to_string(client + 1) + " has not exited" : "";
   }
   std::string progress(Time /*now*/) const override { return pending(); }
   void finish(Report& report) override {
@@ -174,13 +184,47 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
     if (const std::string server = pending_restart(); !server.empty()) {
       return report.undecided("becomes_ready", server + "; read its log in node-logs");
     }
-    report.undecided(kName,
-                     down_.explain(pending(),
-                                   "a client must exit after it reads the line \"final\" from "
-                                   "standard input, and its requests need timeouts"));
+    report.undecided(kName, why_running(first_running_client()));
   }
 
  private:
+  // A client's operations since its last success.
+  struct Failures {
+    uint64_t attempts = 0;
+    OpEvent last{};
+  };
+
+  uint32_t first_running_client() const {
+    uint32_t client = 0;
+    while (exited_.contains(client)) ++client;
+    return client;
+  }
+
+  // A correct client may repeat a final read until it succeeds, so its errors explain the wait.
+  std::string why_running(uint32_t client) const {
+    const std::string exit_rule =
+        "a client must exit after it reads the line \"final\" from standard input";
+    const auto found = failures_.find(client);
+    if (found == failures_.end() || found->second.attempts == 1) {
+      return down_.explain(pending(), exit_rule + ", and its requests need timeouts");
+    }
+    const check::NamedCall& call = *check::named_call(found->second.last);
+    const std::string error = "; the last error was " + call.text;
+    if (!has_success_) {
+      return down_.explain(
+          "no operation succeeded" + error,
+          "check the host name and port that the clients use, and the servers' logs");
+    }
+    if (call.is_final) {
+      return down_.explain(
+          "the final reads of c" + std::to_string(client + 1) + " keep failing" + error,
+          "read the servers' logs in node-logs");
+    }
+    return down_.explain(pending() + ", and its last " + std::to_string(found->second.attempts) +
+                             " operations did not succeed" + error,
+                         exit_rule);
+  }
+
   // Adds the likely cause to a history that is undecided.
   void name_late_server(Report& report) const {
     const Undecided cause = report.undecided_cause();
@@ -214,6 +258,8 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
   std::set<uint32_t> exited_;
   std::set<NodeId> unstable_;
   std::string late_server_;  // that was still restarting when a client exited
+  std::map<uint32_t, Failures> failures_;
+  bool has_success_ = false;
   bool healed_ = false;
 };
 

@@ -66,6 +66,15 @@ class Module(unittest.TestCase):
         self.expect(INCONSISTENT, "Set", server="false_refusal")
         self.expect(UNDECIDED, "Set", server="no_reads")
 
+    def test_endless_final_reads_are_explained_by_their_error(self):
+        for reason, nemesis, server in [
+                ("no operation succeeded; the last error was final read: Rejected",
+                 "none", "last_leads"),
+                ("the final reads of c1 keep failing; the last error was final read: Timeout",
+                 "kill", "hangs_at_restart")]:
+            report = self.expect(UNDECIDED, "Set", nemesis, server=server)
+            self.assertIn(reason, " ".join(report.split()))
+
     def test_final_reads_reach_a_server_that_no_client_has_used(self):
         self.expect(INCONSISTENT, "Set", servers=3, server="last_writes",
                     options="dict(failover=True, final_servers=['db3', 'db3', 'db1'])")

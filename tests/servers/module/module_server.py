@@ -56,6 +56,8 @@ log.seek(0)
 for entry in log.read().splitlines():
     apply(*json.loads(entry))
 sockets, served = [socket.create_server(("0.0.0.0", 7000))], 0
+if MODE == "hangs_at_restart" and log.tell() > 0:
+    time.sleep(1000)
 while True:
     for ready in select.select(sockets, [], [])[0]:
         if ready is sockets[0]:
