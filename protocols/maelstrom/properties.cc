@@ -28,7 +28,7 @@ bool runs_workload(const Settings& settings) {
 
 // Nodes report the first two by throwing NodeError.
 constexpr HistoryCheck kHistoryChecks[] = {
-    {{"no_crash", "no program exits or is killed by a signal"}},
+    {{"no_crash", "no program exits or is killed by a signal, unless a disk fault allows it"}},
     {{"well_formed",
       "every message is JSON with a known destination, and every reply matches its schema"}},
     {{"operations_succeed", "operations end and some succeed; otherwise the run is undecided",

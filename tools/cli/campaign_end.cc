@@ -51,7 +51,8 @@ void add_end_options(CLI::App& verb, EndOptions& options) {
       ->option_text("TIME");
   verb.add_option("--shrink-replays", options.repros.shrink_replays,
                   "the same limit in replays, which does not depend on the machine; default: " +
-                      std::to_string(ShrinkOptions{}.max_replays))
+                      std::to_string(ShrinkOptions{}.max_replays) +
+                      ", a budget of events for programs")
       ->each([&options](const std::string&) { options.repros.exact_replays = true; })
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000}))
       ->option_text("N");
