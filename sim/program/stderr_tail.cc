@@ -67,7 +67,9 @@ NodeError StderrTail::crash(const std::string& what, const std::string& signatur
   if (!lines_.empty()) reason += '\n' + text();
   if (reason.find("No such file") != std::string::npos ||
       reason.find("Cannot find module") != std::string::npos) {
-    reason += "\nA node runs in an empty folder of its own, so scripts need absolute paths";
+    reason +=
+        "\nCheck the file's name. A node runs in a folder of its own, so the path may have to be "
+        "absolute";
   }
   return {"no_crash", reason, signature + ": " + failure_signature(error_line_)};
 }

@@ -94,6 +94,12 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
   }
   const std::string help =
       verb != nullptr ? command_of(verb->get_name()) + "--help" : command_of("") + "--help";
+  if (dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr && at.get_name() == "test" &&
+      at.count("--bin") + at.count("--cluster") == 0) {
+    return Problem{"", error.what(), "",
+                   "name a Maelstrom node with --bin FILE, or real servers with --cluster FILE"}
+        .text();
+  }
   const std::string wanted = error.get_name() == "RequiredError" ? missing_argument(at) : "";
   return Problem{"", error.what(), wanted, "see " + help}.text();
 }

@@ -85,7 +85,8 @@ void EvidenceCollector::take_maintenance(const TraceEvent& event) {
 void EvidenceCollector::take_fault(const TraceEvent& event) {
   take_maintenance(event);
   out_.restarts += event.kind == EventKind::start ? 1 : 0;
-  if (healed_) return;
+  // A crash without a note is the node's own failure.
+  if (healed_ || (event.kind == EventKind::crash && event.detail == 0 && !event.note)) return;
   out_.has_faults = true;
   out_.pauses += event.kind == EventKind::pause ? 1 : 0;
   out_.clock_changes += event.kind == EventKind::clock ? 1 : 0;

@@ -218,6 +218,12 @@ Nemesis nemesis_of(const TestFlags& flags, Duration time_limit, uint64_t nodes,
           .cluster = file};
 }
 
+void warn_of_capped_interval(const Nemesis& nemesis) {
+  if (nemesis.faults.empty() || nemesis.interval <= nemesis.time_limit / 2) return;
+  report_warning("--nemesis-interval is limited to half of the time limit, " +
+                 format_duration(nemesis.time_limit / 2));
+}
+
 Value test_tree(const Protocol& protocol, const TestFlags& flags) {
   require_one_of("--workload", flags.workload, names_of(protocol.workloads));
   const std::vector<std::string> names = names_of_nodes(flags, protocol);
@@ -248,11 +254,7 @@ Value test_tree(const Protocol& protocol, const TestFlags& flags) {
           .with("limits", limits_of(nodes, operations, time_limit));
   if (start.ns > 0) tree.find("clients")->set("start", duration_value(start));
   Nemesis nemesis = nemesis_of(flags, time_limit, nodes);
-  if (!nemesis.faults.empty() && flags.nemesis_interval != TestFlags{}.nemesis_interval &&
-      nemesis.interval > time_limit / 2) {
-    report_warning("--nemesis-interval is limited to half of the time limit, " +
-                   format_duration(time_limit / 2));
-  }
+  if (flags.nemesis_interval != TestFlags{}.nemesis_interval) warn_of_capped_interval(nemesis);
   nemesis.start = start;
   nemesis.adds_short_partitions = true;
   add_nemesis(tree, nemesis);
@@ -281,7 +283,8 @@ void add_log_facts(Value& config, const Value& declarations, Duration start) {
     config.set("leader_share", Value::string("50%"));
 }
 
-Value cluster_tree(const ClusterDefaults& file, const TestFlags& flags) {
+Value cluster_tree(const ClusterDefaults& file, const TestFlags& given) {
+  const TestFlags flags = with_cluster_defaults(given, file);
   const Duration time_limit = flag_duration("--time-limit", flags.time_limit, "s", milliseconds(1));
   require_one_of("--faults-from", flags.faults_from, {"ready", "boot"});
   // Other seeds may need a little longer than the measured one.
@@ -310,6 +313,7 @@ Value cluster_tree(const ClusterDefaults& file, const TestFlags& flags) {
   tree.set("liveness",
            Value::object().with("bound", duration_value(file.recovery + kRecoveryBound)));
   Nemesis nemesis = nemesis_of(flags, time_limit, file.servers, &file);
+  if (!given.nemesis_interval.empty()) warn_of_capped_interval(nemesis);
   nemesis.start = start;
   nemesis.kills_processes = true;
   add_nemesis(tree, nemesis);
@@ -375,7 +379,7 @@ Scenario load_test_scenario(const Registry& registry, const TestFlags& flags,
 Scenario load_cluster_scenario(const Registry& registry, const ClusterDefaults& file,
                                const TestFlags& flags, const std::vector<std::string>& settings) {
   constexpr uint64_t kSeedsPerBoot = 10;
-  Value tree = cluster_tree(file, with_cluster_defaults(flags, file));
+  Value tree = cluster_tree(file, flags);
   // The user's own rules may rely on their spacing.
   for (const std::string& setting : settings) {
     if (setting.starts_with("/faults") || setting.starts_with("faults"))

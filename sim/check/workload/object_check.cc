@@ -6,6 +6,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/check/model/initial.h"
+#include "sim/check/model/model.h"
 
 namespace ordain::check::workload {
 namespace {
@@ -14,6 +15,14 @@ constexpr size_t kMostFindings = 16;
 
 bool is_setup(const std::string& f) {
   return f == "init" || f == "setup" || f == "topology" || f == "refresh";
+}
+
+std::string models_and_workloads() {
+  std::vector<std::string> names = model_names();
+  for (const std::string& name : workload_names()) {
+    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+  }
+  return join(names, ", ");
 }
 
 }  // namespace
@@ -105,10 +114,11 @@ void ObjectCheck::expect_verbs(std::initializer_list<Verb> verbs) const {
 }
 
 void ObjectCheck::refuse(uint32_t i, const std::string& message) const {
-  throw InputError(history_.source,
-                   problem_at_line(op(i).line, message + " (checked as " + name_of(workload_) + ")",
-                                   history_.option("model") + " selects another workload: " +
-                                       join(workload_names(), ", ")));
+  throw InputError(
+      history_.source,
+      problem_at_line(op(i).line, message + " (checked as " + name_of(workload_) + ")",
+                      history_.option("model") +
+                          " selects another model or workload: " + models_and_workloads()));
 }
 
 std::string ObjectCheck::with_key(const std::string& text) const {
