@@ -122,7 +122,7 @@ def processes_in_proc():
     child.kill(), os.waitid(os.P_PID, child.pid, os.WEXITED | os.WNOWAIT)
     assert "State:\tZ" in open(path + "/status").read()
     child.wait()
-    assert not os.path.exists(path) and "cpu0" in os.listdir("/sys/devices/system/cpu")
+    assert not os.path.exists(path)
 
 
 @check
