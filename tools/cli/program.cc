@@ -52,7 +52,7 @@ constexpr const char* kProgramExamples = R"(Examples:
 std::string program_footer() {
   std::string out = std::string(kProgramExamples) + "\n";
   if (const std::string folder = scenarios_folder(); !folder.empty()) {
-    out += "Manual: " + folder.substr(0, folder.rfind('/') + 1) + "tools/docs/README.md\n";
+    out += "Manual: " + shipped_root() + "tools/docs/README.md\n";
     out += "Scenarios: " + folder + "/README.md\nGlossary: " + folder + "/GLOSSARY.md\n";
   }
   return out + "The same scenario and seed give the same run.";

@@ -16,13 +16,6 @@ constexpr std::string_view kShippedScenarios = "scenarios/";
 constexpr std::string_view kShippedExamples = "tools/examples/";
 constexpr std::string_view kWildcards = "*?[\\";
 
-// Returns the folder above the shipped `scenarios`, with its slash; "" if that is the working
-// directory or there is none.
-std::string shipped_root() {
-  const std::string folder = scenarios_folder();
-  return folder.substr(0, folder.rfind('/') + 1);
-}
-
 // Returns the sorted paths below `root` that match, relative to it. Folders end with a slash.
 std::vector<std::string> shipped_matches(const std::string& root, const std::string& pattern) {
   std::string escaped;
@@ -81,6 +74,11 @@ std::string with_shipped_value(const std::string& option, const std::string& val
 
 }  // namespace
 
+std::string shipped_root() {
+  const std::string folder = scenarios_folder();
+  return folder.substr(0, folder.rfind('/') + 1);
+}
+
 const CLI::Option* awaits_value(const CLI::App& verb, const std::string& word) {
   for (const CLI::Option* option : verb.get_options()) {
     if (word.starts_with('-') && option->check_name(word) && option->get_items_expected_max() > 0) {
@@ -98,11 +96,16 @@ std::vector<std::string> with_shipped_paths(const CLI::App& app,
   if (verbs.empty()) return words;
   std::vector<std::string> out{words.front()};
   for (size_t i = 1; i < words.size(); ++i) {
+    const std::string& word = words[i];
     if (awaits_value(*verbs.front(), words[i - 1]) != nullptr) {
-      out.push_back(with_shipped_value(words[i - 1], words[i]));
-      continue;
+      out.push_back(with_shipped_value(words[i - 1], word));
+    } else if (const size_t equals = word.find('=');
+               word.starts_with("--") && equals != std::string::npos) {
+      const std::string option = word.substr(0, equals);
+      out.push_back(option + "=" + with_shipped_value(option, word.substr(equals + 1)));
+    } else {
+      for (const std::string& path : shipped_arguments(word)) out.push_back(path);
     }
-    for (const std::string& path : shipped_arguments(words[i])) out.push_back(path);
   }
   return out;
 }

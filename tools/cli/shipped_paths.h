@@ -9,6 +9,10 @@
 
 namespace ordain::cli {
 
+// Returns the folder above the shipped `scenarios`, with its slash; "" if that is the working
+// directory or there is none.
+std::string shipped_root();
+
 // Returns the option that `word` names if it takes a value, else null.
 const CLI::Option* awaits_value(const CLI::App& verb, const std::string& word);
 
