@@ -66,29 +66,11 @@ void count_fault_rates(const Scenario& scenario, const RunResult& result, Eviden
   note("bit_rot", disk.bit_rot, swarm.bit_rot, result.faults.contains("bit_rot"));
 }
 
-using RunsByName = std::map<std::string, uint64_t>;
-
-std::vector<std::string> names_without_runs(const RunsByName& counts) {
+std::vector<std::string> names_without_runs(const std::map<std::string, uint64_t>& counts) {
   std::vector<std::string> out;
   for (const auto& [name, runs] : counts) {
     if (runs == 0) out.push_back(name);
   }
-  return out;
-}
-
-void write_runs_by_name(WireWriter& out, const RunsByName& counts) {
-  out.list(counts, [&](const auto& entry) {
-    out.text(entry.first);
-    out.number(entry.second);
-  });
-}
-
-RunsByName read_runs_by_name(WireReader& in) {
-  RunsByName out;
-  in.list([&] {
-    std::string name = in.text();
-    out[std::move(name)] = in.number();
-  });
   return out;
 }
 
@@ -131,14 +113,14 @@ Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aim
 void write_evidence(WireWriter& out, const Evidence& evidence) {
   for (const auto member : kEvidenceCounts) out.number(evidence.*member);
   out.number(static_cast<uint64_t>(evidence.longest_recovery.ns));
-  write_runs_by_name(out, evidence.faults);
+  out.counts(evidence.faults);
 }
 
 void write_activity(WireWriter& out, const Evidence& evidence) {
   if (evidence.watched_runs == 0) return;
   out.number(evidence.watched_runs);
   out.number(evidence.runs_with_input);
-  write_runs_by_name(out, evidence.operations);
+  out.counts(evidence.operations);
 }
 
 Evidence read_evidence(WireReader& in) {
@@ -146,7 +128,7 @@ Evidence read_evidence(WireReader& in) {
   if (in.at_end()) return out;
   for (const auto member : kEvidenceCounts) out.*member = in.number();
   out.longest_recovery.ns = static_cast<int64_t>(in.number());
-  out.faults = read_runs_by_name(in);
+  out.faults = in.counts();
   return out;
 }
 
@@ -154,7 +136,7 @@ void read_activity(WireReader& in, Evidence& evidence) {
   if (in.at_end()) return;
   evidence.watched_runs = in.number();
   evidence.runs_with_input = in.number();
-  evidence.operations = read_runs_by_name(in);
+  evidence.operations = in.counts();
 }
 
 }  // namespace ordain

@@ -97,10 +97,7 @@ std::string encode_summary(const RunSummary& summary) {
   out.number(summary.digest.low);
   const StoryCounts& counts = summary.counts;
   for (uint64_t n : {counts.events, counts.faults, counts.operations, counts.nodes}) out.number(n);
-  out.list(summary.probes, [&](const auto& probe) {
-    out.text(probe.first);
-    out.number(probe.second);
-  });
+  out.counts(summary.probes);
   out.list(summary.swarm, [&](const std::string& drawn) { out.text(drawn); });
   out.list(summary.answered, [&](const auto& a) { write_answer(out, a.first, a.second); });
   out.number(summary.verified ? 1 : 0);
@@ -126,10 +123,7 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
   for (uint64_t* n : {&counts.events, &counts.faults, &counts.operations, &counts.nodes}) {
     *n = in.number();
   }
-  in.list([&] {
-    std::string name = in.text();
-    out.probes[std::move(name)] = in.number();
-  });
+  out.probes = in.counts();
   in.list([&] { out.swarm.push_back(in.text()); });
   in.list([&] { read_answer(in, out.answered); });
   out.verified = in.number() != 0;

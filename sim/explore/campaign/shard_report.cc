@@ -275,10 +275,7 @@ std::string encode_block(const BlockReport& block) {
     out.text(encode_summary(failure.first));
     out.number(failure.count);
   });
-  out.list(outcome.probes, [&](const auto& probe) {
-    out.text(probe.first);
-    out.number(probe.second);
-  });
+  out.counts(outcome.probes);
   out.list(outcome.nondeterministic, [&](const auto& differed) {
     out.number(differed.first);
     out.text(differed.second);
@@ -304,10 +301,7 @@ BlockReport decode_block(std::string_view bytes, std::string_view file_engine) {
     failure.first = decode_summary(in.text(), file_engine);
     failure.count = in.number();
   });
-  in.list([&] {
-    std::string name = in.text();
-    outcome.probes[std::move(name)] = in.number();
-  });
+  outcome.probes = in.counts();
   in.list([&] {
     const uint64_t seed = in.number();
     outcome.nondeterministic.emplace_back(seed, in.text());

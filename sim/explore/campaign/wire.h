@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -22,6 +23,12 @@ class WireWriter {
   void list(const List& items, Write&& write) {
     number(items.size());
     for (const auto& item : items) write(item);
+  }
+  void counts(const std::map<std::string, uint64_t>& by_name) {
+    list(by_name, [&](const auto& entry) {
+      text(entry.first);
+      number(entry.second);
+    });
   }
   std::string take() { return std::move(bytes_); }
 
@@ -46,6 +53,14 @@ class WireReader {
   template <class Read>
   void list(Read&& read) {
     for (uint64_t left = number(); left > 0; --left) read();
+  }
+  std::map<std::string, uint64_t> counts() {
+    std::map<std::string, uint64_t> by_name;
+    list([&] {
+      std::string name = text();
+      by_name[std::move(name)] = number();
+    });
+    return by_name;
   }
   bool at_end() const { return at_ == bytes_.size(); }
 
