@@ -307,6 +307,17 @@ TEST(Fuzz, GoesOnFromItsResumeFile) {
   EXPECT_EQ(ordain({"fuzz", kCorrupted, "--resume", folder.path("campaign")}).status, 2);
 }
 
+TEST(Fuzz, PrintsNoRateThatRoundsToZero) {
+  TemporaryFolder folder;
+  const auto report = [&] {
+    return ordain({"fuzz", kHappy, "--runs", "5", "--resume", folder.path("campaign")}).out;
+  };
+  report();
+  const std::string resumed = report();
+  EXPECT_NE(resumed.find("5 of these runs"), std::string::npos) << resumed;
+  EXPECT_EQ(resumed.find("runs/s"), std::string::npos) << resumed;
+}
+
 TEST(Fuzz, RunsAScenarioWithItsDrawnSizesAlikeFromItsSeed) {
   TemporaryFolder folder;
   const std::string path = folder.file("s.json", R"({"name": "s", "protocol": "ping", "nodes": 3,

@@ -102,7 +102,7 @@ void conclude_campaign(const Registry& registry, ReproOptions repros, const Cont
   repros.workers = out.options.workers;
   out.warnings = take_unhandled(out.campaign);
   if (out.options.report.empty()) {
-    control.report({"failures", 0, 0, "verifying and shrinking"});
+    control.report({"failures", 0, 0, repros.shrink ? "verifying and shrinking" : "verifying"});
     out.failures = save_failures(out.scenarios, registry, out.campaign, repros, control);
   }
   out.campaign.interrupted |= control.stopped();

@@ -223,11 +223,12 @@ std::string totals_text(const FuzzReport& report, const Palette& palette) {
   const Totals totals = totals_of(report.outcome);
   const int64_t ms = report.outcome.wall_ms;
   const uint64_t resumed = report.outcome.resumed_runs;
+  const uint64_t rate = per_second(totals.runs - resumed, ms);
   std::string out = labelled(palette, "ran",
                              count(totals.runs, "run") + " and " + count(totals.events, "event") +
-                                 " in " + approximate_duration(milliseconds(ms)) + " (" +
-                                 std::to_string(per_second(totals.runs - resumed, ms)) +
-                                 " runs/s), strategy " + report.options.strategy);
+                                 " in " + approximate_duration(milliseconds(ms)) +
+                                 (rate > 0 ? " (" + std::to_string(rate) + " runs/s)" : "") +
+                                 ", strategy " + report.options.strategy);
   if (resumed > 0) {
     out += labelled(palette, "resumed",
                     std::to_string(resumed) + " of these runs came from " + report.options.resume);
