@@ -82,7 +82,7 @@ def has_coroutines(file: str) -> bool:
 
 def concatenated(files: list[str]) -> list[tuple[str, str]]:
     """Returns the lines of one translation unit of these files, each with its file. Tests get a
-    namespace each, as in the build."""
+    namespace each, as in the build, and fuzz targets an entry point each."""
     parts: list[tuple[str, str]] = []
     included: set[str] = set()
     for number, file in enumerate(files):
@@ -90,6 +90,7 @@ def concatenated(files: list[str]) -> list[tuple[str, str]]:
         if file.endswith("_test.cc"):
             text = re.sub(r"(?m)^namespace ordain[\w:]* {$", rf"\g<0> namespace f{number} {{", text)
             text = text.replace("\n}  // namespace ordain", "\n}}  // namespace ordain")
+        text = text.replace("LLVMFuzzerTestOneInput", f"LLVMFuzzerTestOneInput{number}")
         relative = r'(?m)^#include "(\.\./.+|[\w.]+)"'
         text = re.sub(relative, rf'#include "{Path(file).parent}/\1"', text)
         lines = text.splitlines(keepends=True)
