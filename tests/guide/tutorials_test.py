@@ -77,7 +77,7 @@ def main():
             ["bash", "-xc", script(pages), Path(program).resolve()], cwd=folder, text=True,
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False,
             env={**os.environ, "COLUMNS": "80", "PATH": "/usr/bin:" + os.environ["PATH"]})
-    if re.search("programs cannot run here|libraft is not installed", done.stdout):
+    if re.search("programs cannot run here|built without libraft", done.stdout):
         return SKIPPED
     quoted = blocks(pages, "text")
     assert quoted, "the tutorial quotes no output"
