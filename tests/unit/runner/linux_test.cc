@@ -26,9 +26,11 @@ TEST_F(OrdinaryLinux, CallsBehaveAsOnTheHost) {
 
 // The host is no reference for this: a chroot may have no /sys.
 TEST_F(OrdinaryLinux, SysListsOneProcessor) {
-  const Driver node =
-      python("print([name for name in os.listdir('/sys/devices/system/cpu') if 'cpu' in name])");
-  EXPECT_EQ(node.seen.out, "['cpu0']\n") << node.seen.log;
+  for (const ProgramStart& how : {ProgramStart{}, Wired(1).start_of(0)}) {
+    const Driver node = python(
+        "print([name for name in os.listdir('/sys/devices/system/cpu') if 'cpu' in name])", how);
+    EXPECT_EQ(node.seen.out, "['cpu0']\n") << node.seen.log;
+  }
 }
 
 TEST_F(OrdinaryLinux, TwoNodesShareNoLockSocketOrCounter) {
