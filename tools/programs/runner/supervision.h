@@ -7,7 +7,9 @@
 
 namespace ordain::runner {
 
-inline constexpr int64_t kLookEvery = 4 * kMillisecond;  // real time
+// Real time. The period must drift against the kernel's tick: `ulimit -t` charges a whole tick to
+// the running process, so a runner that woke at each tick would pay for the program's work.
+inline constexpr int64_t kLookEvery = 4'146 * kMillisecond / 1'000;
 
 // While one exists, a timer signal interrupts the calling thread's waitpid() every kLookEvery.
 //
