@@ -17,6 +17,7 @@
 #include <type_traits>
 #include <vector>
 
+#include "sim/base/make_as.h"
 #include "sim/check/property.h"
 #include "sim/check/property_hooks.h"
 
@@ -74,9 +75,9 @@ template <class Setting, class... P>
 std::vector<PropertyRow<Setting>> property_rows() {
   return {{P::kText, [](const Setting& setting) -> std::unique_ptr<Property> {
              if constexpr (std::is_constructible_v<P, const Setting&>) {
-               return std::make_unique<P>(setting);
+               return detail::make_as<Property, P>(setting);
              } else {
-               return std::make_unique<P>();
+               return detail::make_as<Property, P>();
              }
            }}...};
 }

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/make_as.h"
 #include "sim/core/fact.h"
 #include "sim/core/group.h"
 #include "sim/core/operation.h"
@@ -178,7 +179,7 @@ class PropertyOf : public Base {
  public:
   using Base::Base;
   std::unique_ptr<Property> clone() const override {
-    return std::make_unique<P>(static_cast<const P&>(*this));
+    return detail::make_as<Property, P>(static_cast<const P&>(*this));
   }
 };
 

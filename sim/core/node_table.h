@@ -30,6 +30,7 @@
 #include <variant>
 #include <vector>
 
+#include "sim/base/make_as.h"
 #include "sim/core/context.h"
 #include "sim/core/durable.h"
 #include "sim/core/mutant.h"
@@ -202,7 +203,9 @@ class TypedNodes final : public NodeTable {
       return 0;
     }
   }
-  std::unique_ptr<NodeTable> clone() const override { return std::make_unique<TypedNodes>(*this); }
+  std::unique_ptr<NodeTable> clone() const override {
+    return detail::make_as<NodeTable, TypedNodes>(*this);
+  }
   void copy_slot(uint32_t from, uint32_t to) override {
     if (to < nodes_.size()) {
       nodes_[to] = nodes_[from];

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/make_as.h"
 #include "sim/core/node_table.h"
 #include "sim/scenario/payloads.h"
 
@@ -17,7 +18,7 @@ void add_nodes(std::shared_ptr<const typename N::Config> config, uint32_t count,
 #ifndef __wasm__  // a page reads no messages from bytes, and is the smaller for it
   static_cast<void>(&kNotedPayloads<N>);
 #endif
-  if (count > 0) to.push_back(std::make_unique<TypedNodes<N>>(std::move(config), count));
+  if (count > 0) to.push_back(detail::make_as<NodeTable, TypedNodes<N>>(std::move(config), count));
 }
 template <class N>
 void add_nodes(typename N::Config config, uint32_t count,
