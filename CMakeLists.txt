@@ -79,7 +79,9 @@ endif()
 
 ordain_layer(sim_base sim/base)
 if(CMAKE_BUILD_TYPE STREQUAL First)  # xxHash 0.8.2 and later force inlining that GCC cannot do at -Og
-  set_source_files_properties(sim/base/hash.cc PROPERTIES COMPILE_OPTIONS -O1 SKIP_PRECOMPILE_HEADERS ON)
+  list(TRANSFORM ordain_skipped_passes PREPEND -f OUTPUT_VARIABLE passes)
+  list(PREPEND passes -O1)
+  set_source_files_properties(sim/base/hash.cc PROPERTIES COMPILE_OPTIONS "${passes}" SKIP_PRECOMPILE_HEADERS ON)
 endif()
 ordain_layer(sim_core sim/core sim_base)
 foreach(name net disk clock machine)

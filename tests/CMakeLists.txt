@@ -5,7 +5,7 @@
 # Each executable's name without tests_ is the label of its tests: ctest -L unit_net, ctest -LE slow.
 find_package(GTest REQUIRED)
 if(ordain_release)
-  add_compile_options(-Og)  # the cheapest to compile
+  add_compile_options(${ordain_quick})
 endif()
 set(together ${CMAKE_UNITY_BUILD})
 set(CMAKE_UNITY_BUILD OFF)  # done here, as test files call their helpers alike

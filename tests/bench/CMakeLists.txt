@@ -13,7 +13,7 @@ file(GLOB sources CONFIGURE_DEPENDS mutants/*.cc)
 add_executable(ordain_mutants ${sources} figures.cc)
 add_dependencies(ordain_mutants ordain) # whose saved failures it judges
 if(ordain_release)
-  target_compile_options(ordain_mutants PRIVATE -Og)  # as the tests: it counts runs, not time
+  target_compile_options(ordain_mutants PRIVATE ${ordain_quick})  # as the tests: it counts runs, not time
 endif()
 target_precompile_headers(ordain_mutants REUSE_FROM tests_support)
 target_link_libraries(ordain_mutants PRIVATE ordain_lib tests_support)

@@ -27,7 +27,17 @@ set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g")
 if(PROJECT_IS_TOP_LEVEL)  # an enclosing project keeps its debug information
   set(CMAKE_CXX_FLAGS_DEBUG "-O0")
 endif()
-set(CMAKE_CXX_FLAGS_FIRST "-Og")  # cheaper to compile than -O0
+# The options that compile fastest. -Og is cheaper than -O0, and GCC saves more without these passes.
+# Only the version that CI uses skips them, because system headers can depend on a pass: with
+# _FORTIFY_SOURCE, open() does not compile without tree-copy-prop.
+set(ordain_skipped_passes "")
+if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^GNU 12\\.")
+  set(ordain_skipped_passes tree-fre tree-ter forward-propagate dce cprop-registers
+    ipa-pure-const guess-branch-probability shrink-wrap reorder-blocks)
+endif()
+list(TRANSFORM ordain_skipped_passes PREPEND -fno- OUTPUT_VARIABLE ordain_quick)
+list(PREPEND ordain_quick -Og)
+list(JOIN ordain_quick " " CMAKE_CXX_FLAGS_FIRST)
 set(CMAKE_CXX_FLAGS_PAGE "-O2")
 set(CMAKE_CXX_FLAGS_SANITIZE "-O0 -g1 -fno-omit-frame-pointer")
 # For what takes long to optimise and no time to run: reading scenarios, the verbs' command lines.
