@@ -54,7 +54,7 @@ set(ordain_beyond_page "/sim/(explore/(campaign|exhaustive|shrink|steps)|platfor
 /tools/api/(catalogue|explain|explore|fuzz|load|load_history|replay|save|save_failures|shrink|tested_program)\\.cc$")
 set(ordain_with_sockets "/tools/cli/(verb_serve|verb_live|live_.*)\\.cc$")
 # The files of `ordain test`, which are built only with the family maelstrom.
-set(ordain_with_programs "/tools/cli/(verb_test|test_.*|debug_node)\\.cc$")
+set(ordain_with_programs "/tools/cli/(verb_harness|harness_.*|debug_node)\\.cc$")
 set(ordain_programs OFF)
 set(ordain_clusters OFF)  # --cluster, which needs the family cluster
 if(ORDAIN_PROTOCOLS MATCHES cluster OR (ORDAIN_WHOLE AND ORDAIN_PROTOCOLS STREQUAL default))

@@ -6,7 +6,7 @@
 
 #include "protocols/cluster/layout.h"
 #include "sim/check/property.h"
-#include "sim/check/verdict/test_verdict.h"
+#include "sim/check/verdict/history_verdict.h"
 
 namespace ordain::cluster {
 

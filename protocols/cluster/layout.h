@@ -11,7 +11,7 @@
 
 #include "protocols/cluster/log_pattern.h"
 #include "protocols/cluster/maintenance.h"
-#include "sim/check/verdict/test_plan.h"
+#include "sim/check/verdict/check_plan.h"
 #include "sim/core/program.h"
 #include "sim/program/restart_policy.h"
 

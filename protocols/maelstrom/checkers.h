@@ -1,5 +1,5 @@
-// Applies the rules of sim/check/verdict/test_verdict.h to a test. properties.h makes properties of
-// these functions.
+// Applies the rules of sim/check/verdict/history_verdict.h to a test. properties.h makes properties
+// of these functions.
 #pragma once
 
 #include "protocols/maelstrom/config.h"

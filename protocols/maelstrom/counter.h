@@ -1,7 +1,7 @@
 // Checks that ids come from one linearizable counter, which each request increments at most once.
 #pragma once
 
-#include "sim/check/verdict/test_verdict.h"
+#include "sim/check/verdict/history_verdict.h"
 
 namespace ordain::maelstrom {
 

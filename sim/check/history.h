@@ -75,7 +75,7 @@ struct History {
   std::vector<std::string> doubts{};
   bool eventual = false;  // an event says :consistency :eventual
   // Only the histories of `ordain test` have these.
-  Value test{};                              // the map of verdict/test_plan.h
+  Value test{};                              // the map of verdict/check_plan.h
   std::map<uint32_t, Value> errors{};        // by operation
   std::map<int64_t, std::string> servers{};  // by process: the server that gets its requests
   bool options_are_keys = false;             // a cluster file sets the checker's options

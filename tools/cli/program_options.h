@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/scenario/scenario.h"
-#include "tools/programs/cluster_test.h"
+#include "tools/programs/prepared_cluster.h"
 
 namespace ordain::cli {
 

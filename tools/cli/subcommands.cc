@@ -26,7 +26,7 @@
 #endif
 
 #ifdef ORDAIN_PROGRAMS
-#include "tools/cli/verb_test.h"
+#include "tools/cli/verb_harness.h"
 #include "tools/programs/binding.h"
 #endif
 

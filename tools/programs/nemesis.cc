@@ -8,7 +8,7 @@
 #include "sim/disk/file_pattern.h"
 #include "sim/fault/maintenance.h"
 #include "tools/files/warnings.h"
-#include "tools/programs/cluster_test.h"
+#include "tools/programs/prepared_cluster.h"
 
 namespace ordain::programs {
 namespace {

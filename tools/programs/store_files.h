@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "tools/programs/test_run.h"
+#include "tools/programs/harness_run.h"
 
 namespace ordain::programs {
 

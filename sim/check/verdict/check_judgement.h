@@ -78,7 +78,7 @@ std::vector<std::string> property_names();
 Judgement judge_as_read(const CheckRequest& request, check::History history);
 
 // Reads the request's text and judges it, in whichever way it may be meant (check_readings.cc).
-// The history of an `ordain test` is checked as that test did (test_verdict.h).
+// The history of an `ordain test` is checked as that test did (history_verdict.h).
 Judgement judge(const CheckRequest& request);
 
 }  // namespace ordain::check::verdict

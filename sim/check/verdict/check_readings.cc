@@ -9,8 +9,8 @@
 #include "sim/check/verdict/check_initial_state.h"
 #include "sim/check/verdict/check_judgement.h"
 #include "sim/check/verdict/check_recording.h"
+#include "sim/check/verdict/history_verdict.h"
 #include "sim/check/verdict/odd_values.h"
-#include "sim/check/verdict/test_verdict.h"
 #include "sim/check/verdict/unwritten_value.h"
 
 namespace ordain::check::verdict::readings {

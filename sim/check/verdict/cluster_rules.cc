@@ -3,7 +3,7 @@
 
 #include "sim/base/text.h"
 #include "sim/check/named_call.h"
-#include "sim/check/verdict/test_rules.h"
+#include "sim/check/verdict/history_rules.h"
 
 namespace ordain::check::verdict {
 namespace {

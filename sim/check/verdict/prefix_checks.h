@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "sim/check/verdict/test_verdict.h"
+#include "sim/check/verdict/history_verdict.h"
 #include "sim/core/operation.h"
 
 namespace ordain::check::verdict {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/check/property.h"
-#include "sim/check/verdict/test_verdict.h"
+#include "sim/check/verdict/history_verdict.h"
 
 namespace ordain::check::verdict {
 

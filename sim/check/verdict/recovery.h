@@ -2,7 +2,7 @@
 // A system may only be slow, so these rules are undecided at worst.
 #pragma once
 
-#include "sim/check/verdict/test_verdict.h"
+#include "sim/check/verdict/history_verdict.h"
 
 namespace ordain::check::verdict {
 

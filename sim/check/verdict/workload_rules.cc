@@ -5,8 +5,8 @@
 
 #include "sim/base/text.h"
 #include "sim/check/verdict/check_isolation.h"
+#include "sim/check/verdict/history_rules.h"
 #include "sim/check/verdict/recovery.h"
-#include "sim/check/verdict/test_rules.h"
 
 namespace ordain::check::verdict {
 namespace {

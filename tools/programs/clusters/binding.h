@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/programs/cluster_test.h"
+#include "tools/programs/prepared_cluster.h"
 
 namespace ordain::clusters {
 

@@ -9,7 +9,7 @@
 
 #include "protocols/cluster/layout.h"
 #include "sim/scenario/value.h"
-#include "tools/programs/cluster_test.h"
+#include "tools/programs/prepared_cluster.h"
 
 namespace ordain::clusters {
 

@@ -12,7 +12,7 @@
 #include "tools/files/typed_command.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/grader/feedback.h"
-#include "tools/programs/grader/run_tests.h"
+#include "tools/programs/grader/grading_order.h"
 #include "tools/programs/grader/saved_feedback.h"
 #include "tools/programs/grader/student_program.h"
 

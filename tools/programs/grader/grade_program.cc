@@ -3,7 +3,7 @@
 #include <ordain/run.h>
 
 #include "tools/programs/grader/run_rules.h"
-#include "tools/programs/test_run.h"
+#include "tools/programs/harness_run.h"
 
 namespace ordain::grader {
 namespace {

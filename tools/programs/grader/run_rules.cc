@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/run/export/event_text.h"
-#include "tools/programs/test_run.h"
+#include "tools/programs/harness_run.h"
 
 namespace ordain::grader {
 namespace {

@@ -1,4 +1,4 @@
-#include "tools/programs/test_plan.h"
+#include "tools/programs/harness_steps.h"
 
 #include <algorithm>
 #include <utility>
@@ -8,9 +8,9 @@
 #include "tools/files/path_claims.h"
 #include "tools/programs/aimed_search.h"
 #include "tools/programs/binding.h"
+#include "tools/programs/harness_run.h"
 #include "tools/programs/reuse.h"
 #include "tools/programs/startup.h"
-#include "tools/programs/test_run.h"
 
 namespace ordain::programs {
 

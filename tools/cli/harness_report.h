@@ -4,7 +4,7 @@
 #include <string>
 
 #include "tools/cli/terminal.h"
-#include "tools/programs/test_run.h"
+#include "tools/programs/harness_run.h"
 
 namespace ordain::cli {
 

@@ -1,11 +1,11 @@
-// Checks the history of an `ordain test` by the plan that it carries (test_plan.h). The test's
+// Checks the history of an `ordain test` by the plan that it carries (check_plan.h). The test's
 // properties and `ordain check` both come here, so they agree.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "sim/check/verdict/test_plan.h"
+#include "sim/check/verdict/check_plan.h"
 
 namespace ordain::check::verdict {
 

@@ -1,9 +1,9 @@
-// The rules behind test_verdict.h. Those that take a judgement restate the checker's verdict in the
-// terms of a run.
+// The rules behind history_verdict.h. Those that take a judgement restate the checker's verdict in
+// the terms of a run.
 #pragma once
 
 #include "sim/check/verdict/check_judgement.h"
-#include "sim/check/verdict/test_verdict.h"
+#include "sim/check/verdict/history_verdict.h"
 
 namespace ordain::check::verdict {
 

@@ -1,4 +1,4 @@
-#include "tools/cli/test_command.h"
+#include "tools/cli/harness_command.h"
 
 #include <ordain/load.h>
 
@@ -14,21 +14,21 @@
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/fuzz_report.h"
+#include "tools/cli/harness_report.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/story.h"
-#include "tools/cli/test_report.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/aimed_search.h"
+#include "tools/programs/harness_steps.h"
 #include "tools/programs/store_files.h"
-#include "tools/programs/test_plan.h"
 #include "tools/report/seeds_junit.h"
 
 namespace ordain::cli {

@@ -1,4 +1,4 @@
-#include "tools/cli/test_options.h"
+#include "tools/cli/harness_options.h"
 
 #include <array>
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/programs/harness_flags.h"
 #include "tools/programs/results_folder.h"
-#include "tools/programs/test_flags.h"
 
 namespace ordain::programs {
 

@@ -1,4 +1,4 @@
-#include "tools/programs/test_flags.h"
+#include "tools/programs/harness_flags.h"
 
 #include <ordain/load.h>
 

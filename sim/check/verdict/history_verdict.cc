@@ -1,14 +1,14 @@
-#include "sim/check/verdict/test_verdict.h"
+#include "sim/check/verdict/history_verdict.h"
 
 #include <algorithm>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/check/verdict/check_alternative.h"
+#include "sim/check/verdict/history_rules.h"
 #include "sim/check/verdict/odd_values.h"
 #include "sim/check/verdict/prefix_checks.h"
 #include "sim/check/verdict/recovery.h"
-#include "sim/check/verdict/test_rules.h"
 
 namespace ordain::check::verdict {
 namespace {

@@ -1,4 +1,4 @@
-#include "tools/programs/grader/answer_tests.h"
+#include "tools/programs/grader/grade_answers.h"
 
 #include <ordain/run.h>
 
@@ -9,7 +9,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/run/export/narrator.h"
 #include "tools/programs/grader/answer.h"
-#include "tools/programs/test_run.h"
+#include "tools/programs/harness_run.h"
 
 namespace ordain::grader {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/check/verdict/test_plan.h"
+#include "sim/check/verdict/check_plan.h"
 
 #include "sim/base/error.h"
 

@@ -4,7 +4,7 @@
 
 #include "tools/files/path_claims.h"
 #include "tools/programs/clusters/binding.h"
-#include "tools/programs/test_plan.h"
+#include "tools/programs/harness_steps.h"
 
 namespace ordain::api {
 

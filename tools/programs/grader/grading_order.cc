@@ -1,4 +1,4 @@
-#include "tools/programs/grader/run_tests.h"
+#include "tools/programs/grader/grading_order.h"
 
 #include <algorithm>
 #include <map>
@@ -7,7 +7,7 @@
 #include "sim/core/node_error.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_pool.h"
-#include "tools/programs/grader/answer_tests.h"
+#include "tools/programs/grader/grade_answers.h"
 #include "tools/programs/grader/grade_program.h"
 #include "tools/programs/grader/search.h"
 

@@ -8,7 +8,7 @@
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/run_outputs.h"
-#include "tools/programs/test_flags.h"
+#include "tools/programs/harness_flags.h"
 
 namespace ordain::cli {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tools/cli/test_options.h"
+#include "tools/cli/harness_options.h"
 
 namespace ordain::cli {
 

@@ -1,4 +1,4 @@
-#include "tools/cli/test_report.h"
+#include "tools/cli/harness_report.h"
 
 #include "protocols/maelstrom/message.h"
 #include "sim/base/text.h"

@@ -1,4 +1,4 @@
-#include "tools/programs/test_run.h"
+#include "tools/programs/harness_run.h"
 
 #include <algorithm>
 #include <set>
