@@ -3,10 +3,12 @@
 #pragma once
 
 #include "protocols/maelstrom/config.h"
-#include "protocols/maelstrom/recording.h"
 #include "sim/check/verdict/check_isolation.h"
+#include "sim/check/verdict/recording.h"
 
 namespace ordain::maelstrom {
+
+using check::verdict::Recording;
 
 using Judgement = check::verdict::Ruling;
 using check::verdict::consistency_model_names;

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "protocols/maelstrom/recording.h"
 #include "sim/check/named_call.h"
 #include "sim/check/packed_list.h"
+#include "sim/check/verdict/recording.h"
 
 namespace ordain::maelstrom {
 namespace {
@@ -96,7 +96,7 @@ Statistics statistics(std::string_view workload, const std::vector<OpRecord>& hi
     }
   }
   if (workload != "broadcast" && workload != "g-set") return out;
-  Recording recording;
+  check::verdict::Recording recording;
   for (const OpRecord& record : history) recording.add(record);
   out.set = set_statistics(recording.history().operations);
   return out;
