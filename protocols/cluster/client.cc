@@ -73,7 +73,7 @@ void Client::watch_recovery(const OpEvent& op, Ctx& ctx) {
     return;
   const bool was_failing = std::exchange(is_failing_, op.phase != OpPhase::ok);
   const Config& config = ctx.config();
-  if (!healed_ || !is_failing_ || config.host.before_0_8) return;
+  if (!healed_ || !is_failing_ || config.host.rules.has(quirk::fixed_recovery_time)) return;
   if (!was_failing && op.phase == OpPhase::failed) return;  // one refusal is no outage
   const Duration left = recovery_ - (ctx.monotonic() - healed_at_);
   if (left < kLeastNotice || left > kExtension || recovery_ >= config.recovery + kMostAdded) return;

@@ -18,12 +18,13 @@ ProgramStart Host::prepare(const HostConfig& config, Ctx& ctx) {
       std::max<uint64_t>(kMegabytesOfAllHosts / config.hosts.size(), kLeastHostMegabytes);
   ProgramFiles given;
   if (!ctx.program_machine().damage.empty()) given = config.layout->files(config.name(ctx.self()));
+  set_diskless_rules(config.host.rules);
   ProgramStart how = hosting::Host::prepare(
       {config.name(ctx.self()), config.layout->launcher, kStartSeeds, config.shuffle_threads,
        config.verify, megabytes, kBytesPerStep, "log",
        hosting::SteppedProgram::RestartSeeds::by_time, std::move(given)},
       ctx);
-  if (config.host.before_0_8) how.semantics = ProgramSemantics::engine_0_7;
+  how.rules = config.host.rules;
   how.network = std::make_shared<const ProgramNetwork>(
       ProgramNetwork{config.hosts[ctx.self().value], config.hosts});
   return how;

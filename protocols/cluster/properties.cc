@@ -32,7 +32,9 @@ class ReportedByNodes final : public PropertyOf<ReportedByNodes> {
 class Consistent final : public PropertyOf<Consistent> {
  public:
   Consistent(HistoryCheck how, const ClusterPlan& plan)
-      : how_(std::move(how)), servers_(plan.servers), checks_prefixes_(!plan.before_0_8) {}
+      : how_(std::move(how)),
+        servers_(plan.servers),
+        checks_prefixes_(!plan.rules().has(quirk::no_prefix_checks)) {}
   std::string_view name() const override { return kConsistent; }
   std::vector<const FactType*> facts() const override { return {}; }
   void on_fact(const FactEvent& /*event*/, Report& /*report*/) override {}

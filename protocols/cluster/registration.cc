@@ -79,7 +79,7 @@ std::vector<std::unique_ptr<NodeTable>> build_hosts(const ClusterPlan& plan,
   config->first_client = plan.servers;
   config->clients = plan.clients;
   config->verify = plan.cold_start;
-  config->host.before_0_8 = plan.before_0_8;
+  config->host.rules = plan.rules();
   const auto add_host = [&](HostEntry host, const ServerLayout* server) {
     config->hosts.push_back(std::move(host));
     config->servers.push_back(server);

@@ -58,7 +58,9 @@ void Server::start(Ctx& ctx) {
   const ServerLayout& layout = own_layout(ctx);
   if (!host_.has_restarted()) return;
   if (layout.ready_port == 0) {
-    if (layout.ready_log.empty() || has_logged_ || ctx.config().host.before_0_8) return;
+    if (layout.ready_log.empty() || has_logged_ ||
+        ctx.config().host.rules.has(quirk::restart_needs_no_ready_log))
+      return;
     return ctx.set_timer(Timer::poll, ctx.config().recovery, kReadyLogKey);
   }
   ctx.fact(RestartProgress{layout.ready_port});
@@ -179,7 +181,9 @@ void Server::read_log(const ProgramOutput& output, Ctx& ctx) {
     if (!host_.was_killed()) hosting::report_facts(std::move(facts), ctx);
   }
   has_new_text_ = has_new_text_ || rest.size() != old_size;
-  if (!has_new_text_ || host_.was_killed() || ctx.config().host.before_0_8) return;
+  if (!has_new_text_ || host_.was_killed() ||
+      ctx.config().host.rules.has(quirk::unfinished_lines_ignored))
+    return;
   // A busy program may be between two writes of a line, where a fault can cut any correct log.
   if (output.is_busy && !rest.empty()) return;
   has_new_text_ = false;

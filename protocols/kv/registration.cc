@@ -190,7 +190,7 @@ ClientConfig client_config(const ClusterPlan& plan) {
   config.servers = plan.servers;
   config.clients = plan.clients;
   config.operations = plan.operations;
-  config.checks_liveness = !plan.before_0_8;
+  config.checks_liveness = !plan.rules().has(quirk::liveness_without_requests);
   return config;
 }
 

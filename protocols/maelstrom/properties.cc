@@ -99,7 +99,7 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
 
  private:
   bool checks_prefixes() const {
-    return !settings_.host.before_0_8 && row_->check != check_progress &&
+    return !settings_.host.rules.has(quirk::no_prefix_checks) && row_->check != check_progress &&
            row_->check != check_availability && row_->check != check_final_counts;
   }
 
@@ -238,8 +238,8 @@ std::vector<WorkloadProperty> workload_properties() {
                    return std::make_unique<LinearizableRegisters>(settings);
                  }});
   add_ledger<RaftLedger, RaftEvidence>(
-      Reports::raft,
-      [](const Settings& test) { return RaftLedger(test.roster, test.host.before_0_8); }, out);
+      Reports::raft, [](const Settings& test) { return RaftLedger(test.roster, test.host.rules); },
+      out);
   add_ledger<CommitLedger, CommitEvidence>(
       Reports::commit, [](const Settings& test) { return CommitLedger(test.roster); }, out);
   return out;

@@ -39,7 +39,7 @@ Breach RaftLedger::hear(const Fact& fact, NodeId node) {
 void RaftLedger::crash(NodeId node) {
   if (node.value >= servers_.size()) return;
   servers_[node.value] = {};
-  servers_[node.value].is_recovering = !before_0_8_;
+  servers_[node.value].is_recovering = !rules_.has(quirk::strict_raft_reports);
 }
 
 // A server may lose a term in a crash if it has promised nothing in it.
@@ -87,7 +87,8 @@ Breach RaftLedger::elect(uint64_t term, NodeId node) {
     if (vote != votes_.end() ? vote->second == node : may_be_unreported) ++votes;
   }
   // A program need not report votes; RaftEvidence then counts its messages.
-  const bool reports_votes = before_0_8_ ? votes_.contains({node, term}) : !votes_.empty();
+  const bool reports_votes =
+      rules_.has(quirk::strict_raft_reports) ? votes_.contains({node, term}) : !votes_.empty();
   if (reports_votes && 2 * votes <= servers_.size()) {
     return {"election_safety",
             "became the leader of term " + to_string(term) + " with the votes of only " +
@@ -154,7 +155,8 @@ Breach RaftLedger::truncate(const Truncated& removal, NodeId node) {
     return {"leader_append_only",
             removed + " while it was the leader of term " + to_string(server.term)};
   }
-  if (surely_leads(server) && before_0_8_) return {"leader_append_only", removed + when};
+  if (surely_leads(server) && rules_.has(quirk::strict_raft_reports))
+    return {"leader_append_only", removed + when};
   // A stale leader may overwrite an entry that only a later leader has committed.
   const auto commit = commits_.find(from);
   const bool in_own_term =

@@ -15,6 +15,7 @@
 #include "protocols/maelstrom/facts.h"
 #include "protocols/maelstrom/message.h"
 #include "protocols/maelstrom/reported_log.h"
+#include "sim/base/quirks.h"
 #include "sim/check/hears.h"
 
 namespace ordain::maelstrom {
@@ -24,9 +25,8 @@ class RaftLedger {
   static std::vector<PropertyText> properties();
   static std::vector<const FactType*> facts() { return raft_facts(); }
 
-  // With `before_0_8`, it keeps the accusations that saved runs of those engines expect.
-  explicit RaftLedger(const Roster& roster, bool before_0_8 = false)
-      : servers_(roster.servers), roster_(roster), before_0_8_(before_0_8) {}
+  explicit RaftLedger(const Roster& roster, EngineRules rules = {})
+      : servers_(roster.servers), roster_(roster), rules_(rules) {}
   Breach hear(const Fact& fact, NodeId node);
   void crash(NodeId node);
   void heal() { goal_ = commits_.empty() ? 0 : commits_.rbegin()->first; }
@@ -83,7 +83,7 @@ class RaftLedger {
   // The terms in which servers restarted. The crash may have lost the report of a saved vote.
   std::set<std::pair<NodeId, uint64_t>> restarts_;
   Roster roster_;
-  bool before_0_8_;
+  EngineRules rules_;
 };
 
 }  // namespace ordain::maelstrom

@@ -195,7 +195,7 @@ Settings settings_of(const ClusterPlan& plan) {
   out.node_names = continued_names(out.node_names, plan.servers);
   out.roster = {plan.servers, plan.clients, out.node_names};
   out.operations = plan.operations;
-  out.host.before_0_8 = plan.before_0_8;
+  out.host.rules = plan.rules();
   if (const auto* options = static_cast<const ClientOptions*>(plan.workload_config.get())) {
     out.start = options->start;
     out.only = {options->only.begin(), options->only.end()};
@@ -259,13 +259,15 @@ std::vector<std::unique_ptr<NodeTable>> build_cluster(
   server.roster = settings->roster;
   server.launcher = launcher;
   server.declarations = settings->declarations;
-  server.tracks_messages = (settings->reports != Reports::none && !plan.before_0_8) ||
-                           (server.declarations && server.declarations->needs_messages());
+  server.tracks_messages =
+      (settings->reports != Reports::none && !plan.rules().has(quirk::reports_without_messages)) ||
+      (server.declarations && server.declarations->needs_messages());
   server.cold_start = plan.cold_start;
   server.host = settings->host;
   server.is_thorough = server.host.offsets_clocks = settings->is_thorough();
-  server.host.before_0_8 = plan.before_0_8;
-  if (plan.before_0_8) server.host.file_system = hosting::FileSystem::only_synced;
+  server.host.rules = plan.rules();
+  if (plan.rules().has(quirk::only_synced_files_survive))
+    server.host.file_system = hosting::FileSystem::only_synced;
   if (settings->workload == Workload::broadcast) {
     server.setup = std::make_shared<const Value>(
         typed_body("topology").with("topology", topology_map(settings->topology, server.roster)));

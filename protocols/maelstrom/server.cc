@@ -37,7 +37,7 @@ NodeError unknown_node(const Message& message, const std::string& field, const R
 
 void note_step(CausalStep step, Server::Ctx& ctx) {
   if (!ctx.config().tracks_messages) return;
-  ctx.config().host.before_0_8 ? ctx.fact(step) : ctx.fact_urgent(step);
+  ctx.config().host.rules.has(quirk::sync_returns_at_once) ? ctx.fact(step) : ctx.fact_urgent(step);
 }
 
 // A service may pass on all that it was sent, so the messages to and from it share one stamp.
@@ -176,7 +176,7 @@ void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
   const hosting::NodeFiles& files = host_.files();
   if (!facts_.has_unreleased()) syncs_before_facts_ = files.syncs_done();
   const auto release_facts = [&] {
-    facts_.release(ctx, ctx.config().host.before_0_8);
+    facts_.release(ctx, ctx.config().host.rules.has(quirk::sync_returns_at_once));
     syncs_before_facts_ = files.syncs_done();
   };
   const std::vector<std::vector<std::string>> reported = take_log(output, ctx);
@@ -210,7 +210,8 @@ std::vector<std::vector<std::string>> Server::take_log(const ProgramOutput& outp
     const bool last = i == output.pieces.size();
     const bool ended = output.end != ProgramEnd::running;
     // The error line of a crash may precede an fsync, so the whole log is one part then.
-    const bool crashed = ended && (ctx.config().host.before_0_8 || !host_.has_disk_fault());
+    const bool crashed = ended && (ctx.config().host.rules.has(quirk::no_program_machine) ||
+                                   !host_.has_disk_fault());
     const size_t end = last ? output.log.size() : crashed ? 0 : output.pieces[i].log_end;
     for (std::string& line :
          host_.tail().take(output.log.substr(begin, end - begin), last && ended)) {

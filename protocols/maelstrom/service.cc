@@ -117,7 +117,7 @@ Value Service::answer_sequential(const Value& body, NodeId caller, Ctx& ctx) {
       stale.written != nullptr && (old == nullptr || datum_of(*old) != datum_of(*stale.written));
   if (!changes) {
     const Value* newest = store.find(datum_of(member(body, "key")), store.clock);
-    if (newest != old && !ctx.config().host.before_0_8) {
+    if (newest != old && !ctx.config().host.rules.has(quirk::silent_stale_reads)) {
       ctx.remark(Remark::note, "this reply is stale, as seq-kv allows; the newest value is " +
                                    shortened(write_value_inline(*newest), 60));
     }

@@ -15,6 +15,7 @@
 #include "protocols/mapreduce/jobs/all.h"
 #include "protocols/mapreduce/mutants.h"
 #include "sim/base/id.h"
+#include "sim/base/quirks.h"
 #include "sim/base/throughput.h"
 #include "sim/core/durable.h"
 
@@ -56,9 +57,11 @@ struct Config : Planted<Mutant> {
   bool identity = false;          // a node that restarts with an empty disk halts
   mutable bool prepared = false;  // `plan` and `expected` are final
   bool before_0_8 = false;        // ClusterPlan's
+  EngineRules stored_rules{};
+  EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
 
   bool expects_identity(const Durable& disk) const {
-    return identity && (before_0_8 || !disk.unused());
+    return identity && (rules().has(quirk::unused_disk_counts_as_lost) || !disk.unused());
   }
 
   uint32_t copies() const { return std::min(replicas, workers); }

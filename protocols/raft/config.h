@@ -8,6 +8,7 @@
 #include "protocols/raft/admin.h"
 #include "protocols/raft/configuration.h"
 #include "protocols/raft/mutants.h"
+#include "sim/base/quirks.h"
 #include "sim/base/time.h"
 #include "sim/core/context.h"
 
@@ -80,12 +81,15 @@ struct Config : Planted<Mutant> {
   kv::Application application;    // a state machine of one's own, as every server begins with it
   kv::MutantSet machine_mutants;  // planted in the state machine
   bool before_0_8 = false;        // ClusterPlan's
+  EngineRules stored_rules{};
+  EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
 
   // Whether anything depends on when servers heard from one another.
   bool notes_contact() const { return pre_vote || check_quorum || stickiness || membership.strict; }
   // Reads the clock that times contacts. A lease needs one that never jumps.
   LocalTime clock(const Ctx& ctx) const {
-    return reads == Reads::lease && !before_0_8 ? ctx.monotonic() : ctx.now();
+    return reads == Reads::lease && !rules().has(quirk::leases_use_wall_clock) ? ctx.monotonic()
+                                                                               : ctx.now();
   }
 };
 

@@ -113,7 +113,8 @@ void Server::serve_follower_reads(Ctx& ctx) {
 // (protocols/replicated) is a client of its own server.
 void Server::answer_read(const PendingRead& read, Ctx& ctx) {
   const kv::Command& command = read.command;
-  if (read.from.value < ctx.servers() && (read.from != self || ctx.config().before_0_8)) {
+  if (read.from.value < ctx.servers() &&
+      (read.from != self || ctx.config().rules().has(quirk::own_reads_are_forwarded))) {
     return ctx.send_urgent(
         read.from, ReadIndexReply{current_term, command.client, command.sequence, commit_index});
   }

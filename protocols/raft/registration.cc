@@ -259,8 +259,8 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   Config config = config_of(plan);
   config.mutants = planted_mutants(mutants(), plan);
   config.machine_mutants = kv::planted_mutants(plan);
-  if (plan.before_0_8) config.mutants.add(Mutant::retry_storm);
-  config.before_0_8 = plan.before_0_8;
+  if (plan.rules().has(quirk::retry_storms)) config.mutants.add(Mutant::retry_storm);
+  plan.rules().store_in(config);
   const OperatorConfig schedule{plan.servers, config.admin};
   const SubmitterConfig script{config.requests, kv::client_config(plan).write};
   std::vector<std::unique_ptr<NodeTable>> out;

@@ -29,7 +29,7 @@ Server Server::recover(const Config& config, NodeId id, const Durable& disk) {
 void Server::read_identity(const Config& config, const Durable& disk) {
   if (!config.membership.identity || config.broken(Mutant::member_reborn)) return;
   if (disk.find<Identity>(Area::identity) != nullptr) return;
-  lacks_identity = disk.unused() && !config.before_0_8;
+  lacks_identity = disk.unused() && !config.rules().has(quirk::unused_disk_counts_as_lost);
   if (lacks_identity) return;
   halted = true;
   halt = {HaltReason::lost_disk, 0};

@@ -167,7 +167,7 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
 std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   Config config = config_of_nodes(plan);
   config.mutants = planted_mutants(mutants(), plan);
-  config.before_0_8 = plan.before_0_8;
+  plan.rules().store_in(config);
   const auto shared = std::make_shared<const Config>(std::move(config));
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Driver>(shared, 1, out);

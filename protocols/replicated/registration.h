@@ -28,8 +28,9 @@ Protocol role(const Registry& registry, std::string name, std::string about,
     auto config = std::make_shared<typename Server<N>::Config>();
     config->log = plan.config_as<raft::Config>();
     config->log.application = kv::Application(DiskImage{});
-    config->log.before_0_8 = plan.before_0_8;
-    if (!plan.before_0_8) config->log.no_op = true;  // no client would commit the first entry
+    plan.rules().store_in(config->log);
+    // No client would commit the first entry.
+    if (!plan.rules().has(quirk::replicas_omit_no_op)) config->log.no_op = true;
     if (plan.whole) config->node = config_of(*plan.whole);
     std::vector<std::unique_ptr<NodeTable>> tables;
     add_nodes<Server<N>>(std::move(config), plan.servers, tables);

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/quirks.h"
 #include "sim/core/crash_point.h"
 #include "sim/core/file_changes.h"
 #include "sim/core/packet.h"
@@ -21,8 +22,6 @@ namespace ordain {
 
 // The contents of a node's folder, by relative path. A path that ends with "/" is a directory.
 using ProgramFiles = std::map<std::string, std::string>;
-
-enum class ProgramSemantics : uint8_t { current, engine_0_7 };
 
 // The part of a machine, beside its files, that outlives a kill.
 struct KernelState {
@@ -109,7 +108,7 @@ struct ProgramStart {
   std::shared_ptr<const FileImage> disk{};
   std::string node{};  // its name, by which a cluster's launcher chooses the command
   std::vector<std::string> environment{};  // "NAME=VALUE", which a cluster's launcher adds
-  ProgramSemantics semantics = ProgramSemantics::current;
+  EngineRules rules{};
   bool sync_blocks = false;   // a sync parks its thread until ProgramInput::syncs_done includes it
   bool crash_points = false;  // a step has at most one file change, sync or send
   int64_t uptime = 0;         // the time for which the machine has run earlier programs

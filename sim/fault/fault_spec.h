@@ -9,6 +9,7 @@
 
 #include "sim/base/describe.h"
 #include "sim/base/id.h"
+#include "sim/base/quirks.h"
 #include "sim/core/crash_point.h"
 #include "sim/core/fact.h"
 #include "sim/fault/action.h"
@@ -80,11 +81,5 @@ struct MaxDown {
   std::vector<const FactType*> recovering_until{};  // by group; null or missing: no fact
   Duration recovering_for{};
 };
-
-// Runs that were saved by engines before 0.4 depend on how those engines combined faults: the end
-// of a fault also ended all others of its kind on that node, a hold missed messages in flight, and
-// delays that a fault had caused outlasted the fault and healing.
-// engine_0_7 has the current faults. Like engine_0_3, it sets ClusterPlan::before_0_8.
-enum class FaultSemantics : uint8_t { current, engine_0_3, engine_0_7 };
 
 }  // namespace ordain

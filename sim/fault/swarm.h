@@ -32,7 +32,7 @@ struct SwarmSpec {
   std::optional<Range<Duration>> skew;                      // largest skew, either way
   std::optional<Range<int64_t>> drift_ppm;                  // largest drift, either way
   std::vector<FaultRule> rules;  // recurring ones (trigger every); a period is drawn for each
-  // Whether the network's faults also reach links with a rule; false in FaultSemantics::engine_0_3.
+  // Whether the network's faults also reach links with a rule; see quirk::swarm_spares_ruled_links.
   bool every_link = true;
 
   bool empty() const;

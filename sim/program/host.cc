@@ -49,7 +49,8 @@ ProgramStart Host::prepare(HostOptions options, Ctx& ctx) {
   options_ = std::move(options);
   tail_ = StderrTail(options_.log_name);
   ProgramStart how;
-  if (settings_.before_0_8) options_.restart_seeds = SteppedProgram::RestartSeeds::by_time;
+  if (settings_.rules.has(quirk::restart_seeds_by_time))
+    options_.restart_seeds = SteppedProgram::RestartSeeds::by_time;
   how.seed = program_.pick_seed(options_.start_seeds, options_.restart_seeds,
                                 options_.shuffle_threads, ctx);
   how.wall_offset = ctx.now().ns;
@@ -59,8 +60,8 @@ ProgramStart Host::prepare(HostOptions options, Ctx& ctx) {
   how.disk = files_.start(ctx, options_.given_files);
   how.disk_errors = disk_errors(ctx);
   how.has_unwritten_pages = files_.has_unwritten_pages();
-  if (settings_.before_0_8) how.semantics = ProgramSemantics::engine_0_7;
-  how.sync_blocks = !settings_.before_0_8;
+  how.rules = settings_.rules;
+  how.sync_blocks = !settings_.rules.has(quirk::sync_returns_at_once);
   how.crash_points = settings_.crash_points;
   if (settings_.offsets_clocks) {
     // Maelstrom's nodes share one machine's clocks, so the offsets stay far below any latency.
@@ -143,7 +144,7 @@ ProgramOutput Host::kill(Ctx& ctx) {
   for (const ProgramOutput::Piece& piece : output.pieces) store(piece, ctx);
   files_.outlive_program(ctx);
   killed_ = true;
-  if (output.kernel && !settings_.before_0_8) {
+  if (output.kernel && !settings_.rules.has(quirk::kill_resets_kernel)) {
     KilledProgram last{*output.kernel, uptime_, program_.now(), ctx.monotonic().ns};
     if (has_exited_) {
       ctx.put(HostArea::kernel, ExitedProgram{std::move(last)});
@@ -165,7 +166,7 @@ ProgramOutput Host::finish_step(ProgramOutput output, Ctx& ctx) {
   count_bytes(output);
   kernel_ = output.kernel;
   note_failed_calls(output, ctx);
-  if (!settings_.before_0_8) tail_.set_time(ctx.monotonic().ns);
+  if (!settings_.rules.has(quirk::untimed_log_tail)) tail_.set_time(ctx.monotonic().ns);
   for (const std::string& call : output.refused) {
     ctx.remark(Remark::refusal, "refused " + call);
     if (refused_.size() == kRefusalsKept) refused_.erase(refused_.begin());

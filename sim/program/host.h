@@ -52,6 +52,10 @@ class Host {
   // A new or wiped disk has the files `initial`, if there are any.
   void mount(const HostSettings& settings, const Durable* contents,
              const FileImage* initial = nullptr);
+  // Sets the rules of a host without a disk. No quirk that ended with 0.8 applies to such a host.
+  void set_diskless_rules(EngineRules rules) {
+    if (!has_disk_) settings_.rules = rules.with_flag(false);
+  }
   // Returns how a program starts here by default. Call it once, before start().
   ProgramStart prepare(HostOptions options, Ctx& ctx);
   void join_boot(const Ctx& ctx) { program_.join_boot(ctx); }
@@ -74,8 +78,8 @@ class Host {
   void store(const ProgramOutput::Piece& piece, Ctx& ctx);
   template <class M>
   void send(NodeId to, M message, Ctx& ctx) const {
-    settings_.before_0_8 ? ctx.send(to, std::move(message))
-                         : ctx.send_urgent(to, std::move(message));
+    settings_.rules.has(quirk::sync_returns_at_once) ? ctx.send(to, std::move(message))
+                                                     : ctx.send_urgent(to, std::move(message));
   }
 
   // Checks the program's own assertions (AssertionReader::take). Call it after logging the output.

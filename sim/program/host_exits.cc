@@ -26,7 +26,8 @@ bool is_allowed_end(const ProgramOutput& output, const RestartPolicy& policy, bo
 // once its disk works. Damage lasts, so a program may refuse it at every start.
 std::optional<ProgramExit> Host::allow_exit(const ProgramOutput& output,
                                             const RestartPolicy& policy, Ctx& ctx) {
-  if (settings_.before_0_8 || !is_allowed_end(output, policy, has_disk_fault()))
+  if (settings_.rules.has(quirk::no_program_machine) ||
+      !is_allowed_end(output, policy, has_disk_fault()))
     return std::nullopt;
   const uint32_t exits = ctx.program_machine().exits;
   if (!has_disk_fault() && exits >= policy.limit) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "sim/base/describe.h"
+#include "sim/base/quirks.h"
 
 namespace ordain {
 template <class C>
@@ -16,7 +17,7 @@ BOOST_DEFINE_ENUM_CLASS(FileSystem, ext4, only_synced, noauto_da_alloc)
 struct HostSettings {
   FileSystem file_system = FileSystem::ext4;
   bool crash_points = false;
-  bool before_0_8 = false;      // ClusterPlan's
+  EngineRules rules{};          // ClusterPlan's
   bool offsets_clocks = false;  // so that two programs differ even at one instant
 };
 

@@ -147,7 +147,8 @@ void NodeFiles::lose_power(Ctx& ctx) {
   }
   if (kUnsyncedFates.at(fate) == UnsyncedFate::keep) cache.sync_all();
   const bool tears = kUnsyncedFates.at(fate) == UnsyncedFate::tear;
-  const auto how = settings_.before_0_8 ? PageCache::Tears::independent : PageCache::Tears::aimed;
+  const auto how = settings_.rules.has(quirk::independent_tears) ? PageCache::Tears::independent
+                                                                 : PageCache::Tears::aimed;
   PageCache::Loss loss = tears ? cache.tear_unsynced(seed, how) : cache.drop_unsynced();
   const std::string lost = describe_file_loss(std::move(loss), before);
   lost.empty() ? ctx.remark(Remark::note, "the unsynced writes survived the power loss")
@@ -169,7 +170,8 @@ void NodeFiles::record(const std::vector<FileChange>& changes, Ctx& ctx) {
 }
 
 void NodeFiles::begin_sync(const FileChange& sync, Ctx& ctx) {
-  if (settings_.before_0_8) return append({ctx.monotonic().ns, {sync}}, ctx);
+  if (settings_.rules.has(quirk::sync_returns_at_once))
+    return append({ctx.monotonic().ns, {sync}}, ctx);
   syncs_.push_back({sync, state_.cache.changes()});
   ctx.append(HostArea::files, next_index_++, PageCacheFlush{});
   ctx.set_timer_after_writes(HostTimer::synced, syncs_done_ + syncs_.size());
@@ -203,8 +205,8 @@ void NodeFiles::apply(const FileChangeRecord& record, uint64_t hash) {
 
 void NodeFiles::append(FileChangeRecord record, Ctx& ctx) {
   apply(record, hash_of(record));
-  const bool is_forced =
-      settings_.before_0_8 && !record.changes.empty() && record.changes.back().is_sync();
+  const bool is_forced = settings_.rules.has(quirk::sync_returns_at_once) &&
+                         !record.changes.empty() && record.changes.back().is_sync();
   if (has_one_record()) {
     if (is_forced) ctx.put(HostArea::files, state_);
     return;
@@ -222,7 +224,8 @@ void NodeFiles::append(FileChangeRecord record, Ctx& ctx) {
 void NodeFiles::write_checkpoint(Ctx& ctx) {
   ctx.append(HostArea::files, next_index_, state_);
   ctx.truncate_before(HostArea::files, next_index_++);
-  if (!settings_.before_0_8) ctx.append(HostArea::files, next_index_++, PageCacheFlush{});
+  if (!settings_.rules.has(quirk::sync_returns_at_once))
+    ctx.append(HostArea::files, next_index_++, PageCacheFlush{});
   log_bytes_ = 0;
 }
 

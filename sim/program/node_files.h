@@ -70,9 +70,9 @@ class NodeFiles {
     uint64_t covers = 0;  // PageCache::changes() at its start
   };
 
-  // Engines before 0.8 stored a Maelstrom node's files as one record, at each sync.
   bool has_one_record() const {
-    return settings_.before_0_8 && settings_.file_system == FileSystem::only_synced;
+    return settings_.rules.has(quirk::only_synced_files_survive) &&
+           settings_.file_system == FileSystem::only_synced;
   }
   void begin_sync(const FileChange& sync, Ctx& ctx);
   void apply(const FileChangeRecord& record, uint64_t hash);

@@ -106,13 +106,13 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
     runs_programs_ = runs_programs_ || group.build_cold;
   }
   // A scenario that sets its own limit on pending events expects many messages.
-  const bool current = spec.fault_semantics == FaultSemantics::current;
   if (limits_.messages == 0) {
-    const bool by_nodes = current && limits_.waiting == RunLimits{}.waiting;
+    const bool by_nodes =
+        !spec.rules().has(quirk::fixed_message_limit) && limits_.waiting == RunLimits{}.waiting;
     limits_.messages = by_nodes ? default_message_limit(world_.size()) : limits_.waiting;
   }
-  if (!current) liveness_.grace = {};
-  needs_response_ = current;
+  if (spec.rules().has(quirk::no_grace_period)) liveness_.grace = {};
+  needs_response_ = !spec.rules().has(quirk::liveness_without_requests);
   result_.seed = seed;
   world_.choices().set_strategy(options_.strategy);
   world_.choices().set_recording(options_.choices);
@@ -132,7 +132,7 @@ World Run::make_world(const RunSpec& spec, uint64_t seed) {
                   spec.overrides,         spec.max_down, spec.fault_semantics};
   for (const GroupSpec& group : spec.groups) world.leader_facts.push_back(group.leader);
   for (size_t i = 0; i < spec.groups.size(); ++i) {
-    if (!spec.groups[i].build_cold || spec.fault_semantics != FaultSemantics::current) continue;
+    if (!spec.groups[i].build_cold || spec.rules().has(quirk::no_program_machine)) continue;
     world.program_groups.resize(i);
     world.program_groups.push_back(true);
   }

@@ -84,6 +84,7 @@ struct RunSpec {
   std::shared_ptr<const Overrides> overrides;
   MaxDown max_down{};
   FaultSemantics fault_semantics = FaultSemantics::current;
+  EngineRules rules() const { return EngineRules(fault_semantics); }
 };
 
 // The nodes of a run, group after group, and who belongs together.

@@ -42,8 +42,7 @@ DrawnReader::DrawnReader(const Scenario& scenario, const Registry& registry)
   swarm.erase("config");
   const Value* rules = written.find("faults");
   if (rules == nullptr) return;
-  const bool keeps = !ranges_affect_rules(*written.find("config")) &&
-                     scenario.fault_semantics == FaultSemantics::current &&
+  const bool keeps = !ranges_affect_rules(*written.find("config")) && !scenario.rules().are_old() &&
                      rules->items.size() == scenario.swarm.rules.size();
   Value& rest = *swarm.find("faults") = Value::array();
   for (size_t i = 0; i < rules->items.size(); ++i) {

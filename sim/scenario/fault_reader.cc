@@ -108,7 +108,7 @@ void read_damage(const At& rule, const FileDamage& damage, const FaultContext& c
                  Action& action, Reading& reading) {
   const At at{*rule.value.find("damage"), &rule, "/damage"};
   auto* stop = action.as<faults::Crash>();
-  if (!context.runs_programs || context.semantics != FaultSemantics::current) {
+  if (!context.runs_programs || context.rules().has(quirk::no_program_machine)) {
     reading.problem(at, "\"damage\" applies only to programs, with fault_semantics 0.8", "",
                     "use the disk's \"bit_rot\"");
   } else if (stop == nullptr) {
@@ -163,7 +163,7 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   if (!chosen || reading.count() > before) return rule;
   rule.action = text.what.action;
   const Value& action = *at.value.find(*chosen);
-  if (context.semantics != FaultSemantics::engine_0_3) {
+  if (!context.rules().has(quirk::faults_replace_settings)) {
     note_named_settings<faults::Link>(action, rule.action);
     note_named_settings<faults::Disk>(action, rule.action);
   }
@@ -203,7 +203,7 @@ void check_ids(const At& at, const std::vector<FaultRule>& rules, Reading& readi
 std::shared_ptr<const AnyTable> fault_table() { return fault_text::rule_table(); }
 
 void check_disk_keys(const At& at, const FaultContext& context, Reading& reading) {
-  if (context.runs_programs && context.semantics == FaultSemantics::current) return;
+  if (context.runs_programs && !context.rules().has(quirk::no_program_machine)) return;
   for (const std::string& key : given(at, {"sync_error", "free_bytes", "stuck"})) {
     reading.problem(at, "\"" + key + "\" applies only to programs, with fault_semantics 0.8", "",
                     "use \"write_error\", \"capacity\" or \"stall\"");

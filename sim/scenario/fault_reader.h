@@ -18,6 +18,7 @@ struct FaultContext {
   const NetworkConfig& network;
   const DiskConfig& disk;
   FaultSemantics semantics = FaultSemantics::current;
+  EngineRules rules() const { return EngineRules(semantics); }
   bool has_leader = false;  // declared by a protocol; a fact named `elected` counts without it
   bool runs_programs = false;
   const MaintenanceCatalog* maintenance = nullptr;

@@ -111,11 +111,12 @@ void Loader::take_plain_values() {
 
 void Loader::read_semantics() {
   if (top_.fault_semantics.value == nullptr) return;
-  const auto choice =
-      codec::read_choice(top_.fault_semantics.at(), {"0.3", "0.4", "0.8"}, reading_);
-  if (!choice || *choice == 2) return;
-  out_.fault_semantics = *choice == 0 ? FaultSemantics::engine_0_3 : FaultSemantics::engine_0_7;
-  for (ScenarioGroup& group : out_.groups) group.plan.before_0_8 = true;
+  const std::vector<std::string> versions(kRuleVersions.begin(), kRuleVersions.end());
+  const auto choice = codec::read_choice(top_.fault_semantics.at(), versions, reading_);
+  if (!choice) return;
+  const EngineRules rules = EngineRules::of_engine(versions[*choice]);
+  out_.fault_semantics = rules.stored();
+  for (ScenarioGroup& group : out_.groups) rules.store_in(group.plan);
 }
 
 void Loader::find_protocols(const At& root) {
@@ -214,7 +215,7 @@ void Loader::read_faults_and_swarm() {
     out_.faults = read_faults(top_.faults.at(), context, reading_);
   }
   if (top_.swarm.value != nullptr) out_.swarm = read_swarm(top_.swarm.at(), context, reading_);
-  out_.swarm.every_link = out_.fault_semantics != FaultSemantics::engine_0_3;
+  out_.swarm.every_link = !out_.rules().has(quirk::swarm_spares_ruled_links);
   for (const FaultRule& rule : out_.faults) {
     if (out_.swarm.rules.empty() || rule.id == kByPlace || rule.id < kFirstSwarmRule) continue;
     reading_.problem(top_.faults.at(),

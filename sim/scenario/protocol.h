@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/quirks.h"
 #include "sim/check/property.h"
 #include "sim/check/summary.h"
 #include "sim/core/node_table.h"
@@ -44,6 +45,8 @@ struct ClusterPlan {
   uint16_t party = 0;
   bool cold_start = false;  // start a new process, instead of copying a started one
   bool before_0_8 = false;  // nodes behave as in engines up to 0.7, whose repros depend on it
+  EngineRules stored_rules{};
+  EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
 };
 
 struct NamedEntry {

@@ -12,17 +12,13 @@
 namespace ordain {
 namespace {
 
-// A run that was saved by an engine before 0.8 keeps that engine's fault semantics. The choice goes
+// A run that was saved by an earlier engine keeps that engine's rules. The choice goes
 // into the tree, so that it survives when the run is shrunk or saved again.
 void keep_old_semantics(Value& tree) {
   const Value* engine = tree.at_pointer("/repro/engine");
   if (engine == nullptr || tree.find("fault_semantics") != nullptr) return;
-  if (engine->text == "0.1" || engine->text == "0.2" || engine->text == "0.3") {
-    tree.set("fault_semantics", Value::string("0.3"));
-  }
-  for (const char* version : {"0.4", "0.5", "0.6", "0.7"}) {
-    if (engine->text == version) tree.set("fault_semantics", Value::string("0.4"));
-  }
+  const EngineRules rules = EngineRules::of_engine(engine->text);
+  if (rules.are_old()) tree.set("fault_semantics", Value::string(std::string(rules.name())));
 }
 
 bool mentions_crash_point(const Value& tree) {

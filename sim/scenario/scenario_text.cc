@@ -194,7 +194,7 @@ void add_world(Table<Top>& table) {
       .field("fault_semantics", &Top::fault_semantics,
              "\"0.3\": runs behave as in engines before 0.4; \"0.4\": as in engines 0.4 to 0.7; "
              "each is the default for runs that those engines saved")
-      .with_schema(codec::choice_schema({"0.3", "0.4", "0.8"}),
+      .with_schema(codec::choice_schema({kRuleVersions.begin(), kRuleVersions.end()}),
                    "`\"0.3\"`, `\"0.4\"` or `\"0.8\"`");
 }
 

@@ -333,7 +333,6 @@ class World {
   struct Striking;
   void end_slowness(NodeId node);
   void set_slowness(NodeId node, Duration service_time, Ratio speed);
-  bool legacy() const { return semantics_ == FaultSemantics::engine_0_3; }
   Clock& clock(NodeId node);
   void note(std::string kind) { ++fault_counts_[std::move(kind)]; }
 
@@ -347,7 +346,7 @@ class World {
   FaultEngine faults_;
   FaultLayers layers_;
   MaxDown max_down_;
-  FaultSemantics semantics_;
+  EngineRules engine_rules_;
   std::vector<Time> recovered_at_;  // by node; max: at its fact. Empty if not needed
   std::set<uint32_t> limited_rules_;
 

@@ -33,7 +33,7 @@ std::vector<uint32_t> World::messages_where(
 // Takes the messages in flight on held links out of the queue. Doing so when the hold begins keeps
 // them ahead of those sent during the hold, as a FIFO link requires.
 void World::hold_in_flight() {
-  if (legacy()) return;
+  if (engine_rules_.has(quirk::hold_misses_messages_in_flight)) return;
   const auto caught = [&](const Pending& message) {
     return (message.flags & kArrived) == 0 && message.from != message.node &&
            network_.cuts().held(message.from, message.node);
@@ -69,7 +69,7 @@ void World::release_held() {
 
 // At healing: a message in flight arrives within the longest configured delay of its link.
 void World::hasten_messages() {
-  if (legacy()) return;
+  if (engine_rules_.has(quirk::delays_outlast_faults)) return;
   const auto deadline = [&](const Pending& message) {
     return network_.arrival_deadline(message.from, message.node, now_).value_or(Time::max());
   };
@@ -83,7 +83,9 @@ void World::hasten_messages() {
 
 // Serves the messages that wait at a slow node at its current service time, if that is sooner.
 void World::hasten_service(NodeId node) {
-  if (legacy() || slowness_.empty() || slowness_[node.value].busy_until <= now_) return;
+  if (engine_rules_.has(quirk::delays_outlast_faults) || slowness_.empty() ||
+      slowness_[node.value].busy_until <= now_)
+    return;
   Slowness& slow = slowness_[node.value];
   const auto waits = [&](const Pending& message) {
     return message.node == node && (message.flags & kServed) != 0 && message.time > now_ &&
@@ -98,7 +100,7 @@ void World::hasten_service(NodeId node) {
 
 // Lets the timers that were set under a slower clock run out at the clock's current rate.
 void World::hasten_timers(NodeId node) {
-  if (legacy()) return;
+  if (engine_rules_.has(quirk::delays_outlast_faults)) return;
   const Clock& own = clock(node);
   NodeTimers& timers = timers_[node.value];
   for (uint32_t place = 0; place < timers.slots().size(); ++place) {
@@ -114,7 +116,7 @@ void World::hasten_timers(NodeId node) {
 // At healing: writes and reads that a stall or a disk fault has delayed take no longer from now on
 // than they would on the repaired disk.
 void World::hasten_disks() {
-  if (legacy()) return;
+  if (engine_rules_.has(quirk::delays_outlast_faults)) return;
   for (DiskUnit& unit : disks_) {
     if (unit.faulted) unit.disk.clear_backlog(now_);
   }

@@ -203,14 +203,15 @@ struct World::Striking {
 
   // Adds the strike's layer. Returns whether it outlasts the others of its kind on the node.
   bool push(LayerKind kind, NodeId node, uint32_t settings = kEverySetting, int64_t ppm = 0) {
-    if (world.legacy()) world.layers_.clear(kind, node);
+    if (world.engine_rules_.has(quirk::faults_end_together)) world.layers_.clear(kind, node);
     const Time until = struck.lasts.ns > 0 ? world.now_ + struck.lasts : Time::max();
     return world.layers_.add(kind, node, {index, until, settings, ppm});
   }
   // Removes the strike's layer. Returns whether it was still in force.
   bool pop(LayerKind kind, NodeId node) {
-    if (world.legacy()) world.layers_.clear(kind, node);
-    return world.legacy() || world.layers_.remove(kind, node, index);
+    if (world.engine_rules_.has(quirk::faults_end_together)) world.layers_.clear(kind, node);
+    return world.engine_rules_.has(quirk::faults_end_together) ||
+           world.layers_.remove(kind, node, index);
   }
   bool pop_last(LayerKind kind, NodeId node) {
     return pop(kind, node) && !world.layers_.any(kind, node);

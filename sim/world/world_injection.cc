@@ -142,7 +142,8 @@ void World::inject(StrikeId id, Action& action, std::shared_ptr<const ReachedCal
 bool World::reaches_a_link(const Action& drawn) const {
   const auto* partition = drawn.as<faults::Partition>();
   if (partition == nullptr) {
-    return legacy() || drawn.other() == nullptr || !drawn.other()->nodes.empty();
+    return engine_rules_.has(quirk::empty_link_faults_count) || drawn.other() == nullptr ||
+           !drawn.other()->nodes.empty();
   }
   const std::vector<Cut> cuts = partition_cuts(*partition, view(kAnyGroup), 0);
   return std::any_of(cuts.begin(), cuts.end(),

@@ -19,7 +19,7 @@ World::World(std::vector<std::unique_ptr<NodeTable>> tables, WorldSpec spec, uin
       disk_config_(std::move(spec.disk)),
       machines_(std::move(spec.machines)),
       max_down_(std::move(spec.max_down)),
-      semantics_(spec.semantics) {
+      engine_rules_(spec.semantics) {
   const uint32_t nodes = population_.size();
   leaders_.resize(groups_->size());
   for (size_t i = 0; i < spec.leader_facts.size(); ++i) leaders_.at(i).fact = spec.leader_facts[i];
@@ -128,7 +128,9 @@ void World::dispatch(uint32_t slot) {
       const NodeId node = pending.node;
       const bool current = pending.incarnation == population_.status(node).incarnation;
       pool_.release(slot);
-      if (current && (legacy() || !layers_.any(LayerKind::crash, node))) restart(node);
+      if (current &&
+          (engine_rules_.has(quirk::faults_end_together) || !layers_.any(LayerKind::crash, node)))
+        restart(node);
       return;
     }
     case PendingKind::none:

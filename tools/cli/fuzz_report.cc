@@ -193,7 +193,7 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
              std::to_string(report.options.first_seed + outcome.span - 1) +
              (outcome.span > outcome.runs ? " with gaps" : "");
   }
-  std::string out = labelled(palette, "scenario", about);
+  std::string out = labelled(palette, "scenario", about) + old_rules_row(scenario, palette);
   if (report.scenarios.size() > 1) {
     out += labelled(palette, "result", campaign_summary({&outcome, 1}));
   }
@@ -294,6 +294,7 @@ void write_scenario_member(JsonWriter& out, const CampaignScenario& scenario,
   out.field("name", scenario.scenario.name);
   out.field("path", scenario.path);
   out.field("protocol", scenario.scenario.protocol);
+  write_old_rules(out, scenario.scenario);
   out.field("runs", outcome.runs);
   out.field("failures", static_cast<uint64_t>(outcome.failures.size()));
   out.field("as_expected", outcome.as_expected);

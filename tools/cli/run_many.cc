@@ -49,7 +49,7 @@ std::string seeds_text(const ManyRuns& many, const api::SeedsOutcome& outcome,
   ScenarioOutcome counted;
   counted.runs = evidence.runs;
   counted.evidence = evidence;
-  out += evidence_text(counted, palette);
+  out += old_rules_row(many.scenario, palette) + evidence_text(counted, palette);
   if (many.verify) {
     out += labelled(palette, "verified",
                     "determinism check: " + std::to_string(outcome.verified) + " of " +
@@ -90,6 +90,7 @@ std::string seeds_json(const Scenario& scenario, const api::SeedsOutcome& outcom
   out.begin_object();
   out.field("scenario", scenario.name);
   out.field("protocol", scenario.protocol);
+  write_old_rules(out, scenario);
   out.field("runs", outcome.runs);
   out.field("first_seed", std::to_string(outcome.seeds.first));
   out.field("last_seed", std::to_string(outcome.seeds.last));

@@ -216,7 +216,7 @@ std::string why_text(const ToldWhy& why, const std::string& timeline, const Pale
 
 std::string statistics_text(const RunReport& report, const Palette& palette) {
   const RunResult& result = report.result;
-  std::string out;
+  std::string out = old_rules_row(report.scenario, palette);
   const auto add = [&](const char* label, const std::string& text) {
     if (!text.empty()) out += labelled(palette, label, text);
   };
@@ -335,6 +335,18 @@ std::string older_rules_text(const Scenario& scenario, const Palette& palette) {
       R"("fault_semantics" with "0.4" for Ordain 0.4 to 0.8, or "0.3" for older ones.)");
 }
 
+std::string old_rules_row(const Scenario& scenario, const Palette& palette) {
+  if (!scenario.rules().are_old()) return "";
+  return labelled(palette, "rules",
+                  "the old rules of engine " + std::string(scenario.rules().name()) +
+                      R"( apply; for the current ones, set "fault_semantics" to ")" +
+                      std::string(EngineRules().name()) + '"');
+}
+
+void write_old_rules(JsonWriter& out, const Scenario& scenario) {
+  if (scenario.rules().are_old()) out.field("old_rules", scenario.rules().name());
+}
+
 std::string some_of(const std::vector<std::string>& names) {
   if (names.size() <= kAllListed) return join(names, ", ");
   return join({names.begin(), names.begin() + kListedOfMore}, ", ") + " and " +
@@ -373,6 +385,7 @@ void write_members(JsonWriter& out, const RunReport& report) {
   const RunResult& result = report.result;
   out.field("scenario", report.scenario.name);
   out.field("protocol", report.scenario.protocol);
+  write_old_rules(out, report.scenario);
   out.field("seed", std::to_string(result.seed));
   out.field("digest", result.digest.hex());
   out.field("verdict", result.verdict);

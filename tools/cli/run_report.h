@@ -63,6 +63,9 @@ std::string verdict_text(const Expectation& expect, Verdict verdict,
                          const std::vector<Violation>& violations, const std::string& otherwise);
 // Returns a hint for a scenario that misses its violation, unless it already selects its rules.
 std::string older_rules_text(const Scenario& scenario, const Palette& palette);
+// Return the report's row and write the JSON member that name old rules; nothing for current ones.
+std::string old_rules_row(const Scenario& scenario, const Palette& palette);
+void write_old_rules(JsonWriter& out, const Scenario& scenario);
 // Rounds each duration in the text: "every 1.808767865s" becomes "every 1.81s".
 std::string with_rounded_durations(std::string text);
 

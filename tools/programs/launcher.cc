@@ -208,7 +208,7 @@ class ProcessLauncher final : public ProgramLauncher {
 
   Started start_cold(const ProgramStart& how) const {
     // Programs start at different times, since many seed a generator from the clock.
-    const bool is_staggered = how.semantics == ProgramSemantics::current;
+    const bool is_staggered = !how.rules.has(quirk::startup_is_visible);
     const auto begin = static_cast<int64_t>(is_staggered ? how.seed % (kHeadStart / 2) : 0);
     Started out{runner::launch(command_for(how), how), {.wake_at = begin}};
     while (out.output.wake_at <= kHeadStart && out.output.end == ProgramEnd::running) {

@@ -37,7 +37,7 @@ struct Model {
   runner::Footprint size{};
 };
 
-using ModelKey = std::tuple<ModelOwner, uint64_t, ProgramSemantics, bool, bool, int64_t, int64_t>;
+using ModelKey = std::tuple<ModelOwner, uint64_t, std::string_view, bool, bool, int64_t, int64_t>;
 
 struct Models {
   std::map<ModelKey, Model> kept, trials;
@@ -87,7 +87,7 @@ class ModelStarter {
 
  private:
   ModelKey key_of(const ProgramStart& how) const {
-    return {owner_,           how.seed,   how.semantics,  how.sync_blocks,
+    return {owner_,           how.seed,   how.rules.name(), how.sync_blocks,
             how.crash_points, how.uptime, how.wall_offset};
   }
 
@@ -155,7 +155,7 @@ Started start_from_model(const ModelOwner& owner, const ProgramStart& how, const
   Started out;
   if (how.wall_offset == 0 && (!how.disk || *how.disk == FileImage{})) {
     out = ModelStarter(owner, cold).first_start(how);
-  } else if (how.disk && how.semantics == ProgramSemantics::current && allows_warm_restarts() &&
+  } else if (how.disk && !how.rules.has(quirk::startup_is_visible) && allows_warm_restarts() &&
              kModelOffset < how.wall_offset && how.wall_offset < kTrialOffset) {
     out = ModelStarter(owner, cold).restart(how);
   }

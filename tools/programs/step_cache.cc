@@ -30,9 +30,8 @@ bool is_same_input(const ProgramInput& a, const ProgramInput& b) {
 }
 
 bool is_same_start(const ProgramStart& a, const ProgramStart& b) {
-  const auto& [seed, wall_offset, files, cold, network, disk, node, environment, semantics,
-               sync_blocks, crash_points, uptime, kernel, disk_errors, has_unwritten_pages,
-               variant] = a;
+  const auto& [seed, wall_offset, files, cold, network, disk, node, environment, rules, sync_blocks,
+               crash_points, uptime, kernel, disk_errors, has_unwritten_pages, variant] = a;
   const auto hosts = [](const std::shared_ptr<const ProgramNetwork>& place) {
     std::vector<std::pair<std::string, uint32_t>> out;
     if (!place) return out;
@@ -41,9 +40,9 @@ bool is_same_start(const ProgramStart& a, const ProgramStart& b) {
     return out;
   };
   return seed == b.seed && wall_offset == b.wall_offset && cold == b.cold && node == b.node &&
-         semantics == b.semantics && sync_blocks == b.sync_blocks &&
-         crash_points == b.crash_points && uptime == b.uptime && environment == b.environment &&
-         files == b.files && variant == b.variant && disk_errors == b.disk_errors &&
+         rules == b.rules && sync_blocks == b.sync_blocks && crash_points == b.crash_points &&
+         uptime == b.uptime && environment == b.environment && files == b.files &&
+         variant == b.variant && disk_errors == b.disk_errors &&
          has_unwritten_pages == b.has_unwritten_pages && hosts(network) == hosts(b.network) &&
          (kernel && b.kernel ? hash_of(*kernel) == hash_of(*b.kernel) : kernel == b.kernel) &&
          (disk && b.disk ? *disk == *b.disk : disk == b.disk);

@@ -8,6 +8,7 @@
 #include "protocols/kv/mutants.h"
 #include "protocols/paxos/multi/mutants.h"
 #include "sim/base/id.h"
+#include "sim/base/quirks.h"
 #include "sim/base/time.h"
 #include "sim/core/context.h"
 
@@ -58,12 +59,14 @@ struct Config : Planted<Mutant> {
   kv::Application application;    // a state machine of one's own, as every server begins with it
   kv::MutantSet machine_mutants;  // planted in the state machine
   bool before_0_8 = false;        // ClusterPlan's
+  EngineRules stored_rules{};
+  EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
 
   bool collects() const { return batch_delay > Duration{}; }
   bool leases() const { return reads == Reads::lease || reads == Reads::local; }
   // Reads the clock that times heartbeats. A lease needs one that never jumps.
   LocalTime clock(const Ctx& ctx) const {
-    return leases() && !before_0_8 ? ctx.monotonic() : ctx.now();
+    return leases() && !rules().has(quirk::leases_use_wall_clock) ? ctx.monotonic() : ctx.now();
   }
   // What a lease is sure to be on anybody's clock: at least, and at most.
   Duration shortest_lease() const { return scaled(-int64_t{drift_bound_ppm}); }

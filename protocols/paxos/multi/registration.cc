@@ -117,8 +117,8 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   Config config = config_of(plan);
   config.mutants = planted_mutants(mutants(), plan);
   config.machine_mutants = kv::planted_mutants(plan);
-  if (plan.before_0_8) config.mutants.add(Mutant::retry_storm);
-  config.before_0_8 = plan.before_0_8;
+  if (plan.rules().has(quirk::retry_storms)) config.mutants.add(Mutant::retry_storm);
+  plan.rules().store_in(config);
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Server>(std::move(config), plan.servers, out);
   add_nodes<kv::Client>(kv::client_config(plan), plan.clients, out);

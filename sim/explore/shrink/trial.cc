@@ -62,8 +62,8 @@ bool is_still_missed(const Scenario& scenario, const Registry& registry, const s
                      uint64_t events) {
   constexpr int64_t kLonger = 10;
   constexpr uint64_t kMoreEvents = 100, kFewestEvents = 10'000;
-  const bool was_continued = scenario.fault_semantics == FaultSemantics::current &&
-                             scenario.liveness.grace >= kDefaultGrace;
+  const bool was_continued =
+      !scenario.rules().has(quirk::no_grace_period) && scenario.liveness.grace >= kDefaultGrace;
   if (was_continued) return true;
   RunSpec spec = prepare_run(scenario, registry).spec;
   spec.liveness.bound = std::max(spec.liveness.bound, spec.duration) * kLonger;

@@ -71,7 +71,7 @@ bool FaultSpacing::allows(const std::vector<Time>& firings) const {
 
 std::vector<FaultSource> fault_sources(const Scenario& scenario, const Registry& registry) {
   std::vector<FaultSource> out;
-  if (!scenario.overrides.empty() || scenario.fault_semantics != FaultSemantics::current) {
+  if (!scenario.overrides.empty() || scenario.rules().has(quirk::no_aimed_faults)) {
     return out;
   }
   const bool synchronous = is_synchronous(scenario, registry);

@@ -181,12 +181,12 @@ class LabChecker {
       copy_lab_facts(tree_, scenario);
       test.scenario = read_scenario(std::move(scenario), path, registry_, test.settings);
       require_one_group(test.scenario, "a lab");
-      // The thresholds of an older lab assume that a program's fsync returns at once.
-      const bool is_old = lab_.engine == "0.5" || lab_.engine == "0.6" || lab_.engine == "0.7";
-      if (is_old && registry_.find(test.scenario.protocol)->runs_programs &&
+      // The thresholds of an older lab depend on how its engine ran programs.
+      const EngineRules rules = EngineRules::of_engine(lab_.engine);
+      if (rules.are_old() && registry_.find(test.scenario.protocol)->runs_programs &&
           test.scenario.tree.find("fault_semantics") == nullptr) {
-        test.scenario =
-            read_scenario(test.scenario.tree, path, registry_, {R"(/fault_semantics="0.4")"});
+        test.scenario = read_scenario(test.scenario.tree, path, registry_,
+                                      {"/fault_semantics=\"" + std::string(rules.name()) + "\""});
       }
       return true;
     } catch (const InputError& error) {

@@ -90,7 +90,6 @@ long submit_request(Call& call, AsyncContext& context, uint64_t address) {
 // libaio looks for a ring at the context's id. A page of zeros makes it use the system calls.
 Outcome create_async_context(Call& call) {
   constexpr int kMostRequests = 65'536, kLeastCapacity = 127;
-  if (call.machine.is_legacy()) return call.refuse_unsupported();
   if (call.integer(0) <= 0 || call.tracee.get<uint64_t>(call.arguments[1]) != 0)
     return call.answer(-EINVAL);
   if (call.integer(0) > kMostRequests) return call.answer(-EAGAIN);

@@ -182,7 +182,7 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(socketpair, kTrace, create_real_socket),
     CALL(bind, kTrace, bind_local_socket, on_socket<bind_socket>),
     CALL(connect, kTrace, connect_local_socket, on_socket<connect_socket>),
-    CALL(listen, kTrace, DO(call.machine.is_legacy() ? refuse_listener(call) : call.pass()),
+    CALL(listen, kTrace, DO(call.machine.has(quirk::emulated_local_sockets) ? refuse_listener(call) : call.pass()),
          on_socket<start_listening>),
     CALL(accept, kTrace, accept_local_connection, on_socket<accept_connection>),
     CALL(accept4, kTrace, accept_local_connection, on_socket<accept_connection>),

@@ -120,7 +120,8 @@ Outcome write_whole(Call& call, const ContentsFile& target, uint64_t offset) {
 
 // The watchdog finds any other write that blocks, but only after some real time.
 bool is_likely_to_block(const Call& call, const ContentsFile& target) {
-  if (call.machine.is_legacy() || (call.number != SYS_write && call.number != SYS_writev))
+  if (call.machine.has(quirk::blocked_writes_restart) ||
+      (call.number != SYS_write && call.number != SYS_writev))
     return false;
   if (S_ISSOCK(target.before.st_mode)) return call.arguments[2] > 0;
   return S_ISFIFO(target.before.st_mode) && call.arguments[2] > PIPE_BUF &&
@@ -164,7 +165,7 @@ Outcome copy_to_own_file(Call& call) {
   const ContentsFile source(call, sends ? 1 : 0), target(call, sends ? 0 : 2);
   if (!source.file || !target.file) return call.answer(-EBADF);
   if (sends && S_ISSOCK(target.before.st_mode) && S_ISREG(source.before.st_mode) &&
-      !call.machine.is_legacy())
+      !call.machine.has(quirk::emulated_local_sockets))
     return send_file_locally(call, target.file);
   if (target.inode == nullptr || !S_ISREG(source.before.st_mode)) return call.answer(-EINVAL);
   if (!sends && source.inode == nullptr) return call.answer(-EXDEV);

@@ -79,7 +79,7 @@ Outcome wake_waiters(Call& call, uint32_t bits) {
     if (id != call.process.id && !(is_shared && process.shares_memory)) continue;
     count += wake_futex(call.machine, id, call.arguments[0], most, bits);
   }
-  if (is_shared && !call.machine.is_legacy())
+  if (is_shared && !call.machine.has(quirk::futexes_by_address))
     count += wake_in_other_mappings(call.machine, call.arguments[0]);
   return call.answer(std::min<long>(count, most));
 }

@@ -69,7 +69,6 @@ Outcome use_scheduling_policy(Call& call) {
   if (call.number == SYS_sched_getparam) return call.answer_with(call.arguments[1], 0);
   if (call.number != SYS_sched_setscheduler && call.number != SYS_sched_setparam)
     return call.answer(0);
-  if (call.machine.is_legacy()) return call.refuse_unsupported();
   const int policy = call.number == SYS_sched_setscheduler ? call.integer(1) : SCHED_OTHER;
   return policy == SCHED_FIFO || policy == SCHED_RR ? call.refuse_quietly(EPERM) : call.answer(0);
 }

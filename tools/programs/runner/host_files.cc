@@ -23,7 +23,7 @@ std::string hosts_file(const ProgramNetwork& place) {
   return text;
 }
 
-std::optional<std::string> legacy_process_file(const Process& process, const std::string& path) {
+std::optional<std::string> basic_process_file(const Process& process, const std::string& path) {
   const std::string id = std::to_string(process.id);
   const auto is = [&](const char* name) {
     return path == std::string("/proc/self/") + name || path == "/proc/" + id + "/" + name;
@@ -148,11 +148,11 @@ std::optional<HostFile> host_file(const Call& call, const std::string& path) {
   return names.empty() ? std::nullopt : std::optional(HostFile{names, S_IFDIR});
 }
 
-std::optional<std::string> legacy_host_file(const Call& call, const std::string& path) {
-  if (!call.machine.is_legacy() || !call.machine.network) return std::nullopt;
+std::optional<std::string> basic_host_file(const Call& call, const std::string& path) {
+  if (!call.machine.has(quirk::few_host_files) || !call.machine.network) return std::nullopt;
   const auto file = basic_files().find(path);
   if (file != basic_files().end()) return describe_machine(call.machine, *file);
-  return legacy_process_file(call.process, path);
+  return basic_process_file(call.process, path);
 }
 
 std::optional<std::string> simulated_directory(const std::string& target) {

@@ -22,8 +22,8 @@ struct HostFile {
 
 // Returns nothing if the canonical path names no such file. process_files.h has /proc/PID.
 std::optional<HostFile> host_file(const Call& call, const std::string& path);
-// Returns the few files that the servers of engine 0.7 had, which they found only by these paths.
-std::optional<std::string> legacy_host_file(const Call& call, const std::string& path);
+// Returns the files of quirk::few_host_files, which servers find only by these exact paths.
+std::optional<std::string> basic_host_file(const Call& call, const std::string& path);
 struct stat host_file_status(size_t size, mode_t type = S_IFREG);
 Outcome open_host_file(Call& call, const Place& place, int flags);
 // Returns the path of the directory for which an open file stands, given its link in /proc.

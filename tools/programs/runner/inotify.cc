@@ -13,7 +13,6 @@
 namespace ordain::runner {
 
 Outcome create_inotify(Call& call) {
-  if (call.machine.is_legacy()) return call.refuse_unsupported();
   call.machine.uses_inotify = true;
   const long result = call.tracee.call(call.number, call.arguments);
   if (result == -EMFILE) {

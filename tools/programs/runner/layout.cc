@@ -134,9 +134,9 @@ std::vector<MemoryRegion> memory_regions(const Tracee& tracee) {
   return regions;
 }
 
-bool keeps_kernel_layout(ProgramSemantics semantics) {
+bool keeps_kernel_layout(EngineRules rules) {
   return !can_move_heap() ||
-         (semantics == ProgramSemantics::engine_0_7 && can_disable_randomisation());
+         (rules.has(quirk::kernel_memory_layout) && can_disable_randomisation());
 }
 
 void move_image(Process& process, Tracee& tracee) {

@@ -23,7 +23,7 @@ std::vector<MemoryRegion> memory_regions(const Tracee& tracee);  // in ascending
 
 // Returns whether programs keep the kernel's layout, with randomisation turned off. That is for
 // the repros of old engines, and for kernels that cannot move a heap.
-bool keeps_kernel_layout(ProgramSemantics semantics);
+bool keeps_kernel_layout(EngineRules rules);
 
 // Requires that the thread rests before its first instruction, and that the vDSO is mapped.
 void move_image(Process& process, Tracee& tracee);

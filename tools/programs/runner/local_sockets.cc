@@ -132,7 +132,8 @@ void translate_credentials(const Call& call, uint64_t address) {
 }
 
 Outcome bind_local_socket(Call& call) {
-  if (call.machine.is_legacy()) return refuse_address(call, call.arguments[1]);
+  if (call.machine.has(quirk::emulated_local_sockets))
+    return refuse_address(call, call.arguments[1]);
   Address wanted = read_local_address(call, call.arguments[1], call.arguments[2]);
   if (wanted.error != 0) return call.answer(-wanted.error);
   LocalNames& names = call.machine.local_names;
@@ -158,7 +159,8 @@ Outcome bind_local_socket(Call& call) {
 }
 
 Outcome connect_local_socket(Call& call) {
-  if (call.machine.is_legacy()) return refuse_address(call, call.arguments[1]);
+  if (call.machine.has(quirk::emulated_local_sockets))
+    return refuse_address(call, call.arguments[1]);
   const Descriptor file = call.process.file(call.integer(0));
   if (!file) return call.answer(-EBADF);
   const long result = with_real_address(
@@ -170,7 +172,7 @@ Outcome connect_local_socket(Call& call) {
 }
 
 Outcome accept_local_connection(Call& call) {
-  if (call.machine.is_legacy()) return refuse_listener(call);
+  if (call.machine.has(quirk::emulated_local_sockets)) return refuse_listener(call);
   const Descriptor file = call.process.file(call.integer(0));
   const long result = call_for_name(call, file);
   if (result != -EAGAIN) return call.answer(result);

@@ -59,7 +59,7 @@ struct stat visible_status(Machine& machine, const Place& place) {
 }
 
 bool is_withheld(Machine& machine, const std::string& path) {
-  if (machine.is_legacy() || !path.starts_with("/tmp/")) return false;
+  if (machine.has(quirk::tmp_is_home) || !path.starts_with("/tmp/")) return false;
   machine.host_tmp.show_if_code(path);
   return !machine.host_tmp.shows(path);
 }
@@ -147,7 +147,7 @@ Outcome answer_statfs(Call& call, const Place& place) {
   system.f_type = is_within(place.inner, kInnerShm) ? TMPFS_MAGIC : EXT4_SUPER_MAGIC;
   system.f_bsize = system.f_frsize = kBlockSize;
   system.f_blocks = system.f_bfree = system.f_bavail = system.f_files = system.f_ffree = 1 << 24;
-  if (!call.machine.is_legacy()) system.f_blocks += 1 << 18;  // in use
+  if (!call.machine.has(quirk::coarse_file_metadata)) system.f_blocks += 1 << 18;  // in use
   if (const auto free = measure_free_space(call.machine); free && system.f_type != TMPFS_MAGIC) {
     system.f_blocks = call.machine.disk.size.value_or(0) / kBlockSize + 1;
     system.f_bfree = system.f_bavail = *free / kBlockSize;

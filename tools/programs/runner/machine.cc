@@ -39,18 +39,18 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
       folder(command.scratch),
       first_id(5'000'000 + static_cast<int>(random.next() % 4'000'000)),
       next_id(first_id),
-      semantics(start.semantics),
+      rules(start.rules),
       node(start.node),
       user_name(command.user_name) {
   if (start.network) network.emplace(start.network, start.seed);
-  if (network && semantics == ProgramSemantics::current) network->stack.vary_segments();
+  if (network && !has(quirk::whole_tcp_segments)) network->stack.vary_segments();
   if (network && start.kernel) network->stack.inherit(start.kernel->lingering);
   pacing.sync_blocks = start.sync_blocks;
   pacing.has_crash_points = start.crash_points;
   disk.has_unwritten_pages = start.has_unwritten_pages;
   const std::vector<std::string>& variables = command.environment;
   allows_child_crashes =
-      semantics == ProgramSemantics::engine_0_7 ||
+      has(quirk::child_crashes_allowed) ||
       std::count(variables.begin(), variables.end(), "ORDAIN_CHILD_CRASHES=allow") > 0;
   const UserScope as_user(isolation.user);
   for (const std::string& text : command.arguments) host_tmp.show_paths_in(text);
@@ -70,7 +70,7 @@ void Machine::finish(ProgramEnd how, const std::string& why) {
 
 // A server's shared boot may end at any step.
 void Machine::vary_random_bytes(uint64_t schedule) {
-  if (schedule == 0 || is_legacy()) return;
+  if (schedule == 0 || has(quirk::shared_random_bytes)) return;
   if (network) {
     random = SplitMix(random.next() ^ schedule);
   } else if (!std::exchange(has_varied_random_bytes, true)) {

@@ -228,14 +228,13 @@ struct Machine {
   Machine(const Command& command, const ProgramStart& start, const Limits& chosen);
 
   bool has_ended() const { return end != ProgramEnd::running; }
-  // Returns whether the run replays a repro that needs the Linux of engine 0.7.
-  bool is_legacy() const { return semantics == ProgramSemantics::engine_0_7; }
+  bool has(Quirk quirk) const { return rules.has(quirk); }
   Process& process_of(const Thread& thread) { return processes.at(thread.process); }
   // Records why the program ends, unless it has already ended.
   void finish(ProgramEnd how, const std::string& why);
   // Returns whether a run must not depend on the random bytes and clock readings that `env`, a
   // shell or an interpreter takes first. Students and graders start one node in different ways.
-  bool hides_startup() const { return !network && !is_legacy(); }
+  bool hides_startup() const { return !network && !has(quirk::startup_is_visible); }
   // Returns whether restart_model.h may still need to know what the program observes.
   bool may_become_model() const { return !network && clock.now <= ProgramLauncher::kHeadStart; }
   // Makes later random bytes depend on the run. Runs share the seeds with which programs start.
@@ -293,7 +292,7 @@ struct Machine {
   int stop_signal = 0;             // the last ProgramInput::signal; dying of it is no crash
   Pacing pacing;
   FailingDisk disk;
-  ProgramSemantics semantics;
+  EngineRules rules;
   std::string node;       // its name
   std::string user_name;  // of its first process; empty: root
   uint32_t first_user() const { return user_name.empty() ? 0 : 1000; }  // also its group

@@ -30,7 +30,7 @@ Outcome refuse_change(Call& call, const Place& place) {
   if (is_cache) return call.answer(-EROFS);  // Python and the JVM do without them
   if (place.path == "/dev/tty") return call.answer(-ENXIO);
   // The digests of engine 0.7 cover the shorter text.
-  const std::string others = call.machine.is_legacy() ? "" : ", /tmp and /dev/shm";
+  const std::string others = call.machine.has(quirk::tmp_is_home) ? "" : ", /tmp and /dev/shm";
   return call.refuse(EROFS, place.path, "a node can change only its own folder" + others);
 }
 
@@ -77,7 +77,8 @@ void note_name_removed(Call& call, const Place& place) {
 
 bool shadows_directory(const Machine& machine, const std::string& path) {
   if (machine.borrowed_directories.contains(path)) return true;
-  return !machine.is_legacy() && path.starts_with("/tmp/") && machine.host_tmp.shows(path);
+  return !machine.has(quirk::tmp_is_home) && path.starts_with("/tmp/") &&
+         machine.host_tmp.shows(path);
 }
 
 // Hides the host's file from this node.
@@ -111,7 +112,8 @@ long open_in_program(Call& call, const Place& place, uint64_t flags, uint64_t mo
 // Gives the node its own copy of a borrowed file that it is about to change.
 void copy_borrowed_file(Call& call, Place& place, int flags) {
   Machine& machine = call.machine;
-  if (place.area != Place::Area::borrowed || machine.is_legacy() || place.error != 0) return;
+  if (place.area != Place::Area::borrowed || machine.has(quirk::tmp_is_home) || place.error != 0)
+    return;
   if (!S_ISREG(place.status.st_mode) || (flags & (O_TRUNC | O_EXCL)) != 0) return;
   note_opened(machine, place);
   const std::string contents = contents_of(place.real, machine.limits.disk_bytes_per_step + 1);
@@ -199,8 +201,7 @@ Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mo
   if (changes && place.area != Place::Area::device) return open_to_change(call, place, flags, mode);
   if (const int error = place.error_if_missing()) return call.answer(-error);
   const mode_t type = place.status.st_mode;
-  const bool is_hosts = place.area != Place::Area::device &&
-                        (place.area != Place::Area::own || call.machine.is_legacy());
+  const bool is_hosts = place.area != Place::Area::device && place.area != Place::Area::own;
   if (is_hosts && !S_ISREG(type) && !S_ISDIR(type) && !S_ISLNK(type)) {
     return call.refuse(EACCES, place.path, "a node cannot use the host's pipes and devices");
   }
@@ -230,7 +231,6 @@ Outcome make_directory(Call& call, Place place, mode_t mode) {
 }
 
 Outcome make_special_file(Call& call, Place place, mode_t mode) {
-  if (call.machine.is_legacy()) return call.refuse_unsupported();
   if (S_ISCHR(mode) || S_ISBLK(mode)) return call.refuse(EPERM, "", "a node cannot create devices");
   if (place.has_final_slash && !place.exists) return call.answer(-place.error_if_missing());
   if (const auto settled = check_creation(call, place)) return *settled;
@@ -249,7 +249,8 @@ Outcome make_symlink(Call& call, Place place) {
 }
 
 Outcome remove_name(Call& call, const Place& place, int flags) {
-  if (place.area == Place::Area::borrowed && place.error == 0 && !call.machine.is_legacy()) {
+  if (place.area == Place::Area::borrowed && place.error == 0 &&
+      !call.machine.has(quirk::tmp_is_home)) {
     return remove_borrowed_name(call, place, flags);
   }
   if (const auto settled = check_change(call, place)) return *settled;
@@ -287,7 +288,7 @@ Outcome rename_or_link(Call& call, const Place& from, Place to, unsigned flags) 
 Outcome change_mode(Call& call, const Place& place, mode_t mode) {
   const bool is_stream = place.area == Place::Area::device &&
                          (!S_ISCHR(place.status.st_mode) || place.path == kAssertionFile);
-  if (is_stream && !call.machine.is_legacy()) return call.answer(0);
+  if (is_stream) return call.answer(0);
   if (const auto settled = check_change(call, place)) return *settled;
   mode = (mode & ACCESSPERMS) | (S_ISDIR(place.status.st_mode) ? S_IRWXU : kOwnerMayEdit);
   if (chmod(place.real.c_str(), mode) != 0) return call.answer(-errno);
@@ -301,7 +302,8 @@ Outcome change_mode(Call& call, const Place& place, mode_t mode) {
 Outcome change_owner(Call& call, const Place& place) {
   if (const auto settled = check_change(call, place)) return *settled;
   Folder::Inode* inode = call.machine.folder.find(place.status);
-  if (inode == nullptr || call.machine.is_legacy() || is_mount_point(place)) return call.answer(0);
+  if (inode == nullptr || call.machine.has(quirk::coarse_file_metadata) || is_mount_point(place))
+    return call.answer(0);
   const size_t user = call.number == SYS_fchownat ? 2 : 1;
   if (call.integer(user) != -1) inode->user = call.integer(user);
   if (call.integer(user + 1) != -1) inode->group = call.integer(user + 1);
@@ -314,8 +316,8 @@ Outcome change_times(Call& call, const Place& place, uint64_t times) {
   if (call.machine.uses_inotify && !S_ISLNK(place.status.st_mode))
     utimensat(AT_FDCWD, place.real.c_str(), nullptr, 0);
   Folder::Inode* inode = call.machine.folder.find(place.status);
-  if (inode != nullptr && !call.machine.is_legacy() && !is_mount_point(place) &&
-      call.tracee.get<timespec>(times).tv_nsec != UTIME_OMIT) {
+  if (inode != nullptr && !call.machine.has(quirk::coarse_file_metadata) &&
+      !is_mount_point(place) && call.tracee.get<timespec>(times).tv_nsec != UTIME_OMIT) {
     inode->accessed = call.duration_at(times);
   }
   const uint64_t modified = times + sizeof(timespec);

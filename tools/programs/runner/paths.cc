@@ -63,8 +63,8 @@ Area area_of(std::string_view path) {
 std::optional<std::string> inner_path_of(const Machine& machine, const std::string& path) {
   if (is_within(path, kHome)) return path.substr(sizeof kHome - 1);
   if (is_within(path, kTmp))
-    return (machine.is_legacy() ? "" : kInnerTmp) + path.substr(kTmp.size());
-  if (is_within(path, kShm) && !machine.is_legacy()) return kInnerShm + path.substr(kShm.size());
+    return (machine.has(quirk::tmp_is_home) ? "" : kInnerTmp) + path.substr(kTmp.size());
+  if (is_within(path, kShm)) return kInnerShm + path.substr(kShm.size());
   return std::nullopt;
 }
 
@@ -78,7 +78,7 @@ Place locate_own(Machine& machine, const std::string& path, const std::string& i
   if (may_exist && look_up(place, machine.folder.real_path(inner))) return place;
   const int own_error = place.error;
   const bool may_borrow =
-      is_within(path, kTmp) && (machine.is_legacy() || machine.host_tmp.shows(path));
+      is_within(path, kTmp) && (machine.has(quirk::tmp_is_home) || machine.host_tmp.shows(path));
   if (may_borrow && look_up_on_host(machine, place)) place.area = Area::borrowed;
   place.error = own_error;  // a closed folder in the real /tmp does not block the name
   return place;
@@ -129,7 +129,8 @@ std::string descend(const Call& call, const std::string& directory, const std::s
   if (name == "..") return directory.substr(0, directory.rfind('/'));
   const bool is_self =
       directory == "/proc" && (name == "thread-self" || name == std::to_string(call.process.id));
-  return is_self && call.machine.is_legacy() ? std::string(kSelf) : directory + "/" + name;
+  return is_self && call.machine.has(quirk::few_host_files) ? std::string(kSelf)
+                                                            : directory + "/" + name;
 }
 
 // A link in /proc/self/fd may lead to a pipe, which has no path.
@@ -189,8 +190,9 @@ Place walk_path(Call& call, const std::string& path, Links links, bool is_direct
 Place locate(Call& call, const std::string& path) {
   Machine& machine = call.machine;
   if (const auto inner = inner_path_of(machine, path)) return locate_own(machine, path, *inner);
-  if (!machine.is_legacy()) {
-    if (path == kAssertionFile) return assertion_file_place();
+  if (path == kAssertionFile && !machine.has(quirk::no_assertion_file))
+    return assertion_file_place();
+  if (!machine.has(quirk::few_host_files)) {
     if (const auto in = split_process_path(machine, path))
       return locate_in_process(call, path, *in);
     if (const auto file = host_file(call, path)) return simulated_place(path, *file);
@@ -213,7 +215,7 @@ Place resolve(Call& call, int directory, uint64_t address, Links links) {
   const std::optional<std::string> path = call.tracee.read_path(address);
   if (!path) return {.error = call.tracee.get<char>(address) != 0 ? ENAMETOOLONG : EFAULT};
   if (path->empty()) return {.error = ENOENT};
-  if (const auto text = legacy_host_file(call, *path)) return simulated_place(*path, {*text});
+  if (const auto text = basic_host_file(call, *path)) return simulated_place(*path, {*text});
   std::string base;
   if (!path->starts_with('/')) {
     const std::string link = proc_entry(call.process.real, "fd/" + std::to_string(directory));
@@ -222,7 +224,7 @@ Place resolve(Call& call, int directory, uint64_t address, Links links) {
     if (!base.starts_with('/')) return {.error = base.empty() ? EBADF : ENOTDIR};
   }
   Place place = walk_path(call, base + "/" + *path, links, base.empty());
-  place.has_final_slash = path->ends_with('/') && !call.machine.is_legacy();
+  place.has_final_slash = path->ends_with('/') && !call.machine.has(quirk::coarse_file_metadata);
   const bool needs_directory = path->ends_with('/') && place.exists;
   if (needs_directory && S_ISLNK(place.status.st_mode)) {
     place = walk_path(call, base + "/" + *path, Links::follow, false);

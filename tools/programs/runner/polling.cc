@@ -214,7 +214,7 @@ size_t updated_timeout(const Call& call) {
 
 void store_time_left(const Call& call, Deadline end) {
   const size_t index = updated_timeout(call);
-  if (index == 0 || call.machine.is_legacy()) return;
+  if (index == 0 || call.machine.has(quirk::timeouts_not_updated)) return;
   const int64_t unit = call.number == SYS_select ? 1000 : 1;
   const int64_t left = std::min(end.at - call.machine.clock.now - vdso::kLead,
                                 call.duration_at(call.arguments[index], unit));
@@ -266,7 +266,8 @@ Outcome read_when_ready(Call& call) {
   const Descriptor file = has_file ? call.waited->files[0].file : call.process.file(number);
   struct stat details {};
   fstat(file.get(), &details);
-  if (S_ISSOCK(details.st_mode) && call.number != SYS_pread64 && !call.machine.is_legacy())
+  if (S_ISSOCK(details.st_mode) && call.number != SYS_pread64 &&
+      !call.machine.has(quirk::emulated_local_sockets))
     return receive_locally(call, file);
   if (call.waited)
     return call.waited->has_ready_file ? read_ready_file(call, file, details) : call.interrupt();

@@ -190,7 +190,7 @@ std::optional<HostFile> process_file(const Machine& machine, const ProcessPath& 
 
 uint64_t socket_inode(const Machine& machine, const Process& process, int number) {
   const EmulatedId id = emulated_file(process, number);
-  return id == 0 || machine.is_legacy() ? 0 : kFirstSocketInode + id;
+  return id == 0 || machine.has(quirk::few_host_files) ? 0 : kFirstSocketInode + id;
 }
 
 std::vector<int> open_descriptors(const Process& process) {

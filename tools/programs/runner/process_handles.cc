@@ -34,7 +34,6 @@ std::optional<int> process_of_handle(const Call& call, int number) {
 }
 
 Outcome signal_through_handle(Call& call) {
-  if (call.machine.is_legacy()) return call.refuse_unsupported();
   std::optional<int> id = process_of_handle(call, call.integer(0));
   if (!id) {  // a process's directory in /proc serves too
     const auto in =

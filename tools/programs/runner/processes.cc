@@ -98,7 +98,7 @@ void end_if_child_crashed(Machine& machine, const Process& child, int status) {
 constexpr uint64_t kScriptLine = vdso::kScratch + 0x4000, kScriptArguments = kScriptLine + 512;
 
 bool is_own_script(const Call& call, const Place& place) {
-  const bool sees_real_path = call.machine.is_legacy() && is_within(place.real, "/tmp");
+  const bool sees_real_path = call.machine.has(quirk::tmp_is_home) && is_within(place.real, "/tmp");
   return place.area == Place::Area::own && !sees_real_path && call.arguments[0] != kScriptLine &&
          S_ISREG(place.status.st_mode) && (place.status.st_mode & S_IXUSR) != 0 &&
          !interpreter_of(place.real).empty();

@@ -14,7 +14,7 @@ constexpr int64_t kLongestQueryNap = 5 * kMillisecond;
 
 void note_query(Call& call, uint64_t subject) {
   Machine& machine = call.machine;
-  if (machine.is_legacy()) return;
+  if (machine.has(quirk::no_cpu_time)) return;
   QueryLoop& loop = call.thread.loop;
   const uint64_t effects = machine.folder.change_log().count() + machine.pacing.sends;
   if (loop.effects != effects || loop.seen.size() > kMostQueriesInLoop) loop = {.effects = effects};

@@ -96,8 +96,9 @@ StopKind take_stop(Machine& machine, Thread& thread, int status) {
   if (event != PTRACE_EVENT_SECCOMP) return StopKind::other;
   thread.tracee.load_registers();
   if (take_followed_write(machine, thread)) return StopKind::quiet_call;
-  if (machine.is_legacy() && thread.tracee.registers().call() == SYS_pidfd_open) {
-    thread.tracee.skip_call(-ENOSYS);  // as the filter of engine 0.7 did, unseen by the schedule
+  if (machine.has(quirk::no_process_handles) &&
+      thread.tracee.registers().call() == SYS_pidfd_open) {
+    thread.tracee.skip_call(-ENOSYS);
     return StopKind::quiet_call;
   }
   if (!needs_quiet_stop(thread.tracee.registers().call())) {

@@ -152,7 +152,7 @@ bool Scheduler::preempts(Thread& thread, size_t calls_in_turn) {
   if (nap_in_query_loop(machine_, thread)) return true;
   if (machine_.has_ended() || calls_in_turn >= kLongestTurn) return true;
   // The length of a search through the host's PATH must not change the schedule.
-  if (machine_.has_missed_path && machine_.semantics == ProgramSemantics::current) return false;
+  if (machine_.has_missed_path && !machine_.has(quirk::startup_is_visible)) return false;
   if (!order_ || machine_.threads.size() == 1 || order_->next() % 8 != 0) return false;
   if (order_->next() % 4 == 0) {
     thread.wait.deadline.at = machine_.clock.now + int64_t(order_->next() % kLongestStall);

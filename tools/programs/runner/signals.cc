@@ -120,7 +120,8 @@ void send_signal(Machine& machine, Process& process, int thread_id, int signal,
   process.origins[signal] = origin;
   if (is_blocked && pass_to_signal_file(process, signal)) return;
   receiver->queued |= signal_bit(signal);
-  if (is_blocked && thread_id == 0 && !machine.is_legacy()) process.unclaimed |= signal_bit(signal);
+  if (is_blocked && thread_id == 0 && !machine.has(quirk::signals_stay_with_thread))
+    process.unclaimed |= signal_bit(signal);
 }
 
 void claim_signals(Machine& machine, Thread& thread, SignalSet wanted) {
@@ -142,7 +143,7 @@ void claim_unblocked_signals(Machine& machine, Thread& thread) {
 }
 
 bool discards_children(Machine& machine, const Process& parent) {
-  if (machine.is_legacy() || parent.status) return false;
+  if (machine.has(quirk::lasting_zombies) || parent.status) return false;
   const auto [handler, flags] = action_for(machine.threads.at(parent.id).tracee, SIGCHLD);
   return handler == SIG_IGN || (flags & SA_NOCLDWAIT) != 0;
 }
@@ -238,7 +239,8 @@ Outcome signal_processes(Call& call, int target, int thread_id, int signal) {
   const int group = target == 0 ? call.process.group : -target, sender = call.process.id;
   std::vector<int> receivers;
   for (const auto& [id, process] : machine.processes) {
-    if (process.status && process.parent == 0 && !machine.is_legacy()) continue;  // reaped
+    if (process.status && process.parent == 0 && !machine.has(quirk::lasting_zombies))
+      continue;  // reaped
     if (id == target || process.group == group || (target == -1 && id != sender)) {
       receivers.push_back(id);
     }

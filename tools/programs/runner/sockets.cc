@@ -1,5 +1,6 @@
-// Creates real sockets, which must be of AF_UNIX (local_sockets.h). For engine 0.7, they cannot
-// have addresses. The folder network has the simulated sockets.
+// Creates real sockets, which must be of AF_UNIX (local_sockets.h). Under
+// quirk::emulated_local_sockets, they cannot have addresses. The folder network has the simulated
+// sockets.
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/un.h>
@@ -59,7 +60,8 @@ Outcome create_real_socket(Call& call) {
 Outcome refuse_listener(Call& call) { return call.refuse(EACCES, "", kNoNetwork); }
 
 Outcome send_on_real_socket(Call& call) {
-  if (!call.machine.is_legacy()) return send_locally(call, call.process.file(call.integer(0)));
+  if (!call.machine.has(quirk::emulated_local_sockets))
+    return send_locally(call, call.process.file(call.integer(0)));
   const uint64_t address = call.number == SYS_sendto
                                ? call.arguments[4]
                                : call.tracee.get<uint64_t>(call.arguments[1]);  // msg_name

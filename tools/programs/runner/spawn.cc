@@ -32,20 +32,19 @@ namespace {
 
 // Only PATH comes from Ordain's environment: `#!/usr/bin/env python3` must find the user's Python.
 // Runtimes copy it to their heap, so a missing folder pads it to the same length on every host.
-std::string inherited_path(ProgramSemantics semantics) {
+std::string inherited_path(const Machine& machine) {
   constexpr size_t kLength = 3072;
   const char* own = std::getenv("PATH");
   std::string path = own != nullptr ? own : "/usr/local/bin:/usr/bin:/bin";
-  if (semantics == ProgramSemantics::engine_0_7) return path;
+  if (machine.has(quirk::startup_is_visible)) return path;
   path += ":/nonexistent";
   return path.append(kLength - path.size() % kLength, '/');
 }
 
 std::vector<std::string> environment_for(const Command& command, const Machine& machine) {
-  const ProgramSemantics semantics = machine.semantics;
-  const char* tmp = semantics == ProgramSemantics::engine_0_7 ? kHome : "/tmp";
+  const char* tmp = machine.has(quirk::tmp_is_home) ? kHome : "/tmp";
   std::map<std::string, std::string> values{
-      {"PATH", inherited_path(semantics)},
+      {"PATH", inherited_path(machine)},
       {"HOME", kHome},
       {"PWD", kHome},
       {"TMPDIR", tmp},
@@ -53,7 +52,7 @@ std::vector<std::string> environment_for(const Command& command, const Machine& 
       {"LANG", "C.UTF-8"},
       {"TZ", "UTC"},
       {"PYTHONDONTWRITEBYTECODE", "1"}};
-  if (!machine.is_legacy()) {
+  if (!machine.has(quirk::no_assertion_file)) {
     values["ANTITHESIS_SDK_LOCAL_OUTPUT"] = kAssertionFile;
     values["ANTITHESIS_OUTPUT_DIR"] = kAssertionFolder;
   }
@@ -216,7 +215,7 @@ void spawn(Machine& machine, const Command& command) {
                    user,
                    traceable.writer.get(),
                    lender.programs_end.get(),
-                   keeps_kernel_layout(machine.semantics)};
+                   keeps_kernel_layout(machine.rules)};
   const auto child = static_cast<pid_t>(checked(fork(), "start a process"));
   if (child == 0) become_program(setup);
   traceable.writer = lender.programs_end = {};
@@ -255,7 +254,7 @@ void prepare_image(Machine& machine, Thread& thread) {
   tracee.skip_call(0);
   map_vdso(tracee);
   spread_dates_of_model(machine, tracee);
-  if (!keeps_kernel_layout(machine.semantics)) move_image(process, tracee);
+  if (!keeps_kernel_layout(machine.rules)) move_image(process, tracee);
   if (process.id == machine.first_id && machine.hides_startup()) {
     machine.random = machine.random_at_start;
   }

@@ -29,9 +29,7 @@ Outcome resize_pipe(Call& call) {
   const Streams& streams = call.machine.streams;
   const bool is_standard = streams.is_output(file) || file.identity() == streams.end(0).identity();
   const bool grows = call.integer(2) > fcntl(file.get(), F_GETPIPE_SZ);
-  return is_standard || grows || call.machine.is_legacy()
-             ? call.refuse_quietly(EPERM, "F_SETPIPE_SZ")
-             : call.pass();
+  return is_standard || grows ? call.refuse_quietly(EPERM, "F_SETPIPE_SZ") : call.pass();
 }
 
 bool is_open_in_node(const Machine& machine, const Descriptor& file) {

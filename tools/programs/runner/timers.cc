@@ -37,7 +37,7 @@ constexpr int64_t kPollingNap = 32 * vdso::kLead;
 std::optional<Deadline> end_of_polling_sleep(Call& call, Deadline requested) {
   const Machine& machine = call.machine;
   const Deadline nap{machine.clock.now + kPollingNap};
-  if (machine.semantics == ProgramSemantics::engine_0_7) {
+  if (machine.has(quirk::only_servers_nap)) {
     return machine.network ? std::optional(nap) : std::nullopt;
   }
   bool has_others = false;
@@ -166,7 +166,7 @@ void advance_clock(Machine& machine, int64_t now, int64_t wall_offset) {
 }
 
 void charge_cpu_time(Machine& machine, Thread& thread, int64_t time) {
-  if (machine.is_legacy()) return;
+  if (machine.has(quirk::no_cpu_time)) return;
   Process& process = machine.process_of(thread);
   thread.cpu_time += time;
   process.cpu_time += time;
@@ -189,7 +189,7 @@ void publish_clock(Machine& machine, const Thread& thread) {
   }
   published = current;
   thread.tracee.put(vdso::kClock, std::array{current.first, current.second,
-                                             machine.is_legacy() ? 0 : vdso::kJump});
+                                             machine.has(quirk::no_cpu_time) ? 0 : vdso::kJump});
 }
 
 void forget_closed_timers(Process& process) {
@@ -206,7 +206,7 @@ int64_t next_deadline(const Machine& machine) {
 
 // Does what the vDSO does, for programs that make the system call.
 Outcome read_clock(Call& call) {
-  if (call.number == SYS_clock_gettime && !call.machine.is_legacy()) {
+  if (call.number == SYS_clock_gettime && !call.machine.has(quirk::no_cpu_time)) {
     const int id = call.integer(0);
     if (id > CLOCK_TAI) return call.answer(-EINVAL);
     if (id < 0 || id == CLOCK_PROCESS_CPUTIME_ID || id == CLOCK_THREAD_CPUTIME_ID)

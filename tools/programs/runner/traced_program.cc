@@ -118,7 +118,7 @@ ProgramOutput TracedProgram::step(const ProgramInput& input) {
     output.kernel = kernel_state(machine_);
     const std::string log = whole_log(machine_, output);
     if (output.exit_status != 0) check_failed_program(machine_, log);
-    if (machine_.semantics == ProgramSemantics::current) output.gaps = machine_.gaps.suspects(log);
+    if (!machine_.has(quirk::gaps_excuse_nothing)) output.gaps = machine_.gaps.suspects(log);
   }
   return output;
 }

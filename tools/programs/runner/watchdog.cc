@@ -120,12 +120,12 @@ bool Watchdog::park_if_blocked(Thread& thread) {
   const bool restarts = behind == processor::kCallInstructionSize ||
                         (behind == 0 && tracee.registers().is_restarting());
   const long written = behind == 0 ? std::max(tracee.registers().result(), 0L) : 0;
-  if (!restarts && (machine_.is_legacy() || written == 0)) return false;
+  if (!restarts && (machine_.has(quirk::blocked_writes_restart) || written == 0)) return false;
   Registers& registers = tracee.edit_registers();
   registers.set_instruction_pointer(blocked_.return_address);
   registers.set_argument(0, blocked_.file);
   tracee.come_to_rest();
-  if (machine_.is_legacy()) {
+  if (machine_.has(quirk::blocked_writes_restart)) {
     registers.repeat_call(blocked_.number);
   } else {
     registers.set_call(blocked_.number);

@@ -77,9 +77,9 @@ Outcome create_socket(Call& call) {
   constexpr int kMultipathTcp = 262;  // programs fall back to TCP
   const int family = call.integer(0), flags = call.integer(1) & kSocketFlags;
   const int type = call.integer(1) & ~kSocketFlags, protocol = call.integer(2);
-  const bool is_legacy = call.machine.is_legacy();
-  if (family == AF_UNIX && (type != SOCK_STREAM || !is_legacy)) return call.pass();
-  if (family == AF_NETLINK && protocol == NETLINK_SOCK_DIAG && !is_legacy) {
+  const bool is_emulated = call.machine.has(quirk::emulated_local_sockets);
+  if (family == AF_UNIX && (type != SOCK_STREAM || !is_emulated)) return call.pass();
+  if (family == AF_NETLINK && protocol == NETLINK_SOCK_DIAG) {
     return call.refuse_quietly(EPROTONOSUPPORT, "NETLINK_SOCK_DIAG");  // `ss` then reads /proc/net
   }
   if (family == AF_INET || family == AF_INET6) {

@@ -1,0 +1,133 @@
+// The table of all behaviours of old engines on which a saved failure or verdict can depend.
+//
+// To change such a behaviour, raise kEngineVersion, append it to kRuleVersions, and add a row that
+// describes the old behaviour. A system call that was merely unsupported needs no row.
+#pragma once
+
+#include "sim/base/engine_rules.h"
+
+namespace ordain {
+
+// The values of a scenario's "fault_semantics". The first also stands for all earlier engines.
+inline constexpr auto kRuleVersions = std::to_array<std::string_view>({"0.3", "0.4", "0.8"});
+using EngineRules = RulesAmong<kRuleVersions>;
+
+namespace quirk {
+
+constexpr Quirk ended_by(std::string_view version) { return EngineRules::ended_by(version); }
+
+// Faults and liveness
+
+// The end of a fault also ends all others of its kind on that node.
+inline constexpr Quirk faults_end_together = ended_by("0.4");
+// A link or disk fault also resets the settings that it does not name.
+inline constexpr Quirk faults_replace_settings = ended_by("0.4");
+// A hold catches only the messages that are sent during it.
+inline constexpr Quirk hold_misses_messages_in_flight = ended_by("0.4");
+// Messages, timers and disk operations stay delayed after their fault, and after healing.
+inline constexpr Quirk delays_outlast_faults = ended_by("0.4");
+// A hold or link fault counts as injected even without a node at its other end.
+inline constexpr Quirk empty_link_faults_count = ended_by("0.4");
+// A swarm's network faults do not reach links that have a rule.
+inline constexpr Quirk swarm_spares_ruled_links = ended_by("0.4");
+// A campaign does not aim faults at facts.
+inline constexpr Quirk no_aimed_faults = ended_by("0.8");
+// A run that misses its liveness bound is not continued.
+inline constexpr Quirk no_grace_period = ended_by("0.8");
+// Clients issue no fresh operations after healing, and liveness requires no response.
+inline constexpr Quirk liveness_without_requests = ended_by("0.8");
+// The limit on messages in flight does not depend on the number of nodes.
+inline constexpr Quirk fixed_message_limit = ended_by("0.8");
+
+// Bundled protocols
+
+// Raft and Multi-Paxos behave as their mutant retry_storm does.
+inline constexpr Quirk retry_storms = ended_by("0.8");
+// Leases are timed by the clock that can jump.
+inline constexpr Quirk leases_use_wall_clock = ended_by("0.8");
+// A node that crashed before its first write halts as if it had lost its disk.
+inline constexpr Quirk unused_disk_counts_as_lost = ended_by("0.8");
+// A Raft leader answers its own node's read as if a follower had forwarded it.
+inline constexpr Quirk own_reads_are_forwarded = ended_by("0.8");
+// The leader of a replica group appends a no-op only if its configuration says so.
+inline constexpr Quirk replicas_omit_no_op = ended_by("0.8");
+
+// The host of a program
+
+// An fsync does not park its thread; the node's later messages and facts wait for the disk.
+inline constexpr Quirk sync_returns_at_once = ended_by("0.8");
+// A Maelstrom node's files are stored as one record, at each sync.
+inline constexpr Quirk only_synced_files_survive = ended_by("0.8");
+// A power loss tears unsynced writes with PageCache::Tears::independent.
+inline constexpr Quirk independent_tears = ended_by("0.8");
+// Programs have no failing system calls, file damage or allowed exits; a write error stops the
+// node.
+inline constexpr Quirk no_program_machine = ended_by("0.8");
+// Uptime, modification times and lingering ports do not survive a kill.
+inline constexpr Quirk kill_resets_kernel = ended_by("0.8");
+// The seed of every restarted program depends on the time.
+inline constexpr Quirk restart_seeds_by_time = ended_by("0.8");
+// A crash's error line counts only if the program's last step wrote it.
+inline constexpr Quirk untimed_log_tail = ended_by("0.8");
+
+// Tests of programs
+
+// A history is checked only at the end of the run.
+inline constexpr Quirk no_prefix_checks = ended_by("0.8");
+// A client whose operations still fail after healing gets no more time.
+inline constexpr Quirk fixed_recovery_time = ended_by("0.8");
+// A restarted server need not log its ready line again.
+inline constexpr Quirk restart_needs_no_ready_log = ended_by("0.8");
+// Patterns are not matched against the unfinished last line of a server's log.
+inline constexpr Quirk unfinished_lines_ignored = ended_by("0.8");
+// Reported Raft and commit facts are not compared with the messages that were sent.
+inline constexpr Quirk reports_without_messages = ended_by("0.8");
+// Reported Raft facts get no allowance for recovery or unreported terms, and votes count only in
+// terms in which the leader reported one.
+inline constexpr Quirk strict_raft_reports = ended_by("0.8");
+// The trace has no remark on a stale reply of seq-kv.
+inline constexpr Quirk silent_stale_reads = ended_by("0.8");
+
+// The runner
+
+// All programs start at one time, and the host's PATH and the way of starting affect a run.
+inline constexpr Quirk startup_is_visible = ended_by("0.8");
+// Runs that share a start seed get the same random bytes.
+inline constexpr Quirk shared_random_bytes = ended_by("0.8");
+// The kernel chooses addresses, with randomisation turned off.
+inline constexpr Quirk kernel_memory_layout = ended_by("0.8");
+// /tmp is the node's folder, and shows all files of the host's /tmp, read-only.
+inline constexpr Quirk tmp_is_home = ended_by("0.8");
+// Only servers get simulated files in /proc, /sys and /etc, and only a few.
+inline constexpr Quirk few_host_files = ended_by("0.8");
+// The variables and the file of the Antithesis SDKs are missing.
+inline constexpr Quirk no_assertion_file = ended_by("0.8");
+// Owners, access times, used blocks and a final slash on a new name are ignored.
+inline constexpr Quirk coarse_file_metadata = ended_by("0.8");
+// The seed does not vary the segmentation of TCP streams.
+inline constexpr Quirk whole_tcp_segments = ended_by("0.8");
+// Only servers' AF_UNIX streams have names, and are emulated; the kernel serves other such sockets.
+inline constexpr Quirk emulated_local_sockets = ended_by("0.8");
+// Only the watchdog finds a blocked write, and repeats it from its start.
+inline constexpr Quirk blocked_writes_restart = ended_by("0.8");
+// A shared futex wakes only waiters that have mapped it at the same address.
+inline constexpr Quirk futexes_by_address = ended_by("0.8");
+// pidfd_open fails unseen by the schedule. Runtimes probe it, and then wait in another way.
+inline constexpr Quirk no_process_handles = ended_by("0.8");
+// A process's blocked signal stays with one thread, even if another accepts it first.
+inline constexpr Quirk signals_stay_with_thread = ended_by("0.8");
+// Ended children remain although SIGCHLD is ignored, and ended orphans can be signalled.
+inline constexpr Quirk lasting_zombies = ended_by("0.8");
+// The crash of a child process does not end the program.
+inline constexpr Quirk child_crashes_allowed = ended_by("0.8");
+// Threads use no virtual CPU time, and loops that poll clocks or files are not sped up.
+inline constexpr Quirk no_cpu_time = ended_by("0.8");
+// A server's very short sleeps are always lengthened, and a Maelstrom node's never.
+inline constexpr Quirk only_servers_nap = ended_by("0.8");
+// select and ppoll do not store the time that is left.
+inline constexpr Quirk timeouts_not_updated = ended_by("0.8");
+// A program's end counts as a crash even if a refused call may have caused it.
+inline constexpr Quirk gaps_excuse_nothing = ended_by("0.8");
+
+}  // namespace quirk
+}  // namespace ordain

@@ -1,0 +1,59 @@
+#include <gtest/gtest.h>
+
+#include "sim/base/quirks.h"
+
+namespace ordain {
+namespace {
+
+TEST(EngineRules, EachReleasedEngineHasItsRules) {
+  for (const auto& [engine, name] :
+       {std::pair{"0.1", "0.3"}, {"0.3", "0.3"}, {"0.4", "0.4"}, {"0.7", "0.4"}, {"0.8", "0.8"}}) {
+    const EngineRules rules = EngineRules::of_engine(engine);
+    EXPECT_EQ(rules.name(), name);
+    EXPECT_EQ(rules.has(quirk::faults_end_together), rules.name() == "0.3");
+    EXPECT_EQ(rules.has(quirk::no_grace_period), rules.name() != "0.8");
+    EXPECT_EQ(EngineRules(rules.stored()).name(), name);
+  }
+  EXPECT_FALSE(EngineRules::of_engine("").are_old());
+}
+
+TEST(EngineRules, ReleasedFieldsKeepTheirMeaning) {
+  EXPECT_EQ(EngineRules().stored(), FaultSemantics::current);
+  EXPECT_EQ(EngineRules::of_engine("0.3").stored(), FaultSemantics::engine_0_3);
+  EXPECT_EQ(EngineRules::of_engine("0.7").stored(), FaultSemantics::engine_0_7);
+  EXPECT_EQ(EngineRules().with_flag(true).name(), "0.4");
+  EXPECT_EQ(EngineRules::of_engine("0.3").with_flag(true).name(), "0.3");
+  EXPECT_EQ(EngineRules::of_engine("0.3").with_flag(false).name(), "0.8");
+}
+
+constexpr auto kWithNextVersion = [] {
+  std::array<std::string_view, kRuleVersions.size() + 1> out{};
+  std::copy(kRuleVersions.begin(), kRuleVersions.end(), out.begin());
+  out.back() = "0.100";
+  return out;
+}();
+
+TEST(EngineRules, TheNextVersionLeavesSavedRunsTheirBehaviour) {
+  using Next = RulesAmong<kWithNextVersion>;
+  constexpr Quirk kEndedNext = Next::ended_by("0.100");
+  for (const std::string_view engine : kRuleVersions) {
+    // The rules pass through a scenario's and a plan's released fields, as in the loader.
+    struct {
+      Next stored_rules;
+      bool before_0_8 = false;
+    } plan;
+    Next(Next::of_engine(engine).stored()).store_in(plan);
+    const Next saved = plan.stored_rules.with_flag(plan.before_0_8);
+    EXPECT_TRUE(saved.are_old() && saved.has(kEndedNext)) << engine;
+    for (const std::string_view end : kRuleVersions) {
+      EXPECT_EQ(saved.has(Next::ended_by(end)),
+                EngineRules::of_engine(engine).has(quirk::ended_by(end)))
+          << engine << ' ' << end;
+    }
+  }
+  EXPECT_FALSE(Next().has(kEndedNext));
+  EXPECT_FALSE(Next::of_engine("0.100").has(kEndedNext));
+}
+
+}  // namespace
+}  // namespace ordain
