@@ -16,7 +16,7 @@ struct Problem {
   std::string allowed;     // "one of: kv, register", or empty
   std::string suggestion;  // "did you mean \"kv\"?", or empty
   uint32_t line = 0;       // of a history, from 1; 0 if the problem is not on one line
-  std::string option{};    // the option whose value fits no input, such as "--model", or empty
+  std::string option{};    // the option whose value is at fault, such as "--model", or empty
 
   std::string text() const;
 };

@@ -34,6 +34,15 @@ std::string hex64(uint64_t value);  // 16 digits
 std::string shortened(std::string text, size_t most);
 std::string join(const std::vector<std::string>& parts, std::string_view separator);
 
+// "NAME=VALUE" or "NAME", split at the first "=".
+struct NameAndValue {
+  explicit NameAndValue(const std::string& text) : name(text.substr(0, text.find('='))) {
+    if (name.size() < text.size()) value = text.substr(name.size() + 1);
+  }
+  std::string name;
+  std::optional<std::string> value;
+};
+
 // The known word closest to `word` by Damerau-Levenshtein distance, when close enough to be a typo.
 std::optional<std::string> nearest(std::string_view word, const std::vector<std::string>& known);
 

@@ -49,13 +49,16 @@ void Reading::problem(Place place, std::string pointer, std::string message, std
     return;
   }
   std::string where = pointer.empty() ? "/" : std::move(pointer);
+  std::string option;
   if (place.line > 0) {
     where = std::to_string(place.line) + ':' + std::to_string(place.column) + ": " + where;
   } else if (place.column > 0 && place.column <= options_.size()) {
-    where = "--set " + options_[place.column - 1] + ": " + where;
+    option = "--set";
+    where = option + " " + options_[place.column - 1] + ": " + where;
   }
-  problems_.push_back(
-      {place, {std::move(where), std::move(message), std::move(allowed), std::move(suggestion)}});
+  problems_.push_back({place,
+                       {std::move(where), std::move(message), std::move(allowed),
+                        std::move(suggestion), 0, option}});
 }
 
 std::string Reading::suggest(std::string_view word, const std::vector<std::string>& known) const {

@@ -104,6 +104,7 @@ void apply_settings(Value& tree, const std::vector<std::string>& settings) {
     } catch (const InputError& error) {
       for (Problem problem : error.problems()) {
         problem.place = error.source();
+        problem.option = "--set";
         problems.push_back(std::move(problem));
       }
     }

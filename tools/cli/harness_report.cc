@@ -36,19 +36,18 @@ std::string set_lines(const maelstrom::SetStatistics& set, const Palette& palett
   return elements + labelled(palette, "", "stable latencies in ms: " + join(parts, ", "));
 }
 
-using programs::Evidence;
-
-std::string successes_text(const Evidence& evidence) {
-  const auto share = [&](Evidence::Phase phase) {
-    const Evidence::Share& counts = evidence.operations.at(phase);
+std::string successes_text(const programs::Evidence& evidence) {
+  const auto share = [&](programs::Evidence::Phase phase) {
+    const programs::Evidence::Share& counts = evidence.operations.at(phase);
     return std::to_string(counts.ok) + "/" + std::to_string(counts.ended);
   };
-  return share(Evidence::before_faults) + " before faults, " + share(Evidence::during_faults) +
-         " during, " + share(Evidence::after_healing) + " after healing";
+  return share(programs::Evidence::before_faults) + " before faults, " +
+         share(programs::Evidence::during_faults) + " during, " +
+         share(programs::Evidence::after_healing) + " after healing";
 }
 
 // Names the clients whose attempts all failed, in the whole run or after healing.
-std::string unserved_clients_text(const Evidence& evidence) {
+std::string unserved_clients_text(const programs::Evidence& evidence) {
   std::vector<std::string> never, not_again, parts;
   for (const auto& [client, phases] : evidence.by_client) {
     const auto& [before, during, after] = phases;
@@ -63,7 +62,7 @@ std::string unserved_clients_text(const Evidence& evidence) {
   return join(parts, "; ");
 }
 
-std::string fault_effects_text(const Evidence& evidence, const RunResult& result) {
+std::string fault_effects_text(const programs::Evidence& evidence, const RunResult& result) {
   if (!evidence.has_faults) return "no fault was injected";
   std::vector<std::string> parts;
   if (evidence.partitions > 0) {
@@ -79,7 +78,8 @@ std::string fault_effects_text(const Evidence& evidence, const RunResult& result
                                     {evidence.clock_changes, "clock change"}}) {
     if (times > 0) parts.push_back(count(times, noun));
   }
-  const auto add_share = [&](Evidence::Share share, const char* noun, const char* predicate) {
+  const auto add_share = [&](programs::Evidence::Share share, const char* noun,
+                             const char* predicate) {
     if (share.ended == 0) return;
     parts.push_back(std::to_string(share.ok) + " of " + count(share.ended, noun) + predicate);
   };
@@ -90,7 +90,7 @@ std::string fault_effects_text(const Evidence& evidence, const RunResult& result
 }
 
 std::string evidence_lines(const programs::TestRun& test, const Palette& palette) {
-  const Evidence& evidence = test.evidence;
+  const programs::Evidence& evidence = test.evidence;
   if (test.statistics.total.invoked == 0) return "";
   std::string out;
   const auto add = [&](const char* label, const std::string& text) {

@@ -198,7 +198,7 @@ Nemesis nemesis_of(const TestFlags& flags, Duration time_limit, uint64_t nodes,
   const std::vector<std::string> known = file != nullptr ? nemesis_names(*file) : nemesis_names();
   const std::vector<std::string> of_clusters = nemesis_names({});
   for (const std::string& fault : faults) {
-    const auto has = [name = fault.substr(0, fault.find('='))](const auto& names) {
+    const auto has = [name = NameAndValue(fault).name](const auto& names) {
       return std::find(names.begin(), names.end(), name) != names.end();
     };
     if (has(of_clusters) && !has(known)) {
@@ -334,7 +334,7 @@ bool may_share_boot(const Value& tree, const TestFlags& flags,
 
 // Replaces a place in the generated scenario with the flag that set it.
 Problem with_flag_as_place(Problem problem) {
-  if (problem.place.starts_with("--set")) return problem;
+  if (problem.option == "--set") return problem;
   const size_t pointer = problem.place.find('/');
   problem.place.erase(0, pointer);
   const std::vector<std::string> steps = pointer_steps(problem.place);

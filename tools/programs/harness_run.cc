@@ -34,7 +34,7 @@ class TestObserver {
     names_.emplace(names);
     is_cluster_ = runs_cluster_file(names.groups());
     const uint32_t logs = is_cluster_ ? names.groups()[0].size : servers_;
-    for (uint32_t i = 0; i < logs; ++i) results_.append(log_file(NodeId(i)), "");
+    for (uint32_t i = 0; i < logs; ++i) results_.append_log(names.node(NodeId(i)), "");
   }
 
   void take(const TraceEvent& event) {
@@ -93,7 +93,6 @@ class TestObserver {
   }
 
  private:
-  std::string log_file(NodeId node) const { return "node-logs/" + names_->node(node) + ".log"; }
   bool is_client(NodeId node) const { return node.value - servers_ < clients_; }
 
   void count_message(const TraceEvent& event) {
@@ -103,10 +102,9 @@ class TestObserver {
     if (sent_.size() < kMostMessageTypes || sent_.contains(type)) ++sent_[type];
   }
 
-  // A real server's own timestamps are dates, so its lines begin with the virtual time.
   void append_line(const TraceEvent& event, const std::string& line) {
-    const std::string time = is_cluster_ ? format_seconds(event.time.ns, 8) + "  " : "";
-    results_.append(log_file(event.node), time + line + "\n");
+    results_.append_log(names_->node(event.node), line + "\n",
+                        is_cluster_ ? std::optional(event.time) : std::nullopt);
   }
 
   void add_log_line(const TraceEvent& event) {

@@ -181,7 +181,8 @@ void add_maintenance(const std::vector<std::string>& words, const ClusterDefault
   for (const std::string& word : words) {
     if (word == "upgrade")
       versions.insert(versions.end(), file.versions.begin(), file.versions.end());
-    if (word.starts_with("upgrade=")) versions.push_back(word.substr(word.find('=') + 1));
+    const auto [name, version] = NameAndValue(word);
+    if (name == "upgrade" && version) versions.push_back(*version);
   }
   rules.add_upgrades(versions);
   for (const ClusterDefaults::AdminTask& task : file.admin_tasks) {
@@ -206,10 +207,10 @@ std::vector<std::string> nemesis_names(const ClusterDefaults& file) {
 }
 
 std::optional<Value> nemesis_damage(const std::string& word) {
-  const std::string name = word.substr(0, word.find('='));
+  const auto [name, file] = NameAndValue(word);
   if (name != "bitflip" && name != "truncate") return std::nullopt;
   Value damage = Value::object().with("kind", Value::string(name == "bitflip" ? "flip" : name));
-  if (name != word) damage.set("file", Value::string(word.substr(name.size() + 1)));
+  if (file) damage.set("file", Value::string(*file));
   return damage;
 }
 

@@ -9,6 +9,7 @@
 #include <fstream>
 
 #include "sim/base/error.h"
+#include "sim/base/text.h"
 #include "tools/files/write_repro.h"
 
 namespace ordain::programs {
@@ -85,6 +86,18 @@ void ResultsFolder::append(const std::string& file, std::string_view text) {
   open_file_.close();
   // A part of a log is useful. A part of another file misleads, and takes the space of the rest.
   if (!file.ends_with(".log")) ::unlink((path_ + "/" + file).c_str());
+}
+
+void ResultsFolder::append_log(const std::string& node, const std::string& text,
+                               std::optional<Time> time) {
+  if (path_.empty()) return;
+  append(*logs_.insert("node-logs/" + node + ".log").first,
+         time ? format_seconds(time->ns, 8) + "  " + text : text);
+}
+
+void ResultsFolder::clear_logs() {
+  std::error_code ignored;
+  for (const std::string& log : logs_) fs::resize_file(path_ + "/" + log, 0, ignored);
 }
 
 void ResultsFolder::require_complete() const {

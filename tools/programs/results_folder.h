@@ -4,10 +4,13 @@
 
 #include <filesystem>
 #include <fstream>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "sim/base/time.h"
 
 namespace ordain::programs {
 
@@ -24,6 +27,10 @@ class ResultsFolder {
   // Adds the text to a file, given by its relative path. Nothing is buffered, so that the logs
   // survive any end of the process. A file gets no more text after an error.
   void append(const std::string& file, std::string_view text);
+  // Adds to a node's log. A real server's own timestamps are dates, so its lines get a virtual
+  // time.
+  void append_log(const std::string& node, const std::string& text, std::optional<Time> time = {});
+  void clear_logs();
   // Keeps the folder, and points STORE/latest to it. The first text does so too.
   void keep();
   // Throws InputError for the first file that could not be written.
@@ -37,7 +44,7 @@ class ResultsFolder {
   std::vector<std::filesystem::path> created_;  // the folders above it, the innermost first
   std::string open_name_;                       // of the file that was written last
   std::ofstream open_file_;
-  std::set<std::string> failed_;
+  std::set<std::string> failed_, logs_;
   std::string first_failed_, first_error_;
   bool kept_ = false;
 };

@@ -1,11 +1,8 @@
 #include "tools/programs/startup.h"
 
 #include <algorithm>
-#include <filesystem>
-#include <set>
 
 #include "sim/base/interrupted.h"
-#include "sim/base/text.h"
 #include "sim/core/output.h"
 
 namespace ordain::programs {
@@ -25,7 +22,6 @@ std::optional<Duration> measure_startup(const Registry& registry, const Scenario
   prepared.spec.swarm = {};
   prepared.spec.duration = std::max(prepared.spec.duration, kLeastStartupWait);
   std::optional<Duration> ready;
-  std::set<std::string> logs;
   api::RunOptions options;
   options.control = control;
   options.control.stop = [&] { return ready || control.stopped(); };
@@ -34,20 +30,16 @@ std::optional<Duration> measure_startup(const Registry& registry, const Scenario
         --readiness.times == 0) {
       ready = Duration{event.time.ns};
     }
-    if (event.kind != EventKind::log || results.path().empty()) return;
-    results.append(
-        *logs.insert("node-logs/" + scenario.nodes.name(event.node) + ".log").first,
-        format_seconds(event.time.ns, 8) + "  " + event.payload.as<LogLine>().text + "\n");
+    if (event.kind != EventKind::log) return;
+    results.append_log(scenario.nodes.name(event.node), event.payload.as<LogLine>().text + "\n",
+                       event.time);
   };
   try {
     api::run(registry, prepared, options);
   } catch (const Interrupted&) {
     if (!ready || control.stopped()) throw;
   }
-  std::error_code ignored;
-  for (const std::string& log : logs) {
-    std::filesystem::resize_file(results.path() + "/" + log, 0, ignored);
-  }
+  results.clear_logs();
   return ready;
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "tools/programs/runner/runner.h"
+
 namespace ordain {
 
 using clusters::CommandTemplate;
@@ -54,6 +56,13 @@ std::string read_one_of(const Raw& field, const std::vector<std::string>& names,
   if (field.value == nullptr) return "";
   const std::optional<size_t> found = codec::read_choice(field.at(), names, reading);
   return found ? names[*found] : "";
+}
+
+int read_signal(const Raw& field, const std::vector<int>& allowed, Reading& reading) {
+  std::map<std::string, int> numbers;
+  for (const int signal : allowed) numbers[runner::signal_name(signal)] = signal;
+  const std::string name = read_one_of(field, keys_of(numbers), reading);
+  return name.empty() ? 0 : numbers.at(name);
 }
 
 std::vector<uint32_t> read_exit_statuses(const Raw& field, Reading& reading) {

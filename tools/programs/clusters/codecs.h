@@ -30,13 +30,14 @@ struct Codec<clusters::CommandTemplate> : Codec<std::vector<std::string>> {
 
 namespace ordain::clusters {
 
-// These four do nothing with an absent field.
+// These five do nothing with an absent field.
 void for_each_element(const Raw& field, Reading& reading,
                       const std::function<void(const At&)>& read);
 void for_each_member(const Raw& field, Reading& reading,
                      const std::function<void(const std::string&, const At&)>& read);
 std::string read_one_of(const Raw& field, const std::vector<std::string>& names, Reading& reading);
 std::vector<uint32_t> read_exit_statuses(const Raw& field, Reading& reading);
+int read_signal(const Raw& field, const std::vector<int>& allowed, Reading& reading);  // 0: none
 
 inline Raw raw(const At& at) { return {&at.value, at.pointer()}; }
 

@@ -128,13 +128,10 @@ void read_stop_policy(const Raw& field, Role& role, Reading& reading) {
       .at_most(kLongestMaintenanceStep)
       .read(field.at(), &fields, reading);
   role.stop.grace = fields.grace;
-  const std::map<std::string, int> signals{{"SIGTERM", SIGTERM}, {"SIGINT", SIGINT},
-                                           {"SIGQUIT", SIGQUIT}, {"SIGHUP", SIGHUP},
-                                           {"SIGUSR1", SIGUSR1}, {"SIGUSR2", SIGUSR2}};
-  if (const std::string name = read_one_of(fields.signal, keys_of(signals), reading);
-      !name.empty()) {
-    role.stop.signal = signals.at(name);
-    role.stop.signal_name = name;
+  const std::vector<int> allowed{SIGTERM, SIGINT, SIGQUIT, SIGHUP, SIGUSR1, SIGUSR2};
+  if (const int signal = read_signal(fields.signal, allowed, reading); signal != 0) {
+    role.stop.signal = signal;
+    role.stop.signal_name = fields.signal.value->text;
   }
   role.stop.statuses = read_exit_statuses(fields.statuses, reading);
 }

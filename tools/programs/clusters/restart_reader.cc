@@ -13,16 +13,6 @@ struct RestartFields {
   uint32_t limit = hosting::RestartPolicy{}.limit;
 };
 
-uint32_t read_signal(const At& at, Reading& reading) {
-  const std::map<std::string, uint32_t> numbers{
-      {"SIGABRT", SIGABRT}, {"SIGALRM", SIGALRM}, {"SIGBUS", SIGBUS},   {"SIGFPE", SIGFPE},
-      {"SIGHUP", SIGHUP},   {"SIGILL", SIGILL},   {"SIGINT", SIGINT},   {"SIGKILL", SIGKILL},
-      {"SIGPIPE", SIGPIPE}, {"SIGQUIT", SIGQUIT}, {"SIGSEGV", SIGSEGV}, {"SIGTERM", SIGTERM},
-      {"SIGTRAP", SIGTRAP}};
-  const std::string name = read_one_of(raw(at), keys_of(numbers), reading);
-  return name.empty() ? 0 : numbers.at(name);
-}
-
 }  // namespace
 
 hosting::RestartPolicy read_restart_policy(const Raw& field, Reading& reading) {
@@ -44,8 +34,11 @@ hosting::RestartPolicy read_restart_policy(const Raw& field, Reading& reading) {
       .read(field.at(), &fields, reading);
   hosting::RestartPolicy out{.delay = fields.delay, .limit = fields.limit};
   out.statuses = read_exit_statuses(fields.statuses, reading);
-  for_each_element(fields.signals, reading,
-                   [&](const At& name) { out.signals.push_back(read_signal(name, reading)); });
+  const std::vector<int> fatal{SIGABRT, SIGALRM, SIGBUS,  SIGFPE,  SIGHUP,  SIGILL, SIGINT,
+                               SIGKILL, SIGPIPE, SIGQUIT, SIGSEGV, SIGTERM, SIGTRAP};
+  for_each_element(fields.signals, reading, [&](const At& name) {
+    out.signals.push_back(read_signal(raw(name), fatal, reading));
+  });
   if (field.value->find("limit") != nullptr && out.statuses.empty() && out.signals.empty()) {
     reading.problem(field.at(), R"("limit" requires "statuses" or "signals")");
   }

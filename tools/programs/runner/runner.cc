@@ -110,3 +110,12 @@ const std::set<std::string>& files_opened() {
 }  // namespace ordain::runner
 
 #endif
+
+std::string ordain::runner::signal_name(int signal) {
+  static constexpr const char* kNames[] = {
+      "HUP",  "INT",  "QUIT", "ILL",    "TRAP",   "ABRT",  "BUS",  "FPE",  "KILL", "USR1", "SEGV",
+      "USR2", "PIPE", "ALRM", "TERM",   "STKFLT", "CHLD",  "CONT", "STOP", "TSTP", "TTIN", "TTOU",
+      "URG",  "XCPU", "XFSZ", "VTALRM", "PROF",   "WINCH", "IO",   "PWR",  "SYS"};
+  if (signal < 1 || signal > std::ssize(kNames)) return "signal " + std::to_string(signal);
+  return std::string("SIG") + kNames[signal - 1];
+}

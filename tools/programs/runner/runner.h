@@ -56,6 +56,8 @@ std::shared_ptr<const HiddenPaths> hide_paths(const std::vector<std::string>& hi
                                               const std::vector<std::string>& visible);
 bool is_hidden(const Isolation& isolation, const std::string& absolute_path);
 
+std::string signal_name(int signal);  // by Linux's numbers: "SIGTERM", or "signal 40"
+
 // Returns false if CPUID or arm64's counter cannot be trapped, or if ORDAIN_REAL_CPUID is set.
 bool traps_instructions();
 

@@ -196,15 +196,6 @@ int on_signal_stop(Machine& machine, Thread& thread, int signal) {
   return signal;
 }
 
-std::string signal_name(int signal) {
-  static constexpr const char* kNames[] = {
-      "HUP",  "INT",  "QUIT", "ILL",    "TRAP",   "ABRT",  "BUS",  "FPE",  "KILL", "USR1", "SEGV",
-      "USR2", "PIPE", "ALRM", "TERM",   "STKFLT", "CHLD",  "CONT", "STOP", "TSTP", "TTIN", "TTOU",
-      "URG",  "XCPU", "XFSZ", "VTALRM", "PROF",   "WINCH", "IO",   "PWR",  "SYS"};
-  if (signal < 1 || signal > SIGSYS) return "signal " + std::to_string(signal);
-  return std::string("SIG") + kNames[signal - 1];
-}
-
 Outcome create_signal_file(Call& call) {
   int number = call.integer(0);
   if (number == -1) {

@@ -32,6 +32,4 @@ void raise_queued_signals(const Process& process, Thread& thread);
 // Handles a stop for a signal. Returns the signal that the thread must receive, or 0.
 int on_signal_stop(Machine& machine, Thread& thread, int signal);
 
-std::string signal_name(int signal);
-
 }  // namespace ordain::runner

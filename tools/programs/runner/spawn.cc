@@ -17,6 +17,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "sim/base/text.h"
 #include "sim/core/node_error.h"
 #include "tools/programs/runner/assertion_file.h"
 #include "tools/programs/runner/filter.h"
@@ -62,8 +63,8 @@ std::vector<std::string> environment_for(const Command& command, const Machine& 
     values["PYTHONHASHSEED"] = std::to_string(seeds.next() >> 32);
   }
   for (const std::string& setting : command.environment) {
-    const size_t equals = std::min(setting.find('='), setting.size());
-    values[setting.substr(0, equals)] = setting.substr(std::min(equals + 1, setting.size()));
+    const auto [name, value] = NameAndValue(setting);
+    values[name] = value.value_or("");
   }
   std::vector<std::string> settings;
   settings.reserve(values.size());
