@@ -8,6 +8,7 @@
 
 #include "sim/base/rng.h"
 #include "sim/base/text.h"
+#include "sim/core/machine_assert.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/program/file_damage.h"
 #include "sim/program/host_resources.h"
@@ -182,6 +183,7 @@ void NodeFiles::begin_sync(const FileChange& sync, Ctx& ctx) {
 }
 
 void NodeFiles::complete_syncs(uint64_t up_to, Ctx& ctx) {
+  MACHINE_ASSERT(up_to <= syncs_done_ + syncs_.size());
   for (; syncs_done_ < up_to; ++syncs_done_, syncs_.pop_front()) {
     FileChange& sync = syncs_.front().change;
     sync.size = state_.cache.changes() - syncs_.front().covers;

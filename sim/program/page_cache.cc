@@ -122,9 +122,27 @@ bool PageCache::is_writeback_due(int64_t now) const {
   return rules_ != FileSystem::only_synced && !is_clean() && now >= next_writeback_;
 }
 
+void PageCache::check_invariants() const {
+  const auto is_in_order = [&](const std::deque<Entry>& entries) {
+    const auto is_misplaced = [](const Entry& a, const Entry& b) { return a.number >= b.number; };
+    return entries.back().number < next_ &&
+           std::adjacent_find(entries.begin(), entries.end(), is_misplaced) == entries.end();
+  };
+  MACHINE_ASSERT(journal_.empty() || is_in_order(journal_));
+  uint64_t bytes = 0;
+  for (const auto& [inode, writes] : dirty_) {
+    MACHINE_ASSERT(!writes.empty() && is_in_order(writes));
+    for (const Entry& entry : writes) bytes += entry.change.data.size();
+  }
+  MACHINE_ASSERT(bytes == dirty_bytes_);
+}
+
+// A program sees the cache only through this image, and the check costs less than the copy.
 FileImage PageCache::visible() const {
+  check_invariants();
   PageCache synced = *this;
   synced.sync_all();
+  MACHINE_ASSERT(synced.is_clean() && synced.dirty_bytes_ == 0);
   synced.unwritten_.overlay(synced.disk_);
   return std::move(synced.disk_);
 }
@@ -241,6 +259,7 @@ void PageCache::write_back(uint64_t inode, uint64_t end, bool fails) {
     const FileChange& change = writes.front().change;
     fails&& change.kind == FileChangeKind::write ? unwritten_.add(change, disk_)
                                                  : unwritten_.apply(change, disk_);
+    MACHINE_ASSERT(change.data.size() <= dirty_bytes_);
     dirty_bytes_ -= change.data.size();
   }
   if (writes.empty()) dirty_.erase(found);

@@ -26,6 +26,7 @@
 #include <vector>
 
 #include "sim/core/file_changes.h"
+#include "sim/core/machine_assert.h"
 #include "sim/program/host_settings.h"
 #include "sim/program/unwritten_pages.h"
 
@@ -56,7 +57,10 @@ class PageCache {
   // Forgets the data of failed syncs, before the two functions below. Returns the files' paths.
   std::vector<std::string> drop_unwritten();
   // Changes the disk and the cache alike. Requires is_clean().
-  void overwrite(const FileChange& change) { unwritten_.apply(change, disk_); }
+  void overwrite(const FileChange& change) {
+    MACHINE_ASSERT(is_clean());
+    unwritten_.apply(change, disk_);
+  }
 
   // Forgets all unsynced changes.
   Loss drop_unsynced();
@@ -75,6 +79,7 @@ class PageCache {
     FileChange change;
   };
 
+  void check_invariants() const;
   uint64_t first_since(int64_t time) const;
   void commit_before(uint64_t end);
   void write_back(uint64_t inode, uint64_t end, bool fails = false);

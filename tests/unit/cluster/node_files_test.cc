@@ -243,5 +243,11 @@ TEST(NodeFiles, SurvivesTornRottenAndWipedRecords) {
   EXPECT_TRUE(host.files.is_blank());
 }
 
+TEST(PageCacheInvariants, DamageBelowUnsyncedWritesAbortsTheRun) {
+  PageCache cache;
+  cache.apply({0, {create("a", 1), write(1, 0, "x")}});
+  EXPECT_THROW(cache.overwrite(write(1, 0, "y")), BrokenMachine);
+}
+
 }  // namespace
 }  // namespace ordain::hosting

@@ -67,6 +67,7 @@ bool has_no_children() {
 }
 
 void RunnerTest::SetUp() {
+  setenv("ORDAIN_CHECK_RUNNER", "1", 1);
   if (!why_unavailable().empty()) GTEST_SKIP() << why_unavailable();
   if (find_python().empty()) GTEST_SKIP() << "python3 is not installed";
 }

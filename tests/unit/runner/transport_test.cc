@@ -39,6 +39,7 @@ struct TwoStacks {
       const bool is_done = act();
       for (Stack* stack : {&client, &server}) {
         for (const Packet& packet : stack->take_packets(Flush::all)) send(packet);
+        stack->check_invariants();
       }
       if (is_done || now == start + duration) return now - start;
       const int64_t arrival = in_flight.empty() ? kNoTimer : in_flight.begin()->first;

@@ -11,6 +11,7 @@
 #include <csignal>
 #include <utility>
 
+#include "sim/core/machine_assert.h"
 #include "tools/programs/runner/futexes.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/paths.h"
@@ -58,8 +59,8 @@ Process child_of(const Process& parent, int id) {
           .emulated = parent.emulated};
 }
 
-// Requires that the thread is not its process's first.
 void retire_thread(Thread& thread) {
+  MACHINE_ASSERT(thread.id != thread.process && !thread.gone);
   thread.tracee.edit_registers().set_call(SYS_exit);
   thread.tracee.resume();
   thread.tracee.reap();
@@ -155,6 +156,7 @@ Outcome report_child(Call& call, int id, int status) {
 }  // namespace
 
 Thread& add_process(Machine& machine, Process process, const Tracee& tracee) {
+  MACHINE_ASSERT(!machine.processes.contains(process.id) && !machine.threads.contains(process.id));
   const int id = process.id;
   Process& added = machine.processes[id] = std::move(process);
   Thread& thread = machine.threads[id] = {tracee, id, id};

@@ -8,6 +8,7 @@
 #include <climits>
 #include <utility>
 
+#include "sim/core/machine_assert.h"
 #include "tools/programs/runner/async_io.h"
 #include "tools/programs/runner/network/readiness.h"
 #include "tools/programs/runner/pacing.h"
@@ -107,6 +108,7 @@ Thread* Scheduler::choose() {
 
 // Runs the thread until it is parked or gone.
 void Scheduler::run(Thread& thread) {
+  MACHINE_ASSERT(!thread.gone && !machine_.process_of(thread).status);
   thread.tracee.move_to_cpu(cpu_);
   publish_clock(machine_, thread);
   if (thread.wait.what != Wait::For::turn) thread.loop = {};

@@ -7,11 +7,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/core/node_error.h"
+#include "sim/core/machine_assert.h"
 #include "tools/programs/runner/copying.h"
 #include "tools/programs/runner/disk_errors.h"
 #include "tools/programs/runner/durability.h"
 #include "tools/programs/runner/host_limits.h"
+#include "tools/programs/runner/invariants.h"
 #include "tools/programs/runner/network/readiness.h"
 #include "tools/programs/runner/pacing.h"
 #include "tools/programs/runner/scheduler.h"
@@ -60,7 +61,16 @@ TracedProgram::~TracedProgram() {
   restore_affinity();
 }
 
-ProgramOutput TracedProgram::step(const ProgramInput& input) {
+// A logic_error, such as that of a failed map::at, would count as the node's violation.
+ProgramOutput TracedProgram::step(const ProgramInput& input) try {
+  ProgramOutput output = advance(input);
+  if (checks_each_step_) check_invariants(machine_);
+  return output;
+} catch (const std::logic_error& error) {
+  throw BrokenMachine(error.what());
+}
+
+ProgramOutput TracedProgram::advance(const ProgramInput& input) {
   if (owning_thread_ != this_thread_id()) {
     throw RunAborted("a program can be run only by the thread that has started it");
   }
@@ -189,7 +199,7 @@ Footprint TracedProgram::footprint() {
   return out;
 }
 
-std::unique_ptr<Program> TracedProgram::copy() {
+std::unique_ptr<Program> TracedProgram::copy() try {
   if (owning_thread_ != this_thread_id() || !may_be_copied(machine_)) return nullptr;
   const Supervision supervision;
   const UserScope as_user(machine_.isolation.user);
@@ -198,6 +208,8 @@ std::unique_ptr<Program> TracedProgram::copy() {
   other->unstarted_ = unstarted_;
   if (!unstarted_ && !fork_machine(machine_, other->machine_)) return nullptr;
   return other;
+} catch (const std::logic_error& error) {
+  throw BrokenMachine(error.what());
 }
 
 bool TracedProgram::ignores_files(const FileImage& files) {

@@ -1,6 +1,7 @@
 // The Program that launch() returns.
 #pragma once
 
+#include <cstdlib>
 #include <memory>
 #include <optional>
 
@@ -30,7 +31,10 @@ class TracedProgram final : public Program, public HasFootprint, public RestartM
   std::optional<uint64_t> state_hash() override;
   uint64_t date_readings() override;
 
+  Machine& machine_for_tests() { return machine_; }
+
  private:
+  ProgramOutput advance(const ProgramInput& input);
   bool find_stored_dates();
   bool concerns_only_network(const ProgramInput& input) const;
   ProgramOutput collect_output(uint64_t calls_before);
@@ -39,6 +43,7 @@ class TracedProgram final : public Program, public HasFootprint, public RestartM
   std::optional<Command> unstarted_;
   std::optional<StoredDates> stored_dates_;  // of a model
   pid_t owning_process_, owning_thread_;
+  bool checks_each_step_ = std::getenv("ORDAIN_CHECK_RUNNER") != nullptr;
 };
 
 }  // namespace ordain::runner

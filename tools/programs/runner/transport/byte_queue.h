@@ -4,6 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "sim/core/machine_assert.h"
+
 namespace ordain::runner::transport {
 
 class ByteQueue {
@@ -13,8 +15,8 @@ class ByteQueue {
   std::string_view view() const { return std::string_view(bytes_).substr(start_); }
 
   void append(std::string_view more) { bytes_ += more; }
-  // Requires that count <= size().
   void drop(size_t count) {
+    MACHINE_ASSERT(count <= size());
     start_ += count;
     if (2 * start_ < bytes_.size()) return;
     std::string(view()).swap(bytes_);  // also returns the memory

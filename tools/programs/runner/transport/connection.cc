@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "sim/core/machine_assert.h"
+
 namespace ordain::runner::transport {
 namespace {
 
@@ -43,6 +45,7 @@ void Connection::vary_segments() {
 }
 
 void Connection::begin(State state, uint64_t first, int64_t now) {
+  MACHINE_ASSERT(state_ == State::unconnected);
   state_ = state;
   first_ = acknowledged_ = first;
   sent_ = written_ = timed_until_ = first + 1;
@@ -173,6 +176,7 @@ void Connection::receive_data(const Packet& packet, int64_t now) {
 }
 
 void Connection::append_in_order(uint64_t sequence, std::string_view bytes) {
+  MACHINE_ASSERT(sequence <= received_);
   bytes.remove_prefix(std::min<uint64_t>(received_ - sequence, bytes.size()));
   incoming_.append(bytes);
   received_ += bytes.size();
@@ -343,6 +347,7 @@ long Connection::room() {
 }
 
 void Connection::write(std::string_view bytes) {
+  MACHINE_ASSERT(bytes.empty() || (state_ == State::open && !has_stopped_writing_));
   if (segmenter_ && written_ > sent_) segmenter_->note_boundary(written_);
   outgoing_.append(bytes);
   written_ += bytes.size();

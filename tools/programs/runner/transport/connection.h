@@ -82,6 +82,7 @@ class Connection {
   bool is_finished() const { return has_delivered_all() && has_received_all_; }
   bool ends_in_time_wait() const { return state_ == State::open && has_stopped_first_; }
   bool began_with(const Packet& syn) const { return syn.sequence == peer_first_; }
+  void check_invariants() const;  // in constant time; throws BrokenMachine
 
   SocketOptions options;
 

@@ -5,6 +5,7 @@
 #include <cerrno>
 #include <tuple>
 
+#include "sim/core/machine_assert.h"
 #include "tools/programs/runner/transport/stack.h"
 
 namespace ordain::runner::transport {
@@ -80,6 +81,7 @@ std::vector<LingeringPort> Stack::lingering_ports() const {
 }
 
 void Stack::inherit(const std::vector<LingeringPort>& ports) {
+  MACHINE_ASSERT(sockets_.empty());
   for (const LingeringPort& port : ports) {
     const SocketId id = open(Protocol::tcp);
     Socket& socket = sockets_.at(id);
@@ -191,6 +193,7 @@ SocketId Stack::find_receiver(Protocol protocol, const Packet& packet) const {
 void Stack::update(SocketId id) {
   Socket& socket = sockets_.at(id);
   Connection& connection = socket.connection;
+  connection.check_invariants();
   if (connection.is_local()) {
     connection.flush(Flush::all, now_, unrouted_);
     set_timer(id, connection.deadline());

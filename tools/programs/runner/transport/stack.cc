@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "sim/core/machine_assert.h"
+
 namespace ordain::runner::transport {
 namespace {
 
@@ -209,6 +211,7 @@ int Stack::shutdown(SocketId id, int how) {
 }
 
 void Stack::close(SocketId id) {
+  MACHINE_ASSERT(is_open(id));
   end_lingering();  // or one step could use up all ports
   stop_listening(id);
   Socket& socket = sockets_.at(id);

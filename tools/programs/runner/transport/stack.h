@@ -93,6 +93,8 @@ class Stack {
   void enqueue(SocketId id, Datagram datagram);  // drops it if the buffer is full
 
   const Socket& socket(SocketId id) const { return sockets_.at(id); }
+  bool is_open(SocketId id) const { return sockets_.contains(id) && !socket(id).is_closed; }
+  void check_invariants() const;  // of all sockets; throws BrokenMachine
   size_t socket_count() const { return sockets_.size(); }
   size_t buffered() const;  // bytes, in all sockets and in packets that have not been taken
   bool owns(uint32_t address) const { return is_internal(address) || address == address_; }
