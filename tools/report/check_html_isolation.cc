@@ -125,9 +125,7 @@ std::string View::finding(const Finding& finding, size_t drawn) const {
     return out;
   }
   if (finding.cycles.size() > 1)
-    out += "<p class=\"why\">" +
-           html(finding.explanation.substr(0, finding.explanation.find(';'))) +
-           ": each order gives a cycle.</p>\n";
+    out += "<p class=\"why\">" + html(finding.summary) + ": each order gives a cycle.</p>\n";
   for (const auto& cycle : finding.cycles) out += ring(cycle);
   return out;
 }
@@ -211,7 +209,8 @@ std::string View::run() {
     for (const uint32_t t : all.front().transactions) names += name(t) + " → ";
     out += "<h1>" + names + name(all.front().transactions.front()) + ": a dependency cycle</h1>\n";
   } else {
-    out += "<h1>" + html(all.front().explanation.substr(0, all.front().explanation.find(';'))) +
+    out += "<h1>" +
+           html(all.front().summary.empty() ? all.front().explanation : all.front().summary) +
            "</h1>\n";
   }
   out += levels();

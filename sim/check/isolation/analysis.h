@@ -37,6 +37,7 @@ struct Finding {
   std::string explanation;
   // The cycles in it: one, or one for either order of two writes; none where it shows without.
   std::vector<std::vector<CycleLink>> cycles = {};
+  std::string summary{};  // with two cycles: the explanation without them
 
   std::string name() const {
     return std::string(anomaly_name(kind)) + std::string(order_suffix(order));

@@ -189,6 +189,7 @@ Finding explain(const Transactions& transactions, Level level, const Refutation&
                           name(refutation.pair_second) + " to " +
                           transactions.key_text(refutation.pair_first.key) +
                           " cause a cycle in either order";
+    finding.summary = finding.explanation;
     for (size_t i = 0; i < finding.cycles.size(); ++i) {
       const Chain& first = i == 0 ? refutation.pair_first : refutation.pair_second;
       finding.explanation += "; with " + name(first) + " first: " + in_words(finding.cycles[i]);
