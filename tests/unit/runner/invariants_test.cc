@@ -1,4 +1,6 @@
 // A corrupted machine aborts the run, and does not appear as an end of its program.
+#include <poll.h>
+
 #include "sim/core/machine_assert.h"
 #include "tests/fuzz/fake_node.h"
 #include "tests/unit/runner/driver.h"
