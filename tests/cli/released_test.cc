@@ -111,7 +111,7 @@ TEST(ReleasedRepros, ShowTheirViolation) {
     const bool older = entry.path().parent_path().parent_path().filename() != kEngineVersion;
     EXPECT_EQ(has(replay.out, "the digest was not compared"), older) << replay.out;
   }
-  EXPECT_GE(repros, 83);
+  EXPECT_GE(repros, 92);
 }
 
 TEST_F(Released, AResumeFileKeepsItsRunsAndTakesMore) {

@@ -31,7 +31,7 @@ def expect_valid(schema, value, source):
 def scenario_files(folder):
     for path in sorted(folder.rglob("*.json")):
         value = json.loads(path.read_text())
-        if "protocol" in value:
+        if "protocol" in value and path.name != "results.json":  # a report names its protocol too
             yield path, value
 
 

@@ -88,8 +88,8 @@ it('has a failure shortened, and opens the shortest run', async () => {
   await expect.poll(events, {timeout: 60_000}).toBeLessThan(before / 10); // the long run is shown until the short one is there
 });
 
-it('opens the links of release 0.8.0 at their steps', async () => {
-  const links = readFileSync(join(kRoot, 'tests/released/0.7/links.txt'), 'utf8').trim().split('\n');
+it.each(['0.7', '0.8'])('opens the links of engine %s at their steps', async (engine) => {
+  const links = readFileSync(join(kRoot, `tests/released/${engine}/links.txt`), 'utf8').trim().split('\n');
   const fields = (link: string) => Object.fromEntries(new URLSearchParams(link.split('#/run?')[1]));
   expect(links).toHaveLength(2);
   for (const link of links) {
