@@ -210,16 +210,6 @@ foreach(part unit browser)
     ENVIRONMENT "ORDAIN_PROGRAM=${PROJECT_BINARY_DIR}/ordain")
 endforeach()
 
-# The headers of earlier releases compile together. Those with sockets are slow to compile and were
-# never installed.
-file(STRINGS compat/headers.txt released)
-list(FILTER released EXCLUDE REGEX "^tools/(live|explorer)/")
-list(TRANSFORM released REPLACE "(.+)" "#include \"\\1\"\n")
-list(JOIN released "" released)
-file(CONFIGURE OUTPUT released_headers.cc CONTENT "${released}")
-add_library(released_headers OBJECT ${CMAKE_CURRENT_BINARY_DIR}/released_headers.cc)
-target_include_directories(released_headers PRIVATE ${PROJECT_SOURCE_DIR}/tools/library)
-
 # For `./dev accept analysis`: headers without a .cc of their name are compiled alone. (Each other
 # one is the first include of its .cc: tests/tidy/layers.cc.)
 if(CMAKE_BUILD_TYPE STREQUAL Release)

@@ -1,18 +1,56 @@
 add_test(NAME compat.scenarios COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/scenarios_test.py $<TARGET_FILE:ordain>)
 
-# The project that release 0.8.0 wrote, as one unit. Its GoogleTest file is only compiled.
-set(project ${PROJECT_SOURCE_DIR}/tests/released/0.7/project)
-file(GLOB sources ${project}/src/*.cc ${project}/tests/*.cc)
-add_executable(released_project ${sources})
-set_target_properties(released_project PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
-target_compile_options(released_project PRIVATE ${ordain_quick} -g0 -Wno-error)
-target_link_libraries(released_project PRIVATE ordain::ordain GTest::gtest)
+# The headers that releases installed must compile together. They end the first project's unit, which
+# has already parsed many of them; there they cannot hide an include that the project lacks.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS headers.txt)
+file(STRINGS headers.txt headers
+  REGEX "^(sim/|protocols/|tools/library/|tools/cli/(program|typed_command)\\.h)")
+
+# Sets `out` to a hash of the files' contents.
+function(ordain_hash_files out)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ARGN})
+  set(all "")
+  foreach(path ${ARGN})
+    file(SHA256 ${path} one)
+    string(SHA256 all "${all}${one}")
+  endforeach()
+  set(${out} ${all} PARENT_SCOPE)
+endfunction()
+
 set(campaign --seed 1 --jobs 1 --no-shrink --until-failure)
-add_test(NAME compat.project.happy COMMAND released_project run ${project}/scenarios/happy.json)
-add_test(NAME compat.project.swarm
-  COMMAND released_project fuzz ${project}/scenarios/swarm.json --runs 40 ${campaign})
-add_test(NAME compat.project.mutant
-  COMMAND released_project fuzz ${project}/scenarios/mutant.json --runs 200 ${campaign})
+set(command_happy run)
+set(command_swarm fuzz --runs 40 ${campaign})
+set(command_mutant fuzz --runs 200 ${campaign})
+
+# The projects that releases wrote, each as one unit whose GoogleTest file is only compiled. Projects
+# with equal sources share a program, which runs equal scenarios once.
+file(GLOB projects CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/released/*/project)
+foreach(project ${projects})
+  string(REGEX REPLACE ".*/([^/]+)/project$" "\\1" engine ${project})
+  file(GLOB sources ${project}/src/* ${project}/tests/*)
+  ordain_hash_files(code ${sources})
+  if(NOT DEFINED program_${code})
+    set(program released_project_${engine})
+    set(program_${code} ${program})
+    list(FILTER sources INCLUDE REGEX "\\.cc$")
+    list(APPEND sources ${headers})
+    set(headers "")
+    list(JOIN sources "\"\n#include \"" includes)
+    file(CONFIGURE OUTPUT ${program}.cc CONTENT "#include \"${includes}\"\n")
+    add_executable(${program} ${CMAKE_CURRENT_BINARY_DIR}/${program}.cc)
+    target_compile_options(${program} PRIVATE ${ordain_quick} -g0 -w)
+    target_link_libraries(${program} PRIVATE ordain::ordain GTest::gtest)
+  endif()
+  foreach(name happy swarm mutant)
+    set(scenario ${project}/scenarios/${name}.json)
+    ordain_hash_files(text ${scenario})
+    if(NOT DEFINED tested_${code}_${text})
+      set(tested_${code}_${text} ON)
+      add_test(NAME compat.project.${engine}.${name}
+        COMMAND ${program_${code}} ${command_${name}} ${scenario})
+    endif()
+  endforeach()
+endforeach()
 
 get_property(tests DIRECTORY PROPERTY TESTS)
 set_tests_properties(${tests} PROPERTIES LABELS compat TIMEOUT 600)

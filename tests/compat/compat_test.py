@@ -14,14 +14,14 @@ TEMPLATE = ROOT / "tools/library/new/template"
 
 class EarlierRelease(unittest.TestCase):
     def test_its_programs_are_unchanged(self):
-        """tests/consumer and tests/guide compile and run these files, so an edit could hide a
-        break. Put new tests into new files, and filter outdated ones by name in CMake."""
+        """Other tests compile and run these files, so an edit could hide a break.
+        Put new tests into new files, and filter outdated ones by name in CMake."""
         for line in (HERE / "sources.sha256").read_text().splitlines():
             digest, path = line.split()
             self.assertEqual(hashlib.sha256((ROOT / path).read_bytes()).hexdigest(), digest, path)
 
     def test_its_headers_exist(self):
-        """The release build also compiles them, in the target headers_alone."""
+        """CMakeLists.txt also compiles the installed ones together."""
         headers = (HERE / "headers.txt").read_text().split()
         self.assertEqual([path for path in headers if not (ROOT / path).is_file()], [])
 

@@ -9,6 +9,11 @@ import tempfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
+# Shipped.*, Legends.* and Regressions.* run the current scenarios of these folders with their own
+# seeds, and check the same expectations.
+TESTED_FOLDERS = ("groups", "legends", "mapreduce", "multi_paxos", "mutants/*", "paxos",
+                  "paxos_commit", "raft", "rdd", "regressions", "ring_store", "sharded_store",
+                  "three_phase_commit", "two_phase_commit")
 
 
 def released_scenarios():
@@ -23,6 +28,18 @@ def released_scenarios():
 def without_wording(scenario):
     faults = [rule | {"name": ""} for rule in scenario.get("faults", [])]
     return json.dumps(scenario | {"about": "", "faults": faults})
+
+
+def untested_scenarios() -> dict[str, bytes]:
+    """Returns the released scenarios that equal neither an earlier one nor a tested current one."""
+    seen = {without_wording(json.loads(path.read_bytes())) for folder in TESTED_FOLDERS
+            for path in HERE.parents[1].glob(f"scenarios/{folder}/*.json")}
+    scenarios = {}
+    for name, text in released_scenarios():
+        if (key := without_wording(json.loads(text))) not in seen:
+            seen.add(key)
+            scenarios[name] = text
+    return scenarios
 
 
 def ordain(text, verb, *flags):
@@ -53,10 +70,7 @@ def problem_with(text, remedy):
 def main():
     lines = (HERE / "missed_violations.txt").read_text().splitlines()
     remedies = dict(line.split() for line in lines if line and not line.startswith("#"))
-    distinct = {}
-    for name, text in released_scenarios():
-        distinct.setdefault(without_wording(json.loads(text)), (name, text))
-    scenarios = dict(distinct.values())
+    scenarios = untested_scenarios()
     assert remedies.keys() <= scenarios.keys(), remedies.keys() - scenarios.keys()
     chosen = [name for name in scenarios if options.only in name]
     assert chosen, "no scenario was selected"
