@@ -116,10 +116,11 @@ std::vector<std::string> documents_with_commands() {
   std::vector<std::string> out = documents();
   std::erase_if(out, [](const std::string& document) {
     // tests/guide/tutorials_test.py runs these at full length.
-    if (document.starts_with("tools/docs/testing-") || document == "tools/docs/teaching.md" ||
-        document == "tools/docs/writing-labs.md") {
-      return true;
-    }
+    static const std::regex tutorial(
+        R"((README|tools/docs/(getting-started|testing-\w+|cpp-api|teaching|writing-labs))\.md)");
+    if (std::regex_match(document, tutorial)) return true;
+    // Their only command starts a program, and is left to `./dev accept tutorials`.
+    if (document.ends_with("/runner.md") || document.ends_with("/troubleshooting.md")) return true;
     const std::vector<Command> commands = commands_of(document);
     return std::all_of(commands.begin(), commands.end(),
                        [](const Command& command) { return is_for_others(command.text); });

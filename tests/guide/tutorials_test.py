@@ -4,6 +4,8 @@
 Each command must exit with the status that its comment states, or else with 0, and the commands
 must print the quoted output. A run of programs depends on their runtime, so the abridged output of
 such a tutorial is compared line by line, without its numbers.
+
+The name first_screens stands for the opening example of every other page.
 """
 import os
 import re
@@ -30,24 +32,35 @@ def missing_lines(quoted, output):
 
 TUTORIALS = {
     "first_pages": ([ROOT / "README.md", DOCS / "getting-started.md"], missing_blocks),
-    "libraries": ([DOCS / "testing-libraries.md"], missing_blocks),
+    "libraries": ([DOCS / "cpp-api.md"], missing_blocks),
     "programs": ([DOCS / "testing-programs.md"], missing_lines),
     "servers": ([DOCS / "testing-servers.md"], missing_lines),
     "teaching": ([DOCS / "teaching.md"], missing_lines),
     "writing_labs": ([DOCS / "writing-labs.md"], missing_lines),
 }
+WITHOUT_EXAMPLE = {"README", "flags", "results", "architecture", "architecture-programs"}
+SCREEN_LINES = 40
+
+
+def first_screens():
+    """Yields each page that is no tutorial, up to the end of its first quoted output."""
+    tutorials = {path for paths, _ in TUTORIALS.values() for path in paths}
+    for path in sorted(set(DOCS.glob("*.md")) - tutorials):
+        if path.stem not in WITHOUT_EXAMPLE:
+            screen = re.match(r"(?s).*?```sh\n.*?```text\n.*?```", path.read_text())
+            assert screen and screen[0].count("\n") < SCREEN_LINES, f"{path} opens with no example"
+            yield screen[0]
 
 
 def blocks(pages, language):
     return [block for page in pages
-            for block in re.findall(rf"(?ms)^ *```{language}\n(.*?)^ *```", page.read_text())]
+            for block in re.findall(rf"(?ms)^ *```{language}\n(.*?)^ *```", page)]
 
 
 def save_files(pages, folder):
     """Writes each block that follows "Save ... as `PATH`:"."""
     for page in pages:
-        for name, text in re.findall(r"(?ms)Save [\w ]+ as `(\S+)`:\n\n```\w+\n(.*?)^```",
-                                     page.read_text()):
+        for name, text in re.findall(r"(?ms)Save [\w ]+ as `(\S+)`:\n\n```\w+\n(.*?)^```", page):
             path = Path(folder, name)
             path.parent.mkdir(exist_ok=True)
             path.write_text(text)
@@ -57,7 +70,7 @@ def script(pages):
     lines = ['ordain() { "$0" "$@"; }']
     for line in "".join(blocks(pages, "sh")).replace("\\\n", "").splitlines():
         command = line.split(" # ")[0].strip()
-        if command.startswith(("./dev test", "ordain serve")):
+        if command.startswith(("./dev test", "./dev serve", "ordain serve")):
             continue
         stated = re.search(r"exits with (\d+)", line)
         lines += [re.sub(r"^\./dev (ordain )?", "ordain ", command),
@@ -65,12 +78,10 @@ def script(pages):
     return "\n".join(lines)
 
 
-def main():
-    program, tutorial = sys.argv[1:]
-    pages, find_missing = TUTORIALS[tutorial]
+def check(program, pages, find_missing):
     with tempfile.TemporaryDirectory() as folder:
         is_installed = (Path(program).resolve().parent / "../share/ordain").exists()
-        for name in () if is_installed else ("scenarios", "tools"):
+        for name in () if is_installed else ("scenarios", "tests", "tools"):
             Path(folder, name).symlink_to(ROOT / name)
         save_files(pages, folder)
         done = subprocess.run(
@@ -87,6 +98,14 @@ def main():
     elif missing:
         print(done.stdout, "These quotations are not in that output:", *missing, sep="\n")
     return 1 if missing or done.returncode != 0 else 0
+
+
+def main():
+    program, tutorial = sys.argv[1:]
+    if tutorial == "first_screens":
+        return max(check(program, [page], missing_lines) for page in first_screens())
+    paths, find_missing = TUTORIALS[tutorial]
+    return check(program, [path.read_text() for path in paths], find_missing)
 
 
 if __name__ == "__main__":

@@ -16,8 +16,10 @@ INTRODUCTION = """# Flags
 
 This page lists the arguments and flags of each subcommand, and is generated from the program's
 help. `ordain SUBCOMMAND --help` adds examples. [Command line](cli.md) describes the exit statuses
-and the JSON output.
+and the JSON output. A subcommand takes the flags in its own section, and the
+[shared flags](#shared-flags) that name it.
 """
+SHARED_BY = 3  # a flag of this many subcommands is listed only once
 ROFF_ESCAPES = {r"\e": "\\", r"\-": "-", r"\(aq": "'", r"\(ga": "`", r"\&": ""}
 
 
@@ -44,20 +46,30 @@ def to_markdown(text: str) -> str:
     return re.sub(r"(`[^`]*`)|[\\*<$]", lambda match: match[1] or "\\" + match[0], text)
 
 
-def table_row(term: str, description: str) -> str:
-    cells = [f"`{term.replace(',-', ', -')}`", to_markdown(description)]
+def table_row(term: str, *texts: str) -> str:
+    cells = [f"`{term.replace(',-', ', -')}`", *map(to_markdown, texts)]
     return "| " + " | ".join(cell.replace("|", r"\|") for cell in cells) + " |"
 
 
 def generate(program: str) -> str:
     subcommands = entries(man_sections(program, "")["SUBCOMMANDS"])
+    pages = {name: man_sections(program, name) for name, _ in subcommands}
+    owners: dict[tuple[str, str], list[str]] = {}  # the subcommands by flag and description
+    for name, sections in pages.items():
+        for flag in entries(sections["OPTIONS"]):
+            if not flag[0].endswith("--help"):
+                owners.setdefault(flag, []).append(name)
+
     lines = [INTRODUCTION, ",\n".join(f"[{name}](#{name})" for name, _ in subcommands)]
+    lines += ["", "## Shared flags", "", "| Argument or flag | Meaning | Subcommands |",
+              "|---|---|---|"]
+    lines += [table_row(*flag, ", ".join(names))
+              for flag, names in owners.items() if len(names) >= SHARED_BY]
     for name, purpose in subcommands:
-        sections = man_sections(program, name)
-        lines += ["", f"## {name}", "", f"`{from_roff(sections['SYNOPSIS']).strip()}`", "",
+        lines += ["", f"## {name}", "", f"`{from_roff(pages[name]['SYNOPSIS']).strip()}`", "",
                   f"{to_markdown(purpose)}.", "", "| Argument or flag | Meaning |", "|---|---|"]
-        lines += [table_row(term, description) for term, description in entries(sections["OPTIONS"])
-                  if not term.endswith("--help")]
+        lines += [table_row(*flag) for flag in entries(pages[name]["OPTIONS"])
+                  if 0 < len(owners.get(flag, [])) < SHARED_BY]
     return "\n".join(lines) + "\n"
 
 
