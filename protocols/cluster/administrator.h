@@ -1,4 +1,4 @@
-// Carries out maintenance faults from the set-up host (tools/docs/maintenance.md).
+// Carries out maintenance faults from the set-up host (tools/docs/cluster-files.md).
 //
 // It works on one server at a time, except for terminations. Healing cancels the jobs that have not
 // begun, but not the current one: a half-replaced member would make a correct cluster fail.

@@ -1,4 +1,4 @@
-// Turns servers' log lines into declared facts (tools/docs/log-facts.md).
+// Turns servers' log lines into declared facts (tools/docs/facts.md).
 //
 // The cluster file has the patterns, and the scenario declares the facts. A repro therefore loads
 // without the cluster file, and keeps its digest if that file gets further facts.

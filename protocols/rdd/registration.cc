@@ -230,7 +230,7 @@ Protocol protocol(std::string name, const Functions& functions) {
   out.about =
       "Spark's resilient distributed datasets (RDDs), recovered through lineage. A driver "
       "schedules stages of tasks on executors, which recompute lost partitions. Programs may call "
-      "these functions, which tools/docs/jobs.md describes: " +
+      "these functions, which tools/docs/experiments.md describes: " +
       list_of(functions.of_elements, functions) + ", " + list_of(functions.of_values, functions) +
       ".";
   out.paper =

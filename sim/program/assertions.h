@@ -1,5 +1,5 @@
 // A program's own assertions, in the local output format of the Antithesis SDKs
-// (tools/docs/assertions.md).
+// (tools/docs/facts.md).
 #pragma once
 
 #include <set>

@@ -1,4 +1,4 @@
-// The keys "facts" and "invariants" of a configuration or a lab (tools/docs/declared-facts.md).
+// The keys "facts" and "invariants" of a configuration or a lab (tools/docs/facts.md).
 // They do not depend on how a program reports its facts.
 #pragma once
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Repeats the entries of tools/docs/published-bugs.md, and prints their figures.
+"""Repeats the entries of tools/docs/results.md, and prints their figures.
 
 An entry is a "###" section with two commands. The one after "# fails: PATTERN" must find a
 violation whose "property: reason" matches that pattern, and the one after "# passes" must pass.
@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGE = ROOT / "tools/docs/published-bugs.md"
+PAGE = ROOT / "tools/docs/results.md"
 MOST_CPU_SECONDS = 600
 SHRINK_REPLAYS = 20
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""headline.py BUILD [FIGURE...]: measures and prints the table of tools/docs/performance.md."""
+"""headline.py BUILD [FIGURE...]: measures and prints the table of tools/docs/results.md."""
 import json
 import random
 import statistics

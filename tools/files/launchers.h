@@ -1,5 +1,5 @@
 // Reads the environment variables with which schedulers, MPI launchers and CI systems number the
-// processes that they start. tools/docs/campaigns.md lists them.
+// processes that they start. README.md lists them.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The arguments and checks of the shipped functions. tools/docs/jobs.md describes each.
+// The arguments and checks of the shipped functions. tools/docs/experiments.md describes each.
 #pragma once
 
 #include "protocols/rdd/program/builder.h"

@@ -84,7 +84,7 @@ TEST(RddManual, ListsEachFunctionWithItsArguments) {
   };
   for (const auto& entry : functions.of_elements) add_usage(entry.first);
   for (const auto& entry : functions.of_values) add_usage(entry.first);
-  std::ifstream manual(test::source_dir() + "/tools/docs/jobs.md");
+  std::ifstream manual(test::source_dir() + "/tools/docs/experiments.md");
   bool in_section = false;
   for (std::string line; std::getline(manual, line);) {
     if (line.starts_with("## ")) in_section = line == "## Functions of RDD programs";

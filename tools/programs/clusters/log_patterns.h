@@ -1,4 +1,4 @@
-// A cluster file's "facts", "invariants" and forbidden patterns (tools/docs/log-facts.md).
+// A cluster file's "facts", "invariants" and forbidden patterns (tools/docs/facts.md).
 #pragma once
 
 #include <vector>

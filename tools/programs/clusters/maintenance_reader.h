@@ -1,4 +1,4 @@
-// Reads the keys of a cluster file that maintenance faults use (tools/docs/maintenance.md).
+// Reads the keys of a cluster file that maintenance faults use (tools/docs/cluster-files.md).
 #pragma once
 
 #include "tools/programs/clusters/codecs.h"
