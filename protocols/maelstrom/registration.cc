@@ -172,6 +172,7 @@ std::vector<WorkloadEntry> workload_entries() {
                  "the numbers, from 0, of the operations to invoke; default: all")
           .share();
   std::vector<WorkloadEntry> out;
+  out.reserve(kWorkloadNames.size());
   for (size_t i = 0; i < kWorkloadNames.size(); ++i)
     out.push_back({std::string(kWorkloadNames[i]), kWorkloadTexts[i], options});
   return out;

@@ -73,6 +73,7 @@ void Server::on_start(Ctx& ctx) {
 void Server::send_init(Ctx& ctx) {
   const Config& config = ctx.config();
   std::vector<std::string> names;
+  names.reserve(ctx.servers());
   for (uint32_t i = 0; i < ctx.servers(); ++i) names.push_back(config.roster.name(NodeId(i)));
   ctx.set_timer(Timer::init_timeout, kInitTimeout);
   ctx.set_timer(Timer::release_peers, kPeerHold);

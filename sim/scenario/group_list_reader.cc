@@ -130,9 +130,9 @@ void GroupListReader::read_whole(const At& root) {
   out_.groups.push_back(read_group(root, top_.group, "", registry_, reading_, parties));
   sizes_.add(root, out_.groups.back());
   const auto whole = std::make_shared<const ClusterPlan>(out_.groups.back().plan);
-  for (uint16_t i = 0; i < parties; ++i) {
+  for (uint32_t i = 0; i < parties; ++i) {
     out_.groups[i].plan.whole = whole;
-    out_.groups[i].plan.party = i;
+    out_.groups[i].plan.party = static_cast<uint16_t>(i);
   }
 }
 

@@ -6,7 +6,7 @@ namespace {
 
 constexpr size_t kMostInputBytes = 1000;  // a join writes the square of its input
 
-const std::vector<std::vector<std::string>>& programs() {
+const std::vector<std::vector<std::string>>& rdd_programs() {
   static const std::vector<std::vector<std::string>> all = {
       {"text(a).map(pair).reduce_by_key(sum).collect()"},
       {"text(a).reduce(sum)"},
@@ -25,13 +25,13 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   if (size == 0 || size > kMostInputBytes) return 0;
   const std::string text(reinterpret_cast<const char*>(data) + 1, size - 1);
   const std::vector<mapreduce::JobEntry>& jobs = mapreduce::shipped_jobs();
-  const size_t choice = static_cast<uint8_t>(data[0] - 'a') % (jobs.size() + programs().size());
+  const size_t choice = static_cast<uint8_t>(data[0] - 'a') % (jobs.size() + rdd_programs().size());
   Value config = Value::object().with("block", Value::number(64));
   if (choice < jobs.size()) {
     config.set("job", Value::string(jobs[choice].name));
     fuzz::run_small_job("mapreduce", std::move(config), text);
   } else {
-    config.set("program", Value::strings(programs()[choice - jobs.size()]));
+    config.set("program", Value::strings(rdd_programs()[choice - jobs.size()]));
     fuzz::run_small_job("rdd", std::move(config), text);
   }
   return 0;

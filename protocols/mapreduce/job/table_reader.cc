@@ -52,6 +52,7 @@ std::string fields_text(size_t count) {
 
 std::vector<std::string> header_names(const Row& row) {
   std::vector<std::string> out;
+  out.reserve(row.width());
   for (size_t i = 0; i < row.width(); ++i) out.push_back(ascii_lower(row.fields[i]));
   return out;
 }

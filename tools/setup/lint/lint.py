@@ -131,9 +131,11 @@ def clang_tidy(files: list[str], deep: bool) -> str:
     """Checks each file, and a header together with the source file of its name if that is new.
     A file that has passed is not checked again until it, a header or the configuration changes."""
     headers = "|".join(re.escape(file) for file in files if file.endswith((".h", ".hpp")))
-    command = ["clang-tidy", "--quiet", "--config-file=.clang-tidy",
+    # Version 22 skips system headers, which halves the time. The analyzer is that of the compiler.
+    program = "clang-tidy-22" if shutil.which("clang-tidy-22") and not deep else "clang-tidy"
+    command = [program, "--quiet", "--config-file=.clang-tidy",
                f"--header-filter=(^|/)({headers})$" if headers else "--header-filter=^$"]
-    setup = run(["clang-tidy", "--version"]).stdout + Path(".clang-tidy").read_text("utf-8")
+    setup = run([program, "--version"]).stdout + Path(".clang-tidy").read_text("utf-8")
     if not deep:
         command.append("--checks=" + ",".join("-" + check for check in DEEP_CHECKS))
         setup += command[-1]
