@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "sim/core/machine_assert.h"
 #include "sim/core/node_error.h"
 
 namespace ordain::programs {
@@ -88,6 +89,8 @@ bool CopyPool::has_room_for(const runner::Footprint& size) const {
 std::unique_ptr<Program> CopyPool::try_to_copy(Program& program) {
   try {
     return program.copy();
+  } catch (const BrokenMachine&) {
+    throw;
   } catch (const RunAborted&) {
     close();
     return nullptr;
