@@ -30,6 +30,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)
 endif()
 include(tools/cmake/dependencies.cmake)
 include(tools/cmake/layers.cmake)
+include(tools/cmake/precompiled.cmake)
 
 set(ordain_has_runner OFF)
 if("${CMAKE_SYSTEM_NAME} ${CMAKE_SYSTEM_PROCESSOR}" MATCHES "^Linux (x86_64|aarch64)$")
@@ -49,9 +50,11 @@ set(ordain_beyond_run
   "/tools/report/(check_.*|lanes)\\.cc$"
   "/tools/cli/verb_(check|complete|explore|fuzz|list|manual|merge|new|replay|shrink|validate)\\.cc$"
   "/tools/cli/((check|fuzz|explore)_.*|campaign_end|in_process)\\.cc$")
-# The files that need processes or a file system, which the WebAssembly module does not have.
+# The files that need processes or a file system, which the WebAssembly module does not have, and
+# the checkers of history files, which it does not call.
 set(ordain_beyond_page "/sim/(explore/(campaign|exhaustive|shrink|steps)|platform)/|/(lesson_file|repeated_runs)\\.cc$|\
-/tools/api/(catalogue|explain|explore|fuzz|load|load_history|replay|save|save_failures|shrink|tested_program)\\.cc$")
+/sim/check/(order|verdict|workload)/|\
+/tools/api/(catalogue|check|explain|explore|fuzz|load|load_history|replay|save|save_failures|shrink|tested_program)\\.cc$")
 set(ordain_with_sockets "/tools/cli/(verb_serve|verb_live|live_.*)\\.cc$")
 # The files of `ordain test`, which are built only with the family maelstrom.
 set(ordain_with_programs "/tools/cli/(verb_harness|harness_.*|debug_node)\\.cc$")
@@ -127,6 +130,9 @@ ordain_layer(tools_api tools/api sim_explore ${ordain_files} Threads::Threads)
 target_include_directories(tools_api PUBLIC tools/library)
 ordain_layer(tools_explorer tools/explorer tools_api)
 if(ORDAIN_WASM)  # the preset `wasm`: the core for a page, and no command line
+  # -Oz compiles in two thirds of the time. The layers that every event passes keep -O2.
+  ordain_own_options(-Oz sim_scenario sim_explore tools_api protocols_paxos protocols_commit
+    protocols_sharding protocols_mapreduce protocols_rdd)
   ordain_module(ordain_core tools/wasm tools_explorer protocols)
   return()
 endif()

@@ -11,35 +11,32 @@ set(together ${CMAKE_UNITY_BUILD})
 set(CMAKE_UNITY_BUILD OFF)  # done here, as test files call their helpers alike
 include(GoogleTest)
 
-file(GLOB_RECURSE support CONFIGURE_DEPENDS support/*.cc)
+# The support code is in three libraries, so that an area builds only the layers that it tests.
 set(outside support/paths.cc support/process.cc)  # what lies outside a test's binary: needs no part of Ordain
-list(FILTER support EXCLUDE REGEX "/(paths|process)\\.cc$")
 add_library(tests_outside STATIC ${outside})
+target_link_libraries(tests_outside PUBLIC GTest::gtest)
+target_include_directories(tests_outside PUBLIC ${PROJECT_SOURCE_DIR}/tools/library)
+target_precompile_headers(tests_outside PRIVATE ${ordain_engine_headers} <gtest/gtest.h>)
+
+file(GLOB_RECURSE support CONFIGURE_DEPENDS support/*.cc)
+list(FILTER support EXCLUDE REGEX "/(paths|process|scenarios)\\.cc$")
 add_library(tests_support STATIC ${support})
 set_target_properties(tests_support PROPERTIES UNITY_BUILD "${together}")
-target_link_libraries(tests_support PUBLIC ordain_lib tests_outside GTest::gtest)
-# Half of a small test's compilation is gtest.h: read once.
-target_precompile_headers(tests_support PRIVATE <gtest/gtest.h> <map> <string> <vector>)
-if(together)
-  target_precompile_headers(tests_support PRIVATE <filesystem> <fstream> <sim/run/run.h> <sim/scenario/scenario.h>)
-  # GCC's #pragma once knows a precompiled header by its bytes. ccache must therefore not reuse it
-  # after a comment has changed, as it does when it compares preprocessed text.
-  if(CMAKE_CXX_COMPILER_LAUNCHER MATCHES ccache)
-    set_target_properties(tests_support PROPERTIES CXX_COMPILER_LAUNCHER
-      "${CMAKE_COMMAND};-E;env;CCACHE_DEPEND=1;CCACHE_NAMESPACE=depend;${CMAKE_CXX_COMPILER_LAUNCHER}")
-  endif()
-endif()
+target_link_libraries(tests_support PUBLIC sim_scenario tests_outside)
+target_precompile_headers(tests_support REUSE_FROM tests_outside)
+
+add_library(tests_scenarios STATIC support/scenarios.cc)
+target_link_libraries(tests_scenarios PUBLIC protocols tests_support)
+target_precompile_headers(tests_scenarios REUSE_FROM tests_outside)
 set_source_files_properties(support/paths.cc PROPERTIES COMPILE_DEFINITIONS
   "ORDAIN_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\";ORDAIN_BINARY_DIR=\"${PROJECT_BINARY_DIR}\"")
-if(TARGET ordain)
-  add_dependencies(tests_support ordain)
-endif()
 
 if(NOT ORDAIN_TESTS)
   return()
 endif()
+include(areas.cmake)
 
-# Where many files are compiled at once, the tests are, too: `out` are files that hold 24 tests each.
+# Where many files are compiled at once, the tests are, too: `out` are files that hold 48 tests each.
 # There each test's file has a namespace within its own, so that helpers called alike stay apart.
 function(ordain_together name out)
   set(tests ${ARGN})
@@ -50,7 +47,7 @@ function(ordain_together name out)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${tests})
   set(number 0)
   foreach(test ${tests})
-    math(EXPR batch "${number} / 24")
+    math(EXPR batch "${number} / 48")
     set(file ${CMAKE_CURRENT_BINARY_DIR}/together/${name}_${batch}.cc)
     if(NOT file IN_LIST files)
       list(APPEND files ${file})
@@ -78,6 +75,8 @@ function(ordain_discover name)
     tests_${name} TEST_PREFIX ${name}. NO_PRETTY_VALUES TEST_FILTER -Guide.QuotesWhatRuns
     DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
     PROPERTIES LABELS ${name} TIMEOUT 600)
+  target_precompile_headers(tests_${name} REUSE_FROM tests_outside)
+  ordain_area(${name} tests_${name})
 endfunction()
 
 function(ordain_test name)
@@ -87,8 +86,7 @@ function(ordain_test name)
       ordain_together(${name} sources ${sources})
     endif()
     add_executable(tests_${name} ${sources})
-    target_precompile_headers(tests_${name} REUSE_FROM tests_support)
-    target_link_libraries(tests_${name} PRIVATE tests_support)
+    ordain_link_area(${name})
     ordain_discover(${name})
   endif()
 endfunction()
@@ -115,13 +113,7 @@ endforeach()
 ordain_test(slow ${slow})
 target_sources(tests_guide PRIVATE ../tools/library/new/template/src/server.cc ../tools/library/new/template/src/registration.cc)
 target_link_libraries(tests_guide PRIVATE library_support)
-if(TARGET tests_unit_runner)
-  target_link_libraries(tests_unit_runner PRIVATE tools_runner tools_programs)
-endif()
-# The thread sanitizer's build makes these alone, and no more protocols than they use.
-add_executable(tests_jobs ${jobs})
-target_link_libraries(tests_jobs PRIVATE sim_explore protocols_raft_registration tests_outside)
-ordain_discover(jobs)
+ordain_test(jobs ${jobs})
 # The platform layer's tests again, with its fallbacks.
 add_executable(tests_unit_platform_posix unit/platform/platform_test.cc ../sim/platform/platform.cc)
 target_compile_definitions(tests_unit_platform_posix PRIVATE ORDAIN_POSIX_ONLY)
@@ -182,6 +174,15 @@ add_subdirectory(compat)
 add_subdirectory(fuzz)
 add_subdirectory(consumer)  # a project of its own, which .ci/run also builds against the package
 target_compile_definitions(visits PRIVATE ORDAIN_DATA_FOLDER="${PROJECT_SOURCE_DIR}/build")
+foreach(target visits_protocol visits visits_test visits_in_process_test visits_programs_test)
+  if(TARGET ${target})
+    target_link_libraries(${target} PRIVATE GTest::gtest)
+    target_precompile_headers(${target} REUSE_FROM tests_outside)
+  endif()
+endforeach()
+ordain_area(compat ordain tests/compat/all)
+ordain_area(fuzz fuzz_targets)
+ordain_area(consumer tests/consumer/all)
 
 # One test for each case in cases/*/cases.json. The runner limits address space, which sanitizers need.
 file(GLOB areas CONFIGURE_DEPENDS cases/*/cases.json)
@@ -198,7 +199,7 @@ foreach(area ${areas})
     string(JSON name GET "${cases}" ${i} name)
     add_test(NAME cases.${area}.${name} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
       COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cases/run $<TARGET_FILE:ordain> --slowdown 10 --only ${area}/${name})
-    set_tests_properties(cases.${area}.${name} PROPERTIES LABELS cases TIMEOUT 600
+    set_tests_properties(cases.${area}.${name} PROPERTIES LABELS "cases;${area}" TIMEOUT 600
       SKIP_REGULAR_EXPRESSION "explorer has not been built|programs cannot run here|libraft is not installed|cannot be mounted here|Gradescope needs an Ordain")
   endforeach()
 endforeach()
@@ -209,6 +210,8 @@ foreach(part unit browser)
   set_tests_properties(page.${part} PROPERTIES LABELS page TIMEOUT 2400 SKIP_RETURN_CODE 77
     ENVIRONMENT "ORDAIN_PROGRAM=${PROJECT_BINARY_DIR}/ordain")
 endforeach()
+ordain_area(page visits)
+ordain_write_areas()
 
 # For `./dev accept analysis`: headers without a .cc of their name are compiled alone. (Each other
 # one is the first include of its .cc: tests/tidy/layers.cc.)

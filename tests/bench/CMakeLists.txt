@@ -1,20 +1,27 @@
 # One program of every benchmark, ordain_bench. Its subfolders hold what is run by hand.
-set(CMAKE_UNITY_BUILD OFF)  # each file has its own Measured
+# Only `./dev bench` and `./dev accept` build these programs.
 find_package(benchmark REQUIRED)
 file(GLOB sources CONFIGURE_DEPENDS *.cc)
-if(sources)
-  add_executable(ordain_bench ${sources})
-  target_link_libraries(ordain_bench PRIVATE ordain_lib tests_support benchmark::benchmark)
-  ordain_precompile(ordain_bench)
-  set_target_properties(ordain_bench PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
-endif()
+add_executable(ordain_bench EXCLUDE_FROM_ALL ${sources})
+target_precompile_headers(ordain_bench PRIVATE ${ordain_standard_headers})
+set_target_properties(ordain_bench PROPERTIES UNITY_BUILD OFF)  # one benchmark must not change another's code
+
+# CI checks that the benchmarks compile and link, without optimising them.
+add_executable(ordain_bench_unoptimised EXCLUDE_FROM_ALL ${sources})
+set_source_files_properties(bench_check_lin.cc bench_isolation.cc bench_raft.cc  # their names clash
+  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 
 file(GLOB sources CONFIGURE_DEPENDS mutants/*.cc)
-add_executable(ordain_mutants ${sources} figures.cc)
+add_executable(ordain_mutants EXCLUDE_FROM_ALL ${sources} figures.cc)
 add_dependencies(ordain_mutants ordain) # whose saved failures it judges
-if(ordain_release)
-  target_compile_options(ordain_mutants PRIVATE ${ordain_quick})  # as the tests: it counts runs, not time
-endif()
-target_precompile_headers(ordain_mutants REUSE_FROM tests_support)
-target_link_libraries(ordain_mutants PRIVATE ordain_lib tests_support)
-set_target_properties(ordain_mutants PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+
+foreach(target ordain_bench_unoptimised ordain_mutants)  # ordain_mutants counts runs, not time
+  if(ordain_release)
+    target_compile_options(${target} PRIVATE ${ordain_quick})
+  endif()
+  target_precompile_headers(${target} REUSE_FROM tests_outside)
+endforeach()
+foreach(target ordain_bench ordain_bench_unoptimised ordain_mutants)
+  target_link_libraries(${target} PRIVATE ordain_lib tests_scenarios benchmark::benchmark)
+  set_target_properties(${target} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+endforeach()

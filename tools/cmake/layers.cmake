@@ -1,21 +1,6 @@
 # Targets made from folders. A folder without sources gives a target without objects, so that the
 # arrows above it hold from the first header on.
 
-# What nearly every file includes is read once, by the first target, and reused by all others. (That
-# each header includes what it needs is checked without this: headers_alone in tests/CMakeLists.txt.)
-set(ordain_common_headers
-  <algorithm> <array> <compare> <cstdint> <functional> <map> <memory> <optional> <set> <string>
-  <string_view> <variant> <vector> <boost/describe.hpp> <boost/mp11.hpp>)
-function(ordain_precompile name)
-  get_property(first GLOBAL PROPERTY ordain_precompiled)
-  if(first)
-    target_precompile_headers(${name} REUSE_FROM ${first})
-  else()
-    target_precompile_headers(${name} PRIVATE ${ordain_common_headers})
-    set_property(GLOBAL PROPERTY ordain_precompiled ${name})
-  endif()
-endfunction()
-
 # ordain_without(LIST PART): removes the files of this part, such as beyond_run, from the list.
 function(ordain_without list part)
   foreach(pattern ${ordain_${part}})
@@ -27,7 +12,11 @@ endfunction()
 # Gives each part that partial builds leave out its own unit, so that the other units stay the same.
 function(ordain_group_by_part name)
   set_source_files_properties(${ARGN} PROPERTIES UNITY_GROUP run)
-  foreach(part beyond_run with_sockets with_programs with_labs)
+  set(parts beyond_run with_sockets with_programs with_labs)
+  if(ORDAIN_SANITIZE)  # this build never grows, and one unit is cheaper
+    set(parts "")
+  endif()
+  foreach(part ${parts})
     foreach(pattern ${ordain_${part}})
       set(some ${ARGN})
       list(FILTER some INCLUDE REGEX "${pattern}")
@@ -42,7 +31,7 @@ function(ordain_group_by_part name)
 endfunction()
 
 function(ordain_library name)
-  cmake_parse_arguments(arg "" "" "SOURCES;ON;PRECOMPILE" ${ARGN})
+  cmake_parse_arguments(arg "" "" "SOURCES;ON" ${ARGN})
   if(ORDAIN_RUN_ONLY)
     ordain_without(arg_SOURCES beyond_run)
   endif()
@@ -60,11 +49,6 @@ function(ordain_library name)
     ordain_group_by_part(${name} ${arg_SOURCES})
     target_link_libraries(${name} PUBLIC ${arg_ON})
     set_property(GLOBAL APPEND PROPERTY ordain_archived ${name})
-    if(arg_PRECOMPILE)
-      target_precompile_headers(${name} PRIVATE ${arg_PRECOMPILE})
-    else()
-      ordain_precompile(${name})
-    endif()
   else()
     add_library(${name} INTERFACE)
     target_link_libraries(${name} INTERFACE ${arg_ON})
@@ -87,11 +71,10 @@ function(ordain_layer name folder)
   ordain_library(${name} SOURCES ${sources} ON ${ARGN})
 endfunction()
 
-# Without the shared precompiled header, which would bring the options back that it was made with.
+# ordain_own_options(OPTIONS LAYER...)
 function(ordain_own_options options)
   foreach(name ${ARGN})
     target_compile_options(${name} PRIVATE ${options})
-    set_target_properties(${name} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
   endforeach()
 endfunction()
 
@@ -201,10 +184,8 @@ function(ordain_program name folder)
   set(main ${sources})
   list(FILTER main INCLUDE REGEX "/main\\.cc$")
   list(FILTER sources EXCLUDE REGEX "/main\\.cc$")
-  # A third of a verb's compilation is CLI11's header: read once, and not worth optimising.
-  ordain_library(${name}_lib SOURCES ${sources} ON ${arg_ON}
-    PRECOMPILE ${ordain_common_headers} <CLI/CLI.hpp>)
-  target_compile_options(${name}_lib PRIVATE ${ordain_cold})
+  ordain_library(${name}_lib SOURCES ${sources} ON ${arg_ON})
+  ordain_cold_layers(${name}_lib)
   if(main)
     add_executable(${name} ${main})
     target_link_libraries(${name} PRIVATE ${name}_lib)

@@ -37,6 +37,9 @@ if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^GNU 12\\."
 endif()
 list(TRANSFORM ordain_skipped_passes PREPEND -fno- OUTPUT_VARIABLE ordain_quick)
 list(PREPEND ordain_quick -Og)
+if(ordain_skipped_passes)  # without marks at the ends of lifetimes, there are fewer cleanups to compile
+  list(APPEND ordain_quick -fno-lifetime-dse -fstack-reuse=none)
+endif()
 list(JOIN ordain_quick " " CMAKE_CXX_FLAGS_FIRST)
 set(CMAKE_CXX_FLAGS_PAGE "-O2")
 set(CMAKE_CXX_FLAGS_SANITIZE "-O0 -g1 -fno-omit-frame-pointer")
@@ -127,8 +130,10 @@ if(NOT DEFINED CCACHE)
   find_program(CCACHE ccache)
 endif()
 if(CCACHE)
-  # What ccache asks for to cache compilations that use a precompiled header (the tests).
+  # Precompiled headers need the sloppiness. They also need the depend mode: GCC's #pragma once knows
+  # a header by its bytes, so ccache must notice a changed comment. That mode skips the preprocessor.
   set(CMAKE_CXX_COMPILER_LAUNCHER
     ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
+    CCACHE_DEPEND=1 CCACHE_NAMESPACE=depend
     CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
 endif()
