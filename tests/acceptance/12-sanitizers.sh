@@ -13,4 +13,7 @@ thread_sanitizer() {
 }
 
 line 'tests with the address and undefined-behaviour sanitizers' tests/sanitize.sh
+line "Clang's sanitized program has the digest of every scenario" \
+  env "ORDAIN_OTHER_BUILDS=$PWD/build/asan/ordain" ./dev test determinism -R OtherCompilers
+line 'each fuzz target searches without a finding' tests/fuzz/search.sh "$(share 100)"
 line 'tests of several jobs with the thread sanitizer' thread_sanitizer

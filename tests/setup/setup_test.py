@@ -161,11 +161,12 @@ class Builds(unittest.TestCase):
     """Runs ./dev in a copy, with a cmake that only keeps its options and a ninja that only logs."""
     FAKES = {
         "cmake": 'cd "build/$2"; shift 2; touch build.ninja; echo "configure ${PWD##*/}" >>$LOG\n'
+                 'printf "net tests_net\\ncli tests_cli\\ncli ordain\\n" >areas.txt\n'
                  'printf "%s\\n" "$@" | sed "s/^-D//; s/=/:STRING=/" >CMakeCache.txt',
         "ninja": 'case "$*" in *" -n "*) [ -e "$2/ordain" ] ||\n'
                  '  seq -f "[1/9] Building CXX object %g.o" 40; exit ;; esac\n'
                  'printf "#!/bin/sh\\necho ${2##*/} \\$1 >>$LOG" >"$2/ordain"\n'
-                 'chmod +x "$2/ordain"',
+                 'chmod +x "$2/ordain"; shift 4; echo "$*" >targets',
         "ctest": 'echo "ctest ${2##*/}" >>$LOG; echo "$*"',
     }
 
@@ -230,10 +231,51 @@ class Builds(unittest.TestCase):
         self.assertIn("-LE ^page$", self.output)
         self.assertIn("./dev test page", self.output)
 
+    def test_an_area_builds_and_runs_only_its_own_tests(self):
+        for words, targets, selection in (
+                ("net", "tests_net", r"\(net\)\$ -j \d+\n"),
+                ("tests/unit/net/ -R cli", "tests_net", r"\(net\)\$ -j \d+ -R cli\n"),
+                ("unit_net cli", "tests_net tests_cli ordain", r"\(net\|cli\)\$ ")):
+            self.dev("test " + words)
+            self.assertEqual((self.root / "targets").read_text(), targets + "\n")
+            self.assertRegex(self.output, selection)
+
+    def test_an_unknown_area_is_refused_with_the_list(self):
+        with self.assertRaises(subprocess.CalledProcessError) as refusal:
+            self.dev("test net ent")
+        self.assertEqual(refusal.exception.returncode, 2)
+        self.assertIn('"ent". The areas are:\ncli net\n', refusal.exception.output)
+        self.assertEqual(self.dev("test areas"), [])
+        self.assertEqual(self.output, "cli net\n")
+
     def test_a_test_of_a_program_runs_ordain(self):
         for command in ("test -w echo --bin node", "test --bin=node", "test --cluster c.json"):
             self.assertEqual(self.dev(command)[-1], "first test")
             self.assertEqual(self.option("first", "TESTS"), "OFF")
+
+
+class Ci(unittest.TestCase):
+    """Runs .ci/run with sections that do nothing but fail if their name has a given word."""
+
+    def run_ci(self, failing="no section", minutes=0):
+        text = (SETUP.parents[1] / ".ci/run").read_text()
+        self.assertIn('  "${@:2}" ||', text)
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "tools").symlink_to(SETUP.parent)
+            script = Path(folder, ".ci/run")
+            script.parent.mkdir()
+            script.write_text(text.replace('  "${@:2}" ||', f'[[ $1 != *"{failing}"* ]] ||'))
+            done = subprocess.run(["bash", script], text=True, capture_output=True, check=False,
+                                  env={**os.environ, "SECONDS": str(60 * minutes)})
+        return done.returncode, done.stdout.splitlines()[-1].split()[0]
+
+    def test_a_failed_section_fails_the_run_also_in_the_background(self):
+        self.assertEqual(self.run_ci(), (0, "ok"))
+        self.assertEqual(self.run_ci("arm64"), (1, "FAILED"))
+        self.assertEqual(self.run_ci("sanitizers: compile"), (1, "FAILED"))
+
+    def test_the_last_line_warns_of_a_slow_run(self):
+        self.assertEqual(self.run_ci(minutes=73), (0, "warning:"))
 
 
 if __name__ == "__main__":
