@@ -18,6 +18,7 @@ ProgramStart Host::prepare(const HostConfig& config, Ctx& ctx) {
       std::max<uint64_t>(kMegabytesOfAllHosts / config.hosts.size(), kLeastHostMegabytes);
   ProgramFiles given;
   if (!ctx.program_machine().damage.empty()) given = config.layout->files(config.name(ctx.self()));
+  if (!config.host.checks_assertions) only_log_assertions();
   set_diskless_rules(config.host.rules);
   ProgramStart how = hosting::Host::prepare(
       {config.name(ctx.self()), config.layout->launcher, kStartSeeds, config.shuffle_threads,

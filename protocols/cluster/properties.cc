@@ -13,7 +13,6 @@
 #include "sim/check/named_call.h"
 #include "sim/check/verdict/prefix_checks.h"
 #include "sim/check/verdict/recording.h"
-#include "sim/check/verdict/recovery.h"
 
 namespace ordain::cluster {
 namespace {
@@ -104,10 +103,11 @@ class Available final : public PropertyOf<Available> {
   void on_heal(const std::vector<NodeId>& /*core*/) override { healed_ = true; }
   void finish(Report& report) override {
     if (!report.violations().empty()) return;
-    const check::History history = recording_.history(how_);
+    check::History history = recording_.history(how_);
+    history.before_healing = before_healing_;
     recording_.report(judge_test(check::verdict::TestRule::availability, history), kName, report);
     if (!healed_ || !report.undecided().empty()) return;
-    check::verdict::Ruling ruling = check::verdict::rule_on_recovery(history, before_healing_);
+    auto ruling = rule_on_successes(history, how_, RuleScope::recovery, RuleScope::recovery);
     ruling.reason = down_.explain(
         ruling.reason, "if the servers are only slow, raise the cluster file's \"recovery\"");
     recording_.report(ruling, kName, report);

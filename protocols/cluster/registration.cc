@@ -80,6 +80,7 @@ std::vector<std::unique_ptr<NodeTable>> build_hosts(const ClusterPlan& plan,
   config->clients = plan.clients;
   config->verify = plan.cold_start;
   config->host.rules = plan.rules();
+  config->host.checks_assertions = plan.checks_assertions;
   const auto add_host = [&](HostEntry host, const ServerLayout* server) {
     config->hosts.push_back(std::move(host));
     config->servers.push_back(server);

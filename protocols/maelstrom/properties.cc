@@ -2,23 +2,26 @@
 
 #include <set>
 
-#include "protocols/maelstrom/checkers.h"
 #include "protocols/maelstrom/client.h"
 #include "protocols/maelstrom/commit_evidence.h"
 #include "protocols/maelstrom/commit_ledger.h"
 #include "protocols/maelstrom/raft_evidence.h"
 #include "protocols/maelstrom/raft_ledger.h"
+#include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/check/lin/run_property.h"
 #include "sim/check/verdict/prefix_checks.h"
+#include "sim/check/verdict/recording.h"
 
 namespace ordain::maelstrom {
 namespace {
 
+using check::verdict::TestRule;
+
 struct HistoryCheck {
   PropertyText text;
   bool (*applies)(const Settings&) = [](const Settings&) { return false; };
-  Judgement (*check)(const Recording&, const Settings&) = nullptr;
+  TestRule rule = TestRule::consistency;
 };
 
 template <Workload kWorkload>
@@ -34,34 +37,27 @@ constexpr HistoryCheck kHistoryChecks[] = {
     {{"operations_succeed", "operations end and some succeed; otherwise the run is undecided",
       PropertyKind::eventually},
      [](const Settings&) { return true; },
-     check_progress},
+     TestRule::progress},
     {{"available", "the share of operations that succeed is at least `availability`"},
      [](const Settings& settings) { return !settings.availability.zero(); },
-     check_availability},
+     TestRule::availability},
     {{"echo_matches", "echo: each reply carries its request's payload"},
-     runs_workload<Workload::echo>,
-     check_consistency},
-    {{"unique_ids", "unique-ids: no id is generated twice"},
-     runs_workload<Workload::unique_ids>,
-     check_ids},
+     runs_workload<Workload::echo>},
+    {{"unique_ids", "unique-ids: no id is generated twice"}, runs_workload<Workload::unique_ids>},
     {{"set_converges",
       "broadcast, g-set: final reads have every acknowledged element, and no read invents one",
       PropertyKind::eventually},
-     [](const Settings& settings) { return is_set(settings.workload); },
-     check_consistency},
+     [](const Settings& settings) { return is_set(settings.workload); }},
     {{"counter_converges",
       "g-counter, pn-counter: a final read is the sum of the acknowledged and some indeterminate "
       "adds",
       PropertyKind::eventually},
-     [](const Settings& settings) { return is_counter(settings.workload); },
-     check_final_counts},
+     [](const Settings& settings) { return is_counter(settings.workload); }},
     {{"isolation", "txn-list-append, txn-rw-register: the history satisfies `consistency_models`"},
-     [](const Settings& settings) { return is_transactional(settings.workload); },
-     check_consistency},
+     [](const Settings& settings) { return is_transactional(settings.workload); }},
     {{"log_consistent",
       "kafka: offsets and messages match one to one, offsets increase, and polls skip nothing"},
-     runs_workload<Workload::kafka>,
-     check_logs},
+     runs_workload<Workload::kafka>},
 };
 
 // Checks growing prefixes of the history, and all of it when the run ends. As a goal, it keeps the
@@ -80,10 +76,9 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
   bool wants_operations() const override { return applies_; }
   void on_operation(const OpRecord& record, Report& report) override {
     recording_.add(record);
-    if (!checks_prefixes() || !prefixes_.is_due_after(record.op)) return;
-    recording_.report(check_prefix(recording_, settings_), name(), report);
+    if (checks_prefixes() && prefixes_.is_due_after(record.op)) apply(TestRule::prefix, report);
   }
-  bool measures_time() const override { return applies_ && row_->check == check_availability; }
+  bool measures_time() const override { return applies_ && row_->rule == TestRule::availability; }
 
   std::string pending() const override {
     return applies_ && finished_.size() < settings_.roster.clients ? "the clients have not finished"
@@ -94,19 +89,26 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
 
   void finish(Report& report) override {
     if (!applies_ || (measures_time() && !report.violations().empty())) return;
-    recording_.report(row_->check(recording_, settings_), name(), report);
+    apply(row_->rule, report);
   }
 
  private:
   bool checks_prefixes() const {
-    return !settings_.host.rules.has(quirk::no_prefix_checks) && row_->check != check_progress &&
-           row_->check != check_availability && row_->check != check_final_counts;
+    return !settings_.host.rules.has(quirk::no_prefix_checks) &&
+           row_->rule == TestRule::consistency && !is_counter(settings_.workload);
+  }
+  void apply(TestRule rule, Report& report) const {
+    try {
+      recording_.report(judge_test(rule, recording_.history(test_plan(settings_))), name(), report);
+    } catch (const InputError& error) {
+      report.undecided(name(), error.problems().front().message);
+    }
   }
 
   const HistoryCheck* row_;
   Settings settings_;
   bool applies_;
-  Recording recording_;
+  check::verdict::Recording recording_;
   check::verdict::PrefixSchedule prefixes_;
   std::set<NodeId> finished_;
 };
@@ -139,11 +141,8 @@ class LinearizableRegisters final
  private:
   Said said_by(const OpRecord& record) const override {
     const auto& call = record.op.body.as<check::NamedCall>();
-    if (checks_mismatches_ && call.f == "cas" && !call.error.items().empty()) {
-      const std::string_view error = call.error.items()[0].text();
-      if (error == "precondition-failed" || error == "key-does-not-exist") {
-        return {OpPhase::ok, call.f, call.key, Datum::boolean(false)};
-      }
+    if (checks_mismatches_ && call.f == "cas" && check::verdict::is_cas_mismatch(call.error)) {
+      return {OpPhase::ok, call.f, call.key, Datum::boolean(false)};
     }
     const bool swapped = call.f == "cas" && record.op.phase == OpPhase::ok;
     return {record.op.phase, call.f, call.key, swapped ? Datum::boolean(true) : call.value};
@@ -226,6 +225,21 @@ void add_ledger(Reports reports, Ledger (*make)(const Settings&),
 }
 
 }  // namespace
+
+check::verdict::TestPlan test_plan(const Settings& settings) {
+  check::verdict::TestPlan out;
+  out.workload = kWorkloadNames.at(static_cast<size_t>(settings.workload));
+  if (is_transactional(settings.workload)) out.consistency_models = settings.consistency_models;
+  out.availability = settings.availability;
+  out.timeout = settings.request_timeout();
+  out.clients = settings.roster.clients;
+  out.servers = settings.roster.servers;
+  out.version = settings.workload_version;
+  out.node_names = settings.node_names;
+  out.counter = settings.counter && settings.workload == Workload::unique_ids;
+  out.test_and_set = settings.test_and_set && settings.workload == Workload::lin_kv;
+  return out;
+}
 
 std::vector<WorkloadProperty> workload_properties() {
   std::vector<WorkloadProperty> out;

@@ -7,6 +7,7 @@
 
 #include "protocols/maelstrom/config.h"
 #include "sim/check/hears.h"
+#include "sim/check/verdict/check_plan.h"
 
 namespace ordain::maelstrom {
 
@@ -16,5 +17,7 @@ struct WorkloadProperty {
 };
 
 std::vector<WorkloadProperty> workload_properties();
+
+check::verdict::TestPlan test_plan(const Settings& settings);
 
 }  // namespace ordain::maelstrom

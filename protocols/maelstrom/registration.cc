@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "protocols/maelstrom/checkers.h"
 #include "protocols/maelstrom/client.h"
 #include "protocols/maelstrom/properties.h"
 #include "protocols/maelstrom/server.h"
 #include "protocols/maelstrom/service.h"
 #include "protocols/maelstrom/topology.h"
 #include "sim/base/decimal.h"
+#include "sim/check/verdict/check_isolation.h"
 #include "sim/program/declared_invariant.h"
 #include "sim/scenario/server_names.h"
 
@@ -205,7 +205,7 @@ Settings settings_of(const ClusterPlan& plan) {
 }
 
 std::vector<Problem> check_config(const ClusterPlan& plan) {
-  const std::vector<std::string> known = consistency_model_names();
+  const std::vector<std::string> known = check::verdict::consistency_model_names();
   const std::vector<std::string>& models = plan.config_as<Config>().consistency_models;
   const std::string allowed = "one of: " + join(known, ", ");
   std::vector<Problem> out;
@@ -267,6 +267,7 @@ std::vector<std::unique_ptr<NodeTable>> build_cluster(
   server.host = settings->host;
   server.is_thorough = server.host.offsets_clocks = settings->is_thorough();
   server.host.rules = plan.rules();
+  server.host.checks_assertions = plan.checks_assertions;
   if (plan.rules().has(quirk::only_synced_files_survive))
     server.host.file_system = hosting::FileSystem::only_synced;
   if (settings->workload == Workload::broadcast) {

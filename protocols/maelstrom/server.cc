@@ -181,6 +181,7 @@ void Server::carry_out(const ProgramOutput& output, Ctx& ctx) {
     syncs_before_facts_ = files.syncs_done();
   };
   const std::vector<std::vector<std::string>> reported = take_log(output, ctx);
+  if (!ctx.config().host.checks_assertions) host_.only_log_assertions();
   host_.check_assertions(output, ctx);
   if (output.end != ProgramEnd::running) handle_exit(output, ctx);
   try {

@@ -19,6 +19,7 @@ struct OutcomeCounts {
   uint64_t failed = 0;
   uint64_t indeterminate = 0;  // includes those that were still open when the run ended
 };
+BOOST_DESCRIBE_STRUCT(OutcomeCounts, (), (invoked, ok, failed, indeterminate))
 
 // The figures of Jepsen's set-full checker. Each attempted element is stable, lost or never read.
 struct SetStatistics {

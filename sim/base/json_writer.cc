@@ -111,4 +111,11 @@ void JsonWriter::string(std::string_view text) {
   out_ += '"';
 }
 
+void JsonWriter::counts(std::string_view name, std::initializer_list<Count> members) {
+  key(name);
+  begin_object();
+  for (const auto& [member, value] : members) field(member, value);
+  end_object();
+}
+
 }  // namespace ordain

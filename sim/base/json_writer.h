@@ -46,6 +46,8 @@ class JsonWriter {
 
   template <class T>
   void field(std::string_view name, const T& value);
+  using Count = std::pair<std::string_view, uint64_t>;
+  void counts(std::string_view name, std::initializer_list<Count> members);  // as an object
   // A member under a node's name: where nodes have names.
   bool names_nodes() const { return names_ != nullptr; }
   template <class T>
@@ -189,6 +191,17 @@ std::string to_json(const T& value, const NodeNames* names = nullptr) {
   JsonWriter out(text, names);
   write_json(out, value);
   return text;
+}
+
+// Returns one object, whose members `write` adds, and a line end.
+template <class Write>
+std::string json_line(const Write& write) {
+  std::string text;
+  JsonWriter out(text);
+  out.begin_object();
+  write(out);
+  out.end_object();
+  return text + "\n";
 }
 
 }  // namespace ordain

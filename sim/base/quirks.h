@@ -36,6 +36,8 @@ inline constexpr Quirk no_aimed_faults = ended_by("0.8");
 inline constexpr Quirk no_grace_period = ended_by("0.8");
 // Clients issue no fresh operations after healing, and liveness requires no response.
 inline constexpr Quirk liveness_without_requests = ended_by("0.8");
+// A test may pass although no request is answered, or none succeeds before healing.
+inline constexpr Quirk idle_tests_pass = ended_by("0.8");
 // The limit on messages in flight does not depend on the number of nodes.
 inline constexpr Quirk fixed_message_limit = ended_by("0.8");
 

@@ -79,6 +79,9 @@ struct History {
   std::map<uint32_t, Value> errors{};        // by operation
   std::map<int64_t, std::string> servers{};  // by process: the server that gets its requests
   bool options_are_keys = false;             // a cluster file sets the checker's options
+  // Only a running test knows these.
+  size_t before_healing = 0;              // the number of operations invoked until then
+  std::vector<bool> is_between_faults{};  // by operation
 
   // Returns an option as the user sets it: "--initial-by-key", or "check.initial_by_key".
   std::string option(std::string name) const;

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/base/make_as.h"
+#include "sim/check/conclusion/reason.h"
 #include "sim/core/fact.h"
 #include "sim/core/group.h"
 #include "sim/core/operation.h"
@@ -105,6 +106,9 @@ class Report {
   void undecided(std::string_view property, std::string_view why);
   void undecided(std::string_view property, std::string_view why, UndecidedKind kind);
   void decided(std::string_view property);
+  // Keeps a rule's objection to the history, on which an undecided property rests.
+  void object(const VerdictReason& reason) { objections_.push_back(reason); }
+  const std::vector<VerdictReason>& objections() const { return objections_; }
   // Records that a request outside the history was answered. Without any response, a run whose
   // clients sent requests is undecided.
   void note_response() { has_response_ = true; }
@@ -121,6 +125,7 @@ class Report {
   std::vector<Violation> violations_;
   std::map<std::string, uint64_t> probes_;
   std::map<std::string, Undecided, std::less<>> undecided_;  // by property
+  std::vector<VerdictReason> objections_;
   bool has_response_ = false;
 };
 

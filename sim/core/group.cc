@@ -68,6 +68,13 @@ std::optional<NodeId> Groups::find(std::string_view name) const {
   return members.outside(NodeId(before + static_cast<uint32_t>(*number) - 1));
 }
 
+TestSubject Groups::subject() const {
+  for (const Group& group : groups_) {
+    if (group.subject != TestSubject::protocol) return group.subject;
+  }
+  return TestSubject::protocol;
+}
+
 std::vector<NodeId> Groups::servers() const {
   std::vector<NodeId> out;
   for (const Group& group : groups_) {

@@ -33,6 +33,9 @@ struct NodeNaming {
   bool loses_power = false;  // sentences say so for a crash, since a program can crash by itself
 };
 
+// What a group tests: a native protocol, programs under a Maelstrom workload, or a cluster file.
+enum class TestSubject : uint8_t { protocol, workload, cluster };
+
 struct Group {
   static constexpr uint32_t kEverybody = uint32_t{1} << 30;
 
@@ -44,6 +47,7 @@ struct Group {
   uint32_t parties = 0;        // so many of its servers are groups: the first of the world
   std::vector<uint32_t> party_begins{};  // the first node of each
   NodeNaming naming{};
+  TestSubject subject = TestSubject::protocol;
 
   bool has(NodeId node) const { return node.value - first < size; }
   // The group's number for a node of the world, and the node that it calls so (of a party, its
@@ -87,6 +91,8 @@ class Groups {
   std::vector<Group>::const_iterator begin() const { return groups_.begin(); }
   std::vector<Group>::const_iterator end() const { return groups_.end(); }
 
+  TestSubject subject() const;  // of the first group that runs programs, if there is one
+  bool is_cluster_file() const { return subject() == TestSubject::cluster; }
   uint16_t of(NodeId node) const;       // the group that it belongs to
   std::vector<NodeId> servers() const;  // of all groups
   std::vector<NodeId> clients() const;

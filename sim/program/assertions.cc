@@ -139,6 +139,8 @@ void AssertionReader::read_record(const std::string& text, const std::string& no
   const bool holds = hit && (has_condition ? flag("condition") : must_hit);
   if (hit && !holds && type != "sometimes") {
     const char* verb = has_condition ? " failed its assertion " : " reached the unreachable ";
+    if (only_logs_failures)
+      return out.events.push_back(node + verb + to_json(quoted_part(message)));
     throw NodeError(kAssertions,
                     node + verb + to_json(quoted_part(message)) + circumstances(assertion),
                     message);

@@ -31,6 +31,8 @@ class AssertionReader {
     std::vector<Fact> probes;         // for assertion_property()
     std::vector<std::string> events;  // for the log
   };
+  bool only_logs_failures = false;
+
   // Takes the next part of the text. Throws NodeError if an assertion has failed, and NodeUndecided
   // if one cannot be read.
   Records take(std::string_view text, const std::string& node);

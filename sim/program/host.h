@@ -86,6 +86,7 @@ class Host {
   // Logs the SDK's other events, and returns their lines.
   std::vector<std::string> check_assertions(const ProgramOutput& output, Ctx& ctx);
   const std::string& unfinished_record() const { return assertions_.unfinished_record(); }
+  void only_log_assertions() { assertions_.only_logs_failures = true; }
   bool is_announcement(std::string_view line) { return assertions_.is_announcement(line); }
 
   bool is_running() const { return running_; }

@@ -17,8 +17,9 @@ BOOST_DEFINE_ENUM_CLASS(FileSystem, ext4, only_synced, noauto_da_alloc)
 struct HostSettings {
   FileSystem file_system = FileSystem::ext4;
   bool crash_points = false;
-  EngineRules rules{};          // ClusterPlan's
-  bool offsets_clocks = false;  // so that two programs differ even at one instant
+  EngineRules rules{};            // ClusterPlan's
+  bool offsets_clocks = false;    // so that two programs differ even at one instant
+  bool checks_assertions = true;  // ClusterPlan's
 };
 
 // Returns the keys, for a protocol's "config".

@@ -120,7 +120,7 @@ void NodeFiles::damage_file(const FileDamage& damage, const ProgramFiles& given,
   state_.is_damaged = true;
   state_.hash = mix64(state_.hash + hash_of(plan.changes));
   ctx.remark(Remark::data_loss, "the fault " + plan.description);
-  ctx.order(Payload::make(DiskEffect{kDamagePrefix + damage.file}));
+  ctx.order(Payload::make(DiskEffect{damage.file, true}));
 }
 
 void NodeFiles::lose_power(Ctx& ctx) {

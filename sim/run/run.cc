@@ -4,16 +4,15 @@
 
 #include "sim/base/over_budget.h"
 #include "sim/base/text.h"
+#include "sim/check/conclusion/rules.h"
 #include "sim/core/node_error.h"
 #include "sim/core/shared_boot.h"
-#include "sim/fault/targets.h"
-#include "sim/run/untested_faults.h"
+#include "sim/disk/disk_effect.h"
+#include "sim/run/signature.h"
 
 namespace ordain {
 namespace {
 
-// The rule number under which the liveness core is drawn.
-constexpr uint32_t kCoreChoice = 0xFFFF'FFFE;
 constexpr uint64_t kStepsPerFaultCheck = 1024;
 
 std::string too_much_waits(const World& world, uint64_t limit) {
@@ -49,15 +48,14 @@ bool has_only_requests(const RunResult& result, const Report& report) {
   return result.operations.invoked > 0 && !report.has_response();
 }
 
-std::string too_few_are_healthy(const std::string& group) {
-  return "liveness was not checked: the healthy servers" + (group.empty() ? "" : " of " + group) +
-         " cannot make progress; limit crashes with /max_down, or disk faults with /disk/budget";
-}
-
-// Terms and counts of retries keep growing in a run that is stuck.
-std::string without_counters(std::string pending) {
-  std::erase_if(pending, [](char c) { return c >= '0' && c <= '9'; });
-  return pending;
+// A fault without an end of its own counts until healing, and so does a disk that may be full.
+[[gnu::noinline]] bool is_between_faults(const World& world) {
+  for (const NodeId server : world.groups().servers()) {
+    if (!world.is_up(server) || world.disk_config(server).capacity > 0) return false;
+  }
+  return std::all_of(world.struck().begin(), world.struck().end(), [&](const StruckFault& fault) {
+    return !fault.action.lasts() || (fault.lasts.ns > 0 && fault.time + fault.lasts < world.now());
+  });
 }
 
 // The boot's seed is inverted, so that its end changes the generator for the block's first seed
@@ -100,10 +98,11 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
       deadline_{spec.duration.ns},
       options_(options),
       world_(make_world(spec, seed)),
-      monitor_(spec, world_) {
+      monitor_(spec, world_),
+      engine_(spec.rules()) {
   for (const GroupSpec& group : spec.groups) {
     sizes_.push_back({group.clients, group.quorum, group.awaits_recovery, group.can_progress});
-    runs_programs_ = runs_programs_ || group.build_cold;
+    runs_programs_ = runs_programs_ || group.runs_programs();
   }
   // A scenario that sets its own limit on pending events expects many messages.
   if (limits_.messages == 0) {
@@ -132,7 +131,7 @@ World Run::make_world(const RunSpec& spec, uint64_t seed) {
                   spec.overrides,         spec.max_down, spec.fault_semantics};
   for (const GroupSpec& group : spec.groups) world.leader_facts.push_back(group.leader);
   for (size_t i = 0; i < spec.groups.size(); ++i) {
-    if (!spec.groups[i].build_cold || spec.rules().has(quirk::no_program_machine)) continue;
+    if (!spec.groups[i].runs_programs() || spec.rules().has(quirk::no_program_machine)) continue;
     world.program_groups.resize(i);
     world.program_groups.push_back(true);
   }
@@ -244,7 +243,7 @@ bool Run::ends_alike_after_grace(const Report& at_bound) const {
   return std::equal(before.begin(), before.end(), after.begin(), after.end(),
                     [](const Violation& a, const Violation& b) {
                       return a.fingerprint == b.fingerprint && a.group == b.group &&
-                             without_counters(a.pending) == without_counters(b.pending);
+                             has_same_conditions(a.pending, b.pending);
                     });
 }
 
@@ -297,143 +296,15 @@ inline void Run::observe() {
     if (ok && phase_ == Phase::liveness) ++result_.liveness.ok_operations;
     if (options_.record_history) result_.history.push_back(record);
   }
-  if (runs_programs_) follow_shared_boot(world_, result_.seed);
+  if (runs_programs_) {
+    follow_shared_boot(world_, result_.seed);
+    for (OpRecord& record : seen.operations) record.is_between_faults = is_between_faults(world_);
+  }
   monitor_.observe(seen);
 }
 
-// Applies the protocol's declared test to the healthy servers among `nodes`.
-bool Run::can_progress(uint16_t group, const std::vector<NodeId>& nodes) const {
-  const Size& declared = sizes_[group];
-  if (!declared.can_progress) return true;
-  const Group& members = world_.groups()[group];
-  const auto is_healthy = [&](NodeId number) {
-    if (number.value >= members.servers) return false;
-    if (number.value < members.parties) return true;
-    const NodeId node = members.outside(number);
-    return declared.awaits_recovery ? !world_.is_unavailable(node) : !world_.is_damaged(node);
-  };
-  std::vector<NodeId> healthy;
-  std::copy_if(nodes.begin(), nodes.end(), std::back_inserter(healthy), is_healthy);
-  return declared.can_progress(healthy);
-}
-
-// Returns the servers with undamaged disks, in the group's numbers.
-std::vector<NodeId> Run::sound_servers(uint16_t group) const {
-  const Group& members = world_.groups()[group];
-  std::vector<NodeId> sound;
-  for (NodeId number(0); number.value < members.servers; ++number.value) {
-    const bool party = number.value < members.parties;
-    if (party || !world_.is_damaged(members.outside(number))) sound.push_back(number);
-  }
-  return sound;
-}
-
-// Returns whether damaged disks have left the group too few servers. It may recover all the same.
-// Programs are exempt: their quorum is all servers only so that healing stops none.
-bool Run::lacks_sound_quorum(uint16_t group) const {
-  const std::vector<NodeId> sound = sound_servers(group);
-  if (runs_programs_ || sound.size() == world_.groups()[group].servers) return false;
-  return sound.size() < sizes_[group].quorum || !monitor_.core_suffices(group, sound);
-}
-
-// A random set of a group's servers that holds a quorum, among those whose disks kept what they
-// promised, in the group's numbers. One that the properties know not to suffice is drawn again;
-// after a few draws everybody sound is in, and where that does not suffice either but all servers
-// do, they all are: a damaged one may have been told by the others what it had lost. Servers that
-// are groups have a core each, and so all go on.
-std::vector<NodeId> Run::choose_core(uint16_t group) {
-  constexpr uint32_t kDraws = 20;
-  const Group& members = world_.groups()[group];
-  const std::vector<NodeId> sound = sound_servers(group);
-  std::vector<NodeId> all;
-  for (uint32_t i = 0; i < members.servers; ++i) all.push_back(NodeId(i));
-  const auto most = static_cast<int64_t>(sound.size());
-  const int64_t least = members.parties > 0 ? most : std::min<int64_t>(sizes_[group].quorum, most);
-  const auto suffices = [&](const std::vector<NodeId>& servers) {
-    return monitor_.core_suffices(group, servers) && can_progress(group, servers);
-  };
-  std::optional<std::vector<NodeId>> found;
-  for (uint32_t draw = group * kDraws; draw < (group + 1) * kDraws; ++draw) {
-    const StrikeId id{kCoreChoice, draw};
-    // The benign choice 0 leaves everybody in.
-    const int64_t left_out =
-        choose_between(FaultAspect::amount, 0, most - least, id, world_.choices());
-    std::vector<NodeId> drawn = choose_some(sound, static_cast<size_t>(most - left_out),
-                                            FaultAspect::target, id, world_.choices());
-    if (!suffices(drawn)) continue;
-    found = std::move(drawn);
-    break;
-  }
-  if (!found && !suffices(sound) && suffices(all)) found = all;
-  std::vector<NodeId> core = found.value_or(sound);
-  widen_to_max_down(group, core);
-  // Clients are in it; a node behind them, which a protocol has for its own ends (an operator), is
-  // not: what it asks for is over with the safety phase.
-  const uint32_t clients = sizes_[group].clients;
-  const uint32_t nodes = std::min(members.size, world_.size() - members.first);
-  const bool all_stay = clients == 0 || !members.naming.services.empty();
-  const uint32_t end = all_stay ? members.parties + nodes : members.servers + clients;
-  for (uint32_t i = members.servers; i < end; ++i) core.push_back(NodeId(i));
-  return core;
-}
-
-// Healing stops the servers outside the core. Adds to the core those that max_down has no room to
-// stop, beside the servers that are down or recovering. Damaged servers get the room first.
-void Run::widen_to_max_down(uint16_t group, std::vector<NodeId>& core) const {
-  const Group& members = world_.groups()[group];
-  uint32_t room = world_.room_to_stop(group);
-  if (room == MaxDown::kUnlimited) return;
-  for (const bool damaged : {true, false}) {
-    for (NodeId number(members.parties); number.value < members.servers; ++number.value) {
-      const NodeId node = members.outside(number);
-      const auto place = std::lower_bound(core.begin(), core.end(), number);
-      const bool inside = place != core.end() && *place == number;
-      if (inside || world_.is_damaged(node) != damaged || world_.is_unavailable(node)) continue;
-      if (room > 0) {
-        --room;
-      } else {
-        core.insert(place, number);
-      }
-    }
-  }
-}
-
-// The machines of a group's core stay, and so does who else stands there, if its disk is sound.
-std::vector<std::vector<NodeId>> Run::choose_cores() {
-  const Groups& groups = world_.groups();
-  std::vector<std::vector<NodeId>> cores;
-  std::vector<NodeId> chosen;
-  for (uint16_t group = 0; group < groups.size(); ++group) {
-    cores.push_back(choose_core(group));
-    for (const NodeId node : cores.back()) chosen.push_back(groups[group].outside(node));
-  }
-  if (groups.hosts().empty()) return cores;
-  for (const NodeId node : groups.whole_hosts(std::move(chosen))) {
-    const uint16_t group = groups.of(node);
-    const NodeId number = groups[group].inside(node);
-    std::vector<NodeId>& core = cores[group];
-    const auto place = std::lower_bound(core.begin(), core.end(), number);
-    const bool missing = place == core.end() || *place != number;
-    if (missing && !world_.is_damaged(node)) core.insert(place, number);
-  }
-  return cores;
-}
-
 void Run::begin_liveness() {
-  phase_ = Phase::liveness;
-  world_.choices().set_strategy(nullptr);  // progress is owed to every fair schedule, not to a foe
-  healed_at_ = deadline_;
-  deadline_ = deadline_ + liveness_.bound;
-  const std::vector<std::vector<NodeId>> cores = choose_cores();
-  for (uint16_t g = 0; g < cores.size(); ++g) {
-    const Group& group = world_.groups()[g];
-    for (const NodeId node : cores[g])
-      if (node.value >= group.parties) result_.core.push_back(group.outside(node));
-    if (lacks_sound_quorum(g)) damaged_quorum_ = too_few_are_healthy(group.name);
-    monitor_.heal(g, cores[g]);
-    if (!can_progress(g, cores[g])) no_progress_ = too_few_are_healthy(group.name);
-  }
-  world_.heal(result_.core);
+  heal();
   observe();
   if (monitor_.goals_reached()) return reach_goals();
   if (no_progress_.empty()) return;
@@ -443,26 +314,35 @@ void Run::begin_liveness() {
 
 void Run::end() { phase_ = Phase::ended; }
 
+void Run::apply_run_rules(RunResult& out) const {
+  RuleInput input{world_.groups().subject(), engine_};
+  input.ok_after_healing = out.liveness.ok_operations;
+  input.ok_before_healing = out.operations.ok - input.ok_after_healing;
+  input.is_unanswered = liveness_.on && needs_response_ && has_only_requests(out, report());
+  if (const auto& counts = world_.fault_counts(); !out.core.empty()) {  // settings cause faults too
+    input.has_disk_faults = counts.contains(kDiskError) || counts.contains(kStuckWrite);
+    input.has_faults = input.has_disk_faults || !world_.struck().empty() ||
+                       counts.contains("stall") || world_.messages().lost > 0;
+  }
+  out.objections = apply_rules(input, RuleScope::run, RuleScope::run);
+  if (out.objections.empty()) return;
+  out.set_undecided({UndecidedKind::too_few_results, out.objections.front().text});
+}
+
 RunResult Run::finish() {
   SIM_ASSERT(phase_ == Phase::ended);
   if (!abandoned_) monitor_.finish();  // the properties may have seen half a step
   RunResult out = std::move(result_);
   out.digest = world_.final_digest();
-  const bool unanswered = needs_response_ && has_only_requests(out, report());
-  if (unanswered && liveness_.on && out.undecided.empty() && report().undecided().empty()) {
-    out.set_undecided({UndecidedKind::too_few_results, "no request of a client was ever answered"});
-  }
-  if (runs_programs_ && !out.core.empty() && out.undecided.empty() &&
-      report().undecided().empty()) {
-    const std::string why = untested_faults(out, world_);
-    if (!why.empty()) out.set_undecided({UndecidedKind::too_few_results, why});
-  }
+  out.objections = report().objections();
+  if (out.undecided.empty() && report().undecided().empty()) apply_run_rules(out);
   out.conclude(monitor_);
   out.virtual_time = world_.now();
   out.events = world_.trace().count();
   out.messages = world_.messages();
   out.unhandled = world_.unhandled();
   out.faults = world_.fault_counts();
+  out.damage = world_.damage_counts();
   out.swarm = swarm_;
   out.struck = world_.struck();
   out.limited_rules = world_.limited_rules();

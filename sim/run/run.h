@@ -68,6 +68,8 @@ struct RunResult {
   UnhandledMessages unhandled{};         // not part of the digest
   Undecided undecided_cause{};           // `undecided` as a value
   LivenessResult liveness{};
+  std::vector<VerdictReason> objections{};   // of all rules that found too few successes
+  std::map<std::string, uint64_t> damage{};  // how often a fault damaged each file pattern
 
   void set_undecided(Undecided cause);  // sets both fields
   void count(const OpEvent& op);
@@ -98,6 +100,7 @@ class Run {
   World make_world(const RunSpec& spec, uint64_t seed);
   void observe();
   void begin_liveness();
+  void heal();
   void end_phase();
   void reach_goals();
   void reach_deadline();
@@ -109,6 +112,7 @@ class Run {
   void check_faults();
   void abandon(const std::bad_alloc& error);
   void end();
+  void apply_run_rules(RunResult& out) const;
   bool can_progress(uint16_t group, const std::vector<NodeId>& nodes) const;
   std::vector<NodeId> sound_servers(uint16_t group) const;
   bool lacks_sound_quorum(uint16_t group) const;
@@ -137,6 +141,7 @@ class Run {
   bool abandoned_ = false;  // in the middle of a step
   Time healed_at_;
   uint32_t grace_periods_ = 0;  // that have begun
+  EngineRules engine_;
   bool runs_programs_ = false;
   bool needs_response_ = true;  // false once a request has been answered
   std::string damaged_quorum_;  // why a pending liveness property is no violation; "" if it is one

@@ -7,6 +7,7 @@ Cast make_cast(const RunSpec& spec) {
   std::vector<GroupSize> sizes;
   for (const GroupSpec& group : spec.groups) {
     GroupSize size{group.name, group.servers, 0, 0, group.of_groups, group.hosts, group.naming};
+    size.subject = group.subject;
     uint32_t unbuilt = group.of_groups ? group.servers : 0;
     for (auto& table : group.build()) {
       if (unbuilt > 0) {
@@ -31,6 +32,7 @@ Groups number_nodes(const std::vector<GroupSize>& sizes) {
   for (const GroupSize& size : sizes) {
     Group group{size.name, first, size.servers, size.clients, size.size};
     group.naming = size.naming;
+    group.subject = size.subject;
     if (size.of_groups) {
       group.parties = size.servers;
       for (const Group& party : groups) group.party_begins.push_back(party.first);

@@ -63,6 +63,8 @@ struct GroupSpec {
   NodeNaming naming{};
   // Like `build`, with ClusterPlan::cold_start. Null unless the servers are programs.
   std::function<std::vector<std::unique_ptr<NodeTable>>()> build_cold{};
+  TestSubject subject = TestSubject::protocol;
+  bool runs_programs() const { return subject != TestSubject::protocol; }
 };
 
 struct RunSpec {
@@ -104,6 +106,7 @@ struct GroupSize {
   bool of_groups = false;
   std::vector<uint32_t> hosts;
   NodeNaming naming{};
+  TestSubject subject = TestSubject::protocol;
 };
 Groups number_nodes(const std::vector<GroupSize>& sizes);
 

@@ -24,4 +24,10 @@ std::string failure_signature(std::string_view message) {
   return out;
 }
 
+bool has_same_conditions(std::string first, std::string second) {
+  for (auto* text : {&first, &second})
+    std::erase_if(*text, [](char c) { return c >= '0' && c <= '9'; });
+  return first == second;
+}
+
 }  // namespace ordain

@@ -14,4 +14,8 @@ bool is_failed_assertion(std::string_view message);
 // without punctuation, plural endings, paths and words that contain a digit ("17", "n2", "0x1f").
 std::string failure_signature(std::string_view message);
 
+// Returns whether two texts of one Property::pending() differ only in their numbers: terms and
+// counts of retries keep growing in a run that is stuck. The digests of such runs depend on this.
+bool has_same_conditions(std::string first, std::string second);
+
 }  // namespace ordain

@@ -139,7 +139,7 @@ std::optional<Divergence> verify_programs(RunSpec spec, uint64_t seed) {
 }  // namespace
 
 std::optional<Divergence> verify(const RunSpec& spec, uint64_t seed) {
-  if (spec.group().build_cold) return verify_programs(spec, seed);
+  if (spec.group().runs_programs()) return verify_programs(spec, seed);
   RunOptions options;
   options.record_trace = true;
   Run a(spec, seed, options);

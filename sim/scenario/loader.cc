@@ -1,6 +1,7 @@
 #include "sim/scenario/loader.h"
 
 #include <algorithm>
+#include <set>
 
 #include "sim/base/text.h"
 #include "sim/scenario/additions.h"
@@ -148,7 +149,8 @@ void Loader::number_nodes() {
       for (const auto& table : protocol->build(plan)) size += table->size();
     }
     sizes.push_back({group.name, plan.servers, plan.clients, size - unbuilt, group.of_groups,
-                     group.hosts, naming});
+                     group.hosts, naming,
+                     protocol != nullptr ? protocol->subject() : TestSubject{}});
   }
   out_.nodes = ordain::number_nodes(sizes);
   reading_.set_nodes(out_.nodes);
@@ -265,6 +267,7 @@ void Loader::read_properties() {
   for (ScenarioGroup& group : out_.groups) {
     const Protocol* protocol = registry_.find(group.protocol);
     if (protocol == nullptr) continue;
+    group.plan.checks_assertions = is_chosen("assertions");
     for (const PropertyEntry& property : protocol->properties) {
       if (!is_chosen(property.name)) continue;
       const bool probe = property.kind == PropertyKind::sometimes;
@@ -311,9 +314,10 @@ void Loader::read_expect() {
   const At violates{*at.value.find("violates"), &at, "/violates"};
   if (!known_property(violates, *text.violates)) return;
   // Nodes report these themselves, whichever properties are chosen.
-  const bool always_checked = *text.violates == "no_crash" || *text.violates == "well_formed" ||
-                              *text.violates == "no_library_error";
-  if (!always_checked && !is_chosen(*text.violates)) {
+  const std::set<std::string_view> always_checked{"no_crash",         "well_formed",
+                                                  "no_library_error", "initializes",
+                                                  "becomes_ready",    "no_forbidden_log"};
+  if (!always_checked.contains(*text.violates) && !is_chosen(*text.violates)) {
     reading_.problem(violates, "\"properties\" leaves out " + *text.violates +
                                    ", so its violation cannot be detected");
   }

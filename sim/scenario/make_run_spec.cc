@@ -66,6 +66,7 @@ GroupSpec spec_of(const ScenarioGroup& group, const Protocol& protocol) {
     return tables;
   };
   out.naming = naming_of(protocol, group.plan);
+  out.subject = protocol.subject();
   if (protocol.runs_programs) {
     ClusterPlan cold = group.plan;
     cold.cold_start = true;

@@ -47,6 +47,7 @@ struct ClusterPlan {
   bool before_0_8 = false;  // nodes behave as in engines up to 0.7, whose repros depend on it
   EngineRules stored_rules{};
   EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
+  bool checks_assertions = true;  // of programs; false if "properties" leaves them out
 };
 
 struct NamedEntry {
@@ -201,6 +202,10 @@ struct Protocol {
   // Its clients are programs too. They choose their own operations, so the shrinker cannot remove
   // any, and all messages are packets, which timelines leave out.
   bool clients_are_programs = false;
+  TestSubject subject() const {
+    if (!runs_programs) return TestSubject::protocol;
+    return clients_are_programs ? TestSubject::cluster : TestSubject::workload;
+  }
   // Returns how its properties check the history, as an EDN map. Saved histories carry the map in
   // the field :ordain/check, so that `ordain check` gives the run's verdict. Null: they have none.
   std::function<std::string(const ClusterPlan&)> history_check{};

@@ -184,6 +184,7 @@ class World {
   const MessageCounts& messages() const { return messages_; }
   const UnhandledMessages& unhandled() const { return unhandled_; }
   const std::map<std::string, uint64_t>& fault_counts() const { return fault_counts_; }
+  const std::map<std::string, uint64_t>& damage_counts() const { return damage_counts_; }
   const std::vector<StruckFault>& struck() const { return struck_; }
   const std::map<std::string, Bytes>& outputs() const { return outputs_; }
   // How many events have waited at once so far, at most; and the messages under way, by name.
@@ -395,7 +396,7 @@ class World {
   Observations observations_;
   MessageCounts messages_;
   UnhandledMessages unhandled_;
-  std::map<std::string, uint64_t> fault_counts_;
+  std::map<std::string, uint64_t> fault_counts_, damage_counts_;
   std::vector<StruckFault> struck_;
   std::map<std::string, Bytes> outputs_;
   std::vector<Strike> strikes_;  // scratch

@@ -94,7 +94,11 @@ void World::output(NodeId node, const Effect& effect) {
   if (effect.payload.is<CrashPoint>())
     return reach_crash_point(node, effect.payload.as<CrashPoint>());
   if (effect.payload.is<ProgramExit>()) return schedule_exit(node, effect.payload);
-  if (effect.payload.is<DiskEffect>()) return note(effect.payload.as<DiskEffect>().name);
+  if (effect.payload.is<DiskEffect>()) {
+    const auto& seen = effect.payload.as<DiskEffect>();
+    ++(seen.is_damage ? damage_counts_ : fault_counts_)[seen.name];
+    return;
+  }
   if (effect.payload.is<MaintenanceOrder>()) return queue_order(effect.payload);
   const Output& made = effect.payload.as<Output>();
   if (!JobResultName::parse(made.name))

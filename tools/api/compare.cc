@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/explore/campaign/tally.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/other_protocol.h"
 #include "tools/api/drive.h"
@@ -26,14 +27,17 @@ std::vector<Measurements> empty_columns(const std::vector<Variant>& variants) {
 }
 
 void run_variant(const Registry& registry, const Scenario& sampled, const Variant& variant,
-                 const CompareOptions& options, Measurements& column) {
+                 const CompareOptions& options, Measurements& column, std::optional<Tally>& tally) {
   const OtherProtocol other = with_protocol(sampled, variant.protocol, variant.config, registry);
   for (const std::string& key : other.left_out) {
     std::vector<std::string>& known = column.left_out;
     if (std::find(known.begin(), known.end(), key) == known.end()) known.push_back(key);
   }
-  column.run(prepare(registry, other.scenario, sampled.seed).spec, other.scenario.expect,
-             sampled.seed, options.outage, options.control);
+  const RunResult result =
+      column.run(prepare(registry, other.scenario, sampled.seed).spec, other.scenario.expect,
+                 sampled.seed, options.outage, options.control);
+  if (!tally) tally.emplace(other.scenario, Tally::Kind::seeds);
+  tally->add(summarize(other.scenario, result));
 }
 
 // Keeps the liveness check's fresh operations out of measurements: they may come long after the
@@ -49,6 +53,7 @@ class FreshOperationFilter {
     return false;
   }
   void correct_counts(RunResult& result) const {
+    result.liveness.ok_operations -= result.operations.ok - kept_.operations.ok;
     auto& counts = result.operations = kept_.operations;
     counts.indeterminate = counts.invoked - counts.ok - counts.failed;
   }
@@ -119,25 +124,26 @@ void Measurements::sort() {
 CompareOutcome compare(const Registry& registry, const Scenario& scenario,
                        const CompareOptions& options) {
   require_one_group(scenario, "a comparison");
-  CompareOutcome out{Status::passed, empty_columns(options.variants)};
+  CompareOutcome out{{}, empty_columns(options.variants)};
   const uint64_t total = (options.seeds.last - options.seeds.first + 1) * out.variants.size();
   uint64_t done = 0;
+  std::vector<std::optional<Tally>> tallies(out.variants.size());
   // The swarm samples first, so that all variants get the same samples and their own settings win.
   for_each_seed(registry, scenario, options.seeds, options.control, [&](const PreparedRun& run) {
     for (size_t i = 0; i < out.variants.size(); ++i) {
-      run_variant(registry, run.scenario, options.variants[i], options, out.variants[i]);
+      run_variant(registry, run.scenario, options.variants[i], options, out.variants[i],
+                  tallies[i]);
       options.control.report({"runs", ++done, total, out.variants[i].heading});
     }
     return true;
   });
-  uint64_t unexpected = 0, undecided = 0;
-  for (Measurements& column : out.variants) {
-    column.sort();
-    unexpected += column.runs - column.expected;
-    undecided += column.undecided;
+  for (Measurements& column : out.variants) column.sort();
+  CampaignOutcome all;
+  for (std::optional<Tally>& tally : tallies) {
+    if (tally) all.scenarios.push_back(tally->finish());
   }
-  out.status =
-      options.control.stopped() ? Status::interrupted : status_of_runs(unexpected, undecided);
+  all.interrupted = options.control.stopped();
+  set_conclusion(out, conclude(all));
   return out;
 }
 

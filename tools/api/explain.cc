@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/core/cluster_file_names.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/explore/shrink/program_budget.h"
@@ -11,7 +10,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/drive.h"
-#include "tools/api/saved_violation.h"
+#include "tools/api/run_steps.h"
 
 namespace ordain::api {
 namespace {
@@ -21,7 +20,7 @@ constexpr Duration kWhyTime = seconds(30);
 
 bool has_programs(const RunSpec& spec) {
   return std::any_of(spec.groups.begin(), spec.groups.end(),
-                     [](const GroupSpec& group) { return group.build_cold != nullptr; });
+                     [](const GroupSpec& group) { return group.runs_programs(); });
 }
 
 // The violation to explain: the saved one, or else the first.
@@ -132,7 +131,7 @@ NumberedSteps counterexample(const Registry& registry, const PreparedRun& failin
 
 ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Control& control) {
   const RepeatedRuns repeated;
-  if (runs_cluster_file(failing.scenario.nodes)) {
+  if (failing.scenario.nodes.is_cluster_file()) {
     return explain_real_servers(registry, failing, control);
   }
   const WhySubject subject = subject_of_why(failing, control);
@@ -155,7 +154,7 @@ ToldWhy explain(const Registry& registry, const PreparedRun& failing, const Cont
 ToldWhy explain(const PreparedRun& failing, const Control& control) {
   const WhySubject subject = subject_of_why(failing, control);
   FactPhrases phrases;
-  phrases.hides_packets = runs_cluster_file(failing.scenario.nodes);
+  phrases.hides_packets = failing.scenario.nodes.is_cluster_file();
   NumberedSteps steps = steps_to_violation(failing, subject.violation, phrases, control);
   ToldWhy out = search_counterfactual(failing, {}, control);
   out.conclude(std::move(steps), StepsOrigin::not_shrunk);

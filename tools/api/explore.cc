@@ -79,14 +79,20 @@ std::string why_undecided(const Scenario& scenario, const ExploreResult& result)
          " states: raise --max-states or lower the bounds";
 }
 
-Status status_of(const Scenario& scenario, const ExploreResult& result,
-                 const std::vector<Counterexample>& found) {
-  std::vector<Violation> violations;
-  violations.reserve(found.size());
-  for (const Counterexample& one : found) violations.push_back(one.violation);
-  Verdict verdict = why_undecided(scenario, result).empty() ? Verdict::pass : Verdict::undecided;
-  if (!found.empty()) verdict = Verdict::violation;
-  return status_of_runs(!scenario.expect.met(verdict, violations), verdict == Verdict::undecided);
+Conclusion conclude_search(const Scenario& scenario, const ExploreResult& result,
+                           const std::vector<Counterexample>& found) {
+  RunResult all;  // the paths count as one run
+  for (const Counterexample& one : found) all.violations.push_back(one.violation);
+  all.undecided = why_undecided(scenario, result);
+  if (!all.undecided.empty()) all.verdict = Verdict::undecided;
+  if (!found.empty()) all.verdict = Verdict::violation;
+  Conclusion out = conclude(scenario, all);
+  if (result.cut == CutBy::interrupted) out.add(interruption());
+  const char* clean = result.cut == CutBy::depth ? "no violation up to the depth bound"
+                                                 : "no violation within the bounds";
+  out.summary = verdict_text(scenario.expect, all.verdict, all.violations,
+                             all.undecided.empty() ? clean : all.undecided);
+  return out;
 }
 
 ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
@@ -105,7 +111,7 @@ ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
   };
   Search search(spec, bounded.explore, searching);
   const auto start = std::chrono::steady_clock::now();
-  ExploreOutcome out{Status::passed, bounded, Names(make_cast(spec)), search.run()};
+  ExploreOutcome out{{}, bounded, Names(make_cast(spec)), search.run()};
   const auto spent = std::chrono::steady_clock::now() - start;
   out.wall_ms = std::chrono::duration_cast<std::chrono::milliseconds>(spent).count();
   if (out.result.undecided.empty()) {
@@ -123,9 +129,7 @@ ExploreOutcome explore(const Registry& registry, const Scenario& scenario,
     }
   }
   if (!refuted.empty()) out.result.undecided = refuted_paths_text(refuted);
-  out.status = out.result.cut == CutBy::interrupted
-                   ? Status::interrupted
-                   : status_of(bounded, out.result, out.counterexamples);
+  set_conclusion(out, conclude_search(bounded, out.result, out.counterexamples));
   return out;
 }
 

@@ -9,7 +9,7 @@ namespace ordain::api {
 // bounds. The depth is one of those bounds; the limit of states is not.
 std::string why_undecided(const Scenario& scenario, const ExploreResult& result);
 
-Status status_of(const Scenario& scenario, const ExploreResult& result,
-                 const std::vector<Counterexample>& found);
+Conclusion conclude_search(const Scenario& scenario, const ExploreResult& result,
+                           const std::vector<Counterexample>& found);
 
 }  // namespace ordain::api

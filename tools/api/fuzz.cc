@@ -1,14 +1,13 @@
 #include <ordain/fuzz.h>
 
-#include <algorithm>
 #include <optional>
 
 #include "sim/base/text.h"
 #include "sim/explore/campaign/same_campaign.h"
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/run/export/event_text.h"
-#include "sim/scenario/in_vain.h"
 #include "sim/scenario/prepare_groups.h"
+#include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
 #include "tools/api/tested_program.h"
 #include "tools/files/given_inputs.h"
@@ -79,34 +78,16 @@ CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
   return run_campaign(scenarios, registry, campaign);
 }
 
-// Turns the probes that stand for unhandled messages into warnings.
-std::vector<Problem> take_unhandled(CampaignOutcome& campaign) {
-  std::vector<Problem> out;
-  for (ScenarioOutcome& scenario : campaign.scenarios) {
-    std::erase_if(scenario.probes, [&](const auto& probe) {
-      const std::string& name = probe.first;
-      if (!name.starts_with(kUnhandledMark)) return false;
-      const size_t second = name.rfind(kUnhandledMark);
-      const std::string node = name.substr(1, second - 1), message = name.substr(second + 1);
-      out.push_back(unhandled_warnings({{{node, message}, 1}}).front());
-      out.back().message = node + " received " + message + " messages that no handler took, in " +
-                           count(probe.second, "run");
-      return true;
-    });
-  }
-  return out;
-}
-
 void conclude_campaign(const Registry& registry, ReproOptions repros, const Control& control,
                        FuzzOutcome& out) {
   repros.workers = out.options.workers;
-  out.warnings = take_unhandled(out.campaign);
   if (out.options.report.empty()) {
     control.report({"failures", 0, 0, repros.shrink ? "verifying and shrinking" : "verifying"});
     out.failures = save_failures(out.scenarios, registry, out.campaign, repros, control);
   }
   out.campaign.interrupted |= control.stopped();
-  out.status = status_of(out.campaign);
+  set_conclusion(out, conclude(out.campaign));
+  out.warnings = unhandled_in_runs(out.conclusion.evidence);
 }
 
 FuzzOutcome fuzz_scenarios(const Registry& registry, Scenarios scenarios,
@@ -117,7 +98,7 @@ FuzzOutcome fuzz_scenarios(const Registry& registry, Scenarios scenarios,
   if (!campaign.resume.empty()) claim_output("--resume", campaign.resume);
   std::optional<ReproFolder> folder;
   if (campaign.report.empty()) folder.emplace(options.repros.folder);
-  FuzzOutcome out{Status::passed, std::move(scenarios), campaign, {}, {}};
+  FuzzOutcome out{{}, std::move(scenarios), campaign, {}, {}};
   out.campaign = run_or_continue(registry, out.scenarios, options, load_raw);
   out.options.strategy = out.campaign.strategy;
   conclude_campaign(registry, options.repros, options.control, out);
@@ -136,27 +117,6 @@ void require_valid(const CampaignOptions& campaign) {
   throw InputError("--strategy",
                    Problem{"", "there is no strategy \"" + campaign.strategy + "\"",
                            "one of: " + join(names, ", "), did_you_mean(campaign.strategy, names)});
-}
-
-Status status_of(const CampaignOutcome& outcome) {
-  const auto any = [&](auto&& is) {
-    return std::any_of(outcome.scenarios.begin(), outcome.scenarios.end(), is);
-  };
-  if (any([](const ScenarioOutcome& each) { return !each.nondeterministic.empty(); })) {
-    return Status::nondeterministic;
-  }
-  if (outcome.interrupted) return Status::interrupted;
-  const auto undecided = [](const ScenarioOutcome& each) {
-    const bool gave_up = !each.failures.empty() &&
-                         std::all_of(each.failures.begin(), each.failures.end(), [](const auto& f) {
-                           return f.expected || f.violation.property == "undecided";
-                         });
-    return each.runs == 0 || each.reach_missed || (!each.as_expected && gave_up);
-  };
-  if (any([&](const ScenarioOutcome& each) { return !each.as_expected && !undecided(each); })) {
-    return Status::failed;
-  }
-  return any(undecided) ? Status::undecided : Status::passed;
 }
 
 FuzzOutcome fuzz(const Registry& registry, const Scenario& scenario, const FuzzOptions& options) {
@@ -190,11 +150,8 @@ FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& path
   merged.options.workers.jobs = options.jobs;
   merged.options.report.clear();
   const ReproFolder folder(options.repros.folder);
-  FuzzOutcome out{Status::passed,
-                  std::move(merged.scenarios),
-                  std::move(merged.options),
-                  std::move(merged.outcome),
-                  {}};
+  FuzzOutcome out{
+      {}, std::move(merged.scenarios), std::move(merged.options), std::move(merged.outcome), {}};
   conclude_campaign(registry, options.repros, options.control, out);
   return out;
 }

@@ -1,8 +1,10 @@
 #include <ordain/replay.h>
 
+#include "sim/check/conclusion/rules.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/run/engine_version.h"
 #include "tools/api/drive.h"
+#include "tools/api/run_steps.h"
 #include "tools/files/program_files.h"
 #include "tools/files/warnings.h"
 
@@ -23,6 +25,7 @@ RunOutcome replay_in_worker(const Registry& registry, const PreparedRun& prepare
     out.result.violations = {*again};
   }
   if (control.stopped()) throw Interrupted{};
+  set_conclusion(out, conclude(out.scenario, out.result));
   return out;
 }
 
@@ -44,32 +47,30 @@ RunOptions replay_options(const ReplayOptions& options, const PreparedRun& prepa
 
 // A shrunk run ends at its violation and keeps only the operations that led there, so correct code
 // may complete too few of them for a check. Without faults, it must complete at least one.
-bool is_too_short_to_decide(const RunOutcome& run) {
-  const RunResult& result = run.result;
-  if (result.undecided_cause.kind != UndecidedKind::too_few_results ||
-      run.scenario.tree.at_pointer("/repro/shrunk") == nullptr) {
-    return false;
-  }
-  const bool has_faults = !result.struck.empty() || !run.scenario.overrides.empty();
-  return has_faults || result.operations.ok + result.operations.failed > 0 ||
-         result.operations.invoked == 0;
+void excuse_shrunk_run(RunOutcome& run) {
+  const auto& operations = run.result.operations;
+  const bool has_faults = !run.result.struck.empty() || !run.scenario.overrides.empty();
+  if (run.scenario.tree.at_pointer("/repro/shrunk") == nullptr) return;
+  if (!has_faults && operations.invoked > 0 && operations.ok + operations.failed == 0) return;
+  std::erase_if(run.conclusion.reasons, [](const VerdictReason& reason) {
+    return row_of(reason.rule).lack != RunLack::nothing;
+  });
+  if (run.conclusion.passed()) run.conclusion.summary = "no property is violated";
+  set_conclusion(run, run.conclusion);
 }
 
 ReplayOutcome judge_fix(const Registry& registry, PreparedRun prepared, const Repro& saved,
                         RunOptions options) {
   prepared.scenario.expect = {};
-  if (is_lost(saved)) {
-    RunOutcome lost = replay_in_worker(registry, prepared, saved, options.control);
-    const bool same = has_same_verdict(saved, lost.result);
-    if (lost.violation() != nullptr)
-      return {Status::failed, std::move(lost), saved, false, same, true};
-  }
   options.verify = false;
   options.stop_at_violation = true;
-  ReplayOutcome out{Status::passed, run(registry, prepared, options), saved};
+  ReplayOutcome out{{}, {prepared.scenario, {}, Names(Groups(), {})}, saved};
+  if (is_lost(saved)) out.run = replay_in_worker(registry, prepared, saved, options.control);
+  out.in_worker = out.run.violation() != nullptr;
+  if (!out.in_worker) out.run = run(registry, prepared, options);
   out.same_verdict = has_same_verdict(saved, out.run.result);
-  if (out.run.status != Status::undecided || !is_too_short_to_decide(out.run))
-    out.status = out.run.status;
+  excuse_shrunk_run(out.run);
+  set_conclusion(out, out.run.conclusion);
   return out;
 }
 
@@ -99,7 +100,7 @@ ReplayOutcome replay(const Registry& registry, const Scenario& repro,
                                                              : options.mode == ReplayMode::lenient;
   const bool in_worker = is_lost(saved);
   ReplayOutcome out{
-      Status::passed,
+      {},
       in_worker ? replay_in_worker(registry, prepared, saved, options.run.control)
                 : run(registry, prepared, replay_options(options, prepared, saved, lenient)),
       saved,
@@ -109,8 +110,9 @@ ReplayOutcome replay(const Registry& registry, const Scenario& repro,
   out.same_verdict = has_same_verdict(saved, out.run.result);
   if (lenient || in_worker ? out.same_verdict : saved.digest == out.run.digest()) return out;
   // Distinguishes a digest that changes by itself from one that a change of the code has moved.
-  if (!in_worker) out.run.divergence = verify(prepared.spec, prepared.scenario.seed);
-  out.status = out.run.divergence ? Status::nondeterministic : Status::failed;
+  if (!in_worker) set_divergence(out.run, verify(prepared.spec, prepared.scenario.seed));
+  add_reason(out, {VerdictRule::replay, "the saved run does not recur"});
+  if (out.run.divergence) add_reason(out, out.run.conclusion.reasons.front());
   return out;
 }
 

@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/explore/campaign/activity.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/without_mutants.h"
 #include "tools/api/drive.h"
 #include "tools/api/run_steps.h"
-#include "tools/api/saved_violation.h"
 
 namespace ordain::api {
 namespace {
@@ -18,25 +18,12 @@ constexpr uint64_t kMostComparedEvents = 100'000;
 
 }  // namespace
 
-std::string_view name_of(Status status) {
-  switch (status) {
-    case Status::passed:
-      return "PASSED";
-    case Status::failed:
-      return "FAILED";
-    case Status::nondeterministic:
-      return "NONDETERMINISTIC";
-    case Status::undecided:
-      return "UNDECIDED";
-    case Status::interrupted:
-      break;
-  }
-  return "INTERRUPTED";
-}
-
-Status status_of_runs(uint64_t unexpected, uint64_t undecided) {
-  if (unexpected == 0) return Status::passed;
-  return unexpected == undecided ? Status::undecided : Status::failed;
+void set_divergence(RunOutcome& run, std::optional<Divergence> divergence) {
+  run.divergence = std::move(divergence);
+  if (!run.divergence) return;
+  const uint64_t seed = run.result.seed;
+  add_reason(run, {VerdictRule::determinism, "two runs of seed " + std::to_string(seed) + " differ",
+                   1, seed});
 }
 
 std::string MutantActivity::text(const Names& names) const {
@@ -119,14 +106,14 @@ RunOutcome run(const Registry& registry, const PreparedRun& prepared, const RunO
     options.control.report(
         {"events", world.trace().count(), 0, format_seconds(world.now().ns) + " of virtual time"});
   };
-  const Protocol* protocol = registry.find(scenario.protocol);
-  driving.has_slow_steps =
-      options.control.progress && protocol != nullptr && protocol->runs_programs;
+  driving.has_slow_steps = options.control.progress && prepared.spec.groups.back().runs_programs();
   if (driving.has_slow_steps) options.control.report({"events", 0, 0, "starting the nodes"});
-  out.result = drive(prepared.spec, scenario.seed, driving);
+  Activity activity;
+  RunSpec spec = prepared.spec;
+  if (scenario.nodes.clients().empty()) activity.watch(spec);
+  out.result = drive(spec, scenario.seed, driving);
   const RunResult& result = out.result;
-  out.status = status_of_runs(!scenario.expect.met(result.verdict, result.violations),
-                              result.verdict == Verdict::undecided);
+  set_conclusion(out, conclude(scenario, result, activity.evidence()));
   out.warnings = in_vain(scenario, result, heeded);
   if (const Violation* violation = out.violation()) {
     if (options.explain) out.cause = explain(registry, prepared, options.control);
@@ -139,8 +126,7 @@ RunOutcome run(const Registry& registry, const PreparedRun& prepared, const RunO
     out.mutants =
         find_mutant_activity(registry, scenario, prepared.spec, scenario.seed, result.virtual_time);
   }
-  if (options.verify) out.divergence = verify(prepared.spec, scenario.seed);
-  if (out.divergence) out.status = Status::nondeterministic;
+  if (options.verify) set_divergence(out, verify(prepared.spec, scenario.seed));
   return out;
 }
 

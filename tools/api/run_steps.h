@@ -6,10 +6,43 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/text.h"
+#include "sim/explore/campaign/conclude.h"
+
 namespace ordain::api {
 
-// `undecided` counts the undecided runs among the `unexpected` ones.
-Status status_of_runs(uint64_t unexpected, uint64_t undecided);
+// These two are the only ways in which an outcome gets its status.
+template <class Outcome>
+void set_conclusion(Outcome& outcome, Conclusion conclusion) {
+  outcome.status = conclusion.status();
+  outcome.conclusion = std::move(conclusion);
+}
+template <class Outcome>
+void add_reason(Outcome& outcome, const VerdictReason& reason) {
+  outcome.conclusion.add(reason);
+  outcome.status = outcome.conclusion.status();
+}
+inline VerdictReason interruption() {
+  return {VerdictRule::completion, "the test was interrupted"};
+}
+// Records the result of a determinism check.
+void set_divergence(RunOutcome& run, std::optional<Divergence> divergence);
+
+inline void begin_stage(const Control& control, const char* name) {
+  if (control.stopped()) throw Interrupted{};
+  control.report({name, 0, 0, name});
+}
+
+std::vector<Problem> unhandled_in_runs(const Evidence& evidence);
+
+// Returns the violation that the scenario has saved, or null if it has none or the run lacks it.
+inline const Violation* saved_violation(const Scenario& scenario, const RunResult& result) {
+  const Value* saved = scenario.tree.at_pointer("/repro/fingerprint");
+  for (const Violation& violation : result.violations) {
+    if (saved != nullptr && saved->text == hex64(violation.fingerprint)) return &violation;
+  }
+  return nullptr;
+}
 
 // Does what run_seeds() does, with `simulate` making each run.
 SeedsOutcome run_seeds_with(const Registry& registry, const Scenario& scenario, Seeds seeds,

@@ -38,10 +38,6 @@ void set_repro(SavedFailure& saved, const std::string& path) {
   saved.failure.again = command_of("replay") + shell_word(path);
 }
 
-StoryCounts counts_of(const StorySize& size) {
-  return {size.events, size.faults, size.operations, size.nodes};
-}
-
 class Saver {
  public:
   Saver(const Registry& registry, const ReproOptions& options, const Control& control)

@@ -38,7 +38,9 @@ std::vector<SavedFailure> save_as_found(const std::vector<CampaignScenario>& sce
 // Throws InputError for an unknown strategy, or for seeds beyond 64 bits.
 void require_valid(const CampaignOptions& campaign);
 
-Status status_of(const CampaignOutcome& outcome);
+inline StoryCounts counts_of(const StorySize& size) {
+  return {size.events, size.faults, size.operations, size.nodes};
+}
 
 // Returns "12 events, 1 fault, 2 operations, 3 nodes".
 std::string size_text(const StorySize& size);

@@ -1,8 +1,8 @@
 #include <ordain/run.h>
 
-#include <algorithm>
-
-#include "sim/base/text.h"
+#include "sim/explore/campaign/activity.h"
+#include "sim/explore/campaign/tally.h"
+#include "sim/run/export/event_text.h"
 #include "sim/scenario/in_vain.h"
 #include "tools/api/drive.h"
 #include "tools/api/run_steps.h"
@@ -12,32 +12,28 @@ namespace {
 
 constexpr size_t kMostKeptFailures = 1000;
 
-// Adds the run to the totals. Returns whether it was deterministic and ended as expected.
-bool add_seed(const PreparedRun& prepared, RunResult result, const SeedsOptions& options,
-              SeedsOutcome& out, UnhandledMessages& unhandled) {
-  const uint64_t seed = prepared.scenario.seed;
-  ++out.runs;
-  out.seeds.last = seed;
-  out.events += result.events;
-  for (const auto& [names, times] : result.unhandled) unhandled[names] += times;
-  for (const auto& [name, times] : result.probes) out.probes[name] += times > 0 ? 1 : 0;
-  const bool expected = prepared.scenario.expect.met(result.verdict, result.violations);
-  const auto divergence = options.verify ? verify(prepared.spec, seed) : std::nullopt;
-  if (divergence) out.nondeterministic.push_back(seed);
-  out.verified += options.verify && !divergence ? 1 : 0;
-  if (expected && !divergence) return true;
-  out.unexpected += expected ? 0 : 1;
-  out.undecided += !expected && result.verdict == Verdict::undecided ? 1 : 0;
-  result.outputs.clear();
-  FailedSeed failure{std::move(result), Names(make_cast(prepared.spec)), divergence};
+void keep_failure(FailedSeed failure, bool is_unexpected, const SeedsOptions& options,
+                  SeedsOutcome& out) {
+  failure.result.outputs.clear();
+  if (failure.divergence) out.nondeterministic.push_back(failure.result.seed);
   if (options.on_failure) options.on_failure(failure);
-  if (!expected && out.failures.size() < kMostKeptFailures) {
-    out.failures.push_back(std::move(failure));
-  }
-  return false;
+  if (!is_unexpected) return;
+  ++out.unexpected;
+  out.undecided += failure.result.verdict == Verdict::undecided ? 1 : 0;
+  if (out.failures.size() < kMostKeptFailures) out.failures.push_back(std::move(failure));
 }
 
 }  // namespace
+
+std::vector<Problem> unhandled_in_runs(const Evidence& evidence) {
+  std::vector<Problem> out;
+  for (const auto& [names, runs] : evidence.unhandled) {
+    out.push_back(unhandled_warnings({{names, 1}}).front());
+    out.back().message = names.first + " received " + names.second +
+                         " messages that no handler took, in " + count(runs, "run");
+  }
+  return out;
+}
 
 uint64_t for_each_seed(const Registry& registry, const Scenario& scenario, Seeds seeds,
                        const Control& control, const std::function<bool(PreparedRun&)>& visit) {
@@ -70,19 +66,35 @@ SeedsOutcome run_seeds_with(const Registry& registry, const Scenario& scenario, 
     throw InputError("seeds", Problem{"", "the first seed is above the last", "", ""});
   }
   SeedsOutcome out;
-  UnhandledMessages unhandled;
+  Tally tally(scenario, Tally::Kind::seeds);
   out.seeds = {seeds.first, seeds.first};
-  for_each_seed(registry, scenario, seeds, options.control, [&](const PreparedRun& prepared) {
-    const bool passed = add_seed(prepared, simulate(prepared), options, out, unhandled);
-    options.control.report({"runs", out.runs, seeds.last - seeds.first + 1,
+  for_each_seed(registry, scenario, seeds, options.control, [&](PreparedRun& prepared) {
+    Activity activity;
+    activity.watch(prepared.spec);
+    RunResult result = simulate(prepared);
+    RunSummary run = summarize(prepared.scenario, result);
+    run.evidence.add(activity.evidence());
+    const auto divergence = options.verify ? verify(prepared.spec, run.seed()) : std::nullopt;
+    run.verified = options.verify && !divergence;
+    if (divergence)
+      run.divergence = "event " + std::to_string(divergence->event) + ": " + divergence->what;
+    const bool is_unexpected = tally.is_failure(run), has_passed = !is_unexpected && !divergence;
+    out.seeds.last = run.seed();
+    tally.add(std::move(run));
+    if (!has_passed)
+      keep_failure({std::move(result), Names(make_cast(prepared.spec)), divergence}, is_unexpected,
+                   options, out);
+    options.control.report({"runs", ++out.runs, seeds.last - seeds.first + 1,
                             std::to_string(out.unexpected) + " failed"});
-    return passed || !options.until_failure;
+    return has_passed || !options.until_failure;
   });
-  out.warnings = unhandled_warnings(unhandled);
+  const ScenarioOutcome sum = tally.finish();
+  out.verified = sum.verified;
+  out.events = sum.events;
+  out.probes = sum.probes;
+  out.warnings = unhandled_in_runs(sum.evidence);
   out.interrupted = options.control.stopped();
-  out.status =
-      out.interrupted ? Status::interrupted : status_of_runs(out.unexpected, out.undecided);
-  if (!out.nondeterministic.empty()) out.status = Status::nondeterministic;
+  set_conclusion(out, conclude(sum, out.interrupted));
   return out;
 }
 

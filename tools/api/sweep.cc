@@ -154,14 +154,12 @@ SweepOutcome sweep(const Registry& registry, const Scenario& scenario,
   std::set<std::string> warned;
   for (const Problem& problem : in_vain(scenario)) warned.insert(problem.message);
   const uint64_t total = (options.seeds.last - options.seeds.first + 1) * out.points.size();
-  uint64_t done = 0, unexpected = 0, undecided = 0;
-  bool diverged = false;
+  uint64_t done = 0;
+  Conclusion all;
   for (SweepPoint& point : out.points) {
     if (control.stopped()) break;
     run_point(registry, options, total, done, point);
-    unexpected += point.runs.unexpected;
-    undecided += point.runs.undecided;
-    diverged |= !point.runs.nondeterministic.empty();
+    all.add(point.runs.conclusion);
     for (const std::vector<Problem>& problems : {in_vain(point.scenario), point.runs.warnings}) {
       for (const Problem& problem : problems) {
         if (warned.insert(problem.message).second) out.warnings.push_back(problem);
@@ -169,8 +167,8 @@ SweepOutcome sweep(const Registry& registry, const Scenario& scenario,
     }
   }
   while (!out.points.empty() && out.points.back().runs.runs == 0) out.points.pop_back();
-  out.status = control.stopped() ? Status::interrupted : status_of_runs(unexpected, undecided);
-  if (diverged) out.status = Status::nondeterministic;
+  if (control.stopped()) all.add(interruption());
+  set_conclusion(out, std::move(all));
   return out;
 }
 

@@ -73,7 +73,7 @@ int CampaignEnd::tell(const std::vector<CampaignScenario>& scenarios,
   std::vector<SavedFailure> failures =
       save_failures(scenarios, bound_registry(), outcome, options_.repros);
   outcome.interrupted |= interrupted();
-  return tell({api::status_of(outcome), scenarios, campaign, outcome, std::move(failures)});
+  return tell({conclude(outcome).status(), scenarios, campaign, outcome, std::move(failures)});
 }
 
 int CampaignEnd::tell(const api::FuzzOutcome& outcome) {

@@ -27,6 +27,7 @@ ordered_json check_object(const CheckRequest& request, const CheckResult& result
   out["operations"] = judgement.operations;
   out["steps"] = judgement.steps;
   out["wall_ms"] = result.wall_ms;
+  out["status"] = check_status(judgement.answer);
   return out;
 }
 
@@ -109,9 +110,7 @@ std::string check_text_line(const CheckRequest& request, const Judgement& judgem
 }
 
 std::string check_json_line(const CheckRequest& request, const CheckResult& result) {
-  ordered_json object = check_object(request, result);
-  object["status"] = check_status(result.judgement.answer);
-  return dump_check_object(object, -1);
+  return dump_check_object(check_object(request, result), -1);
 }
 
 std::string check_error_json_line(const std::string& path, const std::string& error, int status) {

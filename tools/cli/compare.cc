@@ -62,20 +62,19 @@ int compare(const Comparison& comparison) {
                                                     comparison.outage,
                                                     display.control()});
   display.finish();
-  const CompareReport report{comparison.scenario.name,
-                             comparison.first,
-                             comparison.last,
-                             comparison.outage,
-                             outcome.variants,
-                             outcome.status == api::Status::interrupted,
-                             stopwatch.ms()};
+  const CompareReport report{comparison.scenario.name, comparison.first,
+                             comparison.last,          comparison.outage,
+                             outcome.variants,         outcome.status == api::Status::interrupted,
+                             stopwatch.ms(),           outcome.conclusion};
   ordain::report::MeasuredRows rows{{"protocol"}, {}, {}};
   for (const Contender& variant : outcome.variants) {
     rows.values.push_back({variant.heading});
     rows.runs.push_back(&variant);
   }
   const OutputOptions& output = comparison.output;
-  const std::string summary = runs_summary(report.scenario, {report.first, report.last}, rows.runs);
+  const std::string summary =
+      runs_summary(report.scenario, {report.first, report.last}, rows.runs) +
+      outcome.conclusion.remarks();
   const std::string result = status_line(outcome.status, summary, output.palette());
   if (output.format == "csv") {
     write_csv(rows);

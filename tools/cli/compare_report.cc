@@ -29,21 +29,15 @@ void write_measurements(JsonWriter& out, const Contender& c) {
   out.field("undecided", c.undecided);
   out.field("virtual_time_ns", c.virtual_time_ns);
   out.field("active_ns", c.active_ns);
-  out.key("operations");
-  out.begin_object();
-  out.field("invoked", c.invoked);
-  out.field("ok", c.ok);
-  out.field("failed", c.failed);
-  out.field("indeterminate", c.indeterminate);
-  out.end_object();
-  out.key("messages");
-  out.begin_object();
-  out.field("sent", c.sent);
-  out.field("delivered", c.delivered);
-  out.field("dropped", c.dropped);
-  out.field("duplicated", c.duplicated);
-  out.field("bytes_sent", c.measures.bytes_sent);
-  out.end_object();
+  out.counts("operations", {{"invoked", c.invoked},
+                            {"ok", c.ok},
+                            {"failed", c.failed},
+                            {"indeterminate", c.indeterminate}});
+  out.counts("messages", {{"sent", c.sent},
+                          {"delivered", c.delivered},
+                          {"dropped", c.dropped},
+                          {"duplicated", c.duplicated},
+                          {"bytes_sent", c.measures.bytes_sent}});
   write_percentiles(out, "message_delays", c.measures.message_delays);
   write_percentiles(out, "latency_ns", c.measures.latencies_ns);
   write_percentiles(out, "finished_ns", c.measures.finished_ns);
@@ -97,25 +91,23 @@ std::string compare_text(const CompareReport& report, const Palette& palette) {
 }
 
 std::string compare_json(const CompareReport& report) {
-  std::string text;
-  JsonWriter out(text);
-  out.begin_object();
-  out.field("scenario", report.scenario);
-  out.field("first_seed", std::to_string(report.first));
-  out.field("last_seed", std::to_string(report.last));
-  out.field("outage_ns", report.outage);
-  out.key("contenders");
-  out.begin_array();
-  for (const Contender& c : report.contenders) {
-    out.begin_object();
-    write_measurements(out, c);
-    out.end_object();
-  }
-  out.end_array();
-  out.field("interrupted", report.interrupted);
-  out.field("wall_ms", report.wall_ms);
-  out.end_object();
-  return text + "\n";
+  return json_line([&](JsonWriter& out) {
+    out.field("scenario", report.scenario);
+    out.field("first_seed", std::to_string(report.first));
+    out.field("last_seed", std::to_string(report.last));
+    out.field("outage_ns", report.outage);
+    out.key("contenders");
+    out.begin_array();
+    for (const Contender& c : report.contenders) {
+      out.begin_object();
+      write_measurements(out, c);
+      out.end_object();
+    }
+    out.end_array();
+    report.conclusion.write_members(out);
+    out.field("interrupted", report.interrupted);
+    out.field("wall_ms", report.wall_ms);
+  });
 }
 
 }  // namespace ordain::cli

@@ -17,6 +17,7 @@ struct CompareReport {
   const std::vector<Contender>& contenders;
   bool interrupted = false;
   int64_t wall_ms = 0;
+  Conclusion conclusion{};
 };
 
 // Returns "raft ignores these settings: /config/retry".

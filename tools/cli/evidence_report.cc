@@ -9,8 +9,8 @@
 
 namespace ordain::cli {
 
-std::string evidence_text(const ScenarioOutcome& outcome, const Palette& palette) {
-  const Evidence& evidence = outcome.evidence;
+std::string evidence_text(const Evidence& evidence, uint64_t runs,
+                          const std::map<std::string, uint64_t>& probes, const Palette& palette) {
   std::string out;
   if (evidence.invoked > 0 || evidence.runs_without_ok > 0) {
     std::string text = std::to_string(evidence.ok) + " of " + std::to_string(evidence.invoked) +
@@ -43,10 +43,20 @@ std::string evidence_text(const ScenarioOutcome& outcome, const Palette& palette
                       "may have injected the same kind of fault");
     }
   }
-  if (out.empty() || evidence.runs == outcome.runs) return out;
-  return out + labelled(palette, "",
-                        "these figures cover " + std::to_string(evidence.runs) + " of " +
-                            count(outcome.runs, "run"));
+  if (!out.empty() && evidence.runs != runs) {
+    out += labelled(
+        palette, "",
+        "these figures cover " + std::to_string(evidence.runs) + " of " + count(runs, "run"));
+  }
+  std::vector<std::string> hit;
+  for (const auto& [name, times] : probes) {
+    if (times > 0) hit.push_back(name + " " + std::to_string(times));
+  }
+  if (!hit.empty())
+    out += labelled(palette, "probes", "runs that reached each: " + join(hit, ", "));
+  const std::string missed = missed_probes(probes);
+  if (!missed.empty()) out += labelled(palette, "coverage", missed);
+  return out;
 }
 
 void write_evidence_members(JsonWriter& out, const Evidence& evidence) {

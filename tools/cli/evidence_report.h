@@ -7,7 +7,8 @@
 
 namespace ordain::cli {
 
-std::string evidence_text(const ScenarioOutcome& outcome, const Palette& palette);
+std::string evidence_text(const Evidence& evidence, uint64_t runs,
+                          const std::map<std::string, uint64_t>& probes, const Palette& palette);
 
 // Writes the members "operations" and "liveness".
 void write_evidence_members(JsonWriter& out, const Evidence& evidence);

@@ -55,22 +55,8 @@ std::string completeness(const ExploreResult& result) {
   return "";
 }
 
-api::Status search_status(const ExploreReport& report) {
-  if (report.result.cut == CutBy::interrupted) return api::Status::interrupted;
-  return api::status_of(report.scenario, report.result, report.violations);
-}
-
-// Returns the text that follows PASSED, FAILED or UNDECIDED.
-std::string search_summary(const ExploreReport& report) {
-  std::vector<Violation> violations;
-  for (const ToldViolation& told : report.violations) violations.push_back(told.violation);
-  const Expectation& expect = report.scenario.expect;
-  if (!violations.empty()) return verdict_text(expect, Verdict::violation, violations, "");
-  const std::string undecided = report.undecided();
-  if (!undecided.empty()) return verdict_text(expect, Verdict::undecided, {}, undecided);
-  return verdict_text(expect, Verdict::pass, {},
-                      report.result.cut == CutBy::depth ? "no violation up to the depth bound"
-                                                        : "no violation within the bounds");
+Conclusion conclusion_of(const ExploreReport& report) {
+  return api::conclude_search(report.scenario, report.result, report.violations);
 }
 
 std::string reproduce_text(const ToldViolation& told, const Palette& palette) {
@@ -106,15 +92,8 @@ void write_violations(JsonWriter& out, const ExploreReport& report, const Names&
   out.key("violations");
   out.begin_array();
   for (const ToldViolation& told : report.violations) {
-    const Violation& violation = told.violation;
     out.begin_object();
-    out.field("property", violation.property);
-    out.field("reason", violation.reason);
-    out.field("event", violation.event);
-    out.field("virtual_time_ns", violation.time);
-    out.key("node");
-    violation.node.valid() ? out.string(names.node(violation.node)) : out.null();
-    out.field("fingerprint", hex64(violation.fingerprint));
+    write_members(out, told.violation, names);
     out.field("depth", told.steps);
     out.key("repro");
     told.repro.empty() ? out.null() : out.string(told.repro);
@@ -132,9 +111,7 @@ void write_violations(JsonWriter& out, const ExploreReport& report, const Names&
 
 std::string ExploreReport::undecided() const { return api::why_undecided(scenario, result); }
 
-bool ExploreReport::expected() const {
-  return api::status_of(scenario, result, violations) == api::Status::passed;
-}
+bool ExploreReport::expected() const { return conclusion_of(*this).passed(); }
 
 uint64_t ExploreReport::states_per_second() const {
   return result.states * 1000 / static_cast<uint64_t>(std::max<int64_t>(1, wall_ms));
@@ -146,41 +123,37 @@ uint64_t ExploreReport::bytes_per_state() const {
 
 std::string explore_json(const ExploreReport& report, const Names& names) {
   const ExploreResult& result = report.result;
-  std::string text;
-  JsonWriter out(text);
-  out.begin_object();
-  out.field("scenario", report.scenario.name);
-  out.field("protocol", report.scenario.protocol);
-  out.field("states", result.states);
-  out.field("transitions", result.transitions);
-  out.field("depth", result.depth);
-  out.field("complete", result.complete());
-  out.field("cut_by", result.cut);
-  out.field("reduction", report.scenario.explore.reduction);
-  out.field("expected", report.expected());
-  if (!report.undecided().empty()) out.field("undecided", report.undecided());
-  write_violations(out, report, names);
-  out.key("probes");
-  out.begin_object();
-  for (const auto& [name, hit] : result.probes) out.field(name, hit);
-  out.end_object();
-  out.key("by_history");
-  out.begin_array();
-  for (const std::string& name : result.by_history) out.string(name);
-  out.end_array();
-  out.field("local_states", result.local_states);
-  out.field("message_kinds", result.message_kinds);
-  out.field("ledgers", result.ledgers);
-  out.field("bytes_per_state", report.bytes_per_state());
-  out.field("states_per_second", report.states_per_second());
-  out.field("wall_ms", report.wall_ms);
-  out.end_object();
-  return text + "\n";
+  return json_line([&](JsonWriter& out) {
+    out.field("scenario", report.scenario.name);
+    out.field("protocol", report.scenario.protocol);
+    out.field("states", result.states);
+    out.field("transitions", result.transitions);
+    out.field("depth", result.depth);
+    out.field("complete", result.complete());
+    out.field("cut_by", result.cut);
+    out.field("reduction", report.scenario.explore.reduction);
+    out.field("expected", report.expected());
+    conclusion_of(report).write_members(out);
+    if (!report.undecided().empty()) out.field("undecided", report.undecided());
+    write_violations(out, report, names);
+    out.field("probes", result.probes);
+    out.key("by_history");
+    out.begin_array();
+    for (const std::string& name : result.by_history) out.string(name);
+    out.end_array();
+    out.field("local_states", result.local_states);
+    out.field("message_kinds", result.message_kinds);
+    out.field("ledgers", result.ledgers);
+    out.field("bytes_per_state", report.bytes_per_state());
+    out.field("states_per_second", report.states_per_second());
+    out.field("wall_ms", report.wall_ms);
+  });
 }
 
 std::string explore_text(const ExploreReport& report, const Palette& palette) {
   const ExploreResult& result = report.result;
-  const std::string headline = status_line(search_status(report), search_summary(report), palette);
+  const std::string headline =
+      status_line(conclusion_of(report).status(), conclusion_of(report).summary, palette);
   std::string out = headline, reproduce;
   for (const ToldViolation& told : report.violations) {
     out += violation_text(told, palette);
@@ -221,12 +194,12 @@ std::string explore_text(const ExploreReport& report, const Palette& palette) {
 }
 
 std::string explore_quiet_text(const ExploreReport& report, const Palette& palette) {
-  std::string out = report.scenario.name + ": " + search_summary(report) + "; " +
+  std::string out = report.scenario.name + ": " + conclusion_of(report).summary + "; " +
                     count(report.result.states, "state") + ", " + completeness(report.result);
   for (const ToldViolation& told : report.violations) {
     out += "; " + told.violation.property + ": " + told.violation.reason;
   }
-  return unwrapped_result(search_status(report), out, palette);
+  return unwrapped_result(conclusion_of(report).status(), out, palette);
 }
 
 }  // namespace ordain::cli

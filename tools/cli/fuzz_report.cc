@@ -1,61 +1,31 @@
 #include "tools/cli/fuzz_report.h"
 
 #include <algorithm>
-#include <span>
 
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/lost_run.h"
+#include "sim/explore/campaign/tally.h"
 #include "sim/explore/shrink/program_budget.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/evidence_report.h"
-#include "tools/cli/program_options.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/files/typed_command.h"
-#include "tools/process/interrupt.h"
 
 namespace ordain::cli {
 namespace {
 
-struct Totals {
-  uint64_t runs = 0, longest = 0, events = 0, verified = 0;
-  std::map<std::string, uint64_t> probes;
-  Evidence evidence;
-};
-
-Totals totals_of(const CampaignOutcome& outcome) {
-  Totals out;
-  for (const ScenarioOutcome& each : outcome.scenarios) {
-    out.runs += each.runs;
-    out.longest = std::max(out.longest, each.span);
-    out.events += each.events;
-    out.evidence.add(each.evidence);
-    out.verified += each.verified;
-    for (const auto& [name, runs] : each.probes) out.probes[name] += runs;
-  }
-  return out;
+ScenarioOutcome totals_of(const CampaignOutcome& outcome) {
+  Tally all{Scenario{}};
+  for (const ScenarioOutcome& each : outcome.scenarios) all.add(each);
+  return all.outcome();
 }
 
 uint64_t per_second(uint64_t count, int64_t ms) {
   return ms > 0 ? count * 1000 / static_cast<uint64_t>(ms) : 0;
-}
-
-std::string sizes(const StoryCounts& counts) {
-  return count(counts.events, "event") + ", " + count(counts.faults, "fault") + ", " +
-         count(counts.operations, "operation") + ", " + count(counts.nodes, "node");
-}
-
-bool is_undecided(const DistinctFailure& failure) {
-  return failure.violation.property == "undecided";
-}
-
-// Returns whether the scenario ran without any failure, although it expects a violation.
-bool missed_its_violation(const ScenarioOutcome& outcome) {
-  return outcome.runs > 0 && !outcome.as_expected && !outcome.reach_missed &&
-         outcome.failures.empty();
 }
 
 // A run counts only the probes that its configuration allows, so the others have no count at all.
@@ -65,9 +35,6 @@ std::string reach_text(const ScenarioOutcome& outcome) {
     if (outcome.runs > 0 && !outcome.probes.contains(name)) ruled_out.push_back(name);
   }
   const std::string missed = "required, but not reached: " + join(outcome.unreached, ", ");
-  if (outcome.evidence.faults.contains(outcome.unreached.back())) {
-    return missed + "; check the file pattern and /disk/budget";
-  }
   if (outcome.reach_missed && !ruled_out.empty()) {
     return missed + "; the settings of every run ruled out " + join(ruled_out, ", ") +
            ": change the settings or edit /reach";
@@ -78,52 +45,6 @@ std::string reach_text(const ScenarioOutcome& outcome) {
   if (!outcome.as_expected) return missed;
   return missed + "; a campaign of " + std::to_string(kRunsToReach) +
          " or more runs would be undecided";
-}
-
-// Returns the text that follows PASSED, FAILED or UNDECIDED, for one scenario or for all.
-std::string campaign_summary(std::span<const ScenarioOutcome> outcomes) {
-  uint64_t runs = 0, failures = 0, expected = 0, undecided = 0, missed = 0, idle = 0, differed = 0;
-  uint64_t unreached = 0;
-  for (const ScenarioOutcome& each : outcomes) {
-    runs += each.runs;
-    missed += missed_its_violation(each) ? 1 : 0;
-    unreached += each.reach_missed ? 1 : 0;
-    idle += each.runs == 0 ? 1 : 0;
-    differed += each.nondeterministic.size();
-    for (const DistinctFailure& failure : each.failures) {
-      if (is_undecided(failure)) {
-        undecided += failure.count;
-      } else {
-        ++(failure.expected ? expected : failures);
-      }
-    }
-  }
-  if (runs == 0) return "no run finished, so nothing was checked";
-  const bool one = outcomes.size() == 1;
-  const std::string in_runs = " in " + count(runs, "run");
-  std::vector<std::string> parts;
-  if (differed > 0) parts.push_back(count(differed, "run") + " differed when repeated");
-  if (failures > 0) parts.push_back(count(failures, "distinct failure") + in_runs);
-  if (undecided > 0) {
-    parts.push_back(std::to_string(undecided) + " of " + count(runs, "run") + " undecided");
-  }
-  if (missed > 0) {
-    parts.push_back(one ? "no violation" + in_runs + ", but the scenario expects one"
-                        : "the expected violation was not found in " + count(missed, "scenario"));
-  }
-  if (unreached > 0) {
-    parts.push_back(one ? count(runs, "run") + " did not reach " + join(outcomes[0].unreached, ", ")
-                        : "required probes were not reached in " + count(unreached, "scenario"));
-  }
-  if (idle > 0) parts.push_back("no run finished in " + count(idle, "scenario"));
-  if (!parts.empty()) return join(parts, "; ");
-  if (expected == 0) return std::to_string(runs) + " passed, 0 failed";
-  return count(expected, "distinct violation") + in_runs +
-         (one ? ", as the scenario expects" : ", as the scenarios expect");
-}
-
-std::string headline_text(const CampaignOutcome& outcome) {
-  return (outcome.interrupted ? "partial results: " : "") + campaign_summary(outcome.scenarios);
 }
 
 std::string seed_text(const DistinctFailure& failure, const std::string& strategy) {
@@ -144,7 +65,7 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
   if (report.scenarios.size() > 1) runs += " of " + report.scenarios[saved.scenario].scenario.name;
   runs += ", first in run " + std::to_string(failure.first.index() + 1);
   if (failure.expected) runs += " (expected)";
-  std::string out = is_undecided(failure)
+  std::string out = failure.is_undecided()
                         ? labelled(palette, "undecided", runs)
                         : labelled(palette, "violated",
                                    palette.paint(Colour::bold, violation.property) + " " + runs);
@@ -161,22 +82,15 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
   if (!failure.first.swarm.empty() && saved.steps.empty())  // the steps say what mattered
     out += labelled(palette, "swarm", with_rounded_durations(join(failure.first.swarm, ", ")));
   if (!is_lost(failure.first) && !is_unfinished(failure.first))
-    out += labelled(palette, "size", sizes(saved.original.value_or(failure.first.counts)));
+    out += labelled(palette, "size", size_text(saved.original.value_or(failure.first.counts)));
   if (saved.shrunk && saved.steps.empty())
-    out += labelled(palette, "shrunk to", sizes(*saved.shrunk));
+    out += labelled(palette, "shrunk to", size_text(*saved.shrunk));
   else if (saved.shrunk)
     out += labelled(palette, "shrunk to",
                     count(saved.shrunk_steps, "step") +
-                        (saved.steps.liveness ? " before healing, " : ", ") + sizes(*saved.shrunk));
-  if (saved.shrinking_cut_short) {
-    out += labelled(palette, "", "shrinking stopped early; a smaller run may exist");
-    const Protocol* protocol =
-        bound_registry().find(report.scenarios[saved.scenario].scenario.protocol);
-    const char* budget =
-        protocol != nullptr && protocol->runs_programs ? shrinking::kMoreReplays : "";
-    out += labelled_command(palette, "continue",
-                            command_of("shrink") + shell_word(saved.repro) + budget);
-  }
+                        (saved.steps.liveness ? " before healing, " : ", ") +
+                        size_text(*saved.shrunk));
+  out += continue_lines(saved, report.scenarios[saved.scenario].scenario, palette);
   if (!saved.steps.empty()) {
     out += "\n" + counterexample_text(saved.steps, kShrunkRemark, palette);
   }
@@ -195,32 +109,23 @@ std::string scenario_text(const FuzzReport& report, size_t i, const Palette& pal
   }
   std::string out = labelled(palette, "scenario", about) + old_rules_row(scenario, palette);
   if (report.scenarios.size() > 1) {
-    out += labelled(palette, "result", campaign_summary({&outcome, 1}));
+    out += labelled(palette, "result", conclude(outcome).summary);
   }
   for (const auto& [seed, what] : outcome.nondeterministic) {
     out +=
         labelled(palette, "differs", "nondeterminism: seed " + std::to_string(seed) + ", " + what);
   }
   // The other rows say how much a pass is worth.
-  const auto is_unexpected = [](const DistinctFailure& failure) {
-    return !failure.expected && !is_undecided(failure);
-  };
-  if (std::any_of(outcome.failures.begin(), outcome.failures.end(), is_unexpected)) return out;
-  out += evidence_text(outcome, palette);
-  std::vector<std::string> hit;
-  for (const auto& [name, runs] : outcome.probes) {
-    if (runs > 0) hit.push_back(name + " " + std::to_string(runs));
+  for (const DistinctFailure& failure : outcome.failures) {
+    if (!failure.expected && !failure.is_undecided()) return out;
   }
-  if (!hit.empty())
-    out += labelled(palette, "probes", "runs that reached each: " + join(hit, ", "));
-  const std::string missed = missed_probes(outcome.probes);
-  if (!missed.empty()) out += labelled(palette, "coverage", missed);
+  out += evidence_text(outcome.evidence, outcome.runs, outcome.probes, palette);
   if (!outcome.unreached.empty()) out += labelled(palette, "reach", reach_text(outcome));
   return out;
 }
 
 std::string totals_text(const FuzzReport& report, const Palette& palette) {
-  const Totals totals = totals_of(report.outcome);
+  const ScenarioOutcome totals = totals_of(report.outcome);
   const int64_t ms = report.outcome.wall_ms;
   const uint64_t resumed = report.outcome.resumed_runs;
   const uint64_t rate = per_second(totals.runs - resumed, ms);
@@ -233,27 +138,11 @@ std::string totals_text(const FuzzReport& report, const Palette& palette) {
     out += labelled(palette, "resumed",
                     std::to_string(resumed) + " of these runs came from " + report.options.resume);
   }
-  uint64_t repeated = totals.verified;
-  for (const ScenarioOutcome& each : report.outcome.scenarios) {
-    repeated += each.nondeterministic.size();
-  }
+  const uint64_t repeated = totals.verified + totals.nondeterministic.size();
   if (repeated == 0) return out;
   return out + labelled(palette, "verified",
                         "determinism check: " + std::to_string(totals.verified) + " of " +
                             count(repeated, "sampled run") + " repeated exactly");
-}
-
-void write_counts(JsonWriter& out, std::string_view key, const std::optional<StoryCounts>& counts,
-                  std::optional<uint64_t> steps) {
-  out.key(key);
-  if (!counts) return out.null();
-  out.begin_object();
-  out.field("events", counts->events);
-  out.field("faults", counts->faults);
-  out.field("operations", counts->operations);
-  out.field("nodes", counts->nodes);
-  if (steps) out.field("steps", *steps);
-  out.end_object();
 }
 
 void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport& report) {
@@ -268,9 +157,9 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   out.key("repro");
   saved.repro.empty() ? out.null() : out.string(saved.repro);
   const StoryCounts counts = saved.original.value_or(failure.first.counts);
-  write_counts(out, "original", lost ? std::nullopt : std::optional(counts),
-               saved.shrunk ? std::optional(saved.original_steps) : std::nullopt);
-  write_counts(out, "shrunk", saved.shrunk, saved.shrunk_steps);
+  write_size(out, "original", lost ? std::nullopt : std::optional(counts),
+             saved.shrunk ? std::optional(saved.original_steps) : std::nullopt);
+  write_size(out, "shrunk", saved.shrunk, saved.shrunk_steps);
   out.field("scenario", report.scenarios[saved.scenario].scenario.name);
   out.field("reason", failure.violation.reason);
   out.field("expected", failure.expected);
@@ -310,9 +199,33 @@ void write_scenario_member(JsonWriter& out, const CampaignScenario& scenario,
 
 }  // namespace
 
+std::string size_text(const StoryCounts& counts) {
+  return api::size_text({counts.events, counts.faults, counts.operations, counts.nodes});
+}
+
+std::string continue_lines(const SavedFailure& saved, const Scenario& of, const Palette& palette) {
+  if (!saved.shrinking_cut_short) return "";
+  const char* budget = of.nodes.subject() == TestSubject::protocol ? "" : shrinking::kMoreReplays;
+  return labelled(palette, "", "shrinking stopped early; a smaller run may exist") +
+         labelled_command(palette, "continue",
+                          command_of("shrink") + shell_word(saved.repro) + budget);
+}
+
+void write_size(JsonWriter& out, std::string_view key, const std::optional<StoryCounts>& counts,
+                std::optional<uint64_t> steps) {
+  out.key(key);
+  if (!counts) return out.null();
+  out.begin_object();
+  out.field("events", counts->events);
+  out.field("faults", counts->faults);
+  out.field("operations", counts->operations);
+  out.field("nodes", counts->nodes);
+  if (steps) out.field("steps", *steps);
+  out.end_object();
+}
+
 std::string fuzz_text(const FuzzReport& report, const Palette& palette) {
-  const std::string headline =
-      status_line(api::status_of(report.outcome), headline_text(report.outcome), palette);
+  const std::string headline = result_line(report.conclusion, palette);
   std::string out = headline, reproduce;
   for (const bool expected : {false, true}) {
     for (const SavedFailure& saved : report.failures) {
@@ -325,7 +238,8 @@ std::string fuzz_text(const FuzzReport& report, const Palette& palette) {
   const bool several = report.scenarios.size() > 1;
   for (size_t i = 0; i < report.scenarios.size(); ++i) {
     out += "\n" + scenario_text(report, i, palette);
-    if (missed_its_violation(report.outcome.scenarios[i])) {
+    for (const VerdictReason& reason : report.outcome.scenarios[i].objections) {
+      if (reason.rule != VerdictRule::expectation) continue;
       out += labelled(palette, "hint", "Try more runs, or add the faults that the bug needs.") +
              older_rules_text(report.scenarios[i].scenario, palette);
     }
@@ -337,7 +251,7 @@ std::string fuzz_text(const FuzzReport& report, const Palette& palette) {
 
 std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
   std::string out =
-      unwrapped_result(api::status_of(report.outcome), headline_text(report.outcome), palette);
+      unwrapped_result(report.conclusion.status(), report.conclusion.summary, palette);
   for (const SavedFailure& saved : report.failures) {
     const DistinctFailure& failure = saved.failure;
     out += report.scenarios[saved.scenario].scenario.name + ": " + failure.violation.property +
@@ -349,7 +263,7 @@ std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
     const Scenario& scenario = report.scenarios[i].scenario;
     if (report.scenarios.size() > 1 && !outcome.as_expected &&
         (outcome.failures.empty() || outcome.reach_missed)) {
-      out += scenario.name + ": " + campaign_summary({&outcome, 1}) + "\n";
+      out += scenario.name + ": " + conclude(outcome).summary + "\n";
     }
     for (const auto& [seed, what] : outcome.nondeterministic) {
       out += scenario.name + ": nondeterminism, seed " + std::to_string(seed) + "\n";
@@ -359,12 +273,13 @@ std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
 }
 
 std::string fuzz_json(const FuzzReport& report) {
+  return json_line([&](JsonWriter& out) { write_members(out, report); });
+}
+
+void write_members(JsonWriter& out, const FuzzReport& report) {
   const CampaignOutcome& outcome = report.outcome;
-  const Totals totals = totals_of(outcome);
-  const uint64_t last = report.options.first_seed + std::max<uint64_t>(totals.longest, 1) - 1;
-  std::string text;
-  JsonWriter out(text);
-  out.begin_object();
+  const ScenarioOutcome totals = totals_of(outcome);
+  const uint64_t last = report.options.first_seed + std::max<uint64_t>(totals.span, 1) - 1;
   out.field("runs", totals.runs);
   out.field("first_seed", std::to_string(report.options.first_seed));
   out.field("last_seed", std::to_string(last));
@@ -374,15 +289,10 @@ std::string fuzz_json(const FuzzReport& report) {
   out.end_array();
   out.field("runs_per_second", per_second(totals.runs - outcome.resumed_runs, outcome.wall_ms));
   out.field("events", totals.events);
-  out.key("probes");
-  out.begin_object();
-  for (const auto& [name, runs] : totals.probes) out.field(name, runs);
-  out.end_object();
+  out.field("probes", totals.probes);
   out.key("nondeterministic");
   out.begin_array();
-  for (const ScenarioOutcome& each : outcome.scenarios) {
-    for (const auto& [seed, what] : each.nondeterministic) out.string(std::to_string(seed));
-  }
+  for (const auto& [seed, what] : totals.nondeterministic) out.string(std::to_string(seed));
   out.end_array();
   out.field("strategy", report.options.strategy);
   out.key("scenarios");
@@ -391,17 +301,16 @@ std::string fuzz_json(const FuzzReport& report) {
     write_scenario_member(out, report.scenarios[i], outcome.scenarios[i]);
   }
   out.end_array();
-  write_evidence_members(out, totals.evidence);
+  report.conclusion.write_members(out);
+  write_evidence_members(out, report.conclusion.evidence);
   out.field("verified", totals.verified);
   out.field("interrupted", outcome.interrupted);
   out.field("wall_ms", outcome.wall_ms);
   if (outcome.resumed_runs > 0) out.field("resumed_runs", outcome.resumed_runs);
-  out.end_object();
-  return text + "\n";
 }
 
 int fuzz_status(const CampaignOutcome& outcome) {
-  return static_cast<int>(api::status_of(outcome));
+  return static_cast<int>(conclude(outcome).status());
 }
 
 }  // namespace ordain::cli

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/explore/campaign/campaign.h"
+#include "sim/explore/campaign/conclude.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {
@@ -19,12 +20,20 @@ struct FuzzReport {
   const CampaignOutcome& outcome;
   const std::vector<SavedFailure>& failures;
   const CampaignOptions& options;
+  Conclusion conclusion = conclude(outcome);
 };
+
+// Parts of a failure's report, which a single test prints too.
+std::string size_text(const StoryCounts& counts);
+std::string continue_lines(const SavedFailure& saved, const Scenario& of, const Palette& palette);
+void write_size(JsonWriter& out, std::string_view key, const std::optional<StoryCounts>& counts,
+                std::optional<uint64_t> steps);
 
 std::string fuzz_text(const FuzzReport& report, const Palette& palette);
 // Returns the result, and a line for each failure.
 std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette);
 std::string fuzz_json(const FuzzReport& report);
+void write_members(JsonWriter& out, const FuzzReport& report);  // into an open object
 
 // 3 if a run was nondeterministic, 1 if a scenario did not come out as expected, 130 if
 // interrupted, 4 if there was no time for a single run of one.

@@ -132,11 +132,8 @@ void write_gradescope_test(JsonWriter& out, const GradedTest& graded) {
 }  // namespace
 
 std::string marks_line(const grader::Lab& lab, const Marks& marks, const Palette& palette) {
-  const api::Status status = marks.status();
-  return result_line(status == api::Status::passed   ? ResultWord::passed
-                     : status == api::Status::failed ? ResultWord::failed
-                                                     : ResultWord::undecided,
-                     total_text(marks) + " (" + single_line(lab.title) + ")", palette);
+  return status_line(marks.status(), total_text(marks) + " (" + single_line(lab.title) + ")",
+                     palette);
 }
 
 std::string marks_text(const grader::Lab& lab, const Marks& marks, const Palette& palette) {
@@ -160,22 +157,19 @@ std::string marks_text(const grader::Lab& lab, const Marks& marks, const Palette
 }
 
 std::string marks_json(const grader::Lab& lab, const Marks& marks) {
-  std::string text;
-  JsonWriter out(text);
-  out.begin_object();
-  out.field("lab", lab.name);
-  out.field("engine", kEngineVersion);
-  write_points(out, "score", marks.score());
-  write_points(out, "max_score", marks.max_score());
-  write_points(out, "not_graded", marks.not_graded());
-  out.field("practice", marks.practice);
-  out.field("notes", marks.notes);
-  out.key("tests");
-  out.begin_array();
-  for (const GradedTest& graded : marks.tests) write_graded_test(out, graded);
-  out.end_array();
-  out.end_object();
-  return text + "\n";
+  return json_line([&](JsonWriter& out) {
+    out.field("lab", lab.name);
+    out.field("engine", kEngineVersion);
+    write_points(out, "score", marks.score());
+    write_points(out, "max_score", marks.max_score());
+    write_points(out, "not_graded", marks.not_graded());
+    out.field("practice", marks.practice);
+    out.field("notes", marks.notes);
+    out.key("tests");
+    out.begin_array();
+    for (const GradedTest& graded : marks.tests) write_graded_test(out, graded);
+    out.end_array();
+  });
 }
 
 std::string marks_junit(const grader::Lab& lab, const Marks& marks) {
@@ -208,24 +202,21 @@ std::string marks_gradescope(const Marks& marks) {
   for (const std::string& note : marks.notes) notes.push_back("Note: " + note);
   if (!marks.isolation_warning.empty()) notes.push_back("Warning: " + marks.isolation_warning);
   if (marks.practice) notes.push_back(practice_note(marks));
-  std::string text;
-  JsonWriter out(text);
-  out.begin_object();
-  write_points(out, "score", marks.score());
-  out.field("output", join(notes, "\n"));
-  out.field("output_format", "text");
-  out.field("stdout_visibility", "hidden");
-  out.key("extra_data");
-  out.begin_object();
-  out.field("complete", complete);
-  write_points(out, "not_graded", marks.not_graded());
-  out.end_object();
-  out.key("tests");
-  out.begin_array();
-  for (const GradedTest& graded : marks.tests) write_gradescope_test(out, graded);
-  out.end_array();
-  out.end_object();
-  return text + "\n";
+  return json_line([&](JsonWriter& out) {
+    write_points(out, "score", marks.score());
+    out.field("output", join(notes, "\n"));
+    out.field("output_format", "text");
+    out.field("stdout_visibility", "hidden");
+    out.key("extra_data");
+    out.begin_object();
+    out.field("complete", complete);
+    write_points(out, "not_graded", marks.not_graded());
+    out.end_object();
+    out.key("tests");
+    out.begin_array();
+    for (const GradedTest& graded : marks.tests) write_gradescope_test(out, graded);
+    out.end_array();
+  });
 }
 
 std::string class_row_line(const grader::ClassTable& table, size_t number) {

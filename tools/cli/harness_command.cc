@@ -2,13 +2,10 @@
 
 #include <ordain/load.h>
 
-#include <algorithm>
 #include <memory>
 
 #include "sim/base/error.h"
-#include "sim/core/cluster_file_names.h"
-#include "sim/disk/disk_effect.h"
-#include "sim/explore/campaign/evidence.h"
+#include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/run_steps.h"
@@ -29,7 +26,6 @@
 #include "tools/programs/aimed_search.h"
 #include "tools/programs/harness_steps.h"
 #include "tools/programs/store_files.h"
-#include "tools/report/seeds_junit.h"
 
 namespace ordain::cli {
 namespace {
@@ -53,23 +49,6 @@ std::unique_ptr<programs::ResultsFolder> open_results(const TestOptions& options
   }
 }
 
-// Makes a passing run undecided if a fault's "damage" has hit no file. A campaign applies this rule
-// to all its runs together.
-void require_damage(api::RunOutcome& run) {
-  if (run.status != api::Status::passed || run.result.verdict != Verdict::pass) return;
-  for (const std::string& name :
-       evidence_of(run.scenario, run.result, false).faults_without_effect()) {
-    if (!name.starts_with(kDamagePrefix)) continue;
-    const char* advice = run.scenario.disk.budget == 0 ? ", because /disk/budget is 0"
-                                                       : "; check the file pattern, or add --runs";
-    const std::string pattern = name.substr(std::string_view(kDamagePrefix).size());
-    run.result.set_undecided(
-        {UndecidedKind::unchecked, "the faults did no damage to " + pattern + advice});
-    run.result.verdict = Verdict::undecided;
-    run.status = api::Status::undecided;
-  }
-}
-
 // One execution of the command. Its constructor opens every output.
 class TestCommand {
  public:
@@ -80,12 +59,13 @@ class TestCommand {
   void settle_scenario();
   int one_run();
   int many_runs();
-  std::string describe_seed(const api::FuzzOutcome& campaign, std::string& json);
-  programs::TestRun simulate(const Scenario& seeded);
-  void secure_failure(const api::RunOutcome& run);
+  std::string describe_seed(const api::FuzzOutcome& campaign,
+                            std::optional<programs::TestRun>& test);
+  programs::TestRun simulate(const Scenario& seeded, const Conclusion* campaign = nullptr);
+  void secure_failure(programs::TestRun& test);
+  api::TestRuns test_runs();
   void examine(programs::TestRun& test);
   void warn_of_patterns(const std::map<std::string, uint64_t>& probes, uint64_t runs) const;
-  void begin_stage(const char* name);
   void set_deadline(const std::string& verdict);
   void write_output(const std::function<void()>& write);
   int exit_status(api::Status status);
@@ -110,7 +90,6 @@ class TestCommand {
   std::optional<Names> names_;
   std::optional<Story> story_;
   std::optional<OutputFile> scenario_file_;
-  api::SavedFailure saved_;  // of a single run
   std::optional<InterruptDeadline> deadline_;
   std::vector<std::string> output_errors_;
 };
@@ -170,11 +149,6 @@ void TestCommand::warn_of_patterns(const std::map<std::string, uint64_t>& probes
   }
 }
 
-void TestCommand::begin_stage(const char* name) {
-  if (interrupted()) throw Interrupted{};
-  display_.control().report({name, 0, 0, name});
-}
-
 void TestCommand::set_deadline(const std::string& verdict) {
   const std::string& folder = results_->path();
   deadline_.emplace(terminal_bytes("interrupted" + verdict +
@@ -198,14 +172,15 @@ int TestCommand::exit_status(api::Status status) {
   return status == api::Status::passed && !output_errors_.empty() ? 2 : static_cast<int>(status);
 }
 
+api::TestRuns TestCommand::test_runs() {
+  return {options_.runs, {}, options_.until_failure, options_.verify, repros_, display_.control()};
+}
+
 // Saves and announces a single run's violation. The reruns that follow take much longer.
-void TestCommand::secure_failure(const api::RunOutcome& run) {
-  if (options_.runs != 0 || run.violation() == nullptr) return;
-  const CampaignOutcome found = programs::as_campaign(run);
-  saved_.failure = found.scenarios.front().failures.front();
-  if (!repros_.folder.empty()) {
-    saved_ = api::save_as_found({{run.scenario, ""}}, bound_registry(), found, repros_).front();
-  }
+void TestCommand::secure_failure(programs::TestRun& test) {
+  const api::RunOutcome& run = test.run;
+  if (run.violation() == nullptr) return;
+  programs::save_violation(bound_registry(), test, repros_);
   const std::string& named = options_.files.repro;
   if (!named.empty() && named_descriptor(named) < 0 && !is_stream(named)) {
     write_output([&] {
@@ -214,7 +189,7 @@ void TestCommand::secure_failure(const api::RunOutcome& run) {
                           bound_registry());
     });
   }
-  if (!output_.quiet && run.status == api::Status::failed) display_.note(found_notice(saved_));
+  if (!output_.quiet && run.status == api::Status::failed) display_.note(found_notice(test.saved));
   set_deadline(" after a violation of " + run.violation()->property);
 }
 
@@ -222,42 +197,28 @@ void TestCommand::secure_failure(const api::RunOutcome& run) {
 void TestCommand::examine(programs::TestRun& test) {
   const Registry& registry = bound_registry();
   api::RunOutcome& run = test.run;
-  const bool is_single = options_.runs == 0;  // a campaign verifies and shrinks its own runs
   try {
-    if (is_single && (options_.verify || run.violation() != nullptr)) {
-      begin_stage("checking determinism");
-      programs::verify_test(registry, scenario_, test);
-    }
+    if (options_.runs == 0) programs::examine_test(registry, test, test_runs());
     if (run.divergence) return;
-    if (!saved_.repro.empty()) {
-      begin_stage(repros_.shrink ? "shrinking" : "replaying the repro");
-      CampaignOutcome found = programs::as_campaign(run);
-      saved_ =
-          api::save_failures({{run.scenario, ""}}, registry, found, repros_, display_.control())
-              .front();
-      for (const auto& [seed, what] : found.scenarios.front().nondeterministic) {
-        run.divergence = Divergence{0, kNoNode, Time{}, "in a shrunk run, " + what};
-        run.status = api::Status::nondeterministic;
-        test.verified = false;
-      }
-      if (run.divergence) return;
-    }
     if (options_.why && run.violation() != nullptr) {  // explains the run that the report shows
-      begin_stage("explaining");
-      const Scenario shown = saved_.shrunk ? api::load(registry, saved_.repro) : run.scenario;
+      api::begin_stage(display_.control(), "explaining");
+      const Scenario shown =
+          test.saved.shrunk ? api::load(registry, test.saved.repro) : run.scenario;
       run.cause = api::explain(registry, api::prepare(registry, shown), display_.control());
-      if (run.cause && saved_.shrunk) run.cause->shrunk = true;
+      if (run.cause && test.saved.shrunk) run.cause->shrunk = true;
     }
   } catch (const Interrupted&) {
+    if (run.conclusion.passed()) api::add_reason(run, api::interruption());
     display_.note("interrupted; the report has the results so far\n");
   }
   if (!files_.wants_repro()) return;
   write_output([&] {
-    files_.write_repro(run.scenario, run.result, saved_.shrunk ? std::nullopt : run.cause);
+    files_.write_repro(run.scenario, run.result, test.saved.shrunk ? std::nullopt : run.cause);
   });
 }
 
-programs::TestRun TestCommand::simulate(const Scenario& seeded) {
+// The files of one seed of a campaign get the conclusion of the whole `campaign`.
+programs::TestRun TestCommand::simulate(const Scenario& seeded, const Conclusion* campaign) {
   std::optional<RepeatedRuns> repeated;
   if (options_.runs == 0) repeated.emplace();  // a failure is verified and shrunk next
   api::RunOptions how;
@@ -273,18 +234,19 @@ programs::TestRun TestCommand::simulate(const Scenario& seeded) {
     if (is_logged(event.kind)) write_to(stderr, logged_line(event, *names_));
   };
   programs::TestRun test =
-      programs::run_test(bound_registry(), seeded, how, *results_,
-                         [&](const api::RunOutcome& ended) { secure_failure(ended); });
-  if (options_.runs == 0) require_damage(test.run);
+      programs::run_test(bound_registry(), seeded, how, *results_, [&](programs::TestRun& ended) {
+        campaign != nullptr ? api::set_conclusion(ended.run, *campaign) : secure_failure(ended);
+      });
   const api::RunOutcome& run = test.run;
-  write_output([&] { files_.write(run.scenario, run.result, run.names); });
+  write_output([&] { files_.write_data(run.scenario, run.result, run.names); });
   results_->append("timeline.txt", without_colours(story_->text(run.violation())));
   examine(test);
-  programs::write_results_file(test, *results_);
+  programs::write_verdict(test, *results_);
+  write_output([&] { files_.write_report(run.scenario, run.result, run.conclusion); });
   display_.finish();
   if (!options_.settings.empty()) warn(scenario_, run.warnings);
   // The report of a cluster lists them.
-  if (runs_cluster_file(seeded.nodes) && !output_.quiet && !output_.json()) return test;
+  if (seeded.nodes.is_cluster_file() && !output_.quiet && !output_.json()) return test;
   for (const std::string& remark : test.remarks) write_lines(stderr, "warning", remark);
   return test;
 }
@@ -304,117 +266,97 @@ int TestCommand::execute() {
   } catch (const Interrupted&) {
     display_.finish();
     results_->keep();
-    const api::Status status = api::Status::interrupted;
-    write_to(stderr, status_line(status, "the run was interrupted before its verdict", palette_) +
-                         results_line());
-    return exit_status(status);
+    const Conclusion ended{"the run was interrupted before its verdict", {api::interruption()}};
+    write_to(stderr, result_line(ended, palette_) + results_line());
+    return exit_status(ended.status());
   }
 }
 
 int TestCommand::one_run() {
   const programs::TestRun test = simulate(scenario_);
   const api::RunOutcome& run = test.run;
-  const api::SavedFailure& saved = saved_;
+  const api::SavedFailure& saved = test.saved;
   if (!saved.trouble.empty()) write_lines(stderr, "warning", saved.trouble);
   const std::string again = seed_command(scenario_.seed);
-  RunReport report{run.scenario, run.result, run.names, test.verified,
-                   saved.repro.empty() ? again : saved.failure.again};
-  if (run.cause) {
-    report.why = &*run.cause;
-    report.without = without_command(*run.cause, again);
-  }
+  RunReport report = report_of(run, saved.repro.empty() ? again : saved.failure.again, again);
+  report.verified = test.verified;
   // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
   const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
   if (passed) warn_of_patterns(run.result.probes, 1);
-  if (saved.steps.empty() && (!passed || runs_cluster_file(run.names.groups()))) {
+  if (saved.steps.empty() && (!passed || run.names.groups().is_cluster_file())) {
     report.timeline = story_->text(run.violation());
   }
   report.timeline.insert(0, stack_paragraphs(test, results_->path(), palette_));
-  report.timeline += shrunk_lines(saved, palette_);
+  report.timeline += shrunk_lines(test, palette_);
   report.workload_statistics =
       workload_lines(test, palette_) + labelled(palette_, "seed", std::to_string(scenario_.seed));
-  if (run.divergence) {
-    report.headline = status_line(run.status, "two runs of one seed differ", palette_);
-  }
-  std::string json;
-  JsonWriter out(json);
-  out.begin_object();
-  write_members(out, report);
-  write_repro_members(out, saved);
-  write_test_members(out, test, results_->path());
-  out.field("wall_ms", stopwatch_.ms());
-  out.end_object();
+  const std::string json = json_line([&](JsonWriter& out) {
+    write_members(out, report);
+    write_repro_members(out, saved);
+    write_test_members(out, test, results_->path());
+    out.field("wall_ms", stopwatch_.ms());
+  });
   std::string text = report_text(report, palette_) + results_line();
   text.erase(0, text.find_first_not_of('\n'));
   if (passed) text += next_step_line(test, palette_);
-  finish(json + "\n", !output_.quiet   ? text
-                      : run.divergence ? report.headline
-                                       : quiet_text(report, palette_));
+  finish(json, output_.quiet ? quiet_text(report, palette_) : text);
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
-  if (junit_.wants_junit()) {
-    write_output([&] {
-      junit_.write_junit({report::junit_suite(run, [&](uint64_t) { return report.replay; })});
-    });
-  }
+  write_output([&] { junit_.write_junit(run, report.replay); });
   return exit_status(run.status);
 }
 
-// Runs one seed of a campaign again for the store. Returns its lines, and adds its keys to `json`.
-std::string TestCommand::describe_seed(const api::FuzzOutcome& campaign, std::string& json) {
-  const api::SavedFailure* saved = campaign.failures.empty() ? nullptr : &campaign.failures.front();
-  programs::TestRun test =
-      simulate(saved == nullptr
-                   ? scenario_
-                   : programs::scenario_of_run(bound_registry(), scenario_, saved->failure.first));
-  const uint64_t seed = test.run.result.seed;
+// Runs one seed of a campaign again for the store, and returns its lines.
+std::string TestCommand::describe_seed(const api::FuzzOutcome& campaign,
+                                       std::optional<programs::TestRun>& test) {
+  const api::SavedFailure* saved = nullptr;  // the first violation, or else the first undecided run
+  for (const api::SavedFailure& each : campaign.failures) {
+    if (is_unfinished(each.failure.first)) return "";  // a rerun could exhaust this process
+    if (saved == nullptr || saved->failure.is_undecided()) saved = &each;
+  }
+  test = simulate(saved == nullptr ? scenario_
+                                   : programs::scenario_of_run(bound_registry(), scenario_,
+                                                               saved->failure.first),
+                  &campaign.conclusion);
+  const uint64_t seed = test->run.result.seed;
   const std::string again = saved != nullptr && programs::is_aimed(saved->failure.first)
                                 ? command_of("replay") + shell_word(saved->original_repro)
                                 : seed_command(seed);
-  programs::add_campaign_stacks(bound_registry(), campaign, test);
-  std::string members;
-  JsonWriter out(members);
-  out.begin_object();
-  write_test_members(out, test, results_->path());
-  out.end_object();
-  json = json.substr(0, json.rfind('}')) + "," + members.substr(1) + "\n";
-  std::string details = "\n" + stack_paragraphs(test, results_->path(), palette_) +
+  programs::add_campaign_stacks(bound_registry(), campaign, *test);
+  std::string details = "\n" + stack_paragraphs(*test, results_->path(), palette_) +
                         labelled_command(palette_, "seed " + std::to_string(seed), again);
-  if (!test.run.result.undecided.empty()) {
-    details += labelled(palette_, "undecided", test.run.result.undecided);
+  if (!test->run.result.undecided.empty()) {
+    details += labelled(palette_, "undecided", test->run.result.undecided);
   }
-  details += workload_lines(test, palette_);
-  if (test.run.cause) details += labelled(palette_, "why", test.run.cause->text());
+  details += workload_lines(*test, palette_);
+  if (test->run.cause) details += labelled(palette_, "why", test->run.cause->text());
   return details;
 }
 
 int TestCommand::many_runs() {
-  api::TestRuns how{options_.runs,   {},      options_.until_failure,
-                    options_.verify, repros_, display_.control()};
+  api::TestRuns how = test_runs();
   how.repros.on_saved = [&](const api::SavedFailure& saved) {
     if (!output_.quiet && !interrupted()) display_.note(found_notice(saved));
   };
   api::FuzzOutcome outcome = api::run_tests(bound_registry(), scenario_, how);
-  const bool repeats = programs::may_repeat_runs(outcome);
   display_.finish();
   const ScenarioOutcome& tally = outcome.campaign.scenarios.front();
   if (outcome.failures.empty()) warn_of_patterns(tally.probes, tally.runs);
-  const FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
-  std::string json = fuzz_json(report), details;
+  std::optional<programs::TestRun> shown;
+  std::string details;
   try {
-    if (repeats && !interrupted()) details = describe_seed(outcome, json);
+    if (!interrupted()) details = describe_seed(outcome, shown);
   } catch (const Interrupted&) {
-    outcome.status = api::Status::interrupted;
+    outcome.campaign.interrupted = true;
   }
+  const FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
+  const std::string json = json_line([&](JsonWriter& out) {
+    write_members(out, report);
+    if (shown) write_test_members(out, *shown, results_->path());
+  });
   finish(json, output_.quiet ? fuzz_quiet_text(report, palette_)
                              : fuzz_text(report, palette_) + details + results_line());
-  if (!options_.end.junit.empty()) {
-    write_output([&] {
-      OutputFile file("--junit", options_.end.junit);
-      file.write(junit_xml(outcome.scenarios, outcome.campaign));
-      file.close();
-    });
-  }
-  return exit_status(outcome.status);
+  write_output([&] { junit_.write_xml(junit_xml(outcome.scenarios, outcome.campaign)); });
+  return exit_status(report.conclusion.status());
 }
 
 }  // namespace

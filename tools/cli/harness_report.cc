@@ -2,14 +2,12 @@
 
 #include "protocols/maelstrom/message.h"
 #include "sim/base/text.h"
-#include "sim/core/cluster_file_names.h"
 #include "sim/core/output.h"
 #include "sim/disk/disk_effect.h"
-#include "sim/explore/shrink/program_budget.h"
 #include "sim/run/export/event_text.h"
-#include "tools/api/save_failures.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/debug_node.h"
+#include "tools/cli/fuzz_report.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
 #include "tools/files/typed_command.h"
@@ -36,24 +34,23 @@ std::string set_lines(const maelstrom::SetStatistics& set, const Palette& palett
   return elements + labelled(palette, "", "stable latencies in ms: " + join(parts, ", "));
 }
 
-std::string successes_text(const programs::Evidence& evidence) {
-  const auto share = [&](programs::Evidence::Phase phase) {
-    const programs::Evidence::Share& counts = evidence.operations.at(phase);
+std::string successes_text(const programs::RunFigures& figures) {
+  const auto& [before, during, after] = figures.operations;
+  const auto share = [](programs::Share counts) {
     return std::to_string(counts.ok) + "/" + std::to_string(counts.ended);
   };
-  return share(programs::Evidence::before_faults) + " before faults, " +
-         share(programs::Evidence::during_faults) + " during, " +
-         share(programs::Evidence::after_healing) + " after healing";
+  return share(before) + " before faults, " + share(during) + " during, " + share(after) +
+         " after healing";
 }
 
 // Names the clients whose attempts all failed, in the whole run or after healing.
-std::string unserved_clients_text(const programs::Evidence& evidence) {
+std::string unserved_clients_text(const programs::RunFigures& figures) {
   std::vector<std::string> never, not_again, parts;
-  for (const auto& [client, phases] : evidence.by_client) {
+  for (const auto& [client, phases] : figures.by_client) {
     const auto& [before, during, after] = phases;
     if (before.ok + during.ok + after.ok == 0) {
       never.push_back(client);
-    } else if (evidence.has_faults && after.ok == 0 && after.ended > 0) {
+    } else if (figures.has_faults && after.ok == 0 && after.ended > 0) {
       not_again.push_back(client);
     }
   }
@@ -62,56 +59,51 @@ std::string unserved_clients_text(const programs::Evidence& evidence) {
   return join(parts, "; ");
 }
 
-std::string fault_effects_text(const programs::Evidence& evidence, const RunResult& result) {
-  if (!evidence.has_faults) return "no fault was injected";
+std::string fault_effects_text(const programs::RunFigures& figures, const RunResult& result) {
+  if (!figures.has_faults) return "no fault was injected";
   std::vector<std::string> parts;
-  if (evidence.partitions > 0) {
-    parts.push_back(std::to_string(evidence.effective_partitions) + " of " +
-                    count(evidence.partitions, "partition") + " blocked traffic");
+  if (figures.partitions > 0) {
+    parts.push_back(std::to_string(figures.effective_partitions) + " of " +
+                    count(figures.partitions, "partition") + " blocked traffic");
   }
   for (const auto& [times, noun] : {std::pair{result.messages.dropped, "dropped message"},
                                     {count_of_effect(result.faults, kDiskError), "disk error"},
                                     {count_of_effect(result.faults, kStuckWrite), "stuck write"},
-                                    {evidence.restarts, "restart"},
-                                    {evidence.version_changes, "version change"},
-                                    {evidence.pauses, "pause"},
-                                    {evidence.clock_changes, "clock change"}}) {
+                                    {figures.restarts, "restart"},
+                                    {figures.version_changes, "version change"},
+                                    {figures.pauses, "pause"},
+                                    {figures.clock_changes, "clock change"}}) {
     if (times > 0) parts.push_back(count(times, noun));
   }
-  const auto add_share = [&](programs::Evidence::Share share, const char* noun,
-                             const char* predicate) {
+  const auto add_share = [&](programs::Share share, const char* noun, const char* predicate) {
     if (share.ended == 0) return;
     parts.push_back(std::to_string(share.ok) + " of " + count(share.ended, noun) + predicate);
   };
-  add_share(evidence.stops, "stop", " ended in time");
-  add_share(evidence.admin_commands, "admin command", " succeeded");
-  if (evidence.data_losses > 0) parts.emplace_back("files lost data");
+  add_share(figures.stops, "stop", " ended in time");
+  add_share(figures.admin_commands, "admin command", " succeeded");
+  if (figures.data_losses > 0) parts.emplace_back("files lost data");
   return join(parts, ", ");
 }
 
 std::string evidence_lines(const programs::TestRun& test, const Palette& palette) {
-  const programs::Evidence& evidence = test.evidence;
+  const programs::RunFigures& figures = test.figures;
   if (test.statistics.total.invoked == 0) return "";
   std::string out;
   const auto add = [&](const char* label, const std::string& text) {
     if (!text.empty()) out += labelled(palette, label, text);
   };
-  if (evidence.has_faults) add("succeeded", successes_text(evidence));
-  add("clients", unserved_clients_text(evidence));
-  add("outage", evidence.outage.ns == 0
+  if (figures.has_faults) add("succeeded", successes_text(figures));
+  add("clients", unserved_clients_text(figures));
+  add("outage", figures.outage.ns == 0
                     ? "none"
-                    : "longest " + approximate_duration(evidence.outage) +
-                          " without a success, from " + format_seconds(evidence.outage_start.ns));
-  add("effects", fault_effects_text(evidence, test.run.result));
-  if (!evidence.repeated_element.empty() && test.run.result.verdict == Verdict::pass) {
-    add("note", "a final read contains " + evidence.repeated_element +
+                    : "longest " + approximate_duration(figures.outage) +
+                          " without a success, from " + format_seconds(figures.outage_start.ns));
+  add("effects", fault_effects_text(figures, test.run.result));
+  if (!figures.repeated_element.empty() && test.run.result.verdict == Verdict::pass) {
+    add("note", "a final read contains " + figures.repeated_element +
                     " twice; this workload tolerates the duplicate");
   }
   return out;
-}
-
-std::string story_size_text(const StoryCounts& counts) {
-  return api::size_text({counts.events, counts.faults, counts.operations, counts.nodes});
 }
 
 }  // namespace
@@ -125,7 +117,7 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
                         std::to_string(counts.indeterminate) + " indeterminate");
   }
   out += evidence_lines(test, palette);
-  if (runs_cluster_file(test.run.names.groups())) {
+  if (test.run.names.groups().is_cluster_file()) {
     for (const std::string& remark : test.remarks) out += labelled(palette, "warning", remark);
     return out;
   }
@@ -152,7 +144,7 @@ std::string stack_paragraphs(const programs::TestRun& test, const std::string& r
 std::string next_step_line(const programs::TestRun& test, const Palette& palette) {
   return labelled(palette, "next",
                   std::string("this was one schedule; add --runs 20") +
-                      (test.evidence.has_faults ? " to try others" : ", and --nemesis for faults"));
+                      (test.figures.has_faults ? " to try others" : ", and --nemesis for faults"));
 }
 
 std::string without_colours(std::string text) {
@@ -162,17 +154,13 @@ std::string without_colours(std::string text) {
   return text;
 }
 
-std::string shrunk_lines(const api::SavedFailure& saved, const Palette& palette) {
+std::string shrunk_lines(const programs::TestRun& test, const Palette& palette) {
+  const api::SavedFailure& saved = test.saved;
   if (!saved.shrunk || !saved.original) return "";
   std::string out = counterexample_text(saved.steps, kShrunkRemark, palette) + "\n";
-  out += labelled(palette, "before", story_size_text(*saved.original));
-  out += labelled(palette, "after", story_size_text(*saved.shrunk));
-  if (saved.shrinking_cut_short) {
-    out += labelled(palette, "", "shrinking stopped early; a smaller run may exist");
-    out +=
-        labelled_command(palette, "continue",
-                         command_of("shrink") + shell_word(saved.repro) + shrinking::kMoreReplays);
-  }
+  out += labelled(palette, "before", size_text(*saved.original));
+  out += labelled(palette, "after", size_text(*saved.shrunk));
+  out += continue_lines(saved, test.run.scenario, palette);
   return out + labelled_command(palette, "original",
                                 command_of("replay") + shell_word(saved.original_repro));
 }
@@ -181,8 +169,7 @@ void write_test_members(JsonWriter& out, const programs::TestRun& test,
                         const std::string& results) {
   out.key("statistics");
   test.write_statistics(out);
-  out.key("evidence");
-  test.evidence.write_json(out);
+  out.field("evidence", test.figures);
   out.field("remarks", test.remarks);
   write_stacks(out, test.stacks);
   out.key("results");
@@ -197,19 +184,8 @@ void write_repro_members(JsonWriter& out, const api::SavedFailure& saved) {
     out.key("counterexample");
     saved.steps.write(out, "virtual_time_ns");
   }
-  for (const auto& [key, counts] :
-       {std::pair{"original", saved.original}, {"shrunk", saved.shrunk}}) {
-    if (!counts) continue;
-    out.key(key);
-    out.begin_object();
-    out.field("steps",
-              key == std::string_view("shrunk") ? saved.shrunk_steps : saved.original_steps);
-    out.field("events", counts->events);
-    out.field("faults", counts->faults);
-    out.field("operations", counts->operations);
-    out.field("nodes", counts->nodes);
-    out.end_object();
-  }
+  if (saved.original) write_size(out, "original", saved.original, saved.original_steps);
+  if (saved.shrunk) write_size(out, "shrunk", saved.shrunk, saved.shrunk_steps);
 }
 
 std::string logged_line(const TraceEvent& event, const Names& names) {

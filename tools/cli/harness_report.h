@@ -21,7 +21,7 @@ std::string next_step_line(const programs::TestRun& test, const Palette& palette
 std::string without_colours(std::string text);
 
 // Returns the sizes before and after shrinking, and the counterexample; "" if it was not shrunk.
-std::string shrunk_lines(const api::SavedFailure& saved, const Palette& palette);
+std::string shrunk_lines(const programs::TestRun& test, const Palette& palette);
 
 // Write members of an open object. `results` is the folder, or empty.
 void write_test_members(JsonWriter& out, const programs::TestRun& test, const std::string& results);

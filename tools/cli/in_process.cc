@@ -48,10 +48,7 @@ class RunRecorder {
 
   Findings findings(const api::RunOutcome& run, const std::string& command) const {
     const cli::Palette plain;
-    cli::RunReport report{run.scenario, run.result, run.names, false, command};
-    report.unasked = run.unsent_operations;
-    report.why = run.cause ? &*run.cause : nullptr;
-    report.planted = run.mutants;
+    cli::RunReport report = cli::report_of(run, command, "");
     report.timeline = story_ ? story_->text() : "";
     if (!run.steps.empty()) report.timeline = cli::counterexample_text(run.steps, "", plain);
     std::string text =
@@ -62,7 +59,7 @@ class RunRecorder {
                                       std::to_string(run.divergence->event) + ": " +
                                       run.divergence->what);
     }
-    const bool conclusive = !run.divergence && run.result.verdict != Verdict::undecided;
+    const bool conclusive = is_conclusive(run.status) && run.result.verdict != Verdict::undecided;
     return {run.status, run.result.violations, conclusive, std::move(text)};
   }
 
@@ -109,9 +106,6 @@ Reported<api::RunOutcome> Runner::run(const api::RunOptions& options) const {
 }
 
 Reported<api::SeedsOutcome> Runner::run_seeds(api::Seeds seeds) const {
-  if (seeds.first > seeds.last) {
-    throw InputError("run_seeds", Problem{"", "the first seed is above the last", "", ""});
-  }
   api::SeedsOutcome outcome = api::run_seeds(registry_, scenario_, seeds, {.until_failure = true});
   const uint64_t shown = outcome.failures.empty() ? seeds.first : outcome.failures[0].result.seed;
   Findings findings = run({.seed = shown}).findings;
@@ -120,9 +114,11 @@ Reported<api::SeedsOutcome> Runner::run_seeds(api::Seeds seeds) const {
     findings.violations = api::run(registry_, scenario_, {.seed = seeds.first}).result.violations;
   }
   findings.status = outcome.status;
-  findings.report =
-      std::string(api::name_of(outcome.status)) + " after " + count(outcome.runs, "seed") +
-      (outcome.failures.empty() ? ". The first run:\n\n" : ". The last run:\n\n") + findings.report;
+  findings.conclusive &= is_conclusive(outcome.status);
+  findings.report = std::string(api::name_of(outcome.status)) + " after " +
+                    count(outcome.runs, "seed") + outcome.conclusion.remarks() +
+                    (outcome.failures.empty() ? ". The first run:\n\n" : ". The last run:\n\n") +
+                    findings.report;
   return {std::move(outcome), std::move(findings)};
 }
 
@@ -135,7 +131,7 @@ Reported<api::FuzzOutcome> Runner::fuzz(const api::FuzzOptions& options) const {
       is_conclusive(outcome.status),
       cli::fuzz_text({outcome.scenarios, outcome.campaign, outcome.failures, outcome.options}, {})};
   for (const DistinctFailure& failure : outcome.campaign.scenarios.front().failures) {
-    findings.violations.push_back(failure.violation);
+    if (!failure.is_undecided()) findings.violations.push_back(failure.violation);
   }
   if (!outcome.failures.empty()) findings.report += footer("replay() on a Simulation of the repro");
   return {std::move(outcome), std::move(findings)};

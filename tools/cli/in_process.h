@@ -18,7 +18,7 @@ struct SimulationOptions {
 namespace detail {
 
 struct Findings {
-  api::Status status = api::Status::passed;
+  api::Status status{};
   std::vector<Violation> violations;
   bool conclusive = true;  // false: finding no violation proves nothing
   std::string report;

@@ -1,12 +1,7 @@
 #include "tools/cli/run_many.h"
 
-#include <map>
-
 #include "sim/base/text.h"
-#include "sim/explore/campaign/activity.h"
 #include "sim/run/export/event_text.h"
-#include "tools/api/drive.h"
-#include "tools/api/run_steps.h"
 #include "tools/cli/evidence_report.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
@@ -14,7 +9,6 @@
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
-#include "tools/report/seeds_junit.h"
 
 namespace ordain::cli {
 namespace {
@@ -32,24 +26,18 @@ std::string counts_text(const std::string& name, api::Seeds seeds, uint64_t runs
          (undecided > 0 ? ", " + std::to_string(undecided) + " undecided" : "");
 }
 
-std::string seeds_text(const ManyRuns& many, const api::SeedsOutcome& outcome,
-                       const Evidence& evidence, int64_t wall_ms) {
+std::string seeds_text(const ManyRuns& many, const api::SeedsOutcome& outcome, int64_t wall_ms) {
   const Palette palette = many.output.palette();
   std::string out = status_line(outcome.status,
                                 counts_text(many.scenario.name, outcome.seeds, outcome.runs,
-                                            outcome.unexpected, outcome.undecided),
+                                            outcome.unexpected, outcome.undecided) +
+                                    outcome.conclusion.remarks(),
                                 palette);
-  if (!outcome.nondeterministic.empty()) {
-    out += labelled_command(palette, "reproduce",
-                            many.command(outcome.nondeterministic.front()) + " --verify");
-  } else if (!outcome.failures.empty()) {
-    out +=
-        labelled_command(palette, "reproduce", many.command(outcome.failures.front().result.seed));
+  if (const VerdictReason* first = outcome.conclusion.first_of_a_run()) {
+    const char* option = first->rule == VerdictRule::determinism ? " --verify" : "";
+    out += labelled_command(palette, "reproduce", many.command(first->seed) + option);
   }
-  ScenarioOutcome counted;
-  counted.runs = evidence.runs;
-  counted.evidence = evidence;
-  out += old_rules_row(many.scenario, palette) + evidence_text(counted, palette);
+  out += evidence_text(outcome.conclusion.evidence, outcome.runs, outcome.probes, palette);
   if (many.verify) {
     out += labelled(palette, "verified",
                     "determinism check: " + std::to_string(outcome.verified) + " of " +
@@ -58,13 +46,6 @@ std::string seeds_text(const ManyRuns& many, const api::SeedsOutcome& outcome,
   out += labelled(
       palette, "ran",
       count(outcome.events, "event") + " in " + approximate_duration(milliseconds(wall_ms)));
-  std::vector<std::string> hit;
-  for (const auto& [name, runs] : outcome.probes) {
-    if (runs > 0) hit.push_back(name + " in " + count(runs, "run"));
-  }
-  if (!hit.empty()) out += labelled(palette, "probes", join(hit, ", "));
-  const std::string missed = missed_probes(outcome.probes);
-  if (!missed.empty()) out += labelled(palette, "coverage", missed);
   return out;
 }
 
@@ -84,29 +65,24 @@ void write_failed_seed(JsonWriter& out, const api::FailedSeed& failure) {
 }
 
 std::string seeds_json(const Scenario& scenario, const api::SeedsOutcome& outcome,
-                       const Evidence& evidence, int64_t wall_ms) {
-  std::string text;
-  JsonWriter out(text);
-  out.begin_object();
-  out.field("scenario", scenario.name);
-  out.field("protocol", scenario.protocol);
-  write_old_rules(out, scenario);
-  out.field("runs", outcome.runs);
-  out.field("first_seed", std::to_string(outcome.seeds.first));
-  out.field("last_seed", std::to_string(outcome.seeds.last));
-  out.field("expected", outcome.runs - outcome.unexpected);
-  write_failed_seeds(out, outcome);
-  out.field("events", outcome.events);
-  write_evidence_members(out, evidence);
-  out.field("faults_without_effect", evidence.faults_without_effect());
-  out.key("probes");
-  out.begin_object();
-  for (const auto& [name, runs] : outcome.probes) out.field(name, runs);
-  out.end_object();
-  out.field("interrupted", outcome.interrupted);
-  out.field("wall_ms", wall_ms);
-  out.end_object();
-  return text + "\n";
+                       int64_t wall_ms) {
+  return json_line([&](JsonWriter& out) {
+    out.field("scenario", scenario.name);
+    out.field("protocol", scenario.protocol);
+    write_old_rules(out, scenario);
+    out.field("runs", outcome.runs);
+    out.field("first_seed", std::to_string(outcome.seeds.first));
+    out.field("last_seed", std::to_string(outcome.seeds.last));
+    out.field("expected", outcome.runs - outcome.unexpected);
+    write_failed_seeds(out, outcome);
+    out.field("events", outcome.events);
+    outcome.conclusion.write_members(out);
+    write_evidence_members(out, outcome.conclusion.evidence);
+    out.field("faults_without_effect", outcome.conclusion.evidence.faults_without_effect());
+    out.field("probes", outcome.probes);
+    out.field("interrupted", outcome.interrupted);
+    out.field("wall_ms", wall_ms);
+  });
 }
 
 }  // namespace
@@ -129,35 +105,17 @@ int run_many(const ManyRuns& many) {
     write_to(many.output.people(),
              wrapped(many.output.palette(), failed_seed_text(result, many.scenario)));
   };
-  api::DriveOptions driving;
-  driving.stop = options.control.stop;
-  Evidence evidence;
-  const auto simulate = [&](const PreparedRun& prepared) {
-    Activity activity;
-    RunSpec spec = prepared.spec;
-    activity.watch(spec);
-    RunResult result = api::drive(spec, prepared.scenario.seed, driving);
-    evidence.add(evidence_of(prepared.scenario, result, false));
-    activity.add_to(evidence);
-    return result;
-  };
-  const api::SeedsOutcome outcome = api::run_seeds_with(bound_registry(), many.scenario,
-                                                        {many.first, many.last}, options, simulate);
+  const api::SeedsOutcome outcome =
+      api::run_seeds(bound_registry(), many.scenario, {many.first, many.last}, options);
   display.finish();
-  write_to(stdout, many.output.json() ? seeds_json(many.scenario, outcome, evidence, stopwatch.ms())
-                                      : seeds_text(many, outcome, evidence, stopwatch.ms()));
+  write_to(stdout, many.output.json() ? seeds_json(many.scenario, outcome, stopwatch.ms())
+                                      : seeds_text(many, outcome, stopwatch.ms()));
   warn(many.scenario, outcome.warnings);
   if (many.files != nullptr && many.files->wants_junit()) {
-    many.files->write_junit({report::junit_suite(many.scenario, outcome, many.command)});
+    many.files->write_junit({junit_suite(many.scenario, outcome.conclusion, outcome.runs,
+                                         outcome.probes, many.command)});
   }
   return static_cast<int>(outcome.status);
-}
-
-std::string status_line(api::Status status, const std::string& summary, const Palette& palette) {
-  if (status == api::Status::passed) return result_line(ResultWord::passed, summary, palette);
-  if (status == api::Status::failed) return result_line(ResultWord::failed, summary, palette);
-  if (status == api::Status::undecided) return result_line(ResultWord::undecided, summary, palette);
-  return wrapped(palette, std::string(api::name_of(status)) + ": " + summary);
 }
 
 std::string runs_summary(const std::string& name, api::Seeds seeds,

@@ -10,6 +10,7 @@
 #include "sim/run/verify.h"
 #include "sim/scenario/scenario.h"
 #include "tools/cli/options.h"
+#include "tools/cli/result_line.h"
 #include "tools/cli/summary_files.h"
 
 namespace ordain::cli {
@@ -28,8 +29,6 @@ struct ManyRuns {
 // interrupted; what was done until then is reported.
 int run_many(const ManyRuns& many);
 
-// Returns "PASSED: SUMMARY" as result_line() does, for any status.
-std::string status_line(api::Status status, const std::string& summary, const Palette& palette);
 // Returns "NAME, seeds 1 to 20: 58 passed, 2 failed".
 std::string runs_summary(const std::string& name, api::Seeds seeds,
                          const std::vector<const api::Measurements*>& groups);

@@ -122,6 +122,11 @@ RunOutputs::RunOutputs(const RunOutputOptions& options, const Scenario& scenario
 }
 
 void RunOutputs::write(const Scenario& scenario, const RunResult& result, const Names& names) {
+  write_data(scenario, result, names);
+  write_report(scenario, result, conclude(scenario, result));
+}
+
+void RunOutputs::write_data(const Scenario& scenario, const RunResult& result, const Names& names) {
   if (trace_ && !page_.empty()) {
     trace_->write(page_of_run(std::move(page_), scenario, result.seed));
     trace_->close();
@@ -134,7 +139,6 @@ void RunOutputs::write(const Scenario& scenario, const RunResult& result, const 
     trace_->close();
   }
   if (history_) write_history(scenario, result, names);
-  if (report_) write_report(scenario, result);
   if (!folder_) return;
   if (result.outputs.empty()) {
     warn(scenario, {{"--output", "the run produced no files, so the folder is unchanged", "", ""}});
@@ -142,11 +146,12 @@ void RunOutputs::write(const Scenario& scenario, const RunResult& result, const 
   folder_->write(result.outputs);
 }
 
-void RunOutputs::write_report(const Scenario& scenario, const RunResult& result) {
-  const bool expected = scenario.expect.met(result.verdict, result.violations);
-  report::PlotPage page = plots_.finish(
-      scenario.name, scenario.protocol + ", seed " + std::to_string(result.seed), result,
-      api::status_of_runs(expected ? 0 : 1, result.verdict == Verdict::undecided ? 1 : 0));
+void RunOutputs::write_report(const Scenario& scenario, const RunResult& result,
+                              const Conclusion& conclusion) {
+  if (!report_) return;
+  report::PlotPage page =
+      plots_.finish(scenario.name, scenario.protocol + ", seed " + std::to_string(result.seed),
+                    result, conclusion);
   if (scenario.expect.verdict != Verdict::pass) {
     page.notes.insert(page.notes.begin(), "The scenario expects: " + scenario.expect.text() + ".");
   }

@@ -53,13 +53,16 @@ class RunOutputs {
     if (report_) plots_.take(event, names);
   }
   void write(const Scenario& scenario, const RunResult& result, const Names& names);
+  // The two halves of write(), for a run whose conclusion may still change.
+  void write_data(const Scenario& scenario, const RunResult& result, const Names& names);
+  void write_report(const Scenario& scenario, const RunResult& result,
+                    const Conclusion& conclusion);
   // `result`: of a run that ended with its violation, as a replay does.
   void write_repro(const Scenario& scenario, const RunResult& result,
                    const std::optional<ToldWhy>& why);
 
  private:
   void write_history(const Scenario& scenario, const RunResult& result, const Names& names);
-  void write_report(const Scenario& scenario, const RunResult& result);
 
   std::optional<OutputFile> trace_, history_, repro_, report_;
   report::RunPlots plots_;

@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/disk/disk_effect.h"
+#include "tools/cli/ask_why.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/job_results.h"
 #include "tools/cli/prediction.h"
@@ -17,28 +18,6 @@ namespace {
 // A protocol has dozens of probes, and a run needs few of them: a longer list is cut short.
 constexpr size_t kAllListed = 7;
 constexpr size_t kListedOfMore = 5;
-
-// Returns "election_safety is violated", or the like for several properties.
-std::string violated_text(const std::vector<Violation>& violations) {
-  std::vector<std::string> properties;
-  for (const Violation& violation : violations) {
-    if (std::count(properties.begin(), properties.end(), violation.property) > 0) continue;
-    properties.push_back(violation.property);
-  }
-  return join(properties, ", ") + (properties.size() == 1 ? " is violated" : " are violated");
-}
-
-std::string run_verdict_text(const RunReport& report) {
-  const RunResult& result = report.result;
-  return verdict_text(report.scenario.expect, result.verdict, result.violations,
-                      result.verdict == Verdict::undecided
-                          ? result.undecided.substr(0, result.undecided.find('\n'))
-                          : "no property is violated");
-}
-
-ResultWord word_of(const RunReport& report) {
-  return result_word(report.expected(), report.result.verdict);
-}
 
 std::string violation_text(const Violation& violation, const Names& names, const Palette& palette) {
   const std::string& group = names.groups()[violation.group].name;
@@ -136,14 +115,6 @@ std::string lateness_text(const RunReport& report) {
   }
 }
 
-// What the swarm drew: ranges of the scenario, then faults.
-std::vector<std::string> drawn_of(const RunReport& report) {
-  std::vector<std::string> out = report.scenario.drawn;
-  const auto& faults = report.result.swarm.on;
-  out.insert(out.end(), faults.begin(), faults.end());
-  return out;
-}
-
 // Returns what to do about a simulated run that lacks the violation which its scenario expects.
 std::string missing_violation_text(const RunReport& report, const Palette& palette) {
   const Expectation& expect = report.scenario.expect;
@@ -235,16 +206,16 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
   }
   add("swarm", with_rounded_durations(join(drawn_of(report), ", ")));
   add("faults", faults_text(result));
-  if (!result.core.empty() && report.scenario.protocol != "cluster") {
+  if (!result.core.empty() && !report.scenario.nodes.is_cluster_file()) {
     add("liveness", core_text(report) + lateness_text(report));
   }
   add("probes", counts_text(result.probes));
   add("coverage", missed_probes(result.probes));
   if (!report.live) add("digest", result.digest.hex());
   if (report.verified) {
-    add("verified", report.scenario.protocol == "maelstrom"
+    add("verified", report.scenario.nodes.subject() == TestSubject::workload
                         ? "determinism check: a cold start and a copy match step by step"
-                    : report.scenario.protocol == "cluster"
+                    : report.scenario.nodes.is_cluster_file()
                         ? "determinism check: two processes of each node match step by step"
                         : "determinism check: 2 of 2 reruns match event by event");
   }
@@ -252,47 +223,24 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
   return out;
 }
 
-void write_counts(JsonWriter& out, std::string_view key,
-                  const std::map<std::string, uint64_t>& counts) {
-  out.key(key);
-  out.begin_object();
-  for (const auto& [name, times] : counts) out.field(name, times);
-  out.end_object();
-}
-
-void write_messages(JsonWriter& out, const RunResult& result) {
-  const MessageCounts& messages = result.messages;
-  uint64_t unhandled = 0;
-  for (const auto& [names, times] : result.unhandled) unhandled += times;
-  out.key("messages");
-  out.begin_object();
-  out.field("sent", messages.sent);
-  out.field("delivered", messages.delivered);
-  out.field("dropped", messages.dropped);
-  out.field("duplicated", messages.duplicated);
-  out.field("unhandled", unhandled);
-  out.end_object();
-}
-
-void write_liveness(JsonWriter& out, const LivenessResult& liveness) {
-  out.key("liveness");
-  out.begin_object();
-  out.field("outcome", liveness.outcome);
-  out.field("waited_ns", liveness.waited.ns);
-  out.end_object();
-}
-
-void write_operations(JsonWriter& out, const RunResult& result) {
-  out.key("operations");
-  out.begin_object();
-  out.field("invoked", result.operations.invoked);
-  out.field("ok", result.operations.ok);
-  out.field("failed", result.operations.failed);
-  out.field("indeterminate", result.operations.indeterminate);
-  out.end_object();
-}
-
 }  // namespace
+
+RunReport report_of(const api::RunOutcome& run, const std::string& again,
+                    const std::string& as_run) {
+  RunReport out{run.scenario, run.result, run.names, false, again, run.unsent_operations};
+  out.conclusion = run.conclusion;
+  out.planted = run.mutants;
+  if (run.cause) out.why = &*run.cause;
+  if (run.cause && !as_run.empty()) out.without = without_command(*run.cause, as_run);
+  return out;
+}
+
+std::vector<std::string> drawn_of(const RunReport& report) {
+  std::vector<std::string> out = report.scenario.drawn;
+  const auto& faults = report.result.swarm.on;
+  out.insert(out.end(), faults.begin(), faults.end());
+  return out;
+}
 
 std::string with_rounded_durations(std::string text) {
   for (size_t at = 0; (at = text.find_first_of("0123456789", at)) != text.npos;) {
@@ -304,27 +252,6 @@ std::string with_rounded_durations(std::string text) {
     at += word.size();
   }
   return text;
-}
-
-std::string verdict_text(const Expectation& expect, Verdict verdict,
-                         const std::vector<Violation>& violations, const std::string& otherwise) {
-  const bool undecided = verdict == Verdict::undecided;
-  std::string out = undecided || violations.empty() ? otherwise : violated_text(violations);
-  if (expect.verdict == Verdict::pass) return out;
-  if (expect.met(verdict, violations)) {
-    std::vector<Violation> newer = violations;
-    std::erase_if(newer, [&](const Violation& each) { return !expect.tolerates(each.property); });
-    if (!newer.empty()) {
-      return expect.violates + " is violated, as the scenario expects; the newer " +
-             violated_text(newer) + " too";
-    }
-    return undecided ? "the run is undecided, as the scenario expects: " + out
-                     : out + ", as the scenario expects";
-  }
-  out += undecided ? "; the scenario expects " : ", but the scenario expects ";
-  if (expect.verdict == Verdict::undecided) return out + "an undecided run";
-  if (expect.violates.empty()) return out + "a violation";
-  return out + (violations.empty() ? "" : "only ") + "a violation of " + expect.violates;
 }
 
 std::string older_rules_text(const Scenario& scenario, const Palette& palette) {
@@ -343,10 +270,6 @@ std::string old_rules_row(const Scenario& scenario, const Palette& palette) {
                       std::string(EngineRules().name()) + '"');
 }
 
-void write_old_rules(JsonWriter& out, const Scenario& scenario) {
-  if (scenario.rules().are_old()) out.field("old_rules", scenario.rules().name());
-}
-
 std::string some_of(const std::vector<std::string>& names) {
   if (names.size() <= kAllListed) return join(names, ", ");
   return join({names.begin(), names.begin() + kListedOfMore}, ", ") + " and " +
@@ -354,79 +277,8 @@ std::string some_of(const std::vector<std::string>& names) {
 }
 
 std::string missed_probes(const std::map<std::string, uint64_t>& probes) {
-  std::vector<std::string> names;
-  for (const auto& [name, times] : probes) {
-    if (times == 0) names.push_back(name);
-  }
+  const std::vector<std::string> names = never_counted(probes);
   return names.empty() ? "" : "not reached: " + some_of(names);
-}
-
-void write_violation(JsonWriter& out, const Violation& violation, const Names& names,
-                     const ToldWhy* why) {
-  out.begin_object();
-  out.field("property", violation.property);
-  out.field("reason", violation.reason);
-  out.field("event", violation.event);
-  out.field("virtual_time_ns", violation.time);
-  out.key("node");
-  violation.node.valid() ? out.string(names.node(violation.node)) : out.null();
-  out.field("fingerprint", hex64(violation.fingerprint));
-  if (names.groups().size() > 1) out.field("group", names.groups()[violation.group].name);
-  if (why != nullptr) {
-    out.key("cause");
-    out.begin_object();
-    why->write(out, "virtual_time_ns");
-    out.end_object();
-  }
-  out.end_object();
-}
-
-void write_members(JsonWriter& out, const RunReport& report) {
-  const RunResult& result = report.result;
-  out.field("scenario", report.scenario.name);
-  out.field("protocol", report.scenario.protocol);
-  write_old_rules(out, report.scenario);
-  out.field("seed", std::to_string(result.seed));
-  out.field("digest", result.digest.hex());
-  out.field("verdict", result.verdict);
-  out.field("expected", report.expected());
-  if (!result.undecided.empty()) out.field("undecided", result.undecided);
-  out.key("violations");
-  out.begin_array();
-  for (const Violation& violation : result.violations) {
-    const bool first = &violation == &result.violations.front();
-    write_violation(out, violation, report.names, first ? report.why : nullptr);
-  }
-  out.end_array();
-  if (!report.planted.empty()) {
-    out.key("planted");
-    out.begin_array();
-    for (const Planted& planted : report.planted) planted.write(out, report.names);
-    out.end_array();
-  }
-  out.field("virtual_time_ns", result.virtual_time);
-  out.field("events", result.events);
-  write_messages(out, result);
-  write_operations(out, result);
-  if (report.live) out.field("fdatasyncs", report.fdatasyncs);
-  if (report.live) out.field("on_tmpfs", report.state_in_memory);
-  write_job_results(out, result.outputs);
-  if (const std::map<std::string, Bytes> files = saved_files(result.outputs); !files.empty()) {
-    std::map<std::string, uint64_t> sizes;
-    for (const auto& [name, contents] : files) sizes[name] = contents.size();
-    write_counts(out, "outputs", sizes);
-  }
-  write_counts(out, "faults", result.faults);
-  write_counts(out, "probes", result.probes);
-  if (!report.live) write_liveness(out, result.liveness);
-  out.field("swarm", drawn_of(report));
-  if (!report.by_hand.empty()) out.field("by_hand", report.by_hand);
-  if (report.prediction != nullptr) {
-    out.key("simulated");
-    report.prediction->write(out);
-  }
-  out.field("verified", report.verified);
-  out.field("replay", report.replay);
 }
 
 std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& palette) {
@@ -442,9 +294,8 @@ std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& 
 }
 
 std::string report_text(const RunReport& report, const Palette& palette) {
-  const std::string headline = report.headline.empty()
-                                   ? result_line(word_of(report), run_verdict_text(report), palette)
-                                   : report.headline;
+  const std::string headline =
+      report.headline.empty() ? result_line(report.conclusion, palette) : report.headline;
   const std::string result =
       headline + findings_text(report, palette) + missing_violation_text(report, palette) + "\n";
   const std::string why =
@@ -456,10 +307,11 @@ std::string report_text(const RunReport& report, const Palette& palette) {
 
 std::string quiet_text(const RunReport& report, const Palette& palette) {
   if (!report.headline.empty()) return report.headline;
-  std::string out = painted(word_of(report), palette) + ": " + report.scenario.name + ", seed " +
-                    std::to_string(report.result.seed);
-  const bool plain_pass = report.expected() && report.result.verdict == Verdict::pass;
-  if (!plain_pass) out += ": " + run_verdict_text(report);
+  std::string out = painted(report.conclusion.status(), palette) + ": " + report.scenario.name +
+                    ", seed " + std::to_string(report.result.seed);
+  const bool plain_pass =
+      report.conclusion.reasons.empty() && report.result.verdict == Verdict::pass;
+  if (!plain_pass) out += ": " + report.conclusion.summary;
   for (const Violation& violation : report.result.violations) {
     const bool several = report.result.violations.size() > 1;
     out += "; " + (several ? violation.property + ": " : "") + violation.reason;
@@ -474,13 +326,11 @@ void tell(const RunReport& report, const OutputOptions& output, std::chrono::nan
     return write_to(stdout,
                     output.quiet ? quiet_text(report, palette) : report_text(report, palette));
   }
-  std::string text;
-  JsonWriter out(text);
-  out.begin_object();
-  write_members(out, report);
-  out.field("wall_ms", std::chrono::duration_cast<std::chrono::milliseconds>(spent).count());
-  out.end_object();
-  write_to(stdout, text + "\n");
+  const std::string json = json_line([&](JsonWriter& out) {
+    write_members(out, report);
+    out.field("wall_ms", std::chrono::duration_cast<std::chrono::milliseconds>(spent).count());
+  });
+  write_to(stdout, json);
 }
 
 }  // namespace ordain::cli

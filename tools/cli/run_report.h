@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/base/json_writer.h"
+#include "sim/explore/campaign/conclude.h"
 #include "sim/explore/cause/told_why.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/export/names.h"
@@ -40,11 +41,17 @@ struct RunReport {
   std::string timeline = {};
   std::string headline = {};  // replaces the result line, if the result is not the run's verdict
   std::string workload_statistics = {};  // lines that follow the count of operations
+  Conclusion conclusion = conclude(scenario, result);
 
   bool expected() const { return scenario.expect.met(result.verdict, result.violations); }
 };
 
-// Of a verb that judges: nothing could be said of what is undecided, so it is no violation.
+// Returns the report of a run, which must outlive it. The command `again` repeats the run, and
+// `as_run` does so with `ordain run` or `ordain test`.
+RunReport report_of(const api::RunOutcome& run, const std::string& again,
+                    const std::string& as_run);
+
+// These two remain for code that was written for version 0.3.
 inline constexpr int kUndecidedStatus = 4;
 constexpr int status_of(bool expected, Verdict verdict) {
   return expected ? 0 : verdict == Verdict::undecided ? kUndecidedStatus : 1;
@@ -53,14 +60,14 @@ constexpr int status_of(bool expected, Verdict verdict) {
 // An object of `violations`, the same for every verb.
 void write_violation(JsonWriter& out, const Violation& violation, const Names& names,
                      const ToldWhy* why = nullptr);
+void write_members(JsonWriter& out, const Violation& violation, const Names& names);
 
 // The members of `run --format json`, inside of an object that is open.
 void write_members(JsonWriter& out, const RunReport& report);
 
-// Returns the text that follows PASSED, FAILED or UNDECIDED. `otherwise` describes an undecided
-// outcome, or one without violations.
-std::string verdict_text(const Expectation& expect, Verdict verdict,
-                         const std::vector<Violation>& violations, const std::string& otherwise);
+using ordain::verdict_text;
+// Returns what the swarm drew: ranges of the scenario, then faults.
+std::vector<std::string> drawn_of(const RunReport& report);
 // Returns a hint for a scenario that misses its violation, unless it already selects its rules.
 std::string older_rules_text(const Scenario& scenario, const Palette& palette);
 // Return the report's row and write the JSON member that name old rules; nothing for current ones.

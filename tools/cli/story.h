@@ -6,7 +6,6 @@
 #include <set>
 #include <string>
 
-#include "sim/core/cluster_file_names.h"
 #include "sim/run/export/timeline_summary.h"
 #include "tools/cli/terminal.h"
 
@@ -20,9 +19,9 @@ class Story {
   // it shows operations and log lines only just before a violation.
   Story(const Names& names, Tell tell, Palette palette, bool shows_messages = false)
       : narrator_(names, {std::move(tell), nullptr, nullptr, shows_messages,
-                          runs_cluster_file(names.groups())}),
+                          names.groups().is_cluster_file()}),
         palette_(palette),
-        has_real_servers_(runs_cluster_file(names.groups())),
+        has_real_servers_(names.groups().is_cluster_file()),
         shows_messages_(shows_messages && !has_real_servers_) {}
 
   void take(const TraceEvent& event);

@@ -27,10 +27,15 @@ void SummaryFiles::write_page(const std::string& title, api::Status status,
   page_->close();
 }
 
-void SummaryFiles::write_junit(const std::vector<JunitSuite>& suites) {
+void SummaryFiles::write_xml(const std::string& junit) {
   if (!junit_) return;
-  junit_->write(junit_xml("ordain run", suites));
+  junit_->write(junit);
   junit_->close();
+}
+
+void SummaryFiles::write_junit(const api::RunOutcome& run, const std::string& command) {
+  const auto again = [&](uint64_t) { return command; };
+  if (junit_) write_junit({junit_suite(run.scenario, run.conclusion, 1, run.result.probes, again)});
 }
 
 void write_csv(const std::string& line) {

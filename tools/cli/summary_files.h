@@ -22,7 +22,11 @@ class SummaryFiles {
   // Each does nothing unless its file was asked for.
   void write_page(const std::string& title, api::Status status, const std::string& summary,
                   const std::vector<std::string>& notes, const report::MeasuredRows& rows);
-  void write_junit(const std::vector<JunitSuite>& suites);
+  void write_junit(const std::vector<JunitSuite>& suites) {
+    write_xml(junit_xml("ordain run", suites));
+  }
+  void write_xml(const std::string& junit);
+  void write_junit(const api::RunOutcome& run, const std::string& command);
 
  private:
   std::string chart_library_;

@@ -9,7 +9,6 @@
 #include "tools/cli/progress.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/scenario_files.h"
-#include "tools/report/seeds_junit.h"
 
 namespace ordain::cli {
 namespace {
@@ -40,7 +39,8 @@ class SweepPrinter {
       rows_.values.push_back(point.values);
       rows_.runs.push_back(&point.measured);
     }
-    summary_ = runs_summary(command.scenario.name, command.seeds, rows_.runs);
+    summary_ = runs_summary(command.scenario.name, command.seeds, rows_.runs) +
+               outcome.conclusion.remarks();
   }
 
   // Returns the result, and how to repeat the first run that did not pass.
@@ -63,29 +63,28 @@ class SweepPrinter {
   }
 
   std::string json(int64_t wall_ms) const {
-    std::string text;
-    JsonWriter out(text);
-    out.begin_object();
-    out.field("scenario", command_.scenario.name);
-    out.field("first_seed", std::to_string(command_.seeds.first));
-    out.field("last_seed", std::to_string(command_.seeds.last));
-    out.field("outage_ns", command_.outage);
-    out.field("keys", rows_.keys);
-    out.key("points");
-    out.begin_array();
-    for (const api::SweepPoint& point : outcome_.points) {
-      out.begin_object();
-      out.field("values", point.values);
-      write_measurements(out, point.measured);
-      write_failed_seeds(out, point.runs);
-      if (has_failure(point)) out.field("reproduce", command(point, failing_seed(point)));
-      out.end_object();
-    }
-    out.end_array();
-    out.field("interrupted", outcome_.status == api::Status::interrupted);
-    out.field("wall_ms", wall_ms);
-    out.end_object();
-    return text + "\n";
+    return json_line([&](JsonWriter& out) {
+      out.field("scenario", command_.scenario.name);
+      out.field("first_seed", std::to_string(command_.seeds.first));
+      out.field("last_seed", std::to_string(command_.seeds.last));
+      out.field("outage_ns", command_.outage);
+      out.field("keys", rows_.keys);
+      out.key("points");
+      out.begin_array();
+      for (const api::SweepPoint& point : outcome_.points) {
+        out.begin_object();
+        out.field("values", point.values);
+        write_measurements(out, point.measured);
+        write_failed_seeds(out, point.runs);
+        if (point.runs.conclusion.first_of_a_run() != nullptr)
+          out.field("reproduce", command(point, failing_seed(point)));
+        out.end_object();
+      }
+      out.end_array();
+      outcome_.conclusion.write_members(out);
+      out.field("interrupted", outcome_.status == api::Status::interrupted);
+      out.field("wall_ms", wall_ms);
+    });
   }
 
   void write_files() const {
@@ -100,8 +99,9 @@ class SweepPrinter {
     std::vector<JunitSuite> suites;
     suites.reserve(outcome_.points.size());
     for (const api::SweepPoint& point : outcome_.points) {
-      suites.push_back(report::junit_suite(point.scenario, point.runs,
-                                           [&](uint64_t seed) { return command(point, seed); }));
+      suites.push_back(junit_suite(point.scenario, point.runs.conclusion, point.runs.runs,
+                                   point.runs.probes,
+                                   [&](uint64_t seed) { return command(point, seed); }));
       if (!point.values.empty()) suites.back().name += " " + point.measured.heading;
     }
     files.write_junit(suites);
@@ -110,34 +110,21 @@ class SweepPrinter {
   const report::MeasuredRows& rows() const { return rows_; }
 
  private:
-  static bool has_failure(const api::SweepPoint& point) {
-    return !point.runs.nondeterministic.empty() || !point.runs.failures.empty();
-  }
-
-  // Prefers a run that failed to one that is undecided.
-  static const RunResult& worst_run(const api::SweepPoint& point) {
-    for (const api::FailedSeed& failed : point.runs.failures) {
-      if (failed.result.verdict != Verdict::undecided) return failed.result;
-    }
-    return point.runs.failures.front().result;
-  }
-
   static uint64_t failing_seed(const api::SweepPoint& point) {
-    const std::vector<uint64_t>& diverged = point.runs.nondeterministic;
-    return diverged.empty() ? worst_run(point).seed : diverged.front();
+    return point.runs.conclusion.first_of_a_run()->seed;
   }
 
   static std::string failure(const api::SweepPoint& point) {
-    if (point.runs.nondeterministic.empty())
-      return failed_seed_text(worst_run(point), point.scenario);
-    return "seed " + std::to_string(failing_seed(point)) + ": two runs of this seed differ";
+    const VerdictReason& reason = *point.runs.conclusion.first_of_a_run();
+    return "seed " + std::to_string(reason.seed) + ": " +
+           (reason.property.empty() ? "" : reason.property + " violated: ") + reason.text;
   }
 
   // Returns a point that accounts for the exit status, or null.
   const api::SweepPoint* first_failing() const {
     const api::SweepPoint* any = nullptr;
     for (const api::SweepPoint& point : outcome_.points) {
-      if (!has_failure(point)) continue;
+      if (point.runs.conclusion.first_of_a_run() == nullptr) continue;
       if (point.runs.status == outcome_.status) return &point;
       if (any == nullptr) any = &point;
     }

@@ -92,7 +92,8 @@ std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_viola
                                                  : counterexample_text(run.steps, "", palette_);
     timeline = events + (missed_a_goal(run.result) ? talk_->text(palette_) : "") + timeline;
   }
-  files_.write(run.scenario, run.result, run.names);
+  files_.write_data(run.scenario, run.result, run.names);
+  files_.write_report(run.scenario, run.result, run.conclusion);
   if (!files_.wants_repro()) return timeline;
   // A repro ends at its first violation, but a lenient replay goes on after it.
   if (run.violation() && !stopped_at_violation) {

@@ -127,24 +127,18 @@ std::string shard_text(const CampaignOutcome& outcome, const CampaignOptions& op
            (empty ? "  this shard is empty: the campaign has fewer blocks of runs than shards\n"
                   : "");
   }
-  std::string text;
-  JsonWriter out(text);
-  out.begin_object();
-  out.field("shard", uint64_t{shard.number});
-  out.field("of", uint64_t{shard.of});
-  out.field("runs", runs);
-  out.field("failures", failures);
-  out.field("report", options.report);
-  out.field("interrupted", outcome.interrupted);
-  out.field("wall_ms", outcome.wall_ms);
-  out.field("empty", empty);
-  out.key("shard_variables");
-  out.begin_array();
-  for (const std::string& variable : variables) out.string(variable);
-  out.end_array();
-  if (outcome.resumed_runs > 0) out.field("resumed_runs", outcome.resumed_runs);
-  out.end_object();
-  return text + "\n";
+  return json_line([&](JsonWriter& out) {
+    out.field("shard", uint64_t{shard.number});
+    out.field("of", uint64_t{shard.of});
+    out.field("runs", runs);
+    out.field("failures", failures);
+    out.field("report", options.report);
+    out.field("interrupted", outcome.interrupted);
+    out.field("wall_ms", outcome.wall_ms);
+    out.field("empty", empty);
+    out.field("shard_variables", variables);
+    if (outcome.resumed_runs > 0) out.field("resumed_runs", outcome.resumed_runs);
+  });
 }
 
 int FuzzVerb::run_shard() {

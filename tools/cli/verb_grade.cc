@@ -123,7 +123,9 @@ int grade_class_and_print(const grader::Lab& lab, const GradeArguments& argument
   if (interrupted()) return kInterruptedStatus;
   const bool is_final = std::all_of(table.rows.begin(), table.rows.end(),
                                     [](const grader::ClassRow& row) { return row.is_final(); });
-  return static_cast<int>(is_final ? api::Status::passed : api::Status::undecided);
+  Conclusion graded;  // lost points are no failure of a class
+  if (!is_final) graded.add({VerdictRule::limits});
+  return static_cast<int>(graded.status());
 }
 
 int grade_and_print(GradeArguments& arguments) {

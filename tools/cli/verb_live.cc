@@ -157,8 +157,9 @@ int LiveVerb::play(const ScenarioOptions& repeatable, const Scenario& loaded,
   if (const std::optional<Reality> reality = watching.reality(real); reality && !interrupted()) {
     report.prediction = &prediction.emplace(faults.scenario(), drawn, *reality, output.quiet);
   }
+  if (interrupted()) report.conclusion.add(api::interruption());
   cli::tell(report, output, spent);
-  return interrupted() ? kInterruptedStatus : status_of(report.expected(), result.verdict);
+  return static_cast<int>(report.conclusion.status());
 }
 
 int LiveVerb::execute() const {

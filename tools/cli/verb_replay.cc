@@ -142,7 +142,7 @@ std::string fix_outcome(const api::ReplayOutcome& outcome) {
     const bool is_same = violation->property == outcome.repro.property;
     return violation->property + (is_same ? " is still violated" : " is violated");
   }
-  if (outcome.status == api::Status::undecided) return result.undecided;
+  if (outcome.status == api::Status::undecided) return outcome.conclusion.reasons[0].text;
   return std::string("no property is violated in the saved schedule") +
          (result.undecided.empty() ? "" : ", which is too short to show progress") +
          "; try other seeds too";
@@ -181,7 +181,7 @@ ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
   if (api::needs_worker(loaded)) return {api::replay(bound_registry(), loaded, options)};
   RunPrinter printer(loaded, loaded.seed, printing);
   options.run = printer.run_options();
-  Replayed out{{api::Status::passed, {loaded, {}, Names(Groups(), {})}, {}}};
+  Replayed out{{{}, {loaded, {}, Names(Groups(), {})}, {}}};
   const auto run = [&] { out.outcome = api::replay(bound_registry(), loaded, options); };
   if (program.names_programs() && (printing.output.json() || !printing.output.quiet)) {
     out.stack = debugging().with_stack(loaded.seed, run);
@@ -200,18 +200,10 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
                      : lenient   ? " --lenient"
                      : strict    ? " --strict"
                                  : "";
-  RunReport report{run.scenario,
-                   run.result,
-                   run.names,
-                   false,
-                   scenario.command("replay", run.scenario, mode),
-                   run.unsent_operations};
-  report.planted = run.mutants;
+  RunReport report = report_of(run, scenario.command("replay", run.scenario, mode),
+                               run.cause ? scenario.command("run", run.scenario) : "");
+  report.conclusion = outcome.conclusion;
   report.timeline = replayed.timeline;
-  if (run.cause) {
-    report.why = &*run.cause;
-    report.without = without_command(*run.cause, scenario.command("run", run.scenario));
-  }
   const std::vector<std::string> changed_files = report_changed_files(outcome, expect_pass);
   const bool recurs = expect_pass ? outcome.same_verdict : outcome.status == api::Status::passed;
   const Palette palette = told.output.palette();
@@ -230,26 +222,24 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
     report.headline = status_line(outcome.status, summary, palette);
     return write_to(stdout, outcome.in_worker ? report.headline : report_text(report, palette));
   }
-  std::string text;
-  JsonWriter out(text);
-  out.begin_object();
-  write_members(out, report);
-  out.field("recurs", recurs);
-  out.field("mode", expect_pass ? "expect_pass" : outcome.lenient ? "lenient" : "strict");
-  out.field("saved_by_engine", outcome.repro.engine);
-  if (!run.steps.empty()) {
-    out.key("counterexample");
-    run.steps.write(out, "virtual_time_ns");
-  }
-  if (program.names_programs()) {
-    const std::string processor = other_processor(bound_registry(), run.scenario);
-    out.field("saved_on_processor", processor.empty() ? own_processor() : processor);
-    out.field("changed_files", changed_files);
-  }
-  if (replayed.stack) debugging().write_stacks(out, {*replayed.stack});
-  out.field("wall_ms", wall_ms);
-  out.end_object();
-  write_to(stdout, text + "\n");
+  const std::string json = json_line([&](JsonWriter& out) {
+    write_members(out, report);
+    out.field("recurs", recurs);
+    out.field("mode", expect_pass ? "expect_pass" : outcome.lenient ? "lenient" : "strict");
+    out.field("saved_by_engine", outcome.repro.engine);
+    if (!run.steps.empty()) {
+      out.key("counterexample");
+      run.steps.write(out, "virtual_time_ns");
+    }
+    if (program.names_programs()) {
+      const std::string processor = other_processor(bound_registry(), run.scenario);
+      out.field("saved_on_processor", processor.empty() ? own_processor() : processor);
+      out.field("changed_files", changed_files);
+    }
+    if (replayed.stack) debugging().write_stacks(out, {*replayed.stack});
+    out.field("wall_ms", wall_ms);
+  });
+  write_to(stdout, json);
   write_to(stderr, line);
 }
 

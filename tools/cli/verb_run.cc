@@ -17,7 +17,6 @@
 #include "tools/files/input_origins.h"
 #include "tools/files/typed_command.h"
 #include "tools/process/interrupt.h"
-#include "tools/report/seeds_junit.h"
 
 namespace ordain::cli {
 namespace {
@@ -93,30 +92,15 @@ int RunVerb::one(const PreparedRun& prepared) const {
   options.verify = verify;
   const api::RunOutcome run = api::run(bound_registry(), prepared, options);
   const std::string timeline = printer.finish(run, options.stop_at_violation);
-  RunReport report{loaded,
-                   run.result,
-                   run.names,
-                   verify && !run.divergence,
-                   replay_command(loaded, loaded.seed),
-                   run.unsent_operations};
-  if (run.cause) {
-    report.why = &*run.cause;
-    report.without = without_command(*run.cause, run_command(loaded, loaded.seed));
-  }
-  report.planted = run.mutants;
+  const std::string as_run = run.cause || run.divergence ? run_command(loaded, loaded.seed) : "";
+  RunReport report = report_of(
+      run, run.divergence ? as_run + " --verify" : replay_command(loaded, loaded.seed), as_run);
+  report.verified = verify && !run.divergence;
   report.timeline = timeline;
-  if (run.divergence) {
-    const std::string summary = "two runs of seed " + std::to_string(loaded.seed) + " differ";
-    report.headline = status_line(run.status, summary, told.output.palette());
-    report.replay = run_command(loaded, loaded.seed) + " --verify";
-  }
   tell(report, told.output, std::chrono::steady_clock::now() - start);
   warn(loaded, run.warnings);
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
-  if (files.wants_junit()) {
-    const auto again = [&](uint64_t) { return report.replay; };
-    files.write_junit({ordain::report::junit_suite(run, again)});
-  }
+  files.write_junit(run, report.replay);
   return static_cast<int>(run.status);
 }
 
@@ -189,14 +173,16 @@ int RunVerb::execute() const {
   }
   const PreparedRun prepared = api::prepare(bound_registry(), loaded, first);
   if (state.node.empty()) return one(prepared);
-  if (told.files.any()) {
-    parse_node("--state", state.node, prepared.scenario.nodes);  // before any file is replaced
+  parse_node("--state", state.node, prepared.scenario.nodes);  // before any file is replaced
+  Conclusion whole;  // --at gives no verdict, because the rest of the run may hang
+  if (told.files.any() || !state.at) {
     ToldRunOptions silent{told.output, told.files};
     silent.output.quiet = true;
-    run_and_tell(prepared.scenario, prepared.spec, first, silent);
+    const ToldRun run = run_and_tell(prepared.scenario, prepared.spec, first, silent);
+    if (!state.at) whole = conclude(prepared.scenario, run.result);
   }
   tell_state(prepared.scenario, prepared.spec, first, state, told.output);
-  return 0;
+  return static_cast<int>(whole.status());
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "sim/run/export/event_text.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/counterexample_text.h"
+#include "tools/cli/fuzz_report.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
@@ -33,8 +34,6 @@ The result does not depend on --jobs, unless --time runs out.
 Exit status: 0 shrunk, 1 the violation does not recur, 2 bad input,
 3 nondeterministic, 130 interrupted (the smallest run so far is saved).)";
 
-using api::size_text;
-
 struct ShrinkVerb {
   ScenarioOptions scenario;
   ProgramOptions program;
@@ -58,17 +57,6 @@ struct ShrinkVerb {
   void tell_json(const ShrinkOutcome& outcome, const Scenario& failing, const std::string& path,
                  int64_t wall_ms) const;
 };
-
-void write_size(JsonWriter& out, std::string_view key, const StorySize& size) {
-  out.key(key);
-  out.begin_object();
-  out.field("steps", size.steps);
-  out.field("events", size.events);
-  out.field("faults", size.faults);
-  out.field("operations", size.operations);
-  out.field("nodes", size.nodes);
-  out.end_object();
-}
 
 Scenario ShrinkVerb::load() const {
   Scenario loaded = scenario.load();
@@ -97,11 +85,13 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
        : outcome.in_budget ? "a smaller counterexample may exist"
                            : "stopped early (see --time, --replays and --steps)");
   const Violation& violation = outcome.violation;
-  const std::string result = status_line(
-      interrupted() ? api::Status::interrupted : api::Status::passed,
-      "reproduced the violation and shrank it from " + std::to_string(outcome.original.events) +
-          " to " + count(outcome.shrunk.events, "event"),
-      palette);
+  Conclusion ended;
+  if (interrupted()) ended.add(api::interruption());
+  const std::string result = status_line(ended.status(),
+                                         "reproduced the violation and shrank it from " +
+                                             std::to_string(outcome.original.events) + " to " +
+                                             count(outcome.shrunk.events, "event"),
+                                         palette);
   const std::string reproduce =
       labelled_command(palette, "reproduce", command_of("replay") + shell_word(path));
   std::string text = result;
@@ -113,8 +103,8 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
   const StepDetail detail = verbose ? StepDetail::full : StepDetail::brief;
   if (!output.quiet) text += "\n" + counterexample_text(outcome.steps, "", palette, detail) + "\n";
   if (diagram) text += "```mermaid\n" + outcome.mermaid + "```\n\n";
-  text += labelled(palette, "before", size_text(outcome.original));
-  text += labelled(palette, "after", size_text(outcome.shrunk));
+  text += labelled(palette, "before", api::size_text(outcome.original));
+  text += labelled(palette, "after", api::size_text(outcome.shrunk));
   text += labelled(palette, "search", effort);
   if (!outcome.in_budget) {
     const char* budget = program.names_programs() ? shrinking::kMoreReplays : "";
@@ -130,34 +120,32 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
 
 void ShrinkVerb::tell_json(const ShrinkOutcome& outcome, const Scenario& failing,
                            const std::string& path, int64_t wall_ms) const {
-  std::string text;
-  JsonWriter out(text);
-  out.begin_object();
-  out.field("scenario", failing.name);
-  out.field("recurs", outcome.recurs);
-  if (outcome.recurs) {
-    out.field("property", outcome.violation.property);
-    out.field("fingerprint", hex64(outcome.violation.fingerprint));
-    write_size(out, "original", outcome.original);
-    out.field("original_digest", outcome.original_digest.hex());
-    write_size(out, "shrunk", outcome.shrunk);
-    out.field("replays", outcome.replays);
-    out.field("by_steps", outcome.by_steps);
-    out.field("steps_replayed", outcome.steps_replayed);
-    out.field("slips", outcome.slips);
-    out.field("minimal", outcome.minimal);
-    out.field("in_budget", outcome.in_budget);
-    out.field("repro", path);
-    out.field("story", outcome.story);
-    out.field("mermaid", outcome.mermaid);
-    out.key("counterexample");
-    outcome.steps.write(out, "virtual_time_ns");
-  } else {
-    out.field("found", outcome.found);
-  }
-  out.field("wall_ms", wall_ms);
-  out.end_object();
-  write_to(stdout, text + "\n");
+  const std::string json = json_line([&](JsonWriter& out) {
+    out.field("scenario", failing.name);
+    out.field("recurs", outcome.recurs);
+    if (outcome.recurs) {
+      out.field("property", outcome.violation.property);
+      out.field("fingerprint", hex64(outcome.violation.fingerprint));
+      write_size(out, "original", api::counts_of(outcome.original), outcome.original.steps);
+      out.field("original_digest", outcome.original_digest.hex());
+      write_size(out, "shrunk", api::counts_of(outcome.shrunk), outcome.shrunk.steps);
+      out.field("replays", outcome.replays);
+      out.field("by_steps", outcome.by_steps);
+      out.field("steps_replayed", outcome.steps_replayed);
+      out.field("slips", outcome.slips);
+      out.field("minimal", outcome.minimal);
+      out.field("in_budget", outcome.in_budget);
+      out.field("repro", path);
+      out.field("story", outcome.story);
+      out.field("mermaid", outcome.mermaid);
+      out.key("counterexample");
+      outcome.steps.write(out, "virtual_time_ns");
+    } else {
+      out.field("found", outcome.found);
+    }
+    out.field("wall_ms", wall_ms);
+  });
+  write_to(stdout, json);
 }
 
 int ShrinkVerb::execute() const {
@@ -171,8 +159,8 @@ int ShrinkVerb::execute() const {
   if (outcome.recurs && !output.json()) tell(outcome, path);
   if (!outcome.recurs) {
     if (!output.json()) {
-      write_to(stdout,
-               result_line(ResultWord::failed, "there is nothing to shrink", output.palette()));
+      write_to(stdout, result_line({"there is nothing to shrink", {{VerdictRule::replay}}},
+                                   output.palette()));
     }
     write_lines(stderr, "error", "the violation does not recur: " + outcome.found);
     return 1;

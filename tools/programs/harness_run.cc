@@ -5,16 +5,16 @@
 #include <utility>
 
 #include "sim/base/text.h"
-#include "sim/core/cluster_file_names.h"
 #include "sim/core/output.h"
 #include "sim/disk/disk_effect.h"
+#include "sim/explore/campaign/tally.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/run/export/event_sentence.h"
+#include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
 #include "tools/programs/aimed_search.h"
 #include "tools/programs/diagrams.h"
 #include "tools/programs/store_files.h"
-#include "tools/report/run_plots.h"
 
 namespace ordain::programs {
 namespace {
@@ -24,7 +24,7 @@ constexpr size_t kMostMessageTypes = 1000;
 // A message makes a few events: its sending, its delivery, log lines and timers.
 constexpr uint64_t kEventsPerStormMessage = 10;
 
-// Counts a run's messages, and writes its logs and plots.
+// Counts a run's messages, and writes its logs and diagrams.
 class TestObserver {
  public:
   TestObserver(const ClusterPlan& plan, ResultsFolder& results, TestRun& out)
@@ -32,16 +32,16 @@ class TestObserver {
 
   void start(const Names& names) {
     names_.emplace(names);
-    is_cluster_ = runs_cluster_file(names.groups());
+    is_cluster_ = names.groups().is_cluster_file();
     const uint32_t logs = is_cluster_ ? names.groups()[0].size : servers_;
     for (uint32_t i = 0; i < logs; ++i) results_.append_log(names.node(NodeId(i)), "");
   }
 
   void take(const TraceEvent& event) {
-    plots_.take(event, *names_);
+    out_.plots.take(event, *names_);
     collector_.take(event, *names_);
     if (!is_cluster_ && !results_.path().empty()) diagram_.take(event, *names_);
-    if (collector_.evidence().has_faults && is_notable(event)) faults_.push_back(event);
+    if (collector_.figures().has_faults && is_notable(event)) faults_.push_back(event);
     if (event.kind == EventKind::send) count_message(event);
     if (event.kind == EventKind::log) add_log_line(event);
     if (is_cluster_ && event.node.valid() && is_notable(event)) {
@@ -50,7 +50,8 @@ class TestObserver {
   }
 
   // Adds the likely cause to the reason of a run that has reached its limit of events.
-  void explain_limit(RunResult& result, const RunLimits& limits) const {
+  void explain_limit(api::RunOutcome& run, const RunLimits& limits) const {
+    RunResult& result = run.result;
     const UndecidedKind kind = result.undecided_cause.kind;
     const bool of_events = kind == UndecidedKind::event_limit;
     if (!of_events && kind != UndecidedKind::waiting_limit) return;
@@ -69,27 +70,19 @@ class TestObserver {
         (of_events ? "events=" + std::to_string(limits.events * 10)
                    : "waiting=" + std::to_string(limits.waiting * 10));
     result.set_undecided({kind, reason});
+    api::set_conclusion(run, conclude(run.scenario, result));
   }
 
-  const Evidence& evidence() const { return collector_.evidence(); }
+  const RunFigures& figures() const { return collector_.figures(); }
 
   void write_history(const Registry& registry, const api::RunOutcome& run) const {
     write_history_file(registry, run, faults_, results_);
   }
 
-  void write_plots(const api::RunOutcome& run) {
+  void write_diagrams(const api::RunOutcome& run) {
     if (results_.path().empty()) return;
     if (!is_cluster_) results_.append("messages.svg", diagram_.svg(run.names));
     results_.append("timeline.html", operation_timeline(run));
-    std::string library;
-    try {
-      library = report::read_chart_library();
-    } catch (const InputError& error) {
-      return results_.append("plots.txt", "No plots: " + error.problems().front().text() + "\n");
-    }
-    const std::string about = "seed " + std::to_string(run.result.seed);
-    const report::PlotPage page = plots_.finish(run.scenario.name, about, run.result, run.status);
-    results_.append("plots.html", report::plot_page_html(page, library));
   }
 
  private:
@@ -126,33 +119,18 @@ class TestObserver {
   std::optional<Names> names_;
   bool is_cluster_ = false;
   std::set<std::string> remarked_;
-  report::RunPlots plots_;
-  EvidenceCollector collector_;
+  FigureCollector collector_;
   MessageDiagram diagram_;
   std::vector<TraceEvent> faults_;        // with their ends
   std::map<std::string, uint64_t> sent_;  // by type
 };
 
-void write_outcome_counts(JsonWriter& out, std::string_view key,
-                          const maelstrom::OutcomeCounts& counts) {
-  out.key(key);
-  out.begin_object();
-  out.field("invoked", counts.invoked);
-  out.field("ok", counts.ok);
-  out.field("failed", counts.failed);
-  out.field("indeterminate", counts.indeterminate);
-  out.end_object();
-}
-
 void write_set_statistics(JsonWriter& out, const maelstrom::SetStatistics& set) {
-  out.key("elements");
-  out.begin_object();
-  out.field("attempted", set.attempted);
-  out.field("stable", set.stable);
-  out.field("lost", set.lost);
-  out.field("stale", set.stale);
-  out.field("never_read", set.never_read);
-  out.end_object();
+  out.counts("elements", {{"attempted", set.attempted},
+                          {"stable", set.stable},
+                          {"lost", set.lost},
+                          {"stale", set.stale},
+                          {"never_read", set.never_read}});
   out.key("stable_latencies_ms");
   out.begin_object();
   for (size_t i = 0; i < set.stable_latencies.size(); ++i) {
@@ -173,11 +151,8 @@ std::string TestRun::per_operation(uint64_t messages) const {
 void TestRun::write_statistics(JsonWriter& out) const {
   out.begin_object();
   out.field("seed", std::to_string(run.result.seed));
-  write_outcome_counts(out, "operations", statistics.total);
-  out.key("by_function");
-  out.begin_object();
-  for (const auto& [name, counts] : statistics.by_function) write_outcome_counts(out, name, counts);
-  out.end_object();
+  out.field("operations", statistics.total);
+  out.field("by_function", statistics.by_function);
   out.key("messages_per_operation");
   out.begin_object();
   for (const auto& [key, messages] : {std::pair{"all", client_messages + server_messages},
@@ -213,17 +188,27 @@ api::RunOutcome run_keeping_history(const Registry& registry, const PreparedRun&
     api::RunOutcome partial{prepared.scenario, {}, Names(make_cast(prepared.spec))};
     partial.result.history = std::move(history);
     results.append("scenario.json", text_with_seed(prepared.scenario));
-    partial.status = api::Status::interrupted;
+    api::add_reason(partial, api::interruption());
     observer.write_history(registry, partial);
     throw;
   }
 }
 
+// Only the first violation gets a repro, whether or not the scenario expects it.
+CampaignOutcome tally_of(const TestRun& test) {
+  RunSummary run = summarize(test.run.scenario, test.run.result);
+  run.verified = test.verified;
+  Tally tally(test.run.scenario);
+  tally.add(std::move(run));
+  CampaignOutcome out;
+  out.scenarios.emplace_back(tally.finish()).failures.resize(1);
+  return out;
+}
+
 }  // namespace
 
 TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOptions options,
-                 ResultsFolder& results,
-                 const std::function<void(const api::RunOutcome&)>& on_result) {
+                 ResultsFolder& results, const std::function<void(TestRun&)>& on_result) {
   const PreparedRun prepared = api::prepare(registry, scenario);
   const ClusterPlan& plan = prepared.scenario.group().plan;
   TestRun out{{scenario, {}, Names(Groups(), {})}};
@@ -241,16 +226,16 @@ TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOpt
     run = run_keeping_history(registry, prepared, options, observer, results);
   });
   if (stack && run.result.verdict != Verdict::pass) out.stacks.push_back(*stack);
-  observer.explain_limit(run.result, prepared.scenario.limits);
-  on_result(run);
-  out.evidence = observer.evidence();
+  observer.explain_limit(run, prepared.scenario.limits);
+  on_result(out);
+  out.figures = observer.figures();
   for (const char* harmless : {kDiskError, kStuckWrite}) {
-    out.evidence.data_losses -= count_of_effect(run.result.faults, harmless);
+    out.figures.data_losses -= count_of_effect(run.result.faults, harmless);
   }
   out.statistics = maelstrom::statistics(plan.workload, run.result.history);
   results.append("scenario.json", text_with_seed(scenario));
   observer.write_history(registry, run);
-  observer.write_plots(run);
+  observer.write_diagrams(run);
   return out;
 }
 
@@ -274,50 +259,29 @@ void add_campaign_stacks(const Registry& registry, const api::FuzzOutcome& campa
   }
 }
 
-void verify_test(const Registry& registry, const Scenario& scenario, TestRun& test) {
-  const uint64_t seed = test.run.result.seed;
-  test.run.divergence = verify_repeated(api::prepare(registry, scenario, seed).spec, seed);
-  test.verified = !test.run.divergence;
-  if (!test.verified) test.run.status = api::Status::nondeterministic;
+void save_violation(const Registry& registry, TestRun& test, const api::ReproOptions& repros) {
+  const CampaignOutcome found = tally_of(test);
+  test.saved.failure = found.scenarios.front().failures.front();
+  if (repros.folder.empty()) return;
+  test.saved = api::save_as_found({{test.run.scenario, ""}}, registry, found, repros).front();
 }
 
-CampaignOutcome as_campaign(const api::RunOutcome& run) {
-  const RunResult& result = run.result;
-  DistinctFailure failure;
-  failure.violation = *run.violation();
-  failure.count = 1;
-  failure.first.learned.seed = result.seed;
-  failure.first.verdict = result.verdict;
-  failure.first.violations = result.violations;
-  failure.first.verified = true;  // that is left to verify_test()
-  failure.first.digest = result.digest;
-  failure.first.counts = {result.events, result.struck.size(), result.operations.invoked,
-                          run.scenario.group().plan.servers};
-  CampaignOutcome outcome;
-  outcome.scenarios.emplace_back().failures.push_back(std::move(failure));
-  return outcome;
-}
-
-void verify_all_runs(const Registry& registry, api::FuzzOutcome& outcome,
-                     const api::Control& control) {
-  ScenarioOutcome& tally = outcome.campaign.scenarios.front();
-  if (tally.span == 0 || !tally.nondeterministic.empty()) return;
-  const uint64_t first = outcome.options.first_seed;
-  tally.verified = 0;
-  const auto verify_one = [&](const PreparedRun& prepared) {
-    const uint64_t seed = prepared.scenario.seed;
-    control.report({"verified runs", seed - first, tally.span});
-    if (const std::optional<Divergence> found = verify(prepared.spec, seed)) {
-      tally.nondeterministic.emplace_back(seed, found->what);
-      return false;
-    }
-    ++tally.verified;
-    return true;
-  };
-  api::for_each_seed(registry, outcome.scenarios.front().scenario,
-                     {first, first + (tally.span - 1)}, control, verify_one);
-  outcome.campaign.interrupted |= control.stopped();
-  outcome.status = api::status_of(outcome.campaign);
+void examine_test(const Registry& registry, TestRun& test, const api::TestRuns& options) {
+  api::RunOutcome& run = test.run;
+  if (!options.verify && run.violation() == nullptr) return;
+  api::begin_stage(options.control, "checking determinism");
+  api::set_divergence(run,
+                      verify_repeated(api::prepare(registry, run.scenario).spec, run.result.seed));
+  test.verified = !run.divergence;
+  if (run.divergence || test.saved.repro.empty()) return;
+  api::begin_stage(options.control, options.repros.shrink ? "shrinking" : "replaying the repro");
+  CampaignOutcome found = tally_of(test);
+  test.saved =
+      api::save_failures({{run.scenario, ""}}, registry, found, options.repros, options.control)[0];
+  for (const auto& [seed, what] : found.scenarios.front().nondeterministic) {
+    api::set_divergence(run, Divergence{0, kNoNode, Time{}, "in a shrunk run, " + what});
+    test.verified = false;
+  }
 }
 
 std::string text_with_seed(const Scenario& scenario) {

@@ -1,8 +1,7 @@
 // One run of `ordain test`, with the figures and files that Maelstrom's users expect of it.
 #pragma once
 
-#include <ordain/fuzz.h>
-#include <ordain/run.h>
+#include <ordain/api.h>
 
 #include <string>
 #include <vector>
@@ -10,8 +9,9 @@
 #include "protocols/maelstrom/statistics.h"
 #include "sim/base/json_writer.h"
 #include "tools/programs/debuggers.h"
-#include "tools/programs/evidence.h"
 #include "tools/programs/results_folder.h"
+#include "tools/programs/run_figures.h"
+#include "tools/report/run_plots.h"
 
 namespace ordain::programs {
 
@@ -23,33 +23,29 @@ struct TestRun {
   uint64_t server_messages = 0;  // all others, including those of services
   // The distinct remarks that Ordain has added to the nodes' logs, such as refused system calls.
   std::vector<std::string> remarks{};
-  Evidence evidence{};
+  RunFigures figures{};
   std::vector<NodeStack> stacks{};  // the run's own, and those of add_campaign_stacks()
+  api::SavedFailure saved{};        // of a single test
+  report::RunPlots plots{};
 
   // Returns the number with two decimals; "0.00" if there was no operation.
   std::string per_operation(uint64_t messages) const;
   void write_statistics(JsonWriter& out) const;  // as one object
 };
 
-// Runs the scenario's seed, and passes the result to `on_result` before any slow work. Writes
-// scenario.json, history.edn, node-logs/, the diagrams and the plots. Throws as
-// api::run() does; after an interrupt, the folder has the logs and the history so far.
+// Runs the scenario's seed, and calls `on_result` before any slow work. Writes scenario.json,
+// history.edn, node-logs/ and the diagrams. Throws as api::run() does; after an interrupt, the
+// folder has the logs and the history so far.
 TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOptions options,
-                 ResultsFolder& results,
-                 const std::function<void(const api::RunOutcome&)>& on_result);
+                 ResultsFolder& results, const std::function<void(TestRun&)>& on_result);
 
 // Adds the stacks of a few more crashes and undecided runs, by running their first seeds again.
 void add_campaign_stacks(const Registry& registry, const api::FuzzOutcome& campaign, TestRun& test);
 
-// Compares a cold start of each program with a copy, and records the result. Throws Interrupted.
-void verify_test(const Registry& registry, const Scenario& scenario, TestRun& test);
-
-// Returns the run's violation as a campaign's, for save_failures(). Requires that it has one.
-CampaignOutcome as_campaign(const api::RunOutcome& run);
-
-// Compares a cold start with a copy in each run of a campaign, and records the results in it.
-void verify_all_runs(const Registry& registry, api::FuzzOutcome& outcome,
-                     const api::Control& control);
+// These two do for a single test what a campaign does for its failures. The first saves a
+// violation as it was found. The second verifies and shrinks it, and throws Interrupted.
+void save_violation(const Registry& registry, TestRun& test, const api::ReproOptions& repros);
+void examine_test(const Registry& registry, TestRun& test, const api::TestRuns& options);
 
 // Returns the scenario's text, with its seed.
 std::string text_with_seed(const Scenario& scenario);

@@ -4,11 +4,9 @@
 #include <utility>
 
 #include "sim/base/text.h"
-#include "sim/explore/campaign/lost_run.h"
 #include "tools/files/path_claims.h"
 #include "tools/programs/aimed_search.h"
 #include "tools/programs/binding.h"
-#include "tools/programs/harness_run.h"
 #include "tools/programs/reuse.h"
 #include "tools/programs/startup.h"
 
@@ -48,12 +46,6 @@ api::PreparedTest prepare_test(Protocol protocol, TestPlan plan, const api::Test
   return out;
 }
 
-bool may_repeat_runs(const api::FuzzOutcome& outcome) {
-  return std::none_of(
-      outcome.failures.begin(), outcome.failures.end(),
-      [](const api::SavedFailure& saved) { return is_unfinished(saved.failure.first); });
-}
-
 }  // namespace ordain::programs
 
 namespace ordain::api {
@@ -81,12 +73,10 @@ FuzzOutcome run_tests(const Registry& registry, const Scenario& scenario, const 
   how.campaign.until_failure = options.until_failure;
   how.campaign.workers = options.repros.workers;
   how.campaign.workers.time = std::max(options.repros.workers.time, programs::kProgramRunTime);
+  how.campaign.verifies_all = options.verify;
+  if (options.verify) how.campaign.workers.time.ns *= 3;  // for the two reruns
   programs::ReadyClusters ready;
-  FuzzOutcome outcome = fuzz(registry, scenario, how);
-  if (options.verify && programs::may_repeat_runs(outcome)) {
-    programs::verify_all_runs(registry, outcome, how.control);
-  }
-  return outcome;
+  return fuzz(registry, scenario, how);
 }
 
 }  // namespace ordain::api

@@ -31,7 +31,4 @@ struct TestPlan {
 // Applies `setup` to the plan, and settles it for the protocol that runs the programs.
 api::PreparedTest prepare_test(Protocol protocol, TestPlan plan, const api::TestSetup& setup);
 
-// The calling process has no memory limit, so it must not repeat a run that exhausted a worker.
-bool may_repeat_runs(const api::FuzzOutcome& outcome);
-
 }  // namespace ordain::programs

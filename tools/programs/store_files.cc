@@ -4,7 +4,6 @@
 #include <array>
 
 #include "sim/base/text.h"
-#include "sim/core/cluster_file_names.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 #include "sim/run/export/history_edn.h"
@@ -13,15 +12,6 @@
 
 namespace ordain::programs {
 namespace {
-
-// `ordain check` decides these again, perhaps with other options.
-constexpr std::array<std::string_view, 9> kHistoryProperties{
-    "available",    "consistent",     "counter_converges", "echo_matches", "isolation",
-    "linearizable", "log_consistent", "set_converges",     "unique_ids"};
-
-bool is_history_property(std::string_view name) {
-  return std::count(kHistoryProperties.begin(), kHistoryProperties.end(), name) > 0;
-}
 
 std::string edn_string(std::string_view text) { return check::Value(single_line(text)).edn(); }
 
@@ -43,19 +33,35 @@ std::string_view nemesis_function(const TraceEvent& fault) {
   return enum_name(fault.kind);
 }
 
-// Returns the value of the entry :ordain/result, or "" if the history needs none.
-std::string result_beyond_history(const api::RunOutcome& run) {
-  if (run.status == api::Status::interrupted) return R"({:reason "it was interrupted"})";
-  for (const Violation& violation : run.result.violations) {
-    if (is_history_property(violation.property)) continue;
-    return "{:violated " + edn_string(violation.property) + ", :reason " +
-           edn_string(shortened(violation.reason, 400)) + "}";
+// Maelstrom and `ordain check` know no expectations, so an expected failure is a failure there.
+Conclusion stored_conclusion(const api::RunOutcome& run) {
+  return run.conclusion.passed() ? conclude(Scenario{}, run.result) : run.conclusion;
+}
+
+// Requires that the test has not passed.
+std::vector<std::string> edn_reason(const Conclusion& conclusion, size_t longest) {
+  const VerdictReason& first = conclusion.reasons.front();
+  const std::string text = ":reason " + edn_string(shortened(first.text, longest));
+  if (conclusion.status() != api::Status::failed) return {text};
+  return {
+      ":violated " + edn_string(first.property.empty() ? enum_name(first.rule) : first.property),
+      text};
+}
+
+std::string edn_result(const Conclusion& conclusion) {
+  return "{" + join(edn_reason(conclusion, 400), ", ") + "}";
+}
+
+void write_plots(TestRun& test, ResultsFolder& results) {
+  const api::RunOutcome& run = test.run;
+  const std::string about = "seed " + std::to_string(run.result.seed);
+  const report::PlotPage page =
+      test.plots.finish(run.scenario.name, about, run.result, run.conclusion);
+  try {
+    results.append("plots.html", report::plot_page_html(page, report::read_chart_library()));
+  } catch (const InputError& error) {
+    results.append("plots.txt", "No plots: " + error.problems().front().text() + "\n");
   }
-  const Undecided& cause = run.result.undecided_cause;
-  const bool of_checker =
-      cause.kind == UndecidedKind::unchecked && is_history_property(cause.property);
-  if (run.result.verdict != Verdict::undecided || of_checker) return "";
-  return "{:reason " + edn_string(shortened(cause.text(), 400)) + "}";
 }
 
 std::string edn_outcomes(const maelstrom::OutcomeCounts& counts) {
@@ -108,7 +114,7 @@ void write_history_file(const Registry& registry, const api::RunOutcome& run,
     }
   };
   // A cluster's violations cite the lines of its operations, so its faults come last.
-  const bool interleaves = !runs_cluster_file(run.names.groups());
+  const bool interleaves = !run.names.groups().is_cluster_file();
   const HistoryOptions options{HistoryDialect::ordain, api::history_stores(registry, run.scenario)};
   for_each_history_line(history, run.names.groups(), options, [&](HistoryLine line) {
     if (interleaves) write_faults_before(history[line.index].event);
@@ -118,25 +124,26 @@ void write_history_file(const Registry& registry, const api::RunOutcome& run,
     out.next();
   });
   write_faults_before(UINT64_MAX);
-  if (const std::string result = result_beyond_history(run); !result.empty()) {
+  if (const Conclusion result = stored_conclusion(run); !result.passed()) {
     const Time end =
         std::max(run.result.virtual_time, history.empty() ? Time{} : history.back().time);
-    out.text() += nemesis_entry(index, end, "ordain/result", result);
+    out.text() += nemesis_entry(index, end, "ordain/result", edn_result(result));
   }
   out.flush();
 }
 
-void write_results_file(const TestRun& test, ResultsFolder& results) {
-  const api::RunOutcome& run = test.run;
-  if (run.divergence && run.result.verdict == Verdict::pass) {
-    results.append("history.edn",
-                   "{:type :info, :process :nemesis, :f :ordain/result, "
-                   ":value {:reason \"two runs of its seed differ\"}}\n");
+void write_verdict(TestRun& test, ResultsFolder& results) {
+  if (results.path().empty()) return;
+  write_plots(test, results);
+  const Conclusion result = stored_conclusion(test.run);
+  if (test.run.divergence ||
+      result.status() == api::Status::interrupted) {  // the last entry counts
+    results.append("history.edn", "{:type :info, :process :nemesis, :f :ordain/result, :value " +
+                                      edn_result(result) + "}\n");
   }
-  const bool is_known = !run.divergence && run.result.verdict != Verdict::undecided;
-  const std::string valid = !is_known                    ? ":valid? :unknown"
-                            : run.violation() == nullptr ? ":valid? true"
-                                                         : ":valid? false";
+  const std::string valid = result.passed()                          ? ":valid? true"
+                            : result.status() == api::Status::failed ? ":valid? false"
+                                                                     : ":valid? :unknown";
   const maelstrom::Statistics& statistics = test.statistics;
   std::vector<std::string> functions, workload;
   functions.reserve(statistics.by_function.size());
@@ -144,11 +151,8 @@ void write_results_file(const TestRun& test, ResultsFolder& results) {
     functions.push_back(":" + f + " {" + edn_outcomes(counts) + "}");
   }
   if (statistics.set) workload = edn_set_entries(*statistics.set);
-  if (const Violation* violation = run.violation()) {
-    workload.push_back(":violated " + edn_string(violation->property));
-    workload.push_back(":reason " + edn_string(violation->reason));
-  } else if (!run.result.undecided.empty()) {
-    workload.push_back(":reason " + edn_string(run.result.undecided));
+  if (!result.passed()) {
+    for (const std::string& entry : edn_reason(result, SIZE_MAX)) workload.push_back(entry);
   }
   workload.push_back(valid);
   const uint64_t share =

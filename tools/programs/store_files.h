@@ -7,12 +7,12 @@
 
 namespace ordain::programs {
 
-// Streams the operations, with a nemesis entry for each of `faults`. If the test has not passed for
-// a reason that the operations may not show, a last entry tells `ordain check` so.
+// Streams the operations, with a nemesis entry for each of `faults`. If the test has not passed so
+// far, a last entry tells `ordain check` why.
 void write_history_file(const Registry& registry, const api::RunOutcome& run,
                         const std::vector<TraceEvent>& faults, ResultsFolder& results);
 
-// Call it once the test's status is final.
-void write_results_file(const TestRun& test, ResultsFolder& results);
+// Writes results.edn and the plots. Call it once the test's conclusion is final.
+void write_verdict(TestRun& test, ResultsFolder& results);
 
 }  // namespace ordain::programs

@@ -16,7 +16,7 @@ std::string read_chart_library();
 
 struct PlotPage {
   std::string title;
-  api::Status status = api::Status::passed;
+  api::Status status{};
   std::string summary;             // follows PASSED or FAILED
   std::vector<std::string> notes;  // a paragraph each
   Rows table;

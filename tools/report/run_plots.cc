@@ -188,7 +188,7 @@ void RunPlots::write_intervals(JsonWriter& out, int64_t end) const {
 }
 
 PlotPage RunPlots::finish(const std::string& title, const std::string& about,
-                          const RunResult& result, api::Status status) {
+                          const RunResult& result, const Conclusion& conclusion) {
   const int64_t end = std::max<int64_t>(result.virtual_time.ns, 1);
   for (Operation& operation : operations_) {
     if (operation.outcome != OpPhase::invoke) continue;
@@ -197,7 +197,8 @@ PlotPage RunPlots::finish(const std::string& title, const std::string& about,
   std::sort(operations_.begin(), operations_.end(),
             [](const Operation& a, const Operation& b) { return a.latency < b.latency; });
 
-  PlotPage page{title, status, title + ", " + about, {}, table(), ""};
+  PlotPage page{
+      title, conclusion.status(), title + ", " + about + conclusion.remarks(), {}, table(), ""};
   if (operations_.empty()) page.table.clear();
   if (!result.undecided.empty()) page.notes.push_back("Undecided: " + result.undecided);
   JsonWriter out(page.data);

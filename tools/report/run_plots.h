@@ -21,7 +21,7 @@ class RunPlots {
   // Returns the page, whose size does not depend on the run's length. `about` describes the run in
   // a few words: "raft, seed 7". Call it once.
   PlotPage finish(const std::string& title, const std::string& about, const RunResult& result,
-                  api::Status status);
+                  const Conclusion& conclusion);
 
  private:
   struct Operation {

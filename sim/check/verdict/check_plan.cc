@@ -48,6 +48,8 @@ Value TestPlan::as_map() const {
   add("servers", int64_t{servers});
   if (version > 1) add("version", int64_t{version});
   add_texts("nodes", node_names);
+  if (counter) add("counter", Value::boolean(true));
+  if (test_and_set) add("test-and-set", Value::boolean(true));
   return Value::map(std::move(entries));
 }
 
@@ -63,6 +65,8 @@ TestPlan plan_of(const History& history) {
   out.responses = text("responses");
   out.negative_balances = setting_of(history, "negative-balances", Kind::Bool).is_true();
   out.workload = text("workload");
+  out.counter = setting_of(history, "counter", Kind::Bool).is_true();
+  out.test_and_set = setting_of(history, "test-and-set", Kind::Bool).is_true();
   const Value models = setting_of(history, "consistency-models", Kind::Vector);
   for (const Value& name : models.items()) out.consistency_models.emplace_back(name.text());
   if (const std::string share = text("availability"); !share.empty()) {

@@ -29,8 +29,9 @@ struct TestPlan {
   uint32_t clients = 0;
 
   uint32_t servers = 0;
-  uint32_t version = 1;                   // of a Maelstrom workload
-  std::vector<std::string> node_names{};  // empty: n0, n1, ...
+  uint32_t version = 1;                        // of a Maelstrom workload
+  std::vector<std::string> node_names{};       // empty: n0, n1, ...
+  bool counter = false, test_and_set = false;  // as in protocols/maelstrom/README.md
 
   std::string server_name(uint64_t index) const {
     return index < node_names.size() ? node_names[index] : "n" + std::to_string(index);

@@ -168,7 +168,14 @@ Judgement judge_saved_test(const CheckRequest& request, History history) {
   const Value* saved = history.test.field("result");
   const Value result = saved != nullptr ? *saved : Value();
   try {
-    return with_test_result(judge_test(request, std::move(history)), result);
+    if (saved == nullptr) return judge_test(request, std::move(history));
+    Judgement out = judge_test(request, history);
+    // The request's options may overturn a result that came from the test's own checker.
+    const bool has_failed = result.field("violated") != nullptr;
+    const bool is_overturned = out.answer == Answer::Holds &&
+                               judge_test(TestRule::consistency, history).kind ==
+                                   (has_failed ? Ruling::Kind::violated : Ruling::Kind::undecided);
+    return is_overturned ? out : with_test_result(std::move(out), result);
   } catch (const InputError&) {  // a malformed operation may have failed the test
     const Value* property = result.field("violated");
     if (property == nullptr || property->text() != "well_formed") throw;

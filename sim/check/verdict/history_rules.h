@@ -7,13 +7,13 @@
 
 namespace ordain::check::verdict {
 
-// For Maelstrom's workloads (workload_rules.cc). They require History::servers.
-Ruling workload_progress(const History& history, const TestPlan& plan);
+// For Maelstrom's workloads. They require History::servers.
 Ruling workload_availability(const History& history, const TestPlan& plan);
 Ruling workload_consistency(const Judgement& judged, const TestPlan& plan);
+// Checks that distinct ids come from one counter, which each request increments at most once.
+Ruling counted_ids(const History& history);
 
-// For the clients of a cluster file (cluster_rules.cc).
-Ruling cluster_progress(const History& history);
+// For the clients of a cluster file.
 Ruling cluster_consistency(const Judgement& judged);
 
 }  // namespace ordain::check::verdict

@@ -8,7 +8,6 @@
 #include "sim/check/verdict/history_rules.h"
 #include "sim/check/verdict/odd_values.h"
 #include "sim/check/verdict/prefix_checks.h"
-#include "sim/check/verdict/recovery.h"
 
 namespace ordain::check::verdict {
 namespace {
@@ -31,7 +30,16 @@ Judgement check_workload_history(CheckRequest request, const TestPlan& plan, His
                      : registers                      ? "linearizable"
                                                       : "workload";
   request.model = registers ? check::name_of(Model::Register) : std::string_view(plan.workload);
-  return judge_as_read(request, std::move(history));
+  if (!plan.test_and_set) return judge_as_read(request, std::move(history));
+  History strict = history;  // in which a cas that reports another value has observed one
+  for (const auto& [i, error] : history.errors) {
+    if (strict.operations[i].f != "cas" || !is_cas_mismatch(error)) continue;
+    strict.operations[i].outcome = Outcome::Ok;
+    strict.operations[i].result = Value::boolean(false);
+  }
+  Judgement out = judge_as_read(request, std::move(strict));
+  if (out.answer != Answer::Violated) out.history = std::move(history);
+  return out;
 }
 
 Judgement check_cluster_history(CheckRequest request, const TestPlan& plan, History history) {
@@ -62,16 +70,16 @@ Ruling rule_on_consistency(const CheckRequest& request, const TestPlan& plan, Hi
     judged = check_workload_history(request, plan, std::move(history));
     return workload_consistency(judged, plan);
   }
-  // Lines that were printed late have wrong times, which would accuse a correct server.
-  if (Ruling usable = cluster_progress(history); usable.kind != Ruling::Kind::holds) {
+  Ruling usable = rule_on_successes(history, plan, RuleScope::input, RuleScope::input);
+  if (usable.lacks_results) {
     judged.verdict = "unknown";
     judged.operations = history.operations.size();
     judged.history = std::move(history);
     return usable;
   }
   judged = check_cluster_history(request, plan, std::move(history));
-  return judged.answer == Answer::Holds ? rule_on_successes(judged.history)
-                                        : cluster_consistency(judged);
+  if (judged.answer != Answer::Holds) return cluster_consistency(judged);
+  return rule_on_successes(judged.history, plan, RuleScope::history, RuleScope::history);
 }
 
 // A short search comes first, so that a hard history is searched at length only once. The full one
@@ -97,18 +105,30 @@ Ruling rule_on_prefix(const CheckRequest& request, const TestPlan& plan, const H
 
 }  // namespace
 
+Ruling rule_on_successes(const History& history, const TestPlan& plan, RuleScope first,
+                         RuleScope last) {
+  const TestSubject subject = plan.workload.empty() ? TestSubject::cluster : TestSubject::workload;
+  std::vector<VerdictReason> objections = apply_rules({subject, {}, &history, &plan}, first, last);
+  Ruling out = objections.empty() ? Ruling{} : Ruling::too_few_results(objections.front().text);
+  out.objections = std::move(objections);
+  return out;
+}
+
 Ruling judge_test(TestRule rule, History history) {
   const TestPlan plan = plan_of(history);
   name_servers(plan, history);
   if (rule == TestRule::availability) return workload_availability(history, plan);
   if (rule == TestRule::progress) {
-    return plan.workload.empty() ? cluster_progress(history) : workload_progress(history, plan);
+    return rule_on_successes(history, plan, RuleScope::input, RuleScope::recovery);
   }
   CheckRequest request;
   if (plan.workload.empty()) request.max_steps = kStepsOfClusterCheck;
-  if (rule == TestRule::prefix) return rule_on_prefix(request, plan, history);
+  const Ruling ids = plan.counter ? counted_ids(history) : Ruling{};
   Judgement judged;
-  return rule_on_consistency(request, plan, std::move(history), judged);
+  const Ruling out = rule == TestRule::prefix
+                         ? rule_on_prefix(request, plan, history)
+                         : rule_on_consistency(request, plan, std::move(history), judged);
+  return out.kind == Ruling::Kind::holds ? ids : out;
 }
 
 Judgement judge_test(const CheckRequest& request, History history) {
@@ -124,14 +144,18 @@ Judgement judge_test(const CheckRequest& request, History history) {
     out.answer = Answer::Violated;
     return out;
   }
-  if (Ruling share = workload_availability(out.history, plan); share.kind != Ruling::Kind::holds) {
+  for (const auto& [name, more] :
+       {std::pair{"not_a_counter", plan.counter ? counted_ids(out.history) : Ruling{}},
+        {"not_available", workload_availability(out.history, plan)}}) {
+    if (more.kind == Ruling::Kind::holds) continue;
     out.answer = Answer::Violated;
-    out.verdict = "not_available";
-    out.anomalies = {{"not available", std::move(share.operations), std::move(share.reason)}};
+    out.verdict = name;
+    out.anomalies = {{name, more.operations, more.reason}};
+    std::replace(out.anomalies[0].name.begin(), out.anomalies[0].name.end(), '_', ' ');
     return out;
   }
   if (ruling.kind == Ruling::Kind::holds && !plan.workload.empty()) {
-    ruling = workload_progress(out.history, plan);
+    ruling = rule_on_successes(out.history, plan, RuleScope::input, RuleScope::history);
   }
   if (ruling.kind == Ruling::Kind::holds) {
     out.answer = Answer::Holds;

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/check/verdict/check_plan.h"
+#include "sim/check/conclusion/rules.h"
 
 namespace ordain::check::verdict {
 
@@ -30,6 +30,7 @@ struct Ruling {
   bool lacks_results = false;          // undecided because of the system, and not of the checker
   std::string plain_reason{};          // see Violation::plain_reason
   std::vector<uint32_t> related{};     // further witnesses, which may end after the violation
+  std::vector<VerdictReason> objections{};  // of which `reason` is the first
 
   static Ruling violation(std::vector<uint32_t> operations, std::string signature,
                           std::string reason) {
@@ -41,11 +42,21 @@ struct Ruling {
   }
 };
 
+// Applies the rules of these scopes from the table. A workload's history must have its servers.
+Ruling rule_on_successes(const History& history, const TestPlan& plan, RuleScope first,
+                         RuleScope last);
+
 // Applies one rule. Throws InputError if an operation or the initial state does not fit the model.
 Ruling judge_test(TestRule rule, History history);
 
 // Applies all rules. The request's budgets and options take precedence over the plan's.
 Judgement judge_test(const CheckRequest& request, History history);
+
+// Returns whether a workload's error says that a cas has found another value.
+inline bool is_cas_mismatch(const Value& error) {
+  const std::string_view code = is_pair(error) ? error.items()[0].text() : "";
+  return code == "precondition-failed" || code == "key-does-not-exist";
+}
 
 // Returns whether the history has a plan, and the request names no other model or property.
 bool follows_test_plan(const CheckRequest& request, const History& history);

@@ -68,12 +68,17 @@ History Recording::history(const TestPlan& plan) const {
   }
   History out = assemble(std::move(all), reading);
   out.options_are_keys = plan.workload.empty();
+  for (const auto& [first, last] : spans_) {
+    out.is_between_faults.push_back(records_[first].is_between_faults &&
+                                    records_[last].is_between_faults);
+  }
   return out;
 }
 
 void Recording::report(const Ruling& ruling, std::string_view property, Report& out) const {
   if (ruling.kind == Ruling::Kind::holds) return;
   if (ruling.kind == Ruling::Kind::undecided) {
+    for (const VerdictReason& objection : ruling.objections) out.object(objection);
     return out.undecided(
         property, ruling.reason,
         ruling.lacks_results ? UndecidedKind::too_few_results : UndecidedKind::unchecked);

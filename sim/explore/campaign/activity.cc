@@ -54,18 +54,18 @@ class Activity::Observer final : public PropertyOf<Observer> {
 
 void Activity::watch(RunSpec& spec) {
   for (GroupSpec& group : spec.groups) {
-    if (group.build_cold) continue;
+    if (group.runs_programs()) continue;
     watched_ = true;
     group.properties.emplace_back([observer = Observer(group, *this)] { return observer.clone(); });
   }
 }
 
-void Activity::add_to(Evidence& evidence) const {
-  evidence.watched_runs += watched_ ? 1 : 0;
-  evidence.runs_with_input += has_input_ ? 1 : 0;
+Evidence Activity::evidence() const {
+  Evidence evidence{.watched_runs = watched_ ? 1U : 0U, .runs_with_input = has_input_ ? 1U : 0U};
   for (const auto& [function, ok] : functions_)
     evidence.operations[std::string(enum_name(function))] += ok ? 1 : 0;
   for (const auto& [name, ok] : calls_) evidence.operations[name] += ok ? 1 : 0;
+  return evidence;
 }
 
 }  // namespace ordain

@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "sim/explore/campaign/evidence.h"
+#include "sim/check/conclusion/conclusion.h"
 #include "sim/run/run_spec.h"
 
 namespace ordain {
@@ -14,7 +14,7 @@ class Activity {
   // Adds an observer to each group, which does not change the run. This object must outlive the
   // runs of `spec`. Programs are left out, because their verdicts have rules for this.
   void watch(RunSpec& spec);
-  void add_to(Evidence& evidence) const;
+  Evidence evidence() const;
 
  private:
   class Observer;

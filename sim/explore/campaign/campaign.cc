@@ -174,6 +174,7 @@ class Campaign {
   RunOrder order(const Track& track, uint64_t index) const {
     RunOrder out{track.scenario, registry_, *track.strategy, index, options_.first_seed + index};
     out.verifies_violation = options_.verifies_programs || !protocol(track).runs_programs;
+    out.always_verifies = options_.verifies_all;
     return out;
   }
   void open_resume_file(const std::string& head);

@@ -46,6 +46,7 @@ struct CampaignOptions {
   std::function<ProgramHashes(const ProgramHashes* saved)> identify_program{};
   // If false, a program's violation is returned unverified, so that it can be saved first.
   bool verifies_programs = true;
+  bool verifies_all = false;  // every run is verified at once, and not only a sample
 };
 
 // Failing runs of one scenario with one fingerprint.
@@ -55,6 +56,9 @@ struct DistinctFailure {
   uint64_t count = 0;
   bool expected = false;  // the scenario says that it is violated
   std::string again;      // the command that shows it, once it is saved
+
+  // If so, `violation` only labels these runs in reports and file names.
+  bool is_undecided() const { return first.verdict == Verdict::undecided; }
 };
 
 struct ScenarioOutcome {
@@ -71,6 +75,7 @@ struct ScenarioOutcome {
   std::vector<std::string> unreached{};
   bool reach_missed = false;
   Evidence evidence{};
+  std::vector<VerdictReason> objections{};  // to the runs together, beyond their failures
 };
 
 // A shorter campaign is not required to hit the probes of "reach", unless it cannot hit them.

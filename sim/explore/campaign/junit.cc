@@ -4,6 +4,8 @@
 
 #include "sim/base/text.h"
 #include "sim/base/utf8.h"
+#include "sim/check/conclusion/rules.h"
+#include "sim/run/export/event_text.h"
 
 namespace ordain {
 namespace {
@@ -38,18 +40,6 @@ std::string attribute(const char* name, const std::string& value) {
   return " " + std::string(name) + "=\"" + escaped(value) + "\"";
 }
 
-std::string runs_text(uint64_t count) {
-  return std::to_string(count) + (count == 1 ? " run" : " runs");
-}
-
-std::string details_of(const DistinctFailure& failure) {
-  return failure.violation.reason + "; seed " + std::to_string(failure.first.seed()) +
-         ", first in run " + std::to_string(failure.first.index() + 1) + ", " +
-         runs_text(failure.count) + " in total, fingerprint " +
-         hex64(failure.violation.fingerprint) +
-         (failure.again.empty() ? "" : "; reproduce: " + failure.again);
-}
-
 // Of all groups, each once.
 std::vector<std::string> properties_of(const Scenario& scenario) {
   std::vector<std::string> out;
@@ -61,40 +51,16 @@ std::vector<std::string> properties_of(const Scenario& scenario) {
   return out;
 }
 
-std::vector<JunitCase> cases_of(const CampaignScenario& scenario, const ScenarioOutcome& outcome) {
-  std::vector<JunitCase> out = property_cases(scenario.scenario, outcome.runs, outcome.probes);
-  for (const DistinctFailure& failure : outcome.failures) {
-    if (failure.expected) continue;
-    const std::string& property = failure.violation.property;
-    const std::string what = property + " violated in " + runs_text(failure.count);
-    const auto same = std::find_if(out.begin(), out.end(), [&](const JunitCase& c) {
-      return c.name == property && c.failure.empty();
-    });
-    JunitCase& failed =
-        same != out.end() ? *same : out.emplace_back(JunitCase{property, "", "", ""});
-    failed.failure = what;
-    failed.details = details_of(failure);
-  }
-  if (!outcome.nondeterministic.empty()) {
-    const auto& [seed, what] = outcome.nondeterministic.front();
-    out.push_back({"determinism", "runs of the same seed differ",
-                   "seed " + std::to_string(seed) + ": " + what, ""});
-  }
-  if (!scenario.scenario.reach.empty()) {
-    const std::string missed = "no run reached " + join(outcome.unreached, ", ");
-    JunitCase& reach = out.emplace_back(JunitCase{"reach", "", "", ""});
-    if (outcome.reach_missed) {
-      reach.failure = "undecided: " + missed;
-      reach.details = "the scenario's \"reach\" requires these probes; " + runs_text(outcome.runs);
-    } else if (!outcome.unreached.empty()) {
-      reach.skipped = missed + " in " + runs_text(outcome.runs);
-    }
-  }
-  const Expectation& expect = scenario.scenario.expect;
-  if (expect.verdict == Verdict::violation && outcome.failures.empty() && outcome.runs > 0) {
-    out.push_back({"expectation", "the expected violation did not occur", expect.text(), ""});
-  }
-  return out;
+JunitCase failed_case(const VerdictReason& reason) {
+  const bool is_undecided = row_of(reason.rule).status == api::Status::undecided;
+  const std::string rule(enum_name(reason.rule));
+  if (reason.runs == 0) return {rule, (is_undecided ? "undecided: " : "") + reason.text, "", ""};
+  const std::string name = reason.property.empty() ? rule : reason.property;
+  std::string details = reason.text + "; seed " + std::to_string(reason.seed);
+  if (reason.fingerprint != 0) details += ", fingerprint " + hex64(reason.fingerprint);
+  if (!reason.again.empty()) details += "; reproduce: " + reason.again;
+  const std::string what = is_undecided ? "undecided" : name + " violated";
+  return {name, what + " in " + count(reason.runs, "run"), details, ""};
 }
 
 std::string case_xml(const std::string& suite, const JunitCase& each) {
@@ -114,8 +80,7 @@ std::vector<JunitCase> property_cases(const Scenario& scenario, uint64_t runs,
                                       const std::map<std::string, uint64_t>& probes) {
   std::vector<std::string> names = properties_of(scenario);
   for (const auto& probe : probes) {  // a swarm's settings may allow more than the file's own
-    const bool listed = std::find(names.begin(), names.end(), probe.first) != names.end();
-    if (!listed && !probe.first.starts_with(kUnhandledMark)) names.push_back(probe.first);
+    if (std::count(names.begin(), names.end(), probe.first) == 0) names.push_back(probe.first);
   }
   std::vector<JunitCase> out;
   for (const std::string& property : names) {
@@ -129,16 +94,35 @@ std::vector<JunitCase> property_cases(const Scenario& scenario, uint64_t runs,
   return out;
 }
 
+JunitSuite junit_suite(const Scenario& scenario, const Conclusion& conclusion, uint64_t runs,
+                       const std::map<std::string, uint64_t>& probes,
+                       const std::function<std::string(uint64_t seed)>& command) {
+  std::vector<JunitCase> cases = property_cases(scenario, runs, probes);
+  for (VerdictReason reason : conclusion.reasons) {
+    if (row_of(reason.rule).status == api::Status::passed) continue;
+    if (command && reason.again.empty()) reason.again = command(reason.seed);
+    const JunitCase failed = failed_case(reason);
+    const auto same = std::find_if(cases.begin(), cases.end(), [&](const JunitCase& each) {
+      return each.name == reason.property && each.failure.empty();
+    });
+    (same != cases.end() ? *same : cases.emplace_back()) = failed;
+  }
+  return {scenario.name, scenario.source, std::move(cases)};
+}
+
 std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
                       const CampaignOutcome& outcome) {
   std::vector<JunitSuite> suites;
   for (size_t i = 0; i < scenarios.size(); ++i) {
-    suites.push_back({scenarios[i].scenario.name, scenarios[i].path,
-                      cases_of(scenarios[i], outcome.scenarios[i])});
-    if (outcome.interrupted) {
-      suites.back().cases.push_back(
-          {"completion", "interrupted after " + runs_text(outcome.scenarios[i].runs), "", ""});
-    }
+    const auto& [scenario, path] = scenarios[i];
+    const ScenarioOutcome& one = outcome.scenarios[i];
+    suites.push_back(
+        junit_suite(scenario, conclude(one, outcome.interrupted), one.runs, one.probes));
+    suites.back().file = path;
+    if (scenario.reach.empty() || one.reach_missed) continue;
+    const std::string missed =
+        "no run reached " + join(one.unreached, ", ") + " in " + count(one.runs, "run");
+    suites.back().cases.push_back({"reach", "", "", one.unreached.empty() ? "" : missed});
   }
   return junit_xml("ordain fuzz", suites);
 }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/explore/campaign/campaign.h"
+#include "sim/explore/campaign/conclude.h"
 
 namespace ordain {
 
@@ -26,6 +27,12 @@ struct JunitSuite {
 // Returns a case without failure for each property. `probes` counts the runs that reached each.
 std::vector<JunitCase> property_cases(const Scenario& scenario, uint64_t runs,
                                       const std::map<std::string, uint64_t>& probes);
+
+// Returns a suite that has a failure exactly if the runs did not pass, so that a CI system shows no
+// undecided run as a pass. `command` repeats a seed for which no repro is saved.
+JunitSuite junit_suite(const Scenario& scenario, const Conclusion& conclusion, uint64_t runs,
+                       const std::map<std::string, uint64_t>& probes,
+                       const std::function<std::string(uint64_t seed)>& command = {});
 
 std::string junit_xml(const std::string& name, const std::vector<JunitSuite>& suites);
 

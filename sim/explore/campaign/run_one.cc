@@ -129,21 +129,10 @@ std::shared_ptr<const Overrides> merged(const std::shared_ptr<const Overrides>& 
 }
 
 RunSummary summary_of(const RunOrder& order, const GuidedRun& guided, const RunResult& result) {
-  RunSummary out;
+  RunSummary out = summarize(guided.scenario(), result, guided.aims() != nullptr);
   out.learned = {order.index, guided.seed(), result.messages.sent, order.strategy.plan(),
                  guided.log().covered};
-  out.verdict = result.verdict;
-  out.undecided = result.undecided;
-  out.violations = result.violations;
-  out.digest = result.digest;
-  out.counts = {result.events, result.struck.size(), result.operations.invoked,
-                guided.spec().group().servers};
-  out.probes = result.probes;
-  out.evidence = evidence_of(guided.scenario(), result, guided.aims() != nullptr);
-  guided.activity().add_to(out.evidence);
-  for (const auto& [names, times] : result.unhandled) {
-    out.probes[kUnhandledMark + names.first + kUnhandledMark + names.second] = times;
-  }
+  out.evidence.add(guided.activity().evidence());
   out.swarm = guided.scenario().drawn;
   out.swarm.insert(out.swarm.end(), result.swarm.on.begin(), result.swarm.on.end());
   return out;
@@ -155,10 +144,12 @@ void verify_run(const GuidedRun& guided, const RunOrder& order, RunSummary& summ
   if (guided.aims() != nullptr) guided.aims()->change(spec);
   if (!summary.answered.empty()) spec.overrides = merged(spec.overrides, summary.answered);
   // Copies of one started program agree even if two starts of it do not.
-  const bool compares_starts = spec.group().build_cold && summary.verdict != Verdict::undecided;
+  const bool has_programs = spec.group().runs_programs();
   // Real time decides how much a program logs before it reaches a limit of the runner.
-  const bool may_differ = spec.group().build_cold && !compares_starts;
-  const bool same = may_differ || run(spec, summary.seed()).digest == summary.digest;
+  const bool may_differ = has_programs && summary.verdict == Verdict::undecided;
+  const bool compares_starts = has_programs && (!may_differ || order.always_verifies);
+  const bool same = may_differ || (has_programs && order.always_verifies) ||
+                    run(spec, summary.seed()).digest == summary.digest;
   const std::optional<Divergence> divergence =
       same && !compares_starts ? std::nullopt : verify(spec, summary.seed());
   summary.verified = same && !divergence;
@@ -182,14 +173,16 @@ RunSummary run_one(const RunOrder& order) {
   const RunResult result = guided.run(repeats ? Guide::Note{} : note);
   RunSummary summary = summary_of(order, guided, result);
   const bool failed = summary.verdict != Verdict::pass;
-  if (!failed && order.index % kVerifyEach != kVerifyEach - 1) return summary;
+  if (!failed && !order.always_verifies && order.index % kVerifyEach != kVerifyEach - 1)
+    return summary;
   if (repeats) GuidedRun(order).run(note);  // the same beginning gives the same answers
   for (const auto& [site, value] : answered) summary.answered[site] = value;
   if (AimedFaults* aims = guided.aims()) {
     aims->keep_fired(result);
     if (failed) summary.settings = aims->settings();
   }
-  if (order.verifies_violation || summary.violations.empty()) verify_run(guided, order, summary);
+  if (order.always_verifies || order.verifies_violation || summary.violations.empty())
+    verify_run(guided, order, summary);
   if (!failed) summary.answered.clear();
   return summary;
 }

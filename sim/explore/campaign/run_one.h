@@ -15,10 +15,6 @@ struct CampaignScenario {
 // One passing run in so many is verified too; a failing one always is.
 inline constexpr uint64_t kVerifyEach = 100;
 
-// A run that leaves a message unhandled reports the probe "\tNODE\tMESSAGE", so that workers,
-// resume files and shard reports carry it like any other count. No real probe has such a name.
-inline constexpr char kUnhandledMark = '\t';
-
 struct RunOrder {
   const Scenario& scenario;
   const Registry& registry;
@@ -26,6 +22,7 @@ struct RunOrder {
   uint64_t index = 0;
   uint64_t seed = 0;
   bool verifies_violation = true;  // false: the caller verifies it, after saving it
+  bool always_verifies = false;
 };
 
 // Runs with the strategy. A run that fails, and one in kVerifyEach others, is run again with what

@@ -1,5 +1,7 @@
 #include "sim/explore/campaign/run_summary.h"
 
+#include <boost/describe/enum_from_string.hpp>
+
 #include "sim/explore/campaign/wire.h"
 #include "sim/run/engine_version.h"
 
@@ -29,7 +31,68 @@ void read_learned(WireReader& in, Learned& learned) {
   });
 }
 
+// Up to release 0.9, an unhandled message was the probe "\tNODE\tMESSAGE", and damage was the fault
+// "damage:PATTERN".
+void translate_old_names(std::map<std::string, uint64_t>& probes, Evidence& out) {
+  std::erase_if(probes, [&](const auto& probe) {
+    const auto& [name, runs] = probe;
+    if (!name.starts_with('\t')) return false;
+    const size_t tab = name.rfind('\t');
+    out.unhandled[{name.substr(1, tab - 1), name.substr(tab + 1)}] = runs;
+    return true;
+  });
+  std::erase_if(out.faults, [&](const auto& fault) {
+    if (!fault.first.starts_with("damage:")) return false;
+    out.damage[fault.first.substr(fault.first.find(':') + 1)] = fault.second;
+    return true;
+  });
+}
+
 }  // namespace
+
+void write_evidence(WireWriter& out, const Evidence& evidence, const ProgramHashes& program) {
+  for (const auto member : kEvidenceCounts) out.number(evidence.*member);
+  out.number(static_cast<uint64_t>(evidence.longest_recovery.ns));
+  out.counts(evidence.faults);
+  write_hashes(out, program);
+  out.number(evidence.watched_runs);
+  out.number(evidence.runs_with_input);
+  out.counts(evidence.operations);
+  out.number(evidence.passing_runs);
+  out.counts(evidence.damage);
+  out.list(evidence.unhandled, [&](const auto& entry) {
+    out.text(entry.first.first);
+    out.text(entry.first.second);
+    out.number(entry.second);
+  });
+}
+
+Evidence read_evidence(WireReader& in, ProgramHashes& program,
+                       std::map<std::string, uint64_t>& probes) {
+  Evidence out;
+  if (!in.at_end()) {
+    for (const auto member : kEvidenceCounts) out.*member = in.number();
+    out.longest_recovery.ns = static_cast<int64_t>(in.number());
+    out.faults = in.counts();
+  }
+  program = read_hashes(in);
+  if (!in.at_end()) {
+    out.watched_runs = in.number();
+    out.runs_with_input = in.number();
+    out.operations = in.counts();
+  }
+  if (in.at_end()) {
+    translate_old_names(probes, out);
+    return out;
+  }
+  out.passing_runs = in.number();
+  out.damage = in.counts();
+  in.list([&] {
+    const std::string node = in.text(), message = in.text();
+    out.unhandled[{node, message}] = in.number();
+  });
+  return out;
+}
 
 void write_hashes(WireWriter& out, const ProgramHashes& hashes) {
   out.list(hashes, [&](const auto& entry) {
@@ -104,9 +167,8 @@ std::string encode_summary(const RunSummary& summary) {
   out.text(summary.divergence);
   out.text(summary.engine.empty() ? kEngineVersion : summary.engine);
   out.list(summary.settings, [&](const std::string& setting) { out.text(setting); });
-  write_evidence(out, summary.evidence);
-  write_hashes(out, summary.program);
-  write_activity(out, summary.evidence);
+  write_evidence(out, summary.evidence, summary.program);
+  out.text(enum_name(summary.undecided_by));
   return out.take();
 }
 
@@ -131,9 +193,9 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
   out.engine = in.at_end() ? std::string(file_engine) : in.text();
   if (out.engine == kEngineVersion) out.engine.clear();
   if (!in.at_end()) in.list([&] { out.settings.push_back(in.text()); });
-  out.evidence = read_evidence(in);
-  out.program = read_hashes(in);
-  read_activity(in, out.evidence);
+  out.evidence = read_evidence(in, out.program, out.probes);
+  for (auto& [names, runs] : out.evidence.unhandled) runs = 1;  // an old probe counted messages
+  if (!in.at_end()) boost::describe::enum_from_string(in.text().c_str(), out.undecided_by);
   return out;
 }
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/explore/campaign/evidence.h"
+#include "sim/check/conclusion/conclusion.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/strategy/strategy.h"
 #include "sim/run/run.h"
@@ -43,10 +43,14 @@ struct RunSummary {
   std::vector<std::string> settings{};
   Evidence evidence{};
   ProgramHashes program{};  // in a resume file: those that no earlier record has
+  VerdictRule undecided_by = VerdictRule::limits;  // also for a lost run, and in older files
 
   uint64_t index() const { return learned.index; }
   uint64_t seed() const { return learned.seed; }
 };
+
+// `aimed`: a strategy may have replaced fault rules, so those without effect are not listed.
+RunSummary summarize(const Scenario& scenario, const RunResult& result, bool aimed = false);
 
 std::string encode_summary(const RunSummary& summary);
 // Throws std::out_of_range when the bytes are not such a summary. Summaries before engine 0.4 do
@@ -55,6 +59,12 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine =
 
 void write_hashes(WireWriter& out, const ProgramHashes& hashes);
 ProgramHashes read_hashes(WireReader& in);  // empty at the end of a record of an older engine
+
+// The end of a run's or a block's record. Older records lack all or some of it, and have their
+// unhandled messages among the `probes`.
+void write_evidence(WireWriter& out, const Evidence& evidence, const ProgramHashes& program);
+Evidence read_evidence(WireReader& in, ProgramHashes& program,
+                       std::map<std::string, uint64_t>& probes);
 
 void write_violation(WireWriter& out, const Violation& violation);
 Violation read_violation(WireReader& in);

@@ -280,9 +280,7 @@ std::string encode_block(const BlockReport& block) {
     out.number(differed.first);
     out.text(differed.second);
   });
-  write_evidence(out, outcome.evidence);
-  write_hashes(out, block.program);
-  write_activity(out, outcome.evidence);
+  write_evidence(out, outcome.evidence, block.program);
   return out.take();
 }
 
@@ -306,9 +304,7 @@ BlockReport decode_block(std::string_view bytes, std::string_view file_engine) {
     const uint64_t seed = in.number();
     outcome.nondeterministic.emplace_back(seed, in.text());
   });
-  outcome.evidence = read_evidence(in);
-  out.program = read_hashes(in);
-  read_activity(in, outcome.evidence);
+  outcome.evidence = read_evidence(in, out.program, outcome.probes);
   return out;
 }
 

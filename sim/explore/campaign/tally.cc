@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "sim/disk/disk_effect.h"
+#include "sim/base/text.h"
+#include "sim/run/export/event_text.h"
 
 namespace ordain {
 namespace {
 
-// A run that could not be judged: not a violation, and not what a campaign may pass over.
-Violation undecided(const RunSummary& summary) {
+Violation label_of_undecided(const RunSummary& summary) {
   Report report;
   report.violated("undecided", summary.undecided, summary.counts.events, Time{}, kNoNode);
   return report.violations().front();
@@ -16,12 +16,17 @@ Violation undecided(const RunSummary& summary) {
 
 }  // namespace
 
-Tally::Tally(const Scenario& scenario)
-    : expect_(scenario.expect),
-      reach_(scenario.reach),
-      draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr) {}
+Tally::Tally(const Scenario& scenario, Kind kind)
+    : kind_(kind),
+      input_{scenario.nodes.subject(), scenario.rules()},
+      expect_(scenario.expect),
+      draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr) {
+  input_.has_disk_budget = scenario.disk.budget != 0;
+  if (kind == Kind::search) reach_ = scenario.reach;
+}
 
 bool Tally::is_failure(const RunSummary& summary) const {
+  if (kind_ == Kind::seeds) return !expect_.met(summary.verdict, summary.violations);
   return !summary.violations.empty() ||
          (summary.verdict == Verdict::undecided && expect_.verdict != Verdict::undecided);
 }
@@ -36,10 +41,10 @@ void Tally::add(RunSummary summary) {
   if (!summary.divergence.empty()) {
     outcome_.nondeterministic.emplace_back(summary.seed(), summary.divergence);
   }
+  if (!is_failure(summary)) return;
   for (const Violation& violation : summary.violations) add_failure(violation, summary, 1);
-  if (summary.verdict == Verdict::undecided && expect_.verdict != Verdict::undecided) {
-    add_failure(undecided(summary), summary, 1);
-  }
+  if (summary.verdict == Verdict::undecided) add_failure(label_of_undecided(summary), summary, 1);
+  if (summary.verdict == Verdict::pass && missed_.runs++ == 0) missed_.seed = summary.seed();
 }
 
 void Tally::add(const ScenarioOutcome& block) {
@@ -59,12 +64,14 @@ void Tally::add(const ScenarioOutcome& block) {
 
 void Tally::add_failure(const Violation& violation, const RunSummary& summary, uint64_t count) {
   for (DistinctFailure& known : outcome_.failures) {
-    if (known.violation.fingerprint == violation.fingerprint) {
+    if (known.violation.fingerprint == violation.fingerprint &&
+        known.first.verdict == summary.verdict) {
       known.count += count;
       return;
     }
   }
   const bool expected = expect_.verdict == Verdict::violation &&
+                        summary.verdict != Verdict::undecided &&
                         (expect_.violates.empty() || expect_.violates == violation.property);
   outcome_.failures.push_back({violation, summary, count, expected, ""});
 }
@@ -79,28 +86,45 @@ void Tally::check_reach() {
     outcome_.unreached.push_back(name);
     ruled_out |= probe == outcome_.probes.end() && !draws_settings_;
   }
-  // Each pattern of a fault's "damage" must hit a file in some run, however few there are.
-  for (const std::string& name : outcome_.evidence.faults_without_effect()) {
-    if (!name.starts_with(kDamagePrefix) || !outcome_.failures.empty()) continue;
-    outcome_.unreached.push_back(name);
-    ruled_out = true;
-  }
   outcome_.reach_missed = outcome_.as_expected && !outcome_.unreached.empty() &&
                           (outcome_.runs >= kRunsToReach || ruled_out);
-  outcome_.as_expected &= !outcome_.reach_missed;
+  if (!outcome_.reach_missed) return;
+  outcome_.objections.push_back(
+      {VerdictRule::reach,
+       count(outcome_.runs, "run") + " did not reach " + join(outcome_.unreached, ", ")});
 }
 
 ScenarioOutcome Tally::finish() {
   auto& failures = outcome_.failures;
-  if (std::any_of(failures.begin(), failures.end(), [](const auto& f) { return f.expected; })) {
+  auto& objections = outcome_.objections;
+  const uint64_t runs = outcome_.runs;
+  const auto is_expected = [](const DistinctFailure& failure) { return failure.expected; };
+  if (kind_ == Kind::search && std::any_of(failures.begin(), failures.end(), is_expected)) {
     for (auto& failure : failures)
       failure.expected |= expect_.tolerates(failure.violation.property);
   }
-  const bool nothing_else =
-      std::all_of(failures.begin(), failures.end(), [](const auto& f) { return f.expected; });
-  outcome_.as_expected = outcome_.runs > 0 && nothing_else &&
-                         (expect_.verdict != Verdict::violation || !failures.empty());
+  const bool wants_violation = expect_.verdict == Verdict::violation;
+  const bool found_none =
+      wants_violation ? failures.empty() : outcome_.evidence.passing_runs == runs;
+  const bool is_missed = kind_ == Kind::seeds
+                             ? missed_.runs > 0
+                             : expect_.verdict != Verdict::pass && runs > 0 && found_none;
+  if (is_missed) {
+    missed_.text = (wants_violation ? "no violation in " : "no undecided result in ") +
+                   count(missed_.runs > 0 ? missed_.runs : runs, "run") +
+                   ", but the scenario expects one";
+    objections.push_back(missed_);
+  } else if (expect_.verdict == Verdict::pass && failures.empty() &&
+             outcome_.evidence.runs == runs) {
+    input_.evidence = &outcome_.evidence;
+    objections = apply_rules(input_, RuleScope::campaign, RuleScope::campaign);
+  }
+  outcome_.as_expected =
+      runs > 0 && !is_missed && std::all_of(failures.begin(), failures.end(), is_expected);
   check_reach();
+  for (const VerdictReason& reason : objections) {
+    outcome_.as_expected &= row_of(reason.rule).status == api::Status::passed;
+  }
   return std::move(outcome_);
 }
 

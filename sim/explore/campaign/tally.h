@@ -1,13 +1,17 @@
 // The runs of one scenario, added up in their order.
 #pragma once
 
+#include "sim/check/conclusion/rules.h"
 #include "sim/explore/campaign/campaign.h"
 
 namespace ordain {
 
 class Tally {
  public:
-  explicit Tally(const Scenario& scenario);
+  // In a search, some run must end as the scenario expects, and the probes of "reach" must be hit.
+  // In a range of seeds, every run must end so.
+  enum class Kind : uint8_t { search, seeds };
+  explicit Tally(const Scenario& scenario, Kind kind = Kind::search);
 
   // requires that runs come in the order of their numbers
   void add(RunSummary summary);
@@ -21,6 +25,9 @@ class Tally {
   void add_failure(const Violation& violation, const RunSummary& summary, uint64_t count);
   void check_reach();
 
+  Kind kind_;
+  RuleInput input_;
+  VerdictReason missed_{VerdictRule::expectation};  // the runs that pass, but should not
   Expectation expect_;
   std::vector<std::string> reach_;
   bool draws_settings_;

@@ -1,10 +1,11 @@
 // Checks hand-written histories, for the cases that whole runs do not reach reliably.
 #include <gtest/gtest.h>
 
-#include "protocols/maelstrom/checkers.h"
+#include "protocols/maelstrom/properties.h"
 #include "protocols/maelstrom/statistics.h"
 #include "sim/check/import/edn.h"
 #include "sim/check/named_call.h"
+#include "sim/check/verdict/recording.h"
 
 namespace ordain::maelstrom {
 namespace {
@@ -41,15 +42,17 @@ class Script {
   }
 
   // Returns the violation's signature, or else the kind of the judgement.
-  std::string judged_by(Judgement (*check)(const Recording&, const Settings&)) const {
-    Recording recording;
+  std::string judged_as(Workload workload) const {
+    using Judgement = check::verdict::Ruling;
+    check::verdict::Recording recording;
     for (const OpRecord& record : records_) recording.add(record);
-    const Judgement out = check(recording, Settings{{}, Workload::kafka, {1, 2}});
+    const Judgement out = judge_test(check::verdict::TestRule::consistency,
+                                     recording.history(test_plan({{}, workload, {1, 2}})));
     if (out.kind == Judgement::Kind::violated)
       return out.signature.empty() ? "violated" : out.signature;
     return out.kind == Judgement::Kind::holds ? "holds" : "undecided";
   }
-  std::string logs() const { return judged_by(check_logs); }
+  std::string logs() const { return judged_as(Workload::kafka); }
   const std::vector<OpRecord>& records() const { return records_; }
 
  private:
@@ -103,7 +106,7 @@ TEST(MaelstromCounters, OnlySubsetsOfIndeterminateAddsCount) {
   const auto reading = [](const char* value) {
     Script script;
     script.op("add", "2", "2").op("add", "4", "", OpPhase::indeterminate).op("read", "nil", "0");
-    return script.then_final().op("read", "nil", value).judged_by(check_final_counts);
+    return script.then_final().op("read", "nil", value).judged_as(Workload::pn_counter);
   };
   EXPECT_EQ(reading("2"), "holds");
   EXPECT_EQ(reading("6"), "holds");

@@ -50,6 +50,7 @@ struct CompareOptions {
 struct CompareOutcome {
   Status status = Status::passed;
   std::vector<Measurements> variants;  // in the order given, and sorted
+  Conclusion conclusion{};             // the reasons for `status`, and the evidence
 };
 
 // Throws InputError for an unknown protocol or setting, or a scenario with several groups.

@@ -8,21 +8,9 @@
 
 #include "sim/base/error.h"
 #include "sim/base/interrupted.h"
+#include "sim/check/conclusion/conclusion.h"  // Status, name_of() and Conclusion are public too
 
 namespace ordain::api {
-
-// The overall result of a call. Each value is the exit status that the program gives for it.
-// Invalid input (status 2) is not a result: it throws InputError.
-enum class Status : uint8_t {
-  passed = 0,            // ended as the scenario expects, which may be with a violation
-  failed = 1,            // an unexpected violation occurred, or an expected one did not
-  nondeterministic = 3,  // two runs of one seed differed
-  undecided = 4,         // a limit was reached, or there was nothing to check
-  interrupted = 130,     // Control::stop returned true; the result is partial
-};
-
-// Returns "PASSED", "FAILED", "NONDETERMINISTIC", "UNDECIDED" or "INTERRUPTED".
-std::string_view name_of(Status status);
 
 struct Progress {
   std::string_view unit;  // "runs", "events", "states"; changes when the next stage begins

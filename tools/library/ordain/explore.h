@@ -42,7 +42,8 @@ struct ExploreOutcome {
   Names names;
   ExploreResult result;  // exact counts, and why the search ended
   std::vector<Counterexample> counterexamples{};
-  int64_t wall_ms = 0;  // of the search alone
+  int64_t wall_ms = 0;      // of the search alone
+  Conclusion conclusion{};  // the reasons for `status`, and the evidence
 };
 
 // Explores in the calling process. Throws InputError for a scenario with several groups, or one

@@ -62,6 +62,7 @@ struct FuzzOutcome {
   CampaignOutcome campaign;  // the counts and probes of each scenario
   std::vector<SavedFailure> failures;
   std::vector<Problem> warnings{};  // about messages that no handler took
+  Conclusion conclusion{};          // the reasons for `status`, and the evidence
 };
 
 // Both throw InputError, and do so before the first run if a file cannot be read or written, or if

@@ -36,6 +36,7 @@ struct ReplayOutcome {
   // The saved run crashed or hung its process. It was replayed in a worker process, so `run` has
   // no events and no digest.
   bool in_worker = false;
+  Conclusion conclusion{};  // the reasons for `status`, and the evidence
 };
 
 // Runs a loaded repro. Throws InputError if the scenario is not a repro, and Interrupted.

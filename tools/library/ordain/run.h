@@ -65,7 +65,8 @@ struct RunOutcome {
   std::optional<Divergence> divergence{};  // with `verify`: the first difference between runs
   std::optional<ToldWhy> cause{};          // with `explain`, if a property was violated
   std::vector<MutantActivity> mutants{};
-  NumberedSteps steps{};  // with `number_steps`, if a property was violated
+  NumberedSteps steps{};    // with `number_steps`, if a property was violated
+  Conclusion conclusion{};  // the reasons for `status`, and the evidence
 
   // Returns the first violation, or null.
   const Violation* violation() const {
@@ -153,6 +154,7 @@ struct SeedsOutcome {
   std::map<std::string, uint64_t> probes;  // the number of runs that reached each
   std::vector<Problem> warnings;           // about messages that no handler took
   bool interrupted = false;
+  Conclusion conclusion{};  // the reasons for `status`, and the evidence
 };
 
 // Runs each seed as run() does. Throws InputError.

@@ -50,6 +50,7 @@ struct SweepOutcome {
   // The last key varies fastest. After an interruption, only the points with a run are here.
   std::vector<SweepPoint> points;
   std::vector<Problem> warnings;  // that the scenario alone does not have, each once
+  Conclusion conclusion{};        // the reasons for `status`, and the evidence
 };
 
 // Validates every combination before the first run. Throws InputError for an invalid key or value,

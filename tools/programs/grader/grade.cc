@@ -222,12 +222,12 @@ Hundredths Marks::not_graded() const {
 }
 
 api::Status Marks::status() const {
-  api::Status out = api::Status::passed;
+  Conclusion out;
   for (const GradedTest& graded : tests) {
-    if (graded.finding.status == TestStatus::failed) return api::Status::failed;
-    if (graded.finding.status == TestStatus::not_graded) out = api::Status::undecided;
+    if (graded.finding.status == TestStatus::failed) out.add({VerdictRule::properties});
+    if (graded.finding.status == TestStatus::not_graded) out.add({VerdictRule::limits});
   }
-  return out;
+  return out.status();
 }
 
 Marks blank_marks(const Lab& lab, const GradeOptions& options) {

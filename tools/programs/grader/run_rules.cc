@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/check/conclusion/rules.h"
 #include "sim/run/export/event_text.h"
 #include "tools/programs/harness_run.h"
 
@@ -183,6 +184,10 @@ Finding judge_run(const Grading& grading, const LabTest& test, const CountedRun&
   reason = exceeded_limit(test.limits, result, counts, meter.disk_bytes);
   if (reason.empty()) reason = slow_element(test.limits.stable_latency, result, plan);
   if (!reason.empty()) return failure("limits", reason);
+  for (const VerdictReason& objection : result.objections) {
+    const bool is_stuck = row_of(objection.rule).lack == RunLack::recovery;
+    if (test.search && is_stuck) return failure("progress", objection.text);
+  }
   const bool lacks_results = result.undecided_cause.kind == UndecidedKind::too_few_results;
   if (result.undecided.empty() || (test.search && lacks_results)) return {};
   return undecided_run(result, plan);

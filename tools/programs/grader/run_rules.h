@@ -45,7 +45,7 @@ std::string missing_progress(const Minimums& least, uint64_t ok, uint64_t invoke
 bool fails_at_start(const RunResult& result);
 
 // Requires that the meter was reset before the run. A search checks the progress of all its runs
-// together, so one of them may make none.
+// together, so one of them may make none during its faults.
 Finding judge_run(const Grading& grading, const LabTest& test, const CountedRun& run);
 
 // Adds the scenario of the failing run, or removes all details if students must not see that run.

@@ -63,19 +63,20 @@ class TestSearch {
       all_counts_.take(event, drawn.group().plan);
     };
     grading_.meter.begin_run();
-    WatchedRun out = run_watched({scenario_, grading_.registry, *strategy_, runs_++, seed}, watch);
+    WatchedRun out =
+        run_watched({scenario_, grading_.registry, *strategy_, evidence_.runs, seed}, watch);
     strategy_->learn(out.summary.learned);
-    has_decided_run_ |= out.result.undecided.empty();
-    ok_ += out.result.operations.ok;
-    invoked_ += out.result.operations.invoked;
+    evidence_.add(out.summary.evidence);
     return out;
   }
 
   Finding judge_progress(const RunResult& last) const {
-    std::string reason = missing_progress(test_.progress, ok_, invoked_, all_counts_);
-    if (reason.empty() && !has_decided_run_ && invoked_ > 0) reason = last.undecided_cause.reason;
+    std::string reason =
+        missing_progress(test_.progress, evidence_.ok, evidence_.invoked, all_counts_);
+    if (reason.empty() && evidence_.passing_runs == 0 && evidence_.invoked > 0)
+      reason = last.undecided_cause.reason;
     if (reason.empty()) return {};
-    return failure("progress", "in a search of " + count(runs_, "run") + ", " + reason);
+    return failure("progress", "in a search of " + count(evidence_.runs, "run") + ", " + reason);
   }
 
   // Returns a scenario that gives the same run without the strategy.
@@ -91,9 +92,8 @@ class TestSearch {
   SearchTask task_;
   Scenario scenario_;
   std::unique_ptr<SearchStrategy> strategy_;
-  bool has_decided_run_ = false;
   // These are the sums of all runs so far.
-  uint64_t runs_ = 0, ok_ = 0, invoked_ = 0;
+  Evidence evidence_;
   RunCounts all_counts_;
 };
 

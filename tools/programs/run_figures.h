@@ -2,7 +2,6 @@
 // its longest outage, and the effects of its faults.
 #pragma once
 
-#include <array>
 #include <map>
 #include <optional>
 #include <set>
@@ -14,14 +13,18 @@
 
 namespace ordain::programs {
 
-struct Evidence {
-  // An operation belongs to the phase in which it ends.
-  enum Phase : uint8_t { before_faults, during_faults, after_healing };
-  struct Share {
-    uint64_t ok = 0, ended = 0;
-  };
-  using Phases = std::array<Share, 3>;
+struct Share {
+  uint64_t ok = 0, ended = 0;
+};
+BOOST_DESCRIBE_STRUCT(Share, (), (ok, ended))
 
+// An operation belongs to the phase in which it ends.
+struct Phases {
+  Share before_faults, during_faults, after_healing;
+};
+BOOST_DESCRIBE_STRUCT(Phases, (), (before_faults, during_faults, after_healing))
+
+struct RunFigures {
   Phases operations{};
   std::map<std::string, Phases> by_client{};
   // The longest time in which clients tried and no operation succeeded.
@@ -39,18 +42,18 @@ struct Evidence {
   void write_json(JsonWriter& out) const;
 };
 
-class EvidenceCollector {
+class FigureCollector {
  public:
   // Requires the events in their order.
   void take(const TraceEvent& event, const Names& names);
-  const Evidence& evidence() const { return out_; }
+  const RunFigures& figures() const { return out_; }
 
  private:
   void take_operation(const TraceEvent& event, const Names& names);
   void take_maintenance(const TraceEvent& event);
   void take_fault(const TraceEvent& event);
 
-  Evidence out_;
+  RunFigures out_;
   std::set<NodeId> stopping_;
   bool healed_ = false;
   bool has_elements_ = false;

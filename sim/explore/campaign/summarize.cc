@@ -1,24 +1,9 @@
-#include "sim/explore/campaign/evidence.h"
-
-#include <algorithm>
-#include <array>
-#include <set>
-
-#include "sim/disk/disk_effect.h"
-#include "sim/run/run.h"
+// Reduces a run's result to the verdict and the evidence that a campaign keeps.
+#include "sim/explore/campaign/run_summary.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {
 namespace {
-
-// In the order of saved files.
-constexpr std::array kEvidenceCounts{&Evidence::runs,
-                                     &Evidence::invoked,
-                                     &Evidence::ok,
-                                     &Evidence::runs_without_ok,
-                                     &Evidence::runs_ok_only_after_healing,
-                                     &Evidence::recovered_runs,
-                                     &Evidence::late_runs};
 
 void count_fault_rules(const Scenario& scenario, const RunResult& result, bool aimed,
                        Evidence& out) {
@@ -28,8 +13,7 @@ void count_fault_rules(const Scenario& scenario, const RunResult& result, bool a
   }
   const auto note = [&](const char* list, uint32_t place, const FaultRule& rule, uint32_t id) {
     if (const auto* stop = rule.action.as<faults::Crash>(); stop != nullptr && stop->damage) {
-      const std::string name = kDamagePrefix + stop->damage->file;
-      out.faults[name] = result.faults.count(name);
+      out.damage[stop->damage->file] = result.damage.count(stop->damage->file);
     }
     // A fault that waits for a recovery or a rare call may have nothing to do.
     const bool is_optional =
@@ -66,33 +50,6 @@ void count_fault_rates(const Scenario& scenario, const RunResult& result, Eviden
   note("bit_rot", disk.bit_rot, swarm.bit_rot, result.faults.contains("bit_rot"));
 }
 
-std::vector<std::string> names_without_runs(const std::map<std::string, uint64_t>& counts) {
-  std::vector<std::string> out;
-  for (const auto& [name, runs] : counts) {
-    if (runs == 0) out.push_back(name);
-  }
-  return out;
-}
-
-}  // namespace
-
-void Evidence::add(const Evidence& more) {
-  for (const auto member : kEvidenceCounts) this->*member += more.*member;
-  longest_recovery = std::max(longest_recovery, more.longest_recovery);
-  for (const auto& [name, times] : more.faults) faults[name] += times;
-  watched_runs += more.watched_runs;
-  runs_with_input += more.runs_with_input;
-  for (const auto& [name, times] : more.operations) operations[name] += times;
-}
-
-std::vector<std::string> Evidence::faults_without_effect() const {
-  return names_without_runs(faults);
-}
-
-std::vector<std::string> Evidence::operations_without_success() const {
-  return names_without_runs(operations);
-}
-
 Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aimed) {
   Evidence out{.runs = 1, .invoked = result.operations.invoked, .ok = result.operations.ok};
   bool has_clients = out.invoked > 0;
@@ -105,38 +62,36 @@ Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aim
     out.recovered_runs = 1;
     out.longest_recovery = liveness.waited;
   }
+  out.passing_runs = result.verdict == Verdict::pass ? 1 : 0;
+  for (const auto& [names, times] : result.unhandled) out.unhandled[names] = 1;
   count_fault_rules(scenario, result, aimed, out);
   count_fault_rates(scenario, result, out);
   return out;
 }
 
-void write_evidence(WireWriter& out, const Evidence& evidence) {
-  for (const auto member : kEvidenceCounts) out.number(evidence.*member);
-  out.number(static_cast<uint64_t>(evidence.longest_recovery.ns));
-  out.counts(evidence.faults);
+VerdictRule undecided_rule(const RunResult& result) {
+  const Undecided& cause = result.undecided_cause;
+  if (cause.gave_up()) return VerdictRule::limits;
+  if (cause.kind <= UndecidedKind::unchecked) return VerdictRule::checkers;
+  if (cause.kind != UndecidedKind::too_few_results) return VerdictRule::liveness;
+  return result.objections.empty() ? VerdictRule::results : result.objections.front().rule;
 }
 
-void write_activity(WireWriter& out, const Evidence& evidence) {
-  if (evidence.watched_runs == 0) return;
-  out.number(evidence.watched_runs);
-  out.number(evidence.runs_with_input);
-  out.counts(evidence.operations);
-}
+}  // namespace
 
-Evidence read_evidence(WireReader& in) {
-  Evidence out;
-  if (in.at_end()) return out;
-  for (const auto member : kEvidenceCounts) out.*member = in.number();
-  out.longest_recovery.ns = static_cast<int64_t>(in.number());
-  out.faults = in.counts();
+RunSummary summarize(const Scenario& scenario, const RunResult& result, bool aimed) {
+  RunSummary out;
+  out.learned.seed = result.seed;
+  out.verdict = result.verdict;
+  out.undecided = result.undecided;
+  out.undecided_by = undecided_rule(result);
+  out.violations = result.violations;
+  out.digest = result.digest;
+  out.counts = {result.events, result.struck.size(), result.operations.invoked,
+                scenario.group().plan.servers};
+  out.probes = result.probes;
+  out.evidence = evidence_of(scenario, result, aimed);
   return out;
-}
-
-void read_activity(WireReader& in, Evidence& evidence) {
-  if (in.at_end()) return;
-  evidence.watched_runs = in.number();
-  evidence.runs_with_input = in.number();
-  evidence.operations = in.counts();
 }
 
 }  // namespace ordain

@@ -1,4 +1,4 @@
-#include "tools/programs/evidence.h"
+#include "tools/programs/run_figures.h"
 
 #include <algorithm>
 
@@ -10,33 +10,11 @@
 #include "sim/run/export/event_sentence.h"
 
 namespace ordain::programs {
-namespace {
 
-void write_phases(JsonWriter& out, const Evidence::Phases& phases) {
-  constexpr std::array kNames{"before_faults", "during_faults", "after_healing"};
-  for (size_t i = 0; i < phases.size(); ++i) {
-    out.key(kNames.at(i));
-    out.begin_object();
-    out.field("ok", phases.at(i).ok);
-    out.field("ended", phases.at(i).ended);
-    out.end_object();
-  }
-}
-
-}  // namespace
-
-void Evidence::write_json(JsonWriter& out) const {
+void RunFigures::write_json(JsonWriter& out) const {
   out.begin_object();
-  write_phases(out, operations);
-  out.key("by_client");
-  out.begin_object();
-  for (const auto& [client, phases] : by_client) {
-    out.key(client);
-    out.begin_object();
-    write_phases(out, phases);
-    out.end_object();
-  }
-  out.end_object();
+  for_each_field(operations, [&](std::string_view name, Share share) { out.field(name, share); });
+  out.field("by_client", by_client);
   out.field("longest_outage_ns", outage.ns);
   out.field("outage_start_ns", outage_start.ns);
   out.field("partitions", partitions);
@@ -53,7 +31,7 @@ void Evidence::write_json(JsonWriter& out) const {
   out.end_object();
 }
 
-void EvidenceCollector::take(const TraceEvent& event, const Names& names) {
+void FigureCollector::take(const TraceEvent& event, const Names& names) {
   const EventKind kind = event.kind;
   if (kind == EventKind::operation) {
     take_operation(event, names);
@@ -68,7 +46,7 @@ void EvidenceCollector::take(const TraceEvent& event, const Names& names) {
   }
 }
 
-void EvidenceCollector::take_maintenance(const TraceEvent& event) {
+void FigureCollector::take_maintenance(const TraceEvent& event) {
   if (event.kind == EventKind::crash && stopping_.erase(event.node) > 0) {
     ++out_.stops.ended;
     out_.stops.ok += event.note && event.note->is_exit ? 1 : 0;
@@ -82,7 +60,7 @@ void EvidenceCollector::take_maintenance(const TraceEvent& event) {
     ++out_.admin_commands.ended;
 }
 
-void EvidenceCollector::take_fault(const TraceEvent& event) {
+void FigureCollector::take_fault(const TraceEvent& event) {
   take_maintenance(event);
   out_.restarts += event.kind == EventKind::start ? 1 : 0;
   // A crash without a note is the node's own failure.
@@ -103,7 +81,7 @@ void EvidenceCollector::take_fault(const TraceEvent& event) {
   }
 }
 
-void EvidenceCollector::take_operation(const TraceEvent& event, const Names& names) {
+void FigureCollector::take_operation(const TraceEvent& event, const Names& names) {
   const check::NamedCall& call = *check::named_call(event.op);
   const std::pair id(event.node, uint64_t{event.op.number});
   if (event.op.phase == OpPhase::invoke) {
@@ -114,12 +92,12 @@ void EvidenceCollector::take_operation(const TraceEvent& event, const Names& nam
   const Time began = std::max(invoked_[id], last_success_);
   invoked_.erase(id);
   const bool ok = event.op.phase == OpPhase::ok;
-  const Evidence::Phase phase = healed_           ? Evidence::after_healing
-                                : out_.has_faults ? Evidence::during_faults
-                                                  : Evidence::before_faults;
-  for (Evidence::Phases* phases : {&out_.operations, &out_.by_client[names.node(event.node)]}) {
-    ++phases->at(phase).ended;
-    phases->at(phase).ok += ok ? 1 : 0;
+  for (Phases* phases : {&out_.operations, &out_.by_client[names.node(event.node)]}) {
+    Share& share = healed_           ? phases->after_healing
+                   : out_.has_faults ? phases->during_faults
+                                     : phases->before_faults;
+    ++share.ended;
+    share.ok += ok ? 1 : 0;
   }
   if (ok && call.is_final && has_elements_) {
     const std::optional<check::Value> element = check::verdict::repeated_element(call.value);

@@ -1,0 +1,94 @@
+#include "sim/check/conclusion/conclusion.h"
+
+#include <algorithm>
+#include <set>
+
+#include "sim/base/json_writer.h"
+#include "sim/check/conclusion/rules.h"
+
+namespace ordain {
+
+std::string_view api::name_of(Status status) {
+  return status == Status::passed             ? "PASSED"
+         : status == Status::failed           ? "FAILED"
+         : status == Status::nondeterministic ? "NONDETERMINISTIC"
+         : status == Status::undecided        ? "UNDECIDED"
+                                              : "INTERRUPTED";
+}
+
+std::vector<std::string> never_counted(const std::map<std::string, uint64_t>& counts) {
+  std::vector<std::string> out;
+  for (const auto& [name, times] : counts) {
+    if (times == 0) out.push_back(name);
+  }
+  return out;
+}
+
+void Evidence::add(const Evidence& more) {
+  for (const auto member : kEvidenceCounts) this->*member += more.*member;
+  longest_recovery = std::max(longest_recovery, more.longest_recovery);
+  watched_runs += more.watched_runs;
+  runs_with_input += more.runs_with_input;
+  passing_runs += more.passing_runs;
+  for (const auto& [name, times] : more.faults) faults[name] += times;
+  for (const auto& [name, times] : more.operations) operations[name] += times;
+  for (const auto& [name, times] : more.damage) damage[name] += times;
+  for (const auto& [names, times] : more.unhandled) unhandled[names] += times;
+}
+
+std::vector<std::string> Evidence::faults_without_effect() const {
+  std::vector<std::string> out = never_counted(faults);
+  for (const std::string& pattern : never_counted(damage)) out.push_back(kDamageLabel + pattern);
+  return out;
+}
+
+std::vector<std::string> Evidence::operations_without_success() const {
+  return never_counted(operations);
+}
+
+api::Status Conclusion::status() const {
+  return reasons.empty() ? api::Status::passed : row_of(reasons.front().rule).status;
+}
+
+void Conclusion::add(const VerdictReason& reason) {
+  const api::Status before = status();
+  const auto is_later = [&](const VerdictReason& known) { return known.rule > reason.rule; };
+  reasons.insert(std::find_if(reasons.begin(), reasons.end(), is_later), reason);
+  if (status() != before) summary = reason.text;
+}
+
+void Conclusion::add(const Conclusion& part) {
+  for (const VerdictReason& reason : part.reasons) add(reason);
+  evidence.add(part.evidence);
+}
+
+const VerdictReason* Conclusion::first_of_a_run() const {
+  const auto found =
+      std::find_if(reasons.begin(), reasons.end(), [](auto& r) { return r.runs > 0; });
+  return found == reasons.end() ? nullptr : &*found;
+}
+
+std::string Conclusion::remarks() const {
+  std::string out;
+  std::set<VerdictRule> seen{VerdictRule::completion};  // its status says enough
+  for (const VerdictReason& reason : reasons) {
+    if (reason.runs == 0 && seen.insert(reason.rule).second) out += "; " + reason.text;
+  }
+  return out;
+}
+
+void Conclusion::write_members(JsonWriter& out) const {
+  out.field("status", status());
+  out.key("reasons");
+  out.begin_array();
+  for (const VerdictReason& reason : reasons) {
+    out.begin_object();
+    out.field("rule", reason.rule);
+    if (!reason.property.empty()) out.field("property", reason.property);
+    out.field("text", reason.text);
+    out.end_object();
+  }
+  out.end_array();
+}
+
+}  // namespace ordain

@@ -1,0 +1,92 @@
+// The result of a run or a campaign. Every output prints a Conclusion, and none decides a status.
+#pragma once
+
+#include <array>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/base/time.h"
+#include "sim/check/conclusion/reason.h"
+
+namespace ordain {
+namespace api {
+
+// The overall result of a call. Each value is the exit status that the program gives for it.
+// Invalid input (status 2) is not a result: it throws InputError.
+enum class Status : uint8_t {
+  passed = 0,            // ended as the scenario expects, which may be with a violation
+  failed = 1,            // an unexpected violation occurred, or an expected one did not
+  nondeterministic = 3,  // two runs of one seed differed
+  undecided = 4,         // a limit was reached, or there was nothing to check
+  interrupted = 130,     // Control::stop returned true; the result is partial
+};
+
+// Returns "PASSED", "FAILED", "NONDETERMINISTIC", "UNDECIDED" or "INTERRUPTED".
+std::string_view name_of(Status status);
+
+}  // namespace api
+
+class JsonWriter;
+
+// How much one or several runs exercised: without it, a pass may only mean that nothing happened.
+struct Evidence {
+  uint64_t runs = 0;  // that it covers: files of engines before 0.8 and lost runs have none
+  uint64_t invoked = 0;
+  uint64_t ok = 0;
+  uint64_t runs_without_ok = 0;  // of those that have clients
+  uint64_t runs_ok_only_after_healing = 0;
+  uint64_t recovered_runs = 0;  // in which every liveness property held
+  uint64_t late_runs = 0;       // those of them that needed the grace period
+  Duration longest_recovery{};
+  // The runs in which each fault of the scenario took effect: "/faults/0 (crash)", "loss".
+  std::map<std::string, uint64_t> faults{};
+  // The next three come from sim/explore/campaign/activity.h.
+  uint64_t watched_runs = 0;
+  uint64_t runs_with_input = 0;  // in which a property received a fact or an operation
+  // The runs in which each invoked kind of operation succeeded.
+  std::map<std::string, uint64_t> operations{};
+  uint64_t passing_runs = 0;
+  std::map<std::string, uint64_t> damage{};  // the runs in which each file pattern was damaged
+  // The runs in which a type of node had no handler for a type of message.
+  std::map<std::pair<std::string, std::string>, uint64_t> unhandled{};
+
+  void add(const Evidence& more);
+  std::vector<std::string> faults_without_effect() const;
+  std::vector<std::string> operations_without_success() const;
+  bool properties_had_no_input() const { return watched_runs > 0 && runs_with_input == 0; }
+};
+
+// In the order of saved files.
+inline constexpr std::array kEvidenceCounts{&Evidence::runs,
+                                            &Evidence::invoked,
+                                            &Evidence::ok,
+                                            &Evidence::runs_without_ok,
+                                            &Evidence::runs_ok_only_after_healing,
+                                            &Evidence::recovered_runs,
+                                            &Evidence::late_runs};
+
+// Reports list the damage of a file pattern among the faults, with this prefix.
+inline constexpr const char* kDamageLabel = "damage:";
+
+// Returns the names whose count is 0.
+std::vector<std::string> never_counted(const std::map<std::string, uint64_t>& counts);
+
+struct Conclusion {
+  std::string summary{};                 // follows the status on the result line
+  std::vector<VerdictReason> reasons{};  // by precedence; a pass has at most remarks
+  Evidence evidence{};
+
+  api::Status status() const;  // that of the first reason's rule
+  bool passed() const { return status() == api::Status::passed; }
+  // A reason that changes the status also becomes the summary.
+  void add(const VerdictReason& reason);
+  void add(const Conclusion& part);
+  const VerdictReason* first_of_a_run() const;  // null if no reason has a seed
+  // Returns "; TEXT" for each reason that no count of runs explains.
+  std::string remarks() const;
+  void write_members(JsonWriter& out) const;  // "status", as a number, and "reasons"
+};
+
+}  // namespace ordain

@@ -1,0 +1,115 @@
+#include "sim/check/conclusion/rules.h"
+
+#include "sim/base/text.h"
+#include "sim/check/conclusion/successes.h"
+
+namespace ordain {
+namespace check::objections {
+namespace {
+
+std::string responses(const RuleInput& in) {
+  return in.is_unanswered ? "no request of a client was ever answered" : "";
+}
+
+std::string disk_faults(const RuleInput& in) {
+  if (!in.has_disk_faults || in.ok_before_healing > 0) return "";
+  return "no operation succeeded before the disk faults ended, so they tested nothing; make them "
+         "rarer or shorter, or let them begin later";
+}
+
+std::string after_healing(const RuleInput& in) {
+  if (!in.has_faults || in.ok_after_healing > 0) return "";
+  return "no operation succeeded after the faults ended; the servers must recover, and the clients "
+         "must go on until they read \"final\", or make a final read";
+}
+
+std::string before_healing(const RuleInput& in) {
+  if (!in.has_faults || in.ok_before_healing > 0) return "";
+  return "no operation succeeded before the faults ended, so they tested nothing; raise "
+         "--time-limit, or the cluster file's \"startup\"";
+}
+
+std::string damage(const RuleInput& in) {
+  const std::vector<std::string> missed = never_counted(in.evidence->damage);
+  if (missed.empty()) return "";
+  return "the faults did no damage to " + join(missed, ", ") +
+         (in.has_disk_budget ? "; check the file pattern, or try more runs"
+                             : ", because /disk/budget is 0");
+}
+
+// A lesson shows a blocked protocol on purpose, in a single run.
+std::string progress(const RuleInput& in) {
+  const Evidence& sum = *in.evidence;
+  if (in.subject == TestSubject::protocol && sum.runs == 1) return "";
+  if (sum.invoked == 0 || sum.runs_without_ok + sum.runs_ok_only_after_healing < sum.runs)
+    return "";
+  return "no operation succeeded before healing; use fewer faults, or a longer test";
+}
+
+std::string activity(const RuleInput& in) {
+  if (in.evidence->invoked > 0 || !in.evidence->properties_had_no_input()) return "";
+  return "nothing was checked, because no client ran an operation and no property received a fact";
+}
+
+using Id = VerdictRule;
+using At = RuleScope;
+using Lack = RunLack;
+using enum api::Status;
+using enum RuleRow::Subjects;
+using enum RuleRow::Since;
+
+constexpr RuleRow kRules[] = {
+    {Id::determinism, nondeterministic},
+    {Id::completion, interrupted},
+    {Id::properties, failed},
+    {Id::expectation, failed},
+    {Id::replay, failed},
+    {Id::limits, undecided},
+    {Id::checkers, undecided},
+    {Id::liveness, undecided},
+    {Id::results, undecided, At::reported, all, Lack::results},
+    {Id::operations, undecided, At::input, programs, Lack::results, operations},
+    {Id::some_success, undecided, At::input, programs, Lack::results, some_success},
+    {Id::timely_lines, undecided, At::input, cluster, Lack::results, timely_lines},
+    {Id::servers_answer, undecided, At::history, workload, Lack::recovery, silence, workload_2},
+    {Id::updates, undecided, At::history, workload, Lack::results, updates, workload_2},
+    {Id::every_function, undecided, At::history, programs, Lack::results, every_function},
+    {Id::changing_cas, undecided, At::history, workload, Lack::results, changing_cas, workload_2},
+    {Id::closing_operations, undecided, At::history, workload, Lack::recovery, closing, workload_2},
+    {Id::old_keys, undecided, At::history, workload, Lack::recovery, old_keys, workload_2},
+    {Id::final_reads, undecided, At::history, programs, Lack::recovery, final_reads},
+    {Id::recovery, undecided, At::recovery, cluster, Lack::recovery, recovery},
+    {Id::updates_recover, undecided, At::recovery, workload, Lack::recovery, read_only, workload_2},
+    {Id::responses, undecided, At::run, all, Lack::results, responses, engine_0_8},
+    {Id::disk_faults, undecided, At::run, programs, Lack::results, disk_faults},
+    {Id::after_healing, undecided, At::run, cluster, Lack::recovery, after_healing},
+    {Id::before_healing, undecided, At::run, cluster, Lack::results, before_healing},
+    {Id::reach, undecided},
+    {Id::damage, undecided, At::campaign, programs, Lack::nothing, damage},
+    {Id::progress, undecided, At::campaign, all, Lack::results, progress, engine_0_8},
+    {Id::activity, passed, At::campaign, protocol, Lack::nothing, activity},
+};
+
+bool applies(const RuleRow& row, const RuleInput& in) {
+  if ((row.subjects >> static_cast<int>(in.subject) & 1) == 0) return false;
+  if (row.since == workload_2) return in.plan->version >= 2;
+  return row.since == always || !in.engine.has(quirk::idle_tests_pass);
+}
+
+}  // namespace
+}  // namespace check::objections
+
+const RuleRow& row_of(VerdictRule rule) {
+  return check::objections::kRules[static_cast<int>(rule)];
+}
+
+std::vector<VerdictReason> apply_rules(const RuleInput& input, RuleScope first, RuleScope last) {
+  std::vector<VerdictReason> out;
+  for (const RuleRow& row : check::objections::kRules) {
+    if (row.scope < first || row.scope > last || !check::objections::applies(row, input)) continue;
+    if (std::string text = row.objection(input); !text.empty()) out.push_back({row.rule, text});
+  }
+  return out;
+}
+
+}  // namespace ordain

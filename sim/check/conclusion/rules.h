@@ -1,0 +1,56 @@
+// The table of the rules that can keep a test from passing (tools/docs/architecture.md).
+#pragma once
+
+#include "sim/base/quirks.h"
+#include "sim/check/conclusion/conclusion.h"
+#include "sim/check/verdict/check_plan.h"
+#include "sim/core/group.h"
+
+namespace ordain {
+
+// When a rule is applied.
+//   reported  it has no function: a property, a limit or a comparison of runs reports it
+//   input     to a history, before its checker
+//   history   to a history, after its checker
+//   recovery  likewise, but it needs the times of the faults, which a saved history lacks
+//   run       to a run that nothing else has decided
+//   campaign  to all runs together, if each has passed; a single run is a campaign too
+enum class RuleScope : uint8_t { reported, input, history, recovery, run, campaign };
+
+// What a run lacks if the rule objects. A shrunk repro may lack both. One run of a lab's search may
+// lack results, but not its recovery.
+enum class RunLack : uint8_t { nothing, results, recovery };
+
+// The values that rules read. The caller sets the first two, and those of its scope.
+struct RuleInput {
+  TestSubject subject = TestSubject::protocol;
+  EngineRules engine{};
+  const check::History* history = nullptr;
+  const check::verdict::TestPlan* plan = nullptr;
+  // Of a run.
+  uint64_t ok_before_healing = 0, ok_after_healing = 0;
+  bool is_unanswered = false, has_faults = false, has_disk_faults = false;
+  // Of a campaign.
+  const Evidence* evidence = nullptr;
+  bool has_disk_budget = true;
+};
+
+struct RuleRow {
+  enum Subjects : uint8_t { protocol = 1, workload = 2, cluster = 4, programs = 6, all = 7 };
+  enum Since : uint8_t { always, workload_2, engine_0_8 };
+
+  VerdictRule rule;
+  api::Status status;
+  RuleScope scope = RuleScope::reported;
+  Subjects subjects = all;  // a bit for each TestSubject
+  RunLack lack = RunLack::nothing;
+  std::string (*objection)(const RuleInput&) = nullptr;  // returns "" if the rule is kept
+  Since since = always;
+};
+
+const RuleRow& row_of(VerdictRule rule);
+
+// Returns the objections of the rules whose scope lies between `first` and `last`.
+std::vector<VerdictReason> apply_rules(const RuleInput& input, RuleScope first, RuleScope last);
+
+}  // namespace ordain

@@ -1,0 +1,342 @@
+#include "sim/check/conclusion/successes.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "sim/base/text.h"
+#include "sim/check/model/model.h"
+#include "sim/check/named_call.h"
+
+namespace ordain::check::objections {
+namespace {
+
+using Attempts = std::vector<uint32_t>;  // indices of operations, ascending
+
+bool is_cluster(const RuleInput& in) { return in.subject == TestSubject::cluster; }
+
+std::string error_of(const RuleInput& in, uint32_t operation) {
+  return error_clause(*in.history, *in.plan, operation);
+}
+
+// Returns the code of a workload's error reply, or "".
+std::string_view error_code(const History& history, uint32_t operation) {
+  const auto error = history.errors.find(operation);
+  return error != history.errors.end() && is_pair(error->second) ? error->second.items()[0].text()
+                                                                 : "";
+}
+
+bool has_succeeded(const Operation& op) {
+  return op.outcome == Outcome::Ok && (verb_of(op.f) != Verb::Cas || !op.result.is_false());
+}
+
+// A workload's final `assign` asks no server.
+bool is_local(const RuleInput& in, const Operation& op) {
+  return !is_cluster(in) && op.is_final && op.f == "assign";
+}
+
+// Clients report a read's timeout as a failure, so only its duration tells it from a refusal.
+bool seems_timed_out(const Operation& op) {
+  return op.outcome != Outcome::Ok && (op.complete_time == Operation::kNoTime ||
+                                       op.complete_time - op.invoke_time >= milliseconds(200).ns);
+}
+
+// Returns whether a working system may refuse the operation permanently, as an empty queue does.
+bool is_ordinary_refusal(const Operation& op) {
+  const Verb verb = verb_of(op.f);
+  const bool is_conditional = verb == Verb::Cas || verb == Verb::Dequeue || verb == Verb::Pop ||
+                              verb == Verb::Acquire || verb == Verb::Release ||
+                              verb == Verb::Transfer;
+  return is_conditional && !has_succeeded(op) && op.outcome != Outcome::Indeterminate &&
+         !seems_timed_out(op);
+}
+
+// Returns the operation's function. Transactions that write and those that do not count as two.
+std::string tested_function(const Operation& op) {
+  const std::vector<Value>& parts = op.argument.items();
+  if (op.f != "txn" || parts.empty()) return op.f;
+  const auto reads = [](const Value& part) {
+    return !part.items().empty() && part.items().front().text().starts_with('r');
+  };
+  return std::all_of(parts.begin(), parts.end(), reads) ? "read-only txn" : "writing txn";
+}
+
+// Returns the unsuccessful attempts at the end, unless the earlier failure rate explains them, or
+// those from the operation `first` on take less than `span`.
+Attempts lasting_failures(const History& history, const Attempts& attempts, size_t first,
+                          Duration span = seconds(1)) {
+  const std::vector<Operation>& ops = history.operations;
+  const auto succeeded = [&](uint32_t i) { return has_succeeded(ops[i]); };
+  const auto streak = std::find_if(attempts.rbegin(), attempts.rend(), succeeded).base();
+  const auto late = std::lower_bound(streak, attempts.end(), first);
+  if (late == attempts.end()) return {};
+  const Operation& last = ops[attempts.back()];
+  if (std::max(last.invoke_time, last.complete_time) - ops[*late].invoke_time < span.ns) return {};
+  const int64_t earlier = streak - attempts.begin();
+  const int64_t failures = earlier - std::count_if(attempts.begin(), streak, succeeded);
+  constexpr int64_t kCertain = 1'000'000'000, kUnlikely = kCertain / 10'000;
+  int64_t probability = kCertain;
+  for (auto at = streak; at != attempts.end(); ++at) {
+    probability = probability * (failures + 1) / (earlier + 2);
+  }
+  return probability < kUnlikely ? Attempts(streak, attempts.end()) : Attempts();
+}
+
+std::string not_recovered(const RuleInput& in, const std::string& what, const Attempts& failures) {
+  return "no " + what + " succeeded after " +
+         format_seconds(in.history->operations[failures.front()].invoke_time) + ", in " +
+         std::to_string(failures.size()) + " attempts" + error_of(in, failures.back());
+}
+
+// Returns how many attempts of one function without a success are no coincidence. From version 2,
+// a workload's closing operations include one of each function that must succeed.
+size_t telling_attempts(const RuleInput& in, const Operation& last) {
+  if (is_cluster(in)) return is_ordinary_refusal(last) ? 10 : 3;
+  return in.plan->version >= 2 ? 1 : last.f == "cas" ? SIZE_MAX : 10;
+}
+
+}  // namespace
+
+bool is_closing(const Operation& op, const verdict::TestPlan& plan) {
+  return op.is_final &&
+         (plan.workload == "lin-kv" || (op.f != "read" && op.f != "poll" && op.f != "assign"));
+}
+
+bool has_final_read(const History& history, const verdict::TestPlan& plan) {
+  return std::any_of(history.operations.begin(), history.operations.end(),
+                     [&](const Operation& op) { return op.is_final && !is_closing(op, plan); });
+}
+
+std::string error_clause(const History& history, const verdict::TestPlan& plan,
+                         uint32_t operation) {
+  if (!history.errors.contains(operation)) return "";
+  const Value& error = history.errors.at(operation);
+  const Operation& op = history.operations[operation];
+  if (plan.workload.empty()) {
+    return "; the last error was " +
+           call_text({op.f, op.key, op.argument, error, op.is_final}, false);
+  }
+  const std::string server = "; " + history.server(operation);
+  if (!is_pair(error)) {
+    return server + " did not answer " + op.f + " within " + format_duration(plan.timeout);
+  }
+  const Value &code = error.items()[0], &text = error.items()[1];
+  return server + " answered " + op.f + " with the error " + std::string(code.text()) +
+         (text.text().empty() ? "" : ", " + shortened(text.json(), 60));
+}
+
+std::string operations(const RuleInput& in) {
+  if (!in.history->operations.empty()) return "";
+  if (is_cluster(in)) return "no client has printed an operation; flush each line";
+  return "no operation was invoked; raise the rate or the time limit. Only the start-up was "
+         "tested, which Maelstrom accepts";
+}
+
+std::string some_success(const RuleInput& in) {
+  const std::vector<Operation>& ops = in.history->operations;
+  const std::map<uint32_t, Value>& errors = in.history->errors;
+  if (ops.empty()) return "";
+  for (uint32_t i = 0; i < ops.size(); ++i) {
+    if (ops[i].outcome != Outcome::Ok || is_local(in, ops[i])) continue;
+    const bool counts = in.plan->version >= 2 || !errors.contains(i);  // a read of a missing key
+    if (is_cluster(in) || (counts && !is_closing(ops[i], *in.plan))) return "";
+  }
+  const bool ended_well = ops.back().outcome == Outcome::Ok && is_closing(ops.back(), *in.plan);
+  return std::string("no operation succeeded") + (ended_well ? " within the time limit" : "") +
+         error_of(in, is_cluster(in) && !errors.empty() ? errors.rbegin()->first : 0);
+}
+
+// Lines that were printed late have wrong times, which would accuse a correct server.
+std::string timely_lines(const RuleInput& in) {
+  uint64_t succeeded = 0, instant = 0;
+  for (const Operation& op : in.history->operations) {
+    if (op.outcome != Outcome::Ok) continue;
+    ++succeeded;
+    instant += op.invoke_time == op.complete_time ? 1 : 0;
+  }
+  if (instant * 2 <= succeeded) return "";
+  return std::to_string(instant) + " of " + std::to_string(succeeded) +
+         " successful operations took no time, so their lines were printed late; a client must "
+         "flush each invocation before it sends the request";
+}
+
+// A follower may refuse requests, or ignore all of them, but a server must not stop answering.
+std::string silence(const RuleInput& in) {
+  const std::vector<Operation>& ops = in.history->operations;
+  std::map<std::string, Attempts> unanswered;  // final ones, since the last reply
+  for (uint32_t i = 0; i < ops.size(); ++i) {
+    const std::string server = in.history->server(i);
+    if (ops[i].outcome == Outcome::Ok || !error_code(*in.history, i).empty()) {
+      unanswered[server].clear();
+    } else if (ops[i].is_final && unanswered.contains(server)) {
+      unanswered[server].push_back(i);
+    }
+  }
+  for (const auto& [server, tries] : unanswered) {
+    if (tries.empty()) continue;
+    if (ops[tries.back()].invoke_time - ops[tries.front()].invoke_time < seconds(10).ns) continue;
+    return server + " has stopped answering, which Maelstrom accepts" + error_of(in, tries.front());
+  }
+  return "";
+}
+
+std::string updates(const RuleInput& in) {
+  for (const Operation& op : in.history->operations) {
+    if (op.f != "read") return "";
+  }
+  return "no update was invoked; raise the rate or the time limit";
+}
+
+std::string every_function(const RuleInput& in) {
+  const std::vector<Operation>& ops = in.history->operations;
+  std::map<std::string, Attempts> functions;
+  std::set<std::string> working;
+  for (uint32_t i = 0; i < ops.size(); ++i) {
+    if (is_local(in, ops[i])) continue;
+    const std::string f = is_cluster(in) ? tested_function(ops[i]) : ops[i].f;
+    functions[f].push_back(i);
+    if (has_succeeded(ops[i]) && (is_cluster(in) || !in.history->errors.contains(i)))
+      working.insert(f);
+  }
+  for (const auto& [f, tries] : functions) {
+    if (working.contains(f) || tries.size() < telling_attempts(in, ops[tries.back()])) continue;
+    return "none of " + std::to_string(tries.size()) + " " + f + " operations succeeded" +
+           error_of(in, is_cluster(in) ? tries.back() : tries.front());
+  }
+  return "";
+}
+
+// One cas in five expects the present value, so 45 mismatches have a probability of 1 in 23,000.
+std::string changing_cas(const RuleInput& in) {
+  constexpr uint64_t kTellingMismatches = 45;
+  uint64_t mismatches = 0;
+  for (uint32_t i = 0; i < in.history->operations.size(); ++i) {
+    const Operation& op = in.history->operations[i];
+    const std::vector<Value>& values = op.argument.items();
+    if (op.f != "cas" || values.size() != 2 || values[0] == values[1]) continue;
+    if (op.outcome == Outcome::Ok) return "";
+    mismatches += error_code(*in.history, i) == "precondition-failed" ? 1 : 0;
+  }
+  if (mismatches < kTellingMismatches) return "";
+  return "no cas changed a value, and " + std::to_string(mismatches) + " failed their precondition";
+}
+
+// Clients retry their closing operations for a long time, so each function must succeed somewhere.
+std::string closing(const RuleInput& in) {
+  const std::vector<Operation>& ops = in.history->operations;
+  std::map<std::string, uint32_t> best;  // by function: a success, or else the last attempt
+  std::map<std::string, bool> ends_well;
+  for (uint32_t i = 0; i < ops.size(); ++i) {
+    ends_well[in.history->server(i)] = ops[i].outcome == Outcome::Ok;
+    if (!is_closing(ops[i], *in.plan)) continue;
+    uint32_t& kept = best.try_emplace(tested_function(ops[i]), i).first->second;
+    if (ops[kept].outcome != Outcome::Ok) kept = i;
+  }
+  // In the workloads without state, a client that has met no failure makes no closing operation.
+  for (const auto& [server, is_well] : ends_well) {
+    if (is_well && (in.plan->workload == "echo" || in.plan->workload == "unique-ids")) return "";
+  }
+  for (const auto& [f, i] : best) {
+    if (ops[i].outcome == Outcome::Ok) continue;
+    return "no " + f + " succeeded after healing, which Maelstrom does not require" +
+           error_of(in, i);
+  }
+  return "";
+}
+
+// A store must not hide a lost key by refusing every read of it.
+std::string old_keys(const RuleInput& in) {
+  constexpr size_t kTellingRetries = 5;
+  const std::vector<Operation>& ops = in.history->operations;
+  std::map<Value, Attempts> unread;  // the failed final reads of each old key
+  for (uint32_t i = 0; i < ops.size() && in.plan->workload == "lin-kv"; ++i) {
+    if (!ops[i].is_final) unread.try_emplace(ops[i].key);
+    if (!ops[i].is_final || ops[i].f != "read" || !unread.contains(ops[i].key)) continue;
+    unread[ops[i].key].push_back(i);
+    if (ops[i].outcome == Outcome::Ok) unread.erase(ops[i].key);
+  }
+  for (const auto& [key, reads] : unread) {
+    if (reads.size() < kTellingRetries) continue;
+    return "no read of the key " + shortened(key.json(), 60) + " succeeded after healing" +
+           error_of(in, reads.back());
+  }
+  return "";
+}
+
+// A cluster needs one successful final read, and a workload one at each server that has a client.
+std::string final_reads(const RuleInput& in) {
+  const std::vector<Operation>& ops = in.history->operations;
+  std::optional<uint32_t> last;
+  std::set<std::string> answered;
+  for (uint32_t i = 0; i < ops.size(); ++i) {
+    if (!ops[i].is_final || is_local(in, ops[i])) continue;
+    if (is_cluster(in) ? is_ordinary_refusal(ops[i]) : is_closing(ops[i], *in.plan)) continue;
+    last = i;
+    if (has_succeeded(ops[i])) answered.insert(in.history->server(i));
+  }
+  if (!last) return "";
+  if (is_cluster(in))
+    return answered.empty() ? "no final read succeeded" + error_of(in, *last) : "";
+  for (uint32_t i = 0; i < std::min(in.plan->servers, in.plan->clients); ++i) {
+    const std::string server = in.plan->server_name(i);
+    if (!answered.contains(server)) return "no final read at " + server + " succeeded";
+  }
+  return "";
+}
+
+// Requires that neither the system, nor one function, nor one client's server stays unavailable.
+std::string recovery(const RuleInput& in) {
+  const History& history = *in.history;
+  const std::vector<Operation>& ops = history.operations;
+  Attempts every;
+  std::map<std::string, Attempts> functions, clients;
+  for (uint32_t i = 0; i < ops.size(); ++i) {
+    if (is_ordinary_refusal(ops[i])) continue;
+    every.push_back(i);
+    functions[tested_function(ops[i])].push_back(i);
+    clients[history.client(ops[i].process)].push_back(i);
+  }
+  if (const Attempts failures = lasting_failures(history, every, 0); !failures.empty()) {
+    return not_recovered(in, "operation", failures);
+  }
+  // Until its first success, the whole system may still be recovering.
+  // Final reads wait for a slow recovery, so their success excuses no earlier failure.
+  size_t healed = history.before_healing, recovered = healed;
+  while (recovered < ops.size() && !has_succeeded(ops[recovered])) ++recovered;
+  if (recovered == ops.size() || !ops[recovered].is_final) healed = recovered;
+  for (const auto& [f, attempts] : functions) {
+    const Attempts failures = lasting_failures(history, attempts, healed);
+    if (!failures.empty()) return not_recovered(in, f, failures);
+  }
+  // One server may rejoin long after the others, and a former primary may refuse its client.
+  for (const auto& [client, attempts] : clients) {
+    const Attempts failures = lasting_failures(history, attempts, healed);
+    if (failures.empty() || !seems_timed_out(ops[failures.back()])) continue;
+    const int64_t middle = (ops.front().invoke_time + ops.back().invoke_time) / 2;
+    if (ops[failures.front()].invoke_time > middle) continue;
+    return not_recovered(in, "operation of " + client, failures);
+  }
+  return "";
+}
+
+// Sets and counters get no update after healing, so the times between faults must show that updates
+// work again. Until a read succeeds in such a time, the whole system may still be recovering.
+std::string read_only(const RuleInput& in) {
+  const std::vector<Operation>& ops = in.history->operations;
+  Attempts attempts;
+  size_t recovered = ops.size();
+  for (uint32_t i = 0; i < in.history->is_between_faults.size(); ++i) {
+    const bool ok = has_succeeded(ops[i]), is_calm = in.history->is_between_faults[i];
+    if (ops[i].f == "add" || ops[i].f == "broadcast") {
+      if (ok || is_calm) attempts.push_back(i);
+      if (ok) recovered = ops.size();
+    } else if (ok && is_calm && !attempts.empty() && !has_succeeded(ops[attempts.back()])) {
+      recovered = std::min<size_t>(recovered, i);
+    }
+  }
+  const Attempts failures = lasting_failures(*in.history, attempts, recovered, seconds(3));
+  if (failures.empty()) return "";
+  return not_recovered(in, ops[failures.back()].f, failures) + "; no fault was in force then";
+}
+
+}  // namespace ordain::check::objections

@@ -1,0 +1,119 @@
+#include "sim/explore/campaign/conclude.h"
+
+#include <algorithm>
+#include <span>
+
+#include "sim/base/text.h"
+#include "sim/explore/campaign/tally.h"
+#include "sim/run/export/event_text.h"
+
+namespace ordain {
+namespace {
+
+// Returns "election_safety is violated", or the like for several properties.
+std::string violated_text(const std::vector<Violation>& violations) {
+  std::vector<std::string> properties;
+  for (const Violation& violation : violations) {
+    if (std::count(properties.begin(), properties.end(), violation.property) > 0) continue;
+    properties.push_back(violation.property);
+  }
+  return join(properties, ", ") + (properties.size() == 1 ? " is violated" : " are violated");
+}
+
+VerdictReason reason_of_failure(const DistinctFailure& failure) {
+  const Violation& violation = failure.violation;
+  const bool is_undecided = failure.is_undecided();
+  VerdictReason out{is_undecided ? failure.first.undecided_by : VerdictRule::properties,
+                    violation.reason, failure.count, failure.first.seed()};
+  if (!is_undecided) out.property = violation.property;
+  out.fingerprint = violation.fingerprint;
+  out.again = failure.again;
+  return out;
+}
+
+Conclusion conclude_all(std::span<const ScenarioOutcome> outcomes, bool interrupted) {
+  Conclusion out;
+  uint64_t runs = 0, failures = 0, expected = 0, undecided = 0, differed = 0;
+  const char* which = outcomes.size() == 1 ? "" : "in at least one scenario, ";
+  for (const ScenarioOutcome& each : outcomes) {
+    runs += each.runs;
+    out.evidence.add(each.evidence);
+    std::vector<VerdictReason> objections = each.objections;
+    if (each.runs == 0)
+      objections = {{VerdictRule::limits, "no run finished, so nothing was checked"}};
+    for (const auto& one : objections) out.add({one.rule, which + one.text, one.runs, one.seed});
+    if (const uint64_t times = each.nondeterministic.size(); times > 0) {
+      const auto& [seed, what] = each.nondeterministic.front();
+      out.add({VerdictRule::determinism, "two runs of one seed differ: " + what, times, seed});
+      differed += times;
+    }
+    for (const DistinctFailure& failure : each.failures) {
+      if (!failure.expected) out.add(reason_of_failure(failure));
+      if (failure.is_undecided()) undecided += failure.count;
+      if (!failure.is_undecided()) ++(failure.expected ? expected : failures);
+    }
+  }
+  const std::string all = count(runs, "run");
+  std::string text;
+  if (differed > 0) text += "; " + count(differed, "run") + " differed when repeated";
+  if (failures > 0) text += "; " + count(failures, "distinct failure") + " in " + all;
+  if (undecided > 0) text += "; " + std::to_string(undecided) + " of " + all + " undecided";
+  if (out.passed() && expected == 0) text = "; " + std::to_string(runs) + " passed, 0 failed";
+  if (out.passed() && expected > 0) {
+    text = "; " + count(expected, "distinct violation") + " in " + all +
+           (outcomes.size() == 1 ? ", as the scenario expects" : ", as the scenarios expect");
+  }
+  text += out.remarks();
+  text = text.empty() ? out.summary : text.substr(2);
+  if (interrupted) out.add({VerdictRule::completion, "interrupted after " + all});
+  out.summary = (interrupted ? "partial results: " : "") + text;
+  return out;
+}
+
+}  // namespace
+
+Conclusion conclude(const ScenarioOutcome& outcome, bool interrupted) {
+  return conclude_all({&outcome, 1}, interrupted);
+}
+
+Conclusion conclude(const CampaignOutcome& outcome) {
+  return conclude_all(outcome.scenarios, outcome.interrupted);
+}
+
+Conclusion conclude(const Scenario& scenario, const RunResult& result, const Evidence& activity) {
+  RunSummary run = summarize(scenario, result);
+  run.evidence.add(activity);
+  Tally tally(scenario, Tally::Kind::seeds);
+  tally.add(std::move(run));
+  Conclusion out = conclude(tally.finish());
+  if (!out.passed() && !out.remarks().empty()) return out;  // a rule about the campaign objects
+  const std::string otherwise = result.verdict == Verdict::undecided
+                                    ? result.undecided.substr(0, result.undecided.find('\n'))
+                                    : "no property is violated";
+  out.summary =
+      verdict_text(scenario.expect, result.verdict, result.violations, otherwise) + out.remarks();
+  return out;
+}
+
+std::string verdict_text(const Expectation& expect, Verdict verdict,
+                         const std::vector<Violation>& violations, const std::string& otherwise) {
+  const bool undecided = verdict == Verdict::undecided;
+  std::string out = undecided || violations.empty() ? otherwise : violated_text(violations);
+  if (expect.verdict == Verdict::pass) return out;
+  if (expect.met(verdict, violations)) {
+    std::vector<Violation> newer = violations;
+    std::erase_if(newer, [&](const Violation& each) { return !expect.tolerates(each.property); });
+    if (!newer.empty()) {
+      return expect.violates + " is violated, as the scenario expects; the newer " +
+             violated_text(newer) + " too";
+    }
+    return undecided ? "the run is undecided, as the scenario expects: " + out
+                     : out + ", as the scenario expects";
+  }
+  out += undecided ? "; the scenario expects " : ", but the scenario expects ";
+  if (expect.verdict == Verdict::undecided) return out + "an undecided run";
+  if (expect.violates.empty()) return out + "a violation";
+  return out + (violations.empty() ? "" : "only ") + "a violation of " + expect.violates;
+}
+
+}  // namespace ordain

@@ -1,0 +1,23 @@
+// Turns the runs that a Tally has added up into their Conclusion.
+#pragma once
+
+#include "sim/check/conclusion/conclusion.h"
+#include "sim/scenario/scenario.h"
+
+namespace ordain {
+
+struct CampaignOutcome;
+struct ScenarioOutcome;
+
+Conclusion conclude(const ScenarioOutcome& outcome, bool interrupted = false);
+Conclusion conclude(const CampaignOutcome& outcome);
+// Concludes a campaign of this one run. `activity` has the counts of activity.h, if there are any.
+Conclusion conclude(const Scenario& scenario, const RunResult& result,
+                    const Evidence& activity = {});
+
+// Returns the text that follows PASSED, FAILED or UNDECIDED. `otherwise` describes an undecided
+// outcome, or one without violations.
+std::string verdict_text(const Expectation& expect, Verdict verdict,
+                         const std::vector<Violation>& violations, const std::string& otherwise);
+
+}  // namespace ordain

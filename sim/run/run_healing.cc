@@ -1,0 +1,155 @@
+// The start of a run's liveness phase: the choice of the nodes that are healed.
+#include <algorithm>
+
+#include "sim/fault/targets.h"
+#include "sim/run/run.h"
+
+namespace ordain {
+namespace {
+
+// The rule number under which the liveness core is drawn.
+constexpr uint32_t kCoreChoice = 0xFFFF'FFFE;
+
+std::string too_few_are_healthy(const std::string& group) {
+  return "liveness was not checked: the healthy servers" + (group.empty() ? "" : " of " + group) +
+         " cannot make progress; limit crashes with /max_down, or disk faults with /disk/budget";
+}
+
+}  // namespace
+
+// Applies the protocol's declared test to the healthy servers among `nodes`.
+bool Run::can_progress(uint16_t group, const std::vector<NodeId>& nodes) const {
+  const Size& declared = sizes_[group];
+  if (!declared.can_progress) return true;
+  const Group& members = world_.groups()[group];
+  const auto is_healthy = [&](NodeId number) {
+    if (number.value >= members.servers) return false;
+    if (number.value < members.parties) return true;
+    const NodeId node = members.outside(number);
+    return declared.awaits_recovery ? !world_.is_unavailable(node) : !world_.is_damaged(node);
+  };
+  std::vector<NodeId> healthy;
+  std::copy_if(nodes.begin(), nodes.end(), std::back_inserter(healthy), is_healthy);
+  return declared.can_progress(healthy);
+}
+
+// Returns the servers with undamaged disks, in the group's numbers.
+std::vector<NodeId> Run::sound_servers(uint16_t group) const {
+  const Group& members = world_.groups()[group];
+  std::vector<NodeId> sound;
+  for (NodeId number(0); number.value < members.servers; ++number.value) {
+    const bool party = number.value < members.parties;
+    if (party || !world_.is_damaged(members.outside(number))) sound.push_back(number);
+  }
+  return sound;
+}
+
+// Returns whether damaged disks have left the group too few servers. It may recover all the same.
+// Programs are exempt: their quorum is all servers only so that healing stops none.
+bool Run::lacks_sound_quorum(uint16_t group) const {
+  const std::vector<NodeId> sound = sound_servers(group);
+  if (runs_programs_ || sound.size() == world_.groups()[group].servers) return false;
+  return sound.size() < sizes_[group].quorum || !monitor_.core_suffices(group, sound);
+}
+
+// A random set of a group's servers that holds a quorum, among those whose disks kept what they
+// promised, in the group's numbers. One that the properties know not to suffice is drawn again;
+// after a few draws everybody sound is in, and where that does not suffice either but all servers
+// do, they all are: a damaged one may have been told by the others what it had lost. Servers that
+// are groups have a core each, and so all go on.
+std::vector<NodeId> Run::choose_core(uint16_t group) {
+  constexpr uint32_t kDraws = 20;
+  const Group& members = world_.groups()[group];
+  const std::vector<NodeId> sound = sound_servers(group);
+  std::vector<NodeId> all;
+  for (uint32_t i = 0; i < members.servers; ++i) all.push_back(NodeId(i));
+  const auto most = static_cast<int64_t>(sound.size());
+  const int64_t least = members.parties > 0 ? most : std::min<int64_t>(sizes_[group].quorum, most);
+  const auto suffices = [&](const std::vector<NodeId>& servers) {
+    return monitor_.core_suffices(group, servers) && can_progress(group, servers);
+  };
+  std::optional<std::vector<NodeId>> found;
+  for (uint32_t draw = group * kDraws; draw < (group + 1) * kDraws; ++draw) {
+    const StrikeId id{kCoreChoice, draw};
+    // The benign choice 0 leaves everybody in.
+    const int64_t left_out =
+        choose_between(FaultAspect::amount, 0, most - least, id, world_.choices());
+    std::vector<NodeId> drawn = choose_some(sound, static_cast<size_t>(most - left_out),
+                                            FaultAspect::target, id, world_.choices());
+    if (!suffices(drawn)) continue;
+    found = std::move(drawn);
+    break;
+  }
+  if (!found && !suffices(sound) && suffices(all)) found = all;
+  std::vector<NodeId> core = found.value_or(sound);
+  widen_to_max_down(group, core);
+  // Clients are in it; a node behind them, which a protocol has for its own ends (an operator), is
+  // not: what it asks for is over with the safety phase.
+  const uint32_t clients = sizes_[group].clients;
+  const uint32_t nodes = std::min(members.size, world_.size() - members.first);
+  const bool all_stay = clients == 0 || !members.naming.services.empty();
+  const uint32_t end = all_stay ? members.parties + nodes : members.servers + clients;
+  for (uint32_t i = members.servers; i < end; ++i) core.push_back(NodeId(i));
+  return core;
+}
+
+// Healing stops the servers outside the core. Adds to the core those that max_down has no room to
+// stop, beside the servers that are down or recovering. Damaged servers get the room first.
+void Run::widen_to_max_down(uint16_t group, std::vector<NodeId>& core) const {
+  const Group& members = world_.groups()[group];
+  uint32_t room = world_.room_to_stop(group);
+  if (room == MaxDown::kUnlimited) return;
+  for (const bool damaged : {true, false}) {
+    for (NodeId number(members.parties); number.value < members.servers; ++number.value) {
+      const NodeId node = members.outside(number);
+      const auto place = std::lower_bound(core.begin(), core.end(), number);
+      const bool inside = place != core.end() && *place == number;
+      if (inside || world_.is_damaged(node) != damaged || world_.is_unavailable(node)) continue;
+      if (room > 0) {
+        --room;
+      } else {
+        core.insert(place, number);
+      }
+    }
+  }
+}
+
+// The machines of a group's core stay, and so does who else stands there, if its disk is sound.
+std::vector<std::vector<NodeId>> Run::choose_cores() {
+  const Groups& groups = world_.groups();
+  std::vector<std::vector<NodeId>> cores;
+  std::vector<NodeId> chosen;
+  for (uint16_t group = 0; group < groups.size(); ++group) {
+    cores.push_back(choose_core(group));
+    for (const NodeId node : cores.back()) chosen.push_back(groups[group].outside(node));
+  }
+  if (groups.hosts().empty()) return cores;
+  for (const NodeId node : groups.whole_hosts(std::move(chosen))) {
+    const uint16_t group = groups.of(node);
+    const NodeId number = groups[group].inside(node);
+    std::vector<NodeId>& core = cores[group];
+    const auto place = std::lower_bound(core.begin(), core.end(), number);
+    const bool missing = place == core.end() || *place != number;
+    if (missing && !world_.is_damaged(node)) core.insert(place, number);
+  }
+  return cores;
+}
+
+void Run::heal() {
+  phase_ = Phase::liveness;
+  world_.choices().set_strategy(nullptr);  // progress is owed to every fair schedule, not to a foe
+  healed_at_ = deadline_;
+  deadline_ = deadline_ + liveness_.bound;
+  const std::vector<std::vector<NodeId>> cores = choose_cores();
+  for (uint16_t g = 0; g < cores.size(); ++g) {
+    const Group& group = world_.groups()[g];
+    for (const NodeId node : cores[g])
+      if (node.value >= group.parties) result_.core.push_back(group.outside(node));
+    if (lacks_sound_quorum(g)) damaged_quorum_ = too_few_are_healthy(group.name);
+    monitor_.heal(g, cores[g]);
+    if (!can_progress(g, cores[g])) no_progress_ = too_few_are_healthy(group.name);
+  }
+  world_.heal(result_.core);
+}
+
+}  // namespace ordain
