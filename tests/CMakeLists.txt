@@ -211,6 +211,12 @@ foreach(part unit browser)
     ENVIRONMENT "ORDAIN_PROGRAM=${PROJECT_BINARY_DIR}/ordain")
 endforeach()
 ordain_area(page visits)
+
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS slow.txt)
+file(STRINGS slow.txt slow_scripts REGEX "^[^#]")
+if(NOT ORDAIN_SANITIZE)
+  set_property(TEST ${slow_scripts} APPEND PROPERTY LABELS slow)
+endif()
 ordain_write_areas()
 
 # For `./dev accept analysis`: headers without a .cc of their name are compiled alone. (Each other

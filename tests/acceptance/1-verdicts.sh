@@ -19,7 +19,7 @@ hidden() {
 line 'scenarios of correct protocols, with any seed' \
   scenarios explore groups legends multi_paxos paxos ping raft
 [ "$part" != 1 ] || line 'reference stores: 1,000 generated histories for each level and model' \
-  env ORDAIN_GENERATED_HISTORIES=1000 ./dev test -L '^property$'
+  env ORDAIN_THOROUGH=1 ORDAIN_GENERATED_HISTORIES=1000 ./dev test -L '^property$'
 line 'saved failures replay, and are short' failures
 line 'failures shrunk with their mutant hidden pass without it' hidden
 histories=${ORDAIN_HISTORIES:-../shared/histories}/given/lin-etcd

@@ -9,6 +9,7 @@ if [ -z "${ORDAIN_RUNNER_TESTS:-}" ]; then
   ORDAIN_PRESET=release ./dev build tests_unit_runner || { failed=1; exit; }
 fi
 
+export ORDAIN_THOROUGH=1
 lines=$(share 100)
 for language in Cpp Go PythonThreads PythonAsyncio Node Rust Java Ruby; do
   line "$language repeats exactly" env ORDAIN_RUNNER_LINES=$((lines < 10 ? 10 : lines)) \

@@ -1,10 +1,11 @@
 // `ordain run --history` followed by `ordain check` agrees with the run's own consistency check,
-// for every shipped scenario with clients and in every format.
+// for the shipped scenarios with clients and in every format.
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "tests/support/paths.h"
 #include "tests/support/process.h"
 #include "tests/support/scenarios.h"
 
@@ -62,13 +63,14 @@ void expect_agreement(const std::string& path) {
 }
 
 // The scenarios are dealt out to several tests, so that each is quick.
-constexpr size_t kShares = 16;
+constexpr size_t kShares = 4;
 class ExportedHistories : public testing::TestWithParam<size_t> {};
 
 TEST_P(ExportedHistories, AgreeWithTheRunsOwnCheck) {
   const std::vector<std::string> files = scenario_files("", Deep::yes);
   ASSERT_GT(files.size(), kShares);
-  for (size_t i = GetParam(); i < files.size(); i += kShares) {
+  const size_t stride = is_thorough() ? 1 : 6;  // no protocol with clients has fewer scenarios
+  for (size_t i = GetParam() * stride; i < files.size(); i += kShares * stride) {
     if (!files[i].ends_with(".schema.json")) expect_agreement(files[i]);
   }
 }

@@ -31,26 +31,24 @@ class Digest : public testing::TestWithParam<std::string> {
   std::vector<std::string> files() const { return test::scenario_files(GetParam()); }
 };
 
-TEST_P(Digest, DependsOnScenarioAndSeedAlone) {
-  for (const std::string& file : files()) {
-    const RunSpec spec = spec_of(file, 7);
-    const RunResult whole = run(spec, 7);
-    EXPECT_EQ(traced_run(spec, 7).digest, whole.digest) << file;
-    EXPECT_NE(run(spec_of(file, 8), 8).digest, whole.digest) << file;
-  }
+TEST_P(Digest, DependsOnTheSeed) {
+  const std::string file = files().front();
+  EXPECT_NE(run(spec_of(file, 8), 8).digest, run(spec_of(file, 7), 7).digest) << file;
 }
 
-TEST_P(Digest, IsTheSameAfterACopyOnTheWay) {
+TEST_P(Digest, IsTheSameWhenTracedAndAfterACopy) {
   for (const std::string& file : files()) {
-    ordain::Run original(spec_of(file, 42), 42);
-    while (original.world().trace().count() < 2'000 && original.step()) {
-    }
+    const RunSpec spec = spec_of(file, 7);
+    ordain::Run original(spec, 7);
+    const auto advance = [](ordain::Run& one, uint64_t events) {
+      while (one.world().trace().count() < events && one.step()) {
+      }
+    };
+    advance(original, 2'000);
     ordain::Run copy = original;
-    while (original.step()) {
-    }
-    while (copy.step()) {
-    }
-    EXPECT_EQ(original.finish().digest, copy.finish().digest) << file;
+    advance(original, test::is_thorough() ? UINT64_MAX : 10'000);  // it must not affect the copy
+    advance(copy, UINT64_MAX);
+    EXPECT_EQ(copy.finish().digest, traced_run(spec, 7).digest) << file;
   }
 }
 

@@ -9,7 +9,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from harness import EXAMPLES, HERE, example, scratch, skip, tool
+from harness import EXAMPLES, HERE, example, scratch, skip
 
 ORDAIN = Path(sys.argv[1]).resolve()
 INSIDE = [sys.executable, HERE / "in_container.py"]
@@ -48,9 +48,8 @@ def hosts():
 
 
 def cluster():
-    tool("c++")
-    same_digests(["--cluster", EXAMPLES.parent / "asio/cluster.json", "--var", "version=fixed",
-                  "--time-limit", "2"])
+    subprocess.run([ORDAIN, "new", "--cluster", "new", "--quiet"], cwd=scratch.name, check=True)
+    same_digests(["--cluster", "new", "--time-limit", "3"])
 
 
 def lab():

@@ -10,6 +10,7 @@
 #include "sim/check/lin/online.h"
 #include "sim/check/lin/prefix.h"
 #include "tests/property/check_histories.h"
+#include "tests/support/paths.h"
 
 namespace ordain::check {
 namespace {
@@ -124,7 +125,7 @@ TEST(CheckLinearizableTest, EveryHistoryOfACorrectObjectPasses) {
 TEST(CheckLinearizableTest, TheSearchAgreesWithBruteForceOnMutatedHistories) {
   for (const Model model : kModels) {
     Draws draws(derive_key(2, static_cast<uint64_t>(model)));
-    for (int i = 0; i < 400; ++i) {
+    for (int i = 0; i < (test::is_thorough() ? 400 : 100); ++i) {
       History history = testing::random_history(shape_for(model, draws), draws);
       compare(history, model);
       testing::mutate(history, draws);

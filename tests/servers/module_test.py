@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Tests ordain_client.py with good and bad servers and clients. Usage: module_test.py ORDAIN"""
 import json
+import os
 import shutil
 import subprocess
 import sys
@@ -19,6 +20,11 @@ CHECKS = {
 }
 PASSED, INCONSISTENT = (0, "PASSED"), (1, "consistent is violated")
 CRASHED, UNDECIDED = (1, "no_crash is violated"), (4, "UNDECIDED")
+
+
+def sample(*workloads):
+    """Only the first one tests what is common to all workloads, unless ORDAIN_THOROUGH is set."""
+    return workloads if "ORDAIN_THOROUGH" in os.environ else workloads[:1]
 
 
 class Module(unittest.TestCase):
@@ -47,7 +53,7 @@ class Module(unittest.TestCase):
             self.assertIn(":fail", self.expect(PASSED, workload, "kill"))
 
     def test_a_late_response_is_indeterminate_and_answers_no_other_request(self):
-        for workload in ("Register", "Set", "ListAppend"):
+        for workload in sample("Register", "Set", "ListAppend"):
             self.assertIn("Timeout", self.expect(PASSED, workload, server="late"))
 
     def test_a_server_that_only_acknowledges_fails(self):
@@ -55,7 +61,7 @@ class Module(unittest.TestCase):
             self.expect(INCONSISTENT, workload, server="ignores")
 
     def test_a_server_that_forgets_at_a_restart_fails(self):
-        for workload in CHECKS:
+        for workload in sample(*CHECKS):
             self.expect(INCONSISTENT, workload, "kill", server="forgets",
                         options="dict(reads=0)" if workload == "ListAppend" else "{}")
 

@@ -228,7 +228,7 @@ class Builds(unittest.TestCase):
     def test_the_tests_leave_out_the_explorer_and_name_its_command(self):
         self.dev("test")
         self.assertNotRegex(self.output, "need .*(npm|wasi|chromium|clang)")
-        self.assertIn("-LE ^page$", self.output)
+        self.assertIn("-LE ^(page|slow)$", self.output)
         self.assertIn("./dev test page", self.output)
 
     def test_an_area_builds_and_runs_only_its_own_tests(self):

@@ -36,4 +36,6 @@ std::vector<std::string> other_builds() {
 
 bool rewrite_golden_files() { return !from_environment("ORDAIN_REWRITE", "").empty(); }
 
+bool is_thorough() { return std::getenv("ORDAIN_THOROUGH") != nullptr; }
+
 }  // namespace ordain::test

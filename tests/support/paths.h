@@ -22,4 +22,7 @@ std::vector<std::string> other_builds();
 // Whether $ORDAIN_REWRITE asks golden files to be written anew instead of compared.
 bool rewrite_golden_files();
 
+// Whether $ORDAIN_THOROUGH asks for all seeds and inputs of a test, instead of a sample.
+bool is_thorough();
+
 }  // namespace ordain::test

@@ -39,6 +39,8 @@ run_tests() {
     # shellcheck disable=SC2086
     targets=$(targets_of $areas)
     how+=(-L "^(unit_)?(${areas// /|})\$")
+  elif [ $# = 0 ]; then
+    how+=(-LE '^(page|slow)$')
   elif [[ $* != *page* ]]; then
     how+=(-LE '^page$')
   fi
@@ -54,6 +56,6 @@ run_tests() {
   export ORDAIN_HISTORIES=${ORDAIN_HISTORIES:-$root/../shared/histories}
   ctest --test-dir "$build" "${how[@]}" -j "$("$root/tools/setup/jobs")" "$@" || status=$?
   [ -n "$areas$*" ] ||
-    say "To build and test the explorer too (with npm and Chromium): ./dev test page"
+    say 'CI also runs "./dev test slow" and, for the explorer, "./dev test page".'
   exit $status
 }

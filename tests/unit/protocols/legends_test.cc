@@ -6,6 +6,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/run/run.h"
+#include "tests/support/paths.h"
 #include "tests/support/scenarios.h"
 
 namespace ordain {
@@ -43,7 +44,7 @@ TEST(Legends, HaveARepairedTwinThatPassesWithAnySeed) {
     const Scenario twin = load(name + kRepaired);
     EXPECT_EQ(twin.expect.verdict, Verdict::pass) << name;
     const RunSpec spec = make_run_spec(twin, builtin_registry());
-    for (uint64_t seed = 1; seed <= 10; ++seed) {
+    for (uint64_t seed = 1; seed <= (test::is_thorough() ? 10 : 1); ++seed) {
       const RunResult result = run(spec, seed);
       EXPECT_EQ(result.verdict, Verdict::pass) << twin.name << " seed " << seed;
     }

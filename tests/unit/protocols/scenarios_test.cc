@@ -1,6 +1,5 @@
 // The scenarios of each protocol and of its mutants keep to what they expect. Many more seeds are
-// tried by tests/acceptance, a hundredth of them in .ci/run; here a few show that nothing has come
-// apart.
+// tried by tests/acceptance, a hundredth of them in .ci/run; here each has its own seed.
 #include "tests/support/scenarios.h"
 
 #include <gtest/gtest.h>
@@ -30,12 +29,12 @@ void expect_met(const Scenario& scenario, uint64_t seed) {
       << (result.violations.empty() ? result.undecided : result.violations[0].reason);
 }
 
-TEST_P(Shipped, ScenariosEndAsTheyExpectWithTheirOwnSeedAndOthers) {
+TEST_P(Shipped, ScenariosEndAsTheyExpectWithTheirOwnSeed) {
   const auto files = scenario_files(GetParam().folder);
   EXPECT_GE(files.size(), 4u);
   for (const std::string& file : files) {
     const Scenario scenario = load(file);
-    for (uint64_t seed : {scenario.seed, uint64_t{1}, uint64_t{2}}) expect_met(scenario, seed);
+    expect_met(scenario, scenario.seed);
   }
 }
 
@@ -58,7 +57,8 @@ TEST_P(Shipped, MutantsAreCaughtAndCorrectProtocolsPassTheirScenarios) {
       const Scenario scenario = load(file);
       expect_met(scenario, scenario.seed);
       const Scenario correct = load(file, {"/mutants=[]", R"(/expect={"verdict": "pass"})"});
-      for (uint64_t seed : {scenario.seed, uint64_t{1}, uint64_t{2}}) expect_met(correct, seed);
+      expect_met(correct, scenario.seed);
+      for (uint64_t seed = 1; seed <= 2 && test::is_thorough(); ++seed) expect_met(correct, seed);
     }
   }
 }

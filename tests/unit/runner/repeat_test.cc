@@ -17,8 +17,6 @@
 namespace ordain::runner {
 namespace {
 
-constexpr int kRepeats = 20;
-
 int number_from(const char* variable, int otherwise) {
   const char* text = std::getenv(variable);
   return text != nullptr ? std::atoi(text) : otherwise;
@@ -132,7 +130,7 @@ class Repeats : public RunnerTest {
   std::vector<std::string> arguments;
   std::string line = "line\n";
   int lines = number_from("ORDAIN_RUNNER_LINES", 10);
-  int repeats = number_from("ORDAIN_RUNNER_REPEATS", kRepeats);
+  int repeats = number_from("ORDAIN_RUNNER_REPEATS", test::is_thorough() ? 20 : 4);
   bool copies = true;
 };
 
