@@ -141,6 +141,13 @@ foreach(part python go javascript workloads fsync facts shrink)
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/programs_test.py $<TARGET_FILE:ordain> ${part})
   set_tests_properties(programs.${part} PROPERTIES LABELS programs TIMEOUT 600 SKIP_RETURN_CODE 77)
 endforeach()
+add_executable(library_verdicts programs/agreement/library_verdicts.cpp)
+target_link_libraries(library_verdicts PRIVATE ordain_lib)
+foreach(part bin cluster protocol manual)
+  add_test(NAME agreement.${part} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/agreement_test.py
+    $<TARGET_FILE:ordain> $<TARGET_FILE:library_verdicts> ${part})
+  set_tests_properties(agreement.${part} PROPERTIES LABELS programs TIMEOUT 600 SKIP_RETURN_CODE 77)
+endforeach()
 add_test(NAME corpus.sample COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/corpus/check.py $<TARGET_FILE:ordain>
   bugs twins --no-shrink --twin-runs 2 --flags "--time-limit 8 --jobs 1"
   --only "unlink_first bin|before_sync bin|rewrite_in_place bin|background_writer cluster|retried_fsync bin|partial_record bin|joined|short_write|follower_read|send_commits|sent_only_on_add")

@@ -1,0 +1,212 @@
+#!/usr/bin/env python3
+"""Sends each kind of result through every subject, subcommand and output, which must all agree:
+agreement_test.py ORDAIN LIBRARY_VERDICTS bin|cluster|protocol|manual [BEHAVIOUR...]"""
+import json
+import re
+import shutil
+import subprocess
+import sys
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+from xml.etree import ElementTree
+
+from harness import HERE, scratch, skip, tool
+
+ORDAIN, LIBRARY = (str(Path(word).resolve()) for word in sys.argv[1:3])
+SUBJECT = sys.argv[3]
+WORDS = {0: "PASSED", 1: "FAILED", 3: "NONDETERMINISTIC", 4: "UNDECIDED"}
+KILL = '/faults=[{"at": "2s", "kill": "all", "for": "100ms"}]'
+DAMAGE = ('/faults=[{"at": "1s", "kill": "all", "for": "10ms",'
+          ' "damage": {"kind": "flip", "file": "*.wal"}}]')
+INVARIANT = ['/config/facts={"counted": {"total": "integer"}}',
+             '/config/invariants={"undecided": {"fact": "counted", "one": "total"}}']
+IDS = ["/clients/workload=unique-ids", "/config/counter=true"]
+RAFT = {"name": "raft", "protocol": "raft", "nodes": 3, "seed": 1, "duration": "1s",
+        "clients": {"count": 1, "operations": 5}}
+
+
+@dataclass
+class Behaviour:
+    status: int
+    rules: dict[str, str]  # the first reason for each subject that can behave so; "" if none
+    mode: str = "correct"  # of counter.c
+    settings: list[str] = field(default_factory=list)
+    seconds: int = 2
+    differs: dict[str, int | None] = field(default_factory=dict)  # by path; None: not run
+
+
+def programs(rule: str) -> dict[str, str]:
+    return {"bin": rule, "cluster": rule}
+
+
+def everywhere(rule: str) -> dict[str, str]:
+    return {**programs(rule), "protocol": rule}
+
+
+# A file of --history has only the operations, and no faults, crashes or facts.
+BEYOND_HISTORY: dict[str, int | None] = {"check FILE": None}
+# --expect-pass replaces the scenario's expectation.
+EXPECTS = {**BEYOND_HISTORY, "replay": 0}
+BEHAVIOURS = {
+    "correct": Behaviour(0, everywhere(""), settings=[KILL], seconds=3),
+    "lost update": Behaviour(1, programs("properties"), "forgets"),
+    "crash": Behaviour(1, programs("properties"), "crashes", differs=BEYOND_HISTORY),
+    "assertion": Behaviour(1, {"bin": "properties"}, "asserts", differs=BEYOND_HISTORY),
+    "assertion left out": Behaviour(0, programs(""), "asserts", ['/properties=["-assertions"]']),
+    "named undecided": Behaviour(1, {"bin": "properties"}, "reports", INVARIANT, 2, BEYOND_HISTORY),
+    "counted ids": Behaviour(0, {"bin": ""}, settings=IDS),
+    "skipped ids": Behaviour(1, {"bin": "properties"}, "skips", IDS),
+    "read-only": Behaviour(4, {"bin": "updates_recover", "cluster": "recovery"}, "read_only",
+                           [KILL], 8, BEYOND_HISTORY),
+    "down until healing": Behaviour(0, {"bin": ""}, seconds=8, settings=[
+        '/faults=[{"at": "2s", "pause": "all"}]', "/config/timeout=300ms"]),
+    "hang": Behaviour(4, {"bin": "servers_answer", "cluster": "final_reads"}, "hangs", [KILL], 3),
+    "paused": Behaviour(4, {"bin": "progress", "cluster": "before_healing"},
+                        settings=['/faults=[{"at": "40ms", "pause": "all"}]'],
+                        differs=BEYOND_HISTORY),
+    # A lesson may show a blocked protocol in a single run.
+    "blocked": Behaviour(4, {"protocol": "progress"},
+                         settings=['/faults=[{"at": "0s", "crash": "all"}]'],
+                         differs={"run": 0, "run --state": 0, "replay": 0, "api::run": 0}),
+    "no clients": Behaviour(0, {"protocol": "activity"},
+                            settings=["/protocol=two_phase_commit", '/clients={"count": 0}']),
+    "no damage": Behaviour(4, programs("damage"), settings=[DAMAGE], differs=BEYOND_HISTORY),
+    "limit": Behaviour(4, everywhere("limits"), settings=["/limits/events=40"],
+                       differs=BEYOND_HISTORY),
+    "not undecided": Behaviour(1, everywhere("expectation"), differs=EXPECTS,
+                               settings=['/expect={"verdict": "undecided"}']),
+    "no violation": Behaviour(1, {"protocol": "expectation"}, differs=EXPECTS,
+                              settings=['/expect={"verdict": "violation"}']),
+    # The paths without --verify repeat no passing run, and `check` has no status 3.
+    "random": Behaviour(3, programs("determinism"), "random", differs={
+        **BEYOND_HISTORY, "fuzz": None, "merge": None, "replay": None, "check": 4}),
+}
+problems: list[str] = []
+
+
+class Trial:
+    """One behaviour of one subject, in a folder of its own."""
+
+    def __init__(self, name: str, behaviour: Behaviour) -> None:
+        self.name, self.behaviour = name, behaviour
+        self.folder = Path(scratch.name, name.replace(" ", "_"))
+        self.folder.mkdir()
+        self.verify = ["--verify"] if behaviour.status == 3 else []
+        self.program = {
+            "bin": ["--bin", "../counter", "node", behaviour.mode], "protocol": [],
+            "cluster": ["--cluster", "../cluster.json", "--var", f"mode={behaviour.mode}"]}[SUBJECT]
+
+    def start(self, *words: str) -> subprocess.CompletedProcess[str]:
+        done = subprocess.run(words, cwd=self.folder, capture_output=True, text=True, check=False)
+        if "programs cannot run here" in done.stderr:
+            skip(done.stderr.strip())
+        return done
+
+    def status(self, path: str) -> int | None:
+        return self.behaviour.differs.get(path, self.behaviour.status)
+
+    def expect(self, what: str, found: object, wanted: object) -> None:
+        if found != wanted:
+            problems.append(f"{self.name}: {what} gives {found!r}, not {wanted!r}")
+
+    def compare_json(self, path: str, report: dict[str, Any]) -> None:
+        self.expect(f"the JSON of {path}", report["status"], self.status(path))
+        if path not in self.behaviour.differs:
+            rule = report["reasons"][0]["rule"] if report["reasons"] else ""
+            self.expect(f"the reason of {path}", rule, self.behaviour.rules[SUBJECT])
+
+    def ordain(self, path: str, command: str, *more: str) -> None:
+        """Compares the exit status, the report, and each file that the command has written."""
+        status = self.status(path)
+        if status is None:
+            return
+        program = [] if path.startswith("check") else self.program
+        done = self.start(ORDAIN, *command.split(), *more, *program)
+        self.expect(f"{path} ({(done.stderr or done.stdout)[:200]})", done.returncode, status)
+        if done.returncode != status:
+            return
+        if "--format json" in command:
+            self.compare_json(path, json.loads(done.stdout))
+        elif "--state" not in command:
+            words = set(re.findall("|".join(WORDS.values()), done.stdout))
+            self.expect(f"the text of {path}", words, {WORDS[status]})
+        if "--junit" in command:
+            failures = ElementTree.parse(self.folder / "j.xml").findall(".//failure")
+            self.expect(f"the JUnit file of {path}", bool(failures), status != 0)
+        if path.startswith("test"):
+            self.compare_store(path, status)
+
+    def compare_store(self, path: str, status: int) -> None:
+        store = self.folder / "store/latest"
+        self.compare_json(path, json.loads((store / "results.json").read_text()))
+        valid = set(re.findall(r":valid\? ([:\w]+)", (store / "results.edn").read_text()))
+        self.expect(f"results.edn of {path}", valid,
+                    {{0: "true", 1: "false"}.get(status, ":unknown")})
+        if not (store / "plots.txt").exists():  # Chart.js is optional
+            words = set(re.findall("|".join(WORDS.values()), (store / "plots.html").read_text()))
+            self.expect(f"the plots of {path}", words, {WORDS[status]})
+        self.ordain("check", "check store")
+        shutil.rmtree(store.parent)
+
+    def save_scenario(self) -> None:
+        settings = [word for each in self.behaviour.settings for word in ("--set", each)]
+        if SUBJECT == "protocol":
+            (self.folder / "raft.json").write_text(json.dumps(RAFT))
+            printed = self.start(ORDAIN, "validate", "raft.json", "--print", *settings)
+            (self.folder / "s.json").write_text(printed.stdout)
+            return
+        test = (f"test --time-limit {self.behaviour.seconds} --faults-from boot --no-shrink"
+                " --jobs 1 --junit j.xml")
+        if SUBJECT == "bin":
+            test += " -w g-counter --node-count 1 --concurrency 4 --rate 10"
+        self.ordain("test", test + " --save-scenario s.json --history h.edn",
+                    *settings, *self.verify)
+        self.ordain("check FILE", "check h.edn")
+        self.ordain("test --runs", test + " --runs 2", *settings, *self.verify)
+
+    def run(self) -> None:
+        self.save_scenario()
+        files = " --junit j.xml --format json"
+        runs = " --runs 2" if SUBJECT == "protocol" else " --runs 1"
+        self.ordain("run", "run s.json" + files, *(self.verify or ["--save-repro", "r.json"]))
+        self.ordain("run --runs", "run s.json --junit j.xml" + runs, *self.verify)
+        self.ordain("replay", "replay r.json --expect-pass --format json")
+        fuzz = "fuzz s.json --seed 1 --jobs 1 --strategy random" + runs
+        self.ordain("fuzz", fuzz + " --no-shrink" + files)
+        self.start(ORDAIN, *fuzz.split(), "--shard", "0/1", "--report", "shard", *self.program)
+        self.ordain("merge", "merge shard --no-shrink" + files)
+        if SUBJECT == "protocol":
+            self.ordain("run --state", "run s.json --state n1")
+            self.ordain("run --sweep", "run s.json --runs 2 --sweep /nodes=3,5" + files)
+        lines = self.start(LIBRARY, "s.json", *self.program, *self.verify).stdout.splitlines()
+        self.expect("the number of the library's results", len(lines), 2)
+        for path, line in zip(["api::run", "api::run_seeds"], lines):
+            self.compare_json(path, json.loads(line))
+
+
+def compare_manual() -> None:
+    page = (HERE.parents[1] / "tools/docs/verdicts.md").read_text()
+    documented = re.findall(r"^\| `\w+`[^|]*\| \d+ \|[^|]*\|[^|]*\|", page, re.MULTILINE)
+    rules = subprocess.check_output([LIBRARY], text=True).splitlines()
+    if documented != rules:
+        problems.extend(["the rows of verdicts.md must begin with:", *rules])
+
+
+def main() -> None:
+    if SUBJECT == "manual":
+        compare_manual()
+    elif SUBJECT != "protocol":
+        shutil.copy(HERE / "agreement/cluster.json", scratch.name)
+        subprocess.run([tool("cc"), "-w", HERE / "agreement/counter.c", "-o", "counter"],
+                       cwd=scratch.name, check=True)
+        if "rdrand" not in Path("/proc/cpuinfo").read_text():
+            del BEHAVIOURS["random"]
+    for name in sys.argv[4:] or BEHAVIOURS:
+        if SUBJECT in BEHAVIOURS[name].rules:
+            Trial(name, BEHAVIOURS[name]).run()
+    sys.exit("\n".join(problems) or 0)
+
+
+if __name__ == "__main__":
+    main()
