@@ -302,7 +302,7 @@ void Loader::read_expect() {
   scenario_text::Expect text;
   const size_t before = reading_.count();
   scenario_text::expect_table()->read(at, &text, reading_);
-  if (reading_.count() > before) return;
+  if (reading_.count() > before || (text.blocked && !text.verdict && !text.violates)) return;
   if (text.verdict.has_value() == text.violates.has_value()) {
     return reading_.problem(at, "\"expect\" must have exactly one expectation",
                             "{\"verdict\": \"pass\"} or {\"violates\": \"a property\"}");

@@ -260,6 +260,7 @@ std::shared_ptr<const Table<Expect>> expect_table() {
           .field("verdict", &Expect::verdict, "the expected verdict")
           .field("violates", &Expect::violates,
                  "the property that must be violated; only newer ones may be violated too")
+          .field("blocked", &Expect::blocked, "a campaign may pass with no success before healing")
           .share();
   return table;
 }

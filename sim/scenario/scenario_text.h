@@ -16,6 +16,7 @@ struct Clients {
 struct Expect {
   std::optional<Verdict> verdict;
   std::optional<std::string> violates;
+  bool blocked = false;
 };
 
 // "liveness": false, or an object.

@@ -161,8 +161,10 @@ def main():
             passed += 1
         elif result.returncode == 2 and may_refuse:
             refused += 1
-        elif result.returncode == 4 and "linearizable: the search budget" in result.stdout:
-            undecided += 1  # many indeterminate transactions are too much for the checker
+        elif result.returncode == 4 and re.search(
+                "linearizable: the search budget|UNDECIDED: no operation succeeded before",
+                result.stdout):
+            undecided += 1  # too many indeterminate transactions, or too few runs
             print(f"undecided with --seed {seed}: {scenario}", flush=True)
         else:
             failed += 1

@@ -69,6 +69,8 @@ BEHAVIOURS = {
     "blocked": Behaviour(4, {"protocol": "progress"},
                          settings=['/faults=[{"at": "0s", "crash": "all"}]'],
                          differs={"run": 0, "run --state": 0, "replay": 0, "api::run": 0}),
+    "blocked on purpose": Behaviour(0, {"protocol": ""}, settings=[
+        '/faults=[{"at": "0s", "crash": "all"}]', "/expect/blocked=true"]),
     "no clients": Behaviour(0, {"protocol": "activity"},
                             settings=["/protocol=two_phase_commit", '/clients={"count": 0}']),
     "no damage": Behaviour(4, programs("damage"), settings=[DAMAGE], differs=BEYOND_HISTORY),
@@ -156,10 +158,10 @@ class Trial:
             printed = self.start(ORDAIN, "validate", "raft.json", "--print", *settings)
             (self.folder / "s.json").write_text(printed.stdout)
             return
-        test = (f"test --time-limit {self.behaviour.seconds} --faults-from boot --no-shrink"
+        test = (f"test --time-limit {self.behaviour.seconds} --no-shrink"
                 " --jobs 1 --junit j.xml")
         if SUBJECT == "bin":
-            test += " -w g-counter --node-count 1 --concurrency 4 --rate 10"
+            test += " -w g-counter --node-count 1 --concurrency 8 --rate 10"
         self.ordain("test", test + " --save-scenario s.json --history h.edn",
                     *settings, *self.verify)
         self.ordain("check FILE", "check h.edn")

@@ -40,10 +40,10 @@ std::string damage(const RuleInput& in) {
 // A lesson shows a blocked protocol on purpose, in a single run.
 std::string progress(const RuleInput& in) {
   const Evidence& sum = *in.evidence;
-  if (in.subject == TestSubject::protocol && sum.runs == 1) return "";
-  if (sum.invoked == 0 || sum.runs_without_ok + sum.runs_ok_only_after_healing < sum.runs)
-    return "";
-  return "no operation succeeded before healing; use fewer faults, or a longer test";
+  if (in.may_be_blocked || (in.subject == TestSubject::protocol && sum.runs == 1)) return "";
+  const uint64_t blocked = sum.runs_without_ok + sum.runs_ok_only_after_healing;
+  if (sum.invoked == 0 || blocked < sum.runs) return "";
+  return "no operation succeeded before healing; use fewer faults, or set /expect/blocked=true";
 }
 
 std::string activity(const RuleInput& in) {

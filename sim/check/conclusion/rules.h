@@ -32,7 +32,7 @@ struct RuleInput {
   bool is_unanswered = false, has_faults = false, has_disk_faults = false;
   // Of a campaign.
   const Evidence* evidence = nullptr;
-  bool has_disk_budget = true;
+  bool has_disk_budget = true, may_be_blocked = false;
 };
 
 struct RuleRow {

@@ -22,6 +22,8 @@ Tally::Tally(const Scenario& scenario, Kind kind)
       expect_(scenario.expect),
       draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr) {
   input_.has_disk_budget = scenario.disk.budget != 0;
+  const Value* blocked = scenario.tree.at_pointer("/expect/blocked");
+  input_.may_be_blocked = blocked != nullptr && blocked->flag;
   if (kind == Kind::search) reach_ = scenario.reach;
 }
 

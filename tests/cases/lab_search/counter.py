@@ -7,7 +7,12 @@ MODE = sys.argv[1]
 
 
 class Counter(Node):
+    def start(self):
+        self.is_stuck = MODE == "stuck" and self.load("number", 0) > 0
+
     def on_generate(self, request):
+        if self.is_stuck:
+            return None
         if MODE == "refuses":
             return self.reply_error(request, UNAVAILABLE, "no")
         number = self.load("number", 0) + 1

@@ -280,6 +280,24 @@ TEST(Junit, NamesTheReproAndSkipsWhatNoRunCouldJudge) {
   EXPECT_EQ(junit_xml({scenario}, outcome).find("<skipped"), std::string::npos);
 }
 
+TEST(Campaign, TranslatesTheNamesInOlderRecords) {
+  RunSummary old;
+  old.probes = {{"acted", 2}, {"\tServer\tPing", 7}};
+  old.evidence.faults = {{"loss", 1}, {"damage:*.wal", 0}};
+  std::string bytes = encode_summary(old);
+  bytes.resize(bytes.rfind("limits") - 4 * sizeof(uint64_t));  // release 0.9 wrote no more
+  // The second round reads the current format.
+  for (int round = 0; round < 2; ++round) {
+    const RunSummary read = decode_summary(bytes);
+    using Counts = std::map<std::string, uint64_t>;
+    EXPECT_EQ(read.probes, (Counts{{"acted", 2}}));
+    EXPECT_EQ(read.evidence.faults, (Counts{{"loss", 1}}));
+    EXPECT_EQ(read.evidence.damage, (Counts{{"*.wal", 0}}));
+    EXPECT_EQ(read.evidence.unhandled, (UnhandledMessages{{{"Server", "Ping"}, 1}}));
+    bytes = encode_summary(read);
+  }
+}
+
 TEST(Junit, EscapesWhatXmlWouldRead) {
   CampaignScenario scenario{rogue_scenario("nothing"), "a<b>.json"};
   CampaignOutcome outcome;
