@@ -14,6 +14,7 @@ struct Divergence {
   NodeId node;
   Time time;
   std::string what;  // "message RequestVote n1>n2#3 was {...} once and {...} the other time"
+  std::string text() const { return "event " + std::to_string(event) + ": " + what; }
 };
 
 std::optional<Divergence> verify(const RunSpec& spec, uint64_t seed);

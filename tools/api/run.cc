@@ -106,7 +106,7 @@ RunOutcome run(const Registry& registry, const PreparedRun& prepared, const RunO
     options.control.report(
         {"events", world.trace().count(), 0, format_seconds(world.now().ns) + " of virtual time"});
   };
-  driving.has_slow_steps = options.control.progress && prepared.spec.groups.back().runs_programs();
+  driving.has_slow_steps = options.control.progress && prepared.spec.group().runs_programs();
   if (driving.has_slow_steps) options.control.report({"events", 0, 0, "starting the nodes"});
   Activity activity;
   RunSpec spec = prepared.spec;

@@ -78,7 +78,7 @@ class Saver {
     }
     const PreparedRun prepared = prepare(registry_, read_scenario(found, scenario.path, registry_));
     if (const std::optional<Divergence> divergence = verify_repeated(prepared.spec, run.seed())) {
-      difference = "event " + std::to_string(divergence->event) + ": " + divergence->what;
+      difference = divergence->text();
     }
     if (difference.empty()) {
       ++tally.verified;

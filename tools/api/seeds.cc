@@ -76,8 +76,7 @@ SeedsOutcome run_seeds_with(const Registry& registry, const Scenario& scenario, 
     run.evidence.add(activity.evidence());
     const auto divergence = options.verify ? verify(prepared.spec, run.seed()) : std::nullopt;
     run.verified = options.verify && !divergence;
-    if (divergence)
-      run.divergence = "event " + std::to_string(divergence->event) + ": " + divergence->what;
+    if (divergence) run.divergence = divergence->text();
     const bool is_unexpected = tally.is_failure(run), has_passed = !is_unexpected && !divergence;
     out.seeds.last = run.seed();
     tally.add(std::move(run));

@@ -13,12 +13,12 @@ namespace ordain::cli {
 namespace {
 
 // What could not be written is told at the end, and is no success.
-int campaign_status(const CampaignOutcome& outcome, const std::vector<SavedFailure>& failures) {
-  std::string trouble = outcome.trouble;
-  for (const SavedFailure& saved : failures) {
+int campaign_status(const FuzzReport& report) {
+  std::string trouble = report.outcome.trouble;
+  for (const SavedFailure& saved : report.failures) {
     if (saved.repro.empty() && !is_unfinished(saved.failure.first)) trouble = saved.trouble;
   }
-  const int status = fuzz_status(outcome);
+  const int status = static_cast<int>(report.conclusion.status());
   if (trouble.empty()) return status;
   write_lines(stderr, "error", trouble);
   return status == 0 ? 2 : status;
@@ -87,7 +87,7 @@ int CampaignEnd::tell(const api::FuzzOutcome& outcome) {
     junit_->write(junit_xml(outcome.scenarios, outcome.campaign));
     junit_->close();
   }
-  return campaign_status(outcome.campaign, outcome.failures);
+  return campaign_status(report);
 }
 
 }  // namespace ordain::cli

@@ -48,13 +48,8 @@ std::string evidence_text(const Evidence& evidence, uint64_t runs,
         palette, "",
         "these figures cover " + std::to_string(evidence.runs) + " of " + count(runs, "run"));
   }
-  std::vector<std::string> hit;
-  for (const auto& [name, times] : probes) {
-    if (times > 0) hit.push_back(name + " " + std::to_string(times));
-  }
-  if (!hit.empty())
-    out += labelled(palette, "probes", "runs that reached each: " + join(hit, ", "));
-  const std::string missed = missed_probes(probes);
+  const std::string hit = counts_text(probes), missed = missed_probes(probes);
+  if (!hit.empty()) out += labelled(palette, "probes", "runs that reached each: " + hit);
   if (!missed.empty()) out += labelled(palette, "coverage", missed);
   return out;
 }

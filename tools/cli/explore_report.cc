@@ -152,8 +152,7 @@ std::string explore_json(const ExploreReport& report, const Names& names) {
 
 std::string explore_text(const ExploreReport& report, const Palette& palette) {
   const ExploreResult& result = report.result;
-  const std::string headline =
-      status_line(conclusion_of(report).status(), conclusion_of(report).summary, palette);
+  const std::string headline = result_line(conclusion_of(report), palette);
   std::string out = headline, reproduce;
   for (const ToldViolation& told : report.violations) {
     out += violation_text(told, palette);

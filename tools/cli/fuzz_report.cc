@@ -11,7 +11,6 @@
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/evidence_report.h"
 #include "tools/cli/result_line.h"
-#include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/files/typed_command.h"
 

@@ -13,7 +13,6 @@
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/harness_report.h"
 #include "tools/cli/progress.h"
-#include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
@@ -313,10 +312,9 @@ std::string TestCommand::describe_seed(const api::FuzzOutcome& campaign,
     if (is_unfinished(each.failure.first)) return "";  // a rerun could exhaust this process
     if (saved == nullptr || saved->failure.is_undecided()) saved = &each;
   }
-  test = simulate(saved == nullptr ? scenario_
-                                   : programs::scenario_of_run(bound_registry(), scenario_,
-                                                               saved->failure.first),
-                  &campaign.conclusion);
+  Scenario seeded = scenario_;
+  if (saved) seeded = programs::scenario_of_run(bound_registry(), scenario_, saved->failure.first);
+  test = simulate(seeded, &campaign.conclusion);
   const uint64_t seed = test->run.result.seed;
   const std::string again = saved != nullptr && programs::is_aimed(saved->failure.first)
                                 ? command_of("replay") + shell_word(saved->original_repro)

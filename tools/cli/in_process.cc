@@ -10,7 +10,6 @@
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/explore_report.h"
 #include "tools/cli/fuzz_report.h"
-#include "tools/cli/paragraph.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/story.h"
 #include "tools/files/typed_command.h"
@@ -54,11 +53,7 @@ class RunRecorder {
     std::string text =
         cli::header_text(run.scenario, run.result.seed, plain) + cli::report_text(report, plain);
     for (const Problem& warning : run.warnings) text += "warning: " + warning.text() + "\n";
-    if (run.divergence) {
-      text += cli::wrapped(plain, "NONDETERMINISTIC: two runs differ at event " +
-                                      std::to_string(run.divergence->event) + ": " +
-                                      run.divergence->what);
-    }
+    if (run.divergence) text += "the runs differ at " + run.divergence->text() + "\n";
     const bool conclusive = is_conclusive(run.status) && run.result.verdict != Verdict::undecided;
     return {run.status, run.result.violations, conclusive, std::move(text)};
   }

@@ -6,7 +6,6 @@
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
-#include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
 
@@ -15,8 +14,8 @@ namespace {
 
 constexpr uint64_t kMostPrinted = 20;  // failures, while the seeds run
 
-std::string counts_text(const std::string& name, api::Seeds seeds, uint64_t runs,
-                        uint64_t unexpected, uint64_t undecided) {
+std::string seeds_summary(const std::string& name, api::Seeds seeds, uint64_t runs,
+                          uint64_t unexpected, uint64_t undecided) {
   const std::string first = std::to_string(seeds.first);
   return name +
          (seeds.first == seeds.last ? ", seed " + first
@@ -29,8 +28,8 @@ std::string counts_text(const std::string& name, api::Seeds seeds, uint64_t runs
 std::string seeds_text(const ManyRuns& many, const api::SeedsOutcome& outcome, int64_t wall_ms) {
   const Palette palette = many.output.palette();
   std::string out = status_line(outcome.status,
-                                counts_text(many.scenario.name, outcome.seeds, outcome.runs,
-                                            outcome.unexpected, outcome.undecided) +
+                                seeds_summary(many.scenario.name, outcome.seeds, outcome.runs,
+                                              outcome.unexpected, outcome.undecided) +
                                     outcome.conclusion.remarks(),
                                 palette);
   if (const VerdictReason* first = outcome.conclusion.first_of_a_run()) {
@@ -126,7 +125,7 @@ std::string runs_summary(const std::string& name, api::Seeds seeds,
     expected += group->expected;
     undecided += group->undecided;
   }
-  return counts_text(name, seeds, runs, runs - expected, undecided);
+  return seeds_summary(name, seeds, runs, runs - expected, undecided);
 }
 
 std::string failed_seed_text(const RunResult& result, const Scenario& scenario) {

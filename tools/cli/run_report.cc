@@ -65,14 +65,6 @@ std::string outputs_text(const std::map<std::string, Bytes>& files) {
          "; `--output FOLDER` writes them";
 }
 
-std::string counts_text(const std::map<std::string, uint64_t>& counts) {
-  std::vector<std::string> parts;
-  for (const auto& [name, times] : counts) {
-    if (times > 0) parts.push_back(name + " " + std::to_string(times));
-  }
-  return join(parts, ", ");
-}
-
 // Counts lost and duplicated messages too, so that the total is the one that `shrink` reports.
 std::string faults_text(const RunResult& result) {
   std::map<std::string, uint64_t> counts = {{"lost message", result.messages.lost},
@@ -268,6 +260,14 @@ std::string old_rules_row(const Scenario& scenario, const Palette& palette) {
                   "the old rules of engine " + std::string(scenario.rules().name()) +
                       R"( apply; for the current ones, set "fault_semantics" to ")" +
                       std::string(EngineRules().name()) + '"');
+}
+
+std::string counts_text(const std::map<std::string, uint64_t>& counts) {
+  std::vector<std::string> parts;
+  for (const auto& [name, times] : counts) {
+    if (times > 0) parts.push_back(name + " " + std::to_string(times));
+  }
+  return join(parts, ", ");
 }
 
 std::string some_of(const std::vector<std::string>& names) {

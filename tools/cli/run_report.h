@@ -86,6 +86,7 @@ void tell(const RunReport& report, const OutputOptions& output, std::chrono::nan
 
 // The names, or of many the first few and how many more there are.
 std::string some_of(const std::vector<std::string>& names);
+std::string counts_text(const std::map<std::string, uint64_t>& counts);  // "a 2, b 1"; omits 0
 // Those that were hit 0 times.
 std::string missed_probes(const std::map<std::string, uint64_t>& probes);
 

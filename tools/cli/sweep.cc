@@ -50,7 +50,7 @@ class SweepPrinter {
     if (point == nullptr) return out;
     const std::string& heading = point->measured.heading;
     out += labelled(palette_, "first", (heading.empty() ? "" : heading + ", ") + failure(*point));
-    return out + labelled_command(palette_, "reproduce", command(*point, failing_seed(*point)));
+    return out + labelled_command(palette_, "reproduce", command(*point));
   }
 
   std::string text() const {
@@ -77,7 +77,7 @@ class SweepPrinter {
         write_measurements(out, point.measured);
         write_failed_seeds(out, point.runs);
         if (point.runs.conclusion.first_of_a_run() != nullptr)
-          out.field("reproduce", command(point, failing_seed(point)));
+          out.field("reproduce", command(point));
         out.end_object();
       }
       out.end_array();
@@ -92,7 +92,7 @@ class SweepPrinter {
     std::vector<std::string> more = notes();
     if (const api::SweepPoint* point = files.wants_page() ? first_failing() : nullptr) {
       more.push_back(point->measured.heading + ", " + failure(*point));
-      more.push_back("Reproduce: " + command(*point, failing_seed(*point)));
+      more.push_back("Reproduce: " + command(*point));
     }
     files.write_page(command_.scenario.name, outcome_.status, summary_, more, rows_);
     if (!files.wants_junit()) return;
@@ -110,10 +110,6 @@ class SweepPrinter {
   const report::MeasuredRows& rows() const { return rows_; }
 
  private:
-  static uint64_t failing_seed(const api::SweepPoint& point) {
-    return point.runs.conclusion.first_of_a_run()->seed;
-  }
-
   static std::string failure(const api::SweepPoint& point) {
     const VerdictReason& reason = *point.runs.conclusion.first_of_a_run();
     return "seed " + std::to_string(reason.seed) + ": " +
@@ -131,9 +127,10 @@ class SweepPrinter {
     return any;
   }
 
-  std::string command(const api::SweepPoint& point, uint64_t seed) const {
+  std::string command(const api::SweepPoint& point, std::optional<uint64_t> seed = {}) const {
+    if (!seed) seed = point.runs.conclusion.first_of_a_run()->seed;
     std::string out =
-        command_.source.command("run", command_.scenario, " --seed " + std::to_string(seed));
+        command_.source.command("run", command_.scenario, " --seed " + std::to_string(*seed));
     for (const std::string& setting : point.settings) out += " --set " + shell_word(setting);
     return out + (point.runs.nondeterministic.empty() ? "" : " --verify");
   }

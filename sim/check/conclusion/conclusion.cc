@@ -42,10 +42,6 @@ std::vector<std::string> Evidence::faults_without_effect() const {
   return out;
 }
 
-std::vector<std::string> Evidence::operations_without_success() const {
-  return never_counted(operations);
-}
-
 api::Status Conclusion::status() const {
   return reasons.empty() ? api::Status::passed : row_of(reasons.front().rule).status;
 }

@@ -30,6 +30,9 @@ std::string_view name_of(Status status);
 
 class JsonWriter;
 
+// Returns the names whose count is 0.
+std::vector<std::string> never_counted(const std::map<std::string, uint64_t>& counts);
+
 // How much one or several runs exercised: without it, a pass may only mean that nothing happened.
 struct Evidence {
   uint64_t runs = 0;  // that it covers: files of engines before 0.8 and lost runs have none
@@ -54,7 +57,7 @@ struct Evidence {
 
   void add(const Evidence& more);
   std::vector<std::string> faults_without_effect() const;
-  std::vector<std::string> operations_without_success() const;
+  std::vector<std::string> operations_without_success() const { return never_counted(operations); }
   bool properties_had_no_input() const { return watched_runs > 0 && runs_with_input == 0; }
 };
 
@@ -69,9 +72,6 @@ inline constexpr std::array kEvidenceCounts{&Evidence::runs,
 
 // Reports list the damage of a file pattern among the faults, with this prefix.
 inline constexpr const char* kDamageLabel = "damage:";
-
-// Returns the names whose count is 0.
-std::vector<std::string> never_counted(const std::map<std::string, uint64_t>& counts);
 
 struct Conclusion {
   std::string summary{};                 // follows the status on the result line

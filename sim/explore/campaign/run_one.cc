@@ -154,9 +154,7 @@ void verify_run(const GuidedRun& guided, const RunOrder& order, RunSummary& summ
       same && !compares_starts ? std::nullopt : verify(spec, summary.seed());
   summary.verified = same && !divergence;
   if (summary.verified) return;
-  summary.divergence = divergence
-                           ? "event " + std::to_string(divergence->event) + ": " + divergence->what
-                           : "a second run had a different digest";
+  summary.divergence = divergence ? divergence->text() : "a second run had a different digest";
 }
 
 }  // namespace

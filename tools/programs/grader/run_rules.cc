@@ -2,9 +2,10 @@
 
 #include <algorithm>
 
+#include "protocols/maelstrom/statistics.h"
+#include "sim/base/text.h"
 #include "sim/check/conclusion/rules.h"
 #include "sim/run/export/event_text.h"
-#include "tools/programs/harness_run.h"
 
 namespace ordain::grader {
 namespace {
