@@ -135,10 +135,11 @@ TEST(Run, WritesOneJsonObjectWithTheFixedKeysInOrder) {
   const Finished run = ordain({"run", kCorrupted, "--format", "json"});
   const ordered_json report = ordered_json::parse(run.out);
   EXPECT_EQ(keys_of(report),
-            (std::vector<std::string>{"scenario", "protocol", "seed", "digest", "verdict",
-                                      "expected", "violations", "virtual_time_ns", "events",
-                                      "messages", "operations", "faults", "probes", "liveness",
-                                      "swarm", "verified", "replay", "wall_ms"}));
+            (std::vector<std::string>{"scenario",   "protocol",        "seed",   "digest",
+                                      "verdict",    "expected",        "status", "reasons",
+                                      "violations", "virtual_time_ns", "events", "messages",
+                                      "operations", "faults",          "probes", "liveness",
+                                      "swarm",      "verified",        "replay", "wall_ms"}));
   EXPECT_EQ(keys_of(report["violations"][0]),
             (std::vector<std::string>{"property", "reason", "event", "virtual_time_ns", "node",
                                       "fingerprint"}));
@@ -301,7 +302,7 @@ TEST(Run, NamesAFewProbesThatWereNeverHitAndTheJsonAll) {
   EXPECT_TRUE(std::regex_search(told, std::regex("not reached:( \\w+,){4} \\w+ and " + rest)))
       << told;
   const std::string many = report({"--seeds", "1..2"});
-  EXPECT_TRUE(has(many, "leader_elected in 2 runs")) << many;
+  EXPECT_TRUE(has(many, "leader_elected 2")) << many;
   EXPECT_TRUE(std::regex_search(many, std::regex(R"(more\s+\(--format)"))) << many;
 }
 

@@ -39,7 +39,7 @@ Conclusion conclude_all(std::span<const ScenarioOutcome> outcomes, bool interrup
     runs += each.runs;
     out.evidence.add(each.evidence);
     std::vector<VerdictReason> objections = each.objections;
-    if (each.runs == 0)
+    if (each.runs == 0 && each.failures.empty())
       objections = {{VerdictRule::limits, "no run finished, so nothing was checked"}};
     for (const auto& one : objections) out.add({one.rule, which + one.text, one.runs, one.seed});
     if (const uint64_t times = each.nondeterministic.size(); times > 0) {

@@ -39,7 +39,7 @@ TEST(Library, EveryWayToRunReportsUnhandledMessages) {
   EXPECT_EQ(all_of(run(registry, scenario).warnings),
             "Careless received 2 Stray messages that no handler took\n");
   EXPECT_EQ(all_of(run_seeds(registry, scenario, {1, 3}).warnings),
-            "Careless received 6 Stray messages that no handler took\n");
+            "Careless received Stray messages that no handler took, in 3 runs\n");
   const test::TemporaryFolder folder;
   FuzzOptions options;
   options.campaign.runs = 3;

@@ -273,8 +273,8 @@ TEST(MaelstromWorkloads, WithoutEvidenceTheRunIsUndecided) {
   const Tamper silent_n2 = [](const Message& request, Value& reply) {
     if (request.dest() == "n2" && request.type() == "read") drop(reply);
   };
-  EXPECT_TRUE(
-      has(outcome({"g-set", true, silent_n2}), "undecided: set_converges: no final read at n2"));
+  EXPECT_TRUE(has(outcome({"g-set", true, silent_n2}),
+                  "undecided: operations_succeed: no final read at n2"));
 }
 
 TEST(MaelstromWorkloads, AMalformedReplyNamesItsField) {
