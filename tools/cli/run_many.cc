@@ -36,6 +36,7 @@ std::string seeds_text(const ManyRuns& many, const api::SeedsOutcome& outcome, i
     const char* option = first->rule == VerdictRule::determinism ? " --verify" : "";
     out += labelled_command(palette, "reproduce", many.command(first->seed) + option);
   }
+  out += old_rules_row(many.scenario, palette);
   out += evidence_text(outcome.conclusion.evidence, outcome.runs, outcome.probes, palette);
   if (many.verify) {
     out += labelled(palette, "verified",
