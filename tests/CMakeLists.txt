@@ -143,6 +143,7 @@ foreach(part python go javascript workloads fsync facts shrink)
 endforeach()
 add_executable(library_verdicts programs/agreement/library_verdicts.cpp)
 target_link_libraries(library_verdicts PRIVATE ordain_lib)
+ordain_area(programs library_verdicts)
 foreach(part bin cluster protocol manual)
   add_test(NAME agreement.${part} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs/agreement_test.py
     $<TARGET_FILE:ordain> $<TARGET_FILE:library_verdicts> ${part})
