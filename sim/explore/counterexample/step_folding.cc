@@ -105,9 +105,9 @@ bool StepFolder::continue_handler(const std::vector<TraceEvent>& events, StepCol
 // must also be of a type that recurs often.
 void StepFolder::mark_heartbeats() {
   constexpr uint64_t kOften = 4;
-  constexpr size_t kNone = SIZE_MAX;
+  constexpr size_t kNoCause = SIZE_MAX;
   std::map<MessageId, size_t> senders;
-  std::vector<size_t> causes(held_.size(), kNone);
+  std::vector<size_t> causes(held_.size(), kNoCause);
   std::vector<uint64_t> hops(held_.size());  // 1 for a timer; 0 if no timer has led to the step
   std::map<std::pair<NodeId, uint64_t>, std::pair<uint64_t, size_t>> seen;  // count, latest index
   std::map<NodeId, size_t> changed, restarted;
@@ -127,7 +127,7 @@ void StepFolder::mark_heartbeats() {
     }
     const TraceEvent& trigger = events.front();
     const bool is_timer = trigger.kind == EventKind::timer;
-    const bool follows_timer = causes[i] != kNone && hops[causes[i]] > 0;
+    const bool follows_timer = causes[i] != kNoCause && hops[causes[i]] > 0;
     if (!is_timer && trigger.kind != EventKind::deliver) continue;
     if (is_timer && !has_event(events, EventKind::send) && !has_event(events, EventKind::log)) {
       continue;
@@ -143,7 +143,7 @@ void StepFolder::mark_heartbeats() {
     if (++times >= kOften && follows_timer) periodic.insert(trigger.payload.name());
   }
   for (size_t i = held_.size(); i-- > 0;) {
-    if (causes[i] == kNone) continue;
+    if (causes[i] == kNoCause) continue;
     const Payload& message = held_[i].events.front().payload;
     if (!message || !periodic.contains(message.name())) held_[i].is_folded = false;
     if (!held_[i].is_folded) held_[causes[i]].is_folded = false;  // each shown message has a sender
