@@ -12,6 +12,8 @@ namespace ordain {
 inline constexpr auto kRuleVersions = std::to_array<std::string_view>({"0.3", "0.4", "0.8"});
 using EngineRules = RulesAmong<kRuleVersions>;
 
+// The names are spelled like enumerators.
+// NOLINTBEGIN(readability-identifier-naming)
 namespace quirk {
 
 constexpr Quirk ended_by(std::string_view version) { return EngineRules::ended_by(version); }
@@ -132,4 +134,5 @@ inline constexpr Quirk timeouts_not_updated = ended_by("0.8");
 inline constexpr Quirk gaps_excuse_nothing = ended_by("0.8");
 
 }  // namespace quirk
+// NOLINTEND(readability-identifier-naming)
 }  // namespace ordain
