@@ -36,7 +36,7 @@ if(NOT ORDAIN_TESTS)
 endif()
 include(areas.cmake)
 
-# Where many files are compiled at once, the tests are, too: `out` are files that hold 48 tests each.
+# Where many files are compiled at once, the tests are, too: `out` are files that hold 24 tests each.
 # There each test's file has a namespace within its own, so that helpers called alike stay apart.
 function(ordain_together name out)
   set(tests ${ARGN})
@@ -47,7 +47,7 @@ function(ordain_together name out)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${tests})
   set(number 0)
   foreach(test ${tests})
-    math(EXPR batch "${number} / 48")
+    math(EXPR batch "${number} / 24")
     set(file ${CMAKE_CURRENT_BINARY_DIR}/together/${name}_${batch}.cc)
     if(NOT file IN_LIST files)
       list(APPEND files ${file})
