@@ -232,19 +232,28 @@ class Builds(unittest.TestCase):
         self.assertIn("./dev test page", self.output)
 
     def test_an_area_builds_and_runs_only_its_own_tests(self):
+        both = "tests_net tests_cli ordain"
+        (self.root / "sim/net/link").mkdir(parents=True)
         for words, targets, selection in (
-                ("net", "tests_net", r"\(net\)\$ -j \d+\n"),
-                ("tests/unit/net/ -R cli", "tests_net", r"\(net\)\$ -j \d+ -R cli\n"),
-                ("unit_net cli", "tests_net tests_cli ordain", r"\(net\|cli\)\$ ")):
+                ("sim/net/link", "tests_net", " -L ^(unit_)?(net)$\n"),
+                ("tests/unit/net/ -R cli", "tests_net", " -R cli -L ^(unit_)?(net)$\n"),
+                ("-V unit_net -j 1 cli", both, " -V -j 1 -L ^(unit_)?(net|cli)$\n")):
             self.dev("test " + words)
             self.assertEqual((self.root / "targets").read_text(), targets + "\n")
-            self.assertRegex(self.output, selection)
+            self.assertIn(selection, self.output)
 
-    def test_an_unknown_area_is_refused_with_the_list(self):
+    def test_failed_tests_run_again_by_name(self):
+        log = self.root / "build/first/Testing/Temporary/LastTestsFailed.log"
+        log.parent.mkdir(parents=True)
+        log.write_text("20:unit_net.A.B\n7:cli.C/g++\n")
+        self.dev("test --rerun-failed")
+        self.assertIn("-R ^(unit_net.A.B|cli.C.g..)$ ", self.output)
+
+    def test_an_unknown_area_is_refused_with_a_suggestion(self):
         with self.assertRaises(subprocess.CalledProcessError) as refusal:
-            self.dev("test net ent")
+            self.dev("test net nett")
         self.assertEqual(refusal.exception.returncode, 2)
-        self.assertIn('"ent". The areas are:\ncli net\n', refusal.exception.output)
+        self.assertIn('"nett"; similar: net\n', refusal.exception.output)
         self.assertEqual(self.dev("test areas"), [])
         self.assertEqual(self.output, "cli net\n")
 

@@ -1,44 +1,63 @@
 # shellcheck shell=bash
 # Implements `./dev test`. The caller sets $root and the lists of packages, and defines build().
 
-list_areas() { cut -d' ' -f1 "${build:?}/areas.txt" | sort -u | xargs | fold -sw 80; }
+# tests/areas.cmake writes areas.txt, whose lines are "AREA TARGET".
+all_areas() { cut -d' ' -f1 "${build:?}/areas.txt" | sort -u; }
 
-# area_of WORD: prints the area of a name or a folder, such as net, sim/net or tests/unit/net/.
+# area_of WORD: prints the area of a name, or the innermost one of a path such as sim/net/network.h.
 area_of() {
-  local name=${1%/}
-  name=${name##*/}
-  echo "${name#unit_}"
-}
-
-# targets_of AREA...: prints the targets that the areas need, which tests/areas.cmake lists.
-targets_of() {
-  local area
-  for area in "$@"; do
-    awk -v area="$area" '$1 == area { print $2; found = 1 } END { exit !found }' \
-      "$build/areas.txt" && continue
-    say "there is no test area \"$area\". The areas are:"
-    list_areas >&2
-    say "-R selects tests by name, as in: ./dev test protocols paper -R Raft"
-    return 2
+  local path=/${1%/} name similar
+  while [ -n "$path" ]; do
+    name=${path##*/} path=${path%/*}
+    if all_areas | grep -Fx -- "${name#unit_}"; then return; fi
+    [[ -e $1 || -e ${root:?}/$1 ]] || break
   done
+  similar=$(all_areas | awk -v start="${1:0:3}" 'index($0, start) == 1' | xargs)
+  say "there is no test area \"$1\"${similar:+; similar: $similar}"
+  say '"./dev test areas" lists them, and -R selects tests by name, as in:'
+  say "  ./dev test protocols paper -R Raft"
+  return 2
 }
 
-# run_tests AREA... CTEST_ARGUMENT...
+# Prints a pattern for the tests that failed last. ctest's --rerun-failed selects them by number, and
+# the numbers change when another area is built.
+failed_tests() {
+  local log=$build/Testing/Temporary/LastTestsFailed.log
+  [ -s "$log" ] || { say "no test has failed in ${build#"$root"/}" && return 2; }
+  echo "^($(cut -d: -f2- "$log" | tr -c 'A-Za-z0-9_\n' . | paste -sd'|' -))\$"
+}
+
+# takes_value WORD: whether it is an option of ctest whose value is the next word.
+takes_value() {
+  local flags='[NQF]|VV?|j.+|.*=.*|-rerun-failed|-.*verbose|-.*-on-failure|-progress|-schedule-random'
+  [[ $1 == -* && ! $1 =~ ^-($flags)$ ]]
+}
+
+# run_tests [AREA | CTEST_ARGUMENT]...
 run_tests() {
-  local how=(--output-on-failure --no-tests=error --no-label-summary) areas='' targets=all status=0
+  local how=(--output-on-failure --no-tests=error --no-label-summary -j "$("$root/tools/setup/jobs")")
+  local word previous='' areas='' pattern targets=all status=0
   [ ! -t 1 ] || how+=(--progress)
-  while [[ $# -gt 0 && $1 != -* ]]; do
-    areas+=${areas:+ }$(area_of "$1")
-    shift
-  done
   # shellcheck disable=SC2034  # build() reads it
   preset=$(preset_for test all)
+  [ $# = 0 ] || build build.ninja
+  for word in "$@"; do
+    if [ "$word" = --rerun-failed ]; then
+      pattern=$(failed_tests)
+      how+=(-R "$pattern")
+    elif [[ $word == -* ]] || takes_value "$previous"; then
+      how+=("$word")
+    elif [ "$word" = areas ]; then
+      all_areas | xargs | fold -sw 80
+      exit
+    else
+      areas+=${areas:+|}$(area_of "$word")
+    fi
+    previous=$word
+  done
   if [ -n "$areas" ]; then
-    build build.ninja
-    [ "$areas" != areas ] || { list_areas && exit; }
-    # shellcheck disable=SC2086
-    targets=$(targets_of $areas)
-    how+=(-L "^(unit_)?(${areas// /|})\$")
+    targets=$(grep -E "^($areas) " "$build/areas.txt" | cut -d' ' -f2)
+    how+=(-L "^(unit_)?($areas)\$")
   elif [ $# = 0 ]; then
     how+=(-LE '^(page|slow)$')
   elif [[ $* != *page* ]]; then
@@ -47,15 +66,14 @@ run_tests() {
   need "${program_needs[@]:?}" "${tests_need[@]:?}" python3 python3-jsonschema procps golang-go \
     nodejs gdb
   unpack_chart_js || (need libjs-chart.js) || say "the tests of --report will fail"
-  if [[ " $areas " == *" page "* ]]; then
-    "${root:?}/dev" page
+  if [[ "|$areas|" == *"|page|"* ]]; then
+    "$root/dev" page
     (need chromium) || say "skipping the browser tests"
   fi
   # shellcheck disable=SC2086
   build $targets
   export ORDAIN_HISTORIES=${ORDAIN_HISTORIES:-$root/../shared/histories}
-  ctest --test-dir "$build" "${how[@]}" -j "$("$root/tools/setup/jobs")" "$@" || status=$?
-  [ -n "$areas$*" ] ||
-    say 'CI also runs "./dev test slow" and, for the explorer, "./dev test page".'
+  ctest --test-dir "$build" "${how[@]}" || status=$?
+  [ $# -gt 0 ] || say 'CI also runs "./dev test slow" and, for the explorer, "./dev test page".'
   exit $status
 }
