@@ -43,7 +43,8 @@ std::string progress(const RuleInput& in) {
   if (in.may_be_blocked || (in.subject == TestSubject::protocol && sum.runs == 1)) return "";
   const uint64_t blocked = sum.runs_without_ok + sum.runs_ok_only_after_healing;
   if (sum.invoked == 0 || blocked < sum.runs) return "";
-  return "no operation succeeded before healing; use fewer faults, or set /expect/blocked=true";
+  return "no operation succeeded before healing; run longer, with more operations or fewer faults, "
+         "or set /expect/blocked=true";
 }
 
 std::string activity(const RuleInput& in) {
