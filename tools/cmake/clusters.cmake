@@ -10,4 +10,4 @@ const char* fetch_script() { return R"script(@text@)script"; }
 }
 ]])
 target_sources(tools_clusters PRIVATE ${script_source})
-set_source_files_properties(${script_source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(${script_source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)

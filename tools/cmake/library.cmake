@@ -1,7 +1,7 @@
 # The target `ordain::ordain` for add_subdirectory and FetchContent, and the program's version text.
 if(NOT ORDAIN_RUN_ONLY)
   include(${CMAKE_CURRENT_LIST_DIR}/project_template.cmake)
-  ordain_library(tools_new SOURCES tools/library/new/project.cc ${template_source} ON tools_files)
+  ordain_library(tools_new SOURCES tools/library/new/project.cc ${template_source} ON tools_api)
   target_link_libraries(ordain_lib PUBLIC tools_new)
 endif()
 
