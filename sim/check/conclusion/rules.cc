@@ -41,6 +41,7 @@ std::string damage(const RuleInput& in) {
 std::string progress(const RuleInput& in) {
   const Evidence& sum = *in.evidence;
   if (in.may_be_blocked || (in.subject == TestSubject::protocol && sum.runs == 1)) return "";
+  if (sum.ok > 0 && !in.has_faults && sum.faults.empty()) return "";  // healing changed nothing
   const uint64_t blocked = sum.runs_without_ok + sum.runs_ok_only_after_healing;
   if (sum.invoked == 0 || blocked < sum.runs) return "";
   return "no operation succeeded before healing; run longer, with more operations or fewer faults, "

@@ -21,6 +21,9 @@ Tally::Tally(const Scenario& scenario, Kind kind)
       input_{scenario.nodes.subject(), scenario.rules()},
       expect_(scenario.expect),
       draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr) {
+  for (const char* source : {"/faults", "/swarm", "/overrides", "/network/links", "/disk"}) {
+    input_.has_faults |= scenario.tree.at_pointer(source) != nullptr;
+  }
   input_.has_disk_budget = scenario.disk.budget != 0;
   const Value* blocked = scenario.tree.at_pointer("/expect/blocked");
   input_.may_be_blocked = blocked != nullptr && blocked->flag;
