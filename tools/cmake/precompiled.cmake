@@ -20,7 +20,7 @@ function(ordain_precompile_layers)
   set(groups "")
   foreach(layer ${layers})
     set(headers standard)
-    if(layer STREQUAL ordain_lib)
+    if(layer STREQUAL ordain_lib AND NOT CMAKE_UNITY_BUILD)  # only then do many units read CLI11
       set(headers cli)
     elseif(layer MATCHES "^sim_(scenario|program|explore)$" OR NOT layer MATCHES "^(sim_|tools_(process|runner)$)")
       set(headers engine)
