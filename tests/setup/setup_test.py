@@ -266,14 +266,15 @@ class Builds(unittest.TestCase):
 class Ci(unittest.TestCase):
     """Runs .ci/run with sections that do nothing but fail if their name has a given word."""
 
-    def run_ci(self, failing="no section", minutes=0):
+    def run_ci(self, failing="no section", minutes=0, failure="false"):
         text = (SETUP.parents[1] / ".ci/run").read_text()
         self.assertIn('  "${@:2}" ||', text)
         with tempfile.TemporaryDirectory() as folder:
             Path(folder, "tools").symlink_to(SETUP.parent)
             script = Path(folder, ".ci/run")
             script.parent.mkdir()
-            script.write_text(text.replace('  "${@:2}" ||', f'[[ $1 != *"{failing}"* ]] ||'))
+            command = f'[[ $1 != *"{failing}"* ]] || {failure} ||'
+            script.write_text(text.replace('  "${@:2}" ||', command))
             done = subprocess.run(["bash", script], text=True, capture_output=True, check=False,
                                   env={**os.environ, "SECONDS": str(60 * minutes)})
         return done.returncode, done.stdout.splitlines()[-1].split()[0]
@@ -282,6 +283,10 @@ class Ci(unittest.TestCase):
         self.assertEqual(self.run_ci(), (0, "ok"))
         self.assertEqual(self.run_ci("arm64"), (1, "FAILED"))
         self.assertEqual(self.run_ci("sanitizers: compile"), (1, "FAILED"))
+
+    def test_a_section_that_dies_without_its_row_fails_the_run(self):
+        for name in ("arm64", "sanitizers: compile"):
+            self.assertEqual(self.run_ci(name, failure="exit 1"), (1, "FAILED"))
 
     def test_the_last_line_warns_of_a_slow_run(self):
         self.assertEqual(self.run_ci(minutes=73), (0, "warning:"))
