@@ -132,8 +132,9 @@ std::string explore_json(const ExploreReport& report, const Names& names) {
     out.field("complete", result.complete());
     out.field("cut_by", result.cut);
     out.field("reduction", report.scenario.explore.reduction);
-    out.field("expected", report.expected());
-    conclusion_of(report).write_members(out);
+    const Conclusion conclusion = conclusion_of(report);
+    out.field("expected", conclusion.passed());
+    conclusion.write_members(out);
     if (!report.undecided().empty()) out.field("undecided", report.undecided());
     write_violations(out, report, names);
     out.field("probes", result.probes);
@@ -193,12 +194,13 @@ std::string explore_text(const ExploreReport& report, const Palette& palette) {
 }
 
 std::string explore_quiet_text(const ExploreReport& report, const Palette& palette) {
-  std::string out = report.scenario.name + ": " + conclusion_of(report).summary + "; " +
+  const Conclusion conclusion = conclusion_of(report);
+  std::string out = report.scenario.name + ": " + conclusion.summary + "; " +
                     count(report.result.states, "state") + ", " + completeness(report.result);
   for (const ToldViolation& told : report.violations) {
     out += "; " + told.violation.property + ": " + told.violation.reason;
   }
-  return unwrapped_result(conclusion_of(report).status(), out, palette);
+  return unwrapped_result(conclusion.status(), out, palette);
 }
 
 }  // namespace ordain::cli
