@@ -7,6 +7,7 @@ import signal
 import socket
 import subprocess
 import sys
+import time
 from pathlib import Path
 
 PING = {"name": "p", "protocol": "ping", "nodes": 3}
@@ -55,6 +56,9 @@ def port_is_freed():
     connection = send("POST", "/tasks", json.dumps(
         {"do": "fuzz", "seconds": 2, "scenario": json.dumps(PING)}))
     assert connection.getresponse().status == 201
+    # posix_spawn returns before exec has closed the child's descriptors, so wait for its output.
+    while json.load(send("GET", "/tasks/1").getresponse()).get("progress") == "":
+        time.sleep(0.05)
     server.kill()  # the job goes on until its two seconds are over
     server.wait()
     with socket.socket() as again:
