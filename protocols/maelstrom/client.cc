@@ -231,7 +231,8 @@ void Client::request(Value body, Ctx& ctx) {
   body.set("msg_id", Value::number(++msg_id_));
   ctx.send(server, Message(settings.roster.name(ctx.self()), settings.roster.name(server),
                            std::move(body)));
-  ctx.set_timer(Timer::request_timeout, settings.request_timeout());
+  const Duration least = call_.is_final ? settings.final_timeout : Duration{};
+  ctx.set_timer(Timer::request_timeout, std::max(least, settings.request_timeout()));
 }
 
 // A poll that returns messages commits their offsets, and succeeds only if the commit does.

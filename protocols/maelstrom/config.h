@@ -67,6 +67,7 @@ struct Config {
   bool counter = false;                                         // unique-ids
   bool test_and_set = false;                                    // lin-kv
   std::shared_ptr<const hosting::Declarations> declarations{};  // null: there are none
+  Duration final_timeout{};
 };
 
 // All that clients, services and checkers know about a test.

@@ -153,6 +153,7 @@ std::shared_ptr<const AnyTable> config_table() {
              "schemas in full; `ordain test` sets it")
       .at_least(1)
       .at_most(2)
+      .field("final_timeout", &Config::final_timeout, "the least timeout of requests after healing")
       .field("node_names", &Config::node_names, "the servers' names; default: n0, n1, ...")
       .field(declaration_field("facts",
                                "the fields of the programs' own facts, or \"../lab.json\" for a "
@@ -325,7 +326,7 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher) {
       "key_count",  "max_txn_length", "max_writes_per_key", "timeout",
       "reports",    "file_system",    "crash_points",       "workload_version",
       "node_names", "counter",        "test_and_set",       "facts",
-      "invariants"};
+      "invariants", "final_timeout"};
   out.shrinkable = {{"/rate", true}, {"/key_count"}, {"/max_txn_length", true}};
   out.prepare = [bound = launcher != nullptr](const ClusterPlan&) -> std::vector<Problem> {
     if (bound) return {};

@@ -208,6 +208,7 @@ class LabChecker {
       facts.emplace_back(type->name);
     check_keys(at + "/progress/facts", "fact", facts);
     check_keys(at + "/limits/facts", "fact", facts);
+    check_keys(at + "/search/each_run", "fact", facts);
     if (test.search) check_search(*test.search, at);
     if (test.progress.ok > 0 && test.scenario.group().plan.clients == 0) {
       problem(at + "/progress/ok", "the scenario has no clients, so no operation can succeed");

@@ -49,6 +49,7 @@ struct SearchTask {
   uint64_t events = 0;         // for the seeds 1, 2, ...
   uint64_t hidden_events = 0;  // for seeds from the secret
   std::string strategy = "default";
+  FactCounts each_run{};  // minimums; those of LabTest::progress apply to the sum of the runs
 };
 
 // The limits on scenarios that a student writes.

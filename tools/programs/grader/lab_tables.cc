@@ -100,6 +100,8 @@ auto search_table() {
       .field("hidden_events", &SearchTask::hidden_events, "the same for seeds from the secret")
       .at_most(kMaxEvents)
       .field("strategy", &SearchTask::strategy, "a strategy of `fuzz`")
+      .field(decoded_field("each_run", &SearchTask::each_run, read_by_name<uint64_t>,
+                           "the fewest reports of each fact in every run"))
       .share();
 }
 

@@ -179,9 +179,9 @@ Finding judge_run(const Grading& grading, const LabTest& test, const CountedRun&
     return abandoned_run(result, counts, scenario.limits.events);
   }
   const uint64_t ok = result.operations.ok;
-  std::string reason =
-      missing_progress(test.progress, ok, result.operations.invoked, counts, &scenario);
-  if (!reason.empty() && !test.search) return failure("progress", reason);
+  const Minimums least = test.search ? Minimums{0, {}, test.search->each_run} : test.progress;
+  std::string reason = missing_progress(least, ok, result.operations.invoked, counts, &scenario);
+  if (!reason.empty() && (!test.search || !least.facts.empty())) return failure("progress", reason);
   reason = exceeded_limit(test.limits, result, counts, meter.disk_bytes);
   if (reason.empty()) reason = slow_element(test.limits.stable_latency, result, plan);
   if (!reason.empty()) return failure("limits", reason);
