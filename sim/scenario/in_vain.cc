@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/scenario/always_checked.h"
 #include "sim/scenario/independent_groups.h"
 #include "sim/scenario/reading.h"
 #include "sim/scenario/site_name.h"
@@ -265,6 +266,15 @@ std::vector<Problem> in_vain(const Scenario& scenario) {
   if (scenario.repro() != nullptr) return {};
   Reading reading;
   warn_of_independent_groups(scenario, reading);
+  const Value* properties = scenario.tree.find("properties");
+  for (size_t i = 0; properties != nullptr && i < properties->items.size(); ++i) {
+    const std::string& name = properties->items[i].text;
+    if (!name.starts_with('-') || !is_always_checked(name.substr(1))) continue;
+    reading.problem(
+        At{*properties, nullptr, "/properties"}.element(i),
+        name.substr(1) + " is always checked, so this entry has no effect",
+        name == "-no_crash" ? R"(the setting "restart" allows a program to exit)" : "remove it");
+  }
   if (faults == nullptr) return reading.problems();
   const At list{*faults, nullptr, "/faults"};
   for (size_t i = 0; i < scenario.faults.size() && i < faults->items.size(); ++i) {

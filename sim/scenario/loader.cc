@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/additions.h"
+#include "sim/scenario/always_checked.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/group_list_reader.h"
@@ -313,11 +314,7 @@ void Loader::read_expect() {
   }
   const At violates{*at.value.find("violates"), &at, "/violates"};
   if (!known_property(violates, *text.violates)) return;
-  // Nodes report these themselves, whichever properties are chosen.
-  const std::set<std::string_view> always_checked{"no_crash",         "well_formed",
-                                                  "no_library_error", "initializes",
-                                                  "becomes_ready",    "no_forbidden_log"};
-  if (!always_checked.contains(*text.violates) && !is_chosen(*text.violates)) {
+  if (!is_always_checked(*text.violates) && !is_chosen(*text.violates)) {
     reading_.problem(violates, "\"properties\" leaves out " + *text.violates +
                                    ", so its violation cannot be detected");
   }
