@@ -298,7 +298,8 @@ inline void Run::observe() {
   }
   if (runs_programs_) {
     follow_shared_boot(world_, result_.seed);
-    for (OpRecord& record : seen.operations) record.is_between_faults = is_between_faults(world_);
+    const bool is_calm = !seen.operations.empty() && is_between_faults(world_);
+    for (OpRecord& record : seen.operations) record.is_between_faults = is_calm;
   }
   monitor_.observe(seen);
 }
@@ -343,6 +344,7 @@ RunResult Run::finish() {
   out.unhandled = world_.unhandled();
   out.faults = world_.fault_counts();
   out.damage = world_.damage_counts();
+  for (const auto& [pattern, times] : out.damage) out.faults[kDamagePrefix + pattern] = times;
   out.swarm = swarm_;
   out.struck = world_.struck();
   out.limited_rules = world_.limited_rules();

@@ -132,13 +132,19 @@ def configurations(options):
             yield scenario_of(protocol, settings), True
 
 
-def fuzz(options, scenario, seed):
+def fuzz(options, scenario, seed, runs):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "scenario.json").write_text(scenario)
         return subprocess.run(
-            [options.program.resolve(), "fuzz", "scenario.json", "--runs", str(options.runs),
-             "--seed", str(seed), "--jobs", str(options.jobs), "--no-shrink", "--until-failure"],
+            [options.program.resolve(), "fuzz", "scenario.json", "--runs", str(runs),
+             "--seed", str(seed), "--jobs", str(options.jobs), "--no-shrink", "--until-failure",
+             "--format", "json"],
             cwd=folder, text=True, capture_output=True, check=False)
+
+
+def objecting_rules(result):
+    reasons = json.loads(result.stdout)["reasons"] if result.returncode == 4 else []
+    return {reason["rule"] for reason in reasons} - {"activity", "faults"}
 
 
 def main():
@@ -156,15 +162,15 @@ def main():
         if number % options.every != 0 or not re.search(options.only, scenario):
             continue
         seed = options.seed * 10_000_000 + number * 10_000
-        result = fuzz(options, scenario, seed)
+        result = fuzz(options, scenario, seed, options.runs)
+        if objecting_rules(result) == {"progress"}:  # faults can block every run of a small sample
+            result = fuzz(options, scenario, seed, 10 * options.runs)
         if result.returncode == 0:
             passed += 1
         elif result.returncode == 2 and may_refuse:
             refused += 1
-        elif result.returncode == 4 and re.search(
-                "linearizable: the search budget|UNDECIDED: no operation succeeded before",
-                result.stdout):
-            undecided += 1  # too many indeterminate transactions, or too few runs
+        elif objecting_rules(result) == {"checkers"} and '"transactions"' in scenario:
+            undecided += 1  # too many indeterminate transactions for the checker's budget
             print(f"undecided with --seed {seed}: {scenario}", flush=True)
         else:
             failed += 1

@@ -115,7 +115,8 @@ class Trial:
     def compare_json(self, path: str, report: dict[str, Any]) -> None:
         self.expect(f"the JSON of {path}", report["status"], self.status(path))
         if path not in self.behaviour.differs:
-            rule = report["reasons"][0]["rule"] if report["reasons"] else ""
+            rules = [each["rule"] for each in report["reasons"]]
+            rule = next((each for each in rules if each != "faults"), "")  # only searches have it
             self.expect(f"the reason of {path}", rule, self.behaviour.rules[SUBJECT])
 
     def ordain(self, path: str, command: str, *more: str) -> None:
@@ -134,8 +135,11 @@ class Trial:
             words = set(re.findall("|".join(WORDS.values()), done.stdout))
             self.expect(f"the text of {path}", words, {WORDS[status]})
         if "--junit" in command:
-            failures = ElementTree.parse(self.folder / "j.xml").findall(".//failure")
+            failures = ElementTree.parse(self.folder / "j.xml").findall(".//failure/..")
             self.expect(f"the JUnit file of {path}", bool(failures), status != 0)
+            if status == 4:
+                name = "undecided" if path in ("fuzz", "merge", "test --runs") else "verdict"
+                self.expect(f"the cases of {path}", {each.get("name") for each in failures}, {name})
         if path.startswith("test"):
             self.compare_store(path, status)
 

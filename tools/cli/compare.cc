@@ -73,8 +73,7 @@ int compare(const Comparison& comparison) {
   }
   const OutputOptions& output = comparison.output;
   const std::string summary =
-      runs_summary(report.scenario, {report.first, report.last}, rows.runs) +
-      outcome.conclusion.remarks();
+      runs_summary(report.scenario, {report.first, report.last}, rows.runs, outcome.conclusion);
   const std::string result = status_line(outcome.status, summary, output.palette());
   if (output.format == "csv") {
     write_csv(rows);

@@ -98,9 +98,7 @@ void write_members(JsonWriter& out, const RunReport& report) {
     for (const auto& [name, contents] : files) sizes[name] = contents.size();
     out.field("outputs", sizes);
   }
-  std::map<std::string, uint64_t> faults = result.faults;
-  for (const auto& [pattern, times] : result.damage) faults[kDamageLabel + pattern] = times;
-  out.field("faults", faults);
+  out.field("faults", result.faults);
   out.field("probes", result.probes);
   if (!report.live) write_liveness(out, result.liveness);
   out.field("swarm", drawn_of(report));

@@ -15,23 +15,25 @@ namespace {
 constexpr uint64_t kMostPrinted = 20;  // failures, while the seeds run
 
 std::string seeds_summary(const std::string& name, api::Seeds seeds, uint64_t runs,
-                          uint64_t unexpected, uint64_t undecided) {
+                          uint64_t unexpected, uint64_t undecided, const Conclusion& conclusion) {
   const std::string first = std::to_string(seeds.first);
+  std::string counts = std::to_string(runs - unexpected) + " passed, " +
+                       std::to_string(unexpected - undecided) + " failed";
+  if (undecided > 0) counts += ", " + std::to_string(undecided) + " undecided";
+  if (unexpected == 0 && conclusion.status() == api::Status::undecided) counts = count(runs, "run");
   return name +
          (seeds.first == seeds.last ? ", seed " + first
                                     : ", seeds " + first + " to " + std::to_string(seeds.last)) +
-         ": " + std::to_string(runs - unexpected) + " passed, " +
-         std::to_string(unexpected - undecided) + " failed" +
-         (undecided > 0 ? ", " + std::to_string(undecided) + " undecided" : "");
+         ": " + counts + conclusion.remarks();
 }
 
 std::string seeds_text(const ManyRuns& many, const api::SeedsOutcome& outcome, int64_t wall_ms) {
   const Palette palette = many.output.palette();
-  std::string out = status_line(outcome.status,
-                                seeds_summary(many.scenario.name, outcome.seeds, outcome.runs,
-                                              outcome.unexpected, outcome.undecided) +
-                                    outcome.conclusion.remarks(),
-                                palette);
+  std::string out =
+      status_line(outcome.status,
+                  seeds_summary(many.scenario.name, outcome.seeds, outcome.runs, outcome.unexpected,
+                                outcome.undecided, outcome.conclusion),
+                  palette);
   if (const VerdictReason* first = outcome.conclusion.first_of_a_run()) {
     const char* option = first->rule == VerdictRule::determinism ? " --verify" : "";
     out += labelled_command(palette, "reproduce", many.command(first->seed) + option);
@@ -119,14 +121,15 @@ int run_many(const ManyRuns& many) {
 }
 
 std::string runs_summary(const std::string& name, api::Seeds seeds,
-                         const std::vector<const api::Measurements*>& groups) {
+                         const std::vector<const api::Measurements*>& groups,
+                         const Conclusion& conclusion) {
   uint64_t runs = 0, expected = 0, undecided = 0;
   for (const api::Measurements* group : groups) {
     runs += group->runs;
     expected += group->expected;
     undecided += group->undecided;
   }
-  return seeds_summary(name, seeds, runs, runs - expected, undecided);
+  return seeds_summary(name, seeds, runs, runs - expected, undecided, conclusion);
 }
 
 std::string failed_seed_text(const RunResult& result, const Scenario& scenario) {

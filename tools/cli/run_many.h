@@ -31,7 +31,8 @@ int run_many(const ManyRuns& many);
 
 // Returns "NAME, seeds 1 to 20: 58 passed, 2 failed".
 std::string runs_summary(const std::string& name, api::Seeds seeds,
-                         const std::vector<const api::Measurements*>& groups);
+                         const std::vector<const api::Measurements*>& groups,
+                         const Conclusion& conclusion);
 // Returns "seed 7: election_safety violated at ...".
 std::string failed_seed_text(const RunResult& result, const Scenario& scenario);
 // Writes the members "unexpected", "failures", "verified" and "nondeterministic".

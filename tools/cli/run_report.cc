@@ -257,8 +257,9 @@ std::string older_rules_text(const Scenario& scenario, const Palette& palette) {
 std::string old_rules_row(const Scenario& scenario, const Palette& palette) {
   if (!scenario.rules().are_old()) return "";
   return labelled(palette, "rules",
-                  "the old rules of engine " + std::string(scenario.rules().name()) +
-                      R"( apply; for the current ones, set "fault_semantics" to ")" +
+                  R"(old rules apply ("fault_semantics": ")" +
+                      std::string(scenario.rules().name()) +
+                      R"x("); for the current ones, set that key to ")x" +
                       std::string(EngineRules().name()) + '"');
 }
 

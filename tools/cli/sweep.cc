@@ -39,8 +39,7 @@ class SweepPrinter {
       rows_.values.push_back(point.values);
       rows_.runs.push_back(&point.measured);
     }
-    summary_ = runs_summary(command.scenario.name, command.seeds, rows_.runs) +
-               outcome.conclusion.remarks();
+    summary_ = runs_summary(command.scenario.name, command.seeds, rows_.runs, outcome.conclusion);
   }
 
   // Returns the result, and how to repeat the first run that did not pass.

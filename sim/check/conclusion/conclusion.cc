@@ -36,11 +36,7 @@ void Evidence::add(const Evidence& more) {
   for (const auto& [names, times] : more.unhandled) unhandled[names] += times;
 }
 
-std::vector<std::string> Evidence::faults_without_effect() const {
-  std::vector<std::string> out = never_counted(faults);
-  for (const std::string& pattern : never_counted(damage)) out.push_back(kDamageLabel + pattern);
-  return out;
-}
+std::vector<std::string> Evidence::faults_without_effect() const { return never_counted(faults); }
 
 api::Status Conclusion::status() const {
   return reasons.empty() ? api::Status::passed : row_of(reasons.front().rule).status;

@@ -70,9 +70,6 @@ inline constexpr std::array kEvidenceCounts{&Evidence::runs,
                                             &Evidence::recovered_runs,
                                             &Evidence::late_runs};
 
-// Reports list the damage of a file pattern among the faults, with this prefix.
-inline constexpr const char* kDamageLabel = "damage:";
-
 struct Conclusion {
   std::string summary{};                 // follows the status on the result line
   std::vector<VerdictReason> reasons{};  // by precedence; a pass has at most remarks

@@ -40,8 +40,9 @@ std::string damage(const RuleInput& in) {
 // A lesson shows a blocked protocol on purpose, in a single run.
 std::string progress(const RuleInput& in) {
   const Evidence& sum = *in.evidence;
-  if (in.may_be_blocked || (in.subject == TestSubject::protocol && sum.runs == 1)) return "";
-  if (sum.ok > 0 && !in.has_faults && sum.faults.empty()) return "";  // healing changed nothing
+  const bool is_lesson = in.subject == TestSubject::protocol && !in.is_search && sum.runs == 1;
+  const bool needs_healing = in.has_uncounted_faults || !sum.faults.empty();
+  if (in.may_be_blocked || is_lesson || (sum.ok > 0 && !needs_healing)) return "";
   const uint64_t blocked = sum.runs_without_ok + sum.runs_ok_only_after_healing;
   if (sum.invoked == 0 || blocked < sum.runs) return "";
   return "no operation succeeded before healing; run longer, with more operations or fewer faults, "
@@ -51,6 +52,15 @@ std::string progress(const RuleInput& in) {
 std::string activity(const RuleInput& in) {
   if (in.evidence->invoked > 0 || !in.evidence->properties_had_no_input()) return "";
   return "nothing was checked, because no client ran an operation and no property received a fact";
+}
+
+std::string faults(const RuleInput& in) {
+  const Evidence& sum = *in.evidence;
+  const bool injected =
+      in.has_uncounted_faults || sum.faults_without_effect().size() < sum.faults.size();
+  if (!in.is_search || injected || !progress(in).empty()) return "";
+  return std::string("this campaign injected no fault") +
+         (in.subject == TestSubject::protocol ? " (try --nemesis auto)" : "");
 }
 
 using Id = VerdictRule;
@@ -90,6 +100,7 @@ constexpr RuleRow kRules[] = {
     {Id::damage, undecided, At::campaign, programs, Lack::nothing, damage},
     {Id::progress, undecided, At::campaign, all, Lack::results, progress, engine_0_8},
     {Id::activity, passed, At::campaign, protocol, Lack::nothing, activity},
+    {Id::faults, passed, At::campaign, all, Lack::nothing, faults},
 };
 
 bool applies(const RuleRow& row, const RuleInput& in) {

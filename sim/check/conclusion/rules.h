@@ -32,7 +32,8 @@ struct RuleInput {
   bool is_unanswered = false, has_faults = false, has_disk_faults = false;
   // Of a campaign.
   const Evidence* evidence = nullptr;
-  bool has_disk_budget = true, may_be_blocked = false;
+  bool has_disk_budget = true, may_be_blocked = false, is_search = false;
+  bool has_uncounted_faults = false;  // beyond those of Evidence::faults
 };
 
 struct RuleRow {

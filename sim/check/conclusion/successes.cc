@@ -61,6 +61,11 @@ std::string tested_function(const Operation& op) {
   return std::all_of(parts.begin(), parts.end(), reads) ? "read-only txn" : "writing txn";
 }
 
+bool only_reads(const std::string& tested) {
+  return verb_of(tested) == Verb::Read || verb_of(tested) == Verb::Contains ||
+         tested == "read-only txn";
+}
+
 // Returns the unsuccessful attempts at the end, unless the earlier failure rate explains them, or
 // those from the operation `first` on take less than `span`.
 Attempts lasting_failures(const History& history, const Attempts& attempts, size_t first,
@@ -175,7 +180,8 @@ std::string silence(const RuleInput& in) {
   for (const auto& [server, tries] : unanswered) {
     if (tries.empty()) continue;
     if (ops[tries.back()].invoke_time - ops[tries.front()].invoke_time < seconds(10).ns) continue;
-    return server + " has stopped answering, which Maelstrom accepts" + error_of(in, tries.front());
+    return server + " is stuck or too slow after healing, which Maelstrom accepts" +
+           error_of(in, tries.front());
   }
   return "";
 }
@@ -198,8 +204,13 @@ std::string every_function(const RuleInput& in) {
     if (has_succeeded(ops[i]) && (is_cluster(in) || !in.history->errors.contains(i)))
       working.insert(f);
   }
+  // Reads of a state that never changed show nothing, however few updates were attempted.
+  const bool is_unchanged =
+      is_cluster(in) && std::all_of(working.begin(), working.end(), only_reads);
   for (const auto& [f, tries] : functions) {
-    if (working.contains(f) || tries.size() < telling_attempts(in, ops[tries.back()])) continue;
+    const size_t telling =
+        is_unchanged && !only_reads(f) ? 1 : telling_attempts(in, ops[tries.back()]);
+    if (working.contains(f) || tries.size() < telling) continue;
     return "none of " + std::to_string(tries.size()) + " " + f + " operations succeeded" +
            error_of(in, is_cluster(in) ? tries.back() : tries.front());
   }

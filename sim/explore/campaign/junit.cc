@@ -51,9 +51,11 @@ std::vector<std::string> properties_of(const Scenario& scenario) {
   return out;
 }
 
-JunitCase failed_case(const VerdictReason& reason) {
+// CI systems track a case by its name, which for an undecided one differs between run and fuzz.
+JunitCase failed_case(const VerdictReason& reason, const char* undecided_name) {
   const bool is_undecided = row_of(reason.rule).status == api::Status::undecided;
-  const std::string rule(enum_name(reason.rule));
+  const std::string rule(
+      is_undecided && reason.rule != VerdictRule::reach ? undecided_name : enum_name(reason.rule));
   if (reason.runs == 0) return {rule, (is_undecided ? "undecided: " : "") + reason.text, "", ""};
   const std::string name = reason.property.empty() ? rule : reason.property;
   std::string details = reason.text + "; seed " + std::to_string(reason.seed);
@@ -101,7 +103,7 @@ JunitSuite junit_suite(const Scenario& scenario, const Conclusion& conclusion, u
   for (VerdictReason reason : conclusion.reasons) {
     if (row_of(reason.rule).status == api::Status::passed) continue;
     if (command && reason.again.empty()) reason.again = command(reason.seed);
-    const JunitCase failed = failed_case(reason);
+    const JunitCase failed = failed_case(reason, command ? "verdict" : "undecided");
     const auto same = std::find_if(cases.begin(), cases.end(), [&](const JunitCase& each) {
       return each.name == reason.property && each.failure.empty();
     });

@@ -29,7 +29,7 @@ std::vector<JunitCase> property_cases(const Scenario& scenario, uint64_t runs,
                                       const std::map<std::string, uint64_t>& probes);
 
 // Returns a suite that has a failure exactly if the runs did not pass, so that a CI system shows no
-// undecided run as a pass. `command` repeats a seed for which no repro is saved.
+// undecided run as a pass. `command` repeats a seed for which no repro is saved; a search has none.
 JunitSuite junit_suite(const Scenario& scenario, const Conclusion& conclusion, uint64_t runs,
                        const std::map<std::string, uint64_t>& probes,
                        const std::function<std::string(uint64_t seed)>& command = {});

@@ -31,8 +31,8 @@ void read_learned(WireReader& in, Learned& learned) {
   });
 }
 
-// Up to release 0.9, an unhandled message was the probe "\tNODE\tMESSAGE", and damage was the fault
-// "damage:PATTERN".
+// Up to release 0.9, an unhandled message was the probe "\tNODE\tMESSAGE", and damage was only the
+// fault "damage:PATTERN".
 void translate_old_names(std::map<std::string, uint64_t>& probes, Evidence& out) {
   std::erase_if(probes, [&](const auto& probe) {
     const auto& [name, runs] = probe;
@@ -41,11 +41,9 @@ void translate_old_names(std::map<std::string, uint64_t>& probes, Evidence& out)
     out.unhandled[{name.substr(1, tab - 1), name.substr(tab + 1)}] = runs;
     return true;
   });
-  std::erase_if(out.faults, [&](const auto& fault) {
-    if (!fault.first.starts_with("damage:")) return false;
-    out.damage[fault.first.substr(fault.first.find(':') + 1)] = fault.second;
-    return true;
-  });
+  for (const auto& [name, runs] : out.faults) {
+    if (name.starts_with("damage:")) out.damage[name.substr(name.find(':') + 1)] = runs;
+  }
 }
 
 }  // namespace

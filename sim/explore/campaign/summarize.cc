@@ -1,4 +1,5 @@
 // Reduces a run's result to the verdict and the evidence that a campaign keeps.
+#include "sim/disk/disk_effect.h"
 #include "sim/explore/campaign/run_summary.h"
 #include "sim/scenario/scenario.h"
 
@@ -13,7 +14,8 @@ void count_fault_rules(const Scenario& scenario, const RunResult& result, bool a
   }
   const auto note = [&](const char* list, uint32_t place, const FaultRule& rule, uint32_t id) {
     if (const auto* stop = rule.action.as<faults::Crash>(); stop != nullptr && stop->damage) {
-      out.damage[stop->damage->file] = result.damage.count(stop->damage->file);
+      const std::string& pattern = stop->damage->file;
+      out.faults[kDamagePrefix + pattern] = out.damage[pattern] = result.damage.count(pattern);
     }
     // A fault that waits for a recovery or a rare call may have nothing to do.
     const bool is_optional =

@@ -14,6 +14,22 @@ Violation label_of_undecided(const RunSummary& summary) {
   return report.violations().front();
 }
 
+// Returns whether the scenario sets a fault for which Evidence::faults has no entry.
+bool has_uncounted_faults(const Scenario& scenario) {
+  const auto is_faulty = [](const LinkRule& rule) {
+    const LinkConfig& link = rule.config;
+    return link.loss.num > 0 || link.duplicate.num > 0 || link.corrupt.num > 0 ||
+           link.bursts.every.ns > 0;
+  };
+  const auto& [all, links] = scenario.network;
+  const DiskConfig& disk = scenario.disk;
+  const SwarmSpec& swarm = scenario.swarm;
+  return all.bursts.every.ns > 0 || std::any_of(links.begin(), links.end(), is_faulty) ||
+         disk.write_error.num > 0 || disk.sync_error.num > 0 || disk.capacity > 0 ||
+         disk.free_bytes || disk.stuck || swarm.delay || swarm.disk_latency || swarm.skew ||
+         swarm.drift_ppm || !scenario.overrides.empty();
+}
+
 }  // namespace
 
 Tally::Tally(const Scenario& scenario, Kind kind)
@@ -21,9 +37,8 @@ Tally::Tally(const Scenario& scenario, Kind kind)
       input_{scenario.nodes.subject(), scenario.rules()},
       expect_(scenario.expect),
       draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr) {
-  for (const char* source : {"/faults", "/swarm", "/overrides", "/network/links", "/disk"}) {
-    input_.has_faults |= scenario.tree.at_pointer(source) != nullptr;
-  }
+  input_.is_search = kind == Kind::search;
+  input_.has_uncounted_faults = has_uncounted_faults(scenario);
   input_.has_disk_budget = scenario.disk.budget != 0;
   const Value* blocked = scenario.tree.at_pointer("/expect/blocked");
   input_.may_be_blocked = blocked != nullptr && blocked->flag;
@@ -119,7 +134,7 @@ ScenarioOutcome Tally::finish() {
                    count(missed_.runs > 0 ? missed_.runs : runs, "run") +
                    ", but the scenario expects one";
     objections.push_back(missed_);
-  } else if (expect_.verdict == Verdict::pass && failures.empty() &&
+  } else if (expect_.verdict == Verdict::pass && failures.empty() && runs > 0 &&
              outcome_.evidence.runs == runs) {
     input_.evidence = &outcome_.evidence;
     objections = apply_rules(input_, RuleScope::campaign, RuleScope::campaign);

@@ -15,7 +15,7 @@ void print_rules() {
   constexpr const char* kSubjects[] = {"", "protocols", "`--bin`", "", "`--cluster`",
                                        "", "programs",  "all"};
   constexpr const char* kSince[] = {"", " (v2)", " (0.8)"};
-  for (int i = 0; i <= static_cast<int>(VerdictRule::activity); ++i) {
+  for (int i = 0; i <= static_cast<int>(VerdictRule::faults); ++i) {
     const RuleRow& row = row_of(static_cast<VerdictRule>(i));
     SIM_ASSERT(static_cast<int>(row.rule) == i);
     std::printf("| `%s`%s | %d | %s | %s%s |\n", std::string(enum_name(row.rule)).c_str(),
