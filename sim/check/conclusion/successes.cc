@@ -51,19 +51,19 @@ bool is_ordinary_refusal(const Operation& op) {
          !seems_timed_out(op);
 }
 
-// Returns the operation's function. Transactions that write and those that do not count as two.
-std::string tested_function(const Operation& op) {
+bool only_reads(const Operation& op) {
   const std::vector<Value>& parts = op.argument.items();
-  if (op.f != "txn" || parts.empty()) return op.f;
-  const auto reads = [](const Value& part) {
+  if (op.f != "txn" || parts.empty())
+    return verb_of(op.f) == Verb::Read || verb_of(op.f) == Verb::Contains;
+  return std::all_of(parts.begin(), parts.end(), [](const Value& part) {
     return !part.items().empty() && part.items().front().text().starts_with('r');
-  };
-  return std::all_of(parts.begin(), parts.end(), reads) ? "read-only txn" : "writing txn";
+  });
 }
 
-bool only_reads(const std::string& tested) {
-  return verb_of(tested) == Verb::Read || verb_of(tested) == Verb::Contains ||
-         tested == "read-only txn";
+// Returns the operation's function. Transactions that write and those that do not count as two.
+std::string tested_function(const Operation& op) {
+  if (op.f != "txn" || op.argument.items().empty()) return op.f;
+  return only_reads(op) ? "read-only txn" : "writing txn";
 }
 
 // Returns the unsuccessful attempts at the end, unless the earlier failure rate explains them, or
@@ -205,11 +205,12 @@ std::string every_function(const RuleInput& in) {
       working.insert(f);
   }
   // Reads of a state that never changed show nothing, however few updates were attempted.
-  const bool is_unchanged =
-      is_cluster(in) && std::all_of(working.begin(), working.end(), only_reads);
+  const auto changes = [](const Operation& op) { return has_succeeded(op) && !only_reads(op); };
+  const bool is_unchanged = is_cluster(in) && std::none_of(ops.begin(), ops.end(), changes);
   for (const auto& [f, tries] : functions) {
-    const size_t telling =
-        is_unchanged && !only_reads(f) ? 1 : telling_attempts(in, ops[tries.back()]);
+    const size_t telling = is_unchanged && !only_reads(ops[tries.back()])
+                               ? 1
+                               : telling_attempts(in, ops[tries.back()]);
     if (working.contains(f) || tries.size() < telling) continue;
     return "none of " + std::to_string(tries.size()) + " " + f + " operations succeeded" +
            error_of(in, is_cluster(in) ? tries.back() : tries.front());
