@@ -2,12 +2,13 @@
 
 #include <algorithm>
 #include <climits>
+#include <functional>
 #include <map>
 #include <set>
 #include <utility>
 
 #include "sim/base/text.h"
-#include "sim/core/vector_clock.h"
+#include "sim/explore/counterexample/selector.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/run_steps.h"
 #include "tools/explorer/subjects.h"
@@ -19,10 +20,9 @@ constexpr size_t kMostKeyMoments = 7;          // besides the violation
 constexpr uint64_t kKeyEventWindow = 100'000;  // events before the violation
 
 // The points that make up an event's relevance.
-constexpr int kFirstSubject = 8, kOtherSubject = 3, kNamedNode = 2, kFaultOrMilestone = 3,
-              kFaultOnNamedNode = 3, kFirstOfItsKind = 1, kInCausalPast = 1, kFrequentFact = -1,
-              kWithoutSentence = -7, kOtherGroup = -3, kRepeatedTopic = -3, kLeastRelevance = 2,
-              kWitness = 20;
+constexpr int kNamedNode = 2, kFaultOrMilestone = 3, kFaultOnNamedNode = 3, kFirstOfItsKind = 1,
+              kInCausalPast = 1, kFrequentFact = -1, kWithoutSentence = -9, kOtherGroup = -3,
+              kRepeatedTopic = -3, kLeastRelevance = 2, kWitness = 20;
 
 // Returns, for each event from `first` to `last`, whether it happened before `last`.
 std::vector<bool> causal_past_of(const EventColumns& events, uint64_t first, uint64_t last) {
@@ -63,52 +63,36 @@ struct KeyCandidate {
   std::string topic;  // a second event of one topic adds less
   int relevance = 0;
   bool may_stand_alone = true;  // false: it is shown only for a mutant's step
+  bool is_fault = false;
 };
 
 // Gives each event of the window a sentence and a relevance.
 class KeyCandidates {
  public:
-  KeyCandidates(const OpenedRun& run, const Violation& violation)
-      : run_(run), violation_(violation), narrator_(run.names(), run.phrases()) {
-    std::string first_noun;  // two indexes in one reason are equally important
-    std::set<std::string> nodes;
-    for (NodeId node(0); node.value < run.nodes(); ++node.value) nodes.insert(name(node));
-    if (violation.node.valid()) named_nodes_.insert(name(violation.node));
-    for (const std::string& subject : subjects_of(violation.reason)) {
-      if (nodes.contains(subject)) {
-        named_nodes_.insert(subject);
-      } else if (subject.starts_with('#')) {
-        values_.insert(subject);
-      } else {
-        const std::string noun = subject.substr(0, subject.find(' '));
-        if (subjects_.empty()) first_noun = noun;
-        subjects_.emplace(subject, noun == first_noun ? kFirstSubject : kOtherSubject);
-      }
-    }
-  }
+  KeyCandidates(const OpenedRun& run, const Violation& violation, ViolationSubjects subjects)
+      : run_(run),
+        violation_(violation),
+        narrator_(run.names(), run.phrases()),
+        subjects_(std::move(subjects)) {}
 
   void take(const TraceEvent& event, uint32_t step, bool in_past, bool in_mutant_step) {
     const bool begins_step = std::exchange(step_, step) != step;
     const bool is_fact = event.kind == EventKind::fact;
     const bool explains_mutant = in_mutant_step && (begins_step || is_fact);
-    // Only the property knows which of a program's declared facts matter.
-    const std::vector<uint64_t>& witnesses = violation_.witnesses;
-    const bool is_witness = is_fact &&
-                            std::count(witnesses.begin(), witnesses.end(), event.number) > 0 &&
-                            run_.protocol(violation_.group).runs_programs;
-    const bool is_wanted = explains_mutant || is_witness || (is_fact && has_subject(event.fact));
+    const bool witnesses = is_witness(violation_, event);
+    const int about = subjects_.points(event);
+    const bool is_wanted = explains_mutant || witnesses || (is_fact && about > 0);
     std::optional<TimelineEntry> entry =
         narrator_.entry(event, is_wanted ? Importance::detail : Importance::routine);
     if (!entry || (event.kind == EventKind::deliver && !explains_mutant)) return;
 
-    int relevance = (in_past ? kInCausalPast : 0) + (is_witness ? kWitness : 0);
+    int relevance = (in_past ? kInCausalPast : 0) + (witnesses ? kWitness : 0);
     if (is_fact && entry->importance == Importance::detail) {
       const std::string predicate = frequent_fact_predicate(event, run_.names());
       entry->text =
           predicate.empty() ? without_hashes(entry->text) : name(event.node) + " " + predicate;
       relevance += predicate.empty() ? kWithoutSentence : kFrequentFact;
     }
-    const int about = subject_points(*entry);
     KeyCandidate out{
         run_.narrator()
             .moment(event, step)
@@ -117,8 +101,9 @@ class KeyCandidates {
         is_fact ? std::string(entry->topic) : std::string(enum_name(event.kind)),
         relevance + about + place_points(*entry),
         is_fact || entry->importance > Importance::routine || about > 0};
+    out.is_fault = is_turn(*entry) && !is_fact && event.kind != EventKind::phase;
     if (event.kind == EventKind::deliver) out.may_stand_alone = false;
-    if (is_fact && about > 0 && !in_mutant_step && !is_witness) note_repetition(out);
+    if (is_fact && about > 0 && !in_mutant_step && !witnesses) note_repetition(out);
     all.push_back(std::move(out));
   }
 
@@ -135,34 +120,16 @@ class KeyCandidates {
     return text;
   }
 
-  bool has_subject(const Fact& fact) const {
-    for (uint32_t i = 0; i < fact.type->fields; ++i) {
-      const std::string_view field = fact.type->field_names[i];
-      const std::string noun(field == "slot" ? "index" : field);
-      if (subjects_.contains(noun + " " + std::to_string(fact.words[i]))) return true;
-    }
-    return false;
-  }
-
-  // A number without a noun can only be the value of an operation.
-  int subject_points(const TimelineEntry& entry) const {
-    int points = 0;
-    const std::string sentence = entry.text.substr(0, entry.text.find(" (\""));  // no fault's name
-    for (const std::string& subject : subjects_of(sentence)) {
-      const auto found = subjects_.find(subject);
-      if (found != subjects_.end()) points += found->second;
-      if (entry.kind == EventKind::operation && points > 0 && values_.contains(subject)) {
-        points += kOtherSubject;
-      }
-    }
-    return points;
+  // Returns whether the entry is a fault, a milestone or a new phase.
+  static bool is_turn(const TimelineEntry& entry) {
+    const bool is_routine = is_recovery(entry.kind) || entry.topic == kLivenessStopTopic;
+    return entry.importance == Importance::major && !is_routine;
   }
 
   int place_points(const TimelineEntry& entry) const {
-    const bool is_routine = is_recovery(entry.kind) || entry.topic == kLivenessStopTopic;
-    int points = entry.importance == Importance::major && !is_routine ? kFaultOrMilestone : 0;
+    int points = is_turn(entry) ? kFaultOrMilestone : 0;
     if (!entry.node.valid()) return points;
-    if (named_nodes_.contains(name(entry.node))) {
+    if (subjects_.involves(entry.node)) {
       points += kNamedNode + (points > 0 && entry.kind != EventKind::fact ? kFaultOnNamedNode : 0);
     }
     return points + (run_.names().groups().of(entry.node) == violation_.group ? 0 : kOtherGroup);
@@ -192,8 +159,7 @@ class KeyCandidates {
   const OpenedRun& run_;
   const Violation& violation_;
   ordain::Narrator narrator_;
-  std::map<std::string, int> subjects_;  // with their points
-  std::set<std::string> named_nodes_, values_;
+  ViolationSubjects subjects_;
   std::map<std::string, Reports> reports_;  // by the sentence after the node's name
   std::optional<uint32_t> step_;
 };
@@ -207,6 +173,39 @@ std::set<uint32_t> mutant_steps_of(const OpenedRun& run, const Violation& violat
     for (const PlantedStep& planted : activity.steps) out.insert(planted.step);
   }
   return out;
+}
+
+void for_each_event(OpenedRun& run, uint64_t first, uint64_t last,
+                    const std::function<void(const TraceEvent&, uint32_t step)>& visit) {
+  run.timeline().replay(run.step_of(first), run.step_of(last),
+                        [&](const World& world, uint32_t step) {
+                          for (const TraceEvent& event : world.trace().events()) {
+                            if (event.number >= first && event.number <= last) visit(event, step);
+                          }
+                        });
+}
+
+ViolationSubjects find_subjects(OpenedRun& run, const Violation& violation, uint64_t first,
+                                uint64_t last, const std::set<uint32_t>& mutant_steps) {
+  std::set<std::string_view> types;
+  for (const auto& make : run.spec().groups[violation.group].properties) {
+    const std::unique_ptr<Property> property = make();
+    if (property->name() != violation.property) continue;
+    for (const FactType* type : property->facts()) types.insert(type->name);
+  }
+  std::vector<TraceEvent> checked;
+  TraceEvent clue;  // a mutant's last fact with a sentence, or else the last of the weightiest
+  std::pair<bool, int> best;
+  for_each_event(run, first, last, [&](const TraceEvent& event, uint32_t step) {
+    if (is_completion(event)) checked.push_back(event);
+    if (event.kind != EventKind::fact || event.channel != violation.group) return;
+    if (types.contains(event.fact.type->name)) checked.push_back(event);
+    const std::optional<Moment> moment = run.narrator().moment(event, step);
+    if (!moment || std::pair(mutant_steps.contains(step), moment->weight) < best) return;
+    best = {mutant_steps.contains(step), moment->weight};
+    clue = event;
+  });
+  return {violation, checked, best.second > 0 ? &clue : nullptr};
 }
 
 // Returns the most relevant candidate that `fits`, and the latest of equal ones, or null.
@@ -226,14 +225,11 @@ std::vector<Moment> key_moments(OpenedRun& run, const Violation& violation) {
   const uint64_t first = last - std::min(last, kKeyEventWindow);
   const std::vector<bool> past = causal_past_of(run.columns(), first, last);
   const std::set<uint32_t> mutant_steps = mutant_steps_of(run, violation);
-  KeyCandidates candidates(run, violation);
-  run.timeline().replay(
-      run.step_of(first), run.step_of(last), [&](const World& world, uint32_t step) {
-        for (const TraceEvent& event : world.trace().events()) {
-          if (event.number < first || event.number > last) continue;
-          candidates.take(event, step, past[event.number - first], mutant_steps.contains(step));
-        }
-      });
+  KeyCandidates candidates(run, violation,
+                           find_subjects(run, violation, first, last, mutant_steps));
+  for_each_event(run, first, last, [&](const TraceEvent& event, uint32_t step) {
+    candidates.take(event, step, past[event.number - first], mutant_steps.contains(step));
+  });
 
   std::vector<Moment> out;
   std::set<uint32_t> shown_steps{run.step_of(violation.event)};  // each has one marker
@@ -245,7 +241,7 @@ std::vector<Moment> key_moments(OpenedRun& run, const Violation& violation) {
     }
   };
   // A second faulty step is shown only if it concerns the violation's first subject.
-  for (const int least : {INT_MIN, kFirstSubject}) {
+  for (const int least : {INT_MIN, ViolationSubjects::kMain}) {
     const KeyCandidate* cause = most_relevant(candidates.all, [&](const KeyCandidate& one) {
       return mutant_steps.contains(one.moment.step) && one.relevance >= least &&
              (out.empty() || !shown_steps.contains(one.moment.step));
@@ -254,6 +250,12 @@ std::vector<Moment> key_moments(OpenedRun& run, const Violation& violation) {
     show(*cause);
     out.back().text += " (the mutant takes effect here)";
   }
+  // Facts share more subjects than faults do, and must not displace all of them.
+  const KeyCandidate* fault = most_relevant(candidates.all, [&](const KeyCandidate& one) {
+    return one.is_fault && one.relevance >= kLeastRelevance &&
+           !shown_steps.contains(one.moment.step);
+  });
+  if (fault != nullptr) show(*fault);
   while (out.size() < kMostKeyMoments) {
     const KeyCandidate* next = most_relevant(candidates.all, [&](const KeyCandidate& one) {
       return one.may_stand_alone && one.relevance >= kLeastRelevance &&

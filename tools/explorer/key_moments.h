@@ -1,6 +1,6 @@
 // Chooses the few events that explain a violation: the step in which a mutant took effect, and the
 // facts, operations and faults that concern the entry, term, transaction, key or node that the
-// violation names. The causal past (Lamport 1978) is only a hint: in Raft's Figure 8, the wrong
+// failure concerns. The causal past (Lamport 1978) is only a hint: in Raft's Figure 8, the wrong
 // commit never reaches the leader that overwrites the entry.
 #pragma once
 

@@ -1,4 +1,6 @@
 // The events with which the explorer explains a violation, and the ends of its timelines.
+#include "tools/explorer/key_moments.h"
+
 #include <gtest/gtest.h>
 
 #include <nlohmann/json.hpp>
@@ -7,7 +9,6 @@
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
 #include "tools/explorer/session.h"
-#include "tools/explorer/subjects.h"
 
 namespace ordain::explorer {
 namespace {
@@ -28,9 +29,19 @@ std::string explanation_of(const std::string& name) {
   return out;
 }
 
-TEST(KeyMoments, SubjectsAreNamesAndNumbersWithTheirNouns) {
-  EXPECT_EQ(subjects_of("a.n2's entry 2 of 3 differs from slot=2 in t5.1."),
-            (std::vector<std::string>{"a.n2", "index 2", "#2", "#3", "t5.1"}));
+TEST(KeyMoments, TheWordsOfTheReasonDoNotMatter) {
+  const std::string path = test::source_dir() + "/scenarios/mutants/raft/figure_8.json";
+  const Scenario scenario = read_scenario(test::read_text(path), path, builtin_registry());
+  OpenedRun run(scenario, scenario.seed, builtin_registry());
+  Violation violation = run.result().violations.at(0);
+  const auto events = [&] {
+    std::vector<uint64_t> out;
+    for (const Moment& moment : key_moments(run, violation)) out.push_back(moment.event);
+    return out;
+  };
+  const std::vector<uint64_t> before = events();
+  violation.reason = "a leader lacks a committed entry";
+  EXPECT_EQ(events(), before);
 }
 
 TEST(KeyMoments, Figure8ShowsTheEntryWrittenReplicatedAndWronglyCommitted) {
@@ -45,6 +56,9 @@ TEST(KeyMoments, Figure8ShowsTheEntryWrittenReplicatedAndWronglyCommitted) {
 TEST(KeyMoments, MutantsOfEveryFamilyShowTheirFaultyStep) {
   for (const auto& [name, words] : std::vector<std::pair<std::string, std::string>>{
            {"raft/vote_volatile", "n3 crashes"},
+           {"raft/vote_volatile", "n3 recovers from disk"},
+           {"raft/follower_read_local", "n3 commits entry 55"},
+           {"paxos_commit/free_means_commit", "n2 crashes"},
            {"paxos/accept_nocheck", "n3 promises ballot 10.n3"},
            {"fast_paxos/pick_first", "it last accepted 4 in ballot 1.n1"},
            {"cas_paxos/local_read", "c2 completes read k0 = 7"},
