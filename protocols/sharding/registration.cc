@@ -1,18 +1,10 @@
 #include "protocols/sharding/registration.h"
 
-#include <algorithm>
-
+#include "sim/base/strings.h"
 #include "sim/check/by_node.h"
 #include "sim/scenario/codec_model.h"
 
 namespace ordain::sharding {
-namespace {
-
-bool has(const std::vector<NodeId>& nodes, NodeId node) {
-  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
-}
-
-}  // namespace
 
 std::shared_ptr<const Table<RingChange>> change_table() {
   static const auto table =
@@ -35,7 +27,7 @@ std::vector<Problem> check_changes(const ClusterPlan& plan, std::vector<NodeId> 
       if (node.value >= plan.servers) {
         problems.push_back({place, "only servers can be on the ring",
                             "n1 to n" + std::to_string(plan.servers), ""});
-      } else if (has(members, node)) {
+      } else if (is_listed(node, members)) {
         problems.push_back({place, name_of(node) + " is already on the ring", "", ""});
       } else {
         members.push_back(node);
@@ -54,7 +46,7 @@ std::vector<Problem> check_changes(const ClusterPlan& plan, std::vector<NodeId> 
   for (size_t i = 0; i < changes.size(); ++i) {
     const std::string place = "/changes/" + std::to_string(i);
     for (const NodeId node : changes[i].leave) {
-      if (!has(members, node))
+      if (!is_listed(node, members))
         problems.push_back({place + "/leave", name_of(node) + " is not on the ring", "", ""});
     }
     carry_out({{}, {}, {}, changes[i].leave}, members);

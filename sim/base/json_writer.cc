@@ -1,30 +1,8 @@
 #include "sim/base/json_writer.h"
 
+#include "sim/base/utf8.h"
+
 namespace ordain {
-namespace {
-
-// The length of the well-formed UTF-8 sequence at the front of `text`, or 0 (RFC 3629).
-size_t utf8_length(std::string_view text) {
-  const auto byte = [&](size_t i) {
-    return i < text.size() ? static_cast<unsigned char>(text[i]) : 0u;
-  };
-  const unsigned lead = byte(0);
-  const size_t length = lead < 0x80                   ? 1
-                        : lead >= 0xC2 && lead < 0xE0 ? 2
-                        : lead >= 0xE0 && lead < 0xF0 ? 3
-                        : lead >= 0xF0 && lead < 0xF5 ? 4
-                                                      : 0;
-  for (size_t i = 1; i < length; ++i) {
-    if ((byte(i) & 0xC0) != 0x80) return 0;
-  }
-  if (lead == 0xE0 && byte(1) < 0xA0) return 0;
-  if (lead == 0xED && byte(1) > 0x9F) return 0;
-  if (lead == 0xF0 && byte(1) < 0x90) return 0;
-  if (lead == 0xF4 && byte(1) > 0x8F) return 0;
-  return length;
-}
-
-}  // namespace
 
 void JsonWriter::separate() {
   if (comma_) out_ += ',';
@@ -91,9 +69,9 @@ void JsonWriter::string(std::string_view text) {
   separate();
   out_ += '"';
   while (!text.empty()) {
-    const size_t length = utf8_length(text);
+    const Utf8Character next = first_character(text);
     const char c = text.front();
-    if (length == 0) {
+    if (!next.valid) {
       out_ += "\xEF\xBF\xBD";
     } else if (c == '"' || c == '\\') {
       out_ += {'\\', c};
@@ -104,9 +82,9 @@ void JsonWriter::string(std::string_view text) {
       out_ += "0123456789abcdef"[c >> 4];
       out_ += "0123456789abcdef"[c & 15];
     } else {
-      out_ += text.substr(0, length);
+      out_ += text.substr(0, next.size);
     }
-    text.remove_prefix(length == 0 ? 1 : length);
+    text.remove_prefix(next.size);
   }
   out_ += '"';
 }

@@ -2,16 +2,11 @@
 
 #include <algorithm>
 
+#include "sim/base/describe.h"
 #include "sim/base/rng.h"
 
 namespace ordain::check {
 namespace {
-
-uint64_t hash_text(std::string_view text) {
-  uint64_t h = 0xCBF29CE484222325ULL;
-  for (const char c : text) h = (h ^ static_cast<uint8_t>(c)) * 0x100000001B3ULL;
-  return h;
-}
 
 const char kHex[] = "0123456789abcdef";
 
@@ -113,10 +108,8 @@ void write_json(std::string& out, const Value& v) {
       out += "null";
       break;
     case Value::Kind::Bool:
-      out += v.is_true() ? "true" : "false";
-      break;
     case Value::Kind::Int:
-      out += std::to_string(v.number());
+      write_edn(out, v);
       break;
     case Value::Kind::Symbol:
     case Value::Kind::Keyword:
@@ -225,7 +218,7 @@ bool Value::contains(const Value& item) const {
 uint64_t Value::hash() const {
   uint64_t h = mix64(static_cast<uint64_t>(kind_) + 0x9E3779B97F4A7C15ULL);
   if (kind_ <= Kind::Int) return mix64(h ^ static_cast<uint64_t>(number_));
-  if (kind_ <= Kind::String) return mix64(h ^ hash_text(node_->text));
+  if (kind_ <= Kind::String) return mix64(h ^ name_tag(node_->text));
   for (const Value& item : node_->items) h = mix64(h ^ item.hash()) + 0x9E3779B97F4A7C15ULL;
   return h;
 }

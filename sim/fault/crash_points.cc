@@ -3,14 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/strings.h"
+
 namespace ordain {
 namespace {
 
 constexpr size_t kLongestBurst = 32;
-
-bool lists_node(const std::vector<NodeId>& nodes, NodeId node) {
-  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
-}
 
 bool matches_call(const CrashPointPattern& pattern, const CrashPoint& point) {
   if (!pattern.file.empty() && pattern.file != point.file) return false;
@@ -94,11 +92,11 @@ std::vector<StrikeId> CrashPoints::on_call(NodeId node, const CrashPoint& point,
       wait.pattern.node = node;
     }
     const CrashPointPattern& pattern = wait.pattern;
-    const bool is_watched = pattern.node ? pattern.node == node
-                                         : wait.targets.empty() || lists_node(wait.targets, node);
+    const bool is_watched =
+        pattern.node ? pattern.node == node : wait.targets.empty() || is_listed(node, wait.targets);
     if (wait.reached || !is_watched) continue;
     if (point.starts_recovery) wait.restarted.push_back(node);
-    if (pattern.after_restart && !lists_node(wait.restarted, node)) continue;
+    if (pattern.after_restart && !is_listed(node, wait.restarted)) continue;
     if (!matches_call(pattern, point) || --wait.calls_left > 0) continue;
     wait.reached = last_call(node);
     due.push_back(wait.id);

@@ -1,6 +1,7 @@
 #include "sim/program/assertions.h"
 
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
@@ -33,11 +34,6 @@ class AssertionProbes final : public PropertyOf<AssertionProbes> {
     event.fact.words[1] != 0 ? report.probe(probe) : report.declare_probe(probe);
   }
 };
-
-std::string_view without_blanks(std::string_view text) {
-  text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
-  return text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
-}
 
 // Returns the text of an object's member, or "". The SDKs write NaN and invalid UTF-8 into the
 // details, so a JSON parser would reject the whole assertion.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/strings.h"
 #include "sim/scenario/codec.h"
 
 namespace ordain::hosting {
@@ -11,10 +12,6 @@ using DeclaredType = DeclaredField::Type;
 using NameList = std::vector<std::string>;
 
 constexpr size_t kMostDeclarations = 100, kMostChoices = 32, kLongestName = 40;
-
-bool is_listed(const NameList& names, const std::string& name) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
 
 std::optional<At> member_of(const At& object, const std::string& key) {
   const Value* value = object.value.find(key);
@@ -106,7 +103,7 @@ class DeclarationReader {
         name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") != std::string::npos) {
       reading_.problem(at, to_json(shortened(name, kLongestName)) + " is not a valid name",
                        "up to 40 lower-case letters, digits and _, beginning with a letter");
-    } else if (is_listed(reserved, name)) {
+    } else if (is_listed(name, reserved)) {
       reading_.problem(at, "the name " + to_json(name) + " is reserved", "", "choose another name");
     }
   }
@@ -131,7 +128,7 @@ class DeclarationReader {
     }
     field.type = DeclaredType::choice;
     for (const At& choice : one_or_more(at)) {
-      if (!choice.value.is(Value::Kind::string) || is_listed(field.choices, choice.value.text)) {
+      if (!choice.value.is(Value::Kind::string) || is_listed(choice.value.text, field.choices)) {
         reading_.expected(choice, "a name that is not yet in the list");
       }
       field.choices.push_back(choice.value.text);

@@ -12,6 +12,7 @@
 #include "sim/disk/disk_effect.h"
 #include "sim/program/file_damage.h"
 #include "sim/program/host_resources.h"
+#include "sim/run/export/event_text.h"
 
 namespace ordain::hosting {
 namespace {
@@ -26,10 +27,6 @@ constexpr std::array<UnsyncedFate, 6> kUnsyncedFates{UnsyncedFate::drop, Unsynce
                                                      UnsyncedFate::tear, UnsyncedFate::drop};
 constexpr uint64_t kTearSeeds = uint64_t{1} << 16;
 
-std::string files_counted(uint64_t count, const std::string& noun) {
-  return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
-}
-
 // `before` has the names that the program last saw.
 std::string describe_file_loss(PageCache::Loss loss, const FileImage& before) {
   constexpr size_t kMostNames = 3;
@@ -41,12 +38,12 @@ std::string describe_file_loss(PageCache::Loss loss, const FileImage& before) {
     if (parts.size() == kMostNames) {
       ++others;
     } else {
-      parts.push_back(files_counted(lost.mapped(), "byte") + " of " + shortened(path, 80));
+      parts.push_back(count(lost.mapped(), "byte") + " of " + shortened(path, 80));
     }
   }
-  if (others > 0) parts.push_back("writes to " + files_counted(others, "more file"));
+  if (others > 0) parts.push_back("writes to " + count(others, "more file"));
   if (loss.metadata > 0) {
-    parts.push_back(files_counted(loss.metadata, "change") + " of names, modes or sizes");
+    parts.push_back(count(loss.metadata, "change") + " of names, modes or sizes");
   }
   return join(parts, ", ");
 }
@@ -96,7 +93,7 @@ std::shared_ptr<const FileImage> NodeFiles::start(Ctx& ctx, const ProgramFiles& 
   if (restart_ == Restart::after_exit) ctx.remark(Remark::note, "the exit lost no write to files");
   if (rotten_ > 0) {
     state_.is_damaged = true;
-    ctx.remark(Remark::data_loss, "bit rot flips " + files_counted(rotten_, "bit") + " in files");
+    ctx.remark(Remark::data_loss, "bit rot flips " + count(rotten_, "bit") + " in files");
   }
   for (; rotten_ > 0; --rotten_) state_.cache.flip_bit(state_.hash + rotten_);
   for (const FileDamage& damage : ctx.program_machine().damage) damage_file(damage, given, ctx);

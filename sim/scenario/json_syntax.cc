@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/base/utf8.h"
 
@@ -18,14 +19,6 @@ size_t comment_length(std::string_view text) {
   }
   const size_t end = text.starts_with("/*") ? text.find("*/", 2) : text.npos;
   return end == text.npos ? 0 : end + 2;
-}
-
-// Returns the offset of the quote that closes the string at `at`.
-size_t closing_quote(std::string_view text, size_t at) {
-  for (++at; at < text.size() && text[at] != '"'; ++at) {
-    if (text[at] == '\\') ++at;
-  }
-  return at;
 }
 
 bool is_curly_quote(char32_t code) {

@@ -1,17 +1,12 @@
 #include "sim/scenario/other_protocol.h"
 
-#include <algorithm>
-
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/default_swarm.h"
 #include "sim/scenario/scenario_text.h"
 
 namespace ordain {
 namespace {
-
-bool contains(const std::vector<std::string>& words, std::string_view word) {
-  return std::find(words.begin(), words.end(), word) != words.end();
-}
 
 class Translation {
  public:
@@ -44,8 +39,8 @@ class Translation {
     if (const Value* general = tree_.find("config")) {
       for (size_t i = 0; i < general->items.size(); ++i) {
         const std::string& key = general->keys[i].name;
-        contains(known, key) ? static_cast<void>(merged.set(key, general->items[i]))
-                             : out_.left_out.push_back("/config" + pointer_step(key));
+        is_listed(key, known) ? static_cast<void>(merged.set(key, general->items[i]))
+                              : out_.left_out.push_back("/config" + pointer_step(key));
       }
     }
     const Value* configs = tree_.find("configs");
@@ -69,7 +64,7 @@ class Translation {
       Value& settings = servers->items[i];
       for (size_t k = settings.keys.size(); k-- > 0;) {
         const std::string key = settings.keys[k].name;
-        if (contains(known, key) && !contains(protocol_.cluster_settings, key)) continue;
+        if (is_listed(key, known) && !is_listed(key, protocol_.cluster_settings)) continue;
         out_.left_out.push_back("/servers" + pointer_step(servers->keys[i].name) +
                                 pointer_step(key));
         settings.erase(key);
@@ -88,7 +83,7 @@ class Translation {
     }
     for (size_t i = clients->keys.size(); i-- > 0;) {
       const std::string key = clients->keys[i].name;
-      if (contains(known, key)) continue;
+      if (is_listed(key, known)) continue;
       out_.left_out.push_back("/clients" + pointer_step(key));
       clients->erase(key);
     }
@@ -101,8 +96,8 @@ class Translation {
     for (size_t i = 0; i < names->items.size(); ++i) {
       std::string_view name = names->items[i].text;
       if (name.substr(0, 1) == "-") name.remove_prefix(1);
-      contains(known, name) ? kept.push_back(names->items[i])
-                            : out_.left_out.push_back('/' + list + '/' + std::to_string(i));
+      is_listed(name, known) ? kept.push_back(names->items[i])
+                             : out_.left_out.push_back('/' + list + '/' + std::to_string(i));
     }
     if (kept.empty()) return tree_.erase(list);
     names->items = std::move(kept);
@@ -112,8 +107,8 @@ class Translation {
   void keep_known_expectation() {
     if (scenario_.expect.violates.empty()) return;
     const bool same_property =
-        contains(names_of(protocol_.properties), scenario_.expect.violates) &&
-        !contains(out_.left_out, "/mutants/0");
+        is_listed(scenario_.expect.violates, names_of(protocol_.properties)) &&
+        !is_listed("/mutants/0", out_.left_out);
     if (same_property) return;
     out_.left_out.emplace_back("/expect");
     tree_.erase("expect");

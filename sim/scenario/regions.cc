@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 
 namespace ordain {
@@ -15,10 +16,6 @@ struct RegionText {
   std::vector<NodeId> nodes;
   Raw latency;
 };
-
-bool has(const std::vector<NodeId>& nodes, NodeId node) {
-  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
-}
 
 void check_name(const At& at, const std::string& name, Reading& reading) {
   const Groups& nodes = reading.nodes();
@@ -42,7 +39,7 @@ void check_members(const At& at, const Region& region, const std::vector<Region>
                    Reading& reading) {
   for (const NodeId node : region.nodes) {
     for (const Region& other : earlier) {
-      if (!has(other.nodes, node)) continue;
+      if (!is_listed(node, other.nodes)) continue;
       return reading.problem(at,
                              reading.nodes().name(node) + " is already in the region " + other.name,
                              "each node in at most one region");
@@ -77,7 +74,7 @@ void read_row(const At& at, size_t from, const std::vector<Region>& all, Matrix&
 // Returns the nodes of a region that a rule's list covers; an empty list covers all.
 std::vector<NodeId> common(const std::vector<NodeId>& region, const std::vector<NodeId>& listed) {
   std::vector<NodeId> out = region;
-  if (!listed.empty()) std::erase_if(out, [&](NodeId node) { return !has(listed, node); });
+  if (!listed.empty()) std::erase_if(out, [&](NodeId node) { return !is_listed(node, listed); });
   return out;
 }
 
@@ -98,7 +95,7 @@ void isolate(const Groups& nodes, faults::Partition& partition) {
       if (!nodes.is_server(node)) rest.push_back(node);
     }
   }
-  std::erase_if(rest, [&](NodeId node) { return has(side, node); });
+  std::erase_if(rest, [&](NodeId node) { return is_listed(node, side); });
   if (!rest.empty()) partition = {{}, {}, PartitionShape::symmetric, {side, rest}};
 }
 

@@ -4,6 +4,7 @@
 
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
+#include "sim/run/export/event_text.h"
 
 namespace ordain {
 
@@ -101,17 +102,7 @@ const Value* Value::at_pointer(std::string_view pointer) const {
 
 namespace {
 
-std::string shortened(std::string_view text) {
-  constexpr size_t kLongest = 40;
-  if (text.size() <= kLongest) return std::string(text);
-  size_t end = kLongest;
-  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0) == 0x80) --end;
-  return std::string(text.substr(0, end)) + "...";
-}
-
-std::string counted(size_t count, const std::string& thing) {
-  return std::to_string(count) + " " + thing + (count == 1 ? "" : "s");
-}
+constexpr size_t kShownValueBytes = 40;
 
 }  // namespace
 
@@ -122,13 +113,13 @@ std::string describe(const Value& value) {
     case Value::Kind::boolean:
       return value.flag ? "true" : "false";
     case Value::Kind::number:
-      return "the number " + shortened(value.text);
+      return "the number " + shortened(value.text, kShownValueBytes);
     case Value::Kind::string:
-      return to_json(shortened(value.text));
+      return to_json(shortened(value.text, kShownValueBytes));
     case Value::Kind::array:
-      return "a list of " + counted(value.items.size(), "value");
+      return "a list of " + count(value.items.size(), "value");
     case Value::Kind::object:
-      return "an object with " + counted(value.items.size(), "key");
+      return "an object with " + count(value.items.size(), "key");
   }
   return "";
 }

@@ -1,5 +1,6 @@
 #include <map>
 
+#include "sim/base/strings.h"
 #include "sim/core/group_names.h"
 #include "tools/explorer/answers.h"
 
@@ -11,15 +12,9 @@ using Fields = std::map<std::string, std::string, std::less<>>;
 
 // The end of the JSON value or key that begins at `at`, which no blank interrupts.
 size_t end_of_value(std::string_view json, size_t at) {
-  int depth = 0;
-  for (bool quoted = false; at < json.size(); ++at) {
+  for (int depth = 0; at < json.size(); ++at) {
     const char c = json[at];
-    if (quoted) {
-      if (c == '\\') ++at;
-      if (c == '"') quoted = false;
-      continue;
-    }
-    if (c == '"') quoted = true;
+    if (c == '"') at = closing_quote(json, at);
     if (depth == 0 && (c == ',' || c == ':' || c == '}' || c == ']')) break;
     if (c == '{' || c == '[') ++depth;
     if (c == '}' || c == ']') --depth;

@@ -2,6 +2,8 @@
 
 #include <string_view>
 
+#include "sim/base/strings.h"
+
 namespace ordain::explorer {
 namespace {
 
@@ -13,14 +15,6 @@ bool is_big(std::string_view digits) {
   return digits.size() > kLargest.size() || (digits.size() == kLargest.size() && digits > kLargest);
 }
 
-// The end of the string that begins at `at`.
-size_t skip_string(const std::string& json, size_t at) {
-  for (++at; at < json.size() && json[at] != '"'; ++at) {
-    if (json[at] == '\\') ++at;
-  }
-  return at + 1;
-}
-
 }  // namespace
 
 void spell_out_big_numbers(std::string& json) {
@@ -28,7 +22,7 @@ void spell_out_big_numbers(std::string& json) {
   size_t copied = 0;
   for (size_t at = 0; at < json.size();) {
     if (json[at] == '"') {
-      at = skip_string(json, at);
+      at = closing_quote(json, at) + 1;
       continue;
     }
     if (!is_digit(json[at])) {

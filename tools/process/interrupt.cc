@@ -3,7 +3,6 @@
 #include <sys/time.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
 #include <atomic>
 #include <chrono>
@@ -11,6 +10,8 @@
 #include <cstring>
 #include <thread>
 #include <utility>
+
+#include "sim/base/strings.h"
 
 namespace ordain {
 namespace {
@@ -47,17 +48,12 @@ void on_interrupt(int signal) {
   if (signal == SIGINT) std::signal(signal, SIG_DFL);  // `timeout` sends its signal twice
 }
 
-template <size_t N>
-bool is_signal_in(const std::array<int, N>& signals, int signal) {
-  return std::find(signals.begin(), signals.end(), signal) != signals.end();
-}
-
 // The program cannot go on after a fault of its own, but it can if kill(1) sent the same signal.
 void on_any_signal(int signal, siginfo_t* info, void* /*context*/) {
   constexpr std::array kFaults{SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGSYS, SIGTRAP};
   enforce_deadline(signal);
   pressed = 1;
-  if (!is_signal_in(kFaults, signal) || info->si_code == SI_USER) return;
+  if (!is_listed(signal, kFaults) || info->si_code == SI_USER) return;
   std::signal(signal, SIG_DFL);
   std::raise(signal);
 }
@@ -109,7 +105,7 @@ void catch_all_signals() {
   action.sa_flags = SA_SIGINFO;  // without SA_RESTART: a write to a full pipe must return
   for (int signal = 1; signal < NSIG; ++signal) {
     struct sigaction before {};
-    if (is_signal_in(kHarmless, signal) || ::sigaction(signal, nullptr, &before) != 0) continue;
+    if (is_listed(signal, kHarmless) || ::sigaction(signal, nullptr, &before) != 0) continue;
     if (before.sa_handler == SIG_DFL || signal == SIGINT || signal == SIGTERM) {
       ::sigaction(signal, &action, nullptr);
     }

@@ -8,6 +8,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 #include "tools/files/typed_command.h"
@@ -140,25 +141,18 @@ const Debugger* debugger_for(const ReleasedProcess& process) {
   return has(".go.buildinfo") && has("debug_info") ? &kDelve : &kGdb;  // Delve needs symbols
 }
 
-std::string with_value(std::string text, std::string_view name, const std::string& value) {
-  for (size_t at = 0; (at = text.find(name, at)) != text.npos; at += value.size()) {
-    text.replace(at, name.size(), value);
-  }
-  return text;
-}
-
 std::string with_ids(const std::string& text, const ReleasedProcess& process) {
-  return with_value(with_value(text, "{pid}", std::to_string(process.id)), "{tid}",
-                    std::to_string(process.thread));
+  return replace_all(replace_all(text, "{pid}", std::to_string(process.id)), "{tid}",
+                     std::to_string(process.thread));
 }
 
 std::string arguments_for(const DebuggerUse& use, const ReleasedProcess& process,
                           const TemporaryFolder& folder) {
   const std::filesystem::path script = absolute(folder.path()) / "script";
   std::ofstream(script) << with_ids(use.script, process);
-  const std::string text = with_value(with_ids(use.arguments, process), "{number}",
-                                      std::to_string(process.thread_number));
-  return " " + with_value(text, "{script}", shell_quoted(script.string()));
+  const std::string text = replace_all(with_ids(use.arguments, process), "{number}",
+                                       std::to_string(process.thread_number));
+  return " " + replace_all(text, "{script}", shell_quoted(script.string()));
 }
 
 std::string default_debugger(const ReleasedProcess& process) {

@@ -1,5 +1,7 @@
 #include "tools/report/html_page.h"
 
+#include "sim/base/strings.h"
+
 namespace ordain::report {
 namespace {
 
@@ -125,26 +127,8 @@ jump();
 }  // namespace
 
 std::string html(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    switch (c) {
-      case '&':
-        out += "&amp;";
-        break;
-      case '<':
-        out += "&lt;";
-        break;
-      case '>':
-        out += "&gt;";
-        break;
-      case '"':
-        out += "&quot;";
-        break;
-      default:
-        out += c;
-    }
-  }
-  return out;
+  const std::string out = replace_all(replace_all(text, "&", "&amp;"), "\"", "&quot;");
+  return replace_all(replace_all(out, "<", "&lt;"), ">", "&gt;");
 }
 
 std::string html_page(std::string_view title, const std::string& body) {

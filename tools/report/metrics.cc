@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "sim/base/json_writer.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
 
@@ -32,9 +33,7 @@ Metric percentile_metric(const char* key, const char* label, const std::vector<i
 std::string csv_line(std::vector<std::string>& cells) {
   for (std::string& cell : cells) {
     if (cell.find_first_of(",\"\r\n") == std::string::npos) continue;
-    std::string quoted = "\"";
-    for (const char c : cell) quoted.append(c == '"' ? 2 : 1, c);
-    cell = quoted + '"';
+    cell = '"' + replace_all(cell, "\"", "\"\"") + '"';
   }
   return join(cells, ",") + "\r\n";
 }

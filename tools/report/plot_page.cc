@@ -4,6 +4,7 @@
 
 #include <cstdlib>
 
+#include "sim/base/strings.h"
 #include "sim/platform/platform.h"
 #include "tools/files/data_folder.h"
 #include "tools/files/read_file.h"
@@ -24,13 +25,6 @@ th:first-child,td:first-child{padding-left:0;text-align:left}
 pre{white-space:pre-wrap;font-size:12px;margin-top:8px}
 </style>
 )";
-
-std::string replace_all(std::string text, std::string_view from, std::string_view to) {
-  for (size_t at = 0; (at = text.find(from, at)) != std::string::npos; at += to.size()) {
-    text.replace(at, from.size(), to);
-  }
-  return text;
-}
 
 std::string table_html(const Rows& rows) {
   if (rows.empty()) return "";

@@ -1,15 +1,10 @@
 #include "protocols/commit/properties/goals.h"
 
-#include <algorithm>
-
+#include "sim/base/strings.h"
 #include "sim/check/by_node.h"
 
 namespace ordain::commit {
 namespace {
-
-bool has(const std::vector<NodeId>& core, NodeId site) {
-  return std::find(core.begin(), core.end(), site) != core.end();
-}
 
 void forget(NodeId site, std::set<std::pair<NodeId, Txn>>& from) {
   from.erase(from.lower_bound({site, Txn(0)}), from.upper_bound({site, Txn()}));
@@ -54,7 +49,7 @@ void Termination::on(const InDoubt& doubt, const FactEvent& at, Report&) {
 void Termination::on_heal(const std::vector<NodeId>& core) {
   healed = true;
   for (const auto& one : uncertain) {
-    if (has(core, one.first)) owed.insert(one);
+    if (is_listed(one.first, core)) owed.insert(one);
   }
 }
 
@@ -99,7 +94,7 @@ void LocksReleased::on(const InDoubt& doubt, const FactEvent& at, Report&) {
 void LocksReleased::on_heal(const std::vector<NodeId>& core) {
   healed = true;
   for (const auto& holder : holders) {
-    if (has(core, holder.first)) owed.insert(holder);
+    if (is_listed(holder.first, core)) owed.insert(holder);
   }
 }
 

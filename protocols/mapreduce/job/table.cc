@@ -7,6 +7,7 @@
 #include "protocols/mapreduce/job/fields.h"
 #include "protocols/mapreduce/job/records.h"
 #include "protocols/mapreduce/job/table_reader.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/base/utf8.h"
 
@@ -16,14 +17,7 @@ namespace {
 constexpr size_t kMostTableWarnings = 5;
 
 void replace_in_file(Bytes& file, std::string_view from, std::string_view to) {
-  std::string_view rest = file.view();
-  if (rest.find(from) == rest.npos) return;
-  std::string out;
-  for (size_t at = rest.find(from); at != rest.npos; at = rest.find(from)) {
-    out.append(rest.substr(0, at)).append(to);
-    rest.remove_prefix(at + from.size());
-  }
-  file = Bytes(std::move(out.append(rest)));
+  if (file.view().find(from) != from.npos) file = Bytes(replace_all(file.view(), from, to));
 }
 
 // Text that stands in the scenario has not been through the reader of files.

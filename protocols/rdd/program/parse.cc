@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/base/decimal.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 
 namespace ordain::rdd {
@@ -20,12 +21,7 @@ constexpr size_t kMostNestedRepeats = 16;
   throw InputError("program", {"", message, allowed, suggestion});
 }
 
-std::string_view without_blanks(std::string_view text) {
-  while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
-  while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
-  return text;
-}
-std::string trimmed(std::string_view text) { return std::string(without_blanks(text)); }
+std::string trimmed(std::string_view text) { return std::string(without_blanks(text, " ")); }
 
 std::optional<uint64_t> parse_take_count(const std::string& text) {
   const std::optional<FixedPoint> count = parse_fixed_point(text, 0);
@@ -124,7 +120,7 @@ class Parser {
 
   static std::vector<Link> links(std::string_view text) {
     std::vector<Link> out;
-    for (std::string_view rest = without_blanks(text); !rest.empty();) {
+    for (std::string_view rest = without_blanks(text, " "); !rest.empty();) {
       const size_t open = rest.find_first_of("(."), close = rest.find(')');
       if (open == rest.npos || rest[open] == '.') {
         out.push_back({trimmed(rest.substr(0, open)), ""});
@@ -134,7 +130,7 @@ class Parser {
       if (close == rest.npos) refuse("\"(\" is not closed");
       out.push_back(
           {trimmed(rest.substr(0, open)), trimmed(rest.substr(open + 1, close - open - 1))});
-      rest = without_blanks(rest.substr(close + 1));
+      rest = without_blanks(rest.substr(close + 1), " ");
       if (rest.empty()) break;
       if (rest.front() != '.') refuse("expected \".\" after \")\"");
       rest = rest.substr(1);

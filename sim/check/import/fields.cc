@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/model/responses.h"
 
@@ -19,17 +20,6 @@ constexpr std::string_view kValueLikeFields[] = {
     "output", "result", "res", "ret",    "return", "response", "success", "succeeded", "ok"};
 constexpr std::string_view kKeyLikeFields[] = {"key", "k",      "register", "reg",
                                                "obj", "object", "var",      "variable"};
-
-template <size_t N>
-bool is_listed(std::string_view name, const std::string_view (&names)[N]) {
-  return std::find(names, names + N, name) != names + N;
-}
-
-std::string lower_case(std::string text) {
-  for (char& c : text)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return text;
-}
 
 bool should_have_value(const Event& event) {
   const Verb verb = verb_of(event.f);

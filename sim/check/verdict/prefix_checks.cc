@@ -1,16 +1,12 @@
 #include "sim/check/verdict/prefix_checks.h"
 
 #include <algorithm>
-#include <initializer_list>
 
+#include "sim/base/strings.h"
 #include "sim/check/verdict/check_judgement.h"
 
 namespace ordain::check::verdict {
 namespace {
-
-bool is_named_in(std::string_view name, std::initializer_list<std::string_view> names) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
 
 // Later operations may change a model that was inferred, unless it is a register with a write.
 bool has_settled_model(const Judgement& judged, const TestPlan& plan) {
@@ -32,9 +28,9 @@ bool PrefixSchedule::is_due_after(const OpEvent& event) {
 
 bool has_checkable_prefix(const History& prefix, const TestPlan& plan) {
   // Without real-time order, a later write may explain a read.
-  if (is_named_in(plan.property, {"sequential", "causal", "session"})) return false;
+  if (is_listed(plan.property, {"sequential", "causal", "session"})) return false;
   // A final read or a drain would select the weaker workload of the same name.
-  if (plan.property.empty() && is_named_in(plan.model, {"set", "counter", "queue"})) return false;
+  if (plan.property.empty() && is_listed(plan.model, {"set", "counter", "queue"})) return false;
   // The final operations count only together, and the run is about to end anyway.
   return std::none_of(prefix.operations.begin(), prefix.operations.end(),
                       [](const Operation& op) { return op.is_final; });
@@ -51,8 +47,7 @@ bool is_irrevocable(const Judgement& violated, const TestPlan& plan) {
   if (violated.property == "linearizable") return true;
   // Maelstrom's rules blame a set or counter for a missing update only after its final reads.
   if (!plan.workload.empty()) return true;
-  return is_named_in(violated.model,
-                     {"bank", "counter", "echo", "kafka", "long-fork", "unique-ids"});
+  return is_listed(violated.model, {"bank", "counter", "echo", "kafka", "long-fork", "unique-ids"});
 }
 
 }  // namespace ordain::check::verdict

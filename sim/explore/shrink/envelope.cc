@@ -2,21 +2,17 @@
 
 #include <algorithm>
 #include <functional>
-#include <initializer_list>
 #include <utility>
 
+#include "sim/base/strings.h"
 #include "sim/explore/shrink/tree.h"
 
 namespace ordain::shrinking {
 namespace {
 
-bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words) {
-  return std::find(words.begin(), words.end(), word) != words.end();
-}
-
 // The keys of a scenario or group that passes change. Every other key must stay as it is.
 bool is_changeable(std::string_view key) {
-  return is_one_of(
+  return is_listed(
       key, {"protocol", "nodes", "config", "mutants", "clients", "groups", "network", "disk",
             "machines", "clocks", "faults", "duration", "liveness", "seed", "overrides"});
 }
@@ -24,7 +20,7 @@ bool is_changeable(std::string_view key) {
 // Any other key may restrict faults or say something about single servers.
 bool is_understood(std::string_view key) {
   return is_changeable(key) ||
-         is_one_of(key, {"$schema", "name", "inputs", "properties", "limits", "explore", "configs",
+         is_listed(key, {"$schema", "name", "inputs", "properties", "limits", "explore", "configs",
                          "hosts", "fault_semantics", "count", "on", "reach"});
 }
 
@@ -248,7 +244,7 @@ bool Envelope::allows_clients(const Value* before, const Value& after, const Pro
     if (pointer == "/workload" || pointer == "/operations" || pointer == "/only") return true;
     if (timing_ == Timing::deadline) return false;
     if (pointer == "/think") return timing_ == Timing::none;
-    return is_one_of(
+    return is_listed(
         pointer, {"/count", "/start", "/keys", "/accounts", "/outstanding", "/reads", "/attempts"});
   };
   const AnyTable* options = nullptr;

@@ -3,15 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/strings.h"
+
 namespace ordain {
 namespace {
-
-// The end of the JSON string that starts at `from` (its opening quote), past its closing quote.
-size_t string_end(std::string_view json, size_t from) {
-  size_t i = from + 1;
-  while (i < json.size() && json[i] != '"') i += json[i] == '\\' ? 2 : 1;
-  return i + 1;
-}
 
 // A word needs no quotes.
 bool is_word(std::string_view text) {
@@ -26,7 +21,7 @@ size_t set_end(std::string_view json, size_t from) {
   size_t i = from;
   do {
     if (++i >= json.size() || json[i] != '"') return 0;
-    const size_t end = string_end(json, i);
+    const size_t end = closing_quote(json, i) + 1;
     if (end >= json.size() || !is_word(json.substr(i + 1, end - i - 2))) return 0;
     i = end;
   } while (json[i] == ',');
@@ -37,7 +32,7 @@ size_t set_end(std::string_view json, size_t from) {
 // at all; else `from`.
 size_t empty_member_end(std::string_view json, size_t from) {
   if (json[from] != '"') return from;
-  const size_t colon = string_end(json, from);
+  const size_t colon = closing_quote(json, from) + 1;
   if (colon >= json.size() || json[colon] != ':') return from;
   for (const std::string_view nothing : {"0", "null", "false", "\"\"", "[]", "{}"}) {
     const size_t end = colon + 1 + nothing.size();
@@ -51,7 +46,7 @@ size_t empty_member_end(std::string_view json, size_t from) {
 // bracket that opens one.
 std::pair<std::string, size_t> token(std::string_view json, size_t from) {
   if (json[from] == '"') {
-    const size_t end = std::min(string_end(json, from), json.size());
+    const size_t end = std::min(closing_quote(json, from) + 1, json.size());
     const std::string_view text = json.substr(from + 1, end - from - 2);
     if (end < json.size() && json[end] == ':') return {std::string(text) + '=', end + 1};
     return {std::string(is_word(text) ? text : json.substr(from, end - from)), end};

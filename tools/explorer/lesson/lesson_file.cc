@@ -1,8 +1,8 @@
 #include "tools/explorer/lesson/lesson_file.h"
 
-#include <cctype>
 #include <filesystem>
 
+#include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/explorer/lesson/lesson_check.h"
 #include "tools/files/read_file.h"
@@ -12,8 +12,7 @@ namespace ordain::explorer {
 namespace fs = std::filesystem;
 
 bool is_lesson(const std::string& path) {
-  std::string name = path;
-  for (char& c : name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  std::string name = lower_case(path);
   if (name.ends_with(".gz")) name.resize(name.size() - 3);
   if (name.ends_with(".md") || name.ends_with(".markdown")) return true;
   std::error_code error;

@@ -4,6 +4,7 @@
 #include <map>
 #include <string_view>
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/reading.h"
 
@@ -21,15 +22,10 @@ std::string dotted_address(Node node) {
   return join(parts, ".");
 }
 
-std::string_view without_spaces(std::string_view text) {
-  text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
-  return text.substr(0, text.find_last_not_of(' ') + 1);
-}
-
 // Returns whether the text has nothing but tags that begin or end blocks.
 bool has_only_block_tags(std::string_view text) {
   while (text.starts_with("{{") && text.find("}}") != text.npos) {
-    const std::string_view tag = without_spaces(text.substr(2, text.find("}}") - 2));
+    const std::string_view tag = without_blanks(text.substr(2, text.find("}}") - 2), " ");
     if (tag != "end" && tag.find(' ') == tag.npos) return false;
     text.remove_prefix(text.find("}}") + 2);
   }
@@ -73,7 +69,7 @@ class Expansion {
       if (close == text_.npos) refuse("a {{ has no }}", "", "write {{{{ for the text {{");
       const std::string_view tag = text_.substr(begin, close - begin);
       at_ = close + 2;
-      if (without_spaces(tag) != "end") {
+      if (without_blanks(tag, " ") != "end") {
         out += replacement(tag, node, depth);
       } else if (depth > 0) {
         return out;
@@ -90,17 +86,17 @@ class Expansion {
 
   std::string replacement(std::string_view tag, Node node, size_t depth) {
     const size_t bar = std::min(tag.find('|'), tag.size());
-    const std::string_view head = without_spaces(tag.substr(0, bar));
+    const std::string_view head = without_blanks(tag.substr(0, bar), " ");
     const std::string_view keyword = head.substr(0, head.find(' '));
     const bool repeats = keyword == "each" || keyword == "others";
     if (!repeats && keyword != "if" && keyword != "unless") {
-      std::string value = value_of(std::string(without_spaces(tag)), node);
+      std::string value = value_of(std::string(without_blanks(tag, " ")), node);
       charge(value.size());
       return value;
     }
     if (depth == kMostNesting) refuse("the blocks are nested too deeply", "at most 8 levels");
     had_block_ = true;
-    const std::string subject(without_spaces(head.substr(keyword.size())));
+    const std::string subject(without_blanks(head.substr(keyword.size()), " "));
     if (repeats) {
       std::string separator(bar < tag.size() ? tag.substr(bar + 1) : ",");
       const bool splits =

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
@@ -21,11 +22,6 @@ constexpr std::string_view kFreeKeys[] = {"nodes",  "clients",  "network",  "dis
                                           "seed",   "liveness", "overrides"};
 constexpr std::string_view kIgnoredKeys[] = {"$schema", "name",   "about", "mutants", "properties",
                                              "reach",   "limits", "repro", "expect",  "explore"};
-
-template <class List>
-bool lists(const List& list, std::string_view name) {
-  return std::find(std::begin(list), std::end(list), name) != std::end(list);
-}
 
 // The grader may be root, so it follows no link to a file that the student could not read.
 Value read_answer_file(const std::string& folder, const std::string& file) {
@@ -72,7 +68,7 @@ class AnswerChecker {
     const At root{answer};
     for (size_t i = 0; i < answer.keys.size(); ++i) {
       const std::string& key = answer.keys[i].name;
-      if (lists(kIgnoredKeys, key)) continue;
+      if (is_listed(key, kIgnoredKeys)) continue;
       check_fault_model(root.key(i));
       if (key != "swarm") check_setting(root.key(i));
     }

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <filesystem>
 #include <set>
 
+#include "sim/base/strings.h"
 #include "sim/base/utf8.h"
 #include "sim/run/export/event_text.h"
 
@@ -30,9 +30,7 @@ Files files_below(const Files& all, const std::string& folder) {
 }
 
 std::string lowercase_stem(const std::string& path) {
-  std::string out = std::filesystem::path(path).stem();
-  for (char& c : out) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return out;
+  return lower_case(std::filesystem::path(path).stem());
 }
 
 // Recognises the names that browsers and file managers give to a second file: "raft (1).py".

@@ -6,6 +6,7 @@
 #include <set>
 #include <sstream>
 
+#include "sim/base/strings.h"
 #include "sim/base/utf8.h"
 #include "tools/process/file_text.h"
 #include "tools/programs/grader/bundled_labs.h"
@@ -34,12 +35,6 @@ std::string source_extensions() {
 
 bool is_word_of(const std::string& list, const std::string& word) {
   return !word.empty() && (" " + list + " ").find(" " + word + " ") != std::string::npos;
-}
-
-std::string lowercase_extension(const fs::path& path) {
-  std::string out = path.extension();
-  for (char& c : out) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return out;
 }
 
 // Drops "/", "." and "..", so that the path stays inside any folder. Returns "" if it is too long.
@@ -88,7 +83,8 @@ class UploadReader {
       const fs::file_status status = fs::symlink_status(folder / name, error);
       if (fs::is_directory(status)) {
         add_folder(folder / name, prefix + name + "/");
-      } else if (is_word_of(sources_ + " " + kArchiveExtensions, lowercase_extension(name))) {
+      } else if (is_word_of(sources_ + " " + kArchiveExtensions,
+                            lower_case(fs::path(name).extension()))) {
         add_file(folder / name, prefix + name, status);
       }
     }
@@ -96,7 +92,8 @@ class UploadReader {
 
   void add_file(const fs::path& path, const std::string& name, const fs::file_status& status) {
     if (!fs::is_regular_file(status)) return skip(name, "it is not a regular file");
-    if (!is_word_of(sources_, lowercase_extension(name))) return add_archive(path, name);
+    if (!is_word_of(sources_, lower_case(fs::path(name).extension())))
+      return add_archive(path, name);
     try {
       add_text(name, read_bytes(path, kLargestSource));
     } catch (const InputError& error) {
@@ -130,7 +127,7 @@ class UploadReader {
     fs::path path = confined_path(to_valid_utf8(name));
     if (path.empty()) return skip(name, "its path is too long");
     bytes_ += bytes.size();
-    std::string& text = out_.files[path.replace_extension(lowercase_extension(path))];
+    std::string& text = out_.files[path.replace_extension(lower_case(path.extension()))];
     try {
       text = decode_text(bytes, name);
     } catch (const InputError&) {  // the compiler decides, since a file may declare its encoding

@@ -13,6 +13,7 @@
 #include <climits>
 #include <cstring>
 
+#include "sim/base/rng.h"
 #include "sim/core/node_error.h"
 
 namespace ordain::runner {
@@ -135,9 +136,7 @@ uint64_t hash_of_text(std::string_view text) {
 
 uint64_t SplitMix::next() {
   state_ += 0x9E3779B97F4A7C15;
-  uint64_t mixed = (state_ ^ (state_ >> 30)) * 0xBF58476D1CE4E5B9;
-  mixed = (mixed ^ (mixed >> 27)) * 0x94D049BB133111EB;
-  return mixed ^ (mixed >> 31);
+  return mix64(state_);
 }
 
 std::string SplitMix::bytes(size_t count) {

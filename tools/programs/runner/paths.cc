@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <mutex>
 
+#include "sim/base/strings.h"
 #include "tools/programs/runner/assertion_file.h"
 #include "tools/programs/runner/hidden_paths.h"
 #include "tools/programs/runner/host_files.h"
@@ -21,10 +22,6 @@ constexpr std::string_view kTmp = "/tmp", kShm = "/dev/shm", kSelf = "/proc/self
 std::set<std::string>& opened_files() {
   static auto* files = new std::set<std::string>;  // outlives static Programs
   return *files;
-}
-
-bool is_one_of(std::string_view text, std::initializer_list<std::string_view> options) {
-  return std::find(options.begin(), options.end(), text) != options.end();
 }
 
 bool look_up(Place& place, std::string real) {
@@ -47,12 +44,12 @@ bool look_up_on_host(const Machine& machine, Place& place) {
 }
 
 Area area_of(std::string_view path) {
-  if (is_one_of(path, {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom"})) {
+  if (is_listed(path, {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom"})) {
     return Area::device;
   }
   const bool is_shown =
       is_within(path, "/proc/self/fd") ||
-      is_one_of(path,
+      is_listed(path,
                 {"/dev", "/dev/fd", "/dev/stdin", "/dev/stdout", "/dev/stderr", "/proc", kSelf,
                  "/proc/self/cwd", "/proc/self/exe", "/proc/self/maps", "/proc/self/cmdline"});
   const bool is_kernel = is_within(path, "/proc") || is_within(path, "/sys");
