@@ -16,7 +16,7 @@
 namespace ordain::explorer {
 namespace {
 
-constexpr size_t kMostKeyMoments = 7;          // besides the violation
+constexpr size_t kMostKeyMoments = 8;          // besides the violation
 constexpr uint64_t kKeyEventWindow = 100'000;  // events before the violation
 
 // The points that make up an event's relevance.

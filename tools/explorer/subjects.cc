@@ -68,13 +68,17 @@ void ViolationSubjects::add_counterparts(const TraceEvent& failing,
   const TraceEvent* rival = nullptr;  // the same subject, other details: a term's first leader
   const TraceEvent* twin = nullptr;   // the same details, another subject: a command's first index
   std::map<std::string_view, const TraceEvent*> highest;  // by type: the last commit or promise
+  const auto closeness = [&](const TraceEvent& one) {
+    return one.node == failing.node ? points(one) : 0;
+  };
   for (const TraceEvent& event : checked) {
     const Fact& fact = event.fact;
     if (fact.type == nullptr) continue;
     if (fact.type == failing.fact.type && fact.words[0] != failing.fact.words[0]) {
       if (points(event) >= 2 * kOther) twin = &event;
     } else if (fact.type == failing.fact.type) {
-      if (rival == nullptr && fact.words != failing.fact.words) rival = &event;
+      const bool is_closer = rival == nullptr || closeness(event) > closeness(*rival);
+      if (is_closer && fact.words != failing.fact.words) rival = &event;
     } else if (fact.type->counts) {
       const TraceEvent*& best = highest[fact.type->name];
       if (best == nullptr || fact.words[0] > best->fact.words[0]) best = &event;

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "protocols/builtin.h"
+#include "sim/scenario/json_reader.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
 #include "tools/explorer/session.h"
@@ -31,7 +32,8 @@ std::string explanation_of(const std::string& name) {
 
 TEST(KeyMoments, TheWordsOfTheReasonDoNotMatter) {
   const std::string path = test::source_dir() + "/scenarios/mutants/raft/figure_8.json";
-  const Scenario scenario = read_scenario(test::read_text(path), path, builtin_registry());
+  const Scenario scenario =
+      read_scenario(read_json(test::read_text(path), path), path, builtin_registry());
   OpenedRun run(scenario, scenario.seed, builtin_registry());
   Violation violation = run.result().violations.at(0);
   const auto events = [&] {
