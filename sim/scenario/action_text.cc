@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/scenario/config_tables.h"
+#include "sim/scenario/examples.h"
 
 namespace ordain {
 namespace action_text {
@@ -145,7 +146,8 @@ void read(const At& at, Clock& clock, Reading& reading) {
   if (!read_object<Clock>(at, &way, reading)) return;
   if (way.jump.has_value() + way.drift_ppm.has_value() + way.freeze + way.thaw != 1) {
     reading.problem(at, "a clock fault must make exactly one change",
-                    "one of: jump, drift_ppm, \"freeze\": true, \"thaw\": true");
+                    with_example("clock change", at.value,
+                                 "one of: jump, drift_ppm, \"freeze\": true, \"thaw\": true"));
   } else if (way.jump) {
     clock = {way.target, ClockChange::jump, way.jump->low.ns, way.jump->high.ns};
   } else if (way.drift_ppm) {
@@ -163,21 +165,25 @@ bool overlap(const std::vector<std::vector<NodeId>>& groups) {
 }
 
 void read(const At& at, Partition& partition, Reading& reading) {
-  if (at.value.is(Value::Kind::string)) {
-    const bool ring = codec::read_choice(at, shapes_without_sides(), reading) == 0u;
-    partition.shape = ring ? PartitionShape::ring : PartitionShape::random;
+  const std::string& name = at.value.text;
+  if (name == "ring" || name == "random") {
+    partition.shape = name == "ring" ? PartitionShape::ring : PartitionShape::random;
     return;
   }
   if (!at.value.is(Value::Kind::object)) {
-    return reading.problem(at, "a partition must be a name or an object",
-                           R"("ring", "random", or such as {"isolate": "n1"})");
+    return reading.problem(
+        at, "expected a partition, got " + describe(at.value),
+        with_example("partition", at.value,
+                     R"(or a list of sides, each a list of nodes, or "ring" or "random")"),
+        reading.suggest(name, shapes_without_sides()));
   }
   Shapes shape;
   if (!read_object<Partition>(at, &shape, reading)) return;
   if (at.value.keys.size() != 1) {
     reading.problem(at, "a partition must have exactly one shape",
-                    R"(one of: "ring", "random", or an object with one of: )" +
-                        join(table_of<Partition>()->keys(), ", "));
+                    with_example("partition", at.value,
+                                 R"(one of: "ring", "random", or an object with one of: )" +
+                                     join(table_of<Partition>()->keys(), ", ")));
   } else if (shape.one_way) {
     partition = {shape.one_way->target, shape.one_way->other, PartitionShape::one_way};
   } else if (shape.groups) {

@@ -27,15 +27,15 @@ bool within(int64_t number, const Limits& limits) {
   return !(limits.low && number < *limits.low) && !(limits.high && number > *limits.high);
 }
 
-// What a bare number was probably meant to be.
-std::string with_unit(const Value& value) {
-  if (!value.is(Value::Kind::number) || value.text.size() > 15) return "";
-  for (const char* unit : {"ms", "s"}) {
-    if (parse_duration(value.text + unit)) {
-      return "did you mean " + quoted(value.text + unit) + "? a duration needs a unit";
-    }
+// Returns advice for a bare number, or for a range in one text such as "5ms-20ms".
+std::string duration_advice(const Value& value) {
+  const std::string& text = value.text;
+  if (value.is(Value::Kind::string) &&
+      (text.find("..") != text.npos || text.find('-', 1) != text.npos)) {
+    return R"(a range is a list, such as ["5ms", "20ms"])";
   }
-  return "";
+  if (text.size() > 15 || !parse_duration(text + "ms") || !parse_fixed_point(text, 0)) return "";
+  return "did you mean " + quoted(text + "s") + " or " + quoted(text + "ms") + "?";
 }
 
 }  // namespace
@@ -75,7 +75,7 @@ bool read_duration(const At& at, const Limits& limits, Duration& out, Reading& r
   if (at.value.is(Value::Kind::number) && parse_count(at.value.text) == 0U) read = Duration{};
   if (!read) {
     reading.problem(at, "expected a duration such as \"150ms\", got " + describe(at.value),
-                    "units: ns, us, ms, s, m, h", with_unit(at.value));
+                    "units: ns, us, ms, s, m, h", duration_advice(at.value));
     return false;
   }
   // Unless a table says otherwise. The cap keeps sums of times far from overflow.

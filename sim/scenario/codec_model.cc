@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/scenario/examples.h"
+
 namespace ordain {
 namespace {
 
@@ -15,6 +17,19 @@ std::string allowed_regions(const Groups& nodes) {
   return nodes.regions().empty() ? "" : "; regions: " + join(region_names(nodes), ", ");
 }
 
+// Returns advice for a number or a role in place of a node, or else the nearest known word.
+std::string node_advice(const Value& value, const std::vector<std::string>& known,
+                        const Reading& reading) {
+  if (value.is(Value::Kind::number) && reading.nodes().find("n1")) {
+    return R"(write names, such as "n1" or ["n1", "n2"])";
+  }
+  for (const char* role : {"master", "driver", "worker", "executor"}) {
+    if (value.text.starts_with(role))
+      return R"(in a job, "n1" is the master or driver, and "n2" the first worker)";
+  }
+  return value.is(Value::Kind::string) ? reading.suggest(value.text, known) : "";
+}
+
 bool read_node(const At& at, NodeId& out, Reading& reading) {
   std::optional<NodeId> node;
   if (at.value.is(Value::Kind::string)) node = reading.nodes().find(at.value.text);
@@ -22,7 +37,7 @@ bool read_node(const At& at, NodeId& out, Reading& reading) {
     const std::vector<std::string> regions = region_names(reading.nodes());
     reading.problem(at, "expected a node, got " + describe(at.value),
                     "nodes: " + reading.allowed_nodes() + allowed_regions(reading.nodes()),
-                    reading.suggest(at.value.text, regions));
+                    node_advice(at.value, regions, reading));
     return false;
   }
   out = *node;
@@ -146,12 +161,18 @@ void Codec<Target>::read(const At& at, Target& out, const Limits&, Reading& read
       return Codec<TargetKind>::read(at, out.kind, {}, reading);
     }
   }
+  if (text == "coordinator") {
+    return reading.problem(
+        at, "no node is the fixed coordinator",
+        "in a commit protocol, target the node that requests a transaction's votes",
+        with_example("coordinator", at.value));
+  }
   std::vector<std::string> known = region_names(reading.nodes());
   known.insert(known.begin(), words.begin(), words.end());
   reading.problem(at, "expected a target, got " + describe(at.value),
-                  "one of: " + join(words, ", ") + ", or nodes: " + reading.allowed_nodes() +
-                      allowed_regions(reading.nodes()),
-                  at.value.is(Value::Kind::string) ? reading.suggest(text, known) : "");
+                  "nodes: " + reading.allowed_nodes() + allowed_regions(reading.nodes()) +
+                      "; or one of: " + join(words, ", "),
+                  node_advice(at.value, known, reading));
 }
 
 Value Codec<Target>::write(const Target& value) {

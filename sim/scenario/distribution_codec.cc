@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "sim/scenario/codec_model.h"
+#include "sim/scenario/examples.h"
 #include "sim/scenario/field_table.h"
 
 namespace ordain {
@@ -103,14 +104,22 @@ Value write_pair(Duration low, Duration high) {
 }  // namespace
 
 void Codec<Distribution>::read(const At& at, Distribution& out, const Limits&, Reading& reading) {
+  if (at.value.is(Value::Kind::array)) return read_uniform(at, out, reading);
+  const Value *min = at.value.find("min"), *max = at.value.find("max");
+  if (min != nullptr && max != nullptr && at.value.keys.size() == 2) {
+    Value range = Value::array({*min, *max});
+    range.place = at.value.place;
+    return read_uniform({range, at.parent, at.step}, out, reading);
+  }
   if (!at.value.is(Value::Kind::object)) {
     Duration value;
     if (codec::read_duration(at, {}, value, reading)) out = Distribution::constant(value);
     return;
   }
   if (at.value.items.size() != 1) {
-    return reading.problem(at, "a distribution must have exactly one key",
-                           "one of: " + join(kinds(), ", "));
+    return reading.problem(
+        at, "a distribution must have exactly one key",
+        with_example("distribution", at.value, "one of: " + join(kinds(), ", ")));
   }
   const std::string& kind = at.value.keys[0].name;
   const At inner = at.key(0);
@@ -120,7 +129,8 @@ void Codec<Distribution>::read(const At& at, Distribution& out, const Limits&, R
   if (kind == "table") return read_rows(inner, out, reading);
   reading.problem(at.value.keys[0].place, at.pointer(),
                   "unknown distribution " + describe(Value::string(kind)),
-                  "one of: " + join(kinds(), ", "), reading.suggest(kind, kinds()));
+                  with_example("distribution", at.value, "one of: " + join(kinds(), ", ")),
+                  reading.suggest(kind, kinds()));
 }
 
 Value Codec<Distribution>::write(const Distribution& value) {
@@ -168,6 +178,7 @@ Value distribution_schema() {
         .with("items", std::move(items))
         .with("minItems", Value::number(least));
   };
+  const Value range = list_of(codec::reference("duration"), 2).with("maxItems", Value::number(2));
   Value row = Value::object()
                   .with("type", Value::string("array"))
                   .with("items", Value::array({codec::reference("duration"),
@@ -175,13 +186,10 @@ Value distribution_schema() {
                   .with("minItems", Value::number(2))
                   .with("maxItems", Value::number(2));
   return Value::object().with(
-      "anyOf",
-      Value::array(
-          {codec::reference("duration"),
-           only("uniform",
-                list_of(codec::reference("duration"), 2).with("maxItems", Value::number(2))),
-           only("exponential", exponential_table().schema()),
-           only("bimodal", bimodal_table().schema()), only("table", list_of(std::move(row), 1))}));
+      "anyOf", Value::array({codec::reference("duration"), range, only("uniform", range),
+                             only("exponential", exponential_table().schema()),
+                             only("bimodal", bimodal_table().schema()),
+                             only("table", list_of(std::move(row), 1))}));
 }
 
 }  // namespace ordain

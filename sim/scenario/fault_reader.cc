@@ -4,6 +4,7 @@
 #include <map>
 
 #include "sim/disk/file_pattern.h"
+#include "sim/scenario/examples.h"
 #include "sim/scenario/fact_pattern.h"
 #include "sim/scenario/fault_text.h"
 #include "sim/scenario/maintenance_check.h"
@@ -32,7 +33,7 @@ std::optional<std::string> exactly_one(const At& at, const std::vector<std::stri
   if (found.empty() && !sound) return std::nullopt;
   const std::string have = found.empty() ? "none" : "\"" + join(found, "\" and \"") + "\"";
   reading.problem(at, "a fault must have exactly one " + what + ", but this one has " + have,
-                  "one of: " + join(names, ", "));
+                  with_example("fault", at.value, "one of: " + join(names, ", ")));
   return std::nullopt;
 }
 
@@ -80,14 +81,20 @@ void check_leader(const At& at, const Action& action, const FaultContext& contex
            (target->kind == TargetKind::leader || target->kind == TargetKind::follower ||
             target->kind == TargetKind::followers);
   };
-  const bool elects = std::any_of(context.facts.begin(), context.facts.end(),
-                                  [](const FactType* fact) { return fact->name == "elected"; });
-  if (!context.has_leader && !elects && (needs(action.target()) || needs(action.other()))) {
-    reading.problem(at, "this protocol elects no leader, or does not declare its leader fact",
-                    "other targets: any, majority, minority, crashed, paused, all, or nodes",
-                    context.runs_programs
-                        ? R"(add a pattern for "elected" to the cluster file's "facts")"
-                        : "a custom protocol calls declare_leader() in its registration");
+  const auto reports = [&](std::string_view name) {
+    return std::any_of(context.facts.begin(), context.facts.end(),
+                       [&](const FactType* fact) { return fact->name == name; });
+  };
+  if (!context.has_leader && !reports("elected") &&
+      (needs(action.target()) || needs(action.other()))) {
+    const bool commits = reports("votes_requested");
+    reading.problem(
+        at, "this protocol elects no leader, or does not declare its leader fact",
+        with_example(
+            commits ? "coordinator" : "fault", at.value,
+            "other targets: any, majority, minority, crashed, paused, all, reporter, or nodes"),
+        context.runs_programs ? R"(add a pattern for "elected" to the cluster file's "facts")"
+                              : "a custom protocol calls declare_leader() in its registration");
   }
 }
 
@@ -212,7 +219,11 @@ void check_disk_keys(const At& at, const FaultContext& context, Reading& reading
 
 std::vector<FaultRule> read_faults(const At& at, const FaultContext& context, Reading& reading) {
   std::vector<FaultRule> out;
-  if (!codec::is_list(at, reading)) return out;
+  if (!at.value.is(Value::Kind::array)) {
+    reading.problem(at, "expected a list, got " + describe(at.value),
+                    with_example("faults", at.value));
+    return out;
+  }
   if (at.value.items.size() > kMaxFaults) {
     reading.problem(at, "too many faults", "at most " + std::to_string(kMaxFaults));
     return out;

@@ -1,14 +1,26 @@
 #include "sim/scenario/field_table.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/text.h"
+#include "sim/scenario/examples.h"
 
 namespace ordain {
 namespace {
 
 bool holds(const std::vector<std::string>& names, const std::string& name) {
   return std::find(names.begin(), names.end(), name) != names.end();
+}
+
+// Two edits turn a short word into an unrelated one: "type" into "wipe", or "drop" into "from".
+std::vector<std::string> plausible_keys(const std::string& word, std::vector<std::string> keys) {
+  if (word.empty() || word.size() > 4) return keys;
+  std::erase_if(keys, [&](const std::string& key) {
+    return key[0] != word[0] && !key.ends_with(word.substr(1)) &&
+           !std::is_permutation(key.begin(), key.end(), word.begin(), word.end());
+  });
+  return keys;
 }
 
 }  // namespace
@@ -105,7 +117,10 @@ const Field* AnyTable::find(std::string_view key) const {
 }
 
 void AnyTable::read(const At& at, void* object, Reading& reading) const {
-  if (!at.value.is(Value::Kind::object)) return reading.expected(at, "an object");
+  if (!at.value.is(Value::Kind::object)) {
+    return reading.problem(at, "expected an object, got " + describe(at.value),
+                           with_example(*this, at.value));
+  }
   check_keys(at, {}, reading);
   read_known(at, object, reading);
 }
@@ -114,11 +129,16 @@ void AnyTable::check_keys(const At& at, const std::vector<std::string>& others,
                           Reading& reading) const {
   std::vector<std::string> known = keys();
   known.insert(known.end(), others.begin(), others.end());
+  bool is_first = true;  // the example and the keys are shown once for each object
   for (const Key& key : at.value.keys) {
     if (holds(known, key.name)) continue;
+    std::string allowed;
+    if (std::exchange(is_first, false)) {
+      allowed = known.empty() ? "it has no keys"
+                              : with_example(*this, at.value, "keys: " + join(known, ", "));
+    }
     reading.problem(key.place, at.pointer(), "unknown key " + describe(Value::string(key.name)),
-                    known.empty() ? "it has no keys" : "keys: " + join(known, ", "),
-                    reading.suggest(key.name, known));
+                    std::move(allowed), reading.suggest(key.name, plausible_keys(key.name, known)));
   }
 }
 
@@ -129,7 +149,8 @@ void AnyTable::read_known(const At& at, void* object, Reading& reading) const {
   }
   for (const Field& field : fields_) {
     if (field.required && at.value.find(field.key) == nullptr) {
-      reading.problem(at, "the key \"" + field.key + "\" is missing", field.about);
+      reading.problem(at, "the key \"" + field.key + "\" is missing", field.about,
+                      with_example(*this, at.value));
     }
   }
 }

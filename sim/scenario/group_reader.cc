@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/scenario/examples.h"
 
 namespace ordain {
 namespace {
@@ -65,7 +66,8 @@ void GroupReader::read_nodes() {
   const Value* nodes = at_.value.find("nodes");
   const uint32_t servers = text_.nodes;
   if (nodes == nullptr) {
-    reading_.problem(at_, "the key \"nodes\" is missing", "the number of servers: n1, n2, ...");
+    reading_.problem(at_, "the key \"nodes\" is missing",
+                     R"(the number of servers, as in "nodes": 3)");
   } else if (servers > 0) {
     check_size(At{*nodes, &at_, "/nodes"}, servers, " nodes");
   }
@@ -109,7 +111,11 @@ void GroupReader::read_workload(const At& at, const Clients& defaults) {
     if (!at.value.keys.empty()) reading_.problem(at, protocol_->name + " takes no clients");
     return;
   }
-  if (!at.value.is(Value::Kind::object)) return reading_.expected(at, "an object");
+  if (!at.value.is(Value::Kind::object)) {
+    return reading_.problem(
+        at, "expected an object, got " + describe(at.value),
+        with_example("workload", at.value, "the workload chooses the operations"));
+  }
   table->read_known(at, &clients, reading_);
   const Value* named = at.value.find("workload");
   const WorkloadEntry* workload =

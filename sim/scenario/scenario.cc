@@ -7,6 +7,7 @@
 #include "sim/scenario/loader.h"
 #include "sim/scenario/repro.h"
 #include "sim/scenario/settings.h"
+#include "sim/scenario/standard_form.h"
 #include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
@@ -79,7 +80,9 @@ Scenario read_scenario(Value tree, const std::string& source, const Registry& re
     throw InputError(source, Problem{"1:1", "this is a cluster file, not a scenario", "",
                                      "run it with `ordain test --cluster FILE`"});
   }
+  to_standard_form(tree, source, registry);  // pointers of settings refer to the standard form
   apply_settings(tree, settings);
+  if (!settings.empty()) to_standard_form(tree, source, registry);
   keep_old_semantics(tree);
   enable_crash_points(tree, registry);
   drop_foreign_reach(tree);

@@ -138,8 +138,7 @@ Table<GroupText> group_table() {
 
 void add_cluster(Table<Top>& table) {
   table.field("$schema", &Top::schema, "the path of this schema, for editors")
-      .field("name", &Top::name, "the scenario's name")
-      .required()
+      .field("name", &Top::name, "the scenario's name; default: its file's, without `.json`")
       .field("about", &Top::about, "a description of the scenario, in a sentence or two")
       .inlined(&Top::group, group_table())
       .require("protocol")

@@ -1,0 +1,219 @@
+#include "sim/scenario/standard_form.h"
+
+#include <algorithm>
+
+#include "sim/base/typed_number.h"
+#include "sim/base/utf8.h"
+#include "sim/scenario/action_text.h"
+#include "sim/scenario/config_tables.h"
+#include "sim/scenario/fault_reader.h"
+#include "sim/scenario/scenario_text.h"
+#include "sim/scenario/tree_edits.h"
+
+namespace ordain {
+namespace standard_form {
+namespace {
+
+using tree_edits::add, tree_edits::move_into, tree_edits::move_units_to_values,
+    tree_edits::rename_key, tree_edits::wrap;
+using Kind = Value::Kind;
+
+bool has(const Value& object, std::string_view key) { return object.find(key) != nullptr; }
+
+Value* member(Value& object, std::string_view key, Kind kind) {
+  Value* found = object.find(key);
+  return found != nullptr && found->is(kind) ? found : nullptr;
+}
+
+bool has_unknown_key(const Value& object, const AnyTable& table) {
+  return std::any_of(object.keys.begin(), object.keys.end(),
+                     [&](const Key& key) { return table.find(key.name) == nullptr; });
+}
+
+std::optional<Duration> time_at(const Value& object, std::string_view key) {
+  const Value* found = object.find(key);
+  if (found == nullptr) return std::nullopt;
+  return found->text == "0" ? Duration{} : parse_duration(found->text);
+}
+
+void rename_link_keys(Value& link) {
+  move_units_to_values(link);
+  rename_key(link, {"latency"}, "delay");
+  rename_key(link, {"drop", "drop_rate", "loss_rate", "packet_loss", "message_loss"}, "loss");
+  rename_key(link, {"duplication", "duplicate_rate"}, "duplicate");
+}
+
+void rewrite_times(Value& fault) {
+  rename_key(fault, {"time", "start"}, has(fault, "every") ? "from" : "at");
+  if (has(fault, "every")) return;  // "duration" could be that of the series
+  rename_key(fault, {"duration"}, "for");
+  if (!has(fault, "when") && time_at(fault, "from")) rename_key(fault, {"from"}, "at");
+  for (const char* key : {"until", "end", "to"}) {
+    const std::optional<Duration> start = time_at(fault, "at"), end = time_at(fault, key);
+    if (!start || !end || start->ns < 0 || *end <= *start) continue;
+    if (has(fault, "for") || has(fault, "after")) return;
+    fault.find(key)->text = format_duration(*end - *start);
+    rename_key(fault, {key}, "for");
+  }
+}
+
+// Moves the fault's members that are settings of the action into the action's object.
+void gather_settings(Value& fault, const Field& action) {
+  for (const Field& setting : action.nested->fields()) {
+    if (setting.key != "from" || !time_at(fault, "from")) move_into(fault, setting.key, action.key);
+  }
+}
+
+// Turns {"type": ACTION, ...} into {ACTION: ...}.
+void rewrite_type(Value& fault, std::string_view key) {
+  const Value* named = member(fault, key, Kind::string);
+  if (named == nullptr) return;
+  const std::string type = named->text == "recover" ? "restart" : named->text;
+  const Place place = named->place;
+  const Field* action = fault_table()->find(type);
+  if (type == "loss" || type == "drop" || type == "duplicate") {
+    rename_key(fault, {"rate", "probability"}, type);
+    if (type == "drop" && !has(fault, type) && has(fault, "to")) {
+      add(fault, type, Value::string("100%"), place);
+    }
+  } else if (type == "partition") {
+    for (const char* shape : {"groups", "isolate", "bridge"}) move_into(fault, shape, type);
+  } else if (type == "heal" || type == "release") {
+    if (!has(fault, type)) add(fault, type, Value::string("all"), place);
+  } else if (action != nullptr && action->nested) {
+    rename_key(fault, {"node", "nodes"}, "target");
+    gather_settings(fault, *action);
+  } else if (action != nullptr || type == "isolate") {
+    rename_key(fault, {"node", "nodes", "target"}, type);
+  }
+  if (type != key && has(fault, type)) fault.erase(key);
+}
+
+// Turns {"loss": "5%", "to": "n1"} into a link fault, unless the fault has another action.
+void rewrite_link_fault(Value& fault) {
+  static const std::vector<std::string> actions = action_table().keys();
+  const auto is_given = [&](const std::string& key) { return has(fault, key); };
+  if (std::any_of(actions.begin(), actions.end(), is_given)) return;
+  if (const Value* drop = fault.find("drop"); drop != nullptr && !parse_ratio(drop->text)) return;
+  rename_link_keys(fault);
+  if (has(fault, "loss") || has(fault, "delay") || has(fault, "duplicate")) {
+    gather_settings(fault, *fault_table()->find("link"));
+  }
+}
+
+void rewrite_fault(Value& fault) {
+  if (has_unknown_key(fault, *fault_table())) {
+    move_units_to_values(fault);
+    rewrite_times(fault);
+    for (const char* key : {"type", "kind", "action"}) rewrite_type(fault, key);
+    rename_key(fault, {"recover"}, "restart");
+    move_into(fault, "isolate", "partition");
+    rewrite_link_fault(fault);
+  }
+  if (Value* link = fault.find("link")) rename_link_keys(*link);
+  if (Value* when = member(fault, "when", Kind::string)) {
+    time_at(fault, "when") ? rename_key(fault, {"when"}, "at") : wrap(*when, "fact");
+  }
+  if (Value* heal = member(fault, "heal", Kind::boolean); heal != nullptr && heal->flag) {
+    *heal = Value::string("all");
+  }
+  Value* sides = member(fault, "partition", Kind::array);
+  if (sides != nullptr && sides->items.size() > 1 && sides->items[0].is(Kind::array)) {
+    wrap(*sides, "groups");
+  }
+}
+
+void rewrite_faults(Value& owner) {
+  if (Value* list = member(owner, "faults", Kind::array)) {
+    for (Value& fault : list->items) rewrite_fault(fault);
+  }
+}
+
+bool is_workload_key(const Protocol& protocol, std::string_view key) {
+  return std::any_of(protocol.workloads.begin(), protocol.workloads.end(), [&](const auto& each) {
+    return each.options && each.options->find(key) != nullptr;
+  });
+}
+
+void rename_operations(Value& object, const Protocol& protocol) {
+  for (const char* key : {"ops", "requests", "transactions"}) {
+    if (member(object, key, Kind::number) != nullptr && !is_workload_key(protocol, key)) {
+      rename_key(object, {key}, "operations");
+    }
+  }
+}
+
+// Moves each top-level key that exactly one section knows into that section.
+void move_to_sections(Value& tree, const Protocol& protocol) {
+  const std::vector<Key> keys = tree.keys;
+  for (const auto& [key, place] : keys) {
+    if (scenario_text::top_table()->find(key) != nullptr) continue;
+    std::vector<std::string_view> sections;
+    if (protocol.config && protocol.config->find(key) != nullptr) sections.emplace_back("config");
+    if (link_table()->find(key) != nullptr) sections.emplace_back("network");
+    if (key == "workload" || key == "operations" || is_workload_key(protocol, key)) {
+      sections.emplace_back("clients");
+    }
+    // A top-level "timeout" is more likely meant for the whole run.
+    if (sections.size() == 1 && key != "timeout") move_into(tree, key, sections.front());
+  }
+}
+
+// A job has one more node than workers: its master or driver.
+void count_workers(Value& tree) {
+  for (const char* key : {"workers", "executors"}) {
+    Value* workers = member(tree, key, Kind::number);
+    const auto count = workers != nullptr ? parse_count(workers->text) : std::nullopt;
+    if (!count || has(tree, "nodes")) continue;
+    workers->text = std::to_string(*count + 1);
+    rename_key(tree, {key}, "nodes");
+  }
+}
+
+void rewrite_top_keys(Value& tree, const Protocol& protocol) {
+  if (member(tree, "workload", Kind::object) != nullptr && !has(tree, "clients")) {
+    rename_key(tree, {"workload"}, "clients");
+    rename_key(*tree.find("clients"), {"clients"}, "count");
+  }
+  move_to_sections(tree, protocol);  // a protocol's own keys take precedence over synonyms
+  if (protocol.name == "mapreduce" || protocol.name == "rdd") count_workers(tree);
+  rename_key(tree, {"num_nodes", "node_count", "participants"}, "nodes");
+  rename_key(tree, {"events", "failures"}, "faults");
+  rename_key(tree, {"description"}, "about");
+  rename_link_keys(tree);
+  rename_operations(tree, protocol);
+  move_to_sections(tree, protocol);
+}
+
+void add_name(Value& tree, std::string_view source) {
+  source.remove_prefix(source.rfind('/') + 1);
+  if (source.ends_with(".json")) source = source.substr(0, source.rfind('.'));
+  tree.keys.insert(tree.keys.begin(), {"name", tree.place});
+  tree.items.insert(tree.items.begin(),
+                    Value::string(source.empty() ? "scenario" : to_valid_utf8(source)));
+}
+
+void rewrite(Value& tree, const Registry& registry) {
+  rename_key(tree, {"system"}, "protocol");
+  if (member(tree, "servers", Kind::number) != nullptr) rename_key(tree, {"servers"}, "nodes");
+  const Value* name = tree.find("protocol");
+  if (const Protocol* protocol = name != nullptr ? registry.find(name->text) : nullptr) {
+    Value* count = member(tree, "clients", Kind::number);
+    if (count != nullptr && !protocol->workloads.empty()) wrap(*count, "count");
+    if (has_unknown_key(tree, *scenario_text::top_table())) rewrite_top_keys(tree, *protocol);
+    if (Value* clients = tree.find("clients")) rename_operations(*clients, *protocol);
+  }
+  if (Value* network = tree.find("network")) rename_link_keys(*network);
+  rewrite_faults(tree);
+  if (Value* swarm = tree.find("swarm")) rewrite_faults(*swarm);
+}
+
+}  // namespace
+}  // namespace standard_form
+
+void to_standard_form(Value& tree, std::string_view source, const Registry& registry) {
+  if (tree.find("name") == nullptr) standard_form::add_name(tree, source);
+  standard_form::rewrite(tree, registry);
+}
+
+}  // namespace ordain
