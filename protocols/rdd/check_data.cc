@@ -5,6 +5,8 @@
 #include <set>
 #include <span>
 
+#include "protocols/mapreduce/job/fields.h"
+#include "protocols/mapreduce/job/number.h"
 #include "protocols/mapreduce/job/records.h"
 
 namespace ordain::rdd {
@@ -99,23 +101,43 @@ Severity severity_of(const Screening& found, bool others_fit) {
       return found.advice.empty() ? Severity::none : Severity::warning;
     case Fit::skipped:
       return others_fit ? Severity::warning : Severity::error;
+    case Fit::barren:
+      return others_fit ? Severity::none : Severity::error;
     case Fit::wrong:
       break;
   }
   return Severity::error;
 }
 
+// Names the field if only one of the record's fields has the text.
+std::string missing_number_advice(std::string_view record, std::string_view text) {
+  std::string field;
+  uint64_t position = 0;
+  mapreduce::for_each_word(record, [&](std::string_view word) {
+    ++position;
+    if (word == text) field = field.empty() ? std::to_string(position) : "N";
+  });
+  if (field.empty()) field = "N";
+  return "to leave out such rows, write text(...).filter(has_number " + field + ")" +
+         (field == "N" ? ", where N is the field's position" : "");
+}
+
 Problem problem_of(const Program& program, const mapreduce::JobFiles& read, uint32_t site,
                    const std::string& call, const Screening& found) {
   Problem out{"", call + ": " + found.message, found.advice, ""};
-  if (found.fit == Fit::idle) return out;
+  if (found.fit == Fit::idle || found.fit == Fit::barren) return out;
   const std::optional<InputRecord> record = RecordSearch(program, read, site, found).run();
+  if (found.text.empty() || found.text == mapreduce::kEmptyField ||
+      mapreduce::is_placeholder(found.text)) {
+    out.suggestion = missing_number_advice(record ? record->text : "", found.text);
+  }
   if (!record) return out;
   const uint64_t line = read.line_of(record->file, record->number);
   out.message =
       read.origins[record->file].name + ", line " + std::to_string(line) + ": " + out.message;
   const bool no_digits = found.text.find_first_of("0123456789") == std::string::npos;
-  if (line == 1 && no_digits) out.suggestion = "set \"header\" to true if this line is a header";
+  if (line == 1 && no_digits && found.text != mapreduce::kEmptyField)
+    out.suggestion = "set \"header\" to true if this line is a header";
   if (read.origins[record->file].converted) return out;
   if (record->text.starts_with('"') || found.text.find('"') != std::string::npos) {
     out.allowed = "quotes do not group words between spaces";
@@ -159,8 +181,8 @@ std::vector<bool> inputs_read_by_fields(const Program& program, size_t inputs) {
 
 bool has_data_checks(const Program& program) {
   const auto dataset_checks = [](const Dataset& dataset) {
-    return dataset.call.check != nullptr || dataset.operation == Operation::join ||
-           is_quoted_filter(dataset);
+    return dataset.call.check != nullptr || dataset.operation == Operation::map_values ||
+           dataset.operation == Operation::join || is_quoted_filter(dataset);
   };
   const auto action_checks = [](const Action& action) {
     return action.call.check != nullptr || action.then.check != nullptr;

@@ -72,6 +72,13 @@ class ColumnProbe {
   // A function that is not known to move text is assumed to read its key as numbers.
   Shapes apply(const Call& call, const std::string& key, const std::string& value) {
     if (calls_one_of(call, {"contains", "starts_with"})) return {{key, value}};
+    if (calls_one_of(call, {"has_number"})) {
+      uint64_t position = 0;
+      mapreduce::for_each_word(key, [&](std::string_view word) {
+        if (++position == number_of(call.argument)) note(word);
+      });
+      return {{key, value}};
+    }
     if (calls_one_of(call, {"rank_one", "contributions", "mean"})) return {{"0", "0"}};
     if (!calls_one_of(call, {"words", "pair", "field", "one", "swap", "key", "value"})) {
       note(key);

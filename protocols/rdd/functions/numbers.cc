@@ -53,6 +53,13 @@ void decimals(const Element& element, const Arguments&, Elements& out) {
   if (!all.empty()) out.emit(all, element.value);
 }
 
+void has_number(const Element& element, const Arguments& arguments, Elements& out) {
+  uint64_t left = number_of(arguments.text);
+  for_each_word(element.key, [&](std::string_view word) {
+    if (left > 0 && --left == 0 && Number::parse(word)) out.emit(element);
+  });
+}
+
 void average(const Element& element, const Arguments&, Elements& out) {
   int128 total = 0, count = 0;
   for_each_word(element.key, [&](std::string_view word) {
@@ -217,6 +224,7 @@ int64_t sigmoid(int64_t x) {
 void add_number_functions(Functions& to) {
   to.of_elements.insert({{"numbers", numbers},
                          {"decimals", decimals},
+                         {"has_number", has_number},
                          {"average", average},
                          {"rank_one", rank_one},
                          {"contributions", contributions},

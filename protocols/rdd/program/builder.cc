@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "protocols/mapreduce/job/records.h"
+#include "protocols/rdd/functions/all.h"
 #include "protocols/rdd/program/screening.h"
 #include "sim/base/text.h"
 
@@ -39,12 +40,28 @@ bool is_barrier(const Program& program, const Action& action) {
                                "one of: " + ordain::join(known, ", "), did_you_mean(word, known)});
 }
 
+// Returns how to write an aggregation that was used in the wrong place or by another name.
+std::string aggregation_example(const std::string& name) {
+  if (name == "mean" || name == "average" || name == "avg")
+    return "group_by_key().map_values(mean)";
+  if (name == "sum" || name == "add") return "reduce_by_key(" + name + ")";
+  if (name == "max" || name == "largest") return "reduce_by_key(largest)";
+  if (name == "min" || name == "smallest") return "reduce_by_key(smallest)";
+  return name == "count" || name == "len" ? "map(one).reduce_by_key(sum)" : "";
+}
+
 template <class Known>
 auto find_function(const Known& known, const std::string& name) {
   const auto found = known.find(name);
   if (found != known.end()) return found->second;
   std::vector<std::string> names;
   for (const auto& [each, function] : known) names.push_back(each);
+  if (const std::string example = aggregation_example(name); !example.empty()) {
+    throw InputError(
+        "program",
+        {"", "this operation has no function \"" + name + "\"",
+         "for example: " + example + "; functions here: " + ordain::join(names, ", "), ""});
+  }
   refuse("function", name, names);
 }
 
@@ -162,6 +179,12 @@ Dependency Builder::depend(uint32_t parent, uint32_t reader, bool by_key) {
 }
 
 uint32_t Builder::transform(Operation operation, const std::vector<uint32_t>& parents, Call call) {
+  // The mean of a list of values is their average, not the center of a k-means cluster.
+  if (functions_->checked && call.function == shipped_functions().of_elements.at("mean")) {
+    const bool of_groups = program_.datasets[parents[0]].operation == Operation::group_by_key;
+    if (of_groups && operation == Operation::map) operation = Operation::map_values;
+    if (operation == Operation::map_values) call = this->call("average");
+  }
   const auto number = static_cast<uint32_t>(program_.datasets.size());
   const bool by_key = is_shuffled(operation) && operation != Operation::repartition &&
                       operation != Operation::sort_by_key;

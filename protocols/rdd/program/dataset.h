@@ -33,6 +33,7 @@ enum class Fit : uint8_t {
   suspect,  // it is read; an error if other elements fit, or else a warning if it has advice
   skipped,  // it is left out, with a warning; an error if no element fits
   wrong,    // an error
+  barren,   // it is read, and gives nothing; an error if no element fits
 };
 struct Screening {
   Fit fit = Fit::fits;

@@ -134,7 +134,9 @@ Bytes Evaluation::make(const Dataset& dataset, const PartitionId& id, Elements& 
     return out.take();
   }
   if (dataset.operation < Operation::union_of) {
-    make_each(dataset, readable(id), out);
+    const Bytes input = readable(id);
+    make_each(dataset, input, out);
+    screen_output(program_, id.dataset, input.view(), out.text(), out_.findings);
     if (is_quoted_filter(dataset))
       note_quoted_filter(dataset, !out.empty(), out_.findings[id.dataset]);
     return out.take();

@@ -32,6 +32,15 @@ std::string advice_for(std::string_view text) {
   return "";
 }
 
+bool has_content(std::string_view elements, ElementPart part) {
+  while (!elements.empty()) {
+    const Element element = mapreduce::take_pair(elements);
+    if (!element.value.empty()) return true;
+    if (part == ElementPart::whole && !mapreduce::trim_blanks(element.key).empty()) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 void add_findings(const Findings& more, Findings& to) {
@@ -63,6 +72,30 @@ Bytes screened(const Bytes& elements, const Call& call, const Arguments& argumen
     out.emit(element);
   });
   return out.take();
+}
+
+void screen_output(const Program& program, uint32_t dataset, std::string_view input,
+                   std::string_view output, Findings& findings) {
+  const Call& call = program.datasets[dataset].call;
+  if (call.function == nullptr || !has_content(input, ElementPart::whole)) return;
+  const bool of_values = program.datasets[dataset].operation == Operation::map_values;
+  Screening found;
+  if (!has_content(output, of_values ? ElementPart::value : ElementPart::whole)) {
+    const bool has_values = has_content(input, ElementPart::value);
+    const char* advice = has_values
+                             ? "to combine the values of each key, use reduce_by_key(sum) or "
+                               "group_by_key().map_values(mean)"
+                             : "the elements have no values; make pairs first, as in map(pair 1 2)";
+    // A function without a check may select elements, and so give nothing on purpose.
+    if (!output.empty()) {
+      found = {Fit::idle, "", "all its results are empty", advice};
+    } else if (!has_values && (of_values || (call.check != nullptr && call.argument.empty()))) {
+      found = {Fit::barren, "", "it applies to no element of its input", advice};
+    }
+  }
+  SiteFindings& site = findings[output_site(dataset)];
+  site.call = call.text;
+  site.first.try_emplace(found.fit, found);
 }
 
 Screening check_summand(const Element& element, const Arguments&) {

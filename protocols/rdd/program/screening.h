@@ -16,8 +16,9 @@ struct SiteFindings {
   std::string call;  // "field 3"
   std::map<Fit, Screening> first;
 };
-// By site: the number of a dataset, or action_site() of an action.
+// By site: the number of a dataset or its output_site(), or action_site() of an action.
 using Findings = std::map<uint32_t, SiteFindings>;
+constexpr uint32_t output_site(uint32_t dataset) { return (uint32_t{1} << 30) + dataset; }
 constexpr uint32_t action_site(uint32_t action) { return (uint32_t{1} << 31) + 2 * action; }
 
 void add_findings(const Findings& more, Findings& to);
@@ -27,6 +28,10 @@ enum class ElementPart : uint8_t { whole, value };
 // Returns the elements that the call may read, with numbers in their shortest spelling.
 Bytes screened(const Bytes& elements, const Call& call, const Arguments& arguments,
                ElementPart part, uint32_t site, Findings& findings);
+
+// Notes whether a dataset's function made anything from the elements of one partition.
+void screen_output(const Program& program, uint32_t dataset, std::string_view input,
+                   std::string_view output, Findings& findings);
 
 // Checks that an element's key is a number. The first also gives its shortest spelling.
 Screening check_summand(const Element& element, const Arguments& arguments);

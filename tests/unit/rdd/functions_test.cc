@@ -39,6 +39,8 @@ TEST(RddDecimals, AreSummedComparedAndAveraged) {
   EXPECT_EQ(by_key("reduce_by_key(largest)"), "a=10, b=1000");
   EXPECT_EQ(by_key("reduce_by_key(smallest)"), "a=-4.25, b=1000");
   EXPECT_EQ(by_key("group_by_key().map_values(average)"), "a=3.083333, b=1000");
+  EXPECT_EQ(by_key("group_by_key().map_values(mean)"), "a=3.083333, b=1000");
+  EXPECT_EQ(by_key("group_by_key().map(mean)"), "a=3.083333, b=1000");
   EXPECT_EQ(outcome_of({"text().map(numbers).map(decimals).collect()"}, "1e-05,-2.50\n"),
             "0.00001 -2.5");
   EXPECT_EQ(outcome_of({"text().reduce(largest)"}, "2024-01-05\n2024-02-01\n"), "2024-02-01");
@@ -66,6 +68,22 @@ TEST(RddDecimals, NoFunctionReadsABadOneAsZero) {
   }
   EXPECT_EQ(outcome_of({"w = value(0.5)", "text().map(gradient w).count()"}, "1 2\n").substr(0, 5),
             "error");
+}
+
+TEST(RddFunctions, ReportInputToWhichTheyCannotApply) {
+  const auto count = [](const std::string& step) {
+    return outcome_of({"text()." + step + ".count()"}, "a 1\nb 2\n");
+  };
+  for (const char* step :
+       {"map(mean)", "flat_map(mean)", "map_values(mean)", "map_values(words)"}) {
+    EXPECT_TRUE(count(step).ends_with("it applies to no element of its input")) << count(step);
+  }
+  EXPECT_EQ(count("map(value)"), "2; warning value: all its results are empty");
+  EXPECT_EQ(count("map(pair).map(mean)"), "2; warning mean: all its results are empty");
+  for (const char* step : {"filter(contains z).map(mean)", "map(contains z)",
+                           "filter(has_number 1)", "map(pair).map_values(contains z)"}) {
+    EXPECT_EQ(count(step), "0") << step;
+  }
 }
 
 TEST(RddFields, AreChosenByNumber) {
