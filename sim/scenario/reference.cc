@@ -73,7 +73,7 @@ Value types:
 - **ratio**: `"5%"`, `0.05` or `"1/20"`, read exactly; from 0 to 1.
 - **distribution** of durations, one of
   - `"5ms"`: a constant;
-  - `{"uniform": ["1ms", "10ms"]}`;
+  - `{"uniform": ["1ms", "10ms"]}`, or only `["1ms", "10ms"]`;
   - `{"exponential": {"mean": "5ms", "min": "1ms", "max": "1s"}}`: `mean` is the mean of the part
     above `min`, and `max` defaults to `min` plus 20 times the mean;
   - `{"bimodal": {"fast": ["1ms", "2ms"], "slow": ["50ms", "80ms"], "ratio": "1%"}}`;

@@ -8,6 +8,7 @@
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/scenario_text.h"
+#include "sim/scenario/systems.h"
 #include "sim/scenario/tree_edits.h"
 
 namespace ordain {
@@ -94,6 +95,11 @@ void rewrite_link_fault(Value& fault) {
   static const std::vector<std::string> actions = action_table().keys();
   const auto is_given = [&](const std::string& key) { return has(fault, key); };
   if (std::any_of(actions.begin(), actions.end(), is_given)) return;
+  if (Value* ends = member(fault, "drop", Kind::object);
+      ends != nullptr && !has_unknown_key(*ends, *fault_table()->find("hold")->nested)) {
+    add(*ends, "loss", Value::string("100%"), ends->place);
+    return rename_key(fault, {"drop"}, "link");
+  }
   if (const Value* drop = fault.find("drop"); drop != nullptr && !parse_ratio(drop->text)) return;
   rename_link_keys(fault);
   if (has(fault, "loss") || has(fault, "delay") || has(fault, "duplicate")) {
@@ -102,7 +108,7 @@ void rewrite_link_fault(Value& fault) {
 }
 
 void rewrite_fault(Value& fault) {
-  if (has_unknown_key(fault, *fault_table())) {
+  if (has(fault, "from") || has_unknown_key(fault, *fault_table())) {
     move_units_to_values(fault);
     rewrite_times(fault);
     for (const char* key : {"type", "kind", "action"}) rewrite_type(fault, key);
@@ -193,11 +199,19 @@ void add_name(Value& tree, std::string_view source) {
                     Value::string(source.empty() ? "scenario" : to_valid_utf8(source)));
 }
 
+// Replaces an alias, such as "2pc", with the protocol's name. Returns null for an unknown one.
+const Protocol* resolve_protocol(Value& tree, const Registry& registry) {
+  Value* name = member(tree, "protocol", Kind::string);
+  if (name == nullptr) return nullptr;
+  const Protocol* protocol = registry.find(protocol_called(registry, name->text));
+  if (protocol != nullptr) name->text = protocol->name;
+  return protocol;
+}
+
 void rewrite(Value& tree, const Registry& registry) {
   rename_key(tree, {"system"}, "protocol");
   if (member(tree, "servers", Kind::number) != nullptr) rename_key(tree, {"servers"}, "nodes");
-  const Value* name = tree.find("protocol");
-  if (const Protocol* protocol = name != nullptr ? registry.find(name->text) : nullptr) {
+  if (const Protocol* protocol = resolve_protocol(tree, registry)) {
     Value* count = member(tree, "clients", Kind::number);
     if (count != nullptr && !protocol->workloads.empty()) wrap(*count, "count");
     if (has_unknown_key(tree, *scenario_text::top_table())) rewrite_top_keys(tree, *protocol);

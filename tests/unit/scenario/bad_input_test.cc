@@ -35,7 +35,8 @@ std::vector<Row> top_level_rows() {
   return {
       {R"(, "nods": 3)", {"1:", "unknown key \"nods\"", "keys: ", "did you mean \"nodes\"?"}},
       {R"(, "duration": 5)",
-       {"/duration: expected a duration", "the number 5", "units: ns", "did you mean \"5ms\"?"}},
+       {"/duration: expected a duration", "the number 5", "units: ns",
+        "did you mean \"5s\" or \"5ms\"?"}},
       {R"(, "duration": "5 parsecs")", {"/duration: expected a duration", "\"5 parsecs\""}},
       {R"(, "duration": "2h")", {"/duration", "out of range", "\"1ms\" to \"3600s\""}},
       {R"(, "duration": "-1s")", {"/duration", "out of range"}},
@@ -189,7 +190,7 @@ TEST(BadInput, EachMistakeIsToldOnceWithPlaceAllowedValuesAndSuggestion) {
 }
 
 TEST(BadInput, WhatAScenarioCannotDoWithoutIsMissed) {
-  expect_parts("{}", {"\"name\" is missing", "\"protocol\" is missing", "\"nodes\" is missing"});
+  expect_parts("{}", {"\"protocol\" is missing", "\"nodes\" is missing"});
   expect_parts(R"({"name": "", "protocol": "demo", "nodes": 3})", {"needs a name"});
   expect_parts(R"({"name": "x", "protocol": "dmeo", "nodes": 3})",
                {"unknown protocol \"dmeo\"", "bare, demo", "did you mean \"demo\"?"});

@@ -103,6 +103,7 @@ const Sample kSamples[] = {
     {true, R"(, "swarm": {"loss": ["0%", "5%"], "faults": [{"every": "1s", "pause": "any"}]})"},
     {true, R"(, "properties": ["all", "-log_matching"], "overrides": {"n1>n2#1 drop": 1})"},
     {true, R"(, "repro": {"anything": [1, 2]}, "expect": {"violates": "log_matching"})"},
+    {true, R"(, "network": {"delay": ["1ms", "2ms"]})"},
     {false, R"(, "nods": 3)"},
     {false, R"(, "duration": 5)"},
     {true, R"(, "duration": "1m 1.5 s", "network": {"loss": "2e1 %"})"},
