@@ -4,9 +4,12 @@
 #include <memory>
 
 #include "protocols/builtin.h"
+#include "sim/base/text.h"
+#include "sim/scenario/systems.h"
 #include "sim/scenario/value.h"
 #include "tools/cli/options.h"
 #include "tools/cli/terminal.h"
+#include "tools/files/starter_scenario.h"
 #include "tools/files/typed_command.h"
 #include "tools/library/new/project.h"
 
@@ -15,6 +18,7 @@ namespace {
 
 struct NewOptions {
   std::string folder;
+  std::string protocol;
   bool cluster = false;
   OutputOptions output;
 };
@@ -46,29 +50,74 @@ void print_new_project(const NewProject& project, const NewOptions& options) {
   }
 }
 
+const Protocol& starter_protocol(const std::string& word) {
+  const Registry& registry = builtin_registry();
+  const Protocol* protocol = registry.find(protocol_called(registry, word));
+  if (protocol != nullptr && !protocol->role_only && !protocol->runs_programs) return *protocol;
+  throw InputError(
+      "--protocol",
+      Problem{"", "there is no starter scenario for " + describe(Value::string(word)),
+              "systems: " + main_system_names(), did_you_mean(word, system_names(registry))});
+}
+
+void write_new_scenario(const NewOptions& options) {
+  const Protocol& protocol = starter_protocol(options.protocol);
+  if (options.folder.empty() || options.folder.ends_with('/')) {
+    throw InputError("NAME", Problem{"", "a scenario needs a file name", "", "try my.json"});
+  }
+  const std::string path = options.folder + (options.folder.ends_with(".json") ? "" : ".json");
+  Value scenario = starter_scenario(protocol);
+  scenario.erase("name");  // the file's name is the default, also in a copy
+  write_new_file({path, write_value(scenario)});
+  if (options.output.json()) {
+    write_to(stdout, write_value(Value::object()
+                                     .with("protocol", Value::string(protocol.name))
+                                     .with("files", Value::strings({path}))));
+  } else if (!options.output.quiet) {
+    write_to(
+        stdout,
+        "Created " + path + ", a scenario for " + protocol.name + ". To run it:\n\n  " +
+            command_of("run") + shell_word(path) + " --seed 7\n  " + command_of("fuzz") +
+            shell_word(path) +
+            " --runs 100\n\n"
+            "Each seed samples its faults. To choose them yourself, replace \"swarm\" with:\n\n"
+            R"(  "faults": [{"at": "1s", "crash": "n1", "for": "500ms"}])"
+            "\n");
+  }
+}
+
 }  // namespace
 
 void add_new_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<NewOptions>();
-  CLI::App* verb = app.add_subcommand("new", "Create a project for your own protocol or server");
-  verb->add_option("NAME", options->folder, "the project's folder, which must be new or empty")
+  CLI::App* verb = app.add_subcommand("new", "Create a scenario, or a project for your own code");
+  verb->add_option("NAME", options->folder,
+                   "a new scenario file, or a project's new or empty folder")
       ->required();
   verb->add_flag("--cluster", options->cluster,
                  "write a cluster file, a server and a client in Python instead");
+  verb->add_option("--protocol", options->protocol,
+                   "write a scenario for this system, such as raft or 2pc")
+      ->type_name("NAME")
+      ->excludes("--cluster");
   add_output_options(*verb, options->output);
   verb->get_option("--quiet")->description("print nothing");
   verb->footer(
       "The project has a replicated key-value protocol with an invariant and a\n"
       "mutant, scenarios, tests, a CMake build and a CI workflow.\n\n"
-      "Examples:\n"
-      "  ordain new my_kv\n"
-      "  ordain new my_db --cluster\n"
-      "Exit status: 0 if the project was written, 2 otherwise.");
-  verb->callback([options, &status] {
+      "Exit status: 0 if the files were written, 2 otherwise.");
+  verb->callback([options, verb, &status] {
+    status = 0;
+    if (verb->count("--protocol") > 0) return write_new_scenario(*options);
+    if (options->folder.ends_with(".json") && !options->cluster) {
+      throw InputError(options->folder,
+                       Problem{"", "a scenario needs a protocol, as in --protocol raft",
+                               "systems: " + main_system_names(),
+                               "for a project folder of this name, end it with /"});
+    }
     print_new_project(options->cluster ? write_cluster_project(options->folder)
                                        : write_project(options->folder, builtin_registry().names()),
                       *options);
-    status = 0;
   });
 }
 

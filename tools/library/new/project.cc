@@ -103,6 +103,11 @@ void create_project_file(const fs::path& path, const std::string& text,
   if (text.starts_with("#!")) fs::permissions(path, kExecute, fs::perm_options::add);
 }
 
+void remove_created(std::vector<fs::path>& created) {
+  std::error_code ignored;
+  for (; !created.empty(); created.pop_back()) fs::remove(created.back(), ignored);
+}
+
 NewProject write_template(const std::string& folder, const std::vector<std::string>& taken,
                           std::vector<ProjectFile> files,
                           const std::vector<ProjectFile>& verbatim) {
@@ -129,10 +134,20 @@ void write_new_folder(const std::string& folder, const std::vector<ProjectFile>&
       create_project_file(fs::path(folder) / file.path, file.text, created);
     }
   } catch (const std::system_error& error) {
-    std::error_code ignored;
-    for (; !created.empty(); created.pop_back()) fs::remove(created.back(), ignored);
+    remove_created(created);
     throw InputError(folder, Problem{"", "cannot write the project: " + error.code().message(), "",
                                      "choose a folder that you can write to"});
+  }
+}
+
+void write_new_file(const ProjectFile& file) {
+  std::vector<fs::path> created;
+  try {
+    create_project_file(file.path, file.text, created);
+  } catch (const std::system_error& error) {
+    remove_created(created);
+    throw InputError(file.path, Problem{"", "cannot create the file: " + error.code().message(), "",
+                                        "choose another name; nothing was changed"});
   }
 }
 

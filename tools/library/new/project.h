@@ -19,6 +19,9 @@ std::vector<ProjectFile> cluster_template();
 // executable. Throws InputError, after removing what it has written.
 void write_new_folder(const std::string& folder, const std::vector<ProjectFile>& files);
 
+// Writes one file, which must not exist. Throws InputError, after removing what it has written.
+void write_new_file(const ProjectFile& file);
+
 struct NewProject {
   std::string name;  // of its protocol and its program
   std::vector<std::string> files;
