@@ -8,6 +8,14 @@
 namespace ordain {
 namespace {
 
+// Joins and moves are settings of these protocols, but users look for them among the faults.
+constexpr std::string_view kRingExample =
+    R"({"protocol": "ring_store", "nodes": 4, "clients": {"count": 2}, "config": {"tokens": 8, )"
+    R"("members": ["n1", "n2", "n3"], "changes": [{"after": "1s", "join": "n4"}]}})";
+constexpr std::string_view kShardsExample =
+    R"({"protocol": "sharded_store", "nodes": 3, "clients": {"count": 2}, )"
+    R"("config": {"shards": 4, "changes": [{"after": "1s", "ask": "move"}]}})";
+
 // The first match of a topic wins.
 constexpr auto kScenarioExamples = std::to_array<ScenarioExample>({
     {"scenario", "mapreduce", "",
@@ -19,12 +27,15 @@ constexpr auto kScenarioExamples = std::to_array<ScenarioExample>({
     {"scenario", "placement", "",
      R"({"protocol": "placement", "nodes": 3, "config": {"tokens": 16, "members": ["n1", "n2"], )"
      R"("changes": [{"join": "n3"}]}})"},
+    {"scenario", "ring_store", "", kRingExample},
+    {"scenario", "sharded_store", "", kShardsExample},
     {"scenario", "", "",
      R"({"protocol": "raft", "nodes": 3, "clients": {"count": 2}, "network": {"loss": "5%"}, )"
      R"("faults": [{"at": "1s", "crash": "n1"}], "duration": "5s"})"},
     {"mapreduce", "", "/config", R"({"job": "word_count", "reduces": 2})", "mapreduce"},
     {"rdd", "", "/config",
      R"j({"program": ["text().flat_map(words).map(one).reduce_by_key(sum).collect()"]})j", "rdd"},
+    {"inputs", "", "/inputs", R"({"data": {"text": "a b a"}})", "rdd"},
     {"workload", "", "/clients", R"({"count": 3, "operations": 100})"},
     {"network", "", "/network", R"({"delay": ["5ms", "20ms"], "loss": "5%"})"},
     {"link rule", "", "/network/links/-", R"({"from": "n1", "to": "n2", "loss": "50%"})"},
@@ -40,6 +51,8 @@ constexpr auto kScenarioExamples = std::to_array<ScenarioExample>({
      R"({"at": "1s", "link": {"from": "n1", "to": "n2", "loss": "100%"}, "for": "2s"})"},
     {"fault", "clock skew clock_skew", "/faults/-",
      R"({"at": "1s", "clock": {"target": "n1", "jump": "200ms"}})"},
+    {"fault", "join leave", "", kRingExample},
+    {"fault", "move move_shard migrate shard", "", kShardsExample},
     {"fault", "every", "/faults/-", R"({"every": "1s", "crash": "any", "for": "500ms"})"},
     {"fault", "", "/faults/-", R"({"at": "1s", "crash": "n1", "for": "500ms"})"},
     {"coordinator", "", "/faults/-",

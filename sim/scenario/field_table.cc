@@ -17,7 +17,10 @@ bool holds(const std::vector<std::string>& names, const std::string& name) {
 std::vector<std::string> plausible_keys(const std::string& word, std::vector<std::string> keys) {
   if (word.empty() || word.size() > 4) return keys;
   std::erase_if(keys, [&](const std::string& key) {
-    return key[0] != word[0] && !key.ends_with(word.substr(1)) &&
+    const bool same_ends =
+        key[0] == word[0] && (key.size() != word.size() || key.ends_with(word.back()) ||
+                              key.starts_with(word.substr(0, word.size() - 1)));
+    return !same_ends && !key.ends_with(word.substr(1)) &&
            !std::is_permutation(key.begin(), key.end(), word.begin(), word.end());
   });
   return keys;

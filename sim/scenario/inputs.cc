@@ -1,5 +1,6 @@
 #include "sim/scenario/inputs.h"
 
+#include "sim/scenario/examples.h"
 #include "sim/scenario/saved_inputs.h"
 
 namespace ordain {
@@ -60,7 +61,8 @@ Inputs read_inputs(Value& inputs, InputSource* source, Reading& reading) {
   Inputs out;
   const At all{inputs, nullptr, "/inputs"};
   if (!inputs.is(Value::Kind::object)) {
-    reading.expected(all, "an object with a name for each input");
+    reading.problem(all, "expected an object with a name for each input, got " + describe(inputs),
+                    with_example("inputs", inputs, R"(or with a path: {"data": "data.txt"})"));
     return out;
   }
   for (size_t i = 0; i < inputs.items.size(); ++i) {

@@ -61,7 +61,8 @@ void rewrite_times(Value& fault) {
 // Moves the fault's members that are settings of the action into the action's object.
 void gather_settings(Value& fault, const Field& action) {
   for (const Field& setting : action.nested->fields()) {
-    if (setting.key != "from" || !time_at(fault, "from")) move_into(fault, setting.key, action.key);
+    const bool is_time = setting.key == "from" && has(fault, "every") && time_at(fault, "from");
+    if (!is_time) move_into(fault, setting.key, action.key);
   }
 }
 

@@ -229,7 +229,8 @@ class Parser {
     if (found != of_two.end())
       return builder_.transform(found->second, {dataset_, dataset(argument)});
     refuse("there is no transformation or action \"" + link.name + "\"",
-           "one of: " + ordain::join(names_of_links(), ", "),
+           "for example: text().map(pair).group_by_key().map_values(mean).collect(); one of: " +
+               ordain::join(names_of_links(), ", "),
            did_you_mean(link.name, names_of_links()));
   }
 

@@ -5,6 +5,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/scenario/examples.h"
+#include "sim/scenario/fault_reader.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {
@@ -104,6 +105,16 @@ TEST(FirstGuesses, AmbiguousOrConflictingOnesAreRefused) {
     } catch (const InputError& error) {
       EXPECT_NE(std::string(error.what()).find(part), std::string::npos) << error.what();
     }
+  }
+}
+
+TEST(FirstGuesses, AnUnrelatedShortKeyIsNotSuggested) {
+  const GuessRows rows{
+      {"type", ""}, {"kind", ""}, {"fro", "from"}, {"kil", "kill"}, {"hael", "heal"}};
+  for (const auto& [key, meant] : rows) {
+    Reading reading;
+    fault_table()->check_keys(At{Value::object().with(key, {})}, {}, reading);
+    EXPECT_EQ(reading.problems().at(0).suggestion, meant.empty() ? "" : did_you_mean(key, {meant}));
   }
 }
 
