@@ -1,4 +1,4 @@
-#include "tools/files/systems.h"
+#include "sim/scenario/systems.h"
 
 #include "sim/base/text.h"
 
