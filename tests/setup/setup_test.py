@@ -139,6 +139,12 @@ class Families(unittest.TestCase):
                 file = "happy" if name == "ping" else "swarm"
                 self.assertEqual(self.families("fuzz", f"{name}/{file}.json"), family, name)
 
+    def test_a_name_needs_the_same_family_as_its_file(self):
+        for name, family in {"raft": "", "2PC": "commit", "3pc/partition": "commit", "spark": "rdd",
+                             "consistent-hashing": "sharding", "explore/paxos": "paxos", "rfat": "",
+                             "mutants/rdd/all_again": "rdd", "placement": "sharding"}.items():
+            self.assertEqual(self.families("run", name, "--seed", "7"), family, name)
+
     def test_a_program_needs_only_its_own_family(self):
         for words in (["test", "--help"], ["replay", "x.json", "--bin", "/bin/sh"]):
             self.assertEqual(self.families(*words), "maelstrom")
@@ -153,7 +159,7 @@ class Families(unittest.TestCase):
 
     def test_adds_up_files_and_takes_everything_in_doubt(self):
         self.assertEqual(self.families("fuzz", "rdd/swarm.json", "paxos/swarm.json"), "paxos rdd")
-        for words in (["serve"], ["fuzz", "raft"], ["run", "x.json", "--set", "/protocol=paxos"]):
+        for words in (["serve"], ["replay", "raft"], ["run", "x.json", "--set", "/protocol=paxos"]):
             self.assertEqual(self.families(*words), "all")
 
 
@@ -178,7 +184,7 @@ class Builds(unittest.TestCase):
                         ignore=shutil.ignore_patterns("node_modules"))
         for name in ("dev", "CMakePresets.json"):
             shutil.copy2(SETUP.parents[1] / name, self.root)
-        for name in ("protocols", "scenarios"):
+        for name in ("protocols", "scenarios", "sim"):
             (self.root / name).symlink_to(SETUP.parents[1] / name)
         (self.root / "tools/setup/packages.sh").write_text(
             'need() { echo "need $*"; }; unpack_chart_js() { :; }; need_example() { :; }')
@@ -204,8 +210,7 @@ class Builds(unittest.TestCase):
         self.assertEqual(self.dev("help fuzz")[-1], "first fuzz")
 
     def test_the_first_build_grows_into_that_of_the_tests(self):
-        self.assertEqual(self.dev("run scenarios/raft/swarm.json"),
-                         ["configure first", "first run"])
+        self.assertEqual(self.dev("run raft --seed 7"), ["configure first", "first run"])
         self.assertRegex(self.output, r"building part of Ordain in build/first: about \d+ min")
         self.assertEqual(self.option("first", "RUN_ONLY"), "ON")
         self.dev("run scenarios/rdd/swarm.json")
