@@ -114,7 +114,7 @@ TEST(Fuzz, SavesEachDistinctFailureAsARunThatReplays) {
   EXPECT_TRUE(repro.starts_with(folder.path("out")));
   const Finished replay = ordain({"replay", repro});
   EXPECT_EQ(replay.status, 0) << replay.out << replay.err;
-  EXPECT_TRUE(has(replay.out, "PASSED: reproduced the saved violation")) << replay.out;
+  EXPECT_TRUE(has(replay.out, "REPRODUCED: the saved violation")) << replay.out;
 }
 
 TEST(Fuzz, KeepsTheRunThatItFoundBesideTheShrunkOne) {
@@ -230,7 +230,7 @@ TEST(Fuzz, SavesARunThatHangs) {
   const std::string repro = report["failures"][0]["repro"];
   const Finished replay = ordain({"replay", repro});
   EXPECT_EQ(replay.status, 0) << replay.err;
-  EXPECT_TRUE(has(replay.out, "PASSED: reproduced the saved violation of no_hang")) << replay.out;
+  EXPECT_TRUE(has(replay.out, "REPRODUCED: the saved violation of no_hang")) << replay.out;
   EXPECT_EQ(ordain({"replay", repro, "--set", "/duration=1ms"}).status, 1);
   EXPECT_EQ(ordain({"shrink", repro, "--out", folder.path("small.json")}).status, 1);
 }

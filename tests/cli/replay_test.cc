@@ -38,7 +38,7 @@ TEST_F(Replay, GivesTheSameDigestAgain) {
   const Finished replay = ordain({"replay", path});
   EXPECT_EQ(replay.status, 0) << replay.err;
   EXPECT_TRUE(has(replay.out, json::parse(read_text(path))["repro"]["digest"]));
-  EXPECT_TRUE(has(replay.out, "PASSED: reproduced the saved violation of answers_are_prompted"));
+  EXPECT_TRUE(has(replay.out, "REPRODUCED: the saved violation of answers_are_prompted"));
 }
 
 TEST_F(Replay, TheSavedRunStandsAlone) {
@@ -82,7 +82,7 @@ TEST_F(Replay, LenientAsksForTheSameViolationOnly) {
   EXPECT_EQ(ordain({"replay", path, "--set", "/nodes=4"}).status, 1);
   const Finished lenient = ordain({"replay", path, "--set", "/nodes=4", "--lenient"});
   EXPECT_EQ(lenient.status, 0);
-  EXPECT_TRUE(has(lenient.out, "PASSED: reproduced the saved violation of answers_are_prompted"));
+  EXPECT_TRUE(has(lenient.out, "REPRODUCED: the saved violation of answers_are_prompted"));
   const Finished gone =
       ordain({"replay", path, "--lenient", "--set", "/network/corruption=detected"});
   EXPECT_EQ(gone.status, 1);

@@ -1,4 +1,4 @@
-#include <ordain/run.h>
+#include "tools/api/inspect.h"
 
 #include "sim/base/text.h"
 #include "sim/core/group_names.h"
@@ -28,6 +28,7 @@ class Walk {
   }
   uint64_t steps() const { return steps_; }
   const std::vector<TraceEvent>& events() { return run_.world().trace().events(); }
+  RunResult finish() { return run_.finish(); }
   const Run& run() const { return run_; }
 
  private:
@@ -76,11 +77,17 @@ NodeId parse_node(const std::string& option, const std::string& text, const Grou
 
 NodeState inspect(const PreparedRun& prepared, const std::string& node,
                   std::optional<uint64_t> event, const Control& control) {
+  return inspect(prepared, node, event, control, nullptr);
+}
+
+NodeState inspect(const PreparedRun& prepared, const std::string& node,
+                  std::optional<uint64_t> event, const Control& control, Conclusion* whole) {
   NodeState state;
   Walk search(prepared, control);
   const Names names(search.run().world());
   state.node = parse_node("--state", node, names.groups());
   const uint64_t step = find_step(search, event, state);
+  if (whole != nullptr && !event) *whole = conclude(prepared.scenario, search.finish());
 
   Walk walk(prepared, control);
   while (walk.steps() + 1 < step) walk.step();

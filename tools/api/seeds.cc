@@ -1,11 +1,11 @@
 #include <ordain/run.h>
 
 #include "sim/explore/campaign/activity.h"
-#include "sim/explore/campaign/tally.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/in_vain.h"
 #include "tools/api/drive.h"
 #include "tools/api/run_steps.h"
+#include "tools/api/seed_runs.h"
 
 namespace ordain::api {
 namespace {
@@ -52,49 +52,65 @@ uint64_t for_each_seed(const Registry& registry, const Scenario& scenario, Seeds
 
 SeedsOutcome run_seeds(const Registry& registry, const Scenario& scenario, Seeds seeds,
                        const SeedsOptions& options) {
-  DriveOptions driving;
-  driving.stop = options.control.stop;
-  return run_seeds_with(registry, scenario, seeds, options, [&](const PreparedRun& prepared) {
-    return drive(prepared.spec, prepared.scenario.seed, driving);
-  });
+  return run_seeds_with(registry, scenario, seeds, options, {});
 }
 
 SeedsOutcome run_seeds_with(const Registry& registry, const Scenario& scenario, Seeds seeds,
                             const SeedsOptions& options,
                             const std::function<RunResult(const PreparedRun&)>& simulate) {
+  SeedRuns runs(scenario, seeds, options);
+  for_each_seed(registry, scenario, seeds, options.control,
+                [&](PreparedRun& prepared) { return runs.add(runs.run(prepared, simulate)); });
+  return runs.finish();
+}
+
+SeedRuns::SeedRuns(const Scenario& scenario, Seeds seeds, const SeedsOptions& options)
+    : options_(options),
+      total_(seeds.last == UINT64_MAX ? 0 : seeds.last - seeds.first + 1),
+      tally_(scenario, Tally::Kind::seeds) {
   if (seeds.first > seeds.last) {
     throw InputError("seeds", Problem{"", "the first seed is above the last", "", ""});
   }
-  SeedsOutcome out;
-  Tally tally(scenario, Tally::Kind::seeds);
-  out.seeds = {seeds.first, seeds.first};
-  for_each_seed(registry, scenario, seeds, options.control, [&](PreparedRun& prepared) {
-    Activity activity;
-    activity.watch(prepared.spec);
-    RunResult result = simulate(prepared);
-    RunSummary run = summarize(prepared.scenario, result);
-    run.evidence.add(activity.evidence());
-    const auto divergence = options.verify ? verify(prepared.spec, run.seed()) : std::nullopt;
-    run.verified = options.verify && !divergence;
-    if (divergence) run.divergence = divergence->text();
-    const bool is_unexpected = tally.is_failure(run), has_passed = !is_unexpected && !divergence;
-    out.seeds.last = run.seed();
-    tally.add(std::move(run));
-    if (!has_passed)
-      keep_failure({std::move(result), Names(make_cast(prepared.spec)), divergence}, is_unexpected,
-                   options, out);
-    options.control.report({"runs", ++out.runs, seeds.last - seeds.first + 1,
-                            std::to_string(out.unexpected) + " failed"});
-    return has_passed || !options.until_failure;
-  });
-  const ScenarioOutcome sum = tally.finish();
-  out.verified = sum.verified;
-  out.events = sum.events;
-  out.probes = sum.probes;
-  out.warnings = unhandled_in_runs(sum.evidence);
-  out.interrupted = options.control.stopped();
-  set_conclusion(out, conclude(sum, out.interrupted));
-  return out;
+  out_.seeds = {seeds.first, seeds.first};
+}
+
+SeedRun SeedRuns::run(PreparedRun& prepared,
+                      const std::function<RunResult(const PreparedRun&)>& simulate) const {
+  Activity activity;
+  activity.watch(prepared.spec);
+  DriveOptions driving;
+  driving.stop = options_.control.stop;
+  RunResult result =
+      simulate ? simulate(prepared) : drive(prepared.spec, prepared.scenario.seed, driving);
+  RunSummary summary = summarize(prepared.scenario, result);
+  summary.evidence.add(activity.evidence());
+  const auto divergence = options_.verify ? verify(prepared.spec, summary.seed()) : std::nullopt;
+  summary.verified = options_.verify && !divergence;
+  if (divergence) summary.divergence = divergence->text();
+  if (!tally_.is_failure(summary) && !divergence) return {std::move(summary)};
+  return {std::move(summary),
+          FailedSeed{std::move(result), Names(make_cast(prepared.spec)), divergence}};
+}
+
+bool SeedRuns::add(SeedRun run) {
+  const bool is_unexpected = tally_.is_failure(run.summary);
+  out_.seeds.last = run.summary.seed();
+  tally_.add(std::move(run.summary));
+  if (run.failure) keep_failure(std::move(*run.failure), is_unexpected, options_, out_);
+  options_.control.report(
+      {"runs", ++out_.runs, total_, std::to_string(out_.unexpected) + " failed"});
+  return !run.failure || !options_.until_failure;
+}
+
+SeedsOutcome SeedRuns::finish() {
+  const ScenarioOutcome sum = tally_.finish();
+  out_.verified = sum.verified;
+  out_.events = sum.events;
+  out_.probes = sum.probes;
+  out_.warnings = unhandled_in_runs(sum.evidence);
+  out_.interrupted = options_.control.stopped();
+  set_conclusion(out_, conclude(sum, out_.interrupted));
+  return std::move(out_);
 }
 
 }  // namespace ordain::api

@@ -5,6 +5,7 @@
 #include "sim/explore/campaign/junit.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/shrink/program_budget.h"
+#include "tools/cli/fuzz_page.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/program_options.h"
 #include "tools/process/interrupt.h"
@@ -66,6 +67,7 @@ CampaignEnd::CampaignEnd(EndOptions& options, const WorkerLimits& workers) : opt
   options.repros.shrink_time = shrink_time_of(options);
   folder_.emplace(options.repros.folder);  // first, since the JUnit file may be in it
   if (!options.junit.empty()) junit_.emplace("--junit", options.junit);
+  if (!options.page.empty()) page_.emplace("--report", options.page);
 }
 
 int CampaignEnd::tell(const std::vector<CampaignScenario>& scenarios,
@@ -86,6 +88,10 @@ int CampaignEnd::tell(const api::FuzzOutcome& outcome) {
   if (junit_) {
     junit_->write(junit_xml(outcome.scenarios, outcome.campaign));
     junit_->close();
+  }
+  if (page_) {
+    page_->write(fuzz_page(report));
+    page_->close();
   }
   return campaign_status(report);
 }

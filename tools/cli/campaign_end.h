@@ -20,6 +20,7 @@ struct EndOptions {
   OutputOptions output;
   bool has_shrink_time = false;  // the user has given one
   bool tests_programs = false;
+  std::string page{};  // the HTML report
 };
 
 // Programs have no time limit by default. Throws InputError.
@@ -44,7 +45,7 @@ class CampaignEnd {
  private:
   const EndOptions& options_;
   std::optional<ReproFolder> folder_;
-  std::optional<OutputFile> junit_;
+  std::optional<OutputFile> junit_, page_;
 };
 
 }  // namespace ordain::cli

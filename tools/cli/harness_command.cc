@@ -112,7 +112,7 @@ TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, 
   repros_.workers.time = programs::kProgramRunTime;
   repros_.workers.memory = options.run_memory_mb << 20;
   if (repros_.folder.empty()) repros_.folder = results_->path();
-  if (repros_.folder.empty() && options.runs > 0) repros_.folder = api::ReproOptions{}.folder;
+  if (repros_.folder.empty() && options.is_campaign()) repros_.folder = api::ReproOptions{}.folder;
   if (!options.end.repros.folder.empty()) repro_folder_.emplace(repros_.folder);
   if (options.saved_scenario.empty()) return;
   scenario_file_.emplace("--save-scenario", options.saved_scenario);
@@ -197,7 +197,7 @@ void TestCommand::examine(programs::TestRun& test) {
   const Registry& registry = bound_registry();
   api::RunOutcome& run = test.run;
   try {
-    if (options_.runs == 0) programs::examine_test(registry, test, test_runs());
+    if (!options_.is_campaign()) programs::examine_test(registry, test, test_runs());
     if (run.divergence) return;
     if (options_.why && run.violation() != nullptr) {  // explains the run that the report shows
       api::begin_stage(display_.control(), "explaining");
@@ -219,7 +219,7 @@ void TestCommand::examine(programs::TestRun& test) {
 // The files of one seed of a campaign get the conclusion of the whole `campaign`.
 programs::TestRun TestCommand::simulate(const Scenario& seeded, const Conclusion* campaign) {
   std::optional<RepeatedRuns> repeated;
-  if (options_.runs == 0) repeated.emplace();  // a failure is verified and shrunk next
+  if (!options_.is_campaign()) repeated.emplace();  // a failure is verified and shrunk next
   api::RunOptions how;
   how.keep_trace = files_.wants_trace();
   how.control = display_.control();
@@ -261,7 +261,7 @@ int TestCommand::execute() {
   set_deadline("");
   try {
     settle_scenario();
-    return options_.runs == 0 ? one_run() : many_runs();
+    return options_.is_campaign() ? many_runs() : one_run();
   } catch (const Interrupted&) {
     display_.finish();
     results_->keep();
@@ -332,6 +332,7 @@ std::string TestCommand::describe_seed(const api::FuzzOutcome& campaign,
 
 int TestCommand::many_runs() {
   api::TestRuns how = test_runs();
+  if (!options_.time.empty()) how.time = read_duration("--time", options_.time);
   how.repros.on_saved = [&](const api::SavedFailure& saved) {
     if (!output_.quiet && !interrupted()) display_.note(found_notice(saved));
   };

@@ -3,6 +3,8 @@
 #include <array>
 
 #include "sim/base/error.h"
+#include "tools/cli/ignored_options.h"
+#include "tools/cli/shared_options.h"
 
 namespace ordain::cli {
 namespace {
@@ -41,9 +43,10 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
   value("--latency", flags.latency, "MS", "the mean delay between servers, at least 0.1 ms");
   value("--latency-dist", flags.latency_dist, "KIND", "constant, uniform or exponential");
   list("--nemesis", flags.nemesis, "FAULTS",
-       "the faults to inject, with commas: partition, kill, process-kill, power-loss, pause, "
+       "the faults to inject, with commas: partition, process-kill, power-loss, pause, "
        "clock, disk-error, disk-full, disk-stuck, bitflip[=GLOB], truncate[=GLOB]; with --cluster "
-       "also terminate, rolling-restart, upgrade[=VERSION], admin[=TASK]; or none");
+       "also terminate, rolling-restart, upgrade[=VERSION], admin[=TASK]; or none. kill is short "
+       "for power-loss, or with --cluster for process-kill");
   value("--nemesis-interval", flags.nemesis_interval, "SECONDS",
         "scales the length and spacing of faults; capped at half of the time limit");
   value("--faults-from", flags.faults_from, "WHEN",
@@ -66,14 +69,13 @@ void add_repetition_options(CLI::App& verb, TestOptions& options) {
   CLI::Option* runs = verb.add_option("--runs", options.runs, "run N seeds, starting at --seed")
                           ->check(run_count)
                           ->option_text("N");
+  add_seeds_and_time_options(verb, options.seeds, options.time);
   verb.add_flag("--until-failure", options.until_failure, "stop --runs at the first failure");
   verb.add_option("--test-count", options.test_count, "the same as --runs N --until-failure")
       ->check(run_count)
-      ->excludes(runs)
-      ->option_text("N");
-  verb.add_option("--jobs,-j", options.jobs, "worker processes; does not change the result")
-      ->check(CLI::Range(1U, 256U))
-      ->option_text("N");
+      ->excludes(runs, "--seeds")
+      ->group("");
+  add_jobs_option(verb, options.jobs);
   verb.add_option("--run-memory", options.run_memory_mb,
                   "the simulator's memory limit for each of --runs; default: 2048")
       ->check(CLI::Range(uint64_t{64}, uint64_t{1} << 20))
@@ -126,6 +128,8 @@ void settle_test_flags(const CLI::App& verb, TestOptions& options) {
                                  "name a Maelstrom node with --bin FILE, or real servers with "
                                  "--cluster FILE"});
   }
+  apply_seed_range(options.seeds, options.seed, options.runs);
+  if (!options.time.empty()) read_duration("--time", options.time);  // before any program starts
   if (options.program.cluster.empty()) {
     if (verb.count("--faults-from") == 0) return;
     throw InputError("--faults-from", Problem{"", "this flag applies only to --cluster", "", ""});
@@ -152,11 +156,8 @@ void settle_test_flags(const CLI::App& verb, TestOptions& options) {
 }
 
 void warn_of_ignored_options(const CLI::App& verb) {
-  for (const CLI::Option* option : verb.get_options()) {
-    if (!option->get_group().empty() || option->count() == 0) continue;
-    write_lines(stderr, "warning",
-                "--" + option->get_lnames().front() + " is ignored: the cluster is simulated");
-  }
+  for (const char* name : kIgnoredFlags) warn_if_given(verb, name, "in a simulated cluster");
+  for (const char* name : kIgnoredOptions) warn_if_given(verb, name, "in a simulated cluster");
 }
 
 }  // namespace ordain::cli

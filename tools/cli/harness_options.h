@@ -20,7 +20,7 @@ struct TestOptions {
   ProgramOptions program;
   std::vector<std::string> settings;
   std::string seed;
-  uint64_t runs = 0;  // 0: one run, reported as by `run`
+  uint64_t runs = 0;
   uint64_t test_count = 1;
   unsigned jobs = 1;
   bool until_failure = false;
@@ -35,6 +35,11 @@ struct TestOptions {
   RunOutputOptions files;
   EndOptions end;
   uint64_t run_memory_mb = WorkerLimits{}.memory >> 20;
+  std::string seeds{};
+  std::string time{};
+
+  // If not, there is one run, which is reported as by `run`.
+  bool is_campaign() const { return runs > 0 || !time.empty(); }
 };
 
 void add_test_options(CLI::App& verb, TestOptions& options);

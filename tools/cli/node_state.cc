@@ -1,5 +1,6 @@
 #include "tools/cli/node_state.h"
 
+#include "tools/api/inspect.h"
 #include "tools/cli/state_text.h"
 #include "tools/process/interrupt.h"
 
@@ -18,9 +19,14 @@ void add_state_options(CLI::App& verb, StateOptions& options) {
 
 void tell_state(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
                 const StateOptions& options, const OutputOptions& output) {
+  tell_state(scenario, spec, seed, options, output, nullptr);
+}
+
+void tell_state(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
+                const StateOptions& options, const OutputOptions& output, Conclusion* whole) {
   PreparedRun prepared{scenario, spec};
   prepared.scenario.seed = seed;
-  const NodeState state = api::inspect(prepared, options.node, options.at, {interrupted});
+  const NodeState state = api::inspect(prepared, options.node, options.at, {interrupted}, whole);
   const Names names(make_cast(spec));
   write_to(stdout, output.json() ? state_json(state, scenario, seed, names)
                                  : state_text(state, scenario, seed, names, output.palette()));

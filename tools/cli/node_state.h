@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "sim/check/conclusion/conclusion.h"
 #include "sim/scenario/scenario.h"
 #include "tools/cli/options.h"
 
@@ -21,5 +22,8 @@ void add_state_options(CLI::App& verb, StateOptions& options);
 // Prints it. Throws InputError where there is no such node or event, and Interrupted.
 void tell_state(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
                 const StateOptions& options, const OutputOptions& output);
+// Without --at, this one also stores the run's conclusion in `whole`.
+void tell_state(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
+                const StateOptions& options, const OutputOptions& output, Conclusion* whole);
 
 }  // namespace ordain::cli

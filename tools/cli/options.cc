@@ -6,7 +6,9 @@
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/shared_options.h"
 #include "tools/files/input_origins.h"
+#include "tools/files/named_settings.h"
 #include "tools/files/portable_scenario.h"
 
 namespace ordain::cli {
@@ -31,11 +33,7 @@ void add_output_options(CLI::App& verb, OutputOptions& options) {
 void add_scenario_options(CLI::App& verb, ScenarioOptions& options, const std::string& what,
                           const std::string& about) {
   verb.add_option(what, options.path, about)->required()->option_text("FILE");
-  verb.add_option("--set", options.settings,
-                  "override a scenario key, given as a JSON pointer; =@FILE uses the file's lines "
-                  "as a list; repeatable")
-      ->allow_extra_args(false)
-      ->option_text("/POINTER=VALUE");
+  add_setting_options(verb, options.settings);
   add_input_option(verb, options.inputs);
 }
 
@@ -52,11 +50,7 @@ Scenario ScenarioOptions::load() const {
   return out;
 }
 
-std::string ScenarioOptions::words() const {
-  std::string out;
-  for (const std::string& setting : settings) out += " --set " + shell_word(setting);
-  return out + input_words();
-}
+std::string ScenarioOptions::words() const { return setting_words(settings) + input_words(); }
 
 std::string ScenarioOptions::input_words() const {
   std::string out;

@@ -29,6 +29,15 @@ inline std::string result_line(const Conclusion& conclusion, const Palette& pale
   return status_line(conclusion.status(), conclusion.summary, palette);
 }
 
+// A failure that recurs has the status 0, but "PASSED" would suggest that it is fixed.
+inline constexpr std::string_view kReproduced = "REPRODUCED";
+inline std::string reproduced_line(api::Status status, const std::string& summary,
+                                   const Palette& palette) {
+  if (status != api::Status::passed) return status_line(status, summary, palette);
+  return hanging(palette, palette.paint(Colour::yellow, kReproduced) + ": ", summary,
+                 kReproduced.size() + 2);
+}
+
 // Returns "PASSED: SUMMARY" as one line, for --quiet.
 inline std::string unwrapped_result(api::Status status, const std::string& summary,
                                     const Palette& palette) {

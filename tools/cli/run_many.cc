@@ -2,6 +2,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
+#include "tools/api/seed_runs.h"
 #include "tools/cli/evidence_report.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
@@ -92,6 +93,7 @@ int run_many(const ManyRuns& many) {
   ProgressDisplay display(many.output.quiet);
   api::SeedsOptions options;
   options.verify = many.verify;
+  options.until_failure = many.until_failure;
   options.control = display.control();
   uint64_t printed = 0;
   options.on_failure = [&](const api::FailedSeed& failure) {
@@ -105,8 +107,8 @@ int run_many(const ManyRuns& many) {
     write_to(many.output.people(),
              wrapped(many.output.palette(), failed_seed_text(result, many.scenario)));
   };
-  const api::SeedsOutcome outcome =
-      api::run_seeds(bound_registry(), many.scenario, {many.first, many.last}, options);
+  const api::SeedsOutcome outcome = api::run_seeds_within(
+      bound_registry(), many.scenario, {many.first, many.last}, options, {many.jobs, many.time});
   display.finish();
   write_to(stdout, many.output.json() ? seeds_json(many.scenario, outcome, stopwatch.ms())
                                       : seeds_text(many, outcome, stopwatch.ms()));

@@ -23,6 +23,9 @@ struct ManyRuns {
   std::function<std::string(uint64_t seed)> command;  // that runs a seed again
   const OutputOptions& output;
   SummaryFiles* files = nullptr;
+  unsigned jobs = 1;
+  Duration time{};  // 0: no limit
+  bool until_failure = false;
 };
 
 // The exit status: 3 if a run was nondeterministic, 1 if one did not end as expected, 130 if

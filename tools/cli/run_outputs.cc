@@ -67,11 +67,23 @@ void add_run_output_options(CLI::App& verb, RunOutputOptions& options) {
                   "write an HTML page that plots latency, throughput and faults over time")
       ->option_text("FILE");
   verb.add_option("--trace", options.trace,
-                  "write the trace as .ndjson, .perfetto.json, .shiviz.log or .mmd, or the "
-                  "explorer as .html")
+                  "write the trace as .ndjson, .perfetto.json, .shiviz.log or .mmd")
       ->option_text("FILE");
   verb.add_option("--trace-format", options.trace_format, join(trace_format_names(), ", "))
       ->option_text("FORMAT");
+  const auto use_page = [&options](const std::string& path) {
+    if (path.empty()) return;
+    if (!options.trace.empty()) {
+      throw InputError("--html",
+                       Problem{"", "it cannot be combined with --trace", "", "use one of them"});
+    }
+    options.trace = path;
+    options.trace_option = "--html";
+    options.trace_format = "html";
+  };
+  verb.add_option_function<std::string>("--html", use_page,
+                                        "write the run as one HTML file for the explorer")
+      ->option_text("FILE");
   verb.add_option("--trace-window", options.window, "limit the trace to these event numbers")
       ->option_text("FIRST..LAST");
   verb.add_option("--trace-nodes", options.nodes, "limit the trace to these nodes: n1,c1")

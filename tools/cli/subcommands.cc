@@ -1,5 +1,6 @@
 #include "tools/cli/subcommands.h"
 
+#include "tools/cli/ignored_options.h"
 #include "tools/cli/page_file.h"
 #include "tools/cli/program_options.h"
 
@@ -44,6 +45,9 @@
 namespace ordain::cli {
 
 void add_subcommands(CLI::App& app, int& status) {
+  app.parse_complete_callback([&app] {
+    for (const CLI::App* verb : app.get_subcommands()) warn_of_idle_options(*verb);
+  });
   add_run_verb(app, status);
 #ifdef ORDAIN_PROGRAMS
   add_test_verb(app, status);

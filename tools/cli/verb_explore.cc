@@ -11,6 +11,7 @@
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_report.h"
+#include "tools/cli/shared_options.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
@@ -25,6 +26,7 @@ constexpr const char* kExploreExamples = R"(Examples:
 The scenario's "explore" object sets the bounds, and the options override them.
 The search ignores the scenario's faults, delays and clocks: messages arrive in
 any order and timers fire at any time, as often as the bounds allow.
+To open the explorer in a browser, use `ordain serve`.
 
 Exit status: 0 passed (ended as the scenario expects), 1 failed, 2 bad input,
 3 internal error, 4 undecided, 130 interrupted.)";
@@ -76,6 +78,7 @@ int ExploreVerb::execute() const {
   write_to(stdout, output.json()  ? explore_json(report, outcome.names)
                    : output.quiet ? explore_quiet_text(report, palette)
                                   : explore_text(report, palette));
+  if (outcome.status == api::Status::passed) warn_of_undetected_mutants(loaded, scenario.settings);
   return static_cast<int>(outcome.status);
 }
 

@@ -2,6 +2,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <cctype>
 #include <memory>
 #include <optional>
 
@@ -12,8 +13,10 @@
 #include "sim/run/export/event_text.h"
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/fuzz_report.h"
+#include "tools/cli/ignored_options.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/shared_options.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/shard_of_job.h"
 #include "tools/process/interrupt.h"
@@ -22,15 +25,8 @@
 namespace ordain::cli {
 namespace {
 
-constexpr const char* kFuzzExamples = R"(Examples:
-  ordain fuzz scenarios/raft/swarm.json
-  ordain fuzz scenarios/raft/*.json --time 5m --jobs 2
-  ordain fuzz scenarios/raft/swarm.json --runs 1000000 --resume raft.campaign
-  ordain fuzz scenarios/mutants/raft/fig8.json --strategy pct --until-failure
-  ordain fuzz scenarios/raft/swarm.json --junit fuzz.xml --format json
-  ordain fuzz scenarios/raft/swarm.json --runs 80000 --shard 3/8 --report out/
-
-Each distinct failure is shrunk and saved in --out as a self-contained repro for
+constexpr const char* kFuzzExamples =
+    R"(Each distinct failure is shrunk and saved in --out as a self-contained repro for
 `ordain replay`. The run before shrinking is kept as NAME.original.json.
 
 Exit status: 0 passed (ended as the scenarios expect), 1 failed, 2 bad input,
@@ -43,7 +39,7 @@ struct FuzzVerb {
   std::vector<std::string> paths;
   std::vector<std::string> settings;
   std::vector<std::string> inputs;
-  std::string seed;
+  std::string seed, seeds;
   std::string time, run_time;
   uint64_t memory_mb = 0;  // 0: the default
   std::string shard;
@@ -51,12 +47,12 @@ struct FuzzVerb {
   ProgramOptions program;
   EndOptions end;
 
-  int execute();
+  int execute(const CLI::App& verb);
 
  private:
   void read_options();
   api::FuzzOutcome run() const;
-  int run_shard();
+  int run_shard(const CLI::App& verb);
 };
 
 // Returns less than the usual limit if the control group has less for each worker, so that a run is
@@ -67,7 +63,18 @@ uint64_t default_run_memory(unsigned jobs) {
   return std::clamp(share >> 20, kLeastMb, WorkerLimits{}.memory >> 20) << 20;
 }
 
+bool names_html_file(std::string path) {
+  for (char& letter : path)
+    letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  return path.ends_with(".html") || path.ends_with(".htm");
+}
+
 void FuzzVerb::read_options() {
+  if (names_html_file(campaign.report) && (shard.empty() || shard == "0/1"))
+    end.page.swap(campaign.report);
+  if (!campaign.report.empty() && !campaign.resume.empty())
+    throw CLI::ExcludesError("--resume", "--report");
+  apply_seed_range(seeds, seed, campaign.runs);
   if (!seed.empty()) campaign.first_seed = parse_seed(seed);
   if (!time.empty()) campaign.time = read_duration("--time", time);
   if (campaign.runs == 0 && time.empty()) {
@@ -75,6 +82,9 @@ void FuzzVerb::read_options() {
   }
   if (run_time.empty()) run_time = program.names_programs() ? "10m" : "60s";
   campaign.workers.time = read_duration("--run-time", run_time);
+  if (campaign.verifies_all)
+    campaign.workers.time.ns =
+        std::min(campaign.workers.time.ns, INT64_MAX / 3) * 3;  // for two reruns
   campaign.workers.memory =
       memory_mb != 0 ? memory_mb << 20 : default_run_memory(campaign.workers.jobs);
   api::require_valid(campaign);
@@ -141,12 +151,15 @@ std::string shard_text(const CampaignOutcome& outcome, const CampaignOptions& op
   });
 }
 
-int FuzzVerb::run_shard() {
+int FuzzVerb::run_shard(const CLI::App& verb) {
   const JobShard job = shard_of_job(shard, campaign.report);
   campaign.shard = job.shard;
   campaign.report = job.report;
-  if (!end.junit.empty()) {
-    write_lines(stderr, "warning", "--junit: a shard has no result; pass this option to `merge`");
+  warn_if_given(verb, "--junit --out --no-shrink --shrink-time --shrink-replays",
+                "in a shard; pass this option to `merge`");
+  if (names_html_file(campaign.report)) {
+    write_lines(stderr, "warning",
+                "--report: a shard's report is not HTML; `merge --report` writes the page");
   }
   const CampaignOutcome outcome = run().campaign;
   write_to(stdout, shard_text(outcome, campaign, job.variables, end.output.json()));
@@ -154,15 +167,20 @@ int FuzzVerb::run_shard() {
   return outcome.interrupted ? kInterruptedStatus : 0;
 }
 
-int FuzzVerb::execute() {
+int FuzzVerb::execute(const CLI::App& verb) {
   read_options();
   const BoundProgram bound(program);
   programs::ReadyClusters ready;
-  if (!campaign.report.empty()) return run_shard();
+  if (!campaign.report.empty()) return run_shard(verb);
   for (const std::string& path : paths) note_input(path);  // before --junit is opened
   end.tests_programs = program.names_programs();
   CampaignEnd ending(end, campaign.workers);
-  return ending.tell(run());
+  const api::FuzzOutcome outcome = run();
+  const int status = ending.tell(outcome);
+  if (status != 0) return status;
+  for (const CampaignScenario& each : outcome.scenarios)
+    warn_of_undetected_mutants(each.scenario, settings);
+  return status;
 }
 
 }  // namespace
@@ -176,41 +194,33 @@ void add_fuzz_verb(CLI::App& app, int& status) {
   verb->add_option("SCENARIO", options->paths, "the scenario files")
       ->required()
       ->option_text("FILE...");
-  verb->add_option("--set", options->settings,
-                   "override a key of each scenario, given as a JSON pointer; repeatable")
-      ->allow_extra_args(false)
-      ->option_text("/POINTER=VALUE");
+  add_setting_options(*verb, options->settings);
+  add_nemesis_option(*verb, options->settings);
   add_input_option(*verb, options->inputs);
   verb->add_option(
           "--runs", campaign.runs,
           "runs of each scenario; default: 1000 (100 for programs), or as many as --time allows")
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000'000}))
       ->option_text("N");
-  verb->add_option("--time", options->time,
-                   "time limit for all scenarios together, such as 90s or 10m")
-      ->option_text("TIME");
   add_seed_option(*verb, options->seed, "1; each further run uses the next seed");
+  add_seeds_and_time_options(*verb, options->seeds, options->time);
   verb->add_option("--strategy", campaign.strategy,
                    "a search strategy other than the default (see `ordain list strategies`)")
       ->option_text("NAME");
-  verb->add_option("--jobs,-j", campaign.workers.jobs,
-                   "worker processes; does not change the result")
-      ->check(CLI::Range(1U, 256U))
-      ->option_text("N");
+  add_jobs_option(*verb, campaign.workers.jobs);
+  verb->add_flag("--verify", campaign.verifies_all, "check the determinism of every run");
   verb->add_flag("--until-failure", campaign.until_failure,
                  "stop each scenario at its first failure");
-  CLI::Option* resume = verb->add_option("--resume", campaign.resume,
-                                         "save progress in this file, and resume from it")
-                            ->option_text("FILE");
+  verb->add_option("--resume", campaign.resume, "save progress in this file, and resume from it")
+      ->option_text("FILE");
   verb->add_option("--shard", options->shard,
                    "run part K of N, counted from 0; K, or both, can come from the variables of "
                    "Slurm, MPI, Kubernetes or CI")
       ->option_text("K/N");
-  verb->add_option(
-          "--report", campaign.report,
-          "write a report for `merge` instead of saving failures; a folder gets one file per shard")
-      ->option_text("FILE")
-      ->excludes(resume);
+  verb->add_option("--report", campaign.report,
+                   "FILE.html: write the result as a page; any other file or folder gets a shard's "
+                   "report, and `merge` gives the result")
+      ->option_text("FILE");
   verb->add_option("--run-time", options->run_time,
                    "CPU time after which a run counts as hung; default: 60s (10m for programs)")
       ->option_text("TIME");
@@ -220,7 +230,7 @@ void add_fuzz_verb(CLI::App& app, int& status) {
       ->option_text("MB");
   add_program_options(*verb, options->program);
   add_end_options(*verb, options->end);
-  verb->callback([options, &status] { status = options->execute(); });
+  verb->callback([verb, options, &status] { status = options->execute(*verb); });
 }
 
 }  // namespace ordain::cli

@@ -11,15 +11,8 @@
 namespace ordain::cli {
 namespace {
 
-constexpr const char* kTestExamples = R"(Examples:
-  ordain test -w echo --bin ./node --node-count 1 --time-limit 10
-  ordain test -w broadcast --bin ./node --time-limit 20 --nemesis partition
-  ordain test -w lin-kv --bin ./node --nemesis partition,kill --runs 50 -j 4
-  ordain test -w g-counter --bin python3 node.py --set /network/loss=5%
-  ordain test -w kafka --bin ./node --seed 7 --log-stderr -- --node-option
-  ordain test --cluster cluster.json --nemesis partition,power-loss --runs 20
-
-The program reads and writes Maelstrom's JSON messages on its standard streams.
+constexpr const char* kTestExamples =
+    R"(The program reads and writes Maelstrom's JSON messages on its standard streams.
 A cluster file names real servers and their clients, and has its own defaults.
 The same flags and seed give the same run. A failure is shrunk and saved for
 `ordain replay`. The history, logs and plots are in store/latest; with --runs

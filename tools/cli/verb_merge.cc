@@ -37,8 +37,10 @@ struct MergeVerb {
 int MergeVerb::execute() {
   const BoundProgram bound(program);
   for (const std::string& path : paths) {  // the reports are read only after --junit is opened
-    const bool is_inside = lies_in(resolved_path(path), resolved_path(end.junit));
-    if (is_inside && begins_like_shard_report(end.junit)) note_input(end.junit);
+    for (const std::string& output : {end.junit, end.page}) {
+      const bool is_inside = lies_in(resolved_path(path), resolved_path(output));
+      if (is_inside && begins_like_shard_report(output)) note_input(output);
+    }
   }
   end.tests_programs = program.names_programs();
   CampaignEnd ending(end, {});
@@ -64,6 +66,8 @@ void add_merge_verb(CLI::App& app, int& status) {
       ->option_text("N");
   add_input_option(*verb, options->inputs);
   add_program_options(*verb, options->program);
+  verb->add_option("--report", options->end.page, "write the result as an HTML page")
+      ->option_text("FILE");
   add_end_options(*verb, options->end);
   verb->callback([options, &status] { status = options->execute(); });
 }

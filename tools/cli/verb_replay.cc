@@ -11,6 +11,7 @@
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/run/engine_version.h"
 #include "tools/cli/debug_node.h"
+#include "tools/cli/ignored_options.h"
 #include "tools/cli/live_replay.h"
 #include "tools/cli/node_state.h"
 #include "tools/cli/program_options.h"
@@ -19,27 +20,17 @@
 #include "tools/cli/run_report.h"
 #include "tools/cli/told_run.h"
 #include "tools/files/program_files.h"
+#include "tools/files/repro_folder.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/reuse.h"
 
 namespace ordain::cli {
 namespace {
 
-constexpr const char* kReplayExamples = R"(Examples:
-  ordain run scenarios/ping/corrupted.json --save-repro corrupted.repro.json
-  ordain replay corrupted.repro.json
-  ordain replay corrupted.repro.json --lenient      after a code change
-  ordain replay corrupted.repro.json --expect-pass  exits with 1 until fixed
-  ordain replay corrupted.repro.json --verbose --trace corrupted.shiviz.log
-  ordain replay corrupted.repro.json --html page.html
-  ordain replay corrupted.repro.json --why          the steps to check first
-  ordain replay corrupted.repro.json --state n1     n1's state at the violation
-  ordain replay recorded --state n2 --at 500        a recording of a live run
-
-By default the digest must match. For a repro from an older engine version, or
-of a program on another processor, only the violation must recur. PASSED means
-that the saved run was reproduced, including its violation. To check a fix, add
---expect-pass.
+constexpr const char* kReplayExamples =
+    R"(By default the digest must match. For a repro from an older engine version, or
+of a program on another processor, only the violation must recur. To check a
+fix, add --expect-pass.
 
 For a repro of --bin or --cluster, --debug n1 opens that node in a debugger at
 the failure, or --at an event. --verbose prints the events with their numbers.
@@ -57,10 +48,8 @@ struct ReplayVerb {
   bool strict = false;
   bool expect_pass = false;
   bool timeline = false;
-  std::string page;
 
-  void use_page();  // it is one of the formats of a trace
-  int execute() const;
+  int execute(const CLI::App& verb);
 
  private:
   struct Replayed {
@@ -69,6 +58,9 @@ struct ReplayVerb {
     std::optional<programs::NodeStack> stack{};
   };
   void open_debugger() const;
+  void replay_recording(const CLI::App& verb) const;
+  Conclusion replay_file() const;
+  Conclusion replay_each(const std::vector<std::string>& repros);
   Replayed replay(const Scenario& loaded, const ToldRunOptions& printing) const;
   void print(const Replayed& replayed, int64_t wall_ms) const;
 };
@@ -113,7 +105,7 @@ std::string passes_now(const api::ReplayOutcome& outcome) {
 std::string strict_outcome(const api::ReplayOutcome& outcome) {
   const Repro& repro = outcome.repro;
   if (outcome.status == api::Status::passed) {
-    return "reproduced " + saved_text(repro) + "; the digest is the same";
+    return saved_text(repro) + "; the digest is the same";
   }
   const std::string digests =
       "the digest was " + repro.digest + " and is now " + outcome.run.digest();
@@ -125,15 +117,14 @@ std::string strict_outcome(const api::ReplayOutcome& outcome) {
 std::string lenient_outcome(const api::ReplayOutcome& outcome) {
   const Repro& repro = outcome.repro;
   if (!repro.fingerprint) {
-    return outcome.same_verdict ? "reproduced the saved result: no property is violated"
+    return outcome.same_verdict ? "the saved result: no property is violated"
                                 : "did not reproduce the saved result, which had no violation";
   }
   const std::string what = saved_text(repro) + ", fingerprint " + hex64(*repro.fingerprint);
   if (!outcome.same_verdict) return "did not reproduce " + what;
   const Violation* now = recurrence(repro, outcome.run.result);
-  if (now == nullptr || now->fingerprint == repro.fingerprint) return "reproduced " + what;
-  return "reproduced " + what + " in engine " + repro.engine + ", " + hex64(now->fingerprint) +
-         " in this one";
+  if (now == nullptr || now->fingerprint == repro.fingerprint) return what;
+  return what + " in engine " + repro.engine + ", " + hex64(now->fingerprint) + " in this one";
 }
 
 std::string fix_outcome(const api::ReplayOutcome& outcome) {
@@ -216,10 +207,14 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
                   : (outcome.lenient || outcome.in_worker ? lenient_outcome(outcome)
                                                           : strict_outcome(outcome)) +
                         passes_now(outcome) + version_text(outcome);
-  const std::string line = unwrapped_result(outcome.status, summary, palette);
+  const bool reproduced = recurs && !expect_pass;
+  const std::string line = reproduced
+                               ? palette.paint(Colour::yellow, kReproduced) + ": " + summary + "\n"
+                               : unwrapped_result(outcome.status, summary, palette);
   if (!told.output.json()) {
     if (told.output.quiet) return write_to(stdout, line);
-    report.headline = status_line(outcome.status, summary, palette);
+    report.headline =
+        (reproduced ? reproduced_line : status_line)(outcome.status, summary, palette);
     return write_to(stdout, outcome.in_worker ? report.headline : report_text(report, palette));
   }
   const std::string json = json_line([&](JsonWriter& out) {
@@ -243,16 +238,6 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   write_to(stderr, line);
 }
 
-void ReplayVerb::use_page() {
-  if (!told.files.trace.empty()) {
-    throw InputError("--html",
-                     Problem{"", "it cannot be combined with --trace", "", "use one of them"});
-  }
-  told.files.trace = page;
-  told.files.trace_option = "--html";
-  told.files.trace_format = "html";
-}
-
 // An undecided run saves no repro, so any scenario of programs will do.
 void ReplayVerb::open_debugger() const {
   const Problem built_in{"", "this run's nodes are built into Ordain and run no program", "",
@@ -272,21 +257,59 @@ void ReplayVerb::open_debugger() const {
   debugging().debug_node(prepared, {debug.node, debug.command, state.at}, told.output.palette());
 }
 
-int ReplayVerb::execute() const {
+void ReplayVerb::replay_recording(const CLI::App& verb) const {
+  if (expect_pass) {
+    throw InputError("--expect-pass",
+                     Problem{"", "a live recording has no schedule to run", "", "name a repro"});
+  }
+  warn_of_unwritten(told.files, "a recording is replayed one node at a time");
+  warn_if_given(verb, "--set --mutant --lenient --timeline --why --bin --cluster",
+                "for a live recording");
+  if (told.output.json() && state.node.empty())
+    warn_if_given(verb, "--format", "for a live recording without --state");
+  replay_live(scenario.path, state, told.output, {strict, told.verbose, scenario.inputs});
+}
+
+// Prints each repro's path and result, and its steps only on request.
+Conclusion ReplayVerb::replay_each(const std::vector<std::string>& repros) {
+  if (told.files.any() || !state.node.empty() || !debug.node.empty()) {
+    throw InputError(
+        scenario.path,
+        Problem{"",
+                "--state, --debug and output files need one repro, but this folder has " +
+                    std::to_string(repros.size()),
+                "", "name one, such as " + repros.front()});
+  }
+  told.output.quiet |= !(told.verbose || told.why || timeline || told.output.json());
+  Conclusion all;
+  for (const std::string& repro : repros) {
+    scenario.path = repro;
+    write_to(told.output.people(), repro + "\n");
+    all.add(replay_file());
+  }
+  return all;
+}
+
+int ReplayVerb::execute(const CLI::App& verb) {
+  if (state.at && state.node.empty() && debug.node.empty())
+    throw CLI::RequiresError("--at", "--state or --debug");
+  std::error_code ignored;
+  const bool is_folder = std::filesystem::is_directory(scenario.path, ignored);
+  const std::vector<std::string> repros =
+      is_folder ? repros_in(scenario.path) : std::vector{scenario.path};
+  if (repros.size() > 1) return static_cast<int>(replay_each(repros).status());
+  if (!repros.empty()) scenario.path = repros.front();
   if (!debug.node.empty()) {
     open_debugger();
-    return 0;
+  } else if (repros.empty()) {
+    replay_recording(verb);
+  } else {
+    return static_cast<int>(replay_file().status());
   }
-  if (state.at && state.node.empty()) throw CLI::RequiresError("--at", "--state or --debug");
-  if (std::filesystem::is_directory(scenario.path)) {
-    if (expect_pass) {
-      throw InputError("--expect-pass",
-                       Problem{"", "a live recording has no schedule to run", "", "name a repro"});
-    }
-    warn_of_unwritten(told.files, "a recording is replayed one node at a time");
-    replay_live(scenario.path, state, told.output, {strict, told.verbose, scenario.inputs});
-    return 0;
-  }
+  return 0;
+}
+
+Conclusion ReplayVerb::replay_file() const {
   const Stopwatch stopwatch;
   programs::restarts_are_cold = true;
   const BoundProgram bound(program);
@@ -308,7 +331,7 @@ int ReplayVerb::execute() const {
       replay(loaded, silent);
     }
     tell_state(loaded, prepared.spec, loaded.seed, state, told.output);
-    return 0;
+    return {};
   }
   ToldRunOptions printing = told;
   const bool shows_steps = told.output.json() || !(told.output.quiet || timeline);
@@ -317,7 +340,7 @@ int ReplayVerb::execute() const {
   print(replayed, stopwatch.ms());
   const api::RunOutcome& run = replayed.outcome.run;
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
-  return static_cast<int>(replayed.outcome.status);
+  return replayed.outcome.conclusion;
 }
 
 void add_debug_options(CLI::App& verb, DebugOptions& options) {
@@ -344,8 +367,9 @@ void add_replay_verb(CLI::App& app, int& status) {
   CLI::App* verb = app.add_subcommand("replay", "Reproduce a saved run");
   verb->footer(kReplayExamples);
   auto options = std::make_shared<ReplayVerb>();
-  add_scenario_options(*verb, options->scenario, "REPRO",
-                       "a saved run, or the folder of a live recording");
+  add_scenario_options(
+      *verb, options->scenario, "REPRO",
+      "a saved run, a folder such as ordain-failures or store/latest, or a live recording");
   CLI::Option* lenient = verb->add_flag("--lenient", options->lenient,
                                         "require the same violation, but not the same digest");
   verb->add_flag("--strict", options->strict,
@@ -362,13 +386,8 @@ void add_replay_verb(CLI::App& app, int& status) {
                  "check a fix: pass only if the saved schedule violates no property")
       ->excludes("--lenient", "--strict", "--state");
   add_run_output_options(*verb, options->told.files);
-  verb->add_option("--html", options->page, "write the run as one HTML file for the explorer")
-      ->option_text("FILE");
   add_output_options(*verb, options->told.output);
-  verb->callback([options, &status] {
-    if (!options->page.empty()) options->use_page();
-    status = options->execute();
-  });
+  verb->callback([verb, options, &status] { status = options->execute(*verb); });
 }
 
 }  // namespace ordain::cli

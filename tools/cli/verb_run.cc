@@ -12,28 +12,19 @@
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/shared_options.h"
 #include "tools/cli/sweep.h"
 #include "tools/cli/told_run.h"
 #include "tools/files/input_origins.h"
 #include "tools/files/typed_command.h"
+#include "tools/files/warnings.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
 namespace {
 
-constexpr const char* kRunExamples = R"(Examples:
-  ordain run scenarios/raft/leader_crash.json
-  ordain run scenarios/raft/leader_crash.json --seed 0x2a --set /nodes=3
-  ordain run scenarios/raft/leader_crash.json --report run.html
-  ordain run scenarios/raft/leader_crash.json --trace run.perfetto.json
-  ordain run scenarios/raft/leader_crash.json --state n3 --at 200
-  ordain run scenarios/mutants/raft/fig8.json --why
-  ordain run scenarios/raft/leader_crash.json --seeds 1..1000 --junit runs.xml
-  ordain run scenarios/raft/leader_crash.json --format json | jq .verdict
-  ordain run scenarios/raft/leader_crash.json --sweep /network/loss=1%,5%,20%
-  ordain run scenarios/raft/leader_crash.json --compare raft,multi_paxos
-
-Exit status: 0 passed (ended as the scenario expects), 1 failed, 2 bad input,
+constexpr const char* kRunExamples =
+    R"(Exit status: 0 passed (ended as the scenario expects), 1 failed, 2 bad input,
 3 nondeterministic, 4 undecided, 130 interrupted.)";
 
 struct RunVerb {
@@ -44,6 +35,9 @@ struct RunVerb {
   std::string seed;
   std::string seeds;
   uint64_t runs = 0;
+  std::string time;
+  unsigned jobs = 1;
+  bool until_failure = false;
   bool verify = false;
   std::vector<std::string> contenders;
   std::vector<std::string> sweep;
@@ -54,6 +48,10 @@ struct RunVerb {
 
  private:
   uint64_t choose_seed(const Scenario& loaded) const;
+  bool has_many_seeds() const { return runs > 0 || !seeds.empty() || !time.empty(); }
+  int simulate(const Scenario& loaded) const;
+  int show_state(const PreparedRun& prepared) const;
+  void require_fixed_seeds() const;
   int one(const PreparedRun& prepared) const;
   void require_no_single_run_options(const std::string& option) const;
   int many(const Scenario& loaded, uint64_t first) const;
@@ -72,7 +70,7 @@ uint64_t RunVerb::choose_seed(const Scenario& loaded) const {
 }
 
 std::string RunVerb::run_command(const Scenario& loaded, uint64_t first) const {
-  const bool one_run = seeds.empty() && runs == 0 && junit.empty();
+  const bool one_run = !has_many_seeds() && junit.empty();
   if (told.output.quiet && !told.output.json() && one_run) return "";  // unused
   return scenario.command("run", loaded, " --seed " + std::to_string(first));
 }
@@ -107,7 +105,7 @@ int RunVerb::one(const PreparedRun& prepared) const {
 // The first and the last of many seeds.
 std::pair<uint64_t, uint64_t> RunVerb::span(uint64_t first) const {
   if (!seeds.empty()) return parse_span("--seeds", seeds);
-  if (runs == 0) return {first, first};
+  if (runs == 0) return {first, time.empty() ? first : UINT64_MAX};
   if (first + (runs - 1) < first) {
     throw InputError("--runs", Problem{"", "more runs than there are seeds", "", ""});
   }
@@ -123,10 +121,20 @@ void RunVerb::require_no_single_run_options(const std::string& option) const {
                            "", "leave out " + option + ", and choose one seed with --seed"});
 }
 
+void RunVerb::require_fixed_seeds() const {
+  if (!time.empty() || until_failure) {
+    throw InputError(until_failure ? "--until-failure" : "--time",
+                     Problem{"", "a sweep, comparison or CSV table needs a fixed range of seeds",
+                             "", "use only --runs or --seeds"});
+  }
+  if (jobs > 1) report_warning("--jobs is ignored in a sweep, comparison or CSV table");
+}
+
 int RunVerb::many(const Scenario& loaded, uint64_t first) const {
   const std::string option = !sweep.empty()   ? "--sweep"
                              : !seeds.empty() ? "--seeds"
                              : runs > 0       ? "--runs"
+                             : !time.empty()  ? "--time"
                                               : "--format csv";
   require_no_single_run_options(option);
   if (sweep.empty() && !told.files.report.empty()) {
@@ -136,6 +144,7 @@ int RunVerb::many(const Scenario& loaded, uint64_t first) const {
   const auto [from, to] = span(first);
   SummaryFiles files(told.files.report, junit);
   if (!sweep.empty() || told.output.format == "csv") {
+    require_fixed_seeds();
     return run_sweep({loaded,
                       scenario,
                       sweep,
@@ -146,11 +155,13 @@ int RunVerb::many(const Scenario& loaded, uint64_t first) const {
                       files});
   }
   const auto again = [&](uint64_t failing) { return run_command(loaded, failing); };
-  return run_many({loaded, from, to, verify, again, told.output, &files});
+  return run_many({loaded, from, to, verify, again, told.output, &files, jobs,
+                   time.empty() ? Duration{} : read_duration("--time", time), until_failure});
 }
 
 int RunVerb::side_by_side(const Scenario& loaded, uint64_t first) const {
   require_no_single_run_options("--compare");
+  require_fixed_seeds();
   if (verify || !junit.empty() || !sweep.empty()) {
     throw InputError("--compare",
                      Problem{"", "it cannot be combined with --verify, --junit or --sweep", "",
@@ -165,23 +176,32 @@ int RunVerb::side_by_side(const Scenario& loaded, uint64_t first) const {
 int RunVerb::execute() const {
   const BoundProgram bound(program);
   const Scenario loaded = scenario.load();
+  const int status = simulate(loaded);
+  if (status == 0 && !state.at) warn_of_undetected_mutants(loaded, scenario.settings);
+  return status;
+}
+
+int RunVerb::simulate(const Scenario& loaded) const {
   const uint64_t first = choose_seed(loaded);
   catch_interrupts();
   if (!contenders.empty()) return side_by_side(loaded, first);
-  if (runs > 0 || !seeds.empty() || !sweep.empty() || told.output.format == "csv") {
+  if (has_many_seeds() || !sweep.empty() || told.output.format == "csv") {
     return many(loaded, first);
   }
   const PreparedRun prepared = api::prepare(bound_registry(), loaded, first);
-  if (state.node.empty()) return one(prepared);
-  parse_node("--state", state.node, prepared.scenario.nodes);  // before any file is replaced
-  Conclusion whole;  // --at gives no verdict, because the rest of the run may hang
-  if (told.files.any() || !state.at) {
+  return state.node.empty() ? one(prepared) : show_state(prepared);
+}
+
+int RunVerb::show_state(const PreparedRun& prepared) const {
+  const Scenario& loaded = prepared.scenario;
+  parse_node("--state", state.node, loaded.nodes);  // before any file is replaced
+  if (told.files.any()) {
     ToldRunOptions silent{told.output, told.files};
     silent.output.quiet = true;
-    const ToldRun run = run_and_tell(prepared.scenario, prepared.spec, first, silent);
-    if (!state.at) whole = conclude(prepared.scenario, run.result);
+    run_and_tell(loaded, prepared.spec, loaded.seed, silent);
   }
-  tell_state(prepared.scenario, prepared.spec, first, state, told.output);
+  Conclusion whole;  // --at gives no verdict, because the rest of the run may hang
+  tell_state(loaded, prepared.spec, loaded.seed, state, told.output, &whole);
   return static_cast<int>(whole.status());
 }
 
@@ -192,15 +212,14 @@ void add_run_verb(CLI::App& app, int& status) {
   verb->footer(kRunExamples);
   auto options = std::make_shared<RunVerb>();
   add_scenario_options(*verb, options->scenario, "SCENARIO", "the scenario file");
-  CLI::Option* seed = add_seed_option(*verb, options->seed, "the scenario's, or a new one");
-  CLI::Option* seeds = verb->add_option("--seeds", options->seeds,
-                                        "run every seed from A to B, and list the failures")
-                           ->option_text("A..B")
-                           ->excludes(seed);
+  add_nemesis_option(*verb, options->scenario.settings);
+  add_seed_option(*verb, options->seed, "the scenario's, or a new one");
   verb->add_option("--runs", options->runs, "run N seeds, starting at --seed")
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000}))
-      ->option_text("N")
-      ->excludes(seeds);
+      ->option_text("N");
+  add_seeds_and_time_options(*verb, options->seeds, options->time);
+  verb->add_flag("--until-failure", options->until_failure, "stop at the first seed that fails");
+  add_jobs_option(*verb, options->jobs);
   verb->add_flag("--verify", options->verify,
                  "check determinism: run twice more and compare the events");
   verb->add_flag("--verbose,-v", options->told.verbose, "print every event");

@@ -16,6 +16,7 @@
 #include "tools/cli/progress.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
+#include "tools/cli/shared_options.h"
 #include "tools/files/typed_command.h"
 #include "tools/files/write_repro.h"
 #include "tools/process/interrupt.h"
@@ -23,13 +24,8 @@
 namespace ordain::cli {
 namespace {
 
-constexpr const char* kShrinkExamples = R"(Examples:
-  ordain shrink found.repro.json
-  ordain shrink found.repro.json --out scenarios/regressions/raft_lost_vote.json
-  ordain shrink scenarios/mutants/raft/fig8.json --seed 7 --diagram
-  ordain shrink found.repro.json --time 5s --replays 200 --jobs 2
-
-The result does not depend on --jobs, unless --time runs out.
+constexpr const char* kShrinkExamples =
+    R"(The result does not depend on --jobs, unless --time runs out.
 
 Exit status: 0 shrunk, 1 the violation does not recur, 2 bad input,
 3 nondeterministic, 130 interrupted (the smallest run so far is saved).)";
@@ -87,11 +83,11 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
   const Violation& violation = outcome.violation;
   Conclusion ended;
   if (interrupted()) ended.add(api::interruption());
-  const std::string result = status_line(ended.status(),
-                                         "reproduced the violation and shrank it from " +
-                                             std::to_string(outcome.original.events) + " to " +
-                                             count(outcome.shrunk.events, "event"),
-                                         palette);
+  const std::string result =
+      reproduced_line(ended.status(),
+                      "the violation, shrunk from " + std::to_string(outcome.original.events) +
+                          " to " + count(outcome.shrunk.events, "event"),
+                      palette);
   const std::string reproduce =
       labelled_command(palette, "reproduce", command_of("replay") + shell_word(path));
   std::string text = result;
@@ -175,6 +171,7 @@ void add_shrink_verb(CLI::App& app, int& status) {
   verb->footer(kShrinkExamples);
   auto options = std::make_shared<ShrinkVerb>();
   add_scenario_options(*verb, options->scenario, "REPRO", "a saved run, or a scenario that fails");
+  add_nemesis_option(*verb, options->scenario.settings);
   add_seed_option(*verb, options->seed, "the file's seed");
   verb->add_option("--out", options->file, "save the shrunk repro here; default: NAME.shrunk.json")
       ->option_text("FILE");

@@ -14,6 +14,7 @@
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/shared_options.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/given_inputs.h"
 #include "tools/files/read_file.h"
@@ -117,10 +118,8 @@ void add_validate_verb(CLI::App& app, int& status) {
                    "scenarios, repros, labs, cluster files or lessons (.md); lessons are also run")
       ->option_text("FILE...")
       ->required();
-  verb->add_option("--set", options->settings,
-                   "override a key of each scenario, given as a JSON pointer; repeatable")
-      ->option_text("/POINTER=VALUE")
-      ->allow_extra_args(false);
+  add_setting_options(*verb, options->settings);
+  add_nemesis_option(*verb, options->settings);
   add_input_option(*verb, options->inputs);
   add_cluster_options(*verb, options->program);
   verb->get_option("--var")->remove_needs(verb->get_option("--cluster"));

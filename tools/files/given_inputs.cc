@@ -10,6 +10,7 @@
 #include "tools/files/input_reference.h"
 #include "tools/files/key_file.h"
 #include "tools/files/lab_facts.h"
+#include "tools/files/named_settings.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_files.h"
 
@@ -160,7 +161,7 @@ Scenario GivenInputs::load(std::string_view text, const std::string& path,
   read_lab_facts(tree, path, registry_);
   const auto kind = tree.find("repro") != nullptr ? Source::Kind::repro : Source::Kind::scenario;
   Source source(*this, tree, path, kind, settings);
-  return read_scenario(std::move(tree), path, registry_, settings, &source);
+  return read_with_named_settings(std::move(tree), path, registry_, settings, &source);
 }
 
 Scenario GivenInputs::load_reported(std::string_view text, const std::string& path,

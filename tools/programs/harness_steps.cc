@@ -64,11 +64,12 @@ PreparedTest prepare_program_test(const ProgramTest& program, const TestSetup& s
 }
 
 FuzzOutcome run_tests(const Registry& registry, const Scenario& scenario, const TestRuns& options) {
-  if (options.runs == 0)
+  if (options.runs == 0 && options.time.ns <= 0)
     throw InputError("runs", Problem{"", "0 is not allowed", "at least 1", ""});
   FuzzOptions how{{}, options.repros, options.control};
   how.campaign.strategy = programs::strategy_of_test(scenario);
   how.campaign.runs = options.runs;
+  how.campaign.time = options.time;
   how.campaign.first_seed = options.first_seed.value_or(scenario.seed);
   how.campaign.until_failure = options.until_failure;
   how.campaign.workers = options.repros.workers;

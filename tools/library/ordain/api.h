@@ -79,6 +79,7 @@ struct TestRuns {
   bool verify = false;    // checks the determinism of passing runs too
   ReproOptions repros{};  // its workers also do the runs, with at least ten minutes for each
   Control control{};
+  Duration time{};  // a limit in real time; with one, `runs` may be 0 for as many as fit
 };
 
 // Runs seeds as `ordain test --runs` does, and verifies, shrinks and saves their failures. Throws

@@ -1,0 +1,92 @@
+#include "tools/cli/shared_options.h"
+
+#include <algorithm>
+#include <set>
+
+#include "sim/base/error.h"
+#include "sim/base/text.h"
+#include "tools/cli/program_options.h"
+#include "tools/cli/run_outputs.h"
+#include "tools/files/named_settings.h"
+#include "tools/files/warnings.h"
+
+namespace ordain::cli {
+namespace {
+
+CLI::Option* add_setting_option(CLI::App& verb, const char* name, std::string_view prefix,
+                                std::vector<std::string>& settings, const std::string& about) {
+  const CLI::callback_t append = [prefix, &settings](const CLI::results_t& values) {
+    for (const std::string& value : values) settings.push_back(std::string(prefix) + value);
+    return true;
+  };
+  return verb.add_option(name, append, about)->take_all();
+}
+
+}  // namespace
+
+void add_setting_options(CLI::App& verb, std::vector<std::string>& settings) {
+  add_setting_option(verb, "--set", "", settings,
+                     "override a scenario key, given as a JSON pointer; =@FILE uses the file's "
+                     "lines as a list; repeatable")
+      ->option_text("/POINTER=VALUE");
+  add_setting_option(verb, "--mutant", kMutantSetting, settings,
+                     "enable a known bug (see `ordain list mutants`); repeatable")
+      ->delimiter(',')
+      ->option_text("NAME");
+}
+
+void add_nemesis_option(CLI::App& verb, std::vector<std::string>& settings) {
+  add_setting_option(verb, "--nemesis", kNemesisSetting, settings,
+                     "the faults to inject, with commas: " + join(scenario_nemesis_names(), ", ") +
+                         "; auto is all that the protocol tolerates")
+      ->delimiter(',')
+      ->option_text("FAULTS");
+}
+
+void add_jobs_option(CLI::App& verb, unsigned& jobs) {
+  verb.add_option("--jobs,-j", jobs, "worker processes; does not change the result")
+      ->check(CLI::Range(1U, 256U))
+      ->option_text("N");
+}
+
+void add_seeds_and_time_options(CLI::App& verb, std::string& seeds, std::string& time) {
+  verb.add_option("--seeds", seeds, "run every seed from A to B")
+      ->option_text("A..B")
+      ->excludes("--seed", "--runs");
+  verb.add_option("--time", time, "run seeds for this much real time, such as 90s or 10m")
+      ->option_text("TIME");
+}
+
+void apply_seed_range(const std::string& seeds, std::string& seed, uint64_t& runs) {
+  if (seeds.empty()) return;
+  const auto [first, last] = parse_span("--seeds", seeds);
+  if (last - first >= 1'000'000'000'000) {
+    throw InputError("--seeds", Problem{"", "the range has too many seeds", "at most 1e12", ""});
+  }
+  seed = std::to_string(first);
+  runs = last - first + 1;
+}
+
+void warn_of_undetected_mutants(const Scenario& passed, const std::vector<std::string>& settings) {
+  const auto names_mutant = [](const std::string& each) {
+    return each.starts_with(kMutantSetting);
+  };
+  if (passed.expect.verdict != Verdict::pass ||
+      std::none_of(settings.begin(), settings.end(), names_mutant)) {
+    return;
+  }
+  std::set<std::string> seen;
+  for (const ScenarioGroup& group : passed.groups) {
+    const std::vector<std::string>& enabled = group.plan.mutants;
+    for (const MutantEntry& mutant : bound_registry().find(group.protocol)->mutants) {
+      if (std::count(enabled.begin(), enabled.end(), mutant.name) == 0) continue;
+      if (!seen.insert(mutant.name).second) continue;
+      report_warning("the mutant " + mutant.name + " was not detected in " + passed.name +
+                     (mutant.armed_by.empty() ? "" : "; it needs: " + mutant.armed_by) +
+                     "; try `fuzz` with " +
+                     (passed.tree.find("swarm") == nullptr ? "--nemesis auto" : "more runs"));
+    }
+  }
+}
+
+}  // namespace ordain::cli

@@ -1,0 +1,25 @@
+// Options that have the same name, help and meaning in several subcommands.
+#pragma once
+
+#include <CLI/CLI.hpp>
+#include <string>
+#include <vector>
+
+#include "sim/scenario/scenario.h"
+
+namespace ordain::cli {
+
+// Both append to `settings` (named_settings.h). The first adds --set and --mutant.
+void add_setting_options(CLI::App& verb, std::vector<std::string>& settings);
+void add_nemesis_option(CLI::App& verb, std::vector<std::string>& settings);
+
+void add_jobs_option(CLI::App& verb, unsigned& jobs);
+// Adds --seeds, which excludes the subcommand's --seed and --runs, and --time.
+void add_seeds_and_time_options(CLI::App& verb, std::string& seeds, std::string& time);
+// Rewrites a value of --seeds, if there is one, as those of --seed and --runs. Throws InputError.
+void apply_seed_range(const std::string& seeds, std::string& seed, uint64_t& runs);
+
+// After a pass with --mutant, warns that the scenario's mutants were not detected.
+void warn_of_undetected_mutants(const Scenario& passed, const std::vector<std::string>& settings);
+
+}  // namespace ordain::cli
