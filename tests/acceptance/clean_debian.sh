@@ -33,7 +33,7 @@ quietly apt-get update
 quietly apt-get install -y --no-install-recommends /ordain.deb
 cd /tmp
 ordain --version
-ordain run scenarios/raft/leader_crash.json --seed 7 --quiet
+ordain run raft --seed 7 --quiet
 ordain list scenarios --format json | grep -c '"path"' | sed 's/$/ scenarios/'
 [ ! -e /usr/share/ordain/page ] || ordain serve --write site
 quietly apt-get install -y --no-install-recommends g++ cmake make libboost1.81-dev libgtest-dev

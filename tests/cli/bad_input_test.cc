@@ -38,7 +38,6 @@ TEST_P(BadCommandLine, IsRefusedHelpfully) {
 INSTANTIATE_TEST_SUITE_P(
     Rows, BadCommandLine,
     testing::Values(
-        BadLine{"no_verb", {}, {"no subcommand given", "run, test, replay", "ordain --help"}},
         BadLine{"mistyped_verb",
                 {"rnu", kHappy},
                 {"unknown subcommand \"rnu\"", "did you mean \"run\"?"}},

@@ -24,6 +24,9 @@ TEST(Complete, OffersWhatThereIs) {
   EXPECT_TRUE(has(offered({"fuzz", "--strategy", "p"}), "\npctcp\t"));
   EXPECT_TRUE(has(offered({"run", "--format", ""}), "\njson\t"));
   EXPECT_TRUE(has(offered({"run", "--compare", "multi"}), "\nmulti_paxos\t"));
+  EXPECT_TRUE(has(offered({"serve", "shardi"}), "\nsharding\tscenario"));
+  EXPECT_TRUE(has(offered({"run", "2pc/dead"}), "\n2pc/deadlocks\t"));
+  EXPECT_TRUE(has(offered({"fuzz", "raft", "--mutant", "rf.fi"}), "\nrf.fig8\t"));
   EXPECT_EQ(offered({"run", "scen"}), "\n") << "the shell knows files";
 }
 

@@ -17,7 +17,7 @@ TEST(Help, EveryVerbHasItWithExamples) {
     EXPECT_EQ(help.err, "") << verb;
     EXPECT_NE(help.out.find("Examples:"), std::string::npos) << verb;
     EXPECT_NE(help.out.find("--format"), std::string::npos) << verb;
-    std::istringstream options(help.out.substr(0, help.out.find("Examples:")));
+    std::istringstream options(help.out);
     for (std::string line; std::getline(options, line);) EXPECT_LE(line.size(), 80u) << line;
   }
 }

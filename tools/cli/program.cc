@@ -16,6 +16,7 @@
 #include "sim/base/over_budget.h"
 #include "sim/core/node_error.h"
 #include "sim/platform/platform.h"
+#include "sim/scenario/systems.h"
 #include "tools/cli/help_format.h"
 #include "tools/cli/numeric_options.h"
 #include "tools/cli/parse_error.h"
@@ -41,16 +42,9 @@ constexpr int kBadInput = 2;
 constexpr int kInternalError = 3;
 constexpr int kOutOfBudget = 4;
 
-constexpr const char* kProgramExamples = R"(Examples:
-  ordain run scenarios/raft/leader_crash.json --seed 7   simulate one run
-  ordain fuzz scenarios/raft/swarm.json --runs 100       search for failures
-  ordain test -w echo --bin ./node --time-limit 10       test your own program
-  ordain help run                                        list the options of run
-)";
-
 // Names the documents where they really are, which outside a checkout is in the package.
 std::string program_footer() {
-  std::string out = std::string(kProgramExamples) + "\n";
+  std::string out = "Systems: " + main_system_names() + "\n";
   if (const std::string folder = scenarios_folder(); !folder.empty()) {
     out += "Manual: " + shipped_root() + "tools/docs/README.md\n";
     out += "Scenarios: " + folder + "/README.md\nGlossary: " + folder + "/GLOSSARY.md\n";
@@ -100,6 +94,10 @@ int run_verb(int argc, char** argv, std::string_view built_from) {
   app.set_version_flag("--version", version);
   add_subcommands(app, status);
   use_decimal_numbers(app);
+  if (argc < 2) {  // not a success, because a script may have lost its arguments
+    write_to(stderr, short_help(app));
+    return kBadInput;
+  }
   const std::vector<std::string> words = with_shipped_paths(
       app, with_program_arguments(app, with_help_as_option(app, {argv + 1, argv + argc})));
   try {

@@ -223,13 +223,6 @@ void add_check_verb(CLI::App& app, int& status) {
       ->option_text("SIZE");
   add_output_options(*verb, arguments->output);
   verb->footer(
-      "Examples:\n"
-      "  ordain check history.edn --model register\n"
-      "  ordain check jepsen.log --html why.html\n"
-      "  ordain check store/ more/*.edn    one line for each file\n"
-      "  ordain check history.ndjson --property sequential --format json\n"
-      "  ordain check history.edn --property workload --model bank --initial 100\n"
-      "  zstd -dc history.edn.zst | ordain check -\n\n"
       "Reads histories from Jepsen (history.edn, history.txt, jepsen.log), and from\n"
       "the checkers Knossos, Elle, Porcupine and PolySI.\n\n"
       "Exit status: 0 the property holds, 1 it is violated, 2 bad input, 4 undecided\n"

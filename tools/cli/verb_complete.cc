@@ -10,11 +10,15 @@
 #include "sim/check/verdict/check_judgement.h"
 #include "sim/explore/strategy/strategy.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/systems.h"
+#include "tools/api/system_catalogue.h"
 #include "tools/cli/catalogue.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shipped_paths.h"
 #include "tools/cli/terminal.h"
+#include "tools/files/named_settings.h"
 #include "tools/files/read_file.h"
+#include "tools/files/scenario_names.h"
 
 namespace ordain::cli {
 namespace {
@@ -32,6 +36,7 @@ Candidates verbs_offered(const CLI::App& app) {
 Candidates options_offered(const CLI::App& verb) {
   Candidates out;
   for (const CLI::Option* option : verb.get_options()) {
+    if (option->get_group().empty()) continue;  // an old spelling
     for (const std::string& name : option->get_lnames()) {
       out.push_back({"--" + name, option->get_description()});
     }
@@ -48,17 +53,31 @@ void add_places(const Value& value, const std::string& place, Candidates& to) {
   }
 }
 
+// Returns the scenarios that the words name, by a path or by a name.
+std::vector<Value> scenarios_among(const std::vector<std::string>& words) {
+  std::vector<Value> out;
+  for (const std::string& word : words) {
+    const NamedScenario named = find_named_scenario(builtin_registry(), word);
+    if (!named.text.empty()) out.push_back(read_json(named.text, word));
+    std::error_code error;
+    const std::string path = named.files.empty() ? shipped_file(word) : named.files.front();
+    const bool is_json = path.ends_with(".json") || path.ends_with(".jsonc");
+    if (!is_json || !std::filesystem::is_regular_file(path, error)) continue;
+    out.push_back(read_json(read_text_file(path, kMaxFileBytes), path));
+  }
+  return out;
+}
+
+const Protocol* protocol_in(const Value& scenario) {
+  const Value* name = scenario.find("protocol");
+  return name == nullptr ? nullptr : builtin_registry().find(name->text);
+}
+
 Candidates places_of(const std::vector<std::string>& words) {
   Candidates out;
-  for (const std::string& word : words) {
-    std::error_code error;
-    const std::string path = shipped_file(word);
-    const bool named = path.ends_with(".json") || path.ends_with(".jsonc");
-    if (!named || !std::filesystem::is_regular_file(path, error)) continue;
-    const Value tree = read_json(read_text_file(path, kMaxFileBytes), path);
+  for (const Value& tree : scenarios_among(words)) {
     add_places(tree, "", out);
-    const Value* name = tree.find("protocol");
-    const Protocol* protocol = name == nullptr ? nullptr : builtin_registry().find(name->text);
+    const Protocol* protocol = protocol_in(tree);
     if (protocol == nullptr || !protocol->config) continue;
     for (const Field& field : protocol->config->fields()) {
       out.push_back({"/config/" + field.key + "=", field.about});
@@ -67,10 +86,40 @@ Candidates places_of(const std::vector<std::string>& words) {
   return out;
 }
 
+Candidates mutants_offered(const std::vector<std::string>& words) {
+  Candidates out;
+  for (const Value& tree : scenarios_among(words)) {
+    const Protocol* protocol = protocol_in(tree);
+    if (protocol == nullptr) continue;
+    for (const MutantEntry& mutant : protocol->mutants) out.push_back({mutant.name, mutant.about});
+  }
+  return out;
+}
+
+// The scripts add the user's files to candidates with the description "scenario".
+Candidates scenarios_offered(const std::string& begun) {
+  std::vector<std::string> names = shipped_completions(begun);
+  const size_t slash = begun.find('/');
+  if (slash == std::string::npos) {
+    for (const std::string& name : system_names(builtin_registry())) names.push_back(name);
+  } else {
+    const std::string typed = begun.substr(0, slash);
+    const std::string protocol = protocol_called(builtin_registry(), typed);
+    for (const std::string& name : bundled_scenario_names()) {
+      names.push_back(name.starts_with(protocol + "/") ? typed + name.substr(protocol.size())
+                                                       : name);
+    }
+  }
+  Candidates out;
+  for (const std::string& name : names) out.push_back({name, "scenario"});
+  return out;
+}
+
 Candidates values_of(const CLI::Option& option, const std::vector<std::string>& words) {
   Candidates out;
   const std::string name = option.get_lnames().empty() ? "" : option.get_lnames().front();
   if (name == "set") return places_of(words);
+  if (name == "mutant") return mutants_offered(words);
   if (name == "format" && words.front() == "grade") {
     return {{"text", ""}, {"json", ""}, {"junit", ""}, {"gradescope", ""}};
   }
@@ -79,7 +128,9 @@ Candidates values_of(const CLI::Option& option, const std::vector<std::string>& 
   if (name == "debugger") return {{"gdb", ""}, {"dlv", "for Go"}, {"py-spy", "for Python"}};
   if (name == "color") return {{"auto", ""}, {"always", ""}, {"never", ""}};
   if (name == "latency-dist") return {{"constant", ""}, {"uniform", ""}, {"exponential", ""}};
-  if (name == "nemesis") {
+  if (name == "nemesis" && words.front() != "test") {
+    for (const std::string& each : scenario_nemesis_names()) out.push_back({each, ""});
+  } else if (name == "nemesis") {
     return {{"partition", ""},       {"kill", ""},    {"process-kill", ""}, {"power-loss", ""},
             {"pause", ""},           {"clock", ""},   {"disk-error", ""},   {"disk-full", ""},
             {"disk-stuck", ""},      {"bitflip", ""}, {"truncate", ""},     {"terminate", ""},
@@ -119,11 +170,15 @@ std::vector<Candidate> complete(const CLI::App& app, const std::vector<std::stri
   Candidates out;
   if (words.front() == "list" && words.size() == 2) {
     for (const std::string& name : catalogue_names()) out.push_back({name, ""});
+    for (const std::string& name : system_names(builtin_registry())) out.push_back({name, ""});
+  } else if (words.front() == "list" && words.size() == 3 &&
+             !protocol_called(builtin_registry(), words[1]).empty()) {
+    for (const std::string& name : api::system_sections()) out.push_back({name, ""});
   } else if (words.front() == "lab" && words.size() == 2) {
     out = {{"list", ""}, {"new", ""}, {"package", ""}};
-  } else if (verb->get_option_no_throw("--set") != nullptr &&
-             words.front() != "test") {  // the verb reads scenarios
-    for (const std::string& path : shipped_completions(words.back())) out.push_back({path, ""});
+  } else if (words.front() == "serve" ||
+             (verb->get_option_no_throw("--set") != nullptr && words.front() != "test")) {
+    return scenarios_offered(words.back());
   }
   return out;
 }

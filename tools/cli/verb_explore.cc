@@ -6,24 +6,21 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/systems.h"
 #include "tools/cli/explore_report.h"
 #include "tools/cli/options.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/shared_options.h"
+#include "tools/files/scenario_names.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
 namespace {
 
-constexpr const char* kExploreExamples = R"(Examples:
-  ordain explore scenarios/explore/raft_election.json
-  ordain explore scenarios/mutants/raft/revote.json --set /nodes=3
-  ordain explore scenarios/explore/raft_election.json --crashes 1 --depth 12
-  ordain explore scenarios/explore/raft_election.json --format json | jq .states
-
-The scenario's "explore" object sets the bounds, and the options override them.
+constexpr const char* kExploreNotes =
+    R"(The scenario's "explore" object sets the bounds, and the options override them.
 The search ignores the scenario's faults, delays and clocks: messages arrive in
 any order and timers fire at any time, as often as the bounds allow.
 To open the explorer in a browser, use `ordain serve`.
@@ -51,6 +48,10 @@ struct ExploreVerb {
 // Options are settings of the scenario's "explore", so that both are checked in one place.
 Scenario ExploreVerb::load() const {
   ScenarioOptions changed = scenario;
+  if (may_be_scenario_name(changed.path) &&
+      !protocol_called(builtin_registry(), changed.path).empty()) {
+    changed.path.insert(0, "explore/");
+  }
   for (const auto& [key, value] : bounds) {
     if (!value.empty()) changed.settings.push_back("/explore/" + key + "=" + value);
   }
@@ -86,9 +87,10 @@ int ExploreVerb::execute() const {
 
 void add_explore_verb(CLI::App& app, int& status) {
   CLI::App* verb = app.add_subcommand("explore", "Model-check every schedule within bounds");
-  verb->footer(kExploreExamples);
+  verb->footer(kExploreNotes);
   auto options = std::make_shared<ExploreVerb>();
-  add_scenario_options(*verb, options->scenario, "SCENARIO", "the scenario file");
+  add_scenario_options(*verb, options->scenario, "SCENARIO",
+                       "a scenario file, or a system such as raft");
   struct Option {
     const char* flag;
     const char* key;

@@ -17,13 +17,8 @@
 namespace ordain::cli {
 namespace {
 
-constexpr const char* kGradeExamples = R"(Examples:
-  ordain grade lab.json --bin node.py
-  ordain grade lab.json --bin node --part election
-  ordain grade lab.json --submission alice.zip --format json
-  ordain grade lab.json --class submissions --secret-file secret.txt --jobs 4
-
-On one machine, a submission and a secret always give the same marks. Each lost
+constexpr const char* kGradeNotes =
+    R"(On one machine, a submission and a secret always give the same marks. Each lost
 point gets feedback, with a repro and a page in the folder `feedback`. --class
 writes grades/grades.csv and a folder for each student; run it again to resume.
 
@@ -163,7 +158,7 @@ int grade_and_print(GradeArguments& arguments) {
 
 void add_grade_verb(CLI::App& app, int& status) {
   CLI::App* verb = app.add_subcommand("grade", "Grade a submission to a lab");
-  verb->footer(kGradeExamples);
+  verb->footer(kGradeNotes);
   auto arguments = std::make_shared<GradeArguments>();
   add_grade_options(*verb, *arguments);
   verb->callback([arguments, &status] { status = grade_and_print(*arguments); });

@@ -14,12 +14,8 @@
 namespace ordain::cli {
 namespace {
 
-constexpr const char* kLabExamples = R"(Examples:
-  ordain lab list                    list the labs that come with Ordain
-  ordain lab new raft --lang go      write a handout, a skeleton and lab.json
-  ordain lab package raft/lab.json --secret-file secret.txt
-
-`package` writes an archive for Gradescope, which contains the secret.
+constexpr const char* kLabNotes =
+    R"(`package` writes an archive for Gradescope, which contains the secret.
 Exit status: 0 on success, 2 otherwise.)";
 
 struct LabArguments {
@@ -123,7 +119,7 @@ void check_lab_arguments(const CLI::App& verb, const std::string& action) {
 
 void add_lab_verb(CLI::App& app, int& status) {
   CLI::App* verb = app.add_subcommand("lab", "Create a lab for a course, or package its grader");
-  verb->footer(kLabExamples);
+  verb->footer(kLabNotes);
   auto arguments = std::make_shared<LabArguments>();
   verb->add_option("ACTION", arguments->action, "list, new or package")->required();
   verb->add_option("NAME", arguments->name, "new: the lab's name; package: its lab.json");

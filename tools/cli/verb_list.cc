@@ -11,7 +11,10 @@
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/scenario/systems.h"
+#include "tools/api/system_catalogue.h"
 #include "tools/cli/catalogue.h"
+#include "tools/cli/list_overview.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/files/typed_command.h"
@@ -79,6 +82,12 @@ bool has_all(const std::string& text, const std::vector<std::string>& words, Mat
   });
 }
 
+// Returns the protocol's name and its aliases.
+std::string protocol_words(const std::string& protocol) {
+  const BundledSystem* system = bundled_system(protocol);
+  return system == nullptr ? protocol : protocol + ' ' + system->names;
+}
+
 // Returns the rows whose names, paths and protocols have words that begin with all the given ones.
 // If there are none, descriptions count too, and at last parts of words.
 std::vector<Value> chosen(const std::vector<Value>& rows, const ListOptions& options) {
@@ -87,7 +96,7 @@ std::vector<Value> chosen(const std::vector<Value>& rows, const ListOptions& opt
         std::pair{true, Match::anywhere}}) {
     std::vector<Value> found;
     for (const Value& row : rows) {
-      const std::string name = heading(row) + ' ' + text_of(row, "protocol");
+      const std::string name = heading(row) + ' ' + protocol_words(text_of(row, "protocol"));
       if (has_all(described ? name + ' ' + description(row) : name, options.words, match)) {
         found.push_back(row);
       }
@@ -147,19 +156,7 @@ std::string whole_text(const std::vector<Value>& rows, const Palette& palette) {
   return out;
 }
 
-int list(const ListOptions& options) {
-  const std::vector<std::string> known = catalogue_names();
-  if (std::find(known.begin(), known.end(), options.what) == known.end()) {
-    throw InputError("list",
-                     Problem{"", "cannot list \"" + options.what.substr(0, 40) + "\"",
-                             "one of: " + join(known, ", "), did_you_mean(options.what, known)});
-  }
-  Value rows = catalogue(options.what);
-  if (options.what == "protocols" && !options.output.json()) {
-    std::erase_if(rows.items, [](const Value& row) {
-      return builtin_registry().find(text_of(row, "name"))->role_only;
-    });
-  }
+int print_rows(Value rows, const ListOptions& options) {
   rows.items = chosen(rows.items, options);
   if (options.output.json()) {
     write_to(stdout, write_value(rows));
@@ -175,23 +172,91 @@ int list(const ListOptions& options) {
   return 0;
 }
 
+bool is_listed(const std::string& word, const std::vector<std::string>& known) {
+  return std::find(known.begin(), known.end(), word) != known.end();
+}
+
+[[noreturn]] void refuse_list(const std::string& word, const std::string& allowed,
+                              const std::vector<std::string>& known) {
+  throw InputError("list", Problem{"", "cannot list \"" + shortened(word, 40) + "\"", allowed,
+                                   did_you_mean(word, known)});
+}
+
+int list_system(const Protocol& protocol, ListOptions options) {
+  const std::vector<std::string> known = api::system_sections();
+  if (!options.words.empty()) {
+    const std::string section = options.words.front();
+    if (!is_listed(section, known)) refuse_list(section, "one of: " + join(known, ", "), known);
+    options.what += " " + section;
+    options.words.erase(options.words.begin());
+    return print_rows(api::system_section(builtin_registry(), protocol, section), options);
+  }
+  Value sections = Value::object();
+  for (const std::string& section : known) {
+    sections.set(section, api::system_section(builtin_registry(), protocol, section));
+  }
+  const Palette palette = options.output.palette();
+  if (options.output.json()) {
+    sections.set("name", Value::string(protocol.name));
+    sections.set("about", Value::string(protocol.about));
+    write_to(stdout, write_value(sections));
+  } else if (options.whole) {
+    write_to(stdout, wrapped(palette, protocol.about));
+    for (const std::string& section : known) {
+      write_to(stdout, "\n" + section + ":\n" + whole_text(sections.find(section)->items, palette));
+    }
+  } else {
+    write_to(stdout, system_overview(protocol, options.what, sections, palette));
+  }
+  return 0;
+}
+
+int list(ListOptions options) {
+  const Registry& registry = builtin_registry();
+  if (options.what.empty() || options.what == "systems") {
+    if (!options.output.json() && !options.whole && options.words.empty()) {
+      write_to(stdout, systems_overview(registry, options.output.palette()));
+      return 0;
+    }
+    options.what = "protocols";
+  }
+  std::vector<std::string> known = catalogue_names();
+  if (is_listed(options.what, known)) {
+    Value rows = catalogue(options.what);
+    if (options.what == "protocols" && !options.output.json()) {
+      std::erase_if(rows.items, [&](const Value& row) {
+        return registry.find(text_of(row, "name"))->role_only;
+      });
+    }
+    return print_rows(std::move(rows), options);
+  }
+  if (is_listed(options.what, api::system_sections())) {  // `list facts raft`
+    if (options.words.empty()) {
+      refuse_list(options.what,
+                  "name a system: `" + command_of("list") + "raft " + options.what + "`", {});
+    }
+    std::swap(options.what, options.words.front());
+  }
+  if (const Protocol* protocol = registry.find(protocol_called(registry, options.what))) {
+    return list_system(*protocol, options);
+  }
+  const std::string allowed = "one of: " + join(known, ", ") + ", " + main_system_names();
+  for (const std::string& name : system_names(registry)) known.push_back(name);
+  refuse_list(options.what, allowed, known);
+}
+
 }  // namespace
 
 void add_list_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<ListOptions>();
-  CLI::App* verb = app.add_subcommand("list", "List scenarios, protocols, mutants and more");
-  verb->add_option("WHAT", options->what, "one of: " + join(catalogue_names(), ", "))->required();
+  CLI::App* verb = app.add_subcommand("list", "List systems, scenarios, mutants and more");
+  verb->add_option("WHAT", options->what,
+                   "a system such as raft, or one of: " + join(catalogue_names(), ", "));
   verb->add_option("WORD", options->words, "list only entries that match all these words");
   verb->add_flag("--long,-l", options->whole,
                  "print full paths, and descriptions below long names");
   add_output_options(*verb, options->output);
   verb->get_option("--quiet")->description("omit the count after the list");
-  verb->footer(
-      "Examples:\n"
-      "  ordain list scenarios\n"
-      "  ordain list scenarios raft lease\n"
-      "  ordain list mutants raft --long\n"
-      "  ordain list mutants --format json");
   verb->callback([options, &status] { status = list(*options); });
 }
 

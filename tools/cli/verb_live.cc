@@ -28,15 +28,8 @@
 namespace ordain::cli {
 namespace {
 
-constexpr const char* kLiveExamples = R"(Examples:
-  ordain live scenarios/raft/leader_crash.json
-  ordain live scenarios/raft/leader_crash.json --history run.edn
-  ordain live scenarios/raft/leader_crash.json --compare
-  ordain live scenarios/raft/happy_path.json --by-hand    type `crash leader`
-  ordain live scenarios/raft/leader_crash.json --record run
-  ordain replay run --state n2 --at 500
-
-The nodes run the same code as in simulation, as processes on this machine that
+constexpr const char* kLiveNotes =
+    R"(The nodes run the same code as in simulation, as processes on this machine that
 communicate over TCP and store their state in files. Live mode is for testing,
 not for production. Killing a process does not test fsync, because its writes
 stay in the page cache. To test fsync, use `ordain run` with disk faults.
@@ -181,7 +174,7 @@ int LiveVerb::execute() const {
 
 void add_live_verb(CLI::App& app, int& status) {
   CLI::App* verb = app.add_subcommand("live", "Run and check the nodes as real processes");
-  verb->footer(kLiveExamples);
+  verb->footer(kLiveNotes);
   auto options = std::make_shared<LiveVerb>();
   add_scenario_options(*verb, options->scenario, "SCENARIO", "the scenario file");
   add_seed_option(*verb, options->seed, "the scenario's seed");

@@ -6,6 +6,7 @@
 
 #include "sim/base/error.h"
 #include "sim/run/engine_version.h"
+#include "tools/cli/help_examples.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {
@@ -105,7 +106,8 @@ std::string man_page(const CLI::App& app, const CLI::App& subject) {
   out += ".nr HY 0\n.nh\n.ad l\n.SH NAME\n" + name + " \\- " + roff_line(subject.get_description());
   out += ".SH SYNOPSIS\n" + roff_line(usage);
   if (!verbs.empty()) out += ".SH SUBCOMMANDS\n" + verbs;
-  out += ".SH OPTIONS\n" + options + roff_footer(subject.get_footer());
+  out += ".SH OPTIONS\n" + options +
+         roff_footer(help_examples(subject.get_name()) + subject.get_footer());
   return out + kManualFiles + ".SH SEE ALSO\n" + see_also;
 }
 

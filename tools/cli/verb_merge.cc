@@ -13,12 +13,8 @@
 namespace ordain::cli {
 namespace {
 
-constexpr const char* kMergeExamples = R"(Examples:
-  ordain fuzz scenarios/raft/swarm.json --runs 8000 --shard 0/2 --report out/
-  ordain fuzz scenarios/raft/swarm.json --runs 8000 --shard 1/2 --report out/
-  ordain merge out
-
-The result is that of the same `ordain fuzz` without --shard. Shards only search
+constexpr const char* kMergeNotes =
+    R"(The result is that of the same `ordain fuzz` without --shard. Shards only search
 for failures; merge saves and shrinks the first run of each distinct failure.
 
 Exit status: 0 passed, 1 failed, 2 bad input or a missing shard,
@@ -53,7 +49,7 @@ int MergeVerb::execute() {
 
 void add_merge_verb(CLI::App& app, int& status) {
   CLI::App* verb = app.add_subcommand("merge", "Combine the shard reports of a fuzz campaign");
-  verb->footer(kMergeExamples);
+  verb->footer(kMergeNotes);
   auto options = std::make_shared<MergeVerb>();
   options->end.shrink_time = "1h";  // the budget is in replays
   verb->add_option("FILE", options->paths,

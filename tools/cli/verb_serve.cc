@@ -18,7 +18,7 @@
 #include "tools/cli/fuzz_repros.h"
 #include "tools/cli/page_file.h"
 #include "tools/cli/program_options.h"
-#include "tools/cli/scenario_files.h"
+#include "tools/cli/serve_target.h"
 #include "tools/cli/terminal.h"
 #include "tools/explorer/server/http.h"
 #include "tools/explorer/server/machine_access.h"
@@ -29,15 +29,7 @@
 namespace ordain::cli {
 namespace {
 
-constexpr const char* kServeExamples = R"(Examples:
-  ordain serve                         serve ./scenarios to this machine only
-  ordain serve my_course --port 8000   serve another folder
-  ordain serve --listen 0.0.0.0        share on the network; only you can save
-  ordain serve store --bin ./node      open the runs of `ordain test`
-  ordain serve --write public          write static files for any web host
-  ordain serve --write course.html     write one file that opens from disk
-
-Press Ctrl-C to stop the server.)";
+constexpr const char* kServeNotes = R"(Press Ctrl-C to stop the server.)";
 
 constexpr uint16_t kPort = 8090;
 
@@ -52,7 +44,7 @@ struct ServeVerb {
   void execute() const;
 
  private:
-  void serve(const std::string& page, const std::string& scenarios) const;
+  void serve(const std::string& page, const ServeTarget& served) const;
 };
 
 bool knows_more_than_the_page() {
@@ -68,7 +60,7 @@ std::string server_url(const std::string& address, uint16_t port) {
 // A browser cannot load a library, so the server simulates if the folder has a scenario for one.
 bool has_library_scenario(const std::string& folder) {
   std::error_code error;
-  if (!std::filesystem::is_directory(folder, error)) return false;
+  if (!std::filesystem::exists(folder, error)) return false;
   const std::string index = explorer::Shelf(folder).index();
   const std::vector<Protocol>& protocols = builtin_registry().protocols();
   return std::any_of(protocols.begin(), protocols.end(), [&](const Protocol& protocol) {
@@ -96,7 +88,8 @@ std::vector<std::string> options_for_jobs(const ProgramOptions& program) {
   return out;
 }
 
-void ServeVerb::serve(const std::string& page, const std::string& scenarios) const {
+void ServeVerb::serve(const std::string& page, const ServeTarget& served) const {
+  const std::string& scenarios = served.scenarios;
   Registry registry = builtin_registry();
   explorer::HttpLimits limits;
   const bool runs_program = program.names_programs();
@@ -110,11 +103,11 @@ void ServeVerb::serve(const std::string& page, const std::string& scenarios) con
   explorer::HttpServer server(
       address, port, [&](const explorer::Request& request) { return site.start(request); }, limits);
   const std::string local = address == "0.0.0.0" ? "127.0.0.1" : address == "::" ? "::1" : address;
-  write_to(stdout, server_url(address, server.port()) + " serves " + scenarios +
+  write_to(stdout, server_url(address, server.port()) + served.fragment + " serves " + scenarios +
                        "; press Ctrl-C to stop\nTo save and start jobs" +
                        (allowed_hosts.empty() ? " through Docker or a proxy" : "") +
                        ", open this private address:\n" + server_url(local, server.port()) +
-                       "?token=" + access.token + "\n");
+                       "?token=" + access.token + served.fragment + "\n");
   server.run();
   if (!server.busy()) return;
   // A thread that reads or runs a posted scenario cannot be stopped, except with the process.
@@ -124,9 +117,10 @@ void ServeVerb::serve(const std::string& page, const std::string& scenarios) con
 }
 
 void ServeVerb::execute() const {
+  const ServeTarget served = serve_target(builtin_registry(), folder);
   const std::string page = page_folder("serve");
-  const std::string scenarios = folder.empty() ? scenarios_folder() : folder;
-  if (target.empty()) return serve(page, scenarios);
+  const std::string& scenarios = served.scenarios;
+  if (target.empty()) return serve(page, served);
   if (program.names_programs()) {
     throw InputError("--write", Problem{"", "a static site cannot run a program", "",
                                         "record a run with `ordain replay FILE --html run.html`"});
@@ -144,15 +138,18 @@ void ServeVerb::execute() const {
   const size_t files = explorer::publish(page, scenarios, target);
   write_to(stdout, "wrote the explorer and " + count(files, "file") + " from " + scenarios +
                        " to " + target + "\n");
+  if (!served.fragment.empty()) write_to(stdout, "add " + served.fragment + " to its address\n");
 }
 
 }  // namespace
 
 void add_serve_verb(CLI::App& app, int& status) {
   CLI::App* verb = app.add_subcommand("serve", "Start the explorer, a web UI for scenarios");
-  verb->footer(kServeExamples);
+  verb->footer(kServeNotes);
   auto options = std::make_shared<ServeVerb>();
-  verb->add_option("FOLDER", options->folder, "the folder of scenarios; default: ./scenarios")
+  verb->add_option(
+          "WHAT", options->folder,
+          "a system, a lesson's name, a scenario, a repro or a folder; default: ./scenarios")
       ->option_text(" ");
   verb->add_option("--port,-p", options->port,
                    "the port, or 0 for any free one; default: " + std::to_string(kPort))

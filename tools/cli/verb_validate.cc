@@ -18,6 +18,7 @@
 #include "tools/cli/terminal.h"
 #include "tools/files/given_inputs.h"
 #include "tools/files/read_file.h"
+#include "tools/files/scenario_names.h"
 
 namespace ordain::cli {
 namespace {
@@ -67,7 +68,7 @@ std::string validate_file(const std::string& file, const ValidateOptions& option
                                : validate_cluster(file, options.program.variables);
     return "";
   }
-  if (is_lesson(file)) {
+  if (!may_be_scenario_name(file) && is_lesson(file)) {
     const std::vector<Problem> problems = check_lesson(read_text_file(file, kMaxFileBytes), file);
     if (!problems.empty()) throw InputError(file, problems);
     return "";
@@ -127,13 +128,7 @@ void add_validate_verb(CLI::App& app, int& status) {
   verb->add_flag("--print", options->print, "print the scenario with --set and its swarm expanded")
       ->excludes("--format");
   verb->get_option("--quiet")->description("print only errors and warnings");
-  verb->footer(
-      "Examples:\n"
-      "  ordain validate scenarios/ping/lossy.json\n"
-      "  ordain validate scenarios/*/*.json --quiet\n"
-      "  ordain validate scenarios/ping/happy.json --set /nodes=5\n"
-      "  ordain validate scenarios/lessons/election.md\n\n"
-      "Exit status: 0 if every file is valid, 2 otherwise.");
+  verb->footer("Exit status: 0 if every file is valid, 2 otherwise.");
   verb->callback([options, &status] { status = validate(*options); });
 }
 

@@ -8,7 +8,7 @@ _ordain() {
     printf -v quoted %q "${line%%$'\t'*}"
     COMPREPLY+=("$quoted")
   done
-  if [[ ${COMPREPLY[0]-} == scenarios/* ]]; then # installed scenarios, beside the user's files
+  if [[ ${found[0]-} == *$'\t'scenario ]]; then # bundled scenarios, beside the user's files
     mapfile -t -O ${#COMPREPLY[@]} COMPREPLY < <(compgen -f -- "${COMP_WORDS[COMP_CWORD]}")
     compopt -o filenames 2>/dev/null || true
   fi

@@ -13,6 +13,7 @@
 #include "tools/files/named_settings.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_files.h"
+#include "tools/files/scenario_names.h"
 
 namespace ordain {
 namespace {
@@ -27,6 +28,14 @@ std::shared_ptr<const Input> with_names(Input input, const std::vector<std::stri
     input[i].name = names[i];
   }
   return std::make_shared<const Input>(std::move(input));
+}
+
+bool selects_mutants(const std::vector<std::string>& settings) {
+  bool out = false;
+  for (const std::string& setting : settings) {
+    out |= setting.starts_with("/mutants") || setting.starts_with(kMutantSetting);
+  }
+  return out;
 }
 
 }  // namespace
@@ -148,11 +157,25 @@ std::shared_ptr<const Input> GivenInputs::read_with_hash(const std::string& name
 }
 
 Scenario GivenInputs::load_file(const std::string& path, const std::vector<std::string>& settings) {
-  const std::string file = shipped_file(path);
   std::vector<std::string> expanded;
   expanded.reserve(settings.size());
   for (const std::string& setting : settings) expanded.push_back(with_key_file(setting));
-  return load(read_text_file(file, kMaxFileBytes), file, expanded);
+  NamedScenario named = find_named_scenario(registry_, path);
+  if (!named.text.empty()) return load(named.text, path, expanded);
+  if (named.files.empty()) {
+    refuse_unknown_name(registry_, path);
+    named.files.push_back(shipped_file(path));
+  }
+  std::exception_ptr first_error;
+  for (const std::string& file : named.files) {
+    try {
+      return load(read_text_file(file, kMaxFileBytes), file, expanded);
+    } catch (const InputError&) {
+      if (!selects_mutants(settings)) throw;
+      if (!first_error) first_error = std::current_exception();
+    }
+  }
+  std::rethrow_exception(first_error);
 }
 
 Scenario GivenInputs::load(std::string_view text, const std::string& path,

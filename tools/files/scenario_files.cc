@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "sim/platform/platform.h"
+#include "tools/files/data_folder.h"
 
 namespace ordain {
 namespace {
@@ -12,19 +13,32 @@ namespace fs = std::filesystem;
 
 const char kSchema[] = "scenario.schema.json";
 
-}  // namespace
-
-std::string scenarios_folder() {
+std::string scenarios_folder_with(const char* marker) {
   std::error_code error;
-  if (fs::exists(fs::path("scenarios") / kSchema, error)) return "scenarios";
+  if (fs::exists(fs::path("scenarios") / marker, error)) return "scenarios";
   fs::path at = fs::path(platform::own_executable()).parent_path();
   for (; !at.empty(); at = at.parent_path()) {
     for (const fs::path& folder : {at / "scenarios", at / "share/ordain/scenarios"}) {
-      if (fs::exists(folder / kSchema, error)) return folder.string();
+      if (fs::exists(folder / marker, error)) return folder.string();
     }
     if (at == at.parent_path()) break;
   }
   return {};
+}
+
+}  // namespace
+
+std::string scenarios_folder() { return scenarios_folder_with(kSchema); }
+
+std::string bundled_folder() {
+  constexpr const char* kMarker = "raft/swarm_all.json";
+  if (data_folder().empty()) return scenarios_folder_with(kMarker);
+  std::error_code error;
+  for (const char* place : {"/scenarios", "/../scenarios"}) {
+    const fs::path folder = fs::path(data_folder() + place).lexically_normal();
+    if (fs::exists(folder / kMarker, error)) return folder.string();
+  }
+  return scenarios_folder_with(kMarker);
 }
 
 std::string shipped_file(const std::string& path) {
@@ -35,9 +49,10 @@ std::string shipped_file(const std::string& path) {
   return fs::exists(shipped, error) ? shipped.string() : path;
 }
 
-std::vector<std::string> scenario_files() {
+std::vector<std::string> scenario_files() { return scenario_files_in(scenarios_folder()); }
+
+std::vector<std::string> scenario_files_in(const std::string& folder) {
   std::vector<std::string> out;
-  const fs::path folder = scenarios_folder();
   if (folder.empty()) return out;
   std::error_code error;
   fs::recursive_directory_iterator entry(folder, error);

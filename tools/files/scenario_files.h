@@ -9,11 +9,15 @@ namespace ordain {
 
 std::string scenarios_folder();  // empty where there is none
 
+// Returns the folder of the bundled scenarios, even in a project that has its own; "" if none.
+std::string bundled_folder();
+
 // "scenarios/raft/happy_path.json", as all documents have it, is the shipped file wherever one is.
 std::string shipped_file(const std::string& path);
 
 // Every scenario file, sorted by path; empty where there is no such folder.
 std::vector<std::string> scenario_files();
+std::vector<std::string> scenario_files_in(const std::string& folder);
 
 // The path of the scenario file with this name: "leader_crash", or where several are called so,
 // with as much of its folder as tells them apart, "raft/leader_crash". None: "".

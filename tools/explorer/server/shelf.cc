@@ -60,13 +60,27 @@ std::string text_or_empty(const Folder& folder, const std::string& file) {
   }
 }
 
+std::string single_file_name(const fs::path& root) {
+  std::error_code error;
+  return fs::is_regular_file(root, error) ? fs::canonical(root, error).filename().string() : "";
+}
+
 }  // namespace
 
 bool is_scenario_file(const std::string& path) {
   return path.ends_with(".json") && !path.ends_with("schema.json") && path != "index.json";
 }
 
+Shelf::Shelf(const fs::path& root)
+    : only_file_(single_file_name(root)),
+      folder_(only_file_.empty() ? root : fs::canonical(root).parent_path()) {}
+
 std::vector<std::string> Shelf::candidates() const {
+  if (!only_file_.empty()) {
+    std::set<std::string> files = saved_;
+    files.insert(only_file_);
+    return {files.begin(), files.end()};
+  }
   std::vector<std::string> out;
   std::error_code error;
   fs::recursive_directory_iterator at(folder_.root(), error);
@@ -117,6 +131,7 @@ std::vector<std::string> Shelf::files() const {
 
 std::optional<std::string> Shelf::read(const std::string& file) const {
   if (!file.ends_with(".json") && !file.ends_with(".md")) return std::nullopt;
+  if (!only_file_.empty() && file != only_file_ && !saved_.contains(file)) return std::nullopt;
   std::optional<std::string> text = folder_.read_text(file);
   if (!text || file.ends_with("scenario.schema.json") || file.ends_with("trace.schema.json"))
     return text;

@@ -12,7 +12,8 @@ namespace ordain::explorer {
 
 class Shelf {
  public:
-  explicit Shelf(const std::filesystem::path& root) : folder_(root) {}  // throws InputError
+  // If `root` is a file, its neighbours stay private. Throws InputError.
+  explicit Shelf(const std::filesystem::path& root);
 
   const Folder& folder() const { return folder_; }
   // Of each scenario: file, name, about, protocol and what it expects, as a JSON list.
@@ -35,6 +36,7 @@ class Shelf {
   std::vector<std::string> candidates() const;
   std::set<std::string> documents(const std::vector<std::string>& candidates) const;
 
+  std::string only_file_;  // "" for a whole folder
   Folder folder_;
   std::map<std::string, Known> known_;
   std::set<std::string> saved_;

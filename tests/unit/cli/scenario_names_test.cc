@@ -1,0 +1,66 @@
+#include "tools/files/scenario_names.h"
+
+#include <gtest/gtest.h>
+#include <ordain/load.h>
+
+#include <filesystem>
+
+#include "protocols/builtin.h"
+#include "sim/base/error.h"
+#include "sim/scenario/systems.h"
+#include "tools/files/scenario_files.h"
+
+namespace ordain {
+namespace {
+
+TEST(ScenarioNames, EachSystemHasASwarmAModelAndItsLessons) {
+  for (const BundledSystem& system : kBundledSystems) {
+    for (const std::string& name : listed_words(system.names)) {
+      EXPECT_EQ(protocol_called(builtin_registry(), name), system.protocol);
+    }
+    const std::string protocol = system.protocol;
+    const Scenario swarm = api::load(builtin_registry(), protocol);
+    EXPECT_EQ(swarm.protocol, protocol);
+    EXPECT_NE(swarm.tree.find("swarm"), nullptr) << protocol;
+    EXPECT_EQ(api::load(builtin_registry(), "explore/" + protocol).protocol, protocol);
+    for (const std::string& lesson : listed_words(system.lessons)) {
+      EXPECT_TRUE(std::filesystem::exists(bundled_folder() + "/lessons/" + lesson + ".md"));
+    }
+  }
+}
+
+TEST(ScenarioNames, AMutantSelectsASwarmThatCanTriggerIt) {
+  const auto chosen = [](const std::string& setting) {
+    return api::load(builtin_registry(), "Sharding", {{setting}}).name;
+  };
+  EXPECT_EQ(chosen("--mutant=sh.two_owners"), "swarm");
+  EXPECT_EQ(chosen("--mutant=xs.no_commit_wait"), "swarm_clocks");
+  EXPECT_EQ(chosen(R"(/mutants=["xs.no_commit_wait"])"), "swarm_clocks");
+}
+
+TEST(ScenarioNames, ACustomProtocolWinsOverAnAliasAndGetsTheDefaultSwarm) {
+  Protocol custom = *builtin_registry().find("raft");
+  custom.name = "ring";
+  Registry registry;
+  registry.add(custom);
+  const Scenario scenario = api::load(registry, "ring");
+  EXPECT_EQ(scenario.protocol, "ring");
+  EXPECT_NE(scenario.tree.at_pointer("/swarm/faults/0"), nullptr);
+}
+
+TEST(ScenarioNames, AMistakeGetsASuggestion) {
+  for (const auto& [typed, meant] : {std::pair{"rfat", "raft"},
+                                     {"2pc/deadlock", "two_phase_commit/deadlocks"},
+                                     {"hot_shard", "sharded_store/hot_shard"}}) {
+    try {
+      api::load(builtin_registry(), typed);
+      ADD_FAILURE() << typed;
+    } catch (const InputError& error) {
+      EXPECT_EQ(error.problems().front().suggestion,
+                "did you mean \"" + std::string(meant) + "\"?");
+    }
+  }
+}
+
+}  // namespace
+}  // namespace ordain

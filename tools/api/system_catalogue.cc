@@ -1,0 +1,122 @@
+#include "tools/api/system_catalogue.h"
+
+#include <ordain/load.h>
+#include <ordain/run.h>
+
+#include <filesystem>
+#include <set>
+
+#include "sim/base/error.h"
+#include "sim/base/text.h"
+#include "sim/scenario/json_reader.h"
+#include "sim/scenario/systems.h"
+#include "tools/api/catalogue.h"
+#include "tools/files/read_file.h"
+#include "tools/files/scenario_files.h"
+#include "tools/files/scenario_names.h"
+
+namespace ordain::api {
+namespace {
+
+void add_row(Value& rows, std::string_view name, const std::string& about) {
+  rows.items.push_back(Value::object()
+                           .with("name", Value::string(std::string(name)))
+                           .with("about", Value::string(about)));
+}
+
+void add_settings(Value& rows, const Protocol& protocol) {
+  if (!protocol.config) return;
+  for (const Field& field : protocol.config->fields()) {
+    const bool has_default = !field.fallback.is(Value::Kind::null);
+    add_row(rows, field.key,
+            field.about +
+                (has_default ? " (default: " + write_value_inline(field.fallback) + ")" : ""));
+  }
+}
+
+void add_facts(Value& rows, const Protocol& protocol) {
+  for (const FactType* fact : protocol.facts) {
+    const std::vector<std::string> fields(fact->field_names.begin(),
+                                          fact->field_names.begin() + fact->fields);
+    add_row(rows, fact->name, fields.empty() ? "no fields" : "fields: " + join(fields, ", "));
+  }
+}
+
+void add_messages(Value& rows, const Registry& registry, const Protocol& protocol) {
+  if (protocol.runs_programs) return;
+  std::set<std::string> seen;
+  RunOptions options{.seed = 1, .keep_history = false};
+  options.on_event = [&](const TraceEvent& event) {
+    if (event.kind == EventKind::send) seen.emplace(event.payload.name());
+  };
+  try {
+    const NamedScenario named = find_named_scenario(registry, protocol.name);
+    if (!named.text.empty()) run(registry, load_text(registry, named.text), options);
+    for (const std::string& file : named.files) {
+      const Scenario swarm = load(registry, file);
+      if (swarm.protocol == protocol.name && swarm.groups.size() == 1)
+        run(registry, swarm, options);
+    }
+  } catch (const InputError&) {
+    return;  // the protocol has a required setting, or its library is missing
+  }
+  for (const std::string& name : seen) add_row(rows, name, "sent in a sample run");
+}
+
+// Lists the system's own folder. `list scenarios` also has its mutants' files and case studies.
+void add_scenarios(Value& rows, const BundledSystem& system) {
+  const std::filesystem::path root = bundled_folder();
+  const std::string swarm = system.swarm;
+  const std::string folder = swarm.empty() ? system.protocol : swarm.substr(0, swarm.find('/'));
+  for (const std::string& name : bundled_scenario_names()) {
+    if (!name.starts_with(folder + "/")) continue;
+    const std::string file = root / (name + ".json");
+    try {
+      const Value tree = read_json(read_text_file(file, kMaxFileBytes), file);
+      const Value *protocol = tree.find("protocol"), *about = tree.find("about");
+      if (protocol == nullptr || protocol->text != system.protocol) continue;
+      add_row(rows, name, about == nullptr ? "" : about->text);
+    } catch (const InputError& error) {
+      add_row(rows, name, "does not load: " + error.problems().front().text());
+    }
+  }
+}
+
+void add_lessons(Value& rows, const BundledSystem& system) {
+  const std::filesystem::path root = bundled_folder();
+  if (root.empty()) return;
+  for (const std::string& name : listed_words(system.lessons)) {
+    const std::string text = read_text_file(root / "lessons" / (name + ".md"), kMaxFileBytes);
+    const std::string heading = text.substr(0, text.find('\n'));
+    add_row(rows, name, heading.substr(heading.find(' ') + 1));
+  }
+}
+
+}  // namespace
+
+std::vector<std::string> system_sections() {
+  return {"settings",   "workloads", "messages",  "facts",
+          "properties", "mutants",   "scenarios", "lessons"};
+}
+
+Value system_section(const Registry& registry, const Protocol& protocol,
+                     const std::string& section) {
+  const BundledSystem* system = bundled_system(protocol.name);
+  Value rows = Value::array();
+  if (section == "settings") {
+    add_settings(rows, protocol);
+  } else if (section == "messages") {
+    add_messages(rows, registry, protocol);
+  } else if (section == "facts") {
+    add_facts(rows, protocol);
+  } else if (section == "scenarios" || section == "lessons") {
+    if (system != nullptr) (section == "lessons" ? add_lessons : add_scenarios)(rows, *system);
+  } else {
+    for (const Value& row : catalogue(registry, section).items) {
+      if (row.find("protocol")->text == protocol.name) rows.items.push_back(row);
+    }
+  }
+  return rows;
+}
+
+}  // namespace ordain::api

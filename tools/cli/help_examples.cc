@@ -1,0 +1,136 @@
+#include "tools/cli/help_examples.h"
+
+namespace ordain::cli {
+namespace {
+
+struct HelpExamples {
+  const char* subcommand;
+  const char* lines;
+};
+
+constexpr HelpExamples kHelpExamples[] = {
+    {"ordain", R"(
+  ordain run raft --seed 7                  replay one run under random faults
+  ordain fuzz 2pc                           search for failures
+  ordain fuzz raft --mutant rf.no_uptodate  find and shrink a known bug
+  ordain serve sharding                     take a lesson in a browser
+  ordain list raft                          see settings, mutants and scenarios
+  ordain test -w echo --bin ./node          test your own program
+)"},
+    {"run", R"(
+  ordain run raft --seed 7                     a system under random faults
+  ordain run raft/leader_crash --set /nodes=3  a bundled scenario, changed
+  ordain run my_scenario.json --seeds 1..100   your own file, with many seeds
+  ordain run mutants/raft/fig8 --why           the steps that explain a failure
+  ordain run raft --state n3 --at 200          a node's state at an event
+  ordain run raft --report run.html            plots of latency and throughput
+  ordain run raft/leader_crash --sweep /network/loss=1%,5%,20%
+  ordain run raft/leader_crash --compare raft,multi_paxos
+)"},
+    {"fuzz", R"(
+  ordain fuzz raft                        1000 runs under random faults
+  ordain fuzz 2pc 3pc --time 5m --jobs 2  two systems, on two cores
+  ordain fuzz paxos --mutant px.ignore_accepted --until-failure
+  ordain fuzz raft --nemesis partition,kill --report report.html
+  ordain fuzz my_scenario.json --nemesis auto --junit fuzz.xml
+  ordain fuzz raft --runs 1000000 --resume raft.campaign
+  ordain fuzz raft --runs 80000 --shard 3/8 --report out/
+)"},
+    {"test", R"(
+  ordain test -w echo --bin ./node --node-count 1 --time-limit 10
+  ordain test -w lin-kv --bin ./node --nemesis partition,kill --runs 50 -j 4
+  ordain test -w g-counter --bin python3 node.py --set /network/loss=5%
+  ordain test -w kafka --bin ./node --seed 7 --log-stderr -- --node-option
+  ordain test --cluster cluster.json --nemesis partition,power-loss --runs 20
+)"},
+    {"replay", R"(
+  ordain run ping/corrupted --save-repro repro.json
+  ordain replay repro.json
+  ordain replay ordain-failures              the failures that `fuzz` saved
+  ordain replay repro.json --why             the steps to check first
+  ordain replay repro.json --state n1        n1's state at the violation
+  ordain replay repro.json --html page.html  step through it in a browser
+  ordain replay repro.json --lenient         after a code change
+  ordain replay repro.json --expect-pass     exits with 1 until fixed
+)"},
+    {"shrink", R"(
+  ordain shrink repro.json --out small.json
+  ordain shrink repro.json --time 5s --replays 200 --jobs 2
+  ordain shrink mutants/raft/fig8 --seed 7 --diagram
+)"},
+    {"explore", R"(
+  ordain explore raft                         every schedule of two elections
+  ordain explore raft --crashes 1 --depth 12  the same with a crash
+  ordain explore mutants/raft/revote --set /nodes=3
+)"},
+    {"list", R"(
+  ordain list raft                  a system's settings, mutants and more
+  ordain list 2pc mutants           one of these lists, with descriptions
+  ordain list scenarios raft lease  the scenarios that match both words
+  ordain list faults --format json
+)"},
+    {"validate", R"(
+  ordain validate my_scenario.json
+  ordain validate raft/leader_crash --set /nodes=3 --print
+  ordain validate scenarios/*/*.json --quiet
+  ordain validate scenarios/lessons/election.md
+)"},
+    {"new", R"(
+  ordain new mine.json --protocol raft  a scenario
+  ordain new my_kv                      a C++ project for your own protocol
+  ordain new my_db --cluster            a test of your own server
+)"},
+    {"serve", R"(
+  ordain serve                        all lessons and scenarios
+  ordain serve sharding               a system's lesson
+  ordain serve repro.json             step through a failure
+  ordain serve my_course --port 8000  your own folder
+  ordain serve --listen 0.0.0.0       share on the network; only you can save
+  ordain serve store --bin ./node     open the runs of `ordain test`
+  ordain serve --write public         write static files for any web host
+  ordain serve --write course.html    write one file that opens from disk
+)"},
+    {"lab", R"(
+  ordain lab list                    list the labs that come with Ordain
+  ordain lab new raft --lang go      write a handout, a skeleton and lab.json
+  ordain lab package raft/lab.json --secret-file secret.txt
+)"},
+    {"grade", R"(
+  ordain grade lab.json --bin node.py
+  ordain grade lab.json --bin node --part election
+  ordain grade lab.json --submission alice.zip --format json
+  ordain grade lab.json --class submissions --secret-file secret.txt --jobs 4
+)"},
+    {"merge", R"(
+  ordain fuzz raft --runs 8000 --shard 0/2 --report out/
+  ordain fuzz raft --runs 8000 --shard 1/2 --report out/
+  ordain merge out
+)"},
+    {"live", R"(
+  ordain live raft/leader_crash
+  ordain live raft/leader_crash --history run.edn
+  ordain live raft/leader_crash --compare
+  ordain live raft/happy_path --by-hand    type `crash leader`
+  ordain live raft/leader_crash --record run
+  ordain replay run --state n2 --at 500
+)"},
+    {"check", R"(
+  ordain check history.edn --model register
+  ordain check jepsen.log --html why.html
+  ordain check store/ more/*.edn    one line for each file
+  ordain check history.ndjson --property sequential --format json
+  ordain check history.edn --property workload --model bank --initial 100
+  zstd -dc history.edn.zst | ordain check -
+)"},
+};
+
+}  // namespace
+
+std::string help_examples(const std::string& subcommand) {
+  for (const HelpExamples& examples : kHelpExamples) {
+    if (subcommand == examples.subcommand) return std::string("Examples:") + examples.lines;
+  }
+  return "";
+}
+
+}  // namespace ordain::cli

@@ -1,0 +1,12 @@
+// The examples with which each help text begins.
+#pragma once
+
+#include <string>
+
+namespace ordain::cli {
+
+// Returns the examples of a subcommand, or of "ordain" itself, under a heading; "" if it has none.
+// A comment follows its command after at least two blanks.
+std::string help_examples(const std::string& subcommand);
+
+}  // namespace ordain::cli

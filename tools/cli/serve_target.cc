@@ -1,0 +1,76 @@
+#include "tools/cli/serve_target.h"
+
+#include <ordain/load.h>
+
+#include <cctype>
+#include <filesystem>
+
+#include "sim/base/error.h"
+#include "sim/base/text.h"
+#include "sim/scenario/json_reader.h"
+#include "sim/scenario/systems.h"
+#include "tools/explorer/server/public_files.h"
+#include "tools/explorer/server/shelf.h"
+#include "tools/files/portable_scenario.h"
+#include "tools/files/read_file.h"
+#include "tools/files/scenario_files.h"
+#include "tools/files/scenario_names.h"
+
+namespace ordain::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::string run_fragment(const std::string& file) {
+  std::string out = "#/run?scenario=";
+  for (const char letter : file) {
+    const auto byte = static_cast<unsigned char>(letter);
+    const bool plain =
+        std::isalnum(byte) != 0 || std::string_view("/._-").find(letter) != std::string_view::npos;
+    out += plain ? std::string(1, letter) : "%" + hex64(byte).substr(14);
+  }
+  return out;
+}
+
+ServeTarget single_file_target(const std::string& path) {
+  const std::string text = read_text_file(path, kMaxFileBytes);
+  std::error_code error;
+  const std::string name = fs::canonical(path, error).filename();
+  if (!explorer::is_scenario_file(name) || name.starts_with('.') ||
+      !explorer::resembles_scenario(text)) {
+    throw InputError(path, Problem{"", "the explorer cannot open this file by itself",
+                                   "it must be a scenario or repro called NAME.json",
+                                   "for a lesson, serve the folder that also has its scenarios"});
+  }
+  return {path, run_fragment(name)};
+}
+
+// Returns the first lesson of the system `word`, or the lesson of that name, or "".
+std::string lesson_called(const Registry& registry, const std::string& word) {
+  const std::string protocol = protocol_called(registry, word);
+  for (const BundledSystem& system : kBundledSystems) {
+    for (const std::string& lesson : listed_words(system.lessons)) {
+      if (protocol.empty() ? word == lesson : protocol == system.protocol) return lesson;
+    }
+  }
+  return "";
+}
+
+}  // namespace
+
+ServeTarget serve_target(const Registry& registry, const std::string& word) {
+  if (word.empty()) return {scenarios_folder()};
+  std::error_code error;
+  if (fs::is_directory(word, error)) return {word};
+  if (!may_be_scenario_name(word)) return single_file_target(shipped_file(word));
+  const std::string bundled = bundled_folder(), lesson = lesson_called(registry, word);
+  if (!bundled.empty() && !lesson.empty()) {
+    return {bundled, "#/lesson?file=lessons/" + lesson + ".md"};
+  }
+  const NamedScenario named = find_named_scenario(registry, word);
+  if (named.files.empty())
+    return single_file_target(keep_piped_scenario(api::load(registry, word)));
+  return {bundled, run_fragment(named.files.front().substr(bundled.size() + 1))};
+}
+
+}  // namespace ordain::cli

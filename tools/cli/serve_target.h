@@ -1,0 +1,20 @@
+// Decides which files `ordain serve WORD` serves, and which page it opens.
+#pragma once
+
+#include <string>
+
+#include "sim/scenario/protocol.h"
+
+namespace ordain::cli {
+
+struct ServeTarget {
+  std::string scenarios;  // a folder, or a single file
+  std::string
+      fragment{};  // of the page's address, such as "#/lesson?file=..."; "" for the home page
+};
+
+// `word` is a folder, a scenario file or repro, a system, a bundled lesson or scenario, or empty.
+// Throws InputError for anything else.
+ServeTarget serve_target(const Registry& registry, const std::string& word);
+
+}  // namespace ordain::cli

@@ -1,0 +1,106 @@
+#include "tools/files/scenario_names.h"
+
+#include <filesystem>
+
+#include "sim/base/error.h"
+#include "sim/base/text.h"
+#include "sim/platform/platform.h"
+#include "sim/scenario/systems.h"
+#include "tools/files/scenario_files.h"
+#include "tools/files/starter_scenario.h"
+
+namespace ordain {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Returns the bundled files whose short names begin with `prefix`, sorted.
+NamedScenario files_of_system(const std::string& word, const std::string& prefix) {
+  NamedScenario out;
+  if (const std::string folder = bundled_folder(); !folder.empty()) {
+    const std::string start = folder + "/" + prefix;
+    for (const std::string& file : scenario_files_in(start.substr(0, start.rfind('/')))) {
+      if (file.starts_with(start)) out.files.push_back(file);
+    }
+  }
+  if (out.found()) return out;
+  throw InputError(word, Problem{"", "this program cannot find scenarios/" + prefix + ".json", "",
+                                 "run it from its source tree or its installed package"});
+}
+
+enum class NamedFor : uint8_t { fuzzing, model_checking };
+
+NamedScenario scenario_of_system(const Registry& registry, const std::string& word, NamedFor use) {
+  const std::string name = protocol_called(registry, word);
+  if (const BundledSystem* system = bundled_system(name)) {
+    const std::string prefix = use == NamedFor::fuzzing ? system->swarm : system->model;
+    if (!prefix.empty()) return files_of_system(word, prefix);
+  }
+  const Protocol* protocol = registry.find(name);
+  if (protocol == nullptr || protocol->role_only) return {};
+  Value tree = starter_scenario(*protocol);
+  if (use == NamedFor::model_checking) {
+    tree.erase("swarm");
+    if (Value* clients = tree.find("clients")) clients->set("count", Value::number(1));
+  }
+  return {{}, write_value(tree)};
+}
+
+// Replaces an alias before the first slash by its protocol's name.
+std::string with_protocol_folder(const Registry& registry, const std::string& word) {
+  const size_t slash = word.find('/');
+  const std::string protocol = protocol_called(registry, word.substr(0, slash));
+  return protocol.empty() || slash == std::string::npos ? word : protocol + word.substr(slash);
+}
+
+std::string similar_name(const Registry& registry, const std::string& word) {
+  std::error_code error;
+  if (fs::exists(word + ".json", error)) return word + ".json";
+  std::vector<std::string> known = system_names(registry);
+  for (const std::string& name : bundled_scenario_names()) {
+    if (name.ends_with("/" + word) || word == "scenarios/" + name) return name;
+    known.push_back(name);
+  }
+  return nearest(with_protocol_folder(registry, word), known).value_or("");
+}
+
+}  // namespace
+
+bool may_be_scenario_name(const std::string& word) {
+  if (word.empty() || word == "-" || word.starts_with('/') || word.find('.') != std::string::npos) {
+    return false;
+  }
+  std::error_code error;
+  return !fs::exists(fs::symlink_status(word, error)) || fs::is_directory(word, error) ||
+         fs::equivalent(word, platform::own_executable(), error);
+}
+
+NamedScenario find_named_scenario(const Registry& registry, const std::string& word) {
+  if (!may_be_scenario_name(word)) return {};
+  const size_t slash = word.find('/');
+  if (slash == std::string::npos) return scenario_of_system(registry, word, NamedFor::fuzzing);
+  const std::string folder = bundled_folder();
+  const std::string file = folder + "/" + with_protocol_folder(registry, word) + ".json";
+  std::error_code error;
+  if (!folder.empty() && fs::exists(file, error)) return {{file}};
+  if (!word.starts_with("explore/")) return {};
+  return scenario_of_system(registry, word.substr(slash + 1), NamedFor::model_checking);
+}
+
+void refuse_unknown_name(const Registry& registry, const std::string& word) {
+  std::error_code error;
+  if (!may_be_scenario_name(word) || fs::exists(word, error)) return;
+  const std::string similar = similar_name(registry, word);
+  throw InputError(word, Problem{"", "there is no such file, system or bundled scenario",
+                                 similar.empty() ? "the systems are " + main_system_names() : "",
+                                 similar.empty() ? "" : "did you mean \"" + similar + "\"?"});
+}
+
+std::vector<std::string> bundled_scenario_names() {
+  const std::string folder = bundled_folder();
+  std::vector<std::string> out = scenario_files_in(folder);
+  for (std::string& file : out) file = file.substr(0, file.rfind('.')).substr(folder.size() + 1);
+  return out;
+}
+
+}  // namespace ordain

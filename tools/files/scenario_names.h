@@ -1,0 +1,39 @@
+// Names that stand for scenarios wherever a scenario file is expected:
+//
+//   raft, 2pc          the system's swarm; for a protocol without one, its starter scenario
+//   explore/2pc        a cluster that is small enough for model checking
+//   2pc/deadlocks      a bundled file, without "scenarios/" and ".json"
+//
+// A name means the same for `run`, `fuzz` and `shrink`, so a seed of one replays in the others.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/scenario/protocol.h"
+
+namespace ordain {
+
+struct NamedScenario {
+  // The first file is the scenario. The others are the system's further swarms, for mutants that
+  // the first cannot trigger.
+  std::vector<std::string> files{};
+  std::string text{};  // of a generated scenario, which has no file
+
+  bool found() const { return !files.empty() || !text.empty(); }
+};
+
+// Returns whether `word` has the form of a name, and no file hides it. Neither a folder does, nor
+// this program, which is often called like its protocol.
+bool may_be_scenario_name(const std::string& word);
+
+// Throws InputError if the word names a bundled system whose files are missing.
+NamedScenario find_named_scenario(const Registry& registry, const std::string& word);
+
+// Throws InputError with a suggestion if `word` looks like a name, and nothing has that path.
+void refuse_unknown_name(const Registry& registry, const std::string& word);
+
+// Returns the short names of all bundled scenarios, sorted.
+std::vector<std::string> bundled_scenario_names();
+
+}  // namespace ordain
