@@ -172,7 +172,7 @@ int print_rows(Value rows, const ListOptions& options) {
   return 0;
 }
 
-bool is_listed(const std::string& word, const std::vector<std::string>& known) {
+bool is_known_list(const std::string& word, const std::vector<std::string>& known) {
   return std::find(known.begin(), known.end(), word) != known.end();
 }
 
@@ -186,7 +186,7 @@ int list_system(const Protocol& protocol, ListOptions options) {
   const std::vector<std::string> known = api::system_sections();
   if (!options.words.empty()) {
     const std::string section = options.words.front();
-    if (!is_listed(section, known)) refuse_list(section, "one of: " + join(known, ", "), known);
+    if (!is_known_list(section, known)) refuse_list(section, "one of: " + join(known, ", "), known);
     options.what += " " + section;
     options.words.erase(options.words.begin());
     return print_rows(api::system_section(builtin_registry(), protocol, section), options);
@@ -221,7 +221,7 @@ int list(ListOptions options) {
     options.what = "protocols";
   }
   std::vector<std::string> known = catalogue_names();
-  if (is_listed(options.what, known)) {
+  if (is_known_list(options.what, known)) {
     Value rows = catalogue(options.what);
     if (options.what == "protocols" && !options.output.json()) {
       std::erase_if(rows.items, [&](const Value& row) {
@@ -230,7 +230,7 @@ int list(ListOptions options) {
     }
     return print_rows(std::move(rows), options);
   }
-  if (is_listed(options.what, api::system_sections())) {  // `list facts raft`
+  if (is_known_list(options.what, api::system_sections())) {  // `list facts raft`
     if (options.words.empty()) {
       refuse_list(options.what,
                   "name a system: `" + command_of("list") + "raft " + options.what + "`", {});
