@@ -44,7 +44,7 @@ std::string fuzz_page(const FuzzReport& campaign) {
   const std::string text = fuzz_text(campaign, Palette(ColourMode::never, stdout));
   std::string body = kCampaignStyle;
   body += "<h1><span class=\"" + tone + "\">" + report::html(api::name_of(status)) +
-          "</span>: " + count(campaign.failures.size(), "distinct failure") + "</h1>\n";
+          "</span>: " + report::html(campaign.conclusion.summary) + "</h1>\n";
   for (size_t i = 0; i < campaign.scenarios.size(); ++i)
     body += checks_html(campaign.scenarios[i].scenario, campaign.outcome.scenarios[i]);
   body += "<h2>Report</h2>\n<pre>" + report::html(text) + "</pre>\n";

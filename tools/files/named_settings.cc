@@ -13,24 +13,28 @@ namespace {
 
 using Words = std::vector<std::string>;
 
+constexpr size_t kMostListed = 12;  // mutants in an error
+
 // A value of --nemesis, in terms of the default swarm's kinds. `kind` is accepted as a name too.
 struct NemesisRow {
   const char* name;
   const char* kind;  // the protocol must tolerate it
   const char* companion = "";
+  const char* setting = nullptr;  // injects the fault even if the protocol does not tolerate it
 };
 
 constexpr NemesisRow kNemesisRows[] = {
-    {"partition", "partitions"},
+    {"partition", "partitions", "",
+     R"(/faults/-={"every":"1s","partition":"random","for":"500ms"})"},
     {"kill", "crashes", "torn_writes"},
     {"process-kill", "crashes"},
     {"power-loss", "crashes", "torn_writes"},
-    {"pause", "pauses"},
+    {"pause", "pauses", "", R"(/faults/-={"every":"1s","pause":"any","for":"500ms"})"},
     {"clock", "clock_skew", "clock_drift"},
     {"bitflip", "bit_rot", "crashes"},
     {"truncate", "torn_writes", "crashes"},
-    {"loss", "loss"},
-    {"duplicate", "duplication"},
+    {"loss", "loss", "", "/network/loss=5%"},
+    {"duplicate", "duplication", "", "/network/duplicate=5%"},
     {"corrupt", "corruption"},
     {"delay", "long_delays"},
     {"slow", "slow_nodes"},
@@ -62,6 +66,10 @@ const NemesisRow& row_named(const std::string& word) {
               did_you_mean(word.starts_with("crash") ? "kill" : word, names)});
 }
 
+bool is_rate(const std::string& fault) {
+  return has_word({"loss", "duplicate", "corrupt"}, row_named(fault).name);
+}
+
 void add_default_swarm(Value& tree) {
   Value* swarm = tree.find("swarm");
   if (swarm == nullptr) {
@@ -72,7 +80,7 @@ void add_default_swarm(Value& tree) {
   }
 }
 
-// As in `test`, every run gets every named fault. The swarm keeps its ranges of other settings.
+// The swarm keeps its ranges of other settings.
 void replace_swarm(Value& tree, const Words& faults) {
   Words without = default_swarm_kinds();
   std::erase(without, "reordering");  // or else the links would become FIFO
@@ -82,14 +90,16 @@ void replace_swarm(Value& tree, const Words& faults) {
   }
   Value swarm = Value::object()
                     .with("base", Value::string("default"))
-                    .with("without", Value::strings(without))
-                    .with("chance", Value::string("100%"));
+                    .with("without", Value::strings(without));
   if (const Value* ranges = tree.at_pointer("/swarm/config")) {
     Value& kept = swarm.set("config", *ranges);
     for (const Key& range : ranges->keys) {
       if (range.name.starts_with("/swarm/") || range.name.starts_with("/faults"))
         kept.erase(range.name);
     }
+  } else if (std::all_of(faults.begin(), faults.end(), is_rate)) {
+    // Other faults have several rules each. All of them in one run would stop most operations.
+    swarm.set("chance", Value::string("100%"));
   }
   if (!faults.empty() || tree.find("swarm") != nullptr) tree.set("swarm", std::move(swarm));
   tree.erase("reach");  // its probes may need the other faults
@@ -126,12 +136,14 @@ void require_effect(const Scenario& scenario, const std::string& fault, const Re
                                                      registry, {"/swarm/without/-=" + kind}))) {
     return;
   }
+  const char* setting = row_named(fault).setting;
   throw InputError(option, Problem{"",
-                                   "the default swarm of " + scenario.name +
-                                       " has no such fault: " + scenario.protocol +
-                                       " does not tolerate it here, or the scenario's "
-                                       "own settings replace it",
-                                   "", "use --nemesis auto, or write the fault into the scenario"});
+                                   scenario.protocol + " does not tolerate this fault in " +
+                                       scenario.source + ", or the scenario sets it already",
+                                   "",
+                                   "to inject it anyway, " + (setting != nullptr
+                                                                  ? "use" + setting_words({setting})
+                                                                  : "write it into the scenario")});
 }
 
 std::string short_name(const std::string& mutant) { return mutant.substr(mutant.find('.') + 1); }
@@ -151,10 +163,12 @@ std::string full_name(const std::string& word, const Scenario& scenario, const R
     throw InputError("--mutant", Problem{"", "several mutants are named \"" + word + "\"",
                                          "one of: " + join(matches, ", "), ""});
   }
-  throw InputError("--mutant",
-                   Problem{"", scenario.protocol + " has no mutant \"" + word + "\"",
-                           known.empty() ? "it has none" : "one of: " + join(known, ", "),
-                           did_you_mean(short_name(word), known)});
+  throw InputError("--mutant", Problem{"", scenario.protocol + " has no mutant \"" + word + "\"",
+                                       known.empty() ? "it has none"
+                                       : known.size() > kMostListed
+                                           ? "see `ordain list mutants " + scenario.protocol + "`"
+                                           : "one of: " + join(known, ", "),
+                                       did_you_mean(short_name(word), known)});
 }
 
 // Returns the object that has the group's settings. An entry with a count numbers its groups.
@@ -181,7 +195,8 @@ Scenario with_mutant(const Scenario& scenario, const std::string& word, const Re
   } catch (const InputError& error) {
     Problem problem = error.problems().front();
     problem.place.clear();
-    if (problem.suggestion.empty()) problem.suggestion = "change settings with --set";
+    if (problem.suggestion.empty())
+      problem.suggestion = "change settings with --set /config/KEY=VALUE";
     throw InputError("--mutant " + word, problem);
   }
 }
