@@ -29,7 +29,7 @@ inline constexpr BundledSystem kBundledSystems[] = {
      "explore/three_phase_quorum", "commit", "three-phase commit"},
     {"ring_store", "hashing consistent_hashing dynamo ring", "ring_store/swarm", "", "hashing",
      "consistent hashing, in a Dynamo-style store"},
-    {"sharded_store", "sharding shards", "sharded_store/swarm", "", "sharding",
+    {"sharded_store", "sharding shards", "sharded_store/swarm", "explore/shard_move", "sharding",
      "a transactional store whose shards move"},
     {"mapreduce", "mapreduce map_reduce", "mapreduce/swarm", "", "stragglers", "MapReduce"},
     {"rdd", "spark rdds", "rdd/swarm", "", "lineage", "Spark-style RDDs"},

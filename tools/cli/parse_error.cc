@@ -80,6 +80,11 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
   }
   const CLI::App& at = verb != nullptr ? *verb : app;
   const std::string option = unknown_option(at, arguments);
+  if (option == "--seed" && at.get_name() == "replay") {
+    return Problem{"", "`replay` takes a saved run, which has its own seed", "",
+                   "to replay a seed, use `" + command_of("run") + "SCENARIO --seed N`"}
+        .text();
+  }
   if (!option.empty() && at.get_name() == "test") {  // too many options to list
     const std::string similar = did_you_mean(option, options_of(at));
     return Problem{"", "unknown option \"" + option + "\"", similar,

@@ -33,8 +33,11 @@ std::string run_fragment(const std::string& file) {
 }
 
 ServeTarget single_file_target(const std::string& path) {
-  const std::string text = read_text_file(path, kMaxFileBytes);
   std::error_code error;
+  if (!fs::exists(path, error) && !path.ends_with(".json")) {
+    throw InputError(path, Problem{"", "there is no such folder or file", "", ""});
+  }
+  const std::string text = read_text_file(path, kMaxFileBytes);
   const std::string name = fs::canonical(path, error).filename();
   if (!explorer::is_scenario_file(name) || name.starts_with('.') ||
       !explorer::resembles_scenario(text)) {

@@ -1,4 +1,4 @@
-// ordain serve [FOLDER]: the explorer's page over the scenarios of a folder.
+// ordain serve [WHAT]: the explorer's page over a folder, a file or a bundled system.
 #pragma once
 
 namespace CLI {
