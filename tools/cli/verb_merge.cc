@@ -13,12 +13,8 @@
 namespace ordain::cli {
 namespace {
 
-constexpr const char* kMergeExamples = R"(Examples:
-  ordain fuzz scenarios/raft/swarm.json --runs 8000 --shard 0/2 --report out/
-  ordain fuzz scenarios/raft/swarm.json --runs 8000 --shard 1/2 --report out/
-  ordain merge out
-
-The result is that of the same `ordain fuzz` without --shard. Shards only search
+constexpr const char* kMergeNotes =
+    R"(The result is that of the same `ordain fuzz` without --shard. Shards only search
 for failures; merge saves and shrinks the first run of each distinct failure.
 
 Exit status: 0 passed, 1 failed, 2 bad input or a missing shard,
@@ -37,8 +33,10 @@ struct MergeVerb {
 int MergeVerb::execute() {
   const BoundProgram bound(program);
   for (const std::string& path : paths) {  // the reports are read only after --junit is opened
-    const bool is_inside = lies_in(resolved_path(path), resolved_path(end.junit));
-    if (is_inside && begins_like_shard_report(end.junit)) note_input(end.junit);
+    for (const std::string& output : {end.junit, end.page}) {
+      const bool is_inside = lies_in(resolved_path(path), resolved_path(output));
+      if (is_inside && begins_like_shard_report(output)) note_input(output);
+    }
   }
   end.tests_programs = program.names_programs();
   CampaignEnd ending(end, {});
@@ -51,7 +49,7 @@ int MergeVerb::execute() {
 
 void add_merge_verb(CLI::App& app, int& status) {
   CLI::App* verb = app.add_subcommand("merge", "Combine the shard reports of a fuzz campaign");
-  verb->footer(kMergeExamples);
+  verb->footer(kMergeNotes);
   auto options = std::make_shared<MergeVerb>();
   options->end.shrink_time = "1h";  // the budget is in replays
   verb->add_option("FILE", options->paths,
@@ -64,6 +62,8 @@ void add_merge_verb(CLI::App& app, int& status) {
       ->option_text("N");
   add_input_option(*verb, options->inputs);
   add_program_options(*verb, options->program);
+  verb->add_option("--report", options->end.page, "write the result as an HTML page")
+      ->option_text("FILE");
   add_end_options(*verb, options->end);
   verb->callback([options, &status] { status = options->execute(); });
 }

@@ -14,9 +14,11 @@
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/shared_options.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/given_inputs.h"
 #include "tools/files/read_file.h"
+#include "tools/files/scenario_names.h"
 
 namespace ordain::cli {
 namespace {
@@ -66,7 +68,7 @@ std::string validate_file(const std::string& file, const ValidateOptions& option
                                : validate_cluster(file, options.program.variables);
     return "";
   }
-  if (is_lesson(file)) {
+  if (!may_be_scenario_name(file) && is_lesson(file)) {
     const std::vector<Problem> problems = check_lesson(read_text_file(file, kMaxFileBytes), file);
     if (!problems.empty()) throw InputError(file, problems);
     return "";
@@ -117,10 +119,8 @@ void add_validate_verb(CLI::App& app, int& status) {
                    "scenarios, repros, labs, cluster files or lessons (.md); lessons are also run")
       ->option_text("FILE...")
       ->required();
-  verb->add_option("--set", options->settings,
-                   "override a key of each scenario, given as a JSON pointer; repeatable")
-      ->option_text("/POINTER=VALUE")
-      ->allow_extra_args(false);
+  add_setting_options(*verb, options->settings);
+  add_nemesis_option(*verb, options->settings);
   add_input_option(*verb, options->inputs);
   add_cluster_options(*verb, options->program);
   verb->get_option("--var")->remove_needs(verb->get_option("--cluster"));
@@ -128,13 +128,7 @@ void add_validate_verb(CLI::App& app, int& status) {
   verb->add_flag("--print", options->print, "print the scenario with --set and its swarm expanded")
       ->excludes("--format");
   verb->get_option("--quiet")->description("print only errors and warnings");
-  verb->footer(
-      "Examples:\n"
-      "  ordain validate scenarios/ping/lossy.json\n"
-      "  ordain validate scenarios/*/*.json --quiet\n"
-      "  ordain validate scenarios/ping/happy.json --set /nodes=5\n"
-      "  ordain validate scenarios/lessons/election.md\n\n"
-      "Exit status: 0 if every file is valid, 2 otherwise.");
+  verb->footer("Exit status: 0 if every file is valid, 2 otherwise.");
   verb->callback([options, &status] { status = validate(*options); });
 }
 
