@@ -46,14 +46,13 @@ std::string reach_text(const ScenarioOutcome& outcome) {
          " or more runs would be undecided";
 }
 
-std::string seed_text(const DistinctFailure& failure, const std::string& strategy) {
-  const std::string seed = std::to_string(failure.first.seed());
-  const size_t answered = failure.first.answered.size();
-  const bool aimed = !failure.first.settings.empty();
-  if (answered == 0 && !aimed) return seed;
-  const std::string with = aimed ? "faults chosen" : count(answered, "choice");
-  return seed + ", with " + with + " by the " + strategy +
-         " strategy; the seed alone does not reproduce this, so use the file";
+std::string seed_line(const DistinctFailure& failure, const Palette& palette) {
+  if (!failure.seed_command.empty())
+    return labelled_command(palette, "from seed", failure.seed_command);
+  if (!failure.first.token.empty()) return labelled_command(palette, "seed", failure.first.token);
+  return labelled(palette, "seed",
+                  std::to_string(failure.first.seed()) +
+                      ", in a campaign that an earlier release began; use the repro");
 }
 
 std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
@@ -77,7 +76,7 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
                             command_of("replay") + shell_word(saved.original_repro));
   }
   if (!saved.trouble.empty()) out += labelled(palette, "warning", saved.trouble);
-  out += labelled(palette, "seed", seed_text(failure, report.options.strategy));
+  out += seed_line(failure, palette);
   if (!failure.first.swarm.empty() && saved.steps.empty())  // the steps say what mattered
     out += labelled(palette, "swarm", with_rounded_durations(join(failure.first.swarm, ", ")));
   if (!is_lost(failure.first) && !is_unfinished(failure.first))
@@ -151,6 +150,8 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   out.field("property", failure.violation.property);
   out.field("fingerprint", hex64(failure.violation.fingerprint));
   out.field("seed", std::to_string(failure.first.seed()));
+  out.key("seed_token");
+  failure.first.token.empty() ? out.null() : out.string(failure.first.token);
   out.field("count", failure.count);
   out.field("runs_to_first", failure.first.index() + 1);
   out.key("repro");
@@ -164,6 +165,8 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   out.field("expected", failure.expected);
   out.field("swarm", failure.first.swarm);
   out.field("again", failure.again);
+  out.key("seed_command");
+  failure.seed_command.empty() ? out.null() : out.string(failure.seed_command);
   out.field("strategy_choices", static_cast<uint64_t>(failure.first.answered.size()));
   if (!failure.first.settings.empty()) out.field("strategy_settings", failure.first.settings);
   out.key("original_repro");
@@ -256,6 +259,7 @@ std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
     out += report.scenarios[saved.scenario].scenario.name + ": " + failure.violation.property +
            " in " + count(failure.count, "run") + (failure.expected ? ", as expected" : "") + ": " +
            (saved.repro.empty() ? saved.trouble : failure.again) + "\n";
+    if (!failure.seed_command.empty()) out += "  " + seed_line(failure, palette);
   }
   for (size_t i = 0; i < report.scenarios.size(); ++i) {
     const ScenarioOutcome& outcome = report.outcome.scenarios[i];

@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/scenario/teller.h"
+#include "tools/api/with_seed.h"
 #include "tools/cli/check_report.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/explore_report.h"
@@ -63,6 +64,10 @@ class RunRecorder {
   std::optional<cli::Story> story_;  // refers to names_
 };
 
+std::string call_of_seed(const std::string& seed) {
+  return is_seed_token(seed) ? "run_token(\"" + seed + "\")" : "run(" + seed + ")";
+}
+
 }  // namespace
 
 Runner::Runner(Registration more, const std::string& path, SimulationOptions options)
@@ -91,12 +96,16 @@ std::string Runner::footer(const std::string& call) const {
 }
 
 Reported<api::RunOutcome> Runner::run(const api::RunOptions& options) const {
-  api::RunOptions recording = options;
-  RunRecorder recorder(registry_, scenario_, recording);
-  api::RunOutcome outcome = api::run(registry_, scenario_, recording);
-  const std::string seed = std::to_string(outcome.result.seed);
-  Findings findings = recorder.findings(outcome, command("run") + " --seed " + seed);
-  findings.report += footer("run(" + seed + ")");
+  return run_token(std::to_string(options.seed.value_or(scenario_.seed)), options);
+}
+
+Reported<api::RunOutcome> Runner::run_token(const std::string& token,
+                                            api::RunOptions options) const {
+  const Scenario seeded = api::with_seed(registry_, scenario_, token, options.control);
+  RunRecorder recorder(registry_, scenario_, options);
+  api::RunOutcome outcome = api::run(registry_, api::prepare(registry_, seeded), options);
+  Findings findings = recorder.findings(outcome, command("run") + " --seed " + token);
+  findings.report += footer(call_of_seed(token));
   return {std::move(outcome), std::move(findings)};
 }
 
@@ -120,6 +129,7 @@ Reported<api::SeedsOutcome> Runner::run_seeds(api::Seeds seeds) const {
 Reported<api::FuzzOutcome> Runner::fuzz(const api::FuzzOptions& options) const {
   set_program_name(options_.program);
   api::FuzzOutcome outcome = api::fuzz(registry_, scenario_, options);
+  api::set_seed_commands(outcome, command("run"));
   Findings findings{
       outcome.status,
       {},
@@ -128,7 +138,11 @@ Reported<api::FuzzOutcome> Runner::fuzz(const api::FuzzOptions& options) const {
   for (const DistinctFailure& failure : outcome.campaign.scenarios.front().failures) {
     if (!failure.is_undecided()) findings.violations.push_back(failure.violation);
   }
-  if (!outcome.failures.empty()) findings.report += footer("replay() on a Simulation of the repro");
+  if (!outcome.failures.empty()) {
+    const std::string& token = outcome.failures.front().failure.first.token;
+    findings.report += footer("replay() on a Simulation of the repro" +
+                              (token.empty() ? "" : ",\nor " + call_of_seed(token)));
+  }
   return {std::move(outcome), std::move(findings)};
 }
 

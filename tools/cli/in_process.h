@@ -38,6 +38,7 @@ class Runner {
   const Scenario& scenario() const { return scenario_; }
 
   Reported<api::RunOutcome> run(const api::RunOptions& options) const;
+  Reported<api::RunOutcome> run_token(const std::string& token, api::RunOptions options) const;
   Reported<api::SeedsOutcome> run_seeds(api::Seeds seeds) const;
   Reported<api::FuzzOutcome> fuzz(const api::FuzzOptions& options) const;
   Reported<api::ExploreOutcome> explore(const api::ExploreOptions& options) const;

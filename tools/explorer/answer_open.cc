@@ -97,7 +97,9 @@ void write_counterexample(const OpenedRun& run, JsonWriter& out) {
 
 }  // namespace
 
-void write_opened(OpenedRun& run, std::string& text) {
+void write_opened(OpenedRun& run, std::string& text) { write_opened(run, "", text); }
+
+void write_opened(OpenedRun& run, const std::string& seed_token, std::string& text) {
   JsonWriter out(text);
   out.begin_object();
   const Scenario& scenario = run.scenario();
@@ -106,6 +108,10 @@ void write_opened(OpenedRun& run, std::string& text) {
   out.field("about", scenario.about);
   out.field("protocol", scenario.protocol);
   out.field("seed", std::to_string(run.seed()));
+  if (!seed_token.empty()) {
+    out.field("seed_token", seed_token);
+    out.field("resolved", write_value_inline(scenario.tree));
+  }
   out.field("digest", result.digest.hex());
   out.field("verdict", result.verdict);
   out.field("expected", scenario.expect.met(result.verdict, result.violations));

@@ -21,6 +21,7 @@ class EverybodysNames final : public NodeNames {
 };
 
 void write_opened(OpenedRun& run, std::string& out);
+void write_opened(OpenedRun& run, const std::string& seed_token, std::string& out);
 void write_story(OpenedRun& run, std::string& out, uint32_t first_step = 0);
 // One event, as they all are answered; `pair`: the other end of a message, or MessageFates::kNone.
 void write_event(const TraceEvent& event, const Names& names, uint32_t step, uint32_t pair,

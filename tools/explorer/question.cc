@@ -39,6 +39,10 @@ uint64_t Question::number(std::string_view member, uint64_t most) const {
   return *number;
 }
 
+std::string Question::spelling(std::string_view member) const {
+  return has(member) ? need(member).text : "";
+}
+
 bool Question::yes(std::string_view member) const {
   const Value* value = value_.find(member);
   return value != nullptr && value->is(Value::Kind::boolean) && value->flag;

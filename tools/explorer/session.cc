@@ -4,6 +4,7 @@
 #include <map>
 
 #include "sim/base/text.h"
+#include "sim/explore/campaign/seed_token.h"
 #include "sim/scenario/documents.h"
 #include "sim/scenario/prepared_run.h"
 #include "tools/explorer/answers.h"
@@ -16,6 +17,35 @@ namespace ordain::explorer {
 namespace {
 
 constexpr const char* kScenario = "scenario.json";
+
+std::string seed_token_in(const Question& question) {
+  const std::string seed = question.spelling("seed");
+  return is_seed_token(seed) ? seed : "";
+}
+
+// The first settings may be the campaign's. The others are the user's changes to the token's run.
+Scenario load_token_run(const Question& question, const Registry& registry) {
+  const SeedToken token = read_seed_token(seed_token_in(question));
+  if (token.limits) {
+    throw InputError("question", Problem{"/seed", "this token's run crashed or hung its process",
+                                         "", "give the token to `ordain run --seed`"});
+  }
+  std::vector<std::string> settings = question.texts("settings"), changes;
+  const auto load = [&] {
+    return load_scenario(question.text("scenario"), kScenario, registry, settings);
+  };
+  for (; !settings.empty(); settings.pop_back()) {
+    try {
+      if (scenario_mark(load()) == token.scenario) break;
+    } catch (const InputError&) {  // a change may name a node that only this run has
+    }
+    changes.insert(changes.begin(), settings.back());
+  }
+  const Scenario found = TokenRun(load(), registry, token).scenario();
+  Value tree = found.tree;
+  tree.set("seed", Value::string("0x" + hex64(found.seed)));
+  return read_scenario(std::move(tree), kScenario, registry, changes);
+}
 
 }  // namespace
 
@@ -39,7 +69,7 @@ void Session::reply(const Question& question, std::string& out) {
       {"open",
        [](Session& s, const Question& q, std::string& o) {
          s.open(q);
-         write_opened(s.run(), o);
+         write_opened(s.run(), seed_token_in(q), o);
        }},
       {"story", [](Session& s, const Question&, std::string& o) { write_story(s.run(), o); }},
       {"events",
@@ -88,9 +118,12 @@ uint32_t Session::step(const Question& question, std::string_view member) {
 void Session::open(const Question& question) {
   why_.reset();
   run_.reset();  // first: there may not be room for both
-  const Scenario scenario =
-      load_scenario(question.text("scenario"), kScenario, registry_, question.texts("settings"));
-  const uint64_t seed = question.has("seed") ? question.number("seed") : scenario.seed;
+  const bool has_token = !seed_token_in(question).empty();
+  const Scenario scenario = has_token ? load_token_run(question, registry_)
+                                      : load_scenario(question.text("scenario"), kScenario,
+                                                      registry_, question.texts("settings"));
+  const uint64_t seed =
+      question.has("seed") && !has_token ? question.number("seed") : scenario.seed;
   run_ =
       std::make_unique<OpenedRun>(prepare_run(scenario, registry_, seed).scenario, seed, registry_);
 }

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/explore/campaign/run_one.h"
+#include "sim/explore/strategy/strategy.h"
 #include "sim/run/export/event_text.h"
 
 namespace ordain::programs {
@@ -20,16 +20,6 @@ bool mentions_fact(const Value& value, const std::string& name) {
 std::string strategy_of_test(const Scenario& scenario) {
   const Value* from = scenario.tree.at_pointer("/config/aim_from");
   return from != nullptr && !from->is(Value::Kind::null) ? kDefaultStrategy : "random";
-}
-
-Scenario scenario_of_run(const Registry& registry, Scenario scenario, const RunSummary& run) {
-  scenario.seed = run.seed();
-  if (!is_aimed(run)) return scenario;
-  Value tree = make_campaign_repro(scenario, registry, run);
-  tree.erase("repro");
-  tree.erase("expect");
-  if (const Value* expected = scenario.tree.find("expect")) tree.set("expect", *expected);
-  return read_scenario(tree, scenario.source, registry);
 }
 
 std::vector<std::string> unmatched_patterns(const Scenario& scenario,

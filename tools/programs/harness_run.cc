@@ -7,12 +7,12 @@
 #include "sim/base/text.h"
 #include "sim/core/output.h"
 #include "sim/disk/disk_effect.h"
+#include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/tally.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/run/export/event_sentence.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
-#include "tools/programs/aimed_search.h"
 #include "tools/programs/diagrams.h"
 #include "tools/programs/store_files.h"
 
@@ -250,8 +250,7 @@ void add_campaign_stacks(const Registry& registry, const api::FuzzOutcome& campa
         saved.failure.violation.property == "no_crash" || first.verdict == Verdict::undecided;
     if (!may_have_stack || !seeds.insert(first.seed()).second) continue;
     const RunSpec spec =
-        api::prepare(registry,
-                     scenario_of_run(registry, campaign.scenarios.front().scenario, first))
+        api::prepare(registry, with_choices(campaign.scenarios.front().scenario, registry, first))
             .spec;
     if (auto stack = with_stack(first.seed(), [&] { run(spec, first.seed()); })) {
       test.stacks.push_back(std::move(*stack));

@@ -31,7 +31,7 @@ using WallClock = std::chrono::steady_clock;
 // One scenario on its way.
 struct Track {
   Track(uint64_t nth, const CampaignScenario& of, const StrategyEntry& by)
-      : number(nth), scenario(of.scenario), tally(of.scenario), entry(by) {
+      : number(nth), given(of), scenario(of.scenario), tally(of.scenario), entry(by) {
     begin_block();
   }
 
@@ -43,6 +43,7 @@ struct Track {
   }
 
   uint64_t number;  // of the campaign's scenarios
+  const CampaignScenario& given;
   const Scenario& scenario;
   Tally tally;
   const StrategyEntry& entry;
@@ -175,6 +176,7 @@ class Campaign {
     RunOrder out{track.scenario, registry_, *track.strategy, index, options_.first_seed + index};
     out.verifies_violation = options_.verifies_programs || !protocol(track).runs_programs;
     out.always_verifies = options_.verifies_all;
+    out.entry = &track.entry;
     return out;
   }
   void open_resume_file(const std::string& head);
@@ -320,6 +322,11 @@ void Campaign::batch(Track& track, const CampaignTurn& turn) {
     track.has_gap |= index != track.next;
     RunSummary summary = result.end == WorkResult::End::answered ? decode_summary(result.answer)
                                                                  : lost(track, index, result);
+    if (summary.verdict == Verdict::pass || !track.given.is_as_given) {
+      summary.token.clear();
+    } else if (summary.token.empty()) {
+      summary.token = std::to_string(summary.seed());
+    }
     count(track, std::move(summary), !track.has_gap);
     if (track.done) break;
   }
@@ -378,6 +385,7 @@ void Campaign::count(Track& track, RunSummary summary, bool record) {
   }
   track.to_learn.push_back(std::move(summary.learned));
   summary.learned = {track.to_learn.back().index, track.to_learn.back().seed, 0, {}, {}};
+  if (!summary.token.empty()) summary.arguments = track.given.arguments;
   track.block.add(summary);
   track.tally.add(std::move(summary));
   track.next = index + 1;
@@ -395,12 +403,14 @@ RunSummary Campaign::lost(const Track& track, uint64_t index, const WorkResult& 
   if (protocol(track).runs_programs) {  // the program's own processes have limits of their own
     out.verdict = Verdict::undecided;
     out.violations.clear();
+    if (options_.strategy != "random") out.token = token_of_run(order(track, index), {});
     out.undecided = "the simulator itself could not finish the run: " + result.answer;
     if (result.end == WorkResult::End::exhausted) {
       out.undecided += "; shorten the test, or raise --run-memory";
     }
     return out;
   }
+  out.token = token_of_run(order(track, index), options_.workers);
   out.settings = settings_of_run(order(track, index));
   const auto& known = track.block.outcome().failures;
   const bool first = std::none_of(known.begin(), known.end(), [&](const DistinctFailure& f) {
@@ -421,6 +431,8 @@ void keep_saved_swarms(std::vector<CampaignScenario>& scenarios, const Registry&
     try {
       std::optional<Value> tree = with_saved_expansion(own, read_json(saved.scenarios[i], ""));
       if (!tree || !compare_saved(saved.scenarios[i], options.saved_text(*tree)).same) continue;
+      if (write_value_inline(*tree) == write_value_inline(own.tree)) continue;
+      scenarios[i].is_as_given = false;
       own = read_scenario(std::move(*tree), own.source, registry);
     } catch (const InputError&) {  // run_campaign() refuses the file
     }

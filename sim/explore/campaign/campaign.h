@@ -54,8 +54,9 @@ struct DistinctFailure {
   Violation violation;  // of the first of them
   RunSummary first;
   uint64_t count = 0;
-  bool expected = false;  // the scenario says that it is violated
-  std::string again;      // the command that shows it, once it is saved
+  bool expected = false;       // the scenario says that it is violated
+  std::string again;           // the command that shows it, once it is saved
+  std::string seed_command{};  // repeats `first` from its token; empty if unknown
 
   // If so, `violation` only labels these runs in reports and file names.
   bool is_undecided() const { return first.verdict == Verdict::undecided; }

@@ -40,7 +40,10 @@ RunSummary lost_run(uint64_t index, uint64_t seed, const WorkResult& result) {
   return out;
 }
 
-Overrides answers_of_lost(const RunOrder& order, WorkerLimits limits) {
+namespace {
+
+std::vector<WorkResult> run_noting_answers(const RunOrder& order, WorkerLimits limits,
+                                           const std::function<bool()>& stop, Overrides& answers) {
   const int notes = platform::make_anonymous_file();
   PoolTasks tasks;
   tasks.count = 1;
@@ -54,13 +57,32 @@ Overrides answers_of_lost(const RunOrder& order, WorkerLimits limits) {
     return std::string();
   };
   limits.jobs = 1;
-  run_forked(tasks, limits);
+  tasks.stop = stop;
+  std::vector<WorkResult> out = run_forked(tasks, limits);
   std::string bytes(static_cast<size_t>(lseek(notes, 0, SEEK_END)), '\0');
   const ssize_t got = pread(notes, bytes.data(), bytes.size(), 0);
   close(notes);
-  Overrides out;
   WireReader in(std::string_view(bytes).substr(0, got > 0 ? static_cast<size_t>(got) : 0));
-  while (!in.at_end()) read_answer(in, out);
+  while (!in.at_end()) read_answer(in, answers);
+  return out;
+}
+
+}  // namespace
+
+Overrides answers_of_lost(const RunOrder& order, WorkerLimits limits) {
+  Overrides out;
+  run_noting_answers(order, limits, {}, out);
+  return out;
+}
+
+std::optional<RunSummary> rerun_lost(const RunOrder& order, const WorkerLimits& limits,
+                                     const std::function<bool()>& stop) {
+  Overrides answers;
+  const std::vector<WorkResult> results = run_noting_answers(order, limits, stop, answers);
+  if (results.empty() || results.front().end == WorkResult::End::answered) return std::nullopt;
+  RunSummary out = lost_run(order.index, seed_of_run(order), results.front());
+  out.settings = settings_of_run(order);
+  out.answered = std::move(answers);
   return out;
 }
 

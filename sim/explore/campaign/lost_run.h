@@ -30,6 +30,10 @@ RunSummary lost_run(uint64_t index, uint64_t seed, const WorkResult& result);
 // What its strategy had answered: from the run made once more, in a worker that writes down each
 // answer before it goes on, up to its end.
 Overrides answers_of_lost(const RunOrder& order, WorkerLimits limits);
+// Does the same, and returns a summary with these answers, or nothing if the run ends or is
+// stopped.
+std::optional<RunSummary> rerun_lost(const RunOrder& order, const WorkerLimits& limits,
+                                     const std::function<bool()>& stop);
 
 // The run of a saved failure again, in a worker with the limits that it was saved with: what it
 // violates, or nothing where it has an end now.

@@ -10,6 +10,8 @@ namespace ordain {
 struct CampaignScenario {
   Scenario scenario;
   std::string path;
+  std::string arguments{};  // with which `run` loads it, quoted for a shell; empty if unknown
+  bool is_as_given = true;  // false: it was adapted to a campaign that an earlier engine began
 };
 
 // One passing run in so many is verified too; a failing one always is.
@@ -23,11 +25,16 @@ struct RunOrder {
   uint64_t seed = 0;
   bool verifies_violation = true;  // false: the caller verifies it, after saving it
   bool always_verifies = false;
+  const StrategyEntry* entry = nullptr;  // the row of `strategy`; null: the run gets no token
+  StrategyTape tape{};
 };
 
 // Runs with the strategy. A run that fails, and one in kVerifyEach others, is run again with what
 // the strategy answered as overrides and without the strategy, and has to be the same.
 RunSummary run_one(const RunOrder& order);
+
+// Returns the run's token without running it. Requires RunOrder::entry.
+std::string token_of_run(const RunOrder& order, const std::optional<WorkerLimits>& limits);
 
 // The seed that the strategy gives to the run.
 uint64_t seed_of_run(const RunOrder& order);

@@ -44,9 +44,15 @@ struct RunSummary {
   Evidence evidence{};
   ProgramHashes program{};  // in a resume file: those that no earlier record has
   VerdictRule undecided_by = VerdictRule::limits;  // also for a lost run, and in older files
+  // Of a failing run: the value of --seed that repeats it, a number or a token (seed_token.h). It
+  // is empty if there is none, as for a run of an earlier engine.
+  std::string token{};
+  std::string arguments{};  // of a failing run: CampaignScenario::arguments
 
   uint64_t index() const { return learned.index; }
   uint64_t seed() const { return learned.seed; }
+  // Returns whether the strategy has changed the failing run that the seed alone would give.
+  bool has_choices() const { return !settings.empty() || !answered.empty(); }
 };
 
 // `aimed`: a strategy may have replaced fault rules, so those without effect are not listed.

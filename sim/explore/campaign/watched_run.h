@@ -1,4 +1,4 @@
-// One run under a strategy, for a caller that has rules of its own. run_one.cc implements it.
+// One run under a strategy, for a caller that has rules of its own. guided_run.cc implements it.
 #pragma once
 
 #include <functional>
@@ -11,6 +11,7 @@ namespace ordain {
 struct RunWatch {
   std::function<void(const TraceEvent&, const Scenario& drawn)> on_event{};
   bool keep_history = false;
+  std::function<bool()> stop{};  // if it returns true, the run throws Interrupted
 };
 
 struct WatchedRun {

@@ -48,12 +48,49 @@ uint64_t seed_of_small_cluster(const Scenario& scenario, uint64_t seed) {
   return best;
 }
 
+// Answers one run's questions about how often each kind of fact is reported. The tape gets the
+// answers, which are much shorter than the counts.
+class ReportCounts {
+ public:
+  ReportCounts(const std::vector<uint64_t>& most, size_t kinds, StrategyTape& tape)
+      : most_(most),
+        doublings_(std::min<uint64_t>(tape.number(kinds), kinds)),
+        tape_(tape.flag(most.empty()) ? guesses_ : tape) {}
+
+  // Excludes kinds that were appended to the protocol after the tape was recorded.
+  size_t kinds() const { return doublings_.size(); }
+  bool is_unseen(size_t kind) { return tape_.flag(reports(kind) == 0); }
+  bool is_rare(size_t kind) { return tape_.flag(reports(kind) <= kRareReports); }
+
+  // Draws a report's number as AimDice::logarithmic does. Only the last doubling needs the count.
+  uint64_t draw_nth(size_t kind, uint64_t divisor, AimDice& dice) {
+    const uint64_t most = std::clamp<uint64_t>(reports(kind) / divisor, 2, kMostReports);
+    uint64_t& last = doublings_[kind];
+    if (last == 0) last = tape_.number(static_cast<uint64_t>(std::bit_width(most)) - 2) % 30 + 1;
+    const uint64_t doubling = dice.under(last + 1), from = uint64_t{1} << doubling;
+    return dice.between(from, from + (doubling == last ? tape_.fixed(most, last) : from - 1));
+  }
+
+ private:
+  uint64_t reports(size_t kind) const {
+    return kind < most_.size() ? most_[kind] : kGuessedReports;
+  }
+
+  const std::vector<uint64_t>& most_;
+  std::vector<uint64_t> doublings_;  // by kind; 0: not on the tape yet
+  StrategyTape guesses_;             // is discarded, because a new strategy guesses the same
+  StrategyTape& tape_;
+};
+
 // Draws the plan of one run. No single way to aim suits all bugs, so each run draws its way first.
 class AimDrawer {
  public:
   AimDrawer(uint64_t key, const Scenario& scenario, const std::vector<uint64_t>& most_reports,
-            AimPlan& plan)
-      : dice_(key), scenario_(scenario), most_reports_(most_reports), plan_(plan) {}
+            StrategyTape& tape, AimPlan& plan)
+      : dice_(key),
+        scenario_(scenario),
+        counts_(most_reports, plan.kinds.size(), tape),
+        plan_(plan) {}
 
   // A short run is cheaper, but some bugs need a long one.
   // Returns what the duration is divided by.
@@ -103,20 +140,17 @@ class AimDrawer {
   }
 
  private:
-  uint64_t reports(size_t kind) const {
-    return kind < most_reports_.size() ? most_reports_[kind] : kGuessedReports;
-  }
-
   // A kind that was never reported gets a small share, because an aim may bring it about.
   std::vector<size_t> draw_kinds() {
     const bool only_rare = dice_.percent(50);
     std::vector<size_t> all, rare;
-    for (size_t kind = 0; kind < plan_.kinds.size(); ++kind) {
-      if (reports(kind) == 0 && !dice_.percent(25)) continue;
+    for (size_t kind = 0; kind < counts_.kinds(); ++kind) {
+      const bool unseen = counts_.is_unseen(kind);
+      if (unseen && !dice_.percent(25)) continue;
       all.push_back(kind);
-      if (reports(kind) <= kRareReports) rare.push_back(kind);
+      if (only_rare && (unseen || counts_.is_rare(kind))) rare.push_back(kind);
     }
-    if (only_rare && !rare.empty()) all = rare;
+    if (!rare.empty()) all = rare;
     if (all.empty() || dice_.percent(50)) return all;
     std::vector<size_t> few(dice_.between(1, 4));
     for (size_t& kind : few) kind = dice_.one_of(all);
@@ -136,8 +170,7 @@ class AimDrawer {
   }
 
   Aim draw_aim(size_t kind, size_t source) {
-    const uint64_t expected = reports(kind) / static_cast<uint64_t>(divisor_);
-    const uint64_t nth = dice_.logarithmic(1, std::clamp<uint64_t>(expected, 2, kMostReports));
+    const uint64_t nth = counts_.draw_nth(kind, static_cast<uint64_t>(divisor_), dice_);
     const Action& own = plan_.sources[source].rule->action;
     Aim out{source, kind, static_cast<uint32_t>(nth), {}, own, false, {}};
     const std::optional<Action> aimed = aimed_at_reporter(own, dice_.under(4));
@@ -160,7 +193,7 @@ class AimDrawer {
 
   AimDice dice_;
   const Scenario& scenario_;
-  const std::vector<uint64_t>& most_reports_;
+  ReportCounts counts_;
   AimPlan& plan_;
   int64_t divisor_ = 1;  // of the scenario's duration
 };
@@ -169,7 +202,8 @@ class AimDrawer {
 
 void Aimed::begin(RunStart& start) {
   key_ = derive_key(mix64(start.seed), name_tag("aimed"));
-  plain_ = plain_every_ != 0 && start.index % plain_every_ == 0;
+  tape_ = start.tape;
+  plain_ = tape_->flag(plain_every_ != 0 && start.index % plain_every_ == 0);
   divisor_ = 1;
   harshest_ = false;
   faults_.reset();
@@ -187,7 +221,7 @@ AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
   if (const Additions added = additions_to(*registry.find(group.protocol), group.plan);
       added.aim_from) {
     AimPlan plan{added.facts, unspaced_sources(scenario, *added.aim_from), {}, scenario.duration};
-    AimDrawer(derive_key(key_, 1), scenario, most_reports_, plan).draw_aims_at_lines();
+    AimDrawer(derive_key(key_, 1), scenario, most_reports_, *tape_, plan).draw_aims_at_lines();
     return &faults_.emplace(scenario, std::move(plan));
   }
   AimDice dice(derive_key(key_, 4));
@@ -203,7 +237,7 @@ AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
     if (!source.is_limited() || !is_enabled(source, scenario)) return false;
     return !dice.percent(source.of_swarm ? 25 : 50);
   });
-  AimDrawer drawer(derive_key(key_, 1), scenario, most_reports_, plan);
+  AimDrawer drawer(derive_key(key_, 1), scenario, most_reports_, *tape_, plan);
   if (may_heal_early(scenario, registry)) divisor_ = drawer.draw_duration();
   drawer.draw_aims();
   return &faults_.emplace(scenario, std::move(plan));

@@ -40,6 +40,7 @@ class Aimed final : public SearchStrategy {
   std::vector<uint64_t> most_reports_;  // in one run, by kind of fact
   // Of the run begun last:
   uint64_t key_ = 0;
+  std::shared_ptr<StrategyTape> tape_ = std::make_shared<StrategyTape>();
   bool plain_ = false;
   int64_t divisor_ = 1;    // of its duration
   bool harshest_ = false;  // the swarm's settings are at the ends of their ranges

@@ -8,8 +8,8 @@ void DelayBounded::begin(RunStart& start) {
   constexpr uint64_t kMostDelays = 4;
   const uint64_t key = derive_key(mix64(start.seed), name_tag("delay_bounded"));
   setting_ = start.setting;
-  delayed_ =
-      change_points(derive_key(key, 1), 1 + below(draw(key, 0), kMostDelays), length_.estimate());
+  delayed_ = change_points(derive_key(key, 1), 1 + below(draw(key, 0), kMostDelays),
+                           length_.estimate(*start.tape));
   next_ = 0;
   sent_ = 0;
 }

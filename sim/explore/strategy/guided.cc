@@ -20,12 +20,24 @@ const Guided::Kept& Guided::choose(uint64_t bits) const {
 }
 
 void Guided::begin(RunStart& start) {
-  constexpr uint64_t kRates[] = {256, 64, 16, 4};
-  constexpr uint64_t kFlips[] = {0, 16, 256, 1024};
-  const uint64_t key = derive_key(mix64(start.seed), name_tag("guided"));
   setting_ = start.setting;
   layers_.clear();
   asked_ = 0;
+  const uint64_t own_seed = start.seed;
+  mutate(start);
+  StrategyTape& tape = *start.tape;
+  start.seed = own_seed - tape.number(own_seed - start.seed);  // a parent is an earlier run
+  layers_.resize(std::min<uint64_t>(tape.number(layers_.size()), kMostLayers));
+  for (Layer& layer : layers_) {
+    layer = {tape.fixed(layer.key, 64), tape.number(layer.from), tape.number(layer.rate),
+             tape.number(layer.flips)};
+  }
+}
+
+void Guided::mutate(RunStart& start) {
+  constexpr uint64_t kRates[] = {256, 64, 16, 4};
+  constexpr uint64_t kFlips[] = {0, 16, 256, 1024};
+  const uint64_t key = derive_key(mix64(start.seed), name_tag("guided"));
   if (corpus_.empty() || (draw(key, 0) & 1) != 0) return;
   const Kept& parent = choose(draw(key, 1));
   start.seed = parent.seed;

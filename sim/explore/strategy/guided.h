@@ -39,6 +39,7 @@ class Guided final : public SearchStrategy {
     std::vector<Layer> layers;
   };
   const Kept& choose(uint64_t bits) const;
+  void mutate(RunStart& start);
 
   std::set<uint64_t> covered_;
   std::vector<Kept> corpus_;

@@ -24,7 +24,7 @@ void Pct::begin(RunStart& start) {
   setting_ = start.setting;
   const uint64_t depth = 1 + below(draw(key_, 0), kDeepest);
   orders_timeouts_ = (draw(key_, 1) & 1) != 0;
-  changes_ = change_points(derive_key(key_, 2), depth - 1, length_.estimate());
+  changes_ = change_points(derive_key(key_, 2), depth - 1, length_.estimate(*start.tape));
   changed_ = 0;
   sent_ = 0;
   fallen_.clear();

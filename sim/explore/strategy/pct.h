@@ -25,6 +25,7 @@ class RunLength {
  public:
   void learn(uint64_t messages) { longest_ = std::max(longest_, messages); }
   uint64_t estimate() const { return longest_ > 0 ? longest_ : kGuess; }
+  uint64_t estimate(StrategyTape& tape) const { return tape.number(estimate() - 1) + 1; }
 
  private:
   static constexpr uint64_t kGuess = 1000;

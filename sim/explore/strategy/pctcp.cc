@@ -7,7 +7,7 @@ void Pctcp::begin(RunStart& start) {
   key_ = derive_key(mix64(start.seed), name_tag("pctcp"));
   setting_ = start.setting;
   const uint64_t depth = 1 + below(draw(key_, 0), kDeepest);
-  changes_ = change_points(derive_key(key_, 1), depth - 1, length_.estimate());
+  changes_ = change_points(derive_key(key_, 1), depth - 1, length_.estimate(*start.tape));
   changed_ = 0;
   sent_ = 0;
   chains_.clear();

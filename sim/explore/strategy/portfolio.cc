@@ -5,7 +5,7 @@
 namespace ordain {
 
 void Portfolio::begin(RunStart& start) {
-  turn_ = start.index % members_.size();
+  turn_ = start.tape->number(start.index % members_.size()) % members_.size();
   members_[turn_]->begin(start);
 }
 

@@ -17,6 +17,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/explore/strategy/strategy_tape.h"
 #include "sim/run/run_spec.h"
 
 namespace ordain {
@@ -40,6 +41,8 @@ struct RunStart {
   uint64_t seed = 0;                    // begin() may exchange it
   const RunSetting* setting = nullptr;  // complete when the first choice is asked for
   const Scenario* scenario = nullptr;   // before its ranges are drawn
+  // Every use of `index` or of learned state must pass through it, in begin() or aim().
+  std::shared_ptr<StrategyTape> tape = std::make_shared<StrategyTape>();
 };
 
 // An abstract state of the cluster that a run has come through (coverage.h), and how many of the
@@ -88,7 +91,7 @@ struct StrategyEntry {
 
 inline constexpr const char* kDefaultStrategy = "default";
 
-// All there are, the default first.
+// All there are, the default first. A seed token has the number of its row.
 const std::vector<StrategyEntry>& strategies();
 const StrategyEntry* find_strategy(std::string_view name);
 

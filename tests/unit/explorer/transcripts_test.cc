@@ -6,6 +6,8 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/json_writer.h"
+#include "sim/explore/campaign/campaign.h"
+#include "sim/scenario/json_reader.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
 #include "tools/explorer/session.h"
@@ -33,6 +35,33 @@ std::string with_files(std::string question) {
 std::string broken(std::string json) {
   for (size_t at = 0; (at = json.find("},{", at)) != json.npos;) json.insert(at += 2, "\n");
   return json;
+}
+
+TEST(Session, OpensASeedTokenAndAppliesLaterChangesToItsRun) {
+  const std::string text =
+      test::read_text(test::source_dir() + "/scenarios/mutants/raft/no_uptodate.json");
+  CampaignOptions options;
+  options.strategy = "pos";
+  options.until_failure = true;
+  const Scenario scenario = load_scenario(text, "", builtin_registry(), {"/network/loss=1%"});
+  const RunSummary found = run_campaign({{scenario, ""}}, builtin_registry(), options)
+                               .scenarios.at(0)
+                               .failures.at(0)
+                               .first;
+  Session session(builtin_registry());
+  const auto open = [&](const std::string& file, const std::string& more, const char* member) {
+    const std::string answer =
+        session.answer(R"({"do": "open", "scenario": )" + quoted(file) + more + "}");
+    const Value tree = read_json(answer, "");
+    return tree.find(member) != nullptr ? tree.find(member)->text : answer;
+  };
+  const std::string seed = R"(, "seed": )" + quoted(found.token);
+  const std::string same = seed + R"(, "settings": ["/network/loss=1%"])";
+  const std::string changed = seed + R"(, "settings": ["/network/loss=1%", "/network/loss=9%"])";
+  EXPECT_EQ(open(text, same, "digest"), found.digest.hex());
+  EXPECT_NE(open(text, changed, "digest"), found.digest.hex());
+  EXPECT_EQ(open(open(text, changed, "resolved"), "", "digest"), open(text, changed, "digest"));
+  EXPECT_NE(open(text, seed, "error").find("another scenario"), std::string::npos);
 }
 
 class Transcript : public testing::TestWithParam<std::string> {};

@@ -84,6 +84,12 @@ class Simulation {
     return Result(runner_.run(options));
   }
 
+  // Runs the seed token that a failure of fuzz() has printed.
+  Result<api::RunOutcome> run_token(const std::string& token,
+                                    const api::RunOptions& options = {}) const {
+    return Result(runner_.run_token(token, options));
+  }
+
   // Runs the seeds from `first` to `last`, and stops at the first that does not meet "expect".
   Result<api::SeedsOutcome> run_seeds(uint64_t first, uint64_t last) const {
     return Result(runner_.run_seeds({first, last}));

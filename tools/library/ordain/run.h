@@ -27,6 +27,12 @@ namespace ordain::api {
 PreparedRun prepare(const Registry& registry, const Scenario& scenario,
                     std::optional<uint64_t> seed = std::nullopt);
 
+// Returns a scenario whose own seed gives the run that `seed` selects, for run() and shrink().
+// `seed` is a number, or a failure's token (`failure.first.token`), which takes one simulation to
+// resolve. Throws Interrupted, and InputError for a token of another scenario or engine.
+Scenario with_seed(const Registry& registry, const Scenario& scenario, const std::string& seed,
+                   const Control& control = {});
+
 struct RunOptions {
   std::optional<uint64_t> seed{};  // default: the scenario's
   bool keep_history = true;        // fills RunResult::history

@@ -14,7 +14,7 @@ export type Json = null | boolean | number | string | Json[] | {[key: string]: J
 export interface Open {
   do: 'open';
   scenario: string; // the file's text
-  seed?: string; // decimal; absent: the scenario's
+  seed?: string; // decimal, or a seed token; absent: the scenario's
   settings?: string[]; // as --set takes them: "/network/loss=20%", "/faults/-={...}"
 }
 export interface Opened {
@@ -22,6 +22,8 @@ export interface Opened {
   about: string;
   protocol: string;
   seed: string;
+  seed_token?: string; // if the run was opened with one
+  resolved?: string; // with a token: a scenario that has the strategy's choices and all settings
   digest: string;
   verdict: 'pass' | 'violation' | 'undecided';
   expected: boolean; // whether the scenario expects this verdict

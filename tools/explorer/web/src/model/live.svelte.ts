@@ -48,7 +48,7 @@ export class LiveRun {
     explorer.live = this;
     try {
       const recording = new Recording(run!.opened, await run!.source.at(0));
-      const settings = [...changes.map(c => c.setting), ...(seed ? [`/seed=${JSON.stringify(seed)}`] : [])];
+      const settings = [...changes.map(c => c.setting), ...(seed ? [`/seed=${JSON.stringify(run!.opened.seed)}`] : [])];
       this.number = (await ask<{work: string}>('POST', '', {do: 'live', scenario, settings})).work;
       for (let over = false, idle = 0; !over;) {
         const now = await ask<Done & {result?: LiveResult}>('GET', this.number);

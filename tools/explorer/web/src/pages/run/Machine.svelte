@@ -16,7 +16,8 @@
   async function start(what: What) {
     ended = '';
     try {
-      const done = await errand.do(what, explorer.experiment.plan!, opened.seed, seconds);
+      const plan = what === 'shrink' && opened.resolved ? {scenario: opened.resolved, changes: []} : explorer.experiment.plan!;
+      const done = await errand.do(what, plan, opened.seed, seconds);
       const [found] = done.found ?? [];
       if (!found) return void (ended = said(what, done));
       location.hash = writePlace({text: await pack(found.text), changes: []});

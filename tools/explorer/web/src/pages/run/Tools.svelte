@@ -8,13 +8,15 @@
 
   const {explorer, library}: {explorer: Explorer; library: Library} = $props();
   const {file, packed, scenario, changes} = $derived(explorer.experiment.plan!);
-  const {seed, nodes} = $derived(explorer.focus.run!.opened);
+  const {seed, seed_token: token, resolved, nodes} = $derived(explorer.focus.run!.opened);
   const kOptions: Record<string, string> = {maelstrom: ' --bin PROGRAM', cluster: ' --cluster FILE'};
   const program = $derived(nodes.map(node => kOptions[node.protocol]).find(Boolean) ?? '');
-  const inFile = $derived(file && !packed ? library.path(file) : undefined);
+  const varied = $derived(changes.length ? resolved : undefined); // `run` refuses a token with other settings
+  const inFile = $derived(file && !packed && !varied ? library.path(file) : undefined);
 
   const line = () =>
-    (inFile ? command(inFile, seed, changes) : pipedCommand(scenario, seed, changes)) + program;
+    (varied ? pipedCommand(varied, seed, [])
+      : inFile ? command(inFile, token ?? seed, changes) : pipedCommand(scenario, token ?? seed, changes)) + program;
   const note = $derived([
     inFile ? '' : 'The command includes the scenario’s text.', program && `Replace ${program.split(' ').at(-1)} with its path.`,
   ].join(' ').trim());

@@ -1,0 +1,144 @@
+#include "sim/explore/campaign/guided_run.h"
+
+#include "sim/base/interrupted.h"
+#include "sim/base/text.h"
+#include "sim/scenario/additions.h"
+#include "sim/scenario/settings.h"
+#include "sim/scenario/site_name.h"
+
+namespace ordain {
+namespace {
+
+// Whether a property demands progress or speed while faults are injected. Such a demand is met
+// under random timing, but not against an adversary.
+struct TimingDemands {
+  explicit TimingDemands(const RunSpec& spec) {
+    for (const GroupSpec& group : spec.groups) {
+      for (const auto& make : group.properties) {
+        const std::unique_ptr<Property> property = make();
+        progress |= property->asks_for_progress();
+        speed |= property->measures_time();
+      }
+    }
+  }
+  bool progress = false;
+  bool speed = false;
+};
+
+}  // namespace
+
+GuidedRun::GuidedRun(const RunOrder& order)
+    : order_(order), start_{order.index, order.seed, &setting_, &order.scenario} {
+  *start_.tape = order.tape;
+  order.strategy.begin(start_);
+  PreparedRun prepared = prepare_run(order.scenario, order.registry, start_.seed);
+  scenario_ = std::move(prepared.scenario);
+  spec_ = std::move(prepared.spec);
+  const TimingDemands demands(spec_);
+  leaves_picks_ = demands.progress;
+  activity_.watch(spec_);
+  if (!demands.progress && !demands.speed) aims_ = order.strategy.aim(scenario_, order.registry);
+  if (aims_ != nullptr) {
+    aims_->change(spec_);
+    aims_->listen(spec_);
+  }
+  setting_ = {spec_.group().servers, spec_.network};
+  if (aims_ == nullptr && order.strategy.answers_after_start()) draw_network();
+  if (!order.strategy.wants_coverage()) return;
+  const Protocol* protocol = order.registry.find(order.scenario.protocol);
+  spec_.group().properties.push_back(
+      [facts = all_facts(*protocol, order.scenario.groups.back().plan),
+       servers = spec_.group().servers,
+       log = &log_] { return make_coverage(facts, servers, log); });
+}
+
+RunResult GuidedRun::run(const Guide::Note& note, const Guide::Note& note_skip,
+                         const RunWatch& watch) {
+  Guide guide(order_.strategy, spec_.overrides, log_);
+  guide.set_note(note);
+  if (leaves_picks_) guide.leave_picks();
+  if (aims_ != nullptr && note) {
+    for (const auto& [site, value] : aims_->switched_off()) note(site, value);
+  }
+  RunOptions options;
+  options.strategy = &guide;
+  options.record_trace = order_.strategy.wants_deliveries() || watch.on_event;
+  options.record_history = watch.keep_history;
+  Run run(spec_, start_.seed, options);
+  World& world = run.world();
+  setting_.started_network = &world.network();
+  if (options.record_trace) guide.follow(world.trace());
+  if (!order_.strategy.answers_after_start()) world.choices().set_strategy(nullptr);
+  if (aims_ != nullptr) world.choices().set_overrides(nullptr);  // the swarm has been drawn
+  const auto show_events = [&] {
+    if (!watch.on_event) return;
+    for (const TraceEvent& event : world.trace().events()) watch.on_event(event, scenario_);
+  };
+  do {
+    if (watch.stop && watch.stop()) throw Interrupted{};
+    show_events();
+    guide.forget();
+    if (aims_ != nullptr) aims_->before_step(world, note_skip);
+  } while (run.step());
+  show_events();
+  return run.finish();
+}
+
+// How the seed's swarm leaves the network: what the strategy has to keep to.
+void GuidedRun::draw_network() {
+  if (spec_.swarm.empty()) return;
+  Choices choices(start_.seed);
+  choices.set_overrides(spec_.overrides);
+  DiskConfig disk = spec_.disk;
+  ClockConfig clocks = spec_.clocks;
+  std::vector<FaultRule> faults;
+  draw_swarm(spec_.swarm, choices, setting_.network, disk, clocks, faults);
+}
+
+RunSummary GuidedRun::summary(const RunResult& result) const {
+  RunSummary out = summarize(scenario_, result, aims_ != nullptr);
+  out.learned = {order_.index, seed(), result.messages.sent, order_.strategy.plan(), log_.covered};
+  out.evidence.add(activity_.evidence());
+  out.swarm = scenario_.drawn;
+  out.swarm.insert(out.swarm.end(), result.swarm.on.begin(), result.swarm.on.end());
+  return out;
+}
+
+WatchedRun run_watched(const RunOrder& order, const RunWatch& watch) {
+  Overrides answered;
+  GuidedRun guided(order);
+  RunResult result =
+      guided.run([&](const Site& site, uint64_t value) { answered[site] = value; }, {}, watch);
+  RunSummary summary = guided.summary(result);
+  summary.answered = std::move(answered);
+  if (AimedFaults* aims = guided.aims()) {
+    aims->keep_fired(result);
+    summary.settings = aims->settings();
+  }
+  return {guided.scenario(), std::move(result), std::move(summary)};
+}
+
+void write_choices(Value& tree, const PreparedRun& prepared, const RunSummary& run) {
+  apply_settings(tree, run.settings);
+  Overrides overrides = run.answered;
+  overrides.insert(prepared.scenario.overrides.begin(), prepared.scenario.overrides.end());
+  if (!overrides.empty()) {
+    const SiteNames names(make_cast(prepared.spec));
+    tree.set("overrides", write_overrides(overrides, names));
+  }
+}
+
+Scenario with_choices(Scenario scenario, const Registry& registry, const RunSummary& run) {
+  scenario.seed = run.seed();
+  if (!run.has_choices()) return scenario;
+  const PreparedRun prepared = prepare_run(scenario, registry, run.seed());
+  Value tree = with_known_inputs(prepared.scenario.tree);
+  tree.erase("reach");  // it describes a campaign, and this is one run
+  tree.set("seed", Value::string("0x" + hex64(run.seed())));
+  write_choices(tree, prepared, run);
+  Scenario out = read_scenario(std::move(tree), scenario.source, registry);
+  out.drawn = prepared.scenario.drawn;
+  return out;
+}
+
+}  // namespace ordain

@@ -1,0 +1,47 @@
+// A run in which a strategy answers the choices and adds faults.
+#pragma once
+
+#include "sim/explore/campaign/activity.h"
+#include "sim/explore/campaign/watched_run.h"
+#include "sim/explore/strategy/aimed_faults.h"
+#include "sim/explore/strategy/guide.h"
+#include "sim/scenario/prepared_run.h"
+
+namespace ordain {
+
+class GuidedRun {
+ public:
+  explicit GuidedRun(const RunOrder& order);
+  GuidedRun(const GuidedRun&) = delete;
+
+  uint64_t seed() const { return start_.seed; }
+  const Scenario& scenario() const { return scenario_; }
+  AimedFaults* aims() const { return aims_; }  // null: the strategy adds no faults
+  std::string tape() const { return start_.tape->rest(); }
+
+  // `note` is told of the strategy's answers, and `note_skip` of the aims that must not fire.
+  RunResult run(const Guide::Note& note, const Guide::Note& note_skip = {},
+                const RunWatch& watch = {});
+  RunSummary summary(const RunResult& result) const;
+
+ private:
+  void draw_network();
+
+  const RunOrder& order_;
+  RunSetting setting_;
+  RunStart start_;
+  Scenario scenario_;
+  RunSpec spec_;
+  CoverageLog log_;
+  Activity activity_;
+  bool leaves_picks_ = false;
+  AimedFaults* aims_ = nullptr;
+};
+
+// Adds the strategy's faults and answers to the tree of the seed's prepared run.
+void write_choices(Value& tree, const PreparedRun& prepared, const RunSummary& run);
+
+// Returns a scenario whose own seed repeats the run without its strategy.
+Scenario with_choices(Scenario scenario, const Registry& registry, const RunSummary& run);
+
+}  // namespace ordain

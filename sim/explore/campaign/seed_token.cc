@@ -1,0 +1,157 @@
+#include "sim/explore/campaign/seed_token.h"
+
+#include <algorithm>
+
+#include "sim/base/error.h"
+#include "sim/base/hash.h"
+#include "sim/base/text.h"
+#include "sim/explore/campaign/guided_run.h"
+#include "sim/run/engine_version.h"
+#include "sim/scenario/saved_inputs.h"
+
+namespace ordain {
+namespace {
+
+// Every engine must keep the digits, the checksum and the leading version, so that it can name the
+// engine of any token.
+constexpr std::string_view kTokenDigits = "0123456789abcdefghjkmnpqrstvwxyz";
+constexpr size_t kBitsPerDigit = 5, kChecksumDigits = 3, kMarkBits = 15;
+
+uint64_t hash_of_text(std::string_view text) { return hash_bytes(text.data(), text.size()); }
+
+std::string token_checksum(std::string_view text) {
+  std::string out;
+  for (uint64_t hash = hash_of_text(text); out.size() < kChecksumDigits; hash >>= kBitsPerDigit) {
+    out += kTokenDigits[hash % kTokenDigits.size()];
+  }
+  return out;
+}
+
+[[noreturn]] void refuse_damaged_token(std::string_view text) {
+  throw InputError("--seed", Problem{"",
+                                     "the seed token \"" + shortened(std::string(text), 60) +
+                                         "\" is mistyped or incomplete",
+                                     "", "copy all of it from the failure's report"});
+}
+
+// These two functions write to a recording tape, and read from a replaying one.
+std::string tape_engine(StrategyTape& tape) {
+  const size_t dot = kEngineVersion.find('.');
+  const uint64_t first = tape.number(parse_u64(kEngineVersion.substr(0, dot)).value_or(0));
+  const uint64_t second = tape.number(parse_u64(kEngineVersion.substr(dot + 1)).value_or(0));
+  return std::to_string(first) + "." + std::to_string(second);
+}
+
+SeedToken tape_fields(StrategyTape& tape, SeedToken token) {
+  constexpr uint64_t kMostMs = 1'000'000'000, kMostMb = 1 << 20;
+  const std::vector<StrategyEntry>& all = strategies();
+  token.scenario = tape.fixed(token.scenario, kMarkBits);
+  const uint64_t row = tape.number(static_cast<uint64_t>(token.strategy - all.data()));
+  token.strategy = row < all.size() ? &all[row] : nullptr;
+  if (!tape.flag(token.limits.has_value())) return token;
+  const WorkerLimits own = token.limits.value_or(WorkerLimits{});
+  const uint64_t ms = tape.number(static_cast<uint64_t>(own.time.ns / 1'000'000));
+  const uint64_t mb = tape.number(own.memory >> 20);
+  token.limits = {1, milliseconds(static_cast<int64_t>(std::clamp<uint64_t>(ms, 1, kMostMs))),
+                  std::clamp<uint64_t>(mb, 1, kMostMb) << 20};
+  return token;
+}
+
+// Makes the times that `ordain test` has put behind the start-up relative to its end.
+void subtract_startup(Value& tree) {
+  const Value* from = tree.at_pointer("/config/aim_from");
+  if (from == nullptr) return;
+  const Duration startup = parse_duration(from->text).value_or(Duration{});
+  const auto subtract = [&](Value& object, const char* key) {
+    Value* value = object.find(key);
+    if (value == nullptr) return;
+    if (const auto time = parse_duration(value->text)) *value = Value::number((*time - startup).ns);
+  };
+  subtract(tree, "duration");
+  for (const char* key : {"aim_from", "faults_end"}) subtract(*tree.find("config"), key);
+  if (Value* faults = tree.find("faults")) {
+    for (Value& rule : faults->items) {
+      for (const char* key : {"at", "from"}) subtract(rule, key);
+    }
+  }
+}
+
+}  // namespace
+
+std::string SeedToken::text() const {
+  StrategyTape head;
+  tape_engine(head);
+  tape_fields(head, *this);
+  std::string bits = head.rest() + tape, out = std::to_string(seed) + "-";
+  bits.erase(bits.rfind('1') + 1);
+  for (StrategyTape all(bits); !all.rest().empty();)
+    out += kTokenDigits[all.fixed(0, kBitsPerDigit)];
+  return out + token_checksum(out);
+}
+
+bool is_seed_token(std::string_view text) {
+  const size_t dash = text.find_first_not_of("0123456789");
+  return dash > 0 && dash < text.size() && text[dash] == '-' &&
+         text.size() > dash + kChecksumDigits;
+}
+
+SeedToken read_seed_token(std::string_view text) {
+  const std::string_view body = text.substr(0, text.size() - kChecksumDigits);
+  const size_t dash = body.find('-');
+  const std::optional<uint64_t> seed = parse_u64(body.substr(0, dash));
+  if (!seed || text.substr(body.size()) != token_checksum(body)) refuse_damaged_token(text);
+  StrategyTape digits;
+  for (const char digit : body.substr(dash + 1))
+    digits.fixed(kTokenDigits.find(digit), kBitsPerDigit);
+  StrategyTape tape(digits.rest());
+  if (const std::string engine = tape_engine(tape); engine != kEngineVersion) {
+    throw InputError("--seed",
+                     Problem{"",
+                             "the seed token is from engine " + engine + ", but this is engine " +
+                                 std::string(kEngineVersion),
+                             "", "use the release of Ordain that printed it, or replay the repro"});
+  }
+  SeedToken out = tape_fields(tape, {*seed, 0, strategies().data(), ""});
+  if (out.strategy == nullptr) refuse_damaged_token(text);
+  out.tape = tape.rest();
+  return out;
+}
+
+uint64_t scenario_mark(const Scenario& scenario) {
+  Value tree = scenario.unexpanded ? *scenario.unexpanded : scenario.tree;
+  for (const char* key : {"$schema", "name", "about", "seed", "expect", "reach", "repro", "explore",
+                          "limits", "mutants"}) {
+    tree.erase(key);
+  }
+  if (Value* groups = tree.find("groups")) {
+    for (Value& group : groups->items) group.erase("mutants");
+  }
+  if (Value* inputs = tree.find("inputs")) {
+    for (Value& input : inputs->items) {
+      if (input.files) input = hashed_form(*input.files);
+    }
+  }
+  subtract_startup(tree);
+  uint64_t sum = 0;
+  for (size_t i = 0; i < tree.keys.size(); ++i) {
+    sum += hash_of_text(tree.keys[i].name + write_value_inline(tree.items[i]));
+  }
+  return sum >> (64 - kMarkBits);
+}
+
+TokenRun::TokenRun(const Scenario& scenario, const Registry& registry, const SeedToken& token)
+    : strategy_(token.strategy->make()), order_{scenario, registry, *strategy_, 0, token.seed} {
+  order_.tape = StrategyTape(token.tape);
+  if (token.scenario == scenario_mark(scenario)) return;
+  throw InputError("--seed", Problem{"", "the seed token belongs to another scenario", "",
+                                     "use the campaign's scenario, inputs and options; to vary the "
+                                     "run, save it with --save-repro and change that file"});
+}
+
+Scenario TokenRun::scenario(const std::function<bool()>& stop) const {
+  RunWatch watch;
+  watch.stop = stop;
+  return with_choices(order_.scenario, order_.registry, run_watched(order_, watch).summary);
+}
+
+}  // namespace ordain

@@ -1,0 +1,53 @@
+// A seed token, such as 37-h7k2m9qd4x, identifies a campaign's run without the campaign.
+//
+// The number is the seed from which the strategy began. The rest is in base 32: the engine version,
+// a hash of the scenario, the strategy, its tape (strategy_tape.h) and a checksum. A token lists no
+// faults and has no digest. The strategy chooses again, so a token also runs with changed code.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "sim/explore/campaign/run_one.h"
+
+namespace ordain {
+
+struct SeedToken {
+  uint64_t seed = 0;
+  uint64_t scenario = 0;  // scenario_mark()
+  const StrategyEntry* strategy = nullptr;
+  std::string tape;
+  std::optional<WorkerLimits> limits{};  // of a run that crashed or hung its process
+
+  std::string text() const;
+};
+
+// Returns whether the text is meant as a token rather than as a number.
+bool is_seed_token(std::string_view text);
+
+// Throws InputError for a damaged token, or one of another engine.
+SeedToken read_seed_token(std::string_view text);
+
+// Returns a short hash of the scenario, without the parts that fixing a bug may change: its
+// mutants, its expectation, the default swarm's expansion and a cluster's measured start-up.
+uint64_t scenario_mark(const Scenario& scenario);
+
+// The run that a token identifies.
+class TokenRun {
+ public:
+  // Throws InputError if the token belongs to another scenario.
+  TokenRun(const Scenario& scenario, const Registry& registry, const SeedToken& token);
+
+  const RunOrder& order() const { return order_; }
+  // Simulates the run in this process, and returns a scenario whose own seed repeats it. Throws
+  // Interrupted once `stop` returns true.
+  Scenario scenario(const std::function<bool()>& stop = {}) const;
+
+ private:
+  std::unique_ptr<SearchStrategy> strategy_;
+  RunOrder order_;
+};
+
+}  // namespace ordain

@@ -1,0 +1,64 @@
+#include "tools/api/with_seed.h"
+
+#include "sim/base/typed_number.h"
+#include "sim/explore/campaign/lost_run.h"
+#include "tools/api/run_steps.h"
+#include "tools/files/typed_command.h"
+
+namespace ordain::api {
+
+uint64_t read_plain_seed(const std::string& text) {
+  if (const std::optional<uint64_t> seed = parse_count(text)) return *seed;
+  if (is_seed_token(text)) {
+    throw InputError("--seed", Problem{"", "a seed token selects a single simulated run", "",
+                                       "give a number here, or give the token to `run`, `test` or "
+                                       "`shrink` without options for several runs"});
+  }
+  throw InputError("--seed", Problem{"", "\"" + text + "\" is not a seed",
+                                     "expected a 64-bit number, decimal or 0x hexadecimal", ""});
+}
+
+SeededScenario resolve_seed(const Registry& registry, const Scenario& scenario,
+                            const std::string& seed, const Control& control) {
+  if (!is_seed_token(seed)) {
+    SeededScenario out{scenario};
+    out.scenario.seed = read_plain_seed(seed);
+    return out;
+  }
+  const SeedToken token = read_seed_token(seed);
+  const TokenRun run(scenario, registry, token);
+  begin_stage(control, "repeating the strategy's choices");
+  if (!token.limits) return {run.scenario(control.stop)};
+  const std::optional<RunSummary> lost = rerun_lost(run.order(), *token.limits, control.stop);
+  if (control.stopped()) throw Interrupted{};
+  if (!lost) return {run.scenario(control.stop)};
+  const PreparedRun prepared = prepare(registry, scenario, lost->seed());
+  RunOutcome outcome{prepared.scenario, {}, Names(make_cast(prepared.spec))};
+  outcome.result.seed = lost->seed();
+  outcome.result.verdict = lost->verdict;
+  outcome.result.violations = lost->violations;
+  set_conclusion(outcome, conclude(outcome.scenario, outcome.result));
+  return {read_scenario(make_campaign_repro(scenario, registry, *lost, 0, *token.limits),
+                        scenario.source, registry),
+          std::move(outcome)};
+}
+
+Scenario with_seed(const Registry& registry, const Scenario& scenario, const std::string& seed,
+                   const Control& control) {
+  return resolve_seed(registry, scenario, seed, control).scenario;
+}
+
+void set_seed_commands(FuzzOutcome& outcome, const std::string& command) {
+  const auto set = [&](DistinctFailure& failure) {
+    const RunSummary& run = failure.first;
+    if (run.token.empty() || (command.empty() && run.arguments.empty())) return;
+    failure.seed_command =
+        (command.empty() ? command_of("run") + run.arguments : command) + " --seed " + run.token;
+  };
+  for (SavedFailure& saved : outcome.failures) set(saved.failure);
+  for (ScenarioOutcome& each : outcome.campaign.scenarios) {
+    for (DistinctFailure& failure : each.failures) set(failure);
+  }
+}
+
+}  // namespace ordain::api

@@ -1,0 +1,28 @@
+// The handling of --seed that the library and the command line share. Not public.
+#pragma once
+
+#include <ordain/fuzz.h>
+#include <ordain/run.h>
+
+#include "sim/explore/campaign/seed_token.h"
+
+namespace ordain::api {
+
+struct SeededScenario {
+  Scenario scenario;
+  // Set if the token's run has crashed or hung a worker again. `scenario` is then its repro.
+  std::optional<RunOutcome> lost{};
+};
+
+// Does the work of with_seed().
+SeededScenario resolve_seed(const Registry& registry, const Scenario& scenario,
+                            const std::string& seed, const Control& control);
+
+// Throws InputError for anything but a number.
+uint64_t read_plain_seed(const std::string& text);
+
+// Gives each failure its seed_command. `command` lacks only --seed; by default it is `run` with the
+// arguments that the campaign has recorded.
+void set_seed_commands(FuzzOutcome& outcome, const std::string& command = "");
+
+}  // namespace ordain::api
