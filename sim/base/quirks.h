@@ -9,7 +9,8 @@
 namespace ordain {
 
 // The values of a scenario's "fault_semantics". The first also stands for all earlier engines.
-inline constexpr auto kRuleVersions = std::to_array<std::string_view>({"0.3", "0.4", "0.8"});
+inline constexpr auto kRuleVersions =
+    std::to_array<std::string_view>({"0.3", "0.4", "0.8", "0.10"});
 using EngineRules = RulesAmong<kRuleVersions>;
 
 // The names are spelled like enumerators.
