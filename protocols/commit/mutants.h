@@ -21,6 +21,8 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(Mutant, uint8_t,
                               // Paxos Commit
                               free_means_commit, majority_of_participants,
                               // two-phase commit, found only after healing
-                              stale_incarnation, reader_keeps_locks)
+                              stale_incarnation, reader_keeps_locks,
+                              // two-phase commit, found only with an early inquiry
+                              presumes_while_voting)
 
 }  // namespace ordain::commit

@@ -55,7 +55,10 @@ ClientTable& with_pace(ClientTable& table, Retries retries = Retries::yes) {
       .at_least(1)
       .at_most(10)
       .field("max_timeout", &ClientConfig::max_timeout, "upper bound on the timeout under backoff")
-      .at_least(microseconds(1));
+      .at_least(microseconds(1))
+      .field("liveness_requests", &ClientConfig::checks_liveness,
+             "whether clients issue further requests after healing; without them, replicas must "
+             "catch up by themselves");
 }
 
 ClientTable& with_registers(ClientTable& table, Retries retries = Retries::yes) {
@@ -190,7 +193,7 @@ ClientConfig client_config(const ClusterPlan& plan) {
   config.servers = plan.servers;
   config.clients = plan.clients;
   config.operations = plan.operations;
-  config.checks_liveness = !plan.rules().has(quirk::liveness_without_requests);
+  config.checks_liveness &= !plan.rules().has(quirk::liveness_without_requests);
   return config;
 }
 

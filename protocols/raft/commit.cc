@@ -53,7 +53,8 @@ void Server::commit_to(uint64_t index, Ctx& ctx) {
     configuration_committed(ctx);
   }
   const uint32_t every = ctx.config().snapshot.every;
-  if (every != 0 && last_applied >= log.base_index() + every) compact(ctx);
+  if (every == 0 || last_applied <= log.base_index()) return;
+  if (last_applied >= log.base_index() + every || ctx.buggify(Pick::early_snapshot)) compact(ctx);
 }
 
 void Server::apply_to(uint64_t index, Ctx& ctx) {

@@ -92,7 +92,8 @@ void Server::replicate_to(NodeId follower, SharedAppend& shared, Ctx& ctx) {
     if (to.state != Following::snapshot) send_snapshot(follower, ctx);
     return;
   }
-  while (const uint64_t entries = sendable(to, config)) {
+  while (uint64_t entries = sendable(to, config)) {
+    if (entries > 1 && ctx.buggify(Pick::short_batch)) entries /= 2;
     send_append(follower, entries, shared, ctx);
     if (sends_ahead(to, config)) {
       to.next_index += entries;

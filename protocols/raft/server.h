@@ -41,7 +41,7 @@ namespace ordain::raft {
 
 BOOST_DEFINE_FIXED_ENUM_CLASS(Role, uint8_t, follower, candidate, leader, pre_candidate)
 BOOST_DEFINE_FIXED_ENUM_CLASS(ServerTimer, uint8_t, election, heartbeat, transfer, batch, disk)
-BOOST_DEFINE_FIXED_ENUM_CLASS(ServerPick, uint8_t, election_timeout)
+BOOST_DEFINE_FIXED_ENUM_CLASS(ServerPick, uint8_t, election_timeout, short_batch, early_snapshot)
 BOOST_DEFINE_FIXED_ENUM_CLASS(ServerArea, uint8_t, hard_state, log, snapshot, identity)
 
 // What a crash between the writing of a snapshot and the cutting of the log left of the latter.

@@ -9,6 +9,22 @@ void Choices::reseed(uint64_t seed) {
 void Choices::set_overrides(std::shared_ptr<const Overrides> overrides) {
   overrides_ = std::move(overrides);
   update();
+  if (!overrides_) return;
+  for (const auto& [site, value] : *overrides_) buggify_.overridden |= is_buggify(site);
+}
+
+void Choices::enable_buggify(Ratio rate) {
+  buggify_.rate = rate;
+  buggify_.key = derive_key(keys_[static_cast<size_t>(Stream::node)], kBuggifySite);
+}
+
+bool Choices::buggifies(const Site& site, uint64_t point) const {
+  if (buggify_.delegated) return resolve(site, 2, 0) != 0;
+  const bool enabled = below(draw(buggify_.key, point), 2) == 1;
+  const uint64_t drawn = aspect_bits(bits(site.stream, site.a, site.b, site.ordinal), site.aspect);
+  const bool fires = overridden(site, enabled && buggify_.rate.hit(drawn) ? 1 : 0) != 0;
+  if (recording_ != nullptr) recording_->push_back({site, 2, fires ? 1U : 0U});
+  return fires;
 }
 
 uint64_t Choices::resolve(const Site& site, uint64_t bound, uint64_t drawn) const {

@@ -35,10 +35,16 @@ struct Site {
   Stream stream = Stream::link;
   uint8_t aspect = 0;
   uint32_t a = 0;  // link: sender; node, disk, clock: the node; fault: the rule
-  uint32_t b = 0;  // link: receiver; fault: the strike
+  uint32_t b = 0;  // link: receiver; fault: the strike; node: 0 or kBuggifySite
   uint64_t ordinal = 0;
   friend constexpr auto operator<=>(const Site&, const Site&) = default;
 };
+
+// Marks a node's choice that decides whether a BUGGIFY point fires (Ctx::buggify).
+inline constexpr uint32_t kBuggifySite = 1;
+constexpr bool is_buggify(const Site& site) {
+  return site.stream == Stream::node && site.b == kBuggifySite;
+}
 
 using Overrides = std::map<Site, uint64_t>;
 
@@ -125,7 +131,27 @@ class Choices {
   // Whether overrides, a strategy or a recording have to see the choices.
   bool watched() const { return watched_; }
 
+  // Enables half of the BUGGIFY points, chosen by the current seed. They fire at this rate.
+  void enable_buggify(Ratio rate);
+  // Leaves every point to the strategy instead.
+  void delegate_buggify() { buggify_.delegated = true; }
+  // From now on no point fires, even if an override names it.
+  void end_buggify() { buggify_.ended = true; }
+  bool may_buggify() const {
+    return (!buggify_.rate.zero() || buggify_.delegated || buggify_.overridden) && !buggify_.ended;
+  }
+  // Returns whether the point with this name_tag() fires. Requires may_buggify().
+  bool buggifies(const Site& site, uint64_t point) const;
+
  private:
+  struct Buggify {
+    Ratio rate;
+    uint64_t key = 0;  // selects the points, and survives reseeding
+    bool delegated = false;
+    bool overridden = false;
+    bool ended = false;
+  };
+
   uint64_t resolve(const Site& site, uint64_t bound, uint64_t drawn) const;
   void update() {
     watched_ =
@@ -137,6 +163,7 @@ class Choices {
   Strategy* strategy_ = nullptr;
   std::vector<ChoiceRecord>* recording_ = nullptr;
   bool watched_ = false;
+  Buggify buggify_;
 };
 
 }  // namespace ordain

@@ -17,6 +17,13 @@ void Ctx::remark(Remark kind, const std::string& text) {
   effect.urgent = true;
 }
 
+bool Ctx::fires(uint8_t point, std::string_view name) {
+  const Site site{Stream::node, point, source_.node.value, kBuggifySite, source_.picks[point]++};
+  if (!source_.choices->buggifies(site, name_tag(name))) return false;
+  remark(Remark::buggify, "BUGGIFY point " + std::string(name) + " fires");
+  return true;
+}
+
 void Ctx::crash_point(const CrashPoint& point) {
   Effect& effect = record(EffectKind::output, source_.node);
   effect.payload = Payload::make(point);

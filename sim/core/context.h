@@ -209,6 +209,15 @@ class Ctx {
     return low + Duration{static_cast<int64_t>(pick(name, span))};
   }
 
+  // Returns whether to take a legal but unusual path, as FoundationDB's BUGGIFY does. `point` is an
+  // enumerator of the node's Pick. The result is false after healing, and unless the scenario or
+  // its swarm sets "buggify".
+  template <class Pick>
+  bool buggify(Pick point) {
+    return source_.choices != nullptr && source_.choices->may_buggify() &&
+           fires(static_cast<uint8_t>(point), enum_name(point));
+  }
+
   // One that was recorded through another window, into `from`: by a node inside of this one
   // (protocols/replicated).
   void relay(const Effect& effect, const EffectList& from) {
@@ -224,6 +233,7 @@ class Ctx {
   }
 
  private:
+  bool fires(uint8_t point, std::string_view name);
   void send_to_party(NodeId party, const Payload& payload) {
     const Group& members = (*source_.groups)[static_cast<uint16_t>(party.value)];
     for (uint32_t i = 0; i < members.servers; ++i) {

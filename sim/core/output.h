@@ -14,8 +14,9 @@ struct Output {
 BOOST_DESCRIBE_STRUCT(Output, (), (name, contents))
 
 // Marks a line that Ordain has added to a program's log: a `refusal` of a system call, `data_loss`
-// in its files, a `warning` about its behaviour, or any other `note`.
-BOOST_DEFINE_ENUM_CLASS(Remark, none, note, warning, refusal, data_loss)
+// in its files, a `warning` about its behaviour, or any other `note`. A native node gets one when a
+// `buggify` point fires.
+BOOST_DEFINE_ENUM_CLASS(Remark, none, note, warning, refusal, data_loss, buggify)
 
 // A line of a node's log (Ctx::log).
 struct LogLine {

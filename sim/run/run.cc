@@ -115,6 +115,7 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
   result_.seed = seed;
   world_.choices().set_strategy(options_.strategy);
   world_.choices().set_recording(options_.choices);
+  world_.choices().enable_buggify(spec.buggify);
   world_.trace().set_recording(options_.record_trace);
   try {
     world_.start();

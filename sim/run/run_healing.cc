@@ -138,6 +138,7 @@ std::vector<std::vector<NodeId>> Run::choose_cores() {
 void Run::heal() {
   phase_ = Phase::liveness;
   world_.choices().set_strategy(nullptr);  // progress is owed to every fair schedule, not to a foe
+  world_.choices().end_buggify();
   healed_at_ = deadline_;
   deadline_ = deadline_ + liveness_.bound;
   const std::vector<std::vector<NodeId>> cores = choose_cores();

@@ -87,6 +87,7 @@ struct RunSpec {
   MaxDown max_down{};
   FaultSemantics fault_semantics = FaultSemantics::current;
   EngineRules rules() const { return EngineRules(fault_semantics); }
+  Ratio buggify{};  // how often an enabled BUGGIFY point fires
 };
 
 // The nodes of a run, group after group, and who belongs together.

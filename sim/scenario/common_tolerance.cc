@@ -45,6 +45,7 @@ void restrict_to_plan(const Protocol& protocol, const ClusterPlan& plan, bool of
   if (protocol.adjust_tolerance) protocol.adjust_tolerance(plan, own);
   if (protocol.runs_programs) {  // the user chooses their cluster and load
     own.client_pauses = own.client_crashes = own.workloads = own.cluster_sizes = false;
+    own.settings = own.long_runs = own.buggify = false;
   }
   Tolerance& kinds = common.kinds;
   for (const Kind& kind : kKinds) kinds.*kind.tolerated &= own.*kind.tolerated;

@@ -31,6 +31,9 @@ inline constexpr Kind kKinds[] = {
     {"client_crashes", &Tolerance::client_crashes},
     {"workloads", &Tolerance::workloads},
     {"cluster_sizes", &Tolerance::cluster_sizes},
+    {"settings", &Tolerance::settings},
+    {"long_runs", &Tolerance::long_runs},
+    {"buggify", &Tolerance::buggify},
 };
 
 // The strictest of several limits on a number of servers, in the terms of MaxDown.

@@ -9,11 +9,12 @@
 //       .share();
 //
 // A field's type chooses how it is spelled (codec.h); its default is what a fresh struct holds.
-// Modifiers (at_least, at_most, required) apply to the field before them.
+// Modifiers (at_least, at_most, required, varies) apply to the field before them.
 #pragma once
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,6 +28,13 @@ class AnyTable;
 
 enum class NestedAs : uint8_t { object, list };
 
+// The values that the default swarm gives a setting (varied_settings.h).
+struct Variation {
+  uint32_t low_percent = 0;  // of the scenario's number or duration
+  uint32_t high_percent = 0;
+  std::string values{};  // a JSON list, which replaces the percentages
+};
+
 struct Field {
   std::string key;
   std::string about;
@@ -39,6 +47,7 @@ struct Field {
   std::function<void(const At&, void* object, const Limits&, Reading&)> read;
   std::function<Value(const void* object)> write;  // null: only a later pass knows how
   std::function<Value(const Limits&)> schema;      // its type in JSON Schema; null where nested
+  std::optional<Variation> variation{};
 };
 
 // One that holds what a table describes; how it is read is still to be said.
@@ -187,6 +196,17 @@ class Table : public AnyTable {
   }
   Table& at_least(Duration low) { return at_least(low.ns); }
   Table& at_most(Duration high) { return at_most(high.ns); }
+  // Lets the default swarm vary a protocol's setting: a number or duration between these
+  // percentages of the scenario's value, and a switch or enumeration over all its values.
+  Table& varies(uint32_t low_percent = 10, uint32_t high_percent = 300) {
+    fields_.back().variation = Variation{low_percent, high_percent};
+    return *this;
+  }
+  // Does the same with the values of a JSON list, such as "[1, 8]".
+  Table& varies_among(Text values) {
+    fields_.back().variation = Variation{.values = std::string(values)};
+    return *this;
+  }
   Table& required() {
     fields_.back().required = true;
     fields_.back().fallback = {};

@@ -95,6 +95,7 @@ void Loader::take_plain_values() {
   out_.name = top_.name;
   out_.about = top_.about;
   out_.duration = top_.duration;
+  out_.buggify = top_.buggify;
   out_.liveness = top_.liveness.spec;
   out_.limits = top_.limits;
   out_.seed = top_.seed;

@@ -144,6 +144,7 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
   out.clocks = scenario.clocks;
   out.faults = scenario.faults;
   out.swarm = scenario.swarm;
+  out.buggify = scenario.buggify;
   out.duration = scenario.duration;
   out.liveness = scenario.liveness;
   out.limits = scenario.limits;

@@ -80,6 +80,7 @@ struct Scenario {
   std::vector<std::string> reach{};  // the probes that a campaign must hit
   // The tree before the default swarm was expanded; null if it does not ask for that swarm.
   std::shared_ptr<const Value> unexpanded{};
+  Ratio buggify{};  // how often an enabled BUGGIFY point fires
 
   // The `repro` object of a saved failure, or null.
   const Value* repro() const { return tree.find("repro"); }

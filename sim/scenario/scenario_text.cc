@@ -184,6 +184,9 @@ void add_world(Table<Top>& table) {
       .with_schema(Value::object().with("anyOf", Value::array({swarm_table()->schema(),
                                                                codec::choice_schema({"default"})})),
                    "object, or `\"default\"` for `{\"base\": \"default\"}`")
+      .field("buggify", &Top::buggify,
+             "how often a protocol's BUGGIFY points fire until healing; each seed enables half of "
+             "them")
       .field("max_down", &Top::max_down,
              "how many servers of a group may be down or recovering at once; crashes and healing "
              "respect it")

@@ -71,6 +71,7 @@ struct Top {
   Raw explore;
   Raw expect;
   Raw repro;
+  Ratio buggify{};
 };
 
 std::shared_ptr<const Table<Top>> top_table();

@@ -41,6 +41,9 @@ struct Tolerance {
   // The work takes only a few message delays, so further faults are placed at the start. A scenario
   // without clients always gets these.
   bool short_work = false;
+  bool settings = true;   // other values of the settings that its table marks with varies()
+  bool long_runs = true;  // a few runs are ten times as long
+  bool buggify = true;    // its BUGGIFY points fire
 
   // Returns the tolerance of a protocol that depends on no timing, checks what it reads, and
   // recovers from its disks even if all servers crash.

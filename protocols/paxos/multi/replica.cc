@@ -19,7 +19,8 @@ void Server::perform(Ctx& ctx) {
   if (!commanders.empty()) commanders.pop_front();
   slot_in = std::max(slot_in, slot_out);
   const uint64_t every = ctx.config().snapshot.every;
-  if (every > 0 && slot_out - 1 >= log.base() + every) take_snapshot(ctx);
+  if (every == 0) return;
+  if (slot_out - 1 >= log.base() + every || ctx.buggify(Pick::early_snapshot)) take_snapshot(ctx);
 }
 
 void Server::execute(uint64_t slot, Ctx& ctx) {
@@ -41,7 +42,8 @@ void Server::execute(uint64_t slot, Ctx& ctx) {
 void Server::on(const CatchUp& request, NodeId from, Ctx& ctx) {
   if (lost || request.slot >= slot_out) return;
   if (request.slot <= log.base()) return send_snapshot(from, request.slot, ctx);
-  const uint64_t end = std::min(slot_out, request.slot + uint64_t{ctx.config().max_batch});
+  uint64_t end = std::min(slot_out, request.slot + uint64_t{ctx.config().max_batch});
+  if (end > request.slot + 1 && ctx.buggify(Pick::short_catch_up)) end = request.slot + 1;
   if (!begin_transfer(from, request.slot, end - 1, ctx)) return;
   Decisions decisions{slot_out - 1, {}};
   for (uint64_t slot = request.slot; slot < end; ++slot) decisions.pvalues.push_back(log.at(slot));

@@ -42,7 +42,8 @@ using paxos::Voters;
 BOOST_DEFINE_FIXED_ENUM_CLASS(Role, uint8_t, follower, scout, leader)
 BOOST_DEFINE_FIXED_ENUM_CLASS(ServerTimer, uint8_t, election, heartbeat, rebuild, reconfigure,
                               batch)
-BOOST_DEFINE_FIXED_ENUM_CLASS(ServerPick, uint8_t, election_timeout, nonce)
+BOOST_DEFINE_FIXED_ENUM_CLASS(ServerPick, uint8_t, election_timeout, nonce, short_catch_up,
+                              early_snapshot)
 BOOST_DEFINE_FIXED_ENUM_CLASS(ServerArea, uint8_t, acceptor, journal, snapshot)
 
 // Phase 2 of one slot: who has accepted.

@@ -34,6 +34,7 @@ void Evidence::add(const Evidence& more) {
   for (const auto& [name, times] : more.operations) operations[name] += times;
   for (const auto& [name, times] : more.damage) damage[name] += times;
   for (const auto& [names, times] : more.unhandled) unhandled[names] += times;
+  for (const auto& [servers, times] : more.cluster_sizes) cluster_sizes[servers] += times;
 }
 
 std::vector<std::string> Evidence::faults_without_effect() const { return never_counted(faults); }

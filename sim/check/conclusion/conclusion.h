@@ -54,6 +54,7 @@ struct Evidence {
   std::map<std::string, uint64_t> damage{};  // the runs in which each file pattern was damaged
   // The runs in which a type of node had no handler for a type of message.
   std::map<std::pair<std::string, std::string>, uint64_t> unhandled{};
+  std::map<uint64_t, uint64_t> cluster_sizes{};  // the runs with each number of servers
 
   void add(const Evidence& more);
   std::vector<std::string> faults_without_effect() const;

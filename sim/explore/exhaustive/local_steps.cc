@@ -34,7 +34,7 @@ bool LocalSteps::Odometer::answer(const Site& site, uint64_t bound, uint64_t& va
   if (!lost && !pick) return true;
   // A pick among all 64-bit numbers is a coin: its ends stand for its sides.
   const uint64_t values = bound == 0 ? 2 : bound;
-  if (lost || (values > 1 && values <= most_picks_)) {
+  if (lost || is_buggify(site) || (values > 1 && values <= most_picks_)) {
     if (place_ == digits_.size()) digits_.push_back({0, values});
     const uint64_t digit = digits_[place_++].value;
     value = bound == 0 ? ~uint64_t{0} * digit : digit;
@@ -54,6 +54,7 @@ bool LocalSteps::Odometer::advance() {
 LocalSteps::LocalSteps(const RunSpec& spec, uint32_t most_picks)
     : cast_(make_cast(spec)), disk_config_(latency_alone(spec.disk)), odometer_(most_picks) {
   SIM_ASSERT(cast_.groups.size() == 1);
+  if (!spec.buggify.zero()) choices_.delegate_buggify();
   for (size_t t = 0; t < cast_.tables.size(); ++t) {
     SIM_ASSERT(cast_.tables[t]->copyable());
     table_of_.insert(table_of_.end(), cast_.tables[t]->size(), static_cast<uint8_t>(t));

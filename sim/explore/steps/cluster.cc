@@ -34,6 +34,7 @@ SteppedCluster::SteppedCluster(const RunSpec& spec, Cast cast)
     links_[i].shortest = network.link(NodeId(i / size()), NodeId(i % size())).delay.shortest();
   }
   choices_.set_strategy(this);
+  choices_.delegate_buggify();
 }
 
 bool SteppedCluster::answer(const Site& site, uint64_t bound, uint64_t& value) {
