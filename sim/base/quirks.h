@@ -37,6 +37,8 @@ inline constexpr Quirk swarm_spares_ruled_links = ended_by("0.4");
 inline constexpr Quirk no_aimed_faults = ended_by("0.8");
 // A run that misses its liveness bound is not continued.
 inline constexpr Quirk no_grace_period = ended_by("0.8");
+// The grace period and the default swarm do not follow the protocol's timers.
+inline constexpr Quirk fixed_time_scale = ended_by("0.10");
 // Clients issue no fresh operations after healing, and liveness requires no response.
 inline constexpr Quirk liveness_without_requests = ended_by("0.8");
 // A test may pass although no request is answered, or none succeeds before healing.
