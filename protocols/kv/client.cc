@@ -31,7 +31,8 @@ bool answers_with_value(Function function) {
 
 void Lane::encode(Encoder& out) const {
   for_each_field(*this, [&](std::string_view name, const auto& field) {
-    const bool unset = name == "resent" ? !resent : name == "fresh" && fresh == Fresh::none;
+    const bool unset = (name == "resent" && !resent) || (name == "fresh" && fresh == Fresh::none) ||
+                       (name == "checks" && checks.empty());
     if (!unset) ordain::encode(out, field);
   });
 }

@@ -48,6 +48,17 @@ struct Hold {
   BOOST_DESCRIBE_CLASS(Hold, (), (token, lock, writes), (), ())
 };
 
+// The progress of the liveness check through the servers, if each must answer.
+struct ServerChecks {
+  std::vector<NodeId> remaining{};
+  NodeId current{};
+  bool redirected = false;  // `current` has answered this operation with a redirect
+  BOOST_DESCRIBE_CLASS(ServerChecks, (), (remaining, current, redirected), (), ())
+
+  bool empty() const { return remaining.empty() && !current.valid(); }
+  bool awaits_current() const { return current.valid() && !redirected; }
+};
+
 struct Lane {
   Command command;        // under way while sequence > 0
   NodeId server;          // asked in this try, of its own accord: a stale hint must not keep it
@@ -58,10 +69,12 @@ struct Lane {
   Hold hold;
   bool resent = false;  // to a restarted site, which may have executed it before its crash
   Fresh fresh = Fresh::none;
-  BOOST_DESCRIBE_CLASS(Lane, (), (command, server, attempts, followed, sent, hold, resent, fresh),
-                       (), ())
+  ServerChecks checks{};
+  BOOST_DESCRIBE_CLASS(Lane, (),
+                       (command, server, attempts, followed, sent, hold, resent, fresh, checks), (),
+                       ())
 
-  // Adds `resent` and `fresh` only if they are set, so that they change no other digest.
+  // Adds the last three only if they are set, so that they change no other digest.
   void encode(Encoder& out) const;
 };
 
@@ -112,7 +125,7 @@ struct Client {
   // client_workload.cc: what it asks for, and what it learns from the answers
   Command draw_command(const Lane& lane, Ctx& ctx);
   void draw_on_registers(Fresh fresh, Command& command, Ctx& ctx);
-  void draw_transaction(Command& command, Ctx& ctx);
+  void draw_transaction(Fresh fresh, Command& command, Ctx& ctx);
   void draw_on_locks(Fresh fresh, const Hold& hold, Command& command, Ctx& ctx);
   void draw_on_queues(Fresh fresh, Command& command, Ctx& ctx);
   void draw_on_accounts(Fresh fresh, Command& command, Ctx& ctx);
@@ -121,6 +134,9 @@ struct Client {
 
   // client_liveness.cc
   bool checks_liveness() const;
+  static bool persists(const Lane& lane, const Config& config);
+  bool has_stage(Fresh stage, const Hold& hold, const Config& config) const;
+  Fresh advance_check(Fresh ended, Lane& lane, const Config& config) const;
   void begin_fresh(uint64_t lane, Fresh stage, Ctx& ctx);
   void continue_fresh(uint64_t lane, const Lane& ended, const OpEvent& event, Ctx& ctx);
   static bool satisfies_check(const Lane& lane, OpPhase phase, const Config& config);

@@ -55,7 +55,10 @@ struct ClientConfig {
     return opens_sessions() || (service == Service::locks && lease.ns > 0);
   }
 
-  bool checks_liveness = true;  // issues fresh operations after healing (protocols/kv/fresh.h)
+  bool checks_liveness = true;       // issues fresh operations after healing (protocols/kv/fresh.h)
+  bool checks_whole_service = true;  // also retries and further kinds, not only a write and a read
+  bool checks_every_server = false;  // each healthy server must answer each kind
+  bool searches_bank_briefly = true;
 
   // Operations are dealt out evenly; the first clients get what is left over.
   uint64_t share(uint32_t client) const {

@@ -66,7 +66,7 @@ void Client::draw_on_registers(Fresh fresh, Command& command, Ctx& ctx) {
     return;
   }
   if (config.transactions.num > 0 && config.transactions.hit(ctx.pick(Pick::transaction, 0))) {
-    return draw_transaction(command, ctx);
+    return draw_transaction(fresh, command, ctx);
   }
   if (draws_read(fresh, ctx)) {
     command.function = config.read;
@@ -85,7 +85,7 @@ void Client::draw_on_registers(Fresh fresh, Command& command, Ctx& ctx) {
 
 // Over a few neighbouring keys, each read, written, or compared with what was last seen and then
 // written. Reads and compares come first.
-void Client::draw_transaction(Command& command, Ctx& ctx) {
+void Client::draw_transaction(Fresh fresh, Command& command, Ctx& ctx) {
   const auto& config = ctx.config();
   const uint32_t most = std::min({config.transaction_keys, config.keys, kMaxTransactionKeys});
   const uint64_t count = 1 + ctx.pick(Pick::parts, most);
@@ -97,7 +97,8 @@ void Client::draw_transaction(Command& command, Ctx& ctx) {
     if (choices[i] == PartChoice::write) continue;
     const uint64_t key = (first + i) % config.keys;
     const auto known = seen.find(key);
-    const bool compares = choices[i] == PartChoice::compare_and_write && known != seen.end();
+    const bool compares =
+        choices[i] == PartChoice::compare_and_write && known != seen.end() && !is_issued(fresh);
     compares ? parts.add({PartKind::compare, true, key, known->second})
              : parts.add({PartKind::read, false, key, 0});
   }

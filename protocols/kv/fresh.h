@@ -1,6 +1,9 @@
 // The clients' part of the liveness check. After healing, each client issues a fresh write and then
 // a fresh read, and retries each until it is answered. They are part of the history, marked with
 // OpEvent::fresh, and operations_complete.h waits for them.
+//
+// The first kv::Client goes on with the workload's other kinds of operation. If every server must
+// answer, it then repeats all stages at each healthy one.
 #pragma once
 
 #include <algorithm>
@@ -12,9 +15,11 @@
 namespace ordain::kv {
 
 // due: the write follows the operation that was in flight at healing.
-BOOST_DEFINE_FIXED_ENUM_CLASS(Fresh, uint8_t, none, due, write, read)
+// retry: the operation was in flight at healing, and another lane makes the fresh ones.
+BOOST_DEFINE_FIXED_ENUM_CLASS(Fresh, uint8_t, none, due, write, read, cas, txn, fenced_write,
+                              release, retry)
 
-inline bool is_issued(Fresh stage) { return stage == Fresh::write || stage == Fresh::read; }
+inline bool is_issued(Fresh stage) { return stage >= Fresh::write && stage < Fresh::retry; }
 
 // Returns the stage that follows the operation of `stage`.
 inline Fresh next_stage(Fresh stage) {

@@ -43,6 +43,19 @@ void OperationsComplete::on_heal(const std::vector<NodeId>& core) {
   }
 }
 
+bool OperationsComplete::reached() const {
+  return waiting_.empty() && fresh_.empty() &&
+         std::none_of(checks_.begin(), checks_.end(),
+                      [](const auto& entry) { return entry.second.awaits_retry(); });
+}
+
+// The service has recovered when each client's write and read have succeeded.
+bool OperationsComplete::is_exempt_from_deadline() const {
+  return checks_whole_service_ && waiting_.empty() &&
+         std::all_of(fresh_.begin(), fresh_.end(),
+                     [&](const auto& entry) { return checks_.at(entry.first).passed >= 2; });
+}
+
 std::string OperationsComplete::pending() const {
   std::vector<std::string> unanswered, operations;
   for (const auto& [client, share] : shares_) {

@@ -1,4 +1,5 @@
-// Liveness as clients see it: after healing, each client's fresh operations (fresh.h) are answered.
+// Liveness as clients see it: after healing, each client's fresh operations (fresh.h) are answered,
+// and so are its operations that were in flight.
 // A client that issues none needs one response, unless it has no operations left. Giving up
 // (indeterminate) is no response.
 #pragma once
@@ -7,6 +8,7 @@
 #include <set>
 
 #include "protocols/kv/client_config.h"
+#include "sim/base/small_map.h"
 #include "sim/check/hears.h"
 
 namespace ordain::kv {
@@ -21,9 +23,10 @@ class OperationsComplete : public Hears<OperationsComplete> {
   void on_operation(const OpRecord& record, Report&) override;
   void on_lifecycle(NodeId node, Lifecycle what, const FactEvent& place, Report&) override;
   void on_heal(const std::vector<NodeId>& core) override;
-  bool reached() const override { return waiting_.empty() && fresh_.empty(); }
+  bool reached() const override;
   std::string pending() const override;
   std::string progress(Time now) const override;
+  bool is_exempt_from_deadline() const override;
 
  private:
   uint32_t servers_;
@@ -34,6 +37,16 @@ class OperationsComplete : public Hears<OperationsComplete> {
   std::set<NodeId> answered_;         // clients with a response since healing
   std::map<NodeId, Function> fresh_;  // the fresh operation that each client waits for
   Time first_fresh_ = Time::max();
+
+  struct Checks {
+    SmallMap<uint64_t, Function> in_flight{};  // by number: those issued before healing
+    bool began = false;  // the client has issued a fresh operation, so it also retries the others
+    uint64_t passed = 0;
+    NodeId server{};  // that must answer the fresh operation
+    bool awaits_retry() const { return began && !in_flight.empty(); }
+  };
+  bool checks_whole_service_ = false;
+  std::map<NodeId, Checks> checks_;  // by client
 };
 
 }  // namespace ordain::kv

@@ -30,6 +30,10 @@ std::vector<PropertyEntry> transaction_properties();
 void add_machine(Protocol& protocol, const std::string& folder,
                  const std::string& divergence = "state_machine_safety");
 
+// Declares that servers report this fact, with the fields `client` and `sequence`, when they
+// execute a command. A bank's history then needs no search. Call it after add_machine().
+void declare_executed(Protocol& protocol, const FactType& fact);
+
 // Of those mutants, the plan's: for the protocol's configuration, and StateMachine::apply().
 MutantSet planted_mutants(const ClusterPlan& plan);
 

@@ -167,6 +167,23 @@ struct AdminEnded {
   BOOST_DESCRIBE_CLASS(AdminEnded, (), (number, command, done), (), ())
 };
 
+// After healing, the operator retries this request until it is done.
+struct AdminResumed {
+  uint64_t number = 0;
+  AdminCommand command = AdminCommand::transfer;
+  NodeId server;       // the first that it names
+  NodeBits servers{};  // all that a membership change names
+  BOOST_DESCRIBE_CLASS(AdminResumed, (), (number, command, server, servers), (), ())
+};
+
+// A leader grants a pre-vote, or accepts a candidate's term despite stickiness. By its own clock,
+// a quorum last replied `silence` ago.
+struct LeaderYielded {
+  NodeId candidate;
+  Duration silence;
+  BOOST_DESCRIBE_CLASS(LeaderYielded, (), (candidate, silence), (), ())
+};
+
 // Leadership transfer: the leader stops taking commands; has brought the target up to date and told
 // it to stand; or takes commands again, as nothing has come of it.
 struct TransferBegan {

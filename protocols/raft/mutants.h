@@ -72,7 +72,10 @@ enum class Mutant : uint8_t {
   stale_ack,
   snap_drops_log,
   stale_refusal,
-  retry_storm
+  retry_storm,
+  sole_voter_ignores_reads,
+  transfer_prevotes,
+  leader_not_sticky
 };
 
 struct Config;

@@ -301,6 +301,7 @@ struct Server {
   LocalTime quorum_heard_at(const Ctx& ctx) const;
   bool hears_a_leader(const Ctx& ctx) const;
   bool ignores(const RequestVote& request, NodeId candidate, Ctx& ctx);
+  void report_yielding(NodeId candidate, Ctx& ctx) const;
   bool has_lost_its_quorum(const Ctx& ctx) const;
 
   // check_disk.cc

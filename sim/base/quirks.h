@@ -45,9 +45,15 @@ inline constexpr Quirk liveness_without_requests = ended_by("0.8");
 inline constexpr Quirk idle_tests_pass = ended_by("0.8");
 // The limit on messages in flight does not depend on the number of nodes.
 inline constexpr Quirk fixed_message_limit = ended_by("0.8");
+// Liveness requires only a write and a read, and a kind of operation need never succeed.
+inline constexpr Quirk liveness_of_writes_and_reads = ended_by("0.10");
 
 // Bundled protocols
 
+// A Raft leader does not report that it supports another candidate.
+inline constexpr Quirk leaders_yield_silently = ended_by("0.10");
+// A bank's history is searched for as many steps as a register's.
+inline constexpr Quirk long_bank_search = ended_by("0.10");
 // Raft and Multi-Paxos behave as their mutant retry_storm does.
 inline constexpr Quirk retry_storms = ended_by("0.8");
 // Leases are timed by the clock that can jump.

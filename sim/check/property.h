@@ -175,6 +175,15 @@ class Property {
   virtual std::string progress(Time /*now*/) const { return ""; }
   // The end of a run: judge what can only be judged then.
   virtual void finish(Report&) {}
+
+  // Returns whether healing must keep a node that is neither a server nor a client, such as an
+  // operator, if these servers are healthy.
+  virtual bool needs_after_healing(NodeId /*node*/, const std::vector<NodeId>& /*healthy*/) const {
+    return false;
+  }
+  // Of a pending goal: whether it waits only for checks that follow the recovery. A scenario's
+  // deadline is for the recovery, so these checks always get a grace period.
+  virtual bool is_exempt_from_deadline() const { return false; }
 };
 
 // Implements clone() for a copyable property: struct P : PropertyOf<P> {...}. Base is a property

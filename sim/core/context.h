@@ -30,7 +30,8 @@ struct CtxSource {
   uint16_t group = 0;       // for which it acts: that it belongs to, or one that it takes part in
   uint16_t heard = 0;       // the group in which the message at hand was sent
   Duration clock_offset{};  // what skew, jumps and freezes have added to `now`
-  const ProgramMachine* program_machines = nullptr;  // by node in the world; may be null
+  const ProgramMachine* program_machines = nullptr;      // by node in the world; may be null
+  const std::vector<NodeId>* healthy_servers = nullptr;  // only in on_liveness_phase
 };
 
 class Ctx {
@@ -49,6 +50,10 @@ class Ctx {
   uint32_t servers() const { return group_->servers; }
   // The group in which the message at hand was sent: the own one, or one that was asked something.
   uint16_t heard() const { return source_.heard; }
+  // Returns the group's servers that are healed and undamaged; none outside on_liveness_phase.
+  std::vector<NodeId> healthy_servers() const {
+    return source_.healthy_servers != nullptr ? *source_.healthy_servers : std::vector<NodeId>{};
+  }
 
   // --- messages: a send to oneself is delivered at once and never lost
   template <class M>

@@ -35,10 +35,11 @@ struct OpEvent {
   // Of an invocation: the liveness check waits for this operation. Of a completion: the response
   // satisfies the check.
   bool fresh = false;
+  NodeId server{};  // of a fresh invocation: the server that must answer it, if any
 };
 BOOST_DESCRIBE_STRUCT(OpEvent, (),
                       (phase, function, number, key, value, new_value, has_value, body, asked,
-                       fresh))
+                       fresh, server))
 
 // ctx.operation(own_operation(OpPhase::invoke, 1, Add{7})); later OpPhase::ok with its result.
 template <class Body>

@@ -69,6 +69,19 @@ bool GroupMonitor::core_suffices(const std::vector<NodeId>& core) const {
                      [&](const auto& property) { return property->core_suffices(core); });
 }
 
+bool GroupMonitor::needs_after_healing(NodeId node, const std::vector<NodeId>& healthy) const {
+  return std::any_of(properties_.begin(), properties_.end(), [&](const auto& property) {
+    return property->needs_after_healing(node, healthy);
+  });
+}
+
+bool GroupMonitor::is_exempt_from_deadline() const {
+  return std::all_of(properties_.begin(), properties_.end(), [](const auto& property) {
+    return property->kind() != PropertyKind::eventually || property->reached() ||
+           property->is_exempt_from_deadline();
+  });
+}
+
 void GroupMonitor::finish(Report& report) {
   for (const auto& property : properties_) property->finish(report);
 }

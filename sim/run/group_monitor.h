@@ -27,6 +27,8 @@ class GroupMonitor {
 
   void heal(const std::vector<NodeId>& core);
   bool core_suffices(const std::vector<NodeId>& core) const;
+  bool needs_after_healing(NodeId node, const std::vector<NodeId>& healthy) const;
+  bool is_exempt_from_deadline() const;  // every pending goal is
   void finish(Report& report);
 
   bool goals_reached();  // every `eventually` property holds

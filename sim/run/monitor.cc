@@ -80,6 +80,11 @@ bool Monitor::goals_reached() {
                      [](GroupMonitor& group) { return group.goals_reached(); });
 }
 
+bool Monitor::is_exempt_from_deadline() const {
+  return std::all_of(groups_.begin(), groups_.end(),
+                     [](const GroupMonitor& group) { return group.is_exempt_from_deadline(); });
+}
+
 void Monitor::report_missed_goals(uint64_t event, Time now) {
   for (uint16_t g = 0; g < groups_.size(); ++g)
     listeners(g).report_missed_goals(event, now, report_);

@@ -20,6 +20,8 @@ class Monitor {
   bool core_suffices(uint16_t group, const std::vector<NodeId>& core) const {
     return groups_[group].core_suffices(core);
   }
+  const GroupMonitor& of(uint16_t group) const { return groups_[group]; }
+  bool is_exempt_from_deadline() const;  // every pending goal is
   void finish();
 
   // A node's code threw; no node: the run itself did.

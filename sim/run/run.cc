@@ -199,6 +199,9 @@ bool Run::step() {
 void Run::reach_deadline() {
   constexpr uint32_t kMostGracePeriods = 10;
   if (monitor_.goals_reached()) return end();  // only a response is missing
+  if (liveness_.grace == Duration{} && monitor_.is_exempt_from_deadline()) {
+    liveness_.grace = std::max(kDefaultGrace, liveness_.bound);
+  }
   Monitor missed = monitor_;
   missed.report_missed_goals(world_.trace().count(), world_.now());
   const bool stuck = missed.report().violations().size() > report().violations().size();

@@ -83,13 +83,17 @@ std::vector<NodeId> Run::choose_core(uint16_t group) {
   if (!found && !suffices(sound) && suffices(all)) found = all;
   std::vector<NodeId> core = found.value_or(sound);
   widen_to_max_down(group, core);
-  // Clients are in it; a node behind them, which a protocol has for its own ends (an operator), is
-  // not: what it asks for is over with the safety phase.
+  std::vector<NodeId> healthy = sound;
+  std::erase_if(healthy, [&](NodeId id) { return std::count(core.begin(), core.end(), id) == 0; });
+  // Clients are in it. A node behind them, such as an operator, is in it if a property needs it.
   const uint32_t clients = sizes_[group].clients;
   const uint32_t nodes = std::min(members.size, world_.size() - members.first);
   const bool all_stay = clients == 0 || !members.naming.services.empty();
   const uint32_t end = all_stay ? members.parties + nodes : members.servers + clients;
   for (uint32_t i = members.servers; i < end; ++i) core.push_back(NodeId(i));
+  for (NodeId node(end); node.value < members.parties + nodes; ++node.value) {
+    if (monitor_.of(group).needs_after_healing(node, healthy)) core.push_back(node);
+  }
   return core;
 }
 

@@ -352,10 +352,17 @@ void World::heal(const std::vector<NodeId>& core) {
     resume(node);
     restart(node);
   }
+  std::vector<std::vector<NodeId>> healthy(groups().size());
+  for (NodeId node : core) {
+    const Group& members = groups()[group(node)];
+    const NodeId number = members.inside(node);
+    if (number.value < members.servers && !is_damaged(node)) healthy[group(node)].push_back(number);
+  }
   for (NodeId node : core) {
     if (!population_.status(node).up) continue;
     NodeTable& table = population_.table(node);
-    const CtxSource source = window(node, group(node));
+    CtxSource source = window(node, group(node));
+    source.healthy_servers = &healthy[group(node)];
     handle(node, [&] { table.begin_liveness_phase(population_.slot(node), source); });
   }
 }

@@ -68,7 +68,15 @@ void Pending::reply(const Store& committed, Ctx& ctx) {
 }
 
 void add_clients(Protocol& protocol, Workloads offered) {
-  ordain::add_clients<Client>(protocol, {}, client_config);
+  add_clients(protocol, offered, Responders::any_server);
+}
+
+void add_clients(Protocol& protocol, Workloads offered, Responders responders) {
+  ordain::add_clients<Client>(protocol, {}, [responders](const ClusterPlan& plan) {
+    ClientConfig config = client_config(plan);
+    config.checks_every_server = responders == Responders::every_server;
+    return config;
+  });
   if (offered == Workloads::all) {
     // The state machine's own mutants need the protocol's help, so they are left out.
     const size_t own_mutants = protocol.mutants.size();

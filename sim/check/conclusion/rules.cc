@@ -49,6 +49,16 @@ std::string progress(const RuleInput& in) {
          "or set /expect/blocked=true";
 }
 
+// In a few runs, every cas or acquire may be refused by chance.
+std::string every_kind(const RuleInput& in) {
+  constexpr uint64_t kFewestRuns = 10;
+  const std::vector<std::string> kinds = in.evidence->operations_without_success();
+  if (kinds.empty() || in.evidence->watched_runs < kFewestRuns) return "";
+  if (in.may_be_blocked || !progress(in).empty()) return "";
+  return "no " + join(kinds, " or ") +
+         " succeeded in any run; if that is intended, set /expect/blocked=true";
+}
+
 std::string activity(const RuleInput& in) {
   if (in.evidence->invoked > 0 || !in.evidence->properties_had_no_input()) return "";
   return "nothing was checked, because no client ran an operation and no property received a fact";
@@ -99,6 +109,7 @@ constexpr RuleRow kRules[] = {
     {Id::reach, undecided},
     {Id::damage, undecided, At::campaign, programs, Lack::nothing, damage},
     {Id::progress, undecided, At::campaign, all, Lack::results, progress, engine_0_8},
+    {Id::every_kind, undecided, At::campaign, protocol, Lack::results, every_kind, engine_0_10},
     {Id::activity, passed, At::campaign, protocol, Lack::nothing, activity},
     {Id::faults, passed, At::campaign, all, Lack::nothing, faults},
 };
@@ -106,6 +117,7 @@ constexpr RuleRow kRules[] = {
 bool applies(const RuleRow& row, const RuleInput& in) {
   if ((row.subjects >> static_cast<int>(in.subject) & 1) == 0) return false;
   if (row.since == workload_2) return in.plan->version >= 2;
+  if (row.since == engine_0_10) return !in.engine.has(quirk::liveness_of_writes_and_reads);
   return row.since == always || !in.engine.has(quirk::idle_tests_pass);
 }
 

@@ -38,7 +38,7 @@ struct RuleInput {
 
 struct RuleRow {
   enum Subjects : uint8_t { protocol = 1, workload = 2, cluster = 4, programs = 6, all = 7 };
-  enum Since : uint8_t { always, workload_2, engine_0_8 };
+  enum Since : uint8_t { always, workload_2, engine_0_8, engine_0_10 };
 
   VerdictRule rule;
   api::Status status;

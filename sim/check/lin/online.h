@@ -37,6 +37,8 @@ struct OnlineOptions {
   // Steps after which a queue is left to its monitor. Until then a violation can name the state,
   // and equivalent histories have the same encoding.
   uint64_t steps_before_monitor = 1'000;
+  // Steps for each object of the search that RunProperty makes if this checker gives up.
+  uint64_t steps_at_end = 20'000'000;
 };
 
 // Why the state that the operations before it leave does not allow the operation its answer.

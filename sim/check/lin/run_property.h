@@ -41,15 +41,20 @@ class RunProperty : public Property {
     Value value;
   };
   virtual Said said_by(const OpRecord& record) const = 0;
+  // Notes that a server has executed the operation. If the order of these notes explains the
+  // history, no search is needed; a wrong order only costs that search.
+  void note_execution(NodeId client, uint64_t number);
 
  private:
   History recorded() const;
+  bool executions_explain(const History& history) const;
   void violated(ordain::Report& report, std::string why, const OpRecord& at,
                 std::vector<uint64_t> witnesses = {}) const;
 
   OnlineOptions options_;
   OnlineChecker checker_;
   std::vector<OpRecord> heard_;
+  std::vector<OnlineChecker::OperationId> executions_;
 };
 
 }  // namespace ordain::check::lin

@@ -26,8 +26,8 @@
 // PROPERTIES
 //
 //   linearizable          Each operation takes effect at one instant between call and response.
-//   operations_complete   After healing, each client issues a fresh write and a fresh read, and
-//                         retries them until they succeed.
+//   operations_complete   After healing, the operations in flight and a fresh one of each kind are
+//                         retried until they are answered.
 #pragma once
 
 // IWYU pragma: begin_exports
@@ -99,5 +99,9 @@ enum class Workloads : uint8_t {
 // Adds the clients, their workloads and the properties above. Call it once, after make_protocol()
 // or after setting a `build` that makes only the servers.
 void add_clients(Protocol& protocol, Workloads offered = Workloads::registers);
+
+// Which healthy servers must answer after healing. A redirect counts as an answer.
+enum class Responders : uint8_t { any_server, every_server };
+void add_clients(Protocol& protocol, Workloads offered, Responders responders);
 
 }  // namespace ordain::kv
