@@ -43,6 +43,8 @@ inline constexpr Quirk liveness_without_requests = ended_by("0.8");
 inline constexpr Quirk idle_tests_pass = ended_by("0.8");
 // The limit on messages in flight does not depend on the number of nodes.
 inline constexpr Quirk fixed_message_limit = ended_by("0.8");
+// Neither the default swarm nor `explore` lets a crash interrupt a broadcast.
+inline constexpr Quirk atomic_broadcasts = ended_by("0.10");
 
 // Bundled protocols
 

@@ -27,12 +27,14 @@
 
 #include <algorithm>
 #include <memory>
+#include <span>
 #include <variant>
 #include <vector>
 
 #include "sim/base/make_as.h"
 #include "sim/core/context.h"
 #include "sim/core/durable.h"
+#include "sim/core/message_shape.h"
 #include "sim/core/mutant.h"
 #include "sim/core/node_hooks.h"
 
@@ -82,6 +84,8 @@ class NodeTable {
                             JsonWriter& out) const = 0;
   virtual std::string_view timer_name(uint8_t timer) const = 0;
   virtual std::string_view pick_name(uint8_t pick) const = 0;
+  // Returns the types that its nodes handle. A shape without a name stands for unknown types.
+  virtual std::span<const MessageShape> message_shapes() const { return kMessageShapes<void>; }
 
  protected:
   // At the end of each handler.
@@ -297,6 +301,9 @@ class TypedNodes final : public NodeTable {
     } else {
       return "?";
     }
+  }
+  std::span<const MessageShape> message_shapes() const override {
+    return kMessageShapes<typename N::Messages>;
   }
 
   // For tests and goals that look at a node directly.

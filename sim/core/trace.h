@@ -3,8 +3,9 @@
 // What the numbers `a` and `b` mean depends on the kind:
 //   send        a = n of the message on its link, b = delay in ns (0 when it is dropped)
 //   deliver     a = n of the message on its link, b = 1 for the copy of a duplicated one
-//   drop        a = n of the message on its link, detail = DropCause
-//   duplicate   a = n of the message on its link, b = the second copy's delay in ns
+//   drop        a = n of the message on its link, detail = DropCause; b = 1: a fault selected it
+//   duplicate   a = n of the message on its link, b = the second copy's delay in ns;
+//               detail = 1: a fault selected it
 //   corrupt     a = n of the message on its link
 //   timer       detail = timer, a = key; b = what the work cost that it ends, in ns
 //   write       a = n of the disk write, b = records in it          (submitted)
@@ -63,6 +64,9 @@ struct FaultNote {
   NodeId caller{};                         // the node at whose crash point the fault was injected
   std::string call{};                      // "after truncating data.json"
   bool is_exit = false;  // no fault has killed the program; it has ended by itself
+  // Of a fault that selects messages: "Accept messages from n1 to n3 are dropped". Of a crash that
+  // interrupts a broadcast: "before Commit reaches n3".
+  std::string messages{};
 };
 
 struct TraceEvent {

@@ -4,6 +4,7 @@
 // spelled, if it has more than a target.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -53,6 +54,8 @@ BOOST_DEFINE_ENUM_CLASS(ClockChange, jump, drift, freeze, thaw)
 
 BOOST_DEFINE_ENUM_CLASS(MaintenanceKind, terminate, rolling_restart, upgrade, admin)
 
+struct MessageFault;  // message_fault.h
+
 struct ActionText {
   std::string_view name;
   std::string_view about;
@@ -70,6 +73,8 @@ struct Crash {
                                     "the crash of ", "the node was already down"};
   Target target{};
   std::optional<FileDamage> damage{};  // to each target's files while it is down
+  // The receivers that miss the target's last messages: `all`, `nodes`, or `any` for a sampled set.
+  std::optional<Target> unsent_to{};
   bool lasts() const { return true; }
 };
 
@@ -157,6 +162,7 @@ struct Hold {
                                     "no message was on these links meanwhile"};
   Target target{};
   Target other{};
+  std::shared_ptr<const MessageFault> messages{};  // null: it holds whole links
   bool lasts() const { return true; }
 };
 
@@ -174,6 +180,8 @@ struct Link {
   Target other{};
   LinkConfig config{};
   uint32_t settings = kEverySetting;  // those of `config` that the fault changes
+  // If set, the fault drops, delays or duplicates these messages, and changes no setting.
+  std::shared_ptr<const MessageFault> messages{};
   bool lasts() const { return true; }
 };
 

@@ -77,10 +77,16 @@ void FaultEngine::on_fact(const FactEvent& event, NodeId reporter, const Choices
     if (trigger.kind != TriggerKind::fact || exhausted(i) ||
         !matches(trigger.fact, event, reporter))
       continue;
-    if (++states_[i].matches < trigger.nth) continue;
-    out.push_back(schedule(i, event.time, choices));
-    out.back().reporter = reporter;
+    if (const auto strike = on_match(i, event.time, reporter, choices)) out.push_back(*strike);
   }
+}
+
+std::optional<Strike> FaultEngine::on_match(uint32_t place, Time now, NodeId reporter,
+                                            const Choices& choices) {
+  if (exhausted(place) || ++states_[place].matches < rules_[place].trigger.nth) return std::nullopt;
+  Strike out = schedule(place, now, choices);
+  out.reporter = reporter;
+  return out;
 }
 
 bool FaultEngine::next(StrikeId struck, Time now, const Choices& choices, Strike& out) {

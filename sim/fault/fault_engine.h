@@ -32,6 +32,8 @@ class FaultEngine {
   // The strikes that a fact sets off; `reporter` is the node of the world that reported it.
   void on_fact(const FactEvent& event, NodeId reporter, const Choices& choices,
                std::vector<Strike>& out);
+  // Counts a match of the trigger of the rule at `place`, and returns the strike that it sets off.
+  std::optional<Strike> on_match(uint32_t place, Time now, NodeId reporter, const Choices& choices);
   bool watches_facts() const { return watches_facts_; }
   // A recurring rule has struck: when it does so next, if it does.
   bool next(StrikeId struck, Time now, const Choices& choices, Strike& out);

@@ -33,6 +33,8 @@ struct FactPattern {
 
 BOOST_DEFINE_ENUM_CLASS(TriggerKind, at, every, fact)
 
+struct MessageTrigger;  // message_fault.h
+
 struct Trigger {
   TriggerKind kind = TriggerKind::at;
   Time at;                         // at: the moment; every: the first interval starts here
@@ -41,6 +43,8 @@ struct Trigger {
   uint32_t nth = 1;                // fact: strikes first at the nth match
   uint32_t times = 1;              // strikes at most so often; 0: without limit
   Duration after_low, after_high;  // strikes so much later
+  // fact: if set, a message takes the place of the fact, and `fact.type` is null
+  std::shared_ptr<const MessageTrigger> message{};
 };
 
 // The call for which a kill or crash waits once it is due.

@@ -64,7 +64,7 @@ void Network::set_ports(Ports ports) {
 
 void Network::look_for_rules() {
   combined_rules_ = 0;
-  default_is_plain_ = config_.links.empty() && is_plain(config_.all) && ports_.empty();
+  default_is_plain_ = !watched_ && config_.links.empty() && is_plain(config_.all) && ports_.empty();
 }
 
 void Network::add_rule(LinkRule rule) {

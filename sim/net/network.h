@@ -52,6 +52,12 @@ class Network {
     return true;
   }
 
+  // Makes send_usual() decline every message from now on.
+  void watch_sends() {
+    watched_ = true;
+    look_for_rules();
+  }
+
   // What happens to a message of `bytes` that `from` sends to `to` now.
   Fate send(NodeId from, NodeId to, uint32_t bytes, Time now, const Choices& choices);
   // The delay from now on of a message that was held until now.
@@ -100,7 +106,8 @@ class Network {
   uint32_t nodes_ = 0;
   NetworkConfig config_;
   bool default_is_plain_ = true;  // no loss, duplication, ... in config_.all, no rules and ports
-  Duration shortest_;             // of config_.all.delay
+  bool watched_ = false;
+  Duration shortest_;  // of config_.all.delay
   LinkTable table_;
   Ports ports_;
   Cuts cuts_;

@@ -46,6 +46,7 @@ struct ExploreSpec {
   Reduction reduction = Reduction::none;
   bool symmetry = false;  // servers that the protocol calls alike are interchangeable
   uint64_t max_states = 20'000'000;
+  bool partial_broadcasts = true;  // a crashed node's last messages may be lost
 };
 
 }  // namespace ordain

@@ -22,6 +22,7 @@ struct FaultContext {
   bool has_leader = false;  // declared by a protocol; a fact named `elected` counts without it
   bool runs_programs = false;
   const MaintenanceCatalog* maintenance = nullptr;
+  class MessageCatalog* messages = nullptr;  // null: the types of messages are not checked
 };
 
 inline constexpr size_t kMaxFaults = 10'000;

@@ -29,6 +29,9 @@ class MixedNodes final : public NodeTable {
   bool copyable() const override { return common().copyable(); }
   std::string_view timer_name(uint8_t timer) const override { return common().timer_name(timer); }
   std::string_view pick_name(uint8_t pick) const override { return common().pick_name(pick); }
+  std::span<const MessageShape> message_shapes() const override {
+    return common().message_shapes();
+  }
 
   std::unique_ptr<NodeTable> clone() const override {
     std::vector<std::unique_ptr<NodeTable>> copies;

@@ -44,6 +44,8 @@ struct Tolerance {
   bool settings = true;   // other values of the settings that its table marks with varies()
   bool long_runs = true;  // a few runs are ten times as long
   bool buggify = true;    // its BUGGIFY points fire
+  // A crash may lose the messages that the node has just sent, even without `loss`.
+  bool partial_broadcasts = true;
 
   // Returns the tolerance of a protocol that depends on no timing, checks what it reads, and
   // recovers from its disks even if all servers crash.

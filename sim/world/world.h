@@ -249,8 +249,9 @@ class World {
   void carry_out(NodeId node, Effect& effect, const EffectList& list);
   void send(NodeId node, Effect& effect);
   void send_unusual(NodeId node, Effect& effect);
-  void transmit(NodeId from, NodeId to, uint16_t channel, Payload payload, uint32_t number,
-                Duration delay, uint8_t flags = 0);
+  // Returns the slot of the message.
+  uint32_t transmit(NodeId from, NodeId to, uint16_t channel, Payload payload, uint32_t number,
+                    Duration delay, uint8_t flags = 0);
   void set_timer(NodeId node, const Effect& effect);
   Duration overridden_wait(NodeId node, uint64_t nth, Duration after) const;
   void cancel_timer(NodeId node, const Effect& effect);
@@ -258,6 +259,8 @@ class World {
   void arm(NodeId node, uint32_t place, Time deadline);
   void report(NodeId node, uint16_t channel, const Fact& fact);
   void record(NodeId node, uint16_t channel, const OpEvent& op);
+
+  friend class MessageFaults;  // message_faults.h
 
   // world_work.cc
   void work(NodeId node, const Effect& effect);
@@ -402,7 +405,8 @@ class World {
   std::vector<Strike> strikes_;  // scratch
   CrashPoints crash_points_;
   std::vector<bool> program_groups_;
-  std::vector<ProgramMachine> program_machines_;  // by node; empty without programs
+  std::vector<ProgramMachine> program_machines_;              // by node; empty without programs
+  std::shared_ptr<struct MessageFaultState> message_faults_;  // null unless a rule needs it
 };
 
 [[gnu::always_inline]] inline uint32_t World::schedule(Time at, PendingKind kind, NodeId node) {
@@ -427,9 +431,9 @@ inline void World::requeue(uint32_t slot, Time at) {
   queue_.push({static_cast<uint64_t>(at.ns), pending.order});
 }
 
-[[gnu::always_inline]] inline void World::transmit(NodeId from, NodeId to, uint16_t channel,
-                                                   Payload payload, uint32_t number, Duration delay,
-                                                   uint8_t flags) {
+[[gnu::always_inline]] inline uint32_t World::transmit(NodeId from, NodeId to, uint16_t channel,
+                                                       Payload payload, uint32_t number,
+                                                       Duration delay, uint8_t flags) {
   const uint32_t slot = schedule(now_ + delay, PendingKind::message, to);
   Pending& pending = pool_[slot];
   pending.payload = std::move(payload);
@@ -437,6 +441,7 @@ inline void World::requeue(uint32_t slot, Time at) {
   pending.number = number;
   pending.channel = channel;
   pending.flags = flags;
+  return slot;
 }
 
 // The place of the timer that the effect names; the caller arms it.

@@ -12,7 +12,8 @@ namespace ordain {
   ++messages_.sent;
   if (to == node) {  // to oneself: at once, and not over the network
     trace_.message(now_, EventKind::send, 0, effect.channel, node, to, 0, 0, effect.payload);
-    return transmit(node, to, effect.channel, std::move(effect.payload), 0, Duration{});
+    transmit(node, to, effect.channel, std::move(effect.payload), 0, Duration{});
+    return;
   }
   uint32_t number = 0;
   Duration delay;
