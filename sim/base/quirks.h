@@ -47,6 +47,8 @@ inline constexpr Quirk idle_tests_pass = ended_by("0.8");
 inline constexpr Quirk fixed_message_limit = ended_by("0.8");
 // Liveness requires only a write and a read, and a kind of operation need never succeed.
 inline constexpr Quirk liveness_of_writes_and_reads = ended_by("0.10");
+// Neither the default swarm nor `explore` lets a crash interrupt a broadcast.
+inline constexpr Quirk atomic_broadcasts = ended_by("0.10");
 
 // Bundled protocols
 
