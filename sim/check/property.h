@@ -131,6 +131,8 @@ class Report {
 
 enum class Lifecycle : uint8_t { started, crashed, restarted };
 
+class StateInvariant;
+
 class Property {
  public:
   virtual ~Property() = default;
@@ -175,6 +177,8 @@ class Property {
   virtual std::string progress(Time /*now*/) const { return ""; }
   // The end of a run: judge what can only be judged then.
   virtual void finish(Report&) {}
+  // Returns null unless it reads the nodes' states (state_invariant.h).
+  virtual StateInvariant* as_state_invariant() { return nullptr; }
 
   // Returns whether healing must keep a node that is neither a server nor a client, such as an
   // operator, if these servers are healthy.

@@ -86,6 +86,8 @@ class NodeTable {
   virtual std::string_view pick_name(uint8_t pick) const = 0;
   // Returns the types that its nodes handle. A shape without a name stands for unknown types.
   virtual std::span<const MessageShape> message_shapes() const { return kMessageShapes<void>; }
+  // Returns the table that holds the node, if this one only forwards to others.
+  virtual const NodeTable& inner_table(NodeId /*self*/) const { return *this; }
 
  protected:
   // At the end of each handler.
@@ -309,6 +311,7 @@ class TypedNodes final : public NodeTable {
   // For tests and goals that look at a node directly.
   const N& node(uint32_t slot) const { return nodes_[slot]; }
   N& node(uint32_t slot) { return nodes_[slot]; }
+  const Config& shared_config() const { return *config_; }
 
  private:
   void locate() {

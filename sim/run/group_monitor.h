@@ -36,6 +36,7 @@ class GroupMonitor {
   void report_missed_goals(uint64_t event, Time now, Report& report) const;
 
   void add_probes(std::map<std::string, uint64_t>& out) const;  // 0 for each that is new
+  const std::vector<std::unique_ptr<Property>>& properties() const { return properties_; }
 
  private:
   // Who hears of a type of facts: `count` entries of listeners_ from `first` on.

@@ -9,6 +9,8 @@
 
 namespace ordain {
 
+struct InspectedNode;
+
 class Monitor {
  public:
   Monitor(const RunSpec& spec, const World& world);
@@ -23,6 +25,13 @@ class Monitor {
   const GroupMonitor& of(uint16_t group) const { return groups_[group]; }
   bool is_exempt_from_deadline() const;  // every pending goal is
   void finish();
+
+  // Whether there are state invariants, for which check_states() must follow each step.
+  bool reads_states() const { return reads_states_; }
+  void check_states(const World& world);
+  // A failure is ignored if `step_continues` returns true.
+  void check_states(const std::vector<InspectedNode>& nodes, uint64_t event, Time time,
+                    const std::function<bool()>& step_continues = {});
 
   // A node's code threw; no node: the run itself did.
   void broken(NodeId node, const std::string& what, uint64_t event, Time time);
@@ -44,6 +53,7 @@ class Monitor {
   std::shared_ptr<const Groups> members_;
   std::vector<GroupMonitor> groups_;
   Report report_;
+  bool reads_states_ = false;
 };
 
 }  // namespace ordain

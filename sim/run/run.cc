@@ -120,6 +120,7 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
   try {
     world_.start();
     observe();
+    if (monitor_.reads_states()) monitor_.check_states(world_);
   } catch (const std::bad_alloc& error) {
     abandon(error);
   }
@@ -169,6 +170,7 @@ bool Run::step() {
     observe();
     if (phase_ == Phase::liveness && monitor_.goals_reached()) reach_goals();
   }
+  if (monitor_.reads_states()) monitor_.check_states(world_);
   if (options_.stop_at_violation && !monitor_.report().violations().empty()) end();
   // A step may leave no trace: a fault that finds nobody to strike.
   const bool endless = std::max(++steps_, world_.trace().count()) >= limits_.events;
@@ -311,6 +313,7 @@ inline void Run::observe() {
 void Run::begin_liveness() {
   heal();
   observe();
+  if (monitor_.reads_states()) monitor_.check_states(world_);
   if (monitor_.goals_reached()) return reach_goals();
   if (no_progress_.empty()) return;
   result_.set_undecided({UndecidedKind::too_few_healthy, no_progress_});

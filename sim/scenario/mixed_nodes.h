@@ -32,6 +32,9 @@ class MixedNodes final : public NodeTable {
   std::span<const MessageShape> message_shapes() const override {
     return common().message_shapes();
   }
+  const NodeTable& inner_table(NodeId self) const override {
+    return variants_[variant_for(self)]->inner_table(self);
+  }
 
   std::unique_ptr<NodeTable> clone() const override {
     std::vector<std::unique_ptr<NodeTable>> copies;
@@ -56,7 +59,7 @@ class MixedNodes final : public NodeTable {
 
   // The node decides the variant, not the slot: exploration moves nodes between slots.
   void boot(uint32_t slot, NodeId self, const Durable* disk) override {
-    holders_[slot] = self.value < variant_of_.size() ? variant_of_[self.value] : uint8_t{0};
+    holders_[slot] = variant_for(self);
     holder(slot).boot(slot, self, disk);
   }
   void start(uint32_t slot, const CtxSource& window) override {
@@ -88,6 +91,9 @@ class MixedNodes final : public NodeTable {
   }
 
  private:
+  uint8_t variant_for(NodeId self) const {
+    return self.value < variant_of_.size() ? variant_of_[self.value] : uint8_t{0};
+  }
   NodeTable& holder(uint32_t slot) const { return *variants_[holders_[slot]]; }
 
   std::vector<std::unique_ptr<NodeTable>> variants_;

@@ -174,6 +174,7 @@ class World {
   const NodeTable& table(NodeId node) const { return population_.table(node); }
   uint32_t slot(NodeId node) const { return population_.slot(node); }
   const Durable* disk_contents(NodeId node) const;
+  const Barrier* barrier(NodeId node) const { return disk_of(node); }  // null without a disk
   const NodeTimers& timers(NodeId node) const { return timers_[node.value]; }
   LocalTime local_time(NodeId node) const;
   const Network& network() const { return network_; }

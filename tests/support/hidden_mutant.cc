@@ -45,6 +45,7 @@ class MutatedTable final : public NodeTable {
   }
   std::string_view timer_name(uint8_t which) const override { return inner_->timer_name(which); }
   std::string_view pick_name(uint8_t pick) const override { return inner_->pick_name(pick); }
+  const NodeTable& inner_table(NodeId self) const override { return inner_->inner_table(self); }
 
  private:
   std::unique_ptr<NodeTable> inner_;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "protocols/kv/client.h"
+#include "sim/check/state_invariant.h"
 
 namespace ordain {
 
@@ -13,6 +14,16 @@ void add_mutant(Protocol& protocol, std::string_view name, Slip mutator, MutantT
   entry.about = std::move(text.about);
   entry.violates = std::move(text.violates);
   entry.slip = mutator;
+}
+
+void detail::add_invariant_entry(Protocol& protocol, const InvariantText& text,
+                                 InvariantCheck check) {
+  const auto make = [text, own = std::move(check)](const ClusterPlan& plan) {
+    return make_as<Property, StateInvariant>(
+        text.name, [own, plan](const NodeStates& nodes) { return own(nodes, plan); },
+        text.symmetric);
+  };
+  protocol.properties.push_back({text.name, text.about, PropertyKind::always, make});
 }
 
 }  // namespace ordain

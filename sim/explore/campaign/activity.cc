@@ -13,6 +13,7 @@ class Activity::Observer final : public PropertyOf<Observer> {
     for (auto make = group.properties.rbegin(); make != group.properties.rend(); ++make) {
       const std::unique_ptr<Property> property = (*make)();
       if (property->kind() == PropertyKind::sometimes) continue;
+      activity.has_input_ |= property->as_state_invariant() != nullptr;
       checks_operations_ |= property->wants_operations();
       if (checks_operations_ && group.clients > 0) {
         // This saves a call for each fact. The counts of operations already show idle clients.

@@ -5,6 +5,7 @@
 
 #include "sim/base/over_budget.h"
 #include "sim/net/network.h"
+#include "sim/run/inspect_node.h"
 
 namespace ordain {
 namespace {
@@ -90,11 +91,36 @@ void GlobalModel::initial(Successors& out, std::vector<std::vector<uint32_t>>& o
     out = std::move(next);
     outcomes = std::move(next_outcomes);
   }
+  check_invariants(out, 0);
 }
 
 void GlobalModel::successors(StateStore::Words state, Successors& out) {
+  const size_t first = out.list.size();
   messages(state, out);
   for (uint32_t i = 0; i < nodes_; ++i) node(state, NodeId(i), out);
+  check_invariants(out, first);
+}
+
+void GlobalModel::check_invariants(Successors& out, size_t first) {
+  Ledgers& ledgers = graph_.ledgers();
+  if (ledgers.invariants().empty()) return;
+  if (!checked_) checked_.emplace();
+  for (size_t i = first; i < out.list.size(); ++i) {
+    Successors::Successor& next = out.list[i];
+    const StateStore::Words locals{out.of(next).data, nodes_};
+    bool fresh = false;
+    const uint32_t place =
+        checked_->add(locals, StateStore::hash(locals), StateStore::kNone, fresh);
+    if (fresh) {
+      std::vector<InspectedNode> views;
+      for (NodeId id(0); id.value < nodes_; ++id.value) {
+        const LocalState& one = graph_.state(local(locals, id));
+        views.push_back(inspect_node(graph_.steps().table(id), one.place, one.up, one.disk.get()));
+      }
+      results_.push_back(ledgers.check_states(views));
+    }
+    next.violation = ledgers.combine(next.violation, results_[place]);
+  }
 }
 
 void GlobalModel::messages(StateStore::Words state, Successors& out) {

@@ -13,6 +13,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -98,6 +99,7 @@ class GlobalModel {
   void event(StateStore::Words state, ExploreStep step, uint32_t removed, Allowance spent,
              Successors& out);
   void change(StateStore::Words state, const Change& how, Successors& out);
+  void check_invariants(Successors& out, size_t first);
   bool is_idle(uint32_t local, uint32_t message);
   uint32_t send(uint32_t* words, uint32_t size, uint32_t message) const;
   bool is_fifo(uint32_t message) const;
@@ -112,6 +114,9 @@ class GlobalModel {
   std::vector<uint8_t> first_bounds_;
   Allowance crashes_, restarts_, drops_, duplications_;
   std::vector<std::vector<Allowance>> timers_;  // by node, by timer
+  // The combinations of local states that the invariants have checked, and the result for each.
+  std::optional<StateStore> checked_;
+  std::vector<uint32_t> results_;
 };
 
 }  // namespace ordain

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/check/state_invariant.h"
+
 namespace ordain {
 namespace {
 
@@ -39,6 +41,10 @@ Ledgers::Ledgers(const RunSpec& spec, Groups groups) : groups_(std::move(groups)
   for (const auto& make : spec.group().properties) {
     std::unique_ptr<Property> property = make();
     if (property->kind() == PropertyKind::eventually) continue;
+    if (property->as_state_invariant() != nullptr) {
+      invariants_.push_back(std::move(property));
+      continue;
+    }
     Kind& kind = kinds_.emplace_back();
     kind.facts = property->facts();
     kind.operations = property->wants_operations();
@@ -155,6 +161,31 @@ Ledgers::After Ledgers::hear(uint32_t ledger, uint32_t batch) {
   hear_.add(ledger, batch, static_cast<uint32_t>(after_.size()));
   after_.push_back(after);
   return after;
+}
+
+uint32_t Ledgers::check_states(const std::vector<InspectedNode>& nodes) {
+  Report report;
+  report.speak_for(groups_, 0);
+  for (const auto& property : invariants_) {
+    if (const auto failure = property->as_state_invariant()->evaluate(nodes, groups_[0], report)) {
+      report.violated(property->name(), failure->reason, 0, Time{}, kNoNode, failure->signature);
+    }
+  }
+  if (undecided_.empty()) undecided_ = report.undecided();
+  if (report.violations().empty()) return 0;
+  violations_.push_back(report.violations());
+  return static_cast<uint32_t>(violations_.size());
+}
+
+uint32_t Ledgers::combine(uint32_t first, uint32_t second) {
+  if (first == 0 || second == 0) return first + second;
+  if (const uint32_t known = combined_.find(first, second); known != NumberMap::kNone) return known;
+  Violations both = violations_[first - 1];
+  both.insert(both.end(), violations_[second - 1].begin(), violations_[second - 1].end());
+  violations_.push_back(std::move(both));
+  const auto out = static_cast<uint32_t>(violations_.size());
+  combined_.add(first, second, out);
+  return out;
 }
 
 std::vector<Violation> Ledgers::check(const std::vector<LocalEffects::Seen>& events) const {

@@ -21,6 +21,8 @@
 
 namespace ordain {
 
+struct InspectedNode;
+
 class Ledgers {
  public:
   Ledgers(const RunSpec& spec, Groups groups);
@@ -37,6 +39,13 @@ class Ledgers {
   };
   // The ledger when the properties hear the batch.
   After hear(uint32_t ledger, uint32_t batch);
+
+  // The state invariants have no part in a ledger.
+  const std::vector<std::unique_ptr<Property>>& invariants() const { return invariants_; }
+  // Returns the invariants' violations, numbered as in After.
+  uint32_t check_states(const std::vector<InspectedNode>& nodes);
+  // Returns the number of both lists of violations together.
+  uint32_t combine(uint32_t first, uint32_t second);
 
   // What one batch violates of several properties.
   using Violations = std::vector<Violation>;
@@ -83,6 +92,7 @@ class Ledgers {
 
   Groups groups_;
   std::vector<Kind> kinds_;
+  std::vector<std::unique_ptr<Property>> invariants_;
 
   std::vector<std::vector<LocalEffects::Seen>> batches_;
   std::map<Digest128, uint32_t> known_batches_;
@@ -91,6 +101,7 @@ class Ledgers {
   NumberMap hear_;
   std::vector<After> after_;
   std::vector<Violations> violations_;
+  NumberMap combined_;
   std::set<std::string> hit_;
   std::string undecided_;
 };

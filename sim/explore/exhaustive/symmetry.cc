@@ -5,6 +5,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/check/state_invariant.h"
 
 namespace ordain {
 namespace {
@@ -22,6 +23,11 @@ Symmetry::Symmetry(GlobalModel& model) : model_(model) {
     refuse("symmetry reduction cannot rename servers in the state of these properties: " +
                join(histories, ", "),
            "leave them out of \"properties\"");
+  }
+  for (const auto& invariant : graph.ledgers().invariants()) {
+    if (invariant->as_state_invariant()->is_symmetric()) continue;
+    refuse("symmetry reduction could hide a violation of " + std::string(invariant->name()),
+           "register the invariant with `.symmetric = true` if it treats all servers alike");
   }
   if (graph.steps().disks_take_time()) {
     refuse("symmetry reduction cannot rename servers in facts that await an fsync",

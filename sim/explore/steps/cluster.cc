@@ -170,12 +170,13 @@ void SteppedCluster::deliver(const Step& step, Time at, size_t place) {
   handle_own_messages();
 }
 
-void SteppedCluster::lose(NodeId from, NodeId to, size_t count) {
+void SteppedCluster::lose(NodeId from, NodeId to, size_t count, size_t kept) {
   std::vector<Message>& in_flight = links_[from.value * size() + to.value].in_flight;
-  for (size_t i = 0; timetable_ != nullptr && i < count; ++i) {
+  for (size_t i = kept; timetable_ != nullptr && i < kept + count; ++i) {
     if (!in_flight[i].copy) timetable_->is_lost({from, to, in_flight[i].number});
   }
-  in_flight.erase(in_flight.begin(), in_flight.begin() + static_cast<ptrdiff_t>(count));
+  const auto first = in_flight.begin() + static_cast<ptrdiff_t>(kept);
+  in_flight.erase(first, first + static_cast<ptrdiff_t>(count));
 }
 
 void SteppedCluster::fire(const Step& step, Time at, size_t place) {
@@ -216,6 +217,19 @@ void SteppedCluster::inject(const Step& fault, Time at) {
     }
   }
   handle_own_messages();
+}
+
+InspectedNode SteppedCluster::view(NodeId id) const {
+  const std::optional<Barrier>& barrier = node(id).barrier;
+  return inspect_node(population_.table(id), population_.slot(id), node(id).up,
+                      barrier ? &*barrier : nullptr);
+}
+
+std::vector<InspectedNode> SteppedCluster::views() const {
+  std::vector<InspectedNode> out;
+  out.reserve(size());
+  for (NodeId id(0); id.value < size(); ++id.value) out.push_back(view(id));
+  return out;
 }
 
 bool SteppedCluster::may_damage(NodeId id) const {

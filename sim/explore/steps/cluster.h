@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/explore/steps/timetable.h"
+#include "sim/run/inspect_node.h"
 #include "sim/run/run_spec.h"
 #include "sim/world/world.h"
 
@@ -71,8 +72,8 @@ class SteppedCluster : private Strategy {
   void fire(const Step& step, Time at, size_t place);
   void finish_write(const Step& step, Time at);
   void inject(const Step& fault, Time at);
-  // Loses the link's oldest messages.
-  void lose(NodeId from, NodeId to, size_t count);
+  // Loses the link's oldest messages, after the first `kept`.
+  void lose(NodeId from, NodeId to, size_t count, size_t kept = 0);
   // Completes the timetable, for a run that ends at `end`.
   void close_timetable(Time end);
 
@@ -85,6 +86,9 @@ class SteppedCluster : private Strategy {
   bool may_damage(NodeId id) const;
   // Returns the exact or punctual timer that is due first, and its node; or null.
   std::pair<const Timer*, NodeId> first_urgent_timer() const;
+  InspectedNode view(NodeId id) const;
+  std::vector<InspectedNode> views() const;
+  uint64_t events() const { return events_; }
   Observations& observations() { return seen_; }
   // Estimates what the handlers have cost since the start, in steps of a usual protocol.
   uint64_t cost() const {

@@ -162,6 +162,9 @@ void Replayer::close_timetable() {
 }
 
 void Replayer::observe() {
+  if (monitor_->reads_states()) {
+    monitor_->check_states(cluster_.views(), cluster_.events(), cluster_.now());
+  }
   Observations& seen = cluster_.observations();
   if (seen.empty()) return;
   for (const NodeFailure& failure : seen.failures) monitor_->broken(failure);

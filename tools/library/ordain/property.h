@@ -54,6 +54,21 @@
 //   void finish(Report&)
 //       Runs at the end of the run.
 //
+// STATE INVARIANTS
+//
+// add_invariant() in protocol.h registers a function of the nodes' states. It is checked once all
+// nodes have started, and after each step, which includes a node's messages to itself. It must keep
+// no state and read only described members. Its NodeStates has the nodes of one group:
+//
+//   running<N>()   Returns {id, state} for each N that is up, even if it is paused. This is its
+//                  memory, which may be ahead of its disk.
+//   durable<N>()   Returns {id, state} for every N, up or down, as N::recover builds it from the
+//                  completed writes. Count quorums in this list. Each call recovers each node.
+//   is_up(id), is_synced(id)     A synced node is up and has no incomplete write.
+//
+// An exception violates the invariant. It is undecided in `ordain live`, and if the group has no
+// node of any requested type, as when its servers are replica groups.
+//
 // REPORT
 //
 //   violated(name, reason, at, signature = "")
@@ -72,4 +87,5 @@
 
 #include "sim/check/by_node.h"
 #include "sim/check/hears.h"
+#include "sim/check/node_states.h"
 // IWYU pragma: end_exports

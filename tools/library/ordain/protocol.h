@@ -66,6 +66,7 @@
 #include <ordain/version.h>
 
 #include "sim/check/hears.h"
+#include "sim/check/node_states.h"
 #include "sim/core/told.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/mutants.h"
@@ -141,6 +142,40 @@ void add_property(Protocol& protocol) {
   };
   protocol.properties.push_back({std::string(P::kText.name), std::string(P::kText.about),
                                  P::kText.kind, make, P::kText.since});
+}
+
+struct InvariantText {
+  std::string name;
+  std::string about;
+  bool symmetric = false;  // it treats all servers alike, so `explore` may use symmetry reduction
+};
+
+namespace detail {
+using InvariantCheck = std::function<std::string(const NodeStates&, const ClusterPlan&)>;
+void add_invariant_entry(Protocol& protocol, const InvariantText& text, InvariantCheck check);
+}  // namespace detail
+
+// Adds an invariant over the nodes' states (property.h). `check` takes a const NodeStates&, and
+// optionally the ClusterPlan. It returns whether the invariant holds, or else a string with the
+// reason for a violation, which is empty if there is none.
+template <class Check>
+void add_invariant(Protocol& protocol, const InvariantText& text, Check check) {
+  const auto reason = [denial = "it is not true that " + text.about](auto result) -> std::string {
+    if constexpr (std::is_same_v<decltype(result), bool>) {
+      return result ? "" : denial;
+    } else {
+      return result;
+    }
+  };
+  detail::add_invariant_entry(
+      protocol, text,
+      [check, reason](const NodeStates& nodes, [[maybe_unused]] const ClusterPlan& plan) {
+        if constexpr (std::is_invocable_v<const Check&, const NodeStates&>) {
+          return reason(check(nodes));
+        } else {
+          return reason(check(nodes, plan));
+        }
+      });
 }
 
 // Adds a coverage probe that counts the facts of type F. The texts must be string literals.
