@@ -29,6 +29,8 @@ check::lin::OnlineOptions options(const ClientConfig& config) {
     case Service::accounts:
       out.model = check::Model::Bank;
       out.initial = opening_balances(config);
+      // Each indeterminate transfer doubles the search, so more steps would decide little more.
+      if (config.searches_bank_briefly) out.steps_at_end = 2'000'000;
       break;
   }
   return out;
@@ -36,11 +38,27 @@ check::lin::OnlineOptions options(const ClientConfig& config) {
 
 }  // namespace
 
-Linearizable::Linearizable(const ClientConfig& config)
+Linearizable::Linearizable(const ClientConfig& config, const FactType* executed)
     : PropertyOf(options(config)),
       service_(config.service),
       transactions_(config.uses_transactions()),
-      leases_(config.lease.ns > 0) {}
+      leases_(config.lease.ns > 0),
+      executed_(service_ == Service::accounts ? executed : nullptr) {}
+
+std::vector<const FactType*> Linearizable::facts() const {
+  if (executed_ == nullptr) return {};
+  return {executed_};
+}
+
+void Linearizable::on_fact(const FactEvent& event, Report& /*report*/) {
+  const auto field = [&](std::string_view name) -> uint64_t {
+    for (uint32_t i = 0; i < executed_->fields; ++i) {
+      if (executed_->field_names[i] == name) return event.fact.words[i];
+    }
+    return 0;
+  };
+  note_execution(NodeId(static_cast<uint32_t>(field("client"))), field("sequence"));
+}
 
 Linearizable::Said Linearizable::said_by(const OpRecord& record) const {
   const OpEvent& op = record.op;

@@ -15,7 +15,9 @@ class Linearizable : public PropertyOf<Linearizable, check::lin::RunProperty> {
   static constexpr PropertyText kText{
       "linearizable",
       "each operation appears to take effect at one instant between its call and its response"};
-  explicit Linearizable(const ClientConfig& config = {});
+  explicit Linearizable(const ClientConfig& config = {}, const FactType* executed = nullptr);
+  std::vector<const FactType*> facts() const override;
+  void on_fact(const FactEvent& event, Report& /*report*/) override;
   bool wants_operations() const override { return !transactions_; }
 
  private:
@@ -25,6 +27,7 @@ class Linearizable : public PropertyOf<Linearizable, check::lin::RunProperty> {
   Service service_;
   bool transactions_;
   bool leases_;
+  const FactType* executed_;  // see declare_executed(); only a bank uses it
 };
 
 class StrictSerializable

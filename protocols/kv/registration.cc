@@ -194,6 +194,8 @@ ClientConfig client_config(const ClusterPlan& plan) {
   config.clients = plan.clients;
   config.operations = plan.operations;
   config.checks_liveness &= !plan.rules().has(quirk::liveness_without_requests);
+  config.checks_whole_service = !plan.rules().has(quirk::liveness_of_writes_and_reads);
+  config.searches_bank_briefly = !plan.rules().has(quirk::long_bank_search);
   return config;
 }
 
@@ -225,6 +227,15 @@ void add_machine(Protocol& protocol, const std::string& folder, const std::strin
                  client_config, protocol.properties);
   for (MutantEntry& entry : machine_mutants(folder, divergence)) {
     protocol.mutants.push_back(std::move(entry));
+  }
+}
+
+void declare_executed(Protocol& protocol, const FactType& fact) {
+  for (PropertyEntry& entry : protocol.properties) {
+    if (entry.name != Linearizable::kText.name) continue;
+    entry.make = [&fact](const ClusterPlan& plan) {
+      return detail::make_as<Property, Linearizable>(client_config(plan), &fact);
+    };
   }
 }
 

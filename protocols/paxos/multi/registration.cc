@@ -169,6 +169,7 @@ void register_protocol(Registry& registry) {
   add_properties(properties(), setting_of, multi.properties);
   multi.mutants = own_mutants();
   kv::add_machine(multi, "multi_paxos");
+  kv::declare_executed(multi, kFactType<Applied>);
   add_probes(probes(), multi.properties);
   multi.facts =
       fact_types<ScoutSpawned, Promised, PromiseWithheld, Elected, Preempted, Proposed, GapFilled,

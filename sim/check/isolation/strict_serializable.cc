@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/error.h"
+#include "sim/check/checker_time.h"
 #include "sim/check/isolation/check.h"
 #include "sim/check/recorded.h"
 
@@ -62,6 +63,7 @@ void StrictSerializable::on_operation(const OpRecord& record, Report&) {
 
 void StrictSerializable::finish(Report& report) {
   if (!applies_) return;
+  const CheckerTime checking;
   Transactions transactions;
   for (const Heard& heard : heard_) {
     Transaction head;

@@ -3,17 +3,21 @@
 #include <algorithm>
 
 #include "sim/check/by_node.h"
+#include "sim/check/checker_time.h"
 #include "sim/check/lin/explain.h"
 #include "sim/check/lin/proof.h"
 
 namespace ordain::check::lin {
 namespace {
 
-// Of one object: enough for any history that a person would look at, and spent within seconds.
-constexpr Limits kLimits{.max_steps = 20'000'000, .max_bytes = 250'000'000};
+constexpr uint64_t kSearchBytes = 250'000'000;  // for one object
+
+OnlineChecker::OperationId id_of(NodeId client, uint64_t number) {
+  return (uint64_t{client.value} << 40) | number;
+}
 
 OnlineChecker::OperationId id_of(const OpRecord& record) {
-  return (uint64_t{record.client.value} << 40) | record.op.number;
+  return id_of(record.client, record.op.number);
 }
 
 // Explains the history's last response by the few operations that contradict it, if there are any.
@@ -105,13 +109,48 @@ History RunProperty::recorded() const {
   return out;
 }
 
+void RunProperty::note_execution(NodeId client, uint64_t number) {
+  executions_.push_back(id_of(client, number));
+}
+
+// Returns whether the operations, in the order of their first executions, are a linearization.
+bool RunProperty::executions_explain(const History& history) const {
+  std::map<OnlineChecker::OperationId, const Operation*> unplaced;
+  for (const Operation& op : history.operations) {
+    if (op.outcome == Outcome::Failed) continue;
+    if (!unplaced.emplace(id_of(heard_[op.invoke]), &op).second) return false;
+  }
+  const std::unique_ptr<Spec> spec = make_spec(options_.model, options_.initial);
+  std::map<Value, Value> states;  // by key
+  uint32_t latest_invocation = 0;
+  for (const OnlineChecker::OperationId id : executions_) {
+    const auto next = unplaced.extract(id);
+    if (next.empty()) continue;
+    const Operation& op = *next.mapped();
+    const Call call{op.f, op.key, op.argument};
+    Value& state = states.try_emplace(op.key, spec->initial()).first->second;
+    std::optional<Step> step = spec->apply(state, call);
+    if (op.outcome == Outcome::Ok) {
+      if (!step || op.complete < latest_invocation) return false;
+      if (spec->recorded(call, op.result).value_or(step->response) != step->response) return false;
+    }
+    if (!step) continue;
+    state = std::move(step->state);
+    latest_invocation = std::max(latest_invocation, op.invoke);
+  }
+  return std::none_of(unplaced.begin(), unplaced.end(),
+                      [](const auto& entry) { return entry.second->outcome == Outcome::Ok; });
+}
+
 void RunProperty::finish(ordain::Report& report) {
   if (!checker_.gave_up() || !checker_.ok()) return;
+  const CheckerTime checking;
   const History history = recorded();
+  if (!executions_.empty() && executions_explain(history)) return report.decided(name());
   Options options;
   options.model = options_.model;
   options.initial = options_.initial;
-  options.limits = kLimits;
+  options.limits = {.max_steps = options_.steps_at_end, .max_bytes = kSearchBytes};
   const Report judged = check(history, options);
   if (judged.verdict == Verdict::Unknown) return;
   report.decided(name());

@@ -17,6 +17,7 @@
 #include <stdexcept>
 
 #include "sim/base/text.h"
+#include "sim/check/checker_time.h"
 #include "sim/core/node_error.h"
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_watch.h"
@@ -58,6 +59,12 @@ void set_alarm(Duration after) {
   value.it_value.tv_sec = after.ns / 1'000'000'000;
   value.it_value.tv_usec = after.ns % 1'000'000'000 / 1000;
   setitimer(ITIMER_PROF, &value, nullptr);
+}
+
+void suspend_alarm(bool suspends) {
+  static itimerval left{};
+  const itimerval next = suspends ? itimerval{} : left;
+  setitimer(ITIMER_PROF, &next, &left);
 }
 
 class Pool {
@@ -152,6 +159,7 @@ void Pool::serve(const Worker& worker, int pipe) noexcept {
   std::signal(SIGTERM, SIG_IGN);
   std::signal(SIGPIPE, SIG_IGN);
   std::signal(SIGPROF, SIG_DFL);
+  check::CheckerTime::on_change = suspend_alarm;
   platform::exit_with_parent();  // nobody else would end one that sleeps
   const rlimit no_core{0, 0};
   setrlimit(RLIMIT_CORE, &no_core);
