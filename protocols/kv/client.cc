@@ -84,9 +84,11 @@ void Client::answer(uint64_t lane, const Reply& reply, NodeId from, Ctx& ctx) {
       server = from;
       return complete(lane, OpPhase::failed, reply.result, ctx);
     case Status::redirect:
+      lanes[lane].checks.redirected = lanes[lane].checks.current.valid();
       return follow_hint(reply, from, lanes[lane], ctx);
-    case Status::stale:  // an answer to an operation that is over
-      return;
+    case Status::stale:  // an answer to an operation that is over, or from before a lost count
+      if (is_issued(lanes[lane].fresh) || !persists(lanes[lane], ctx.config())) return;
+      return complete(lane, OpPhase::indeterminate, {}, ctx);
     case Status::confirm:
       session = lanes[lane].command.session = static_cast<uint64_t>(reply.result.value);
       lanes[lane].resent = true;
@@ -136,6 +138,7 @@ void Client::invoke(uint64_t lane, Ctx& ctx) {
   asking.command.floor = floor();
   OpEvent event = event_of(asking.command, OpPhase::invoke);
   event.fresh = fresh;
+  event.server = asking.checks.current;
   ctx.operation(event);
   if (!needs_session(ctx)) ask(server, asking, ctx);
   wait(asking, lane, ctx);
@@ -145,9 +148,7 @@ void Client::try_again(uint64_t lane, Ctx& ctx) {
   const auto& config = ctx.config();
   Lane& waiting = lanes[lane];
   if (waiting.command.sequence == 0) return;
-  // With one attempt, the service may lack sessions: the check then retries with a new operation.
-  const bool persists = is_issued(waiting.fresh) && config.attempts > 1;
-  if (!persists && waiting.attempts >= config.attempts) {
+  if (!persists(waiting, config) && waiting.attempts >= config.attempts) {
     server = next_to(waiting.server, config);
     return complete(lane, waiting.sent ? OpPhase::indeterminate : OpPhase::failed, {}, ctx);
   }
@@ -191,7 +192,7 @@ void Client::wait(const Lane& lane, uint64_t number, Ctx& ctx) {
 void Client::ask(NodeId to, Lane& lane, Ctx& ctx) {
   if (!lane.sent) lane.command.session = session;
   lane.sent = true;
-  ctx.send(to, Request{lane.command});
+  ctx.send(lane.checks.awaits_current() ? lane.checks.current : to, Request{lane.command});
 }
 
 void Client::complete(uint64_t lane, OpPhase phase, const Result& result, Ctx& ctx) {

@@ -5,22 +5,88 @@
 #include "protocols/kv/client.h"
 
 namespace ordain::kv {
+namespace {
+
+// Of a large cluster, each run checks a random sample.
+std::vector<NodeId> servers_to_check(Client::Ctx& ctx) {
+  constexpr size_t kMostChecked = 7;
+  std::vector<NodeId> servers = ctx.healthy_servers();
+  while (servers.size() > kMostChecked) {
+    servers[ctx.pick(ClientPick::part, servers.size())] = servers.back();
+    servers.pop_back();
+  }
+  std::sort(servers.rbegin(), servers.rend());
+  return servers;
+}
+
+// One client suffices for the further stages, whose cost then does not grow with the clients.
+bool makes_further_checks(NodeId client, const ClientConfig& config) {
+  return config.checks_whole_service && client.value == config.servers;
+}
+
+}  // namespace
 
 void Client::on_liveness_phase(Ctx& ctx) {
   const Config& config = ctx.config();
   if (!config.checks_liveness) return;
   // A random incarnation may be below an earlier one, which would make every command stale.
   if (incarnation >= kCounted) incarnation += kCounted + kUncounted;
-  for (Lane& lane : lanes) lane.fresh = Fresh::due;
+  ServerChecks checks;
+  if (config.checks_every_server && makes_further_checks(self, config)) {
+    checks.remaining = servers_to_check(ctx);
+  }
+  for (Lane& lane : lanes) {
+    lane.fresh = Fresh::due;
+    lane.checks = checks;
+  }
   if (needs_session(ctx)) care_for(Function::open_session, ctx);
   for (uint64_t i = 0; i < lanes.size(); ++i) {
-    if (lanes[i].command.sequence == 0) return begin_fresh(i, Fresh::write, ctx);
+    if (lanes[i].command.sequence != 0) continue;
+    begin_fresh(i, Fresh::write, ctx);
+    break;
   }
   if (config.backoff == 1 && config.timeout == timeout_of_check({}, config)) return;
   for (uint64_t i = 0; i < lanes.size(); ++i) {
+    if (lanes[i].fresh != Fresh::due && lanes[i].fresh != Fresh::retry) continue;
     lanes[i].attempts = 1;
     wait(lanes[i], i, ctx);
   }
+}
+
+// With one attempt, the service may lack sessions: the check then retries with a new operation.
+bool Client::persists(const Lane& lane, const Config& config) {
+  if (config.attempts == 1) return false;
+  return config.checks_whole_service ? lane.fresh != Fresh::none : is_issued(lane.fresh);
+}
+
+// Returns whether the workload could now issue an operation of this further stage.
+bool Client::has_stage(Fresh stage, const Hold& hold, const Config& config) const {
+  const auto is_all = [](Ratio share) { return share.num >= share.den; };
+  switch (stage) {
+    case Fresh::cas:
+      return config.service == Service::registers && config.cas.num > 0 && !seen.empty() &&
+             !is_all(config.reads) && !is_all(config.transactions);
+    case Fresh::txn:
+      return config.uses_transactions();
+    case Fresh::fenced_write:
+      return hold.writes > 0;
+    default:
+      return hold.token != 0;
+  }
+}
+
+// Returns the stage after `ended`. After the last one, the lane starts over at its next server.
+Fresh Client::advance_check(Fresh ended, Lane& lane, const Config& config) const {
+  lane.checks.redirected = false;
+  if (ended < Fresh::read || !makes_further_checks(self, config)) return next_stage(ended);
+  for (const Fresh stage : {Fresh::cas, Fresh::txn, Fresh::fenced_write, Fresh::release}) {
+    if (stage > ended && has_stage(stage, lane.hold, config)) return stage;
+  }
+  lane.checks.current = kNoNode;
+  if (lane.checks.remaining.empty()) return Fresh::none;
+  lane.checks.current = lane.checks.remaining.back();
+  lane.checks.remaining.pop_back();
+  return Fresh::write;
 }
 
 bool Client::checks_liveness() const {
@@ -29,9 +95,13 @@ bool Client::checks_liveness() const {
 }
 
 void Client::begin_fresh(uint64_t lane, Fresh stage, Ctx& ctx) {
-  for (Lane& each : lanes) each.fresh = Fresh::none;
-  if (stage == Fresh::none) return think(lane, ctx);
   lanes[lane].fresh = stage;
+  for (Lane& other : lanes) {
+    if (other.fresh != Fresh::due) continue;
+    const bool retries = ctx.config().checks_whole_service && other.command.sequence != 0;
+    other.fresh = retries ? Fresh::retry : Fresh::none;
+  }
+  if (stage == Fresh::none) return think(lane, ctx);
   ctx.cancel_timer(Timer::think, lane);
   invoke(lane, ctx);
 }
@@ -39,19 +109,24 @@ void Client::begin_fresh(uint64_t lane, Fresh stage, Ctx& ctx) {
 // An operation that was refused or given up is replaced after a random pause, so that clients that
 // evict each other's sessions or abort each other's transactions do not stay in step.
 void Client::continue_fresh(uint64_t lane, const Lane& ended, const OpEvent& event, Ctx& ctx) {
+  if (ended.fresh == Fresh::retry) return think(lane, ctx);
+  lanes[lane].checks = ended.checks;
   if (event.fresh || ended.fresh == Fresh::due) {
-    return begin_fresh(lane, next_stage(ended.fresh), ctx);
+    return begin_fresh(lane, advance_check(ended.fresh, lanes[lane], ctx.config()), ctx);
   }
+  if (ended.fresh > Fresh::read) lanes[lane].hold = ended.hold;
   lanes[lane].fresh = ended.fresh;
   lanes[lane].attempts = ended.attempts;
   const Duration longest = timeout_of_check(ended, ctx.config());
   ctx.set_timer(Timer::think, ctx.pick(Pick::think_time, longest / 100, longest), lane);
 }
 
-// A correct service may refuse a lock or a transfer forever, but no other operation.
+// A correct service may refuse a cas, a transfer or a change of a lock forever, but nothing else.
 bool Client::satisfies_check(const Lane& lane, OpPhase phase, const Config& config) {
   if (phase == OpPhase::ok) return is_issued(lane.fresh);
-  return phase == OpPhase::failed && lane.sent && lane.fresh == Fresh::write &&
+  if (phase != OpPhase::failed || !lane.sent || !is_issued(lane.fresh)) return false;
+  if (lane.fresh > Fresh::read) return lane.fresh != Fresh::txn;
+  return lane.fresh == Fresh::write &&
          (config.service == Service::locks || config.service == Service::accounts);
 }
 

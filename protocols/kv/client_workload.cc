@@ -50,6 +50,17 @@ int64_t Client::unique_value(const Command& command, Ctx& ctx) const {
 
 void Client::draw_on_registers(Fresh fresh, Command& command, Ctx& ctx) {
   const auto& config = ctx.config();
+  if (fresh == Fresh::txn) return draw_transaction(fresh, command, ctx);
+  if (fresh == Fresh::cas) {
+    // Values grow with time, so the highest is the most likely to be current.
+    const auto latest = std::max_element(
+        seen.begin(), seen.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
+    command.function = Function::cas;
+    command.key = latest->first;
+    command.value = latest->second;
+    command.new_value = unique_value(command, ctx);
+    return;
+  }
   if (is_issued(fresh)) {
     const bool writes = fresh == Fresh::write;
     const int64_t value = writes ? unique_value(command, ctx) : 0;
@@ -123,7 +134,7 @@ void Client::draw_on_locks(Fresh fresh, const Hold& hold, Command& command, Ctx&
     return;
   }
   command.key = hold.lock;
-  if (hold.writes == 0) {
+  if (hold.writes == 0 || fresh == Fresh::release) {
     command.function = Function::release;
     command.value = static_cast<int64_t>(hold.token);
     return;

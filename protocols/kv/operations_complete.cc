@@ -3,10 +3,12 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/check/by_node.h"
 
 namespace ordain::kv {
 
-OperationsComplete::OperationsComplete(const ClientConfig& config) : servers_(config.servers) {
+OperationsComplete::OperationsComplete(const ClientConfig& config)
+    : servers_(config.servers), checks_whole_service_(config.checks_whole_service) {
   for (uint32_t i = 0; i < config.clients; ++i) {
     shares_[NodeId(config.servers + i)] = config.share(i);
   }
@@ -14,15 +16,20 @@ OperationsComplete::OperationsComplete(const ClientConfig& config) : servers_(co
 
 void OperationsComplete::on_operation(const OpRecord& record, Report&) {
   const OpEvent& op = record.op;
+  Checks& checks = checks_[record.client];
   if (op.phase == OpPhase::invoke) {
+    if (!healed_ && checks_whole_service_) checks.in_flight[op.number] = op.function;
     if (!op.fresh) return;
+    checks.began = true;
+    checks.server = op.server;
     fresh_[record.client] = op.function;
     first_fresh_ = std::min(first_fresh_, record.time);
     return;
   }
   const uint64_t ended = ++ended_[record.client];
+  checks.in_flight.erase(op.number);
   if (!healed_) return;
-  if (op.fresh) fresh_.erase(record.client);
+  if (op.fresh) checks.passed += fresh_.erase(record.client);
   const bool answered = op.asked && (op.phase == OpPhase::ok || op.phase == OpPhase::failed);
   if (answered) answered_.insert(record.client);
   if (answered || ended >= shares_[record.client]) waiting_.erase(record.client);
@@ -32,6 +39,7 @@ void OperationsComplete::on_operation(const OpRecord& record, Report&) {
 void OperationsComplete::on_lifecycle(NodeId node, Lifecycle what, const FactEvent&, Report&) {
   if (what != Lifecycle::restarted || shares_.count(node) == 0) return;
   ended_[node] = 0;
+  checks_[node].in_flight.clear();
   if (healed_ && shares_[node] > 0) waiting_.insert(node);
 }
 
@@ -60,12 +68,17 @@ std::string OperationsComplete::pending() const {
   std::vector<std::string> unanswered, operations;
   for (const auto& [client, share] : shares_) {
     const auto fresh = fresh_.find(client);
-    if (fresh == fresh_.end() && !waiting_.contains(client)) continue;
+    const auto found = checks_.find(client);
+    const Checks checks = found != checks_.end() ? found->second : Checks{};
+    if (fresh == fresh_.end() && !waiting_.contains(client) && !checks.awaits_retry()) continue;
     const std::string name = "c" + std::to_string(client.value - servers_ + 1);
-    if (fresh == fresh_.end() || !answered_.contains(client)) {
-      unanswered.push_back(name);
+    if (fresh != fresh_.end() && answered_.contains(client)) {
+      operations.push_back(name + "'s " + std::string(enum_name(fresh->second)) +
+                           (checks.server.valid() ? " at " + name_of(checks.server) : ""));
+    } else if (!checks.in_flight.empty()) {
+      unanswered.push_back(name + "'s " + std::string(enum_name(checks.in_flight.begin()->second)));
     } else {
-      operations.push_back(name + "'s " + std::string(enum_name(fresh->second)));
+      unanswered.push_back(name);
     }
   }
   if (!unanswered.empty()) return "no response since healing for " + join(unanswered, ", ");

@@ -53,7 +53,9 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   config.mutants = planted_mutants(mutants(), plan);
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Server>(std::move(config), plan.servers, out);
-  add_nodes<kv::Client>(kv::client_config(plan), plan.clients, out);
+  kv::ClientConfig clients = kv::client_config(plan);
+  clients.checks_every_server = true;
+  add_nodes<kv::Client>(clients, plan.clients, out);
   return out;
 }
 

@@ -92,7 +92,8 @@ void Client::try_again(Ctx& ctx) {
   const Config& config = ctx.config();
   if (operation == 0) return;
   server = NodeId((server.value + 1) % config.servers);
-  const bool gives_up = attempts >= config.attempts && !kv::is_issued(fresh);
+  const bool persists = config.checks_retries ? fresh != kv::Fresh::none : kv::is_issued(fresh);
+  const bool gives_up = attempts >= config.attempts && !persists;
   if (gives_up) return end(event(OpPhase::indeterminate), ctx);
   ask(ctx);
 }

@@ -23,6 +23,7 @@ struct ClientConfig {
   uint32_t attempts = 8;                 // before an operation is given up
 
   bool checks_liveness = true;  // issues fresh operations after healing (protocols/kv/fresh.h)
+  bool checks_retries = true;   // and never gives up the operation that is in flight then
 
   // Operations are dealt out evenly; the first clients get what is left over.
   uint64_t share(uint32_t client) const {

@@ -81,6 +81,7 @@ ClientConfig client_config(const ClusterPlan& plan) {
   config.clients = plan.clients;
   config.operations = plan.operations;
   config.checks_liveness = !plan.rules().has(quirk::liveness_without_requests);
+  config.checks_retries = !plan.rules().has(quirk::liveness_of_writes_and_reads);
   return config;
 }
 
