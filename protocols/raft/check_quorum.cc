@@ -32,6 +32,7 @@ LocalTime Server::quorum_heard_at(const Ctx& ctx) const {
 // Whether a leader was heard from less than a minimum election timeout ago. A leader hears itself
 // as long as a quorum hears it. A moment in the future is no evidence: the clock has been set back.
 bool Server::hears_a_leader(const Ctx& ctx) const {
+  if (role == Role::leader && ctx.config().broken(Mutant::leader_not_sticky)) return false;
   const LocalTime heard = role == Role::leader ? quorum_heard_at(ctx) : heard_at;
   if (heard == kNever) return false;
   const Duration since = ctx.config().clock(ctx) - heard;
@@ -45,9 +46,19 @@ bool Server::hears_a_leader(const Ctx& ctx) const {
 bool Server::ignores(const RequestVote& request, NodeId candidate, Ctx& ctx) {
   const auto& config = ctx.config();
   if (!config.stickiness || request.by_transfer || request.term < current_term) return false;
-  if (!hears_a_leader(ctx) || config.broken(Mutant::lease_no_stickiness)) return false;
+  if (config.broken(Mutant::lease_no_stickiness)) return false;
+  if (!hears_a_leader(ctx)) {
+    if (request.term > current_term) report_yielding(candidate, ctx);
+    return false;
+  }
   ctx.fact(VoteRefused{request.term, candidate, Refusal::hears_a_leader});
   return true;
+}
+
+void Server::report_yielding(NodeId candidate, Ctx& ctx) const {
+  if (role != Role::leader || ctx.config().rules().has(quirk::leaders_yield_silently)) return;
+  const LocalTime heard = quorum_heard_at(ctx);
+  if (heard != kNever) ctx.fact_urgent(LeaderYielded{candidate, ctx.config().clock(ctx) - heard});
 }
 
 // 6.2: "a leader in Raft steps down if an election timeout elapses without a successful round of

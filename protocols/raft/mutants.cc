@@ -146,6 +146,17 @@ std::string_view needs_follower_reads(const Config& config, const MutantSetting&
   if (setting.clients == 0) return "it needs clients that read";
   return config.follower_reads ? "" : "followers serve no reads: set follower_reads to true";
 }
+std::string_view needs_reading_learners(const Config& config, const MutantSetting& setting) {
+  const std::string_view hidden = needs_follower_reads(config, setting);
+  return hidden.empty() ? needs_learners(config, setting) : hidden;
+}
+std::string_view needs_pre_vote_and_transfer(const Config& config, const MutantSetting& setting) {
+  if (config.admin.empty()) return "it needs a leadership transfer: request one in admin";
+  return needs_pre_vote(config, setting);
+}
+std::string_view needs_pre_vote_or_stickiness(const Config& config, const MutantSetting& setting) {
+  return config.stickiness ? needs_two_servers(config, setting) : needs_pre_vote(config, setting);
+}
 std::string_view needs_pipeline(const Config& config, const MutantSetting&) {
   return config.pipeline ? "" : "pipelining is off: set pipeline to true";
 }
@@ -412,6 +423,16 @@ constexpr MutantInfo kMutants[] = {
      "a leader appends every retry of a command that it is already replicating",
      "operations_complete", "Ordain 0.8",
      "clients whose retries arrive faster than the leader commits", &needs_clients_of_two},
+    {Mutant::sole_voter_ignores_reads, "rx.sole_voter_ignores_reads",
+     "a leader that is the only voter ignores a learner's ReadIndex request", "operations_complete",
+     "etcd issue 10589", "follower reads, one voter and a learner", &needs_reading_learners},
+    {Mutant::transfer_prevotes, "rx.transfer_prevotes",
+     "TimeoutNow starts a PreVote, which fails while the leader is alive", "admin_completes",
+     "canonical/raft issue 203", "PreVote and a leadership transfer", &needs_pre_vote_and_transfer},
+    {Mutant::leader_not_sticky, "rx.leader_not_sticky",
+     "a leader grants votes and pre-votes although a quorum still replies", "leader_stickiness",
+     "braft issue 366", "PreVote or stickiness, and a follower that misses heartbeats",
+     &needs_pre_vote_or_stickiness},
 };
 
 }  // namespace

@@ -17,6 +17,7 @@ std::map<uint64_t, AdminOutcome> admin_outcomes(const std::vector<FactEvent>& fa
   std::map<uint64_t, uint64_t> asked_at;  // event numbers
   uint64_t last_transfer = 0, last_change = 0;
   for (const FactEvent& event : facts) {
+    if (event.fact.is<AdminResumed>()) break;  // the faults have ended
     if (event.fact.is<TransferBegan>()) last_transfer = event.event;
     if (event.fact.is<ConfigAppended>()) last_change = event.event;
     if (event.fact.is<AdminAsked>()) {
@@ -72,6 +73,41 @@ std::vector<Problem> unused_admin_steps(const std::vector<AdminStep>& steps,
          "", ""});
   }
   return out;
+}
+
+// Without a no-op, a new leader commits nothing and refuses every change until a client writes.
+OperatorConfig operator_config(const Config& config, uint32_t servers, EngineRules rules) {
+  return {.servers = servers,
+          .steps = config.admin,
+          .resumes = config.no_op && !rules.has(quirk::liveness_of_writes_and_reads)};
+}
+
+bool OperatorConfig::resumes_with(const std::vector<NodeId>& healthy) const {
+  const auto is_transfer = [](const AdminStep& step) {
+    return step.command == AdminCommand::transfer;
+  };
+  return resumes &&
+         (healthy.size() == servers || std::all_of(steps.begin(), steps.end(), is_transfer));
+}
+
+void Operator::encode(Encoder& out) const {
+  for_each_field(*this, [&](std::string_view name, const auto& field) {
+    if (name != "abandoned" || abandoned.number != 0) ordain::encode(out, field);
+  });
+}
+
+void Operator::on_liveness_phase(Ctx& ctx) {
+  const std::vector<NodeId> healthy = ctx.healthy_servers();
+  if (!ctx.config().resumes_with(healthy)) return;
+  const AdminRequest request = asking.empty() ? abandoned : asking.back().request;
+  asking.clear();
+  ctx.cancel_timer(Timer::wait);
+  if (request.number == 0) return;
+  const NodeId first = request.servers.front();
+  if (std::find(healthy.begin(), healthy.end(), first) == healthy.end()) return;
+  ctx.fact(AdminResumed{request.number, request.command, first, NodeBits::of(request.servers)});
+  asking.push_back({request, 0, UINT32_MAX, false, server, false});
+  try_again(ctx);
 }
 
 void Operator::on_timer(Timer timer, Ctx& ctx) {
@@ -136,6 +172,7 @@ void Operator::end(size_t place, bool done, Ctx& ctx) {
   const Asking ended = std::move(asking[place]);
   asking.erase(asking.begin() + static_cast<std::ptrdiff_t>(place));
   ctx.fact(AdminEnded{ended.request.number, ended.request.command, done});
+  if (!done && ctx.config().resumes) abandoned = ended.request;
   if (asking.empty()) ctx.cancel_timer(Timer::retry);
   if (ended.awaited) go_on(ctx);
 }

@@ -6,11 +6,15 @@
 // Several are under way at once where a step does not wait for its end: then two servers that both
 // believe to lead may each be asked for something else. It has no disk: after a crash it begins the
 // schedule again.
+//
+// Healing ends the schedule. The operator then resumes its last unfinished request, and retries it
+// without limit. It resumes only one, because two may contradict each other.
 #pragma once
 
 #include <variant>
 
 #include "protocols/raft/admin.h"
+#include "protocols/raft/config.h"
 #include "sim/base/error.h"
 #include "sim/core/context.h"
 
@@ -23,7 +27,14 @@ struct OperatorConfig {
   uint32_t servers = 0;
   std::vector<AdminStep> steps;
   Duration timeout = milliseconds(300);  // of one try
+  bool resumes = false;
+
+  // Returns whether the operator goes on after healing. It does not if a membership change could
+  // make a stopped server necessary for a quorum.
+  bool resumes_with(const std::vector<NodeId>& healthy) const;
 };
+
+OperatorConfig operator_config(const Config& config, uint32_t servers, EngineRules rules);
 
 // A command that is under way.
 struct Asking {
@@ -47,14 +58,19 @@ struct Operator {
   uint64_t repeated = 0;  // how often it has been asked for
   uint64_t asked = 0;     // requests so far
   std::vector<Asking> asking;
-  NodeId server;  // that answered last
-  BOOST_DESCRIBE_CLASS(Operator, (), (step, repeated, asked, asking, server), (), ())
+  NodeId server;             // that answered last
+  AdminRequest abandoned{};  // the last such request, if it may be resumed; number 0: none
+  BOOST_DESCRIBE_CLASS(Operator, (), (step, repeated, asked, asking, server, abandoned), (), ())
+
+  // Adds `abandoned` only if it is set, so that it changes no other digest.
+  void encode(Encoder& out) const;
 
   Operator(const Config&, NodeId) : server(NodeId(0)) {}
 
   void on_start(Ctx& ctx) { wait(ctx); }
   void on(const AdminReply& reply, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, Ctx& ctx);
+  void on_liveness_phase(Ctx& ctx);
 
  private:
   void wait(Ctx& ctx);

@@ -123,6 +123,8 @@ void Server::answer_read(const PendingRead& read, Ctx& ctx) {
 }
 
 void Server::handle(const ReadIndexRequest& request, NodeId follower, Ctx& ctx) {
+  if (ctx.config().broken(Mutant::sole_voter_ignores_reads) && configuration.voters.size() == 1)
+    return;
   if (role == Role::leader) begin_read(request.command, follower, ctx);
 }
 

@@ -261,18 +261,20 @@ std::vector<std::unique_ptr<NodeTable>> build(const ClusterPlan& plan) {
   config.machine_mutants = kv::planted_mutants(plan);
   if (plan.rules().has(quirk::retry_storms)) config.mutants.add(Mutant::retry_storm);
   plan.rules().store_in(config);
-  const OperatorConfig schedule{plan.servers, config.admin};
-  const SubmitterConfig script{config.requests, kv::client_config(plan).write};
+  const OperatorConfig schedule = operator_config(config, plan.servers, plan.rules());
+  kv::ClientConfig clients = kv::client_config(plan);
+  clients.checks_every_server = config.follower_reads;
+  const SubmitterConfig script{config.requests, clients.write};
   std::vector<std::unique_ptr<NodeTable>> out;
   add_nodes<Server>(std::move(config), plan.servers, out);
-  add_nodes<kv::Client>(kv::client_config(plan), plan.clients, out);
+  add_nodes<kv::Client>(clients, plan.clients, out);
   add_nodes<Operator>(schedule, schedule.steps.empty() ? 0 : 1, out);
   add_nodes<Submitter>(script, script.requests.empty() ? 0 : 1, out);
   return out;
 }
 
 Setting setting_of(const ClusterPlan& plan) {
-  return {plan.servers, std::static_pointer_cast<const Config>(plan.config)};
+  return {plan.servers, std::static_pointer_cast<const Config>(plan.config), plan.rules()};
 }
 
 }  // namespace
@@ -297,13 +299,14 @@ void register_protocol(Registry& registry) {
   raft.servers_differ = servers_differ;
   raft.mutants = mutant_entries(mutants(), "raft");
   kv::add_machine(raft, "raft");
+  kv::declare_executed(raft, kFactType<Applied>);
   add_probes(probes(), raft.properties);
   raft.facts = fact_types<TermAdvanced, BecameCandidate, AskedForPreVotes, PreVoteGranted, Voted,
                           VoteRefused, Elected, SteppedDown, Appended, Truncated, BackedOff,
                           Matched, Committed, Applied, ReadServed, LeaseHeld, Recovered, Halted,
                           AdminAsked, AdminEnded, TransferBegan, HandedOver, TransferGivenUp,
                           SnapshotTaken, SnapshotInstalled, SnapshotLoaded, ConfigAppended,
-                          Configured, ConfigCommitted, CaughtUp>();
+                          Configured, ConfigCommitted, CaughtUp, AdminResumed, LeaderYielded>();
   raft.max_servers = kMaxServers;
   raft.build = build;
   raft.check_config = check_config;

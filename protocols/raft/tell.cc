@@ -84,24 +84,6 @@ std::string tell_stepped_down(const SteppedDown& fact) {
   return "steps down as leader of term " + number(fact.term) + ": " + std::string(why(fact.reason));
 }
 
-// The fact names only the first server of a request.
-std::string tell_request(const AdminAsked& asked) {
-  const std::string server = name_of(asked.server);
-  switch (asked.command) {
-    case AdminCommand::transfer:
-      return "transfer leadership to " + server;
-    case AdminCommand::add:
-      return "add " + server + " as a voter";
-    case AdminCommand::remove:
-      return "remove " + server;
-    case AdminCommand::learner:
-      return "make " + server + " a learner";
-    case AdminCommand::voters:
-      break;
-  }
-  return "change the voters to a set that includes " + server;
-}
-
 std::string tell_administration(const Fact& fact) {
   return told(
       fact,
@@ -116,7 +98,15 @@ std::string tell_administration(const Fact& fact) {
         return (caught.quick ? "completes the catch-up of " : "aborts the catch-up of ") +
                names_of(caught.servers) + (caught.quick ? "" : ": too slow");
       },
-      [](const AdminAsked& asked) { return "(the operator) asks to " + tell_request(asked); },
+      [](const AdminAsked& asked) {
+        return "(the operator) asks to " + tell_request(asked.command, asked.server);
+      },
+      [](const AdminResumed& asked) {
+        return "(the operator) asks again to " + tell_request(asked.command, asked.server);
+      },
+      [](const LeaderYielded& yielded) {
+        return "is the leader, but supports the candidate " + name_of(yielded.candidate);
+      },
       [](const AdminEnded& ended) {
         return std::string("(the operator) ") + (ended.done ? "completes" : "abandons") + " its " +
                std::string(enum_name(ended.command)) + " request";
@@ -162,6 +152,23 @@ std::string tell(const FactEvent& event) {
         return "installs the leader's snapshot up to index " + number(fact.index);
       });
   return text.empty() ? tell_administration(event.fact) : text;
+}
+
+std::string tell_request(AdminCommand command, NodeId first) {
+  const std::string server = name_of(first);
+  switch (command) {
+    case AdminCommand::transfer:
+      return "transfer leadership to " + server;
+    case AdminCommand::add:
+      return "add " + server + " as a voter";
+    case AdminCommand::remove:
+      return "remove " + server;
+    case AdminCommand::learner:
+      return "make " + server + " a learner";
+    case AdminCommand::voters:
+      break;
+  }
+  return "change the voters to a set that includes " + server;
 }
 
 }  // namespace ordain::raft

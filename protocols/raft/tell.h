@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "protocols/raft/admin.h"
 #include "sim/core/fact.h"
 
 namespace ordain::raft {
@@ -13,5 +14,8 @@ std::string tell(const FactEvent& event);
 
 // The rule behind it, for who sees Raft for the first time; empty for most.
 std::string explain(const FactEvent& event);
+
+// Describes a request by the first server that it names: "remove n3".
+std::string tell_request(AdminCommand command, NodeId first);
 
 }  // namespace ordain::raft

@@ -34,6 +34,7 @@ void Server::hand_over_if_caught_up(Ctx& ctx) {
 // "the target server [...] has the same effect as the target server's election timer firing".
 void Server::handle(const TimeoutNow& request, NodeId, Ctx& ctx) {
   if (request.term < current_term || role == Role::leader || !may_stand(ctx)) return;
+  if (ctx.config().broken(Mutant::transfer_prevotes)) return stand(ctx);
   become_candidate(Cause::transfer, ctx);
 }
 

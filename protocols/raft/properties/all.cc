@@ -1,11 +1,13 @@
 #include "protocols/raft/properties/all.h"
 
+#include "protocols/raft/properties/admin_completes.h"
 #include "protocols/raft/properties/applying.h"
 #include "protocols/raft/properties/commits.h"
 #include "protocols/raft/properties/configurations.h"
 #include "protocols/raft/properties/demands.h"
 #include "protocols/raft/properties/elections.h"
 #include "protocols/raft/properties/leader_completeness.h"
+#include "protocols/raft/properties/leader_stickiness.h"
 #include "protocols/raft/properties/log_matching.h"
 #include "protocols/raft/properties/matching.h"
 #include "protocols/raft/properties/progress_goals.h"
@@ -22,7 +24,7 @@ const std::vector<PropertyRow<Setting>>& properties() {
                     CommitOwnTerm, CommitTruth, ConfigMatchesLog, QuorumIntersection, CommittedKept,
                     MatchMonotonic, NextGtMatch, MatchTruth, ExactlyOnce, SnapshotDurable,
                     LeaderElectedInCore, CoreConverges, NoStaleRead, LeaseExclusion,
-                    SnapshotKeepsLog, Available, LeaderStable>();
+                    SnapshotKeepsLog, Available, LeaderStable, LeaderStickiness, AdminCompletes>();
   return all;
 }
 
