@@ -90,7 +90,8 @@ void Server::tell(Txn txn, Ctx& ctx) {
 // What a participant is told that asks for a transaction which nobody here remembers.
 void Server::tell_presumed(Txn txn, NodeId participant, Ctx& ctx) {
   const auto known = ballots.find(txn);
-  if (known != ballots.end() && known->second.standing == Standing::uncertain) return;
+  const bool is_voting = known != ballots.end() && known->second.standing == Standing::uncertain;
+  if (is_voting && !ctx.config().broken(Mutant::presumes_while_voting)) return;
   const bool commits = known != ballots.end() ? known->second.standing == Standing::committed
                                               : ctx.config().presumption == Presumption::commit;
   ctx.send(participant, Decision{txn, commits ? Outcome::commit : Outcome::abort});

@@ -86,6 +86,10 @@ const std::vector<MutantInfo<Mutant, Config>>& mutants() {
        "a participant that votes read-only keeps its locks for a decision that it is never sent",
        "lock_tables_empty", "Mohan, Lindsay and Obermarck, 1986, section 3",
        "transactions that only read at a site", &needs_two_sites},
+      {Mutant::presumes_while_voting, "tp.presumes_while_voting",
+       "the coordinator answers an inquiry with abort while it is still collecting votes",
+       "ac1_agreement", "citusdata/citus issue 1030", "an inquiry before the last vote",
+       &needs_two_sites},
   };
   return table;
 }
