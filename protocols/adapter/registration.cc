@@ -133,6 +133,10 @@ Protocol raft_protocol(const Library& library, Factory factory) {
   out.tolerates.slow_nodes = out.tolerates.torn_writes = true;
   out.tolerates.clock_skew = out.tolerates.clock_drift = true;
   out.tolerates.max_down = MaxDown::kUnlimited;
+  // A library whose leaders append no no-op needs a request to commit entries of earlier terms.
+  out.adjust_tolerance = [](const ClusterPlan& plan, Tolerance& tolerance) {
+    if (!kv::client_config(plan).checks_liveness) tolerance.workloads = false;
+  };
   return out;
 }
 

@@ -27,12 +27,14 @@ Table<Config>& with_sites(Table<Config>& table) {
   };
   return table
       .field("deadlocks", own(&SiteConfig::deadlocks), "how deadlocks are prevented or detected")
+      .varies()
       .field("work_timeout", own(&SiteConfig::work_timeout),
              "how long the coordinator waits for a transaction to execute, including lock waits")
       .at_least(milliseconds(1))
       .field("restart", own(&SiteConfig::restart),
              "the delay before a transaction that lost a lock conflict is retried")
       .at_least(microseconds(1))
+      .varies(30, 300)
       .field("probe", own(&SiteConfig::probe),
              "with detect: the interval between a blocked transaction's deadlock probes")
       .at_least(milliseconds(1));

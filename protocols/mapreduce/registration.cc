@@ -65,6 +65,7 @@ std::shared_ptr<const AnyTable> config_table(std::vector<JobEntry> jobs) {
       .field("reduces", &Config::reduces, "R: the number of reduce tasks and output files")
       .at_least(1)
       .at_most(100'000)
+      .varies_among("[1, 5]")
       .field("block", &Config::block,
              "the block size in bytes; each block is one map task's input split")
       .at_least(1)
@@ -76,6 +77,7 @@ std::shared_ptr<const AnyTable> config_table(std::vector<JobEntry> jobs) {
       .field("slots", &Config::slots,
              "the number of map tasks, and of reduce tasks, that a worker runs at a time")
       .at_least(1)
+      .varies_among("[2]")
       .field("map_speed", &Config::map_speed, "the input rate of a map task, in bytes per second")
       .at_least(1)
       .field("reduce_speed", &Config::reduce_speed,
@@ -83,6 +85,7 @@ std::shared_ptr<const AnyTable> config_table(std::vector<JobEntry> jobs) {
       .at_least(1)
       .field("backups", &Config::backups,
              "whether the master starts backup tasks for stragglers near the end of a phase")
+      .varies()
       .field("fails_at", &Config::fails_at,
              "the user's code fails on records that contain this text; empty: it never fails")
       .field(
@@ -97,6 +100,7 @@ std::shared_ptr<const AnyTable> config_table(std::vector<JobEntry> jobs) {
       .at_least(milliseconds(1))
       .field("checkpoint", &Config::checkpoint, "the interval between the master's checkpoints")
       .at_least(milliseconds(1))
+      .varies()
       .field("within", &Config::within, "the job's deadline; 0: none")
       .at_least(Duration{})
       .share();

@@ -27,7 +27,8 @@ Table<Config> proposer_table(std::string_view name, Duration least_back_off = mi
       .at_least(least_back_off)
       .field("retransmit", &Config::retransmit,
              "interval at which a proposer retransmits until a quorum replies")
-      .at_least(milliseconds(1));
+      .at_least(milliseconds(1))
+      .varies(30, 300);
 }
 
 template <class Config>

@@ -12,6 +12,7 @@ std::shared_ptr<const AnyTable> config_table() {
       .range("retry", &Config::retry_low, &Config::retry_high,
              "how long a server waits before it pings unresponsive servers again")
       .at_least(microseconds(1))
+      .varies(30, 300)
       .share();
 }
 

@@ -54,6 +54,7 @@ std::shared_ptr<const AnyTable> config_table(const Functions& functions) {
       .at_least(1)
       .field("slots", &Config::slots, "the number of tasks that an executor runs at a time")
       .at_least(1)
+      .varies_among("[2]")
       .field("parse_speed", &Config::parse_speed,
              "the rate at which a task parses text, in bytes per second")
       .at_least(1)
@@ -68,8 +69,10 @@ std::shared_ptr<const AnyTable> config_table(const Functions& functions) {
       .field("locality_wait", &Config::locality_wait,
              "delay scheduling: how long a task waits for an executor that has its input")
       .at_least(Duration{})
+      .varies()
       .field("speculation", &Config::speculation,
              "whether the driver starts speculative tasks for stragglers")
+      .varies()
       .field("compare", &Config::compare,
              "whether results are compared with serial evaluation, which doubles the run time")
       .field("identity", &Config::identity,

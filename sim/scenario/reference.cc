@@ -35,7 +35,8 @@ std::string fallback_of(const Field& field) {
 void add_rows(std::string& out, const AnyTable& table, const std::string& prefix) {
   for (const Field& field : table.fields()) {
     out += "| `" + prefix + field.key + "` | " + cell(field.words + limits_of(field)) + " | " +
-           cell(fallback_of(field)) + " | " + cell(field.about) + " |\n";
+           cell(fallback_of(field)) + " | " + cell(field.about) +
+           (field.variation ? "; the default swarm varies it" : "") + " |\n";
   }
 }
 

@@ -21,13 +21,15 @@ std::shared_ptr<const AnyTable> config_table() {
       .field("vote_timeout", &Config::vote_timeout,
              "how long the coordinator waits for all votes before it starts a new ballot")
       .at_least(milliseconds(1))
+      .varies(50, 300)
       .field("decision_timeout", &Config::decision_timeout,
              "how long a participant waits before it takes over as leader; each further "
              "participant waits half of this longer")
       .at_least(milliseconds(1))
       .field("repeat", &Config::repeat,
              "the interval at which Commit is resent until it is acknowledged")
-      .at_least(milliseconds(1));
+      .at_least(milliseconds(1))
+      .varies();
   return commit::with_sites(table).share();
 }
 

@@ -13,16 +13,21 @@ std::shared_ptr<const AnyTable> config_table() {
   table
       .field("presumption", &Config::presumption,
              "the outcome that the coordinator presumes for a transaction that is not in its log")
+      .varies()
       .field("cooperative", &Config::cooperative,
              "cooperative termination: a participant in doubt also queries the other participants")
+      .varies()
       .field("vote_timeout", &Config::vote_timeout, "how long a coordinator waits for all votes")
       .at_least(milliseconds(1))
+      .varies(100, 300)
       .field("decision_timeout", &Config::decision_timeout,
              "how long a participant that voted yes waits for the decision before each inquiry")
       .at_least(milliseconds(1))
+      .varies()
       .field("repeat", &Config::repeat,
              "the interval at which a decision is resent until it is acknowledged")
-      .at_least(milliseconds(1));
+      .at_least(milliseconds(1))
+      .varies();
   return commit::with_sites(table).share();
 }
 

@@ -19,6 +19,7 @@ std::shared_ptr<const AnyTable> config_table() {
   return paxos::proposer_table<Config>("cas_paxos")
       .field("one_round_trip", &Config::one_round_trip,
              "whether Accept also carries the Prepare of the proposer's next ballot")
+      .varies()
       .share();
 }
 

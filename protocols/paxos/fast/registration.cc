@@ -21,6 +21,7 @@ std::shared_ptr<const AnyTable> config_table() {
              "the acceptors")
       .field("coordinated", &Config::coordinated,
              "whether a collision is resolved by coordinated recovery, without another phase 1")
+      .varies()
       .field("teaching", &Config::teaching,
              "whether to allow non-intersecting quorums, to demonstrate the resulting violation")
       .field("alive", &Config::alive, "interval between heartbeats")
@@ -31,6 +32,7 @@ std::shared_ptr<const AnyTable> config_table() {
       .field("patience", &Config::patience,
              "timeout after which a fast ballot falls back to a classic ballot")
       .at_least(milliseconds(1))
+      .varies(30, 300)
       .field("query", &Config::query,
              "how often a learner polls until it has learned the chosen value")
       .at_least(milliseconds(1))

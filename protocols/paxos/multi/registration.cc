@@ -33,6 +33,7 @@ std::shared_ptr<const Table<SnapshotConfig>> snapshot_table() {
           .field("every", &SnapshotConfig::every,
                  "number of executed slots between snapshots; 0: no snapshots")
           .at_most(1'000'000'000)
+          .varies_among("[5, 20]")
           .share();
   return table;
 }
@@ -45,15 +46,18 @@ std::shared_ptr<const AnyTable> config_table() {
       .field("heartbeat", &Config::heartbeat,
              "interval between a leader's heartbeats and retransmissions")
       .at_least(microseconds(100))
+      .varies(100, 200)
       .field("max_batch", &Config::max_batch, "maximum number of slots per message")
       .at_least(1)
       .at_most(10'000)
+      .varies_among("[1, 4]")
       .field("batch_delay", &Config::batch_delay,
              "how long a leader batches commands before it proposes them, and reads before it "
              "confirms them; 0: no batching delay")
       .at_least(Duration{})
       .field("pipeline", &Config::pipeline,
              "whether a leader proposes new slots while earlier ones are undecided")
+      .varies()
       .field("inflight", &Config::inflight,
              "maximum number of slots proposed but not yet executed; a new configuration takes "
              "effect this many slots after it is chosen (Paxos Made Simple's alpha, PMMC's WINDOW)")

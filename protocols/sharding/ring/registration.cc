@@ -37,6 +37,7 @@ std::shared_ptr<const AnyTable> config_table() {
       .field("tokens", &Config::tokens, "tokens (virtual nodes) per server")
       .at_least(1)
       .at_most(1000)
+      .varies_among("[1, 4]")
       .field("members", &Config::members,
              "the servers that are on the ring at the start. Default: all servers")
       .objects("changes", &Config::changes, sharding::change_table(),
@@ -50,9 +51,11 @@ std::shared_ptr<const AnyTable> config_table() {
       .field("handoff", &Config::handoff,
              "the interval between attempts to hand off hinted replicas")
       .at_least(milliseconds(1))
+      .varies(30, 300)
       .field("anti_entropy", &Config::anti_entropy,
              "the anti-entropy interval: how often a server compares Merkle trees with a peer")
       .at_least(milliseconds(1))
+      .varies(100, 300)
       .field("patience", &Config::patience,
              "how long a coordinator waits for all replies before read repair")
       .at_least(milliseconds(1))
