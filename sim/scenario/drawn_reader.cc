@@ -2,19 +2,25 @@
 
 #include <algorithm>
 
+#include "sim/scenario/swarm_ranges.h"
+
 namespace ordain {
 namespace {
 
 // Whether a range can change the rules themselves, or what their words mean.
 bool ranges_affect_rules(const Value& ranges) {
-  return std::any_of(ranges.keys.begin(), ranges.keys.end(), [](const Key& key) {
-    const std::string_view pointer = key.name;
+  const auto affects = [](std::string_view pointer) {
     const std::string_view top = pointer.substr(0, pointer.find('/', 1));
     if (top == "/groups")
       return !pointer.ends_with("/nodes") && pointer.find("/config/") == pointer.npos;
     if (top == "/swarm") return pointer != "/swarm/chance";
     return top == "/protocol" || top == "/regions" || top == "/fault_semantics";
-  });
+  };
+  for (size_t i = 0; i < ranges.keys.size(); ++i) {
+    const std::vector<std::string> pointers = range_pointers(ranges.keys[i].name, ranges.items[i]);
+    if (std::any_of(pointers.begin(), pointers.end(), affects)) return true;
+  }
+  return false;
 }
 
 // Copies an object without the members that `is_left_out` names.

@@ -30,7 +30,8 @@ class RangeValues {
   static std::optional<RangeValues> of(const Value& range) {
     RangeValues out;
     if (const Value* any = range.find("any")) {
-      if (range.items.size() != 1 || !any->is(Value::Kind::array) || any->items.empty() ||
+      const size_t members = range.find("chance") != nullptr ? 2 : 1;
+      if (range.items.size() != members || !any->is(Value::Kind::array) || any->items.empty() ||
           any->items.size() > kMostValues) {
         return {};
       }
@@ -115,8 +116,27 @@ Value without_ranges(const Scenario& scenario) {
   return tree;
 }
 
-std::string setting(const std::string& pointer, const Value& value) {
-  return pointer + "=" + write_value_inline(value);
+bool is_set_of_settings(const std::string& key, const Value& value) {
+  return !key.starts_with('/') && value.is(Value::Kind::object);
+}
+
+void add_drawn(const std::string& key, const Value& value, std::vector<std::string>& settings) {
+  if (!is_set_of_settings(key, value)) {
+    return settings.push_back(key + "=" + write_value_inline(value));
+  }
+  for (size_t i = 0; i < value.keys.size(); ++i) {
+    settings.push_back(value.keys[i].name + "=" + write_value_inline(value.items[i]));
+  }
+}
+
+// A swarm whose chance is 0 draws nothing.
+Ratio chance_of(const Scenario& scenario, const Value& range) {
+  Ratio chance = scenario.swarm.chance;
+  if (const Value* own = range.find("chance"); own != nullptr && !chance.zero()) {
+    Reading reading;
+    Codec<Ratio>::read(At{*own}, chance, {}, reading);
+  }
+  return chance;
 }
 
 struct Drawn {
@@ -126,6 +146,9 @@ struct Drawn {
 
 // Leaves out the settings of the clients that a drawn workload only repeats.
 std::string drawn_text(const Scenario& scenario, const std::string& pointer, Value value) {
+  if (is_set_of_settings(pointer, value)) {  // its first setting stands for all
+    return pointer + " (" + value.keys[0].name + " " + write_value_inline(value.items[0]) + ")";
+  }
   const Value* own = pointer == "/clients" ? scenario.tree.find("clients") : nullptr;
   for (size_t i = 0; own != nullptr && i < own->keys.size(); ++i) {
     const Value* drawn = value.find(own->keys[i].name);
@@ -143,7 +166,8 @@ std::optional<Value> draw_range(const Scenario& scenario, const Value& ranges, u
   const Site on{Stream::fault, static_cast<uint8_t>(FaultAspect::swarm), id.rule, id.strike,
                 attempt};
   const uint64_t bits = choices.bits(on.stream, on.a, on.b, attempt);
-  if (!choices.strikes(on, Choices::aspect_bits(bits, on.aspect), scenario.swarm.chance)) return {};
+  const Ratio chance = chance_of(scenario, ranges.items[place]);
+  if (!choices.strikes(on, Choices::aspect_bits(bits, on.aspect), chance)) return {};
   const std::optional<RangeValues> values = RangeValues::of(ranges.items[place]);
   if (!values) return {};
   return values->at(
@@ -159,7 +183,8 @@ Drawn draw_settings(const Scenario& scenario, const Value& ranges, const Choices
     const std::optional<Value> value = draw_range(scenario, ranges, i, choices, attempt);
     if (!value) continue;
     const std::string& pointer = ranges.keys[i].name;
-    out.settings.push_back(setting(pointer, *value));
+    if (is_set_of_settings(pointer, *value) && value->keys.empty()) continue;
+    add_drawn(pointer, *value, out.settings);
     out.told.push_back(drawn_text(scenario, pointer, *value));
   }
   return out;
@@ -168,14 +193,14 @@ Drawn draw_settings(const Scenario& scenario, const Value& ranges, const Choices
 // Returns a valid draw that has this value, with others if it needs them ("reads" through the log,
 // where "follower_reads" is off too). If there is none, returns the problem of the value alone.
 std::variant<Scenario, Problem> draw_with(const Scenario& scenario, const DrawnReader& reader,
-                                          const Value& ranges, const std::string& value) {
+                                          const Value& ranges, size_t place, const Value& value) {
   Problem first;
   for (uint64_t attempt = 0; attempt <= kAttempts; ++attempt) {
     std::vector<std::string> settings;
     if (attempt > 0) {
       settings = draw_settings(scenario, ranges, Choices(0), attempt).settings;
     }
-    settings.push_back(value);
+    add_drawn(ranges.keys[place].name, value, settings);
     try {
       return reader.read(settings);
     } catch (const InputError& error) {
@@ -194,8 +219,14 @@ Scenario with_correct_tree(Scenario scenario) {
   return scenario;
 }
 
-bool sets_ranges(const Key& range) {
-  return range.name == "/swarm" || range.name.starts_with(kPlace);
+// Returns the place of the first range that sets the ranges. Every draw of them might recurse.
+std::optional<size_t> recursive_range(const Value& ranges) {
+  for (size_t i = 0; i < ranges.keys.size(); ++i) {
+    for (const std::string& pointer : range_pointers(ranges.keys[i].name, ranges.items[i])) {
+      if (pointer == "/swarm" || pointer.starts_with(kPlace)) return i;
+    }
+  }
+  return std::nullopt;
 }
 
 // The first valid draw among the attempts from `first` to before `end`.
@@ -228,6 +259,16 @@ bool has_ranges(const Value& tree) {
   return ranges != nullptr && ranges->is(Value::Kind::object);
 }
 
+std::vector<std::string> range_pointers(const std::string& key, const Value& range) {
+  const Value* sets = range.find("any");
+  if (key.starts_with('/') || sets == nullptr) return {key};
+  std::vector<std::string> out;
+  for (const Value& set : sets->items) {
+    for (const Key& pointer : set.keys) out.push_back(pointer.name);
+  }
+  return out;
+}
+
 std::optional<Scenario> draw_ranges(const Scenario& scenario, const Registry& registry,
                                     uint64_t seed) {
   if (!has_ranges(scenario.tree)) return std::nullopt;
@@ -250,6 +291,7 @@ std::optional<uint64_t> drawn_nodes(const Scenario& scenario, uint64_t seed) {
   const Value& ranges = *scenario.tree.at_pointer(kPlace);
   for (uint32_t place = 0; place < ranges.items.size(); ++place) {
     if (ranges.keys[place].name != "/nodes") continue;
+    if (ranges.items[place].find("chance") != nullptr) return {};
     const std::optional<Value> value = draw_range(scenario, ranges, place, Choices(seed), 0);
     return value ? parse_u64(value->text) : scenario.groups.front().plan.servers;
   }
@@ -273,9 +315,7 @@ void require_armed_draw(const Scenario& scenario, const Registry& registry,
 std::vector<Scenario> sample_ranges(const Scenario& scenario, const Registry& registry) {
   if (!has_ranges(scenario.tree)) return {};
   const Value& ranges = *scenario.tree.at_pointer(kPlace);
-  if (ranges.items.size() > kMostRanges ||
-      std::any_of(ranges.keys.begin(), ranges.keys.end(), sets_ranges))
-    return {};
+  if (ranges.items.size() > kMostRanges || recursive_range(ranges)) return {};
   const Scenario correct = with_correct_tree(scenario);
   const DrawnReader reader(correct, registry);
   std::vector<Scenario> out;
@@ -283,8 +323,7 @@ std::vector<Scenario> sample_ranges(const Scenario& scenario, const Registry& re
     const std::optional<RangeValues> values = RangeValues::of(ranges.items[i]);
     if (!values) continue;
     for (const int64_t end : values->places()) {
-      auto drawn =
-          draw_with(scenario, reader, ranges, setting(ranges.keys[i].name, values->at(end)));
+      auto drawn = draw_with(scenario, reader, ranges, i, values->at(end));
       if (auto* valid = std::get_if<Scenario>(&drawn)) out.push_back(std::move(*valid));
     }
   }
@@ -304,6 +343,10 @@ void check_ranges(const Scenario& scenario, const Registry& registry, Reading& r
   if (ranges->items.size() > kMostRanges) {
     return reading.problem(at, "too many ranges", "at most " + std::to_string(kMostRanges));
   }
+  if (const std::optional<size_t> place = recursive_range(*ranges)) {
+    return reading.problem(at.key(*place), "a range must not set the swarm's own ranges",
+                           "a setting such as \"/nodes\" or \"/config/heartbeat\"");
+  }
   const Scenario correct = with_correct_tree(scenario);
   const DrawnReader reader(correct, registry);
   for (size_t i = 0; i < ranges->items.size(); ++i) {
@@ -313,15 +356,14 @@ void check_ranges(const Scenario& scenario, const Registry& registry, Reading& r
                                       std::to_string(kMostValues) + " values");
       continue;
     }
-    const std::string& pointer = ranges->keys[i].name;
-    if (sets_ranges(ranges->keys[i])) {  // checking them would recurse
-      reading.problem(at.key(i), "a range must not set the swarm's own ranges",
-                      "a setting such as \"/nodes\" or \"/config/heartbeat\"");
-      continue;
+    if (const Value* own = ranges->items[i].find("chance")) {
+      const At range = at.key(i);
+      Ratio chance;
+      Codec<Ratio>::read({*own, &range, "/chance"}, chance, {}, reading);
     }
     for (const int64_t end : values->places()) {
       const Value value = values->at(end);
-      const auto drawn = draw_with(scenario, reader, *ranges, setting(pointer, value));
+      const auto drawn = draw_with(scenario, reader, *ranges, i, value);
       const Problem* wrong = std::get_if<Problem>(&drawn);
       if (!wrong) continue;
       reading.problem(at.key(i),

@@ -4,12 +4,14 @@
 //   "/nodes": [3, 7]                               a whole number, a duration or a ratio between
 //   "/clients/reads": ["10%", "90%"]
 //   "/config/no_op": {"any": [true, false]}        one of these
+//   "long run": {"any": [{"/duration": "1m", "/clients/operations": 900}], "chance": "1%"}
+//                                                  settings that belong together, under any name
 //
-// Each is drawn for a seed with the swarm's `chance`, or else stays as the scenario has it, before
-// the scenario is read; what was drawn stands in the tree from then on, so that a saved run has
-// nothing left to draw. A draw that makes no valid scenario (a heartbeat beyond the election
-// timeout, a configuration in which a planted bug cannot show) is drawn again. A scenario may
-// therefore name a mutant that only some of its draws can trigger.
+// Each is drawn for a seed with its own or the swarm's `chance`, or else stays as the scenario has
+// it, before the scenario is read; what was drawn stands in the tree from then on, so that a saved
+// run has nothing left to draw. A draw that makes no valid scenario (a heartbeat beyond the
+// election timeout, a configuration in which a planted bug cannot show) is drawn again. A scenario
+// may therefore name a mutant that only some of its draws can trigger.
 #pragma once
 
 #include <cstdint>
@@ -23,6 +25,9 @@
 namespace ordain {
 
 bool has_ranges(const Value& tree);
+
+// Returns the pointers of the settings that the range with this key may set.
+std::vector<std::string> range_pointers(const std::string& key, const Value& range);
 
 // The scenario as `seed` draws it, with what was drawn in its `drawn`; nothing where the scenario
 // has no ranges.

@@ -13,15 +13,16 @@ Value ranges_schema() {
         .with("type", Value::string("array"))
         .with("minItems", Value::number(least));
   };
-  Value any = Value::object()
-                  .with("type", Value::string("object"))
-                  .with("properties", Value::object().with("any", list(1)))
-                  .with("required", Value::strings({"any"}))
-                  .with("additionalProperties", Value::boolean(false));
+  Value any =
+      Value::object()
+          .with("type", Value::string("object"))
+          .with("properties",
+                Value::object().with("any", list(1)).with("chance", Codec<Ratio>::schema({})))
+          .with("required", Value::strings({"any"}))
+          .with("additionalProperties", Value::boolean(false));
   Value range = list(2).with("maxItems", Value::number(2));
   return Value::object()
       .with("type", Value::string("object"))
-      .with("propertyNames", Value::object().with("pattern", Value::string("^/")))
       .with("additionalProperties",
             Value::object().with("anyOf", Value::array({std::move(range), std::move(any)})));
 }
@@ -76,7 +77,8 @@ std::shared_ptr<const Table<SwarmText>> text_table() {
                  "whole")
           .field("config", &SwarmText::config,
                  "ranges for any other setting, by JSON pointer: `\"/nodes\": [3, 7]`, "
-                 "`\"/config/x\": {\"any\": [...]}`")
+                 "`\"/config/x\": {\"any\": [...], \"chance\": \"10%\"}`; under a key that is no "
+                 "pointer, each of `any` is an object of pointers and values")
           .with_schema(ranges_schema(), "object of ranges")
           .share();
   return table;

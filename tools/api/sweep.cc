@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/other_protocol.h"
+#include "sim/scenario/swarm_ranges.h"
 #include "tools/api/run_steps.h"
 
 namespace ordain::api {
@@ -46,9 +47,11 @@ void drop_swept_ranges(const Scenario& scenario, const std::vector<SweepKey>& ke
   if (ranges == nullptr) return;
   Value kept = *ranges;
   for (const Key& range : ranges->keys) {
-    for (const SweepKey& key : keys) {
-      const std::string sampled = range.name + "/", swept = key.pointer + "/";
-      if (sampled.starts_with(swept) || swept.starts_with(sampled)) kept.erase(range.name);
+    for (const std::string& pointer : range_pointers(range.name, *ranges->find(range.name))) {
+      for (const SweepKey& key : keys) {
+        const std::string sampled = pointer + "/", swept = key.pointer + "/";
+        if (sampled.starts_with(swept) || swept.starts_with(sampled)) kept.erase(range.name);
+      }
     }
   }
   if (kept.keys.size() < ranges->keys.size()) {

@@ -7,6 +7,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/swarm_ranges.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
 #include "tools/process/lies_in.h"
@@ -17,9 +18,9 @@ namespace {
 constexpr uint64_t kMostAnswerClients = 20;
 constexpr uint64_t kMostPendingEvents = 100'000;
 
-constexpr std::string_view kFreeKeys[] = {"nodes",  "clients",  "network",  "disk",
-                                          "clocks", "faults",   "max_down", "duration",
-                                          "seed",   "liveness", "overrides"};
+constexpr std::string_view kFreeKeys[] = {"nodes",  "clients",  "network",   "disk",
+                                          "clocks", "faults",   "max_down",  "duration",
+                                          "seed",   "liveness", "overrides", "buggify"};
 constexpr std::string_view kIgnoredKeys[] = {"$schema", "name",   "about", "mutants", "properties",
                                              "reach",   "limits", "repro", "expect",  "explore"};
 
@@ -59,7 +60,9 @@ class AnswerChecker {
     }
     const Value* ranges = base.at_pointer("/swarm/config");  // a repro has their sampled values
     for (size_t i = 0; ranges != nullptr && i < ranges->keys.size(); ++i) {
-      allowed_.push_back(ranges->keys[i].name);
+      for (std::string& pointer : range_pointers(ranges->keys[i].name, ranges->items[i])) {
+        allowed_.push_back(std::move(pointer));
+      }
     }
     for (const Field& field : protocol.config->fields()) defaults_.set(field.key, field.fallback);
   }
@@ -74,10 +77,12 @@ class AnswerChecker {
     }
     const Value* ranges = answer.at_pointer("/swarm/config");
     for (size_t i = 0; ranges != nullptr && i < ranges->keys.size(); ++i) {
-      const std::string& pointer = ranges->keys[i].name;
-      const At range{ranges->items[i], nullptr, "/swarm/config" + pointer_step(pointer)};
-      if (!is_allowed(pointer) || is_beyond_model(pointer.substr(pointer.rfind('/') + 1))) {
-        refuse(range);
+      const std::string& key = ranges->keys[i].name;
+      const At range{ranges->items[i], nullptr, "/swarm/config" + pointer_step(key)};
+      for (const std::string& pointer : range_pointers(key, range.value)) {
+        if (!is_allowed(pointer) || is_beyond_model(pointer.substr(pointer.rfind('/') + 1))) {
+          refuse(range);
+        }
       }
     }
     return reading_.problems();
