@@ -12,6 +12,14 @@ namespace ordain::cli {
 std::string evidence_text(const Evidence& evidence, uint64_t runs,
                           const std::map<std::string, uint64_t>& probes, const Palette& palette) {
   std::string out;
+  if (evidence.cluster_sizes.size() > 1) {
+    std::string text;
+    for (const auto& [servers, times] : evidence.cluster_sizes) {
+      text += text.empty() ? count(times, "run") + " had " + count(servers, "server")
+                           : ", " + std::to_string(times) + " had " + std::to_string(servers);
+    }
+    out += labelled(palette, "sizes", text);
+  }
   if (evidence.invoked > 0 || evidence.runs_without_ok > 0) {
     std::string text = std::to_string(evidence.ok) + " of " + std::to_string(evidence.invoked) +
                        " succeeded; " + count(evidence.runs_without_ok, "run") + " had no success";
@@ -55,6 +63,14 @@ std::string evidence_text(const Evidence& evidence, uint64_t runs,
 }
 
 void write_evidence_members(JsonWriter& out, const Evidence& evidence) {
+  if (evidence.cluster_sizes.size() > 1) {
+    out.key("cluster_sizes");
+    out.begin_object();
+    for (const auto& [servers, times] : evidence.cluster_sizes) {
+      out.field(std::to_string(servers), times);
+    }
+    out.end_object();
+  }
   out.key("operations");
   out.begin_object();
   out.field("runs_counted", evidence.runs);

@@ -281,6 +281,10 @@ std::string encode_block(const BlockReport& block) {
     out.text(differed.second);
   });
   write_evidence(out, outcome.evidence, block.program);
+  out.list(outcome.evidence.cluster_sizes, [&](const auto& size) {
+    out.number(size.first);
+    out.number(size.second);
+  });
   return out.take();
 }
 
@@ -305,6 +309,11 @@ BlockReport decode_block(std::string_view bytes, std::string_view file_engine) {
     outcome.nondeterministic.emplace_back(seed, in.text());
   });
   outcome.evidence = read_evidence(in, out.program, outcome.probes);
+  if (in.at_end()) return out;
+  in.list([&] {
+    const uint64_t servers = in.number();
+    outcome.evidence.cluster_sizes[servers] = in.number();
+  });
   return out;
 }
 

@@ -56,6 +56,7 @@ void Tally::add(RunSummary summary) {
   outcome_.span = std::max(outcome_.span, summary.index() + 1);
   outcome_.events += summary.counts.events;
   outcome_.evidence.add(summary.evidence);
+  if (summary.counts.nodes > 0) ++outcome_.evidence.cluster_sizes[summary.counts.nodes];
   outcome_.verified += summary.verified ? 1 : 0;
   for (const auto& [name, times] : summary.probes) outcome_.probes[name] += times > 0 ? 1 : 0;
   if (!summary.divergence.empty()) {
