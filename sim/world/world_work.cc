@@ -88,6 +88,7 @@ void World::read(NodeId node, const Effect& effect) {
 
 void World::output(NodeId node, const Effect& effect) {
   if (effect.payload.is<LogLine>()) {
+    if (effect.payload.as<LogLine>().remark == Remark::buggify) ++fault_counts_["buggify"];
     return trace_.message(now_, EventKind::log, 0, effect.channel, node, kNoNode, 0, 0,
                           effect.payload);
   }

@@ -105,6 +105,9 @@ int LiveVerb::play(const ScenarioOptions& repeatable, const Scenario& loaded,
   if (written.wants_repro()) {
     warn(loaded, {{"--save-repro", "a live run has no repro", "", "use --record FOLDER"}});
   }
+  if (!loaded.buggify.zero()) {
+    warn(loaded, {{"/buggify", "BUGGIFY points do not fire in a live run", "", "use `run`"}});
+  }
   std::optional<TemporaryFolder> temporary;
   if (record.empty()) {
     temporary.emplace("live");

@@ -82,7 +82,7 @@ class Collector {
                        site.aspect == static_cast<uint8_t>(LinkAspect::duplicate_delay);
     const bool latency = site.aspect == static_cast<uint8_t>(DiskAspect::latency);
     const bool loss = (link && !delay) || (site.stream == Stream::disk && !latency);
-    if (!loss) return;
+    if (!loss && !is_buggify(site)) return;
     const uint32_t step = failed_.choice_steps[i];
     const auto sent =
         link ? sent_.find({NodeId(site.a), NodeId(site.b), site.ordinal}) : sent_.end();

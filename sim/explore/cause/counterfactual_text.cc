@@ -67,6 +67,9 @@ class Speaker {
         }
       }
     }
+    if (is_buggify(candidate.site)) {
+      return "the BUGGIFY point \"" + sites_.format(candidate.site) + "\"";
+    }
     const TraceEvent* event = failed_.event(candidate.event);
     const bool drops = candidate.site.aspect == static_cast<uint8_t>(LinkAspect::drop);
     if (candidate.kind == CauseKind::message && drops) return "the late " + message(*event);

@@ -68,6 +68,10 @@ bool reports_something(const TracedStep& step) {
                      [](const TraceEvent& event) { return event.kind != EventKind::deliver; });
 }
 
+bool is_buggify_remark(const TraceEvent& event) {
+  return event.kind == EventKind::log && event.payload.as<LogLine>().remark == Remark::buggify;
+}
+
 void rate_by_content(const Groups& groups, const FactPhrases& phrases,
                      std::vector<TracedStep>& steps) {
   const auto has_sentence = [&](const TraceEvent& event) {
@@ -85,7 +89,10 @@ void rate_by_content(const Groups& groups, const FactPhrases& phrases,
     // A program wakes up after each of its file changes and sends.
     const bool wakes = phrases.shows_messages && trigger.kind == EventKind::timer;
     if (wakes && step.effects.empty() && step.drops.empty()) step.relevance = Relevance::idle;
-    if (is_notable(trigger)) raise_to(Relevance::fault, step);
+    if (is_notable(trigger) ||
+        std::any_of(step.effects.begin(), step.effects.end(), is_buggify_remark)) {
+      raise_to(Relevance::fault, step);
+    }
     if (step.in_cycle) {  // other nodes often take the same steps
       const std::string_view message = trigger.payload ? trigger.payload.name() : "";
       const bool is_first = in_cycle.emplace(trigger.kind, trigger.detail, message).second;
@@ -191,7 +198,7 @@ void rate_first_after_healing(const Groups& groups, std::vector<TracedStep>& ste
 bool is_notable_remark(const TraceEvent& event) {
   if (event.kind != EventKind::log) return false;
   const Remark remark = event.payload.as<LogLine>().remark;
-  return remark == Remark::refusal || remark == Remark::data_loss;
+  return remark == Remark::refusal || remark == Remark::data_loss || remark == Remark::buggify;
 }
 
 void rate_steps(const Violation& violation, const Groups& groups, const FactPhrases& phrases,

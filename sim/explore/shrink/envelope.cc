@@ -12,9 +12,9 @@ namespace {
 
 // The keys of a scenario or group that passes change. Every other key must stay as it is.
 bool is_changeable(std::string_view key) {
-  return is_listed(
-      key, {"protocol", "nodes", "config", "mutants", "clients", "groups", "network", "disk",
-            "machines", "clocks", "faults", "duration", "liveness", "seed", "overrides"});
+  return is_listed(key, {"protocol", "nodes", "config", "mutants", "clients", "groups", "network",
+                         "disk", "machines", "clocks", "faults", "duration", "liveness", "seed",
+                         "overrides", "buggify"});
 }
 
 // Any other key may restrict faults or say something about single servers.

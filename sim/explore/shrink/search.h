@@ -68,6 +68,7 @@ class Search {
 
   // The run of the best once more, with what the options ask to be recorded.
   RunResult replay(const RunOptions& options) const { return judge_.run(best_, options); }
+  Value overrides_with(const Overrides& more) const { return judge_.overrides_with(best_, more); }
 
   // One in so many of the replays and of the time that are left is what the pass may use, up to
   // `most` replays.

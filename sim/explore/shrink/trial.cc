@@ -8,6 +8,7 @@
 #include "sim/explore/shrink/program_budget.h"
 #include "sim/run/signature.h"
 #include "sim/scenario/prepared_run.h"
+#include "sim/scenario/site_name.h"
 #include "sim/scenario/without_mutants.h"
 
 namespace ordain::shrinking {
@@ -203,6 +204,11 @@ Judge judge_of(const Registry& registry, Wanted wanted,
   };
   out.run = [&registry](const Value& tree, const RunOptions& options) {
     return run_tree(tree, registry, options);
+  };
+  out.overrides_with = [&registry](const Value& tree, Overrides more) {
+    Scenario scenario = read_scenario(tree, "candidate", registry);
+    more.merge(scenario.overrides);
+    return write_overrides(more, SiteNames(make_cast(prepare_run(scenario, registry).spec)));
   };
   out.allows = [&registry, envelope](const Value& tree) {
     try {

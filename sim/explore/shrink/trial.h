@@ -67,6 +67,8 @@ struct Judge {
   std::function<bool(const Value& tree)> allows = nullptr;
   // The last, costly check of a candidate that is about to become the best. Null: there is none.
   std::function<bool(const Value& tree, const Trial& trial)> confirms = nullptr;
+  // Returns the tree's "overrides" with further ones.
+  std::function<Value(const Value& tree, Overrides more)> overrides_with = nullptr;
 };
 
 // requires that `registry` outlives it

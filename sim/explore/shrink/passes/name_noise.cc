@@ -29,9 +29,26 @@ std::string noise_of(const TraceEvent& event) {
   }
 }
 
+// Replaces the rate of BUGGIFY points with an override for each time that one fired.
+void name_buggify(Search& search) {
+  Value named = search.best();
+  if (named.find("buggify") == nullptr) return;
+  named.erase("buggify");
+  std::vector<ChoiceRecord> choices;
+  search.replay({.choices = &choices});
+  Overrides fired;
+  for (const ChoiceRecord& choice : choices) {
+    if (is_buggify(choice.site) && choice.value != 0) fired[choice.site] = 1;
+  }
+  if (fired.size() > kMostNamed) return;
+  if (!fired.empty()) named.set("overrides", search.overrides_with(fired));
+  search.attempt(std::move(named));
+}
+
 }  // namespace
 
 void name_noise(Search& search) {
+  name_buggify(search);
   std::optional<Value> named = without_noise(search.best(), noise_kinds());
   if (!named || search.trial().size.faults > kMostNamed) return;
   RunOptions options;

@@ -22,7 +22,7 @@ void quiet_links(Search& search) {
 
 void quiet_network(Search& search) {
   quiet_links(search);
-  for (const char* noisy : {"disk", "clocks"}) {
+  for (const char* noisy : {"buggify", "disk", "clocks"}) {
     Value sound = search.best();
     if (sound.find(noisy) == nullptr) continue;
     sound.erase(noisy);
