@@ -25,10 +25,12 @@ std::shared_ptr<const Table<SnapshotConfig>> snapshot_table() {
       .field("every", &SnapshotConfig::every,
              "number of applied entries between snapshots; 0: no snapshots")
       .at_most(1'000'000'000)
+      .varies_among("[5, 20]")
       .field("chunk", &SnapshotConfig::chunk,
              "number of keys and sessions per InstallSnapshot chunk")
       .at_least(1)
       .at_most(1'000'000)
+      .varies_among("[2]")
       .share();
 }
 
@@ -108,11 +110,14 @@ std::shared_ptr<const AnyTable> config_table() {
       .at_least(milliseconds(1))
       .field("heartbeat", &Config::heartbeat, "interval between a leader's heartbeats (5.2)")
       .at_least(microseconds(100))
+      .varies(100, 200)
       .field("max_batch", &Config::max_batch, "maximum number of entries per AppendEntries")
       .at_least(1)
       .at_most(10'000)
+      .varies_among("[1, 4]")
       .field("pipeline", &Config::pipeline,
              "whether a leader sends more entries before a follower has replied (thesis, 10.2.1)")
+      .varies()
       .field("inflight", &Config::inflight,
              "with pipelining: maximum number of unacknowledged entries per follower")
       .at_least(1)
@@ -128,9 +133,11 @@ std::shared_ptr<const AnyTable> config_table() {
       .at_least(Duration{})
       .field("pre_vote", &Config::pre_vote,
              "whether a server runs a PreVote round before it becomes a candidate (thesis, 9.6)")
+      .varies()
       .field("check_quorum", &Config::check_quorum,
              "whether a leader steps down if no quorum replies within the maximum election timeout "
              "(thesis, 6.2)")
+      .varies()
       .field("check_disk", &Config::check_disk,
              "whether a leader steps down if its disk completes no write within the maximum "
              "election timeout (Huang et al., Gray Failure, 2017)")
@@ -232,6 +239,13 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
     problems.push_back({"/heartbeat",
                         "the heartbeat interval must be shorter than the minimum election timeout",
                         "below " + format_duration(config.election_low), ""});
+  }
+  const bool is_idle = plan.clients > 0 && !kv::client_config(plan).checks_liveness &&
+                       !plan.rules().has(quirk::liveness_without_requests);
+  if (is_idle && !config.no_op) {
+    problems.push_back({"/no_op",
+                        "without a no-op, only a request commits entries of earlier terms",
+                        "true, unless the clients have \"liveness_requests\"", ""});
   }
   check_reads(config, problems);
   check_admin(plan, problems);
