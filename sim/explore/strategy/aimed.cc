@@ -209,6 +209,7 @@ void Aimed::begin(RunStart& start) {
   faults_.reset();
   copies_.reset();
   setting_ = start.setting;
+  if (start.scenario != nullptr) usual_duration_ = start.scenario->duration;
   if (!plain_ && start.scenario != nullptr &&
       AimDice(derive_key(key_, 5)).percent(kSmallClusters)) {
     start.seed = seed_of_small_cluster(*start.scenario, start.seed);
@@ -216,6 +217,7 @@ void Aimed::begin(RunStart& start) {
 }
 
 AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
+  is_long_ = scenario.duration > usual_duration_ * 3;
   if (plain_ || !scenario.overrides.empty()) return nullptr;
   const ScenarioGroup& group = scenario.group();
   if (const Additions added = additions_to(*registry.find(group.protocol), group.plan);
@@ -293,8 +295,9 @@ void Aimed::learn(const Learned& learned) {
   }
 }
 
+// The counts of a long run would put most later aims beyond the end of a usual run.
 std::vector<uint64_t> Aimed::plan() const {
-  return faults_ ? faults_->reports() : std::vector<uint64_t>{};
+  return faults_ && !is_long_ ? faults_->reports() : std::vector<uint64_t>{};
 }
 
 }  // namespace ordain

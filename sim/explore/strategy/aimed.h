@@ -47,6 +47,8 @@ class Aimed final : public SearchStrategy {
   const RunSetting* setting_ = nullptr;
   std::optional<AimedFaults> faults_;
   std::optional<LateCopies> copies_;
+  Duration usual_duration_ = kMaxDuration;  // before the swarm's draw
+  bool is_long_ = false;
 };
 
 }  // namespace ordain
