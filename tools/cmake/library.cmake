@@ -6,7 +6,7 @@ if(NOT ORDAIN_RUN_ONLY)
 endif()
 
 # The code of the public headers that the program itself does not need.
-ordain_library(library_support SOURCES tools/library/authoring.cc ON ordain_lib)
+ordain_library(library_support SOURCES tools/library/authoring.cc tools/library/script.cc ON ordain_lib)
 set_target_properties(library_support PROPERTIES UNITY_BUILD OFF EXCLUDE_FROM_ALL ON)
 
 add_library(ordain_library INTERFACE)
