@@ -12,6 +12,13 @@
 #include "protocols/raft/server.h"
 
 namespace ordain::raft {
+namespace {
+
+bool backs_off_compaction(const Config& config) {
+  return !config.broken(Mutant::snap_loop) && !config.rules().has(quirk::snapshot_loops);
+}
+
+}  // namespace
 
 void Server::handle(const InstallSnapshot& request, NodeId from, Ctx& ctx) {
   InstallSnapshotReply reply{current_term, request.last_index, 0, false};
@@ -89,7 +96,13 @@ void Server::send_snapshot(NodeId follower, Ctx& ctx) {
   const bool restart =
       to.state != Following::snapshot ||
       (to.waiting_for == 0 && to.sending.as<Snapshot>().last_index < log.base_index());
-  if (restart) to.send(snapshot);
+  if (restart) {
+    to.send(snapshot);
+    if (to.last_snapshot != 0 && backs_off_compaction(ctx.config())) {
+      to.log_allowance = 2 * (last_applied - to.last_snapshot);
+    }
+    to.last_snapshot = log.base_index();
+  }
   to.waiting_for = round + 1;
   const auto& whole = to.sending.as<Snapshot>();
   const uint64_t chunk = ctx.config().snapshot.chunk;
@@ -119,7 +132,12 @@ void Server::handle(const InstallSnapshotReply& reply, NodeId follower, Ctx& ctx
     if (forward) send_snapshot(follower, ctx);
     return;
   }
-  matched(follower, reply.last_index, ctx);
+  if (to.first_round == 0) {
+    matched(follower, reply.last_index, ctx);
+  } else {  // this reply has no round and may predate a removal, so AppendEntries must confirm it
+    to.next_index = std::max(to.next_index, reply.last_index + 1);
+    to.probe();
+  }
   ++round;
   SharedAppend shared;
   replicate_to(follower, shared, ctx);

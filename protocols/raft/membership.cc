@@ -120,7 +120,7 @@ void Server::change_voters(const AdminRequest& request, NodeId from, Ctx& ctx) {
     return answer_admin(from, request, AdminStatus::refused, ctx);
   }
   if (!fresh.empty() && config.membership.catch_up) return begin_staging(next, fresh, ctx);
-  fresh.for_each([&](NodeId server) { progress[server.value] = fresh_progress(ctx); });
+  reset_progress(fresh, ctx);
   begin_change(next, ctx);
 }
 
@@ -171,6 +171,18 @@ Configuration Server::one_step(const Configuration& wanted) const {
   return next;
 }
 
+// An added server may have been a member earlier in this term, with another disk. Replies to the
+// rounds so far say nothing about its log (tikv/raft-rs issue 571).
+void Server::reset_progress(const ServerSet& added, const Ctx& ctx) {
+  const auto& config = ctx.config();
+  Progress fresh = fresh_progress(ctx);
+  if (!config.broken(Mutant::ack_before_removal) &&
+      !config.rules().has(quirk::acks_outlive_removal)) {
+    fresh.first_round = round + 1;
+  }
+  added.for_each([&](NodeId server) { progress[server.value] = fresh; });
+}
+
 void Server::begin_change(Configuration next, Ctx& ctx) {
   const auto& config = ctx.config();
   const bool joint = config.membership.rule == MembershipRule::joint &&
@@ -186,7 +198,7 @@ void Server::begin_change(Configuration next, Ctx& ctx) {
 void Server::begin_staging(const Configuration& next, const ServerSet& fresh, Ctx& ctx) {
   staging = {next, fresh, 1, log.last_index(), ctx.config().clock(ctx)};
   report_change(next, ctx);
-  fresh.for_each([&](NodeId server) { progress[server.value] = fresh_progress(ctx); });
+  reset_progress(fresh, ctx);
   send_heartbeats(ctx);
 }
 

@@ -75,7 +75,9 @@ enum class Mutant : uint8_t {
   retry_storm,
   sole_voter_ignores_reads,
   transfer_prevotes,
-  leader_not_sticky
+  leader_not_sticky,
+  ack_before_removal,
+  snap_loop
 };
 
 struct Config;

@@ -190,6 +190,7 @@ void Server::handle(const AppendEntriesReply& reply, NodeId follower, Ctx& ctx) 
   if (reply.term < current_term && !config.broken(Mutant::stale_ack)) return;
   if (refuses_old_term(reply) && !config.broken(Mutant::stale_refusal)) return;
   Progress& from = progress[follower.value];
+  if (reply.round < from.first_round) return;
   heard_from(from, reply, ctx);
   if (reply.round >= from.waiting_for) from.waiting_for = 0;
   if (!reply.success) return back_off(reply, follower, ctx);

@@ -93,7 +93,7 @@ void Server::become_leader(Ctx& ctx) {
   if (progress.empty() || !ctx.config().broken(Mutant::lazy_leader_init)) {
     progress.assign(ctx.servers(), fresh_progress(ctx));
   } else {  // the mutant keeps the indices; rounds of an earlier term would only stall replication
-    for (Progress& its : progress) its.waiting_for = 0;
+    for (Progress& its : progress) its.waiting_for = its.first_round = 0;
   }
   ctx.fact(Elected{current_term, log.last_index(), NodeBits::of(votes)});
   inherit_configuration(ctx);

@@ -80,9 +80,13 @@ struct Progress {
   LocalTime heard_at{};                // on this leader's clock
   Payload sending{};                   // the Snapshot, in that state,
   uint64_t sent_items = 0;             // and where its next piece begins
+  uint64_t first_round = 0;            // of a server added in this term: earlier replies are stale
+  uint64_t last_snapshot = 0;  // the index of the latest one sent; 0: it has caught up since
+  uint64_t log_allowance = 0;  // until it catches up, a shorter log is not compacted
   BOOST_DESCRIBE_CLASS(Progress, (),
                        (next_index, match_index, state, waiting_for, backed_off, acknowledged_round,
-                        acknowledged_at, heard_at, sending, sent_items),
+                        acknowledged_at, heard_at, sending, sent_items, first_round, last_snapshot,
+                        log_allowance),
                        (), ())
 
   void probe() {
@@ -251,6 +255,7 @@ struct Server {
 
   // snapshot.cc
   void compact(Ctx& ctx);
+  bool postpone_compaction();
   Snapshot take_snapshot(const Ctx& ctx) const;
 
   // install_snapshot.cc
@@ -276,6 +281,7 @@ struct Server {
   bool would_answer(const Configuration& next, const ServerSet& fresh, const Ctx& ctx) const;
   Configuration wanted_configuration(const AdminRequest& request) const;
   Configuration one_step(const Configuration& wanted) const;
+  void reset_progress(const ServerSet& added, const Ctx& ctx);
   void begin_change(Configuration next, Ctx& ctx);
   void begin_staging(const Configuration& next, const ServerSet& fresh, Ctx& ctx);
   void staging_progress(Ctx& ctx);

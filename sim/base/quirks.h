@@ -49,6 +49,8 @@ inline constexpr Quirk fixed_message_limit = ended_by("0.8");
 inline constexpr Quirk liveness_of_writes_and_reads = ended_by("0.10");
 // Neither the default swarm nor `explore` lets a crash interrupt a broadcast.
 inline constexpr Quirk atomic_broadcasts = ended_by("0.10");
+// A crash discards the facts that wait for a write, even if the write survives.
+inline constexpr Quirk surviving_writes_unreported = ended_by("0.10");
 
 // Bundled protocols
 
@@ -66,6 +68,10 @@ inline constexpr Quirk unused_disk_counts_as_lost = ended_by("0.8");
 inline constexpr Quirk own_reads_are_forwarded = ended_by("0.8");
 // The leader of a replica group appends a no-op only if its configuration says so.
 inline constexpr Quirk replicas_omit_no_op = ended_by("0.8");
+// Raft behaves as its mutant ack_before_removal does.
+inline constexpr Quirk acks_outlive_removal = ended_by("0.10");
+// Raft behaves as its mutant snap_loop does, and no property objects.
+inline constexpr Quirk snapshot_loops = ended_by("0.10");
 
 // The host of a program
 

@@ -62,6 +62,16 @@ struct Barrier {
     if (held.effects.empty()) held.clear();
   }
 
+  // After disk.crash(), or with no loss before a kill: releases the facts whose writes have all
+  // survived, because recovery will act on those writes. `queued` is disk.last_queued() before it.
+  template <class Release>
+  void release_surviving_facts(uint64_t queued, const Disk::CrashLoss& loss, Release&& release) {
+    const uint64_t survived = queued - loss.lost_unsynced;
+    release_up_to(survived, [&](Effect& effect, const EffectList& list) {
+      if (effect.kind == EffectKind::fact) release(effect, list);
+    });
+  }
+
   // A crash: what waited will never be.
   void forget() {
     held.clear();

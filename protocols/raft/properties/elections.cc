@@ -21,9 +21,14 @@ void VoteOnce::on(const Voted& vote, const FactEvent& at, Report& report) {
                   at);
 }
 
+void VoteOnce::on(const Recovered& disk, const FactEvent& at, Report&) {
+  if (replacements.is_replaced(at.node, disk)) voted_for[at.node].clear();
+}
+
 void TermMonotonic::compare(uint64_t now, const FactEvent& at, Report& report) {
   uint64_t& before = term[at.node];
   const bool recovered = at.fact.is<Recovered>();
+  if (recovered && replacements.is_replaced(at.node, at.fact.as<Recovered>())) before = 0;
   if (recovered ? now < before : now <= before) {
     report.violated(name(),
                     name_of(at.node) + (recovered ? " recovered with" : " moved to") + " term " +
