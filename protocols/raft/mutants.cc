@@ -433,6 +433,17 @@ constexpr MutantInfo kMutants[] = {
      "a leader grants votes and pre-votes although a quorum still replies", "leader_stickiness",
      "braft issue 366", "PreVote or stickiness, and a follower that misses heartbeats",
      &needs_pre_vote_or_stickiness},
+    {Mutant::ack_before_removal, "rx.ack_before_removal",
+     "a leader that adds a server again accepts replies from before its removal", "match_truth",
+     "tikv/raft-rs issue 571; Ordain 0.9",
+     "a server that is removed, wiped and added in one term without catch_up, and a delayed reply",
+     &needs_changes},
+    {Mutant::snap_loop, "rx.snap_loop",
+     "a leader always discards the entries that a follower needs after installing a snapshot",
+     "no_snapshot_loop", "hashicorp/consul issue 9609; Ordain 0.9",
+     "steady writes, and a snapshot whose transfer takes longer than the interval between "
+     "snapshots",
+     &needs_snapshots},
 };
 
 }  // namespace

@@ -39,6 +39,16 @@ bool piece_is_due(const Progress& to, const Config& config) {
 
 }  // namespace
 
+void Progress::encode(Encoder& out) const {
+  const auto add = [&](const auto&... fields) { (ordain::encode(out, fields), ...); };
+  constexpr uint64_t kExtended = ~uint64_t{0};  // never a next_index
+  if ((first_round | last_snapshot | log_allowance) != 0) {
+    add(kExtended, first_round, last_snapshot, log_allowance);
+  }
+  add(next_index, match_index, state, waiting_for, backed_off, acknowledged_round, acknowledged_at,
+      heard_at, sending, sent_items);
+}
+
 void Server::append_as_leader(const kv::Command& command, Ctx& ctx) {
   append_entry(Payload::make(Entry{current_term, command.stamped(ctx.now())}), ctx);
 }

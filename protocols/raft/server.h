@@ -89,6 +89,8 @@ struct Progress {
                         log_allowance),
                        (), ())
 
+  // Leaves out the last three members while they are 0, so that recordings keep their hashes.
+  void encode(Encoder& out) const;
   void probe() {
     state = Following::probe;
     waiting_for = 0;

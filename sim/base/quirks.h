@@ -19,6 +19,9 @@ namespace quirk {
 
 constexpr Quirk ended_by(std::string_view version) { return EngineRules::ended_by(version); }
 
+// This table lacks some of the engine's differences, so its seeds may now give other runs.
+inline constexpr Quirk inexact_rules = ended_by("0.8");
+
 // Faults and liveness
 
 // The end of a fault also ends all others of its kind on that node.

@@ -62,11 +62,10 @@ struct Barrier {
     if (held.effects.empty()) held.clear();
   }
 
-  // After disk.crash(), or with no loss before a kill: releases the facts whose writes have all
-  // survived, because recovery will act on those writes. `queued` is disk.last_queued() before it.
+  // The node stops, but its record operations up to `survived` have reached the disk. Recovery will
+  // act on them, so the facts that waited for them are true. The other effects are lost.
   template <class Release>
-  void release_surviving_facts(uint64_t queued, const Disk::CrashLoss& loss, Release&& release) {
-    const uint64_t survived = queued - loss.lost_unsynced;
+  void release_facts_up_to(uint64_t survived, Release&& release) {
     release_up_to(survived, [&](Effect& effect, const EffectList& list) {
       if (effect.kind == EffectKind::fact) release(effect, list);
     });

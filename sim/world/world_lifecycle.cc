@@ -151,9 +151,17 @@ void World::end_process(NodeId node) {
   if (!slowness_.empty()) slowness_[node.value].busy_until = now_;
 }
 
+// A program's facts do not follow its writes in this way; it reports what it recovers.
+void World::report_survivors(NodeId node, uint64_t survived) {
+  if (hosts_program(node) || engine_rules_.has(quirk::surviving_writes_unreported)) return;
+  disk_of(node)->release_facts_up_to(
+      survived, [&](Effect& fact, const EffectList& list) { release(node, fact, list); });
+}
+
 void World::kill(NodeId node) {
   Population::Status& status = population_.status(node);
   if (!status.up) return;
+  if (const DiskUnit* unit = disk_of(node)) report_survivors(node, unit->disk.last_queued());
   end_process(node);
   settle_killed_node(effects_, disk_of(node), now_);
   observations_.lifecycle.push_back({node, false, now_, trace_.count(), status.incarnation});
@@ -170,15 +178,17 @@ void World::stop(NodeId node) {
   const bool was_up = status.up;
   if (!was_up && !has_power(status, disk_of(node))) return;
   status.kernel_up = false;
-  if (was_up) end_process(node);
   Disk::CrashLoss loss;
   if (DiskUnit* unit = disk_of(node)) {
+    const uint64_t queued = unit->disk.last_queued();
     loss = unit->disk.crash(node, now_, unit->config, choices_, may_damage(node, unit->config));
+    report_survivors(node, queued - loss.lost_unsynced);
     if (loss.lost_unsynced + loss.lost_acknowledged == 0) leave_page_cache(*unit);
     loss.lost_unsynced += count_unforced_records(*unit);
     unit->forget();
     if (loss.lost_acknowledged > 0) damaged_[node.value] = 1;
   }
+  if (was_up) end_process(node);
   const uint64_t number = trace_.count();
   trace_.plain(now_, EventKind::crash, 0, node, loss.kept,
                loss.lost_unsynced + loss.lost_acknowledged);

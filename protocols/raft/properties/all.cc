@@ -10,6 +10,7 @@
 #include "protocols/raft/properties/leader_stickiness.h"
 #include "protocols/raft/properties/log_matching.h"
 #include "protocols/raft/properties/matching.h"
+#include "protocols/raft/properties/no_snapshot_loop.h"
 #include "protocols/raft/properties/progress_goals.h"
 #include "protocols/raft/properties/reads.h"
 #include "protocols/raft/properties/snapshot_durable.h"
@@ -24,7 +25,8 @@ const std::vector<PropertyRow<Setting>>& properties() {
                     CommitOwnTerm, CommitTruth, ConfigMatchesLog, QuorumIntersection, CommittedKept,
                     MatchMonotonic, NextGtMatch, MatchTruth, ExactlyOnce, SnapshotDurable,
                     LeaderElectedInCore, CoreConverges, NoStaleRead, LeaseExclusion,
-                    SnapshotKeepsLog, Available, LeaderStable, LeaderStickiness, AdminCompletes>();
+                    SnapshotKeepsLog, Available, LeaderStable, LeaderStickiness, AdminCompletes,
+                    NoSnapshotLoop>();
   return all;
 }
 

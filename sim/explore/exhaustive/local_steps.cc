@@ -52,7 +52,10 @@ bool LocalSteps::Odometer::advance() {
 }
 
 LocalSteps::LocalSteps(const RunSpec& spec, uint32_t most_picks)
-    : cast_(make_cast(spec)), disk_config_(latency_alone(spec.disk)), odometer_(most_picks) {
+    : cast_(make_cast(spec)),
+      disk_config_(latency_alone(spec.disk)),
+      rules_(spec.rules()),
+      odometer_(most_picks) {
   SIM_ASSERT(cast_.groups.size() == 1);
   if (!spec.buggify.zero()) choices_.delegate_buggify();
   for (size_t t = 0; t < cast_.tables.size(); ++t) {
@@ -155,7 +158,14 @@ void LocalSteps::crash() {
   own_messages_.clear();
   if (state_.disk != nullptr) {
     Barrier& barrier = own_disk();
-    barrier.disk.crash(state_.node, Time{}, disk_config_, choices_, false);
+    const uint64_t queued = barrier.disk.last_queued();
+    const Disk::CrashLoss loss =
+        barrier.disk.crash(state_.node, Time{}, disk_config_, choices_, false);
+    if (!rules_.has(quirk::surviving_writes_unreported)) {
+      barrier.release_facts_up_to(
+          queued - loss.lost_unsynced,
+          [this](Effect& fact, const EffectList& list) { release(fact, list); });
+    }
     barrier.forget();
   }
   report({LocalEffects::Seen::Kind::lifecycle, state_.node, {}, {}, Lifecycle::crashed});

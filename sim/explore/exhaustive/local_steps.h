@@ -140,6 +140,7 @@ class LocalSteps {
   Cast cast_;                      // of one group
   std::vector<uint8_t> table_of_;  // by node
   DiskConfig disk_config_;         // its latency alone
+  EngineRules rules_;
   Odometer odometer_;
   Choices choices_;
 
