@@ -11,7 +11,6 @@ struct Setting {
   uint32_t servers = 0;
   std::shared_ptr<const Config> config;  // the plan's own: each run makes every property from one
   EngineRules rules{};
-  EngineRules rules{};
 };
 
 }  // namespace ordain::raft
