@@ -297,6 +297,7 @@ class World {
   void stop(NodeId node);
   void kill(NodeId node);
   void end_process(NodeId node);
+  void report_survivors(NodeId node, uint64_t survived);
   void suspend(NodeId node);
   void wake(NodeId node);
   const FactType* recovery_fact(NodeId node) const;

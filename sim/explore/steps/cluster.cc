@@ -264,9 +264,13 @@ void SteppedCluster::stop(NodeId id) {
     follow_plan(processors_of(id));
   }
   if (node.barrier) {
+    const uint64_t queued = node.barrier->disk.last_queued();
     const Disk::CrashLoss loss =
         node.barrier->disk.crash(id, now_, disk_, choices_, may_damage(id));
     node.damaged = node.damaged || loss.lost_acknowledged > 0;
+    node.barrier->release_facts_up_to(
+        queued - loss.lost_unsynced,
+        [&](Effect& fact, const EffectList& list) { release(id, fact, list); });
     node.barrier->forget();
   }
   seen_.lifecycle.push_back({id, false, now_, events_++, node.starts});
