@@ -53,7 +53,8 @@ void add_odd_invariants(Protocol& protocol) {
 bool has_one_leader_per_term(const NodeStates& nodes) {
   std::set<uint64_t> terms;
   for (const auto& [id, server] : nodes.running<raft::Server>()) {
-    if (server.role == raft::Role::leader && !terms.insert(server.current_term).second) return false;
+    if (server.role == raft::Role::leader && !terms.insert(server.current_term).second)
+      return false;
   }
   return true;
 }
@@ -65,7 +66,7 @@ class Invariants : public testing::Test {
     Protocol own = *registry.find("my_protocol"), raft = *registry.find("raft");
     add_promised(own);
     add_odd_invariants(own);
-    add_mutant(own, "early", send_before_sync<app::Promise>, {"it promises early", "promised"});
+    add_mutant(own, "early", hasty<app::Promise>, {"it promises early", "promised"});
     add_invariant(raft, {"one_leader", "a term has one leader", true}, has_one_leader_per_term);
     add_invariant(raft, {"undeclared", "a term has one leader"}, has_one_leader_per_term);
     registry.replace(own);
@@ -104,6 +105,28 @@ TEST_F(Invariants, RunAndExploreAgree) {
     EXPECT_EQ(api::run(registry, scenario).status, status);
     EXPECT_EQ(api::explore(registry, scenario).status, status);
   }
+}
+
+TEST_F(Invariants, AreFuzzedAndShrunkBySteps) {
+  const test::TemporaryFolder folder;
+  api::FuzzOptions options;
+  options.campaign.runs = 10;
+  options.campaign.until_failure = true;
+  options.repros.folder = folder.path("failures");
+  options.repros.shrink = false;
+  EXPECT_EQ(api::fuzz(registry, with("promised"), options).status, api::Status::passed);
+  const Scenario bug = with("promised", {R"(/mutants=["my_protocol.early"])"});
+  const api::FuzzOutcome found = api::fuzz(registry, bug, options);
+  ASSERT_EQ(found.failures.size(), 1U);
+  const ShrinkOutcome shrunk =
+      api::shrink(registry, api::load(registry, found.failures[0].repro), {.max_replays = 50});
+  EXPECT_TRUE(shrunk.by_steps);
+  EXPECT_EQ(shrunk.shrunk.steps, 3U) << shrunk.story;  // Request, Prepare and Promise
+}
+
+TEST_F(Invariants, ACounterexampleEndsWithTheViolatingCrash) {
+  const Scenario idle = with("all_up", {R"(/faults=[{"at": "1us", "crash": "n2"}])"});
+  EXPECT_EQ(api::run(registry, idle, {.number_steps = true}).steps.count, 1U);
 }
 
 TEST_F(Invariants, ChangeNoDigest) {

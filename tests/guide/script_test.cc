@@ -91,7 +91,8 @@ TEST(Script, Figure8FindsItsMutant) {
   ASSERT_NE(script.violation(), nullptr);
   EXPECT_THROW(script.settle(), ScriptError);
   script.save(folder.path("bug.json"));
-  const auto run = api::run(builtin_registry(), api::load(builtin_registry(), folder.path("bug.json")));
+  const auto run =
+      api::run(builtin_registry(), api::load(builtin_registry(), folder.path("bug.json")));
   ASSERT_NE(run.violation(), nullptr);
   EXPECT_EQ(run.violation()->reason, script.violation()->reason);
 }
@@ -111,7 +112,10 @@ TEST(Script, AnImpossibleStepNamesItsLineAndTheAlternatives) {
       {[&] { s.crash("n3"); }, "restart n3"},
       {[&] { s.restart("n1"); }, "n1 is up"},
       {[&] { s.sync("n1"); }, "no held write"},
-      {[&] { s.settle({"n1", "n9"}); }, "the nodes are n1, n2, n3, c1"},
+      {[&] {
+         s.settle({"n1", "n9"});
+       },
+       "the nodes are n1, n2, n3, c1"},
       {[&] { s.choose("n1", "timeout", 1); }, "election_timeout"},
       {[&] { s.state<raft::Server>("c1"); }, "has the type Client"},
       {[&] { s.state<raft::Server>("n3"); }, "n3 is down"},
@@ -171,6 +175,22 @@ TEST(Script, AClientReadsItsWriteAfterAFailover) {
   script.run_until(answered);
   EXPECT_EQ(script.last_operation("c1").value, value);
   EXPECT_EQ(script.finish().result.operations.invoked, 2U);
+}
+
+// finish() compares each node's state with that of an ordinary run.
+TEST(Script, AnOrdinaryRunFollowsGroupsAndWork) {
+  for (const char* family : {"mapreduce", "sharding"}) {
+    const Scenario scenario =
+        api::load(builtin_registry(), test::source_dir() + "/scenarios/" + family + "/swarm.json");
+    Script script(builtin_registry(), scenario);
+    const std::string server = scenario.nodes.name(NodeId(1));
+    int steps = 0;
+    script.run_until([&] { return ++steps == 100; });
+    script.crash(server);
+    script.restart(server);
+    script.run_until([&] { return ++steps == 200; });
+    EXPECT_GT(script.finish().result.messages.delivered, 50U) << family;
+  }
 }
 
 }  // namespace

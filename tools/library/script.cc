@@ -97,7 +97,8 @@ OpEvent issue(ScriptedRun& run, std::string_view client, uint64_t key, bool writ
                                 : op.function == Function::get || op.function == Function::read;
   if (!is_wanted || op.key != key) {
     run.fail(run.name(node) + " issued " + std::string(enum_name(op.function)) + " on key " +
-             std::to_string(op.key) + " instead; check \"workload\", \"keys\" and \"reads\" in /clients");
+             std::to_string(op.key) +
+             " instead; check \"workload\", \"keys\" and \"reads\" in /clients");
   }
   return op;
 }

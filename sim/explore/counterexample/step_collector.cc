@@ -119,7 +119,8 @@ void StepCollector::take(const TraceEvent& event) {
 // completed operations count as steps.
 void StepCollector::take_single(const TraceEvent& event) {
   // A node that fails is stopped in the event of its violation, which is no fault.
-  if (event.number + (event.kind == EventKind::crash ? 1 : 0) > violation_.event) return;
+  const bool stops = event.kind == EventKind::crash && violation_.node.valid();
+  if (event.number + (stops ? 1 : 0) > violation_.event) return;
   if (event.kind == EventKind::log) {
     const auto& line = event.payload.as<LogLine>();
     if (line.remark == Remark::refusal && !refusals_.insert(line.text).second) return;

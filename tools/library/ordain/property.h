@@ -9,7 +9,7 @@
 //
 // PROPERTIES
 //
-// A property receives facts in the order of the run and keeps ghost state. It never reads a node.
+// A property receives facts in the order of the run and keeps ghost state.
 // Each group of each run has its own instance, which survives crashes and must be copyable.
 //
 //   struct OneLeader : Hears<OneLeader, Elected> {

@@ -110,8 +110,9 @@ class Script {
   const N& state(Name node, Line line = Line::here()) const {
     const InspectedNode found = inspect(node, line);
     if (const auto* table = found.table_as<N>(id(node, line))) return table->node(found.slot);
-    throw ScriptError(line, std::string(node) + " has the type " + std::string(found.table->kind()) +
-                                ", which is not the requested " + std::string(type_name<N>()));
+    throw ScriptError(line, std::string(node) + " has the type " +
+                                std::string(found.table->kind()) + ", which is not the requested " +
+                                std::string(type_name<N>()));
   }
   // Returns the node's number in its group, as states and messages have it.
   NodeId id(Name node, Line line = Line::here()) const;
