@@ -90,7 +90,7 @@ class Invariants : public testing::Test {
 TEST_F(Invariants, RunAndExploreAgree) {
   using enum api::Status;
   const std::string crash = R"(/faults=[{"at": "70ms", "crash": ["n2", "n3"]}])";
-  const std::string mixed = R"(/servers={"n2": {"config": {"retry": ["1s", "2s"]}}})";
+  const std::string mixed = R"(/servers={"n2": {"retry": ["1s", "2s"]}})";
   const std::vector<std::pair<Scenario, api::Status>> cases{
       {with("promised", {crash, mixed}), passed},
       {with("promised", {R"(/mutants=["my_protocol.early"])"}), failed},

@@ -179,7 +179,7 @@ TEST(Script, AClientReadsItsWriteAfterAFailover) {
 
 // finish() compares each node's state with that of an ordinary run.
 TEST(Script, AnOrdinaryRunFollowsGroupsAndWork) {
-  for (const char* family : {"mapreduce", "sharding"}) {
+  for (const char* family : {"mapreduce", "sharded_store"}) {
     const Scenario scenario =
         api::load(builtin_registry(), test::source_dir() + "/scenarios/" + family + "/swarm.json");
     Script script(builtin_registry(), scenario);
