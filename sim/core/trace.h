@@ -64,8 +64,8 @@ struct FaultNote {
   NodeId caller{};                         // the node at whose crash point the fault was injected
   std::string call{};                      // "after truncating data.json"
   bool is_exit = false;  // no fault has killed the program; it has ended by itself
-  // Of a fault that selects messages: "Accept messages from n1 to n3 are dropped". Of a crash that
-  // interrupts a broadcast: "before Commit reaches n3".
+  // Of a fault that selects messages: "the network will drop Accept messages". Of a crash that
+  // interrupts a broadcast: "its Commit never reaches n3".
   std::string messages{};
 };
 

@@ -3,6 +3,7 @@
 #include <array>
 
 #include "sim/fault/maintenance.h"
+#include "sim/fault/message_fault.h"
 
 namespace ordain {
 namespace {
@@ -27,6 +28,7 @@ Action::~Action() = default;
 
 const ActionText& Action::text() const {
   if (maintenance_) return kMaintenanceTexts.at(static_cast<size_t>(maintenance_->kind));
+  if (const MessageFault* fault = message_fault(*this)) return message_fault_text(fault->effect);
   return *std::visit([](const auto& kind) { return &kind.kText; }, kind_);
 }
 
@@ -64,6 +66,9 @@ std::vector<ActionText> action_texts() {
 
 std::vector<ActionText> action_texts_with_maintenance() {
   std::vector<ActionText> out = action_texts();
+  for (const auto effect : {MessageEffect::drop, MessageEffect::delay, MessageEffect::duplicate}) {
+    out.push_back(message_fault_text(effect));
+  }
   for (const ActionText& text : kMaintenanceTexts) out.push_back(text);
   return out;
 }

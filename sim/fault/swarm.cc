@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/fault/message_fault.h"
 #include "sim/fault/targets.h"
 
 namespace ordain {
@@ -72,6 +73,13 @@ void apply_draws(const LinkConfig& before, const LinkConfig& drawn, uint32_t kin
   }
 }
 
+std::string occasion_of(const Trigger& trigger) {
+  if (!trigger.message) return " at each " + std::string(trigger.fact.type->name);
+  const std::string& type = trigger.message->pattern.type;
+  const std::string message = type == kAnyMessage ? "message" : type + " message";
+  return trigger.message->sampled ? " at some " + message + "s" : " at each " + message;
+}
+
 // Draws the recurring faults that are on, and a period for each.
 void draw_rules(const SwarmSpec& spec, const Drawer& drawer, std::vector<FaultRule>& faults,
                 SwarmDraw& out) {
@@ -83,7 +91,7 @@ void draw_rules(const SwarmSpec& spec, const Drawer& drawer, std::vector<FaultRu
     const bool of_client = target != nullptr && target->kind == TargetKind::any_client;
     const std::string what = (of_client ? "client " : "") + std::string(rule.action.text().name);
     if (rule.trigger.kind == TriggerKind::fact) {
-      out.on.push_back(what + " at each " + std::string(rule.trigger.fact.type->name));
+      out.on.push_back(what + occasion_of(rule.trigger));
       faults.push_back(std::move(rule));
       continue;
     }

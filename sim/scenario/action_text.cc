@@ -4,6 +4,7 @@
 
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/examples.h"
+#include "sim/scenario/message_fault_text.h"
 
 namespace ordain {
 namespace action_text {
@@ -292,6 +293,8 @@ Field field_of(const Kind&) {
   return out;
 }
 
+Field field_of(const Hold&) { return message_fault_field(MessageEffect::hold); }
+
 // --- Maintenance is its target, or an object that also names a version or task.
 
 // Returns null for a kind without a name.
@@ -341,6 +344,9 @@ Table<SpelledAction> action_table() {
   Table<SpelledAction> out("action");
   boost::mp11::mp_for_each<faults::Any>(
       [&](const auto& kind) { out.field(action_text::field_of(kind)); });
+  for (const auto effect : {MessageEffect::drop, MessageEffect::delay, MessageEffect::duplicate}) {
+    out.field(message_fault_field(effect));
+  }
   out.field(action_text::maintenance_field<MaintenanceKind::terminate>());
   out.field(action_text::maintenance_field<MaintenanceKind::rolling_restart>());
   out.field(action_text::maintenance_field<MaintenanceKind::upgrade>());
@@ -348,7 +354,12 @@ Table<SpelledAction> action_table() {
   return out;
 }
 
+Value write_target(const Target& target, const WriteContext& context) {
+  return action_text::named(target, context);
+}
+
 Value write_action(const Action& action, const WriteContext& context) {
+  if (message_fault(action) != nullptr) return write_message_fault(action, context);
   if (action.maintenance()) return action_text::write(*action.maintenance(), context);
   return std::visit([&](const auto& kind) { return action_text::write(kind, context); },
                     action.kind());

@@ -10,6 +10,7 @@ struct SpelledAction {
   LinkConfig link;  // what changes of links and of disks start from
   DiskConfig disk;
   Action action;
+  class MessageCatalog* messages = nullptr;
 };
 
 // A key for each kind.
@@ -17,5 +18,6 @@ Table<SpelledAction> action_table();
 
 // What stands under that key.
 Value write_action(const Action& action, const WriteContext& context);
+Value write_target(const Target& target, const WriteContext& context);
 
 }  // namespace ordain

@@ -34,6 +34,7 @@ inline constexpr Kind kKinds[] = {
     {"settings", &Tolerance::settings},
     {"long_runs", &Tolerance::long_runs},
     {"buggify", &Tolerance::buggify},
+    {"partial_broadcasts", &Tolerance::partial_broadcasts},
 };
 
 // The strictest of several limits on a number of servers, in the terms of MaxDown.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/fault/message_fault.h"
 #include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
@@ -68,6 +69,9 @@ bool DrawnReader::can_keep(NodeId node) {
 }
 
 bool DrawnReader::can_keep(const FaultRule& rule) {
+  const auto* crash = rule.action.as<faults::Crash>();
+  if (crash != nullptr && crash->unsent_to && !crash->unsent_to->nodes.empty()) return false;
+  if (rule.trigger.message || message_fault(rule.action) != nullptr) return false;
   const FactPattern& fact = rule.trigger.fact;
   if (!fact.where.empty() || (fact.node.valid() && !can_keep(fact.node))) return false;
   for (const Target* end : {rule.action.target(), rule.action.other()}) {

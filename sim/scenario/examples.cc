@@ -16,6 +16,9 @@ constexpr std::string_view kShardsExample =
     R"({"protocol": "sharded_store", "nodes": 3, "clients": {"count": 2}, )"
     R"("config": {"shards": 4, "changes": [{"after": "1s", "ask": "move"}]}})";
 
+constexpr std::string_view kDropExample =
+    R"({"drop": {"message": "RequestVote", "from": "n1", "to": "n3"}})";
+
 // The first match of a topic wins.
 constexpr auto kScenarioExamples = std::to_array<ScenarioExample>({
     {"scenario", "mapreduce", "",
@@ -41,6 +44,7 @@ constexpr auto kScenarioExamples = std::to_array<ScenarioExample>({
     {"link rule", "", "/network/links/-", R"({"from": "n1", "to": "n2", "loss": "50%"})"},
     {"distribution", "", "/network/delay", R"(["5ms", "20ms"])"},
     {"faults", "", "/faults", R"([{"at": "1s", "crash": "n1", "for": "500ms"}])"},
+    {"fault", "message messages", "/faults/-", kDropExample},
     {"fault", "partition split", "/faults/-",
      R"({"at": "1s", "partition": {"groups": [["n1"], ["n2", "n3"]]}, "for": "2s"})"},
     {"fault", "slow straggler", "/faults/-",
@@ -60,8 +64,15 @@ constexpr auto kScenarioExamples = std::to_array<ScenarioExample>({
      "two_phase_commit"},
     {"partition", "groups", "/faults/0/partition", R"({"groups": [["n1"], ["n2", "n3"]]})"},
     {"partition", "", "/faults/0/partition", R"({"isolate": ["n1", "n2"]})"},
+    {"when", "message sent received to", "/faults/0/when",
+     R"({"sent": "RequestVote", "to": "n2"})"},
     {"when", "", "/faults/0/when", R"({"fact": "recovered", "node": "n1"})"},
     {"ends", "", "/faults/0/hold", R"({"from": "n1", "to": "n2"})"},
+    {"hold", "", "/faults/0/hold", R"({"message": "RequestVote", "from": "n1", "to": "n2"})"},
+    {"drop", "", "/faults/0/drop", R"({"message": "RequestVote", "to": "n3", "first": 2})"},
+    {"delay", "", "/faults/0/delay", R"({"message": "RequestVote", "by": "200ms"})"},
+    {"duplicate", "", "/faults/0/duplicate", R"({"message": "RequestVote", "where": {"term": 2}})"},
+    {"link change", "message type", "/faults/-", kDropExample},
     {"link change", "", "/faults/0/link", R"({"from": "n1", "to": "n2", "loss": "50%"})"},
     {"slow", "", "/faults/0/slow", R"({"target": "n2", "service_time": "50ms"})"},
     {"disk change", "", "/faults/0/disk", R"({"target": "n1", "latency": "50ms"})"},

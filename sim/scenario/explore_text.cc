@@ -65,6 +65,9 @@ std::shared_ptr<const Table<ExploreSpec>> explore_table() {
           .at_least(1)
           .field("crashes", &Spec::crashes, "the maximum number of crashes on a path")
           .field("restarts", &Spec::restarts, "the maximum number of restarts on a path")
+          .field("partial_broadcasts", &Spec::partial_broadcasts,
+                 "whether a crashed server's last messages on a FIFO link may be lost, besides "
+                 "`drops`")
           .field("drops", &Spec::drops, "the maximum number of dropped messages on a path")
           .field("duplications", &Spec::duplications,
                  "the maximum number of duplicate deliveries; any: a sent message stays in flight")

@@ -1,30 +1,12 @@
 #include "sim/scenario/fact_pattern.h"
 
 #include <algorithm>
-#include <array>
 
+#include "sim/fault/comparison.h"
 #include "sim/scenario/json_reader.h"
 
 namespace ordain {
 namespace {
-
-struct Sign {
-  const char* text;
-  Comparison comparison;
-};
-
-constexpr std::array<Sign, 6> kSigns{{{"=", Comparison::equal},
-                                      {"!=", Comparison::not_equal},
-                                      {"<", Comparison::less},
-                                      {"<=", Comparison::less_equal},
-                                      {">", Comparison::greater},
-                                      {">=", Comparison::greater_equal}}};
-
-std::vector<std::string> signs() {
-  std::vector<std::string> out;
-  for (const Sign& sign : kSigns) out.emplace_back(sign.text);
-  return out;
-}
 
 std::vector<std::string> names_of(const std::vector<const FactType*>& facts) {
   std::vector<std::string> out;
@@ -87,19 +69,14 @@ void read_condition(const At& at, uint32_t field, FactPattern& out, Reading& rea
   }
   for (size_t i = 0; i < at.value.items.size(); ++i) {
     const Key& key = at.value.keys[i];
-    FactCondition condition{field, Comparison::equal, 0};
-    bool known = false;
-    for (const Sign& sign : kSigns) {
-      if (key.name != sign.text) continue;
-      condition.comparison = sign.comparison;
-      known = true;
-    }
-    if (!known) {
+    const std::optional<Comparison> comparison = comparison_named(key.name);
+    if (!comparison) {
       reading.problem(key.place, at.pointer(),
                       "unknown comparison " + describe(Value::string(key.name)),
-                      "one of: " + join(signs(), ", "));
+                      "one of: " + join({kComparisonSigns.begin(), kComparisonSigns.end()}, ", "));
       continue;
     }
+    FactCondition condition{field, *comparison, 0};
     read_word(at.key(i), *out.type, field, condition.value, reading);
     out.where.push_back(condition);
   }

@@ -8,6 +8,7 @@
 #include "sim/scenario/fact_pattern.h"
 #include "sim/scenario/fault_text.h"
 #include "sim/scenario/maintenance_check.h"
+#include "sim/scenario/message_pattern.h"
 #include "sim/scenario/regions.h"
 
 namespace ordain {
@@ -37,6 +38,41 @@ std::optional<std::string> exactly_one(const At& at, const std::vector<std::stri
   return std::nullopt;
 }
 
+void read_when(const At& at, const fault_text::When& text, const FaultContext& context,
+               Trigger& trigger, Reading& reading) {
+  if (!at.value.is(Value::Kind::object)) return;
+  const std::vector<std::string> events = given(at, {"fact", "sent", "received"});
+  if (events.size() != 1) {
+    return reading.problem(at, R"("when" needs exactly one of "fact", "sent" and "received")",
+                           with_example("when", at.value));
+  }
+  if (events.front() == "fact") {
+    for (const std::string& key : given(at, {"from", "to", "sampled"})) {
+      reading.problem(at, "\"" + key + R"(" requires "sent" or "received")", "",
+                      R"("node" names the reporter of a fact)");
+    }
+  } else {
+    trigger.message = std::make_shared<const MessageTrigger>(
+        MessageTrigger{events.front() == "received",
+                       read_message_pattern(at, events.front(), context.messages, reading),
+                       text.from, text.to, text.sampled});
+  }
+  trigger.fact = read_fact_pattern(at, text, context.facts, reading);
+}
+
+void read_unsent(const At& at, const Target& missed, Action& action, Reading& reading) {
+  auto* stop = action.as<faults::Crash>();
+  const bool is_word = (missed.kind == TargetKind::all || missed.kind == TargetKind::any) &&
+                       missed.group == kAnyGroup && missed.region.empty();
+  if (stop == nullptr) {
+    reading.problem(at, R"("unsent_to" requires "kill" or "crash")");
+  } else if (missed.kind != TargetKind::nodes && !is_word) {
+    reading.expected({*at.value.find("unsent_to"), &at, "/unsent_to"}, R"(nodes, "all" or "any")");
+  } else {
+    stop->unsent_to = missed;
+  }
+}
+
 void read_trigger(const At& at, const std::string& chosen, const Rule& text,
                   const FaultContext& context, FaultRule& rule, Reading& reading) {
   Trigger& trigger = rule.trigger;
@@ -62,7 +98,7 @@ void read_trigger(const At& at, const std::string& chosen, const Rule& text,
     trigger.nth = text.when->nth;
     trigger.times = text.when->times;
     const At when{*at.value.find("when"), &at, "/when"};
-    trigger.fact = read_fact_pattern(when, *text.when, context.facts, reading);
+    read_when(when, *text.when, context, trigger, reading);
   }
 }
 
@@ -74,7 +110,7 @@ void check_duration(const At& at, const FaultRule& rule, Reading& reading) {
   }
 }
 
-void check_leader(const At& at, const Action& action, const FaultContext& context,
+void check_leader(const At& at, const FaultRule& rule, const FaultContext& context,
                   Reading& reading) {
   const auto needs = [](const Target* target) {
     return target != nullptr &&
@@ -85,8 +121,11 @@ void check_leader(const At& at, const Action& action, const FaultContext& contex
     return std::any_of(context.facts.begin(), context.facts.end(),
                        [&](const FactType* fact) { return fact->name == name; });
   };
+  const MessageTrigger* message = rule.trigger.message.get();
+  const bool awaits = message != nullptr && ((message->from && needs(&*message->from)) ||
+                                             (message->to && needs(&*message->to)));
   if (!context.has_leader && !reports("elected") &&
-      (needs(action.target()) || needs(action.other()))) {
+      (awaits || needs(rule.action.target()) || needs(rule.action.other()))) {
     const bool commits = reports("votes_requested");
     reading.problem(
         at, "this protocol elects no leader, or does not declare its leader fact",
@@ -147,7 +186,7 @@ void note_named_settings(const Value& text, Action& action) {
 
 FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading) {
   Rule text;
-  text.what = {context.network.all, context.disk, {}};
+  text.what = {context.network.all, context.disk, {}, context.messages};
   FaultRule rule;
   const size_t before = reading.count();
   fault_text::rule_table()->read(at, &text, reading);
@@ -164,7 +203,9 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   rule.loss_seed = text.loss_seed.value_or(0);
   static const std::vector<std::string> actions = action_table().keys();
   const bool sound = reading.count() == before;
-  const auto trigger = exactly_one(at, {"at", "every", "when"}, "trigger", sound, reading);
+  const std::vector<std::string> triggers{"at", "every", "when"};
+  const bool from_start = message_fault(text.what.action) != nullptr && given(at, triggers).empty();
+  const auto trigger = from_start ? "at" : exactly_one(at, triggers, "trigger", sound, reading);
   const auto chosen = exactly_one(at, actions, "action", sound, reading);
   if (trigger) read_trigger(at, *trigger, text, context, rule, reading);
   if (!chosen || reading.count() > before) return rule;
@@ -182,12 +223,13 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   check_duration(at, rule, reading);
   check_program_keys(at, rule, context, reading);
   if (*chosen == "disk") check_disk_keys({action, &at, "/disk"}, context, reading);
+  if (text.unsent_to) read_unsent(at, *text.unsent_to, rule.action, reading);
   if (text.damage) read_damage(at, *text.damage, context, rule.action, reading);
   if (const char* problem = rule.crash_point ? file_problem(*rule.crash_point) : nullptr) {
     reading.problem({*at.value.find("crash_point"), &at, "/crash_point"}, problem);
   }
   check_maintenance(at, context.maintenance, rule.action, reading);
-  check_leader(at, rule.action, context, reading);
+  check_leader(at, rule, context, reading);
   return rule;
 }
 

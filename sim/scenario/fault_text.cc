@@ -7,13 +7,18 @@ std::shared_ptr<const Table<When>> when_table() {
   static const auto table =
       Table<When>("when")
           .field("fact", &When::fact, "the name of the fact that triggers the fault")
-          .required()
+          .field("sent", &When::sent, "or the type of a message that is sent; `*`: any")
+          .field("received", &When::received, "or the type of a message that is handled")
+          .field("from", &When::from, "the message's sender; default: any node")
+          .field("to", &When::to, "the message's receiver; default: any node")
+          .field("sampled", &When::sampled,
+                 "the n-th message of each type matches with probability 1/(n+3)")
           .field("node", &When::node, "reported by this node; default: any node")
           .field("in", &When::in, "reported in this group; default: any group")
-          .field("where", &When::where, "conditions on the fact's fields")
+          .field("where", &When::where, "conditions on the fact's or message's fields")
           .with_schema(Value::object().with("type", Value::string("object")),
                        "object: `{\"term\": 2}` or `{\"term\": {\">=\": 2}}`")
-          .field("nth", &When::nth, "fires first at the n-th matching fact")
+          .field("nth", &When::nth, "fires first at the n-th match; a broadcast is one match")
           .at_least(1)
           .field("times", &When::times, "the maximum number of injections; 0: unlimited")
           .share();
@@ -49,7 +54,8 @@ void add_triggers(Table<Rule>& table) {
              "injects the fault repeatedly, at intervals sampled from this range")
       .at_least(milliseconds(1))
       .field("from", &Rule::from, "with `every`: the start of the first interval")
-      .maybe_object("when", &Rule::when, when_table(), "injects the fault when a fact is reported")
+      .maybe_object("when", &Rule::when, when_table(),
+                    "injects the fault after a fact or a message")
       .field("after", &Rule::after, "the delay between the trigger and the injection")
       .field("times", &Rule::times, "with `every`: the maximum number of injections; 0: unlimited")
       .maybe_object("crash_point", &Rule::crash_point, crash_point_table(),
@@ -60,6 +66,9 @@ void add_triggers(Table<Rule>& table) {
       .at_least(1)
       .maybe_object("damage", &Rule::damage, damage_table(),
                     "damages a file of each program that a `kill` or `crash` stops")
+      .field("unsent_to", &Rule::unsent_to,
+             "the nodes that miss the last messages of a `crash` or `kill`'s target; `all`; or "
+             "`any` for a random subset")
       .field("for", &Rule::lasts, "reverts the fault after a time sampled from this range");
 }
 

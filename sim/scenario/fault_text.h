@@ -15,6 +15,9 @@ struct When {
   Raw where;
   uint32_t nth = 1;
   uint32_t times = 1;
+  std::string sent{}, received{};
+  std::optional<Target> from{}, to{};
+  bool sampled = false;
 };
 
 struct Rule {
@@ -31,6 +34,7 @@ struct Rule {
   std::optional<CrashPointPattern> crash_point{};
   std::optional<uint32_t> loss_seed{};
   std::optional<FileDamage> damage{};
+  std::optional<Target> unsent_to{};
 };
 
 std::shared_ptr<const Table<Rule>> rule_table();

@@ -1,29 +1,13 @@
 #include "sim/scenario/fault_writer.h"
 
+#include "sim/fault/comparison.h"
 #include "sim/scenario/action_text.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_text.h"
+#include "sim/scenario/message_pattern.h"
 
 namespace ordain {
 namespace {
-
-const char* sign_of(Comparison comparison) {
-  switch (comparison) {
-    case Comparison::equal:
-      return "=";
-    case Comparison::not_equal:
-      return "!=";
-    case Comparison::less:
-      return "<";
-    case Comparison::less_equal:
-      return "<=";
-    case Comparison::greater:
-      return ">";
-    case Comparison::greater_equal:
-      return ">=";
-  }
-  return "=";
-}
 
 template <class T>
 Value range(T low, T high) {
@@ -43,7 +27,9 @@ class FaultWriter {
     if (rule.for_high.ns > 0) out.set("for", range(rule.for_low, rule.for_high));
     if (rule.crash_point) out.set("crash_point", crash_point(*rule.crash_point));
     if (rule.loss_seed != 0) out.set("loss_seed", Value::number(int64_t{rule.loss_seed}));
-    if (const auto* stop = rule.action.as<faults::Crash>(); stop != nullptr && stop->damage) {
+    const auto* stop = rule.action.as<faults::Crash>();
+    if (stop != nullptr && stop->unsent_to) write_unsent(*stop->unsent_to, out);
+    if (stop != nullptr && stop->damage) {
       const FileDamage usual;
       out.set("damage", fault_text::damage_table()->write(&*stop->damage, &usual));
     }
@@ -52,6 +38,14 @@ class FaultWriter {
 
  private:
   Value node(NodeId node) const { return Value::string(context_.nodes.name(node)); }
+
+  // A protocol's own nodes, such as an operator, may have no name in the scenario.
+  void write_unsent(Target missed, Value& out) const {
+    const Groups& nodes = context_.nodes;
+    std::erase_if(missed.nodes, [&](NodeId id) { return nodes.find(nodes.name(id)) != id; });
+    if (missed.kind == TargetKind::nodes && missed.nodes.empty()) return;
+    out.set("unsent_to", write_target(missed, context_));
+  }
 
   void write_trigger(const Trigger& trigger, Value& out) const {
     switch (trigger.kind) {
@@ -85,7 +79,15 @@ class FaultWriter {
 
   Value when(const Trigger& trigger) const {
     const FactPattern& fact = trigger.fact;
-    Value out = Value::object().with("fact", Value::string(std::string(fact.type->name)));
+    Value out = Value::object();
+    if (const MessageTrigger* message = trigger.message.get()) {
+      write_message_pattern(message->pattern, message->at_receiver ? "received" : "sent", out);
+      if (message->from) out.set("from", write_target(*message->from, context_));
+      if (message->to) out.set("to", write_target(*message->to, context_));
+      if (message->sampled) out.set("sampled", Value::boolean(true));
+    } else {
+      out.set("fact", Value::string(std::string(fact.type->name)));
+    }
     if (fact.node.valid()) out.set("node", node(fact.node));
     if (fact.group != kAnyGroup) {
       out.set("in", Value::string(context_.nodes[fact.group].name));
@@ -95,7 +97,8 @@ class FaultWriter {
       const std::string field(fact.type->field_names[condition.field]);
       Value* known = where.find(field);
       Value& signs = known != nullptr ? *known : where.set(field, Value::object());
-      signs.set(sign_of(condition.comparison), Codec<uint64_t>::write(condition.value));
+      signs.set(kComparisonSigns.at(static_cast<size_t>(condition.comparison)),
+                Codec<uint64_t>::write(condition.value));
     }
     if (!where.keys.empty()) out.set("where", std::move(where));
     if (trigger.nth != 1) out.set("nth", Value::number(int64_t{trigger.nth}));

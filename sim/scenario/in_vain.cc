@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/fault/message_fault.h"
 #include "sim/scenario/always_checked.h"
 #include "sim/scenario/independent_groups.h"
 #include "sim/scenario/reading.h"
@@ -40,6 +41,7 @@ std::string idle_reason(const FaultRule& rule, uint32_t id, const RunResult& res
     const auto changed = [&](const StruckFault& f) { return f.id.rule == id && f.changed; };
     if (std::any_of(result.struck.begin(), result.struck.end(), changed)) return "";
   }
+  if (struck && !ended && message_fault(rule.action) != nullptr) return "";
   if (struck) return std::string(rule.action.text().in_vain);
   if (result.limited_rules.count(id) > 0) return "\"max_down\" allows no further server to stop";
   if (!ended) return "";                                   // the run was over before
@@ -48,9 +50,24 @@ std::string idle_reason(const FaultRule& rule, uint32_t id, const RunResult& res
   const std::string nobody = rule.action.as<faults::Partition>() != nullptr
                                  ? "its target matched no node, or it separated no two nodes"
                                  : "its target matched no node";
+  if (message_fault(rule.action) != nullptr && rule.trigger.kind == TriggerKind::at) {
+    return nobody + " at " + format_duration({rule.trigger.at.ns}) +
+           R"(; begin it later, with "at" or "when")";
+  }
+  if (rule.trigger.message) return "no message matched its trigger, or " + nobody;
   return rule.trigger.kind == TriggerKind::fact
              ? "the fact that triggers it was not reported, or " + nobody
              : nobody;
+}
+
+// Whether a crash was injected, and lost none of the messages that it names.
+bool has_idle_unsent(const FaultRule& rule, uint32_t id, const RunResult& result) {
+  const auto* crash = rule.action.as<faults::Crash>();
+  if (crash == nullptr || !crash->unsent_to || crash->unsent_to->kind == TargetKind::any)
+    return false;
+  return std::any_of(result.struck.begin(), result.struck.end(), [&](const StruckFault& fault) {
+    return fault.id.rule == id && !fault.action.as<faults::Crash>()->unsent_to;
+  });
 }
 
 void check_faults(const Scenario& scenario, const RunResult& result, const Heeded& heeded,
@@ -68,6 +85,11 @@ void check_faults(const Scenario& scenario, const RunResult& result, const Heede
       reading.problem(
           list.element(i),
           "this crash spared some of its targets: \"max_down\" allows no further server to stop");
+    }
+    if (reason.empty() && once && has_idle_unsent(rule, id, result)) {
+      reading.problem(list.element(i),
+                      "\"unsent_to\" changed nothing in this run: no such message was in flight",
+                      "", R"(trigger the crash with "when": {"sent": TYPE})");
     }
     const auto at_call = [&](const StruckFault& fault) {
       return fault.id.rule == id && fault.call;
@@ -170,6 +192,7 @@ bool is_affected(const TraceEvent& event, const TraceEvent& fault) {
 
 // Whether the event begins a fault that has an effect only if the nodes give it the occasion.
 bool needs_traffic(const TraceEvent& event) {
+  if (!event.note->messages.empty()) return false;  // the world knows whether it selected any
   const std::vector<std::string>& settings = event.note->settings;
   if (event.kind == EventKind::disk_fault) {  // reads, which use the throughput, are not traced
     return static_cast<DiskFault>(event.detail) == DiskFault::changed &&

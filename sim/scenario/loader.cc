@@ -10,6 +10,7 @@
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/group_list_reader.h"
 #include "sim/scenario/max_down.h"
+#include "sim/scenario/message_pattern.h"
 #include "sim/scenario/newer_properties.h"
 #include "sim/scenario/reach_reader.h"
 #include "sim/scenario/regions.h"
@@ -47,7 +48,7 @@ class Loader {
     if (sound_groups) read_server_keys();
     read_configs();
     if (!protocols_.empty()) {
-      read_faults_and_swarm();
+      read_faults_and_swarm(sound_groups);
       read_properties();
       read_expect();
       read_choices();
@@ -64,7 +65,7 @@ class Loader {
   void read_world();
   void read_server_keys();
   void read_configs();
-  void read_faults_and_swarm();
+  void read_faults_and_swarm(bool sound_groups);
   void read_properties();
   void read_property(const At& at);
   void read_expect();
@@ -199,7 +200,7 @@ void Loader::read_configs() {
   }
 }
 
-void Loader::read_faults_and_swarm() {
+void Loader::read_faults_and_swarm(bool sound_groups) {
   std::vector<const FactType*> facts;
   bool has_leader = false, programs = false;
   for (const Protocol* protocol : protocols_) {
@@ -212,8 +213,10 @@ void Loader::read_faults_and_swarm() {
   }
   const bool is_alone = protocols_.size() == 1 && out_.groups.size() == 1;
   const MaintenanceCatalog* maintenance = is_alone ? protocols_[0]->maintenance.get() : nullptr;
-  const FaultContext context{facts,      out_.network, out_.disk,  out_.fault_semantics,
-                             has_leader, programs,     maintenance};
+  MessageCatalog messages(out_, registry_);
+  const FaultContext context{
+      facts,      out_.network, out_.disk,   out_.fault_semantics,
+      has_leader, programs,     maintenance, sound_groups ? &messages : nullptr};
   if (top_.disk.value != nullptr) check_disk_keys(top_.disk.at(), context, reading_);
   if (top_.faults.value != nullptr) {
     out_.faults = read_faults(top_.faults.at(), context, reading_);
@@ -344,6 +347,13 @@ void Loader::check_symmetry(const At& explore) {
 }
 
 void Loader::read_explore() {
+  Tolerance tolerance = protocols_.front()->tolerates;
+  if (const auto& adjust = protocols_.front()->adjust_tolerance;
+      adjust && out_.groups.size() == 1 && reading_.clean()) {
+    adjust(out_.group().plan, tolerance);
+  }
+  out_.explore.partial_broadcasts =
+      tolerance.partial_broadcasts && !out_.rules().has(quirk::atomic_broadcasts);
   if (top_.explore.value == nullptr) return;
   const At at = top_.explore.at();
   if (out_.groups.size() > 1) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/strings.h"
 #include "sim/base/typed_number.h"
 #include "sim/base/utf8.h"
 #include "sim/scenario/action_text.h"
@@ -66,6 +67,40 @@ void gather_settings(Value& fault, const Field& action) {
   }
 }
 
+// Returns whether "drop", "duplicate" or "delay" is a ratio or a time, and not a choice of
+// messages.
+bool is_link_setting(const Value& fault, std::string_view key) {
+  const Value* value = fault.find(key);
+  if (value == nullptr || !is_listed(key, {"drop", "duplicate", "delay"})) return false;
+  if (value->items.empty()) return value->text.find_first_of("0123456789.-") == 0;
+  const auto selects = [](const Key& inner) {
+    return is_listed(inner.name, {"message", "type", "from", "to", "by"});
+  };
+  return key == "delay" && std::none_of(value->keys.begin(), value->keys.end(), selects);
+}
+
+// Turns {"drop": "Accept", "to": "n3"} and {"delay": "1s", "message": "Accept"} into one object.
+void rewrite_message_fault(Value& fault, const std::string& action) {
+  for (const char* key : {"type", "kind", "action"}) {
+    const Value* named = fault.find(key);
+    if (named == nullptr || named->text != action || !has(fault, "message")) continue;
+    if (!has(fault, action)) add(fault, action, Value::object(), named->place);
+    fault.erase(key);
+  }
+  Value* value = fault.find(action);
+  if (value == nullptr) return;
+  if (is_link_setting(fault, action)) {
+    if (!has(fault, "message")) return;
+    wrap(*value, action == "delay" ? "by" : "chance");
+  } else if (value->is(Kind::string)) {
+    wrap(*value, "message");
+  }
+  rename_key(*value, {"type"}, "message");
+  rename_key(*value, {"count", "times"}, "first");
+  rename_key(fault, {"count", has(fault, "every") ? "count" : "times"}, "first");
+  gather_settings(fault, *fault_table()->find(action));
+}
+
 // Turns {"type": ACTION, ...} into {ACTION: ...}.
 void rewrite_type(Value& fault, std::string_view key) {
   const Value* named = member(fault, key, Kind::string);
@@ -82,7 +117,7 @@ void rewrite_type(Value& fault, std::string_view key) {
     for (const char* shape : {"groups", "isolate", "bridge"}) move_into(fault, shape, type);
   } else if (type == "heal" || type == "release") {
     if (!has(fault, type)) add(fault, type, Value::string("all"), place);
-  } else if (action != nullptr && action->nested) {
+  } else if (action != nullptr && action->nested && !is_link_setting(fault, type)) {
     rename_key(fault, {"node", "nodes"}, "target");
     gather_settings(fault, *action);
   } else if (action != nullptr || type == "isolate") {
@@ -94,14 +129,10 @@ void rewrite_type(Value& fault, std::string_view key) {
 // Turns {"loss": "5%", "to": "n1"} into a link fault, unless the fault has another action.
 void rewrite_link_fault(Value& fault) {
   static const std::vector<std::string> actions = action_table().keys();
-  const auto is_given = [&](const std::string& key) { return has(fault, key); };
+  const auto is_given = [&](const std::string& key) {
+    return has(fault, key) && !is_link_setting(fault, key);
+  };
   if (std::any_of(actions.begin(), actions.end(), is_given)) return;
-  if (Value* ends = member(fault, "drop", Kind::object);
-      ends != nullptr && !has_unknown_key(*ends, *fault_table()->find("hold")->nested)) {
-    add(*ends, "loss", Value::string("100%"), ends->place);
-    return rename_key(fault, {"drop"}, "link");
-  }
-  if (const Value* drop = fault.find("drop"); drop != nullptr && !parse_ratio(drop->text)) return;
   rename_link_keys(fault);
   if (has(fault, "loss") || has(fault, "delay") || has(fault, "duplicate")) {
     gather_settings(fault, *fault_table()->find("link"));
@@ -109,9 +140,13 @@ void rewrite_link_fault(Value& fault) {
 }
 
 void rewrite_fault(Value& fault) {
-  if (has(fault, "from") || has_unknown_key(fault, *fault_table())) {
+  const auto selecting = {"drop", "delay", "duplicate", "hold"};
+  const auto is_given = [&](const char* key) { return has(fault, key); };
+  if (has(fault, "from") || std::any_of(selecting.begin(), selecting.end(), is_given) ||
+      has_unknown_key(fault, *fault_table())) {
     move_units_to_values(fault);
     rewrite_times(fault);
+    for (const char* action : selecting) rewrite_message_fault(fault, action);
     for (const char* key : {"type", "kind", "action"}) rewrite_type(fault, key);
     rename_key(fault, {"recover"}, "restart");
     move_into(fault, "isolate", "partition");
@@ -120,6 +155,10 @@ void rewrite_fault(Value& fault) {
   if (Value* link = fault.find("link")) rename_link_keys(*link);
   if (Value* when = member(fault, "when", Kind::string)) {
     time_at(fault, "when") ? rename_key(fault, {"when"}, "at") : wrap(*when, "fact");
+  }
+  if (Value* when = fault.find("when")) {
+    rename_key(*when, {"send", "sends"}, "sent");
+    rename_key(*when, {"receive", "receives", "delivered"}, "received");
   }
   if (Value* heal = member(fault, "heal", Kind::boolean); heal != nullptr && heal->flag) {
     *heal = Value::string("all");

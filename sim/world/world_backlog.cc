@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/world/message_faults.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -52,19 +53,26 @@ void World::hold_in_flight() {
 // Sends on the messages whose links are no longer held. One that was sent during the hold takes its
 // delay from now; one that was caught in flight arrives when it was due, or now.
 void World::release_held() {
-  std::vector<HeldMessage> still;
-  for (HeldMessage& held : held_messages_) {
-    if (network_.cuts().held(held.from, held.to)) {
-      still.push_back(std::move(held));
+  std::vector<HeldMessage> all = std::exchange(held_messages_, {});
+  if (message_faults_ &&
+      message_faults_->has_held) {  // such holds may have caught them out of order
+    std::stable_sort(all.begin(), all.end(), [](const HeldMessage& a, const HeldMessage& b) {
+      return a.number < b.number;
+    });
+  }
+  for (HeldMessage& held : all) {
+    if (network_.cuts().held(held.from, held.to) ||
+        (message_faults_ && MessageFaults(*this).is_held(held))) {
+      held_messages_.push_back(std::move(held));
       continue;
     }
     const Duration delay = held.due.ns >= 0
                                ? std::max(held.due, now_) - now_
                                : network_.after_hold(held.from, held.to, now_, held.delay);
-    transmit(held.from, held.to, held.channel, std::move(held.payload), held.number, delay,
-             held.flags);
+    const uint32_t slot = transmit(held.from, held.to, held.channel, std::move(held.payload),
+                                   held.number, delay, held.flags);
+    if (message_faults_) MessageFaults(*this).intercept(slot);
   }
-  held_messages_ = std::move(still);
 }
 
 // At healing: a message in flight arrives within the longest configured delay of its link.

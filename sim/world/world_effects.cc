@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/core/causal_step.h"
+#include "sim/world/message_faults.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -30,6 +31,8 @@ void World::send_unusual(NodeId node, Effect& effect) {
     trace_.message(now_, kind, 0, effect.channel, node, to, fate.number, b, payload);
   };
   trace(EventKind::send, static_cast<uint64_t>(fate.dropped ? 0 : fate.delay.ns), effect.payload);
+  uint8_t awaited = 0;
+  if (message_faults_) awaited = MessageFaults(*this).note_send(node, effect, fate.number);
   if (fate.dropped) {
     ++messages_.dropped;
     if (fate.cause != DropCause::partition) ++messages_.lost;
@@ -47,16 +50,17 @@ void World::send_unusual(NodeId node, Effect& effect) {
     if (fate.held) {
       held_messages_.push_back({node, to, effect.channel, flags, payload, fate.number, delay});
     } else {
-      transmit(node, to, effect.channel, payload, fate.number, delay, flags);
+      const uint32_t slot = transmit(node, to, effect.channel, payload, fate.number, delay, flags);
+      if (message_faults_) MessageFaults(*this).intercept(slot);
     }
   };
   if (fate.held) trace(EventKind::hold, 0, payload);
   if (fate.duplicated) {
     ++messages_.duplicated;
     trace(EventKind::duplicate, static_cast<uint64_t>(fate.duplicate_delay.ns), payload);
-    forward(fate.duplicate_delay, kCopy);
+    forward(fate.duplicate_delay, kCopy | awaited);
   }
-  forward(fate.delay, 0);
+  forward(fate.delay, awaited);
 }
 
 // How long the node's nth timer runs; requires that the choices are watched.

@@ -1,5 +1,6 @@
 // What a strike of a fault rule does, and how it is undone.
 #include "sim/world/killed_node.h"
+#include "sim/world/message_faults.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -18,6 +19,7 @@ struct World::Striking {
   }
   void begin(const faults::Kill&) { stop_each(&World::kill); }
   void stop_each(void (World::*stop)(NodeId)) {
+    std::set<NodeId> missed;
     for (NodeId node : struck.nodes) {
       // A node that had stopped by itself has no layer; the end of this crash restarts it.
       const bool held = world.layers_.any(LayerKind::crash, node);
@@ -26,9 +28,15 @@ struct World::Striking {
           stop == &World::stop && has_power(world.population_.status(node), world.disk_of(node));
       mark(world.is_up(node) || loses_power || (held ? outlasts : struck.lasts.ns > 0));
       DiskUnit* unit = world.is_up(node) || loses_power ? world.disk_of(node) : nullptr;
+      const bool was_up = world.is_up(node);
+      const uint64_t event = world.trace_.count();
       act(stop, node);
       if (unit != nullptr) unit->disk.set_loss_seed(struck.loss_seed);
+      if (was_up && world.message_faults_) interrupt_sends(node, event, missed);
     }
+    std::optional<Target>& unsent_to = struck.action.as<faults::Crash>()->unsent_to;
+    unsent_to.reset();
+    if (!missed.empty()) unsent_to = Target{TargetKind::nodes, {missed.begin(), missed.end()}};
     std::optional<FileDamage>& damage = struck.action.as<faults::Crash>()->damage;
     if (!damage) return;
     if (!damage->seed)
@@ -164,31 +172,36 @@ struct World::Striking {
   }
 
   void begin(const faults::Hold& hold) {
+    if (hold.messages) return select_messages(EventKind::hold);
     cuts().add({id(), CutMode::hold, NodeSet(world.size(), struck.nodes),
                 NodeSet(world.size(), hold.other.nodes)});
     mark(true);
     tell(EventKind::hold, 1, struck.nodes.front(), id());
     world.hold_in_flight();
   }
-  void end(const faults::Hold&) {
+  void end(const faults::Hold& hold) {
+    if (hold.messages) MessageFaults(world).end(index);
     cuts().remove(id());
     world.release_held();
     tell(EventKind::release, 0, kNoNode, id());
   }
   void begin(const faults::Release&) {
     clear_cuts(CutMode::hold);
+    if (world.message_faults_) mark(MessageFaults(world).end_holds());
     world.release_held();
     tell(EventKind::release, 0, kNoNode, kEveryId);
   }
 
   void begin(const faults::Link& link) {
+    if (link.messages) return select_messages(EventKind::link);
     LinkRule rule{struck.nodes, link.other.nodes, link.config, id(), link.settings};
     mark(world.network_.would_change(rule));
     if (struck.lasts.ns == 0) world.network_.remove_rules_hidden_by(rule);
     world.network_.add_rule(std::move(rule));
     tell(EventKind::link, 1, struck.nodes.front(), id());
   }
-  void end(const faults::Link&) {
+  void end(const faults::Link& link) {
+    if (link.messages) MessageFaults(world).end(index);
     world.network_.remove_rules(id());
     tell(EventKind::link, 0, struck.nodes.front(), id());
   }
@@ -215,6 +228,19 @@ struct World::Striking {
   }
   bool pop_last(LayerKind kind, NodeId node) {
     return pop(kind, node) && !world.layers_.any(kind, node);
+  }
+
+  // The strike counts as a change once it has affected a message.
+  void select_messages(EventKind kind) {
+    tell(kind, 1, struck.nodes.front(), id());
+    MessageFaults(world).begin(index);
+  }
+  void interrupt_sends(NodeId node, uint64_t crash_event, std::set<NodeId>& missed) {
+    std::string lost = MessageFaults(world).interrupt(node, struck, missed);
+    if (lost.empty() || !world.trace_.recording()) return;
+    FaultNote note = describe();
+    note.messages = std::move(lost);
+    world.trace_.annotate(crash_event, std::make_shared<const FaultNote>(std::move(note)));
   }
 
   void clear_cuts(CutMode mode) {
@@ -274,6 +300,9 @@ struct World::Striking {
     } else if (action.other() != nullptr) {
       out.from = struck.nodes;
       out.to = action.other()->nodes;
+    }
+    if (message_fault(action) != nullptr) {
+      out.messages = message_fault_sentence(action, world.groups(), ending);
     }
     const auto* link = action.as<faults::Link>();
     const auto* disk = action.as<faults::Disk>();

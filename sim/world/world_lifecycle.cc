@@ -7,6 +7,7 @@
 #include "sim/core/node_undecided.h"
 #include "sim/world/killed_node.h"
 #include "sim/world/liveness_stop.h"
+#include "sim/world/message_faults.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -73,6 +74,7 @@ void World::start() {
   }
   for (uint32_t i = 0; i < population_.size(); ++i) boot(NodeId(i));
   schedule_strikes(faults_.initial(choices_));
+  if (message_faults_) MessageFaults(*this).note_start();
 }
 
 Clock& World::clock(NodeId node) {
@@ -317,6 +319,7 @@ void World::heal(const std::vector<NodeId>& core) {
   }
   network_.cuts().clear(CutMode::drop);
   network_.cuts().clear(CutMode::hold);
+  if (message_faults_) MessageFaults(*this).end_all();
   release_held();
   network_.set_config(without_faults(network_.config()));
   if (!outside.empty()) {

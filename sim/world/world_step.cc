@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/world/killed_node.h"
+#include "sim/world/message_faults.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -27,6 +28,7 @@ World::World(std::vector<std::unique_ptr<NodeTable>> tables, WorldSpec spec, uin
   network_.reset(nodes, std::move(spec.network));
   connect_machines();
   faults_.reset(std::move(spec.faults));
+  MessageFaults::install(*this);
   timers_.resize(nodes);
   damaged_.assign(nodes, 0);
   program_groups_ = std::move(spec.program_groups);
@@ -191,12 +193,15 @@ bool World::keep_back(uint32_t slot) {
 }
 
 void World::deliver(uint32_t slot) {
-  Pending& pending = pool_[slot];
-  const NodeId node = pending.node;
-  const NodeId from = pending.from;
+  const NodeId node = pool_[slot].node;
+  const NodeId from = pool_[slot].from;
   const bool usual = population_.status(node).usual() && !network_.cuts().touches(from, node) &&
-                     (pending.flags & kArrived) == 0;
-  if (!usual && keep_back(slot)) return;
+                     (pool_[slot].flags & (kArrived | kAwaited)) == 0;
+  if (!usual) {
+    if (keep_back(slot)) return;
+    if ((pool_[slot].flags & kAwaited) != 0 && !MessageFaults(*this).note_delivery(slot)) return;
+  }
+  Pending& pending = pool_[slot];  // a trigger may have moved the pool
   ++messages_.delivered;
   trace_.message(now_, EventKind::deliver, 0, pending.channel, node, from, pending.number,
                  pending.flags & kCopy, pending.payload);

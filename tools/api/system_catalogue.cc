@@ -1,14 +1,14 @@
 #include "tools/api/system_catalogue.h"
 
 #include <ordain/load.h>
-#include <ordain/run.h>
 
 #include <filesystem>
-#include <set>
+#include <map>
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/message_pattern.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/catalogue.h"
 #include "tools/files/read_file.h"
@@ -44,23 +44,22 @@ void add_facts(Value& rows, const Protocol& protocol) {
 
 void add_messages(Value& rows, const Registry& registry, const Protocol& protocol) {
   if (protocol.runs_programs) return;
-  std::set<std::string> seen;
-  RunOptions options{.seed = 1, .keep_history = false};
-  options.on_event = [&](const TraceEvent& event) {
-    if (event.kind == EventKind::send) seen.emplace(event.payload.name());
+  std::map<std::string_view, std::vector<std::string>> types;
+  const auto add_types = [&](const Scenario& scenario) {
+    if (scenario.protocol != protocol.name || scenario.groups.size() != 1) return;
+    MessageCatalog catalog(scenario, registry);
+    for (const MessageShape& type : catalog.types()) types[type.name] = field_names(type);
   };
   try {
     const NamedScenario named = find_named_scenario(registry, protocol.name);
-    if (!named.text.empty()) run(registry, load_text(registry, named.text), options);
-    for (const std::string& file : named.files) {
-      const Scenario swarm = load(registry, file);
-      if (swarm.protocol == protocol.name && swarm.groups.size() == 1)
-        run(registry, swarm, options);
-    }
+    if (!named.text.empty()) add_types(load_text(registry, named.text));
+    for (const std::string& file : named.files) add_types(load(registry, file));
   } catch (const InputError&) {
     return;  // the protocol has a required setting, or its library is missing
   }
-  for (const std::string& name : seen) add_row(rows, name, "sent in a sample run");
+  for (const auto& [name, fields] : types) {
+    add_row(rows, name, fields.empty() ? "no declared fields" : "fields: " + join(fields, ", "));
+  }
 }
 
 // Lists the system's own folder. `list scenarios` also has its mutants' files and case studies.

@@ -83,7 +83,8 @@ void add_default_swarm(Value& tree) {
 // The swarm keeps its ranges of other settings.
 void replace_swarm(Value& tree, const Words& faults) {
   Words without = default_swarm_kinds();
-  std::erase(without, "reordering");  // or else the links would become FIFO
+  std::erase(without, "reordering");          // or else the links would become FIFO
+  std::erase(without, "partial_broadcasts");  // they come only with crashes
   for (const std::string& fault : faults) {
     std::erase(without, row_named(fault).kind);
     std::erase(without, row_named(fault).companion);

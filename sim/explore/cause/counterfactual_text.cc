@@ -2,6 +2,7 @@
 #include "sim/base/text.h"
 #include "sim/core/vector_clock.h"
 #include "sim/explore/cause/told_why.h"
+#include "sim/fault/message_fault.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/site_name.h"
@@ -82,6 +83,8 @@ class Speaker {
   std::string fault(const StruckFault& fault) const {
     std::vector<std::string> who;
     for (const NodeId node : fault.nodes) who.push_back(names_.node(node));
+    if (message_fault(fault.action) != nullptr)
+      who = {selection_phrase(fault.action, names_.groups())};
     return std::string(fault.action.text().noun) + join(who, ", ") +
            (fault.name.empty() ? "" : " \"" + fault.name + "\"") + " at " +
            format_seconds(fault.time.ns);

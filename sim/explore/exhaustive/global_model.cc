@@ -29,6 +29,7 @@ GlobalModel::GlobalModel(const RunSpec& spec, const ExploreSpec& bounds)
   const auto fifo = [](const LinkRule& rule) { return rule.config.fifo; };
   fifo_ = !set_ &&
           (network_.all.fifo || std::any_of(network_.links.begin(), network_.links.end(), fifo));
+  partial_broadcasts_ = fifo_ && bounds.partial_broadcasts && restarts_ != kNever;
   const Allowance others = add_bound(bounds.timeouts);
   std::vector<std::pair<std::string, Allowance>> named;
   for (const auto& [name, bound] : bounds.timers.by_name)
@@ -94,6 +95,7 @@ void GlobalModel::initial(Successors& out, std::vector<std::vector<uint32_t>>& o
 
 void GlobalModel::successors(StateStore::Words state, Successors& out) {
   messages(state, out);
+  if (partial_broadcasts_) lose_unsent(state, out);
   for (uint32_t i = 0; i < nodes_; ++i) node(state, NodeId(i), out);
 }
 
@@ -126,6 +128,17 @@ void GlobalModel::message(StateStore::Words state, uint32_t at, Successors& out)
   }
   if (!set_ && !idle && up && allows(state.data, duplications_)) {
     event(state, {StepKind::duplicate, to, number, 0}, kStays, duplications_, out);
+  }
+}
+
+void GlobalModel::lose_unsent(StateStore::Words state, Successors& out) {
+  for (uint32_t at = first_message_; at < state.size; ++at) {
+    const uint32_t number = state.data[at];
+    const NodeId from = graph_.message(number).from, to = graph_.message(number).to;
+    if (graph_.info(local(state, from)).up || !is_fifo(number)) continue;
+    const MessageKind* next = at + 1 < state.size ? &graph_.message(state.data[at + 1]) : nullptr;
+    if (next != nullptr && next->from == from && next->to == to) continue;
+    change(state, {{StepKind::drop, to, number, kUnsent}, nullptr, at, kAny}, out);
   }
 }
 

@@ -9,7 +9,8 @@
 // What may happen: a message arrives, is lost, or arrives and stays (a duplicate); a timer fires,
 // at any moment while it is armed; a disk write completes; a server crashes or starts again. Each
 // but arrivals and writes within its bound. Cuts and pauses need no events of their own: what does
-// not arrive or fire yet may do so later.
+// not arrive or fire yet may do so later. That also covers a crash in the middle of a broadcast,
+// except on a FIFO link, whose last messages may therefore be lost while their sender is down.
 #pragma once
 
 #include <cstdint>
@@ -34,6 +35,8 @@ struct ExploreStep {
   uint32_t outcome = 0;  // which of the event's outcomes
   friend constexpr auto operator<=>(const ExploreStep&, const ExploreStep&) = default;
 };
+
+inline constexpr uint32_t kUnsent = 1;  // the outcome of a drop that its sender's crash causes
 
 // Where successors are written: their words lie in one buffer.
 class Successors {
@@ -94,6 +97,7 @@ class GlobalModel {
   uint8_t left_of(const uint32_t* state, Allowance bound) const;  // requires bound >= 0
   void messages(StateStore::Words state, Successors& out);
   void message(StateStore::Words state, uint32_t at, Successors& out);
+  void lose_unsent(StateStore::Words state, Successors& out);
   void node(StateStore::Words state, NodeId node, Successors& out);
   void event(StateStore::Words state, ExploreStep step, uint32_t removed, Allowance spent,
              Successors& out);
@@ -112,6 +116,7 @@ class GlobalModel {
   std::vector<uint8_t> first_bounds_;
   Allowance crashes_, restarts_, drops_, duplications_;
   std::vector<std::vector<Allowance>> timers_;  // by node, by timer
+  bool partial_broadcasts_ = false;
 };
 
 }  // namespace ordain

@@ -35,6 +35,8 @@ TraceEvent trace_event_of(const WalkedStep& walked) {
       break;
     case StepKind::drop:
       event.kind = EventKind::drop;
+      if (walked.step.outcome == kUnsent)
+        event.detail = static_cast<uint8_t>(DropCause::sender_down);
       break;
     case StepKind::timer:
       event.kind = EventKind::timer;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "sim/fault/message_fault.h"
+
 namespace ordain::shrinking {
 namespace {
 
@@ -23,7 +25,11 @@ std::string_view crash_for_kill(std::string_view action) {
 std::map<uint32_t, std::string_view> awaited_facts(const Scenario& scenario) {
   std::map<uint32_t, std::string_view> out;
   const auto add = [&](const FaultRule& rule, uint32_t id) {
-    if (rule.trigger.kind == TriggerKind::fact) out[id] = rule.trigger.fact.type->name;
+    if (const MessageTrigger* message = rule.trigger.message.get()) {
+      if (!message->sampled) out[id] = message->pattern.type;
+    } else if (rule.trigger.kind == TriggerKind::fact) {
+      out[id] = rule.trigger.fact.type->name;
+    }
   };
   for (uint32_t i = 0; i < scenario.faults.size(); ++i) {
     add(scenario.faults[i], scenario.faults[i].id == kByPlace ? i : scenario.faults[i].id);

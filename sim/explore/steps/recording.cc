@@ -158,8 +158,9 @@ class StepRecorder {
       sent_[{{event.node, event.peer}, event.a}] = {latest_[event.node.value]};
     } else if (event.kind == EventKind::write) {
       writer_[event.node.value] = latest_[event.node.value];
-    } else if (event.kind == EventKind::drop &&
+    } else if (event.kind == EventKind::drop && event.b == 0 &&
                static_cast<DropCause>(event.detail) != DropCause::receiver_down) {
+      // The loss of a selected message, or in a crash, does not permit any other loss.
       out_.lost.insert({event.peer, event.node});
     }
   }

@@ -63,6 +63,7 @@ std::string heal_sentence(const TraceEvent& event, const Names& names) {
 
 // Describes the beginning or the end of a hold or of a link fault.
 std::string links_sentence(const TraceEvent& event, const Names& names) {
+  if (event.note && !event.note->messages.empty()) return single_line(event.note->messages);
   std::string links = event.node.valid() ? " from " + names.node(event.node) : "";
   if (event.note && !event.note->from.empty()) links = " " + direction_phrase(*event.note, names);
   if (event.kind == EventKind::hold) return "messages" + links + " are delayed";
@@ -146,6 +147,11 @@ std::string call_phrase(const TraceEvent& event) {
   return event.note && event.note->caller == event.node ? " " + single_line(event.note->call) : "";
 }
 
+std::string unsent_phrase(const TraceEvent& event) {
+  return event.note && !event.note->messages.empty() ? "; " + single_line(event.note->messages)
+                                                     : "";
+}
+
 std::string message_sentence(const TraceEvent& event, const Names& names) {
   const MessageId id = message_of(event);
   const std::string type(event.payload ? event.payload.name() : "a message");
@@ -218,7 +224,7 @@ std::string unnamed_event_sentence(const TraceEvent& event, const Names& names) 
     case EventKind::start:
       return node + (event.a == 0 ? " starts" : " restarts");
     case EventKind::crash:
-      return node + " " + crash_predicate(event, names) + call_phrase(event);
+      return node + " " + crash_predicate(event, names) + call_phrase(event) + unsent_phrase(event);
     case EventKind::pause:
       return node + " pauses";
     case EventKind::resume:

@@ -26,6 +26,22 @@ void fewer_strikes(Search& search, size_t rule) {
   search.first_of(candidates);
 }
 
+// A crash loses its last messages to fewer nodes, or to none.
+void fewer_unsent(Search& search, size_t rule) {
+  const Value base = search.best();
+  const Value* missed = faults_of(base)[rule].find("unsent_to");
+  if (missed == nullptr) return;
+  const std::vector<Value> nodes = missed->items.empty() ? std::vector{*missed} : missed->items;
+  ddmin(search, nodes.size(), [&](const std::vector<size_t>& kept) {
+    Value tree = base;
+    Value& fault = tree.find("faults")->items[rule];
+    Value& left = fault.set("unsent_to", Value::array());
+    for (const size_t i : kept) left.items.push_back(nodes[i]);
+    if (kept.empty()) fault.erase("unsent_to");
+    return tree;
+  });
+}
+
 }  // namespace
 
 void drop_faults(Search& search) {
@@ -36,7 +52,10 @@ void drop_faults(Search& search) {
     for (size_t i : kept) left.push_back(faults[i]);
     return with_faults(base, std::move(left));
   });
-  for (size_t i = 0; i < faults_of(search.best()).size(); ++i) fewer_strikes(search, i);
+  for (size_t i = 0; i < faults_of(search.best()).size(); ++i) {
+    fewer_strikes(search, i);
+    fewer_unsent(search, i);
+  }
 }
 
 }  // namespace ordain::shrinking

@@ -15,9 +15,9 @@ constexpr uint64_t kMostNamed = 3'000;
 
 // What the network did to this message, as the aspect of a choice; "" for anything else.
 std::string noise_of(const TraceEvent& event) {
-  if (event.kind == EventKind::duplicate) return "duplicate";
+  if (event.kind == EventKind::duplicate) return event.detail == 0 ? "duplicate" : "";
   if (event.kind == EventKind::corrupt) return "corrupt";
-  if (event.kind != EventKind::drop) return "";
+  if (event.kind != EventKind::drop || event.b != 0) return "";
   switch (static_cast<DropCause>(event.detail)) {
     case DropCause::loss:
     case DropCause::burst:

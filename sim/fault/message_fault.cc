@@ -1,0 +1,73 @@
+#include "sim/fault/message_fault.h"
+
+#include <array>
+
+#include "sim/base/text.h"
+#include "sim/core/group_names.h"
+
+namespace ordain {
+
+bool MessagePattern::matches(const Payload& message, const Groups& groups, uint16_t channel) const {
+  if (type != kAnyMessage && type != message.name()) return false;
+  return !has_fields || has_fields(message, GroupNames(groups, channel));
+}
+
+const MessageFault* message_fault(const Action& action) {
+  if (const auto* link = action.as<faults::Link>()) return link->messages.get();
+  const auto* hold = action.as<faults::Hold>();
+  return hold != nullptr ? hold->messages.get() : nullptr;
+}
+
+const ActionText& message_fault_text(MessageEffect effect) {
+  constexpr std::string_view kNoMatch = "it selected no message";
+  constexpr ActionText kHold = faults::Hold::kText;
+  static constexpr std::array<ActionText, 4> kTexts{
+      {{"drop", "the selected messages are lost", "the loss of ", kNoMatch},
+       {"delay", "the selected messages arrive later", "the delay of ", kNoMatch},
+       {"duplicate", "the selected messages arrive twice", "the duplication of ", kNoMatch},
+       {kHold.name, kHold.about, "the hold on ", kNoMatch}}};
+  return kTexts.at(static_cast<size_t>(effect));
+}
+
+bool involves_messages(const FaultRule& rule) {
+  const auto* crash = rule.action.as<faults::Crash>();
+  return rule.trigger.message || (crash != nullptr && crash->unsent_to) ||
+         message_fault(rule.action) != nullptr;
+}
+
+std::string short_node_list(const std::vector<NodeId>& some, const Groups& nodes) {
+  constexpr size_t kMostNamed = 6;
+  if (some.size() > kMostNamed) return std::to_string(some.size()) + " nodes";
+  std::string out;
+  for (const NodeId node : some) out += (out.empty() ? "" : ", ") + nodes.name(node);
+  return out;
+}
+
+std::string selection_phrase(const Action& action, const Groups& nodes) {
+  constexpr size_t kLongestConditions = 80;
+  const MessageFault& fault = *message_fault(action);
+  const MessagePattern& pattern = fault.pattern;
+  std::string out = pattern.type == kAnyMessage ? "" : pattern.type + " ";
+  out += fault.count == 1 ? "message" : "messages";
+  if (fault.nth > 1) {
+    out += " " + std::to_string(fault.nth);
+    if (fault.count > 1) out += " to " + std::to_string(uint64_t{fault.nth} + fault.count - 1);
+  } else if (fault.count > 0) {
+    out = "the next " + (fault.count > 1 ? std::to_string(fault.count) + " " : "") + out;
+  }
+  if (fault.chance.num != fault.chance.den) out = format_ratio(fault.chance) + " of " + out;
+  if (!pattern.where.empty()) out += " with " + shortened(pattern.where, kLongestConditions);
+  if (fault.names_senders) out += " from " + short_node_list(action.target()->nodes, nodes);
+  if (fault.names_receivers) out += " to " + short_node_list(action.other()->nodes, nodes);
+  return out;
+}
+
+std::string message_fault_sentence(const Action& action, const Groups& nodes, bool ends) {
+  const MessageFault& fault = *message_fault(action);
+  const std::string selected = selection_phrase(action, nodes);
+  if (ends) return std::string(action.text().noun) + selected + " ends";
+  return "the network will " + std::string(action.text().name) + " " + selected +
+         (fault.effect == MessageEffect::delay ? " by " + format_duration(fault.by) : "");
+}
+
+}  // namespace ordain

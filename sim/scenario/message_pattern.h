@@ -1,0 +1,37 @@
+// Reads a message's type and the conditions on its fields, and checks them against the protocol.
+#pragma once
+
+#include "sim/core/message_shape.h"
+#include "sim/fault/message_fault.h"
+#include "sim/scenario/codec.h"
+
+namespace ordain {
+
+struct Scenario;
+class Registry;
+
+// The types of messages that a scenario's nodes handle. The first use builds the nodes.
+class MessageCatalog {
+ public:
+  // Requires that the scenario's groups are valid.
+  MessageCatalog(const Scenario& scenario, const Registry& registry)
+      : scenario_(scenario), registry_(registry) {}
+
+  // Returns the types in the order of their names; none if any node's types are unknown.
+  const std::vector<MessageShape>& types();
+
+ private:
+  const Scenario& scenario_;
+  const Registry& registry_;
+  std::optional<std::vector<MessageShape>> types_;
+};
+
+std::vector<std::string> field_names(const MessageShape& shape);
+
+// Reads the members `type_key` and "where" of an object. Either may be absent; `catalog` may be
+// null.
+MessagePattern read_message_pattern(const At& object, const std::string& type_key,
+                                    MessageCatalog* catalog, Reading& reading);
+void write_message_pattern(const MessagePattern& pattern, std::string_view type_key, Value& object);
+
+}  // namespace ordain

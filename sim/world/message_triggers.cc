@@ -1,0 +1,99 @@
+// Fires the rules that wait for a message to be sent or received.
+#include <algorithm>
+
+#include "sim/base/strings.h"
+#include "sim/world/message_faults.h"
+
+namespace ordain {
+
+void MessageFaults::note_start() {
+  const std::vector<FaultRule>& rules = world_.faults_.rules();
+  const auto selects = [](const FaultRule& rule) { return message_fault(rule.action) != nullptr; };
+  if (std::none_of(rules.begin(), rules.end(), selects)) return;
+  const auto is_due = [](const Pending& message) { return message.time.ns == 0; };
+  for (const uint32_t slot : world_.messages_where(is_due)) world_.requeue(slot, Time{});
+}
+
+uint8_t MessageFaults::note_send(NodeId from, const Effect& send, uint32_t number) {
+  if (world_.faults_.stopped()) return 0;
+  MessageFaultState::LastSends& last = state_.last_sends[from.value];
+  if (last.time != world_.now_) {
+    last.time = world_.now_;
+    last.messages.clear();
+    last.before_strike.clear();
+  }
+  last.messages.emplace_back(from, send.to, number);
+  if (state_.watches.empty()) return 0;
+  match(false, from, send.to, send.channel, send.payload);
+  return kAwaited;
+}
+
+// With constant delays many messages arrive at one instant, and would all precede the fault.
+bool MessageFaults::note_delivery(uint32_t slot) {
+  if (world_.faults_.stopped()) return true;
+  const Pending message = world_.pool_[slot];
+  if (std::pair(world_.now_, message.order >> kSlotBits) < state_.urgent) {
+    world_.pool_[slot].flags &= static_cast<uint8_t>(~kArrived);
+    world_.requeue(slot, world_.now_);
+    return false;
+  }
+  match(true, message.from, message.node, message.channel, message.payload);
+  return true;
+}
+
+void MessageFaults::match(bool at_receiver, NodeId from, NodeId to, uint16_t channel,
+                          const Payload& payload) {
+  const NodeId reporter = at_receiver ? to : from;
+  const std::tuple handler{world_.now_, reporter, world_.messages_.delivered + 1};
+  for (Watch& watch : state_.watches) {
+    const FaultRule& rule = world_.faults_.rules()[watch.place];
+    const MessageTrigger& trigger = *rule.trigger.message;
+    const FactPattern& place = rule.trigger.fact;
+    const bool matches = trigger.at_receiver == at_receiver &&
+                         (!place.node.valid() || place.node == reporter) &&
+                         (place.group == kAnyGroup || place.group == world_.group(reporter)) &&
+                         trigger.pattern.matches(payload, world_.groups(), channel) &&
+                         is_among(trigger.from, from, rule.id) && is_among(trigger.to, to, rule.id);
+    if (!matches) continue;
+    if (std::exchange(watch.handler, handler) != handler) {
+      watch.strike.reset();
+      if (trigger.sampled && !is_sampled(watch, payload.name())) continue;
+      const auto strike =
+          world_.faults_.on_match(watch.place, world_.now_, reporter, world_.choices_);
+      if (!strike) continue;
+      watch.strike = strike->id;
+      world_.schedule_strikes({*strike});
+      if (strike->at == world_.now_ && !trigger.sampled) {
+        state_.urgent = {world_.now_, world_.sequence_};
+      }
+    }
+    if (at_receiver || !watch.strike) continue;
+    MessageFaultState::LastSends& last = state_.last_sends[from.value];
+    last.before_strike[watch.strike->packed()] = last.messages.size();
+  }
+}
+
+// Here a target that chooses one node of a kind stands for all of that kind.
+bool MessageFaults::is_among(const std::optional<Target>& end, NodeId node, uint32_t rule) const {
+  if (!end) return true;
+  if (end->kind == TargetKind::nodes) return is_listed(node, end->nodes);
+  if (end->group != kAnyGroup && end->group != world_.group(node)) return false;
+  if (!end->within.empty() && !is_listed(node, end->within)) return false;
+  const bool is_server = world_.groups().is_server(node);
+  if (end->kind == TargetKind::all || end->kind == TargetKind::any) return is_server;
+  if (end->kind == TargetKind::any_client) return !is_server;
+  Target role = *end;
+  if (role.kind == TargetKind::follower) role.kind = TargetKind::followers;
+  return is_listed(node, world_.resolve(role, {rule, 0}, node));
+}
+
+// The n-th match of a type has the chance 1 / (n + 3), so each type gets a few faults however often
+// it is sent.
+bool MessageFaults::is_sampled(Watch& watch, std::string_view type) {
+  constexpr uint64_t kFirstOrdinal = 10'000'000;  // above the choices of the rule's first strike
+  const uint32_t nth = ++watch.matches[std::string(type)];
+  const StrikeId id{world_.faults_.rules()[watch.place].id, 0};
+  return happens(id, kFirstOrdinal + watch.samples++, {1, nth + 3});
+}
+
+}  // namespace ordain
