@@ -39,6 +39,16 @@ bool piece_is_due(const Progress& to, const Config& config) {
 
 }  // namespace
 
+void Progress::encode(Encoder& out) const {
+  const auto add = [&](const auto&... fields) { (ordain::encode(out, fields), ...); };
+  constexpr uint64_t kExtended = ~uint64_t{0};  // never a next_index
+  if ((first_round | last_snapshot | log_allowance) != 0) {
+    add(kExtended, first_round, last_snapshot, log_allowance);
+  }
+  add(next_index, match_index, state, waiting_for, backed_off, acknowledged_round, acknowledged_at,
+      heard_at, sending, sent_items);
+}
+
 void Server::append_as_leader(const kv::Command& command, Ctx& ctx) {
   append_entry(Payload::make(Entry{current_term, command.stamped(ctx.now())}), ctx);
 }
@@ -190,6 +200,7 @@ void Server::handle(const AppendEntriesReply& reply, NodeId follower, Ctx& ctx) 
   if (reply.term < current_term && !config.broken(Mutant::stale_ack)) return;
   if (refuses_old_term(reply) && !config.broken(Mutant::stale_refusal)) return;
   Progress& from = progress[follower.value];
+  if (reply.round < from.first_round) return;
   heard_from(from, reply, ctx);
   if (reply.round >= from.waiting_for) from.waiting_for = 0;
   if (!reply.success) return back_off(reply, follower, ctx);
