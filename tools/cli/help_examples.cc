@@ -116,7 +116,7 @@ constexpr HelpExamples kHelpExamples[] = {
 )"},
     {"check", R"(
   ordain check history.edn --model register
-  ordain check jepsen.log --html why.html
+  ordain check jepsen.log --report why.html
   ordain check store/ more/*.edn    one line for each file
   ordain check history.ndjson --property sequential --format json
   ordain check history.edn --property workload --model bank --initial 100

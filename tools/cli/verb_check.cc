@@ -37,6 +37,7 @@ struct Arguments {
   std::string keys;
   std::string nil;
   std::string html;
+  std::string html_option = "--report";  // as typed
   std::string max_memory = "1GB";
   uint64_t max_steps = 200'000'000;
   unsigned jobs = 1;
@@ -118,8 +119,8 @@ CheckRequest with_history(CheckRequest request, const std::string& path,
 
 int run_on_many(const Arguments& arguments) {
   if (!arguments.html.empty())
-    throw InputError("", Problem{"--html", "an HTML report covers only one history", "",
-                                 "check them without --html, then one file with it"});
+    throw InputError("", Problem{arguments.html_option, "an HTML report covers only one history",
+                                 "", "check them without this option, then one file with it"});
   CheckRequest options = request_of(arguments);
   options.explain = arguments.output.json();
   const auto load = [&](const std::string& path) { return with_history(options, path, arguments); };
@@ -130,7 +131,7 @@ int run(const Arguments& arguments) {
   const std::string& history = arguments.histories.front();
   if (arguments.histories.size() > 1 || is_history_folder(history)) return run_on_many(arguments);
   std::optional<OutputFile> page;
-  if (!arguments.html.empty()) page.emplace("--html", arguments.html);
+  if (!arguments.html.empty()) page.emplace(arguments.html_option, arguments.html);
   const CheckRequest request = with_history(request_of(arguments), history, arguments);
   const CheckResult result = timed_check(request);
   const Judgement& judgement = result.judgement;
@@ -206,10 +207,14 @@ void add_check_verb(CLI::App& app, int& status) {
                    "how to order the events; default: file, unless they are evidently out of order")
       ->option_text("file|index|time")
       ->check(CLI::IsMember({"file", "index", "time"}));
-  verb->add_option("--html", arguments->html,
+  verb->add_option("--report", arguments->html,
                    "write an HTML report with a timeline and the explanation")
       ->option_text("FILE");
-  verb->add_option("--jobs", arguments->jobs,
+  verb->add_option("--html", arguments->html)
+      ->each([arguments](const std::string&) { arguments->html_option = "--html"; })
+      ->excludes("--report")
+      ->group("");
+  verb->add_option("--jobs,-j", arguments->jobs,
                    "keys to check in parallel; does not change the result")
       ->option_text("N")
       ->check(CLI::Range(1U, 1024U));
