@@ -10,10 +10,14 @@
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
 #include "tools/api/tested_program.h"
+#include "tools/api/with_seed.h"
 #include "tools/files/given_inputs.h"
+#include "tools/files/input_origins.h"
+#include "tools/files/named_settings.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/portable_scenario.h"
 #include "tools/files/report_folder.h"
+#include "tools/files/typed_command.h"
 
 namespace ordain::api {
 namespace {
@@ -29,6 +33,11 @@ Scenarios load_campaign(const Registry& registry, const std::vector<std::string>
   for (const std::string& path : paths) {
     try {
       out.push_back({given.load_file(path, options.settings), path});
+      if (!is_transient_path(path)) {
+        out.back().arguments =
+            shell_word(path) + setting_words(options.settings) + input_option_words(options.inputs);
+      }
+      out.back().is_as_given = decoding == Decoding::text;
       prepare_groups(out.back().scenario, registry);
     } catch (const InputError& error) {
       for (Problem problem : error.problems()) {
@@ -85,6 +94,7 @@ void conclude_campaign(const Registry& registry, ReproOptions repros, const Cont
     control.report({"failures", 0, 0, repros.shrink ? "verifying and shrinking" : "verifying"});
     out.failures = save_failures(out.scenarios, registry, out.campaign, repros, control);
   }
+  set_seed_commands(out);
   out.campaign.interrupted |= control.stopped();
   set_conclusion(out, conclude(out.campaign));
   out.warnings = unhandled_in_runs(out.conclusion.evidence);

@@ -31,8 +31,9 @@ std::string found_notice(const api::SavedFailure& saved) {
   const DistinctFailure& failure = saved.failure;
   if (failure.expected || failure.first.violations.empty()) return "";
   return "FAILED: " + failure.violation.property + " is violated with seed " +
-         std::to_string(failure.first.seed()) + "\n" +
-         (saved.repro.empty() ? "" : "  saved as " + saved.repro + "\n") +
+         (failure.first.token.empty() ? std::to_string(failure.first.seed())
+                                      : failure.first.token) +
+         "\n" + (saved.repro.empty() ? "" : "  saved as " + saved.repro + "\n") +
          "  Ordain now reruns it for the full report; Ctrl-C skips that.\n";
 }
 

@@ -5,11 +5,13 @@
 #include <memory>
 
 #include "sim/base/error.h"
+#include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
+#include "tools/api/with_seed.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/harness_report.h"
 #include "tools/cli/progress.h"
@@ -17,6 +19,7 @@
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/story.h"
+#include "tools/cli/token_report.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
@@ -31,7 +34,11 @@ namespace {
 
 programs::TestPlan plan_of_test(const TestOptions& options, const BoundProgram& bound) {
   programs::TestPlan out{options.flags, options.settings, bound.cluster()};
-  if (!options.seed.empty()) out.seed = parse_seed(options.seed);
+  if (is_seed_token(options.seed) && !options.is_campaign()) {
+    out.seed = read_seed_token(options.seed).seed;
+  } else if (!options.seed.empty()) {
+    out.seed = parse_seed(options.seed);
+  }
   return out;
 }
 
@@ -69,7 +76,8 @@ class TestCommand {
   void write_output(const std::function<void()>& write);
   int exit_status(api::Status status);
   bool is_logged(EventKind kind) const;
-  std::string seed_command(uint64_t seed) const;
+  std::string own_seed() const;
+  std::string seed_command() const { return typed_ + " --seed " + own_seed(); }
   std::string results_line() const;
   void finish(const std::string& json, const std::string& text);
 
@@ -122,6 +130,9 @@ TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, 
 void TestCommand::settle_scenario() {
   scenario_ = plan_.settle(bound_registry(), scenario_, display_.control(), *results_);
   if (!options_.settings.empty()) warn(scenario_, api::warnings(scenario_));
+  if (is_seed_token(options_.seed)) {
+    scenario_ = api::with_seed(bound_registry(), scenario_, options_.seed, display_.control());
+  }
   if (!scenario_file_) return;
   scenario_file_->write(programs::text_with_seed(scenario_));
   scenario_file_->close();
@@ -133,8 +144,8 @@ bool TestCommand::is_logged(EventKind kind) const {
          (kind == EventKind::deliver && options_.log_net_recv);
 }
 
-std::string TestCommand::seed_command(uint64_t seed) const {
-  return typed_ + " --seed " + std::to_string(seed);
+std::string TestCommand::own_seed() const {
+  return is_seed_token(options_.seed) ? options_.seed : std::to_string(scenario_.seed);
 }
 
 std::string TestCommand::results_line() const {
@@ -180,6 +191,7 @@ void TestCommand::secure_failure(programs::TestRun& test) {
   const api::RunOutcome& run = test.run;
   if (run.violation() == nullptr) return;
   programs::save_violation(bound_registry(), test, repros_);
+  test.saved.failure.first.token = own_seed();
   const std::string& named = options_.files.repro;
   if (!named.empty() && named_descriptor(named) < 0 && !is_stream(named)) {
     write_output([&] {
@@ -276,8 +288,9 @@ int TestCommand::one_run() {
   const api::RunOutcome& run = test.run;
   const api::SavedFailure& saved = test.saved;
   if (!saved.trouble.empty()) write_lines(stderr, "warning", saved.trouble);
-  const std::string again = seed_command(scenario_.seed);
-  RunReport report = report_of(run, saved.repro.empty() ? again : saved.failure.again, again);
+  const std::string again = seed_command();
+  RunReport report = report_of(run, saved.repro.empty() ? again : saved.failure.again,
+                               variable_command(run, options_.seed, again));
   report.verified = test.verified;
   // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
   const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
@@ -288,7 +301,7 @@ int TestCommand::one_run() {
   report.timeline.insert(0, stack_paragraphs(test, results_->path(), palette_));
   report.timeline += shrunk_lines(test, palette_);
   report.workload_statistics =
-      workload_lines(test, palette_) + labelled(palette_, "seed", std::to_string(scenario_.seed));
+      workload_lines(test, palette_) + labelled(palette_, "seed", own_seed());
   const std::string json = json_line([&](JsonWriter& out) {
     write_members(out, report);
     write_repro_members(out, saved);
@@ -313,12 +326,10 @@ std::string TestCommand::describe_seed(const api::FuzzOutcome& campaign,
     if (saved == nullptr || saved->failure.is_undecided()) saved = &each;
   }
   Scenario seeded = scenario_;
-  if (saved) seeded = programs::scenario_of_run(bound_registry(), scenario_, saved->failure.first);
+  if (saved) seeded = with_choices(scenario_, bound_registry(), saved->failure.first);
   test = simulate(seeded, &campaign.conclusion);
   const uint64_t seed = test->run.result.seed;
-  const std::string again = saved != nullptr && programs::is_aimed(saved->failure.first)
-                                ? command_of("replay") + shell_word(saved->original_repro)
-                                : seed_command(seed);
+  const std::string again = saved != nullptr ? saved->failure.seed_command : seed_command();
   programs::add_campaign_stacks(bound_registry(), campaign, *test);
   std::string details = "\n" + stack_paragraphs(*test, results_->path(), palette_) +
                         labelled_command(palette_, "seed " + std::to_string(seed), again);
@@ -337,6 +348,7 @@ int TestCommand::many_runs() {
     if (!output_.quiet && !interrupted()) display_.note(found_notice(saved));
   };
   api::FuzzOutcome outcome = api::run_tests(bound_registry(), scenario_, how);
+  api::set_seed_commands(outcome, typed_);
   display_.finish();
   const ScenarioOutcome& tally = outcome.campaign.scenarios.front();
   if (outcome.failures.empty()) warn_of_patterns(tally.probes, tally.runs);

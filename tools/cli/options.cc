@@ -4,7 +4,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
-#include "sim/base/typed_number.h"
+#include "tools/api/with_seed.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shared_options.h"
 #include "tools/files/input_origins.h"
@@ -52,14 +52,7 @@ Scenario ScenarioOptions::load() const {
 
 std::string ScenarioOptions::words() const { return setting_words(settings) + input_words(); }
 
-std::string ScenarioOptions::input_words() const {
-  std::string out;
-  for (const std::string& input : inputs) {
-    out += input.starts_with('-') ? " " + shell_quoted("--input=" + input)
-                                  : " --input " + shell_word(input);
-  }
-  return out;
-}
+std::string ScenarioOptions::input_words() const { return input_option_words(inputs); }
 
 ScenarioOptions ScenarioOptions::repeatable(const Scenario& loaded) const {
   const auto value = [](const std::string& option) { return option.substr(option.find('=') + 1); };
@@ -84,9 +77,12 @@ std::string ScenarioOptions::command(const std::string& verb, const Scenario& lo
 }
 
 CLI::Option* add_seed_option(CLI::App& verb, std::string& seed, const std::string& otherwise) {
+  const bool takes_token = verb.get_name() != "fuzz" && verb.get_name() != "live";
   return verb
       .add_option("--seed", seed,
-                  "the random seed, decimal or 0x hexadecimal; default: " + otherwise)
+                  std::string("the random seed, decimal or 0x hexadecimal") +
+                      (takes_token ? ", or a failure's seed token" : "") +
+                      "; default: " + otherwise)
       // An empty word, of an unset variable in a script, must not mean the default.
       ->check([](const std::string& text) {
         return text.empty() ? std::string("the seed is empty; leave --seed out for the default")
@@ -95,14 +91,7 @@ CLI::Option* add_seed_option(CLI::App& verb, std::string& seed, const std::strin
       ->option_text("N");
 }
 
-uint64_t parse_seed(const std::string& text) {
-  const std::optional<uint64_t> seed = parse_count(text);
-  if (!seed) {
-    throw InputError("--seed", Problem{"", "\"" + text + "\" is not a seed",
-                                       "expected a 64-bit number, decimal or 0x hexadecimal", ""});
-  }
-  return *seed;
-}
+uint64_t parse_seed(const std::string& text) { return api::read_plain_seed(text); }
 
 Duration read_duration(const std::string& option, const std::string& text) {
   const std::optional<Duration> read = parse_duration(text);

@@ -6,6 +6,7 @@
 #include <random>
 
 #include "sim/base/error.h"
+#include "tools/api/with_seed.h"
 #include "tools/cli/compare.h"
 #include "tools/cli/node_state.h"
 #include "tools/cli/program_options.h"
@@ -14,6 +15,7 @@
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shared_options.h"
 #include "tools/cli/sweep.h"
+#include "tools/cli/token_report.h"
 #include "tools/cli/told_run.h"
 #include "tools/files/input_origins.h"
 #include "tools/files/typed_command.h"
@@ -50,6 +52,7 @@ struct RunVerb {
   uint64_t choose_seed(const Scenario& loaded) const;
   bool has_many_seeds() const { return runs > 0 || !seeds.empty() || !time.empty(); }
   int simulate(const Scenario& loaded) const;
+  int run_token(const Scenario& loaded) const;
   int show_state(const PreparedRun& prepared) const;
   void require_fixed_seeds() const;
   int one(const PreparedRun& prepared) const;
@@ -72,6 +75,9 @@ uint64_t RunVerb::choose_seed(const Scenario& loaded) const {
 std::string RunVerb::run_command(const Scenario& loaded, uint64_t first) const {
   const bool one_run = !has_many_seeds() && junit.empty();
   if (told.output.quiet && !told.output.json() && one_run) return "";  // unused
+  if (is_seed_token(seed) && !is_transient_path(scenario.path)) {
+    return command_of("run") + shell_word(scenario.path) + " --seed " + seed + scenario.words();
+  }
   return scenario.command("run", loaded, " --seed " + std::to_string(first));
 }
 
@@ -91,8 +97,9 @@ int RunVerb::one(const PreparedRun& prepared) const {
   const api::RunOutcome run = api::run(bound_registry(), prepared, options);
   const std::string timeline = printer.finish(run, options.stop_at_violation);
   const std::string as_run = run.cause || run.divergence ? run_command(loaded, loaded.seed) : "";
-  RunReport report = report_of(
-      run, run.divergence ? as_run + " --verify" : replay_command(loaded, loaded.seed), as_run);
+  RunReport report =
+      report_of(run, run.divergence ? as_run + " --verify" : replay_command(loaded, loaded.seed),
+                variable_command(run, seed, as_run));
   report.verified = verify && !run.divergence;
   report.timeline = timeline;
   tell(report, told.output, std::chrono::steady_clock::now() - start);
@@ -182,13 +189,25 @@ int RunVerb::execute() const {
 }
 
 int RunVerb::simulate(const Scenario& loaded) const {
+  const bool is_many = has_many_seeds() || !sweep.empty() || told.output.format == "csv";
+  if (is_seed_token(seed) && !is_many && contenders.empty()) return run_token(loaded);
   const uint64_t first = choose_seed(loaded);
   catch_interrupts();
   if (!contenders.empty()) return side_by_side(loaded, first);
-  if (has_many_seeds() || !sweep.empty() || told.output.format == "csv") {
-    return many(loaded, first);
-  }
+  if (is_many) return many(loaded, first);
   const PreparedRun prepared = api::prepare(bound_registry(), loaded, first);
+  return state.node.empty() ? one(prepared) : show_state(prepared);
+}
+
+int RunVerb::run_token(const Scenario& loaded) const {
+  catch_interrupts();
+  const api::SeededScenario seeded = api::resolve_seed(
+      bound_registry(), loaded, seed, ProgressDisplay(told.output.quiet).control());
+  if (seeded.lost && !state.at) {
+    return report_lost_run(*seeded.lost, seeded.scenario, told, junit,
+                           replay_command(seeded.scenario, seeded.scenario.seed));
+  }
+  const PreparedRun prepared = api::prepare(bound_registry(), seeded.scenario);
   return state.node.empty() ? one(prepared) : show_state(prepared);
 }
 

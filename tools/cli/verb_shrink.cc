@@ -1,5 +1,7 @@
 #include "tools/cli/verb_shrink.h"
 
+#include <ordain/run.h>
+
 #include <CLI/CLI.hpp>
 #include <memory>
 
@@ -56,8 +58,9 @@ struct ShrinkVerb {
 
 Scenario ShrinkVerb::load() const {
   Scenario loaded = scenario.load();
-  if (!seed.empty()) loaded.seed = parse_seed(seed);
-  return loaded;
+  if (seed.empty()) return loaded;
+  catch_interrupts();
+  return api::with_seed(bound_registry(), loaded, seed, {interrupted});
 }
 
 std::string ShrinkVerb::file_for(const Scenario& failing) const {

@@ -55,6 +55,15 @@ std::string env_option(const std::string& variable) {
   return "--env " + shell_quoted(variable.substr(0, variable.find('=')));
 }
 
+std::string input_option_words(const std::vector<std::string>& inputs) {
+  std::string out;
+  for (const std::string& input : inputs) {
+    out += input.starts_with('-') ? " " + shell_quoted("--input=" + input)
+                                  : " --input " + shell_word(input);
+  }
+  return out;
+}
+
 std::string shell_word(const std::string& text) {
   return shell_quoted(text.size() > 1 && text.front() == '-' ? "./" + text : text);
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 namespace ordain {
 
@@ -15,6 +16,9 @@ std::string command_of(const std::string& verb);
 
 // Returns "--env NAME" for NAME=VALUE. The value may be a secret, so no report has it.
 std::string env_option(const std::string& variable);
+
+// Returns " --input NAME=PATH" for each input.
+std::string input_option_words(const std::vector<std::string>& inputs);
 
 // A word of a command line as a shell reads it back. It is never an option: a file whose name
 // begins with "-" gets "./" in front.
