@@ -191,7 +191,8 @@ void add_fuzz_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<FuzzVerb>();
   options->campaign.runs = 0;
   CampaignOptions& campaign = options->campaign;
-  verb->add_option("SCENARIO", options->paths, "the scenario files")
+  verb->add_option("SCENARIO", options->paths,
+                   "scenario files, or names such as raft or raft/leader_crash")
       ->required()
       ->option_text("FILE...");
   add_setting_options(*verb, options->settings);

@@ -230,7 +230,8 @@ void add_run_verb(CLI::App& app, int& status) {
   CLI::App* verb = app.add_subcommand("run", "Simulate a scenario and check its properties");
   verb->footer(kRunExamples);
   auto options = std::make_shared<RunVerb>();
-  add_scenario_options(*verb, options->scenario, "SCENARIO", "the scenario file");
+  add_scenario_options(*verb, options->scenario, "SCENARIO",
+                       "a scenario file, or a name such as raft or raft/leader_crash");
   add_nemesis_option(*verb, options->scenario.settings);
   add_seed_option(*verb, options->seed, "the scenario's, or a new one");
   verb->add_option("--runs", options->runs, "run N seeds, starting at --seed")

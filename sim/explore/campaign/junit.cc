@@ -74,6 +74,17 @@ std::string case_xml(const std::string& suite, const JunitCase& each) {
   return open + ">\n      <skipped" + attribute("message", each.skipped) + "/>\n    </testcase>\n";
 }
 
+Conclusion with_seed_commands(Conclusion conclusion, const ScenarioOutcome& outcome) {
+  for (VerdictReason& reason : conclusion.reasons) {
+    for (const DistinctFailure& failure : outcome.failures) {
+      if (failure.seed_command.empty() || failure.violation.fingerprint != reason.fingerprint)
+        continue;
+      reason.again += (reason.again.empty() ? "" : "\nfrom seed: ") + failure.seed_command;
+    }
+  }
+  return conclusion;
+}
+
 }  // namespace
 
 std::vector<JunitCase> property_cases(const Scenario& scenario, uint64_t runs,
@@ -114,11 +125,12 @@ std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
                       const CampaignOutcome& outcome) {
   std::vector<JunitSuite> suites;
   for (size_t i = 0; i < scenarios.size(); ++i) {
-    const auto& [scenario, path] = scenarios[i];
+    const Scenario& scenario = scenarios[i].scenario;
     const ScenarioOutcome& one = outcome.scenarios[i];
-    suites.push_back(
-        junit_suite(scenario, conclude(one, outcome.interrupted), one.runs, one.probes));
-    suites.back().file = path;
+    suites.push_back(junit_suite(scenario,
+                                 with_seed_commands(conclude(one, outcome.interrupted), one),
+                                 one.runs, one.probes));
+    suites.back().file = scenarios[i].path;
     if (scenario.reach.empty() || one.reach_missed) continue;
     const std::string missed =
         "no run reached " + join(one.unreached, ", ") + " in " + count(one.runs, "run");

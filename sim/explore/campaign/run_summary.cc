@@ -169,6 +169,8 @@ std::string encode_summary(const RunSummary& summary) {
   out.list(summary.settings, [&](const std::string& setting) { out.text(setting); });
   write_evidence(out, summary.evidence, summary.program);
   out.text(enum_name(summary.undecided_by));
+  out.text(summary.token);
+  out.text(summary.arguments);
   return out.take();
 }
 
@@ -196,6 +198,11 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
   out.evidence = read_evidence(in, out.program, out.probes);
   for (auto& [names, runs] : out.evidence.unhandled) runs = 1;  // an old probe counted messages
   if (!in.at_end()) boost::describe::enum_from_string(in.text().c_str(), out.undecided_by);
+  if (!in.at_end()) {
+    out.token = in.text();
+    out.arguments = in.text();
+  }
+  if (!out.engine.empty()) out.token.clear();
   return out;
 }
 
