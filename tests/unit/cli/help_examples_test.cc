@@ -12,12 +12,12 @@
 namespace ordain::cli {
 namespace {
 
-// Parses the command without running it.
+// Throws CLI::Success if the command parses, instead of running it.
 void parse_example(const std::string& command) {
   CLI::App app;
   int status = 0;
   add_subcommands(app, status);
-  for (CLI::App* verb : app.get_subcommands({})) verb->callback({});
+  app.parse_complete_callback([] { throw CLI::Success(); });
   const std::vector<std::string> words = with_program_arguments(app, listed_words(command.c_str()));
   app.parse(std::vector<std::string>(words.rbegin(), words.rend()));
 }
@@ -37,7 +37,7 @@ TEST(HelpExamples, EachSubcommandHasAFewThatParse) {
     for (std::string line; std::getline(lines, line);) {
       if (!line.starts_with("  ")) continue;
       line.erase(0, line.find(' ', line.find("ordain ")) + 1);
-      EXPECT_NO_THROW(parse_example(line.substr(0, line.find("  ")))) << line;
+      EXPECT_THROW(parse_example(line.substr(0, line.find("  "))), CLI::Success) << line;
       ++examples;
     }
     EXPECT_GE(examples, 2);

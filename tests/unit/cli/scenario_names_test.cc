@@ -51,7 +51,7 @@ TEST(ScenarioNames, ACustomProtocolWinsOverAnAliasAndGetsTheDefaultSwarm) {
 TEST(ScenarioNames, AMistakeGetsASuggestion) {
   for (const auto& [typed, meant] : {std::pair{"rfat", "raft"},
                                      {"2pc/deadlock", "two_phase_commit/deadlocks"},
-                                     {"hot_shard", "sharded_store/hot_shard"}}) {
+                                     {"stale_maps", "sharded_store/stale_maps"}}) {
     try {
       api::load(builtin_registry(), typed);
       ADD_FAILURE() << typed;
