@@ -51,9 +51,11 @@ std::vector<std::string> properties_of(const Scenario& scenario) {
   return out;
 }
 
-JunitCase failed_case(const VerdictReason& reason) {
+// CI systems track a case by its name, which for an undecided one differs between run and fuzz.
+JunitCase failed_case(const VerdictReason& reason, const char* undecided_name) {
   const bool is_undecided = row_of(reason.rule).status == api::Status::undecided;
-  const std::string rule(enum_name(reason.rule));
+  const std::string rule(
+      is_undecided && reason.rule != VerdictRule::reach ? undecided_name : enum_name(reason.rule));
   if (reason.runs == 0) return {rule, (is_undecided ? "undecided: " : "") + reason.text, "", ""};
   const std::string name = reason.property.empty() ? rule : reason.property;
   std::string details = reason.text + "; seed " + std::to_string(reason.seed);
@@ -72,6 +74,17 @@ std::string case_xml(const std::string& suite, const JunitCase& each) {
   }
   if (each.skipped.empty()) return open + "/>\n";
   return open + ">\n      <skipped" + attribute("message", each.skipped) + "/>\n    </testcase>\n";
+}
+
+Conclusion with_seed_commands(Conclusion conclusion, const ScenarioOutcome& outcome) {
+  for (VerdictReason& reason : conclusion.reasons) {
+    for (const DistinctFailure& failure : outcome.failures) {
+      if (failure.seed_command.empty() || failure.violation.fingerprint != reason.fingerprint)
+        continue;
+      reason.again += (reason.again.empty() ? "" : "\nfrom seed: ") + failure.seed_command;
+    }
+  }
+  return conclusion;
 }
 
 }  // namespace
@@ -101,7 +114,7 @@ JunitSuite junit_suite(const Scenario& scenario, const Conclusion& conclusion, u
   for (VerdictReason reason : conclusion.reasons) {
     if (row_of(reason.rule).status == api::Status::passed) continue;
     if (command && reason.again.empty()) reason.again = command(reason.seed);
-    const JunitCase failed = failed_case(reason);
+    const JunitCase failed = failed_case(reason, command ? "verdict" : "undecided");
     const auto same = std::find_if(cases.begin(), cases.end(), [&](const JunitCase& each) {
       return each.name == reason.property && each.failure.empty();
     });
@@ -114,11 +127,12 @@ std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
                       const CampaignOutcome& outcome) {
   std::vector<JunitSuite> suites;
   for (size_t i = 0; i < scenarios.size(); ++i) {
-    const auto& [scenario, path] = scenarios[i];
+    const Scenario& scenario = scenarios[i].scenario;
     const ScenarioOutcome& one = outcome.scenarios[i];
-    suites.push_back(
-        junit_suite(scenario, conclude(one, outcome.interrupted), one.runs, one.probes));
-    suites.back().file = path;
+    suites.push_back(junit_suite(scenario,
+                                 with_seed_commands(conclude(one, outcome.interrupted), one),
+                                 one.runs, one.probes));
+    suites.back().file = scenarios[i].path;
     if (scenario.reach.empty() || one.reach_missed) continue;
     const std::string missed =
         "no run reached " + join(one.unreached, ", ") + " in " + count(one.runs, "run");
