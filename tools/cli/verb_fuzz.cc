@@ -159,7 +159,7 @@ int FuzzVerb::run_shard(const CLI::App& verb) {
                 "in a shard; pass this option to `merge`");
   if (names_html_file(campaign.report)) {
     write_lines(stderr, "warning",
-                "--report: a shard's report is not HTML; `merge --report` writes the page");
+                "--report: a shard's report is not HTML; `merge --report` writes HTML");
   }
   const CampaignOutcome outcome = run().campaign;
   write_to(stdout, shard_text(outcome, campaign, job.variables, end.output.json()));
@@ -191,7 +191,8 @@ void add_fuzz_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<FuzzVerb>();
   options->campaign.runs = 0;
   CampaignOptions& campaign = options->campaign;
-  verb->add_option("SCENARIO", options->paths, "the scenario files")
+  verb->add_option("SCENARIO", options->paths,
+                   "scenario files, or names such as raft or raft/leader_crash")
       ->required()
       ->option_text("FILE...");
   add_setting_options(*verb, options->settings);
