@@ -63,7 +63,7 @@ def main():
     parser.add_argument("--jobs", default="1")
     options = parser.parse_args()
     listed = subprocess.check_output([options.ordain, "list", "mutants", "--format", "json"])
-    mutants = [each for each in json.loads(listed)["mutants"]
+    mutants = [each for each in json.loads(listed)
                if re.search(options.only, each["name"])][::options.part]
     found, wrong, lengths = 0, [], []
     for mutant in mutants:

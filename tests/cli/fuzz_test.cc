@@ -93,10 +93,10 @@ TEST(Fuzz, WritesOneJsonObjectWithTheFixedKeysInOrder) {
   ASSERT_EQ(report["failures"].size(), 1u);
   const ordered_json& failure = report["failures"][0];
   EXPECT_EQ(keys_of(failure),
-            (std::vector<std::string>{"property", "fingerprint", "seed", "count", "runs_to_first",
-                                      "repro", "original", "shrunk", "scenario", "reason",
-                                      "expected", "swarm", "again", "strategy_choices",
-                                      "original_repro", "counterexample"}));
+            (std::vector<std::string>{"property", "fingerprint", "seed", "seed_token", "count",
+                                      "runs_to_first", "repro", "original", "shrunk", "scenario",
+                                      "reason", "expected", "swarm", "again", "seed_command",
+                                      "strategy_choices", "original_repro", "counterexample"}));
   EXPECT_EQ(keys_of(failure["original"]),
             (std::vector<std::string>{"events", "faults", "operations", "nodes", "steps"}));
   EXPECT_EQ(failure["property"], "answers_are_prompted");
@@ -242,9 +242,9 @@ TEST(Fuzz, SaysWhatShowsAFailureThatAStrategyFound) {
                    "--out", folder.path("out"), more})
         .out;
   };
-  EXPECT_TRUE(has(told("random", "--until-failure"), "\nseed       "));
-  EXPECT_FALSE(has(told("random", "--until-failure"), "by the random strategy"));
-  EXPECT_TRUE(has(told("pos", "--until-failure"), " by the pos strategy"));
+  EXPECT_TRUE(has(told("random", "--until-failure"), "\nfrom seed  "));
+  EXPECT_TRUE(has(told("random", "--until-failure"), " --seed 1\n"));
+  EXPECT_TRUE(has(told("pos", "--until-failure"), " --seed 1-"));
   const std::string quiet = told("pos", "--quiet");
   EXPECT_TRUE(has(quiet, "expects\ncorrupted: answers_are_prompted in ")) << quiet;
   EXPECT_TRUE(has(quiet, ": ordain replay " + folder.path("out/"))) << quiet;

@@ -259,7 +259,8 @@ std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette) {
     out += report.scenarios[saved.scenario].scenario.name + ": " + failure.violation.property +
            " in " + count(failure.count, "run") + (failure.expected ? ", as expected" : "") + ": " +
            (saved.repro.empty() ? saved.trouble : failure.again) + "\n";
-    if (!failure.seed_command.empty()) out += "  " + seed_line(failure, palette);
+    if (!failure.expected && !failure.seed_command.empty())
+      out += "  " + seed_line(failure, palette);
   }
   for (size_t i = 0; i < report.scenarios.size(); ++i) {
     const ScenarioOutcome& outcome = report.outcome.scenarios[i];

@@ -30,7 +30,7 @@ void write_size(JsonWriter& out, std::string_view key, const std::optional<Story
                 std::optional<uint64_t> steps);
 
 std::string fuzz_text(const FuzzReport& report, const Palette& palette);
-// Returns the result, and a line for each failure.
+// Returns the result, and the commands of each failure.
 std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette);
 std::string fuzz_json(const FuzzReport& report);
 void write_members(JsonWriter& out, const FuzzReport& report);  // into an open object

@@ -159,7 +159,7 @@ int FuzzVerb::run_shard(const CLI::App& verb) {
                 "in a shard; pass this option to `merge`");
   if (names_html_file(campaign.report)) {
     write_lines(stderr, "warning",
-                "--report: a shard's report is not HTML; `merge --report` writes the page");
+                "--report: a shard's report is not HTML; `merge --report` writes HTML");
   }
   const CampaignOutcome outcome = run().campaign;
   write_to(stdout, shard_text(outcome, campaign, job.variables, end.output.json()));

@@ -91,8 +91,9 @@ std::string SeedToken::text() const {
 
 bool is_seed_token(std::string_view text) {
   const size_t dash = text.find_first_not_of("0123456789");
-  return dash > 0 && dash < text.size() && text[dash] == '-' &&
-         text.size() > dash + kChecksumDigits;
+  if (dash == 0 || dash >= text.size() || text[dash] != '-') return false;
+  // A short text without letters, such as 1-1000, is more likely meant as a range.
+  return text.size() > dash + 8 || text.find_first_not_of("0123456789-") < text.size();
 }
 
 SeedToken read_seed_token(std::string_view text) {
