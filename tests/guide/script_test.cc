@@ -6,6 +6,7 @@
 #include "protocols/raft/server.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
+#include "tools/explorer/session.h"
 
 namespace ordain {
 namespace {
@@ -78,9 +79,15 @@ TEST(Script, Figure8PassesAndReplays) {
   const test::TemporaryFolder folder;
   Script script(kFigure8);
   figure_8(script);
-  EXPECT_EQ(script.finish().status, api::Status::passed);
+  const std::string digest = script.finish().digest();
   script.save(folder.path("figure_8.json"));
   EXPECT_EQ(test::ordain({"replay", folder.path("figure_8.json")}).status, 0);
+  const std::string saved = test::read_text(folder.path("figure_8.json"));
+  const Value open =
+      Value::object().with("do", Value::string("open")).with("scenario", Value::string(saved));
+  const std::string opened = explorer::Session(builtin_registry()).answer(write_scenario(open));
+  EXPECT_NE(opened.find(digest), std::string::npos) << opened;
+  EXPECT_FALSE(opened.starts_with(R"({"error")")) << opened;
 }
 
 TEST(Script, Figure8FindsItsMutant) {

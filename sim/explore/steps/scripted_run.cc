@@ -12,18 +12,18 @@ namespace {
 
 PreparedRun prepare_for_script(const Registry& registry, const Scenario& scenario) {
   constexpr uint32_t kMostNodes = 100;  // each step searches all links
-  const auto refuse = [&](const char* place, const std::string& why) {
+  const auto reject = [&](const char* place, const std::string& why) {
     throw InputError(scenario.source, Problem{place, why, "", "use a scenario's faults instead"});
   };
   uint32_t nodes = 0;
   for (const ScenarioGroup& group : scenario.groups) {
     nodes += group.plan.servers + group.plan.clients;
     if (registry.find(group.protocol)->runs_programs) {
-      refuse("/protocol", "a script cannot run programs");
+      reject("/protocol", "a script cannot run programs");
     }
   }
   if (nodes > kMostNodes) {
-    refuse("/nodes", "a script can have at most " + std::to_string(kMostNodes) + " nodes");
+    reject("/nodes", "a script can have at most " + std::to_string(kMostNodes) + " nodes");
   }
   Scenario plain = scenario;
   for (const char* key : {"swarm", "max_down", "limits"}) plain.tree.erase(key);

@@ -57,7 +57,7 @@
 // STATE INVARIANTS
 //
 // add_invariant() in protocol.h registers a function of the nodes' states. It is checked once all
-// nodes have started, and after each step, which includes a node's messages to itself. It must keep
+// nodes have started, and after each step unless a node's message to itself is due. It must keep
 // no state and read only described members. Its NodeStates has the nodes of one group:
 //
 //   running<N>()   Returns {id, state} for each N that is up, even if it is paused. This is its
