@@ -3,13 +3,13 @@
 #include <ordain/api.h>
 #include <ordain/protocol.h>
 #include <ordain/script.h>
+#include <tools/library/new/template/src/registration.h>
+#include <tools/library/new/template/src/server.h>
 
 #include <set>
 
 #include "protocols/raft/server.h"
 #include "tests/support/process.h"
-#include "tools/library/new/template/src/registration.h"
-#include "tools/library/new/template/src/server.h"
 
 namespace ordain {
 namespace {
