@@ -148,6 +148,11 @@ void check_steps(const Scenario& scenario, const Heeded& heeded, Reading& readin
     for (const Problem& step :
          group.unused_steps(group.plan, heeded.facts(static_cast<uint16_t>(g)))) {
       const std::string pointer = config_pointer(scenario, group) + step.place;
+      // A sampled setting may matter in other runs, so the user has nothing to correct.
+      const auto is_drawn = [&](const std::string& text) {
+        return text.starts_with(pointer.substr(1) + " ");
+      };
+      if (std::any_of(scenario.drawn.begin(), scenario.drawn.end(), is_drawn)) continue;
       const Value* value = scenario.tree.at_pointer(pointer);
       reading.problem(value != nullptr ? value->place : Place{}, pointer,
                       (group.name.empty() ? "" : group.name + ": ") + step.message, step.allowed);

@@ -231,6 +231,23 @@ void rewrite_top_keys(Value& tree, const Protocol& protocol) {
   move_to_sections(tree, protocol);
 }
 
+// Accepts the other common names of bundled systems' settings.
+void rewrite_config(Value& config, const Protocol& protocol) {
+  const auto rename = [&](std::string_view synonym, std::string_view key) {
+    if (protocol.config->find(synonym) == nullptr && protocol.config->find(key) != nullptr) {
+      rename_key(config, {synonym}, key);
+    }
+  };
+  if (protocol.name == "mapreduce") {
+    rename("reducers", "reduces");
+  } else if (protocol.name == "ring_store") {
+    for (const char* key : {"vnodes", "virtual_nodes"}) rename(key, "tokens");
+    for (const char* key : {"replicas", "replication_factor"}) rename(key, "n");
+    rename("read_quorum", "r");
+    rename("write_quorum", "w");
+  }
+}
+
 void add_name(Value& tree, std::string_view source) {
   source.remove_prefix(source.rfind('/') + 1);
   if (source.ends_with(".json")) source = source.substr(0, source.rfind('.'));
@@ -256,7 +273,11 @@ void rewrite(Value& tree, const Registry& registry) {
     if (count != nullptr && !protocol->workloads.empty()) wrap(*count, "count");
     if (has_unknown_key(tree, *scenario_text::top_table())) rewrite_top_keys(tree, *protocol);
     if (Value* clients = tree.find("clients")) rename_operations(*clients, *protocol);
+    Value* config = tree.find("config");
+    if (config != nullptr && protocol->config) rewrite_config(*config, *protocol);
   }
+  Value* expect = member(tree, "expect", Kind::string);
+  if (expect != nullptr && is_listed(expect->text, {"pass", "violation"})) wrap(*expect, "verdict");
   if (Value* network = tree.find("network")) rename_link_keys(*network);
   rewrite_faults(tree);
   if (Value* swarm = tree.find("swarm")) rewrite_faults(*swarm);

@@ -109,15 +109,15 @@ void add_new_verb(CLI::App& app, int& status) {
   verb->callback([options, verb, &status] {
     status = 0;
     if (verb->count("--protocol") > 0) return write_new_scenario(*options);
-    if (options->folder.ends_with(".json") && !options->cluster) {
-      throw InputError(options->folder,
-                       Problem{"", "a scenario needs a protocol, as in --protocol raft",
-                               "systems: " + main_system_names(),
-                               "for a project folder of this name, end it with /"});
-    }
     print_new_project(options->cluster ? write_cluster_project(options->folder)
                                        : write_project(options->folder, builtin_registry().names()),
                       *options);
+    if (options->folder.ends_with(".json") && !options->cluster && !options->output.quiet) {
+      write_lines(stderr, "warning",
+                  options->folder +
+                      " is a project folder; for a scenario file, remove it and add an option such "
+                      "as --protocol raft");
+    }
   });
 }
 
