@@ -7,6 +7,7 @@
 #include "sim/base/error.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/lost_run.h"
+#include "sim/explore/campaign/seed_token.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/run_steps.h"
@@ -292,6 +293,7 @@ int TestCommand::one_run() {
   RunReport report = report_of(run, saved.repro.empty() ? again : saved.failure.again,
                                variable_command(run, options_.seed, again));
   report.verified = test.verified;
+  if (is_seed_token(options_.seed)) report.seed_token = options_.seed;
   // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
   const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
   if (passed) warn_of_patterns(run.result.probes, 1);

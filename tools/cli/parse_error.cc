@@ -33,14 +33,36 @@ const CLI::App* verb_named(const CLI::App& app, const std::string& name) {
   return nullptr;
 }
 
+// Returns a sentence that names the subcommands with this option, or "" if there are none.
+std::string owners_of_option(const CLI::App& app, const std::string& option) {
+  std::vector<std::string> owners = verbs_of(app);
+  std::erase_if(owners, [&](const std::string& name) {
+    return verb_named(app, name)->get_option_no_throw(option) == nullptr;
+  });
+  return owners.empty() ? "" : option + " is an option of " + join(owners, ", ");
+}
+
+// Prefers another subcommand's option to a similar spelling, except for a plural or a prefix.
+std::string option_advice(const CLI::App& app, const CLI::App& verb, const std::string& option) {
+  if (option == "--json" && verb.get_option_no_throw("--format") != nullptr) {
+    return "did you mean \"--format json\"?";
+  }
+  const std::vector<std::string> known = options_of(verb);
+  const std::optional<std::string> similar = nearest(option, known);
+  const bool is_prefix = similar && (similar->starts_with(option) || option.starts_with(*similar));
+  const std::string owners = owners_of_option(app, option);
+  return owners.empty() || is_prefix ? did_you_mean(option, known) : owners;
+}
+
 Problem unknown_verb(const CLI::App& app, const std::string& word) {
   const std::vector<std::string> verbs = verbs_of(app);
   if (word == "test" || word == "serve" || word == "live" || word == "lab" || word == "grade") {
     return {"", "this build has no subcommand \"" + word + "\"", "",
             "build with -DORDAIN_WHOLE=ON"};
   }
+  const std::string owners = word == "report" ? owners_of_option(app, "--report") : "";
   return {"", "unknown subcommand \"" + word + "\"", "one of: " + join(verbs, ", "),
-          did_you_mean(word, verbs)};
+          owners.empty() ? did_you_mean(word, verbs) : owners};
 }
 
 // The first argument that looks like an option and is none of the verb's, or "".
@@ -86,7 +108,7 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
         .text();
   }
   if (!option.empty() && at.get_name() == "test") {  // too many options to list
-    const std::string similar = did_you_mean(option, options_of(at));
+    const std::string similar = option_advice(app, at, option);
     return Problem{"", "unknown option \"" + option + "\"", similar,
                    "put the program's own options after --"}
         .text();
@@ -94,7 +116,7 @@ std::string explain(const CLI::App& app, const CLI::ParseError& error,
   if (!option.empty()) {
     const std::vector<std::string> known = options_of(at);
     return Problem{"", "unknown option \"" + option + "\"", "one of: " + join(known, ", "),
-                   did_you_mean(option, known)}
+                   option_advice(app, at, option)}
         .text();
   }
   const std::string help =

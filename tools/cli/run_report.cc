@@ -283,6 +283,10 @@ std::string missed_probes(const std::map<std::string, uint64_t>& probes) {
 }
 
 std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& palette) {
+  return header_text(scenario, std::to_string(seed), palette);
+}
+
+std::string header_text(const Scenario& scenario, const std::string& seed, const Palette& palette) {
   std::string out =
       palette.paint(Colour::bold, scenario.name) + ": " + scenario.protocol + ", " +
       (scenario.groups.size() > 1 ? count(scenario.groups.size(), "group") + " of " : "") +
@@ -290,7 +294,7 @@ std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& 
   if (const size_t clients = scenario.nodes.clients().size(); clients > 0) {
     out += " and " + count(clients, "client");
   }
-  out += ", seed " + std::to_string(seed) + "\n";
+  out += ", seed " + seed + "\n";
   return out + wrapped(palette, scenario.about, "  ") + "\n";
 }
 
@@ -308,8 +312,9 @@ std::string report_text(const RunReport& report, const Palette& palette) {
 
 std::string quiet_text(const RunReport& report, const Palette& palette) {
   if (!report.headline.empty()) return report.headline;
-  std::string out = painted(report.conclusion.status(), palette) + ": " + report.scenario.name +
-                    ", seed " + std::to_string(report.result.seed);
+  std::string out =
+      painted(report.conclusion.status(), palette) + ": " + report.scenario.name + ", seed " +
+      (report.seed_token.empty() ? std::to_string(report.result.seed) : report.seed_token);
   const bool plain_pass =
       report.conclusion.reasons.empty() && report.result.verdict == Verdict::pass;
   if (!plain_pass) out += ": " + report.conclusion.summary;

@@ -42,6 +42,7 @@ struct RunReport {
   std::string headline = {};  // replaces the result line, if the result is not the run's verdict
   std::string workload_statistics = {};  // lines that follow the count of operations
   Conclusion conclusion = conclude(scenario, result);
+  std::string seed_token = {};  // if one selected the run, which its numeric seed does not repeat
 
   bool expected() const { return scenario.expect.met(result.verdict, result.violations); }
 };
@@ -77,6 +78,7 @@ void write_old_rules(JsonWriter& out, const Scenario& scenario);
 std::string with_rounded_durations(std::string text);
 
 std::string header_text(const Scenario& scenario, uint64_t seed, const Palette& palette);
+std::string header_text(const Scenario& scenario, const std::string& seed, const Palette& palette);
 // Opens with the result, and repeats it at the end, where a terminal leaves it in view.
 std::string report_text(const RunReport& report, const Palette& palette);
 std::string quiet_text(const RunReport& report, const Palette& palette);  // one line

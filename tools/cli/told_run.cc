@@ -24,7 +24,9 @@ RunPrinter::RunPrinter(const Scenario& scenario, uint64_t seed, const ToldRunOpt
       prints_(!options.output.quiet && !options.output.json()),
       palette_(options.output.palette()),
       phrases_(fact_phrases(scenario, bound_registry())),
-      header_(header_text(scenario, seed, palette_)),
+      header_(header_text(scenario,
+                          options.seed_token.empty() ? std::to_string(seed) : options.seed_token,
+                          palette_)),
       files_(options.files, scenario),
       display_(options.output.quiet || options.verbose),
       summaries_(scenario) {}

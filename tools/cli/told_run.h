@@ -25,6 +25,7 @@ struct ToldRunOptions {
   bool stop_at_violation = true;
   bool why = false;             // asks what a violation comes from
   bool counterexample = false;  // prints a violation's numbered steps instead of the timeline
+  std::string seed_token = {};  // replaces the numeric seed in the header
 };
 
 struct ToldRun {

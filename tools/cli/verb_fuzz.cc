@@ -160,6 +160,12 @@ int FuzzVerb::run_shard(const CLI::App& verb) {
   if (names_html_file(campaign.report)) {
     write_lines(stderr, "warning",
                 "--report: a shard's report is not HTML; `merge --report` writes HTML");
+  } else if (shard.empty() &&
+             (campaign.report.ends_with(".json") || campaign.report.ends_with(".xml"))) {
+    write_lines(
+        stderr, "warning",
+        "--report: this file is a shard's binary report, and failures do not change the exit "
+        "status; for the result, use --format json, --junit FILE or --report FILE.html");
   }
   const CampaignOutcome outcome = run().campaign;
   write_to(stdout, shard_text(outcome, campaign, job.variables, end.output.json()));

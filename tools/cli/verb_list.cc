@@ -220,6 +220,7 @@ int list(ListOptions options) {
     }
     options.what = "protocols";
   }
+  if (options.what == "bugs") options.what = "mutants";
   std::vector<std::string> known = catalogue_names();
   if (is_known_list(options.what, known)) {
     Value rows = catalogue(options.what);

@@ -8,6 +8,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/explore/campaign/seed_token.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/run/engine_version.h"
 #include "tools/cli/debug_node.h"
@@ -21,6 +22,8 @@
 #include "tools/cli/told_run.h"
 #include "tools/files/program_files.h"
 #include "tools/files/repro_folder.h"
+#include "tools/files/scenario_names.h"
+#include "tools/files/typed_command.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/reuse.h"
 
@@ -294,6 +297,12 @@ int ReplayVerb::execute(const CLI::App& verb) {
   if (state.at && state.node.empty() && debug.node.empty())
     throw CLI::RequiresError("--at", "--state or --debug");
   std::error_code ignored;
+  if (is_seed_token(scenario.path) && may_be_scenario_name(scenario.path) &&
+      !std::filesystem::exists(scenario.path, ignored)) {
+    throw InputError(scenario.path, Problem{"", "there is no such file", "",
+                                            "to replay a seed token, use `" + command_of("run") +
+                                                "SCENARIO --seed " + scenario.path + "`"});
+  }
   const bool is_folder = std::filesystem::is_directory(scenario.path, ignored);
   const std::vector<std::string> repros =
       is_folder ? repros_in(scenario.path) : std::vector{scenario.path};

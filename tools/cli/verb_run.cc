@@ -91,7 +91,9 @@ int RunVerb::one(const PreparedRun& prepared) const {
   const auto start = std::chrono::steady_clock::now();
   const Scenario& loaded = prepared.scenario;
   SummaryFiles files("", junit);
-  RunPrinter printer(loaded, loaded.seed, told);
+  ToldRunOptions printing = told;
+  if (is_seed_token(seed)) printing.seed_token = seed;
+  RunPrinter printer(loaded, loaded.seed, printing);
   api::RunOptions options = printer.run_options();
   options.verify = verify;
   const api::RunOutcome run = api::run(bound_registry(), prepared, options);
@@ -102,6 +104,7 @@ int RunVerb::one(const PreparedRun& prepared) const {
                 variable_command(run, seed, as_run));
   report.verified = verify && !run.divergence;
   report.timeline = timeline;
+  report.seed_token = printing.seed_token;
   tell(report, told.output, std::chrono::steady_clock::now() - start);
   warn(loaded, run.warnings);
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));

@@ -160,16 +160,21 @@ Scenario GivenInputs::load_file(const std::string& path, const std::vector<std::
   std::vector<std::string> expanded;
   expanded.reserve(settings.size());
   for (const std::string& setting : settings) expanded.push_back(with_key_file(setting));
-  NamedScenario named = find_named_scenario(registry_, path);
+  const NamedScenario named = find_named_scenario(registry_, path);
   if (!named.text.empty()) return load(named.text, path, expanded);
   if (named.files.empty()) {
     refuse_unknown_name(registry_, path);
-    named.files.push_back(shipped_file(path));
+    const std::string file = shipped_file(path);
+    return load(read_text_file(file, kMaxFileBytes), file, expanded);
   }
   std::exception_ptr first_error;
   for (const std::string& file : named.files) {
+    std::vector<std::string> all = expanded;
+    if (const std::string name = system_swarm_name(file); !name.empty()) {
+      all.insert(all.begin(), "/name=\"" + name + "\"");
+    }
     try {
-      return load(read_text_file(file, kMaxFileBytes), file, expanded);
+      return load(read_text_file(file, kMaxFileBytes), file, all);
     } catch (const InputError&) {
       if (!selects_mutants(settings)) throw;
       if (!first_error) first_error = std::current_exception();

@@ -164,7 +164,14 @@ std::string full_name(const std::string& word, const Scenario& scenario, const R
     throw InputError("--mutant", Problem{"", "several mutants are named \"" + word + "\"",
                                          "one of: " + join(matches, ", "), ""});
   }
-  throw InputError("--mutant", Problem{"", scenario.protocol + " has no mutant \"" + word + "\"",
+  const std::string missing = scenario.protocol + " has no mutant \"" + word + "\"";
+  for (const Protocol& other : registry.protocols()) {
+    if (other.role_only || !has_word(names_of(other.mutants), word)) continue;
+    throw InputError(
+        "--mutant", Problem{"", missing, "it belongs to " + other.name,
+                            "try `" + command_of("fuzz") + other.name + " --mutant " + word + "`"});
+  }
+  throw InputError("--mutant", Problem{"", missing,
                                        known.empty() ? "it has none"
                                        : known.size() > kMostListed
                                            ? "see `ordain list mutants " + scenario.protocol + "`"

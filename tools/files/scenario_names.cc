@@ -87,6 +87,18 @@ NamedScenario find_named_scenario(const Registry& registry, const std::string& w
   return scenario_of_system(registry, word.substr(slash + 1), NamedFor::model_checking);
 }
 
+std::string system_swarm_name(const std::string& file) {
+  const std::string folder = bundled_folder() + "/", stem = file.substr(0, file.rfind('.'));
+  std::string out;
+  for (const BundledSystem& system : kBundledSystems) {  // a variant follows its main system
+    const std::string start = folder + system.swarm;
+    if (start != folder && stem.starts_with(start)) {
+      out = listed_words(system.names).front() + stem.substr(start.size());
+    }
+  }
+  return out;
+}
+
 void refuse_unknown_name(const Registry& registry, const std::string& word) {
   std::error_code error;
   if (!may_be_scenario_name(word) || fs::exists(word, error)) return;

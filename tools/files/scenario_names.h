@@ -30,6 +30,10 @@ bool may_be_scenario_name(const std::string& word);
 // Throws InputError if the word names a bundled system whose files are missing.
 NamedScenario find_named_scenario(const Registry& registry, const std::string& word);
 
+// Returns the name under which a bundled swarm is reported, such as "2pc" or "raft_lease", or ""
+// for another file. The files all say "swarm", and saved campaigns depend on their text.
+std::string system_swarm_name(const std::string& file);
+
 // Throws InputError with a suggestion if `word` looks like a name, and nothing has that path.
 void refuse_unknown_name(const Registry& registry, const std::string& word);
 
