@@ -8,6 +8,7 @@
 #include "sim/core/node_error.h"
 #include "sim/core/shared_boot.h"
 #include "sim/disk/disk_effect.h"
+#include "sim/run/grace_period.h"
 #include "sim/run/signature.h"
 
 namespace ordain {
@@ -201,6 +202,9 @@ void Run::reach_deadline() {
   if (monitor_.goals_reached()) return end();  // only a response is missing
   if (liveness_.grace == Duration{} && monitor_.is_exempt_from_deadline()) {
     liveness_.grace = std::max(kDefaultGrace, liveness_.bound);
+  }
+  if (grace_periods_ == 0 && !runs_programs_ && !engine_.has(quirk::fixed_time_scale)) {
+    liveness_.grace = grace_for_timers(world_, liveness_.grace);
   }
   Monitor missed = monitor_;
   missed.report_missed_goals(world_.trace().count(), world_.now());

@@ -43,6 +43,10 @@ void restrict_to_plan(const Protocol& protocol, const ClusterPlan& plan, bool of
                       CommonTolerance& common) {
   Tolerance own = protocol.tolerates;
   if (protocol.adjust_tolerance) protocol.adjust_tolerance(plan, own);
+  if (protocol.assumes_synchrony && protocol.assumes_synchrony(plan) &&
+      !plan.rules().has(quirk::fixed_time_scale)) {  // these delay a message beyond any bound
+    own.long_delays = own.pauses = own.slow_nodes = false;
+  }
   if (protocol.runs_programs) {  // the user chooses their cluster and load
     own.client_pauses = own.client_crashes = own.workloads = own.cluster_sizes = false;
     own.settings = own.long_runs = own.buggify = false;

@@ -1,7 +1,6 @@
 #include "sim/scenario/default_swarm.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include "sim/base/text.h"
@@ -10,6 +9,7 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/swarm_ranges.h"
+#include "sim/scenario/time_scales.h"
 
 namespace ordain {
 namespace default_swarm {
@@ -40,7 +40,7 @@ constexpr RangeRow kRanges[] = {
     {&Tolerance::clock_drift, Needs::nothing, "drift_ppm", "/clocks/drift_ppm", "[100, 300000]"},
 };
 
-// Times are in milliseconds, for a run of kFullDuration or longer.
+// Times are in milliseconds, at the usual time scale, for a run of kFullDuration or longer.
 struct RuleRow {
   bool Tolerance::*kind;
   Needs needs;
@@ -136,8 +136,9 @@ constexpr RuleRow kEarlyRules[] = {
      R"("hold": {"from": "any", "to": "all"})"},
 };
 
-constexpr Duration kFullDuration = seconds(10);
-constexpr Duration kLongestTail = milliseconds(1500);
+constexpr Duration kFullDuration = seconds(10), kShortestPeriod = milliseconds(1);
+constexpr Duration kLongestTail = milliseconds(1500), kStall = milliseconds(500);
+constexpr Duration kDefaultDelay = milliseconds(10), kDiskLatency = milliseconds(5);
 
 Value duration_range(Duration low, Duration high) {
   return Value::strings({format_duration(low), format_duration(high)});
@@ -154,6 +155,15 @@ Value placed(Value value, Place place) {
 void set_member(Value& tree, const char* object, const char* key, Value value) {
   if (tree.find(object) == nullptr) tree.set(object, Value::object());
   tree.find(object)->set(key, std::move(value));
+}
+
+// Applies the result of scaled_settings().
+Value with_settings(Value tree, const Value& settings) {
+  for (size_t i = 0; i < settings.keys.size(); ++i) {
+    const std::vector<std::string> steps = pointer_steps(settings.keys[i].name);
+    (steps.size() == 1 ? tree : *tree.find(steps.front())).set(steps.back(), settings.items[i]);
+  }
+  return tree;
 }
 
 class Expansion {
@@ -188,25 +198,28 @@ class Expansion {
     }
   }
 
+  // Measures the protocol, and returns the scenario's tree at its main time scale.
+  Value scale(const Value& written) {
+    scales_ = measure_time_scales(scenario_, written, registry_);
+    scales_.declared_bound = common_.kinds.liveness_bound;
+    Value settings = settings_at(scales_.main);
+    if (!settings.keys.empty()) scaled_ = decode_with(settings);
+    return (scaled_ ? *scaled_ : scenario_).tree;
+  }
+
   Value swarm(const Value& written) {
     Tolerance& kinds = common_.kinds;
     kinds.client_pauses &= kinds.pauses;
     kinds.client_crashes &= kinds.crashes;
     Value out = Value::object();
-    Value ranges = default_ranges(scenario_, written, registry_, common_);
+    Value ranges = default_ranges(scaled_ ? *scaled_ : scenario_, written, registry_, common_);
+    if (!scales_.others.empty()) ranges.set("time scale", other_scales(written));
     if (!ranges.keys.empty()) out.set("config", std::move(ranges));
     for (const RangeRow& row : kRanges) {
       if (!applies(row.kind, row.needs) || is_set(row.setting)) continue;
-      out.set(row.key, read_json(row.range, "the default swarm"));
+      if (std::optional<Value> values = range(row)) out.set(row.key, std::move(*values));
     }
-    Value& faults = out.set("faults", Value::array());
-    for (const RuleRow& row : kRules) {
-      if (applies(row.kind, row.needs)) faults.items.push_back(rule(row));
-    }
-    if (common_.always_clients && !kinds.short_work) return out;
-    for (const RuleRow& row : kEarlyRules) {
-      if (applies(row.kind, row.needs)) faults.items.push_back(early_rule(row));
-    }
+    out.set("faults", rules(scales_.main, Value::array()));
     return out;
   }
 
@@ -217,9 +230,14 @@ class Expansion {
       tree.set("max_down",
                down == MaxDown::kMinority ? Value::string("minority") : Value::number(down));
     }
-    if (common_.kinds.liveness_bound && !is_set("/liveness")) {
+    if (common_.kinds.liveness_bound && tree.find("liveness") == nullptr) {
       const Value bound = Value::string(format_duration(*common_.kinds.liveness_bound));
       tree.set("liveness", Value::object().with("bound", bound));
+    }
+    if (scales_.delays != TimeScale{} && applies(&Tolerance::slow_nodes, Needs::disks) &&
+        !is_set("/disk/stall") && !is_set("/disk/stall_for")) {
+      set_member(tree, "disk", "stall_for",
+                 Value::string(format_duration(scales_.delays.of(kStall))));
     }
     if (!common_.kinds.reordering && !is_set("/network/fifo")) {
       set_member(tree, "network", "fifo", Value::boolean(true));
@@ -241,42 +259,137 @@ class Expansion {
     return met && common_.kinds.*kind;
   }
 
-  // A shorter run gets shorter and more frequent faults, down to a tenth.
-  Value scaled(Range<int64_t> range) const {
-    const int64_t tenths =
-        std::clamp<int64_t>(scenario_.duration.ns * 10 / kFullDuration.ns, 1, 10);
-    return duration_range(milliseconds(range.low) * tenths / 10,
-                          milliseconds(range.high) * tenths / 10);
+  Value settings_at(TimeScale scale) const {
+    return scaled_settings(scenario_, registry_, scales_, scale);
   }
 
-  Duration usual_delay() const {
-    const Distribution& delay = scenario_.network.all.delay;
-    return delay.kind == Distribution::Kind::bimodal ? delay.high : delay.longest();
+  // Removes the clients' settings if the protocol refuses them.
+  Scenario decode_with(Value& settings) const {
+    const auto decode = [&] {
+      return decode_scenario(with_settings(scenario_.tree, settings), scenario_.source, registry_,
+                             {}, nullptr);
+    };
+    try {
+      return decode();
+    } catch (const InputError&) {
+      for (const Key& key : std::vector(settings.keys)) {
+        if (key.name.starts_with("/clients/")) settings.erase(key.name);
+      }
+      return decode();
+    }
   }
 
-  // Most messages keep the scenario's delays, and one in ten is late.
-  Value long_tail() const {
-    const Distribution& usual = scenario_.network.all.delay;
-    const Duration high = usual_delay();
-    Value modes = Value::object()
-                      .with("fast", duration_range(usual.shortest(), high))
-                      .with("slow", duration_range(high, std::max(kLongestTail, high * 2)))
-                      .with("ratio", Value::string("10%"));
-    return Value::object().with("bimodal", std::move(modes));
+  Value other_scales(const Value& written) const {
+    const Value* own = written.at_pointer("/swarm/faults");
+    const Value first = own != nullptr && own->is(Value::Kind::array) ? *own : Value::array();
+    Value sets = Value::array();
+    for (const TimeScale scale : scales_.others) {
+      Value& settings = sets.items.emplace_back(settings_at(scale));
+      decode_with(settings);
+      settings.set("/swarm/faults", rules(scale, first));
+    }
+    return Value::object().with("any", std::move(sets)).with("chance", Value::string("25%"));
   }
 
-  Value rule(const RuleRow& row) const {
-    Value action = read_json(std::string("{") + row.action + "}", "the default swarm");
-    if (Value* link = action.find("link")) link->set("delay", long_tail());
-    Value out = Value::object().with("every", scaled(row.every));
-    out.set(action.keys[0].name, action.items[0]);
-    if (row.lasts.high > 0) out.set("for", scaled(row.lasts));
+  Duration usual_delay() const { return longest_usual_delay(scenario_.network.all.delay); }
+  Duration delay_bound() const { return scales_.delay_bound.value_or(kForever); }
+  Duration latency_bound() const { return microseconds((delay_bound() - usual_delay()).ns / 3000); }
+
+  // Returns nothing if a synchronous protocol has no room for the range.
+  std::optional<Value> range(const RangeRow& row) const {
+    Value values = read_json(row.range, "the default swarm");
+    const std::string_view key = row.key;
+    if (key != "delay" && key != "disk_latency") return scales_.main.of(std::move(values));
+    const auto end = [&](size_t i) {
+      return scales_.lasting_delays.of(parse_duration(values.items[i].text).value_or(Duration{}));
+    };
+    const Duration high = std::min(end(1), key == "delay" ? delay_bound() : latency_bound());
+    if (high.ns <= 0) return std::nullopt;
+    return duration_range(std::min(end(0), high), high);
+  }
+
+  // Appends the rules of a time scale to `out`.
+  Value rules(TimeScale scale, Value out) const {
+    for (const RuleRow& row : kRules) {
+      if (applies(row.kind, row.needs)) out.items.push_back(rule(row, scale));
+    }
+    const Duration delay = std::clamp(usual_delay(), kShortestPeriod, seconds(1));
+    const bool is_slowed = add_slow_links(scale, delay, out);
+    if (common_.always_clients && !common_.kinds.short_work) return out;
+    for (const RuleRow& row : kEarlyRules) {
+      if (!applies(row.kind, row.needs)) continue;
+      out.items.push_back(early_rule(row, scale, delay));
+      if (is_slowed) out.items.push_back(early_rule(row, scale, slowed_delay(scale)));
+    }
     return out;
   }
 
-  Value early_rule(const RuleRow& row) const {
-    const Duration delay = std::clamp(usual_delay(), milliseconds(1), seconds(1));
-    return rule(row)
+  TimeScale delays_at(TimeScale scale) const { return std::min(scale, scales_.delays); }
+
+  Duration slowed_delay(TimeScale scale) const {
+    if (delays_at(scale) <= TimeScale{}) return usual_delay();
+    return std::max(usual_delay(), std::min(delays_at(scale).of(kDefaultDelay), delay_bound()));
+  }
+
+  // Slow timers race only with slow messages and writes. Unlike a range, these rules end at
+  // healing, so they cannot prevent progress. Returns whether messages are slowed.
+  bool add_slow_links(TimeScale scale, Duration start, Value& out) const {
+    if (delays_at(scale) <= TimeScale{}) return false;
+    const auto add = [&](const char* action, const char* target, const char* key,
+                         Range<Duration> times) {
+      Value fault = read_json(target, "the default swarm");
+      fault.set(key, Value::object().with("uniform", duration_range(times.low, times.high)));
+      out.items.push_back(Value::object()
+                              .with("every", Value::string(format_duration(start)))
+                              .with(action, std::move(fault))
+                              .with("times", Value::number(1)));
+    };
+    const Duration latency = std::min(delays_at(scale).of(kDiskLatency), latency_bound());
+    if (applies(&Tolerance::crashes, Needs::disks) && !is_set("/disk/latency") && latency.ns > 0)
+      add("disk", R"({"target": "all"})", "latency", {{}, latency});
+    const Duration delay = slowed_delay(scale);
+    const bool may_delay = scales_.delay_bound
+                               ? common_.kinds.reordering && !is_set("/network/delay")
+                               : common_.kinds.long_delays;
+    if (!may_delay || delay <= usual_delay()) return false;
+    for (const Duration high : {delay, std::min(delay * 3, delay_bound())})
+      add("link", R"({"from": "all", "to": "all"})", "delay",
+          {scenario_.network.all.delay.shortest(), high});
+    return true;
+  }
+
+  // A shorter run gets shorter and more frequent faults, down to a tenth.
+  Value scaled(Range<int64_t> range, TimeScale scale, Duration least = {}) const {
+    const Duration full = scale.of(kFullDuration);
+    const Duration duration = is_set("/duration") ? scenario_.duration : full;
+    const int64_t tenths = std::clamp<int64_t>(duration.ns * 10 / full.ns, 1, 10);
+    return duration_range(std::max(least, scale.of(milliseconds(range.low)) * tenths / 10),
+                          std::max(least, scale.of(milliseconds(range.high)) * tenths / 10));
+  }
+
+  // One message in ten is late.
+  Value long_tail(TimeScale scale) const {
+    const Duration high = slowed_delay(scale);
+    Value modes =
+        Value::object()
+            .with("fast", duration_range(scenario_.network.all.delay.shortest(), high))
+            .with("slow", duration_range(high, std::max(scale.of(kLongestTail), high * 2)))
+            .with("ratio", Value::string("10%"));
+    return Value::object().with("bimodal", std::move(modes));
+  }
+
+  Value rule(const RuleRow& row, TimeScale scale) const {
+    Value action = read_json(std::string("{") + row.action + "}", "the default swarm");
+    action = (action.find("slow") != nullptr ? delays_at(scale) : scale).of(action);
+    if (Value* link = action.find("link")) link->set("delay", long_tail(scale));
+    Value out = Value::object().with("every", scaled(row.every, scale, kShortestPeriod));
+    out.set(action.keys[0].name, action.items[0]);
+    if (row.lasts.high > 0) out.set("for", scaled(row.lasts, scale));
+    return out;
+  }
+
+  Value early_rule(const RuleRow& row, TimeScale scale, Duration delay) const {
+    return rule(row, scale)
         .with("every", duration_range(delay * row.every.low, delay * row.every.high))
         .with("times", Value::number(kEarlyFaults));
   }
@@ -284,6 +397,8 @@ class Expansion {
   const Scenario& scenario_;
   const Registry& registry_;
   CommonTolerance common_;
+  TimeScales scales_;
+  std::optional<Scenario> scaled_;  // at the main scale, if that changes a setting
   bool leader_ = false;
   bool disks_ = false;
 };
@@ -318,36 +433,6 @@ void add_clients(Value& tree, const Registry& registry) {
   tree.set("clients", Value::object().with("count", Value::number(3)));
 }
 
-// Returns whether `swarm` has all that overlay() takes from the request.
-bool fulfils(const Value& swarm, const Value& request) {
-  for (size_t i = 0; i < request.keys.size(); ++i) {
-    const std::string& key = request.keys[i].name;
-    if (key == "base" || key == "without") continue;
-    if (swarm.find(key) == nullptr) return false;
-    Value found = *swarm.find(key);
-    if (key == "faults" && found.is(Value::Kind::array))
-      found.items.resize(request.items[i].items.size());
-    const bool same = key == "config"
-                          ? fulfils(found, request.items[i])
-                          : write_value_inline(found) == write_value_inline(request.items[i]);
-    if (!same) return false;
-  }
-  return true;
-}
-
-// Returns whether `swarm` has a range or a rule that `other` lacks.
-bool has_more_faults(const Value& swarm, const Value& other) {
-  for (const Key& key : swarm.keys) {
-    if (other.find(key.name) == nullptr) return true;
-  }
-  const Value* rules = swarm.find("faults");
-  if (rules == nullptr) return false;
-  std::set<std::string> known;
-  for (const Value& rule : other.find("faults")->items) known.insert(write_value_inline(rule));
-  return std::any_of(rules->items.begin(), rules->items.end(),
-                     [&](const Value& rule) { return !known.contains(write_value_inline(rule)); });
-}
-
 }  // namespace
 }  // namespace default_swarm
 
@@ -373,9 +458,9 @@ Value with_default_swarm(Value tree, const std::string& source, const Registry& 
     expansion.leave_out({*without, &at, "/without"}, reading);
   }
   if (!reading.clean()) throw InputError(source, reading.problems());
+  Value out = expansion.scale(written);
   Value swarm = default_swarm::placed(expansion.swarm(written), request.place);
   default_swarm::overlay(request, swarm);
-  Value out = scenario.tree;
   out.set("swarm", std::move(swarm));
   expansion.add_settings(out);
   return out;
@@ -388,28 +473,6 @@ Value without_default_ranges(const Scenario& scenario) {
   swarm->erase("config");
   if (const Value* own = scenario.unexpanded->at_pointer("/swarm/config"))
     swarm->set("config", *own);
-  return tree;
-}
-
-std::optional<Value> with_saved_expansion(const Scenario& scenario, const Value& saved) {
-  const Value* swarm = saved.find("swarm");
-  if (!scenario.unexpanded || swarm == nullptr) return std::nullopt;
-  Value tree = *scenario.unexpanded;
-  if (!default_swarm::fulfils(*swarm, *tree.find("swarm"))) return std::nullopt;
-  if (tree.at_pointer("/swarm/without") != nullptr &&
-      default_swarm::has_more_faults(*swarm, *scenario.tree.find("swarm"))) {
-    return std::nullopt;
-  }
-  tree.set("swarm", *swarm);
-  if (const Value* clients = scenario.tree.find("clients")) tree.set("clients", *clients);
-  for (const char* key : {"max_down", "liveness"}) {
-    if (tree.find(key) == nullptr && saved.find(key) != nullptr) tree.set(key, *saved.find(key));
-  }
-  for (const auto& [object, key] : {std::pair("network", "fifo"), std::pair("disk", "budget")}) {
-    const std::string pointer = pointer_step(object) + pointer_step(key);
-    if (tree.at_pointer(pointer) != nullptr || saved.at_pointer(pointer) == nullptr) continue;
-    default_swarm::set_member(tree, object, key, *saved.at_pointer(pointer));
-  }
   return tree;
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/scenario/time_scales.h"
+
 namespace ordain {
 namespace {
 
@@ -32,13 +34,6 @@ FaultSpacing spacing_of(const FaultRule& rule, bool of_swarm, bool synchronous) 
   out.longest = {};
   if (rule.for_high > out.shortest) out.shortest = {};
   return out;
-}
-
-bool is_synchronous(const Scenario& scenario, const Registry& registry) {
-  return std::any_of(scenario.groups.begin(), scenario.groups.end(), [&](const auto& group) {
-    const Protocol& protocol = *registry.find(group.protocol);
-    return protocol.assumes_synchrony && protocol.assumes_synchrony(group.plan);
-  });
 }
 
 bool is_random_partition(const Action& action) {
@@ -74,7 +69,7 @@ std::vector<FaultSource> fault_sources(const Scenario& scenario, const Registry&
   if (!scenario.overrides.empty() || scenario.rules().has(quirk::no_aimed_faults)) {
     return out;
   }
-  const bool synchronous = is_synchronous(scenario, registry);
+  const bool synchronous = default_swarm::assumes_synchrony(scenario, registry);
   const auto add = [&](const std::vector<FaultRule>& rules, bool of_swarm) {
     for (uint32_t place = 0; place < rules.size(); ++place) {
       const FaultRule& rule = rules[place];
