@@ -49,8 +49,11 @@ struct RuleRow {
   const char* action;    // a link fault gets the long tail as its delay
 };
 
+constexpr Range<int64_t> kLongCrash{50, 2000};
+constexpr const char* kInterruptingCrash = R"("crash": "any", "unsent_to": "any")";
+
 constexpr RuleRow kRules[] = {
-    {&Tolerance::crashes, Needs::nothing, {300, 3000}, {50, 2000}, R"("crash": "any")"},
+    {&Tolerance::crashes, Needs::nothing, {300, 3000}, kLongCrash, kInterruptingCrash},
     {&Tolerance::crashes, Needs::nothing, {100, 1000}, {1, 50}, R"("crash": "any")"},
     {&Tolerance::crashes, Needs::disks, {100, 1000}, {10, 1000}, R"("crash": "writing")"},
     {&Tolerance::crashes, Needs::leader, {500, 3000}, {50, 2000}, R"("crash": "leader")"},
@@ -126,7 +129,7 @@ constexpr RuleRow kRules[] = {
 constexpr int64_t kEarlyFaults = 3;
 constexpr RuleRow kEarlyRules[] = {
     {&Tolerance::crashes, Needs::nothing, {1, 6}, {1, 200}, R"("crash": "any")"},
-    {&Tolerance::crashes, Needs::nothing, {2, 20}, {50, 2000}, R"("crash": "any")"},
+    {&Tolerance::crashes, Needs::nothing, {2, 20}, kLongCrash, kInterruptingCrash},
     {&Tolerance::partitions, Needs::nothing, {1, 10}, {50, 1500}, R"("partition": "random")"},
     {&Tolerance::pauses, Needs::nothing, {1, 10}, {50, 1500}, R"("pause": "any")"},
     {&Tolerance::long_delays,
@@ -135,6 +138,12 @@ constexpr RuleRow kEarlyRules[] = {
      {50, 1000},
      R"("hold": {"from": "any", "to": "all"})"},
 };
+
+// Where links lose nothing, only a crash keeps a message from some of its receivers, and a timed
+// one seldom meets a broadcast.
+constexpr const char* kCrashWhileSending =
+    R"({"when": {"sent": "*", "from": "any", "sampled": true, "times": 0}, "crash": "reporter",)"
+    R"( "unsent_to": "any"})";
 
 constexpr Duration kFullDuration = seconds(10), kShortestPeriod = milliseconds(1);
 constexpr Duration kLongestTail = milliseconds(1500), kStall = milliseconds(500);
@@ -177,6 +186,7 @@ class Expansion {
       const Protocol& protocol = *registry.find(group.protocol);
       // A program need not report its elections.
       leader_ = leader_ || (protocol.has_leader() && !protocol.runs_programs);
+      common_.kinds.partial_broadcasts &= !protocol.runs_programs;  // these have crash points
     }
     std::vector<bool> has_disk;  // by node
     for (const auto& table : make_cast(make_run_spec(scenario, registry)).tables) {
@@ -308,10 +318,19 @@ class Expansion {
     return duration_range(std::min(end(0), high), high);
   }
 
+  bool interrupts_broadcasts() const {
+    return common_.kinds.crashes && common_.kinds.partial_broadcasts &&
+           !scenario_.rules().has(quirk::atomic_broadcasts);
+  }
+
   // Appends the rules of a time scale to `out`.
   Value rules(TimeScale scale, Value out) const {
     for (const RuleRow& row : kRules) {
       if (applies(row.kind, row.needs)) out.items.push_back(rule(row, scale));
+    }
+    if (interrupts_broadcasts() && !common_.kinds.loss) {
+      out.items.push_back(read_json(kCrashWhileSending, "the default swarm")
+                              .with("for", scaled(kLongCrash, scale)));
     }
     const Duration delay = std::clamp(usual_delay(), kShortestPeriod, seconds(1));
     const bool is_slowed = add_slow_links(scale, delay, out);
@@ -384,6 +403,8 @@ class Expansion {
     if (Value* link = action.find("link")) link->set("delay", long_tail(scale));
     Value out = Value::object().with("every", scaled(row.every, scale, kShortestPeriod));
     out.set(action.keys[0].name, action.items[0]);
+    const Value* unsent_to = action.find("unsent_to");
+    if (unsent_to != nullptr && interrupts_broadcasts()) out.set("unsent_to", *unsent_to);
     if (row.lasts.high > 0) out.set("for", scaled(row.lasts, scale));
     return out;
   }

@@ -50,7 +50,7 @@ TEST(FirstGuesses, FaultsBecomeTheStandardForm) {
        R"("at": "1s", "for": "3s", "link": {"loss": "30%"})"},
       {R"("at": 0, "type": "drop", "from": "n1", "to": "n2")",
        R"("at": 0, "link": {"from": "n1", "to": "n2", "loss": "100%"})"},
-      {R"("at": 0, "drop": {"from": "n1"})", R"("at": 0, "link": {"from": "n1", "loss": "100%"})"},
+      {R"("drop": "Request", "from": "n1")", R"("drop": {"message": "Request", "from": "n1"})"},
       {R"("every": "1s", "from": "2s", "latency": "9ms")",
        R"("every": "1s", "from": "2s", "link": {"delay": "9ms"})"},
       {R"("at": 0, "type": "clock", "node": "n1", "jump": "1s")",
