@@ -1,11 +1,32 @@
 #include "sim/scenario/default_ranges.h"
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/settings.h"
+#include "sim/scenario/swarm_ranges.h"
+#include "sim/scenario/varied_settings.h"
 
 namespace ordain::default_swarm {
 namespace {
+
+constexpr Ratio kOtherWorkloads{3, 5};  // these three are shares of the runs
+constexpr Ratio kOtherSettings{1, 4};   // for each setting
+constexpr Ratio kLongRuns{1, 100};
+constexpr int64_t kLongRunFactor = 10;
+
+// Returns whether a property has limits that hold only for the scenario's own settings and length.
+bool has_timing_demands(const Scenario& scenario, const Registry& registry) {
+  for (const ScenarioGroup& group : scenario.groups) {
+    for (const PropertyEntry& entry : registry.find(group.protocol)->properties) {
+      if (entry.kind == PropertyKind::sometimes || !is_listed(entry.name, group.properties))
+        continue;
+      const std::unique_ptr<Property> property = entry.make(group.plan);
+      if (property && (property->measures_time() || property->asks_for_progress())) return true;
+    }
+  }
+  return false;
+}
 
 class RangeBuilder {
  public:
@@ -20,35 +41,104 @@ class RangeBuilder {
 
   Value build() {
     if (is_set("/overrides")) return ranges_;  // they describe one particular run
-    if (common_.kinds.cluster_sizes && may_grow()) {
-      add("/nodes", {Value::number(plan_.servers + 1), Value::number(plan_.servers + 2)});
-    }
-    if (!common_.kinds.workloads || plan_.clients == 0 || scenario_.tree.find("clients") == nullptr)
+    const Tolerance kinds = common_.kinds;
+    if (kinds.cluster_sizes && may_grow()) add_sizes();
+    if (kinds.workloads && has_clients()) add_workloads();
+    if (!(kinds.long_runs || kinds.buggify || kinds.settings) ||
+        has_timing_demands(scenario_, registry_)) {
       return ranges_;
-    if (!has_range("/clients") && !has_range("/clients/workload")) add("/clients", workloads());
-    if (!is_set("/clients/count") && !has_range("/clients/count") && !is_set("/regions")) {
-      add("/clients/count", {Value::number(1), Value::number(2), Value::number(5)});
+    }
+    if (kinds.long_runs && !kinds.short_work) add_long_runs();
+    if (kinds.buggify && is_open("/buggify")) {
+      add("/buggify", {Value::string("5%"), Value::string("25%"), Value::string("75%")});
+    }
+    if (!kinds.settings) return ranges_;
+    if (written_.find("groups") == nullptr || scenario_.groups.back().of_groups) {
+      add_settings("/config", scenario_.groups.back());
+    } else {
+      add_settings_of_groups();
     }
     return ranges_;
   }
 
  private:
   bool is_set(const std::string& pointer) const { return written_.at_pointer(pointer) != nullptr; }
-  bool has_range(std::string_view pointer) const {
-    return is_set("/swarm/config" + pointer_step(pointer));
+  // Returns whether one of the scenario's own ranges sets this, or an object around it.
+  bool has_range(const std::string& pointer) const {
+    const Value* own = written_.at_pointer("/swarm/config");
+    for (size_t i = 0; own != nullptr && i < own->keys.size(); ++i) {
+      for (const std::string& set : range_pointers(own->keys[i].name, own->items[i])) {
+        if ((pointer + "/").starts_with(set + "/")) return true;
+      }
+    }
+    return false;
+  }
+  bool is_open(const std::string& pointer) const { return !is_set(pointer) && !has_range(pointer); }
+  bool has_clients() const {
+    return plan_.clients > 0 && scenario_.tree.find("clients") != nullptr;
+  }
+
+  // The scenario's own size and each larger one get equal shares.
+  void add_sizes() {
+    add("/nodes", {Value::number(plan_.servers + 1), Value::number(plan_.servers + 2)});
+    Value* range = ranges_.find("/nodes");
+    if (range == nullptr) return;
+    const auto larger = static_cast<uint32_t>(range->find("any")->items.size());
+    range->set("chance", Codec<Ratio>::write({larger, larger + 1}));
+  }
+
+  void add_workloads() {
+    if (!has_range("/clients/workload")) add("/clients", workloads(), kOtherWorkloads);
+    if (is_open("/clients/count") && !is_set("/regions")) {
+      add("/clients/count", {Value::number(1), Value::number(2), Value::number(5)});
+    }
+  }
+
+  // A limit or a deadline in the scenario may not allow for a longer run.
+  void add_long_runs() {
+    const Duration duration = std::min(scenario_.duration * kLongRunFactor, kMaxDuration);
+    if (!is_open("/duration") || is_set("/limits") || is_set("/liveness/bound")) return;
+    Value run = Value::object().with("/duration", Codec<Duration>::write(duration));
+    if (has_clients() && common_.kinds.workloads && is_open("/clients/operations")) {
+      const int64_t operations = static_cast<int64_t>(plan_.operations) * kLongRunFactor * 2;
+      run.set("/clients/operations", Value::number(operations));
+    }
+    if (!is_set("/swarm/config/long run")) add("long run", {run}, kLongRuns);
+  }
+
+  // A synchronous protocol's safety and a deadline both depend on the timeouts.
+  void add_settings(const std::string& place, const ScenarioGroup& group) {
+    const Protocol& protocol = *registry_.find(group.protocol);
+    if (!protocol.config) return;
+    const bool keeps_times = is_set("/liveness/bound") ||
+                             (protocol.assumes_synchrony && protocol.assumes_synchrony(group.plan));
+    for (VariedSetting& setting : varied_settings(*protocol.config, written_.at_pointer(place))) {
+      if (has_range(place + setting.pointer) || (setting.is_time && keeps_times)) continue;
+      add(place + setting.pointer, std::move(setting.values), kOtherSettings);
+    }
+  }
+
+  void add_settings_of_groups() {
+    for (const Key& entry : written_.find("groups")->keys) {
+      for (const ScenarioGroup& group : scenario_.groups) {
+        if (group.name != entry.name && group.name != entry.name + "1") continue;
+        add_settings("/groups" + pointer_step(entry.name) + "/config", group);
+      }
+    }
   }
 
   // Returns whether nothing in the scenario may depend on its number of servers.
   bool may_grow() const {
     const Value* nodes = written_.find("nodes");
-    const bool by_option = nodes != nullptr && nodes->place.line == 0 && nodes->place.column != 0;
-    if (nodes == nullptr || by_option || plan_.servers == 1) return false;
+    if (nodes == nullptr || is_by_option(*nodes) || plan_.servers == 1) return false;
     for (const char* pointer : {"/faults", "/servers", "/regions", "/network/links"}) {
       if (is_set(pointer)) return false;
     }
     if (const Value* ranges = written_.at_pointer("/swarm/config")) {
-      for (const Key& range : ranges->keys) {
-        if (range.name == "/nodes" || range.name.starts_with("/config")) return false;
+      for (size_t i = 0; i < ranges->keys.size(); ++i) {
+        for (const std::string& pointer : range_pointers(ranges->keys[i].name, ranges->items[i])) {
+          if (pointer == "/nodes" || pointer.starts_with("/config")) return false;
+        }
       }
     }
     // A setting may be the size of a quorum, which only check_config can tell.
@@ -65,10 +155,31 @@ class RangeBuilder {
                        });
   }
 
+  // A later write can hide damage: it replaces a lost value, or makes a replica catch up. The first
+  // workload mostly reads. The second ends early, and retries until it has a response.
+  void add_idle_workloads(std::vector<Value>& changes) const {
+    const auto think = [&](int64_t part) {
+      return Value::strings({"0ms", format_duration(scenario_.duration / part)});
+    };
+    if (is_free_option("reads")) {
+      changes.push_back(Value::object()
+                            .with("think", think(20))
+                            .with("reads", Value::string("90%"))
+                            .with("keys", Value::number(2)));
+    }
+    if (is_free_option("liveness_requests") && is_open("/clients/attempts")) {
+      changes.push_back(Value::object()
+                            .with("think", think(2))
+                            .with("operations", Value::number(5))
+                            .with("attempts", Value::number(10'000))
+                            .with("liveness_requests", Value::boolean(false)));
+    }
+  }
+
   // Each workload is a whole "clients" object, because its settings belong together.
   std::vector<Value> workloads() const {
     const Duration duration = scenario_.duration;
-    const Value hurried = Value::strings({"0ms", "10ms"});
+    const Value hurried = Value::strings({"0ms", format_duration(duration / 1000)});
     const Value busy =
         Value::object().with("think", hurried).with("operations", Value::number(400));
     std::vector<Value> changes{busy, Value::object().with("keys", Value::number(1))};
@@ -80,15 +191,18 @@ class RangeBuilder {
       changes.push_back(Value::object()
                             .with("think", hurried)
                             .with("start", Value::string(format_duration(duration / 4))));
+      add_idle_workloads(changes);
     }
     std::vector<Value> out;
     for (const Value& change : changes) {
       Value clients = *scenario_.tree.find("clients");
-      const size_t before = clients.keys.size();
+      bool differs = false;
       for (size_t i = 0; i < change.keys.size(); ++i) {
-        if (is_free_option(change.keys[i].name)) clients.set(change.keys[i].name, change.items[i]);
+        if (!is_free_option(change.keys[i].name)) continue;
+        clients.set(change.keys[i].name, change.items[i]);
+        differs = true;
       }
-      if (clients.keys.size() > before) out.push_back(std::move(clients));
+      if (differs) out.push_back(std::move(clients));
     }
     return out;
   }
@@ -100,7 +214,10 @@ class RangeBuilder {
       tree.find("swarm")->set("faults", *faults);
     CommonTolerance with = common_;
     try {
-      apply_settings(tree, {pointer + "=" + write_value_inline(value)});
+      const Value set = pointer.starts_with('/') ? Value::object().with(pointer, value) : value;
+      for (size_t i = 0; i < set.keys.size(); ++i) {
+        apply_settings(tree, {set.keys[i].name + "=" + write_value_inline(set.items[i])});
+      }
       with.restrict_to(decode_scenario(std::move(tree), scenario_.source, registry_, {}, nullptr),
                        registry_);
     } catch (const InputError&) {
@@ -111,10 +228,13 @@ class RangeBuilder {
     return true;
   }
 
-  void add(const std::string& pointer, std::vector<Value> values) {
+  void add(const std::string& pointer, std::vector<Value> values,
+           std::optional<Ratio> chance = {}) {
     std::erase_if(values, [&](const Value& value) { return !admit(pointer, value); });
-    if (!values.empty())
-      ranges_.set(pointer, Value::object().with("any", Value::array(std::move(values))));
+    if (values.empty()) return;
+    Value& range =
+        ranges_.set(pointer, Value::object().with("any", Value::array(std::move(values))));
+    if (chance) range.set("chance", Codec<Ratio>::write(*chance));
   }
 
   const Scenario& scenario_;

@@ -1,5 +1,5 @@
-// The ranges (swarm_ranges.h) by which the default swarm varies the workload and the cluster's
-// size.
+// The ranges (swarm_ranges.h) by which the default swarm varies all but faults: the cluster's size,
+// the workload, the run's length, BUGGIFY points and the protocol's settings.
 #pragma once
 
 #include "sim/scenario/common_tolerance.h"
