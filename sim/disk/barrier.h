@@ -62,6 +62,15 @@ struct Barrier {
     if (held.effects.empty()) held.clear();
   }
 
+  // The node stops, but its record operations up to `survived` have reached the disk. Recovery will
+  // act on them, so the facts that waited for them are true. The other effects are lost.
+  template <class Release>
+  void release_facts_up_to(uint64_t survived, Release&& release) {
+    release_up_to(survived, [&](Effect& effect, const EffectList& list) {
+      if (effect.kind == EffectKind::fact) release(effect, list);
+    });
+  }
+
   // A crash: what waited will never be.
   void forget() {
     held.clear();
