@@ -262,7 +262,8 @@ std::shared_ptr<const Table<Expect>> expect_table() {
           .field("verdict", &Expect::verdict, "the expected verdict")
           .field("violates", &Expect::violates,
                  "the property that must be violated; only newer ones may be violated too")
-          .field("blocked", &Expect::blocked, "a campaign may pass with no success before healing")
+          .field("blocked", &Expect::blocked,
+                 "a campaign may pass with no success before healing, or none of some kind")
           .share();
   return table;
 }

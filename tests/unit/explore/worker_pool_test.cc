@@ -2,12 +2,14 @@
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
+#include <sys/time.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <csignal>
 #include <thread>
 
+#include "sim/check/checker_time.h"
 #include "sim/core/node_error.h"
 
 namespace ordain {
@@ -19,6 +21,25 @@ constexpr std::chrono::milliseconds kBeyondTheLimit{1200};  // ten times kBrief'
 WorkResult the_one(PoolTasks tasks) {
   tasks.count = 1;
   return run_forked(tasks, kBrief).at(0);
+}
+
+TEST(WorkerPool, StopsTheTimerDuringACheckersSearch) {
+  const auto timer = []() -> std::string {
+    itimerval left{};
+    getitimer(ITIMER_PROF, &left);
+    return left.it_value.tv_sec > 0 ? "runs " : "stopped ";
+  };
+  PoolTasks tasks;
+  tasks.count = 1;
+  tasks.work = [&](uint32_t) {
+    std::string out = timer();
+    {
+      const check::CheckerTime checking;
+      out += timer();
+    }
+    return out + timer();
+  };
+  EXPECT_EQ(run_forked(tasks, {}).at(0).answer, "runs stopped runs ");
 }
 
 // Each number's first worker is killed, as by the OOM killer; a byte in a pipe says "not again".

@@ -5,6 +5,7 @@
 #include "protocols/builtin.h"
 #include "protocols/kv/bank.h"
 #include "protocols/kv/client.h"
+#include "protocols/kv/linearizable.h"
 #include "protocols/kv/state_machine.h"
 #include "sim/check/recorded.h"
 #include "sim/run/run.h"
@@ -117,6 +118,48 @@ TEST(KvMoneyConserved, OneThatFindsItElsewhereDoesNotNorOneThatWasNotAnswered) {
   OpRecord open = audit({0, 0, 0, 0});
   open.op.phase = OpPhase::indeterminate;
   EXPECT_EQ(judged(open), "");
+}
+
+struct Executed {
+  NodeId client;
+  uint64_t sequence = 0;
+  BOOST_DESCRIBE_CLASS(Executed, (), (client, sequence), (), ())
+};
+
+// Transfer 1 succeeds. Audit 2 follows it, while enough others are open to exhaust the online
+// check.
+bool accepts(const std::vector<int64_t>& balances, const std::vector<uint64_t>& order) {
+  Linearizable property(bank(), &kFactType<Executed>);
+  Report report;
+  const auto record = [&](OpRecord op, uint64_t number, OpPhase phase) {
+    op.op.number = number;
+    op.op.phase = phase;
+    property.on_operation(op, report);
+  };
+  const auto transfer = [](uint64_t from, uint64_t amount) {
+    Transaction parts;
+    parts.add({PartKind::add, true, from, -static_cast<int64_t>(amount)});
+    parts.add({PartKind::add, true, from + 1, static_cast<int64_t>(amount)});
+    OpRecord out = audit({});
+    out.op.body = Payload::make(parts);
+    return out;
+  };
+  for (uint64_t number = 3; number < 15; ++number)
+    record(transfer(2, number), number, OpPhase::invoke);
+  for (const OpPhase phase : {OpPhase::invoke, OpPhase::ok}) record(transfer(0, 30), 1, phase);
+  for (const OpPhase phase : {OpPhase::invoke, OpPhase::ok}) record(audit(balances), 2, phase);
+  EXPECT_NE(report.undecided(), "");
+  for (const uint64_t number : order)
+    property.on_fact({Fact::of(Executed{kClient, number}), NodeId(0), {}, 0}, report);
+  property.finish(report);
+  return report.violations().empty() && report.undecided().empty();
+}
+
+TEST(KvBank, AWrongOrderOfExecutionsChangesNoVerdict) {
+  EXPECT_TRUE(accepts({70, 130, 95, 105}, {2, 1}));
+  for (const std::vector<uint64_t>& order : {std::vector<uint64_t>{1, 2}, {2, 1}, {2}}) {
+    EXPECT_FALSE(accepts({100, 100, 100, 100}, order));
+  }
 }
 
 // One word away from a scenario of Raft's.

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "protocols/builtin.h"
+#include "protocols/kv/command.h"
 #include "sim/base/error.h"
 #include "sim/run/run.h"
 #include "sim/scenario/prepared_run.h"
@@ -54,15 +55,98 @@ TEST(Liveness, EachGroupIsChecked) {
       "groups": {"g": {"count": 2, "nodes": 3, "clients": {"count": 1, "operations": 0}}}})";
   const RunResult result =
       run(prepare_run(load_scenario(text, "test", builtin_registry()), builtin_registry()).spec, 1);
-  EXPECT_EQ(result.liveness.ok_operations, 4U);
+  EXPECT_EQ(result.liveness.ok_operations, 6U);
 }
 
-TEST(Liveness, AFinishedClientWritesAndThenReads) {
+TEST(Liveness, AFinishedClientIssuesEachKind) {
   std::vector<Function> fresh;
   for (const OpRecord& record : raft_with({"/clients/count=1"}).history) {
     if (record.op.fresh && record.op.phase == OpPhase::ok) fresh.push_back(record.op.function);
   }
-  EXPECT_EQ(fresh, (std::vector{Function::put, Function::get}));
+  EXPECT_EQ(fresh, (std::vector{Function::put, Function::get, Function::cas}));
+}
+
+// Selects the requests that no server receives after the first two seconds.
+using Ignored = bool (*)(const kv::Command&, NodeId server);
+thread_local Ignored ignored_now = nullptr;
+
+void drop_ignored(EffectList& asked, NodeId /*node*/) {
+  std::erase_if(asked.effects, [](const Effect& effect) {
+    return ignored_now != nullptr && effect.payload.is<kv::Request>() &&
+           ignored_now(effect.payload.as<kv::Request>().command, effect.to);
+  });
+}
+
+std::string pending_if(Ignored ignored, const std::string& protocol, Settings settings) {
+  settings.insert(settings.end(),
+                  {"/clients/count=1", "/max_down=0", "/liveness/bound=3s", "/liveness/grace=1s"});
+  RunSpec spec = spec_with(protocol, settings);
+  spec.group().build = [build = spec.group().build] {
+    auto tables = build();
+    for (const auto& table : tables) table->plant({drop_ignored});
+    return tables;
+  };
+  ignored_now = nullptr;
+  Run running(spec, 1);
+  while (running.step()) {
+    if (running.world().now() >= Time{} + seconds(2)) ignored_now = ignored;
+  }
+  const RunResult result = running.finish();
+  return result.violations.empty() ? "" : result.violations.front().pending;
+}
+
+template <Function kind>
+bool is_kind(const kv::Command& command, NodeId /*server*/) {
+  return command.function == kind;
+}
+
+TEST(Liveness, NoPartOfTheServiceMayStayDead) {
+  const Ignored first = [](const kv::Command& command, NodeId) { return command.sequence == 1; };
+  const Ignored at_n3 = [](const kv::Command& command, NodeId to) {
+    return command.reads() && to == NodeId(2);
+  };
+  const Settings locks{"/clients/workload=lock", "/clients/operations=0"};
+  const std::string late = "/clients/start=2500ms", puts = "/clients/reads=0%";
+  const std::vector<std::tuple<Ignored, std::string, Settings, std::string>> rows{
+      {is_kind<Function::cas>, "raft", {}, "c1's cas"},
+      {is_kind<Function::cas>, "raft", {"/clients/attempts=1"}, "c1's cas"},
+      {is_kind<Function::txn>, "raft", {"/clients/transactions=1%"}, "c1's txn"},
+      {is_kind<Function::write>, "raft", locks, "c1's write"},
+      {is_kind<Function::release>, "raft", locks, "c1's release"},
+      {first, "raft", {late, puts}, "c1's put"},
+      {first, "raft", {late, puts, "/clients/outstanding=3"}, "c1's put"},
+      {at_n3, "cas_paxos", {late, "/clients/workload=kv"}, "c1's get at n3"}};
+  for (const auto& [ignored, protocol, settings, expected] : rows) {
+    const std::string pending = pending_if(ignored, protocol, settings);
+    EXPECT_TRUE(pending.ends_with(expected)) << expected << ": " << pending;
+  }
+  for (const char* no_cas :
+       {"/clients/cas=0%", "/clients/reads=100%", "/fault_semantics=\"0.8\""}) {
+    EXPECT_EQ(pending_if(is_kind<Function::cas>, "raft", {no_cas}), "") << no_cas;
+  }
+}
+
+TEST(Liveness, ADeadlineDoesNotCoverTheFurtherChecks) {
+  const RunResult result =
+      raft_with({"/config/reads=read_index", "/config/follower_reads=true", "/network/delay=10ms",
+                 "/max_down=0", "/liveness/bound=200ms"});
+  EXPECT_EQ(result.verdict, Verdict::pass);
+  EXPECT_EQ(result.liveness.outcome, LivenessOutcome::late);
+}
+
+TEST(Liveness, TheOperatorCompletesARequestUnlessItIsImpossible) {
+  const auto completed = [](const std::string& step, const std::string& setting) {
+    RunResult result =
+        raft_with({"/config/admin=[{" + step + "}]", setting, "/max_down=0", "/network/loss=100%"});
+    EXPECT_EQ(result.verdict, Verdict::pass) << step;
+    return result.probes["admin_done"];
+  };
+  const std::string remove = R"("ask": "remove", "servers": "n3")";
+  const std::string transfer = R"("ask": "transfer", "servers": "n3")";
+  EXPECT_EQ(completed(remove, "/config/membership/fewest=2"), 1U);
+  EXPECT_EQ(completed(remove, "/config/membership/fewest=3"), 0U);
+  EXPECT_EQ(completed(transfer + R"(, "attempts": 1)", "/config/pre_vote=true"), 1U);
+  EXPECT_EQ(completed(transfer, R"(/config/membership/voters=["n1"])"), 0U);
 }
 
 TEST(Liveness, UnusualClientsDoNotAccuseACorrectCluster) {

@@ -33,6 +33,7 @@
 //       Required with a Timer.
 //   void on_liveness_phase(Ctx&)
 //       Optional, for test clients. Runs on each healthy node when the faults have ended.
+//       ctx.healthy_servers() lists the servers from which it may require an answer.
 //   void on_kill(Ctx&)
 //       Optional. Runs after the fault `kill`. The node then gets messages, but no timers.
 //
