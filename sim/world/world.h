@@ -174,6 +174,7 @@ class World {
   const NodeTable& table(NodeId node) const { return population_.table(node); }
   uint32_t slot(NodeId node) const { return population_.slot(node); }
   const Durable* disk_contents(NodeId node) const;
+  const Barrier* barrier(NodeId node) const { return disk_of(node); }  // null without a disk
   const NodeTimers& timers(NodeId node) const { return timers_[node.value]; }
   LocalTime local_time(NodeId node) const;
   const Network& network() const { return network_; }
@@ -296,6 +297,7 @@ class World {
   void stop(NodeId node);
   void kill(NodeId node);
   void end_process(NodeId node);
+  void report_survivors(NodeId node, uint64_t survived);
   void suspend(NodeId node);
   void wake(NodeId node);
   const FactType* recovery_fact(NodeId node) const;
