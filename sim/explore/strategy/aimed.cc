@@ -5,6 +5,7 @@
 #include "sim/explore/strategy/aim_dice.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/drawn_nodes.h"
+#include "sim/scenario/time_scales.h"
 
 namespace ordain {
 namespace {
@@ -16,11 +17,17 @@ constexpr uint64_t kMostReports = 1'000'000;
 // The percentages of runs with each variation:
 constexpr uint64_t kSmallClusters = 60, kLateCopies = 60, kHarshestSettings = 50;
 
-// The time scale of the scenario: the longest delay of a message that is not late.
 Duration usual_delay(const Scenario& scenario) {
-  const Distribution& delay = scenario.network.all.delay;
-  const Duration longest = delay.kind == Distribution::Kind::bimodal ? delay.high : delay.longest();
-  return std::clamp(longest, milliseconds(1), seconds(1));
+  const Duration longest = default_swarm::longest_usual_delay(scenario.network.all.delay);
+  const Duration least = std::clamp(scenario.duration / 1000, microseconds(1), milliseconds(1));
+  return std::clamp(longest, least, seconds(1));
+}
+
+// Returns the delay that a rule gives messages once and until healing, or 0.
+Duration lasting_delay(const FaultRule& rule) {
+  const auto* link = rule.action.as<faults::Link>();
+  if (link == nullptr || rule.trigger.times != 1 || rule.for_high.ns != 0) return {};
+  return default_swarm::longest_usual_delay(link->config.delay);
 }
 
 // A scripted fault must still have its time, and a program's start costs the same in a short run.
@@ -90,7 +97,10 @@ class AimDrawer {
       : dice_(key),
         scenario_(scenario),
         counts_(most_reports, plan.kinds.size(), tape),
-        plan_(plan) {}
+        plan_(plan),
+        delay_(usual_delay(scenario)) {}
+
+  void expect_delay(Duration delay) { delay_ = std::max(delay_, delay); }
 
   // A short run is cheaper, but some bugs need a long one.
   // Returns what the duration is divided by.
@@ -177,7 +187,7 @@ class AimDrawer {
     out.at_reporter = aimed && dice_.percent(66);
     if (out.at_reporter) out.action = *aimed;
     if (dice_.percent(40)) {  // within the next few messages, in whole microseconds
-      const auto most = static_cast<uint64_t>(usual_delay(scenario_).ns) * 3 / 1000;
+      const auto most = static_cast<uint64_t>(delay_.ns) * 3 / 1000;
       out.after = {static_cast<int64_t>(dice_.between(1, most) * 1000)};
     }
     return out;
@@ -195,6 +205,7 @@ class AimDrawer {
   const Scenario& scenario_;
   ReportCounts counts_;
   AimPlan& plan_;
+  Duration delay_;       // of a message in this run
   int64_t divisor_ = 1;  // of the scenario's duration
 };
 
@@ -241,6 +252,11 @@ AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
   });
   AimDrawer drawer(derive_key(key_, 1), scenario, most_reports_, *tape_, plan);
   if (may_heal_early(scenario, registry)) divisor_ = drawer.draw_duration();
+  for (uint32_t place = 0; place < scenario.swarm.rules.size(); ++place) {
+    const FaultRule& rule = scenario.swarm.rules[place];
+    const Duration delay = lasting_delay(rule);
+    if (delay.ns > 0 && is_enabled({&rule, true, place, {}}, scenario)) drawer.expect_delay(delay);
+  }
   drawer.draw_aims();
   return &faults_.emplace(scenario, std::move(plan));
 }
