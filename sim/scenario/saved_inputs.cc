@@ -24,7 +24,8 @@ bool is_same_entry(const Value& first, const Value& second) {
   return hash_of_entry(first) == hash_of_entry(second);
 }
 
-SavedComparison compare_saved_trees(const Value& first, Value second) {
+SavedComparison compare_saved_trees(Value first, Value second) {
+  for (Value* tree : {&first, &second}) tree->erase("reach");  // it changes no run
   std::string differs;
   const Value* ours = first.find("inputs");
   Value* theirs = second.find("inputs");
