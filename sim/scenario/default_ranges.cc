@@ -12,7 +12,7 @@ namespace {
 
 constexpr Ratio kOtherWorkloads{3, 5};  // these three are shares of the runs
 constexpr Ratio kOtherSettings{1, 4};   // for each setting
-constexpr Ratio kLongRuns{1, 100};
+constexpr Ratio kLongRuns{1, 200};
 constexpr int64_t kLongRunFactor = 10;
 
 // Returns whether a property has limits that hold only for the scenario's own settings and length.
@@ -156,7 +156,8 @@ class RangeBuilder {
   }
 
   // A later write can hide damage: it replaces a lost value, or makes a replica catch up. The first
-  // workload mostly reads. The second ends early, and retries until it has a response.
+  // workload mostly reads. The second ends early, and retries until it has a response, which the
+  // end of a session would prevent.
   void add_idle_workloads(std::vector<Value>& changes) const {
     const auto think = [&](int64_t part) {
       return Value::strings({"0ms", format_duration(scenario_.duration / part)});
@@ -167,7 +168,8 @@ class RangeBuilder {
                             .with("reads", Value::string("90%"))
                             .with("keys", Value::number(2)));
     }
-    if (is_free_option("liveness_requests") && is_open("/clients/attempts")) {
+    if (is_free_option("liveness_requests") && is_open("/clients/attempts") &&
+        is_open("/clients/session_expiry") && is_open("/clients/max_sessions")) {
       changes.push_back(Value::object()
                             .with("think", think(2))
                             .with("operations", Value::number(5))

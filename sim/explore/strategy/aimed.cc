@@ -16,6 +16,7 @@ constexpr uint64_t kGuessedReports = 32;  // before anything is learned
 constexpr uint64_t kMostReports = 1'000'000;
 // The percentages of runs with each variation:
 constexpr uint64_t kSmallClusters = 60, kLateCopies = 60, kHarshestSettings = 50;
+constexpr uint64_t kShortRuns = 40, kShortRunsOfLargerClusters = 75;
 
 Duration usual_delay(const Scenario& scenario) {
   const Duration longest = default_swarm::longest_usual_delay(scenario.network.all.delay);
@@ -104,10 +105,10 @@ class AimDrawer {
 
   // A short run is cheaper, but some bugs need a long one.
   // Returns what the duration is divided by.
-  int64_t draw_duration() {
+  int64_t draw_duration(uint64_t percent_short) {
     constexpr int64_t kFewestDelays = 75;
     const bool is_long = scenario_.duration / 2 >= usual_delay(scenario_) * kFewestDelays;
-    divisor_ = is_long && dice_.percent(40) ? 2 : 1;
+    divisor_ = is_long && dice_.percent(percent_short) ? 2 : 1;
     plan_.duration = scenario_.duration / divisor_;
     return divisor_;
   }
@@ -220,7 +221,7 @@ void Aimed::begin(RunStart& start) {
   faults_.reset();
   copies_.reset();
   setting_ = start.setting;
-  if (start.scenario != nullptr) usual_duration_ = start.scenario->duration;
+  undrawn_ = start.scenario;
   if (!plain_ && start.scenario != nullptr &&
       AimDice(derive_key(key_, 5)).percent(kSmallClusters)) {
     start.seed = seed_of_small_cluster(*start.scenario, start.seed);
@@ -228,7 +229,8 @@ void Aimed::begin(RunStart& start) {
 }
 
 AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
-  is_long_ = scenario.duration > usual_duration_ * 3;
+  const Scenario& usual = undrawn_ != nullptr ? *undrawn_ : scenario;
+  is_long_ = scenario.duration > usual.duration * 3;
   if (plain_ || !scenario.overrides.empty()) return nullptr;
   const ScenarioGroup& group = scenario.group();
   if (const Additions added = additions_to(*registry.find(group.protocol), group.plan);
@@ -251,7 +253,12 @@ AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
     return !dice.percent(source.of_swarm ? 25 : 50);
   });
   AimDrawer drawer(derive_key(key_, 1), scenario, most_reports_, *tape_, plan);
-  if (may_heal_early(scenario, registry)) divisor_ = drawer.draw_duration();
+  if (may_heal_early(scenario, registry)) {
+    // Where the sizes have fixed shares, shorter runs make up for the cost of more servers.
+    const bool is_larger =
+        group.plan.servers > usual.group().plan.servers && !drawn_nodes(usual, scenario.seed);
+    divisor_ = drawer.draw_duration(is_larger ? kShortRunsOfLargerClusters : kShortRuns);
+  }
   for (uint32_t place = 0; place < scenario.swarm.rules.size(); ++place) {
     const FaultRule& rule = scenario.swarm.rules[place];
     const Duration delay = lasting_delay(rule);

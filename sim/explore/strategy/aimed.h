@@ -47,7 +47,7 @@ class Aimed final : public SearchStrategy {
   const RunSetting* setting_ = nullptr;
   std::optional<AimedFaults> faults_;
   std::optional<LateCopies> copies_;
-  Duration usual_duration_ = kMaxDuration;  // before the swarm's draw
+  const Scenario* undrawn_ = nullptr;  // as it was before the swarm's draw
   bool is_long_ = false;
 };
 

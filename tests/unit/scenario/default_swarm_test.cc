@@ -70,7 +70,7 @@ TEST(DefaultSwarm, AddsServersUnlessTheScenarioDependsOnTheirNumber) {
 
 TEST(DefaultSwarm, VariesTheClientSettingsThatTheScenarioLeavesOpen) {
   EXPECT_EQ(drawn_values({}, "/clients/count").size(), 4U);
-  EXPECT_EQ(drawn_values({"/clients/count=2"}, "/clients/think").size(), 3U);
+  EXPECT_EQ(drawn_values({"/clients/count=2"}, "/clients/think").size(), 5U);
   EXPECT_EQ(drawn_values({"/clients/count=2"}, "/clients/count").size(), 1U);
   EXPECT_EQ(drawn_values({"/clients/think=7ms"}, "/clients/think").size(), 1U);
   EXPECT_FALSE(drawn_values({R"(/swarm/faults=[{"every": "1s", "pause": "c2", "for": "1s"}])"},
