@@ -60,6 +60,9 @@ def problem_with(text, remedy):
     if status != 1 or advice not in report:
         return f"missed_violations.txt requires status 1 and the advice {advice}: {report[:300]}"
     if remedy == "fuzz":
+        # A mutant may violate another property first, which would end the campaign.
+        scenario = json.loads(text)
+        text = json.dumps(scenario | {"properties": [scenario["expect"]["violates"]]}).encode()
         status, report = ordain(text, "fuzz", "--quiet", "--seed", "1", "--runs", "2000", "--jobs",
                                 "1", "--until-failure", "--no-shrink", "--out", scratch)
     else:

@@ -14,7 +14,7 @@ void print_rules() {
   constexpr const char* kScopes[] = {"reported", "history", "history", "run", "run", "campaign"};
   constexpr const char* kSubjects[] = {"", "protocols", "`--bin`", "", "`--cluster`",
                                        "", "programs",  "all"};
-  constexpr const char* kSince[] = {"", " (v2)", " (0.8)"};
+  constexpr const char* kSince[] = {"", " (v2)", " (0.8)", " (0.10)"};
   for (int i = 0; i <= static_cast<int>(VerdictRule::faults); ++i) {
     const RuleRow& row = row_of(static_cast<VerdictRule>(i));
     SIM_ASSERT(static_cast<int>(row.rule) == i);
