@@ -12,7 +12,7 @@ std::shared_ptr<const Table<When>> when_table() {
           .field("from", &When::from, "the message's sender; default: any node")
           .field("to", &When::to, "the message's receiver; default: any node")
           .field("sampled", &When::sampled,
-                 "the n-th message of each type matches with probability 1/(n+3)")
+                 "each run picks a few types, and a few of their messages")
           .field("node", &When::node, "reported by this node; default: any node")
           .field("in", &When::in, "reported in this group; default: any group")
           .field("where", &When::where, "conditions on the fact's or message's fields")

@@ -28,6 +28,15 @@ bool is_behind_affected(const MessageFaultState::Selection& selection,
   return first != selection.first_affected.end() && first->second < number;
 }
 
+// A recurring rule renews its fault on the same links, instead of adding up delays or copies.
+bool prolongs(const StruckFault& fault, const StruckFault& earlier) {
+  const bool outlasts =
+      fault.lasts.ns == 0 ||
+      (earlier.lasts.ns > 0 && fault.time + fault.lasts >= earlier.time + earlier.lasts);
+  return outlasts && fault.id.rule == earlier.id.rule && fault.nodes == earlier.nodes &&
+         fault.action.other()->nodes == earlier.action.other()->nodes;
+}
+
 }  // namespace
 
 void MessageFaults::install(World& world) {
@@ -64,11 +73,17 @@ void MessageFaults::begin(uint32_t strike) {
     return fault.effect != MessageEffect::hold && fault.count > 0 &&
            earlier.matches + 1 >= uint64_t{fault.nth} + fault.count;
   });
-  state_.selections.push_back({strike});
+  auto own = std::find_if(state_.selections.begin(), state_.selections.end(), [&](const auto& one) {
+    return prolongs(world_.struck_[strike], world_.struck_[one.strike]);
+  });
+  if (own == state_.selections.end()) own = state_.selections.emplace(own);
+  own->strike = strike;
+  own->matches = 0;
+  if (fault_of(*own).effect != MessageEffect::hold) own->first_affected.clear();
   std::vector<uint32_t> slots = world_.messages_where(is_on_a_link);
   std::sort(slots.begin(), slots.end(),
             [&](uint32_t a, uint32_t b) { return world_.pool_[a].order < world_.pool_[b].order; });
-  for (const uint32_t slot : slots) apply(state_.selections.back(), slot, false);
+  for (const uint32_t slot : slots) apply(*own, slot, false);
 }
 
 void MessageFaults::end(uint32_t strike) {

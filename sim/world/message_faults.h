@@ -27,7 +27,7 @@ struct MessageFaultState {
     std::tuple<Time, NodeId, uint64_t> handler{};  // identifies the handler of the latest match
     std::optional<StrikeId> strike{};              // set off by that match
     uint64_t samples = 0;
-    std::map<std::string, uint32_t> matches{};  // by type, if they are sampled
+    std::map<std::string, uint32_t> odds{};  // against the next match of each type; 0: not picked
   };
   // The messages that a node sent at the latest instant at which it sent any.
   struct LastSends {

@@ -87,13 +87,18 @@ bool MessageFaults::is_among(const std::optional<Target>& end, NodeId node, uint
   return is_listed(node, world_.resolve(role, {rule, 0}, node));
 }
 
-// The n-th match of a type has the chance 1 / (n + 3), so each type gets a few faults however often
-// it is sent.
+// A run picks some types, or faults at a protocol's first messages would prevent its later ones.
+// The n-th match of such a type has the chance 1 / (n + 1), so frequent types get few faults too.
 bool MessageFaults::is_sampled(Watch& watch, std::string_view type) {
   constexpr uint64_t kFirstOrdinal = 10'000'000;  // above the choices of the rule's first strike
-  const uint32_t nth = ++watch.matches[std::string(type)];
+  constexpr Ratio kPickedTypes{1, 4};
   const StrikeId id{world_.faults_.rules()[watch.place].id, 0};
-  return happens(id, kFirstOrdinal + watch.samples++, {1, nth + 3});
+  const auto sample = [&](Ratio chance) {
+    return happens(id, kFirstOrdinal + watch.samples++, chance);
+  };
+  const auto [odds, is_new] = watch.odds.try_emplace(std::string(type), 0);
+  if (is_new && sample(kPickedTypes)) odds->second = 1;
+  return odds->second > 0 && sample({1, ++odds->second});
 }
 
 }  // namespace ordain

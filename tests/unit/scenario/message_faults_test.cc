@@ -135,6 +135,7 @@ TEST_F(SelectedMessages, AreDroppedDelayedDuplicatedOrHeld) {
       {R"("delay": "Note", "first": 2, "by": "10ms")", "2@7 1@15"},
       {R"("delay": "10ms", "message": "Note")", "1@15 2@17"},
       {R"("duplicate": "Note", "first": 2, "by": "10ms")", "1@5 2@7 1@15"},
+      {R"("every": "1ms", "times": 9, "delay": "Note", "by": "10ms")", "1@15 2@17"},
       {R"("hold": "Note", "first": 2, "for": "20ms")", "2@7 1@20"},
       {R"("hold": "Note"}, {"at": "30ms", "release": "all")", "1@30 2@30"},
       {R"("hold": "Note", "for": "20ms"}, {"hold": "*", "for": "30ms")", "1@30 2@30"},
@@ -218,7 +219,7 @@ TEST_F(SelectedMessages, TheDefaultSwarmAndExploreInterruptBroadcastsUnlessDecla
     protocol_.tolerates.partial_broadcasts = tolerated;
     const Scenario swarm = load(R"("swarm": "default")");
     bool found = false;
-    for (uint64_t seed = 1; seed <= 40 && !found; ++seed) {
+    for (uint64_t seed = 1; seed <= 100 && !found; ++seed) {
       found = run_seed(swarm, seed).verdict == Verdict::violation;
     }
     EXPECT_EQ(found, tolerated);
