@@ -325,5 +325,21 @@ TEST(RaftThesis_3_8, AServerWhoseDiskWasWipedDoesNotComeBackAsTheServerItWas) {
   EXPECT_EQ(n.facts<Halted>()[0].reason, HaltReason::lost_disk);
 }
 
+TEST(RaftThesis_4_2_1, EarlierRepliesSayNothingAboutAnAddedServersLog) {
+  Config config = members({kSelf, kOther, kThird});
+  config.snapshot.every = 1;
+  Harness n = leader_of_three(config);
+  const uint64_t old_round = n.node().round;
+  n.deliver(ask(AdminCommand::add, {kFourth}), kOperator);
+  const auto added = [&] { return n.node().progress[kFourth.value]; };
+  n.deliver(matched(1, 1, old_round), kFourth);
+  n.deliver(AppendEntriesReply{1, n.node().round, false, 1, 0}, kFourth);
+  ASSERT_EQ(added().state, Following::snapshot);
+  n.deliver(InstallSnapshotReply{1, 1, 0, true}, kFourth);
+  EXPECT_EQ(added().match_index, 0u) << "a reply without a round may be an old one";
+  n.deliver(matched(1, 2, n.node().round), kFourth);
+  EXPECT_EQ(added().match_index, 2u);
+}
+
 }  // namespace
 }  // namespace ordain::raft

@@ -322,5 +322,23 @@ TEST(Raft_7, OldAnswersBringNoFurtherPieces) {
   EXPECT_TRUE(n.sent<InstallSnapshot>().empty());
 }
 
+TEST(RaftCompaction, WaitsForAFollowerThatNeedsASecondSnapshotButNotForEver) {
+  Harness n = compacted_leader(1, 64);  // takes a snapshot every 2 entries
+  const auto base_after_commit = [&](uint64_t last) {
+    for (uint64_t index = n.node().log.last_index() + 1; index <= last; ++index) {
+      n.deliver(kv::Request{write(index, 0)}, kClient);
+      n.settle();
+      n.deliver(matched(1, index), kOther);
+      n.deliver(matched(1, index), kThird);
+    }
+    return n.node().log.base_index();
+  };
+  n.deliver(AppendEntriesReply{1, n.node().round, false, 1, 0}, kFourth);
+  EXPECT_EQ(base_after_commit(6), 6u);
+  n.deliver(InstallSnapshotReply{1, 2, 0, true}, kFourth);  // 4 entries too late
+  EXPECT_EQ(base_after_commit(13), 6u);
+  EXPECT_EQ(base_after_commit(14), 14u);
+}
+
 }  // namespace
 }  // namespace ordain::raft

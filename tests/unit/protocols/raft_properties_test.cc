@@ -8,6 +8,7 @@
 #include "protocols/raft/properties/leader_completeness.h"
 #include "protocols/raft/properties/log_matching.h"
 #include "protocols/raft/properties/matching.h"
+#include "protocols/raft/properties/no_snapshot_loop.h"
 #include "protocols/raft/properties/probes.h"
 #include "protocols/raft/properties/progress_goals.h"
 #include "protocols/raft/properties/snapshot_keeps_log.h"
@@ -369,6 +370,47 @@ TEST(RaftSnapshotKeepsLog, OneThatReplacesAnotherHistoryDoesNot) {
 
 TEST(RaftSnapshotKeepsLog, ListensOnlyWhereThereAreSnapshots) {
   EXPECT_TRUE(SnapshotKeepsLog(cluster(5)).facts().empty());
+}
+
+TEST(RaftNoSnapshotLoop, OnlyAnUnbrokenSeriesAtOneServerBreaksIt) {
+  Told<NoSnapshotLoop> told(with_snapshots());
+  const auto almost_loop = [&](NodeId server) -> auto& {
+    for (uint32_t i = 1; i < NoSnapshotLoop::kLoop; ++i) told.fact(server, SnapshotInstalled{});
+    return told;
+  };
+  almost_loop(n1).fact(n1, Appended{});
+  almost_loop(n1).fact(n1, TermAdvanced{2});
+  almost_loop(n1).fact(n3, ChangeBegan{});
+  almost_loop(n1);
+  EXPECT_FALSE(almost_loop(n2).fact(n2, Appended{}).broken());
+  EXPECT_TRUE(told.fact(n1, SnapshotInstalled{}).broken());
+}
+
+// n3 votes in term 2, and recovers an empty disk after these steps: (r)emoval, (a)ddition, (c)rash.
+TEST(RaftReplacedServer, MayForgetOnlyIfItWasOutsideTheClusterWhileDown) {
+  for (const auto& [steps, may_forget] : {std::pair<std::string_view, bool>{"rc", true},
+                                          {"cr", true},
+                                          {"rca", true},
+                                          {"c", false},
+                                          {"rac", false}}) {
+    Told<TermMonotonic> terms;
+    Told<VoteOnce> votes;
+    terms.fact(n3, TermAdvanced{2});
+    votes.fact(n3, Voted{2, n1});
+    uint64_t index = 0;
+    for (const char step : steps) {
+      if (step == 'c') {
+        terms.property.on_lifecycle(n3, Lifecycle::crashed, {}, terms.report);
+        votes.property.on_lifecycle(n3, Lifecycle::crashed, {}, votes.report);
+        continue;
+      }
+      const ConfigCommitted change{++index, NodeBits::first(step == 'r' ? 2 : 3)};
+      terms.fact(n1, change);
+      votes.fact(n1, change);
+    }
+    EXPECT_NE(terms.fact(n3, Recovered{}).broken(), may_forget) << steps;
+    EXPECT_NE(votes.fact(n3, Recovered{}).fact(n3, Voted{2, n2}).broken(), may_forget) << steps;
+  }
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <limits>
+#include <set>
 
 #include "tests/support/lab.h"
 
@@ -235,14 +236,39 @@ TEST(Barrier, ACrashDropsWhatWaited) {
   LabSpec lab = writer([](Puppet&, Ctx& ctx) {
     ctx.append(Area::log, 1, Poke{1});
     ctx.send(n1, Poke{1});
-    ctx.fact(Noted{1});
   });
   lab.world.faults = {rule_at(milliseconds(5), action_on<faults::Crash>({n0}), milliseconds(20))};
   World world = run_lab(lab, milliseconds(100));
   EXPECT_EQ(numbers_heard(world, 1), Numbers{});
-  EXPECT_TRUE(world.observations().facts.empty());
   EXPECT_TRUE(puppet(world, 0).recovered);
   test::expect_deterministic(lab, milliseconds(100));
+}
+
+TEST(Barrier, ACrashOrKillReportsTheFactsOfExactlyTheSurvivingWrites) {
+  LabSpec lab = writer([](Puppet&, Ctx& ctx) {
+    for (uint64_t i = 1; i <= 3; ++i) {
+      ctx.append(Area::log, i, Poke{i});
+      ctx.fact(Noted{i});
+      ctx.send(n1, Poke{i});
+    }
+  });
+  const auto crash = action_on<faults::Crash>({n0});
+  std::set<size_t> survivors;
+  for (lab.seed = 0; lab.seed < 16; ++lab.seed) {
+    lab.world.faults = {lab.seed == 0
+                            ? rule_at(milliseconds(15), faults::Kill{crash}, milliseconds(1))
+                            : rule_at(milliseconds(15), crash, milliseconds(1))};
+    World world = run_lab(lab, milliseconds(50));
+    Numbers reported;
+    for (const FactEvent& each : world.observations().facts) {
+      reported.push_back(each.fact.as<Noted>().number);
+      EXPECT_LT(each.event, world.observations().lifecycle.at(2).event) << "it precedes the crash";
+    }
+    EXPECT_EQ(reported, puppet(world, 0).kept);
+    EXPECT_EQ(numbers_heard(world, 1), Numbers{1});
+    survivors.insert(reported.size());
+  }
+  EXPECT_EQ(survivors, (std::set<size_t>{1, 2, 3}));
 }
 
 TEST(Barrier, ANodeWhoseWriteFailsStops) {

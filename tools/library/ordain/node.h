@@ -94,6 +94,9 @@
 // durable. send_urgent() and fact_urgent() bypass the barrier. append_unforced() sets none: its
 // record reaches the disk with the next forced write.
 //
+// If a simulated crash keeps all the writes before a waiting fact, the fact is reported just before
+// the crash, because recover() will find those writes. Waiting sends and operations are lost.
+//
 // recover() reads the disk through Durable:
 //
 //   find<R>(area)                  The record, or null if it is absent or unreadable.
