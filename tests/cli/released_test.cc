@@ -106,10 +106,13 @@ TEST(ReleasedRepros, ShowTheirViolation) {
   for (const auto& entry : fs::recursive_directory_iterator(source_dir() + "/tests/released")) {
     if (entry.path().parent_path().filename() != "repros") continue;
     ++repros;
-    const Finished replay = ordain({"replay", entry.path().string(), "--quiet"});
+    const std::string engine = entry.path().parent_path().parent_path().filename();
+    const bool inexact = EngineRules::of_engine(engine).has(quirk::inexact_rules);
+    std::vector<std::string> command{"replay", entry.path().string(), "--quiet"};
+    if (!inexact) command.emplace_back("--strict");
+    const Finished replay = ordain(command);
     EXPECT_EQ(replay.status, 0) << entry.path() << replay.out << replay.err;
-    const bool older = entry.path().parent_path().parent_path().filename() != kEngineVersion;
-    EXPECT_EQ(has(replay.out, "the digest was not compared"), older) << replay.out;
+    EXPECT_EQ(has(replay.out, "the digest was not compared"), inexact) << replay.out;
   }
   EXPECT_GE(repros, 92);
 }

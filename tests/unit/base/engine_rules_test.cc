@@ -6,12 +6,17 @@ namespace ordain {
 namespace {
 
 TEST(EngineRules, EachReleasedEngineHasItsRules) {
-  for (const auto& [engine, name] :
-       {std::pair{"0.1", "0.3"}, {"0.3", "0.3"}, {"0.4", "0.4"}, {"0.7", "0.4"}, {"0.8", "0.8"}}) {
+  for (const auto& [engine, name] : {std::pair{"0.1", "0.3"},
+                                     {"0.3", "0.3"},
+                                     {"0.4", "0.4"},
+                                     {"0.7", "0.4"},
+                                     {"0.8", "0.8"},
+                                     {"0.10", "0.10"}}) {
     const EngineRules rules = EngineRules::of_engine(engine);
     EXPECT_EQ(rules.name(), name);
     EXPECT_EQ(rules.has(quirk::faults_end_together), rules.name() == "0.3");
-    EXPECT_EQ(rules.has(quirk::no_grace_period), rules.name() != "0.8");
+    EXPECT_EQ(rules.has(quirk::no_grace_period), rules.name() == "0.3" || rules.name() == "0.4");
+    EXPECT_EQ(rules.has(quirk::snapshot_loops), rules.name() != "0.10");
     EXPECT_EQ(EngineRules(rules.stored()).name(), name);
   }
   EXPECT_FALSE(EngineRules::of_engine("").are_old());

@@ -155,7 +155,9 @@ Answer::Answer(const Grading& grading, const LabTest& test, const std::string& f
   for (size_t i = 0; i < answer.keys.size(); ++i) tree_.set(answer.keys[i].name, answer.items[i]);
   for (const std::string_view key : kIgnoredKeys) tree_.erase(key);
   tree_.set("name", Value::string(std::filesystem::path(file).stem().string()));
-  if (const Value* properties = base.find("properties")) tree_.set("properties", *properties);
+  for (const char* key : {"properties", "fault_semantics"}) {
+    if (const Value* value = base.find(key)) tree_.set(key, *value);
+  }
   tree_.set("limits", Value::object()
                           .with("events", Value::number(std::to_string(test.limits.events)))
                           .with("waiting", Value::number(std::to_string(kMostPendingEvents))));

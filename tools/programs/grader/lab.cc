@@ -181,10 +181,12 @@ class LabChecker {
       copy_lab_facts(tree_, scenario);
       test.scenario = read_scenario(std::move(scenario), path, registry_, test.settings);
       require_one_group(test.scenario, "a lab");
-      // The thresholds of an older lab depend on how its engine ran programs.
+      // The thresholds of an older lab depend on how its engine ran programs, and the answers on
+      // its seeds, which only exact rules preserve.
       const EngineRules rules = EngineRules::of_engine(lab_.engine);
-      if (rules.are_old() && registry_.find(test.scenario.protocol)->runs_programs &&
-          test.scenario.tree.find("fault_semantics") == nullptr) {
+      const bool keeps_rules =
+          !rules.has(quirk::inexact_rules) || registry_.find(test.scenario.protocol)->runs_programs;
+      if (rules.are_old() && keeps_rules && test.scenario.tree.find("fault_semantics") == nullptr) {
         test.scenario = read_scenario(test.scenario.tree, path, registry_,
                                       {"/fault_semantics=\"" + std::string(rules.name()) + "\""});
       }
@@ -314,7 +316,9 @@ Lab read_lab(const std::string& path, const Registry& registry) {
   LabChecker(tree, out, registry, reading).check();
   if (!reading.clean()) throw InputError(out.path, reading.problems());
   if (out.title.empty()) out.title = out.name;
-  if (!out.engine.empty() && out.engine != kEngineVersion) {
+  const EngineRules rules = EngineRules::of_engine(out.engine);
+  const bool has_same_runs = out.engine == rules.name() && !rules.has(quirk::inexact_rules);
+  if (!out.engine.empty() && out.engine != kEngineVersion && !has_same_runs) {
     report_warning(out.path + " was made for engine " + shortened(out.engine, 20) +
                    ", and this is engine " + std::string(kEngineVersion) +
                    "; the same seed may give another run and another score");
