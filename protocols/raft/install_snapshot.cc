@@ -96,11 +96,9 @@ void Server::send_snapshot(NodeId follower, Ctx& ctx) {
   const bool restart =
       to.state != Following::snapshot ||
       (to.waiting_for == 0 && to.sending.as<Snapshot>().last_index < log.base_index());
-  if (restart) {
-    to.send(snapshot);
-    if (to.last_snapshot != 0 && backs_off_compaction(ctx.config())) {
-      to.log_allowance = 2 * (last_applied - to.last_snapshot);
-    }
+  if (restart) to.send(snapshot);
+  if (restart && backs_off_compaction(ctx.config())) {  // see postpone_compaction()
+    if (to.last_snapshot != 0) to.log_allowance = 2 * (last_applied - to.last_snapshot);
     to.last_snapshot = log.base_index();
   }
   to.waiting_for = round + 1;

@@ -89,7 +89,7 @@ struct Progress {
                         log_allowance),
                        (), ())
 
-  // Leaves out the last three members while they are 0, so that recordings keep their hashes.
+  // Leaves out the last three members while they are 0, so that saved runs keep their digests.
   void encode(Encoder& out) const;
   void probe() {
     state = Following::probe;
