@@ -60,7 +60,11 @@ std::string every_kind(const RuleInput& in) {
 }
 
 std::string activity(const RuleInput& in) {
-  if (in.evidence->invoked > 0 || !in.evidence->properties_had_no_input()) return "";
+  const Evidence& sum = *in.evidence;
+  if (sum.ok > 0 || !progress(in).empty()) return "";
+  if (sum.invoked > 0) return in.may_be_blocked ? "" : "no operation succeeded";
+  if (in.subject != TestSubject::protocol) return "no client ran an operation";
+  if (!sum.properties_had_no_input()) return "";
   return "nothing was checked, because no client ran an operation and no property received a fact";
 }
 
@@ -94,7 +98,7 @@ constexpr RuleRow kRules[] = {
     {Id::some_success, undecided, At::input, programs, Lack::results, some_success},
     {Id::timely_lines, undecided, At::input, cluster, Lack::results, timely_lines},
     {Id::servers_answer, undecided, At::history, workload, Lack::recovery, silence, workload_2},
-    {Id::updates, undecided, At::history, workload, Lack::results, updates, workload_2},
+    {Id::updates, undecided, At::history, programs, Lack::results, updates},
     {Id::every_function, undecided, At::history, programs, Lack::results, every_function},
     {Id::changing_cas, undecided, At::history, workload, Lack::results, changing_cas, workload_2},
     {Id::closing_operations, undecided, At::history, workload, Lack::recovery, closing, workload_2},
@@ -110,7 +114,7 @@ constexpr RuleRow kRules[] = {
     {Id::damage, undecided, At::campaign, programs, Lack::nothing, damage},
     {Id::progress, undecided, At::campaign, all, Lack::results, progress, engine_0_8},
     {Id::every_kind, undecided, At::campaign, protocol, Lack::results, every_kind, engine_0_10},
-    {Id::activity, passed, At::campaign, protocol, Lack::nothing, activity},
+    {Id::activity, passed, At::campaign, all, Lack::nothing, activity},
     {Id::faults, passed, At::campaign, all, Lack::nothing, faults},
 };
 

@@ -60,6 +60,40 @@ bool only_reads(const Operation& op) {
   });
 }
 
+// A counter without any state can acknowledge such an update.
+bool adds_zero(const RuleInput& in, const Operation& op) {
+  const std::string& type = is_cluster(in) ? in.plan->model : in.plan->workload;
+  return (is_cluster(in) || in.plan->version >= 2) && type.ends_with("counter") &&
+         verb_of(op.f) == Verb::Add && op.argument == Value(int64_t{0});
+}
+
+// Returns whether only a read can show the operation's effect.
+bool is_blind_update(const RuleInput& in, const Operation& op) {
+  if (in.plan->responses == "after" || in.plan->responses == "before") return false;
+  const Verb verb = verb_of(op.f);
+  return op.result.kind() != Value::Kind::Bool &&
+         (verb == Verb::Write || verb == Verb::Append || verb == Verb::Add ||
+          verb == Verb::Increment || verb == Verb::Decrement);
+}
+
+// A cluster's clients choose their own operations. Reads alone can test a stated initial state.
+std::string unread_updates(const RuleInput& in) {
+  if (in.plan->initial || !in.plan->initial_by_key.is_nil()) return "";
+  std::map<Value, uint64_t> first_update;  // its position, by key
+  for (const Operation& op : in.history->operations) {
+    if (only_reads(op) || adds_zero(in, op)) continue;
+    if (!is_blind_update(in, op)) return "";
+    first_update.try_emplace(op.key, op.invoke);
+  }
+  if (first_update.empty()) return "no update was invoked; the clients must also change the data";
+  for (const Operation& op : in.history->operations) {
+    const auto update = first_update.find(op.key);
+    if (!only_reads(op) || update == first_update.end()) continue;
+    if (op.complete > update->second) return "";
+  }
+  return "no read could see an update; the clients must read the data that they have changed";
+}
+
 // Returns the operation's function. Transactions that write and those that do not count as two.
 std::string tested_function(const Operation& op) {
   if (op.f != "txn" || op.argument.items().empty()) return op.f;
@@ -187,8 +221,10 @@ std::string silence(const RuleInput& in) {
 }
 
 std::string updates(const RuleInput& in) {
+  if (is_cluster(in)) return unread_updates(in);
+  if (in.plan->version < 2) return "";
   for (const Operation& op : in.history->operations) {
-    if (op.f != "read") return "";
+    if (op.f != "read" && !adds_zero(in, op)) return "";
   }
   return "no update was invoked; raise the rate or the time limit";
 }
@@ -196,10 +232,14 @@ std::string updates(const RuleInput& in) {
 std::string every_function(const RuleInput& in) {
   const std::vector<Operation>& ops = in.history->operations;
   std::map<std::string, Attempts> functions;
-  std::set<std::string> working;
+  std::set<std::string> working, adding_zero;
   for (uint32_t i = 0; i < ops.size(); ++i) {
     if (is_local(in, ops[i])) continue;
     const std::string f = is_cluster(in) ? tested_function(ops[i]) : ops[i].f;
+    if (adds_zero(in, ops[i]) && has_succeeded(ops[i])) {
+      adding_zero.insert(f);
+      continue;
+    }
     functions[f].push_back(i);
     if (has_succeeded(ops[i]) && (is_cluster(in) || !in.history->errors.contains(i)))
       working.insert(f);
@@ -213,6 +253,7 @@ std::string every_function(const RuleInput& in) {
                                : telling_attempts(in, ops[tries.back()]);
     if (working.contains(f) || tries.size() < telling) continue;
     return "none of " + std::to_string(tries.size()) + " " + f + " operations succeeded" +
+           (adding_zero.contains(f) ? ", not counting successful additions of 0" : "") +
            error_of(in, is_cluster(in) ? tries.back() : tries.front());
   }
   return "";
@@ -339,6 +380,7 @@ std::string read_only(const RuleInput& in) {
   size_t recovered = ops.size();
   for (uint32_t i = 0; i < in.history->is_between_faults.size(); ++i) {
     const bool ok = has_succeeded(ops[i]), is_calm = in.history->is_between_faults[i];
+    if (ok && adds_zero(in, ops[i])) continue;
     if (ops[i].f == "add" || ops[i].f == "broadcast") {
       if (ok || is_calm) attempts.push_back(i);
       if (ok) recovered = ops.size();

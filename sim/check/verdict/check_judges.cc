@@ -178,12 +178,13 @@ bool observes(const check::Operation& op) {
     case check::Verb::Contains:
     case check::Verb::Acquire:
     case check::Verb::Release:
-    case check::Verb::Txn:
     case check::Verb::AddAndGet:
     case check::Verb::GetAndAdd:
     case check::Verb::Generate:
     case check::Verb::Drain:
       return true;
+    case check::Verb::Txn:
+      return !op.argument.items().empty() || !op.result.items().empty();
     default:
       return op.f == "echo" || op.f == "poll";
   }
