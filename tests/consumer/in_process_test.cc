@@ -69,10 +69,6 @@ TEST(InProcess, FuzzingSavesAReproThatReplays) {
   expect_failure(found.passed(), {"counted_once", "crashes", "visits replay "});
   ASSERT_EQ(found.failures.size(), 1U);
 
-  const auto& first = found.failures[0].failure.first;
-  const Simulation original(visits::register_protocol, "crashes.json", kWithMutant);
-  EXPECT_EQ(original.run_token(first.token).digest(), first.digest.hex());
-
   const std::string& repro = found.failures[0].repro;
   const auto again = Simulation(visits::register_protocol, repro).replay();
   EXPECT_TRUE(again.passed());

@@ -127,12 +127,12 @@ std::string junit_xml(const std::vector<CampaignScenario>& scenarios,
                       const CampaignOutcome& outcome) {
   std::vector<JunitSuite> suites;
   for (size_t i = 0; i < scenarios.size(); ++i) {
-    const Scenario& scenario = scenarios[i].scenario;
+    const auto& [scenario, path] = scenarios[i];
     const ScenarioOutcome& one = outcome.scenarios[i];
     suites.push_back(junit_suite(scenario,
                                  with_seed_commands(conclude(one, outcome.interrupted), one),
                                  one.runs, one.probes));
-    suites.back().file = scenarios[i].path;
+    suites.back().file = path;
     if (scenario.reach.empty() || one.reach_missed) continue;
     const std::string missed =
         "no run reached " + join(one.unreached, ", ") + " in " + count(one.runs, "run");

@@ -1,6 +1,8 @@
 // One run of a campaign, in the worker: with its strategy, and again to see that it stays the same.
 #pragma once
 
+#include <tuple>
+
 #include "sim/explore/campaign/run_summary.h"
 #include "sim/explore/campaign/worker_pool.h"
 #include "sim/scenario/scenario.h"
@@ -13,6 +15,14 @@ struct CampaignScenario {
   std::string arguments{};  // with which `run` loads it, quoted for a shell; empty if unknown
   bool is_as_given = true;  // false: it was adapted to a campaign that an earlier engine began
 };
+
+// Keeps `auto& [scenario, path] = ...` valid, whatever further members the struct has.
+template <size_t kIndex, class Self>
+requires std::is_same_v<std::remove_cvref_t<Self>, CampaignScenario>
+auto&& get(Self&& self) {
+  return std::get<kIndex>(
+      std::forward_as_tuple(std::forward<Self>(self).scenario, std::forward<Self>(self).path));
+}
 
 // One passing run in so many is verified too; a failing one always is.
 inline constexpr uint64_t kVerifyEach = 100;
@@ -54,3 +64,9 @@ Value make_campaign_repro(const Scenario& scenario, const Registry& registry,
                           const WorkerLimits& limits = {});
 
 }  // namespace ordain
+
+template <>
+struct std::tuple_size<ordain::CampaignScenario> : integral_constant<size_t, 2> {};
+template <size_t kIndex>
+struct std::tuple_element<kIndex, ordain::CampaignScenario>
+    : tuple_element<kIndex, pair<ordain::Scenario, string>> {};
