@@ -129,6 +129,7 @@ class TimingProbe {
     if (latencies_.empty()) busy_step_ = std::min<uint64_t>(times.size() / 4, budget / 20);
     if (latencies_.empty() && first_request_) timing_.startup = kForever;
     if (busy_step_ > 0) busy_time_ = times[busy_step_ - 1];
+    if (!times.empty()) calm_end_ = times.back();
     nodes_ = watch.world().size();
     timing_.latency = quantile(latencies_, 25);
     if (const size_t last = budget / 4; left == 0) {
@@ -238,9 +239,13 @@ class TimingProbe {
     }
     for (const auto& [timer, lengths] : timers) {
       const Duration usual = quantile(lengths.all, 75), longest = quantile(lengths.all, 100);
-      Wait wait{quantile(lengths.all, 25) == usual ? Wait::Kind::interval : Wait::Kind::back_off,
+      const size_t count = lengths.all.size();
+      const bool is_occasional = is_calm && count < latencies_.size() &&
+                                 usual < (calm_end_ - Time{}) / static_cast<int64_t>(count * 2);
+      const bool is_regular = !is_occasional && quantile(lengths.all, 25) == usual;
+      Wait wait{is_regular ? Wait::Kind::interval : Wait::Kind::back_off,
                 watch.world().groups().is_server(lengths.node), usual};
-      if (lengths.ended_early.size() * 3 > lengths.all.size()) {
+      if (lengths.ended_early.size() * 3 > count) {
         wait.kind = Wait::Kind::timeout;
         wait.length = quantile(lengths.ended_early, 75);
         wait.used = quantile(lengths.used, 50);
@@ -256,7 +261,7 @@ class TimingProbe {
   void (*note_progress_)();
   Timing timing_;
   uint64_t busy_step_ = 0;
-  Time busy_time_;
+  Time busy_time_, calm_end_;
   uint32_t nodes_ = 0;
   std::optional<Time> first_request_;
   std::map<NodeId, Time> invoked_;

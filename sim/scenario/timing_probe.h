@@ -15,7 +15,7 @@ struct Wait {
   enum class Kind : uint8_t {
     timeout,   // it often ends early, or expires only after a fault
     interval,  // it usually expires, or is set only after a fault
-    back_off,  // an interval whose length varies
+    back_off,  // an interval whose length varies, or which only some operations need
     work,      // a computation
   };
   Kind kind = Kind::interval;
