@@ -14,8 +14,6 @@ const char kForms[] =
     "\"n1>n2#17 drop\", \"n3 election_timeout#2\", \"disk n1#4 lost\", \"clock n2 drift\", "
     "\"fault 2#0 target\"";
 
-constexpr std::string_view kBuggifySuffix = " buggify";
-
 // In the order of LinkAspect, DiskAspect, ClockAspect and FaultAspect.
 const std::vector<std::string>& aspects(Stream stream) {
   static const std::vector<std::string> link{"delay",           "drop", "duplicate", "corrupt",
@@ -130,7 +128,7 @@ std::string SiteNames::format(const Site& site) const {
     const std::vector<std::string>* known = picks(site.a);
     const bool named = known != nullptr && site.aspect < known->size();
     return node_name(site.a) + ' ' + (named ? (*known)[site.aspect] : std::to_string(site.aspect)) +
-           number + std::string(is_buggify(site) ? kBuggifySuffix : "");
+           number + (is_buggify(site) ? " buggify" : "");
   }
   const std::vector<std::string>& known = aspects(site.stream);
   const std::string aspect =
@@ -176,8 +174,8 @@ std::optional<Site> SiteNames::parse_link(std::string_view name, Problem& proble
 
 std::optional<Site> SiteNames::parse_node(std::string_view name, Problem& problem) const {
   std::string_view path, number, who, pick;
-  const uint32_t mark = name.ends_with(kBuggifySuffix) ? kBuggifySite : 0;
-  if (mark != 0) name.remove_suffix(kBuggifySuffix.size());
+  const uint32_t mark = split(name, ' ', path, pick) && pick == "buggify" ? kBuggifySite : 0;
+  if (mark != 0) name = path;
   if (!split(name, '#', path, number) || !split(path, ' ', who, pick)) return std::nullopt;
   const std::optional<uint32_t> a = node(who);
   const std::optional<uint64_t> ordinal = parse_u64(number);
