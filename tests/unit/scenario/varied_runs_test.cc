@@ -132,6 +132,14 @@ TEST(Buggify, EachSeedEnablesItsOwnPointsUntilHealing) {
   EXPECT_EQ(counts, (std::set<uint64_t>{0, 6, 12}));  // two ticks on three nodes, for each point
 }
 
+TEST(Buggify, TheModelCheckerTakesBothPathsOnlyIfAsked) {
+  for (const std::string rate : {"0", "1%"}) {
+    const Scenario scenario = ticker(R"("config": {"fragile": true}, "explore": {"timeouts": 2})",
+                                     {"/nodes=1", "/buggify=" + rate});
+    EXPECT_EQ(api::explore(registry(), scenario).counterexamples.empty(), rate == "0");
+  }
+}
+
 TEST(Buggify, BothShrinkersKeepOnlyTheNecessaryPoints) {
   Scenario failing;
   for (uint64_t seed = 1; seed <= 50; ++seed) {
