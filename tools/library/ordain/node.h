@@ -70,6 +70,9 @@
 //   pick(name, bound), pick(name, low, high)
 //       Returns a random number in [0, bound), or a Duration in [low, high]. Each name has its own
 //       sequence. Search strategies and the shrinker may replace a pick, and prefer the lowest.
+//   buggify(name)
+//       Returns whether to take a legal but rare path; `name` is a Pick. It is false after healing,
+//       and without the default swarm or the scenario's "buggify".
 //   fact(fact)
 //       Reports a fact to properties, fault triggers and the timeline (property.h).
 //   operation(OpEvent)

@@ -22,6 +22,11 @@
 //       .at_least(milliseconds(1))
 //       .range("timeout", &Config::timeout_low, &Config::timeout_high, "the election timeout")
 //
+// varies() lets the default swarm change the preceding field in a quarter of its runs. A number or
+// duration takes 10% to 300% of the scenario's value, or as in varies(50, 200), unless --set fixes
+// it. A switch or enumeration takes its other values, and varies_among("[1, 8]") lists the values;
+// both apply only if the scenario omits the key. Values that check_config refuses are left out.
+//
 // DECLARATIONS
 //
 // These members of Protocol are optional. Functions receive a ClusterPlan, which has `servers`,
@@ -45,6 +50,7 @@
 //                                `client_pauses`, `client_crashes`, `workloads` and
 //                                `cluster_sizes` are on, but a client without a disk crashes only
 //                                with `diskless_client_crashes`. `short_work` adds early faults.
+//                                `settings`, `long_runs` and `buggify` are on too.
 //   adjust_tolerance             Changes a copy of `tolerates` for one configuration.
 //   min_servers, max_servers     Scenarios with other sizes are refused.
 //   check_config                 Returns a std::vector<Problem> of invalid combinations, each as
