@@ -78,8 +78,15 @@ bool Client::has_stage(Fresh stage, const Hold& hold, const Config& config) cons
 // Returns the stage after `ended`. After the last one, the lane starts over at its next server.
 Fresh Client::advance_check(Fresh ended, Lane& lane, const Config& config) const {
   lane.checks.redirected = false;
+  // A cas also reads, so it replaces the second client's read. Users' tests count on two fresh
+  // operations for each client of the default workload.
+  const bool is_second = config.checks_whole_service && self.value == config.servers + 1;
+  if (is_second && ended == Fresh::write && has_stage(Fresh::cas, lane.hold, config)) {
+    return Fresh::cas;
+  }
   if (ended < Fresh::read || !makes_further_checks(self, config)) return next_stage(ended);
   for (const Fresh stage : {Fresh::cas, Fresh::txn, Fresh::fenced_write, Fresh::release}) {
+    if (stage == Fresh::cas && config.clients > 1 && !lane.checks.current.valid()) continue;
     if (stage > ended && has_stage(stage, lane.hold, config)) return stage;
   }
   lane.checks.current = kNoNode;

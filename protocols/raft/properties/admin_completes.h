@@ -1,5 +1,5 @@
 // Liveness as the operator sees it: the request that it resumes after healing (operator.h) is
-// carried out, unless the committed configuration rules it out.
+// completed, unless the committed configuration rules it out.
 #pragma once
 
 #include <optional>
@@ -15,7 +15,7 @@ class AdminCompletes
     : public Hears<AdminCompletes, AdminAsked, AdminEnded, AdminResumed, ConfigCommitted> {
  public:
   static constexpr PropertyText kText{
-      "admin_completes", "after healing, the operator's last unfinished request is carried out",
+      "admin_completes", "after healing, the operator's last unfinished request completes",
       PropertyKind::eventually, 10};
   explicit AdminCompletes(const Setting& setting);
   void on(const AdminAsked& asked, const FactEvent& at, Report& report);

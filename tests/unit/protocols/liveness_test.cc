@@ -78,7 +78,7 @@ void drop_ignored(EffectList& asked, NodeId /*node*/) {
 }
 
 std::string pending_if(Ignored ignored, const std::string& protocol, Settings settings) {
-  settings.insert(settings.end(),
+  settings.insert(settings.begin(),
                   {"/clients/count=1", "/max_down=0", "/liveness/bound=3s", "/liveness/grace=1s"});
   RunSpec spec = spec_with(protocol, settings);
   spec.group().build = [build = spec.group().build] {
@@ -110,6 +110,7 @@ TEST(Liveness, NoPartOfTheServiceMayStayDead) {
   const std::vector<std::tuple<Ignored, std::string, Settings, std::string>> rows{
       {is_kind<Function::cas>, "raft", {}, "c1's cas"},
       {is_kind<Function::cas>, "raft", {"/clients/attempts=1"}, "c1's cas"},
+      {is_kind<Function::cas>, "raft", {"/clients/count=2"}, "c2's cas"},
       {is_kind<Function::txn>, "raft", {"/clients/transactions=1%"}, "c1's txn"},
       {is_kind<Function::write>, "raft", locks, "c1's write"},
       {is_kind<Function::release>, "raft", locks, "c1's release"},
