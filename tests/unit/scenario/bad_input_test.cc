@@ -134,7 +134,7 @@ std::vector<Row> fault_rows() {
       {fault(R"({"at": "1s", "times": 2, "crash": "n1"})"), {"\"times\" requires \"every\""}},
       {fault(R"({"every": "1us", "crash": "any"})"), {"from \"1ms\""}},
       {fault(R"({"when": {"fact": "electd"}, "crash": "any"})"), {"did you mean \"elected\"?"}},
-      {fault(R"({"when": {}, "crash": "any"})"), {"/faults/0/when", "\"fact\" is missing"}},
+      {fault(R"({"when": {}, "crash": "any"})"), {"/faults/0/when", "needs exactly one of"}},
       {fault(R"({"when": {"fact": "elected", "where": {"trem": 1}}, "crash": "any"})"),
        {"has no field \"trem\"", "did you mean \"term\"?"}},
       {fault(R"({"when": {"fact": "elected", "where": {"term": {"=>": 1}}}, "crash": "any"})"),
