@@ -82,7 +82,7 @@ struct Progress {
   uint64_t sent_items = 0;             // and where its next piece begins
   uint64_t first_round = 0;            // of a server added in this term: earlier replies are stale
   uint64_t last_snapshot = 0;  // the index of the latest one sent; 0: it has caught up since
-  uint64_t log_allowance = 0;  // until it catches up, a shorter log is not compacted
+  uint64_t log_allowance = 0;  // while it is behind, a shorter log is not compacted
   BOOST_DESCRIBE_CLASS(Progress, (),
                        (next_index, match_index, state, waiting_for, backed_off, acknowledged_round,
                         acknowledged_at, heard_at, sending, sent_items, first_round, last_snapshot,

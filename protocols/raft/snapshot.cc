@@ -9,15 +9,17 @@ namespace ordain::raft {
 // If a transfer takes longer than the interval between snapshots, the entries behind the snapshot
 // are gone when it arrives, and the follower needs the next one (hashicorp/consul issue 9609). With
 // each further snapshot that it sends, the leader therefore lets its log grow at least twice as
-// long. The allowance is finite, so a follower that has crashed cannot stop compaction.
+// long. The follower keeps this allowance for the term, in case it falls behind again. It is
+// finite, so a follower that has crashed cannot stop compaction.
 bool Server::postpone_compaction() {
   if (role != Role::leader) return false;
   bool postpone = false;
   recipients().for_each([&](NodeId follower) {
     Progress& its = progress[follower.value];
     const bool caught_up = its.match_index > its.last_snapshot && its.next_index > last_applied;
-    if (caught_up) its.last_snapshot = its.log_allowance = 0;
-    if (last_applied - log.base_index() < its.log_allowance) postpone = true;
+    if (caught_up) its.last_snapshot = 0;
+    const bool needs_log = !caught_up || its.state != Following::replicate;
+    if (needs_log && last_applied - log.base_index() < its.log_allowance) postpone = true;
   });
   return postpone;
 }
