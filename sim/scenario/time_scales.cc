@@ -103,6 +103,9 @@ class ScaleChooser {
       timers_.push_back(wait.length);
       if (wait.kind == Wait::Kind::timeout) timeouts_.push_back(wait.length);
     }
+    // A timeout that is counted in thousands of ticks outlasts the measuring runs.
+    const Duration setting = longest_time_in(written.find("config"));
+    if (setting >= kUsualDuration * 2 && setting <= kMaxDuration) waits_.push_back(setting);
     for (std::vector<Duration>* times : {&waits_, &timers_, &timeouts_})
       std::sort(times->begin(), times->end());
   }

@@ -156,6 +156,12 @@ TEST(TimeScales, SomeRunsFollowASlowTimerThatOnlyAFaultSets) {
   EXPECT_TRUE(drawn.contains({seconds(500), seconds(100)}));
 }
 
+TEST(TimeScales, SomeRunsFollowASettingThatOutlastsTheMeasurement) {
+  const Scenario scenario = load("mapreduce", swarm() + R"(, "config": {"lost_after": "2m"})");
+  EXPECT_EQ(text_at(scenario, "/swarm/config/time scale/any/0/~1duration"), "2000s");
+  EXPECT_EQ(scenario.liveness.grace, kMaxDuration);
+}
+
 TEST(TimeScales, SynchronousRoundsGetNoLongerDelays) {
   const Scenario scenario = load("detector", swarm(), detectors({.tick = milliseconds(25)}, true));
   EXPECT_EQ(text_at(scenario, "/swarm/delay/1"), "10ms");
