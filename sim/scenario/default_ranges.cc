@@ -10,8 +10,10 @@
 namespace ordain::default_swarm {
 namespace {
 
-constexpr Ratio kOtherWorkloads{3, 5};  // these three are shares of the runs
-constexpr Ratio kOtherSettings{1, 4};   // for each setting
+// Shares of the runs. The scenario's own size keeps half, because rare races are likeliest there.
+constexpr Ratio kLargerClusters{1, 2};
+constexpr Ratio kOtherWorkloads{3, 5};
+constexpr Ratio kOtherSettings{1, 4};  // for each setting
 constexpr Ratio kLongRuns{1, 200};
 constexpr int64_t kLongRunFactor = 10;
 
@@ -42,7 +44,10 @@ class RangeBuilder {
   Value build() {
     if (is_set("/overrides")) return ranges_;  // they describe one particular run
     const Tolerance kinds = common_.kinds;
-    if (kinds.cluster_sizes && may_grow()) add_sizes();
+    if (kinds.cluster_sizes && may_grow()) {
+      add("/nodes", {Value::number(plan_.servers + 1), Value::number(plan_.servers + 2)},
+          kLargerClusters);
+    }
     if (kinds.workloads && has_clients()) add_workloads();
     if (!(kinds.long_runs || kinds.buggify || kinds.settings) ||
         has_timing_demands(scenario_, registry_)) {
@@ -76,15 +81,6 @@ class RangeBuilder {
   bool is_open(const std::string& pointer) const { return !is_set(pointer) && !has_range(pointer); }
   bool has_clients() const {
     return plan_.clients > 0 && scenario_.tree.find("clients") != nullptr;
-  }
-
-  // The scenario's own size and each larger one get equal shares.
-  void add_sizes() {
-    add("/nodes", {Value::number(plan_.servers + 1), Value::number(plan_.servers + 2)});
-    Value* range = ranges_.find("/nodes");
-    if (range == nullptr) return;
-    const auto larger = static_cast<uint32_t>(range->find("any")->items.size());
-    range->set("chance", Codec<Ratio>::write({larger, larger + 1}));
   }
 
   void add_workloads() {
