@@ -49,9 +49,11 @@ TEST(Compare, CountsWhatARunReportsItself) {
   const json report = compared({"--compare", "raft", "--seed", "7"});
   const json& raft = report["contenders"][0];
   const json run = json::parse(ordain({"run", kRaft, "--seed", "7", "--format", "json"}).out);
-  // A comparison leaves out the write and the read of each of three clients after healing.
+  // A comparison leaves out the six fresh operations after healing, of which the cas fails.
   json workload = run["operations"];
-  for (const char* key : {"invoked", "ok"}) workload[key] = workload[key].get<int>() - 3 * 2;
+  for (const auto& [key, fresh] : {std::pair{"invoked", 6}, {"ok", 5}, {"failed", 1}}) {
+    workload[key] = workload[key].get<int>() - fresh;
+  }
   EXPECT_EQ(raft["operations"], workload);
   EXPECT_EQ(raft["messages"]["sent"], run["messages"]["sent"]);
   EXPECT_EQ(raft["virtual_time_ns"], run["virtual_time_ns"]);
