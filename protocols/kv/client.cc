@@ -133,6 +133,7 @@ void Client::invoke(uint64_t lane, Ctx& ctx) {
   if (!fresh && issued >= config.share(self.value - config.servers)) return;
   ++issued;
   asking.command = draw_command(asking, ctx);
+  if (!config.sticky && !checks_liveness()) server = NodeId(self.value % config.servers);
   asking.server = server;
   ++asking.attempts;
   asking.command.floor = floor();

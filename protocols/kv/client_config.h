@@ -59,6 +59,7 @@ struct ClientConfig {
   bool checks_whole_service = true;  // also retries and further kinds, not only a write and a read
   bool checks_every_server = false;  // each healthy server must answer each kind
   bool searches_bank_briefly = true;
+  bool sticky = true;  // an operation begins at the server that answered last
 
   // Operations are dealt out evenly; the first clients get what is left over.
   uint64_t share(uint32_t client) const {

@@ -56,6 +56,9 @@ ClientTable& with_pace(ClientTable& table, Retries retries = Retries::yes) {
       .at_most(10)
       .field("max_timeout", &ClientConfig::max_timeout, "upper bound on the timeout under backoff")
       .at_least(microseconds(1))
+      .field("sticky", &ClientConfig::sticky,
+             "whether an operation begins at the server that answered last; if not, c1 begins "
+             "each at n1, c2 at n2, and so on")
       .field("liveness_requests", &ClientConfig::checks_liveness,
              "whether clients issue further requests after healing; without them, replicas must "
              "catch up by themselves");

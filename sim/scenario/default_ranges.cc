@@ -30,6 +30,12 @@ bool has_timing_demands(const Scenario& scenario, const Registry& registry) {
   return false;
 }
 
+bool has_only_times_and_switches(const Value& value) {
+  if (value.is(Value::Kind::number)) return false;
+  if (value.is(Value::Kind::string)) return parse_duration(value.text).has_value();
+  return std::all_of(value.items.begin(), value.items.end(), has_only_times_and_switches);
+}
+
 class RangeBuilder {
  public:
   RangeBuilder(const Scenario& scenario, const Value& written, const Registry& registry,
@@ -85,6 +91,10 @@ class RangeBuilder {
 
   void add_workloads() {
     if (!has_range("/clients/workload")) add("/clients", workloads(), kOtherWorkloads);
+    // Sticky clients soon all use the leader, and would leave the other servers' paths untested.
+    if (is_free_option("sticky") && is_open("/clients/sticky")) {
+      add("/clients/sticky", {Value::boolean(false)}, kOtherSettings);
+    }
     if (is_open("/clients/count") && !is_set("/regions")) {
       add("/clients/count", {Value::number(1), Value::number(2), Value::number(5)});
     }
@@ -138,7 +148,8 @@ class RangeBuilder {
       }
     }
     // A setting may be the size of a quorum, which only check_config can tell.
-    return protocol_.check_config || !is_set("/config");
+    const Value* config = written_.find("config");
+    return protocol_.check_config || config == nullptr || has_only_times_and_switches(*config);
   }
 
   bool is_free_option(const std::string& key) const {

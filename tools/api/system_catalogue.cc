@@ -14,6 +14,7 @@
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_files.h"
 #include "tools/files/scenario_names.h"
+#include "tools/files/starter_scenario.h"
 
 namespace ordain::api {
 namespace {
@@ -51,7 +52,9 @@ void add_messages(Value& rows, const Registry& registry, const Protocol& protoco
     for (const MessageShape& type : catalog.types()) types[type.name] = field_names(type);
   };
   try {
-    const NamedScenario named = find_named_scenario(registry, protocol.name);
+    const NamedScenario named = bundled_folder().empty()
+                                    ? NamedScenario{{}, write_value(starter_scenario(protocol))}
+                                    : find_named_scenario(registry, protocol.name);
     if (!named.text.empty()) add_types(load_text(registry, named.text));
     for (const std::string& file : named.files) add_types(load(registry, file));
   } catch (const InputError&) {

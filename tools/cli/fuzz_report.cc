@@ -98,7 +98,8 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
 std::string scenario_text(const FuzzReport& report, size_t i, const Palette& palette) {
   const ScenarioOutcome& outcome = report.outcome.scenarios[i];
   const Scenario& scenario = report.scenarios[i].scenario;
-  std::string about = palette.paint(Colour::bold, scenario.name) + ", " + scenario.protocol + ": " +
+  std::string about = palette.paint(Colour::bold, scenario.name) +
+                      (scenario.name == scenario.protocol ? "" : ", " + scenario.protocol) + ": " +
                       count(outcome.runs, "run");
   if (outcome.runs > 0) {
     about += ", seeds " + std::to_string(report.options.first_seed) + " to " +

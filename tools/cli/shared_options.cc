@@ -67,7 +67,8 @@ void apply_seed_range(const std::string& seeds, std::string& seed, uint64_t& run
   runs = last - first + 1;
 }
 
-void warn_of_undetected_mutants(const Scenario& passed, const std::vector<std::string>& settings) {
+void warn_of_undetected_mutants(const Scenario& passed, const std::vector<std::string>& settings,
+                                const std::string& remedy) {
   const auto names_mutant = [](const std::string& each) {
     return each.starts_with(kMutantSetting);
   };
@@ -82,9 +83,11 @@ void warn_of_undetected_mutants(const Scenario& passed, const std::vector<std::s
       if (std::count(enabled.begin(), enabled.end(), mutant.name) == 0) continue;
       if (!seen.insert(mutant.name).second) continue;
       report_warning("the mutant " + mutant.name + " was not detected in " + passed.name +
-                     (mutant.armed_by.empty() ? "" : "; it needs: " + mutant.armed_by) +
-                     "; try `fuzz` with " +
-                     (passed.tree.find("swarm") == nullptr ? "--nemesis auto" : "more runs"));
+                     (mutant.armed_by.empty() ? "" : "; it needs: " + mutant.armed_by) + "; try " +
+                     (!remedy.empty() ? remedy
+                                      : std::string("`fuzz` with ") +
+                                            (passed.tree.find("swarm") == nullptr ? "--nemesis auto"
+                                                                                  : "more runs")));
     }
   }
 }

@@ -19,7 +19,9 @@ void add_seeds_and_time_options(CLI::App& verb, std::string& seeds, std::string&
 // Rewrites a value of --seeds, if there is one, as those of --seed and --runs. Throws InputError.
 void apply_seed_range(const std::string& seeds, std::string& seed, uint64_t& runs);
 
-// After a pass with --mutant, warns that the scenario's mutants were not detected.
-void warn_of_undetected_mutants(const Scenario& passed, const std::vector<std::string>& settings);
+// After a pass with --mutant, warns that the scenario's mutants were not detected. The default
+// `remedy` is to fuzz.
+void warn_of_undetected_mutants(const Scenario& passed, const std::vector<std::string>& settings,
+                                const std::string& remedy = "");
 
 }  // namespace ordain::cli

@@ -79,7 +79,9 @@ int ExploreVerb::execute() const {
   write_to(stdout, output.json()  ? explore_json(report, outcome.names)
                    : output.quiet ? explore_quiet_text(report, palette)
                                   : explore_text(report, palette));
-  if (outcome.status == api::Status::passed) warn_of_undetected_mutants(loaded, scenario.settings);
+  if (outcome.status == api::Status::passed)
+    warn_of_undetected_mutants(loaded, scenario.settings,
+                               "wider bounds, such as more --crashes, or `fuzz`");
   return static_cast<int>(outcome.status);
 }
 

@@ -86,6 +86,9 @@ TEST(VariedRuns, RangesFollowTheMarksAndTheScenario) {
       {"", "/seed=1", "/buggify", R"(["5%", "25%", "75%"])"},
       {"", "/buggify=0", "/buggify", ""},
       {"", "/duration=5s", "long run", ""},
+      {R"("period": "10s", "fragile": true)", "/seed=1", "/nodes", "[4, 5]"},
+      {R"("window": 2)", "/seed=1", "/nodes", ""},
+      {"", "/protocol=raft", "/clients/sticky", "[false]"},
   };
   for (const auto& row : rows) {
     const Scenario scenario =
@@ -94,6 +97,22 @@ TEST(VariedRuns, RangesFollowTheMarksAndTheScenario) {
     EXPECT_EQ(any != nullptr ? write_value_inline(*any) : "", row.values)
         << row.range << " with " << row.setting;
   }
+}
+
+TEST(VariedRuns, ClientsThatAreNotStickyKeepAskingFollowers) {
+  const auto fewest_requests = [](const std::string& sticky) {
+    std::vector<int> requests(3);
+    api::RunOptions options{.seed = 1};
+    options.on_event = [&](const TraceEvent& event) {
+      if (event.kind == EventKind::deliver && event.payload.name() == "Request")
+        ++requests.at(event.node.value);
+    };
+    const std::string clients = R"("clients": {"count": 3, "operations": 60})";
+    api::run(registry(), ticker(clients, {"/protocol=raft", "/clients/sticky=" + sticky}), options);
+    return *std::min_element(requests.begin(), requests.end());
+  };
+  EXPECT_LT(fewest_requests("true"), 10);
+  EXPECT_GE(fewest_requests("false"), 20);
 }
 
 TEST(VariedRuns, SizesHaveFairSharesAndFewRunsAreLong) {
