@@ -2,6 +2,7 @@
 """Fuzzes each mutant in its swarm, and runs each failure's seed command in an empty folder."""
 import argparse
 import json
+import os
 import re
 import statistics
 import subprocess
@@ -62,6 +63,7 @@ def main():
     parser.add_argument("--seed", default="1")
     parser.add_argument("--jobs", default="1")
     options = parser.parse_args()
+    os.environ["PATH"] = f"{options.ordain.parent}:{os.environ['PATH']}"  # for printed commands
     listed = subprocess.check_output([options.ordain, "list", "mutants", "--format", "json"])
     mutants = [each for each in json.loads(listed)
                if re.search(options.only, each["name"])][::options.part]

@@ -33,9 +33,9 @@ TEST(ScenarioNames, AMutantSelectsASwarmThatCanTriggerIt) {
   const auto chosen = [](const std::string& setting) {
     return api::load(builtin_registry(), "Sharding", {{setting}}).name;
   };
-  EXPECT_EQ(chosen("--mutant=sh.two_owners"), "swarm");
-  EXPECT_EQ(chosen("--mutant=xs.no_commit_wait"), "swarm_clocks");
-  EXPECT_EQ(chosen(R"(/mutants=["xs.no_commit_wait"])"), "swarm_clocks");
+  EXPECT_EQ(chosen("--mutant=sh.two_owners"), "sharding");
+  EXPECT_EQ(chosen("--mutant=xs.no_commit_wait"), "sharding_clocks");
+  EXPECT_EQ(chosen(R"(/mutants=["xs.no_commit_wait"])"), "sharding_clocks");
 }
 
 TEST(ScenarioNames, ACustomProtocolWinsOverAnAliasAndGetsTheDefaultSwarm) {
