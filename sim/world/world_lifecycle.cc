@@ -153,9 +153,11 @@ void World::end_process(NodeId node) {
   if (!slowness_.empty()) slowness_[node.value].busy_until = now_;
 }
 
-// A program's facts do not follow its writes in this way; it reports what it recovers.
+// A program's facts do not follow its writes in this way; it reports what it recovers. A node that
+// healing stops never recovers, and its late facts would make goals wait for it.
 void World::report_survivors(NodeId node, uint64_t survived) {
-  if (hosts_program(node) || engine_rules_.has(quirk::surviving_writes_unreported)) return;
+  if (hosts_program(node) || faults_.stopped()) return;
+  if (engine_rules_.has(quirk::surviving_writes_unreported)) return;
   disk_of(node)->release_facts_up_to(
       survived, [&](Effect& fact, const EffectList& list) { release(node, fact, list); });
 }
