@@ -22,7 +22,10 @@ void Trace::keep(Time time, EventKind kind, uint8_t detail, uint16_t channel, No
 
 void Trace::annotate(uint64_t number, std::shared_ptr<const FaultNote> note) {
   if (!recording_ || number >= count_ || count_ - number > events_.size()) return;
-  events_[events_.size() - static_cast<size_t>(count_ - number)].note = std::move(note);
+  size_t place = events_.size() - static_cast<size_t>(count_ - number);
+  // The facts of surviving writes precede their crash.
+  while (place + 1 < events_.size() && events_[place].kind == EventKind::fact) ++place;
+  events_[place].note = std::move(note);
 }
 
 void Trace::operation(Time time, NodeId node, const OpEvent& op) {
