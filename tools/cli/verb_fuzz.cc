@@ -2,12 +2,12 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <cctype>
 #include <memory>
 #include <optional>
 
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/platform/platform.h"
 #include "sim/run/export/event_text.h"
@@ -63,10 +63,9 @@ uint64_t default_run_memory(unsigned jobs) {
   return std::clamp(share >> 20, kLeastMb, WorkerLimits{}.memory >> 20) << 20;
 }
 
-bool names_html_file(std::string path) {
-  for (char& letter : path)
-    letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-  return path.ends_with(".html") || path.ends_with(".htm");
+bool names_html_file(const std::string& path) {
+  const std::string name = lower_case(path);
+  return name.ends_with(".html") || name.ends_with(".htm");
 }
 
 void FuzzVerb::read_options() {

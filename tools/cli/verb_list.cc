@@ -10,6 +10,7 @@
 
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/system_catalogue.h"
@@ -172,10 +173,6 @@ int print_rows(Value rows, const ListOptions& options) {
   return 0;
 }
 
-bool is_known_list(const std::string& word, const std::vector<std::string>& known) {
-  return std::find(known.begin(), known.end(), word) != known.end();
-}
-
 [[noreturn]] void refuse_list(const std::string& word, const std::string& allowed,
                               const std::vector<std::string>& known) {
   throw InputError("list", Problem{"", "cannot list \"" + shortened(word, 40) + "\"", allowed,
@@ -186,7 +183,7 @@ int list_system(const Protocol& protocol, ListOptions options) {
   const std::vector<std::string> known = api::system_sections();
   if (!options.words.empty()) {
     const std::string section = options.words.front();
-    if (!is_known_list(section, known)) refuse_list(section, "one of: " + join(known, ", "), known);
+    if (!is_listed(section, known)) refuse_list(section, "one of: " + join(known, ", "), known);
     options.what += " " + section;
     options.words.erase(options.words.begin());
     return print_rows(api::system_section(builtin_registry(), protocol, section), options);
@@ -222,7 +219,7 @@ int list(ListOptions options) {
   }
   if (options.what == "bugs") options.what = "mutants";
   std::vector<std::string> known = catalogue_names();
-  if (is_known_list(options.what, known)) {
+  if (is_listed(options.what, known)) {
     Value rows = catalogue(options.what);
     if (options.what == "protocols" && !options.output.json()) {
       std::erase_if(rows.items, [&](const Value& row) {
@@ -231,7 +228,7 @@ int list(ListOptions options) {
     }
     return print_rows(std::move(rows), options);
   }
-  if (is_known_list(options.what, api::system_sections())) {  // `list facts raft`
+  if (is_listed(options.what, api::system_sections())) {  // `list facts raft`
     if (options.words.empty()) {
       refuse_list(options.what,
                   "name a system: `" + command_of("list") + "raft " + options.what + "`", {});

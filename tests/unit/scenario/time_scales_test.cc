@@ -25,8 +25,8 @@ BOOST_DEFINE_ENUM_CLASS(DetectorTimer, tick, rest)
 
 struct DetectorConfig {
   Duration tick = milliseconds(100);
-  uint32_t patience = 3;  // in ticks
-  Duration rest{};        // after a restart
+  uint32_t timeout_ticks = 3;
+  Duration rest{};  // after a restart
   void (*at_restart)() = [] {};
 };
 
@@ -53,7 +53,7 @@ struct Detector {
   }
   void on_timer(Timer timer, Ctx& ctx) {
     if (timer == Timer::rest) return ctx.fact(Rested{});
-    if (++silence == ctx.config().patience) ctx.fact(Suspected{});
+    if (++silence == ctx.config().timeout_ticks) ctx.fact(Suspected{});
     ctx.broadcast(Beat{});
     ctx.set_timer(Timer::tick, ctx.config().tick);
   }
@@ -141,7 +141,7 @@ TEST(TimeScales, AnEarlierCampaignKeepsItsTimes) {
 
 TEST(TimeScales, ATimeoutMayBeCountedInTicks) {
   EXPECT_EQ(load("detector", swarm(), detectors({})).duration, seconds(10));
-  EXPECT_EQ(load("detector", swarm(), detectors({.patience = 100})).duration, seconds(500));
+  EXPECT_EQ(load("detector", swarm(), detectors({.timeout_ticks = 100})).duration, seconds(500));
 }
 
 TEST(TimeScales, SomeRunsFollowASlowTimerThatOnlyAFaultSets) {
@@ -177,7 +177,7 @@ TEST(TimeScales, LoadingSurvivesACrashOrAHang) {
     }
   };
   for (const auto failure : {+[] { std::abort(); }, +[] { std::exit(0); }, spin}) {
-    const Registry registry = detectors({.patience = 100, .at_restart = failure});
+    const Registry registry = detectors({.timeout_ticks = 100, .at_restart = failure});
     EXPECT_EQ(load("detector", swarm(), registry).duration, seconds(500));
   }
 }
