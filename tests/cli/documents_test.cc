@@ -10,6 +10,7 @@
 #include <regex>
 #include <sstream>
 
+#include "sim/base/strings.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
 
@@ -22,8 +23,11 @@ std::vector<std::string> documents() {
   std::vector<std::string> out;
   for (fs::recursive_directory_iterator at(source_dir()), end; at != end; ++at) {
     const std::string name = at->path().filename().string();
-    if (at->is_directory() &&
-        (name == "build" || name == "node_modules" || name == "released" || name[0] == '.')) {
+    // Other tests create and remove output folders at the top level.
+    const bool is_source =
+        at.depth() > 0 || is_listed(name, {"sim", "protocols", "scenarios", "tools", "tests"});
+    if (at->is_directory() && (!is_source || name == "build" || name == "node_modules" ||
+                               name == "released" || name[0] == '.')) {
       at.disable_recursion_pending();
     } else if (name.ends_with(".md")) {
       out.push_back(fs::relative(at->path(), source_dir()).string());
