@@ -152,6 +152,12 @@ inline constexpr Quirk only_servers_nap = ended_by("0.8");
 inline constexpr Quirk timeouts_not_updated = ended_by("0.8");
 // A program's end counts as a crash even if a refused call may have caused it.
 inline constexpr Quirk gaps_excuse_nothing = ended_by("0.8");
+// Two readings of a clock may be equal in microseconds, or as a double.
+inline constexpr Quirk short_clock_ticks = ended_by("0.10");
+// Go's monitor thread wakes even if it has nothing to do.
+inline constexpr Quirk eager_go_monitor = ended_by("0.10");
+// Some calls stop their thread although the runner has nothing to do for them.
+inline constexpr Quirk needless_stops = ended_by("0.10");
 
 }  // namespace quirk
 // NOLINTEND(readability-identifier-naming)
