@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "sim/check/value.h"
 #include "sim/core/operation.h"
@@ -18,6 +19,10 @@ struct NamedCall {
   bool exact = false;     // its nil result is an observation
   std::string text{};     // for timelines: "read k3 = 4"
   uint64_t thread = 0;    // of the client; no program order holds between two threads
+  // Of a completion: the servers that answered, with the sender of the last response at the end.
+  // Without `is_answered`, those that the client tried to reach. Neither member is digested.
+  std::vector<std::string> servers{};
+  bool is_answered = false;
 
   Value history_value() const { return key.is_nil() ? value : Value::vector({key, value}); }
 

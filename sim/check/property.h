@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/base/make_as.h"
+#include "sim/check/claim.h"
 #include "sim/check/conclusion/reason.h"
 #include "sim/core/fact.h"
 #include "sim/core/group.h"
@@ -52,6 +53,7 @@ struct Violation {
   std::string pending{};       // liveness: the conditions that Property::pending() still named
   EventRange cycle{};          // liveness: one turn of a livelock; empty if none was detected
   std::string plain_reason{};  // for students, without technical terms; empty: use `reason`
+  Claim claim{};               // about the operation that `event` completes
 };
 
 enum class UndecidedKind : uint8_t {

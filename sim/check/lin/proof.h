@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/check/claim.h"
 #include "sim/check/history.h"
 #include "sim/check/model/model.h"
 
@@ -16,6 +17,7 @@ struct Proof {
   std::string claim;                // "c3 read k4 = 1 after c1 had read 2"
   std::string words;                // the argument for it, in a sentence or two
   std::vector<uint32_t> witnesses;  // the operations that it speaks of, in order of invocation
+  Claim parts{};                    // of `claim`
 };
 
 // Returns "c2 read k4 = 53", or "c2 read 53" if the operation has no key.

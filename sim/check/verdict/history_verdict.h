@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/check/claim.h"
 #include "sim/check/conclusion/rules.h"
 
 namespace ordain::check::verdict {
@@ -31,6 +32,7 @@ struct Ruling {
   std::string plain_reason{};          // see Violation::plain_reason
   std::vector<uint32_t> related{};     // further witnesses, which may end after the violation
   std::vector<VerdictReason> objections{};  // of which `reason` is the first
+  Claim claim{};
 
   static Ruling violation(std::vector<uint32_t> operations, std::string signature,
                           std::string reason) {

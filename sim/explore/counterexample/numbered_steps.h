@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/base/json_writer.h"
+#include "sim/check/property.h"
 #include "sim/core/trace.h"
 #include "sim/explore/counterexample/state_changes.h"
 
@@ -65,6 +66,7 @@ struct NumberedStep {
   // means. These can also have the kinds "late" and "state".
   std::string summary{};
   std::vector<StepReport> key_reports{};
+  std::vector<std::string> servers{};  // of the operation that it completes (NamedCall::servers)
 
   std::string headline() const { return fields.empty() ? text : text + ": " + fields; }
 };
@@ -85,6 +87,9 @@ struct NumberedSteps {
   std::vector<HealedState> at_healing{};     // with `liveness`: the servers that are up
   bool delays_messages = false;              // overrides do, as after shrinking by steps
   std::vector<std::string> overdue_nodes{};  // overrides make a timer of these nodes overdue
+  std::string headline{};    // the failure and its circumstances in one sentence (headline.h)
+  Violation violation{};     // of this run, with its witnesses
+  bool of_programs = false;  // the servers are programs
 
   std::string length() const;  // "17 steps", "4 steps, then 528 after healing"
   bool empty() const { return ending.empty(); }

@@ -47,7 +47,8 @@ struct HistoryLine {
   // These two are set only for a check::NamedCall.
   bool is_final = false;
   check::Value error{};
-  check::Value test{};  // only on the first event
+  check::Value test{};        // only on the first event
+  std::string_view server{};  // the last of NamedCall::servers
 };
 
 // Calls `write` for each event in order. The line's views are valid during the call only.
