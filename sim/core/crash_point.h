@@ -21,7 +21,8 @@ struct CrashPoint {
   std::string file{};            // relative to the node's folder, which is "."; may be empty
   bool starts_burst = false;     // the program has been idle since its previous crash point
   bool starts_recovery = false;  // it is the first one of a restarted program
+  bool tearable = false;         // it is a write that crosses a page boundary
 };
-BOOST_DESCRIBE_STRUCT(CrashPoint, (), (call, file, starts_burst, starts_recovery))
+BOOST_DESCRIBE_STRUCT(CrashPoint, (), (call, file, starts_burst, starts_recovery, tearable))
 
 }  // namespace ordain

@@ -55,6 +55,7 @@ struct CrashPointPattern {
   std::optional<uint32_t> nth{};  // default: 1 if the call or file is named, and otherwise sampled
   bool after_restart = false;     // only file changes and syncs of newly restarted programs count
   Duration within = seconds(5);   // after which the fault is injected without a call
+  bool tearable = false;          // only writes that cross a page boundary count
 };
 
 // A rule's choices are named by its id, so that taking a rule away leaves those of the others as
@@ -73,6 +74,8 @@ struct FaultRule {
   Duration for_low, for_high;
   std::optional<CrashPointPattern> crash_point{};
   uint32_t loss_seed = 0;  // of a crash: see Durable::loss_seed()
+  // Of the runs that have this rule; see keep_sampled_rules().
+  Ratio share_of_runs{1, 1};
 };
 
 // Limits how many servers of each group are down or recovering at once. A server is recovering from
