@@ -32,6 +32,7 @@ class Server {
 
   void encode(Encoder& out) const { host_.encode(out); }
   void write_json(JsonWriter& out) const { host_.write_json(out, ready_ || host_.has_restarted()); }
+  std::shared_ptr<const FileImage> program_folder() const { return host_.folder(); }
 
  private:
   void start(Ctx& ctx);

@@ -43,6 +43,7 @@ class Server {
 
   void encode(Encoder& out) const;
   void write_json(JsonWriter& out) const;
+  std::shared_ptr<const FileImage> program_folder() const { return host_.folder(); }
 
  private:
   void send_init(Ctx& ctx);

@@ -93,6 +93,8 @@ inline constexpr Quirk kill_resets_kernel = ended_by("0.8");
 inline constexpr Quirk restart_seeds_by_time = ended_by("0.8");
 // A crash's error line counts only if the program's last step wrote it.
 inline constexpr Quirk untimed_log_tail = ended_by("0.8");
+// Only the uncaught errors of common runtimes tell two crashes with one exit status apart.
+inline constexpr Quirk logged_errors_ignored = ended_by("0.10");
 
 // Tests of programs
 

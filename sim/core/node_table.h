@@ -40,6 +40,8 @@
 
 namespace ordain {
 
+struct FileImage;
+
 class NodeTable {
  public:
   virtual ~NodeTable() = default;
@@ -88,6 +90,8 @@ class NodeTable {
   virtual std::span<const MessageShape> message_shapes() const { return kMessageShapes<void>; }
   // Returns the table that holds the node, if this one only forwards to others.
   virtual const NodeTable& inner_table(NodeId /*self*/) const { return *this; }
+  // Returns the files that the node's program sees, or last saw. Null if it has no folder.
+  virtual std::shared_ptr<const FileImage> program_folder(uint32_t /*slot*/) const { return {}; }
 
  protected:
   // At the end of each handler.
@@ -306,6 +310,10 @@ class TypedNodes final : public NodeTable {
   }
   std::span<const MessageShape> message_shapes() const override {
     return kMessageShapes<typename N::Messages>;
+  }
+  std::shared_ptr<const FileImage> program_folder([[maybe_unused]] uint32_t slot) const override {
+    if constexpr (requires { nodes_[slot].program_folder(); }) return nodes_[slot].program_folder();
+    return {};
   }
 
   // For tests and goals that look at a node directly.

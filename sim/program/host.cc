@@ -47,7 +47,7 @@ void Host::mount(const HostSettings& settings, const Durable* contents, const Fi
 
 ProgramStart Host::prepare(HostOptions options, Ctx& ctx) {
   options_ = std::move(options);
-  tail_ = StderrTail(options_.log_name);
+  tail_ = StderrTail(options_.log_name, !settings_.rules.has(quirk::logged_errors_ignored));
   ProgramStart how;
   if (settings_.rules.has(quirk::restart_seeds_by_time))
     options_.restart_seeds = SteppedProgram::RestartSeeds::by_time;
@@ -155,7 +155,15 @@ ProgramOutput Host::kill(Ctx& ctx) {
   return output;
 }
 
+std::shared_ptr<const FileImage> Host::folder() const {
+  if (!has_disk_) return nullptr;
+  FileImage out = files_.visible();
+  for (const FileChange& change : unstored_) out.apply(change);
+  return std::make_shared<const FileImage>(std::move(out));
+}
+
 void Host::store(const ProgramOutput::Piece& piece, Ctx& ctx) {
+  unstored_.clear();
   if (has_disk_ && !killed_) files_.record(piece.changes, ctx);
 }
 
@@ -163,6 +171,11 @@ ProgramOutput Host::finish_step(ProgramOutput output, Ctx& ctx) {
   constexpr size_t kRefusalsKept = 5;
   running_ = output.end == ProgramEnd::running;
   running_ ? program_.arm(HostTimer::wake, output, ctx) : ctx.cancel_timer(HostTimer::wake);
+  if (has_disk_ && (!running_ || !output.assertions.empty())) {
+    for (const ProgramOutput::Piece& piece : output.pieces) {
+      unstored_.insert(unstored_.end(), piece.changes.begin(), piece.changes.end());
+    }
+  }
   count_bytes(output);
   kernel_ = output.kernel;
   note_failed_calls(output, ctx);

@@ -94,6 +94,8 @@ class Host {
   bool has_disk_fault() const { return saw_disk_fail_ || files_.is_damaged(); }
   bool was_killed() const { return killed_; }
   const NodeFiles& files() const { return files_; }
+  // Returns the files as the program sees them, or null without a disk.
+  std::shared_ptr<const FileImage> folder() const;
   const SteppedProgram& program() const { return program_; }
   StderrTail& tail() { return tail_; }
   const StderrTail& tail() const { return tail_; }
@@ -136,6 +138,7 @@ class Host {
   bool saw_disk_fail_ = false;                 // a call of this program has failed or hung
   bool has_exited_ = false;                    // as its policy allows
   std::shared_ptr<const KernelState> kernel_;  // once the program has ended
+  std::vector<FileChange> unstored_;           // of a step that may fail before it calls store()
 };
 
 }  // namespace ordain::hosting

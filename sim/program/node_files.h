@@ -42,6 +42,7 @@ class NodeFiles {
   // Each sync sets the timer `synced`, whose key is the sync's number, from 1.
   void record(const std::vector<FileChange>& changes, Ctx& ctx);
   void complete_syncs(uint64_t up_to, Ctx& ctx);
+  FileImage visible() const { return state_.cache.visible(); }
   uint64_t syncs_done() const { return syncs_done_; }
   bool is_syncing() const { return !syncs_.empty(); }
   // Completes the syncs that a killed program has begun. None fails, because Linux would report

@@ -15,7 +15,9 @@ inline constexpr std::string_view kFactPrefix = "ordain-fact ";  // the tail omi
 
 class StderrTail {
  public:
-  explicit StderrTail(const char* name = "standard error") : name_(name) {}
+  // Without `reads_logged_errors`, only a runtime's uncaught error identifies a crash.
+  explicit StderrTail(const char* name = "standard error", bool reads_logged_errors = true)
+      : name_(name), reads_logged_errors_(reads_logged_errors) {}
 
   // Takes the text of one step, and returns the lines that it completes.
   std::vector<std::string> take(const std::string& text, bool last);
@@ -29,10 +31,17 @@ class StderrTail {
   NodeError crash(const std::string& what, const std::string& signature) const;
 
  private:
+  // How well a line explains a crash, from the worst to the best.
+  enum class Clue : uint8_t { none, plain, logged_error, logged_fatal, uncaught_error };
+  Clue clue_in(const std::string& line) const;
+
   const char* name_;
+  bool reads_logged_errors_;
   std::string partial_;
   std::vector<std::string> lines_;  // the last few, shortened
-  std::string error_line_;          // the last line that names an error
+  std::string error_line_;          // the last of the recent lines with the best clue
+  std::string error_signature_;
+  Clue clue_ = Clue::none;
   std::optional<int64_t> now_;
   int64_t error_time_ = 0;
 };

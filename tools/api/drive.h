@@ -20,7 +20,8 @@ struct DriveOptions {
   std::function<void(const TraceEvent&)> see;
   std::function<void(const World&)> now_and_then;  // how far it is
   std::function<bool()> stop{};
-  bool has_slow_steps = false;  // now_and_then is called after every step
+  bool has_slow_steps = false;              // now_and_then is called after every step
+  std::function<void(const World&)> end{};  // called after the last event
 };
 
 // Throws Interrupted, and InputError when a trace to be kept grows beyond its limit.

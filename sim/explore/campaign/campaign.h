@@ -46,7 +46,8 @@ struct CampaignOptions {
   std::function<ProgramHashes(const ProgramHashes* saved)> identify_program{};
   // If false, a program's violation is returned unverified, so that it can be saved first.
   bool verifies_programs = true;
-  bool verifies_all = false;  // every run is verified at once, and not only a sample
+  bool verifies_all = false;            // every run is verified at once, and not only a sample
+  const RunWatch* first_run = nullptr;  // watches each scenario's first run, in its worker
 };
 
 // Failing runs of one scenario with one fingerprint.

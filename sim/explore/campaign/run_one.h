@@ -27,6 +27,8 @@ auto&& get(Self&& self) {
 // One passing run in so many is verified too; a failing one always is.
 inline constexpr uint64_t kVerifyEach = 100;
 
+struct RunWatch;  // watched_run.h
+
 struct RunOrder {
   const Scenario& scenario;
   const Registry& registry;
@@ -37,6 +39,7 @@ struct RunOrder {
   bool always_verifies = false;
   const StrategyEntry* entry = nullptr;  // the row of `strategy`; null: the run gets no token
   StrategyTape tape{};
+  const RunWatch* watch = nullptr;  // for run_one()
 };
 
 // Runs with the strategy. A run that fails, and one in kVerifyEach others, is run again with what

@@ -11,7 +11,8 @@ namespace ordain {
 struct RunWatch {
   std::function<void(const TraceEvent&, const Scenario& drawn)> on_event{};
   bool keep_history = false;
-  std::function<bool()> stop{};  // if it returns true, the run throws Interrupted
+  std::function<bool()> stop{};                    // if it returns true, the run throws Interrupted
+  std::function<void(const RunResult&)> on_end{};  // called only by run_one()
 };
 
 struct WatchedRun {

@@ -75,8 +75,9 @@ void TimelineCondenser::add(TimelineEntry entry) {
   const bool routine = entry.importance == Importance::routine;
   const uint64_t ordinal = routine || entry.topic.empty() ? 0 : ++counts_[Topic(fact, entry.topic)];
   if (routine || (fact && ordinal > kMostFactsOfTopic)) {
-    const bool open = !rows_.empty() && rows_.back().kind == TimelineRow::Kind::summary;
-    return (open ? rows_.back() : append_row()).summary.add(entry);
+    std::deque<TimelineRow>& rows = last_rows_.empty() ? rows_ : last_rows_;
+    const bool open = !rows.empty() && rows.back().kind == TimelineRow::Kind::summary;
+    return (open ? rows.back() : append_row()).summary.add(entry);
   }
   TimelineRow& row = append_row();
   row.kind = TimelineRow::Kind::entry;
@@ -85,11 +86,12 @@ void TimelineCondenser::add(TimelineEntry entry) {
 }
 
 TimelineRow& TimelineCondenser::append_row() {
-  if (rows_.size() == 2 * kRowsAtEachEnd) {
-    rows_.erase(rows_.begin() + kRowsAtEachEnd);
+  if (rows_.size() < kRowsAtEachEnd) return rows_.emplace_back();
+  if (last_rows_.size() == kRowsAtEachEnd) {
+    last_rows_.pop_front();
     ++omitted_;
   }
-  return rows_.emplace_back();
+  return last_rows_.emplace_back();
 }
 
 std::vector<TimelineRow> TimelineCondenser::summarise(const std::set<Topic>& topics) const {
@@ -100,8 +102,8 @@ std::vector<TimelineRow> TimelineCondenser::summarise(const std::set<Topic>& top
     return topic.first || row.ordinal + kKeptOfTopic <= counts_.at(topic);
   };
   std::vector<TimelineRow> out;
-  for (size_t i = 0; i < rows_.size(); ++i) {
-    const TimelineRow& row = rows_[i];
+  for (size_t i = 0; i < rows_.size() + last_rows_.size(); ++i) {
+    const TimelineRow& row = i < rows_.size() ? rows_[i] : last_rows_[i - rows_.size()];
     if (omitted_ > 0 && i == kRowsAtEachEnd) out.push_back(gap_row(omitted_));
     if (!is_summarised(row)) {
       out.push_back(row);

@@ -56,7 +56,8 @@ class TimelineCondenser {
   std::vector<TimelineRow> summarise_frequent_topics() const;
   TimelineRow& append_row();
 
-  std::deque<TimelineRow> rows_;  // the first and the last few hundred
+  std::deque<TimelineRow> rows_;       // the first few hundred
+  std::deque<TimelineRow> last_rows_;  // as many, once `rows_` is full
   uint64_t omitted_ = 0;
   std::map<Topic, uint64_t> counts_;
 };

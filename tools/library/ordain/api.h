@@ -80,6 +80,7 @@ struct TestRuns {
   ReproOptions repros{};  // its workers also do the runs, with at least ten minutes for each
   Control control{};
   Duration time{};  // a limit in real time; with one, `runs` may be 0 for as many as fit
+  const RunWatch* first_run = nullptr;  // as in CampaignOptions
 };
 
 // Runs seeds as `ordain test --runs` does, and verifies, shrinks and saves their failures. Throws

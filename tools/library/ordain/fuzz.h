@@ -30,6 +30,9 @@ struct ReproOptions {
   bool exact_replays = false;  // programs get `shrink_replays` even if it has its default value
   // Called for each failure once it is saved as it was found, before it is verified and shrunk.
   std::function<void(const SavedFailure&)> on_saved{};
+  // Called for each failure once its repro is final. A run of that repro inside the call reuses the
+  // stored steps of programs. It may throw Interrupted.
+  std::function<void(SavedFailure&)> on_final{};
 };
 
 struct FuzzOptions {
@@ -53,6 +56,7 @@ struct SavedFailure {
   bool shrinking_cut_short = false;             // by its budget
   uint64_t original_steps = 0, shrunk_steps = 0;  // if it was shrunk
   NumberedSteps steps{};                          // of the shrunk run; empty if it was not shrunk
+  std::string evidence{};  // the folder with the history, logs and files of `repro`'s run, if any
 };
 
 struct FuzzOutcome {

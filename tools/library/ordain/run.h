@@ -46,7 +46,11 @@ struct RunOptions {
   std::function<void(const TraceEvent&)> on_event{};
   Control control{};
   bool number_steps = false;  // fills RunOutcome::steps, as counterexample() does
+  bool keep_folders = false;  // fills RunOutcome::folders
 };
+
+// The files of the nodes that run programs, by the node's name (sim/core/file_changes.h).
+using ProgramFolders = std::map<std::string, std::shared_ptr<const FileImage>>;
 
 // The steps in which an enabled mutant behaved differently from the correct code. A run without
 // such a step says nothing about whether the properties can find that mutant.
@@ -71,8 +75,9 @@ struct RunOutcome {
   std::optional<Divergence> divergence{};  // with `verify`: the first difference between runs
   std::optional<ToldWhy> cause{};          // with `explain`, if a property was violated
   std::vector<MutantActivity> mutants{};
-  NumberedSteps steps{};    // with `number_steps`, if a property was violated
-  Conclusion conclusion{};  // the reasons for `status`, and the evidence
+  NumberedSteps steps{};     // with `number_steps`, if a property was violated
+  Conclusion conclusion{};   // the reasons for `status`, and the evidence
+  ProgramFolders folders{};  // with `keep_folders`: at the end of the run
 
   // Returns the first violation, or null.
   const Violation* violation() const {
@@ -115,6 +120,7 @@ struct NodeState {
   std::string now;               // the state as JSON
   std::string before;            // the state before the last step; empty if that was the start
   std::vector<TraceEvent> step;  // the node's events in that step
+  std::shared_ptr<const FileImage> folder{};  // null unless the node runs a program with a disk
 };
 
 // Returns the state of `node` ("n1") at an event, by default the run's last. Throws InputError if
