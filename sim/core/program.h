@@ -42,6 +42,7 @@ struct ProgramInput {
   bool passes_crash_point = false;  // no fault was injected at the last one, so another may follow
   DiskErrors disk_errors{};
   int signal = 0;  // for its first process; 0: none
+  StallInput stalls{};
 };
 
 // Why a program has stopped. The last four are limits of the runner, and prove no bug.
@@ -87,6 +88,7 @@ struct ProgramOutput {
   // The calls that a disk fault has made fail or cut short: "a sync of wal fails with EIO".
   std::vector<std::string> failed_calls{};
   std::string assertions{};  // the text that it has written to the file of the Antithesis SDKs
+  std::vector<ThreadStall> stalls{};
 };
 
 class Program {
@@ -116,6 +118,7 @@ struct ProgramStart {
   DiskErrors disk_errors{};                     // until the first step
   bool has_unwritten_pages = false;  // a failed sync has left data only in the page cache
   std::string variant{};             // which of the node's commands; empty: the usual one
+  bool stalls = false;  // threads can stall, and the machine reports several processors
 };
 
 // Starts the program that the user has named. A scenario never names one.

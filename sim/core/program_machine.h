@@ -9,6 +9,7 @@
 #include "sim/base/describe.h"
 #include "sim/base/ratio.h"
 #include "sim/base/time.h"
+#include "sim/core/stall.h"
 
 namespace ordain {
 
@@ -39,6 +40,8 @@ struct ProgramMachine {
   std::string version{};               // that an upgrade has installed; empty: the initial one
   std::vector<uint32_t> stopped_by{};  // the maintenance faults that forbid a restart, by strike
   uint64_t stuck_writes = 0;
+  StallInput stalls{};
+  std::vector<uint64_t> stall_strikes{};  // the packed id of the strike behind each request
 };
 
 // The effect with which a host reports that its program has ended by itself. The node then counts

@@ -28,6 +28,7 @@
 //   output      a file of the run (sim/core/output.h) as payload
 //   log         a LogLine (sim/core/output.h) as payload
 //   maintenance a MaintenanceOrder (sim/fault/maintenance.h) as payload; detail = its step
+//   stall       a = its length in ns, b = the thread's number; the note's `call` has the place
 #pragma once
 
 #include <cstdint>
@@ -45,7 +46,7 @@ namespace ordain {
 BOOST_DEFINE_FIXED_ENUM_CLASS(EventKind, uint8_t, start, send, deliver, drop, duplicate, corrupt,
                               timer, write, durable, disk_fault, crash, pause, resume, slow, clock,
                               partition, heal, hold, release, link, fact, operation, phase, output,
-                              log, maintenance)
+                              log, maintenance, stall)
 
 BOOST_DEFINE_FIXED_ENUM_CLASS(DropCause, uint8_t, loss, burst, partition, queue_full, checksum,
                               receiver_down, sender_down)

@@ -196,6 +196,13 @@ struct Maintenance {
   std::string name{};  // of a version or an admin task
 };
 
+// Parks one thread of a program. It is not part of Any either.
+struct Stall {
+  Target target{};
+  StallSite site{};  // empty: threads stall at sampled sites until the faults end
+  uint32_t nth = 1;
+};
+
 }  // namespace faults
 
 // One of those kinds, and what can be asked of any.
@@ -205,6 +212,7 @@ class Action {
   template <class Kind, class = decltype(Kind::kText)>
   Action(Kind kind) : kind_(std::move(kind)) {}
   Action(faults::Maintenance maintenance);
+  Action(faults::Stall stall);
   // Not inline: each is a case for every kind.
   Action(const Action&);
   Action& operator=(const Action&);
@@ -225,19 +233,21 @@ class Action {
   }
   template <class Kind>
   Kind* as() {
-    if (maintenance_) return nullptr;
+    if (maintenance_ || stall_) return nullptr;
     if constexpr (std::is_same_v<Kind, faults::Crash>) {
       if (auto* kill = std::get_if<faults::Kill>(&kind_)) return kill;
     }
     return std::get_if<Kind>(&kind_);
   }
-  // For maintenance, this is a Restart of no node.
+  // For maintenance and stalls, this is a Restart of no node.
   const faults::Any& kind() const { return kind_; }
   const faults::Maintenance* maintenance() const { return maintenance_ ? &*maintenance_ : nullptr; }
+  const faults::Stall* stall() const { return stall_ ? &*stall_ : nullptr; }
 
  private:
   faults::Any kind_;
   std::optional<faults::Maintenance> maintenance_;
+  std::optional<faults::Stall> stall_;
 };
 
 // Of all kinds.

@@ -89,6 +89,9 @@ class Host {
   void only_log_assertions() { assertions_.only_logs_failures = true; }
   bool is_announcement(std::string_view line) { return assertions_.is_announcement(line); }
 
+  // Call it when the faults end. Stalled threads then continue at once.
+  void end_stalls(Ctx& ctx) const;
+
   bool is_running() const { return running_; }
   bool has_restarted() const { return restarted_; }
   bool has_disk_fault() const { return saw_disk_fail_ || files_.is_damaged(); }
@@ -128,8 +131,9 @@ class Host {
   std::vector<std::string> refused_;  // the last few
   Payload predecessor_;               // a KilledProgram, or empty
   int64_t uptime_ = 0, wall_offset_ = 0;
-  std::optional<int64_t> last_crash_point_;  // on the node's monotonic clock
-  bool was_idle_ = true;                     // since then
+  std::optional<int64_t> last_crash_point_;     // on the node's monotonic clock
+  bool was_idle_ = true;                        // since then
+  int64_t last_step_ = -1, stalled_until_ = 0;  // on the same clock
   bool has_disk_ = false, restarted_ = false, running_ = false, killed_ = false;
   uint64_t kept_bytes_ = 0;  // about as many as Replayed keeps
   std::string last_failed_call_;

@@ -20,6 +20,7 @@ struct HostSettings {
   EngineRules rules{};            // ClusterPlan's
   bool offsets_clocks = false;    // so that two programs differ even at one instant
   bool checks_assertions = true;  // ClusterPlan's
+  bool stalls = false;
 };
 
 // Returns the keys, for a protocol's "config".

@@ -289,6 +289,8 @@ class World {
   bool damage_file(NodeId node, const FileDamage& damage);  // false: the budget forbids it
   void schedule_exit(NodeId node, const Payload& exit);
   void finish_exit(uint32_t slot);
+  void request_stalls(StrikeId id, const faults::Stall& stall);
+  void record_stall(NodeId node, const ThreadStall& stall);
 
   // world_lifecycle.cc
   void boot(NodeId node);

@@ -23,6 +23,7 @@ struct Stop {
     print,  // before a write to standard output or error
     send,   // before a write to a TCP or UDP socket
     sync,   // before an fsync
+    stall,  // at the start of a stall
     idle,   // at the end of a step
     exit,   // this and the following kinds end the program
     signal,
