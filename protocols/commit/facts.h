@@ -2,6 +2,8 @@
 // stands behind a forced write comes out when that is durable, like the message that promises it.
 #pragma once
 
+#include <string>
+
 #include "protocols/commit/transaction.h"
 #include "sim/base/time.h"
 
@@ -108,5 +110,13 @@ struct LockListed {
   uint64_t of = 0;
   BOOST_DESCRIBE_CLASS(LockListed, (), (key, holder, place, of), (), ())
 };
+
+std::string display_summary(const WorkBegan& began);
+std::string display_summary(const RolledBack& undone);
+std::string display_summary(const VotesRequested& requested);
+std::string display_summary(const Voted& voted);
+std::string display_summary(const Decided& decided);
+std::string display_summary(const KeyWritten& written);
+std::string display_summary(const LockListed& listed);
 
 }  // namespace ordain::commit

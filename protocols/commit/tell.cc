@@ -1,6 +1,7 @@
 #include "protocols/commit/tell.h"
 
 #include "protocols/commit/facts.h"
+#include "protocols/commit/versions.h"
 #include "sim/base/text.h"
 #include "sim/check/by_node.h"
 
@@ -35,27 +36,54 @@ std::string locks_of(uint64_t count) {
   return std::to_string(count) + (count == 1 ? " lock" : " locks");
 }
 
-std::string tell_vote(const Fact& fact) {
-  if (fact.is<VotesRequested>()) {
-    const auto requested = fact.as<VotesRequested>();
-    return "sends Prepare for " + name_of(requested.txn) + " to " +
-           names_of(requested.participants);
+}  // namespace
+
+std::string display_summary(const Party& party) { return name_of(party.site); }
+
+std::string display_summary(const Versions& versions) {
+  std::vector<std::string> parts;
+  for (const auto& [key, written] : versions.by_key) {
+    for (const Version& version : written) {
+      parts.push_back("k" + std::to_string(key) + "=" + std::to_string(version.value) + " by " +
+                      name_of(version.txn));
+    }
   }
-  if (fact.is<Voted>()) {
-    const auto voted = fact.as<Voted>();
-    const std::string vote(voted.vote == Vote::read_only ? "read-only" : enum_name(voted.vote));
-    return "votes " + vote + " on " + name_of(voted.txn) +
-           (voted.reason == Reason::forgotten ? ": it has lost the transaction's work" : "");
-  }
-  if (fact.is<Decided>()) {
-    const auto decided = fact.as<Decided>();
-    return "decides to " + std::string(enum_name(decided.outcome)) + " " + name_of(decided.txn) +
-           why(decided.reason);
-  }
-  return "";
+  return parts.empty() ? "no writes" : join(parts, ", ");
 }
 
-}  // namespace
+std::string display_summary(const WorkBegan& began) {
+  return "starts its part of " + name_of(began.txn);
+}
+
+std::string display_summary(const RolledBack& undone) {
+  return "rolls back " + name_of(undone.txn) + why(undone.reason);
+}
+
+std::string display_summary(const VotesRequested& requested) {
+  return "sends Prepare for " + name_of(requested.txn) + " to " + names_of(requested.participants);
+}
+
+std::string display_summary(const Voted& voted) {
+  const std::string vote(voted.vote == Vote::read_only ? "read-only" : enum_name(voted.vote));
+  return "votes " + vote + " on " + name_of(voted.txn) +
+         (voted.reason == Reason::forgotten ? ": it has lost the transaction's work" : "");
+}
+
+std::string display_summary(const Decided& decided) {
+  return "decides to " + std::string(enum_name(decided.outcome)) + " " + name_of(decided.txn) +
+         why(decided.reason);
+}
+
+std::string display_summary(const KeyWritten& written) {
+  return "applies " + name_of(written.txn) + " as write " + std::to_string(written.place) +
+         " of k" + std::to_string(written.key);
+}
+
+std::string display_summary(const LockListed& listed) {
+  if (listed.of == 0) return "has an empty lock table";
+  return "has " + name_of(listed.holder) + " on k" + std::to_string(listed.key) +
+         " in its lock table";
+}
 
 std::string tell(const FactEvent& event) {
   const Fact& fact = event.fact;
@@ -88,7 +116,9 @@ std::string tell(const FactEvent& event) {
     return conflict ? "aborts " + name_of(undone.txn) + why(undone.reason) : "";
   }
   if (fact.is<Halted>()) return "halts: its log is unreadable";
-  return tell_vote(fact);
+  if (fact.is<VotesRequested>()) return display_summary(fact.as<VotesRequested>());
+  if (fact.is<Voted>()) return display_summary(fact.as<Voted>());
+  return fact.is<Decided>() ? display_summary(fact.as<Decided>()) : "";
 }
 
 }  // namespace ordain::commit

@@ -38,6 +38,10 @@ inline std::string name_of(Txn txn) {
   return "t" + std::to_string(operation_of(txn)) + again;
 }
 
+inline std::string display_name(Txn txn) {
+  return !txn.valid() ? "none" : txn.value == 0 ? "" : name_of(txn);
+}
+
 BOOST_DEFINE_FIXED_ENUM_CLASS(Outcome, uint8_t, abort, commit)
 
 // A participant that has only read has nothing to lose by either outcome (7.4; Mohan, Lindsay and
@@ -64,6 +68,7 @@ struct Party {
   bool writes = true;  // or it has only read
   BOOST_DESCRIBE_CLASS(Party, (), (site, incarnation, writes), (), ())
 };
+std::string display_summary(const Party& party);
 using Parties = std::vector<Party>;
 
 inline NodeBits sites_of(const Parties& parties) {

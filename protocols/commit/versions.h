@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "protocols/commit/placement.h"
@@ -54,5 +55,7 @@ struct Versions {
     return out;
   }
 };
+
+std::string display_summary(const Versions& versions);
 
 }  // namespace ordain::commit

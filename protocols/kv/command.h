@@ -11,6 +11,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "sim/base/describe.h"
 #include "sim/base/id.h"
@@ -89,5 +90,8 @@ struct Reply {
   NodeId leader;
   BOOST_DESCRIBE_CLASS(Reply, (), (sequence, result, leader), (), ())
 };
+
+std::string display_summary(const Command& command);
+std::string display_summary(const Result& result);
 
 }  // namespace ordain::kv

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "protocols/mapreduce/files/damage.h"
 #include "protocols/mapreduce/messages.h"
@@ -124,5 +125,11 @@ struct OutputRead {
   uint64_t hash = 0;
   BOOST_DESCRIBE_CLASS(OutputRead, (), (task, of, bytes, hash), (), ())
 };
+
+std::string display_summary(const TaskStarted& started);
+std::string display_summary(const AttemptGivenUp& given_up);
+std::string display_summary(const MapCompleted& completed);
+std::string display_summary(const BlockKept& kept);
+std::string display_summary(const Shuffled& shuffled);
 
 }  // namespace ordain::mapreduce

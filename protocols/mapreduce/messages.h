@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "protocols/mapreduce/files/block.h"
@@ -92,5 +93,13 @@ struct OutputFiles {
 };
 BOOST_DESCRIBE_STRUCT(AskOutput, (), ())
 BOOST_DESCRIBE_STRUCT(OutputFiles, (), (files, counters))
+
+std::string task_name(Kind kind, uint32_t task);  // "map task 0"
+
+std::string display_summary(const Assignment& order);
+std::string display_summary(const Orders& orders);
+std::string display_summary(const Result& result);
+std::string display_summary(const WorkerReport& report);
+std::string display_summary(const Pieces& pieces);
 
 }  // namespace ordain::mapreduce

@@ -10,6 +10,7 @@
 #include <string>
 #include <utility>
 
+#include "protocols/mapreduce/display.h"
 #include "sim/base/describe.h"
 #include "sim/base/time.h"
 

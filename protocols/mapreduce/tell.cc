@@ -6,10 +6,6 @@
 namespace ordain::mapreduce {
 namespace {
 
-std::string task_name(Kind kind, uint32_t task) {
-  return std::string(enum_name(kind)) + " task " + std::to_string(task);
-}
-
 std::string tell_started(const TaskStarted& started) {
   if (started.reason == Reason::first) return "";
   const std::string task = task_name(started.kind, started.task);

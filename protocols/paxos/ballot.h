@@ -44,4 +44,6 @@ inline std::string name_of(const Ballot& ballot) {
   return std::to_string(ballot.round) + ".n" + std::to_string(ballot.node.value + 1);
 }
 
+inline std::string display_name(const Ballot& ballot) { return name_of(ballot); }
+
 }  // namespace ordain::paxos

@@ -19,4 +19,9 @@ struct Vote {
   BOOST_DESCRIBE_CLASS(Vote, (), (ballot, value, fast), (), ())
 };
 
+inline std::string display_summary(const Vote& vote) {
+  if (!vote.ballot.valid()) return "none";
+  return std::to_string(vote.value) + (vote.fast ? " in fast " : " in ") + name_of(vote.ballot);
+}
+
 }  // namespace ordain::paxos

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "protocols/mapreduce/files/damage.h"
 #include "protocols/mapreduce/progress.h"
@@ -189,5 +190,12 @@ struct PartitionEvicted {
   bool to_disk = false;
   BOOST_DESCRIBE_CLASS(PartitionEvicted, (), (dataset, partition, to_disk), (), ())
 };
+
+std::string partition_name(uint32_t stage, uint32_t partition);  // "partition 1 of stage 0"
+
+std::string display_summary(const TaskStarted& started);
+std::string display_summary(const TaskGivenUp& given_up);
+std::string display_summary(const TaskEnded& ended);
+std::string display_summary(const InputRead& read);
 
 }  // namespace ordain::rdd

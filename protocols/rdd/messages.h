@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
 #include <vector>
 
 #include "protocols/rdd/program/task.h"
@@ -110,5 +111,12 @@ struct BlockStored {
   BlockId block;
   BOOST_DESCRIBE_CLASS(BlockStored, (), (block), (), ())
 };
+
+std::string display_summary(const TaskOrder& order);
+std::string display_summary(const TaskOrders& orders);
+std::string display_summary(const TaskResult& result);
+std::string display_summary(const ExecutorReport& report);
+std::string display_summary(const FetchBlocks& fetch);
+std::string display_summary(const FetchedBlocks& fetched);
 
 }  // namespace ordain::rdd

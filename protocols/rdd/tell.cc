@@ -6,10 +6,6 @@
 namespace ordain::rdd {
 namespace {
 
-std::string partition_name(uint32_t stage, uint32_t partition) {
-  return "partition " + std::to_string(partition) + " of stage " + std::to_string(stage);
-}
-
 std::string tell_started(const TaskStarted& started) {
   const std::string what = partition_name(started.stage, started.partition);
   if (started.reason == Reason::again)

@@ -1,5 +1,8 @@
 #include "sim/base/json_writer.h"
 
+#include <utility>
+
+#include "sim/base/text.h"
 #include "sim/base/utf8.h"
 
 namespace ordain {
@@ -13,11 +16,13 @@ void JsonWriter::open(char bracket) {
   separate();
   out_ += bracket;
   comma_ = false;
+  if (bracket == '{') ++numbers_.depth;
 }
 
 void JsonWriter::close(char bracket) {
   out_ += bracket;
   comma_ = true;
+  if (bracket == '}') --numbers_.depth;
 }
 
 size_t JsonWriter::begin_list(size_t items) {
@@ -30,6 +35,7 @@ size_t JsonWriter::begin_list(size_t items) {
 }
 
 void JsonWriter::key(std::string_view name) {
+  if (numbers_.depth == 1) numbers_.field = name;
   string(name);
   out_ += ':';
   comma_ = false;
@@ -46,6 +52,9 @@ void JsonWriter::number(std::string_view digits) {
 }
 
 void JsonWriter::unsigned_integer(uint64_t value) {
+  const bool may_have_name =
+      use_ != JsonUse::data && numbers_.name != nullptr && numbers_.depth == 1;
+  if (may_have_name && label(numbers_.name(numbers_.field, value))) return;
   separate();
   out_ += std::to_string(value);
 }
@@ -63,6 +72,28 @@ void JsonWriter::null() {
 void JsonWriter::node(NodeId node) {
   if (!node.valid()) return null();
   names_ == nullptr ? unsigned_integer(node.value) : string(names_->name(node));
+}
+
+void JsonWriter::duration(int64_t ns) {
+  if (use_ == JsonUse::data || ns == 0) return integer(ns);
+  int64_t unit = 1;  // of the fourth significant digit
+  while (ns / unit / 10'000 != 0) unit *= 10;
+  label(ns == INT64_MIN || ns == INT64_MAX ? "never" : format_duration({ns / unit * unit}));
+}
+
+void JsonWriter::moment(int64_t ns) {
+  if (use_ == JsonUse::data || ns <= 0 || ns == INT64_MAX) return duration(ns);
+  label(format_seconds(ns));
+}
+
+bool JsonWriter::label(const std::string& text) {
+  if (text.empty()) return false;
+  string(std::string(kLabelMark) + (names_ == nullptr ? text : names_->sentence(text)));
+  return true;
+}
+
+JsonWriter::NumberNames JsonWriter::exchange_number_names(const NumberNames& names) {
+  return std::exchange(numbers_, names);
 }
 
 void JsonWriter::string(std::string_view text) {

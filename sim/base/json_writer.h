@@ -2,6 +2,17 @@
 // objects, for which building a tree first would cost more than the run. (Reading JSON is
 // nlohmann/json's work, in sim/scenario.) Numbers are integers; times and durations are
 // nanoseconds. Nodes are numbers, too, unless the writer is told what they are called.
+//
+// Text for people is made from the same JSON (sim/run/export/brief.h). For that audience alone, the
+// writer calls these functions if a type's namespace declares them. Each may return "" for the
+// default.
+//
+//   std::string display_name(const T&);     // in all text: "t17"
+//   std::string display_summary(const T&);  // in short counterexamples; it may omit details
+//   std::string display_number(const T*, std::string_view field, uint64_t number);
+//
+// The last one names the unsigned integers in a field of T, including elements and map keys. Its
+// pointer is null, and `const void*` selects every struct of the namespace.
 #pragma once
 
 #include <iterator>
@@ -12,11 +23,19 @@
 
 namespace ordain {
 
+enum class JsonUse : uint8_t { data, text, short_text };
+
+// Starts a string that is printed without quotes. U+FDD0 is reserved for internal use.
+inline constexpr std::string_view kLabelMark = "\xEF\xB7\x90";
+
 // What nodes are called by whoever reads what is written.
 class NodeNames {
  public:
   virtual ~NodeNames() = default;
   virtual std::string name(NodeId node) const = 0;
+  virtual JsonUse json_use() const { return JsonUse::data; }
+  // Returns a protocol's text with these names in it.
+  virtual std::string sentence(std::string_view text) const { return std::string(text); }
 };
 
 class JsonWriter {
@@ -24,7 +43,10 @@ class JsonWriter {
   // Neither is owned. Lists that are longer than `longest` lose their beginning.
   explicit JsonWriter(std::string& out, const NodeNames* names = nullptr,
                       size_t longest = kEverything)
-      : out_(out), names_(names), longest_(longest) {}
+      : out_(out),
+        names_(names),
+        longest_(longest),
+        use_(names == nullptr ? JsonUse::data : names->json_use()) {}
   static constexpr size_t kEverything = ~size_t{0};
 
   void begin_object() { open('{'); }
@@ -43,6 +65,18 @@ class JsonWriter {
   void string(std::string_view text);    // escaped; bytes that are not UTF-8 become U+FFFD
   void number(std::string_view digits);  // a JSON number, as it is spelled
   void node(NodeId node);                // null for none
+  void duration(int64_t ns);
+  void moment(int64_t ns);
+
+  JsonUse use() const { return use_; }
+  bool label(const std::string& text);  // writes nothing and returns false if it is empty
+  struct NumberNames {
+    std::string (*name)(std::string_view field, uint64_t number) = nullptr;
+    std::string_view field{};
+    uint32_t depth = 0;  // of objects; the names apply at 1
+  };
+  // Sets the names for the next object, and returns the earlier ones for the caller to restore.
+  NumberNames exchange_number_names(const NumberNames& names);
 
   template <class T>
   void field(std::string_view name, const T& value);
@@ -61,7 +95,9 @@ class JsonWriter {
   std::string& out_;
   const NodeNames* names_;
   size_t longest_;
+  JsonUse use_;
   bool comma_ = false;
+  NumberNames numbers_;
 };
 
 template <class T>
@@ -106,10 +142,34 @@ struct WriteField {
   JsonWriter& out;
   void operator()(std::string_view name, const auto& value) const { out.field(name, value); }
 };
+
+template <class T>
+concept HasDisplayName = !std::is_arithmetic_v<T> && requires(const T& value) {
+  std::string(display_name(value));
+};
+template <class T>
+concept HasDisplaySummary = std::is_class_v<T> && requires(const T& value) {
+  std::string(display_summary(value));
+};
+template <class T>
+concept HasDisplayNumber = requires(const T* owner) {
+  std::string(display_number(owner, std::string_view(), uint64_t{}));
+};
+
+template <class T>
+std::string number_in(std::string_view field, uint64_t number) {
+  return std::string(display_number(static_cast<const T*>(nullptr), field, number));
+}
 }  // namespace detail
 
 template <class T>
 void write_json(JsonWriter& out, const T& value) {
+  if constexpr (detail::HasDisplaySummary<T>) {
+    if (out.use() == JsonUse::short_text && out.label(std::string(display_summary(value)))) return;
+  }
+  if constexpr (detail::HasDisplayName<T>) {
+    if (out.use() != JsonUse::data && out.label(std::string(display_name(value)))) return;
+  }
   if constexpr (WritesJson<T>) {
     value.write_json(out);
   } else if constexpr (std::is_same_v<T, bool>) {
@@ -126,8 +186,10 @@ void write_json(JsonWriter& out, const T& value) {
     out.node(value);
   } else if constexpr (detail::IsId<T>::value) {
     out.unsigned_integer(value.value);
-  } else if constexpr (std::is_same_v<T, Duration> || detail::IsMoment<T>::value) {
-    out.integer(value.ns);
+  } else if constexpr (std::is_same_v<T, Duration>) {
+    out.duration(value.ns);
+  } else if constexpr (detail::IsMoment<T>::value) {
+    out.moment(value.ns);
   } else if constexpr (std::is_convertible_v<const T&, std::string_view>) {
     out.string(value);
   } else if constexpr (std::is_same_v<T, std::monostate>) {
@@ -141,6 +203,12 @@ void write_json(JsonWriter& out, const T& value) {
     write_json(out, value.first);
     write_json(out, value.second);
     out.end_array();
+  } else if constexpr (DescribedStruct<T> && detail::HasDisplayNumber<T>) {
+    const JsonWriter::NumberNames outer = out.exchange_number_names({&detail::number_in<T>});
+    out.begin_object();
+    for_each_field(value, detail::WriteField{out});
+    out.end_object();
+    out.exchange_number_names(outer);
   } else if constexpr (DescribedStruct<T>) {
     out.begin_object();
     for_each_field(value, detail::WriteField{out});

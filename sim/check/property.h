@@ -100,6 +100,8 @@ class Report {
   void add(Violation violation, std::string_view signature = "");
   // Says of the violation that was just kept where it is: "k3".
   void locate(const std::string& where) { violations_.back().reason.insert(0, where + ": "); }
+  // Adds a clause to the reason of violations()[index].
+  void append_to_reason(size_t index, const std::string& clause);
   void probe(std::string_view name) { ++probes_[std::string(name)]; }
   // Lists a probe that only the run itself reveals, even if it is never reached.
   void declare_probe(std::string_view name) { probes_[std::string(name)]; }
@@ -134,6 +136,7 @@ class Report {
 enum class Lifecycle : uint8_t { started, crashed, restarted };
 
 class StateInvariant;
+struct FinalState;
 
 class Property {
  public:
@@ -190,6 +193,9 @@ class Property {
   // Of a pending goal: whether it waits only for checks that follow the recovery. A scenario's
   // deadline is for the recovery, so these checks always get a grace period.
   virtual bool is_exempt_from_deadline() const { return false; }
+  // Called at the end of a run that has violated this property (final_state.h). Returns a clause
+  // for the reason, with details that facts cannot carry, or "". It cannot change the verdict.
+  virtual std::string diagnose_violation(const FinalState& /*state*/) const { return ""; }
 };
 
 // Implements clone() for a copyable property: struct P : PropertyOf<P> {...}. Base is a property

@@ -133,9 +133,14 @@ struct WriteWords {
 template <class F>
 void write_fact(JsonWriter& out, const Fact& fact) {
   const F fields = fact.as<F>();
+  if constexpr (HasDisplaySummary<F>) {
+    if (out.use() == JsonUse::short_text && out.label(std::string(display_summary(fields)))) return;
+  }
+  if constexpr (HasDisplayNumber<F>) out.exchange_number_names({&number_in<F>});
   out.begin_object();
   for_each_field(fields, WriteWords{out, fact.type->field_names.data()});
   out.end_object();
+  if constexpr (HasDisplayNumber<F>) out.exchange_number_names({});
 }
 
 template <class F, template <class...> class List, class... Field>

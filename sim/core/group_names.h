@@ -13,15 +13,18 @@ namespace ordain {
 class GroupNames final : public NodeNames {
  public:
   // The groups are not owned.
-  GroupNames(const Groups& groups, uint16_t group) : groups_(groups), group_(groups[group]) {}
+  GroupNames(const Groups& groups, uint16_t group, JsonUse use = JsonUse::data)
+      : groups_(groups), group_(groups[group]), use_(use) {}
 
   std::string name(NodeId node) const override { return groups_.name(group_.outside(node)); }
   // A sentence of the group's protocol with these names in it.
-  std::string sentence(std::string_view text) const;
+  std::string sentence(std::string_view text) const override;
+  JsonUse json_use() const override { return use_; }
 
  private:
   const Groups& groups_;
   const Group& group_;
+  JsonUse use_;
 };
 
 }  // namespace ordain

@@ -68,4 +68,8 @@ class Transaction {
   uint32_t count_ = 0;
 };
 
+// Returns "read k2=7 k3, write k3=1". If it `has_results`, a read of nothing is "k3=initial".
+std::string transaction_text(const Transaction& transaction, bool has_results);
+std::string display_name(const Transaction& transaction);
+
 }  // namespace ordain

@@ -6,6 +6,7 @@
 
 #include <compare>
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "protocols/mapreduce/job/tasks.h"
@@ -21,6 +22,7 @@ struct BlockId {
   friend constexpr auto operator<=>(const BlockId&, const BlockId&) = default;
   BOOST_DESCRIBE_CLASS(BlockId, (), (attempt, number), (), ())
 };
+std::string display_name(const BlockId& id);
 
 // Where a block is to be had: most of these have it.
 struct Block {

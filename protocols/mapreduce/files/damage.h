@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string>
 
+#include "protocols/mapreduce/display.h"
 #include "sim/base/describe.h"
 #include "sim/core/durable.h"
 

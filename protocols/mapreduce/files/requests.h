@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 
+#include "protocols/mapreduce/display.h"
 #include "sim/base/describe.h"
 #include "sim/base/encode.h"
 

@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "protocols/mapreduce/display.h"
 #include "sim/base/describe.h"
 
 namespace ordain::mapreduce {

@@ -23,6 +23,7 @@ struct BlockId {
   friend constexpr auto operator<=>(const BlockId&, const BlockId&) = default;
   BOOST_DESCRIBE_CLASS(BlockId, (), (kind, of, partition, piece), (), ())
 };
+std::string display_summary(const BlockId& id);
 
 struct PartitionId {
   uint32_t dataset = 0;

@@ -22,6 +22,7 @@ struct Reference {
   Bytes last;                    // the last result itself
   Counts accumulators;
   Findings findings{};
+  std::vector<Bytes> elements{};  // by action: those that `results` outlines
 };
 
 // Everything that was counted, by name.

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "protocols/sharding/facts.h"
 #include "sim/base/node_bits.h"
@@ -111,5 +112,7 @@ struct Found {
   int64_t value = 0;
   BOOST_DESCRIBE_CLASS(Found, (), (key, value), (), ())
 };
+
+std::string display_summary(const Held& held);
 
 }  // namespace ordain::ring_store

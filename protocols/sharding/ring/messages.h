@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "protocols/sharding/ring/membership.h"
@@ -143,5 +144,10 @@ struct RingRecord {
   bool ready = false;
   BOOST_DESCRIBE_CLASS(RingRecord, (), (ring, ready), (), ())
 };
+
+std::string display_summary(const Put& put);
+std::string display_summary(const Write& write);
+
+std::string display_number(const Put* owner, std::string_view field, uint64_t number);
 
 }  // namespace ordain::ring_store

@@ -13,6 +13,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "sim/base/small_map.h"
@@ -47,5 +48,9 @@ struct Siblings {
   bool add(const Version& version);
   bool merge(const Siblings& other);
 };
+
+std::string display_summary(const Siblings& siblings);
+
+std::string display_name(const Clock& clock);  // "<c1:2 c3:1>"
 
 }  // namespace ordain::ring_store

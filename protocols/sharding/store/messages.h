@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <string>
 
 #include "protocols/commit/versions.h"
 #include "protocols/sharding/store/config.h"
@@ -63,5 +64,8 @@ struct ChangeDone {
   uint64_t number = 0;
   BOOST_DESCRIBE_CLASS(ChangeDone, (), (number), (), ())
 };
+
+std::string display_summary(const Configuration& configuration);
+std::string display_summary(const Handover& handover);
 
 }  // namespace ordain::sharded_store

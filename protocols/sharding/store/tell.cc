@@ -5,6 +5,7 @@
 #include "protocols/commit/facts.h"
 #include "protocols/commit/tell.h"
 #include "protocols/sharding/store/facts.h"
+#include "protocols/sharding/store/messages.h"
 #include "sim/check/by_node.h"
 
 namespace ordain::sharded_store {
@@ -52,6 +53,18 @@ std::string tell(const FactEvent& event) {
       (fact.is<commit::RolledBack>() &&
        fact.as<commit::RolledBack>().reason != commit::Reason::deadlock);
   return routine ? "" : commit::tell(event);
+}
+
+std::string display_summary(const Configuration& configuration) {
+  const Move& move = configuration.move;
+  const std::string number = "number " + std::to_string(configuration.placement.number);
+  if (move.keys.empty()) return number;
+  return number + ", " + keys_of(move.keys.first, move.keys.end) + " to " + name_of(move.to);
+}
+
+std::string display_summary(const Handover& handover) {
+  const commit::KeyRange& keys = handover.next.move.keys;
+  return keys_of(keys.first, keys.end) + " with " + display_summary(handover.cargo);
 }
 
 }  // namespace ordain::sharded_store

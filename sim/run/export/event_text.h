@@ -28,6 +28,7 @@ std::string node_list(const std::vector<NodeId>& nodes, const Names& names,
                       std::string_view separator = " ");  // "n1 n2"; shortened
 // Describes a partition that has sides or two ends: "separates n1 n2 | n4; n3 reaches every side".
 std::string separation_text(const FaultNote& note, const Names& names);
+std::string drop_cause_text(const TraceEvent& drop);  // "partition", "sender stopped"
 bool is_wipe(const TraceEvent& event);
 
 // Returns valid UTF-8 with a blank for each control character and line separator.

@@ -36,7 +36,9 @@ class Names {
   std::string node(NodeId node) const { return groups_.name(node); }  // "n1", "c1", "shard2.n1"
   std::string timer(NodeId node, uint8_t timer) const;
   // For the nodes in a group's messages, facts and states. Refers to these names.
-  GroupNames inside(uint16_t group) const { return {groups_, group}; }
+  GroupNames inside(uint16_t group, JsonUse use = JsonUse::data) const {
+    return {groups_, group, use};
+  }
 
  private:
   Groups groups_;
