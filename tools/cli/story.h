@@ -19,7 +19,7 @@ class Story {
   // it shows operations and log lines only just before a violation.
   Story(const Names& names, Tell tell, Palette palette, bool shows_messages = false)
       : narrator_(names, {std::move(tell), nullptr, nullptr, shows_messages,
-                          names.groups().is_cluster_file()}),
+                          names.groups().is_cluster_file(), shows_messages}),
         palette_(palette),
         has_real_servers_(names.groups().is_cluster_file()),
         shows_messages_(shows_messages && !has_real_servers_) {}

@@ -1,5 +1,7 @@
 #include "sim/run/export/narrator.h"
 
+#include <algorithm>
+
 #include "sim/base/text.h"
 #include "sim/core/vector_clock.h"
 #include "sim/fault/maintenance.h"
@@ -34,7 +36,8 @@ std::string_view topic_of(const TraceEvent& event) {
 }  // namespace
 
 std::string TimelineEntry::text_with_fields(size_t limit) const {
-  return fields.empty() ? text : text + ": " + shortened(fields, limit);
+  const std::string all = deferred_fields ? deferred_fields() : fields;
+  return all.empty() ? text : text + ": " + shortened(all, limit);
 }
 
 std::optional<TimelineEntry> Narrator::take(const TraceEvent& event, Importance least) {
@@ -60,7 +63,14 @@ std::optional<TimelineEntry> Narrator::entry(const TraceEvent& event, Importance
   if (event.kind == EventKind::fact) describe_fact(event, out);
   if (out.importance < least) return std::nullopt;
   if (out.text.empty()) out.text = event_sentence(event, names_);
-  if (is_message_event(event.kind)) out.fields = payload_text(event, names_);
+  if (!is_message_event(event.kind)) return out;
+  // Clients and services parse their messages, which makes those too large to keep.
+  if (phrases_.defers_fields &&
+      std::max(event.node.value, event.peer.value) < names_.groups()[0].servers) {
+    out.deferred_fields = [event, &names = names_] { return payload_text(event, names); };
+  } else {
+    out.fields = payload_text(event, names_);
+  }
   return out;
 }
 

@@ -41,6 +41,7 @@ struct TimelineEntry {
   Payload message;                    // the whole message, for front ends that print it as JSON
   OpPhase outcome = OpPhase::invoke;  // of an operation
   bool sent = true;                   // false if the operation failed before it was sent
+  std::function<std::string()> deferred_fields{};  // if set, it replaces `fields`
 
   // Returns the sentence, followed by at most `limit` bytes of the fields.
   std::string text_with_fields(size_t limit = 160) const;
@@ -54,6 +55,8 @@ struct FactPhrases {
   std::function<bool(const FactEvent&)> is_milestone = nullptr;
   bool shows_messages = false;  // the servers are programs, which report no facts
   bool hides_packets = false;   // the messages are packets, which are details even then
+  // Formats the messages between servers only on demand. The entries then refer to the names.
+  bool defers_fields = false;
 };
 
 class Narrator {

@@ -32,7 +32,8 @@ TimelineRow gap_row(uint64_t omitted) {
 void RoutineSummary::add(const TimelineEntry& entry) {
   if (entry.kind != EventKind::operation) {
     Repeats& repeats = repeats_[std::string(entry.topic)];
-    repeats = {repeats.times + 1, entry.event, entry.text_with_fields(kSummarisedFields)};
+    ++repeats.times;
+    repeats.last = entry;
   } else if (entry.outcome == OpPhase::failed) {
     ++(entry.sent ? failed_[entry.topic] : unsent_);
   } else {
@@ -47,7 +48,7 @@ void RoutineSummary::merge(const RoutineSummary& later) {
   for (const auto& [function, times] : later.failed_) failed_[function] += times;
   for (const auto& [topic, more] : later.repeats_) {
     Repeats& repeats = repeats_[topic];
-    repeats = {repeats.times + more.times, more.event, more.last};
+    repeats = {repeats.times + more.times, more.last};
   }
 }
 
@@ -64,7 +65,8 @@ std::vector<std::string> RoutineSummary::parts() const {
   std::multimap<uint64_t, std::string> by_event;
   for (const auto& [topic, repeats] : repeats_) {
     const std::string similar = " (last of " + std::to_string(repeats.times) + " similar)";
-    by_event.emplace(repeats.event, repeats.last + (repeats.times == 1 ? "" : similar));
+    by_event.emplace(repeats.last.event, repeats.last.text_with_fields(kSummarisedFields) +
+                                             (repeats.times == 1 ? "" : similar));
   }
   for (auto& [event, text] : by_event) out.push_back(std::move(text));
   return out;

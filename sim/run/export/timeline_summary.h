@@ -25,8 +25,7 @@ class RoutineSummary {
  private:
   struct Repeats {
     uint64_t times = 0;
-    uint64_t event = 0;  // of the last one
-    std::string last;
+    TimelineEntry last;
   };
   uint64_t ok_ = 0, unsent_ = 0, indeterminate_ = 0;
   std::map<std::string_view, uint64_t> failed_;  // by function
