@@ -15,6 +15,7 @@ struct Claim {
   std::string contradiction{};  // " after the write of 220 had completed", or ", which ..."
   std::optional<Time> since{};  // the acknowledgement of the last update that the observation lacks
   uint64_t lost = 0;            // acknowledged elements
+  std::string server{};         // that answered the operation, if it is known
 
   std::string text() const { return observation + contradiction; }
 };

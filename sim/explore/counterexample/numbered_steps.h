@@ -87,9 +87,10 @@ struct NumberedSteps {
   std::vector<HealedState> at_healing{};     // with `liveness`: the servers that are up
   bool delays_messages = false;              // overrides do, as after shrinking by steps
   std::vector<std::string> overdue_nodes{};  // overrides make a timer of these nodes overdue
-  std::string headline{};    // the failure and its circumstances in one sentence (headline.h)
-  Violation violation{};     // of this run, with its witnesses
-  bool of_programs = false;  // the servers are programs
+  std::string headline{};        // the failure and its circumstances in one sentence (headline.h)
+  Violation violation{};         // of this run, with its witnesses
+  bool of_programs = false;      // the servers are programs
+  std::string violating_node{};  // the name of `violation.node` in this run
 
   std::string length() const;  // "17 steps", "4 steps, then 528 after healing"
   bool empty() const { return ending.empty(); }
