@@ -29,8 +29,10 @@ void Client::on_start(Ctx& ctx) {
   if (started_) ctx.fact(ClientExited{});
 }
 
-void Client::on(const Frame& frame, NodeId /*from*/, Ctx& ctx) {
+void Client::on(const Frame& frame, NodeId from, Ctx& ctx) {
   if (!host_.accepts(frame, ctx.config(), ctx)) return;
+  if (!ctx.config().is_client(from))
+    operations_.servers().received(ctx.config().name(from), frame.packet.kind);
   carry_out(host_.step({.packets = {frame.packet}}, ctx), ctx);
 }
 
@@ -89,7 +91,12 @@ void Client::carry_out(const ProgramOutput& output, Ctx& ctx) {
   }
   for (const ProgramOutput::Piece& piece : output.pieces) {
     record(piece.text, ctx);
-    for (const Packet& packet : piece.packets) host_.route(packet, ctx.config(), ctx);
+    for (const Packet& packet : piece.packets) {
+      const std::optional<NodeId> to = ctx.config().node_at(packet.to);
+      if (to && !ctx.config().is_client(*to))
+        operations_.servers().sent(ctx.config().name(*to), packet.kind);
+      host_.route(packet, ctx.config(), ctx);
+    }
   }
   if (host_.is_running()) return;
   record("\n", ctx);

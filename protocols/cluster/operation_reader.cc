@@ -175,6 +175,7 @@ OpEvent OperationReader::invoke(const Datum& event) {
                     "different values of \"process\"",
                 "still_open");
   }
+  servers_.invoke(invoked_);
   return own_operation(OpPhase::invoke, invoked_, std::move(call));
 }
 
@@ -198,6 +199,7 @@ OpEvent OperationReader::complete(const Datum& event, OpPhase phase) {
   call.error = member_of(event, "error");
   call.is_final = call.is_final || is_marked_final(event);
   call.text = call_text(call, has_result);
+  servers_.complete(open.mapped().number, phase, call);
   return own_operation(phase, open.mapped().number, std::move(call));
 }
 

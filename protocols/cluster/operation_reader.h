@@ -4,6 +4,7 @@
 #include <map>
 #include <string>
 
+#include "protocols/cluster/answering_servers.h"
 #include "sim/check/named_call.h"
 #include "sim/core/operation.h"
 
@@ -13,6 +14,7 @@ class OperationReader {
  public:
   // Throws NodeError for `well_formed`, whose reason lacks the client's name.
   OpEvent read(const std::string& line);
+  AnsweringServers& servers() { return servers_; }  // needs the packets between the lines
 
  private:
   struct Open {
@@ -26,6 +28,7 @@ class OperationReader {
   std::map<check::Value, uint64_t> threads_;           // likewise
   std::map<std::string, check::Value> first_objects_;  // of the keys with names such as "register"
   uint64_t invoked_ = 0;
+  AnsweringServers servers_;
 };
 
 }  // namespace ordain::cluster

@@ -103,14 +103,16 @@ void Client::on_timer(Timer timer, Ctx& ctx) {
     if (awaited_.empty()) invoke_final(ctx);
     return;
   }
+  const std::string server = ctx.config().roster.name(ctx.config().server_of(ctx.self()));
   if (reply_lacked_id_) {
-    const std::string server = ctx.config().roster.name(ctx.config().server_of(ctx.self()));
     throw NodeError("well_formed",
                     "the field \"in_reply_to\" of " + server + "'s reply to " + awaited_ +
                         " is missing or no integer; expected the request's msg_id, " +
                         std::to_string(msg_id_),
                     awaited_ + "_ok.in_reply_to");
   }
+  call_.servers = {server};
+  call_.is_answered = false;
   give_up(Datum::keyword("net-timeout"), ctx);
 }
 
@@ -163,6 +165,8 @@ void Client::on(const Message& reply, NodeId from, Ctx& ctx) {
     reply_lacked_id_ = true;
   }
   if (id != msg_id_) return;
+  call_.servers = {ctx.config().roster.name(from)};
+  call_.is_answered = true;
   if (reply.type() == "error") return take_error(reply.body(), ctx);
   const Datum result = checked_result(ctx.config().workload, awaited_, call_, reply);
   if (ctx.config().is_thorough()) check_integers(awaited_, reply);

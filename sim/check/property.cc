@@ -27,6 +27,9 @@ void Report::add(Violation violation, std::string_view signature) {
   if (groups_ != nullptr) {
     const GroupNames names(*groups_, group_);
     violation.reason = names.sentence(violation.reason);
+    for (std::string* part : {&violation.claim.observation, &violation.claim.contradiction}) {
+      *part = names.sentence(*part);
+    }
     if (!violation.pending.empty()) violation.pending = names.sentence(violation.pending);
     if (violation.node.valid()) violation.node = (*groups_)[group_].outside(violation.node);
   }

@@ -205,6 +205,11 @@ class StepPrinter {
 
 }  // namespace
 
+std::string headline_with_details(const NumberedSteps& steps) {
+  const std::string& reason = steps.violation.reason;
+  return steps.headline + reason.substr(std::min(reason.find('\n'), reason.size()));
+}
+
 std::string counterexample_text(const NumberedSteps& steps, const std::string& remark,
                                 const Palette& palette, StepDetail detail) {
   if (steps.empty()) return "";  // an interrupt came before they were recorded
@@ -212,17 +217,20 @@ std::string counterexample_text(const NumberedSteps& steps, const std::string& r
   return wrapped(palette, "Counterexample (" + about + "):") + steps_text(steps, palette, detail);
 }
 
-// Every step of a shrunk safety violation may matter, so it is cut only if it is far too long.
+// Every step of a native protocol's shrunk safety violation may matter, so it is cut only if it is
+// far too long. Programs shrink less.
 std::string steps_text(const NumberedSteps& steps, const Palette& palette, StepDetail detail) {
   if (detail == StepDetail::full) return StepPrinter(steps, palette, detail).print();
   constexpr size_t kCutLines = 58, kWholeLines = 98;  // with the heading, 60 and 100
-  size_t room = steps.liveness ? kCutLines : kWholeLines;
+  constexpr size_t kProgramLines = 36;
+  const size_t cut = steps.of_programs && !steps.liveness ? kProgramLines : kCutLines;
+  size_t room = steps.liveness || steps.of_programs ? cut : kWholeLines;
   for (size_t most = steps.steps.size();; most = std::min(most - 1, room)) {
     const NumberedSteps shown = steps.only(most_relevant(steps.ratings(), most));
     std::string out = StepPrinter(shown, palette, detail).print();
     const auto lines = static_cast<size_t>(std::count(out.begin(), out.end(), '\n'));
     if (lines <= room || most == 0) return out;
-    room = kCutLines;
+    room = cut;
   }
 }
 

@@ -67,7 +67,8 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
                         ? labelled(palette, "undecided", runs)
                         : labelled(palette, "violated",
                                    palette.paint(Colour::bold, violation.property) + " " + runs);
-  out += labelled(palette, "", violation.reason);
+  out += labelled(palette, "",
+                  saved.steps.of_programs ? headline_with_details(saved.steps) : violation.reason);
   out += labelled(palette, "",
                   palette.paint(Colour::dim, "fingerprint " + hex64(violation.fingerprint)));
   if (!saved.repro.empty()) out += labelled_command(palette, "reproduce", failure.again);

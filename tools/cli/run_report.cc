@@ -19,16 +19,20 @@ namespace {
 constexpr size_t kAllListed = 7;
 constexpr size_t kListedOfMore = 5;
 
-std::string violation_text(const Violation& violation, const Names& names, const Palette& palette) {
-  const std::string& group = names.groups()[violation.group].name;
-  const std::string at = violation.node.valid() ? " on " + names.node(violation.node)
-                         : group.empty()        ? ""
-                                                : " in " + group;
+std::string violation_text(const Violation& own, const RunReport& report, const Palette& palette) {
+  const NumberedSteps* shown = report.shown;
+  if (shown != nullptr && shown->violation.property != own.property) shown = nullptr;
+  const Violation& violation = shown != nullptr ? shown->violation : own;
+  const std::string& group = report.names.groups()[violation.group].name;
+  const std::string node = shown != nullptr   ? shown->violating_node
+                           : own.node.valid() ? report.names.node(own.node)
+                                              : "";
+  const std::string at = !node.empty() ? " on " + node : group.empty() ? "" : " in " + group;
   return labelled(palette, "violated",
                   palette.paint(Colour::bold, violation.property) + at + " at " +
                       format_seconds(violation.time.ns) + ", event " +
                       std::to_string(violation.event)) +
-         labelled(palette, "", violation.reason) +
+         labelled(palette, "", shown != nullptr ? headline_with_details(*shown) : own.reason) +
          labelled(palette, "",
                   palette.paint(Colour::dim, "fingerprint " + hex64(violation.fingerprint)));
 }
@@ -137,7 +141,7 @@ std::string findings_text(const RunReport& report, const Palette& palette) {
   const std::vector<Violation>& violations = report.result.violations;
   std::string out;
   for (const Violation& violation : violations) {
-    out += violation_text(violation, report.names, palette);
+    out += violation_text(violation, report, palette);
   }
   out += labelled_command(palette, "reproduce", report.replay);
   if (report.why != nullptr) out += labelled(palette, "why", report.why->cause);
@@ -177,9 +181,21 @@ std::string why_text(const ToldWhy& why, const std::string& timeline, const Pale
          steps_text(why.counterexample.highlights(), palette);
 }
 
+std::string verified_row(const RunReport& report, const Palette& palette) {
+  if (!report.verified) return "";
+  return labelled(palette, "verified",
+                  report.scenario.nodes.subject() == TestSubject::workload
+                      ? "determinism check: a cold start and a copy match step by step"
+                  : report.scenario.nodes.is_cluster_file()
+                      ? "determinism check: two processes of each node match step by step"
+                      : "determinism check: 2 of 2 reruns match event by event");
+}
+
 std::string statistics_text(const RunReport& report, const Palette& palette) {
   const RunResult& result = report.result;
   std::string out = old_rules_row(report.scenario, palette);
+  if (report.shows_other_run)
+    return out + report.workload_statistics + verified_row(report, palette);
   const auto add = [&](const char* label, const std::string& text) {
     if (!text.empty()) out += labelled(palette, label, text);
   };
@@ -204,13 +220,7 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
   add("probes", counts_text(result.probes));
   add("coverage", missed_probes(result.probes));
   if (!report.live) add("digest", result.digest.hex());
-  if (report.verified) {
-    add("verified", report.scenario.nodes.subject() == TestSubject::workload
-                        ? "determinism check: a cold start and a copy match step by step"
-                    : report.scenario.nodes.is_cluster_file()
-                        ? "determinism check: two processes of each node match step by step"
-                        : "determinism check: 2 of 2 reruns match event by event");
-  }
+  out += verified_row(report, palette);
   if (report.prediction != nullptr) out += report.prediction->text(palette);
   return out;
 }
@@ -222,6 +232,7 @@ RunReport report_of(const api::RunOutcome& run, const std::string& again,
   RunReport out{run.scenario, run.result, run.names, false, again, run.unsent_operations};
   out.conclusion = run.conclusion;
   out.planted = run.mutants;
+  if (run.steps.of_programs) out.shown = &run.steps;
   if (run.cause) out.why = &*run.cause;
   if (run.cause && !as_run.empty()) out.without = without_command(*run.cause, as_run);
   return out;

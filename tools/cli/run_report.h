@@ -43,6 +43,9 @@ struct RunReport {
   std::string workload_statistics = {};  // lines that follow the count of operations
   Conclusion conclusion = conclude(scenario, result);
   std::string seed_token = {};  // if one selected the run, which its numeric seed does not repeat
+  // The counterexample of programs. Its violation, with the headline, replaces the result's own.
+  const NumberedSteps* shown = nullptr;
+  bool shows_other_run = false;  // `shown` is of the shrunk run, so the text omits most statistics
 
   bool expected() const { return scenario.expect.met(result.verdict, result.violations); }
 };

@@ -32,6 +32,7 @@ Colour colour_of(EventKind kind, bool liveness_stop) {
 }  // namespace
 
 void Story::take(const TraceEvent& event) {
+  if (has_real_servers_ || shows_messages_) headline_.take(event);
   const bool is_own_line = event.kind == EventKind::log && !is_notable_remark(event);
   if (has_real_servers_ && (is_own_line || is_completion(event))) {
     if (recent_.size() == kRecentEvents) recent_.pop_front();
@@ -61,13 +62,13 @@ std::string Story::text(const Violation* violation) const {
     }
   }
   for (const TimelineEntry& entry : last_) out += entry_lines(entry, palette_);
-  if (!has_real_servers_ || violation == nullptr) return out;
+  if (violation == nullptr || !(has_real_servers_ || shows_messages_)) return out;
   const std::vector<TraceEvent> recent = select_events(*violation, recent_);
   if (!recent.empty()) out += "\nThe relevant operations and log lines before the violation:\n";
   for (const TraceEvent& event : recent) {
     out += entry_lines(narrator_.entry(event).value_or(TimelineEntry{}), palette_);
   }
-  return out;
+  return out + "\n" + labelled(palette_, "summary", headline_.text(*violation, names_));
 }
 
 std::string entry_lines(const TimelineEntry& entry, const Palette& palette) {

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "sim/explore/counterexample/headline.h"
 #include "sim/run/export/timeline_summary.h"
 #include "tools/cli/terminal.h"
 
@@ -18,7 +19,8 @@ class Story {
   // With `shows_messages` (FactPhrases), the last entries are never summarised. Of real servers,
   // it shows operations and log lines only just before a violation.
   Story(const Names& names, Tell tell, Palette palette, bool shows_messages = false)
-      : narrator_(names, {std::move(tell), nullptr, nullptr, shows_messages,
+      : names_(names),
+        narrator_(names, {std::move(tell), nullptr, nullptr, shows_messages,
                           names.groups().is_cluster_file(), shows_messages}),
         palette_(palette),
         has_real_servers_(names.groups().is_cluster_file()),
@@ -29,6 +31,8 @@ class Story {
   std::string text(const Violation* violation = nullptr) const;
 
  private:
+  const Names& names_;
+  Headline headline_;
   Narrator narrator_;
   TimelineCondenser condenser_;
   Palette palette_;

@@ -32,6 +32,10 @@ std::optional<Value> written(const Operation& op, Verb verb) {
   return std::nullopt;
 }
 
+Proof proof_of(Claim claim, std::string words = "", std::vector<uint32_t> witnesses = {}) {
+  return {claim.text(), std::move(words), std::move(witnesses), std::move(claim)};
+}
+
 class Prover {
  public:
   Prover(const History& history, uint32_t failing)
@@ -109,17 +113,18 @@ Proof Prover::never_written() const {
     if (op->outcome != Outcome::Failed || op->key != failing_.key ||
         op->invoke > failing_.complete || written(*op, verb_of(op->f)) != read_)
       continue;
-    return {completed_read_text(client(failing_), failing_) + ", which only a failed " + op->f +
-                " had tried to store",
-            "Every write of " + value + " is recorded as failed, the last being " +
-                name(index_of(*op)) +
-                ". Either it took effect nevertheless, or its outcome was unknown, as after a "
-                "timeout, and the client must record it as info.",
-            {index_of(*op)}};
+    return proof_of(
+        {completed_read_text(client(failing_), failing_),
+         ", which only a failed " + op->f + " had tried to store"},
+        "Every write of " + value + " is recorded as failed, the last being " +
+            name(index_of(*op)) +
+            ". Either it took effect nevertheless, or its outcome was unknown, as after a "
+            "timeout, and the client must record it as info.",
+        {index_of(*op)});
   }
-  return {completed_read_text(client(failing_), failing_) + ", which no client had written",
-          "No write of " + value + " was invoked before this read returned.",
-          {}};
+  return proof_of(
+      {completed_read_text(client(failing_), failing_), ", which no client had written"},
+      "No write of " + value + " was invoked before this read returned.");
 }
 
 // An operation that wrote another value, invoked after every write of this one was over, and known
@@ -142,10 +147,10 @@ std::optional<Proof> Prover::overwritten(const Value& initial) const {
   const Operation& shown = at(reader == kNone ? writer : reader);
   const std::string old = brief(failing_.result);
   const std::string now = brief(*written(at(writer), verb_of(at(writer).f)));
-  Proof proof;
-  proof.claim = completed_read_text(client(failing_), failing_) + " after " +
-                (reader == kNone ? "the write of " + now + " had completed"
-                                 : client(shown) + " had read " + now);
+  Proof proof = proof_of({completed_read_text(client(failing_), failing_),
+                          " after " + (reader == kNone ? "the write of " + now + " had completed"
+                                                       : client(shown) + " had read " + now)});
+  if (shown.complete_time != Operation::kNoTime) proof.parts.since = Time{shown.complete_time};
   proof.words =
       last_writer_ == kNone
           ? "The value " + brief(plain(initial)) + " was only the initial one. Then "
@@ -189,13 +194,12 @@ std::optional<Proof> Prover::taken_element() const {
   const std::string element = brief(failing_.result);
   const std::string claim = client(failing_) + " removed " + element;
   if (put == 0)
-    return Proof{claim + ", which no client had added",
-                 "No operation that adds it was invoked before this one returned.",
-                 {}};
-  return Proof{claim + " after " + client(at(taken.back())) + " had removed it",
-               "The element was added at most " + times(put) + ", but removed " +
-                   times(taken.size() + 1) + ", previously by " + name(taken.back()) + ".",
-               {taken.back()}};
+    return proof_of({claim, ", which no client had added"},
+                    "No operation that adds it was invoked before this one returned.");
+  return proof_of({claim, " after " + client(at(taken.back())) + " had removed it"},
+                  "The element was added at most " + times(put) + ", but removed " +
+                      times(taken.size() + 1) + ", previously by " + name(taken.back()) + ".",
+                  {taken.back()});
 }
 
 }  // namespace

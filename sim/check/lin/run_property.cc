@@ -6,6 +6,7 @@
 #include "sim/check/checker_time.h"
 #include "sim/check/lin/explain.h"
 #include "sim/check/lin/proof.h"
+#include "sim/check/named_call.h"
 
 namespace ordain::check::lin {
 namespace {
@@ -43,6 +44,16 @@ std::vector<uint64_t> events_of_proof(const Proof& proof, const History& history
   return out;
 }
 
+Violation violation_at(const OpRecord& at, std::string_view property, std::string why,
+                       std::vector<uint64_t> witnesses, Claim claim = {}) {
+  Violation out{std::string(property), std::move(why), at.event, at.time, at.client};
+  out.witnesses = std::move(witnesses);
+  out.claim = std::move(claim);
+  const NamedCall* call = named_call(at.op);
+  if (call != nullptr && call->is_answered) out.claim.server = call->servers.back();
+  return out;
+}
+
 }  // namespace
 
 void RunProperty::on_operation(const OpRecord& record, ordain::Report& report) {
@@ -56,7 +67,10 @@ void RunProperty::on_operation(const OpRecord& record, ordain::Report& report) {
       if (checker_.ok() && !checker_.complete(id, said.value)) {
         const History history = recorded();
         const std::optional<Proof> proof = prove_last_response(history, options_);
-        if (proof) violated(report, proof->claim, record, events_of_proof(*proof, history, heard_));
+        if (!proof) break;
+        report.add(violation_at(record, name(), proof->claim,
+                                events_of_proof(*proof, history, heard_), proof->parts),
+                   said.f);
       }
       break;
     case OpPhase::failed:
@@ -76,9 +90,7 @@ void RunProperty::on_operation(const OpRecord& record, ordain::Report& report) {
 // The function tells kinds of failure apart.
 void RunProperty::violated(ordain::Report& report, std::string why, const OpRecord& at,
                            std::vector<uint64_t> witnesses) const {
-  Violation violation{std::string(name()), std::move(why), at.event, at.time, at.client};
-  violation.witnesses = std::move(witnesses);
-  report.add(std::move(violation), said_by(at).f);
+  report.add(violation_at(at, name(), std::move(why), std::move(witnesses)), said_by(at).f);
 }
 
 // What was heard, as one history; an event's position is its place in heard_.
@@ -103,6 +115,7 @@ History RunProperty::recorded() const {
     if (said.phase == OpPhase::indeterminate) continue;
     open.erase(id);
     op.complete = at;
+    op.complete_time = heard_[at].time.ns;
     op.outcome = said.phase == OpPhase::ok ? Outcome::Ok : Outcome::Failed;
     if (op.outcome == Outcome::Ok) op.result = std::move(said.value);
   }

@@ -7,6 +7,7 @@
 #include "sim/check/conclusion/successes.h"
 #include "sim/check/named_call.h"
 #include "sim/check/verdict/check_isolation.h"
+#include "sim/check/verdict/claims.h"
 
 namespace ordain::check::verdict {
 namespace {
@@ -70,11 +71,17 @@ Ruling workload_violation(const Judgement& judged, const TestPlan& plan) {
   if ((is_counter || (is_set && found.name == "lost")) && !has_final_read(history, plan)) {
     return Ruling::too_few_results(kNoFinalReads);
   }
-  return Ruling::violation(found.cycle, is_set || plan.workload == "kafka" ? found.name : "",
-                           is_set       ? set_reason(history, found)
-                           : is_counter ? counter_reason(history, found.cycle.back())
-                           : plan.workload == "unique-ids" ? duplicate_id_reason(history, found)
-                                                           : found.explanation);
+  Ruling out =
+      Ruling::violation(found.cycle, is_set || plan.workload == "kafka" ? found.name : "",
+                        is_set       ? set_reason(history, found)
+                        : is_counter ? counter_reason(history, found.cycle.back())
+                        : plan.workload == "unique-ids" ? duplicate_id_reason(history, found)
+                                                        : found.explanation);
+  out.claim = claim_of(judged, out.related);
+  if (out.claim.lost > 1) {
+    out.reason += "; it lacks " + std::to_string(out.claim.lost) + " acknowledged elements in all";
+  }
+  return out;
 }
 
 // Returns a further line for an anomaly that Maelstrom allows in all of the plan's models.
@@ -107,6 +114,7 @@ Ruling isolation_ruling(const Judgement& judged, const TestPlan& plan) {
       Ruling::violation(found->transactions, model,
                         found->name() + " violates " + model + ": " + found->explanation + legend);
   out.reason += stricter_than_maelstrom(found->kind, plan);
+  out.claim = claim_of(*found, judged.history);
   out.plain_reason =
       (found->cycles.size() == 1 ? "transaction " + isolation::reasons_of(found->cycles.front())
                                  : found->explanation) +
@@ -235,6 +243,16 @@ Ruling cluster_consistency(const Judgement& judged) {
                                  anomaly.name + ": " + readable_explanation(anomaly.explanation));
   if (judged.explanation && judged.explanation->proof)
     out.related = judged.explanation->proof->witnesses;
+  out.claim = claim_of(judged, out.related);
+  if (out.claim.lost > 0) {  // the elements that are present explain nothing
+    const auto line = [&](uint32_t i) { return std::to_string(judged.history.operations[i].line); };
+    out.operations = anomaly.cycle;
+    out.reason = anomaly.name + ": " + out.claim.text() + "\nThe first of them is added on line " +
+                 line(out.related.front()) +
+                 " of the history, and missed by the operation on line " +
+                 line(anomaly.cycle.back()) + ".";
+    return out;
+  }
   std::vector<std::string> times;
   for (const uint32_t index : anomaly.cycle) {
     if (index >= judged.history.operations.size()) continue;

@@ -94,6 +94,9 @@ void Recording::report(const Ruling& ruling, std::string_view property, Report& 
   }
   for (const size_t index : shown) violation.witnesses.push_back(records_[index].event);
   violation.plain_reason = ruling.plain_reason;
+  violation.claim = ruling.claim;
+  const NamedCall& call = *named_call(at.op);
+  if (call.is_answered && !ruling.operations.empty()) violation.claim.server = call.servers.back();
   out.add(std::move(violation), ruling.signature);
 }
 

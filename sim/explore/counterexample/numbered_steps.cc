@@ -49,6 +49,7 @@ void write_numbered_step(const NumberedStep& step, std::string_view time_name, J
   out.field(time_name, step.time);
   if (!step.node.empty()) out.field("node", step.node);
   out.field("text", step.text);
+  if (!step.servers.empty()) out.field("servers", step.servers);
   if (step.kind == EventKind::deliver) {
     out.field("message", step.message);
     out.field("fields", step.fields);
@@ -123,6 +124,7 @@ void NumberedSteps::write(JsonWriter& out, std::string_view time_name) const {
   out.end_array();
   out.field("liveness", liveness);
   out.field("ending", ending);
+  out.field("headline", headline);
   if (delays_messages) out.field("delays_messages", true);
   if (!overdue_nodes.empty()) out.field("overdue_nodes", overdue_nodes);
   if (liveness) {

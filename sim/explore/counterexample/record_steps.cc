@@ -6,6 +6,7 @@
 
 #include "sim/base/interrupted.h"
 #include "sim/base/text.h"
+#include "sim/explore/counterexample/headline.h"
 #include "sim/explore/counterexample/late_timers.h"
 #include "sim/explore/counterexample/step_collector.h"
 #include "sim/explore/counterexample/step_fields.h"
@@ -25,7 +26,8 @@ void throw_if_stopped(const RecordStepsOptions& options) {
 
 // Simulates up to the end of the step that violates the property. A property may report that late.
 void collect_steps(Run& run, const Violation& violation, const RecordStepsOptions& options,
-                   LateTimers& timers, StepCollector& collector, StepFolder& folder) {
+                   LateTimers& timers, StepCollector& collector, StepFolder& folder,
+                   Headline& headline) {
   const bool folds = options.phrases.shows_messages && !options.phrases.hides_packets;
   const auto is_wanted = [&](const Violation& other) {
     return other.fingerprint == violation.fingerprint && other.event == violation.event;
@@ -38,6 +40,7 @@ void collect_steps(Run& run, const Violation& violation, const RecordStepsOption
         trace.count() > violation.event || std::any_of(found.begin(), found.end(), is_wanted);
     const StepCollector::Call taken{call, violates, timers.take_step(run.world())};
     folds ? folder.take_call(trace.events(), taken) : collector.take_call(trace.events(), taken);
+    for (const TraceEvent& event : trace.events()) headline.take(event);
     if (violates || !more) return folder.flush();
     throw_if_stopped(options);
     trace.forget_events();
@@ -148,7 +151,7 @@ bool takes_part(NodeId node, const std::vector<TracedStep>& traced) {
 // The reason of a program's failure goes on with its last output, which the steps have too.
 std::string ending_of(const Violation& violation, const FactPhrases& phrases) {
   const std::string sentence = violation_sentence(violation);
-  return phrases.hides_packets ? sentence.substr(0, sentence.find('\n')) : sentence;
+  return phrases.shows_messages ? sentence.substr(0, sentence.find('\n')) : sentence;
 }
 
 }  // namespace
@@ -163,7 +166,12 @@ NumberedSteps record_steps(const RunSpec& spec, uint64_t seed, const Violation& 
   StepCollector collector(violation, names, phrases);
   LateTimers timers(spec);
   StepFolder folder(violation, names.groups(), collector);
-  collect_steps(run, violation, options, timers, collector, folder);
+  Headline headline(spec.groups[violation.group].leader);
+  collect_steps(run, violation, options, timers, collector, folder, headline);
+  out.headline = headline.text(violation, names);
+  out.violation = violation;
+  if (violation.node.valid()) out.violating_node = names.node(violation.node);
+  out.of_programs = phrases.shows_messages;
   out.count = collector.count();
   out.after_healing = collector.after_healing();
   out.idle_timers = collector.idle_timers();

@@ -1,5 +1,6 @@
 #include "sim/explore/counterexample/selector.h"
 
+#include <map>
 #include <set>
 #include <tuple>
 
@@ -30,25 +31,52 @@ std::string without_clock_times(std::string line) {
   return line;
 }
 
-// Real servers have no steps of their own, so each entry is one event. The last few operations on
-// the failing key and the last few different log lines give the context.
+// Returns the facts of real servers that give a failure its context: the latest of each kind and
+// server. Of the start-up only the leader counts, and only a leader can step down.
+std::set<uint64_t> informative_facts(const std::vector<TracedStep>& steps) {
+  std::map<std::pair<NodeId, std::string_view>, uint64_t> latest;
+  std::set<NodeId> leaders;
+  for (const TracedStep& step : steps) {
+    const TraceEvent& event = step.trigger;
+    if (event.kind == EventKind::crash) leaders.erase(event.node);
+    if (event.kind != EventKind::fact) continue;
+    const std::string_view name = event.fact.type->name;
+    if (name == "elected") leaders.insert(event.node);
+    if (name == "stepped_down" && leaders.erase(event.node) == 0) continue;
+    const bool at_startup = step.number == 0 && steps.back().number > 0;
+    if (!at_startup || name == "elected") latest[{event.node, name}] = event.number;
+  }
+  std::set<uint64_t> out;
+  for (const auto& [kind, event] : latest) out.insert(event);
+  return out;
+}
+
+// Real servers have no steps of their own, so each entry is one event. The last few different log
+// lines give the context. So do the last operations on the failing key, unless the witnesses
+// already contradict each other.
 void rate_single_events(const Violation& violation, std::vector<TracedStep>& steps) {
-  constexpr size_t kContext = 8, kRecent = 4, kSuspectFaults = 20;
+  constexpr size_t kContext = 8, kShortContext = 3, kRecent = 4, kSuspectFaults = 20;
   const check::NamedCall* failing = check::named_call(steps.back().trigger.op);
   if (steps.back().trigger.number != violation.event) failing = nullptr;
+  const bool has_proof = std::any_of(steps.begin(), steps.end() - 1, [](const TracedStep& step) {
+    return step.is_witness && is_completion(step.trigger);
+  });
+  const size_t most_operations = has_proof ? 0 : failing != nullptr ? kContext : kShortContext;
+  const size_t most_lines = failing != nullptr ? kShortContext : kContext;
+  const std::set<uint64_t> facts = informative_facts(steps);
   size_t operations = 0, faults = 0, shown = 0;
   std::set<std::pair<NodeId, std::string>> logged;
   for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
     const TraceEvent& event = step->trigger;
-    bool matters = true;
+    bool matters = event.kind != EventKind::fact || facts.contains(event.number);
     if (event.kind == EventKind::operation) {
       const check::NamedCall* call = check::named_call(event.op);
       const bool other_key = call != nullptr && failing != nullptr && call->key != failing->key;
-      matters = !other_key && ++operations <= kContext;
+      matters = !other_key && ++operations <= most_operations;
     } else if (event.kind == EventKind::log && !is_notable_remark(event)) {
       const bool at_startup = failing != nullptr && step->number == 0;
       const std::string& line = event.payload.as<LogLine>().text;
-      matters = !at_startup && logged.size() < kContext &&
+      matters = !at_startup && logged.size() < most_lines &&
                 logged.emplace(event.node, without_clock_times(line)).second;
     }
     step->relevance = !matters             ? Relevance::idle
@@ -88,7 +116,13 @@ void rate_by_content(const Groups& groups, const FactPhrases& phrases,
     }
     // A program wakes up after each of its file changes and sends.
     const bool wakes = phrases.shows_messages && trigger.kind == EventKind::timer;
-    if (wakes && step.effects.empty() && step.drops.empty()) step.relevance = Relevance::idle;
+    // The harness's own timers report facts without a sentence, such as the cue for faults.
+    const auto is_internal = [&](const TraceEvent& event) {
+      return event.kind == EventKind::fact && !step.sends && !has_sentence(event);
+    };
+    if (wakes && step.drops.empty() &&
+        std::all_of(step.effects.begin(), step.effects.end(), is_internal))
+      step.relevance = Relevance::idle;
     if (is_notable(trigger) ||
         std::any_of(step.effects.begin(), step.effects.end(), is_buggify_remark)) {
       raise_to(Relevance::fault, step);

@@ -1,6 +1,7 @@
 #include "sim/explore/counterexample/step_summary.h"
 
 #include "sim/base/text.h"
+#include "sim/check/named_call.h"
 #include "sim/explore/counterexample/step_fields.h"
 #include "sim/explore/counterexample/step_wording.h"
 #include "sim/run/export/event_sentence.h"
@@ -8,6 +9,13 @@
 
 namespace ordain {
 namespace {
+
+std::vector<std::string> servers_of_step(const TracedStep& step) {
+  const auto effect = std::find_if(step.effects.begin(), step.effects.end(), is_completion);
+  const check::NamedCall* call =
+      check::named_call(effect == step.effects.end() ? step.trigger.op : effect->op);
+  return call == nullptr ? std::vector<std::string>() : call->servers;
+}
 
 class StepSummariser {
  public:
@@ -31,10 +39,11 @@ class StepSummariser {
     reports = meaning_of(step);
     const bool has_meaning = !reports.empty();
     out.summary = headline_of(step, is_last, out);
+    out.servers = servers_of_step(step);
     // A client's step is its operation.
     if (has_meaning && reports[0].kind == "op" && step.numbered && !is_notable(step.trigger)) {
       out.summary = reports[0].text;
-      if (kind == EventKind::deliver) {
+      if (kind == EventKind::deliver && out.servers.empty()) {
         out.summary += " on " + out.message + " from " + names_.node(step.trigger.peer);
       }
       reports.erase(reports.begin());

@@ -1,6 +1,7 @@
 #include "sim/run/export/event_sentence.h"
 
 #include "sim/base/text.h"
+#include "sim/check/named_call.h"
 #include "sim/core/vector_clock.h"
 #include "sim/fault/fault_spec.h"
 #include "sim/fault/maintenance.h"
@@ -118,7 +119,9 @@ std::string crash_predicate(const TraceEvent& event, const Names& names) {
   if (is_liveness_stop(event)) return "is stopped for the liveness check";
   if (event.note && event.note->is_exit) return "exits";
   if (event.detail != 0) return "is killed";
-  if (event.note && names.groups()[0].naming.loses_power) return "loses power";
+  if (names.groups()[0].naming.loses_power) {
+    return event.note ? "loses power" : "is stopped after its failure";
+  }
   if (event.b == 0) return "crashes";
   const std::string part = event.a == 0 ? "" : std::to_string(event.b) + " of ";
   return "crashes and loses " + part + count(event.a + event.b, "unsynced record");
@@ -181,9 +184,17 @@ std::string log_text(const TraceEvent& event) {
   return single_line(shortened(event.payload.as<LogLine>().text, kLongestLogLine));
 }
 
+std::string servers_phrase(const OpEvent& op) {
+  const check::NamedCall* call = check::named_call(op);
+  if (call == nullptr || call->servers.empty()) return "";
+  return (call->is_answered ? " on " : " with no response from ") +
+         shortened(join(call->servers, ", "), 80);
+}
+
 std::string operation_predicate(const OpEvent& op) {
   if (op.phase == OpPhase::invoke) return "invokes " + operation_text(op);
-  return "completes " + operation_text(op) + " (" + std::string(enum_name(op.phase)) + ")";
+  return "completes " + operation_text(op) + " (" + std::string(enum_name(op.phase)) + ")" +
+         servers_phrase(op);
 }
 
 }  // namespace

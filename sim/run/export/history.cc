@@ -65,6 +65,7 @@ void write_json_line(const HistoryLine& line, std::string& text) {
     write_value(out, line.error);
   }
   if (line.exact) out.field("exact", true);
+  if (!line.server.empty()) out.field("node", line.server);
   if (line.initial) {
     out.key("initial");
     write_value(out, *line.initial);
@@ -92,6 +93,7 @@ void write_history_edn(const HistoryLine& line, std::string& out) {
   if (line.is_final) out += ", :final? true";
   if (!line.error.is_nil()) out += ", :error " + line.error.edn();
   if (line.exact) out += ", :exact true";
+  if (!line.server.empty()) out += ", :node " + check::Value(line.server).edn();
   if (line.initial) out += ", :initial " + line.initial->edn();
   if (line.eventual) out += ", :consistency :eventual";
   if (line.test.is_map()) out += ", :ordain/check " + line.test.edn();

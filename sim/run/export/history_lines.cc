@@ -155,6 +155,7 @@ class HistoryLines {
       line.exact = call->exact;
       line.is_final = call->is_final;
       line.error = call->error;
+      if (!call->servers.empty()) line.server = call->servers.back();
       if (lines_ == 0 && stores_.size() == 1 && store.test.is_map()) {
         line.test = call->key.is_nil() ? store.test
                                        : store.test.with(check::Value::keyword("keys"),

@@ -1,7 +1,8 @@
 // The passes for real servers, whose replays take seconds. Any change alters the rest of such a
 // run, and the clients choose their own operations. So these passes only remove faults and clients,
-// move faults to the start, and end the run early.
+// move faults to the start, try other seeds, and end the run early.
 #include <algorithm>
+#include <set>
 
 #include "sim/explore/shrink/noise.h"
 #include "sim/explore/shrink/passes.h"
@@ -9,6 +10,8 @@
 
 namespace ordain::shrinking {
 namespace {
+
+constexpr uint64_t kManyOperations = 60;
 
 Duration time_at(const Value& object, const char* key) {
   return duration_of(object.find(key)).value_or(Duration{});
@@ -29,6 +32,56 @@ void end_after_violation(Search& search, Duration slack) {
   std::vector<Value> faults = faults_of(tree);
   std::erase_if(faults, [&](const Value& fault) { return time_at(fault, "at").ns > violated.ns; });
   search.insist(with_faults(std::move(tree), std::move(faults)));
+}
+
+bool is_long_before_healing(const Search& search) {
+  return search.trial().size.operations > kManyOperations &&
+         search.trial().violation.time.ns < time_at(search.best(), "duration").ns;
+}
+
+// Returns the fault's keys, apart from those that only place it.
+std::string kind_of_listed_fault(Value fault) {
+  for (const char* key : {"at", "for", "crash_point", "loss_seed", "name", "id"}) fault.erase(key);
+  std::string out;
+  for (const auto& key : fault.keys) out += key.name;
+  return out;
+}
+
+// Tries the last fault of each kind alone, at the start of a short run. These replays are cheap,
+// and a success makes all further ones so.
+void try_short_runs(Search& search, Duration start) {
+  constexpr size_t kMostKinds = 3;
+  constexpr Duration kLongestFault = seconds(3), kAftermath = seconds(2);
+  if (!is_long_before_healing(search)) return;
+  const std::vector<Value>& all = faults_of(search.best());
+  std::set<std::string> kinds;
+  std::vector<Value> candidates;
+  for (size_t i = all.size(); i-- > 0 && candidates.size() < kMostKinds;) {
+    Value fault = all[i];
+    if (time_at(fault, "at") <= start || !kinds.insert(kind_of_listed_fault(fault)).second)
+      continue;
+    fault.set("at", duration_value(start));
+    const Time end = Time{start.ns} + std::min(time_at(fault, "for"), kLongestFault) + kAftermath;
+    candidates.push_back(ending_after(with_faults(search.best(), {fault}),
+                                      std::min(end, search.trial().violation.time)));
+  }
+  if (search.first_of(candidates)) end_after_violation(search, {});
+}
+
+// A race occurs at a random moment, which is earlier with some other seed.
+void try_other_seeds(Search& search) {
+  constexpr uint64_t kOtherSeeds = 12;
+  // A failure that needs several faults rarely recurs in another schedule.
+  if (faults_of(search.best()).size() > 1) return;
+  search.keep_seed(false);
+  const uint64_t first = seed_of(search.best());
+  for (uint64_t i = 1; i <= kOtherSeeds && is_long_before_healing(search); ++i) {
+    Value tree = search.best();
+    set_seed(tree, first + i);
+    const uint64_t operations = search.trial().size.operations;
+    const auto is_shorter = [&](const Trial& trial) { return trial.size.operations < operations; };
+    if (search.attempt_if(std::move(tree), is_shorter)) end_after_violation(search, {});
+  }
 }
 
 // Most failures need one fault, and most often one of the last.
@@ -92,6 +145,8 @@ bool run_server_passes(Search& search) {
   search.begin_pass("quiet network", 1);
   if (const auto quiet = without_noise(search.best(), noise_kinds())) search.attempt(*quiet);
   search.begin_pass("drop faults", 1);
+  try_short_runs(search,
+                 duration_of(search.best().at_pointer("/config/aim_from")).value_or(first_fault));
   keep_one_fault(search);
   drop_faults(search);
   const bool minimal = !search.cut_short();
@@ -104,6 +159,8 @@ bool run_server_passes(Search& search) {
   try_other_moments(search, first_fault);
   search.begin_pass("truncate", 1);
   end_after_violation(search, {});
+  search.begin_pass("earlier", 1);
+  try_other_seeds(search);
   return minimal;
 }
 

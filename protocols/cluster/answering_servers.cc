@@ -1,0 +1,51 @@
+#include "protocols/cluster/answering_servers.h"
+
+#include <utility>
+
+namespace ordain::cluster {
+namespace {
+
+bool carries_data(PacketKind kind) {
+  return kind == PacketKind::data || kind == PacketKind::datagram;
+}
+
+}  // namespace
+
+void AnsweringServers::sent(const std::string& server, PacketKind kind) {
+  if (carries_data(kind) || kind == PacketKind::syn) traffic_[server].request = ++clock_;
+}
+
+void AnsweringServers::received(const std::string& server, PacketKind kind) {
+  if (carries_data(kind)) traffic_[server].response = ++clock_;
+}
+
+void AnsweringServers::invoke(uint64_t operation) { invocations_[operation] = ++clock_; }
+
+void AnsweringServers::complete(uint64_t operation, OpPhase phase, check::NamedCall& call) {
+  const uint64_t invoked = invocations_.extract(operation).mapped();
+  const uint64_t previous = std::exchange(last_completion_, ++clock_);
+  std::map<uint64_t, std::string> tried, answered, pushed;  // by moment
+  for (const auto& [server, latest] : traffic_) {
+    const bool is_tried = latest.request > invoked;
+    if (is_tried) tried[latest.request] = server;
+    if (latest.response > invoked) (is_tried ? answered : pushed)[latest.response] = server;
+  }
+  if (tried.empty()) answered = std::move(pushed);  // a subscriber sends no request
+
+  const bool is_concurrent = !invocations_.empty() || previous > invoked;
+  if (is_concurrent && tried.size() != 1) {
+    // A success follows its response, and earlier responses belong to earlier completions.
+    answered.erase(answered.begin(), answered.lower_bound(previous));
+    if (phase != OpPhase::ok || answered.size() != 1) return;
+  } else if (phase != OpPhase::ok && !tried.empty() &&
+             traffic_[tried.rbegin()->second].response < invoked) {
+    call.servers = {tried.rbegin()->second};  // any other server has only redirected the client
+    return;
+  }
+  call.is_answered = !answered.empty();
+  for (auto& [moment, server] : call.is_answered ? answered : tried) {
+    call.servers.push_back(std::move(server));
+  }
+}
+
+}  // namespace ordain::cluster

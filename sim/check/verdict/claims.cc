@@ -1,0 +1,120 @@
+#include "sim/check/verdict/claims.h"
+
+#include <map>
+#include <set>
+
+#include "sim/base/text.h"
+#include "sim/check/named_call.h"
+#include "sim/check/packed_list.h"
+
+namespace ordain::check::verdict {
+namespace {
+
+std::string claimed_value(const Value& value) { return shortened(value.edn(), 40); }
+
+// Returns "c1's final read".
+std::string claimed_call(const History& history, const Operation& op) {
+  return history.client(op.process) + "'s " +
+         call_text({op.f, op.key, op.argument, {}, op.is_final}, false);
+}
+
+// Returns the elements that `read` has, and those that other operations may have removed.
+std::set<Value> accounted_elements(const History& history, const Operation& read) {
+  std::set<Value> out;
+  for (const Operation& op : history.operations) {
+    if (op.key != read.key || op.outcome == Outcome::Failed) continue;
+    const Verb verb = verb_of(op.f);
+    if (verb == Verb::Dequeue) out.insert(op.result);
+    if (verb == Verb::Remove || verb == Verb::Delete) out.insert(op.argument);
+    if (verb != Verb::Drain && &op != &read) continue;
+    const Value list = unpacked_list(op.outcome == Outcome::Ok ? op.result : op.argument);
+    out.insert(list.items().begin(), list.items().end());
+  }
+  return out;
+}
+
+// Counts the elements that were acknowledged before a read or a drain began, and that it lacks.
+Claim loss_claim(const History& history, const Operation& read, std::vector<uint32_t>& witnesses) {
+  constexpr size_t kListed = 3;
+  const std::vector<Operation>& all = history.operations;
+  const std::set<Value> accounted = accounted_elements(history, read);
+  std::set<Value> acknowledged;
+  std::map<uint32_t, uint32_t> lost;  // operations by the position of their completion
+  for (uint32_t i = 0; i < all.size(); ++i) {
+    const Operation& op = all[i];
+    const Verb verb = verb_of(op.f);
+    const bool adds = verb == Verb::Add || verb == Verb::Broadcast || verb == Verb::Enqueue;
+    if (!adds || op.key != read.key || op.outcome != Outcome::Ok || op.complete > read.invoke)
+      continue;
+    if (acknowledged.insert(op.argument).second && !accounted.contains(op.argument))
+      lost[op.complete] = i;
+  }
+  if (lost.empty()) return {};
+  std::vector<std::string> listed;
+  for (auto each = lost.begin(); each != lost.end() && listed.size() <= kListed; ++each) {
+    listed.push_back(listed.size() < kListed ? claimed_value(all[each->second].argument) : "...");
+  }
+  const uint32_t first = lost.begin()->second, last = lost.rbegin()->second;
+  witnesses.insert(witnesses.end(), {first, last});
+  const std::string from = format_seconds(all[first].complete_time);
+  const std::string to = format_seconds(all[last].complete_time);
+  return {claimed_call(history, read),
+          " lacks " + std::to_string(lost.size()) + " of " + std::to_string(acknowledged.size()) +
+              (acknowledged.size() == 1 ? " element (" : " elements (") + join(listed, ", ") +
+              "), acknowledged " + (from == to ? "at " : "between " + from + " and ") + to,
+          Time{all[last].complete_time}, lost.size()};
+}
+
+Claim linearization_claim(const Judgement& judged, const lin::Explanation& why,
+                          std::vector<uint32_t>& witnesses) {
+  if (why.proof) return why.proof->parts;
+  const Operation& op = judged.history.operations[why.failing];
+  if (judged.state_model == Model::Set && verb_of(op.f) == Verb::Read) {
+    if (Claim loss = loss_claim(judged.history, op, witnesses); loss.lost > 0) return loss;
+  }
+  const bool is_plain = op.result == op.argument && !op.result.is_nil();
+  return {claimed_call(judged.history, op) + " got " + (is_plain ? "ok" : claimed_value(op.result)),
+          ", although a valid order of the earlier operations leaves the state " +
+              claimed_value(why.state)};
+}
+
+}  // namespace
+
+Claim claim_of(const Judgement& judged, std::vector<uint32_t>& witnesses) {
+  if (judged.explanation) return linearization_claim(judged, *judged.explanation, witnesses);
+  const History& history = judged.history;
+  const Anomaly& found = judged.anomalies.front();
+  for (const isolation::Finding& finding : judged.findings) {
+    if (finding.name() == found.name) return claim_of(finding, history);
+  }
+  const bool has_elements = judged.state_model == Model::Set || judged.state_model == Model::Queue;
+  if (!has_elements || found.cycle.empty()) return {};
+  const Operation& read = history.operations[found.cycle.back()];
+  if (found.name == "unexpected" && !found.element.is_nil()) {
+    return {claimed_call(history, read),
+            " contains " + claimed_value(found.element) + ", which had not been added"};
+  }
+  if (found.name != "lost" || found.cycle.size() < 2) return {};
+  Claim loss = loss_claim(history, read, witnesses);
+  if (loss.lost > 0 || found.element.is_nil()) return loss;
+  const Operation& earlier = history.operations[found.cycle.front()];
+  return {claimed_call(history, read),
+          " lacks " + claimed_value(found.element) + ", which " + history.client(earlier.process) +
+              " had read at " + format_seconds(earlier.complete_time),
+          Time{earlier.complete_time}};
+}
+
+Claim claim_of(const isolation::Finding& found, const History& history) {
+  if (found.cycles.empty()) return {};
+  const std::set<uint32_t> members(found.transactions.begin(), found.transactions.end());
+  std::set<std::string> clients;
+  for (const uint32_t i : members) {
+    if (i < history.operations.size())
+      clients.insert(history.client(history.operations[i].process));
+  }
+  return {std::to_string(members.size()) + " transactions of " +
+          shortened(join({clients.begin(), clients.end()}, ", "), 40) +
+          " form a dependency cycle of the kind " + found.name()};
+}
+
+}  // namespace ordain::check::verdict

@@ -1,0 +1,16 @@
+// States the first anomaly of a test's history in one sentence.
+#pragma once
+
+#include <vector>
+
+#include "sim/check/claim.h"
+#include "sim/check/verdict/check_judgement.h"
+
+namespace ordain::check::verdict {
+
+// Returns an empty claim if the anomaly's own explanation is as short. Adds the further operations
+// that the claim mentions to `witnesses`. Requires an anomaly.
+Claim claim_of(const Judgement& judged, std::vector<uint32_t>& witnesses);
+Claim claim_of(const isolation::Finding& found, const History& history);
+
+}  // namespace ordain::check::verdict
