@@ -28,6 +28,7 @@ class Server {
   void on(const Overdue& overdue, NodeId from, Ctx& ctx);
   void on(const StopProgram& stop, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, uint64_t key, Ctx& ctx);
+  void on_liveness_phase(Ctx& ctx) { host_.end_stalls(ctx); }
   void on_kill(Ctx& ctx);
 
   void encode(Encoder& out) const { host_.encode(out); }

@@ -39,6 +39,7 @@ class Server {
   void on_start(Ctx& ctx);
   void on(const Message& message, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, uint64_t key, Ctx& ctx);
+  void on_liveness_phase(Ctx& ctx) { host_.end_stalls(ctx); }
   void on_kill(Ctx& ctx);
 
   void encode(Encoder& out) const;

@@ -42,6 +42,7 @@ struct ProgramMachine {
   uint64_t stuck_writes = 0;
   StallInput stalls{};
   std::vector<uint64_t> stall_strikes{};  // the packed id of the strike behind each request
+  uint64_t last_stall_request = 0;
 };
 
 // The effect with which a host reports that its program has ended by itself. The node then counts

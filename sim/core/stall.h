@@ -27,6 +27,7 @@ BOOST_DESCRIBE_STRUCT(StallSite, (), (call, library, function, offset))
 struct StallRequest {
   friend bool operator==(const StallRequest&, const StallRequest&) = default;
 
+  uint64_t id = 0;  // increases with each request to a node
   StallSite site{};
   uint32_t nth = 1;  // counts the arrivals at the site, in all threads
   Duration shortest{}, longest{};
@@ -35,7 +36,7 @@ struct StallRequest {
 
 // A stall that has begun. A request for `site` and `nth` at the same instant repeats it.
 struct ThreadStall {
-  uint32_t request = 0;  // its index in the step's input
+  uint64_t request = 0;  // its id
   StallSite site{};
   uint32_t nth = 1;
   Duration length{};

@@ -139,6 +139,10 @@ ProgramOutput Host::on_timer(uint64_t key, Ctx& ctx) {
   return step({}, ctx);
 }
 
+void Host::end_stalls(Ctx& ctx) const {
+  if (running_ && stalled_until_ > ctx.monotonic().ns) ctx.set_timer(HostTimer::wake, {});
+}
+
 ProgramOutput Host::kill(Ctx& ctx) {
   ProgramOutput output = step({.kill = true}, ctx);
   for (const ProgramOutput::Piece& piece : output.pieces) store(piece, ctx);

@@ -9,8 +9,9 @@
 
 namespace ordain::shrinking {
 
-void fewer_groups(Search& search);      // groups go, all but the one that is broken
-void truncate(Search& search);          // the run ends with its violation
+void fewer_groups(Search& search);  // groups go, all but the one that is broken
+void truncate(Search& search);      // the run ends with its violation
+void fewer_stalls(Search& search);
 void drop_faults(Search& search);       // whole faults go
 void quiet_network(Search& search);     // noise goes
 void shorter_story(Search& search);     // another seed gets there sooner

@@ -83,7 +83,7 @@ class Search {
   void keep_seed(bool on) { keeps_seed_ = on; }
   // Accepts more operations, events and noise from now on. Clients that choose their own
   // operations get more done when there are fewer faults.
-  void allow_longer_runs() { allows_longer_ = true; }
+  void allow_longer_runs(bool on = true) { allows_longer_ = on; }
   bool is_stopped() const { return options_.stop && options_.stop(); }
   // The pass has used up its part, or there is no budget left.
   bool over();

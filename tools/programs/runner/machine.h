@@ -16,6 +16,7 @@
 #include "tools/programs/runner/host_tmp.h"
 #include "tools/programs/runner/lending.h"
 #include "tools/programs/runner/limits.h"
+#include "tools/programs/runner/mapped_code.h"
 #include "tools/programs/runner/network/network.h"
 #include "tools/programs/runner/os.h"
 #include "tools/programs/runner/runner.h"
@@ -80,6 +81,9 @@ struct Wait {
   bool is_behind_crash_point = false;
   std::optional<uint32_t> shared_value{};  // that a futex had, unless it is private
   int fifo_reader = -1;                    // the descriptor that a parked open() will return
+  bool is_stalled = false;
+  bool is_at_quiet_call = false;  // it is stalled at a call that needs no handler
+  uint64_t breakpoint = 0;        // the address at which it is stalled, if any
 };
 
 // The queries that a thread has made since it last waited or had an effect; see query_loops.h.
@@ -107,6 +111,7 @@ struct Thread {
   QueryLoop loop{};
   int64_t cpu_time = 0;  // virtual
   bool has_spun = false;
+  long last_call = processor::kNoCall;  // at which it has stopped
 };
 
 struct Timer {
@@ -168,6 +173,8 @@ struct Process {
   std::map<int, SignalFile> signal_files{};  // by descriptor; a child does not inherit them
   uint32_t user = 0, user_group = 0;
   std::map<int, EmulatedId> emulated{};  // by descriptor
+  std::vector<MappedCode> code{};        // these two are kept only if Machine::may_stall
+  TrapSignal trap{};
 };
 
 // A request of kernel AIO that has been executed.
@@ -290,6 +297,8 @@ struct Machine {
   std::string why_ended;
   std::optional<int> wait_status;  // of the process whose own end has ended the program
   int stop_signal = 0;             // the last ProgramInput::signal; dying of it is no crash
+  bool may_stall = false;
+  int processors = 1;  // that it reports
   Pacing pacing;
   FailingDisk disk;
   EngineRules rules;
