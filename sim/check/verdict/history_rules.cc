@@ -246,7 +246,7 @@ Ruling cluster_consistency(const Judgement& judged) {
   out.claim = claim_of(judged, out.related);
   if (out.claim.lost > 0) {  // the elements that are present explain nothing
     const auto line = [&](uint32_t i) { return std::to_string(judged.history.operations[i].line); };
-    out.operations = anomaly.cycle;
+    out.operations = {anomaly.cycle.back()};
     out.reason = anomaly.name + ": " + out.claim.text() + "\nThe first of them is added on line " +
                  line(out.related.front()) +
                  " of the history, and missed by the operation on line " +

@@ -26,6 +26,7 @@ bool begins_a_fault(const TraceEvent& event) {
     case EventKind::disk_fault:
       return static_cast<DiskFault>(event.detail) != DiskFault::restored;
     case EventKind::maintenance:
+    case EventKind::stall:
       return true;
     default:
       return event.note != nullptr;

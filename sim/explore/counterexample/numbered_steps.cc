@@ -22,12 +22,10 @@ void write_field_changes(const std::vector<FieldChange>& changes, JsonWriter& ou
   out.end_array();
 }
 
-void write_step_effects(const NumberedStep& step, JsonWriter& out) {
-  write_field_changes(step.changes, out);
-  if (step.omitted_changes > 0) out.field("omitted_changes", step.omitted_changes);
-  out.key("reports");
+void write_step_reports(const char* key, const std::vector<StepReport>& reports, JsonWriter& out) {
+  out.key(key);
   out.begin_array();
-  for (const StepReport& report : step.reports) {
+  for (const StepReport& report : reports) {
     out.begin_object();
     out.field("kind", report.kind);
     out.field("text", report.text);
@@ -56,7 +54,11 @@ void write_numbered_step(const NumberedStep& step, std::string_view time_name, J
     out.field("sent_in", step.sent_in);
   }
   if (!step.late.empty()) out.field("late", step.late);
-  write_step_effects(step, out);
+  write_field_changes(step.changes, out);
+  if (step.omitted_changes > 0) out.field("omitted_changes", step.omitted_changes);
+  write_step_reports("reports", step.reports, out);
+  out.field("summary", step.summary);
+  write_step_reports("key_reports", step.key_reports, out);
   out.end_object();
 }
 
