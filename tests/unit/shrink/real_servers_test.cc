@@ -1,0 +1,45 @@
+// The passes for real servers, on a model of clients that make 30 operations a second.
+#include <gtest/gtest.h>
+
+#include "sim/explore/shrink/passes.h"
+#include "tests/unit/shrink/toy.h"
+
+namespace ordain::shrinking {
+namespace {
+
+// `fails_at` returns the time of the violation in a run that is long enough.
+uint64_t operations_after_shrinking(Duration (*fails_at)(const Value&)) {
+  const auto try_out = [&](const Value& tree, uint64_t) {
+    const Duration end = duration_of(tree.find("duration")).value_or(Duration{});
+    Trial out;
+    out.ending = fails_at(tree) < end ? Ending::same : Ending::none;
+    out.violation.time = Time{fails_at(tree).ns};
+    out.struck = faults_of(tree).size();
+    out.size.operations = static_cast<uint64_t>(30 * end.ns / seconds(1).ns);
+    return out;
+  };
+  const Value start = read_json(R"({"seed": 1, "duration": "20s", "faults": [
+      {"at": "1s", "kill": "n1", "for": "1s"}, {"at": "9s", "isolate": "n2", "for": "5s"}]})",
+                                "toy");
+  const ShrinkOptions options;
+  Search search({try_out, [](const Value&, const RunOptions&) { return RunResult{}; }}, start,
+                try_out(start, 0), options);
+  run_server_passes(search);
+  return search.trial().size.operations;
+}
+
+TEST(ServerPasses, PreferAShortRunWithAFaultToALongOneWithout) {
+  const auto fails_at = [](const Value& tree) {
+    if (!test::names(tree, "isolate")) return seconds(11);
+    return duration_of(faults_of(tree).back().find("at")).value_or(Duration{}) + seconds(1);
+  };
+  EXPECT_EQ(operations_after_shrinking(fails_at), 60U);
+}
+
+TEST(ServerPasses, FindASeedWithAnEarlierRace) {
+  const auto fails_at = [](const Value& tree) { return seconds(seed_of(tree) == 5 ? 1 : 11); };
+  EXPECT_EQ(operations_after_shrinking(fails_at), 30U);
+}
+
+}  // namespace
+}  // namespace ordain::shrinking
