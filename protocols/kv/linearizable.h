@@ -34,7 +34,7 @@ class StrictSerializable
     : public PropertyOf<StrictSerializable, check::isolation::StrictSerializable> {
  public:
   explicit StrictSerializable(const ClientConfig& config)
-      : PropertyOf(config.uses_transactions()) {}
+      : PropertyOf(config.uses_transactions(), config.servers, config.clients) {}
 };
 
 }  // namespace ordain::kv

@@ -54,6 +54,8 @@ struct Violation {
   EventRange cycle{};          // liveness: one turn of a livelock; empty if none was detected
   std::string plain_reason{};  // for students, without technical terms; empty: use `reason`
   Claim claim{};               // about the operation that `event` completes
+  std::string
+      diagnosis{};  // the last clause of `reason`, if Property::diagnose_violation() gave one
 };
 
 enum class UndecidedKind : uint8_t {
@@ -100,8 +102,7 @@ class Report {
   void add(Violation violation, std::string_view signature = "");
   // Says of the violation that was just kept where it is: "k3".
   void locate(const std::string& where) { violations_.back().reason.insert(0, where + ": "); }
-  // Adds a clause to the reason of violations()[index].
-  void append_to_reason(size_t index, const std::string& clause);
+  void add_diagnosis(size_t index, const std::string& clause);  // to violations()[index]
   void probe(std::string_view name) { ++probes_[std::string(name)]; }
   // Lists a probe that only the run itself reveals, even if it is never reached.
   void declare_probe(std::string_view name) { probes_[std::string(name)]; }

@@ -18,7 +18,6 @@ struct Agreement : Hears<Agreement, Decided> {
   struct First {
     Outcome outcome = Outcome::abort;
     NodeId site;
-    uint64_t event = 0;
     // Who it was decides only what a report says.
     void encode(Encoder& out) const { ordain::encode(out, outcome); }
   };

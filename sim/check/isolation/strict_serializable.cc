@@ -65,6 +65,15 @@ void StrictSerializable::finish(Report& report) {
   if (!applies_) return;
   const CheckerTime checking;
   Transactions transactions;
+  transactions.key_prefix = "k";
+  if (clients_ > 0) {
+    transactions.custom_name = [&](uint32_t t) {
+      const OpRecord& record = heard_[t].record;
+      const uint32_t client = record.client.value - servers_ + 1;
+      return "c" + std::to_string(client) + "'s t" +
+             std::to_string((record.op.number - 1) * clients_ + client);
+    };
+  }
   for (const Heard& heard : heard_) {
     Transaction head;
     head.session = heard.session;

@@ -20,6 +20,9 @@ class StrictSerializable : public Property {
       "some order of the transactions explains what each has read, and respects real time"};
   // `applies`: the clients use transactions, and never write a value twice to a key.
   explicit StrictSerializable(bool applies) : applies_(applies) {}
+  // With the size of the cluster, transactions have the names that the commit protocols use.
+  StrictSerializable(bool applies, uint32_t servers, uint32_t clients)
+      : applies_(applies), servers_(servers), clients_(clients) {}
 
   std::string_view name() const override { return kText.name; }
   std::vector<const FactType*> facts() const override { return {}; }
@@ -40,6 +43,7 @@ class StrictSerializable : public Property {
   uint32_t free_session();
 
   bool applies_;
+  uint32_t servers_ = 0, clients_ = 0;
   uint32_t events_ = 0;
   std::vector<Heard> heard_;
   SmallMap<uint64_t, uint32_t> open_;  // by client and number: which of those heard

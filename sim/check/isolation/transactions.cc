@@ -86,6 +86,7 @@ std::string Transactions::value_text(uint32_t key, Token value) const {
 }
 
 std::string Transactions::name(uint32_t t) const {
+  if (custom_name) return custom_name(t);
   std::string text = "T" + std::to_string(t);
   if (transactions_[t].line != 0) text += " (line " + std::to_string(transactions_[t].line) + ")";
   return text;

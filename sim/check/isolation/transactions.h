@@ -86,7 +86,9 @@ class Transactions {
   bool has_real_time = true;  // whether invoked and completed mean anything
   std::string source;         // file name, for messages
   TokenTable tokens;
-  std::map<Token, std::string> initial_texts;  // by key: the initial values other than nil
+  std::map<Token, std::string> initial_texts;          // by key: the initial values other than nil
+  std::string key_prefix{};                            // for key_text()
+  std::function<std::string(uint32_t)> custom_name{};  // replaces name(), if it is set
 
   // Requires: invocations in order; the micro-operations that follow belong to this transaction.
   void begin_transaction(const Transaction& head);
@@ -110,7 +112,7 @@ class Transactions {
   const std::vector<Token>& other_list(Token index) const {
     return other_lists_[static_cast<size_t>(index)];
   }
-  std::string key_text(uint32_t key) const { return tokens.text(keys_[key]); }
+  std::string key_text(uint32_t key) const { return key_prefix + tokens.text(keys_[key]); }
   // What the read of a list gave.
   std::vector<Token> elements(const MicroOp& op) const;
   // The value read or written; of a long list the last few: "3", "[... 7 8 9]".

@@ -40,6 +40,7 @@ struct StorySize {
   uint64_t nodes = 0;
   uint64_t steps = 0;  // as count_steps() has them; 0 in the progress of a pass
   friend bool operator==(const StorySize&, const StorySize&) = default;
+  uint64_t message_faults = 0;  // the part of `faults` that are lost or duplicated messages
 };
 
 struct ShrinkProgress {

@@ -10,5 +10,9 @@ namespace ordain {
 
 // Of an object, without its own braces; cut after `limit` bytes.
 std::string brief(std::string_view json, size_t limit);
+// Of any value, with its braces.
+std::string brief_value(std::string_view json, size_t limit);
+// Returns whether the value is a display name or a summary (sim/base/json_writer.h).
+bool is_label(std::string_view json);
 
 }  // namespace ordain

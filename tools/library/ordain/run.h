@@ -121,6 +121,7 @@ struct NodeState {
   std::string before;            // the state before the last step; empty if that was the start
   std::vector<TraceEvent> step;  // the node's events in that step
   std::shared_ptr<const FileImage> folder{};  // null unless the node runs a program with a disk
+  std::string named_now{}, named_before{};    // both states with display names (JsonUse::text)
 };
 
 // Returns the state of `node` ("n1") at an event, by default the run's last. Throws InputError if
