@@ -22,6 +22,7 @@ class Driver {
       if (is_due && options_.now_and_then) options_.now_and_then(run_.world());
     }
     show_new_events();
+    if (options_.end) options_.end(run_.world());
     return run_.finish();
   }
 

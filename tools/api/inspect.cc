@@ -95,8 +95,10 @@ NodeState inspect(const PreparedRun& prepared, const std::string& node,
     state.before = json_of(walk.run().world(), state.node);
     walk.step();
   }
-  state.now = json_of(walk.run().world(), state.node);
-  state.up = walk.run().world().is_up(state.node);
+  const World& world = walk.run().world();
+  state.now = json_of(world, state.node);
+  state.up = world.is_up(state.node);
+  state.folder = world.table(state.node).program_folder(world.slot(state.node));
   for (const TraceEvent& own : walk.events()) {
     if (own.node == state.node && own.number <= state.event) state.step.push_back(own);
   }

@@ -16,6 +16,15 @@ namespace {
 // Finding a mutant's steps takes two more runs, which would be seconds for a longer run.
 constexpr uint64_t kMostComparedEvents = 100'000;
 
+ProgramFolders folders_of(const World& world) {
+  ProgramFolders out;
+  for (const NodeId node : world.groups().servers()) {
+    auto folder = world.table(node).program_folder(world.slot(node));
+    if (folder) out.emplace(world.groups().name(node), std::move(folder));
+  }
+  return out;
+}
+
 }  // namespace
 
 void set_divergence(RunOutcome& run, std::optional<Divergence> divergence) {
@@ -106,6 +115,8 @@ RunOutcome run(const Registry& registry, const PreparedRun& prepared, const RunO
     options.control.report(
         {"events", world.trace().count(), 0, format_seconds(world.now().ns) + " of virtual time"});
   };
+  if (options.keep_folders)
+    driving.end = [&](const World& world) { out.folders = folders_of(world); };
   driving.has_slow_steps = options.control.progress && prepared.spec.group().runs_programs();
   if (driving.has_slow_steps) options.control.report({"events", 0, 0, "starting the nodes"});
   Activity activity;

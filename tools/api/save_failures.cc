@@ -237,6 +237,7 @@ std::vector<SavedFailure> save_failures(const std::vector<CampaignScenario>& sce
     for (SavedFailure& saved : out) {
       try {
         if (options.shrink) saver.shrink(scenarios[saved.scenario], saved);
+        if (options.on_final && !control.stopped()) options.on_final(saved);
       } catch (const NondeterminismError& error) {
         auto& known = outcome.scenarios[saved.scenario].nondeterministic;
         if (known.empty()) known.emplace_back(saved.failure.first.seed(), error.what());

@@ -75,6 +75,7 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
     out += labelled_command(palette, "original",
                             command_of("replay") + shell_word(saved.original_repro));
   }
+  if (!saved.evidence.empty()) out += labelled_command(palette, "evidence", saved.evidence);
   if (!saved.trouble.empty()) out += labelled(palette, "warning", saved.trouble);
   out += seed_line(failure, palette);
   if (!failure.first.swarm.empty() && saved.steps.empty())  // the steps say what mattered
@@ -172,6 +173,7 @@ void write_failure(JsonWriter& out, const SavedFailure& saved, const FuzzReport&
   if (!failure.first.settings.empty()) out.field("strategy_settings", failure.first.settings);
   out.key("original_repro");
   saved.original_repro.empty() ? out.null() : out.string(saved.original_repro);
+  if (!saved.evidence.empty()) out.field("evidence_folder", saved.evidence);
   if (!saved.trouble.empty()) out.field("trouble", saved.trouble);
   if (!saved.steps.empty()) {
     out.key("counterexample");

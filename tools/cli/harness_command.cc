@@ -27,6 +27,7 @@
 #include "tools/files/write_repro.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/aimed_search.h"
+#include "tools/programs/failure_evidence.h"
 #include "tools/programs/harness_steps.h"
 #include "tools/programs/store_files.h"
 
@@ -65,6 +66,7 @@ class TestCommand {
  private:
   void settle_scenario();
   int one_run();
+  api::FuzzOutcome run_campaign();
   int many_runs();
   std::string describe_seed(const api::FuzzOutcome& campaign,
                             std::optional<programs::TestRun>& test);
@@ -100,6 +102,7 @@ class TestCommand {
   std::optional<OutputFile> scenario_file_;
   std::optional<InterruptDeadline> deadline_;
   std::vector<std::string> output_errors_;
+  std::vector<programs::NodeStack> stacks_;  // of a campaign's failures
 };
 
 TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, std::string typed)
@@ -210,7 +213,13 @@ void TestCommand::examine(programs::TestRun& test) {
   const Registry& registry = bound_registry();
   api::RunOutcome& run = test.run;
   try {
-    if (!options_.is_campaign()) programs::examine_test(registry, test, test_runs());
+    api::TestRuns how = test_runs();
+    how.repros.on_final = [&](api::SavedFailure& saved) {
+      programs::EvidenceOptions evidence{how.control};
+      if (!test.stacks.empty()) evidence.stack = test.stacks.front();
+      programs::keep_evidence(registry, saved, evidence);
+    };
+    if (!options_.is_campaign()) programs::examine_test(registry, test, how);
     if (run.divergence) return;
     if (options_.why && run.violation() != nullptr) {  // explains the run that the report shows
       api::begin_stage(display_.control(), "explaining");
@@ -235,6 +244,7 @@ programs::TestRun TestCommand::simulate(const Scenario& seeded, const Conclusion
   if (!options_.is_campaign()) repeated.emplace();  // a failure is verified and shrunk next
   api::RunOptions how;
   how.keep_trace = files_.wants_trace();
+  how.keep_folders = true;
   how.control = display_.control();
   how.on_start = [&](const Names& names) {
     results_->keep();
@@ -253,6 +263,11 @@ programs::TestRun TestCommand::simulate(const Scenario& seeded, const Conclusion
   write_output([&] { files_.write_data(run.scenario, run.result, run.names); });
   results_->append("timeline.txt", without_colours(story_->text(run.violation())));
   examine(test);
+  const bool has_evidence =
+      campaign != nullptr ? run.violation() != nullptr : !test.saved.evidence.empty();
+  if (run.result.verdict != Verdict::pass && !has_evidence) {
+    write_output([&] { programs::keep_node_files(run, *results_); });
+  }
   programs::write_verdict(test, *results_);
   write_output([&] { files_.write_report(run.scenario, run.result, run.conclusion); });
   display_.finish();
@@ -310,7 +325,9 @@ int TestCommand::one_run() {
     write_test_members(out, test, results_->path());
     out.field("wall_ms", stopwatch_.ms());
   });
-  std::string text = report_text(report, palette_) + results_line();
+  std::string text = report_text(report, palette_);
+  if (!saved.evidence.empty()) text += labelled_command(palette_, "evidence", saved.evidence);
+  text += results_line();
   text.erase(0, text.find_first_not_of('\n'));
   if (passed) text += next_step_line(test, palette_);
   finish(json, output_.quiet ? quiet_text(report, palette_) : text);
@@ -332,7 +349,9 @@ std::string TestCommand::describe_seed(const api::FuzzOutcome& campaign,
   test = simulate(seeded, &campaign.conclusion);
   const uint64_t seed = test->run.result.seed;
   const std::string again = saved != nullptr ? saved->failure.seed_command : seed_command();
-  programs::add_campaign_stacks(bound_registry(), campaign, *test);
+  for (programs::NodeStack& stack : stacks_) {
+    if (stack.seed != seed) test->stacks.push_back(std::move(stack));
+  }
   std::string details = "\n" + stack_paragraphs(*test, results_->path(), palette_) +
                         labelled_command(palette_, "seed " + std::to_string(seed), again);
   if (!test->run.result.undecided.empty()) {
@@ -343,13 +362,28 @@ std::string TestCommand::describe_seed(const api::FuzzOutcome& campaign,
   return details;
 }
 
-int TestCommand::many_runs() {
+api::FuzzOutcome TestCommand::run_campaign() {
+  constexpr size_t kMostStacks = 5;
   api::TestRuns how = test_runs();
   if (!options_.time.empty()) how.time = read_duration("--time", options_.time);
+  size_t failures = 0;
   how.repros.on_saved = [&](const api::SavedFailure& saved) {
+    ++failures;
     if (!output_.quiet && !interrupted()) display_.note(found_notice(saved));
   };
-  api::FuzzOutcome outcome = api::run_tests(bound_registry(), scenario_, how);
+  how.repros.on_final = [&](api::SavedFailure& saved) {
+    // describe_seed() stores this run anyway, and the step cache cannot repeat a runner's limit.
+    if (failures == 1 && saved.failure.is_undecided()) return;
+    const programs::EvidenceOptions evidence{how.control, {}, stacks_.size() < kMostStacks};
+    if (auto stack = programs::keep_evidence(bound_registry(), saved, evidence)) {
+      stacks_.push_back(std::move(*stack));
+    }
+  };
+  return api::run_tests(bound_registry(), scenario_, how);
+}
+
+int TestCommand::many_runs() {
+  api::FuzzOutcome outcome = run_campaign();
   api::set_seed_commands(outcome, typed_);
   display_.finish();
   const ScenarioOutcome& tally = outcome.campaign.scenarios.front();

@@ -180,6 +180,7 @@ void write_repro_members(JsonWriter& out, const api::SavedFailure& saved) {
   if (saved.repro.empty()) return;
   out.field("repro", saved.repro);
   out.field("original_repro", saved.original_repro);
+  if (!saved.evidence.empty()) out.field("evidence_folder", saved.evidence);
   if (!saved.steps.empty()) {
     out.key("counterexample");
     saved.steps.write(out, "virtual_time_ns");

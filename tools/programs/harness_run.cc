@@ -7,13 +7,13 @@
 #include "sim/base/text.h"
 #include "sim/core/output.h"
 #include "sim/disk/disk_effect.h"
-#include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/tally.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/run/export/event_sentence.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
 #include "tools/programs/diagrams.h"
+#include "tools/programs/node_logs.h"
 #include "tools/programs/store_files.h"
 
 namespace ordain::programs {
@@ -43,10 +43,10 @@ class TestObserver {
     if (!is_cluster_ && !results_.path().empty()) diagram_.take(event, *names_);
     if (collector_.figures().has_faults && is_notable(event)) faults_.push_back(event);
     if (event.kind == EventKind::send) count_message(event);
-    if (event.kind == EventKind::log) add_log_line(event);
-    if (is_cluster_ && event.node.valid() && is_notable(event)) {
-      append_line(event, "ordain: " + event_sentence(event, *names_));
-    }
+    if (event.kind == EventKind::log) add_remark(event);
+    if (results_.path().empty()) return;
+    const std::string line = node_log_line(event, *names_);
+    if (!line.empty()) results_.append_log(names_->node(event.node), line);
   }
 
   // Adds the likely cause to the reason of a run that has reached its limit of events.
@@ -95,14 +95,8 @@ class TestObserver {
     if (sent_.size() < kMostMessageTypes || sent_.contains(type)) ++sent_[type];
   }
 
-  void append_line(const TraceEvent& event, const std::string& line) {
-    results_.append_log(names_->node(event.node), line + "\n",
-                        is_cluster_ ? std::optional(event.time) : std::nullopt);
-  }
-
-  void add_log_line(const TraceEvent& event) {
+  void add_remark(const TraceEvent& event) {
     const auto& line = event.payload.as<LogLine>();
-    append_line(event, line.text);
     // The timeline has the remarks about files.
     const bool is_listed = line.remark == Remark::refusal || line.remark == Remark::warning;
     if (!is_listed || remarked_.size() == kMostRemarks) return;
@@ -237,25 +231,6 @@ TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOpt
   observer.write_history(registry, run);
   observer.write_diagrams(run);
   return out;
-}
-
-void add_campaign_stacks(const Registry& registry, const api::FuzzOutcome& campaign,
-                         TestRun& test) {
-  constexpr size_t kMostReruns = 4;
-  std::set<uint64_t> seeds{test.run.result.seed};
-  for (const api::SavedFailure& saved : campaign.failures) {
-    if (seeds.size() > kMostReruns || !has_any_debugger()) return;
-    const RunSummary& first = saved.failure.first;
-    const bool may_have_stack =
-        saved.failure.violation.property == "no_crash" || first.verdict == Verdict::undecided;
-    if (!may_have_stack || !seeds.insert(first.seed()).second) continue;
-    const RunSpec spec =
-        api::prepare(registry, with_choices(campaign.scenarios.front().scenario, registry, first))
-            .spec;
-    if (auto stack = with_stack(first.seed(), [&] { run(spec, first.seed()); })) {
-      test.stacks.push_back(std::move(*stack));
-    }
-  }
 }
 
 void save_violation(const Registry& registry, TestRun& test, const api::ReproOptions& repros) {

@@ -24,7 +24,7 @@ struct TestRun {
   // The distinct remarks that Ordain has added to the nodes' logs, such as refused system calls.
   std::vector<std::string> remarks{};
   RunFigures figures{};
-  std::vector<NodeStack> stacks{};  // the run's own, and those of add_campaign_stacks()
+  std::vector<NodeStack> stacks{};  // the run's own, and those of a campaign's other failures
   api::SavedFailure saved{};        // of a single test
   report::RunPlots plots{};
 
@@ -38,9 +38,6 @@ struct TestRun {
 // folder has the logs and the history so far.
 TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOptions options,
                  ResultsFolder& results, const std::function<void(TestRun&)>& on_result);
-
-// Adds the stacks of a few more crashes and undecided runs, by running their first seeds again.
-void add_campaign_stacks(const Registry& registry, const api::FuzzOutcome& campaign, TestRun& test);
 
 // These two do for a single test what a campaign does for its failures. The first saves a
 // violation as it was found. The second verifies and shrinks it, and throws Interrupted.

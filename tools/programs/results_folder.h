@@ -19,6 +19,8 @@ class ResultsFolder {
   // Creates the folder. An empty `store` means no folder, and the other members then write nothing.
   // Throws InputError.
   ResultsFolder(std::string store, const std::string& name);
+  // Writes into this folder instead, which gets no link and is never removed.
+  explicit ResultsFolder(std::string path) : path_(std::move(path)), kept_(true) {}
   ~ResultsFolder();  // removes all that it has created, unless it holds any data
   ResultsFolder(const ResultsFolder&) = delete;
   ResultsFolder& operator=(const ResultsFolder&) = delete;
@@ -27,8 +29,7 @@ class ResultsFolder {
   // Adds the text to a file, given by its relative path. Nothing is buffered, so that the logs
   // survive any end of the process. A file gets no more text after an error.
   void append(const std::string& file, std::string_view text);
-  // Adds to a node's log. A real server's own timestamps are dates, so its lines get a virtual
-  // time.
+  // Adds to a node's log, after the virtual time if there is one.
   void append_log(const std::string& node, const std::string& text, std::optional<Time> time = {});
   void clear_logs();
   // Keeps the folder, and points STORE/latest to it. The first text does so too.

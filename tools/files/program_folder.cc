@@ -1,0 +1,112 @@
+#include "tools/files/program_folder.h"
+
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <filesystem>
+#include <fstream>
+
+#include "sim/base/error.h"
+#include "sim/base/text.h"
+#include "sim/run/export/event_text.h"
+#include "tools/files/input_files.h"
+#include "tools/files/warnings.h"
+
+namespace ordain {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Shared memory is no part of a disk, and pipes and sockets have no contents.
+bool is_stored_entry(const std::string& path, const FileImage::Inode& inode) {
+  return !path.starts_with(".ordain-shm") && !path.starts_with(".ordain-sockets") &&
+         (S_ISREG(inode.mode) || S_ISDIR(inode.mode) || S_ISLNK(inode.mode));
+}
+
+void write_sparse_copy(const fs::path& path, const FileContents& contents) {
+  std::ofstream out(path, std::ios::binary);
+  for (const auto& [index, bytes] : contents.pages) {
+    out.seekp(static_cast<std::streamoff>(index * FileContents::kPage)) << bytes.view();
+  }
+  out.close();
+  if (!out) throw fs::filesystem_error("", std::error_code(errno, std::generic_category()));
+  fs::resize_file(path, contents.size);
+}
+
+// `first` is the first path of the same inode.
+void write_folder_entry(const fs::path& path, const FileImage::Inode& inode,
+                        const fs::path& first) {
+  const bool is_directory = S_ISDIR(inode.mode);
+  fs::create_directories(is_directory ? path : path.parent_path());
+  if (S_ISLNK(inode.mode)) return fs::create_symlink(inode.target, path);
+  if (path != first) return fs::create_hard_link(first, path);
+  if (!is_directory) write_sparse_copy(path, inode.contents);
+  fs::permissions(path, static_cast<fs::perms>((inode.mode & 0755) | (is_directory ? 0700 : 0600)));
+}
+
+}  // namespace
+
+void require_unused_folder(const std::string& to, const std::string& node) {
+  const fs::path path = fs::path(to) / node;
+  std::error_code error;
+  const fs::file_status status = fs::symlink_status(path, error);
+  if (!fs::exists(status) || (fs::is_directory(status) && fs::is_empty(path, error))) return;
+  throw InputError("--output", Problem{"", "\"" + path.string() + "\" already exists", "",
+                                       "remove it, or choose another folder"});
+}
+
+std::vector<std::string> write_program_folders(const FoldersByNode& folders, const std::string& to,
+                                               uint64_t budget) {
+  std::multimap<uint64_t, std::pair<std::string, const FileImage::Inode*>> by_size;
+  for (const auto& [node, folder] : folders) {
+    require_unused_folder(to, node);
+    for (const auto& [path, number] : folder->names) {
+      const FileImage::Inode& inode = folder->inodes.at(number);
+      if (!is_stored_entry(path, inode)) continue;
+      by_size.emplace(inode.contents.size, std::pair(node + "/" + path, &inode));
+    }
+  }
+  std::vector<std::string> omitted;
+  std::map<const FileImage::Inode*, fs::path> written;
+  for (const auto& [size, entry] : by_size) {
+    const auto& [name, inode] = entry;
+    const uint64_t cost = std::max(size, FileContents::kPage);
+    const bool is_link = S_ISLNK(inode->mode);
+    if (cost > budget || !is_path_inside(name) || (is_link && !is_path_inside(inode->target))) {
+      omitted.push_back(single_line(
+          name + " (" + (is_link ? "a link to " + inode->target : count(size, "byte")) + ")"));
+      continue;
+    }
+    budget -= cost;
+    const fs::path path = fs::path(to) / name;
+    try {
+      write_folder_entry(path, *inode, written.emplace(inode, path).first->second);
+    } catch (const fs::filesystem_error& error) {
+      throw InputError(
+          "", Problem{"", "\"" + path.string() + "\" cannot be written: " + error.code().message(),
+                      "", ""});
+    }
+  }
+  return omitted;
+}
+
+void export_program_folders(const FoldersByNode& folders, const std::string& to) {
+  const std::vector<std::string> omitted = write_program_folders(folders, to, UINT64_MAX);
+  if (!omitted.empty()) report_warning("--output: not written: " + shortened(join(omitted, ", "), 400));
+  if (std::all_of(folders.begin(), folders.end(),
+                  [](const auto& entry) { return entry.second->names.empty(); })) {
+    report_warning("--output: there are no files to export, so the folder is unchanged");
+  }
+}
+
+std::map<std::string, uint64_t> file_sizes(const FileImage& folder) {
+  std::map<std::string, uint64_t> out;
+  for (const auto& [path, number] : folder.names) {
+    const FileImage::Inode& inode = folder.inodes.at(number);
+    if (S_ISREG(inode.mode) && is_stored_entry(path, inode)) out[path] = inode.contents.size;
+  }
+  return out;
+}
+
+}  // namespace ordain

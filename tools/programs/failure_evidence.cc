@@ -1,0 +1,102 @@
+#include "tools/programs/failure_evidence.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/base/error.h"
+#include "sim/base/text.h"
+#include "sim/explore/campaign/lost_run.h"
+#include "sim/run/export/event_sentence.h"
+#include "tools/files/program_folder.h"
+#include "tools/programs/node_logs.h"
+#include "tools/programs/store_files.h"
+
+namespace ordain::programs {
+namespace {
+
+// An earlier command may have saved the same failure. Other files in its folder are the user's.
+void clear_evidence_folder(const std::filesystem::path& folder) {
+  std::error_code error;
+  if (std::filesystem::is_symlink(folder, error)) {
+    throw InputError("", Problem{"", "\"" + folder.string() + "\" is a link", "", ""});
+  }
+  for (const char* name : {"history.edn", "node-logs", "node-files"}) {
+    std::filesystem::remove_all(folder / name, error);
+  }
+}
+
+// Collects the evidence from the events of one run.
+class EvidenceRecorder {
+ public:
+  void take(const TraceEvent& event, const Names& names) {
+    figures_.take(event, names);
+    if (figures_.figures().has_faults && is_notable(event)) faults_.push_back(event);
+    if (std::string line = node_log_line(event, names); !line.empty()) {
+      logs_.add(names.node(event.node), std::move(line));
+    }
+  }
+
+  void write(const Registry& registry, const api::RunOutcome& run, const std::string& path) const {
+    clear_evidence_folder(path);
+    ResultsFolder folder(path);
+    write_history_file(registry, run, faults_, folder);
+    for (const auto& [node, text] : logs_.texts()) folder.append_log(node, text);
+    keep_node_files(run, folder);
+    folder.require_complete();
+  }
+
+ private:
+  FigureCollector figures_;
+  std::vector<TraceEvent> faults_;
+  LogEnds logs_{kEvidenceBytes};
+};
+
+}  // namespace
+
+std::optional<NodeStack> keep_evidence(const Registry& registry, api::SavedFailure& saved,
+                                       const EvidenceOptions& options) {
+  std::optional<NodeStack> stack = options.stack;
+  if (saved.repro.empty() || is_lost(saved.failure.first)) return stack;
+  try {
+    PreparedRun prepared = api::prepare(registry, api::load(registry, saved.repro));
+    if (options.seeks_stack && saved.failure.violation.property == "no_crash" &&
+        has_any_debugger()) {
+      prepared.spec.group().build = prepared.spec.group().build_cold;
+    }
+    api::RunOutcome run{prepared.scenario, {}, Names(make_cast(prepared.spec))};
+    EvidenceRecorder recorder;
+    api::RunOptions how;
+    how.control.stop = options.control.stop;
+    how.keep_folders = true;
+    how.on_event = [&](const TraceEvent& event) { recorder.take(event, run.names); };
+    const auto simulate = [&] { run = api::run(registry, prepared, how); };
+    if (options.seeks_stack) {
+      stack = with_stack(saved.failure.first.seed(), simulate);
+    } else {
+      simulate();
+    }
+    const std::string path = std::filesystem::path(saved.repro).replace_extension().string();
+    recorder.write(registry, run, path);
+    saved.evidence = path;
+  } catch (const InputError& error) {
+    if (saved.trouble.empty()) {
+      saved.trouble = "the evidence is incomplete: " + error.problems().front().message;
+    }
+  }
+  return stack;
+}
+
+void keep_node_files(const api::RunOutcome& run, ResultsFolder& results) {
+  constexpr size_t kMostListed = 1000;
+  if (results.path().empty()) return;
+  std::vector<std::string> omitted =
+      write_program_folders(run.folders, results.path() + "/node-files", kEvidenceBytes);
+  if (omitted.empty()) return;
+  const std::string heading = "Entries left out: " + std::to_string(omitted.size()) +
+                              ". `ordain replay --output FOLDER` exports files of any size.\n";
+  std::reverse(omitted.begin(), omitted.end());
+  omitted.resize(std::min(omitted.size(), kMostListed));
+  results.append("node-files/omitted.txt", heading + join(omitted, "\n") + "\n");
+}
+
+}  // namespace ordain::programs

@@ -1,0 +1,32 @@
+// Keeps the evidence of one failure of programs. Beside the repro NAME.json, the folder NAME has
+// history.edn, node-logs/ and node-files/ of that repro's run.
+#pragma once
+
+#include <ordain/fuzz.h>
+#include <ordain/run.h>
+
+#include <optional>
+
+#include "tools/programs/debuggers.h"
+#include "tools/programs/results_folder.h"
+
+namespace ordain::programs {
+
+// For the logs of all nodes together, and again for their files.
+inline constexpr uint64_t kEvidenceBytes = uint64_t{16} << 20;
+
+struct EvidenceOptions {
+  api::Control control{};
+  std::optional<NodeStack> stack{};  // of the crash, if it is known
+  bool seeks_stack = false;          // a crash then needs new processes instead of stored steps
+};
+
+// Runs the repro once, and sets SavedFailure::evidence, or `trouble` if a file cannot be written.
+// Call it from ReproOptions::on_final. Returns the failure's stack, if any. Throws Interrupted.
+std::optional<NodeStack> keep_evidence(const Registry& registry, api::SavedFailure& saved,
+                                       const EvidenceOptions& options);
+
+// Writes node-files/ for a run with RunOptions::keep_folders. Throws InputError.
+void keep_node_files(const api::RunOutcome& run, ResultsFolder& results);
+
+}  // namespace ordain::programs
