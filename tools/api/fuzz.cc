@@ -111,6 +111,7 @@ FuzzOutcome fuzz_scenarios(const Registry& registry, Scenarios scenarios,
   FuzzOutcome out{{}, std::move(scenarios), campaign, {}, {}};
   out.campaign = run_or_continue(registry, out.scenarios, options, load_raw);
   out.options.strategy = out.campaign.strategy;
+  out.options.first_run = nullptr;
   conclude_campaign(registry, options.repros, options.control, out);
   return out;
 }

@@ -14,6 +14,7 @@
 #include "tools/api/save_failures.h"
 #include "tools/api/with_seed.h"
 #include "tools/cli/fuzz_report.h"
+#include "tools/cli/harness_first_run.h"
 #include "tools/cli/harness_report.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_many.h"
@@ -66,10 +67,12 @@ class TestCommand {
  private:
   void settle_scenario();
   int one_run();
-  api::FuzzOutcome run_campaign();
+  api::FuzzOutcome run_campaign(FirstRun& first);
   int many_runs();
-  std::string describe_seed(const api::FuzzOutcome& campaign,
-                            std::optional<programs::TestRun>& test);
+  SeedReport describe_seed(const api::FuzzOutcome& campaign);
+  SeedReport report_seed(const programs::TestRun& test, const std::string& again) const;
+  RunWatch watch_first_run(FirstRun& first);
+  std::vector<std::string> warnings_of(const programs::TestRun& test) const;
   programs::TestRun simulate(const Scenario& seeded, const Conclusion* campaign = nullptr);
   void secure_failure(programs::TestRun& test);
   api::TestRuns test_runs();
@@ -272,10 +275,13 @@ programs::TestRun TestCommand::simulate(const Scenario& seeded, const Conclusion
   write_output([&] { files_.write_report(run.scenario, run.result, run.conclusion); });
   display_.finish();
   if (!options_.settings.empty()) warn(scenario_, run.warnings);
-  // The report of a cluster lists them.
-  if (seeded.nodes.is_cluster_file() && !output_.quiet && !output_.json()) return test;
-  for (const std::string& remark : test.remarks) write_lines(stderr, "warning", remark);
   return test;
+}
+
+std::vector<std::string> TestCommand::warnings_of(const programs::TestRun& test) const {
+  // The report of a cluster lists them.
+  if (scenario_.nodes.is_cluster_file() && !output_.quiet && !output_.json()) return {};
+  return test.remarks;
 }
 
 void TestCommand::finish(const std::string& json, const std::string& text) {
@@ -301,6 +307,7 @@ int TestCommand::execute() {
 
 int TestCommand::one_run() {
   const programs::TestRun test = simulate(scenario_);
+  for (const std::string& text : warnings_of(test)) write_lines(stderr, "warning", text);
   const api::RunOutcome& run = test.run;
   const api::SavedFailure& saved = test.saved;
   if (!saved.trouble.empty()) write_lines(stderr, "warning", saved.trouble);
@@ -336,33 +343,50 @@ int TestCommand::one_run() {
   return exit_status(run.status);
 }
 
-// Runs one seed of a campaign again for the store, and returns its lines.
-std::string TestCommand::describe_seed(const api::FuzzOutcome& campaign,
-                                       std::optional<programs::TestRun>& test) {
+// Runs one seed of a campaign again for the store.
+SeedReport TestCommand::describe_seed(const api::FuzzOutcome& campaign) {
   const api::SavedFailure* saved = nullptr;  // the first violation, or else the first undecided run
   for (const api::SavedFailure& each : campaign.failures) {
-    if (is_unfinished(each.failure.first)) return "";  // a rerun could exhaust this process
+    if (is_unfinished(each.failure.first)) return {};  // a rerun could exhaust this process
     if (saved == nullptr || saved->failure.is_undecided()) saved = &each;
   }
   Scenario seeded = scenario_;
   if (saved) seeded = with_choices(scenario_, bound_registry(), saved->failure.first);
-  test = simulate(seeded, &campaign.conclusion);
-  const uint64_t seed = test->run.result.seed;
-  const std::string again = saved != nullptr ? saved->failure.seed_command : seed_command();
+  programs::TestRun test = simulate(seeded, &campaign.conclusion);
   for (programs::NodeStack& stack : stacks_) {
-    if (stack.seed != seed) test->stacks.push_back(std::move(stack));
+    if (stack.seed != test.run.result.seed) test.stacks.push_back(std::move(stack));
   }
-  std::string details = "\n" + stack_paragraphs(*test, results_->path(), palette_) +
-                        labelled_command(palette_, "seed " + std::to_string(seed), again);
-  if (!test->run.result.undecided.empty()) {
-    details += labelled(palette_, "undecided", test->run.result.undecided);
-  }
-  details += workload_lines(*test, palette_);
-  if (test->run.cause) details += labelled(palette_, "why", test->run.cause->text());
-  return details;
+  return report_seed(test, saved != nullptr ? saved->failure.seed_command : seed_command());
 }
 
-api::FuzzOutcome TestCommand::run_campaign() {
+SeedReport TestCommand::report_seed(const programs::TestRun& test, const std::string& again) const {
+  const RunResult& result = test.run.result;
+  std::string text = "\n" + stack_paragraphs(test, results_->path(), palette_) +
+                     labelled_command(palette_, "seed " + std::to_string(result.seed), again);
+  if (!result.undecided.empty()) text += labelled(palette_, "undecided", result.undecided);
+  text += workload_lines(test, palette_);
+  if (test.run.cause) text += labelled(palette_, "why", test.run.cause->text());
+  const auto members = [&](JsonWriter& out) { write_test_members(out, test, results_->path()); };
+  return {text, json_line(members), warnings_of(test)};
+}
+
+// The callbacks run in a worker. Each strategy of `test` leaves the first run to its seed.
+RunWatch TestCommand::watch_first_run(FirstRun& first) {
+  api::RunOptions how;
+  how.on_start = [&](const Names& names) {
+    first.clear();  // a worker that is killed from outside has a successor
+    story_.emplace(names_.emplace(names), teller(scenario_, bound_registry()), palette_, true);
+  };
+  how.on_event = [&](const TraceEvent& event) { story_->take(event); };
+  const auto on_pass = [&](programs::TestRun& test) {
+    first.folder().append("timeline.txt", without_colours(story_->text()));
+    programs::write_verdict(test, first.folder());
+    first.send(report_seed(test, seed_command()));
+  };
+  return programs::watch_test(bound_registry(), scenario_, how, first.folder(), on_pass);
+}
+
+api::FuzzOutcome TestCommand::run_campaign(FirstRun& first) {
   constexpr size_t kMostStacks = 5;
   api::TestRuns how = test_runs();
   if (!options_.time.empty()) how.time = read_duration("--time", options_.time);
@@ -379,29 +403,35 @@ api::FuzzOutcome TestCommand::run_campaign() {
       stacks_.push_back(std::move(*stack));
     }
   };
+  const RunWatch watch = watch_first_run(first);
+  // These options need the run in this process.
+  const bool is_logging = options_.log_stderr || options_.log_net_send || options_.log_net_recv;
+  if (!is_logging && !options_.files.any() && options_.settings.empty()) how.first_run = &watch;
   return api::run_tests(bound_registry(), scenario_, how);
 }
 
 int TestCommand::many_runs() {
-  api::FuzzOutcome outcome = run_campaign();
+  FirstRun first(*results_);
+  api::FuzzOutcome outcome = run_campaign(first);
   api::set_seed_commands(outcome, typed_);
   display_.finish();
   const ScenarioOutcome& tally = outcome.campaign.scenarios.front();
   if (outcome.failures.empty()) warn_of_patterns(tally.probes, tally.runs);
-  std::optional<programs::TestRun> shown;
-  std::string details;
+  std::optional<SeedReport> shown;
+  if (outcome.failures.empty() && outcome.conclusion.passed()) shown = first.adopt();
+  first.clear();
   try {
-    if (!interrupted()) details = describe_seed(outcome, shown);
+    if (!shown && !interrupted()) shown = describe_seed(outcome);
   } catch (const Interrupted&) {
     outcome.campaign.interrupted = true;
   }
   const FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
-  const std::string json = json_line([&](JsonWriter& out) {
-    write_members(out, report);
-    if (shown) write_test_members(out, *shown, results_->path());
-  });
+  const SeedReport seed = shown.value_or(SeedReport{});
+  for (const std::string& text : seed.warnings) write_lines(stderr, "warning", text);
+  std::string json = json_line([&](JsonWriter& out) { write_members(out, report); });
+  if (!seed.json.empty()) json = json.substr(0, json.rfind('}')) + ',' + seed.json.substr(1);
   finish(json, output_.quiet ? fuzz_quiet_text(report, palette_)
-                             : fuzz_text(report, palette_) + details + results_line());
+                             : fuzz_text(report, palette_) + seed.text + results_line());
   write_output([&] { junit_.write_xml(junit_xml(outcome.scenarios, outcome.campaign)); });
   return exit_status(report.conclusion.status());
 }

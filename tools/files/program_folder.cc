@@ -93,7 +93,8 @@ std::vector<std::string> write_program_folders(const FoldersByNode& folders, con
 
 void export_program_folders(const FoldersByNode& folders, const std::string& to) {
   const std::vector<std::string> omitted = write_program_folders(folders, to, UINT64_MAX);
-  if (!omitted.empty()) report_warning("--output: not written: " + shortened(join(omitted, ", "), 400));
+  if (!omitted.empty())
+    report_warning("--output: not written: " + shortened(join(omitted, ", "), 400));
   if (std::all_of(folders.begin(), folders.end(),
                   [](const auto& entry) { return entry.second->names.empty(); })) {
     report_warning("--output: there are no files to export, so the folder is unchanged");

@@ -188,6 +188,19 @@ api::RunOutcome run_keeping_history(const Registry& registry, const PreparedRun&
   }
 }
 
+void finish_test(const Registry& registry, const Scenario& scenario, TestObserver& observer,
+                 ResultsFolder& results, TestRun& out) {
+  const api::RunOutcome& run = out.run;
+  out.figures = observer.figures();
+  for (const char* harmless : {kDiskError, kStuckWrite}) {
+    out.figures.data_losses -= count_of_effect(run.result.faults, harmless);
+  }
+  out.statistics = maelstrom::statistics(run.scenario.group().plan.workload, run.result.history);
+  results.append("scenario.json", text_with_seed(scenario));
+  observer.write_history(registry, run);
+  observer.write_diagrams(run);
+}
+
 // Only the first violation gets a repro, whether or not the scenario expects it.
 CampaignOutcome tally_of(const TestRun& test) {
   RunSummary run = summarize(test.run.scenario, test.run.result);
@@ -222,15 +235,36 @@ TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOpt
   if (stack && run.result.verdict != Verdict::pass) out.stacks.push_back(*stack);
   observer.explain_limit(run, prepared.scenario.limits);
   on_result(out);
-  out.figures = observer.figures();
-  for (const char* harmless : {kDiskError, kStuckWrite}) {
-    out.figures.data_losses -= count_of_effect(run.result.faults, harmless);
-  }
-  out.statistics = maelstrom::statistics(plan.workload, run.result.history);
-  results.append("scenario.json", text_with_seed(scenario));
-  observer.write_history(registry, run);
-  observer.write_diagrams(run);
+  finish_test(registry, scenario, observer, results, out);
   return out;
+}
+
+RunWatch watch_test(const Registry& registry, const Scenario& scenario,
+                    const api::RunOptions& options, ResultsFolder& results,
+                    const std::function<void(TestRun&)>& on_pass) {
+  const auto prepared = std::make_shared<const PreparedRun>(api::prepare(registry, scenario));
+  const auto test = std::make_shared<TestRun>(
+      TestRun{{prepared->scenario, {}, Names(make_cast(prepared->spec))}});
+  const auto observer =
+      std::make_shared<TestObserver>(prepared->scenario.group().plan, results, *test);
+  RunWatch watch;
+  watch.keep_history = true;
+  watch.on_event = [=](const TraceEvent& event, const Scenario& /*drawn*/) {
+    if (event.number == 0) {
+      options.on_start(test->run.names);
+      observer->start(test->run.names);
+    }
+    observer->take(event);
+    options.on_event(event);
+  };
+  watch.on_end = [=, &registry, &results](const RunResult& result) {
+    if (result.verdict != Verdict::pass) return;
+    test->run.result = result;
+    api::set_conclusion(test->run, conclude(prepared->scenario, result));
+    finish_test(registry, scenario, *observer, results, *test);
+    on_pass(*test);
+  };
+  return watch;
 }
 
 void save_violation(const Registry& registry, TestRun& test, const api::ReproOptions& repros) {

@@ -8,6 +8,7 @@
 
 #include "protocols/maelstrom/statistics.h"
 #include "sim/base/json_writer.h"
+#include "sim/explore/campaign/watched_run.h"
 #include "tools/programs/debuggers.h"
 #include "tools/programs/results_folder.h"
 #include "tools/programs/run_figures.h"
@@ -38,6 +39,12 @@ struct TestRun {
 // folder has the logs and the history so far.
 TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOptions options,
                  ResultsFolder& results, const std::function<void(TestRun&)>& on_result);
+
+// Does the same for the scenario's seed while a campaign runs it, with the callbacks of `options`.
+// It completes the files, and calls `on_pass`, only if the run passes.
+RunWatch watch_test(const Registry& registry, const Scenario& scenario,
+                    const api::RunOptions& options, ResultsFolder& results,
+                    const std::function<void(TestRun&)>& on_pass);
 
 // These two do for a single test what a campaign does for its failures. The first saves a
 // violation as it was found. The second verifies and shrinks it, and throws Interrupted.

@@ -75,6 +75,7 @@ FuzzOutcome run_tests(const Registry& registry, const Scenario& scenario, const 
   how.campaign.workers = options.repros.workers;
   how.campaign.workers.time = std::max(options.repros.workers.time, programs::kProgramRunTime);
   how.campaign.verifies_all = options.verify;
+  how.campaign.first_run = options.first_run;
   if (options.verify) how.campaign.workers.time.ns *= 3;  // for the two reruns
   programs::ReadyClusters ready;
   return fuzz(registry, scenario, how);

@@ -78,11 +78,7 @@ void ResultsFolder::append(const std::string& file, std::string_view text) {
     open_name_ = file;
   }
   if ((open_file_ << text).flush()) return;
-  if (failed_.empty()) {
-    first_error_ = std::strerror(errno);
-    first_failed_ = path_ + "/" + file;
-  }
-  failed_.insert(file);
+  note_failure(file, std::strerror(errno));
   open_file_.close();
   // A part of a log is useful. A part of another file misleads, and takes the space of the rest.
   if (!file.ends_with(".log")) ::unlink((path_ + "/" + file).c_str());
@@ -98,6 +94,26 @@ void ResultsFolder::append_log(const std::string& node, const std::string& text,
 void ResultsFolder::clear_logs() {
   std::error_code ignored;
   for (const std::string& log : logs_) fs::resize_file(path_ + "/" + log, 0, ignored);
+}
+
+void ResultsFolder::take_files_of(const ResultsFolder& other) {
+  keep();
+  open_name_.clear();
+  std::error_code error;
+  for (const fs::directory_entry& entry : fs::directory_iterator(other.path_, error)) {
+    const fs::path name = entry.path().filename();
+    fs::remove_all(path_ / name, error);
+    fs::rename(entry.path(), path_ / name, error);
+    if (error) note_failure(name.string(), error.message());
+  }
+}
+
+void ResultsFolder::note_failure(const std::string& file, const std::string& error) {
+  if (failed_.empty()) {
+    first_error_ = error;
+    first_failed_ = path_ + "/" + file;
+  }
+  failed_.insert(file);
 }
 
 void ResultsFolder::require_complete() const {

@@ -32,13 +32,17 @@ class ResultsFolder {
   // Adds to a node's log, after the virtual time if there is one.
   void append_log(const std::string& node, const std::string& text, std::optional<Time> time = {});
   void clear_logs();
+  // Moves the other folder's entries here, where they replace those with the same names.
+  void take_files_of(const ResultsFolder& other);
   // Keeps the folder, and points STORE/latest to it. The first text does so too.
   void keep();
+  bool is_complete() const { return failed_.empty(); }
   // Throws InputError for the first file that could not be written.
   void require_complete() const;
 
  private:
   void remove_created();
+  void note_failure(const std::string& file, const std::string& error);
 
   std::filesystem::path store_;
   std::string path_;

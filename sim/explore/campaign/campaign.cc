@@ -177,6 +177,7 @@ class Campaign {
     out.verifies_violation = options_.verifies_programs || !protocol(track).runs_programs;
     out.always_verifies = options_.verifies_all;
     out.entry = &track.entry;
+    if (index == 0) out.watch = options_.first_run;
     return out;
   }
   void open_resume_file(const std::string& head);

@@ -50,7 +50,9 @@ RunSummary run_one(const RunOrder& order) {
   // A strategy that answers for each message repeats the few runs whose answers are needed. One
   // that aims gives few answers, and a second beginning would replace its aims.
   const bool repeats = order.strategy.answers_after_start() && guided.aims() == nullptr;
-  const RunResult result = guided.run(repeats ? Guide::Note{} : note);
+  const RunWatch watch = order.watch != nullptr ? *order.watch : RunWatch{};
+  const RunResult result = guided.run(repeats ? Guide::Note{} : note, {}, watch);
+  if (watch.on_end) watch.on_end(result);
   RunSummary summary = guided.summary(result);
   const bool failed = summary.verdict != Verdict::pass;
   if (!failed && !order.always_verifies && order.index % kVerifyEach != kVerifyEach - 1)
