@@ -2,9 +2,11 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/core/node_error.h"
@@ -28,20 +30,19 @@ class StderrTail {
   const std::string& unfinished_line() const { return partial_; }
   std::string text() const;  // the lines under a heading
   // Returns the violation of `no_crash`. `what` is a clause: "n0 exited with status 1".
-  NodeError crash(const std::string& what, const std::string& signature) const;
+  // A program that did not choose its end, as with SIGSEGV, has not explained it in ordinary lines.
+  NodeError crash(const std::string& what, const std::string& signature,
+                  bool is_deliberate = true) const;
 
  private:
-  // How well a line explains a crash, from the worst to the best.
-  enum class Clue : uint8_t { none, plain, logged_error, logged_fatal, uncaught_error };
-  Clue clue_in(const std::string& line) const;
-
   const char* name_;
   bool reads_logged_errors_;
   std::string partial_;
   std::vector<std::string> lines_;  // the last few, shortened
-  std::string error_line_;          // the last of the recent lines with the best clue
-  std::string error_signature_;
-  Clue clue_ = Clue::none;
+  std::string error_line_;          // the last line that names an uncaught error
+  // With their times. Without `error_line_`, the last of the most severe ones identifies a crash.
+  std::deque<std::pair<int64_t, std::string>> recent_;
+  bool follows_error_ = false;  // the last line was an uncaught error
   std::optional<int64_t> now_;
   int64_t error_time_ = 0;
 };

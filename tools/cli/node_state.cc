@@ -1,7 +1,12 @@
 #include "tools/cli/node_state.h"
 
+#include <utility>
+
+#include "sim/base/error.h"
 #include "tools/api/inspect.h"
+#include "tools/cli/program_options.h"
 #include "tools/cli/state_text.h"
+#include "tools/files/program_folder.h"
 #include "tools/process/interrupt.h"
 
 namespace ordain::cli {
@@ -17,6 +22,14 @@ void add_state_options(CLI::App& verb, StateOptions& options) {
       ->needs(state);
 }
 
+StateOptions with_output_folder(StateOptions options, const Scenario& scenario,
+                                std::string& output) {
+  if (output.empty() || !bound_registry().find(scenario.protocol)->runs_programs) return options;
+  require_unused_folder(output, options.node);
+  options.folder = std::exchange(output, "");
+  return options;
+}
+
 void tell_state(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
                 const StateOptions& options, const OutputOptions& output) {
   tell_state(scenario, spec, seed, options, output, nullptr);
@@ -28,6 +41,12 @@ void tell_state(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
   prepared.scenario.seed = seed;
   const NodeState state = api::inspect(prepared, options.node, options.at, {interrupted}, whole);
   const Names names(make_cast(spec));
+  if (!options.folder.empty()) {
+    if (!state.folder) {
+      throw InputError("--output", Problem{"", options.node + " has no disk", "", "name a server"});
+    }
+    export_program_folders({{names.node(state.node), state.folder}}, options.folder);
+  }
   write_to(stdout, output.json() ? state_json(state, scenario, seed, names)
                                  : state_text(state, scenario, seed, names, output.palette()));
 }

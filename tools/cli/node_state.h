@@ -15,7 +15,12 @@ namespace ordain::cli {
 struct StateOptions {
   std::string node;            // n1, c2; "": no state is asked for
   std::optional<uint64_t> at;  // an event's number; default: the violation's, else the last
+  std::string folder{};        // for the files of the node's program at that event
 };
+
+// With programs, --output exports the node's files at the event, so this moves it to the result.
+StateOptions with_output_folder(StateOptions options, const Scenario& scenario,
+                                std::string& output);
 
 void add_state_options(CLI::App& verb, StateOptions& options);
 

@@ -11,6 +11,7 @@
 #include "tools/cli/program_options.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/files/path_claims.h"
+#include "tools/files/program_folder.h"
 #include "tools/files/write_repro.h"
 
 namespace ordain::cli {
@@ -104,7 +105,8 @@ void add_run_output_options(CLI::App& verb, RunOutputOptions& options) {
       ->check(CLI::IsMember({"ordain", "jepsen"}))
       ->needs("--history")
       ->option_text("FORMAT");
-  verb.add_option("--output", options.folder, "write a job's output files into this folder")
+  verb.add_option("--output", options.folder,
+                  "write a job's output, or the files of programs, into this folder")
       ->option_text("FOLDER");
   verb.add_option("--save-repro", options.repro, "save the run as a repro for `ordain replay`")
       ->option_text("FILE");
@@ -130,6 +132,12 @@ RunOutputs::RunOutputs(const RunOutputOptions& options, const Scenario& scenario
   // The repro is claimed before the folder is created, and tried afterwards: it may be inside.
   if (!options.repro.empty()) claim_output("--save-repro", options.repro, scenario.source);
   if (!options.folder.empty()) folder_.emplace(options.folder);
+  if (folder_ && bound_registry().find(scenario.protocol)->runs_programs) {
+    program_folders_ = options.folder;
+    for (const NodeId node : scenario.nodes.servers()) {
+      require_unused_folder(options.folder, scenario.nodes.name(node));
+    }
+  }
   if (!options.repro.empty()) repro_.emplace("--save-repro", options.repro, scenario.source);
 }
 
@@ -151,11 +159,15 @@ void RunOutputs::write_data(const Scenario& scenario, const RunResult& result, c
     trace_->close();
   }
   if (history_) write_history(scenario, result, names);
-  if (!folder_) return;
+  if (!folder_ || wants_folders()) return;
   if (result.outputs.empty()) {
     warn(scenario, {{"--output", "the run produced no files, so the folder is unchanged", "", ""}});
   }
   folder_->write(result.outputs);
+}
+
+void RunOutputs::write_folders(const api::ProgramFolders& folders) const {
+  if (wants_folders()) export_program_folders(folders, program_folders_);
 }
 
 void RunOutputs::write_report(const Scenario& scenario, const RunResult& result,

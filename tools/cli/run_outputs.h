@@ -47,6 +47,8 @@ class RunOutputs {
   bool wants_trace() const { return trace_.has_value() && page_.empty(); }
   bool wants_history() const { return history_.has_value(); }
   bool wants_repro() const { return repro_.has_value(); }
+  bool wants_folders() const { return !program_folders_.empty(); }
+  void write_folders(const api::ProgramFolders& folders) const;
   // If so, take() must get each event of the run.
   bool wants_events() const { return report_.has_value(); }
   void take(const TraceEvent& event, const Names& names) {
@@ -68,6 +70,7 @@ class RunOutputs {
   report::RunPlots plots_;
   std::string chart_library_;
   std::optional<OutputFolder> folder_;
+  std::string program_folders_;  // its path, if the nodes run programs
   TraceFormat trace_format_ = TraceFormat::ndjson;
   HistoryFormat history_format_ = HistoryFormat::ndjson;
   bool history_for_jepsen_ = false;

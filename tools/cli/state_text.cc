@@ -9,6 +9,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/run/export/narrator.h"
 #include "tools/cli/paragraph.h"
+#include "tools/files/program_folder.h"
 
 namespace ordain::cli {
 namespace {
@@ -133,6 +134,21 @@ std::string step_text(const NodeState& state, const Names& names, const Palette&
   return out;
 }
 
+std::string folder_text(const NodeState& state, const Palette& palette) {
+  constexpr size_t kMostFiles = 40;
+  if (!state.folder) return "";
+  const std::map<std::string, uint64_t> sizes = file_sizes(*state.folder);
+  if (sizes.empty()) return "";
+  std::string out = "\nIts files, which --output exports:\n";
+  size_t listed = 0;
+  for (const auto& [path, size] : sizes) {
+    if (++listed > kMostFiles)
+      return out + "  and " + count(sizes.size() - kMostFiles, "other") + "\n";
+    out += hanging(palette, "  ", single_line(path) + ": " + count(size, "byte"), 4);
+  }
+  return out;
+}
+
 }  // namespace
 
 std::string state_text(const NodeState& state, const Scenario& scenario, uint64_t seed,
@@ -150,7 +166,7 @@ std::string state_text(const NodeState& state, const Scenario& scenario, uint64_
                                "(Inside {}, fields that are 0, false or empty are omitted. Times "
                                "without a unit are in nanoseconds.)"),
                  "  ");
-  out += fields_text(now, palette) + step_text(state, names, palette);
+  out += fields_text(now, palette) + folder_text(state, palette) + step_text(state, names, palette);
   if (state.before.empty()) return out;
   const auto changes = state_changes(state.before, state.now, kMostBytes);
   out += changes.empty() ? "\nThe step changed nothing.\n" : "\nThe step changed:\n";
@@ -169,6 +185,7 @@ std::string state_json(const NodeState& state, const Scenario& scenario, uint64_
   out["up"] = state.up;
   out["state"] = ordered_json::parse(state.now);
   out["before"] = state.before.empty() ? ordered_json() : ordered_json::parse(state.before);
+  if (state.folder) out["files"] = file_sizes(*state.folder);
   out["step"] = ordered_json::array();
   for (const TraceEvent& event : state.step) {
     out["step"].push_back({{"event", event.number},

@@ -43,6 +43,7 @@ void Story::take(const TraceEvent& event) {
   }
   std::optional<TimelineEntry> entry = narrator_.take(event, Importance::routine);
   if (!entry) return;
+  if (event.kind == EventKind::deliver) entry->topic = *message_names_.emplace(entry->topic).first;
   entry->message = {};  // a parsed message can be large, and the entry has its text
   if (has_real_servers_ && event.kind == EventKind::log) entry->topic = "";
   last_.push_back(std::move(*entry));

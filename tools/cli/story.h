@@ -40,6 +40,7 @@ class Story {
   bool shows_messages_;
   std::deque<TraceEvent> recent_;  // the latest completed operations and log lines
   std::set<std::string> remarks_;
+  std::set<std::string, std::less<>> message_names_;  // the topics that outlive their messages
   std::deque<TimelineEntry> last_;
 };
 

@@ -29,12 +29,16 @@ RunPrinter::RunPrinter(const Scenario& scenario, uint64_t seed, const ToldRunOpt
                           palette_)),
       files_(options.files, scenario),
       display_(options.output.quiet || options.verbose),
-      summaries_(scenario) {}
+      summaries_(scenario) {
+  if (options.verbose)
+    file_watch_.emplace([this](runner::FileCall call) { note_file_call(std::move(call)); });
+}
 
 api::RunOptions RunPrinter::run_options() {
   api::RunOptions out;
   out.keep_trace = files_.wants_trace();
   out.keep_history = files_.wants_history();
+  out.keep_folders = files_.wants_folders();
   out.stop_at_violation = options_.stop_at_violation;
   out.explain = options_.why;
   out.number_steps = options_.counterexample;
@@ -67,11 +71,37 @@ void RunPrinter::take(const TraceEvent& event) {
       ++idle_timers_;
     }
   }
-  if (phrases_.shows_messages && event.kind == EventKind::timer) {
+  const std::string calls = take_file_calls(event);
+  if (phrases_.shows_messages && event.kind == EventKind::timer && calls.empty()) {
     timer_ = event;
-  } else {
-    print_event(event);
+    return;
   }
+  print_event(event);
+  if (!calls.empty()) write_to(options_.output.people(), calls);
+}
+
+// The limit is for the reruns of a counterexample, whose calls no event takes.
+void RunPrinter::note_file_call(runner::FileCall call) {
+  constexpr size_t kMostCalls = 100'000;
+  std::vector<runner::FileCall>& calls = file_calls_[call.node];
+  if (calls.size() == kMostCalls) call = {"", "(further calls of this step are omitted)"};
+  if (calls.size() <= kMostCalls) calls.push_back(std::move(call));
+}
+
+// Returns a line for each file call of the step that the event begins.
+std::string RunPrinter::take_file_calls(const TraceEvent& event) {
+  constexpr size_t kNodeColumn = 20;  // of verbose_line()
+  const bool begins_step = event.kind == EventKind::start || event.kind == EventKind::deliver ||
+                           event.kind == EventKind::timer;
+  if (!begins_step || file_calls_.empty()) return "";
+  std::string node = names_->node(event.node), out;
+  std::vector<runner::FileCall> calls = std::exchange(file_calls_[node], {});
+  while (!calls.empty() && calls.back().is_send) calls.pop_back();  // their events follow
+  node.resize(std::max<size_t>(node.size(), 4), ' ');
+  for (const runner::FileCall& call : calls) {
+    out.append(kNodeColumn, ' ').append(node).append(" call ").append(call.text).append("\n");
+  }
+  return out;
 }
 
 void RunPrinter::print_event(const TraceEvent& event) {
@@ -82,6 +112,7 @@ void RunPrinter::print_event(const TraceEvent& event) {
 
 std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_violation) {
   display_.finish();
+  file_watch_.reset();
   std::string timeline = prints_ ? summaries_.text(*names_, palette_) : "";
   if (prints_ && options_.verbose) {
     const std::string idle = idle_timers_text(idle_timers_ + (timer_ ? 1 : 0), palette_);
@@ -95,6 +126,7 @@ std::string RunPrinter::finish(const api::RunOutcome& run, bool stopped_at_viola
     timeline = events + (missed_a_goal(run.result) ? talk_->text(palette_) : "") + timeline;
   }
   files_.write_data(run.scenario, run.result, run.names);
+  files_.write_folders(run.folders);
   files_.write_report(run.scenario, run.result, run.conclusion);
   if (!files_.wants_repro()) return timeline;
   // A repro ends at its first violation, but a lenient replay goes on after it.

@@ -15,6 +15,7 @@
 #include "tools/cli/story.h"
 #include "tools/cli/summaries.h"
 #include "tools/cli/talk.h"
+#include "tools/programs/runner/file_call_watch.h"
 
 namespace ordain::cli {
 
@@ -52,6 +53,8 @@ class RunPrinter {
  private:
   void take(const TraceEvent& event);
   void print_event(const TraceEvent& event);
+  void note_file_call(runner::FileCall call);
+  std::string take_file_calls(const TraceEvent& event);
 
   const ToldRunOptions& options_;
   const bool prints_;
@@ -66,6 +69,8 @@ class RunPrinter {
   std::optional<Talk> talk_;
   std::optional<TraceEvent> timer_;  // of a program; it is printed only if it has an effect
   uint64_t idle_timers_ = 0;
+  std::map<std::string, std::vector<runner::FileCall>> file_calls_;  // of each node's last step
+  std::optional<runner::FileCallWatch> file_watch_;
 };
 
 // Runs the scenario, tells the story as it goes and writes what was asked for. The verdict is left

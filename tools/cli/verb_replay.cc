@@ -36,7 +36,9 @@ of a program on another processor, only the violation must recur. To check a
 fix, add --expect-pass.
 
 For a repro of --bin or --cluster, --debug n1 opens that node in a debugger at
-the failure, or --at an event. --verbose prints the events with their numbers.
+the failure, or --at an event. --verbose prints the events with their numbers,
+and the programs' file calls. --output exports the nodes' files at the failure,
+or with --state n1 --at EVENT those of one node at that event.
 
 Exit status: 0 reproduced, 1 not reproduced, 2 bad input, 3 nondeterministic,
 130 interrupted. With --expect-pass: 0 no violation, 1 a violation, 4 undecided.)";
@@ -332,14 +334,15 @@ Conclusion ReplayVerb::replay_file() const {
       throw InputError("--state", Problem{"", "this run hangs or crashes the process",
                                           "choose an earlier event with --at EVENT", ""});
     }
-    if (!lost && told.files.any()) {
+    ToldRunOptions silent = told;
+    const StateOptions wanted = with_output_folder(state, loaded, silent.files.folder);
+    if (!lost && silent.files.any()) {
       parse_node("--state", state.node, loaded.nodes);  // before any file is replaced
-      ToldRunOptions silent = told;
       silent.output.quiet = true;
       silent.verbose = false;
       replay(loaded, silent);
     }
-    tell_state(loaded, prepared.spec, loaded.seed, state, told.output);
+    tell_state(loaded, prepared.spec, loaded.seed, wanted, told.output);
     return {};
   }
   ToldRunOptions printing = told;

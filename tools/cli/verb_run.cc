@@ -217,13 +217,14 @@ int RunVerb::run_token(const Scenario& loaded) const {
 int RunVerb::show_state(const PreparedRun& prepared) const {
   const Scenario& loaded = prepared.scenario;
   parse_node("--state", state.node, loaded.nodes);  // before any file is replaced
-  if (told.files.any()) {
-    ToldRunOptions silent{told.output, told.files};
+  ToldRunOptions silent{told.output, told.files};
+  const StateOptions wanted = with_output_folder(state, loaded, silent.files.folder);
+  if (silent.files.any()) {
     silent.output.quiet = true;
     run_and_tell(loaded, prepared.spec, loaded.seed, silent);
   }
   Conclusion whole;  // --at gives no verdict, because the rest of the run may hang
-  tell_state(loaded, prepared.spec, loaded.seed, state, told.output, &whole);
+  tell_state(loaded, prepared.spec, loaded.seed, wanted, told.output, &whole);
   return static_cast<int>(whole.status());
 }
 

@@ -19,6 +19,7 @@
 #include "tools/process/temporary_folder.h"
 #include "tools/programs/isolation.h"
 #include "tools/programs/models.h"
+#include "tools/programs/runner/file_call_watch.h"
 #include "tools/programs/runner/heartbeat.h"
 #include "tools/programs/runner/inspection.h"
 #include "tools/programs/runner/processor/description.h"
@@ -153,8 +154,8 @@ class ProcessLauncher final : public ProgramLauncher {
 
   Started start(const ProgramStart& how) override {
     const ColdStart cold = [&](const ProgramStart& own) { return start_cold(own); };
-    Started out =
-        runner::Inspection::follows(how.node) ? cold(how) : start_from_model(folders_, how, cold);
+    const bool is_watched = runner::Inspection::follows(how.node) || runner::FileCallWatch::is_on();
+    Started out = is_watched ? cold(how) : start_from_model(folders_, how, cold);
     out.program = std::make_unique<LaunchedProgram>(folders_, std::move(out.program));
     return out;
   }

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "tools/programs/runner/call_table.h"
+#include "tools/programs/runner/file_calls.h"
 #include "tools/programs/runner/host_limits.h"
 #include "tools/programs/runner/quiet_calls.h"
 #include "tools/programs/runner/signals.h"
@@ -121,7 +122,7 @@ Outcome handle_call(Machine& machine, Thread& thread) {
   const size_t piece = machine.streams.ended_pieces();
   machine.has_missed_path = false;
   machine.gaps.begin_call(thread.id);
-  const Outcome outcome = dispatch(call);
+  const Outcome outcome = handle_watched_call(call, dispatch);
   if (outcome == Outcome::resume && !thread.gone && thread.tracee.is_in_call()) {
     const bool reads = call.number == SYS_read || call.number == SYS_readv;
     if (reads && call.integer(0) == 0) machine.gaps.note_input();
