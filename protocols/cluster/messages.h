@@ -3,25 +3,11 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 
-#include "sim/base/json_writer.h"
 #include "sim/base/time.h"
-#include "sim/core/packet.h"
+#include "sim/core/frame.h"
 
 namespace ordain::cluster {
-
-// A packet on a link.
-struct Frame {
-  Packet packet;
-  uint64_t checksum = 0;
-
-  static Frame of(Packet packet);
-  bool is_intact() const;
-  std::string_view message_name() const { return enum_name(packet.kind); }
-  void write_json(JsonWriter& out) const;  // the ports, the size and a printable preview
-};
-BOOST_DESCRIBE_STRUCT(Frame, (), (packet, checksum))
 
 // The set-up host repeats these two, to servers and then to clients, until it gets Ready.
 struct CheckReady {};

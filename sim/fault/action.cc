@@ -34,6 +34,7 @@ const ActionText& Action::text() const {
 
 bool Action::lasts() const {
   if (maintenance_) return maintenance_->kind == MaintenanceKind::terminate;
+  if (awaits_single_message(*this)) return false;
   const auto of = [](const auto& kind) {
     if constexpr (requires { kind.lasts(); }) return kind.lasts();
     return false;
@@ -66,7 +67,8 @@ std::vector<ActionText> action_texts() {
 
 std::vector<ActionText> action_texts_with_maintenance() {
   std::vector<ActionText> out = action_texts();
-  for (const auto effect : {MessageEffect::drop, MessageEffect::delay, MessageEffect::duplicate}) {
+  for (const auto effect : {MessageEffect::drop, MessageEffect::delay, MessageEffect::duplicate,
+                            MessageEffect::reset}) {
     out.push_back(message_fault_text(effect));
   }
   for (const ActionText& text : kMaintenanceTexts) out.push_back(text);

@@ -12,12 +12,13 @@ constexpr size_t kLongestBurst = 32;
 
 bool matches_call(const CrashPointPattern& pattern, const CrashPoint& point) {
   if (!pattern.file.empty() && pattern.file != point.file) return false;
+  if (pattern.tearable && !point.tearable) return false;
   if (!pattern.call) return !pattern.after_restart || !point.is_send();
   return pattern.call == CallKind::send ? point.is_send() : pattern.call == point.call;
 }
 
 bool is_sampled(const CrashPointPattern& pattern) {
-  return !pattern.nth && !pattern.call && pattern.file.empty();
+  return !pattern.nth && !pattern.call && pattern.file.empty() && !pattern.tearable;
 }
 
 // A name with a counter or a random part is likely to differ in a shrunk run.
@@ -99,6 +100,12 @@ std::vector<StrikeId> CrashPoints::on_call(NodeId node, const CrashPoint& point,
     if (pattern.after_restart && !is_listed(node, wait.restarted)) continue;
     if (!matches_call(pattern, point) || --wait.calls_left > 0) continue;
     wait.reached = last_call(node);
+    if (pattern.tearable) {  // in a shrunk run, another write may be the one that crosses a page
+      const auto tearable = std::count_if(
+          burst.begin(), burst.end(), [](const TimedCall& call) { return call.point.tearable; });
+      wait.reached->pattern = {.within = pattern.within, .tearable = true};
+      if (tearable > 1) wait.reached->pattern.nth = static_cast<uint32_t>(tearable);
+    }
     due.push_back(wait.id);
   }
   return due;

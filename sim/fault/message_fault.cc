@@ -18,14 +18,21 @@ const MessageFault* message_fault(const Action& action) {
   return hold != nullptr ? hold->messages.get() : nullptr;
 }
 
+bool awaits_single_message(const Action& action) {
+  const MessageFault* fault = message_fault(action);
+  return fault != nullptr && fault->single;
+}
+
 const ActionText& message_fault_text(MessageEffect effect) {
   constexpr std::string_view kNoMatch = "it selected no message";
   constexpr ActionText kHold = faults::Hold::kText;
-  static constexpr std::array<ActionText, 4> kTexts{
+  static constexpr std::array<ActionText, 5> kTexts{
       {{"drop", "the selected messages are lost", "the loss of ", kNoMatch},
        {"delay", "the selected messages arrive later", "the delay of ", kNoMatch},
        {"duplicate", "the selected messages arrive twice", "the duplication of ", kNoMatch},
-       {kHold.name, kHold.about, "the hold on ", kNoMatch}}};
+       {kHold.name, kHold.about, "the hold on ", kNoMatch},
+       {"reset", "a real server's TCP connection loses a segment, and is reset",
+        "the connection reset at ", kNoMatch}}};
   return kTexts.at(static_cast<size_t>(effect));
 }
 
@@ -49,7 +56,9 @@ std::string selection_phrase(const Action& action, const Groups& nodes) {
   const MessagePattern& pattern = fault.pattern;
   std::string out = pattern.type == kAnyMessage ? "" : pattern.type + " ";
   out += fault.count == 1 ? "message" : "messages";
-  if (fault.nth > 1) {
+  if (fault.single) {
+    out = "one " + out;
+  } else if (fault.nth > 1) {
     out += " " + std::to_string(fault.nth);
     if (fault.count > 1) out += " to " + std::to_string(uint64_t{fault.nth} + fault.count - 1);
   } else if (fault.count > 0) {

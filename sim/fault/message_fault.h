@@ -21,7 +21,10 @@ struct MessagePattern {
   bool matches(const Payload& message, const Groups& groups, uint16_t channel) const;
 };
 
-enum class MessageEffect : uint8_t { drop, delay, duplicate, hold };
+enum class MessageEffect : uint8_t { drop, delay, duplicate, hold, reset };
+
+// The detail of the EventKind::link that reports a single fault. Its `b` is the delay.
+inline constexpr uint8_t kSingleMessageFault = 2;
 
 // A Link or Hold carries this, so that faults::Any keeps its alternatives.
 struct MessageFault {
@@ -33,6 +36,10 @@ struct MessageFault {
   uint32_t count = 0;  // of the matches that are affected; 0: unlimited
   Ratio chance{1, 1};
   Duration by{};  // the added delay of the message, or of its copy
+  // The fault waits for one new message of a program, and counts as injected only then.
+  bool single = false;
+  Duration longest{};  // single: the delay is sampled between `by` and this
+  Time waited_from{};  // single, once injected: a fault that is due then selects the same message
 };
 
 // The sender, or the receiver, is the `reporter`. The sends of one handler are a single match.
@@ -45,6 +52,7 @@ struct MessageTrigger {
 
 // Returns null for an action that selects no messages.
 const MessageFault* message_fault(const Action& action);
+bool awaits_single_message(const Action& action);
 const ActionText& message_fault_text(MessageEffect effect);
 // Returns whether the rule's trigger or action depends on single messages.
 bool involves_messages(const FaultRule& rule);

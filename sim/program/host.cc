@@ -28,6 +28,17 @@ void note_blocked_ports(const KernelState& kernel, Ctx& ctx) {
   throw NodeUndecided(limit.what() + (tail.lines().empty() ? "" : '\n' + tail.text()));
 }
 
+bool writes_across_pages(const ProgramOutput& output) {
+  constexpr uint64_t kPage = FileContents::kPage;
+  for (const ProgramOutput::Piece& piece : output.pieces) {
+    for (const FileChange& change : piece.changes) {
+      const bool crosses = change.offset % kPage + change.data.size() > kPage;
+      if (change.kind == FileChangeKind::write && crosses) return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 void Host::mount(const HostSettings& settings, const Durable* contents, const FileImage* initial) {
@@ -189,6 +200,7 @@ ProgramOutput Host::finish_step(ProgramOutput output, Ctx& ctx) {
     CrashPoint point = *output.crash_point;
     point.starts_burst = std::exchange(was_idle_, false);
     point.starts_recovery = restarted_ && !last_crash_point_;
+    point.tearable = point.call == CallKind::write && writes_across_pages(output);
     last_crash_point_ = ctx.monotonic().ns;
     ctx.crash_point(point);
   }

@@ -8,6 +8,7 @@
 #include "sim/core/node_error.h"
 #include "sim/core/shared_boot.h"
 #include "sim/disk/disk_effect.h"
+#include "sim/fault/sampled_rules.h"
 #include "sim/run/grace_period.h"
 #include "sim/run/signature.h"
 
@@ -143,6 +144,11 @@ World Run::make_world(const RunSpec& spec, uint64_t seed) {
     choices.set_overrides(spec.overrides);
     choices.set_strategy(options_.strategy);
     swarm_ = draw_swarm(spec.swarm, choices, world.network, world.disk, world.clocks, world.faults);
+  }
+  if (!std::all_of(world.faults.begin(), world.faults.end(), is_in_every_run)) {
+    Choices choices(seed);
+    choices.set_overrides(spec.overrides);
+    keep_sampled_rules(world.faults, choices);
   }
   return World(std::move(cast.tables), std::move(world), seed);
 }

@@ -143,6 +143,9 @@ void check_program_keys(const At& at, const FaultRule& rule, const FaultContext&
   if ((rule.crash_point || rule.loss_seed != 0) && !context.runs_programs) {
     reading.problem(at, "\"crash_point\" and \"loss_seed\" apply only to programs", "",
                     "use \"when\" to aim a fault at a fact");
+  } else if (awaits_single_message(rule.action) && !context.runs_programs) {
+    reading.problem(at, R"("reset" and "single" apply only to programs)", "",
+                    R"(use "drop" or "delay" with "first": 1)");
   } else if (rule.crash_point && !stops) {
     reading.problem(at, "\"crash_point\" requires \"kill\" or \"crash\"");
   } else if (rule.loss_seed != 0 && (!stops || rule.action.as<faults::Kill>() != nullptr)) {
@@ -193,6 +196,7 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   if (!at.value.is(Value::Kind::object)) return rule;
   rule.id = text.id.value_or(kByPlace);
   rule.name = text.name;
+  rule.share_of_runs = text.share_of_runs;
   rule.for_low = text.lasts.low;
   rule.for_high = text.lasts.high;
   rule.crash_point = text.crash_point;

@@ -36,6 +36,7 @@ std::shared_ptr<const Table<CrashPointPattern>> crash_point_table() {
       .at_least(1)
       .field("after_restart", &Pattern::after_restart,
              "counts only the file changes and syncs of programs that restart meanwhile")
+      .field("tearable", &Pattern::tearable, "counts only writes that cross a page boundary")
       .field("within", &Pattern::within, "the longest wait, after which the fault is injected")
       .at_least(0)
       .share();
@@ -58,6 +59,8 @@ void add_triggers(Table<Rule>& table) {
                     "injects the fault after a fact or a message")
       .field("after", &Rule::after, "the delay between the trigger and the injection")
       .field("times", &Rule::times, "with `every`: the maximum number of injections; 0: unlimited")
+      .field("share_of_runs", &Rule::share_of_runs,
+             "the share of seeds that have this rule; rules of one kind share the sample")
       .maybe_object("crash_point", &Rule::crash_point, crash_point_table(),
                     "delays a `kill` or `crash` of a program until one of its system calls")
       .field("loss_seed", &Rule::loss_seed,

@@ -35,6 +35,7 @@ struct Rule {
   std::optional<uint32_t> loss_seed{};
   std::optional<FileDamage> damage{};
   std::optional<Target> unsent_to{};
+  Ratio share_of_runs{1, 1};
 };
 
 std::shared_ptr<const Table<Rule>> rule_table();

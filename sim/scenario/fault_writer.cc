@@ -1,6 +1,7 @@
 #include "sim/scenario/fault_writer.h"
 
 #include "sim/fault/comparison.h"
+#include "sim/fault/sampled_rules.h"
 #include "sim/scenario/action_text.h"
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_text.h"
@@ -23,6 +24,7 @@ class FaultWriter {
     if (rule.id != kByPlace) out.set("id", Value::number(int64_t{rule.id}));
     if (!rule.name.empty()) out.set("name", Value::string(rule.name));
     write_trigger(rule.trigger, out);
+    if (!is_in_every_run(rule)) out.set("share_of_runs", Codec<Ratio>::write(rule.share_of_runs));
     out.set(rule.action.text().name, write_action(rule.action, context_));
     if (rule.for_high.ns > 0) out.set("for", range(rule.for_low, rule.for_high));
     if (rule.crash_point) out.set("crash_point", crash_point(*rule.crash_point));
@@ -71,6 +73,7 @@ class FaultWriter {
     if (pattern.node) out.set("node", node(*pattern.node));
     if (pattern.nth) out.set("nth", Value::number(int64_t{*pattern.nth}));
     if (pattern.after_restart) out.set("after_restart", Value::boolean(true));
+    if (pattern.tearable) out.set("tearable", Value::boolean(true));
     if (pattern.within != CrashPointPattern().within) {
       out.set("within", Codec<Duration>::write(pattern.within));
     }

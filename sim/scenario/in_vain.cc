@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/fault/message_fault.h"
+#include "sim/fault/sampled_rules.h"
 #include "sim/scenario/always_checked.h"
 #include "sim/scenario/independent_groups.h"
 #include "sim/scenario/reading.h"
@@ -44,7 +45,11 @@ std::string idle_reason(const FaultRule& rule, uint32_t id, const RunResult& res
   if (struck && !ended && message_fault(rule.action) != nullptr) return "";
   if (struck) return std::string(rule.action.text().in_vain);
   if (result.limited_rules.count(id) > 0) return "\"max_down\" allows no further server to stop";
-  if (!ended) return "";                                   // the run was over before
+  if (!ended) return "";  // the run was over before
+  if (!is_in_every_run(rule)) return "";
+  if (awaits_single_message(rule.action)) {  // a recurring one may find no traffic of its kind
+    return rule.trigger.times == 1 ? std::string(rule.action.text().in_vain) : "";
+  }
   if (rule.crash_point && !names_a_call(rule)) return "";  // a sampled call may not occur
   if (rule.crash_point) return "no target made the call of its \"crash_point\"";
   const std::string nobody = rule.action.as<faults::Partition>() != nullptr

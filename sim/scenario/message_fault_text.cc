@@ -11,7 +11,8 @@ struct SelectionText {
   Raw where;
   std::optional<uint32_t> first, nth;
   Ratio chance{1, 1};
-  Duration by;
+  Pair<Duration> by;
+  bool single = false;
 };
 
 std::shared_ptr<const AnyTable> selection_table(MessageEffect effect) {
@@ -32,6 +33,11 @@ std::shared_ptr<const AnyTable> selection_table(MessageEffect effect) {
   } else if (effect == MessageEffect::duplicate) {
     table.field("by", &Text::by, "the added delay of the copy").at_least(0);
   }
+  if (effect == MessageEffect::delay || effect == MessageEffect::duplicate) {
+    table.field(
+        "single", &Text::single,
+        "waits for one message of a program, which others may overtake; `by` may be a range");
+  }
   return table.share();
 }
 
@@ -40,10 +46,17 @@ Action selecting_action(const At& at, MessageEffect effect, const SelectionText&
   const Target from = text.from.value_or(Target{}), to = text.to.value_or(Target{});
   const size_t ends = (text.from ? 1U : 0U) + (text.to ? 1U : 0U);
   if (effect == MessageEffect::hold && at.value.keys.size() == ends) return faults::Hold{from, to};
-  const auto fault = std::make_shared<const MessageFault>(
-      MessageFault{effect, read_message_pattern(at, "message", catalog, reading),
-                   text.from.has_value(), text.to.has_value(), text.nth.value_or(1),
-                   text.first.value_or(text.nth ? 1 : 0), text.chance, text.by});
+  const bool single = text.single || effect == MessageEffect::reset;
+  if (single && text.first > 1U) {
+    reading.problem(at, R"(this fault selects one message, so "first" must be 1)", "",
+                    R"(repeat it with "every")");
+  } else if (!single && text.by.low != text.by.high) {
+    reading.problem(at, R"(a range in "by" requires "single": true)", "one duration");
+  }
+  const auto fault = std::make_shared<const MessageFault>(MessageFault{
+      effect, read_message_pattern(at, "message", catalog, reading), text.from.has_value(),
+      text.to.has_value(), text.nth.value_or(1), text.first.value_or(text.nth || single ? 1 : 0),
+      text.chance, text.by.low, single, text.by.high});
   if (effect == MessageEffect::hold) return faults::Hold{from, to, fault};
   return faults::Link{from, to, {}, 0, fault};
 }
@@ -70,9 +83,15 @@ Value write_message_fault(const Action& action, const WriteContext& context) {
   if (fault.names_senders) out.set("from", write_target(*action.target(), context));
   if (fault.names_receivers) out.set("to", write_target(*action.other(), context));
   if (fault.nth > 1) out.set("nth", Value::number(fault.nth));
-  if (fault.count != (fault.nth > 1 ? 1U : 0U)) out.set("first", Value::number(fault.count));
+  if (fault.count != (fault.nth > 1 || fault.single ? 1U : 0U))
+    out.set("first", Value::number(fault.count));
   if (fault.chance.num != fault.chance.den) out.set("chance", Codec<Ratio>::write(fault.chance));
-  if (fault.by.ns > 0) out.set("by", Codec<Duration>::write(fault.by));
+  if (fault.longest > fault.by) {
+    out.set("by", Codec<Pair<Duration>>::write({fault.by, fault.longest}));
+  } else if (fault.by.ns > 0) {
+    out.set("by", Codec<Duration>::write(fault.by));
+  }
+  if (fault.single && fault.effect != MessageEffect::reset) out.set("single", Value::boolean(true));
   return out;
 }
 

@@ -90,6 +90,12 @@ void MessageFaults::end(uint32_t strike) {
   std::erase_if(state_.selections, [&](const Selection& one) { return one.strike == strike; });
 }
 
+void MessageFaults::end_all() {
+  state_.selections.clear();
+  state_.waits.clear();
+  state_.delayed_until.clear();
+}
+
 bool MessageFaults::end_holds() {
   const auto is_hold = [&](const Selection& one) {
     return fault_of(one).effect == MessageEffect::hold;
@@ -101,6 +107,8 @@ void MessageFaults::intercept(uint32_t slot) {
   for (Selection& selection : state_.selections) {
     if (!apply(selection, slot, true)) return;
   }
+  if (!state_.waits.empty()) offer_to_waits(slot);
+  if (!state_.delayed_until.empty()) queue_behind_delayed(slot);
 }
 
 bool MessageFaults::is_held(const World::HeldMessage& message) const {
@@ -171,14 +179,17 @@ bool MessageFaults::apply(Selection& selection, uint32_t slot, bool is_newest) {
   if (delays || (waits && !is_newest)) {
     world_.requeue(slot, now + delay_with(delays ? fault.by : Duration{}));
   }
-  if (!chosen || delays) return true;
-  const Duration delay = delay_with(fault.by);
+  if (chosen && !delays) send_copy(message, delay_with(fault.by));
+  return true;
+}
+
+void MessageFaults::send_copy(const Pending& message, Duration delay) {
+  const auto number = static_cast<uint32_t>(message.number);
   ++world_.messages_.duplicated;
-  world_.trace_.message(now, EventKind::duplicate, 1, message.channel, message.from, message.node,
-                        number, static_cast<uint64_t>(delay.ns), message.payload);
+  world_.trace_.message(world_.now_, EventKind::duplicate, 1, message.channel, message.from,
+                        message.node, number, static_cast<uint64_t>(delay.ns), message.payload);
   intercept(world_.transmit(message.from, message.node, message.channel, message.payload, number,
                             delay, message.flags | kCopy));
-  return true;
 }
 
 void MessageFaults::trace_drop(const Name& name, uint16_t channel, const Payload& payload,

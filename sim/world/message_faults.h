@@ -35,7 +35,19 @@ struct MessageFaultState {
     std::vector<Name> messages{};
     std::map<uint64_t, size_t> before_strike{};  // how many precede each strike that they set off
   };
+  // A single fault that is due, and waits for its message.
+  struct Wait {
+    StrikeId id;
+    Action action;
+    Time from;
+    uint64_t matches = 0;
+    std::map<std::pair<NodeId, NodeId>, uint32_t> matches_by_link{};
+    std::optional<Name> selected{};
+  };
+  using Flow = std::tuple<NodeId, NodeId, uint16_t, uint16_t>;  // one direction of a connection
 
+  std::vector<Wait> waits;
+  std::map<Flow, Time> delayed_until;
   std::vector<Selection> selections;
   bool has_held = false;  // a selection has held a message
   std::vector<Watch> watches;
@@ -56,7 +68,7 @@ class MessageFaults {
   void end(uint32_t strike);
   // Returns whether a hold was in force.
   bool end_holds();
-  void end_all() { state_.selections.clear(); }
+  void end_all();
   // Applies the faults in force to a message that has just entered the queue.
   void intercept(uint32_t slot);
   bool is_held(const World::HeldMessage& message) const;
@@ -72,7 +84,12 @@ class MessageFaults {
   // Returns false if the message was queued again, behind a fault that is due first.
   bool note_delivery(uint32_t slot);
 
+  // single_message_faults.cc. The action's targets must be named.
+  void await(StrikeId id, const Action& action);
+  void end_wait(StrikeId id);
+
  private:
+  using Wait = MessageFaultState::Wait;
   using Name = MessageFaultState::Name;
   using Selection = MessageFaultState::Selection;
   using Watch = MessageFaultState::Watch;
@@ -80,6 +97,7 @@ class MessageFaults {
   const MessageFault& fault_of(const Selection& selection) const;
   bool chooses(Selection& selection, const Pending& message);
   bool apply(Selection& selection, uint32_t slot, bool is_newest);
+  void send_copy(const Pending& message, Duration delay);
   void trace_drop(const Name& name, uint16_t channel, const Payload& payload, DropCause cause);
   std::set<Name> unsent_messages(NodeId node, const StruckFault& crash) const;
 
@@ -87,6 +105,11 @@ class MessageFaults {
   bool is_among(const std::optional<Target>& end, NodeId node, uint32_t rule) const;
   bool is_sampled(Watch& watch, std::string_view type);
   bool happens(StrikeId id, uint64_t ordinal, Ratio chance) const;
+
+  void offer_to_waits(uint32_t slot);
+  void queue_behind_delayed(uint32_t slot);
+  const MessageFault& record(const Wait& wait, const Pending& message);
+  void reset_connection(uint32_t slot);
 
   World& world_;
   MessageFaultState& state_;

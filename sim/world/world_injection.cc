@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/fault/maintenance.h"
+#include "sim/world/message_faults.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -80,6 +81,7 @@ void World::strike(uint32_t slot) {
   const Site skip{Stream::fault, static_cast<uint8_t>(FaultAspect::skip), id.rule, id.strike, 0};
   if (choices_.overridden(skip, 0) != 0) return;
   Action action = drawn(rule.action, id, reporter);
+  if (awaits_single_message(action)) return MessageFaults(*this).await(id, action);
   if (rule.crash_point && action.as<faults::Crash>() != nullptr) {
     const std::vector<NodeId>& targets = action.target()->nodes;
     if (targets.empty() && rule.action.target()->kind != TargetKind::reporter) return;
@@ -99,6 +101,7 @@ void World::reach_crash_point(NodeId node, const CrashPoint& point) {
 }
 
 void World::end_wait(StrikeId id) {
+  if (awaits_single_message(faults_.rule(id).action)) return MessageFaults(*this).end_wait(id);
   std::optional<CrashPoints::Wait> wait = crash_points_.take(id);
   if (!wait) return;
   const auto call = wait->reached ? std::make_shared<const ReachedCall>(*wait->reached) : nullptr;

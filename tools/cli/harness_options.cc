@@ -43,9 +43,11 @@ void add_maelstrom_options(CLI::App& verb, programs::TestFlags& flags) {
   value("--latency", flags.latency, "MS", "the mean delay between servers, at least 0.1 ms");
   value("--latency-dist", flags.latency_dist, "KIND", "constant, uniform or exponential");
   list("--nemesis", flags.nemesis, "FAULTS",
-       "the faults to inject, with commas: partition, process-kill, power-loss, pause, "
+       "the faults to inject, with commas: auto (a sample of those that any correct server "
+       "survives), partition, delay, stall, process-kill, power-loss, pause, "
        "clock, disk-error, disk-full, disk-stuck, bitflip[=GLOB], truncate[=GLOB]; with --cluster "
-       "also terminate, rolling-restart, upgrade[=VERSION], admin[=TASK]; or none. kill is short "
+       "also reset, terminate, rolling-restart, upgrade[=VERSION], admin[=TASK]; or none. kill is "
+       "short "
        "for power-loss, or with --cluster for process-kill");
   value("--nemesis-interval", flags.nemesis_interval, "SECONDS",
         "scales the length and spacing of faults; capped at half of the time limit");

@@ -134,7 +134,8 @@ Candidates values_of(const CLI::Option& option, const std::vector<std::string>& 
     return {{"partition", ""},       {"kill", ""},    {"process-kill", ""}, {"power-loss", ""},
             {"pause", ""},           {"clock", ""},   {"disk-error", ""},   {"disk-full", ""},
             {"disk-stuck", ""},      {"bitflip", ""}, {"truncate", ""},     {"terminate", ""},
-            {"rolling-restart", ""}, {"upgrade", ""}, {"admin", ""}};
+            {"rolling-restart", ""}, {"upgrade", ""}, {"admin", ""},        {"auto", ""},
+            {"delay", ""},           {"reset", ""},   {"stall", ""}};
   }
   const Protocol* maelstrom = builtin_registry().find("maelstrom");
   if (name == "workload" && maelstrom != nullptr) {

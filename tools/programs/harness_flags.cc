@@ -202,9 +202,10 @@ Nemesis nemesis_of(const TestFlags& flags, Duration time_limit, uint64_t nodes,
       return std::find(names.begin(), names.end(), name) != names.end();
     };
     if (has(of_clusters) && !has(known)) {
-      throw InputError("--nemesis " + fault,
-                       Problem{"", "this fault applies only to the servers of a cluster file", "",
-                               "use process-kill, or --cluster"});
+      throw InputError(
+          "--nemesis " + fault,
+          Problem{"", "this fault applies only to the servers of a cluster file", "",
+                  fault == "reset" ? "use delay, or --cluster" : "use process-kill, or --cluster"});
     }
     if (const char* problem = nemesis_pattern_problem(fault)) {
       throw InputError("--nemesis " + fault, Problem{"", problem, "", ""});
@@ -215,7 +216,8 @@ Nemesis nemesis_of(const TestFlags& flags, Duration time_limit, uint64_t nodes,
           .interval = interval,
           .time_limit = time_limit,
           .nodes = nodes,
-          .cluster = file};
+          .cluster = file,
+          .requires_availability = !flags.availability.empty()};
 }
 
 void warn_of_capped_interval(const Nemesis& nemesis) {

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/base/error.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/disk/file_pattern.h"
 #include "sim/fault/maintenance.h"
@@ -50,6 +51,38 @@ class NemesisRules {
       add(stop(kind, "reporter", range_value(tenth_ / 4, tenth_)).with("crash_point", point), 4,
           16);
     }
+  }
+
+  // Few small appends cross a page boundary, and only those can tear.
+  void add_torn_writes() {
+    add(stop("crash", "reporter", range_value(tenth_ / 4, tenth_))
+            .with("crash_point", within(16).with("tearable", Value::boolean(true))),
+        4, 16);
+  }
+
+  // The delays reach beyond the usual timeouts of 1 and 2 seconds. Maelstrom's network duplicates
+  // no message, so its nodes need not survive that.
+  void add_delays(bool has_datagrams) {
+    const Duration longest = std::min(milliseconds(3200), time_limit_ / 3);
+    for (const char* end : {"from", "to"}) {
+      const Value late = Value::object()
+                             .with(end, Value::string("all"))
+                             .with("single", Value::boolean(true))
+                             .with("by", range_value(longest / 128, longest));
+      add_message_faults("delay", late);
+      if (!has_datagrams) continue;
+      const Value datagram = Value(late).with("message", Value::string("datagram"));
+      add_message_faults("delay", datagram);
+      add_message_faults("duplicate", datagram);
+    }
+  }
+
+  // Responses to clients have their own rule, because heartbeats may far outnumber them.
+  void add_resets() {
+    const Value sent = Value::object().with("from", Value::string("all"));
+    add_message_faults("reset", Value(sent).with("to", Value::string("any_client")));
+    add_message_faults("reset", sent);
+    add_message_faults("reset", Value::object().with("to", Value::string("all")));
   }
 
   // Each of the two partitions covers its end of the workload in about half of the runs.
@@ -114,6 +147,8 @@ class NemesisRules {
     add(maintenance("admin", task.target, "task", task.name), 5, 12);
   }
 
+  // The rules that are added from now on apply to only some runs.
+  void begin_sampled_rules() { is_sampled_ = true; }
   Value take() { return std::move(rules_); }
 
  private:
@@ -124,6 +159,14 @@ class NemesisRules {
     const Value change =
         Value::object().with("target", Value::string(target)).with(key, std::move(value));
     return Value::object().with("disk", change).with("for", std::move(lasts));
+  }
+  // The chance lets a fault also reach the later messages of an exchange.
+  void add_message_faults(const char* kind, Value selection) {
+    const Value every =
+        range_value(std::max(tenth_, milliseconds(1)), std::max(tenth_ * 12, milliseconds(1)));
+    selection.set("chance", Value::string("40%"));
+    add_rule(Value::object().with("from", duration_value(start_)).with("every", every),
+             Value::object().with(kind, std::move(selection)));
   }
   void add_once(const Value& action, int64_t earliest, int64_t latest) {
     add_rule(
@@ -150,12 +193,14 @@ class NemesisRules {
     return Value::object().with("within", duration_value(tenth_ * count));
   }
   void add_rule(Value trigger, const Value& action) {
+    if (is_sampled_) trigger.set("share_of_runs", Value::string("60%"));
     rules_.items.push_back(joined(std::move(trigger), action));
   }
 
   Duration tenth_;
   Duration time_limit_;
   Duration start_;
+  bool is_sampled_ = false;
   Value rules_ = Value::array();
 };
 
@@ -190,51 +235,11 @@ void add_maintenance(const std::vector<std::string>& words, const ClusterDefault
   }
 }
 
-}  // namespace
-
-std::vector<std::string> nemesis_names() {
-  return {"partition",  "kill",      "process-kill", "power-loss", "pause",   "clock",
-          "disk-error", "disk-full", "disk-stuck",   "bitflip",    "truncate"};
-}
-
-std::vector<std::string> nemesis_names(const ClusterDefaults& file) {
-  std::vector<std::string> out = nemesis_names();
-  out.insert(out.end(), {"terminate", "rolling-restart", "upgrade", "admin"});
-  for (const std::string& version : file.versions) out.push_back("upgrade=" + version);
-  if (!file.versions.empty()) out.push_back("upgrade=" + std::string(kInitialVersion));
-  for (const auto& task : file.admin_tasks) out.push_back("admin=" + task.name);
-  return out;
-}
-
-std::optional<Value> nemesis_damage(const std::string& word) {
-  const auto [name, file] = NameAndValue(word);
-  if (name != "bitflip" && name != "truncate") return std::nullopt;
-  Value damage = Value::object().with("kind", Value::string(name == "bitflip" ? "flip" : name));
-  if (file) damage.set("file", Value::string(*file));
-  return damage;
-}
-
-const char* nemesis_pattern_problem(const std::string& word) {
-  const std::optional<Value> damage = nemesis_damage(word);
-  const Value* file = damage ? damage->find("file") : nullptr;
-  return file != nullptr ? file_pattern_problem(file->text) : nullptr;
-}
-
-bool is_disk_nemesis(const std::string& word) {
-  return word.starts_with("disk-") || nemesis_damage(word);
-}
-
-Value duration_value(Duration duration) { return Value::string(format_duration(duration)); }
-
-Value range_value(Duration lowest, Duration highest) {
-  return Value::array({duration_value(lowest), duration_value(highest)});
-}
-
-void add_nemesis(Value& scenario, const Nemesis& nemesis) {
+// A rule's position names its random choices, so new rules belong at the end.
+void add_named_faults(Value& scenario, const Nemesis& nemesis, NemesisRules& rules) {
   const auto wants = [&](const char* fault) {
     return std::find(nemesis.faults.begin(), nemesis.faults.end(), fault) != nemesis.faults.end();
   };
-  NemesisRules rules(nemesis);
   if (wants("partition") && nemesis.nodes < 2) {
     report_warning("--nemesis partition has no effect on a single node");
   } else if (wants("partition")) {
@@ -267,6 +272,77 @@ void add_nemesis(Value& scenario, const Nemesis& nemesis) {
                  Value::object().with("skew", range_value(milliseconds(-500), milliseconds(500))));
   }
   if (nemesis.cluster != nullptr) add_maintenance(nemesis.faults, *nemesis.cluster, rules);
+  if (cuts_power) rules.add_torn_writes();
+  if (wants("delay")) rules.add_delays(nemesis.cluster != nullptr);
+  if (wants("reset")) rules.add_resets();
+}
+
+// These faults only delay a program or lose its messages. A correct server may keep its data in
+// memory, so it is restarted only if its cluster file asks for that.
+std::vector<std::string> faults_of_auto(const Nemesis& nemesis) {
+  std::vector<std::string> out;
+  if (nemesis.nodes > 1) out.emplace_back("partition");
+  if (nemesis.requires_availability) return out;
+  out.insert(out.end(), {"pause", "delay", "stall"});
+  if (nemesis.cluster == nullptr) return out;
+  out.emplace_back("reset");
+  for (const std::string& word : nemesis.cluster->nemesis) {
+    if (is_listed(word, {"kill", "process-kill", "power-loss"})) out.push_back(word);
+  }
+  return out;
+}
+
+}  // namespace
+
+std::vector<std::string> nemesis_names() {
+  return {"auto",  "partition",  "delay",     "kill",       "process-kill", "power-loss", "pause",
+          "clock", "disk-error", "disk-full", "disk-stuck", "bitflip",      "truncate"};
+}
+
+std::vector<std::string> nemesis_names(const ClusterDefaults& file) {
+  std::vector<std::string> out = nemesis_names();
+  out.insert(out.end(), {"reset", "terminate", "rolling-restart", "upgrade", "admin"});
+  for (const std::string& version : file.versions) out.push_back("upgrade=" + version);
+  if (!file.versions.empty()) out.push_back("upgrade=" + std::string(kInitialVersion));
+  for (const auto& task : file.admin_tasks) out.push_back("admin=" + task.name);
+  return out;
+}
+
+std::optional<Value> nemesis_damage(const std::string& word) {
+  const auto [name, file] = NameAndValue(word);
+  if (name != "bitflip" && name != "truncate") return std::nullopt;
+  Value damage = Value::object().with("kind", Value::string(name == "bitflip" ? "flip" : name));
+  if (file) damage.set("file", Value::string(*file));
+  return damage;
+}
+
+const char* nemesis_pattern_problem(const std::string& word) {
+  const std::optional<Value> damage = nemesis_damage(word);
+  const Value* file = damage ? damage->find("file") : nullptr;
+  return file != nullptr ? file_pattern_problem(file->text) : nullptr;
+}
+
+bool is_disk_nemesis(const std::string& word) {
+  return word.starts_with("disk-") || nemesis_damage(word);
+}
+
+Value duration_value(Duration duration) { return Value::string(format_duration(duration)); }
+
+Value range_value(Duration lowest, Duration highest) {
+  return Value::array({duration_value(lowest), duration_value(highest)});
+}
+
+void add_nemesis(Value& scenario, const Nemesis& nemesis) {
+  NemesisRules rules(nemesis);
+  add_named_faults(scenario, nemesis, rules);
+  if (is_listed("auto", nemesis.faults)) {
+    Nemesis sampled = nemesis;
+    sampled.faults = faults_of_auto(nemesis);
+    std::erase_if(sampled.faults,
+                  [&](const std::string& word) { return is_listed(word, nemesis.faults); });
+    rules.begin_sampled_rules();
+    add_named_faults(scenario, sampled, rules);
+  }
   scenario.set("faults", rules.take());
 }
 

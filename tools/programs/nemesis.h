@@ -24,10 +24,11 @@ struct Nemesis {
   // They isolate minorities, and may cover both ends of the workload. Needs the fact fault_cue.
   bool adds_short_partitions = false;
   const ClusterDefaults* cluster = nullptr;  // null: it has no maintenance faults
+  bool requires_availability = false;  // "auto" then leaves out the faults that make requests fail
 };
 
 std::vector<std::string> nemesis_names();
-// Also returns the maintenance faults, and their forms with the file's versions and tasks.
+// Also returns "reset", the maintenance faults, and their forms with the file's versions and tasks.
 std::vector<std::string> nemesis_names(const ClusterDefaults& file);
 // Returns the "damage" of a fault for "bitflip" or "truncate", which may end with "=GLOB".
 std::optional<Value> nemesis_damage(const std::string& word);

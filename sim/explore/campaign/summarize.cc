@@ -1,6 +1,9 @@
 // Reduces a run's result to the verdict and the evidence that a campaign keeps.
 #include "sim/disk/disk_effect.h"
+#include "sim/explore/campaign/fault_rule_label.h"
 #include "sim/explore/campaign/run_summary.h"
+#include "sim/fault/message_fault.h"
+#include "sim/fault/sampled_rules.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {
@@ -12,24 +15,25 @@ void count_fault_rules(const Scenario& scenario, const RunResult& result, bool a
   for (const StruckFault& fault : result.struck) {
     if (fault.changed) effective.insert(fault.id.rule);
   }
-  const auto note = [&](const char* list, uint32_t place, const FaultRule& rule, uint32_t id) {
+  const auto note = [&](bool of_swarm, uint32_t place, const FaultRule& rule, uint32_t id) {
     if (const auto* stop = rule.action.as<faults::Crash>(); stop != nullptr && stop->damage) {
       const std::string& pattern = stop->damage->file;
       out.faults[kDamagePrefix + pattern] = out.damage[pattern] = result.damage.count(pattern);
     }
-    // A fault that waits for a recovery or a rare call may have nothing to do.
+    // A fault that waits for a recovery, a rare call or a datagram may have nothing to do.
     const bool is_optional =
-        aimed || (rule.crash_point && rule.action.target()->kind == TargetKind::reporter);
+        aimed || !is_in_every_run(rule) ||
+        (awaits_single_message(rule.action) && rule.trigger.times != 1) ||
+        (rule.crash_point && rule.action.target()->kind == TargetKind::reporter);
     if (is_optional && !effective.contains(id)) return;
-    out.faults[list + std::to_string(place) + " (" + std::string(rule.action.text().name) + ")"] =
-        effective.count(id);
+    out.faults[fault_rule_label(of_swarm, place, rule)] = effective.count(id);
   };
   for (uint32_t i = 0; i < scenario.faults.size(); ++i) {
     const FaultRule& rule = scenario.faults[i];
-    note("/faults/", i, rule, rule.id == kByPlace ? i : rule.id);
+    note(false, i, rule, rule.id == kByPlace ? i : rule.id);
   }
   for (uint32_t i = 0; i < scenario.swarm.rules.size(); ++i) {
-    note("/swarm/faults/", i, scenario.swarm.rules[i], kFirstSwarmRule + i);
+    note(true, i, scenario.swarm.rules[i], kFirstSwarmRule + i);
   }
 }
 

@@ -4,6 +4,7 @@
 
 #include "sim/core/choice.h"
 #include "sim/explore/shrink/tree.h"
+#include "sim/fault/message_fault.h"
 #include "sim/scenario/fault_writer.h"
 
 namespace ordain::shrinking {
@@ -63,6 +64,7 @@ FaultRule listed(const StruckFault& struck, Time at) {
   out.action = struck.action;
   out.for_low = out.for_high = struck.lasts;
   out.loss_seed = struck.loss_seed;
+  if (awaits_single_message(out.action)) out.trigger.at = message_fault(out.action)->waited_from;
   if (const ReachedCall* call = struck.call.get()) {
     out.trigger.at = call->from;
     out.crash_point = call->pattern;

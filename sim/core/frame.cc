@@ -1,4 +1,4 @@
-#include "protocols/cluster/messages.h"
+#include "sim/core/frame.h"
 
 #include <utility>
 

@@ -1,0 +1,175 @@
+// Faults that wait for one message of a program, and then delay it, duplicate it, or reset its
+// connection. Like a kill at a crash point, such a fault is injected in an event of its own.
+#include <algorithm>
+
+#include "sim/base/strings.h"
+#include "sim/base/text.h"
+#include "sim/core/frame.h"
+#include "sim/world/message_faults.h"
+
+namespace ordain {
+namespace {
+
+const Packet* packet_in(const Pending& message) {
+  const Payload& payload = message.payload;
+  return payload.is<cluster::Frame>() ? &payload.as<cluster::Frame>().packet : nullptr;
+}
+
+std::optional<MessageFaultState::Flow> tcp_flow_of(const Pending& message) {
+  const Packet* packet = packet_in(message);
+  if (packet == nullptr || packet->kind == PacketKind::datagram) return std::nullopt;
+  return MessageFaultState::Flow{message.from, message.node, packet->from_port, packet->to_port};
+}
+
+// The messages with which a test starts its nodes are never selected. Those of Maelstrom's clients
+// are selected only by name, because their links are reliable.
+bool may_select(const Action& action, const Pending& message, const World& world) {
+  const MessageFault& fault = *message_fault(action);
+  const Groups& groups = world.groups();
+  const Packet* packet = packet_in(message);
+  if (packet != nullptr ? packet->data.empty() : groups.is_cluster_file()) return false;
+  if (fault.effect == MessageEffect::reset && !tcp_flow_of(message)) return false;
+  const auto is_end = [&](NodeId node, bool is_named, const Target& end) {
+    return is_named ? is_listed(node, end.nodes)
+                    : packet != nullptr || !is_listed(node, groups.clients());
+  };
+  return is_end(message.from, fault.names_senders, *action.target()) &&
+         is_end(message.node, fault.names_receivers, *action.other()) &&
+         world.is_up(message.node) &&
+         fault.pattern.matches(message.payload, groups, message.channel);
+}
+
+// Each doubling of the delay is equally likely, because the program's timeouts are unknown.
+Duration sampled_delay(const MessageFault& fault, StrikeId id, const Choices& choices) {
+  if (fault.longest <= fault.by) return fault.by;
+  int64_t halvings = 0;
+  while ((fault.longest.ns >> (halvings + 1)) > fault.by.ns) ++halvings;
+  const int64_t high =
+      fault.longest.ns >> choose_between(FaultAspect::amount, 0, halvings, id, choices);
+  const int64_t delay = choose_between(FaultAspect::amount, high / 2, high, id, choices, 1);
+  return std::max(fault.by, Duration{delay - delay % milliseconds(1).ns});
+}
+
+std::string single_fault_sentence(const MessageFault& fault, const Pending& message,
+                                  const Groups& nodes) {
+  constexpr size_t kLongestType = 40;
+  const std::string from = nodes.name(message.from), to = nodes.name(message.node);
+  if (fault.effect == MessageEffect::reset) {
+    return "a connection is reset, and data from " + from + " to " + to + " is lost";
+  }
+  const bool delays = fault.effect == MessageEffect::delay;
+  std::string subject = shortened(std::string(message.payload.name()), kLongestType);
+  if (packet_in(message) != nullptr) subject = tcp_flow_of(message) ? "TCP data" : "a datagram";
+  return subject + " from " + from + " to " + to +
+         (delays ? " is delayed by " : " is duplicated, with a delay of ") +
+         format_duration(fault.by);
+}
+
+}  // namespace
+
+// A recurring rule has at most one fault waiting, so that its faults do not pile up in a silence.
+void MessageFaults::await(StrikeId id, const Action& action) {
+  std::erase_if(state_.waits,
+                [&](const Wait& wait) { return wait.id.rule == id.rule && !wait.selected; });
+  state_.waits.push_back({id, action, world_.now_});
+}
+
+void MessageFaults::offer_to_waits(uint32_t slot) {
+  const Pending message = world_.pool_[slot];
+  if ((message.flags & kCopy) != 0) return;
+  for (Wait& wait : state_.waits) {
+    if (wait.selected || !may_select(wait.action, message, world_)) continue;
+    const MessageFault& fault = *message_fault(wait.action);
+    ++wait.matches_by_link[{message.from, message.node}];
+    if (++wait.matches < fault.nth || !happens(wait.id, wait.matches, fault.chance)) continue;
+    wait.selected = Name{message.from, message.node, message.number};
+    world_.schedule_strikes({{wait.id, world_.now_, kNoNode, true}});
+  }
+}
+
+void MessageFaults::queue_behind_delayed(uint32_t slot) {
+  const std::optional<MessageFaultState::Flow> flow = tcp_flow_of(world_.pool_[slot]);
+  const auto delayed = flow ? state_.delayed_until.find(*flow) : state_.delayed_until.end();
+  if (delayed != state_.delayed_until.end() && world_.pool_[slot].time < delayed->second) {
+    world_.requeue(slot, delayed->second);
+  }
+}
+
+void MessageFaults::end_wait(StrikeId id) {
+  const auto found = std::find_if(state_.waits.begin(), state_.waits.end(),
+                                  [&](const Wait& one) { return one.id.packed() == id.packed(); });
+  const Wait wait = *found;
+  state_.waits.erase(found);
+  const std::vector<uint32_t> slots = world_.messages_where([&](const Pending& one) {
+    return (one.flags & (kArrived | kCopy)) == 0 &&
+           wait.selected == Name{one.from, one.node, one.number};
+  });
+  if (slots.empty()) return;  // it had no delay, or another fault has taken it
+  const Pending message = world_.pool_[slots.front()];
+  const MessageFault& fault = record(wait, message);
+  const Duration delay = message.time - world_.now_ + fault.by;
+  if (fault.effect == MessageEffect::reset) {
+    reset_connection(slots.front());
+  } else if (fault.effect == MessageEffect::duplicate) {
+    send_copy(message, delay);
+  } else if (const auto flow = tcp_flow_of(message)) {
+    // Its retransmissions must wait too, or no delay could exceed their timeout.
+    state_.delayed_until[*flow] = world_.now_ + delay;
+    const auto follows = [&](const Pending& one) {
+      return tcp_flow_of(one) == flow && one.number >= message.number;
+    };
+    for (const uint32_t slot : world_.messages_where(follows)) queue_behind_delayed(slot);
+  } else {
+    world_.requeue(slots.front(), world_.now_ + delay);
+  }
+}
+
+// Records a fault that selects the same message without any random choice, and returns it.
+const MessageFault& MessageFaults::record(const Wait& wait, const Pending& message) {
+  const auto fault = std::make_shared<MessageFault>(*message_fault(wait.action));
+  fault->by = fault->longest = sampled_delay(*fault, wait.id, world_.choices_);
+  fault->names_senders = fault->names_receivers = true;
+  fault->nth = wait.matches_by_link.at({message.from, message.node});
+  fault->chance = {1, 1};
+  fault->waited_from = wait.from;
+  FaultNote note;
+  note.strike = wait.id.packed();
+  note.name = world_.faults_.rule(wait.id).name;
+  note.from = {message.from};
+  note.to = {message.node};
+  note.messages = single_fault_sentence(*fault, message, world_.groups());
+  const Action action =
+      faults::Link{{TargetKind::nodes, note.from}, {TargetKind::nodes, note.to}, {}, 0, fault};
+  world_.struck_.push_back({world_.now_, wait.id, note.from, {}, note.name, action, {}});
+  world_.note(std::string(action.text().name));
+  auto& trace = world_.trace_;
+  trace.plain(world_.now_, EventKind::link, kSingleMessageFault, message.from, note.strike,
+              static_cast<uint64_t>(fault->by.ns));
+  if (trace.recording()) {
+    trace.annotate(trace.count() - 1, std::make_shared<const FaultNote>(std::move(note)));
+  }
+  return *fault;
+}
+
+// Acts like a firewall, which discards the segment and sends a reset to both ends.
+void MessageFaults::reset_connection(uint32_t slot) {
+  const Pending message = world_.pool_[slot];
+  trace_drop({message.from, message.node, message.number}, message.channel, message.payload,
+             DropCause::loss);
+  world_.pool_.release(slot);
+  const auto send_reset = [&](NodeId from, NodeId to, const Packet& packet) {
+    Effect effect;
+    effect.channel = message.channel;
+    effect.to = to;
+    effect.payload = Payload::make(cluster::Frame::of(packet));
+    ++world_.messages_.sent;
+    world_.send_unusual(from, effect);
+  };
+  Packet lost = message.payload.as<cluster::Frame>().packet;
+  if (const auto refusal = refusal_of(lost)) send_reset(message.node, message.from, *refusal);
+  lost.kind = PacketKind::reset;
+  lost.data.clear();
+  send_reset(message.from, message.node, lost);
+}
+
+}  // namespace ordain
