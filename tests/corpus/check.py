@@ -3,7 +3,9 @@
 import argparse
 import functools
 import json
+import os
 import re
+import shutil
 import statistics
 import subprocess
 import sys
@@ -11,8 +13,8 @@ import tempfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-MOST_RUNS = 20
-MOST_FAULTS = 2
+REGISTERS = HERE / "harness/registers"
+FAULTS_OF_AUTO = {"none", "partition", "pause", "delay", "reset", "stall"}
 MOST_MEDIAN_STEPS = 25
 LEAST_SHARE = 0.9
 SKIPPED = 77
@@ -37,24 +39,47 @@ def harness():
     return "harness.a"
 
 
+def uses_registers(name):
+    return name.startswith(("threads/", "connections/", "harness/registers/"))
+
+
+def write_launcher(program, command):
+    program.write_text(f'#!/bin/sh\nexec {command} "$@"\n')
+    program.chmod(0o755)
+
+
 @functools.cache
 def built(name):
     program = Path(scratch.name, name.replace("/", "-"))
-    compile_c(HERE / f"{name}.c", harness(), "-o", program)
+    source, = *HERE.glob(f"{name}.*"), *HERE.glob(f"{name}/main.go")
+    if source.suffix == ".go":
+        subprocess.run(["go", "build", "-o", program, source], cwd=HERE, check=True,
+                       env=os.environ | {"CGO_ENABLED": "0"})
+    elif source.suffix == ".java":
+        subprocess.run(["javac", "-d", scratch.name, source, REGISTERS / "Registers.java"],
+                       check=True)
+        write_launcher(program, f"java -Xint -Xmx64m -cp {scratch.name} {source.stem}")
+    elif source.suffix == ".py":
+        shutil.copy(REGISTERS / "registers.py", scratch.name)
+        write_launcher(program, f"/usr/bin/python3 -S {shutil.copy(source, scratch.name)}")
+    elif uses_registers(name):
+        compile_c("-O1", "-g", source, REGISTERS / "registers.c", "-o", program)
+    else:
+        compile_c(source, harness(), "-o", program)
     return program
 
 
 def declared_tests(name, text):
     """Yields a name, a mode and flags for each line `//   MODE: FLAGS` or `//   bug NAME: ...`."""
-    for mode, flags in re.findall(r"^//   (bin|cluster): (.*)", text, re.M):
+    for mode, flags in re.findall(r"^(?://|#)   (bin|cluster): (.*)", text, re.M):
         yield name, mode, flags
     for bug in re.findall(r"^//   bug (\w+):", text, re.M):
         yield f"{name}:{bug}", "bin", " ".join(re.findall(r"^//   flags: (.*)", text, re.M))
 
 
 def selected_tests():
-    for source in sorted(HERE.glob("*/*.c")):
-        program = f"{source.parent.name}/{source.stem}"
+    for source in sorted([*HERE.glob("*/*.*"), *HERE.glob("*/*/main.go")]):
+        program = "/".join(source.relative_to(HERE).with_suffix("").parts[:2])
         for name, mode, flags in declared_tests(program, source.read_text()):
             if re.search(options.only, f"{name} {mode}"):
                 words = flags.split() + options.flags.split()
@@ -64,6 +89,8 @@ def selected_tests():
 def run(test, version, *more):
     """Returns the exit status and the JSON report."""
     name, mode, flags = test
+    if options.auto:
+        flags = flags | {"--nemesis": "auto"}
     words = [options.program, "test", "--no-store", "--until-failure", "--format", "json",
              "--out", options.out / name / mode, *more, *sum(flags.items(), ())]
     if mode == "bin":
@@ -71,6 +98,8 @@ def run(test, version, *more):
         words += ["--bin", built(program), bug or version, "node"]
     else:
         words += ["--var", f"program={built(name)}", "--var", f"version={version}"]
+    if uses_registers(name):
+        words += ["--var", f"client={built('harness/registers/client')}"]
     done = subprocess.run(words, cwd=HERE / "harness", capture_output=True, text=True, check=False)
     if done.returncode not in (0, 1, 4):
         print(f"{name}, {mode}: status {done.returncode}\n{done.stderr}")
@@ -81,7 +110,7 @@ def run(test, version, *more):
 def finds_bug(test, lengths):
     """Appends the steps of the shrunk run to `lengths`."""
     shrinking = ["--no-shrink"] if options.no_shrink else []
-    status, report = run(test, "buggy", "--runs", str(MOST_RUNS), *shrinking)
+    status, report = run(test, "buggy", "--runs", str(options.runs), *shrinking)
     if status != 1:
         print(ROW.format(*test[:2], "-", "-", "-", "MISSED" if status == 0 else "UNDECIDED"))
         return False
@@ -89,7 +118,7 @@ def finds_bug(test, lengths):
     faults = "-" if options.no_shrink else failure["shrunk"]["faults"]
     lengths.append("-" if options.no_shrink else failure["shrunk"]["steps"])
     print(ROW.format(*test[:2], failure["runs_to_first"], faults, lengths[-1], failure["property"]))
-    return options.no_shrink or faults <= MOST_FAULTS
+    return options.no_shrink or faults <= options.faults
 
 
 def passes_twin(test):
@@ -101,12 +130,18 @@ def passes_twin(test):
 
 
 def check_bugs(tests):
+    if options.auto:
+        tests = [test for test in tests
+                 if set(test[2].get("--nemesis", "none").split(",")) <= FAULTS_OF_AUTO]
+    if not tests:
+        sys.exit("these bugs need faults that --nemesis auto lacks")
     print(ROW.format("Program", "Mode", "Runs", "Faults", "Steps", "Violated"))
     names = {test[0] for test in tests}
     lengths = []
     found = names - {test[0] for test in tests if not finds_bug(test, lengths)}
-    shrunk = "" if options.no_shrink else f", and shrink to {MOST_FAULTS} faults"
-    print(f"{len(found)} of {len(names)} bugs are found in each mode in {MOST_RUNS} runs{shrunk}")
+    shrunk = "" if options.no_shrink else f", and shrink to {options.faults} faults"
+    print(f"{len(found)} of {len(names)} bugs are found in each mode",
+          f"in {options.runs} runs{shrunk}")
     median = 0
     if lengths and not options.no_shrink:
         median = statistics.median(lengths)
@@ -129,6 +164,10 @@ def main():
     parser.add_argument("program", type=lambda path: Path(path).resolve(), help="ordain")
     parser.add_argument("parts", nargs="+", choices=parts)
     parser.add_argument("--only", default="", help="a regular expression for 'CLASS/NAME MODE'")
+    parser.add_argument("--auto", action="store_true",
+                        help="uses --nemesis auto, and skips the bugs that need other faults")
+    parser.add_argument("--runs", type=int, default=20, help="within which a bug must be found")
+    parser.add_argument("--faults", type=int, default=2, help="to which a failure must shrink")
     parser.add_argument("--twin-runs", type=int, default=100)
     parser.add_argument("--no-shrink", action="store_true")
     parser.add_argument("--flags", default="", help="flags of `ordain test`, each with a value")
