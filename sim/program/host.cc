@@ -244,8 +244,10 @@ NodeError Host::crash(const ProgramOutput& output, const std::string& when) cons
                         join(output.gaps, ", ") + evidence() +
                         "\nThe program may work on Linux, so this proves no bug");
   }
+  constexpr int kAborted = 6;
   const NodeError plain =
-      tail_.crash(options_.name + " " + output.why_ended + when, output.why_ended);
+      tail_.crash(options_.name + " " + output.why_ended + when, output.why_ended,
+                  output.exit_status || output.signal == kAborted);
   return {plain.property(), plain.what() + refusals(), plain.signature()};
 }
 
