@@ -15,6 +15,7 @@
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_files.h"
 #include "tools/files/scenario_names.h"
+#include "tools/report/pages/failure_page.h"
 
 namespace ordain::cli {
 namespace {
@@ -48,6 +49,13 @@ ServeTarget single_file_target(const std::string& path) {
   return {path, run_fragment(name)};
 }
 
+ServeTarget folder_target(const std::string& folder) {
+  for (const std::string& results : {folder, folder + "/latest"}) {
+    if (report::is_result_page(results + "/index.html")) return {folder, "", results};
+  }
+  return {folder};
+}
+
 // Returns the first lesson of the system `word`, or the lesson of that name, or "".
 std::string lesson_called(const Registry& registry, const std::string& word) {
   const std::string protocol = protocol_called(registry, word);
@@ -64,7 +72,7 @@ std::string lesson_called(const Registry& registry, const std::string& word) {
 ServeTarget serve_target(const Registry& registry, const std::string& word) {
   if (word.empty()) return {scenarios_folder()};
   std::error_code error;
-  if (fs::is_directory(word, error)) return {word};
+  if (fs::is_directory(word, error)) return folder_target(word);
   if (!may_be_scenario_name(word)) return single_file_target(shipped_file(word));
   const std::string bundled = bundled_folder(), lesson = lesson_called(registry, word);
   if (!bundled.empty() && !lesson.empty()) {

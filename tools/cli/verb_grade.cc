@@ -7,7 +7,6 @@
 #include "tools/api/save_failures.h"
 #include "tools/cli/grade_report.h"
 #include "tools/cli/options.h"
-#include "tools/cli/page_file.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
 #include "tools/process/interrupt.h"
@@ -79,22 +78,6 @@ void add_grade_options(CLI::App& verb, GradeArguments& arguments) {
       ->option_text("FORMAT");
 }
 
-// Warns once if the explorer has not been built.
-auto feedback_page_maker() {
-  return [available = true](const Scenario& scenario, const Registry& registry) mutable {
-    try {
-      if (!available) return std::string();
-      const PageContent content = page_content(scenario, registry);
-      return page_of_run(page_template("no page is saved", scenario, content), scenario,
-                         scenario.seed, registry, content);
-    } catch (const InputError& error) {
-      available = false;
-      write_lines(stderr, "warning", error.what());
-      return std::string();
-    }
-  };
-}
-
 int grade_class_and_print(const grader::Lab& lab, const GradeArguments& arguments,
                           ProgressDisplay& display) {
   const OutputOptions& output = arguments.output;
@@ -133,7 +116,6 @@ int grade_and_print(GradeArguments& arguments) {
   if (!arguments.time_limit.empty()) {
     options.time_limit = read_duration("--time-limit", arguments.time_limit);
   }
-  options.examples.page = feedback_page_maker();
   catch_all_signals();  // the launcher has a folder to remove
   survive_failed_writes();
   ProgressDisplay display(output.quiet);

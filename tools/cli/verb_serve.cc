@@ -23,6 +23,7 @@
 #include "tools/explorer/server/http.h"
 #include "tools/explorer/server/machine_access.h"
 #include "tools/explorer/server/publish.h"
+#include "tools/explorer/server/result_pages.h"
 #include "tools/explorer/server/site.h"
 #include "tools/programs/executable.h"
 
@@ -96,29 +97,53 @@ void ServeVerb::serve(const std::string& page, const ServeTarget& served) const 
   bind_programs(program, registry);
   if (runs_program) limits.threads = 1;  // only the thread that has started a process can trace it
   const explorer::Access access = explorer::access_of_this_machine(allowed_hosts);
-  explorer::Site site({page, scenarios, platform::own_executable(), "",
-                       runs_program || simulates_on_server(scenarios), ReproOptions().folder,
-                       options_for_jobs(program), access},
-                      registry);
-  explorer::HttpServer server(
-      address, port, [&](const explorer::Request& request) { return site.start(request); }, limits);
+  std::optional<explorer::ResultPages> results;
+  if (!served.results.empty()) {
+    results.emplace(served.results, access, explorer::access_of_this_machine({}).token);
+  }
+  std::optional<explorer::Site> site;
+  if (!page.empty()) {
+    site.emplace(explorer::Site::Options{page, scenarios, platform::own_executable(), "",
+                                         runs_program || simulates_on_server(scenarios),
+                                         ReproOptions().folder, options_for_jobs(program), access},
+                 registry);
+  }
+  const auto answer = [&](const explorer::Request& request) {
+    if (auto reply = results ? results->answer(request) : std::nullopt) return *reply;
+    return site ? site->start(request)
+                : explorer::failed(404, "not found; open the address that `ordain serve` printed");
+  };
+  explorer::HttpServer server(address, port, answer, limits);
   const std::string local = address == "0.0.0.0" ? "127.0.0.1" : address == "::" ? "::1" : address;
-  write_to(stdout, server_url(address, server.port()) + served.fragment + " serves " + scenarios +
-                       "; press Ctrl-C to stop\nTo save and start jobs" +
-                       (allowed_hosts.empty() ? " through Docker or a proxy" : "") +
-                       ", open this private address:\n" + server_url(local, server.port()) +
-                       "?token=" + access.token + served.fragment + "\n");
+  std::string text;
+  if (site) {
+    text = server_url(address, server.port()) + served.fragment + " serves " + scenarios +
+           "; press Ctrl-C to stop\nTo save and start jobs" +
+           (allowed_hosts.empty() ? " through Docker or a proxy" : "") +
+           ", open this private address:\n" + server_url(local, server.port()) +
+           "?token=" + access.token + served.fragment + "\n";
+  }
+  if (results) {
+    text += "To see the results, open this private address:\n" + server_url(local, server.port()) +
+            results->path() + "\n";
+  }
+  write_to(stdout, text);
   server.run();
-  if (!server.busy()) return;
+  if (!site || !server.busy()) return;
   // A thread that reads or runs a posted scenario cannot be stopped, except with the process.
-  site.end_jobs();
+  site->end_jobs();
   std::fflush(nullptr);
   std::_Exit(0);
 }
 
 void ServeVerb::execute() const {
   const ServeTarget served = serve_target(builtin_registry(), folder);
-  const std::string page = page_folder("serve");
+  std::string page;
+  try {
+    page = page_folder("serve");
+  } catch (const InputError&) {
+    if (served.results.empty() || !target.empty()) throw;  // results need no explorer
+  }
   const std::string& scenarios = served.scenarios;
   if (target.empty()) return serve(page, served);
   if (program.names_programs()) {

@@ -1,18 +1,17 @@
 #include "tools/programs/diagrams.h"
 
 #include <algorithm>
-#include <set>
+#include <utility>
 
 #include "sim/base/text.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 #include "tools/report/html_page.h"
-#include "tools/report/lanes.h"
 
 namespace ordain::programs {
 namespace {
 
-constexpr size_t kMostArrows = 2000, kMostTimelineEvents = 2000;
+constexpr size_t kMostArrows = 2000;
 constexpr uint64_t kColumnWidth = 220, kRowHeight = 16, kDiagramMargin = 80, kRowsPerHeading = 50;
 
 constexpr const char* kDiagramStyle =
@@ -35,20 +34,6 @@ std::string svg_text(const std::string& kind, uint64_t x, uint64_t y, const std:
 std::string svg_line(const std::string& kind, uint64_t x1, uint64_t y1, uint64_t x2, uint64_t y2) {
   return "<path class=\"" + kind + "\" d=\"M" + std::to_string(x1) + " " + std::to_string(y1) +
          "L" + std::to_string(x2) + " " + std::to_string(y2) + "\"/>";
-}
-
-void complete_box(report::LaneBox& box, const OpRecord& record, const Violation* violation) {
-  const OpPhase phase = record.op.phase;
-  const std::string text = single_line(operation_text(record.op));
-  box.label = shortened(text, 40);
-  box.about = text + "\n" + box.about + ", " + std::string(enum_name(phase)) + " at " +
-              format_seconds(record.time.ns);
-  box.colour = phase == OpPhase::ok ? 1 : phase == OpPhase::failed ? 5 : 3;
-  if (violation == nullptr) return;
-  if (std::count(violation->witnesses.begin(), violation->witnesses.end(), record.event) > 0) {
-    box.mark = report::LaneBox::Mark::Shows;
-  }
-  if (violation->event == record.event) box.mark = report::LaneBox::Mark::Fails;
 }
 
 }  // namespace
@@ -119,45 +104,6 @@ std::string MessageDiagram::svg(const Names& names) const {
         svg_text("", x + 4, y - 2, shortened(arrow.label, 60)) + "</g>\n";
   }
   return out + "</svg>\n";
-}
-
-std::string operation_timeline(const api::RunOutcome& run) {
-  const std::vector<OpRecord>& history = run.result.history;
-  const Violation* violation = run.violation();
-  size_t end = std::min(history.size(), kMostTimelineEvents);
-  while (violation != nullptr && end < history.size() && history[end].event <= violation->event)
-    ++end;
-  report::Lanes lanes;
-  std::map<std::pair<NodeId, uint64_t>, size_t> boxes;  // by client and number
-  std::set<int64_t> busy;  // a client has a lane for each of its concurrent operations
-  for (size_t i = end - std::min(end, kMostTimelineEvents); i < end; ++i) {
-    const OpRecord& record = history[i];
-    const std::pair id(record.client, uint64_t{record.op.number});
-    if (record.op.phase == OpPhase::invoke) {
-      boxes[id] = lanes.boxes.size();
-      report::LaneBox& box = lanes.boxes.emplace_back();
-      box.lane = int64_t{record.client.value} << 32;
-      while (!busy.insert(box.lane).second) ++box.lane;
-      box.from = static_cast<uint32_t>(i);
-      box.label = shortened(single_line(operation_text(record.op)), 40);
-      box.about = "invoked at " + format_seconds(record.time.ns);
-      lanes.names[box.lane] = run.names.node(record.client);
-    } else if (const auto found = boxes.find(id); found != boxes.end()) {
-      report::LaneBox& box = lanes.boxes[found->second];
-      box.to = static_cast<uint32_t>(i);
-      busy.erase(box.lane);
-      complete_box(box, record, violation);
-    }
-  }
-  std::string body = "<h1>Timeline</h1>\n<p class=\"why\">" + std::to_string(lanes.boxes.size()) +
-                     " of " + count(run.result.operations.invoked, "operation") +
-                     ", in the order of their events.</p>\n";
-  if (!lanes.boxes.empty()) body += report::draw(lanes);
-  body += "<div class=\"key\">" + report::legend_box("stroke:" + report::hue(1), "ok") +
-          report::legend_box("stroke:" + report::hue(5), "failed") +
-          report::legend_box("stroke:" + report::hue(3), "indeterminate") +
-          "</div>\n<p id=\"detail\" aria-live=\"polite\">Hover over an operation.</p>\n";
-  return report::html_page(run.scenario.name, body);
 }
 
 }  // namespace ordain::programs

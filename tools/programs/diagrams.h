@@ -1,4 +1,4 @@
-// Draws a test's messages (messages.svg) and its clients' operations (timeline.html).
+// Draws a test's messages (messages.svg).
 #pragma once
 
 #include <ordain/run.h>
@@ -34,8 +34,5 @@ class MessageDiagram {
   std::multimap<std::tuple<NodeId, NodeId, uint64_t>, size_t> in_flight_;  // by ends and number
   uint64_t messages_ = 0;
 };
-
-// Returns a page with the operations that lead up to the violation, or else the first ones.
-std::string operation_timeline(const api::RunOutcome& run);
 
 }  // namespace ordain::programs

@@ -14,8 +14,8 @@ constexpr uint64_t kMomentId = kEveryFaultId - 1;
 constexpr uint64_t kFreezeId = kEveryFaultId - 2;
 constexpr size_t kMostSeparateFaults = 500;
 constexpr int64_t kMostMergedFaults = 200;  // of one kind
-constexpr const char* kFaultKindNames[] = {"crash", "pause",     "partition", "delay",
-                                           "link",  "slow node", "clock",     "disk"};
+constexpr const char* kFaultKindNames[] = {"crash",     "pause", "partition", "delay", "link",
+                                           "slow node", "clock", "disk",      "other"};
 
 }  // namespace
 
@@ -23,15 +23,29 @@ void FaultSpans::begin(Kind kind, NodeId node, uint64_t id, const TraceEvent& ev
                        const Names& names) {
   const bool lasts = id != kMomentId;
   if (lasts) open_.push_back(spans_.size());
-  spans_.push_back({kind, node, id, event.time, lasts ? Time::max() : event.time,
-                    shortened(event_sentence(event, names), 200)});
+  const TracePoint now{event.number, event.time};
+  spans_.push_back(
+      {kind, node, id, now, lasts ? kNever : now, shortened(event_sentence(event, names), 200)});
+  if (kind != partition || !event.note) return;
+  std::vector<NodeId>& isolated = spans_.back().isolated;
+  for (const std::vector<NodeId>& side : event.note->sides) {
+    if (isolated.empty() || side.size() < isolated.size()) isolated = side;
+  }
 }
 
-void FaultSpans::end(Kind kind, NodeId node, uint64_t id, Time now) {
+void FaultSpans::begin_timed(Kind kind, NodeId node, uint64_t ns, const TraceEvent& event,
+                             const Names& names) {
+  begin(kind, node, kMomentId, event, names);
+  if (ns == 0) return;
+  spans_.back().to = {kNever.event, event.time + Duration{static_cast<int64_t>(ns)}};
+  timed_.emplace(spans_.back().to.time, spans_.size() - 1);
+}
+
+void FaultSpans::end(Kind kind, NodeId node, uint64_t id, const TraceEvent& event) {
   for (size_t i = open_.size(); i-- > 0;) {
     Span& span = spans_[open_[i]];
     if (span.kind != kind || span.node != node || (id != kEveryFaultId && span.id != id)) continue;
-    span.to = now;
+    span.to = {event.number, event.time};
     open_[i] = open_.back();
     open_.pop_back();
   }
@@ -50,48 +64,52 @@ void FaultSpans::take_clock_or_disk(const TraceEvent& event, const Names& names)
     ends = fault == DiskFault::restored;
     if (!ends && fault != DiskFault::changed) id = kMomentId;
   }
-  ends ? end(kind, event.node, id, event.time) : begin(kind, event.node, id, event, names);
+  ends ? end(kind, event.node, id, event) : begin(kind, event.node, id, event, names);
 }
 
 void FaultSpans::take(const TraceEvent& event, const Names& names) {
+  for (; !timed_.empty() && timed_.begin()->first <= event.time; timed_.erase(timed_.begin())) {
+    spans_[timed_.begin()->second].to.event = event.number;
+  }
   if (!is_notable(event)) return;
   const NodeId node = event.node;
   switch (event.kind) {
     case EventKind::crash:
       if (liveness_ == event.time) return;  // the liveness phase stops this node
-      end(pause, node, 0, event.time);
+      end(pause, node, 0, event);
       return begin(crash, node, 0, event, names);
     case EventKind::start:
-      return end(crash, node, 0, event.time);
+      return end(crash, node, 0, event);
     case EventKind::pause:
       return begin(pause, node, 0, event, names);
     case EventKind::resume:
-      return end(pause, node, 0, event.time);
+      return end(pause, node, 0, event);
     case EventKind::partition:
       return begin(partition, kNoNode, event.a, event, names);
     case EventKind::heal:
-      return end(partition, kNoNode, event.a, event.time);
+      return end(partition, kNoNode, event.a, event);
     case EventKind::hold:
       return begin(delay, kNoNode, event.a, event, names);
     case EventKind::release:
-      return end(delay, kNoNode, event.a, event.time);
+      return end(delay, kNoNode, event.a, event);
     case EventKind::link:
+      if (event.detail == 2) return begin_timed(link, kNoNode, event.b, event, names);
       if (event.detail == 1) return begin(link, kNoNode, event.a, event, names);
-      return end(link, kNoNode, event.a, event.time);
+      return end(link, kNoNode, event.a, event);
     case EventKind::slow:
-      end(slow, node, 0, event.time);
+      end(slow, node, 0, event);
       if (event.a != 0 || event.b != 0) begin(slow, node, 0, event, names);
       return;
     case EventKind::phase:
       if (event.a != 1) return;
       liveness_ = event.time;
-      for (; !open_.empty(); open_.pop_back()) spans_[open_.back()].to = event.time;
+      for (; !open_.empty(); open_.pop_back()) spans_[open_.back()].to = {event.number, event.time};
       return;
     case EventKind::clock:
     case EventKind::disk_fault:
       return take_clock_or_disk(event, names);
     default:
-      return;
+      return begin_timed(other, node, event.kind == EventKind::stall ? event.a : 0, event, names);
   }
 }
 
@@ -104,17 +122,17 @@ void FaultSpans::write(JsonWriter& out, Time end) const {
     for (size_t i = 0; i < spans_.size();) {
       const Span& first = spans_[i++];
       if (first.kind != kind) continue;
-      int64_t to = std::min(first.to.ns, end.ns);
+      int64_t to = std::min(first.to.time.ns, end.ns);
       uint64_t faults = 1;
       for (; merges && i < spans_.size(); ++i) {
-        if (spans_[i].from.ns > to + end.ns / kMostMergedFaults) break;
+        if (spans_[i].from.time.ns > to + end.ns / kMostMergedFaults) break;
         if (spans_[i].kind != kind) continue;
-        to = std::max(to, std::min(spans_[i].to.ns, end.ns));
+        to = std::max(to, std::min(spans_[i].to.time.ns, end.ns));
         ++faults;
       }
       out.begin_object();
       out.field("kind", std::string(kFaultKindNames[kind]));
-      out.field("from", first.from);
+      out.field("from", first.from.time);
       out.field("to", to);
       out.field("text", faults == 1 ? first.text : count(faults, "fault"));
       out.end_object();

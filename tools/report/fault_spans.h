@@ -1,6 +1,7 @@
 // The periods in which a run's faults were in force, taken from its events.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,8 +12,25 @@
 
 namespace ordain::report {
 
+struct TracePoint {
+  uint64_t event = 0;
+  Time time;
+};
+inline constexpr TracePoint kNever{UINT64_MAX, Time::max()};
+
 class FaultSpans {
  public:
+  enum Kind : uint8_t { crash, pause, partition, delay, link, slow, clock, disk, other };
+  struct Span {
+    Kind kind;
+    NodeId node;  // invalid for a fault of the network
+    uint64_t id;  // tells overlapping faults of one kind and node apart
+    TracePoint from, to;
+    std::string text;
+    std::vector<NodeId> isolated{};  // the smallest side of a partition
+  };
+
+  const std::vector<Span>& spans() const { return spans_; }
   void take(const TraceEvent& event, const Names& names);
 
   // Writes the members "faults", a list of {kind, from, to, text}, and "liveness", the time at
@@ -20,21 +38,15 @@ class FaultSpans {
   void write(JsonWriter& out, Time end) const;
 
  private:
-  enum Kind : uint8_t { crash, pause, partition, delay, link, slow, clock, disk };
-  struct Span {
-    Kind kind;
-    NodeId node;  // invalid for a fault of the network
-    uint64_t id;  // tells overlapping faults of one kind and node apart
-    Time from, to;
-    std::string text;
-  };
-
   void begin(Kind kind, NodeId node, uint64_t id, const TraceEvent& event, const Names& names);
-  void end(Kind kind, NodeId node, uint64_t id, Time now);
+  void end(Kind kind, NodeId node, uint64_t id, const TraceEvent& event);
+  void begin_timed(Kind kind, NodeId node, uint64_t ns, const TraceEvent& event,
+                   const Names& names);
   void take_clock_or_disk(const TraceEvent& event, const Names& names);
 
-  std::vector<Span> spans_;     // by their beginning
-  std::vector<uint64_t> open_;  // indexes into spans_
+  std::vector<Span> spans_;            // by their beginning
+  std::vector<uint64_t> open_;         // indexes into spans_
+  std::multimap<Time, size_t> timed_;  // the open spans that no event ends, by their ends
   std::optional<Time> liveness_;
 };
 

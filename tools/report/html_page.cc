@@ -1,6 +1,6 @@
 #include "tools/report/html_page.h"
 
-#include "sim/base/strings.h"
+#include "sim/base/utf8.h"
 
 namespace ordain::report {
 namespace {
@@ -127,8 +127,24 @@ jump();
 }  // namespace
 
 std::string html(std::string_view text) {
-  const std::string out = replace_all(replace_all(text, "&", "&amp;"), "\"", "&quot;");
-  return replace_all(replace_all(out, "<", "&lt;"), ">", "&gt;");
+  constexpr char32_t kControlPictures = 0x2400;
+  std::string out;
+  out.reserve(text.size());
+  while (!text.empty()) {
+    const Utf8Character next = first_character(text);
+    text.remove_prefix(next.size);
+    const char32_t c = next.code;
+    if (c == '&' || c == '"' || c == '<' || c == '>') {
+      out += c == '&' ? "&amp;" : c == '"' ? "&quot;" : c == '<' ? "&lt;" : "&gt;";
+    } else if (c < ' ' && c != '\n' && c != '\t') {
+      append_utf8(out, kControlPictures + c);
+    } else {
+      const bool reorders = (c >= 0x202a && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
+      const bool is_invalid = (c >= 0x7f && c < 0xa0) || c == 0xfffe || c == 0xffff;
+      append_utf8(out, reorders || is_invalid ? kReplacementCharacter : c);
+    }
+  }
+  return out;
 }
 
 std::string html_page(std::string_view title, const std::string& body) {

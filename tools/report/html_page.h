@@ -8,7 +8,9 @@
 
 namespace ordain::report {
 
-std::string html(std::string_view text);  // escaped, for content and attributes
+// Escapes text for the content and attributes of HTML and XML. Control characters and invalid
+// bytes become visible symbols.
+std::string html(std::string_view text);
 
 // The whole page around `body`, the content of <main>.
 std::string html_page(std::string_view title, const std::string& body);

@@ -69,22 +69,29 @@ std::string read_chart_library() {
                    Problem{"", "the plotting library Chart.js was not found" + where, "", advice});
 }
 
-std::string plot_page_html(const PlotPage& page, const std::string& chart_library) {
-  const bool failed =
-      page.status == api::Status::failed || page.status == api::Status::nondeterministic;
-  const std::string tone = page.status == api::Status::passed ? "good" : failed ? "bad" : "unsure";
-  std::string body = kPlotStyle;
-  body += "<h1><span class=\"" + tone + "\">" + html(api::name_of(page.status)) +
-          "</span>: " + html(page.summary) + "</h1>\n";
-  for (const std::string& note : page.notes) body += "<p class=\"why\">" + html(note) + "</p>\n";
-  body += table_html(page.table) +
-          "<div id=\"plots\"><noscript>The plots need JavaScript.</noscript></div>\n"
-          "<details><summary>Licence of the plotting library</summary><pre>" +
-          html(chart_licence()) + "</pre></details>\n";
+std::string tone_of(api::Status status) {
+  const bool failed = status == api::Status::failed || status == api::Status::nondeterministic;
+  return status == api::Status::passed ? "good" : failed ? "bad" : "unsure";
+}
+
+std::string plots_html(const PlotPage& page, const std::string& chart_library) {
+  std::string body = kPlotStyle + table_html(page.table);
+  if (chart_library.empty()) return body;
+  body +=
+      "<div id=\"plots\"><noscript>The plots need JavaScript.</noscript></div>\n"
+      "<details><summary>Licence of the plotting library</summary><pre>" +
+      html(chart_licence()) + "</pre></details>\n";
   body += "<script type=\"application/json\" id=\"ordain-plots\">" +
           replace_all(page.data, "<", "\\u003c") + "</script>\n<script>\n" + chart_library +
           "\n</script>\n<script type=\"module\">\n" + plots_script() + "</script>\n";
-  return html_page(page.title, body);
+  return body;
+}
+
+std::string plot_page_html(const PlotPage& page, const std::string& chart_library) {
+  std::string body = "<h1><span class=\"" + tone_of(page.status) + "\">" +
+                     html(api::name_of(page.status)) + "</span>: " + html(page.summary) + "</h1>\n";
+  for (const std::string& note : page.notes) body += "<p class=\"why\">" + html(note) + "</p>\n";
+  return html_page(page.title, body + plots_html(page, chart_library));
 }
 
 }  // namespace ordain::report

@@ -23,6 +23,10 @@ struct PlotPage {
   std::string data;  // the JSON object that plots.js draws
 };
 
+std::string tone_of(api::Status status);  // the CSS class of its colour
+
+// Returns only the table and the plots, as a part of another page. Without a library, the table.
+std::string plots_html(const PlotPage& page, const std::string& chart_library);
 std::string plot_page_html(const PlotPage& page, const std::string& chart_library);
 
 // plots.js and the licence of Chart.js. tools/cmake/report.cmake generates the definitions.

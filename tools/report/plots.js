@@ -5,7 +5,8 @@ const data = JSON.parse(document.getElementById('ordain-plots').textContent);
 const plots = document.getElementById('plots');
 const OUTCOMES = ['ok', 'failed', 'indeterminate'];
 const SHAPES = ['circle', 'triangle', 'rect', 'crossRot', 'rectRot', 'star', 'cross'];
-const KINDS = ['crash', 'pause', 'partition', 'delay', 'link', 'slow node', 'clock', 'disk'];
+const KINDS = ['crash', 'pause', 'partition', 'delay', 'link', 'slow node', 'clock', 'disk',
+               'other'];
 const UNITS = {ns: 1, us: 1e3, ms: 1e6, s: 1e9, m: 6e10, h: 3.6e12};
 let charts = [];
 

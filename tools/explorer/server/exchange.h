@@ -38,6 +38,7 @@ struct Reply {
   // thread, so it must use only what it owns. The function that it returns gives the reply, on the
   // server's own thread.
   std::function<std::function<Reply()>()> deferred{};
+  bool is_sandboxed = false;  // a page that may run its inline scripts, but reach nothing
 };
 
 // Does the deferred part of a reply on this thread, if there is one.

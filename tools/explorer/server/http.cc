@@ -39,6 +39,9 @@ constexpr const char* kPolicy =
     "img-src 'self' data: blob:; font-src 'self' data:; connect-src 'self'; worker-src 'self' "
     "blob:; "
     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+constexpr const char* kSandboxPolicy =
+    "sandbox allow-scripts; default-src 'none'; script-src 'unsafe-inline'; "
+    "style-src 'unsafe-inline'; img-src data:; base-uri 'none'; frame-ancestors 'none'";
 
 using Message = http::request<http::string_body>;
 
@@ -66,7 +69,7 @@ Request request_of(Message&& message, const tcp::endpoint& peer, const tcp::endp
 http::message_generator message_of(Reply&& reply, unsigned version, bool keep_alive, bool head) {
   http::response<http::string_body> out(static_cast<http::status>(reply.status), version);
   out.set(http::field::server, "ordain");
-  out.set("Content-Security-Policy", kPolicy);
+  out.set("Content-Security-Policy", reply.is_sandboxed ? kSandboxPolicy : kPolicy);
   out.set(http::field::cache_control, "no-cache");
   out.set("X-Content-Type-Options", "nosniff");
   out.set("Referrer-Policy", "no-referrer");

@@ -55,6 +55,8 @@ std::string type_of(const std::string& path) {
       {"css", "text/css; charset=utf-8"},
       {"md", "text/plain; charset=utf-8"},
       {"txt", "text/plain; charset=utf-8"},
+      {"log", "text/plain; charset=utf-8"},
+      {"edn", "text/plain; charset=utf-8"},
       {"json", kJson},
       {"svg", "image/svg+xml"},
       {"png", "image/png"},

@@ -15,9 +15,11 @@
 #include "sim/scenario/repro.h"
 #include "tools/files/output_file.h"
 #include "tools/files/program_files.h"
+#include "tools/files/typed_command.h"
 #include "tools/files/warnings.h"
 #include "tools/files/write_repro.h"
 #include "tools/programs/grader/feedback.h"
+#include "tools/report/pages/failure_page.h"
 
 namespace ordain::grader {
 namespace {
@@ -66,6 +68,24 @@ void hide_internals(const std::map<uint64_t, hosting::HostTimer>& timers, Number
     if (timer->second == hosting::HostTimer::synced) step.summary = step.node + "'s fsync returns";
     if (timer->second == hosting::HostTimer::wake) step.summary = step.node + " wakes up";
   }
+}
+
+// Uses only the example's run and the feedback's texts, so the page reveals no hidden run.
+void word_for_students(const Grading& grading, const LabTest& test, const Finding& finding,
+                       report::RunPage& page) {
+  page.title = "Test " + std::to_string(test.number) + ": " + test.name;
+  page.verdict = "FAILED";
+  page.tone = "bad";
+  const RuleText rule = text_of_rule(grading, test, finding.rule);
+  page.notes = {rule.hint.empty() ? "" : "Hint: " + rule.hint};
+  if (page.violation && !finding.only_grader_checks()) {
+    page.reason = reason_for_students(*page.violation);
+    return;
+  }
+  page.headline = page.steps.ending = finding.reason;
+  page.labels = {finding.rule};
+  if (!finding.only_grader_checks()) return;
+  page.notes.emplace_back("Only `ordain grade` checks this rule, so a replay does not report it.");
 }
 
 // Adds -2, -3, ... if the name belongs to another run, such as that of another submission.
@@ -141,7 +161,10 @@ void Examples::replay_and_save(const LabTest& test, const Scenario& scenario,
     if (event.kind == EventKind::fact) facts.emplace(event.number, event.fact.type->name);
     if (event.kind == EventKind::crash && !first_crash) first_crash = event.number;
   };
-  api::RunOutcome run = api::run(registry, scenario, options);
+  const PreparedRun prepared = api::prepare(registry, scenario);
+  report::RunRecord record(registry, prepared);
+  if (!options_.folder.empty()) record.watch(options);
+  const api::RunOutcome run = api::run(registry, prepared, options);
   const Violation* violation = run.violation();
   example.lacks_crash = violation != nullptr && has_crash_rule(test.scenario) &&
                         (!first_crash || *first_crash > violation->event);
@@ -158,8 +181,7 @@ void Examples::replay_and_save(const LabTest& test, const Scenario& scenario,
     if (facts.contains(event)) key_facts.push_back(facts.at(event));
   }
   if (facts.contains(shown.event)) key_facts.push_back(facts.at(shown.event));
-  NumberedSteps steps =
-      api::counterexample(registry, api::prepare(registry, scenario), shown, options.control);
+  NumberedSteps steps = api::counterexample(registry, prepared, shown, options.control);
   end_at(shown, steps);
   if (test.runs_program()) hide_internals(timers, steps);
   example.lines = excerpt_of(steps, key_facts, kExcerptLines);
@@ -172,10 +194,12 @@ void Examples::replay_and_save(const LabTest& test, const Scenario& scenario,
   const std::string name = unused_name(
       options_.folder, std::to_string(test.number) + "-" + safe_file_name(finding.rule), repro);
   example.repro = save(name + ".json", write_scenario(repro));
-  if (example.repro.empty() || !options_.page) return;
-  run.scenario.source = example.repro;  // the page's command names this file
-  const std::string page = options_.page(run.scenario, registry);
-  if (!page.empty()) example.page = save(name + ".html", page);
+  if (example.repro.empty()) return;
+  report::RunPage page = report::describe_run(run, violation, std::move(steps), record);
+  word_for_students(grading_, test, finding, page);
+  page.command = command_of("replay") + shell_word(context_.shown_path(example.repro)) +
+                 (test.runs_program() ? context_.program_words : "");
+  example.page = save(name + ".html", report::run_page_html(page, record, run));
 }
 
 // The score does not depend on these files, so an error is only a warning.

@@ -4,7 +4,6 @@
 // budget of the program's steps, most of which goes to the first failure of a rule.
 #pragma once
 
-#include <functional>
 #include <set>
 #include <string>
 #include <vector>
@@ -28,14 +27,14 @@ struct ExampleOptions {
   std::string folder;  // empty: nothing is saved
   // Whether a repro lists the files that the program has read, which hidden runs influence too.
   bool lists_files = false;
-  // Returns the explorer with the scenario's run, as one file. It may be null, or return "".
-  std::function<std::string(const Scenario&, const Registry&)> page{};
 };
+
+struct FeedbackContext;
 
 class Examples {
  public:
-  Examples(const Grading& grading, ExampleOptions options)
-      : grading_(grading), options_(std::move(options)) {}
+  Examples(const Grading& grading, const FeedbackContext& context, ExampleOptions options)
+      : grading_(grading), context_(context), options_(std::move(options)) {}
 
   // Requires a finding with an example. The result is incomplete if the time limit is reached.
   Example make(const LabTest& test, const Finding& finding);
@@ -47,6 +46,7 @@ class Examples {
   std::string save(const std::string& name, const std::string& text) const;
 
   const Grading& grading_;
+  const FeedbackContext& context_;
   ExampleOptions options_;
   std::set<std::string> shrunk_rules_;
   uint64_t shrink_work_ = 0;

@@ -104,13 +104,7 @@ api::Control with_time_limit(const GradeOptions& options) {
 void add_feedback(const Grading& grading, const FeedbackContext& context, ExampleOptions options,
                   Marks& marks) {
   options.lists_files = !context.has_course_secret;
-  if (context.for_student && options.page) {
-    options.page = [&, page = options.page](Scenario scenario, const Registry& registry) {
-      scenario.source = context.shown_path(scenario.source);
-      return page(scenario, registry);
-    };
-  }
-  Examples examples(grading, std::move(options));
+  Examples examples(grading, context, std::move(options));
   uint64_t explained = 0, failures = 0;
   for (const GradedTest& graded : marks.tests) {
     if (graded.finding.status != TestStatus::passed) ++failures;

@@ -1,0 +1,137 @@
+#include "tools/report/pages/failure_page.h"
+
+#include <filesystem>
+#include <fstream>
+
+#include "sim/base/text.h"
+#include "sim/explore/campaign/lost_run.h"
+#include "sim/run/export/event_text.h"
+#include "tools/api/run_steps.h"
+#include "tools/files/output_file.h"
+#include "tools/files/warnings.h"
+#include "tools/report/plot_page.h"
+
+namespace ordain::report {
+namespace {
+
+constexpr uint64_t kMostRepeatedEvents = 1'000'000;
+
+void add_failure_details(const api::SavedFailure& saved, RunPage& page) {
+  const DistinctFailure& failure = saved.failure;
+  page.verdict = failure.is_undecided() ? "UNDECIDED" : failure.expected ? "EXPECTED" : "FAILED";
+  page.tone = failure.is_undecided() || failure.expected ? "unsure" : "bad";
+  page.command = failure.again;
+  if (failure.count > 1) page.labels.push_back("in " + count(failure.count, "run"));
+  page.labels.push_back(saved.shrunk ? "shrunk from " + std::to_string(saved.original_steps) +
+                                           " to " + count(saved.shrunk_steps, "step")
+                                     : "not shrunk");
+  if (saved.shrinking_cut_short) page.labels.emplace_back("a smaller run may exist");
+  page.notes.push_back(saved.trouble);
+  page.links = {{"All results", "index.html"},
+                {"Repro", std::filesystem::path(saved.repro).filename()}};
+}
+
+}  // namespace
+
+std::string page_of_failure(const api::SavedFailure& saved) {
+  if (saved.repro.empty()) return "";
+  return std::filesystem::path(saved.repro).replace_extension(".html");
+}
+
+bool is_result_page(const std::string& path) {
+  constexpr std::streamsize kHeadBytes = 20'000;
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(path, ignored)) return false;
+  std::string head(kHeadBytes, ' ');
+  std::ifstream(path).read(head.data(), kHeadBytes);
+  return head.find(kResultPageMark) != std::string::npos;
+}
+
+bool save_result_page(const std::string& path, const std::string& text) {
+  std::error_code ignored;
+  if (exists(std::filesystem::symlink_status(path, ignored)) && !is_result_page(path)) {
+    report_warning("no page is saved as " + path + ", because another file has that name");
+    return false;
+  }
+  try {
+    OutputFile file("--out", path);
+    file.write(text);
+    file.close();
+    return true;
+  } catch (const InputError& error) {
+    report_warning(error.what());
+    return false;
+  }
+}
+
+RunPage describe_run(const api::RunOutcome& run, const Violation* violation, NumberedSteps steps,
+                     const RunRecord& record) {
+  RunPage page{run.scenario.name, std::string(api::name_of(run.status)), tone_of(run.status),
+               run.conclusion.summary, run.result.undecided};
+  page.steps = std::move(steps);
+  if (violation == nullptr) return page;
+  page.violation = page.steps.violation.property.empty() ? *violation : page.steps.violation;
+  page.headline = headline_of(*violation, page.steps);
+  page.reason = violation->reason;
+  page.labels = {violation->property + " is violated at " + format_seconds(violation->time.ns)};
+  if (const std::string about = record.about(violation->property); !about.empty()) {
+    page.notes = {"The property " + violation->property + ": " + about};
+  }
+  return page;
+}
+
+void save_failure_page(const api::SavedFailure& saved, const api::RunOutcome& run,
+                       const RunRecord& record, std::vector<PageStack> stacks) {
+  const Violation* violation = api::saved_violation(run.scenario, run.result);
+  RunPage page = describe_run(run, violation != nullptr ? violation : run.violation(),
+                              saved.steps.empty() ? run.steps : saved.steps, record);
+  if (!page.violation) {
+    page.headline = headline_of(saved.failure.violation, {});
+    page.reason = saved.failure.violation.reason;
+  }
+  if (violation == nullptr && !saved.failure.is_undecided()) {
+    page.notes.emplace_back("The saved violation did not recur in the run that this page shows.");
+  }
+  add_failure_details(saved, page);
+  page.stacks = std::move(stacks);
+  if (!saved.evidence.empty()) {
+    const std::string folder = std::filesystem::path(saved.evidence).filename();
+    page.links.push_back({"History", folder + "/history.edn"});
+    for (const NodeId server : run.names.groups().servers()) {
+      const std::string log = run.names.node(server) + ".log";
+      std::error_code ignored;
+      if (!std::filesystem::exists(saved.evidence + "/node-logs/" + log, ignored)) continue;
+      page.links.push_back({log, folder + "/node-logs/" + log});
+    }
+  }
+  save_result_page(page_of_failure(saved), run_page_html(page, record, run));
+}
+
+void save_failure_page(const Registry& registry, const api::SavedFailure& saved,
+                       const api::Control& control) {
+  if (saved.repro.empty()) return;
+  const DistinctFailure& failure = saved.failure;
+  if (is_lost(failure.first) || failure.is_undecided() ||
+      saved.shrunk.value_or(failure.first.counts).events > kMostRepeatedEvents) {
+    const Violation& violation = saved.steps.empty() ? failure.violation : saved.steps.violation;
+    RunPage page{violation.property, "", "", headline_of(violation, saved.steps), violation.reason};
+    page.steps = saved.steps;
+    add_failure_details(saved, page);
+    save_result_page(page_of_failure(saved), run_page_html(page));
+    return;
+  }
+  try {
+    const PreparedRun prepared = api::prepare(registry, api::load(registry, saved.repro));
+    RunRecord record(registry, prepared);
+    api::RunOptions options;
+    options.keep_history = false;
+    options.number_steps = saved.steps.empty();
+    options.control.stop = control.stop;
+    record.watch(options);
+    save_failure_page(saved, api::run(registry, prepared, options), record, {});
+  } catch (const InputError& error) {
+    report_warning("no page is saved: " + std::string(error.what()));
+  }
+}
+
+}  // namespace ordain::report

@@ -1,0 +1,33 @@
+// Saves the page of a failure beside its repro, as NAME.html for NAME.json.
+#pragma once
+
+#include <ordain/fuzz.h>
+
+#include <string>
+#include <vector>
+
+#include "tools/report/pages/run_page.h"
+
+namespace ordain::report {
+
+// Returns the page's path, or "" if the failure has no repro.
+std::string page_of_failure(const api::SavedFailure& saved);
+
+bool is_result_page(const std::string& path);
+// Never replaces a file that is not such a page. No result depends on a page, so an error is only a
+// warning. Returns whether the page is saved.
+bool save_result_page(const std::string& path, const std::string& text);
+
+// Describes a run by its conclusion, and by the `violation`, which may be null.
+RunPage describe_run(const api::RunOutcome& run, const Violation* violation, NumberedSteps steps,
+                     const RunRecord& record);
+
+// Requires the record of the repro's run.
+void save_failure_page(const api::SavedFailure& saved, const api::RunOutcome& run,
+                       const RunRecord& record, std::vector<PageStack> stacks);
+// Runs the repro for the page. If that run would crash the process or take long, the page has no
+// timeline and no log. Throws Interrupted.
+void save_failure_page(const Registry& registry, const api::SavedFailure& saved,
+                       const api::Control& control);
+
+}  // namespace ordain::report

@@ -1,0 +1,19 @@
+// The index of a test or a campaign: the result, each failure, and how much the runs exercised. It
+// has no wall-clock figures, so equal campaigns give equal pages.
+#pragma once
+
+#include <ordain/fuzz.h>
+#include <ordain/run.h>
+
+#include <string>
+
+namespace ordain::report {
+
+// Both link the failures' pages relative to `folder`, in which the index will be, and the files of
+// a test that this folder has.
+std::string index_page(const api::FuzzOutcome& campaign, const std::string& folder);
+// `saved` is ignored unless the run has a violation.
+std::string index_page(const api::RunOutcome& run, const api::SavedFailure& saved,
+                       const std::string& folder);
+
+}  // namespace ordain::report

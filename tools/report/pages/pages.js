@@ -1,0 +1,340 @@
+// Draws the timeline of a run's page from its lists (run_page.cc), and keeps the timeline and the
+// lists at the same moment. A moment is [event number, time in nanoseconds].
+const byId = id => document.getElementById(id);
+const run = JSON.parse(byId('ordain-run')?.textContent ?? 'null');
+const LANE = 44, ROW = 26, TOP = 26, MARGIN = 24, MOST_ROWS = 6;
+const LEGEND = {leader: 'leader', down: 'down', network: 'network fault', fault: 'other fault',
+                ok: 'operation ok', failed: 'failed', indeterminate: 'outcome unknown',
+                witness: 'shows the violation'};
+const seconds = ns => `${(Math.floor(ns / 1e6) / 1e3).toFixed(3)}s`;
+const cut = (text, most) => (text.length > most ? `${text.slice(0, most - 1)}…` : text);
+const letter = i => String.fromCharCode(65 + i);
+const ruler = document.createElement('canvas').getContext('2d');
+ruler.font = `600 12px ${getComputedStyle(document.body).fontFamily}`;
+const widthOf = text => ruler.measureText(text).width;
+
+function add(parent, tag, properties) {
+  return parent.appendChild(Object.assign(document.createElement(tag), properties));
+}
+
+function shape(parent, tag, attributes, text) {
+  const made = parent.appendChild(document.createElementNS('http://www.w3.org/2000/svg', tag));
+  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
+  if (text) (tag === 'text' ? made : shape(made, 'title', {})).textContent = text;
+  return made;
+}
+
+function itemsOf(id) {
+  return [...byId(id)?.querySelectorAll('[data-at]') ?? []].map(row => {
+    const {at, from = at, node = row.querySelector('b')?.textContent, peer} = row.dataset;
+    const [kind, outcome] = row.classList;
+    return {row, node, peer, kind, outcome, witness: row.classList.contains('witness'),
+            from: from.split(',').map(Number), to: at.split(',').map(Number),
+            text: row.querySelector('p')?.firstChild.textContent.trim() ?? ''};
+  });
+}
+
+const lists = Object.fromEntries(['faults', 'witnesses', 'steps', 'log'].map(id => [id, itemsOf(id)]));
+const operations = lists.log.filter(item => item.kind === 'operation');
+const messages = lists.log.filter(item => item.kind === 'message');
+const labelOf = item => cut(item.text, 36);
+let selected, chart;
+
+// ---- The axis ----
+
+// Gives each of the moments some room, and each labelled operation the room for its label. Other
+// moments lie between their neighbours, in proportion to time.
+function eventAxis(moments, labelled, least, gap) {
+  const knots = [...new Map([...moments, [0, 0], run.end])].sort((a, b) => a[0] - b[0]);
+  const ends = new Map(labelled.map(item => [item.to[0], item]));
+  const places = new Map();
+  let last = -gap;
+  for (const [event] of knots) {
+    const item = ends.get(event), start = places.get(item?.from[0]);
+    last = Math.max(last + gap, start === undefined ? 0 : start + widthOf(labelOf(item)) + 12);
+    places.set(event, last);
+  }
+  const width = Math.max(least, last + 2 * MARGIN);
+  const place = i => MARGIN + places.get(knots[i][0]) * (width - 2 * MARGIN) / (last || 1);
+  const x = ([event, time]) => {
+    const i = knots.findLastIndex(knot => knot[0] <= event);
+    if (i === knots.length - 1) return place(i);
+    const share = (time - knots[i][1]) / (knots[i + 1][1] - knots[i][1] || 1);
+    return place(i) + Math.min(Math.max(share, 0), 1) * (place(i + 1) - place(i));
+  };
+  return {x, width, ticks: knots, labelled: new Set(labelled)};
+}
+
+const endsOf = items => items.flatMap(item => [item.from, item.to]);
+const VIEWS = {
+  'Key moments'(width) {
+    const witnesses = operations.filter(item => item.witness);
+    const all = lists.steps.filter(step => step.kind !== 'idle');
+    const steps = messages.length === 0 ? [] :
+      all.filter(step => all.length <= 40 || step.kind !== 'minor');
+    const spans = run.spans.filter(span => span.from[0] <= (run.failure ?? run.end)[0]).slice(-12);
+    const moments = endsOf([...witnesses, ...steps, ...spans, ...lists.witnesses, ...lists.faults]);
+    const events = new Set(steps.map(step => step.to[0]));
+    return {...eventAxis([...moments, run.failure ?? run.end], witnesses, width, 22), steps,
+            arrows: messages.filter(item => messages.length <= 80 || events.has(item.to[0]))};
+  },
+  'Every event'(width) {
+    const moments = [...endsOf([...operations, ...lists.steps, ...run.spans]),
+                     ...messages.map(item => item.to)];
+    return {...eventAxis(moments, operations, width, messages.length ? 44 : 12), arrows: messages,
+            steps: messages.length ? lists.steps : []};
+  },
+  'To scale'(width) {
+    const end = run.end[1] || 1, power = 10 ** Math.floor(Math.log10(end / 2));
+    return {x: ([, time]) => MARGIN + time / end * (width - 2 * MARGIN), width, steps: [], arrows: [],
+            ticks: Array.from({length: end / power + 1}, (_, i) => [0, i * power]),
+            labelled: new Set()};
+  },
+};
+
+// ---- The lanes ----
+
+// Gives overlapping items different rows, and returns the number of rows.
+function stack(items) {
+  const ends = [];
+  for (const item of items.sort((a, b) => a.from[0] - b.from[0])) {
+    const free = ends.findIndex(end => end <= item.from[0]);
+    item.level = free < 0 ? Math.min(ends.length, MOST_ROWS - 1) : free;
+    ends[item.level] = item.to[0];
+  }
+  return ends.length;
+}
+
+function layLanes() {
+  const others = [...operations, ...messages, ...lists.witnesses].flatMap(item => [item.node, item.peer]);
+  const names = [...new Set(others)].filter(Boolean)
+    .sort((a, b) => a.localeCompare(b, 'en', {numeric: true}));
+  const networkRows = stack(run.spans.filter(span => span.kind === 'network'));
+  const lanes = new Map();
+  let height = TOP + networkRows * ROW;
+  for (const name of new Set([...run.servers, ...names])) {
+    lanes.set(name, height + LANE / 2 + 4);
+    height += LANE + ROW * Math.max(stack(operations.filter(item => item.node === name)) - 1, 0);
+  }
+  return {lanes, networkRows, height: height + 18};
+}
+
+// Writes a label unless it would cover an earlier one.
+function label(text, wanted, y, style) {
+  const width = widthOf(text) * (style === 'small' ? 0.85 : 1);
+  const x = Math.max(2, Math.min(wanted, chart.width - width - 2));
+  const covers = box => Math.abs(box.y - y) < 12 && x < box.x + box.width + 6 && box.x < x + width + 6;
+  if (chart.taken.some(covers)) return false;
+  chart.taken.push({x, y, width});
+  return shape(chart.front, 'text', {x, y, class: `halo ${style}`}, text);
+}
+
+function bar(item, y, height, style, title) {
+  const x = chart.x(item.from);
+  const width = Math.max(chart.x(item.outcome === 'invoke' ? run.end : item.to) - x, 2.5);
+  shape(chart.back, 'rect', {x, y: y - height / 2, width, height, rx: 3, class: style}, title);
+  return {x, width};
+}
+
+function drawSpan(span) {
+  const {kind, nodes, text} = span;
+  const isNetwork = kind === 'network';
+  const lanes = nodes.map(node => chart.lanes.get(node)).filter(Boolean);
+  if (kind !== 'leader') for (const y of lanes) bar(span, y - 4, LANE - 4, `${kind} wash`, text);
+  const y = isNetwork ? TOP + ROW * span.level + 20 : lanes[0];
+  if (!y) return;
+  const {x} = bar(span, y, 6, kind, `${seconds(span.from[1])} to ${seconds(span.to[1])}: ${text}`);
+  const words = text.startsWith(`${nodes[0]} `) ? text.slice(nodes[0].length + 1) : text;
+  [70, 30, 14].some(most => label(cut(words, most), x + 8, y - 9, ''));
+}
+
+function drawOperation(item) {
+  const y = chart.lanes.get(item.node) + item.level * ROW, server = chart.lanes.get(item.peer);
+  const style = item.witness ? 'witness' : `${item.outcome} faint`;
+  const {x, width} = bar(item, y, 8, style, item.row.textContent);
+  const isLabelled = item.witness || chart.labelled.has(item);
+  if (isLabelled || width > widthOf(labelOf(item))) {
+    label(labelOf(item), x, y - 10, item.witness ? 'witness' : 'small');
+  }
+  if (!server || !isLabelled || (chart.arrows.length > 0 && !item.witness)) return;
+  shape(chart.back, 'path', {d: `M${x + width / 2} ${y}V${server}`, class: style});
+  shape(chart.front, 'circle', {cx: x + width / 2, cy: server, r: 4.5, class: style}, item.row.textContent);
+}
+
+// A message that never arrives is a stub that ends in a cross.
+function drawMessage(item) {
+  const x = chart.x(item.from), y = chart.lanes.get(item.peer);
+  const dx = chart.x(item.to) - x, dy = chart.lanes.get(item.node) - y, title = item.row.textContent;
+  if (dy === 0) return;
+  if (item.outcome !== 'ok') {
+    const d = `M${x} ${y}l${8 + 400 / Math.abs(dy)} ${Math.sign(dy) * 18}m-3 -3l6 6m0 -6l-6 6`;
+    shape(chart.back, 'path', {d, class: 'network'}, title);
+    return;
+  }
+  const transform = `translate(${x} ${y})rotate(${Math.atan2(dy, dx) * 180 / Math.PI})`;
+  shape(chart.back, 'path', {d: `M0 0H${Math.hypot(dx, dy) - 8}m-6 -3l6 3l-6 3`, transform, class: 'arrow'}, title);
+  const type = cut(item.text.split(' ')[0], 24), share = 1 - LANE / 2 / Math.abs(dy);
+  label(type, x + dx * share - widthOf(type) * 0.42, y + dy * share + 3, 'small');
+}
+
+function drawPin(item, text, style) {
+  const x = chart.x(item.to);
+  const level = operations.find(each => each.to[0] === item.to[0])?.level ?? 0;
+  const y = chart.lanes.get(item.node) + level * ROW;
+  if (!y || !text) return;
+  const fits = text.length < 3;
+  shape(chart.front, 'circle', {cx: x, cy: y, r: fits ? 9 : 4, class: style}, item.text);
+  if (fits) shape(chart.front, 'text', {x, y: y + 4, class: 'on', 'text-anchor': 'middle'}, text);
+}
+
+function drawChart(box, view) {
+  const {lanes, networkRows, height} = layLanes();
+  const rows = [...lanes, ...networkRows ? [['network', TOP + 18]] : []];
+  const left = Math.ceil(Math.max(0, ...rows.map(([name]) => widthOf(cut(name, 16))))) + 22;
+  box.replaceChildren();
+  const names = shape(box, 'svg', {width: left, height});
+  const axis = VIEWS[view](box.clientWidth - left - 1);
+  const svg = shape(box, 'svg', {width: axis.width, height});
+  chart = {...axis, box, left, lanes, taken: [], back: shape(svg, 'g', {}),
+           cursor: shape(svg, 'path', {d: `M0 ${TOP - 4}V${height - 18}`, class: 'cursor'}),
+           front: shape(svg, 'g', {})};
+  const upright = (x, style) => shape(chart.back, 'path', {d: `M${x} ${TOP - 4}V${height - 18}`, class: style});
+  for (const [name, y] of rows) shape(names, 'text', {x: 14, y: y + 4}, cut(name, 16));
+  for (const y of lanes.values()) shape(chart.back, 'path', {d: `M0 ${y}H${axis.width}`, class: 'lane'});
+  for (const tick of axis.ticks) {
+    if (label(seconds(tick[1]), axis.x(tick) - 20, 16, 'small')) upright(axis.x(tick), 'rule');
+  }
+  if (run.failure) {
+    upright(axis.x(run.failure), 'witness dashed');
+    label('violation', axis.x(run.failure) - 28, height - 6, 'witness');
+  }
+  run.spans.forEach(drawSpan);
+  [...operations].sort((a, b) => b.witness - a.witness).forEach(drawOperation);
+  axis.arrows.forEach(drawMessage);
+  for (const step of axis.steps) drawPin(step, step.row.querySelector('b').textContent, 'arrow');
+  lists.witnesses.forEach((item, i) => drawPin(item, letter(i), 'witness'));
+  svg.onclick = event => {
+    const {x, y} = svg.getBoundingClientRect();
+    const away = item => Math.abs(axis.x(item.to) + x - event.clientX) +
+      Math.abs((lanes.get(item.node) ?? TOP) + y - event.clientY) / 4;
+    const [nearest] = [...lists.steps, ...lists.log].map(item => [away(item), item.to]).sort((a, b) => a[0] - b[0]);
+    if (nearest) select(nearest[1]);
+  };
+}
+
+// ---- The selected moment ----
+
+const visible = items => items.filter(item => !item.row.hidden);
+
+function select(moment) {
+  selected = moment;
+  for (const [id, items] of Object.entries(lists)) {
+    const list = byId(id), isPane = list?.classList.contains('pane');
+    list?.querySelector('[aria-current]')?.removeAttribute('aria-current');
+    const row = visible(items).findLast(({to}) => (isPane ? to[0] <= moment[0] : to[0] === moment[0]))?.row;
+    row?.setAttribute('aria-current', 'true');
+    if (!isPane) continue;
+    const top = (row?.offsetTop ?? 0) - list.scrollTop;
+    if (top < 0 || top + row?.offsetHeight > list.clientHeight) list.scrollTop += top - list.clientHeight * 0.6;
+  }
+  const {box, cursor, left} = chart, x = chart.x(moment), room = box.clientWidth - left;
+  cursor.setAttribute('transform', `translate(${x})`);
+  if (x < box.scrollLeft || x > box.scrollLeft + room) box.scrollLeft = x - room * 0.8;
+  byId('moment').textContent = `${seconds(moment[1])}, event ${moment[0]}`;
+}
+
+function moveByKeys(target, items, back, forward) {
+  target.onkeydown = event => {
+    const shown = visible(items);
+    const item = {[back]: shown.findLast(({to}) => to[0] < selected[0]),
+                  [forward]: shown.find(({to}) => to[0] > selected[0]),
+                  Home: shown[0], End: shown.at(-1)}[event.key];
+    if (!item || event.altKey || event.metaKey) return;
+    event.preventDefault();
+    select(item.to);
+  };
+}
+
+function setUpTimeline() {
+  const section = byId('timeline'), tools = add(section, 'div', {className: 'bar'});
+  add(tools, 'h2', {textContent: 'Timeline'});
+  add(tools, 'i', {id: 'moment', role: 'status'});
+  const box = add(section, 'div', {className: 'chart', tabIndex: 0, role: 'group', ariaLabel: 'Timeline'});
+  const legend = add(section, 'p', {className: 'key'});
+  let view, width;
+  const show = name => {
+    [view, width] = [name, innerWidth];
+    for (const button of tools.querySelectorAll('button')) button.ariaPressed = button.textContent === view;
+    drawChart(box, view);
+    select(selected);
+  };
+  for (const name of Object.keys(VIEWS)) add(tools, 'button', {textContent: name, onclick: () => show(name)});
+  addEventListener('resize', () => width !== innerWidth && show(view));
+  moveByKeys(box, lists.steps.length ? lists.steps : lists.log, 'ArrowLeft', 'ArrowRight');
+  show(run.failure ? 'Key moments' : 'To scale');
+  for (const [className, textContent] of Object.entries(LEGEND)) {
+    if (!box.querySelector(`rect.${className},circle.${className}`)) continue;
+    const entry = add(legend, 'span', {textContent});
+    entry.prepend(add(entry, 'b', {className}));
+  }
+  if (box.querySelector('path.network')) add(legend, 'span', {textContent: '× message not delivered'});
+  add(legend, 'span', {textContent: 'Click or use the arrow keys to select a moment; / searches the log.'});
+}
+
+function setUpSearch() {
+  const tools = byId('log').previousElementSibling;
+  const found = add(tools, 'i', {role: 'status'});
+  const search = add(tools, 'input', {type: 'search', placeholder: 'Search', ariaLabel: 'Search the log'});
+  const menus = ['node', 'kind'].map(name => {
+    const menu = add(tools, 'select', {name, ariaLabel: name});
+    const values = [...new Set(lists.log.map(item => item[name]))].filter(Boolean).sort();
+    menu.append(new Option(`All ${name}s`, ''), ...values.map(value => new Option(value)));
+    return menu;
+  });
+  byId('log').style.setProperty('--name', `${Math.max(0, ...lists.log.map(item => item.node.length))}ch`);
+  tools.oninput = () => {
+    const words = search.value.toLowerCase().split(' ');
+    for (const item of lists.log) {
+      const text = item.row.textContent.toLowerCase();
+      item.row.hidden = !words.every(word => text.includes(word)) ||
+        menus.some(({name, value}) => value && item[name] !== value);
+    }
+    found.textContent = `${visible(lists.log).length} of ${lists.log.length}`;
+    select(selected);
+  };
+  addEventListener('keydown', event => {
+    if (event.key !== '/' || event.target === search) return;
+    event.preventDefault();
+    search.focus();
+  });
+}
+
+function setUpLists() {
+  for (const [id, items] of Object.entries(lists)) {
+    if (items.length > 0) moveByKeys(byId(id), items, 'ArrowUp', 'ArrowDown');
+    for (const {row, to} of items) row.onclick = () => select(to);
+  }
+  lists.witnesses.forEach(({row}, i) => row.prepend(add(row, 'span', {className: 'pin', textContent: letter(i)})));
+  if (!byId('steps')?.querySelector('.full')) return;
+  const button = add(byId('steps').previousElementSibling, 'button', {textContent: 'All details', ariaPressed: false});
+  button.onclick = () => {
+    button.ariaPressed = byId('steps').classList.toggle('detailed');
+    select(selected);
+  };
+}
+
+// The clipboard's own interface is not available in a sandbox or over plain HTTP.
+for (const command of document.querySelectorAll('.command')) {
+  const button = add(command, 'button', {textContent: 'Copy'});
+  button.onclick = () => {
+    getSelection().selectAllChildren(command.querySelector('code'));
+    if (document.execCommand('copy')) button.textContent = 'Copied';
+  };
+}
+if (run) {
+  for (const span of run.spans) span.to ??= run.end;
+  selected = run.failure ?? [0, 0];
+  setUpLists();
+  setUpSearch();
+  setUpTimeline();
+}

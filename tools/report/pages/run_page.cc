@@ -1,0 +1,308 @@
+#include "tools/report/pages/run_page.h"
+
+#include <algorithm>
+
+#include "sim/base/strings.h"
+#include "sim/base/text.h"
+#include "sim/run/export/event_text.h"
+#include "tools/report/html_page.h"
+
+namespace ordain::report {
+namespace {
+
+constexpr size_t kLogBytes = 900'000, kLogBytesOfPass = 300'000, kStepBytes = 350'000;
+constexpr size_t kLongestReason = 6000, kLongestHeadline = 240, kLongestCardLine = 400;
+constexpr size_t kMostSpans = 300, kMostCardItems = 8, kMostFrames = 60;
+
+using CardItems = std::multimap<uint64_t, std::string>;  // by event
+
+std::string page_heading(const RunPage& page) {
+  std::string labels = element("b class=" + page.tone, html(page.verdict));
+  for (const std::string& label : page.labels) labels += " " + element("span", html(label));
+  const std::string headline = shortened(page.headline, 2 * kLongestHeadline);
+  std::string out = element("p class=labels", labels) + "\n" + element("h1", html(headline)) + "\n";
+  if (headline.find(page.reason) == std::string::npos) {
+    out +=
+        element("p class=\"why reason\" tabindex=0", html(shortened(page.reason, kLongestReason)));
+  }
+  for (const std::string& note : page.notes) {
+    out += element("p class=note", html(shortened(note, kLongestReason))) + "\n";
+  }
+  return out;
+}
+
+std::string stack_cards(const RunPage& page) {
+  std::string out;
+  for (const PageStack& stack : page.stacks) {
+    std::string frames;
+    for (size_t i = 0; i < std::min(stack.frames.size(), kMostFrames); ++i) {
+      frames += html(shortened(stack.frames[i], kLongestCardLine)) + "\n";
+    }
+    out += element("section class=card", element("h2", "Stack of " + html(stack.node)) +
+                                             element("pre tabindex=0", frames));
+  }
+  return out;
+}
+
+// Keeps the latest items.
+std::string card_list(const std::string& id, const CardItems& items) {
+  std::string out;
+  size_t left = items.size();
+  if (left > kMostCardItems) {
+    out = element("li class=gap",
+                  "The log has " + count(left - kMostCardItems, "earlier line") + ".");
+  }
+  for (const auto& [event, item] : items) {
+    if (left-- <= kMostCardItems) out += item;
+  }
+  return element("ol class=moments tabindex=0 id=" + id, out);
+}
+
+std::string card_line(const std::string& text, const std::string& remark = "") {
+  return element("div", html(shortened(text, kLongestCardLine)) + " " + element("i", html(remark)));
+}
+
+void write_span(JsonWriter& out, const std::string& kind, const std::vector<std::string>& nodes,
+                TracePoint from, TracePoint to, const std::string& text) {
+  out.begin_object();
+  out.field("kind", kind);
+  out.field("nodes", nodes);
+  out.field("from", std::pair(from.event, from.time));
+  if (to.event != kNever.event) out.field("to", std::pair(to.event, to.time));
+  out.field("text", text);
+  out.end_object();
+}
+
+class RunPageWriter {
+ public:
+  RunPageWriter(const RunPage& page, const RunRecord& record, const api::RunOutcome& run)
+      : page_(page), record_(record), run_(run), end_{run.result.events, run.result.virtual_time} {
+    if (page.violation) {
+      end_ = {page.violation->event, page.violation->time};
+      witnesses_ = page.violation->witnesses;
+      if (page.violation->kind != ViolationKind::liveness) witnesses_.push_back(end_.event);
+    }
+    std::vector<uint64_t> key_events = witnesses_;
+    key_events.push_back(end_.event);
+    for (const NumberedStep& step : page.steps.steps) {
+      if (step.is_witness) key_events.push_back(step.event);
+    }
+    const bool passed = run.result.verdict == Verdict::pass;
+    entries_ = record.select(key_events, passed ? kLogBytesOfPass : kLogBytes);
+  }
+
+  std::string body() const {
+    return page_heading(page_) +
+           element("div class=cards", faults_card() + witnesses_card() + stack_cards(page_)) +
+           command_html("Replay", page_.command) +
+           "<section id=timeline><noscript>The timeline needs JavaScript.</noscript></section>\n" +
+           element("div class=panes", steps_pane() + log_pane()) + page_.plots +
+           links_html(page_.links) +
+           element(
+               R"(script type="application/json" id="ordain-run")",
+               replace_all(json_line([&](JsonWriter& out) { write_lanes(out); }), "<", "\\u003c"));
+  }
+
+ private:
+  std::string name(NodeId node) const { return node.valid() ? run_.names.node(node) : ""; }
+
+  bool is_witness(const RecordEntry& entry) const {
+    return entry.kind == EntryKind::operation &&
+           std::any_of(witnesses_.begin(), witnesses_.end(), [&](uint64_t event) {
+             return event == entry.from.event || event == entry.to.event;
+           });
+  }
+
+  // Describes the other end and the outcome of an operation or a message.
+  std::string remark_on(const RecordEntry& entry) const {
+    const std::string peer = name(entry.peer);
+    const bool is_open = entry.outcome == OpPhase::invoke;
+    if (entry.kind == EntryKind::message) {
+      return "from " + peer +
+             (is_open                        ? ", never delivered"
+              : entry.outcome == OpPhase::ok ? ""
+                                             : ", lost");
+    }
+    if (entry.kind != EntryKind::operation) return "";
+    const std::string server = peer.empty() ? "" : " at " + peer;
+    if (is_open) return "never completed" + server;
+    return std::string(enum_name(entry.outcome)) + server + ", invoked at " +
+           format_seconds(entry.from.time.ns);
+  }
+
+  // Shrinking by steps turns partitions and pauses into late and lost messages.
+  void add_message_faults(CardItems& items) const {
+    for (const size_t i : by_relevance(page_.steps.ratings())) {
+      const NumberedStep& step = page_.steps.steps[i];
+      for (const StepReport& report : step.key_reports) {
+        if (items.size() >= kMostCardItems) return;
+        if (report.kind != "late" && report.kind != "lost") continue;
+        const std::string line =
+            report.kind == "late"
+                ? card_line(step.text + " late", report.text)
+                : card_line("lost: " + (step.node.empty() ? "" : step.node + "'s ") + report.text);
+        items.emplace(step.event, moment_item({step.event, step.time}, "", line));
+      }
+    }
+  }
+
+  std::string faults_card() const {
+    CardItems items;
+    for (const RecordEntry& entry : entries_) {
+      if (entry.to.event > end_.event) break;
+      std::string line;
+      if (entry.kind == EntryKind::effect) {
+        line = card_line(name(entry.node) + ": " +
+                         replace_all(entry.text, LogLine::kRemarkPrefix, ""));
+      } else if (entry.kind == EntryKind::fault) {
+        line = card_line(entry.text, end_of_fault(entry));
+      }
+      if (!line.empty()) items.emplace(entry.to.event, moment_item(entry.to, "", line));
+    }
+    add_message_faults(items);
+    std::string note;
+    if (const std::vector<std::string>& late = page_.steps.overdue_nodes; !late.empty()) {
+      note = "Timers of " + shortened(join(late, ", "), kLongestCardLine) + " are delayed. ";
+    }
+    if (page_.steps.delays_messages) note += "Some messages are delayed. ";
+    if (const uint64_t dropped = run_.result.messages.dropped; dropped > 0) {
+      note += "The network dropped " + count(dropped, "message") + ".";
+    }
+    if (items.empty() && note.empty()) {
+      note = page_.violation ? "No fault precedes the failure." : "This run has none.";
+    }
+    return element("section class=card", "<h2>Faults</h2>" + card_list("faults", items) +
+                                             element("p class=note", html(note)));
+  }
+
+  std::string end_of_fault(const RecordEntry& fault) const {
+    for (const FaultSpans::Span& span : record_.faults().spans()) {
+      if (span.from.event != fault.to.event || span.to.event == span.from.event) continue;
+      if (span.to.event == kNever.event) return "until the end";
+      return (span.kind == FaultSpans::crash ? "down until " : "until ") +
+             format_seconds(span.to.time.ns);
+    }
+    return "";
+  }
+
+  std::string witnesses_card() const {
+    CardItems items;
+    const auto add = [&](TracePoint at, const std::string& node, const std::string& line) {
+      items.emplace(at.event, moment_item(at, " data-node=\"" + html(node) + "\"", line));
+    };
+    for (const RecordEntry& entry : entries_) {
+      if (!is_witness(entry)) continue;
+      add(entry.to, name(entry.node),
+          card_line(name(entry.node) + ": " + entry.text, remark_on(entry)));
+    }
+    const bool has_operations = !items.empty();
+    for (const NumberedStep& step : page_.steps.steps) {
+      const bool is_last =
+          &step == &page_.steps.steps.back() && !page_.steps.liveness && page_.violation;
+      if (!step.is_witness && !is_last) continue;
+      const std::optional<NodeId> node = run_.names.groups().find(step.node);
+      if (has_operations && !(node && run_.names.groups().is_server(*node))) continue;
+      std::vector<std::string> facts;
+      for (const StepReport& report : step.key_reports) {
+        if (report.kind == "fact" || report.kind == "op") facts.push_back(report.text);
+      }
+      add({step.event, step.time}, step.node,
+          card_line(facts.empty() ? step.summary : join(facts, "; "),
+                    step.numbered ? "step " + std::to_string(step.number) : ""));
+    }
+    if (items.empty()) return "";
+    return element("section class=card",
+                   "<h2>Events that show the violation</h2>" + card_list("witnesses", items));
+  }
+
+  std::string steps_pane() const {
+    if (page_.steps.empty()) return "";
+    return "<section><div class=bar><h2>Counterexample</h2> <i>" + html(page_.steps.length()) +
+           "</i></div>\n<ol class=\"moments pane\" id=steps tabindex=0 aria-label=Steps>\n" +
+           steps_html(page_.steps, kStepBytes) + "</ol></section>\n";
+  }
+
+  std::string log_pane() const {
+    std::string out =
+        "<section><div class=bar><h2>Merged log</h2></div>\n"
+        "<ol class=\"moments pane\" id=log tabindex=0 aria-label=Log>\n";
+    for (const RecordEntry& entry : entries_) {
+      std::string attributes = " class=\"" + std::string(enum_name(entry.kind));
+      if (entry.kind == EntryKind::operation || entry.kind == EntryKind::message) {
+        attributes += " " + std::string(enum_name(entry.outcome)) +
+                      (is_witness(entry) ? " witness" : "") +
+                      "\" data-from=" + std::to_string(entry.from.event) + "," +
+                      std::to_string(entry.from.time.ns) + " data-peer=\"" + html(name(entry.peer));
+      }
+      out += moment_item(entry.to, attributes + "\"",
+                         "<b>" + html(name(entry.node)) + "</b> <p>" + html(entry.text) + " " +
+                             element("i", html(remark_on(entry))) + "</p>");
+    }
+    out += "</ol>";
+    if (entries_.size() < record_.size()) {
+      out += "<p class=note>This page has " + std::to_string(entries_.size()) + " of " +
+             count(record_.size(), "line") + ": each node's nearest to the faults and to the " +
+             (page_.violation ? "failure" : "end") + ".</p>";
+    }
+    return out + "</section>\n";
+  }
+
+  std::vector<std::string> names_of(const std::vector<NodeId>& nodes) const {
+    std::vector<std::string> out;
+    out.reserve(nodes.size());
+    for (const NodeId node : nodes) out.push_back(name(node));
+    return out;
+  }
+
+  void write_lanes(JsonWriter& out) const {
+    out.field("servers", names_of(run_.names.groups().servers()));
+    out.field("end", std::pair(run_.result.events, run_.result.virtual_time));
+    if (page_.violation) out.field("failure", std::pair(end_.event, end_.time));
+    out.key("spans");
+    out.begin_array();
+    for (const Leadership& leader : record_.leaders()) {
+      write_span(out, "leader", {name(leader.node)}, leader.from, leader.to, "leader");
+    }
+    const std::vector<FaultSpans::Span>& spans = record_.faults().spans();
+    size_t end = spans.size();
+    while (end > kMostSpans && spans[end - 1].from.event > end_.event) --end;
+    for (size_t i = end - std::min(end, kMostSpans); i < end; ++i) {
+      const FaultSpans::Span& span = spans[i];
+      write_span(out,
+                 !span.node.valid()               ? "network"
+                 : span.kind == FaultSpans::crash ? "down"
+                                                  : "fault",
+                 names_of(span.node.valid() ? std::vector{span.node} : span.isolated), span.from,
+                 span.to, span.text);
+    }
+    out.end_array();
+  }
+
+  const RunPage& page_;
+  const RunRecord& record_;
+  const api::RunOutcome& run_;
+  TracePoint end_;  // the violation, or else the end of the run
+  std::vector<uint64_t> witnesses_;
+  std::vector<RecordEntry> entries_;
+};
+
+}  // namespace
+
+std::string headline_of(const Violation& violation, const NumberedSteps& steps) {
+  if (!steps.headline.empty()) return steps.headline;
+  return shortened(violation.reason.substr(0, violation.reason.find('\n')), kLongestHeadline);
+}
+
+std::string run_page_html(const RunPage& page, const RunRecord& record,
+                          const api::RunOutcome& run) {
+  return result_page(page.title, RunPageWriter(page, record, run).body());
+}
+
+std::string run_page_html(const RunPage& page) {
+  return result_page(page.title,
+                     page_heading(page) + command_html("Replay", page.command) +
+                         element("ol class=moments", steps_html(page.steps, kStepBytes)) +
+                         links_html(page.links));
+}
+
+}  // namespace ordain::report

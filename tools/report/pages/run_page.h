@@ -1,0 +1,46 @@
+// One run as a self-contained page: its failure, faults, timeline, steps and merged logs. All text
+// is in the markup; pages.js draws the timeline from it, and adds the search and the selection.
+#pragma once
+
+#include <ordain/run.h>
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/report/pages/page_parts.h"
+#include "tools/report/pages/run_record.h"
+
+namespace ordain::report {
+
+struct PageStack {
+  std::string node;
+  std::vector<std::string> frames;  // the innermost first
+};
+
+// The parts of a page that do not come from the run's events.
+struct RunPage {
+  std::string title;
+  std::string verdict;  // "FAILED"
+  std::string tone;     // tone_of()
+  std::string headline;
+  std::string reason{};
+  std::vector<std::string> labels{};  // beside the verdict: "3 runs"
+  std::vector<std::string> notes{};   // a paragraph each
+  std::string command{};              // that replays the run
+  std::optional<Violation> violation{};
+  NumberedSteps steps{};
+  std::vector<PageStack> stacks{};
+  std::vector<PageLink> links{};
+  std::string plots{};  // from plots_html()
+};
+
+// Returns a sentence that can stand for the violation. `steps` may be empty.
+std::string headline_of(const Violation& violation, const NumberedSteps& steps);
+
+// The result is under 2 MB, plus the plots, however long the run and its logs are.
+std::string run_page_html(const RunPage& page, const RunRecord& record, const api::RunOutcome& run);
+// For a run that cannot be repeated.
+std::string run_page_html(const RunPage& page);
+
+}  // namespace ordain::report
