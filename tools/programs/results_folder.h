@@ -19,6 +19,8 @@ class ResultsFolder {
   // Creates the folder. An empty `store` means no folder, and the other members then write nothing.
   // Throws InputError.
   ResultsFolder(std::string store, const std::string& name);
+  // Writes into this folder instead, which gets no link and is never removed.
+  explicit ResultsFolder(std::string path) : path_(std::move(path)), kept_(true) {}
   ~ResultsFolder();  // removes all that it has created, unless it holds any data
   ResultsFolder(const ResultsFolder&) = delete;
   ResultsFolder& operator=(const ResultsFolder&) = delete;
@@ -27,17 +29,20 @@ class ResultsFolder {
   // Adds the text to a file, given by its relative path. Nothing is buffered, so that the logs
   // survive any end of the process. A file gets no more text after an error.
   void append(const std::string& file, std::string_view text);
-  // Adds to a node's log. A real server's own timestamps are dates, so its lines get a virtual
-  // time.
+  // Adds to a node's log, after the virtual time if there is one.
   void append_log(const std::string& node, const std::string& text, std::optional<Time> time = {});
   void clear_logs();
+  // Moves the other folder's entries here, where they replace those with the same names.
+  void take_files_of(const ResultsFolder& other);
   // Keeps the folder, and points STORE/latest to it. The first text does so too.
   void keep();
+  bool is_complete() const { return failed_.empty(); }
   // Throws InputError for the first file that could not be written.
   void require_complete() const;
 
  private:
   void remove_created();
+  void note_failure(const std::string& file, const std::string& error);
 
   std::filesystem::path store_;
   std::string path_;
