@@ -22,12 +22,10 @@ void write_field_changes(const std::vector<FieldChange>& changes, JsonWriter& ou
   out.end_array();
 }
 
-void write_step_effects(const NumberedStep& step, JsonWriter& out) {
-  write_field_changes(step.changes, out);
-  if (step.omitted_changes > 0) out.field("omitted_changes", step.omitted_changes);
-  out.key("reports");
+void write_step_reports(const char* key, const std::vector<StepReport>& reports, JsonWriter& out) {
+  out.key(key);
   out.begin_array();
-  for (const StepReport& report : step.reports) {
+  for (const StepReport& report : reports) {
     out.begin_object();
     out.field("kind", report.kind);
     out.field("text", report.text);
@@ -49,13 +47,18 @@ void write_numbered_step(const NumberedStep& step, std::string_view time_name, J
   out.field(time_name, step.time);
   if (!step.node.empty()) out.field("node", step.node);
   out.field("text", step.text);
+  if (!step.servers.empty()) out.field("servers", step.servers);
   if (step.kind == EventKind::deliver) {
     out.field("message", step.message);
     out.field("fields", step.fields);
     out.field("sent_in", step.sent_in);
   }
   if (!step.late.empty()) out.field("late", step.late);
-  write_step_effects(step, out);
+  write_field_changes(step.changes, out);
+  if (step.omitted_changes > 0) out.field("omitted_changes", step.omitted_changes);
+  write_step_reports("reports", step.reports, out);
+  out.field("summary", step.summary);
+  write_step_reports("key_reports", step.key_reports, out);
   out.end_object();
 }
 
@@ -123,6 +126,7 @@ void NumberedSteps::write(JsonWriter& out, std::string_view time_name) const {
   out.end_array();
   out.field("liveness", liveness);
   out.field("ending", ending);
+  out.field("headline", headline);
   if (delays_messages) out.field("delays_messages", true);
   if (!overdue_nodes.empty()) out.field("overdue_nodes", overdue_nodes);
   if (liveness) {
