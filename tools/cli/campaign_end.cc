@@ -1,14 +1,19 @@
 #include "tools/cli/campaign_end.h"
 
+#include <filesystem>
+
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/junit.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/shrink/program_budget.h"
-#include "tools/cli/fuzz_page.h"
+#include "tools/cli/debug_node.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/program_options.h"
+#include "tools/cli/result_line.h"
 #include "tools/process/interrupt.h"
+#include "tools/report/pages/failure_page.h"
+#include "tools/report/pages/index_page.h"
 
 namespace ordain::cli {
 namespace {
@@ -66,6 +71,14 @@ CampaignEnd::CampaignEnd(EndOptions& options, const WorkerLimits& workers) : opt
   options.repros.workers = workers;
   options.repros.shrink = !options.no_shrink;
   options.repros.shrink_time = shrink_time_of(options);
+  options.repros.on_final = [of_programs = options.tests_programs](SavedFailure& saved) {
+    // An undecided run of programs may take minutes to reach its limit again.
+    if (of_programs && !saved.failure.is_undecided()) {
+      debugging().keep_evidence(bound_registry(), saved, {{interrupted}, {}, true});
+    } else {
+      report::save_failure_page(bound_registry(), saved, {interrupted});
+    }
+  };
   folder_.emplace(options.repros.folder);  // first, since the JUnit file may be in it
   if (!options.junit.empty()) junit_.emplace("--junit", options.junit);
   if (!options.page.empty()) page_.emplace("--report", options.page);
@@ -85,13 +98,18 @@ int CampaignEnd::tell(const api::FuzzOutcome& outcome) {
   write_to(stdout, output.json()  ? fuzz_json(report)
                    : output.quiet ? fuzz_quiet_text(report, output.palette())
                                   : fuzz_text(report, output.palette()));
+  const std::string index = ordain::report::save_index_of_repros(outcome, options_.repros.folder);
+  if (!index.empty() && !outcome.failures.empty() && !output.json() && !output.quiet) {
+    write_to(stdout, labelled_command(output.palette(), "report", index));
+  }
   for (const Problem& warning : outcome.warnings) write_lines(stderr, "warning", warning.text());
   if (junit_) {
     junit_->write(junit_xml(outcome.scenarios, outcome.campaign));
     junit_->close();
   }
   if (page_) {
-    page_->write(fuzz_page(report));
+    const std::string folder = std::filesystem::absolute(options_.page).parent_path();
+    page_->write(ordain::report::index_page(outcome, folder));
     page_->close();
   }
   return campaign_status(report);

@@ -8,6 +8,7 @@
 #include "tools/cli/terminal.h"
 #include "tools/programs/debug_moment.h"
 #include "tools/programs/debuggers.h"
+#include "tools/programs/failure_evidence.h"
 
 namespace ordain::cli {
 
@@ -32,6 +33,7 @@ struct Debugging {
   decltype(&cli::stack_lines) stack_lines = nullptr;
   decltype(&cli::write_stacks) write_stacks = nullptr;
   programs::PacketReader packet_data = nullptr;
+  decltype(&programs::keep_evidence) keep_evidence = nullptr;
 };
 Debugging debugging();  // defined in subcommands.cc
 

@@ -31,6 +31,8 @@
 #include "tools/programs/failure_evidence.h"
 #include "tools/programs/harness_steps.h"
 #include "tools/programs/store_files.h"
+#include "tools/report/pages/failure_page.h"
+#include "tools/report/pages/index_page.h"
 
 namespace ordain::cli {
 namespace {
@@ -85,6 +87,8 @@ class TestCommand {
   std::string own_seed() const;
   std::string seed_command() const { return typed_ + " --seed " + own_seed(); }
   std::string results_line() const;
+  std::string write_index(const programs::TestRun& test);
+  std::string write_index(const api::FuzzOutcome& campaign);
   void finish(const std::string& json, const std::string& text);
 
   const Stopwatch stopwatch_;
@@ -157,6 +161,27 @@ std::string TestCommand::own_seed() const {
 
 std::string TestCommand::results_line() const {
   return results_->path().empty() ? "" : labelled_command(palette_, "results", results_->path());
+}
+
+// These two return the line that names the page to open, if there is a failure.
+std::string TestCommand::write_index(const programs::TestRun& test) {
+  results_->append("index.html", report::index_page(test.run, test.saved, results_->path()));
+  const std::string page = report::page_of_failure(test.saved), &folder = repros_.folder;
+  if (!report::is_result_page(page)) return "";
+  if (folder != results_->path()) {
+    report::save_result_page(folder + "/index.html",
+                             report::index_page(test.run, test.saved, folder));
+  }
+  return labelled_command(palette_, "report", page);
+}
+
+std::string TestCommand::write_index(const api::FuzzOutcome& campaign) {
+  results_->append("index.html", report::index_page(campaign, results_->path()));
+  const std::string index = repros_.folder == results_->path()
+                                ? repros_.folder + "/index.html"
+                                : report::save_index_of_repros(campaign, repros_.folder);
+  return campaign.failures.empty() || index.empty() ? ""
+                                                    : labelled_command(palette_, "report", index);
 }
 
 void TestCommand::warn_of_patterns(const std::map<std::string, uint64_t>& probes,
@@ -334,7 +359,7 @@ int TestCommand::one_run() {
   });
   std::string text = report_text(report, palette_);
   if (!saved.evidence.empty()) text += labelled_command(palette_, "evidence", saved.evidence);
-  text += results_line();
+  text += write_index(test) + results_line();
   text.erase(0, text.find_first_not_of('\n'));
   if (passed) text += next_step_line(test, palette_);
   finish(json, output_.quiet ? quiet_text(report, palette_) : text);
@@ -430,8 +455,9 @@ int TestCommand::many_runs() {
   for (const std::string& text : seed.warnings) write_lines(stderr, "warning", text);
   std::string json = json_line([&](JsonWriter& out) { write_members(out, report); });
   if (!seed.json.empty()) json = json.substr(0, json.rfind('}')) + ',' + seed.json.substr(1);
+  const std::string places = write_index(outcome) + results_line();
   finish(json, output_.quiet ? fuzz_quiet_text(report, palette_)
-                             : fuzz_text(report, palette_) + seed.text + results_line());
+                             : fuzz_text(report, palette_) + seed.text + places);
   write_output([&] { junit_.write_xml(junit_xml(outcome.scenarios, outcome.campaign)); });
   return exit_status(report.conclusion.status());
 }

@@ -115,6 +115,7 @@ Debugging debugging() {
   Debugging out;
 #ifdef ORDAIN_PROGRAMS
   out = {debug_node, programs::with_stack, stack_lines, write_stacks};
+  out.keep_evidence = programs::keep_evidence;
 #endif
 #ifdef ORDAIN_CLUSTERS
   out.packet_data = clusters::packet_data;

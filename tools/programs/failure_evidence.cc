@@ -10,6 +10,7 @@
 #include "tools/files/program_folder.h"
 #include "tools/programs/node_logs.h"
 #include "tools/programs/store_files.h"
+#include "tools/report/pages/failure_page.h"
 
 namespace ordain::programs {
 namespace {
@@ -69,6 +70,8 @@ std::optional<NodeStack> keep_evidence(const Registry& registry, api::SavedFailu
     how.control.stop = options.control.stop;
     how.keep_folders = true;
     how.on_event = [&](const TraceEvent& event) { recorder.take(event, run.names); };
+    report::RunRecord record(registry, prepared);
+    record.watch(how);
     const auto simulate = [&] { run = api::run(registry, prepared, how); };
     if (options.seeks_stack) {
       stack = with_stack(saved.failure.first.seed(), simulate);
@@ -78,6 +81,9 @@ std::optional<NodeStack> keep_evidence(const Registry& registry, api::SavedFailu
     const std::string path = std::filesystem::path(saved.repro).replace_extension().string();
     recorder.write(registry, run, path);
     saved.evidence = path;
+    std::vector<report::PageStack> stacks;
+    if (stack) stacks.push_back({stack->node, stack->frames});
+    report::save_failure_page(saved, run, record, std::move(stacks));
   } catch (const InputError& error) {
     if (saved.trouble.empty()) {
       saved.trouble = "the evidence is incomplete: " + error.problems().front().message;

@@ -27,8 +27,15 @@ constexpr uint64_t kEventsPerStormMessage = 10;
 // Counts a run's messages, and writes its logs and diagrams.
 class TestObserver {
  public:
-  TestObserver(const ClusterPlan& plan, ResultsFolder& results, TestRun& out)
-      : servers_(plan.servers), clients_(plan.clients), results_(results), out_(out) {}
+  TestObserver(const Registry& registry, const PreparedRun& prepared, ResultsFolder& results,
+               TestRun& out)
+      : servers_(prepared.scenario.group().plan.servers),
+        clients_(prepared.scenario.group().plan.clients),
+        results_(results),
+        out_(out) {
+    if (results.path().empty()) return;
+    out.record.emplace(registry, prepared, report::RunRecord::Messages::omitted);
+  }
 
   void start(const Names& names) {
     names_.emplace(names);
@@ -39,6 +46,7 @@ class TestObserver {
 
   void take(const TraceEvent& event) {
     out_.plots.take(event, *names_);
+    if (out_.record) out_.record->take(event, *names_);
     collector_.take(event, *names_);
     if (!is_cluster_ && !results_.path().empty()) diagram_.take(event, *names_);
     if (collector_.figures().has_faults && is_notable(event)) faults_.push_back(event);
@@ -82,7 +90,6 @@ class TestObserver {
   void write_diagrams(const api::RunOutcome& run) {
     if (results_.path().empty()) return;
     if (!is_cluster_) results_.append("messages.svg", diagram_.svg(run.names));
-    results_.append("timeline.html", operation_timeline(run));
   }
 
  private:
@@ -217,9 +224,8 @@ CampaignOutcome tally_of(const TestRun& test) {
 TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOptions options,
                  ResultsFolder& results, const std::function<void(TestRun&)>& on_result) {
   const PreparedRun prepared = api::prepare(registry, scenario);
-  const ClusterPlan& plan = prepared.scenario.group().plan;
   TestRun out{{scenario, {}, Names(Groups(), {})}};
-  TestObserver observer(plan, results, out);
+  TestObserver observer(registry, prepared, results, out);
   options.on_start = [&, also = options.on_start](const Names& names) {
     observer.start(names);
     if (also) also(names);
@@ -245,8 +251,7 @@ RunWatch watch_test(const Registry& registry, const Scenario& scenario,
   const auto prepared = std::make_shared<const PreparedRun>(api::prepare(registry, scenario));
   const auto test = std::make_shared<TestRun>(
       TestRun{{prepared->scenario, {}, Names(make_cast(prepared->spec))}});
-  const auto observer =
-      std::make_shared<TestObserver>(prepared->scenario.group().plan, results, *test);
+  const auto observer = std::make_shared<TestObserver>(registry, *prepared, results, *test);
   RunWatch watch;
   watch.keep_history = true;
   watch.on_event = [=](const TraceEvent& event, const Scenario& /*drawn*/) {

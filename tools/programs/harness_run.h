@@ -12,6 +12,7 @@
 #include "tools/programs/debuggers.h"
 #include "tools/programs/results_folder.h"
 #include "tools/programs/run_figures.h"
+#include "tools/report/pages/run_record.h"
 #include "tools/report/run_plots.h"
 
 namespace ordain::programs {
@@ -28,6 +29,7 @@ struct TestRun {
   std::vector<NodeStack> stacks{};  // the run's own, and those of a campaign's other failures
   api::SavedFailure saved{};        // of a single test
   report::RunPlots plots{};
+  std::optional<report::RunRecord> record{};  // if the test has a results folder
 
   // Returns the number with two decimals; "0.00" if there was no operation.
   std::string per_operation(uint64_t messages) const;

@@ -9,6 +9,7 @@
 #include "sim/run/export/history_edn.h"
 #include "sim/run/export/text_sink.h"
 #include "tools/api/run_steps.h"
+#include "tools/report/pages/failure_page.h"
 
 namespace ordain::programs {
 namespace {
@@ -52,16 +53,24 @@ std::string edn_result(const Conclusion& conclusion) {
   return "{" + join(edn_reason(conclusion, 400), ", ") + "}";
 }
 
-void write_plots(TestRun& test, ResultsFolder& results) {
+// Earlier releases had two pages, whose names remain.
+void write_run_page(TestRun& test, ResultsFolder& results) {
+  if (!test.record) return;
   const api::RunOutcome& run = test.run;
-  const std::string about = "seed " + std::to_string(run.result.seed);
-  const report::PlotPage page =
-      test.plots.finish(run.scenario.name, about, run.result, run.conclusion);
+  report::RunPage page = report::describe_run(run, run.violation(), {}, *test.record);
+  page.labels.push_back("the whole run of seed " + std::to_string(run.result.seed));
+  page.links = {{"All results", "index.html"}, {"History", "history.edn"}};
+  for (const NodeStack& stack : test.stacks) page.stacks.push_back({stack.node, stack.frames});
+  std::string library;
   try {
-    results.append("plots.html", report::plot_page_html(page, report::read_chart_library()));
+    library = report::read_chart_library();
   } catch (const InputError& error) {
     results.append("plots.txt", "No plots: " + error.problems().front().text() + "\n");
   }
+  page.plots = report::plots_html(test.plots.finish("", "", run.result, run.conclusion), library);
+  const std::string text = report::run_page_html(page, *test.record, run);
+  results.append("timeline.html", text);
+  if (!library.empty()) results.append("plots.html", text);
 }
 
 std::string edn_outcomes(const maelstrom::OutcomeCounts& counts) {
@@ -134,7 +143,7 @@ void write_history_file(const Registry& registry, const api::RunOutcome& run,
 
 void write_verdict(TestRun& test, ResultsFolder& results) {
   if (results.path().empty()) return;
-  write_plots(test, results);
+  write_run_page(test, results);
   const Conclusion result = stored_conclusion(test.run);
   if (test.run.divergence ||
       result.status() == api::Status::interrupted) {  // the last entry counts

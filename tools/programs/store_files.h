@@ -12,7 +12,7 @@ namespace ordain::programs {
 void write_history_file(const Registry& registry, const api::RunOutcome& run,
                         const std::vector<TraceEvent>& faults, ResultsFolder& results);
 
-// Writes results.edn and the plots. Call it once the test's conclusion is final.
+// Writes results.edn and the run's page. Call it once the test's conclusion is final.
 void write_verdict(TestRun& test, ResultsFolder& results);
 
 }  // namespace ordain::programs

@@ -71,7 +71,8 @@ RunPage describe_run(const api::RunOutcome& run, const Violation* violation, Num
   page.steps = std::move(steps);
   if (violation == nullptr) return page;
   page.violation = page.steps.violation.property.empty() ? *violation : page.steps.violation;
-  page.headline = headline_of(*violation, page.steps);
+  page.headline =
+      page.steps.empty() ? record.headline().text(*violation, run.names) : page.steps.headline;
   page.reason = violation->reason;
   page.labels = {violation->property + " is violated at " + format_seconds(violation->time.ns)};
   if (const std::string about = record.about(violation->property); !about.empty()) {

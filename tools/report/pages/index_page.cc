@@ -161,4 +161,11 @@ std::string index_page(const api::RunOutcome& run, const api::SavedFailure& save
                      body + coverage_cards(run.scenario, outcome, run.result.faults, "time"));
 }
 
+std::string save_index_of_repros(const api::FuzzOutcome& campaign, const std::string& folder) {
+  const std::string path = std::filesystem::path(folder) / "index.html";
+  bool is_due = is_result_page(path);
+  for (const api::SavedFailure& saved : campaign.failures) is_due |= !saved.repro.empty();
+  return is_due && save_result_page(path, index_page(campaign, folder)) ? path : "";
+}
+
 }  // namespace ordain::report

@@ -16,4 +16,8 @@ std::string index_page(const api::FuzzOutcome& campaign, const std::string& fold
 std::string index_page(const api::RunOutcome& run, const api::SavedFailure& saved,
                        const std::string& folder);
 
+// Saves index.html in the folder of a campaign's repros. Without a repro, it only brings an earlier
+// index up to date. Returns the file's path, or "" if it saves nothing.
+std::string save_index_of_repros(const api::FuzzOutcome& campaign, const std::string& folder);
+
 }  // namespace ordain::report

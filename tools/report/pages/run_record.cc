@@ -42,7 +42,8 @@ std::vector<uint64_t> distances_to(const std::vector<uint64_t>& events, const En
 
 RunRecord::RunRecord(const Registry& registry, const PreparedRun& prepared, Messages messages)
     : phrases_(fact_phrases(prepared.scenario, registry)),
-      keeps_messages_(messages == Messages::kept && !phrases_.hides_packets) {
+      keeps_messages_(messages == Messages::kept && !phrases_.hides_packets),
+      headline_(prepared.spec.group().leader) {
   for (const GroupSpec& group : prepared.spec.groups) leader_facts_.push_back(group.leader);
   for (const ScenarioGroup& group : prepared.scenario.groups) {
     for (const PropertyEntry& property : registry.find(group.protocol)->properties) {
@@ -76,6 +77,7 @@ void RunRecord::watch(api::RunOptions& options) {
 
 void RunRecord::take(const TraceEvent& event, const Names& names) {
   const TracePoint now{event.number, event.time};
+  headline_.take(event);
   faults_.take(event, names);
   if (event.kind == EventKind::timer) delivered_ = {};
   if (event.kind == EventKind::deliver && !phrases_.hides_packets) delivered_ = message_of(event);

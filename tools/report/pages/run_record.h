@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sim/core/vector_clock.h"
+#include "sim/explore/counterexample/headline.h"
 #include "sim/run/export/narrator.h"
 #include "tools/report/fault_spans.h"
 
@@ -49,6 +50,7 @@ class RunRecord {
   // node keeps those nearest to the `key_events`, and to a lesser degree to the faults.
   std::vector<RecordEntry> select(const std::vector<uint64_t>& key_events, size_t bytes) const;
   uint64_t size() const { return size_; }  // including the entries that were not kept
+  const Headline& headline() const { return headline_; }
   const FaultSpans& faults() const { return faults_; }
   const std::vector<Leadership>& leaders() const { return leaders_; }
   std::string about(const std::string& property) const;  // "" if the protocols lack it
@@ -74,6 +76,7 @@ class RunRecord {
   // The open operations and messages, by node, sender and number.
   std::map<std::tuple<NodeId, NodeId, uint64_t>, RecordEntry> open_;
   MessageId delivered_{};  // the message that caused the current step, if one did
+  Headline headline_;
   FaultSpans faults_;
   std::vector<Leadership> leaders_;
   uint64_t size_ = 0;
