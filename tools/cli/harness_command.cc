@@ -289,6 +289,7 @@ programs::TestRun TestCommand::simulate(const Scenario& seeded, const Conclusion
       });
   const api::RunOutcome& run = test.run;
   write_output([&] { files_.write_data(run.scenario, run.result, run.names); });
+  write_output([&] { files_.write_folders(run.folders); });
   results_->append("timeline.txt", without_colours(story_->text(run.violation())));
   examine(test);
   const bool has_evidence =
