@@ -18,6 +18,8 @@ const char* stop_text(runner::Stop::Kind kind) {
       return "before it writes to a socket";
     case sync:
       return "before it syncs a file";
+    case stall:
+      return "where its thread stalls";
     case idle:
       return "while it waits; a handler is on the stack at its send and log events";
     case exit:

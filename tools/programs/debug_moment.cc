@@ -181,8 +181,14 @@ size_t MomentFinder::stop_at(const TraceEvent& event) const {
   }
   if (event.node != node_) return end - 1;
   if (const std::optional<size_t> write = write_of(event)) return *write;
+  size_t earlier_stalls = 0;  // of the same step
+  for (uint64_t i = event.number; i-- > 0 && steps_[i] == step;) {
+    earlier_stalls += result_.trace[i].kind == EventKind::stall ? 1 : 0;
+  }
   for (size_t i = first; i < end; ++i) {
     const Stop::Kind kind = stops_[i].kind;
+    if (event.kind == EventKind::stall && (kind != Stop::Kind::stall || earlier_stalls-- > 0))
+      continue;
     if (event.kind == EventKind::write ? kind == Stop::Kind::sync : kind != Stop::Kind::idle)
       return i;
   }

@@ -17,13 +17,9 @@
 namespace ordain::runner {
 namespace {
 
-FilterAction with_quiet_stop(long number, FilterAction action) {
-  return action == kAllow && needs_quiet_stop(number) ? kTrace | kQuietly : action;
-}
-
 class FilterBuilder {
  public:
-  FilterBuilder() {
+  explicit FilterBuilder(bool may_stall = false) : may_stall_(may_stall) {
     load(offsetof(seccomp_data, arch));
     code_.push_back({BPF_JMP | BPF_JEQ | BPF_K, 1, 0, processor::kSeccompArchitecture});
     give(fail_with(ENOSYS));
@@ -92,6 +88,11 @@ class FilterBuilder {
   }
 
  private:
+  FilterAction with_quiet_stop(long number, FilterAction action) const {
+    return action == kAllow && (may_stall_ || needs_quiet_stop(number)) ? kTrace | kQuietly
+                                                                        : action;
+  }
+
   // Traps the arguments that containers refuse, and hides the socket of lending.h.
   void add_container_rules(long number) {
     constexpr uint32_t kNamespaces = CLONE_NEWNS | CLONE_NEWCGROUP | CLONE_NEWUTS | CLONE_NEWIPC |
@@ -121,10 +122,11 @@ class FilterBuilder {
   void give(uint32_t action) { code_.push_back({BPF_RET | BPF_K, 0, 0, action}); }
 
   std::vector<sock_filter> code_;
+  bool may_stall_;
 };
 
-std::vector<sock_filter> build_main_filter(bool has_network) {
-  FilterBuilder filter;
+std::vector<sock_filter> build_main_filter(bool has_network, bool may_stall) {
+  FilterBuilder filter(may_stall);
   std::vector<const SystemCall*> calls;
   for (const SystemCall& call : system_calls()) calls.push_back(&call);
   std::sort(calls.begin(), calls.end(),
@@ -144,10 +146,11 @@ std::vector<sock_filter> build_write_filter() {
 
 }  // namespace
 
-const std::vector<sock_filter>& main_filter(bool has_network) {
-  static const std::vector<sock_filter> filters[] = {build_main_filter(false),
-                                                     build_main_filter(true)};
-  return filters[has_network ? 1 : 0];
+const std::vector<sock_filter>& main_filter(bool has_network, bool may_stall) {
+  static const std::vector<sock_filter> filters[] = {
+      build_main_filter(false, false), build_main_filter(true, false),
+      build_main_filter(false, true), build_main_filter(true, true)};
+  return filters[(has_network ? 1 : 0) + (may_stall ? 2 : 0)];
 }
 
 const std::vector<sock_filter>& write_filter() {

@@ -8,7 +8,8 @@
 namespace ordain::runner {
 
 // Returns the filter that call_table.h describes. It traps calls that the table does not have.
-const std::vector<sock_filter>& main_filter(bool has_network);
+// With `may_stall`, each allowed call makes a quiet stop.
+const std::vector<sock_filter>& main_filter(bool has_network, bool may_stall);
 
 // Traces writes too. A process gets it when it first opens a file in its folder for writing.
 const std::vector<sock_filter>& write_filter();

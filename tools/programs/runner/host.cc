@@ -56,11 +56,11 @@ Outcome set_descriptor_limit(Call& call, size_t limit) {
   return call.answer(call.tracee.call(call.number, call.arguments));
 }
 
-// Reports one processor.
 Outcome answer_affinity(Call& call) {
   if (call.integer(0) < 0) return call.answer(-ESRCH);
   if (call.arguments[1] < sizeof(uint64_t)) return call.answer(-EINVAL);
-  return call.answer(call.tracee.put(call.arguments[2], uint64_t{1}) ? 8 : -EFAULT);
+  const uint64_t all = (uint64_t{1} << call.machine.processors) - 1;
+  return call.answer(call.tracee.put(call.arguments[2], all) ? 8 : -EFAULT);
 }
 
 // Every thread has the default policy. As in a container, it may not have a real-time one.

@@ -56,13 +56,34 @@ const FileTexts& basic_files() {
   return files;
 }
 
-FileTexts build_file_tree() {
-  const std::string cpu = "/sys/devices/system/cpu/", kernel = "/proc/sys/kernel/";
-  FileTexts files{{"/proc/cpuinfo",
-                   "processor\t: 0\nmodel name\t: Simulated processor\ncpu MHz\t\t: 1000.000\n"
-                   "physical id\t: 0\nsiblings\t: 1\ncore id\t\t: 0\ncpu cores\t: 1\n" +
-                       std::string(processor::kHost.cpuinfo) + "\n"},
-                  {"/proc/diskstats", ""},
+void add_processor_files(FileTexts& files, int processors) {
+  using std::to_string;
+  const std::string cpu = "/sys/devices/system/cpu/", count = to_string(processors);
+  const std::string all = processor_list(processors) + "\n", times = " 0 0 0 0 0 0 0 0 0 0\n";
+  for (const char* name : {"online", "possible", "present"}) files[cpu + name] = all;
+  files[cpu + "offline"] = "\n";
+  files[cpu + "kernel_max"] = to_string(processors - 1) + "\n";
+  files["/proc/stat"] = "cpu " + times;
+  for (int number = 0; number < processors; ++number) {
+    const std::string id = to_string(number), topology = cpu + "cpu" + id + "/topology/";
+    files["/proc/stat"] += "cpu" + id + times;
+    files["/proc/cpuinfo"] += "processor\t: " + id +
+                              "\nmodel name\t: Simulated processor\ncpu MHz\t\t: 1000.000\n"
+                              "physical id\t: 0\nsiblings\t: " +
+                              count + "\ncore id\t\t: " + id + "\ncpu cores\t: " + count + "\n" +
+                              std::string(processor::kHost.cpuinfo) + "\n";
+    files[topology + "core_id"] = files[topology + "thread_siblings_list"] = id + "\n";
+    files[topology + "thread_siblings"] = to_string(1 << number) + "\n";
+    files[topology + "core_siblings"] = processor_mask(processors) + "\n";
+    files[topology + "core_siblings_list"] = all;
+    files[topology + "physical_package_id"] = "0\n";
+  }
+  files["/proc/stat"] += "btime 1749999000\n";
+}
+
+FileTexts build_file_tree(int processors) {
+  const std::string kernel = "/proc/sys/kernel/";
+  FileTexts files{{"/proc/diskstats", ""},
                   {"/proc/filesystems", "nodev\tproc\nnodev\tsysfs\nnodev\ttmpfs\n\text4\n"},
                   {"/proc/uptime", ""},
                   {"/proc/version", "Linux version 6.1.0 #1 SMP\n"},
@@ -77,15 +98,8 @@ FileTexts build_file_tree() {
                   {kernel + "ostype", "Linux\n"},
                   {kernel + "pid_max", "9999999\n"},
                   {kernel + "random/uuid", ""},
-                  {cpu + "offline", "\n"},
-                  {cpu + "cpu0/topology/core_siblings", "1\n"},
-                  {cpu + "cpu0/topology/thread_siblings", "1\n"},
                   {"/sys/kernel/mm/transparent_hugepage/enabled", "always madvise [never]\n"}};
-  for (const char* name : {"online", "possible", "present", "kernel_max", "cpu0/topology/core_id",
-                           "cpu0/topology/physical_package_id", "cpu0/topology/core_siblings_list",
-                           "cpu0/topology/thread_siblings_list"}) {
-    files[cpu + name] = "0\n";
-  }
+  add_processor_files(files, processors);
   files.insert(basic_files().begin(), basic_files().end());
   files["/proc/meminfo"] += "Buffers: 0 kB\nCached: 0 kB\nSwapTotal: 0 kB\nSwapFree: 0 kB\n";
   return files;
@@ -123,8 +137,16 @@ std::optional<HostFile> account_file(const Machine& machine, const std::string& 
 
 }  // namespace
 
+std::string processor_list(int processors) {
+  return processors == 1 ? "0" : "0-" + std::to_string(processors - 1);
+}
+
+std::string processor_mask(int processors) { return {std::string_view("0137f").at(processors)}; }
+
 std::optional<HostFile> host_file(const Call& call, const std::string& path) {
-  static const FileTexts files = build_file_tree();
+  thread_local std::map<int, FileTexts> by_processors;
+  FileTexts& files = by_processors[call.machine.processors];
+  if (files.empty()) files = build_file_tree(call.machine.processors);
   if (const auto file = files.find(path); file != files.end()) {
     return HostFile{describe_machine(call.machine, *file)};
   }

@@ -29,4 +29,8 @@ Outcome open_host_file(Call& call, const Place& place, int flags);
 // Returns the path of the directory for which an open file stands, given its link in /proc.
 std::optional<std::string> simulated_directory(const std::string& target);
 
+// These two name up to four processors, as the files in /proc do: "0-3" and "f".
+std::string processor_list(int processors);
+std::string processor_mask(int processors);
+
 }  // namespace ordain::runner

@@ -68,9 +68,9 @@ std::string describe_process(const Machine& machine, const ProcessPath& path) {
          "\nPid:\t" + id + "\nPPid:\t" + parent + "\nTracerPid:\t0\nUid:" + user + user + user +
          user + "\nGid:" + gid + gid + gid + gid +
          "\nVmSize:\t16384 kB\nVmHWM:\t16384 kB\nVmRSS:\t16384 kB\nThreads:\t" + threads +
-         signal_dispositions(process) +
-         "\nCpus_allowed:\t1\nCpus_allowed_list:\t0\n"
-         "voluntary_ctxt_switches:\t0\nnonvoluntary_ctxt_switches:\t0\n";
+         signal_dispositions(process) + "\nCpus_allowed:\t" + processor_mask(machine.processors) +
+         "\nCpus_allowed_list:\t" + processor_list(machine.processors) +
+         "\nvoluntary_ctxt_switches:\t0\nnonvoluntary_ctxt_switches:\t0\n";
 }
 
 std::string endpoint_in_hex(transport::Endpoint endpoint, int family) {

@@ -56,7 +56,9 @@ Process child_of(const Process& parent, int id) {
           .umask = parent.umask,
           .user = parent.user,
           .user_group = parent.user_group,
-          .emulated = parent.emulated};
+          .emulated = parent.emulated,
+          .code = parent.code,
+          .trap = parent.trap};
 }
 
 void retire_thread(Thread& thread) {

@@ -7,6 +7,7 @@
 
 #include <csignal>
 
+#include "tools/programs/runner/breakpoints.h"
 #include "tools/programs/runner/call_table.h"
 #include "tools/programs/runner/host_limits.h"
 #include "tools/programs/runner/layout.h"
@@ -30,8 +31,11 @@ void finish_mmap(Machine& machine, Thread& thread, const Tracee::Arguments& requ
     check_failed_allocation(machine, process, size,
                             reserves ? Allocation::reservation : Allocation::memory);
   } else if (result >= 0 && loads_code) {
-    hide_random_instructions(machine, thread.tracee, "fd/" + std::to_string(int(file)),
-                             {uint64_t(result), result + size, offset});
+    const std::string link = "fd/" + std::to_string(int(file));
+    MemoryRegion code{uint64_t(result), result + size, offset, true, "", protection};
+    hide_random_instructions(machine, thread.tracee, link, code);
+    if (machine.may_stall) code.name = link_target(proc_entry(thread.tracee.id(), link));
+    note_mapped_code(machine, process, code, true);
   }
 }
 
@@ -95,15 +99,15 @@ StopKind take_stop(Machine& machine, Thread& thread, int status) {
   }
   if (event != PTRACE_EVENT_SECCOMP) return StopKind::other;
   thread.tracee.load_registers();
+  thread.last_call = thread.tracee.registers().call();
+  if (machine.may_stall) release_changed_code(machine.process_of(thread), thread.tracee);
   if (take_followed_write(machine, thread)) return StopKind::quiet_call;
   if (machine.has(quirk::no_process_handles) &&
       thread.tracee.registers().call() == SYS_pidfd_open) {
     thread.tracee.skip_call(-ENOSYS);
     return StopKind::quiet_call;
   }
-  if (!needs_quiet_stop(thread.tracee.registers().call())) {
-    return StopKind::call;
-  }
+  if (!machine.may_stall && !needs_quiet_stop(thread.last_call)) return StopKind::call;
   unsigned long data = 0;
   ptrace(PTRACE_GETEVENTMSG, thread.tracee.id(), 0, &data);
   if (data != kQuietly) return StopKind::call;

@@ -21,14 +21,14 @@
 namespace ordain::runner {
 namespace {
 
-constexpr int64_t kLongestStall = 3 * kMillisecond;
+constexpr int64_t kLongestPreemption = 3 * kMillisecond;
 constexpr size_t kLongestTurn = 1000;         // calls
 constexpr uint64_t kStepsBetweenChecks = 64;  // short steps escape the watchdog's timer
 
 }  // namespace
 
-Scheduler::Scheduler(Machine& machine, uint64_t seed, int cpu)
-    : machine_(machine), watchdog_(machine), cpu_(cpu) {
+Scheduler::Scheduler(Machine& machine, Stalls& stalls, uint64_t seed, int cpu)
+    : machine_(machine), stalls_(stalls), watchdog_(machine), cpu_(cpu) {
   if (seed != 0) order_.emplace(seed);
 }
 
@@ -111,14 +111,18 @@ void Scheduler::run(Thread& thread) {
   MACHINE_ASSERT(!thread.gone && !machine_.process_of(thread).status);
   thread.tracee.move_to_cpu(cpu_);
   publish_clock(machine_, thread);
+  if (machine_.may_stall) stalls_.begin_turn(thread);
+  bool needs_handler = !thread.wait.is_at_quiet_call;
   if (thread.wait.what != Wait::For::turn) thread.loop = {};
   if (thread.wait.what == Wait::For::turn || !thread.tracee.is_in_call()) thread.wait = {};
   const bool has_signal = (thread.queued | thread.raised) != 0;
   if (thread.spinning_since && !has_signal && watchdog_.still_spins(thread)) return;
-  thread.spinning_since.reset();
+  // A breakpoint also ends the search for a spin, but must not change the length of its naps.
+  if (!machine_.may_stall) thread.spinning_since.reset();
   for (size_t calls = 1;; ++calls) {
     claim_unblocked_signals(machine_, thread);
-    if (thread.tracee.is_in_call() && handle_paced_call(machine_, thread) == Outcome::suspend)
+    if (std::exchange(needs_handler, true) && thread.tracee.is_in_call() &&
+        handle_paced_call(machine_, thread) == Outcome::suspend)
       return;
     if (thread.gone || machine_.has_ended() || machine_.process_of(thread).stopped) return;
     if (!run_to_next_call(thread) || preempts(thread, calls)) return;
@@ -131,14 +135,24 @@ bool Scheduler::run_to_next_call(Thread& thread) {
   raise_queued_signals(process, thread);
   StopKind stop = StopKind::other;
   for (int signal = 0; !thread.gone && !machine_.has_ended();) {
+    if (machine_.may_stall) stalls_.before_resume(machine_, thread, signal);
     thread.tracee.resume(std::exchange(signal, 0));
     if (stop != StopKind::quiet_call) watchdog_.restart(thread);
     const std::optional<int> status = watchdog_.await_stop(thread);
     if (!status) return false;
     if (!WIFSTOPPED(*status)) abort_for_lost_thread();
     stop = take_stop(machine_, thread, *status);
+    if (machine_.may_stall && stop == StopKind::signal && WSTOPSIG(*status) == SIGTRAP) {
+      const Stalls::Trap trap = stalls_.take_trap(machine_, thread);
+      if (trap == Stalls::Trap::stalled) return false;
+      if (trap == Stalls::Trap::passed) continue;
+    }
     const auto kept = std::exchange(thread.kept_timeout, std::nullopt);
     if (kept && stop == StopKind::signal) thread.tracee.put(kept->first, kept->second);
+    if (machine_.may_stall && *status >> 16 == PTRACE_EVENT_SECCOMP) {
+      thread.spinning_since.reset();
+      if (stalls_.parks_at_call(machine_, thread, stop == StopKind::quiet_call)) return false;
+    }
     if (stop == StopKind::call) {
       count_stop();
       return true;
@@ -157,7 +171,7 @@ bool Scheduler::preempts(Thread& thread, size_t calls_in_turn) {
   if (machine_.has_missed_path && !machine_.has(quirk::startup_is_visible)) return false;
   if (!order_ || machine_.threads.size() == 1 || order_->next() % 8 != 0) return false;
   if (order_->next() % 4 == 0) {
-    thread.wait.deadline.at = machine_.clock.now + int64_t(order_->next() % kLongestStall);
+    thread.wait.deadline.at = machine_.clock.now + int64_t(order_->next() % kLongestPreemption);
   }
   return true;
 }

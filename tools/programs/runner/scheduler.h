@@ -1,7 +1,7 @@
 // Runs one step of a program: one thread at a time, until all of them wait.
 //
 // With a seed, the next thread is a random ready one. One traced call in 8 then preempts its
-// thread, and one in 32 stalls it for up to 3 ms, so that the handling of two inputs can overlap.
+// thread, and one in 32 delays it for up to 3 ms, so that the handling of two inputs can overlap.
 #pragma once
 
 #include <poll.h>
@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "tools/programs/runner/machine.h"
+#include "tools/programs/runner/stalls.h"
 #include "tools/programs/runner/watchdog.h"
 
 namespace ordain::runner {
@@ -17,7 +18,7 @@ namespace ordain::runner {
 class Scheduler {
  public:
   // With the seed 0, threads take turns. They run on the processor `cpu`.
-  Scheduler(Machine& machine, uint64_t seed, int cpu);
+  Scheduler(Machine& machine, Stalls& stalls, uint64_t seed, int cpu);
 
   void run_until_idle();
 
@@ -32,6 +33,7 @@ class Scheduler {
   void forget_the_dead();
 
   Machine& machine_;
+  Stalls& stalls_;
   Watchdog watchdog_;
   std::optional<SplitMix> order_;
   int cpu_;

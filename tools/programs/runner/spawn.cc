@@ -20,6 +20,7 @@
 #include "sim/base/text.h"
 #include "sim/core/node_error.h"
 #include "tools/programs/runner/assertion_file.h"
+#include "tools/programs/runner/breakpoints.h"
 #include "tools/programs/runner/filter.h"
 #include "tools/programs/runner/layout.h"
 #include "tools/programs/runner/paths.h"
@@ -206,7 +207,8 @@ void spawn(Machine& machine, const Command& command) {
   machine.random_at_start = machine.random;
   const std::vector<std::string> environment = environment_for(command, machine);
   Lender lender = Lender::open();
-  const std::vector<sock_filter>& filter = main_filter(machine.network.has_value());
+  const std::vector<sock_filter>& filter =
+      main_filter(machine.network.has_value(), machine.may_stall);
   ChildSetup setup{{pipes[0].reader.get(), pipes[1].writer.get(), pipes[2].writer.get()},
                    c_strings(command.arguments),
                    c_strings(environment),
@@ -263,9 +265,11 @@ void prepare_image(Machine& machine, Thread& thread) {
   processor::prepare_thread(tracee);
   const std::string executable = link_target(proc_entry(process.real, "exe"));
   if (!machine.folder.inner_path(executable)) note_opened_outside(executable);
+  note_new_image(process);
   for (const MemoryRegion& region : memory_regions(tracee)) {
     if (!region.is_executable || region.name != executable) continue;
     hide_random_instructions(machine, tracee, "exe", region);
+    note_mapped_code(machine, process, region, false);
   }
 
   thread.clear_at_exit = 0;

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <csignal>
 
+#include "tools/programs/runner/breakpoints.h"
 #include "tools/programs/runner/call_table.h"
 #include "tools/programs/runner/filter.h"
 #include "tools/programs/runner/handlers.h"
@@ -23,6 +24,7 @@ ReleasedProcess release_process(Machine& machine, Thread& chosen) {
   Tracee& tracee = chosen.tracee;
   ReleasedProcess out{machine.process_of(chosen).real, tracee.id(), chosen.id};
   tracee.halt();
+  release_all_code(machine.process_of(chosen), tracee);
   tracee.call(SYS_prctl, {PR_SET_PDEATHSIG, SIGKILL});           // replaces PTRACE_O_EXITKILL
   tracee.call(SYS_prctl, {PR_SET_PTRACER, uint64_t(getpid())});  // for Yama; fails without it
   syscall(SYS_tgkill, out.id, out.thread, SIGSTOP);

@@ -77,6 +77,7 @@ ProgramOutput TracedProgram::advance(const ProgramInput& input) {
   const uint64_t calls_before = machine_.call_hash;
   if (machine_.has_ended()) return collect_output(calls_before);
   machine_.gaps.begin_step(input.now);
+  if (machine_.may_stall) stalls_.take_input(machine_, input);
   if (std::any_of(input.packets.begin(), input.packets.end(),
                   [](const Packet& packet) { return !packet.data.empty(); })) {
     machine_.gaps.note_input();
@@ -115,7 +116,7 @@ ProgramOutput TracedProgram::advance(const ProgramInput& input) {
     machine_.stop_signal = input.signal;
     send_signal(machine_, machine_.processes.at(machine_.first_id), 0, input.signal, {SI_USER, 1});
   }
-  Scheduler(machine_, input.schedule, supervision.cpu()).run_until_idle();
+  Scheduler(machine_, stalls_, input.schedule, supervision.cpu()).run_until_idle();
   if (machine_.streams.unread_input() > machine_.limits.unread_input) {
     machine_.finish(ProgramEnd::too_much_memory, "left more than " +
                                                      in_mebibytes(machine_.limits.unread_input) +
@@ -174,6 +175,7 @@ ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
     if (WIFSIGNALED(*status)) output.signal = WTERMSIG(*status);
   }
   output.crash_point = std::exchange(machine_.pacing.unreported, std::nullopt);
+  output.stalls = stalls_.take_begun();
   output.is_busy = has_paced_thread(machine_);
   // How far a program gets before it hits a limit depends on real time. The start of its log does
   // not, and helps to find the cause.
@@ -206,6 +208,7 @@ std::unique_ptr<Program> TracedProgram::copy() try {
   if (!unstarted_) machine_.threads.at(machine_.first_id).tracee.move_to_cpu(supervision.cpu());
   auto other = std::make_unique<TracedProgram>(machine_);
   other->unstarted_ = unstarted_;
+  other->stalls_ = stalls_;
   if (!unstarted_ && !fork_machine(machine_, other->machine_)) return nullptr;
   return other;
 } catch (const std::logic_error& error) {

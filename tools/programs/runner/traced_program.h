@@ -9,6 +9,7 @@
 #include "tools/programs/runner/machine.h"
 #include "tools/programs/runner/restart_model.h"
 #include "tools/programs/runner/runner.h"
+#include "tools/programs/runner/stalls.h"
 #include "tools/programs/runner/stored_dates.h"
 
 namespace ordain::runner {
@@ -40,6 +41,7 @@ class TracedProgram final : public Program, public HasFootprint, public RestartM
   ProgramOutput collect_output(uint64_t calls_before);
 
   Machine machine_;
+  Stalls stalls_;
   std::optional<Command> unstarted_;
   std::optional<StoredDates> stored_dates_;  // of a model
   pid_t owning_process_, owning_thread_;

@@ -15,6 +15,7 @@
 #include "tools/programs/runner/heartbeat.h"
 #include "tools/programs/runner/processes.h"
 #include "tools/programs/runner/spins.h"
+#include "tools/programs/runner/stalls.h"
 #include "tools/programs/runner/supervision.h"
 
 namespace ordain::runner {
@@ -35,6 +36,13 @@ int64_t cpu_time_of(pid_t process) {
 std::string computed_for(int64_t time) {
   return "computed for " + (time % kSecond == 0 ? std::to_string(time / kSecond) + " s"
                                                 : std::to_string(time / kMillisecond) + " ms");
+}
+
+// An interrupt can overtake the trap of a breakpoint. A single step would then consume the trap.
+bool has_pending_trap(const Tracee& tracee) {
+  const std::string status = contents_of(proc_entry(tracee.id(), "status"));
+  return (number_after(status, "SigPnd:", 16) & ~tracee.blocked_signals() & signal_bit(SIGTRAP)) !=
+         0;
 }
 
 bool is_write_call(long number) {
@@ -63,7 +71,9 @@ std::optional<int> Watchdog::await_stop(Thread& thread) {
     const int status = tracee.wait();
     if (status >> 16 != PTRACE_EVENT_STOP) return status;
     tracee.load_registers();
-    if (finding == Finding::blocked ? park_if_blocked(thread) : park_if_spinning(thread)) break;
+    if (finding == Finding::blocked ? park_if_blocked(thread)
+                                    : !has_pending_trap(tracee) && park_if_spinning(thread))
+      break;
     if (cpu_since_stop_ > machine_.limits.cpu_between_calls) {
       end_as_busy(computed_for(machine_.limits.cpu_between_calls));
     }
@@ -143,7 +153,7 @@ bool Watchdog::park_if_spinning(Thread& thread) {
   thread.tracee.come_to_rest();
   const int64_t now = machine_.clock.now, since = thread.spinning_since.value_or(now);
   thread.spinning_since = since;
-  thread.first_spin = thread.first_spin.value_or(now);
+  thread.first_spin = has_stalled_thread(machine_) ? now : thread.first_spin.value_or(now);
   thread.has_spun = true;
   thread.wait = {.deadline = {now + std::clamp((now - since) / 2, vdso::kLead, kLongestSpinNap)}};
   const bool is_served = machine_.input_reader != 0 && machine_.input_reader != thread.id;

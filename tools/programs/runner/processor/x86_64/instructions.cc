@@ -59,6 +59,7 @@ uint64_t visible_features(uint64_t /*type*/, uint64_t value) { return value; }
 
 bool step_plain_instruction(Tracee& tracee, StepState& /*state*/) {
   const auto opcode = tracee.get<Opcode>(tracee.registers().raw.rip);
+  if (constexpr int kInt3 = 0xCC; (opcode & 0xFF) == kInt3) return false;
   if (opcode == kSyscall || opcode == kRdtsc || opcode == kGroup7 || opcode == kCpuid) return false;
   return tracee.single_step();
 }
