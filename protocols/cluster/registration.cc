@@ -134,9 +134,9 @@ Protocol protocol(Layout layout) {
   out.build = [shared](const ClusterPlan& plan) { return build_hosts(plan, shared); };
   out.check_config = [shared](const ClusterPlan& plan) { return check_plan(plan, *shared); };
   out.tell = describe_fact;
-  out.cluster_settings = {"faults_end",   "recovery",       "file_system", "crash_points",
-                          "availability", "seeds_per_boot", "facts",       "invariants",
-                          "leader_share", "aim_from"};
+  out.cluster_settings = {"faults_end", "recovery",     "file_system",    "crash_points",
+                          "stalls",     "availability", "seeds_per_boot", "facts",
+                          "invariants", "leader_share", "aim_from"};
   out.shrinkable = {{"/faults_end", true}};
   out.prepare = [shared](const ClusterPlan&) -> std::vector<Problem> {
     if (shared->launcher) return {};

@@ -321,12 +321,25 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher) {
   out.build = [launcher](const ClusterPlan& plan) { return build_cluster(plan, launcher); };
   out.check_config = check_config;
   out.tell = tell;
-  out.cluster_settings = {
-      "rate",       "topology",       "availability",       "consistency_models",
-      "key_count",  "max_txn_length", "max_writes_per_key", "timeout",
-      "reports",    "file_system",    "crash_points",       "workload_version",
-      "node_names", "counter",        "test_and_set",       "facts",
-      "invariants", "final_timeout"};
+  out.cluster_settings = {"rate",
+                          "topology",
+                          "availability",
+                          "consistency_models",
+                          "key_count",
+                          "max_txn_length",
+                          "max_writes_per_key",
+                          "timeout",
+                          "reports",
+                          "file_system",
+                          "crash_points",
+                          "stalls",
+                          "workload_version",
+                          "node_names",
+                          "counter",
+                          "test_and_set",
+                          "facts",
+                          "invariants",
+                          "final_timeout"};
   out.shrinkable = {{"/rate", true}, {"/key_count"}, {"/max_txn_length", true}};
   out.prepare = [bound = launcher != nullptr](const ClusterPlan&) -> std::vector<Problem> {
     if (bound) return {};

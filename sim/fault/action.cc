@@ -17,22 +17,29 @@ constexpr std::array<ActionText, 4> kMaintenanceTexts{
      {"upgrade", "a rolling restart with another version of the cluster file", "the upgrade of "},
      {"admin", "runs an admin task of the cluster file", "the admin task for "}}};
 
+constexpr ActionText kStallText{"stall", "one thread of a program is delayed, while the others run",
+                                "the stall of "};
+
 }  // namespace
 
 Action::Action() = default;
 Action::Action(faults::Maintenance maintenance)
     : kind_(faults::Restart{{TargetKind::nodes, {}}}), maintenance_(std::move(maintenance)) {}
+Action::Action(faults::Stall stall)
+    : kind_(faults::Restart{{TargetKind::nodes, {}}}), stall_(std::move(stall)) {}
 Action::Action(const Action&) = default;
 Action& Action::operator=(const Action&) = default;
 Action::~Action() = default;
 
 const ActionText& Action::text() const {
+  if (stall_) return kStallText;
   if (maintenance_) return kMaintenanceTexts.at(static_cast<size_t>(maintenance_->kind));
   if (const MessageFault* fault = message_fault(*this)) return message_fault_text(fault->effect);
   return *std::visit([](const auto& kind) { return &kind.kText; }, kind_);
 }
 
 bool Action::lasts() const {
+  if (stall_) return true;
   if (maintenance_) return maintenance_->kind == MaintenanceKind::terminate;
   if (awaits_single_message(*this)) return false;
   const auto of = [](const auto& kind) {
@@ -43,6 +50,7 @@ bool Action::lasts() const {
 }
 
 Target* Action::target() {
+  if (stall_) return &stall_->target;
   if (maintenance_) return &maintenance_->target;
   const auto of = [](auto& kind) -> Target* {
     if constexpr (requires { kind.target; }) return &kind.target;
@@ -72,6 +80,7 @@ std::vector<ActionText> action_texts_with_maintenance() {
     out.push_back(message_fault_text(effect));
   }
   for (const ActionText& text : kMaintenanceTexts) out.push_back(text);
+  out.push_back(kStallText);
   return out;
 }
 

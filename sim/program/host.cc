@@ -74,6 +74,7 @@ ProgramStart Host::prepare(HostOptions options, Ctx& ctx) {
   how.rules = settings_.rules;
   how.sync_blocks = !settings_.rules.has(quirk::sync_returns_at_once);
   how.crash_points = settings_.crash_points;
+  how.stalls = settings_.stalls;
   if (settings_.offsets_clocks) {
     // Maelstrom's nodes share one machine's clocks, so the offsets stay far below any latency.
     how.uptime = uptime_ = static_cast<int64_t>((how.seed >> 16) % microseconds(10).ns);
@@ -138,6 +139,11 @@ ProgramOutput Host::step(ProgramInput input, Ctx& ctx) {
   input.disk_errors = disk_errors(ctx);
   // A fault is injected at the instant of its crash point, but other events may come first.
   input.passes_crash_point = last_crash_point_ != ctx.monotonic().ns;
+  if (settings_.stalls) {
+    const bool is_new = std::exchange(last_step_, ctx.monotonic().ns) != ctx.monotonic().ns;
+    input.stalls = ctx.program_machine().stalls;
+    input.stalls.begins_instant = is_new && !input.stalls.requests.empty();
+  }
   try {
     return finish_step(program_.step(std::move(input), ctx), ctx);
   } catch (const RunnerLimit& limit) {
@@ -199,6 +205,10 @@ ProgramOutput Host::finish_step(ProgramOutput output, Ctx& ctx) {
     ctx.remark(Remark::refusal, "refused " + call);
     if (refused_.size() == kRefusalsKept) refused_.erase(refused_.begin());
     refused_.push_back(call + " (at " + format_seconds(ctx.monotonic().ns) + ")");
+  }
+  for (const ThreadStall& stall : output.stalls) {
+    stalled_until_ = std::max(stalled_until_, (ctx.monotonic() + stall.length).ns);
+    ctx.order(Payload::make(stall));
   }
   if (output.crash_point) {
     CrashPoint point = *output.crash_point;

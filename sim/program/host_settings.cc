@@ -11,6 +11,9 @@ const Table<HostSettings>& host_settings_table() {
                                 .field("crash_points", &HostSettings::crash_points,
                                        "whether a fault can follow each file change or send; on if "
                                        "a fault has a `crash_point`")
+                                .field("stalls", &HostSettings::stalls,
+                                       "whether threads can stall, and servers see several "
+                                       "processors; on if a fault is a `stall`")
                                 .share();
   return *table;
 }

@@ -337,6 +337,71 @@ Value write(const faults::Maintenance& work, const WriteContext& context) {
   return with_targets(work, Value::object().with(key, Value::string(work.name)), context);
 }
 
+// --- A stall is its target, or an object that also names a site.
+
+struct StallText {
+  Target target;
+  std::string call, library, function;
+  std::optional<uint64_t> offset;
+  uint32_t nth = 1;
+};
+
+const std::shared_ptr<const AnyTable>& stall_table() {
+  static const std::shared_ptr<const AnyTable> table =
+      Table<StallText>("stall")
+          .field("target", &StallText::target,
+                 "the servers; without `call` or `offset`, their threads stall at sampled sites "
+                 "until the faults end")
+          .required()
+          .field("call", &StallText::call, "stalls the next thread that makes this system call")
+          .field("library", &StallText::library, "the file of `offset`; default: the executable")
+          .field("function", &StallText::function,
+                 "the symbol from which `offset` counts; default: the start of the file")
+          .field("offset", &StallText::offset,
+                 "stalls the next thread that reaches this call or atomic instruction")
+          .field("nth", &StallText::nth, "waits for the n-th arrival at the site")
+          .at_least(1)
+          .share();
+  return table;
+}
+
+void read_stall(const At& at, void* object, const Limits&, Reading& reading) {
+  StallText text;
+  at.value.is(Value::Kind::object) ? stall_table()->read(at, &text, reading)
+                                   : Codec<Target>::read(at, text.target, {}, reading);
+  const StallSite site{text.call, text.library, text.function, text.offset};
+  if (site.offset && !site.call.empty()) {
+    reading.problem(at, R"(a stall has either "call" or "offset")");
+  } else if (!site.offset && !(site.library + site.function).empty()) {
+    reading.problem(at, R"("library" and "function" require "offset")", "",
+                    "copy the stall from a repro");
+  } else if (site.empty() && text.nth != 1) {
+    reading.problem(at, R"("nth" requires "call" or "offset")");
+  }
+  static_cast<SpelledAction*>(object)->action = faults::Stall{text.target, site, text.nth};
+}
+
+Field stall_field() {
+  const ActionText text = Action(faults::Stall{}).text();
+  Field out = nested_field(text.name, NestedAs::object, nullptr, text.about);
+  out.words =
+      "a target, or an object with `target` and a site: `call`, or `offset` with `function` and "
+      "`library`; `nth` counts arrivals";
+  out.schema = +[](const Limits& limits) {
+    return Value::object().with(
+        "anyOf", Value::array({Codec<Target>::schema(limits), stall_table()->schema()}));
+  };
+  out.read = read_stall;
+  return out;
+}
+
+Value write(const faults::Stall& stall, const WriteContext& context) {
+  const StallSite& site = stall.site;
+  if (site.empty()) return named(stall.target, context);
+  const StallText text{{}, site.call, site.library, site.function, site.offset, stall.nth}, none{};
+  return with_targets(stall, stall_table()->write(&text, &none), context);
+}
+
 }  // namespace
 }  // namespace action_text
 
@@ -352,6 +417,7 @@ Table<SpelledAction> action_table() {
   out.field(action_text::maintenance_field<MaintenanceKind::rolling_restart>());
   out.field(action_text::maintenance_field<MaintenanceKind::upgrade>());
   out.field(action_text::maintenance_field<MaintenanceKind::admin>());
+  out.field(action_text::stall_field());
   return out;
 }
 
@@ -361,6 +427,7 @@ Value write_target(const Target& target, const WriteContext& context) {
 
 Value write_action(const Action& action, const WriteContext& context) {
   if (message_fault(action) != nullptr) return write_message_fault(action, context);
+  if (action.stall()) return action_text::write(*action.stall(), context);
   if (action.maintenance()) return action_text::write(*action.maintenance(), context);
   return std::visit([&](const auto& kind) { return action_text::write(kind, context); },
                     action.kind());

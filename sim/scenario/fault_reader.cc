@@ -153,6 +153,23 @@ void check_program_keys(const At& at, const FaultRule& rule, const FaultContext&
   }
 }
 
+void complete_stall(const At& at, FaultRule& rule, const FaultContext& context, Reading& reading) {
+  const std::vector<NodeId>& nodes = rule.action.target()->nodes;
+  const auto is_client = [&](NodeId node) { return !reading.nodes().is_server(node); };
+  if (!context.runs_programs) {
+    reading.problem(at, R"("stall" applies only to programs)", "",
+                    R"(use "pause", or a "disk" fault with "stall")");
+  } else if (rule.action.target()->kind == TargetKind::any_client ||
+             std::any_of(nodes.begin(), nodes.end(), is_client)) {
+    reading.problem(at, R"("stall" applies only to servers)", "", R"(use "pause" for a client)");
+  } else if (at.value.find("for") == nullptr) {
+    rule.for_low = milliseconds(1);
+    rule.for_high = seconds(1);
+  } else if (rule.for_low.ns <= 0) {
+    reading.problem(at, "a stall must last longer than 0s", "", R"(use "for": ["1ms", "1s"])");
+  }
+}
+
 void read_damage(const At& rule, const FileDamage& damage, const FaultContext& context,
                  Action& action, Reading& reading) {
   const At at{*rule.value.find("damage"), &rule, "/damage"};
@@ -225,6 +242,7 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
     reading.problem(at, "this fault's target has no server", "a region with servers, or nodes");
   }
   check_duration(at, rule, reading);
+  if (rule.action.stall() != nullptr) complete_stall(at, rule, context, reading);
   check_program_keys(at, rule, context, reading);
   if (*chosen == "disk") check_disk_keys({action, &at, "/disk"}, context, reading);
   if (text.unsent_to) read_unsent(at, *text.unsent_to, rule.action, reading);

@@ -27,15 +27,23 @@ bool mentions_crash_point(const Value& tree) {
          std::any_of(tree.items.begin(), tree.items.end(), mentions_crash_point);
 }
 
+// A disk also has a key "stall", but it has no trigger.
+bool mentions_thread_stall(const Value& tree) {
+  const auto has = [&](const char* key) { return tree.find(key) != nullptr; };
+  return (has("stall") && (has("at") || has("every") || has("when"))) ||
+         std::any_of(tree.items.begin(), tree.items.end(), mentions_thread_stall);
+}
+
 // The setting goes into the tree, so that a run keeps its timing when the shrinker removes faults.
-void enable_crash_points(Value& tree, const Registry& registry) {
+void enable_host_setting(Value& tree, const Registry& registry, const char* key,
+                         bool (*is_needed)(const Value&)) {
   const Value* name = tree.find("protocol");
   const Protocol* protocol = name != nullptr ? registry.find(name->text) : nullptr;
-  if (protocol == nullptr || !protocol->runs_programs || !mentions_crash_point(tree)) return;
+  if (protocol == nullptr || !protocol->runs_programs || !is_needed(tree)) return;
   Value* config = tree.find("config");
   if (config == nullptr) config = &tree.set("config", Value::object());
-  if (config->is(Value::Kind::object) && config->find("crash_points") == nullptr) {
-    config->set("crash_points", Value::boolean(true));
+  if (config->is(Value::Kind::object) && config->find(key) == nullptr) {
+    config->set(key, Value::boolean(true));
   }
 }
 
@@ -84,7 +92,8 @@ Scenario read_scenario(Value tree, const std::string& source, const Registry& re
   apply_settings(tree, settings);
   if (!settings.empty()) to_standard_form(tree, source, registry);
   keep_old_semantics(tree);
-  enable_crash_points(tree, registry);
+  enable_host_setting(tree, registry, "crash_points", mentions_crash_point);
+  enable_host_setting(tree, registry, "stalls", mentions_thread_stall);
   drop_foreign_reach(tree);
   std::shared_ptr<Value> unexpanded;
   if (names_a_swarm(tree)) {

@@ -81,6 +81,7 @@ void World::strike(uint32_t slot) {
   const Site skip{Stream::fault, static_cast<uint8_t>(FaultAspect::skip), id.rule, id.strike, 0};
   if (choices_.overridden(skip, 0) != 0) return;
   Action action = drawn(rule.action, id, reporter);
+  if (const faults::Stall* stall = action.stall()) return request_stalls(id, *stall);
   if (awaits_single_message(action)) return MessageFaults(*this).await(id, action);
   if (rule.crash_point && action.as<faults::Crash>() != nullptr) {
     const std::vector<NodeId>& targets = action.target()->nodes;

@@ -324,6 +324,10 @@ std::vector<NodeId> World::within_max_down(const std::vector<NodeId>& nodes, Str
 void World::heal(const std::vector<NodeId>& core) {
   faults_.stop();
   layers_.clear();
+  for (ProgramMachine& machine : program_machines_) {
+    machine.stalls = {.has_healed = true};
+    machine.stall_strikes.clear();
+  }
   trace_.plain(now_, EventKind::phase, 0, kNoNode, 1, core.size());
   std::vector<NodeId> outside;
   for (uint32_t i = 0; i < population_.size(); ++i) {

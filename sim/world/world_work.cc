@@ -94,6 +94,7 @@ void World::output(NodeId node, const Effect& effect) {
   }
   if (effect.payload.is<CrashPoint>())
     return reach_crash_point(node, effect.payload.as<CrashPoint>());
+  if (effect.payload.is<ThreadStall>()) return record_stall(node, effect.payload.as<ThreadStall>());
   if (effect.payload.is<ProgramExit>()) return schedule_exit(node, effect.payload);
   if (effect.payload.is<DiskEffect>()) {
     const auto& seen = effect.payload.as<DiskEffect>();

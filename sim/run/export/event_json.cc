@@ -88,6 +88,10 @@ void EventWriter::node_change(const TraceEvent& event) {
       if (event.detail != 0) out_.field("killed", true);
       out_.field("kept_records", event.a);
       return out_.field("lost_records", event.b);
+    case EventKind::stall:
+      if (event.note) out_.field("place", event.note->call);
+      out_.field("thread", event.b);
+      return out_.field("length_ns", event.a);
     case EventKind::slow:
       if (event.b != 0) out_.field("speed_ppm", event.b);
       return out_.field("service_time_ns", event.a);

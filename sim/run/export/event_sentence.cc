@@ -197,6 +197,12 @@ std::string operation_predicate(const OpEvent& op) {
          servers_phrase(op);
 }
 
+std::string stall_length(const TraceEvent& event) {
+  const Duration length{static_cast<int64_t>(event.a)}, unit = milliseconds(1);
+  return length.ns % unit.ns == 0 ? std::to_string(length.ns / unit.ns) + " ms"
+                                  : format_duration(length);
+}
+
 }  // namespace
 
 bool is_notable(const TraceEvent& event) {
@@ -216,6 +222,7 @@ bool is_notable(const TraceEvent& event) {
     case EventKind::release:
     case EventKind::link:
     case EventKind::disk_fault:
+    case EventKind::stall:
     case EventKind::maintenance:
     case EventKind::phase:
       return true;
@@ -240,6 +247,9 @@ std::string unnamed_event_sentence(const TraceEvent& event, const Names& names) 
       return node + " pauses";
     case EventKind::resume:
       return node + " resumes";
+    case EventKind::stall:
+      return node + " stalls for " + stall_length(event) +
+             (event.note ? " " + event.note->call : "");
     case EventKind::slow:
       return node + " " + slow_predicate(event);
     case EventKind::clock:

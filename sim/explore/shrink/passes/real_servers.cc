@@ -142,6 +142,8 @@ bool run_server_passes(Search& search) {
   const Duration first_fault = faults.empty() ? Duration{} : time_at(faults.front(), "at");
   search.begin_pass("truncate", 1);
   end_after_violation(search, seconds(2));  // with other faults, it may come a little later
+  search.begin_pass("fewer stalls", 1);
+  fewer_stalls(search);
   search.begin_pass("quiet network", 1);
   if (const auto quiet = without_noise(search.best(), noise_kinds())) search.attempt(*quiet);
   search.begin_pass("drop faults", 1);
