@@ -248,7 +248,8 @@ std::optional<StepStage::Result> shrink_native(const Value& first, StepStage& st
     }
   };
   const auto is_long = [&] { return best && best->trial.size.steps > kLong; };
-  if (stage.applies()) {
+  const bool steps_first = stage.applies() && !stage.is_synchronous();
+  if (steps_first) {
     run_cluster_passes(search);
     shrink_steps_of(search.best());
     const bool is_readable = best && best->trial.size.steps <= kReadableSteps;
@@ -257,7 +258,9 @@ std::optional<StepStage::Result> shrink_native(const Value& first, StepStage& st
   if (best && !is_long()) return best;
   const uint64_t before = search.improvements();
   out.minimal = run_passes(search);
-  if (stage.applies() && search.improvements() > before) shrink_steps_of(search.best());
+  if (stage.applies() && (!steps_first || search.improvements() > before)) {
+    shrink_steps_of(search.best());
+  }
   return best;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/explore/counterexample/record_steps.h"
+#include "sim/explore/steps/quiet_scenario.h"
 #include "sim/explore/steps/shrink_steps.h"
 #include "sim/scenario/teller.h"
 
@@ -31,6 +32,8 @@ bool StepStage::applies() const {
   return budget_ > 0 && !wanted_.is_late &&
          stepwise::may_shrink_steps(original_, registry_, wanted_.property);
 }
+
+bool StepStage::is_synchronous() const { return stepwise::depends_on_timing(original_, registry_); }
 
 uint64_t StepStage::count_steps(const Value& tree) const {
   return stepwise::count_steps(read_scenario(tree, original_.source, registry_), registry_,

@@ -173,7 +173,7 @@ void SteppedCluster::deliver(const Step& step, Time at, size_t place) {
 void SteppedCluster::lose(NodeId from, NodeId to, size_t count, size_t kept) {
   std::vector<Message>& in_flight = links_[from.value * size() + to.value].in_flight;
   for (size_t i = kept; timetable_ != nullptr && i < kept + count; ++i) {
-    if (!in_flight[i].copy) timetable_->is_lost({from, to, in_flight[i].number});
+    if (!in_flight[i].is_optional()) timetable_->is_lost({from, to, in_flight[i].number});
   }
   const auto first = in_flight.begin() + static_cast<ptrdiff_t>(kept);
   in_flight.erase(first, first + static_cast<ptrdiff_t>(count));
@@ -258,6 +258,7 @@ void SteppedCluster::stop(NodeId id) {
   Node& node = nodes_[id.value];
   abandon_pending(id);
   node.up = false;
+  node.stopped = now_;
   node.timers.clear();
   if (!processors_.empty()) {
     processors_of(id).give_up_all(now_, id);
@@ -283,6 +284,7 @@ void SteppedCluster::restart(NodeId id) {
     disk.read_fails(id, disk_, choices_);  // never, but it numbers the recovery
     if (may_damage(id) && disk.rot(id, disk_, choices_) > 0) node.damaged = true;
   }
+  miss_messages(id);
   boot(id);
 }
 
@@ -314,6 +316,7 @@ void SteppedCluster::send(NodeId id, Effect& effect) {
   SIM_ASSERT(effect.to.value < size());
   ++events_;
   bytes_sent_ += effect.payload.bytes();
+  nodes_[id.value].sender = step_->id;
   if (effect.to == id) {
     return own_messages_.push_back({id, effect.channel, std::move(effect.payload)});
   }
@@ -405,18 +408,23 @@ void SteppedCluster::abandon_pending(NodeId id) {
   if (timetable_ == nullptr) return;
   const Node& node = nodes_[id.value];
   for (const Timer& timer : node.timers) abandon_timer(id, timer);
-  if (node.writing()) timetable_->stays_unsynced(id, node.write, now_ - node.write_began);
+  if (!node.writing()) return;
+  const Duration waited = now_ - node.write_began;
+  if (synchrony_) return timetable_->becomes_durable(id, node.write, waited + nanoseconds(1));
+  timetable_->stays_unsynced(id, node.write, waited);
 }
 
 void SteppedCluster::close_timetable(Time end) {
   now_ = end;
   timetable_->duration = end - Time{};
+  for (NodeId id(0); id.value < size(); ++id.value) {
+    if (!node(id).up) miss_messages(id);
+  }
   for (NodeId from(0); from.value < size(); ++from.value) {
     abandon_pending(from);
     for (NodeId to(0); to.value < size(); ++to.value) {
       for (const Message& message : link(from, to).in_flight) {
-        if (message.copy || message.earliest > end) continue;
-        timetable_->stays_in_flight({from, to, message.number});
+        if (!message.is_optional() && message.earliest <= end) keep_in_flight(from, to, message);
       }
     }
   }

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/explore/steps/synchrony.h"
 #include "sim/explore/steps/timetable.h"
 #include "sim/run/inspect_node.h"
 #include "sim/run/run_spec.h"
@@ -35,9 +36,13 @@ class SteppedCluster : private Strategy {
     uint32_t life = 0;  // how often the receiver had started when it was sent
     uint16_t channel = 0;
     bool copy = false;
+    bool missed = false;  // with synchrony: it may have arrived while the receiver was down
+
+    bool is_optional() const { return copy || missed; }
   };
   struct Link {
     Duration shortest;
+    Duration slack;  // with synchrony: a message is less late than this
     uint32_t sent = 0;
     std::vector<Message> in_flight;  // oldest first
   };
@@ -53,8 +58,16 @@ class SteppedCluster : private Strategy {
     uint64_t write = 0;              // the number of the write in progress
     uint32_t writer = 0;             // the step that began that write
     Time write_began;
+    uint32_t sender = 0;  // the latest step in which it sent a message
+    Time stopped;
 
     bool writing() const { return barrier && barrier->disk.writing(); }
+  };
+  // A message that must arrive, or else a write that must become durable, before `latest`.
+  struct Deadline {
+    Time latest = Time::max();
+    NodeId node{}, from{};
+    const Message* message = nullptr;
   };
 
   // Requires a spec whose clocks have no ranges, and whose machines are the default.
@@ -76,6 +89,15 @@ class SteppedCluster : private Strategy {
   void lose(NodeId from, NodeId to, size_t count, size_t kept = 0);
   // Completes the timetable, for a run that ends at `end`.
   void close_timetable(Time end);
+
+  // These serve replays with synchrony. The caller must take no step after the first deadline.
+  void set_synchrony(std::optional<Synchrony> synchrony) { synchrony_ = synchrony; }
+  void limit_delay(NodeId from, NodeId to, Duration longest);
+  Deadline first_deadline() const;
+  void forget_expired();
+  // Requires that `from` has just crashed, and that `to` is up. Loses the last messages between
+  // them.
+  void interrupt_sends(NodeId from, NodeId to);
 
   uint32_t size() const { return population_.size(); }
   const Groups& groups() const { return groups_; }
@@ -120,6 +142,8 @@ class SteppedCluster : private Strategy {
   void follow_plan(const Processors& processors);
   void abandon_timer(NodeId id, const Timer& timer);
   void abandon_pending(NodeId id);
+  void miss_messages(NodeId id);
+  void keep_in_flight(NodeId from, NodeId to, const Message& message);
   void submit_write(NodeId id);
   void complete_write(NodeId id);
 
@@ -128,6 +152,7 @@ class SteppedCluster : private Strategy {
   DiskConfig disk_;
   std::vector<Clock> first_clocks_;
   Choices choices_;
+  std::optional<Synchrony> synchrony_;
 
   Time now_;
   std::vector<Node> nodes_;

@@ -14,6 +14,7 @@ FaultLimits::FaultLimits(MaxDown max_down, const SteppedCluster& cluster)
 
 void FaultLimits::begin_replay() {
   latest_fault_ = 0;
+  latest_change_.reset();
   clocks_changed_ = false;
   recovered_at_.assign(cluster_.size(), Time{});
   reported_.clear();
@@ -22,6 +23,8 @@ void FaultLimits::begin_replay() {
 void FaultLimits::continue_from(const FaultLimits& larger, const std::vector<NodeId>& old_ids) {
   fixed_ = true;
   clock_error_ = larger.clock_error_;
+  before_crash_ = larger.before_crash_;
+  before_restart_ = larger.before_restart_;
   const Groups& old_groups = larger.cluster_.groups();
   const uint16_t first = old_groups.of(old_ids.front());  // groups before it have gone
   std::copy_n(larger.most_.begin() + first, most_.size(), most_.begin());
@@ -39,10 +42,26 @@ const FactType* FaultLimits::recovery_fact(NodeId node) const {
   return group < max_down_.recovering_until.size() ? max_down_.recovering_until[group] : nullptr;
 }
 
+std::optional<Time> FaultLimits::start_of_wait(const Step& step) const {
+  if (step.kind == Step::Kind::restart) return cluster_.node(step.node).stopped;
+  return step.kind == Step::Kind::crash ? latest_change_ : std::nullopt;
+}
+
+Time FaultLimits::earliest(const Step& step) const {
+  const std::optional<Time> start = start_of_wait(step);
+  if (!fixed_ || !start) return {};
+  return *start + (step.kind == Step::Kind::crash ? before_crash_ : before_restart_);
+}
+
 bool FaultLimits::admit(Step& fault, Time at) {
   if (fault.id < latest_fault_) return false;
   if (fault.kind == Step::Kind::crash && !admit_crash(fault, at)) return false;
   latest_fault_ = fault.id;
+  if (const std::optional<Time> start = start_of_wait(fault); start && !fixed_) {
+    Duration& shortest = fault.kind == Step::Kind::crash ? before_crash_ : before_restart_;
+    shortest = std::min(shortest, at - *start);
+  }
+  if (fault.kind == Step::Kind::crash || fault.kind == Step::Kind::restart) latest_change_ = at;
   clocks_changed_ = clocks_changed_ || fault.kind == Step::Kind::clock;
   if (fault.kind != Step::Kind::restart) return true;
   reported_.clear();

@@ -4,9 +4,12 @@
 // - only nodes that crashed in it may crash, and faults keep their order;
 // - no more servers of a group are down at once, nor down or recovering as max_down counts them;
 // - a crash that came after its fact still needs that fact, reported since the latest restart;
-// - no clock is further from its reading without faults.
+// - no clock is further from its reading without faults;
+// - with synchrony, no restart follows its crash sooner, and no crash follows a crash or a restart
+// sooner.
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "sim/explore/steps/cluster.h"
@@ -24,6 +27,8 @@ class FaultLimits {
   // Takes over the limits of a cluster with more nodes or groups. A minority stays one.
   void continue_from(const FaultLimits& larger, const std::vector<NodeId>& old_ids);
 
+  // Returns the earliest time of the step in a replay with synchrony.
+  Time earliest(const Step& step) const;
   // Returns whether the fault may strike at `at`, and assumes that it does if so.
   bool admit(Step& fault, Time at);
   // Returns whether the clocks are within the limit at `at`.
@@ -38,6 +43,7 @@ class FaultLimits {
     uint32_t down = 0, unavailable = 0;
   };
 
+  std::optional<Time> start_of_wait(const Step& step) const;
   bool admit_crash(Step& crash, Time at);
   const FactType* recovery_fact(NodeId node) const;
 
@@ -47,8 +53,10 @@ class FaultLimits {
   std::vector<Stopped> most_;  // by group
   std::vector<bool> may_crash_;
   Duration clock_error_;
+  Duration before_crash_ = kForever, before_restart_ = kForever;  // the shortest waits
 
   uint32_t latest_fault_ = 0;
+  std::optional<Time> latest_change_;  // a crash or a restart
   bool clocks_changed_ = false;
   std::vector<Time> recovered_at_;         // by node; max: when it reports the recovery fact
   std::vector<const FactType*> reported_;  // since the latest restart

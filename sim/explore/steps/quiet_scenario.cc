@@ -104,11 +104,33 @@ void exclude_properties(Value& tree, const std::set<std::string>& names) {
   set_unless_empty(tree, "properties", std::move(list));
 }
 
-}  // namespace
-
 Tolerance tolerance_of(const Protocol& protocol, const ClusterPlan& plan) {
   Tolerance out = protocol.tolerates;
   if (protocol.adjust_tolerance) protocol.adjust_tolerance(plan, out);
+  return out;
+}
+
+}  // namespace
+
+bool depends_on_timing(const Scenario& scenario, const Registry& registry) {
+  return std::any_of(scenario.groups.begin(), scenario.groups.end(), [&](const auto& group) {
+    const Protocol& protocol = *registry.find(group.protocol);
+    const Tolerance tolerance = tolerance_of(protocol, group.plan);
+    return !tolerance.long_delays || !tolerance.pauses ||
+           (protocol.assumes_synchrony && protocol.assumes_synchrony(group.plan));
+  });
+}
+
+// A distribution's longest time may be very rare, so the recorded run must have had it too.
+std::optional<Synchrony> synchrony_of(const Scenario& failing, const Recording& recording,
+                                      const Registry& registry) {
+  if (!depends_on_timing(failing, registry)) return std::nullopt;
+  Synchrony out{std::min(failing.disk.latency.longest(), recording.longest_write),
+                recording.interrupted};
+  for (const ScenarioGroup& group : failing.groups) {
+    out.partial_broadcasts &=
+        tolerance_of(*registry.find(group.protocol), group.plan).partial_broadcasts;
+  }
   return out;
 }
 
@@ -143,6 +165,7 @@ std::vector<LinkRules> link_rules(const Scenario& original, const Scenario& fail
     everywhere.loses = everywhere.loses || rules_of_config(original.network.all).loses;
     everywhere.reorders = everywhere.reorders || rules_of_config(original.network.all).reorders;
   }
+  const bool may_lose = !depends_on_timing(failing, registry);
   Network network;
   network.reset(nodes, failing.network);
   std::vector<LinkRules> out(size_t{nodes} * nodes);
@@ -150,7 +173,8 @@ std::vector<LinkRules> link_rules(const Scenario& original, const Scenario& fail
     const std::pair link{NodeId(i / nodes), NodeId(i % nodes)};
     const LinkConfig& config = network.link(link.first, link.second);
     const LinkRules own = rules_of_config(config);
-    out[i].loses = everywhere.loses || own.loses || recording.lost.count(link) > 0;
+    out[i].loses = may_lose && (everywhere.loses || own.loses || recording.lost.count(link) > 0);
+    out[i].longest = std::min(config.delay.longest(), recording.longest_delay);
     out[i].reorders =
         !config.fifo && (everywhere.reorders || own.reorders || recording.overtook.count(link) > 0);
   }

@@ -10,7 +10,12 @@
 
 namespace ordain::stepwise {
 
-Tolerance tolerance_of(const Protocol& protocol, const ClusterPlan& plan);
+// Whether a protocol of the scenario assumes synchrony, or tolerates no long delays or no pauses.
+bool depends_on_timing(const Scenario& scenario, const Registry& registry);
+
+// Returns the limits for such a scenario, and nothing for any other.
+std::optional<Synchrony> synchrony_of(const Scenario& failing, const Recording& recording,
+                                      const Registry& registry);
 
 // Returns the selected properties that measure time or demand progress under faults.
 std::set<std::string> timed_properties(const Scenario& scenario, const Registry& registry);
@@ -20,6 +25,7 @@ std::set<std::string> timed_properties(const Scenario& scenario, const Registry&
 bool has_free_crashes(const Scenario& scenario);
 
 // Returns for each link of `failing` whether `original`, or the recorded run, loses or reorders.
+// With synchrony, no link loses.
 std::vector<LinkRules> link_rules(const Scenario& original, const Scenario& failing,
                                   const Recording& recording, const Registry& registry);
 

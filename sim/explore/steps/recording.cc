@@ -68,6 +68,7 @@ class StepRecorder {
   struct Sent {
     uint32_t by = 0;
     uint32_t delivered = 0;  // the step; 0: not yet
+    Time at{};
   };
 
   void take_start() {
@@ -103,7 +104,10 @@ class StepRecorder {
               .at = event.time};
     if (kind == Step::Kind::deliver) describe_delivery(event, step);
     if (kind == Step::Kind::clock) describe_clock(event, step);
-    if (kind == Step::Kind::write) step.cause = writer_[event.node.value];
+    if (kind == Step::Kind::write) {
+      step.cause = writer_[event.node.value];
+      out_.longest_write = std::max(out_.longest_write, step.at - out_.steps[step.cause].at);
+    }
     const bool by_rule = event.note && run_.core().empty();  // healing stops nodes too
     if (kind == Step::Kind::crash && by_rule) step.awaits = trigger_of_latest_fault();
     if (kind == Step::Kind::timer) {
@@ -127,6 +131,7 @@ class StepRecorder {
     uint64_t& newest = newest_[link];
     if (event.a < newest) out_.overtook.insert(link);
     newest = std::max(newest, event.a);
+    out_.longest_delay = std::max(out_.longest_delay, event.time - sent.at);
     step.cause = sent.by;
     step.from = event.peer;
     step.type = event.payload.type();
@@ -155,13 +160,15 @@ class StepRecorder {
 
   void take_effect(const TraceEvent& event) {
     if (event.kind == EventKind::send) {
-      sent_[{{event.node, event.peer}, event.a}] = {latest_[event.node.value]};
+      sent_[{{event.node, event.peer}, event.a}] = {latest_[event.node.value], 0, event.time};
     } else if (event.kind == EventKind::write) {
       writer_[event.node.value] = latest_[event.node.value];
     } else if (event.kind == EventKind::drop && event.b == 0 &&
                static_cast<DropCause>(event.detail) != DropCause::receiver_down) {
       // The loss of a selected message, or in a crash, does not permit any other loss.
       out_.lost.insert({event.peer, event.node});
+    } else if (event.kind == EventKind::drop) {
+      out_.interrupted |= static_cast<DropCause>(event.detail) == DropCause::sender_down;
     }
   }
 

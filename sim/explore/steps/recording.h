@@ -19,6 +19,8 @@ struct Recording {
   size_t before_healing = 0;         // the length of that part of `steps`
   std::vector<ClockSetting> clocks;  // those that are wrong from the start
   std::set<std::pair<NodeId, NodeId>> lost, overtook;  // the links on which a message did so
+  Duration longest_delay, longest_write;
+  bool interrupted = false;  // a crash lost messages that its node had sent
 };
 
 // Requires a spec without a swarm, unless `most` is 0 and the steps are only counted.

@@ -7,7 +7,7 @@
 namespace ordain::stepwise {
 namespace {
 
-constexpr size_t kMostInserted = 100;
+constexpr size_t kMostInserted = 100, kLookAhead = 200;
 
 // Probes cannot fail, and would be a large part of each replay.
 Monitor monitor_without_probes(RunSpec spec, uint64_t seed) {
@@ -112,6 +112,10 @@ void Replayer::play(StepList& steps, Fallback fallback, Timetable* timetable) {
   monitor_.emplace(first_monitor_);
   limits_.begin_replay();
   cluster_.set_punctual(frees_timers_ ? std::vector<bool>() : setting_.punctual);
+  cluster_.set_synchrony(setting_.synchrony);
+  for (uint32_t i = 0; setting_.synchrony && i < setting_.links.size(); ++i) {
+    cluster_.limit_delay(NodeId(i / size()), NodeId(i % size()), setting_.links[i].longest);
+  }
   cluster_.start(steps.front(), timetable);
   observe();
   taken_.assign(1, steps.front());
@@ -122,12 +126,13 @@ void Replayer::play(StepList& steps, Fallback fallback, Timetable* timetable) {
     blocked_ = false;
     if (take(steps[next], fallback)) {
       taken_.push_back(std::move(steps[next++]));
+      interrupt_sends(steps, next);
     } else if (!blocked_) {
       ++next;
-    } else if (!fire(taken_.emplace_back(urgent_step(steps, next + 1)), Fallback::none)) {
-      taken_.pop_back();
+    } else if (!take_urgent(steps, next)) {
       break;
     }
+    cluster_.forget_expired();
     observe();
   }
   steps.swap(taken_);
@@ -135,9 +140,54 @@ void Replayer::play(StepList& steps, Fallback fallback, Timetable* timetable) {
   if (timetable != nullptr) close_timetable();
 }
 
+// Takes the step that blocks `steps[next]`.
+bool Replayer::take_urgent(StepList& steps, size_t next) {
+  const SteppedCluster::Timer* timer = cluster_.first_urgent_timer().first;
+  hurries_ = timer == nullptr || cluster_.first_deadline().latest < timer->latest;
+  Step step = hurries_ ? overdue_step(steps, next) : urgent_step(steps, next + 1);
+  const bool taken = take(step, Fallback::none);
+  hurries_ = false;
+  if (taken) taken_.push_back(std::move(step));
+  return taken;
+}
+
+// Returns the step for the message or write with the first deadline, from the list if possible.
+Step Replayer::overdue_step(StepList& steps, size_t from) {
+  const SteppedCluster::Deadline due = cluster_.first_deadline();
+  Step out{.kind = Step::Kind::write,
+           .id = new_id(),
+           .cause = cluster_.node(due.node).writer,
+           .node = due.node};
+  if (due.message != nullptr) aim_at(out, due.from, due.node, *due.message);
+  for (size_t i = from; i < std::min(steps.size(), from + kLookAhead); ++i) {
+    Step& step = steps[i];
+    if (step.kind == out.kind && step.node == out.node && step.from == out.from &&
+        step.type == out.type && step.cause == out.cause && step.key == out.key) {
+      return std::exchange(step, Step{});
+    }
+  }
+  return out;
+}
+
+// If a server has just crashed, its last messages miss each receiver that has no step for them.
+void Replayer::interrupt_sends(const StepList& steps, size_t next) {
+  const Step& crash = taken_.back();
+  if (crash.kind != Step::Kind::crash || !groups().is_server(crash.node)) return;
+  if (!setting_.synchrony || !setting_.synchrony->partial_broadcasts) return;
+  for (NodeId to(0); to.value < size(); ++to.value) {
+    const auto delivers = [&](const Step& step) {
+      return step.kind == Step::Kind::deliver && step.from == crash.node && step.node == to &&
+             step.cause == cluster_.node(crash.node).sender;
+    };
+    if (cluster_.node(to).up &&
+        std::none_of(steps.begin() + static_cast<ptrdiff_t>(next), steps.end(), delivers)) {
+      cluster_.interrupt_sends(crash.node, to);
+    }
+  }
+}
+
 // Returns the step for the urgent timer that is due: one of the next few in the list, or a new one.
 Step Replayer::urgent_step(StepList& steps, size_t from) {
-  constexpr size_t kLookAhead = 200;
   const auto [timer, node] = cluster_.first_urgent_timer();
   for (size_t i = from; i < std::min(steps.size(), from + kLookAhead); ++i) {
     Step& step = steps[i];
@@ -181,10 +231,11 @@ void Replayer::observe() {
 }
 
 std::optional<Time> Replayer::moment(const Step& step, Time earliest) {
-  const Time at = std::max({cluster_.now() + gap_, step.at, earliest});
+  const Time at = hurries_ ? std::max(cluster_.now() + nanoseconds(1), earliest)
+                           : std::max({cluster_.now() + gap_, step.at, earliest});
   if (at > setting_.horizon) return std::nullopt;
   const SteppedCluster::Timer* urgent = cluster_.first_urgent_timer().first;
-  blocked_ = urgent != nullptr && urgent->latest <= at;
+  blocked_ = (urgent != nullptr && urgent->latest <= at) || cluster_.first_deadline().latest <= at;
   return !blocked_ && limits_.admit_clocks(at) ? std::optional(at) : std::nullopt;
 }
 
@@ -199,7 +250,7 @@ bool Replayer::take(Step& step, Fallback fallback) {
   if (step.kind == Step::Kind::deliver) return deliver(step, fallback);
   if (step.kind == Step::Kind::timer) return fire(step, fallback);
   if (step.kind == Step::Kind::write && !node.writing()) return false;
-  const std::optional<Time> at = moment(step, Time{});
+  const std::optional<Time> at = moment(step, setting_.synchrony ? limits_.earliest(step) : Time{});
   if (!at || (step.is_fault() && !limits_.admit(step, *at))) return false;
   if (step.is_fault()) {
     cluster_.inject(step, *at);
@@ -285,8 +336,9 @@ bool Replayer::deliver(Step& step, Fallback fallback) {
   size_t reachable = in_flight.size(), place = 0;
   if (!link.loses && !link.reorders) {  // only a copy, or what met a crash, may be passed over
     const uint32_t life = cluster_.node(step.node).starts;
-    const auto due = std::find_if(in_flight.begin(), in_flight.end(),
-                                  [&](const auto& one) { return !one.copy && one.life == life; });
+    const auto due = std::find_if(in_flight.begin(), in_flight.end(), [&](const auto& one) {
+      return !one.is_optional() && (setting_.synchrony || one.life == life);
+    });
     if (due != in_flight.end()) reachable = static_cast<size_t>(due - in_flight.begin()) + 1;
   }
   int best = 0;
@@ -303,7 +355,8 @@ bool Replayer::deliver(Step& step, Fallback fallback) {
   if (best < kExact) work_ += reachable / 64;
   if (best < (fallback == Fallback::none ? 2 : 1)) return false;
   const std::optional<Time> at = moment(step, in_flight[place].earliest);
-  if (!at) return false;
+  const Time expiry = in_flight[place].earliest + cluster_.link(step.from, step.node).slack;
+  if (!at || (setting_.synchrony && *at >= expiry)) return false;
   step.cause = in_flight[place].cause;
   step.key = in_flight[place].payload.hash();
   if (!link.reorders) cluster_.lose(step.from, step.node, std::exchange(place, 0));
@@ -326,7 +379,8 @@ bool Replayer::fire(Step& step, Fallback fallback) {
   } else {
     const SteppedCluster::Timer* first = cluster_.first_urgent_timer().first;
     at = timer.exact ? timer.deadline : std::max(timer.deadline, cluster_.now() + nanoseconds(1));
-    blocked_ = &timer != first && first->latest <= *at && *at <= setting_.horizon;
+    blocked_ = *at <= setting_.horizon && ((&timer != first && first->latest <= *at) ||
+                                           cluster_.first_deadline().latest <= *at);
     if (blocked_ || !(timer.exact || limits_.admit_clocks(*at))) return false;
   }
   if (!at || *at > setting_.horizon) return false;

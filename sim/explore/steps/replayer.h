@@ -2,7 +2,7 @@
 // nothing is skipped. Every replay is a legal timed run. Time increases, no timer fires early, no
 // message is faster than its link, and links lose or reorder only where their rules allow it. The
 // end of work or of a read cannot wait, nor can the timer of a punctual node: its step is moved
-// forward, or inserted, when it is due.
+// forward, or inserted, when it is due. With synchrony, the same holds for messages and writes.
 #pragma once
 
 #include <functional>
@@ -17,6 +17,7 @@ namespace ordain::stepwise {
 struct LinkRules {
   bool loses = false;
   bool reorders = false;
+  Duration longest{};  // with synchrony: of a message's delay
 };
 
 // What the replays of one failure share.
@@ -27,6 +28,7 @@ struct ReplaySetting {
   Time horizon;                  // no step is later
   std::function<bool(const Violation&)> is_wanted;
   std::vector<bool> punctual{};  // by node: no fault can delay its timers
+  std::optional<Synchrony> synchrony{};
 };
 
 // The message that a delivery takes if none has its content or comes from the same step.
@@ -62,6 +64,9 @@ class Replayer {
  private:
   void play(StepList& steps, Fallback fallback, Timetable* timetable);
   bool take(Step& step, Fallback fallback);
+  bool take_urgent(StepList& steps, size_t next);
+  Step overdue_step(StepList& steps, size_t from);
+  void interrupt_sends(const StepList& steps, size_t next);
   Step urgent_step(StepList& steps, size_t from);
   bool choose_enabled(Step& step) const;
   bool choose_due(Step& step);
@@ -85,7 +90,8 @@ class Replayer {
   Duration gap_ = nanoseconds(1);
   bool frees_timers_ = false;
   bool timeless_ = false;
-  bool blocked_ = false;  // the latest step has to wait for an urgent timer
+  bool blocked_ = false;  // the latest step has to wait for an urgent timer, message or write
+  bool hurries_ = false;  // the step in progress is that message or write
   uint32_t next_id_ = 0;
   StepList taken_;
   Time abandoned_before_;  // `due` steps pass over messages that could have arrived before this

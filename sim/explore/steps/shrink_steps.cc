@@ -44,7 +44,8 @@ class StepShrinker {
         task_(task),
         recording_(record_steps(prepare_run(failing, registry).spec, failing.seed,
                                 task.is_goal ? Until::healing : Until::end,
-                                task.budget / kFewestReplays)) {}
+                                task.budget / kFewestReplays)),
+        synchrony_(synchrony_of(failing, recording_, registry)) {}
 
   // A safety violation after healing often needs no healing, and is cheaper to replay without it.
   // Progress may depend on the scenario's machines, which replays do not have.
@@ -93,7 +94,9 @@ class StepShrinker {
                           std::move(links),
                           horizon,
                           task_.is_wanted,
-                          std::move(punctual)};
+                          std::move(punctual),
+                          synchrony_};
+    if (synchrony_) setting.punctual.assign(setting.punctual.size(), true);
     setting.spec.limits.events = std::min(setting.spec.limits.events, task_.budget);
     setting.spec.liveness.grace = {};  // only the result is checked with it
     return std::make_unique<Replayer>(std::move(setting));
@@ -118,7 +121,7 @@ class StepShrinker {
     if (has_free_crashes(original_)) {
       for (Step& step : steps_) step.awaits = nullptr;
     }
-    replayer_->free_timers(frees_timers);
+    replayer_->free_timers(frees_timers && !synchrony_);
     return reproduce();
   }
 
@@ -127,7 +130,8 @@ class StepShrinker {
   // may be a failure that correct code has too, and the search starts again without one.
   bool make_punctual(bool heals) {
     const std::vector<bool>& punctual = replayer_->setting().punctual;
-    if (std::find(punctual.begin(), punctual.end(), true) == punctual.end()) return true;
+    if (synchrony_ || std::find(punctual.begin(), punctual.end(), true) == punctual.end())
+      return true;
     begin_stage(task_.budget / 8 * 5);
     minimise();
     begin_stage(task_.budget);
@@ -357,6 +361,7 @@ class StepShrinker {
   const Registry& registry_;
   const StepTask& task_;
   Recording recording_;
+  std::optional<Synchrony> synchrony_;
   Scenario quiet_;
   std::unique_ptr<Replayer> replayer_;    // of quiet_
   std::unique_ptr<Replayer> candidate_;   // of the smaller scenario that is being tried
@@ -377,10 +382,8 @@ class StepShrinker {
 bool may_shrink_steps(const Scenario& scenario, const Registry& registry,
                       const std::string& property) {
   for (const ScenarioGroup& group : scenario.groups) {
-    const Protocol& protocol = *registry.find(group.protocol);
-    const Tolerance tolerance = tolerance_of(protocol, group.plan);
-    const bool synchronous = protocol.assumes_synchrony && protocol.assumes_synchrony(group.plan);
-    if (synchronous || !tolerance.long_delays || !tolerance.pauses) {
+    // Most steps come back when they are due, which wastes the few replays that programs get.
+    if (registry.find(group.protocol)->runs_programs && depends_on_timing(scenario, registry)) {
       return false;
     }
   }

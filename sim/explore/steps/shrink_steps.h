@@ -3,9 +3,9 @@
 // and the rest is written as an ordinary scenario whose overrides put each step at its moment
 // (timetable.h).
 //
-// That delays messages at will, and the timers of nodes that the scenario can pause or slow. It is
-// sound only for a protocol that is safe under any delays, and for a property that does not measure
-// time.
+// That delays messages at will, and the timers of nodes that the scenario can pause or slow. A
+// protocol that depends on timing keeps its delays bounded instead (synchrony.h). The method is
+// sound only for a property that does not measure time.
 #pragma once
 
 #include <functional>

@@ -72,4 +72,11 @@ void Timetable::injects(const Step& fault, Time at) {
   }
 }
 
+void Timetable::is_unsent_to(NodeId receiver) {
+  faults::Crash crash = *faults.back().action.as<faults::Crash>();
+  if (!crash.unsent_to) crash.unsent_to = Target{TargetKind::nodes, {}};
+  crash.unsent_to->nodes.push_back(receiver);
+  faults.back().action = std::move(crash);
+}
+
 }  // namespace ordain::stepwise

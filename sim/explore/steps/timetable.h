@@ -30,6 +30,8 @@ class Timetable {
 
   void chooses(const Site& site, uint64_t value);
   void injects(const Step& fault, Time at);
+  // The latest fault, a crash, loses its target's last messages to `receiver`.
+  void is_unsent_to(NodeId receiver);
 
   Overrides overrides;
   std::vector<FaultRule> faults;
