@@ -9,6 +9,7 @@
 #include "sim/scenario/independent_groups.h"
 #include "sim/scenario/reading.h"
 #include "sim/scenario/site_name.h"
+#include "sim/scenario/unreached_stall.h"
 
 namespace ordain {
 namespace {
@@ -27,15 +28,6 @@ bool too_late(const FaultRule& rule, const Scenario& scenario) {
 
 bool names_a_call(const FaultRule& rule) {
   return rule.crash_point && (rule.crash_point->call || !rule.crash_point->file.empty());
-}
-
-std::string why_no_stall(const StallSite& site) {
-  if (site.empty()) return "";  // no sampled site may be reached
-  if (!site.offset) return "no thread made the system call " + to_json(site.call);
-  return "no thread reached offset " + std::to_string(*site.offset) + " of " +
-         (site.function.empty() ? "" : site.function + " in ") +
-         (site.library.empty() ? "the executable" : site.library) +
-         ". A rebuilt program may lack that site; search again with --nemesis stall";
 }
 
 // Why the rule changed nothing in this run, or "".
@@ -59,7 +51,8 @@ std::string idle_reason(const FaultRule& rule, uint32_t id, const RunResult& res
   if (awaits_single_message(rule.action)) {  // a recurring one may find no traffic of its kind
     return rule.trigger.times == 1 ? std::string(rule.action.text().in_vain) : "";
   }
-  if (const faults::Stall* stall = rule.action.stall()) return why_no_stall(stall->site);
+  if (const faults::Stall* stall = rule.action.stall())
+    return stall->site.empty() ? "" : unreached_stall_text(stall->site);
   if (rule.crash_point && !names_a_call(rule)) return "";  // a sampled call may not occur
   if (rule.crash_point) return "no target made the call of its \"crash_point\"";
   const std::string nobody = rule.action.as<faults::Partition>() != nullptr

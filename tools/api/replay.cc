@@ -1,8 +1,11 @@
 #include <ordain/replay.h>
 
+#include <set>
+
 #include "sim/check/conclusion/rules.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/run/engine_version.h"
+#include "sim/scenario/unreached_stall.h"
 #include "tools/api/drive.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/program_files.h"
@@ -59,6 +62,20 @@ void excuse_shrunk_run(RunOutcome& run) {
   set_conclusion(run, run.conclusion);
 }
 
+// A run without its stall may pass although the race remains.
+void warn_of_missed_stall(const RunOutcome& run) {
+  std::set<uint32_t> injected;
+  for (const StruckFault& fault : run.result.struck) injected.insert(fault.id.rule);
+  for (uint32_t i = 0; i < run.scenario.faults.size() && run.violation() == nullptr; ++i) {
+    const FaultRule& rule = run.scenario.faults[i];
+    const faults::Stall* stall = rule.action.stall();
+    if (stall == nullptr || stall->site.empty() ||
+        injected.contains(rule.id == kByPlace ? i : rule.id))
+      continue;
+    return report_warning("a stall did not occur: " + unreached_stall_text(stall->site));
+  }
+}
+
 ReplayOutcome judge_fix(const Registry& registry, PreparedRun prepared, const Repro& saved,
                         RunOptions options) {
   prepared.scenario.expect = {};
@@ -70,6 +87,7 @@ ReplayOutcome judge_fix(const Registry& registry, PreparedRun prepared, const Re
   if (!out.in_worker) out.run = run(registry, prepared, options);
   out.same_verdict = has_same_verdict(saved, out.run.result);
   excuse_shrunk_run(out.run);
+  warn_of_missed_stall(out.run);
   set_conclusion(out, out.run.conclusion);
   return out;
 }
@@ -109,6 +127,7 @@ ReplayOutcome replay(const Registry& registry, const Scenario& repro,
       in_worker};
   out.same_verdict = has_same_verdict(saved, out.run.result);
   if (lenient || in_worker ? out.same_verdict : saved.digest == out.run.digest()) return out;
+  warn_of_missed_stall(out.run);
   // Distinguishes a digest that changes by itself from one that a change of the code has moved.
   if (!in_worker) set_divergence(out.run, verify(prepared.spec, prepared.scenario.seed));
   add_reason(out, {VerdictRule::replay, "the saved run does not recur"});

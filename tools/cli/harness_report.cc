@@ -72,6 +72,7 @@ std::string fault_effects_text(const programs::RunFigures& figures, const RunRes
                                     {figures.restarts, "restart"},
                                     {figures.version_changes, "version change"},
                                     {figures.pauses, "pause"},
+                                    {count_of_effect(result.faults, "stall"), "stall"},
                                     {figures.clock_changes, "clock change"}}) {
     if (times > 0) parts.push_back(count(times, noun));
   }

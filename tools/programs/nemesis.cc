@@ -10,6 +10,7 @@
 #include "sim/fault/maintenance.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/prepared_cluster.h"
+#include "tools/programs/runner/code/sites.h"
 
 namespace ordain::programs {
 namespace {
@@ -141,6 +142,17 @@ class NemesisRules {
       }
       from = from + share;
     }
+  }
+
+  // Stalls slow a program down, so some runs have none.
+  void add_stalls() {
+    if (const std::string why = runner::why_no_code_sites(); !why.empty()) {
+      report_warning("threads stall only at system calls: " + why);
+    }
+    add_rule(Value::object().with("at", duration_value(start_)),
+             Value::object()
+                 .with("stall", Value::string("all"))
+                 .with("share_of_runs", Value::string("90%")));
   }
 
   void add_task(const ClusterDefaults::AdminTask& task) {
@@ -275,6 +287,7 @@ void add_named_faults(Value& scenario, const Nemesis& nemesis, NemesisRules& rul
   if (cuts_power) rules.add_torn_writes();
   if (wants("delay")) rules.add_delays(nemesis.cluster != nullptr);
   if (wants("reset")) rules.add_resets();
+  if (wants("stall")) rules.add_stalls();
 }
 
 // These faults only delay a program or lose its messages. A correct server may keep its data in
@@ -296,7 +309,7 @@ std::vector<std::string> faults_of_auto(const Nemesis& nemesis) {
 
 std::vector<std::string> nemesis_names() {
   return {"auto",  "partition",  "delay",     "kill",       "process-kill", "power-loss", "pause",
-          "clock", "disk-error", "disk-full", "disk-stuck", "bitflip",      "truncate"};
+          "clock", "disk-error", "disk-full", "disk-stuck", "bitflip",      "truncate",   "stall"};
 }
 
 std::vector<std::string> nemesis_names(const ClusterDefaults& file) {

@@ -22,6 +22,7 @@ namespace {
 using namespace shrinking;
 
 constexpr uint64_t kNoLimit = ~uint64_t{0};
+constexpr uint64_t kReplaysForStalls = 40;
 
 std::string what(const Violation& violation) {
   return violation.property + ", fingerprint " + hex64(violation.fingerprint);
@@ -227,6 +228,10 @@ bool run_program_passes(const Scenario& failing, const Registry& registry, const
   const auto count_steps = [&](const Value& tree, const shrinking::Trial& trial) {
     return stage.count_steps(tree, trial);
   };
+  search.begin_pass("fewer stalls", 1);
+  search.allow_longer_runs();  // a program with fewer stalls gets more done
+  fewer_stalls(search);
+  search.allow_longer_runs(false);
   list_waiting_faults(failing, registry, wanted, search);
   run_halving_passes(search);
   do {
@@ -375,7 +380,10 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   const bool has_own_budget =
       options.exact_replays || options.max_replays != ShrinkOptions{}.max_replays;
   if (has_programs(failing, registry) && !has_own_budget) {
-    search.limit_work(kProgramWork, kClusterReplays);
+    const bool has_stalls =
+        std::any_of(found.struck.begin(), found.struck.end(),
+                    [](const StruckFault& fault) { return fault.action.stall() != nullptr; });
+    search.limit_work(kProgramWork, kClusterReplays + (has_stalls ? kReplaysForStalls : 0));
   }
   try {
     minimise(failing, registry, wanted, options, stage, search, out);

@@ -57,6 +57,7 @@ SampleRun::SampleRun() : names_(2, {{2, {"election", "heartbeat"}}, {1, {"retry"
                  Payload::make(LogLine{"done"}));
   trace_.message(Time{now_}, EventKind::maintenance, 0, 0, kN1, kNoNode, 0, 0,
                  Payload::make(MaintenanceOrder{0, MaintenanceStep::stop, kN1, "SIGTERM"}));
+  plain(EventKind::stall, kN1, 21'000'000, 2);
   plain(EventKind::phase, kNoNode, 2);
 }
 
