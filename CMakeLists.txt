@@ -117,13 +117,15 @@ ordain_hot_layers(sim_core sim_net sim_disk sim_world protocols_kv protocols_raf
 
 if(NOT ORDAIN_WASM)
   include(tools/cmake/libraft.cmake)
+  include(tools/cmake/decoder.cmake)
   ordain_layer(tools_process tools/process sim_platform)
   # These three layers share most of their templates, and compile much faster as one target.
   ordain_layer(tools_api "tools/files;tools/api;tools/report" sim_explore tools_process Threads::Threads)
   if(ordain_has_runner)
-    ordain_layer(tools_runner tools/programs/runner sim_core)
+    ordain_layer(tools_runner tools/programs/runner sim_core sim_platform)
   else()  # it only says why it is unavailable
-    ordain_library(tools_runner SOURCES ${PROJECT_SOURCE_DIR}/tools/programs/runner/runner.cc ON sim_core)
+    ordain_library(tools_runner SOURCES ${PROJECT_SOURCE_DIR}/tools/programs/runner/runner.cc
+      ${PROJECT_SOURCE_DIR}/tools/programs/runner/code/unavailable.cc ON sim_core)
   endif()
 else()
   ordain_layer(tools_api tools/api sim_explore Threads::Threads)

@@ -47,7 +47,7 @@ const std::map<std::string, std::vector<std::string>>& arrows() {
       {"sim/explore", {"sim/scenario", "sim/platform"}},
       {"protocols", {"sim/scenario"}},
       {"tools/process", {"sim/platform"}},
-      {"tools/programs/runner", {"sim/core"}},
+      {"tools/programs/runner", {"sim/core", "sim/platform"}},
       {"tools/files", {"sim/explore", "tools/process"}},
       {"tools/api", {"tools/files"}},
       {"tools/report", {"tools/api"}},

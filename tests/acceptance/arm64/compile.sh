@@ -11,5 +11,5 @@ as_one_unit() {
       -Wno-psabi -Wno-subobject-linkage -I. -isystem build/deps/usr/include "$1" -x c++ - -o /dev/null
 }
 
-as_one_unit -c tools/programs/runner/processor/arm64/*.cc
+as_one_unit -c tools/programs/runner/processor/arm64/*.cc tools/programs/runner/code/unavailable.cc
 as_one_unit -fsyntax-only tools/programs/runner/*.cc
