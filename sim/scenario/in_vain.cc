@@ -9,6 +9,7 @@
 #include "sim/scenario/independent_groups.h"
 #include "sim/scenario/reading.h"
 #include "sim/scenario/site_name.h"
+#include "sim/scenario/unreached_stall.h"
 
 namespace ordain {
 namespace {
@@ -50,6 +51,8 @@ std::string idle_reason(const FaultRule& rule, uint32_t id, const RunResult& res
   if (awaits_single_message(rule.action)) {  // a recurring one may find no traffic of its kind
     return rule.trigger.times == 1 ? std::string(rule.action.text().in_vain) : "";
   }
+  if (const faults::Stall* stall = rule.action.stall())
+    return stall->site.empty() ? "" : unreached_stall_text(stall->site);
   if (rule.crash_point && !names_a_call(rule)) return "";  // a sampled call may not occur
   if (rule.crash_point) return "no target made the call of its \"crash_point\"";
   const std::string nobody = rule.action.as<faults::Partition>() != nullptr
