@@ -30,6 +30,7 @@
 #include "tools/programs/aimed_search.h"
 #include "tools/programs/failure_evidence.h"
 #include "tools/programs/harness_steps.h"
+#include "tools/programs/reuse.h"
 #include "tools/programs/store_files.h"
 #include "tools/report/pages/failure_page.h"
 #include "tools/report/pages/index_page.h"
@@ -270,6 +271,7 @@ void TestCommand::examine(programs::TestRun& test) {
 programs::TestRun TestCommand::simulate(const Scenario& seeded, const Conclusion* campaign) {
   std::optional<RepeatedRuns> repeated;
   if (!options_.is_campaign()) repeated.emplace();  // a failure is verified and shrunk next
+  std::optional<programs::DeferredCopies> deferred(std::in_place);
   api::RunOptions how;
   how.keep_trace = files_.wants_trace();
   how.keep_folders = true;
@@ -287,6 +289,7 @@ programs::TestRun TestCommand::simulate(const Scenario& seeded, const Conclusion
       programs::run_test(bound_registry(), seeded, how, *results_, [&](programs::TestRun& ended) {
         campaign != nullptr ? api::set_conclusion(ended.run, *campaign) : secure_failure(ended);
       });
+  deferred.reset();
   const api::RunOutcome& run = test.run;
   write_output([&] { files_.write_data(run.scenario, run.result, run.names); });
   write_output([&] { files_.write_folders(run.folders); });

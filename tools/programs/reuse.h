@@ -20,6 +20,18 @@ inline bool is_switched_on(const char* variable) {
 // Makes every restart start a new process, as ORDAIN_COLD_RESTARTS=1 does.
 inline std::atomic<bool> restarts_are_cold = false;
 
+// Marks a run that is repeated only if it fails. The step cache stores its steps, but leaves the
+// copies of processes to the run's verification.
+struct DeferredCopies {
+  DeferredCopies() : was_on(std::exchange(is_on, true)) {}
+  DeferredCopies(const DeferredCopies&) = delete;
+  DeferredCopies& operator=(const DeferredCopies&) = delete;
+  ~DeferredCopies() { is_on = was_on; }
+
+  static inline thread_local bool is_on = false;
+  bool was_on;
+};
+
 // Marks a campaign. Inside this scope, the step cache keeps the steps of the latest shared boot
 // (sim/core/shared_boot.h) and a copy of each ready server, but no later steps. Each forked worker
 // keeps its own. A RepeatedRuns scope takes precedence.

@@ -86,6 +86,7 @@ struct StepTree {
   std::list<StoredStep> steps{};  // the first one is the start
   uint64_t bytes = 0;
   uint64_t copy_cost = 0;  // of the latest copy, in steps
+  bool lacks_copies = DeferredCopies::is_on;
 };
 
 class StepCache final : public RepeatedRuns::Cache {
@@ -150,16 +151,20 @@ class CachedProgram final : public Program, public hosting::BootingProgram {
   ProgramOutput step(const ProgramInput& input) override {
     if (at_ == nullptr) return process_->step(input);
     if (leaves_tree_) return leave_tree(input);
+    if (only_supplies_copies_) {
+      if (is_copy_due()) keep_copy(*at_);
+      at_ = stored_step(input);
+      return process_->step(input);
+    }
     cache_->pool().mark_used(at_->copy);
-    for (StoredStep* next = at_->first_child; next != nullptr; next = next->sibling) {
-      if (!is_same_input(next->input, input)) continue;
+    if (StoredStep* next = stored_step(input)) {
       process_.reset();
       at_ = next;
       return next->output;
     }
     if (!process_) {
       if (std::optional<ProgramOutput> limit = catch_up()) return *limit;
-    } else if (!holds_only_boot() && is_copy_due()) {
+    } else if (!holds_only_boot() && !DeferredCopies::is_on && is_copy_due()) {
       keep_copy(*at_);
     }
     ProgramOutput output = process_->step(input);
@@ -169,15 +174,24 @@ class CachedProgram final : public Program, public hosting::BootingProgram {
   }
 
   std::unique_ptr<Program> copy() override {
+    if (only_supplies_copies_) return process_->copy();
     return at_ != nullptr ? std::make_unique<CachedProgram>(cache_, tree_, *at_) : nullptr;
   }
 
   void end_boot() override { leaves_tree_ = at_ != nullptr && holds_only_boot(); }
+  // Makes the process take every step itself, as a cold start requires.
+  void only_supply_copies() { only_supplies_copies_ = true; }
 
  private:
   static constexpr uint64_t kLeastCopyCost = 16;
 
   bool holds_only_boot() const { return tree_->driver.boot != 0; }
+
+  StoredStep* stored_step(const ProgramInput& input) const {
+    StoredStep* next = at_->first_child;
+    while (next != nullptr && !is_same_input(next->input, input)) next = next->sibling;
+    return next;
+  }
 
   ProgramOutput leave_tree(const ProgramInput& input) {
     if (!process_) {
@@ -246,7 +260,7 @@ class CachedProgram final : public Program, public hosting::BootingProgram {
   StoredStep* at_;                    // null once a step was not stored
   std::unique_ptr<Program> process_;  // null while the outputs come from the tree
   uint64_t copied_at_ = 0;            // the number of the step with the latest copy
-  bool leaves_tree_ = false;
+  bool leaves_tree_ = false, only_supplies_copies_ = false;
 };
 
 class CachingLauncher final : public ProgramLauncher, public hosting::BootLauncher {
@@ -256,11 +270,11 @@ class CachingLauncher final : public ProgramLauncher, public hosting::BootLaunch
 
   Started start(const ProgramStart& how) override {
     std::shared_ptr<RepeatedRuns::Cache>* slot = RepeatedRuns::cache();
-    if (slot == nullptr || how.cold) return launcher_->start(how);
+    if (slot == nullptr || (how.cold && !*slot)) return launcher_->start(how);
     if (!*slot) *slot = std::make_shared<StepCache>(limits_);
     const auto cache = std::static_pointer_cast<StepCache>(*slot);
     if (cache->is_inherited()) return launcher_->start(how);
-    return start_in(cache, how, 0);
+    return how.cold ? start_cold_in(cache, how) : start_in(cache, how, 0);
   }
   Started start_in_boot(const ProgramStart& how, uint64_t boot) override {
     ReadyClusters* ready = ReadyClusters::current;
@@ -275,6 +289,17 @@ class CachingLauncher final : public ProgramLauncher, public hosting::BootLaunch
   std::map<std::string, std::string> files_read() override { return launcher_->files_read(); }
 
  private:
+  Started start_cold_in(const std::shared_ptr<StepCache>& cache, ProgramStart how) {
+    Started out = launcher_->start(how);
+    how.cold = false;
+    const std::shared_ptr<StepTree> tree = cache->find(*launcher_, how);
+    if (!tree || !std::exchange(tree->lacks_copies, false)) return out;
+    auto program =
+        std::make_unique<CachedProgram>(cache, tree, tree->steps.front(), std::move(out.program));
+    program->only_supply_copies();
+    return {std::move(program), std::move(out.output)};
+  }
+
   Started start_in(const std::shared_ptr<StepCache>& cache, const ProgramStart& how,
                    uint64_t boot) {
     std::shared_ptr<StepTree> tree = cache->find(*launcher_, how);

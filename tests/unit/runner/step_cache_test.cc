@@ -4,6 +4,7 @@
 
 #include "sim/core/node_error.h"
 #include "sim/explore/repeated_runs.h"
+#include "tools/programs/reuse.h"
 
 namespace ordain::programs {
 namespace {
@@ -69,6 +70,16 @@ TEST_F(CachedSteps, KnownStepsNeedNoProcessAndNewOnesStartFromACopy) {
   scope.reset();
   EXPECT_EQ(processes(), 0);
   EXPECT_EQ(real_steps(prefix + "a"), 1001U);
+}
+
+TEST_F(CachedSteps, AVerificationSuppliesTheDeferredCopies) {
+  {
+    const DeferredCopies deferred;
+    real_steps(prefix + "a");
+  }
+  EXPECT_EQ(processes(), 0);
+  EXPECT_EQ(real_steps(prefix + "a", {.cold = true}), 1001U);
+  EXPECT_LT(real_steps(prefix + "b"), 300U);
 }
 
 TEST_F(CachedSteps, ColdAndDifferentStartsShareNothing) {
