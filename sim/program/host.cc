@@ -28,6 +28,17 @@ void note_blocked_ports(const KernelState& kernel, Ctx& ctx) {
   throw NodeUndecided(limit.what() + (tail.lines().empty() ? "" : '\n' + tail.text()));
 }
 
+bool writes_across_pages(const ProgramOutput& output) {
+  constexpr uint64_t kPage = FileContents::kPage;
+  for (const ProgramOutput::Piece& piece : output.pieces) {
+    for (const FileChange& change : piece.changes) {
+      const bool crosses = change.offset % kPage + change.data.size() > kPage;
+      if (change.kind == FileChangeKind::write && crosses) return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 void Host::mount(const HostSettings& settings, const Durable* contents, const FileImage* initial) {
@@ -63,6 +74,7 @@ ProgramStart Host::prepare(HostOptions options, Ctx& ctx) {
   how.rules = settings_.rules;
   how.sync_blocks = !settings_.rules.has(quirk::sync_returns_at_once);
   how.crash_points = settings_.crash_points;
+  how.stalls = settings_.stalls;
   if (settings_.offsets_clocks) {
     // Maelstrom's nodes share one machine's clocks, so the offsets stay far below any latency.
     how.uptime = uptime_ = static_cast<int64_t>((how.seed >> 16) % microseconds(10).ns);
@@ -127,6 +139,11 @@ ProgramOutput Host::step(ProgramInput input, Ctx& ctx) {
   input.disk_errors = disk_errors(ctx);
   // A fault is injected at the instant of its crash point, but other events may come first.
   input.passes_crash_point = last_crash_point_ != ctx.monotonic().ns;
+  if (settings_.stalls) {
+    const bool is_new = std::exchange(last_step_, ctx.monotonic().ns) != ctx.monotonic().ns;
+    input.stalls = ctx.program_machine().stalls;
+    input.stalls.begins_instant = is_new && !input.stalls.requests.empty();
+  }
   try {
     return finish_step(program_.step(std::move(input), ctx), ctx);
   } catch (const RunnerLimit& limit) {
@@ -189,10 +206,15 @@ ProgramOutput Host::finish_step(ProgramOutput output, Ctx& ctx) {
     if (refused_.size() == kRefusalsKept) refused_.erase(refused_.begin());
     refused_.push_back(call + " (at " + format_seconds(ctx.monotonic().ns) + ")");
   }
+  for (const ThreadStall& stall : output.stalls) {
+    stalled_until_ = std::max(stalled_until_, (ctx.monotonic() + stall.length).ns);
+    ctx.order(Payload::make(stall));
+  }
   if (output.crash_point) {
     CrashPoint point = *output.crash_point;
     point.starts_burst = std::exchange(was_idle_, false);
     point.starts_recovery = restarted_ && !last_crash_point_;
+    point.tearable = point.call == CallKind::write && writes_across_pages(output);
     last_crash_point_ = ctx.monotonic().ns;
     ctx.crash_point(point);
   }
@@ -232,8 +254,10 @@ NodeError Host::crash(const ProgramOutput& output, const std::string& when) cons
                         join(output.gaps, ", ") + evidence() +
                         "\nThe program may work on Linux, so this proves no bug");
   }
+  constexpr int kAborted = 6;
   const NodeError plain =
-      tail_.crash(options_.name + " " + output.why_ended + when, output.why_ended);
+      tail_.crash(options_.name + " " + output.why_ended + when, output.why_ended,
+                  output.exit_status || output.signal == kAborted);
   return {plain.property(), plain.what() + refusals(), plain.signature()};
 }
 

@@ -143,10 +143,30 @@ void check_program_keys(const At& at, const FaultRule& rule, const FaultContext&
   if ((rule.crash_point || rule.loss_seed != 0) && !context.runs_programs) {
     reading.problem(at, "\"crash_point\" and \"loss_seed\" apply only to programs", "",
                     "use \"when\" to aim a fault at a fact");
+  } else if (awaits_single_message(rule.action) && !context.runs_programs) {
+    reading.problem(at, R"("reset" and "single" apply only to programs)", "",
+                    R"(use "drop" or "delay" with "first": 1)");
   } else if (rule.crash_point && !stops) {
     reading.problem(at, "\"crash_point\" requires \"kill\" or \"crash\"");
   } else if (rule.loss_seed != 0 && (!stops || rule.action.as<faults::Kill>() != nullptr)) {
     reading.problem(at, "\"loss_seed\" requires \"crash\"");
+  }
+}
+
+void complete_stall(const At& at, FaultRule& rule, const FaultContext& context, Reading& reading) {
+  const std::vector<NodeId>& nodes = rule.action.target()->nodes;
+  const auto is_client = [&](NodeId node) { return !reading.nodes().is_server(node); };
+  if (!context.runs_programs) {
+    reading.problem(at, R"("stall" applies only to programs)", "",
+                    R"(use "pause", or a "disk" fault with "stall")");
+  } else if (rule.action.target()->kind == TargetKind::any_client ||
+             std::any_of(nodes.begin(), nodes.end(), is_client)) {
+    reading.problem(at, R"("stall" applies only to servers)", "", R"(use "pause" for a client)");
+  } else if (at.value.find("for") == nullptr) {
+    rule.for_low = milliseconds(1);
+    rule.for_high = seconds(1);
+  } else if (rule.for_low.ns <= 0) {
+    reading.problem(at, "a stall must last longer than 0s", "", R"(use "for": ["1ms", "1s"])");
   }
 }
 
@@ -193,6 +213,7 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
   if (!at.value.is(Value::Kind::object)) return rule;
   rule.id = text.id.value_or(kByPlace);
   rule.name = text.name;
+  rule.share_of_runs = text.share_of_runs;
   rule.for_low = text.lasts.low;
   rule.for_high = text.lasts.high;
   rule.crash_point = text.crash_point;
@@ -221,6 +242,7 @@ FaultRule read_rule(const At& at, const FaultContext& context, Reading& reading)
     reading.problem(at, "this fault's target has no server", "a region with servers, or nodes");
   }
   check_duration(at, rule, reading);
+  if (rule.action.stall() != nullptr) complete_stall(at, rule, context, reading);
   check_program_keys(at, rule, context, reading);
   if (*chosen == "disk") check_disk_keys({action, &at, "/disk"}, context, reading);
   if (text.unsent_to) read_unsent(at, *text.unsent_to, rule.action, reading);

@@ -72,6 +72,7 @@ std::string fault_effects_text(const programs::RunFigures& figures, const RunRes
                                     {figures.restarts, "restart"},
                                     {figures.version_changes, "version change"},
                                     {figures.pauses, "pause"},
+                                    {count_of_effect(result.faults, "stall"), "stall"},
                                     {figures.clock_changes, "clock change"}}) {
     if (times > 0) parts.push_back(count(times, noun));
   }
@@ -180,6 +181,7 @@ void write_repro_members(JsonWriter& out, const api::SavedFailure& saved) {
   if (saved.repro.empty()) return;
   out.field("repro", saved.repro);
   out.field("original_repro", saved.original_repro);
+  if (!saved.evidence.empty()) out.field("evidence_folder", saved.evidence);
   if (!saved.steps.empty()) {
     out.key("counterexample");
     saved.steps.write(out, "virtual_time_ns");
