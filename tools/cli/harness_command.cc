@@ -31,6 +31,7 @@
 #include "tools/programs/failure_evidence.h"
 #include "tools/programs/harness_steps.h"
 #include "tools/programs/store_files.h"
+#include "tools/programs/untried_faults.h"
 #include "tools/report/pages/failure_page.h"
 #include "tools/report/pages/index_page.h"
 
@@ -352,17 +353,19 @@ int TestCommand::one_run() {
   report.timeline += shrunk_lines(test, palette_);
   report.workload_statistics =
       workload_lines(test, palette_) + labelled(palette_, "seed", own_seed());
+  const auto untried = programs::untried_faults(scenario_, run.conclusion.evidence.faults);
   const std::string json = json_line([&](JsonWriter& out) {
     write_members(out, report);
     write_repro_members(out, saved);
     write_test_members(out, test, results_->path());
+    if (passed) out.field("untried_faults", untried);
     out.field("wall_ms", stopwatch_.ms());
   });
   std::string text = report_text(report, palette_);
   if (!saved.evidence.empty()) text += labelled_command(palette_, "evidence", saved.evidence);
   text += write_index(test) + results_line();
   text.erase(0, text.find_first_not_of('\n'));
-  if (passed) text += next_step_line(test, palette_);
+  if (passed) text += untried_line(untried, palette_) + next_step_line(test, palette_);
   finish(json, output_.quiet ? quiet_text(report, palette_) : text);
   if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
   write_output([&] { junit_.write_junit(run, report.replay); });
@@ -454,9 +457,15 @@ int TestCommand::many_runs() {
   const FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
   const SeedReport seed = shown.value_or(SeedReport{});
   for (const std::string& text : seed.warnings) write_lines(stderr, "warning", text);
-  std::string json = json_line([&](JsonWriter& out) { write_members(out, report); });
+  const bool passed = outcome.conclusion.passed();
+  const auto untried = programs::untried_faults(scenario_, tally.evidence.faults);
+  std::string json = json_line([&](JsonWriter& out) {
+    write_members(out, report);
+    if (passed) out.field("untried_faults", untried);
+  });
   if (!seed.json.empty()) json = json.substr(0, json.rfind('}')) + ',' + seed.json.substr(1);
-  const std::string places = write_index(outcome) + results_line();
+  const std::string places =
+      write_index(outcome) + results_line() + (passed ? untried_line(untried, palette_) : "");
   finish(json, output_.quiet ? fuzz_quiet_text(report, palette_)
                              : fuzz_text(report, palette_) + seed.text + places);
   write_output([&] { junit_.write_xml(junit_xml(outcome.scenarios, outcome.campaign)); });

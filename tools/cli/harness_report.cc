@@ -69,6 +69,8 @@ std::string fault_effects_text(const programs::RunFigures& figures, const RunRes
   for (const auto& [times, noun] : {std::pair{result.messages.dropped, "dropped message"},
                                     {count_of_effect(result.faults, kDiskError), "disk error"},
                                     {count_of_effect(result.faults, kStuckWrite), "stuck write"},
+                                    {count_of_effect(result.faults, "delay"), "delay"},
+                                    {count_of_effect(result.faults, "reset"), "connection reset"},
                                     {figures.restarts, "restart"},
                                     {figures.version_changes, "version change"},
                                     {figures.pauses, "pause"},
@@ -142,10 +144,15 @@ std::string stack_paragraphs(const programs::TestRun& test, const std::string& r
   return out;
 }
 
+std::string untried_line(const std::vector<std::string>& faults, const Palette& palette) {
+  return faults.empty() ? ""
+                        : labelled(palette, "not tried", join(faults, ", ") + " (see --nemesis)");
+}
+
 std::string next_step_line(const programs::TestRun& test, const Palette& palette) {
   return labelled(palette, "next",
                   std::string("this was one schedule; add --runs 20") +
-                      (test.figures.has_faults ? " to try others" : ", and --nemesis for faults"));
+                      (test.figures.has_faults ? " to try others" : ", and --nemesis auto"));
 }
 
 std::string without_colours(std::string text) {

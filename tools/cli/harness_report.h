@@ -15,6 +15,9 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
 std::string stack_paragraphs(const programs::TestRun& test, const std::string& results,
                              const Palette& palette);
 
+// Returns the line that names these words of --nemesis, or "" if there are none.
+std::string untried_line(const std::vector<std::string>& faults, const Palette& palette);
+
 // Returns the advice that follows a single passing run.
 std::string next_step_line(const programs::TestRun& test, const Palette& palette);
 
