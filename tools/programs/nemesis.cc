@@ -86,14 +86,6 @@ class NemesisRules {
     add_message_faults("reset", Value::object().with("to", Value::string("all")));
   }
 
-  // Stalls slow the clients down, so some runs have none.
-  void add_stalls() {
-    add_rule(Value::object().with("at", duration_value(start_)),
-             Value::object()
-                 .with("stall", Value::string("all"))
-                 .with("share_of_runs", Value::string(is_sampled_ ? "75%" : "90%")));
-  }
-
   // Each of the two partitions covers its end of the workload in about half of the runs.
   void add_partitions_at_ends() {
     const Value action = stop("partition", "random", tenths(1, 4));
@@ -296,7 +288,6 @@ void add_named_faults(Value& scenario, const Nemesis& nemesis, NemesisRules& rul
   if (wants("delay")) rules.add_delays(nemesis.cluster != nullptr);
   if (wants("reset")) rules.add_resets();
   if (wants("stall")) rules.add_stalls();
-  if (wants("stall")) rules.add_stalls();
 }
 
 // These faults only delay a program or lose its messages. A correct server may keep its data in
@@ -317,9 +308,8 @@ std::vector<std::string> faults_of_auto(const Nemesis& nemesis) {
 }  // namespace
 
 std::vector<std::string> nemesis_names() {
-  return {"auto",         "partition",  "delay",   "stall",    "kill",
-          "process-kill", "power-loss", "pause",   "clock",    "disk-error",
-          "disk-full",    "disk-stuck", "bitflip", "truncate", "stall"};
+  return {"auto",  "partition",  "delay",     "kill",       "process-kill", "power-loss", "pause",
+          "clock", "disk-error", "disk-full", "disk-stuck", "bitflip",      "truncate",   "stall"};
 }
 
 std::vector<std::string> nemesis_names(const ClusterDefaults& file) {
