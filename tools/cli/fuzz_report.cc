@@ -76,6 +76,7 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
     out += labelled_command(palette, "original",
                             command_of("replay") + shell_word(saved.original_repro));
   }
+  out += cited_history_line(saved, report.scenarios[saved.scenario].scenario, palette);
   if (!saved.evidence.empty()) out += labelled_command(palette, "evidence", saved.evidence);
   if (!saved.trouble.empty()) out += labelled(palette, "warning", saved.trouble);
   out += seed_line(failure, palette);
@@ -92,7 +93,8 @@ std::string failure_text(const FuzzReport& report, const SavedFailure& saved,
                         size_text(*saved.shrunk));
   out += continue_lines(saved, report.scenarios[saved.scenario].scenario, palette);
   if (!saved.steps.empty()) {
-    out += "\n" + counterexample_text(saved.steps, kShrunkRemark, palette);
+    out += "\n" + counterexample_text(saved.steps,
+                                      saved.steps.of_programs ? "shrunk" : kShrunkRemark, palette);
   }
   return out;
 }
@@ -207,6 +209,14 @@ void write_scenario_member(JsonWriter& out, const CampaignScenario& scenario,
 
 std::string size_text(const StoryCounts& counts) {
   return api::size_text({counts.events, counts.faults, counts.operations, counts.nodes});
+}
+
+std::string cited_history_line(const SavedFailure& saved, const Scenario& scenario,
+                               const Palette& palette) {
+  const Violation& violation = saved.failure.violation;
+  const bool cites_lines = scenario.nodes.is_cluster_file() && violation.property == "consistent";
+  if (!cites_lines || saved.evidence.empty()) return "";
+  return labelled_command(palette, "history", saved.evidence + "/history.edn");
 }
 
 std::string continue_lines(const SavedFailure& saved, const Scenario& of, const Palette& palette) {

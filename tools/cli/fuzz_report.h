@@ -39,4 +39,8 @@ void write_members(JsonWriter& out, const FuzzReport& report);  // into an open 
 // interrupted, 4 if there was no time for a single run of one.
 int fuzz_status(const CampaignOutcome& outcome);
 
+// Returns the row that names the file whose lines the violation's reason cites, if it cites any.
+std::string cited_history_line(const api::SavedFailure& saved, const Scenario& scenario,
+                               const Palette& palette);
+
 }  // namespace ordain::cli

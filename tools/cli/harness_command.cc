@@ -345,6 +345,8 @@ int TestCommand::one_run() {
   RunReport report = report_of(run, saved.repro.empty() ? again : saved.failure.again,
                                variable_command(run, options_.seed, again));
   report.verified = test.verified;
+  report.shows_other_run = !saved.steps.empty();
+  if (report.shows_other_run) report.shown = &saved.steps;
   if (is_seed_token(options_.seed)) report.seed_token = options_.seed;
   // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
   const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;

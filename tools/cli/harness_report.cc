@@ -112,7 +112,12 @@ std::string evidence_lines(const programs::TestRun& test, const Palette& palette
 }  // namespace
 
 std::string workload_lines(const programs::TestRun& test, const Palette& palette) {
-  std::string out;
+  const bool is_cluster = test.run.names.groups().is_cluster_file();
+  std::string out, warnings;
+  for (const std::string& remark : test.remarks) {
+    if (is_cluster) warnings += labelled(palette, "warning", remark);
+  }
+  if (!test.saved.steps.empty()) return warnings;  // the report shows the shrunk run
   for (const auto& [function, counts] : test.statistics.by_function) {
     out += labelled(palette, "",
                     function + ": " + std::to_string(counts.ok) + " ok, " +
@@ -120,10 +125,7 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
                         std::to_string(counts.indeterminate) + " indeterminate");
   }
   out += evidence_lines(test, palette);
-  if (test.run.names.groups().is_cluster_file()) {
-    for (const std::string& remark : test.remarks) out += labelled(palette, "warning", remark);
-    return out;
-  }
+  if (is_cluster) return out + warnings;
   if (test.statistics.total.invoked == 0) return "";
   out +=
       labelled(palette, "network",
@@ -165,7 +167,8 @@ std::string without_colours(std::string text) {
 std::string shrunk_lines(const programs::TestRun& test, const Palette& palette) {
   const api::SavedFailure& saved = test.saved;
   if (!saved.shrunk || !saved.original) return "";
-  std::string out = counterexample_text(saved.steps, kShrunkRemark, palette) + "\n";
+  std::string out = counterexample_text(saved.steps, "shrunk", palette) + "\n";
+  out += cited_history_line(saved, test.run.scenario, palette);
   out += labelled(palette, "before", size_text(*saved.original));
   out += labelled(palette, "after", size_text(*saved.shrunk));
   out += continue_lines(saved, test.run.scenario, palette);
