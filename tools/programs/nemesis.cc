@@ -152,7 +152,7 @@ class NemesisRules {
     add_rule(Value::object().with("at", duration_value(start_)),
              Value::object()
                  .with("stall", Value::string("all"))
-                 .with("share_of_runs", Value::string("90%")));
+                 .with("share_of_runs", Value::string(is_sampled_ ? "70%" : "90%")));
   }
 
   void add_task(const ClusterDefaults::AdminTask& task) {

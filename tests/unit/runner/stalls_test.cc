@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "tests/support/paths.h"
 #include "tests/unit/runner/driver.h"
 #include "tools/programs/runner/code/sites.h"
 
