@@ -58,6 +58,7 @@ std::vector<std::string> scenario_files_in(const std::string& folder) {
   fs::recursive_directory_iterator entry(folder, error);
   for (; !error && entry != fs::recursive_directory_iterator(); entry.increment(error)) {
     const fs::path& path = entry->path();
+    if (path.filename() == "node-files") entry.disable_recursion_pending();  // a tested program's
     const bool schema = path.filename().string().ends_with(".schema.json");
     if (entry->is_regular_file() && path.extension() == ".json" && !schema) {
       out.push_back(path.string());

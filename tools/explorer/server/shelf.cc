@@ -86,7 +86,7 @@ std::vector<std::string> Shelf::candidates() const {
   fs::recursive_directory_iterator at(folder_.root(), error);
   for (; !error && at != fs::recursive_directory_iterator(); at.increment(error)) {
     const fs::path name = at->path().filename();
-    if (name.string().starts_with('.')) {
+    if (name.string().starts_with('.') || name == "node-files") {  // those of a tested program
       at.disable_recursion_pending();
       continue;
     }
