@@ -71,7 +71,7 @@ class TestCommand {
  private:
   void settle_scenario();
   int one_run();
-  api::FuzzOutcome run_campaign(FirstRun& first);
+  api::FuzzOutcome search(FirstRun& first);
   int many_runs();
   SeedReport describe_seed(const api::FuzzOutcome& campaign);
   SeedReport report_seed(const programs::TestRun& test, const std::string& again) const;
@@ -420,7 +420,7 @@ RunWatch TestCommand::watch_first_run(FirstRun& first) {
   return programs::watch_test(bound_registry(), scenario_, how, first.folder(), on_pass);
 }
 
-api::FuzzOutcome TestCommand::run_campaign(FirstRun& first) {
+api::FuzzOutcome TestCommand::search(FirstRun& first) {
   constexpr size_t kMostStacks = 5;
   api::TestRuns how = test_runs();
   if (!options_.time.empty()) how.time = read_duration("--time", options_.time);
@@ -446,7 +446,7 @@ api::FuzzOutcome TestCommand::run_campaign(FirstRun& first) {
 
 int TestCommand::many_runs() {
   FirstRun first(*results_);
-  api::FuzzOutcome outcome = run_campaign(first);
+  api::FuzzOutcome outcome = search(first);
   api::set_seed_commands(outcome, typed_);
   display_.finish();
   const ScenarioOutcome& tally = outcome.campaign.scenarios.front();
