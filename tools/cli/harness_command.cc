@@ -167,7 +167,9 @@ std::string TestCommand::results_line() const {
 
 // These two return the line that names the page to open, if there is a failure.
 std::string TestCommand::write_index(const programs::TestRun& test) {
-  results_->append("index.html", report::index_page(test.run, test.saved, results_->path()));
+  const auto untried = programs::untried_faults(scenario_, test.run.conclusion.evidence.faults);
+  results_->append("index.html",
+                   report::index_page(test.run, test.saved, results_->path(), untried));
   const std::string page = report::page_of_failure(test.saved), &folder = repros_.folder;
   if (!report::is_result_page(page)) return "";
   if (folder != results_->path()) {
@@ -178,7 +180,9 @@ std::string TestCommand::write_index(const programs::TestRun& test) {
 }
 
 std::string TestCommand::write_index(const api::FuzzOutcome& campaign) {
-  results_->append("index.html", report::index_page(campaign, results_->path()));
+  const auto untried =
+      programs::untried_faults(scenario_, campaign.campaign.scenarios.front().evidence.faults);
+  results_->append("index.html", report::index_page(campaign, results_->path(), untried));
   const std::string index = repros_.folder == results_->path()
                                 ? repros_.folder + "/index.html"
                                 : report::save_index_of_repros(campaign, repros_.folder);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/fault/message_fault.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 
@@ -93,7 +94,8 @@ void FaultSpans::take(const TraceEvent& event, const Names& names) {
     case EventKind::release:
       return end(delay, kNoNode, event.a, event);
     case EventKind::link:
-      if (event.detail == 2) return begin_timed(link, kNoNode, event.b, event, names);
+      if (event.detail == kSingleMessageFault)
+        return begin_timed(link, kNoNode, event.b, event, names);
       if (event.detail == 1) return begin(link, kNoNode, event.a, event, names);
       return end(link, kNoNode, event.a, event);
     case EventKind::slow:

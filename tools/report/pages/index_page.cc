@@ -87,7 +87,8 @@ std::string counted_rows(const NamedCounts& counts, const char* unit) {
 
 // `unit` is the unit of the probes and the faults.
 std::string coverage_cards(const Scenario& scenario, const ScenarioOutcome& outcome,
-                           const NamedCounts& faults, const char* unit) {
+                           const NamedCounts& faults, const char* unit,
+                           const std::vector<std::string>& untried) {
   const Evidence& evidence = outcome.evidence;
   NamedCounts violated;
   for (const DistinctFailure& failure : outcome.failures) {
@@ -108,6 +109,7 @@ std::string coverage_cards(const Scenario& scenario, const ScenarioOutcome& outc
     missed += index_row(name, "never took effect");
   }
   for (const std::string& name : never_counted(outcome.probes)) missed += index_row(name, "probe");
+  for (const std::string& name : untried) missed += index_row("--nemesis " + name, "not tried");
   std::string totals = count(outcome.runs, "run") + " and " + count(outcome.events, "event") + ".";
   if (evidence.invoked > 0) {
     totals += " " + std::to_string(evidence.ok) + " of " + count(evidence.invoked, "operation") +
@@ -124,7 +126,8 @@ std::string coverage_cards(const Scenario& scenario, const ScenarioOutcome& outc
 
 }  // namespace
 
-std::string index_page(const api::FuzzOutcome& campaign, const std::string& folder) {
+std::string index_page(const api::FuzzOutcome& campaign, const std::string& folder,
+                       const std::vector<std::string>& untried) {
   const std::vector<CampaignScenario>& scenarios = campaign.scenarios;
   const std::vector<ScenarioOutcome>& outcomes = campaign.campaign.scenarios;
   std::string body = index_heading(conclude(campaign.campaign), folder);
@@ -136,7 +139,8 @@ std::string index_page(const api::FuzzOutcome& campaign, const std::string& fold
     }
   }
   for (size_t i = 0; i < scenarios.size(); ++i) {
-    body += coverage_cards(scenarios[i].scenario, outcomes[i], outcomes[i].evidence.faults, "run");
+    body += coverage_cards(scenarios[i].scenario, outcomes[i], outcomes[i].evidence.faults, "run",
+                           untried);
   }
   return result_page(
       scenarios.size() == 1 ? scenarios[0].scenario.name : count(scenarios.size(), "scenario"),
@@ -144,7 +148,7 @@ std::string index_page(const api::FuzzOutcome& campaign, const std::string& fold
 }
 
 std::string index_page(const api::RunOutcome& run, const api::SavedFailure& saved,
-                       const std::string& folder) {
+                       const std::string& folder, const std::vector<std::string>& untried) {
   std::string body = index_heading(run.conclusion, folder);
   if (run.violation() != nullptr) body += failure_card(saved, run.scenario, 1, folder);
   ScenarioOutcome outcome;
@@ -157,8 +161,8 @@ std::string index_page(const api::RunOutcome& run, const api::SavedFailure& save
     failure.violation = violation;
     failure.count = 1;
   }
-  return result_page(run.scenario.name,
-                     body + coverage_cards(run.scenario, outcome, run.result.faults, "time"));
+  return result_page(run.scenario.name, body + coverage_cards(run.scenario, outcome,
+                                                              run.result.faults, "time", untried));
 }
 
 std::string save_index_of_repros(const api::FuzzOutcome& campaign, const std::string& folder) {

@@ -6,15 +6,17 @@
 #include <ordain/run.h>
 
 #include <string>
+#include <vector>
 
 namespace ordain::report {
 
 // Both link the failures' pages relative to `folder`, in which the index will be, and the files of
-// a test that this folder has.
-std::string index_page(const api::FuzzOutcome& campaign, const std::string& folder);
+// a test that this folder has. `untried` lists the words of --nemesis that no run had.
+std::string index_page(const api::FuzzOutcome& campaign, const std::string& folder,
+                       const std::vector<std::string>& untried = {});
 // `saved` is ignored unless the run has a violation.
 std::string index_page(const api::RunOutcome& run, const api::SavedFailure& saved,
-                       const std::string& folder);
+                       const std::string& folder, const std::vector<std::string>& untried = {});
 
 // Saves index.html in the folder of a campaign's repros. Without a repro, it only brings an earlier
 // index up to date. Returns the file's path, or "" if it saves nothing.

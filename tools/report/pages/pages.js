@@ -45,13 +45,16 @@ let selected, chart;
 // Gives each of the moments some room, and each labelled operation the room for its label. Other
 // moments lie between their neighbours, in proportion to time.
 function eventAxis(moments, labelled, least, gap) {
+  const causes = new Set([...lists.steps, ...lists.faults, ...messages].map(item => item.to[0]));
   const knots = [...new Map([...moments, [0, 0], run.end])].sort((a, b) => a[0] - b[0]);
   const ends = new Map(labelled.map(item => [item.to[0], item]));
   const places = new Map();
-  let last = -gap;
-  for (const [event] of knots) {
+  let last = -gap, lastTime;
+  for (const [event, time] of knots) {
     const item = ends.get(event), start = places.get(item?.from[0]);
-    last = Math.max(last + gap, start === undefined ? 0 : start + widthOf(labelOf(item)) + 12);
+    if (time !== lastTime || causes.has(event) || event === run.end[0]) last += gap;
+    if (start !== undefined) last = Math.max(last, start + widthOf(labelOf(item)) + 12);
+    lastTime = time;
     places.set(event, last);
   }
   const width = Math.max(least, last + 2 * MARGIN);
@@ -165,7 +168,7 @@ function drawOperation(item) {
 function drawMessage(item) {
   const x = chart.x(item.from), y = chart.lanes.get(item.peer);
   const dx = chart.x(item.to) - x, dy = chart.lanes.get(item.node) - y, title = item.row.textContent;
-  if (dy === 0) return;
+  if (dy === 0 || (item.outcome === 'invoke' && item.from[1] === run.end[1])) return;
   if (item.outcome !== 'ok') {
     const d = `M${x} ${y}l${8 + 400 / Math.abs(dy)} ${Math.sign(dy) * 18}m-3 -3l6 6m0 -6l-6 6`;
     shape(chart.back, 'path', {d, class: 'network'}, title);

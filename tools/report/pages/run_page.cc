@@ -119,7 +119,7 @@ class RunPageWriter {
     const bool is_open = entry.outcome == OpPhase::invoke;
     if (entry.kind == EntryKind::message) {
       return "from " + peer +
-             (is_open                        ? ", never delivered"
+             (is_open                        ? ", in flight at the end"
               : entry.outcome == OpPhase::ok ? ""
                                              : ", lost");
     }
