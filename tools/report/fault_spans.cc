@@ -13,6 +13,7 @@ namespace {
 constexpr uint64_t kEveryFaultId = ~uint64_t{0};  // as in a heal or a release of all faults
 constexpr uint64_t kMomentId = kEveryFaultId - 1;
 constexpr uint64_t kFreezeId = kEveryFaultId - 2;
+constexpr uint64_t kLivenessStopId = kEveryFaultId - 3;  // the plots leave it out
 constexpr size_t kMostSeparateFaults = 500;
 constexpr int64_t kMostMergedFaults = 200;  // of one kind
 constexpr const char* kFaultKindNames[] = {"crash",     "pause", "partition", "delay", "link",
@@ -76,11 +77,11 @@ void FaultSpans::take(const TraceEvent& event, const Names& names) {
   const NodeId node = event.node;
   switch (event.kind) {
     case EventKind::crash:
-      if (liveness_ == event.time) return;  // the liveness phase stops this node
+      if (liveness_ == event.time) return begin(crash, node, kLivenessStopId, event, names);
       end(pause, node, 0, event);
       return begin(crash, node, 0, event, names);
     case EventKind::start:
-      return end(crash, node, 0, event);
+      return end(crash, node, kEveryFaultId, event);
     case EventKind::pause:
       return begin(pause, node, 0, event, names);
     case EventKind::resume:
@@ -123,12 +124,12 @@ void FaultSpans::write(JsonWriter& out, Time end) const {
   for (size_t kind = 0; kind < std::size(kFaultKindNames); ++kind) {
     for (size_t i = 0; i < spans_.size();) {
       const Span& first = spans_[i++];
-      if (first.kind != kind) continue;
+      if (first.kind != kind || first.id == kLivenessStopId) continue;
       int64_t to = std::min(first.to.time.ns, end.ns);
       uint64_t faults = 1;
       for (; merges && i < spans_.size(); ++i) {
         if (spans_[i].from.time.ns > to + end.ns / kMostMergedFaults) break;
-        if (spans_[i].kind != kind) continue;
+        if (spans_[i].kind != kind || spans_[i].id == kLivenessStopId) continue;
         to = std::max(to, std::min(spans_[i].to.time.ns, end.ns));
         ++faults;
       }

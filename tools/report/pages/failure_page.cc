@@ -22,9 +22,7 @@ void add_failure_details(const api::SavedFailure& saved, RunPage& page) {
   page.tone = failure.is_undecided() || failure.expected ? "unsure" : "bad";
   page.command = failure.again;
   if (failure.count > 1) page.labels.push_back("in " + count(failure.count, "run"));
-  page.labels.push_back(saved.shrunk ? "shrunk from " + std::to_string(saved.original_steps) +
-                                           " to " + count(saved.shrunk_steps, "step")
-                                     : "not shrunk");
+  page.labels.push_back(saved.shrunk ? "shrunk to " + saved.steps.length() : "not shrunk");
   if (saved.shrinking_cut_short) page.labels.emplace_back("a smaller run may exist");
   page.notes.push_back(saved.trouble);
   page.links = {{"All results", "index.html"},

@@ -37,6 +37,7 @@ function itemsOf(id) {
 const lists = Object.fromEntries(['faults', 'witnesses', 'steps', 'log'].map(id => [id, itemsOf(id)]));
 const operations = lists.log.filter(item => item.kind === 'operation');
 const messages = lists.log.filter(item => item.kind === 'message');
+const witnesses = operations.filter(item => item.witness);
 const labelOf = item => cut(item.text, 36);
 let selected, chart;
 
@@ -71,11 +72,11 @@ function eventAxis(moments, labelled, least, gap) {
 const endsOf = items => items.flatMap(item => [item.from, item.to]);
 const VIEWS = {
   'Key moments'(width) {
-    const witnesses = operations.filter(item => item.witness);
     const all = lists.steps.filter(step => step.kind !== 'idle');
     const steps = messages.length === 0 ? [] :
       all.filter(step => all.length <= 40 || step.kind !== 'minor');
-    const spans = run.spans.filter(span => span.from[0] <= (run.failure ?? run.end)[0]).slice(-12);
+    const spans = run.spans.filter(span => run.spans.length <= 12 ||
+      lists.faults.some(fault => fault.to[0] === span.from[0]));
     const moments = endsOf([...witnesses, ...steps, ...spans, ...lists.witnesses, ...lists.faults]);
     const events = new Set(steps.map(step => step.to[0]));
     return {...eventAxis([...moments, run.failure ?? run.end], witnesses, width, 22), steps,
@@ -146,10 +147,15 @@ function drawSpan(span) {
   if (kind !== 'leader') for (const y of lanes) bar(span, y - 4, LANE - 4, `${kind} wash`, text);
   const y = isNetwork ? TOP + ROW * span.level + 20 : lanes[0];
   if (!y) return;
-  const {x} = bar(span, y, 6, kind, `${seconds(span.from[1])} to ${seconds(span.to[1])}: ${text}`);
+  const {x, width} = bar(span, y, 6, kind, `${seconds(span.from[1])} to ${seconds(span.to[1])}: ${text}`);
   const words = text.startsWith(`${nodes[0]} `) ? text.slice(nodes[0].length + 1) : text;
-  [70, 30, 14].some(most => label(cut(words, most), x + 8, y - 9, ''));
+  const isCrowded = run.spans.filter(other => other.nodes[0] === nodes[0]).length > 3;
+  [70, 40, 24, 12].map(most => cut(words, most)).filter(each => !isCrowded || widthOf(each) < width)
+    .some(each => label(each, x + 6, y - 9, ''));
 }
+
+const answers = (message, operation) => message.outcome === 'ok' && message.to[1] === operation.to[1] &&
+  message.node === operation.node && message.peer === operation.peer;
 
 function drawOperation(item) {
   const y = chart.lanes.get(item.node) + item.level * ROW, server = chart.lanes.get(item.peer);
@@ -159,7 +165,7 @@ function drawOperation(item) {
   if (isLabelled || width > widthOf(labelOf(item))) {
     label(labelOf(item), x, y - 10, item.witness ? 'witness' : 'small');
   }
-  if (!server || !isLabelled || (chart.arrows.length > 0 && !item.witness)) return;
+  if (!server || !isLabelled || chart.arrows.some(arrow => answers(arrow, item))) return;
   shape(chart.back, 'path', {d: `M${x + width / 2} ${y}V${server}`, class: style});
   shape(chart.front, 'circle', {cx: x + width / 2, cy: server, r: 4.5, class: style}, item.row.textContent);
 }
@@ -174,8 +180,9 @@ function drawMessage(item) {
     shape(chart.back, 'path', {d, class: 'network'}, title);
     return;
   }
+  const style = witnesses.some(each => answers(item, each)) ? 'witness' : 'arrow';
   const transform = `translate(${x} ${y})rotate(${Math.atan2(dy, dx) * 180 / Math.PI})`;
-  shape(chart.back, 'path', {d: `M0 0H${Math.hypot(dx, dy) - 8}m-6 -3l6 3l-6 3`, transform, class: 'arrow'}, title);
+  shape(chart.back, 'path', {d: `M0 0H${Math.hypot(dx, dy) - 8}m-6 -3l6 3l-6 3`, transform, class: style}, title);
   const type = cut(item.text.split(' ')[0], 24), share = 1 - LANE / 2 / Math.abs(dy);
   label(type, x + dx * share - widthOf(type) * 0.42, y + dy * share + 3, 'small');
 }

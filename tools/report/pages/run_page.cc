@@ -21,10 +21,12 @@ std::string page_heading(const RunPage& page) {
   for (const std::string& label : page.labels) labels += " " + element("span", html(label));
   const std::string headline = shortened(page.headline, 2 * kLongestHeadline);
   std::string out = element("p class=labels", labels) + "\n" + element("h1", html(headline)) + "\n";
-  if (headline.find(page.reason) == std::string::npos) {
-    out +=
-        element("p class=\"why reason\" tabindex=0", html(shortened(page.reason, kLongestReason)));
+  std::string reason = shortened(page.reason, kLongestReason);
+  const std::string first_line = reason.substr(0, reason.find('\n'));
+  if (headline.starts_with(first_line.substr(0, first_line.find_last_not_of('.') + 1))) {
+    reason.erase(0, first_line.size() + 1);
   }
+  out += element("p class=\"why reason\" tabindex=0", html(reason));
   for (const std::string& note : page.notes) {
     out += element("p class=note", html(shortened(note, kLongestReason))) + "\n";
   }
@@ -124,7 +126,7 @@ class RunPageWriter {
                                              : ", lost");
     }
     if (entry.kind != EntryKind::operation) return "";
-    const std::string server = peer.empty() ? "" : " at " + peer;
+    const std::string server = peer.empty() ? "" : " on " + peer;
     if (is_open) return "never completed" + server;
     return std::string(enum_name(entry.outcome)) + server + ", invoked at " +
            format_seconds(entry.from.time.ns);
@@ -146,26 +148,64 @@ class RunPageWriter {
     }
   }
 
+  const FaultSpans::Span* span_of(const RecordEntry& fault) const {
+    const std::vector<FaultSpans::Span>& spans = record_.faults().spans();
+    const auto is_before = [&](const FaultSpans::Span& span) {
+      return span.from.event < fault.to.event;
+    };
+    const auto found = std::partition_point(spans.begin(), spans.end(), is_before);
+    return found != spans.end() && found->from.event == fault.to.event ? &*found : nullptr;
+  }
+
+  // Returns the faults and their effects by their distance in time from the violation, or from the
+  // acknowledgement of lost data. Stalls are frequent, so they count as more distant.
+  std::multimap<uint64_t, const RecordEntry*> nearest_faults() const {
+    constexpr int64_t kStallWeight = 20;
+    const bool is_loss = page_.violation && page_.violation->claim.lost > 0;
+    const int64_t focus =
+        (is_loss ? page_.violation->claim.since.value_or(end_.time) : end_.time).ns;
+    std::multimap<uint64_t, const RecordEntry*> out;
+    for (const RecordEntry& entry : entries_) {
+      if (entry.to.event >= end_.event) break;
+      if (entry.kind != EntryKind::effect && entry.kind != EntryKind::fault) continue;
+      const FaultSpans::Span* span = span_of(entry);
+      const Time last = span != nullptr ? span->to.time : entry.to.time;
+      const int64_t distance = std::max({entry.to.time.ns - focus, focus - last.ns, int64_t{0}});
+      const bool is_stall = span != nullptr && span->kind == FaultSpans::other;
+      out.emplace(is_stall ? distance : distance / kStallWeight, &entry);
+    }
+    return out;
+  }
+
+  std::string fault_line(const RecordEntry& fault) const {
+    if (fault.kind == EntryKind::effect) {
+      return card_line(name(fault.node) + ": " +
+                       replace_all(fault.text, LogLine::kRemarkPrefix, ""));
+    }
+    const FaultSpans::Span* span = span_of(fault);
+    if (span == nullptr || span->to.event == span->from.event) return card_line(fault.text);
+    return card_line(
+        fault.text,
+        (span->kind == FaultSpans::crash ? "down until " : "until ") +
+            (span->to.event == kNever.event ? "the end" : format_seconds(span->to.time.ns)));
+  }
+
   std::string faults_card() const {
     CardItems items;
-    for (const RecordEntry& entry : entries_) {
-      if (entry.to.event > end_.event) break;
-      std::string line;
-      if (entry.kind == EntryKind::effect) {
-        line = card_line(name(entry.node) + ": " +
-                         replace_all(entry.text, LogLine::kRemarkPrefix, ""));
-      } else if (entry.kind == EntryKind::fault) {
-        line = card_line(entry.text, end_of_fault(entry));
+    std::string note;
+    for (const auto& [distance, fault] : nearest_faults()) {
+      if (items.size() == kMostCardItems) {
+        note = "The log has further faults. ";
+        break;
       }
-      if (!line.empty()) items.emplace(entry.to.event, moment_item(entry.to, "", line));
+      items.emplace(fault->to.event, moment_item(fault->to, "", fault_line(*fault)));
     }
     add_message_faults(items);
-    std::string note;
     if (const std::vector<std::string>& late = page_.steps.overdue_nodes; !late.empty()) {
-      note = "Timers of " + shortened(join(late, ", "), kLongestCardLine) + " are delayed. ";
+      note += "Timers of " + shortened(join(late, ", "), kLongestCardLine) + " are delayed. ";
     }
     if (page_.steps.delays_messages) note += "Some messages are delayed. ";
-    if (const uint64_t dropped = run_.result.messages.dropped; dropped > 0) {
+    if (const uint64_t dropped = run_.result.messages.dropped; dropped > 0 && items.empty()) {
       note += "The network dropped " + count(dropped, "message") + ".";
     }
     if (items.empty() && note.empty()) {
@@ -173,16 +213,6 @@ class RunPageWriter {
     }
     return element("section class=card", "<h2>Faults</h2>" + card_list("faults", items) +
                                              element("p class=note", html(note)));
-  }
-
-  std::string end_of_fault(const RecordEntry& fault) const {
-    for (const FaultSpans::Span& span : record_.faults().spans()) {
-      if (span.from.event != fault.to.event || span.to.event == span.from.event) continue;
-      if (span.to.event == kNever.event) return "until the end";
-      return (span.kind == FaultSpans::crash ? "down until " : "until ") +
-             format_seconds(span.to.time.ns);
-    }
-    return "";
   }
 
   std::string witnesses_card() const {
@@ -199,7 +229,7 @@ class RunPageWriter {
     for (const NumberedStep& step : page_.steps.steps) {
       const bool is_last =
           &step == &page_.steps.steps.back() && !page_.steps.liveness && page_.violation;
-      if (!step.is_witness && !is_last) continue;
+      if (!step.is_witness && (!is_last || step.node.empty())) continue;
       const std::optional<NodeId> node = run_.names.groups().find(step.node);
       if (has_operations && !(node && run_.names.groups().is_server(*node))) continue;
       std::vector<std::string> facts;
