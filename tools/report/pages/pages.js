@@ -1,22 +1,41 @@
 // Draws the timeline of a run's page from its lists (run_page.cc), and keeps the timeline and the
 // lists at the same moment. A moment is [event number, time in nanoseconds].
+/**
+ * @typedef {HTMLElementTagNameMap} Tags
+ * @typedef {[number, number]} Moment
+ * @typedef {{x: number, y: number, width: number}} Box
+ * @typedef {{from: Moment, to: Moment, kind: string, text: string, outcome?: string, level?: number}} Period
+ * @typedef {Period & {nodes: string[]}} Span
+ * @typedef {Period & {row: HTMLElement, node: string, peer?: string, witness: boolean}} Item
+ * @typedef {{x: (at: Moment) => number, width: number, ticks: Moment[], labelled: Set<Item>}} Axis
+ * @typedef {Axis & {steps: Item[], arrows: Item[]}} View
+ */
+
+/** @type {(id: string) => HTMLElement} */
 const byId = id => document.getElementById(id);
+/** @type {{servers: string[], end: Moment, failure?: Moment, spans: Span[]}} */
 const run = JSON.parse(byId('ordain-run')?.textContent ?? 'null');
 const LANE = 44, ROW = 26, TOP = 26, MARGIN = 24, MOST_ROWS = 6;
 const LEGEND = {leader: 'leader', down: 'down', network: 'network fault', fault: 'other fault',
                 ok: 'operation ok', failed: 'failed', indeterminate: 'outcome unknown',
                 witness: 'shows the violation'};
+/** @type {(ns: number) => string} */
 const seconds = ns => `${(Math.floor(ns / 1e6) / 1e3).toFixed(3)}s`;
+/** @type {(text: string, most: number) => string} */
 const cut = (text, most) => (text.length > most ? `${text.slice(0, most - 1)}…` : text);
+/** @type {(i: number) => string} */
 const letter = i => String.fromCharCode(65 + i);
 const ruler = document.createElement('canvas').getContext('2d');
 ruler.font = `600 12px ${getComputedStyle(document.body).fontFamily}`;
+/** @type {(text: string) => number} */
 const widthOf = text => ruler.measureText(text).width;
 
+/** @type {<K extends keyof Tags>(parent: Element, tag: K, properties: Partial<Tags[K]>) => Tags[K]} */
 function add(parent, tag, properties) {
   return parent.appendChild(Object.assign(document.createElement(tag), properties));
 }
 
+/** @type {(parent: Element, tag: string, attributes: object, text?: string) => SVGElement} */
 function shape(parent, tag, attributes, text) {
   const made = parent.appendChild(document.createElementNS('http://www.w3.org/2000/svg', tag));
   for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
@@ -24,12 +43,13 @@ function shape(parent, tag, attributes, text) {
   return made;
 }
 
+/** @type {(id: string) => Item[]} */
 function itemsOf(id) {
-  return [...byId(id)?.querySelectorAll('[data-at]') ?? []].map(row => {
+  return [...byId(id)?.querySelectorAll('li') ?? []].filter(row => row.dataset.at).map(row => {
     const {at, from = at, node = row.querySelector('b')?.textContent, peer} = row.dataset;
     const [kind, outcome] = row.classList;
     return {row, node, peer, kind, outcome, witness: row.classList.contains('witness'),
-            from: from.split(',').map(Number), to: at.split(',').map(Number),
+            from: JSON.parse(`[${from}]`), to: JSON.parse(`[${at}]`),
             text: row.querySelector('p')?.firstChild.textContent.trim() ?? ''};
   });
 }
@@ -38,13 +58,19 @@ const lists = Object.fromEntries(['faults', 'witnesses', 'steps', 'log'].map(id 
 const operations = lists.log.filter(item => item.kind === 'operation');
 const messages = lists.log.filter(item => item.kind === 'message');
 const witnesses = operations.filter(item => item.witness);
+/** @type {(item: Item) => string} */
 const labelOf = item => cut(item.text, 36);
-let selected, chart;
+/** @type {Moment} */
+let selected;
+/** @type {View & {box: Element, left: number, lanes: Map<string, number>, taken: Box[],
+ *                 back: Element, cursor: Element, front: Element}} */
+let chart;
 
 // ---- The axis ----
 
 // Gives each of the moments some room, and each labelled operation the room for its label. Other
 // moments lie between their neighbours, in proportion to time.
+/** @type {(moments: Moment[], labelled: Item[], least: number, gap: number) => Axis} */
 function eventAxis(moments, labelled, least, gap) {
   const causes = new Set([...lists.steps, ...lists.faults, ...messages].map(item => item.to[0]));
   const knots = [...new Map([...moments, [0, 0], run.end])].sort((a, b) => a[0] - b[0]);
@@ -59,7 +85,9 @@ function eventAxis(moments, labelled, least, gap) {
     places.set(event, last);
   }
   const width = Math.max(least, last + 2 * MARGIN);
+  /** @type {(i: number) => number} */
   const place = i => MARGIN + places.get(knots[i][0]) * (width - 2 * MARGIN) / (last || 1);
+  /** @type {Axis['x']} */
   const x = ([event, time]) => {
     const i = knots.findLastIndex(knot => knot[0] <= event);
     if (i === knots.length - 1) return place(i);
@@ -69,7 +97,9 @@ function eventAxis(moments, labelled, least, gap) {
   return {x, width, ticks: knots, labelled: new Set(labelled)};
 }
 
+/** @type {(items: Period[]) => Moment[]} */
 const endsOf = items => items.flatMap(item => [item.from, item.to]);
+/** @type {Record<string, (width: number) => View>} */
 const VIEWS = {
   'Key moments'(width) {
     const all = lists.steps.filter(step => step.kind !== 'idle');
@@ -99,7 +129,9 @@ const VIEWS = {
 // ---- The lanes ----
 
 // Gives overlapping items different rows, and returns the number of rows.
+/** @type {(items: Period[]) => number} */
 function stack(items) {
+  /** @type {number[]} */
   const ends = [];
   for (const item of items.sort((a, b) => a.from[0] - b.from[0])) {
     const free = ends.findIndex(end => end <= item.from[0]);
@@ -124,22 +156,27 @@ function layLanes() {
 }
 
 // Writes a label unless it would cover an earlier one.
+/** @type {(text: string, wanted: number, y: number, style: string) => boolean} */
 function label(text, wanted, y, style) {
   const width = widthOf(text) * (style === 'small' ? 0.85 : 1);
   const x = Math.max(2, Math.min(wanted, chart.width - width - 2));
+  /** @type {(box: Box) => boolean} */
   const covers = box => Math.abs(box.y - y) < 12 && x < box.x + box.width + 6 && box.x < x + width + 6;
   if (chart.taken.some(covers)) return false;
   chart.taken.push({x, y, width});
-  return shape(chart.front, 'text', {x, y, class: `halo ${style}`}, text);
+  shape(chart.front, 'text', {x, y, class: `halo ${style}`}, text);
+  return true;
 }
 
+/** @type {(item: Period, y: number, height: number, style: string, title: string) => Box} */
 function bar(item, y, height, style, title) {
   const x = chart.x(item.from);
   const width = Math.max(chart.x(item.outcome === 'invoke' ? run.end : item.to) - x, 2.5);
   shape(chart.back, 'rect', {x, y: y - height / 2, width, height, rx: 3, class: style}, title);
-  return {x, width};
+  return {x, y, width};
 }
 
+/** @type {(span: Span) => void} */
 function drawSpan(span) {
   const {kind, nodes, text} = span;
   const isNetwork = kind === 'network';
@@ -154,9 +191,11 @@ function drawSpan(span) {
     .some(each => label(each, x + 6, y - 9, ''));
 }
 
+/** @type {(message: Item, operation: Item) => boolean} */
 const answers = (message, operation) => message.outcome === 'ok' && message.to[1] === operation.to[1] &&
   message.node === operation.node && message.peer === operation.peer;
 
+/** @type {(item: Item) => void} */
 function drawOperation(item) {
   const y = chart.lanes.get(item.node) + item.level * ROW, server = chart.lanes.get(item.peer);
   const style = item.witness ? 'witness' : `${item.outcome} faint`;
@@ -171,6 +210,7 @@ function drawOperation(item) {
 }
 
 // A message that never arrives is a stub that ends in a cross.
+/** @type {(item: Item) => void} */
 function drawMessage(item) {
   const x = chart.x(item.from), y = chart.lanes.get(item.peer);
   const dx = chart.x(item.to) - x, dy = chart.lanes.get(item.node) - y, title = item.row.textContent;
@@ -187,6 +227,7 @@ function drawMessage(item) {
   label(type, x + dx * share - widthOf(type) * 0.42, y + dy * share + 3, 'small');
 }
 
+/** @type {(item: Item, text: string, style: string) => void} */
 function drawPin(item, text, style) {
   const x = chart.x(item.to);
   const level = operations.find(each => each.to[0] === item.to[0])?.level ?? 0;
@@ -197,6 +238,7 @@ function drawPin(item, text, style) {
   if (fits) shape(chart.front, 'text', {x, y: y + 4, class: 'on', 'text-anchor': 'middle'}, text);
 }
 
+/** @type {(box: Element, view: string) => void} */
 function drawChart(box, view) {
   const {lanes, networkRows, height} = layLanes();
   const rows = [...lanes, ...networkRows ? [['network', TOP + 18]] : []];
@@ -208,6 +250,7 @@ function drawChart(box, view) {
   chart = {...axis, box, left, lanes, taken: [], back: shape(svg, 'g', {}),
            cursor: shape(svg, 'path', {d: `M0 ${TOP - 4}V${height - 18}`, class: 'cursor'}),
            front: shape(svg, 'g', {})};
+  /** @type {(x: number, style: string) => Element} */
   const upright = (x, style) => shape(chart.back, 'path', {d: `M${x} ${TOP - 4}V${height - 18}`, class: style});
   for (const [name, y] of rows) shape(names, 'text', {x: 14, y: y + 4}, cut(name, 16));
   for (const y of lanes.values()) shape(chart.back, 'path', {d: `M0 ${y}H${axis.width}`, class: 'lane'});
@@ -219,23 +262,27 @@ function drawChart(box, view) {
     label('violation', axis.x(run.failure) - 28, height - 6, 'witness');
   }
   run.spans.forEach(drawSpan);
-  [...operations].sort((a, b) => b.witness - a.witness).forEach(drawOperation);
+  [...operations].sort((a, b) => Number(b.witness) - Number(a.witness)).forEach(drawOperation);
   axis.arrows.forEach(drawMessage);
   for (const step of axis.steps) drawPin(step, step.row.querySelector('b').textContent, 'arrow');
   lists.witnesses.forEach((item, i) => drawPin(item, letter(i), 'witness'));
   svg.onclick = event => {
     const {x, y} = svg.getBoundingClientRect();
+    /** @type {(item: Item) => number} */
     const away = item => Math.abs(axis.x(item.to) + x - event.clientX) +
       Math.abs((lanes.get(item.node) ?? TOP) + y - event.clientY) / 4;
-    const [nearest] = [...lists.steps, ...lists.log].map(item => [away(item), item.to]).sort((a, b) => a[0] - b[0]);
-    if (nearest) select(nearest[1]);
+    const [nearest] = [...lists.steps, ...lists.log].map(item => ({by: away(item), to: item.to}))
+      .sort((a, b) => a.by - b.by);
+    if (nearest) select(nearest.to);
   };
 }
 
 // ---- The selected moment ----
 
+/** @type {(items: Item[]) => Item[]} */
 const visible = items => items.filter(item => !item.row.hidden);
 
+/** @type {(moment: Moment) => void} */
 function select(moment) {
   selected = moment;
   for (const [id, items] of Object.entries(lists)) {
@@ -253,6 +300,7 @@ function select(moment) {
   byId('moment').textContent = `${seconds(moment[1])}, event ${moment[0]}`;
 }
 
+/** @type {(target: HTMLElement, items: Item[], back: string, forward: string) => void} */
 function moveByKeys(target, items, back, forward) {
   target.onkeydown = event => {
     const shown = visible(items);
@@ -271,10 +319,11 @@ function setUpTimeline() {
   add(tools, 'i', {id: 'moment', role: 'status'});
   const box = add(section, 'div', {className: 'chart', tabIndex: 0, role: 'group', ariaLabel: 'Timeline'});
   const legend = add(section, 'p', {className: 'key'});
-  let view, width;
+  let view = '', width = 0;
+  /** @type {(name: string) => void} */
   const show = name => {
     [view, width] = [name, innerWidth];
-    for (const button of tools.querySelectorAll('button')) button.ariaPressed = button.textContent === view;
+    for (const button of tools.querySelectorAll('button')) button.ariaPressed = String(button.textContent === view);
     drawChart(box, view);
     select(selected);
   };
@@ -295,23 +344,23 @@ function setUpSearch() {
   const tools = byId('log').previousElementSibling;
   const found = add(tools, 'i', {role: 'status'});
   const search = add(tools, 'input', {type: 'search', placeholder: 'Search', ariaLabel: 'Search the log'});
-  const menus = ['node', 'kind'].map(name => {
+  const menus = /** @type {const} */ (['node', 'kind']).map(name => {
     const menu = add(tools, 'select', {name, ariaLabel: name});
     const values = [...new Set(lists.log.map(item => item[name]))].filter(Boolean).sort();
     menu.append(new Option(`All ${name}s`, ''), ...values.map(value => new Option(value)));
-    return menu;
+    return {name, menu};
   });
   byId('log').style.setProperty('--name', `${Math.max(0, ...lists.log.map(item => item.node.length))}ch`);
-  tools.oninput = () => {
+  tools.addEventListener('input', () => {
     const words = search.value.toLowerCase().split(' ');
     for (const item of lists.log) {
       const text = item.row.textContent.toLowerCase();
       item.row.hidden = !words.every(word => text.includes(word)) ||
-        menus.some(({name, value}) => value && item[name] !== value);
+        menus.some(({name, menu}) => menu.value && item[name] !== menu.value);
     }
     found.textContent = `${visible(lists.log).length} of ${lists.log.length}`;
     select(selected);
-  };
+  });
   addEventListener('keydown', event => {
     if (event.key !== '/' || event.target === search) return;
     event.preventDefault();
@@ -326,9 +375,9 @@ function setUpLists() {
   }
   lists.witnesses.forEach(({row}, i) => row.prepend(add(row, 'span', {className: 'pin', textContent: letter(i)})));
   if (!byId('steps')?.querySelector('.full')) return;
-  const button = add(byId('steps').previousElementSibling, 'button', {textContent: 'All details', ariaPressed: false});
+  const button = add(byId('steps').previousElementSibling, 'button', {textContent: 'All details', ariaPressed: 'false'});
   button.onclick = () => {
-    button.ariaPressed = byId('steps').classList.toggle('detailed');
+    button.ariaPressed = String(byId('steps').classList.toggle('detailed'));
     select(selected);
   };
 }

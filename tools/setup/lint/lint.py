@@ -271,6 +271,7 @@ def main() -> int:
     files = new_files()
     eslint = tool(str(HERE / "node_modules/.bin/eslint"), "--max-warnings=0",
                   "--config", str(HERE / "eslint.config.mjs"))
+    pages = "tools/report/pages"
     checks: list[tuple[str, Check, list[str]]] = [
         ("ShellCheck", tool("shellcheck", "--external-sources"), files["shell"]),
         ("flake8", tool("flake8", "--max-line-length=100"), files["python"]),
@@ -278,6 +279,8 @@ def main() -> int:
         ("ESLint", eslint, files["web"]),
         ("svelte-check", svelte_check,
          [f for f in files["web"] if f.endswith((".ts", ".svelte")) and not is_test(f)]),
+        ("tsc", lambda _: findings_of([str(HERE / "node_modules/.bin/tsc"), "--project", pages]),
+         [f for f in files["web"] if f.startswith(pages)]),
         ("gofmt", gofmt, files["go"]),
         ("go vet", go_vet, files["go"]),
         ("clang-tidy", functools.partial(clang_tidy, deep=options.deep), files["c++"]),
