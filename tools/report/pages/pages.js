@@ -198,7 +198,7 @@ const answers = (message, operation) => message.outcome === 'ok' && message.to[1
 /** @type {(item: Item) => void} */
 function drawOperation(item) {
   const y = chart.lanes.get(item.node) + item.level * ROW, server = chart.lanes.get(item.peer);
-  const style = item.witness ? 'witness' : `${item.outcome} faint`;
+  const style = item.witness ? 'witness' : `${item.outcome.replace('invoke', 'indeterminate')} faint`;
   const {x, width} = bar(item, y, 8, style, item.row.textContent);
   const isLabelled = item.witness || chart.labelled.has(item);
   if (isLabelled || width > widthOf(labelOf(item))) {

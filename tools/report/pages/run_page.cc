@@ -23,7 +23,9 @@ std::string page_heading(const RunPage& page) {
   std::string out = element("p class=labels", labels) + "\n" + element("h1", html(headline)) + "\n";
   std::string reason = shortened(page.reason, kLongestReason);
   const std::string first_line = reason.substr(0, reason.find('\n'));
-  if (headline.starts_with(first_line.substr(0, first_line.find_last_not_of('.') + 1))) {
+  const bool states_loss = page.violation && page.violation->claim.lost > 0;
+  if (states_loss ||
+      headline.starts_with(first_line.substr(0, first_line.find_last_not_of('.') + 1))) {
     reason.erase(0, first_line.size() + 1);
   }
   out += element("p class=\"why reason\" tabindex=0", html(reason));

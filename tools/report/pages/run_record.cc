@@ -132,8 +132,9 @@ void RunRecord::take_message(const TraceEvent& event, const Names& names) {
   RecordEntry& entry = open->second;
   if (is_new) {  // also the second copy of a duplicated message
     ++size_;
-    const std::string text =
-        event.payload ? std::string(event.payload.name()) + " " + payload_text(event, names) : "";
+    const std::string text = event.payload ? std::string(event.payload.name()) + " " +
+                                                 payload_text(event, names, kLongestEntry)
+                                           : "";
     entry = {EntryKind::message, id.to, now, now, head_of_line(text), id.from};
   }
   if (!ends) return;
