@@ -15,6 +15,8 @@ namespace ordain::report {
 namespace {
 
 constexpr uint64_t kMostRepeatedEvents = 1'000'000;
+// Steps and messages cost several times as much as the run, and --no-shrink asks for speed.
+constexpr uint64_t kMostDetailedEvents = 5000;
 
 void add_failure_details(const api::SavedFailure& saved, RunPage& page) {
   const DistinctFailure& failure = saved.failure;
@@ -121,10 +123,12 @@ void save_failure_page(const Registry& registry, const api::SavedFailure& saved,
   }
   try {
     const PreparedRun prepared = api::prepare(registry, api::load(registry, saved.repro));
-    RunRecord record(registry, prepared);
+    const bool is_detailed = saved.shrunk || failure.first.counts.events <= kMostDetailedEvents;
+    RunRecord record(registry, prepared,
+                     is_detailed ? RunRecord::Messages::kept : RunRecord::Messages::omitted);
     api::RunOptions options;
     options.keep_history = false;
-    options.number_steps = saved.steps.empty();
+    options.number_steps = is_detailed && saved.steps.empty();
     options.control.stop = control.stop;
     record.watch(options);
     save_failure_page(saved, api::run(registry, prepared, options), record, {});
