@@ -33,15 +33,22 @@ bool begins_a_fault(const TraceEvent& event) {
   }
 }
 
-std::vector<const TraceEvent*> partitions_at(Time time, PastEvents events) {
+// Returns the partitions and disk faults that are in force.
+std::vector<const TraceEvent*> lasting_faults_at(Time time, PastEvents events) {
   std::vector<const TraceEvent*> out;
   for (const TraceEvent& event : events) {
     if (event.time > time) break;
-    if (event.kind == EventKind::partition) out.push_back(&event);
-    if (event.kind == EventKind::phase) out.clear();
-    if (event.kind != EventKind::heal) continue;
-    std::erase_if(
-        out, [&](const TraceEvent* cut) { return event.a == cut->a || event.a == ~uint64_t{0}; });
+    const auto disk_is = [&](DiskFault state) {
+      return event.kind == EventKind::disk_fault && static_cast<DiskFault>(event.detail) == state &&
+             !is_wipe(event);
+    };
+    std::erase_if(out, [&](const TraceEvent* open) {
+      if (event.kind == EventKind::phase) return true;
+      if (open->kind == EventKind::disk_fault)
+        return disk_is(DiskFault::restored) && event.node == open->node;
+      return event.kind == EventKind::heal && (event.a == open->a || event.a == ~uint64_t{0});
+    });
+    if (event.kind == EventKind::partition || disk_is(DiskFault::changed)) out.push_back(&event);
   }
   return out;
 }
@@ -69,11 +76,12 @@ NodeId only_leader(const LeaderFact& rules, PastEvents events) {
 
 // Returns the servers from which `server` cannot receive at this time.
 std::vector<NodeId> cut_off_from(NodeId server, Time time, const Names& names, PastEvents events) {
-  const std::vector<const TraceEvent*> cuts = partitions_at(time, events);
+  const std::vector<const TraceEvent*> cuts = lasting_faults_at(time, events);
   std::vector<NodeId> out = names.groups().servers();
   std::erase_if(out, [&](NodeId peer) {
     return std::none_of(cuts.begin(), cuts.end(), [&](const TraceEvent* cut) {
-      return cut->note && blocks_messages(*cut->note, peer, server);
+      return cut->kind == EventKind::partition && cut->note &&
+             blocks_messages(*cut->note, peer, server);
     });
   });
   return out;
@@ -95,8 +103,8 @@ std::vector<std::string> nearest_faults(std::optional<Time> since, NodeId node, 
                   shortened(unnamed_event_sentence(fault, names), 120));
   };
   if (since) {
-    const std::vector<const TraceEvent*> cuts = partitions_at(*since, events);
-    if (!cuts.empty() && cuts.back() != next) add("fault at that time, since ", *cuts.back());
+    const std::vector<const TraceEvent*> open = lasting_faults_at(*since, events);
+    if (!open.empty() && open.back() != next) add("fault at that time, since ", *open.back());
   }
   if (next != nullptr) add("next fault, at ", *next);
   if (!out.empty() || last == nullptr) return out;

@@ -4,6 +4,7 @@
 #include <set>
 #include <tuple>
 
+#include "sim/base/strings.h"
 #include "sim/check/named_call.h"
 #include "sim/core/output.h"
 #include "sim/run/export/event_sentence.h"
@@ -100,6 +101,11 @@ bool is_buggify_remark(const TraceEvent& event) {
   return event.kind == EventKind::log && event.payload.as<LogLine>().remark == Remark::buggify;
 }
 
+bool is_fact_of_harness(const TraceEvent& event) {
+  return event.kind == EventKind::fact &&
+         is_listed(event.fact.type->name, {"fault_cue", "initialized", "assertion"});
+}
+
 void rate_by_content(const Groups& groups, const FactPhrases& phrases,
                      std::vector<TracedStep>& steps) {
   const auto has_sentence = [&](const TraceEvent& event) {
@@ -116,9 +122,8 @@ void rate_by_content(const Groups& groups, const FactPhrases& phrases,
     }
     // A program wakes up after each of its file changes and sends.
     const bool wakes = phrases.shows_messages && trigger.kind == EventKind::timer;
-    // The harness's own timers report facts without a sentence, such as the cue for faults.
     const auto is_internal = [&](const TraceEvent& event) {
-      return event.kind == EventKind::fact && !step.sends && !has_sentence(event);
+      return !step.sends && is_fact_of_harness(event);
     };
     if (wakes && step.drops.empty() &&
         std::all_of(step.effects.begin(), step.effects.end(), is_internal))

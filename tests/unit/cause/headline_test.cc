@@ -38,6 +38,11 @@ TEST(Headline, NamesTheServerAndItsCircumstances) {
   Violation stale{"consistent", "", 9, Time{seconds(9).ns}, kNoNode};
   stale.claim = {"c1 read 1", " after 2", Time{seconds(5).ns}, 0, "n3"};
   const TraceEvent cut = cut_at(2, {{kN3}, {kN1, kN2}});
+  const auto disk = [](int64_t second, DiskFault state) {
+    TraceEvent out = event_at(second, EventKind::disk_fault, kN3);
+    out.detail = static_cast<uint8_t>(state);
+    return out;
+  };
   const auto crash = [](int64_t second) { return event_at(second, EventKind::crash, kN1); };
   const std::pair<std::vector<TraceEvent>, std::string> rows[] = {
       {{crash(10)}, "n3 after 2"},
@@ -45,6 +50,8 @@ TEST(Headline, NamesTheServerAndItsCircumstances) {
       {{fact_at(1, kN1)}, "n3 after 2 (the leader was n1)"},
       {{fact_at(1, kN1), crash(3)}, "n3 after 2 (last fault, at 3.000s: n1 crashes)"},
       {{crash(3), crash(6), crash(8)}, "n3 after 2 (next fault, at 6.000s: n1 crashes)"},
+      {{disk(4, DiskFault::changed), disk(6, DiskFault::restored)},
+       "n3 after 2 (fault at that time, since 4.000s: a disk fault on n3 begins)"},
       {{cut}, "n3, which a partition had cut off from n1 and n2, after 2"},
       {{fact_at(1, kN3), cut, fact_at(3, kN2)},
        "n3, which a partition had cut off from the leader n2, after 2"},
