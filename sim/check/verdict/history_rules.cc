@@ -247,10 +247,10 @@ Ruling cluster_consistency(const Judgement& judged) {
   if (out.claim.lost > 0) {  // the elements that are present explain nothing
     const auto line = [&](uint32_t i) { return std::to_string(judged.history.operations[i].line); };
     out.operations = {anomaly.cycle.back()};
-    out.reason = anomaly.name + ": " + out.claim.text() + "\nThe first of them is added on line " +
-                 line(out.related.front()) +
-                 " of the history, and missed by the operation on line " +
-                 line(anomaly.cycle.back()) + ".";
+    const uint32_t first = out.related.front();
+    out.reason = anomaly.name + ": " + out.claim.text() + "\nThe operation on line " + line(first) +
+                 " adds " + shortened(judged.history.operations[first].argument.edn(), 40) +
+                 ", and the one on line " + line(anomaly.cycle.back()) + " lacks it.";
     return out;
   }
   std::vector<std::string> times;

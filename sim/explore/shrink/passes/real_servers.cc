@@ -78,9 +78,9 @@ void try_other_seeds(Search& search) {
   for (uint64_t i = 1; i <= kOtherSeeds && is_long_before_healing(search); ++i) {
     Value tree = search.best();
     set_seed(tree, first + i);
-    const uint64_t operations = search.trial().size.operations;
-    const auto is_shorter = [&](const Trial& trial) { return trial.size.operations < operations; };
-    if (search.attempt_if(std::move(tree), is_shorter)) end_after_violation(search, {});
+    const Time violated = search.trial().violation.time;
+    const auto is_earlier = [&](const Trial& trial) { return trial.violation.time < violated; };
+    if (search.attempt_if(std::move(tree), is_earlier)) end_after_violation(search, {});
   }
 }
 
