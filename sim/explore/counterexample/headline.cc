@@ -75,7 +75,8 @@ NodeId only_leader(const LeaderFact& rules, PastEvents events) {
 }
 
 // Returns the servers from which `server` cannot receive at this time.
-std::vector<NodeId> cut_off_from(NodeId server, Time time, const Names& names, PastEvents events) {
+std::vector<NodeId> unreachable_peers(NodeId server, Time time, const Names& names,
+                                      PastEvents events) {
   const std::vector<const TraceEvent*> cuts = lasting_faults_at(time, events);
   std::vector<NodeId> out = names.groups().servers();
   std::erase_if(out, [&](NodeId peer) {
@@ -147,11 +148,11 @@ std::string Headline::text(const Violation& violation, const Names& names) const
     notes.insert(notes.begin(), "answered by " + claim.server);
   } else if (!claim.server.empty() && !claim.contradiction.empty()) {
     const NodeId leader = only_leader(leader_, past);
-    const std::vector<NodeId> peers = cut_off_from(node, violation.time, names, past);
+    const std::vector<NodeId> peers = unreachable_peers(node, violation.time, names, past);
     const bool misses_leader = std::find(peers.begin(), peers.end(), leader) != peers.end();
     out += (node == leader ? " from the leader " : " from ") + claim.server;
     if (!peers.empty()) {
-      out += ", which a partition had cut off from ";
+      out += ", which a partition had separated from ";
       out += misses_leader ? "the leader " + names.node(leader) : node_list(peers, names, " and ");
       if (!claim.contradiction.starts_with(',')) out += ',';
       if (claim.lost == 0) notes.clear();
