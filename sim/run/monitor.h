@@ -25,8 +25,7 @@ class Monitor {
   const GroupMonitor& of(uint16_t group) const { return groups_[group]; }
   bool is_exempt_from_deadline() const;  // every pending goal is
   void finish();
-  // Calls Property::diagnose_violation() for the violations from this index on.
-  void diagnose_violations(const World& world, size_t first);
+  void diagnose_violations(const World& world);  // see Property::diagnose_violation()
 
   // Whether there are state invariants, for which check_states() must follow each step.
   bool reads_states() const { return reads_states_; }
