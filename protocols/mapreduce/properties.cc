@@ -25,6 +25,7 @@ void OutputEqualsReference::on(const OutputRead& read, const FactEvent& at, Repo
   const std::vector<std::string>& outputs = expected->outputs;
   const std::string text = read.task < outputs.size() ? outputs[read.task] : "";
   if (hash_bytes(text.data(), text.size()) == read.hash) return;
+  if (!wrong_task) wrong_task = read.task;
   report.violated(name(),
                   part_name(read.task) + " (" + number(read.bytes) +
                       " bytes) differs from the sequential output (" + number(text.size()) +
@@ -70,6 +71,7 @@ void PartitionAgreement::on(const OutputCommitted& committed, const FactEvent& a
   if (expected == nullptr) return;
   const std::vector<uint64_t>& keys = expected->keys.at(committed.round);
   if (committed.task < keys.size() && keys[committed.task] == committed.keys) return;
+  if (!wrong_task && committed.round + 1 == expected->keys.size()) wrong_task = committed.task;
   report.violated(name(),
                   name_of_task(committed.round, committed.task) +
                       " did not receive exactly the keys of its partition",

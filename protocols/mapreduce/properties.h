@@ -4,6 +4,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -21,6 +22,9 @@ struct OutputEqualsReference : Hears<OutputEqualsReference, OutputRead> {
   explicit OutputEqualsReference(const Config& config) : expected(config.expected) {}
   void on(const OutputRead& read, const FactEvent& at, Report& report);
   std::shared_ptr<const Reference> expected;
+
+  std::string diagnose_violation(const FinalState& state) const override;
+  std::optional<uint32_t> wrong_task{};  // the first one
 };
 
 struct OneCommitATask : Hears<OneCommitATask, OutputCommitted> {
@@ -53,6 +57,9 @@ struct PartitionAgreement : Hears<PartitionAgreement, OutputCommitted> {
   explicit PartitionAgreement(const Config& config) : expected(config.expected) {}
   void on(const OutputCommitted& committed, const FactEvent& at, Report& report);
   std::shared_ptr<const Reference> expected;
+
+  std::string diagnose_violation(const FinalState& state) const override;
+  std::optional<uint32_t> wrong_task{};  // the first one, if it is of the last round
 };
 
 struct CountersExact : Hears<CountersExact, CountersRead> {
@@ -61,6 +68,8 @@ struct CountersExact : Hears<CountersExact, CountersRead> {
   explicit CountersExact(const Config& config) : expected(config.expected) {}
   void on(const CountersRead& read, const FactEvent& at, Report& report);
   std::shared_ptr<const Reference> expected;
+
+  std::string diagnose_violation(const FinalState& state) const override;
 };
 
 struct EndsInTime : Hears<EndsInTime, RoundEnded> {
@@ -100,6 +109,7 @@ struct JobEnds : Hears<JobEnds, BlockKept, OutputCommitted, OutputRead, TaskStar
   bool core_suffices(const std::vector<NodeId>& core) const override;
   bool reached() const override { return done || excused; }
   std::string pending() const override;
+  std::string diagnose_violation(const FinalState& state) const override;
   std::string pending_signature() const override;
   std::string progress(Time now) const override { return tasks.evidence(now); }
 

@@ -4,23 +4,10 @@
 #include <algorithm>
 
 #include "protocols/rdd/driver.h"
+#include "protocols/rdd/result_lines.h"
 #include "sim/core/job_result.h"
 
 namespace ordain::rdd {
-namespace {
-
-// A file's text: a line for each element.
-Bytes lines_of(const Bytes& elements, const Program& program) {
-  std::string out;
-  for_each_element(elements.view(), [&](const Element& element) {
-    out.append(element.key);
-    if (!element.value.empty()) out.append("\t").append(element.value);
-    out.push_back('\n');
-  });
-  return mapreduce::output_text(Bytes(std::move(out)), program.tables);
-}
-
-}  // namespace
 
 void Driver::end_job(uint32_t action, Ctx& ctx) {
   const Program& program = *ctx.config().plan;

@@ -10,10 +10,6 @@ namespace {
 
 std::string number(uint64_t value) { return std::to_string(value); }
 
-std::string name_of_output(uint32_t stage, uint32_t partition) {
-  return "partition " + number(partition) + " of stage " + number(stage);
-}
-
 }  // namespace
 
 void ResultEqualsSerial::on(const JobEnded& ended, const FactEvent& at, Report& report) {
@@ -27,6 +23,7 @@ void ResultEqualsSerial::on(const OutputRead& read, const FactEvent& at, Report&
 void ResultEqualsSerial::compare(uint32_t action, const Outline& result, const FactEvent& at,
                                  Report& report) {
   if (expected == nullptr || may_be(*program, action, result, *expected)) return;
+  if (!wrong_action) wrong_action = action;
   const Outline& right = expected->results[action];
   std::string what =
       number(result.elements) + " elements, but serial evaluation gives " + number(right.elements);
@@ -46,13 +43,13 @@ void OnlyLostMadeAgain::on(const TaskStarted& started, const FactEvent& at, Repo
   if (there.count({started.stage, started.partition}) == 0) return;
   report.violated(name(),
                   name_of(started.executor) + " recomputes " +
-                      name_of_output(started.stage, started.partition) + ", which was not lost",
+                      partition_name(started.stage, started.partition) + ", which was not lost",
                   at);
 }
 
 void OneCommitAPartition::on(const TaskEnded& ended, const FactEvent& at, Report& report) {
   const Output output{ended.stage, ended.partition};
-  const std::string what = name_of_output(ended.stage, ended.partition);
+  const std::string what = partition_name(ended.stage, ended.partition);
   const auto [first, fresh] = committed.emplace(output, Commit{ended.executor, ended.file});
   if (!fresh) {
     report.violated(name(),
@@ -71,7 +68,7 @@ void OneCommitAPartition::on(const FileDeleted& deleted, const FactEvent& at, Re
   const auto counts = committed.find({deleted.stage, deleted.partition});
   if (counts == committed.end() || counts->second.file != deleted.file) return;
   report.violated(name(),
-                  "the committed file of " + name_of_output(deleted.stage, deleted.partition) +
+                  "the committed file of " + partition_name(deleted.stage, deleted.partition) +
                       " was deleted with another attempt that has the same file name",
                   at);
 }
@@ -84,8 +81,8 @@ void ShuffleComplete::on(const TaskStarted& started, const FactEvent& at, Report
     for (uint32_t i = 0; i < program->tasks_of(shuffled.stage); ++i) {
       if (holders.count({shuffled.stage, i}) > 0) continue;
       return report.violated(name(),
-                             name_of_output(started.stage, started.partition) +
-                                 " starts although " + name_of_output(shuffled.stage, i) +
+                             partition_name(started.stage, started.partition) +
+                                 " starts although " + partition_name(shuffled.stage, i) +
                                  " is missing",
                              at);
     }
@@ -103,7 +100,7 @@ void LineageDeterminism::on(const TaskEnded& ended, const FactEvent& at, Report&
   if (fresh || first->second == ended.content) return;
   report.violated(
       name(),
-      name_of_output(ended.stage, ended.partition) + " has different elements after recomputation",
+      partition_name(ended.stage, ended.partition) + " has different elements after recomputation",
       at);
 }
 

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -24,6 +25,9 @@ struct ResultEqualsSerial : Hears<ResultEqualsSerial, JobEnded, OutputRead> {
   void compare(uint32_t action, const Outline& result, const FactEvent& at, Report& report);
   std::shared_ptr<const Program> program;
   std::shared_ptr<const Reference> expected;
+
+  std::string diagnose_violation(const FinalState& state) const override;
+  std::optional<uint32_t> wrong_action{};  // the first one
 };
 
 struct AccumulatorsExact : Hears<AccumulatorsExact, ProgramEnded> {
@@ -32,6 +36,8 @@ struct AccumulatorsExact : Hears<AccumulatorsExact, ProgramEnded> {
   explicit AccumulatorsExact(const Config& config) : expected(config.expected) {}
   void on(const ProgramEnded& ended, const FactEvent& at, Report& report);
   std::shared_ptr<const Reference> expected;
+
+  std::string diagnose_violation(const FinalState& state) const override;
 };
 
 // A partition's output, as the driver's facts tell of it.
@@ -198,6 +204,7 @@ struct ProgramEnds : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, 
   bool core_suffices(const std::vector<NodeId>& core) const override;
   bool reached() const override { return done || excused; }
   std::string pending() const override;
+  std::string diagnose_violation(const FinalState& state) const override;
   std::string pending_signature() const override;
   std::string progress(Time now) const override { return tasks.evidence(now); }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/rng.h"
+#include "sim/base/strings.h"
 #include "sim/core/group_names.h"
 
 namespace ordain {
@@ -34,6 +35,20 @@ void Report::add(Violation violation, std::string_view signature) {
     if (violation.node.valid()) violation.node = (*groups_)[group_].outside(violation.node);
   }
   violations_.push_back(std::move(violation));
+}
+
+// Quoted text is the user's data, in which "n4" is no node.
+void Report::add_diagnosis(size_t index, const std::string& clause) {
+  Violation& violation = violations_[index];
+  for (size_t at = 0, end = 0; at < clause.size(); at = end) {
+    const bool is_quoted = clause[at] == '"';
+    end = is_quoted ? closing_quote(clause, at) + 1 : clause.find('"', at);
+    const std::string part = clause.substr(at, end - at);
+    violation.diagnosis += is_quoted || groups_ == nullptr
+                               ? part
+                               : GroupNames(*groups_, violation.group).sentence(part);
+  }
+  if (!clause.empty()) violation.reason += "; " + violation.diagnosis;
 }
 
 void Report::undecided(std::string_view property, std::string_view why) {

@@ -1,5 +1,6 @@
 #include "sim/program/declared_fact.h"
 
+#include <algorithm>
 #include <map>
 #include <mutex>
 #include <utility>
@@ -72,7 +73,9 @@ uint64_t json_word(const Value& value) {
   if (const auto number = parse_u64(text); number && *number < kHashedBit) return *number;
   const uint64_t word = hash_bytes(text.data(), text.size()) | kHashedBit;
   if (text.size() > kShownValueBytes) {
-    std::erase(text, '"');
+    if (value.is(Value::Kind::string)) text = value.text;
+    std::replace(text.begin(), text.end(), '"', '\'');  // which needs no escape
+    for (size_t at = 0; (at = text.find("\\'", at)) != text.npos;) text.erase(at, 1);
     text = to_json(shortened(text, kShownValueBytes) + ' ' + hash_label(word));
   }
   Interned& all = interned();

@@ -1,21 +1,45 @@
-// The monitor's check of state invariants.
+// The monitor's check of state invariants, and its diagnosis of violations from the same states.
 #include <algorithm>
 
+#include "sim/check/final_state.h"
 #include "sim/check/state_invariant.h"
 #include "sim/run/inspect_node.h"
 #include "sim/run/monitor.h"
 
 namespace ordain {
+namespace {
 
-// A node's messages to itself belong to the step that sent them, as in the model checker.
-void Monitor::check_states(const World& world) {
+std::vector<InspectedNode> inspect_nodes(const World& world) {
   std::vector<InspectedNode> nodes;
   nodes.reserve(world.size());
   for (NodeId id(0); id.value < world.size(); ++id.value) {
     nodes.push_back(
         inspect_node(world.table(id), world.slot(id), world.is_up(id), world.barrier(id)));
   }
-  check_states(nodes, world.trace().count() - 1, world.now(), [&] {
+  return nodes;
+}
+
+}  // namespace
+
+void Monitor::diagnose_violations(const World& world) {
+  const std::vector<InspectedNode> nodes = inspect_nodes(world);
+  for (size_t i = 0; i < report_.violations().size(); ++i) {
+    const Violation& violation = report_.violations()[i];
+    if (violation.time != world.now() || !violation.diagnosis.empty()) continue;
+    const Group& group = (*members_)[violation.group];
+    const size_t size = std::min<size_t>(group.size, nodes.size() - group.first);
+    const FinalState state{{std::span(nodes).subspan(group.first, size), NodeId(group.parties)},
+                           world.outputs()};
+    for (const auto& property : listeners(violation.group).properties()) {
+      if (property->name() == violation.property)
+        report_.add_diagnosis(i, property->diagnose_violation(state));
+    }
+  }
+}
+
+// A node's messages to itself belong to the step that sent them, as in the model checker.
+void Monitor::check_states(const World& world) {
+  check_states(inspect_nodes(world), world.trace().count() - 1, world.now(), [&] {
     const std::vector<World::Enabled> events = world.enabled();
     return std::any_of(events.begin(), events.end(), [&](const World::Enabled& event) {
       return event.kind == PendingKind::message && event.from == event.node &&

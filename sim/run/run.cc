@@ -229,6 +229,7 @@ void Run::reach_deadline() {
   }
   monitor_ = std::move(missed);
   if (!stuck) return;
+  monitor_.diagnose_violations(world_);
   result_.liveness.outcome = has_grace ? LivenessOutcome::never : LivenessOutcome::missed_deadline;
   result_.liveness.waited = waited;
 }
@@ -317,7 +318,9 @@ inline void Run::observe() {
     const bool is_calm = !seen.operations.empty() && is_between_faults(world_);
     for (OpRecord& record : seen.operations) record.is_between_faults = is_calm;
   }
+  const size_t known = report().violations().size();
   monitor_.observe(seen);
+  if (report().violations().size() != known) monitor_.diagnose_violations(world_);
 }
 
 void Run::begin_liveness() {

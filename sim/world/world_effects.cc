@@ -3,6 +3,7 @@
 
 #include "sim/core/causal_step.h"
 #include "sim/world/message_faults.h"
+#include "sim/world/stopped_drop.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -38,6 +39,8 @@ void World::send_unusual(NodeId node, Effect& effect) {
     if (fate.cause != DropCause::partition) ++messages_.lost;
     trace_.message(now_, EventKind::drop, static_cast<uint8_t>(fate.cause), effect.channel, to,
                    node, fate.number, 0, effect.payload);
+    if (fate.cause == DropCause::partition && faults_.stopped())
+      note_stopped_drop(trace_, node, is_up(node));
     return;
   }
   Payload payload = std::move(effect.payload);

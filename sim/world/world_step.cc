@@ -3,6 +3,7 @@
 
 #include "sim/world/killed_node.h"
 #include "sim/world/message_faults.h"
+#include "sim/world/stopped_drop.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -175,6 +176,8 @@ bool World::keep_back(uint32_t slot) {
     const DropCause cause = forgotten ? DropCause::receiver_down : DropCause::partition;
     trace_.message(now_, EventKind::drop, static_cast<uint8_t>(cause), pending.channel, node,
                    pending.from, pending.number, 0, pending.payload);
+    if (!forgotten && faults_.stopped())
+      note_stopped_drop(trace_, pending.from, is_up(pending.from));
     ++messages_.dropped;
     pool_.release(slot);
     return true;

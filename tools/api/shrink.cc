@@ -11,9 +11,12 @@
 namespace ordain::api {
 
 std::string size_text(const StorySize& size) {
+  const uint64_t messages = size.message_faults;
+  const std::string part =
+      messages == 0 ? "" : " (" + count(messages, "lost or duplicated message") + ")";
   return (size.steps > 0 ? count(size.steps, "step") + ", " : "") + count(size.events, "event") +
-         ", " + count(size.faults, "fault") + ", " + count(size.operations, "operation") + ", " +
-         count(size.nodes, "node");
+         ", " + count(size.faults, "fault") + part + ", " + count(size.operations, "operation") +
+         ", " + count(size.nodes, "node");
 }
 
 ShrinkOutcome shrink(const Registry& registry, const Scenario& failing,

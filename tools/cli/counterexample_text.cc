@@ -80,6 +80,7 @@ class StepPrinter {
 
   // Servers with the same state share a row.
   void print_states() {
+    if (brief_ && !steps_.violation.diagnosis.empty()) return;  // it has the state that matters
     constexpr size_t kMostBriefRows = 6;
     std::vector<std::pair<std::string, std::string>> rows;  // the nodes, and their state
     for (const HealedState& state : steps_.at_healing) {

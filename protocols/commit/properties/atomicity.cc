@@ -13,11 +13,12 @@ std::string ending(Outcome outcome) { return outcome == Outcome::commit ? "commi
 void Agreement::on(const Decided& decided, const FactEvent& at, Report& report) {
   const auto [first, fresh] = decisions.emplace(decided.txn, First{decided.outcome, at.node});
   if (fresh || first->second.outcome == decided.outcome) return;
-  report.violated(name(),
-                  name_of(at.node) + " " + ending(decided.outcome) + name_of(decided.txn) +
-                      ", but " + name_of(first->second.site) + " " + ending(first->second.outcome) +
-                      "it",
-                  at);
+  const auto [outcome, site] = first->second;
+  const std::string other =
+      site != at.node ? ", but " + name_of(site) + " " + ending(outcome) + "it"
+                      : " after it had decided to " + std::string(enum_name(outcome)) + " it";
+  report.violated(
+      name(), name_of(at.node) + " " + ending(decided.outcome) + name_of(decided.txn) + other, at);
 }
 
 void Irrevocable::on(const Decided& decided, const FactEvent& at, Report& report) {

@@ -21,6 +21,10 @@ struct StateMachineSafety
 
   kv::SameStates ledger;
   BOOST_DESCRIBE_CLASS(StateMachineSafety, (), (ledger), (), ())
+
+  std::string diagnose_violation(const FinalState& state) const override;
+  uint64_t disputed_index = 0;  // of the first violation; it decides only what a report says
+  kv::SameStates::State disputed{};
 };
 
 struct ExactlyOnce : Hears<ExactlyOnce, Applied> {

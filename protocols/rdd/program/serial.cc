@@ -101,6 +101,7 @@ Counts accumulated(const Tallies& tallies) {
 Reference run_serially(const Program& program) {
   Reference out;
   out.results.resize(program.actions.size());
+  out.elements.resize(program.actions.size());
   std::map<BlockId, Block> blocks;
   std::vector<Bytes> variables;
   for (const Variable& variable : program.variables) variables.push_back(variable.given);
@@ -150,7 +151,8 @@ Reference run_serially(const Program& program) {
     if (action == kNone) continue;
     const Bytes result = result_of(program, action, results, variables, &out.findings);
     const bool saves = program.actions[action].kind == ActionKind::save;
-    out.results[action] = outline_of(saves ? Bytes(std::move(saved)) : result);
+    out.elements[action] = saves ? Bytes(std::move(saved)) : result;
+    out.results[action] = outline_of(out.elements[action]);
     out.last = result;
     const uint32_t variable = program.actions[action].variable;
     if (variable != kNone) variables[variable] = result;

@@ -58,7 +58,8 @@ void NoWriteLost::on(const ShardArrived& arrived, const FactEvent& at, Report& r
     known += key->second.size();
   if (known <= arrived.writes) return;
   report.violated(name(),
-                  "a move lost data: of " + std::to_string(known) + " writes to " +
+                  "a move lost data: of " + std::to_string(known) +
+                      (known == 1 ? " write to " : " writes to ") +
                       keys_of(arrived.first, arrived.end) + ", only " +
                       std::to_string(arrived.writes) + " arrived at " + name_of(at.node),
                   at, "missing");

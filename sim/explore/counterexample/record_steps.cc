@@ -49,7 +49,7 @@ void collect_steps(Run& run, const Violation& violation, const RecordStepsOption
 }
 
 std::string state_of(const World& world, NodeId node) {
-  const GroupNames inside(world.groups(), world.groups().of(node));
+  const GroupNames inside(world.groups(), world.groups().of(node), JsonUse::short_text);
   std::string out;
   JsonWriter writer(out, &inside);
   world.table(node).write_json(world.slot(node), writer);
@@ -138,7 +138,8 @@ std::string liveness_ending(const Violation& violation, const RunSpec& spec, Run
       out += " (the trace ends at " + format_seconds(violation.time.ns) + ")";
     }
   }
-  return out + "; pending: " + violation.pending;
+  out += "; pending: " + violation.pending;
+  return violation.diagnosis.empty() ? out : out + "; " + violation.diagnosis;
 }
 
 bool takes_part(NodeId node, const std::vector<TracedStep>& traced) {

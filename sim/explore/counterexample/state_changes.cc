@@ -33,6 +33,8 @@ JsonParts json_parts(std::string_view json) {
       ++depth;
     } else if (depth > 0) {
       depth -= c == '}' || c == ']' ? 1 : 0;
+    } else if (c == ' ' && at == begin) {
+      ++begin;
     } else if (c == ',' || c == ':' || c == '}' || c == ']') {
       if (at > begin) out.push_back(json.substr(begin, at - begin));
       begin = at + 1;
@@ -147,6 +149,7 @@ class StateDiff {
 
   std::string value_text(const std::string& path, std::string_view json) const {
     if (json == "null") return "none";
+    if (is_label(json)) return shortened(brief(json, 4 * limit_), limit_);
     std::string key = path.substr(path.find_last_of(".] ") + 1);
     std::erase_if(key, [](char c) { return c != '_' && (c < 'a' || c > 'z'); });
     const std::string member = "{\"" + key + "\":" + std::string(json) + "}";
@@ -228,7 +231,6 @@ std::string with_readable_numbers(std::string_view fields) {
     const std::string_view sign = fields.substr(end, fields.substr(end, 1) == "\\" ? 2 : 1);
     key = sign == "=" ? word : "";
     quoted = quoted != (sign == "\"");
-    if (!quoted && sign == "}" && out.ends_with(' ')) out.pop_back();
     out += sign;
     at = end + std::max<size_t>(sign.size(), 1);
   }

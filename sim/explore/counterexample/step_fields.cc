@@ -14,6 +14,7 @@ constexpr size_t kShortValue = 24;
 struct ScoredText {
   std::string text;
   int score = 0;
+  std::string fuller{};  // replaces `text` if there is room left
 };
 
 // Joins the parts with the highest scores that fit, in their given order.
@@ -28,13 +29,20 @@ std::string join_best(const std::vector<ScoredText>& parts, std::string_view sep
     chosen[i] = parts[i].text;
     used += chosen[i].size() + separator.size();
   }
+  for (const auto& [score, i] : order) {
+    const size_t with_fuller = used - chosen[i].size() + parts[i].fuller.size();
+    if (chosen[i].empty() || parts[i].fuller.empty() || with_fuller > room + separator.size())
+      continue;
+    chosen[i] = parts[i].fuller;
+    used = with_fuller;
+  }
   std::erase(chosen, "");
   return join(chosen, separator);
 }
 
 bool is_blank_value(std::string_view json) {
   return json == "0" || json == "false" || json == "null" || json == "[]" || json == "{}" ||
-         json == "\"\"";
+         json == "\"\"" || json == "\"none\"";
 }
 
 // Abbreviates each number that is too long to be anything but a hash: "#2484".
@@ -60,27 +68,44 @@ std::vector<JsonField> unwrapped_fields(std::string_view json) {
   return out;
 }
 
-// Returns "ballot={1 n2}" for a pair, and "entries=[2 items]" for a list that is too long.
-std::string field_text(const JsonField& field, size_t longest) {
-  const std::string key(field.key);
-  const auto value_text = [&](std::string_view json) {
-    return brief("{\"\":" + std::string(json) + "}", 4 * longest).substr(1);
-  };
-  const std::vector<JsonField> parts = json_fields(field.value);
-  std::string value = value_text(field.value);
-  if (parts.size() == 2 && value != "{}" && field.value.find_first_of("{[", 1) == value.npos) {
-    value = "{" + value_text(parts[0].value) + " " + value_text(parts[1].value) + "}";
+struct JsonLeaf {
+  std::string path;
+  JsonField field;
+};
+
+// Adds the members of nested records that are no records themselves.
+void add_json_leaves(const JsonField& field, const std::string& parent,
+                     std::vector<JsonLeaf>& out) {
+  constexpr size_t kLongestPath = 80;
+  const std::string path = parent + "." + std::string(field.key);
+  const std::vector<JsonField> members = json_fields(field.value);
+  if (members.empty() || path.size() > kLongestPath) return out.push_back({path, field});
+  for (const JsonField& member : members) add_json_leaves(member, path, out);
+}
+
+std::string type_of_event(const TraceEvent& event) {
+  if (event.kind == EventKind::fact) return std::string(event.fact.type->name);
+  return std::string(event.payload ? event.payload.name() : "");
+}
+
+// Returns "[2 items]" for a list that is too long.
+std::string leaf_text(std::string_view json, size_t room) {
+  const std::string text = brief_value(json, 4 * room);
+  if (text.size() > room && json.starts_with('['))
+    return "[" + count(json_length(json), "item") + "]";
+  return shortened(text, room);
+}
+
+// Returns "ballots loses t2" for an entry of a map that is too long to show, and otherwise "".
+std::string entry_change_text(const FieldChange& change) {
+  const size_t open = change.path.rfind('[');
+  if (!change.path.ends_with(']') || open == std::string::npos ||
+      (change.before != "none" && change.after != "none") ||
+      std::max(change.before.size(), change.after.size()) <= kShortValue) {
+    return "";
   }
-  if (value.size() > longest && field.value.starts_with('[')) {
-    value = "[" + count(json_length(field.value), "item") + "]";
-  } else if (value.size() > longest && !parts.empty()) {
-    const size_t end =
-        value.find_last_of(" {", std::min(longest, value.find_first_of("{[", 1)) - 1);
-    value = value.substr(0, end + 1) + "...}";
-  } else {
-    value = shortened(value, longest);
-  }
-  return single_line(key + "=" + value);
+  return change.path.substr(0, open) + (change.after == "none" ? " loses " : " gains ") +
+         change.path.substr(open + 1, change.path.size() - open - 2);
 }
 
 // Shallow fields say more than deep ones, and names such as roles more than times.
@@ -88,7 +113,9 @@ int score_of_change(const FieldChange& change) {
   const auto depth = std::count_if(change.path.begin(), change.path.end(),
                                    [](char c) { return c == '.' || c == '['; });
   const std::string& value = change.after.empty() ? change.before : change.after;
-  const bool is_number = value.find_first_of("-0123456789") == 0;
+  // A version, such as "v7", is a number too, but a ballot, such as "1.n2", is a name.
+  const bool is_number = value.find_first_of("-0123456789") == (value.starts_with('v') ? 1U : 0U) &&
+                         value.find(".n") == value.npos;
   const bool is_counter = value.size() < 7 && value.find_first_not_of("0123456789") == value.npos;
   return -2 * static_cast<int>(depth) - (value.size() > kShortValue ? 1 : 0) -
          (!is_number   ? 0
@@ -99,44 +126,89 @@ int score_of_change(const FieldChange& change) {
 }  // namespace
 
 std::string KeyFields::json_of(const TraceEvent& event) const {
-  const GroupNames inside = names_.inside(event.channel);
+  const GroupNames inside = names_.inside(event.channel, JsonUse::short_text);
   return event.kind == EventKind::fact ? to_json(event.fact, &inside)
                                        : to_json(event.payload, &inside);
 }
 
-void KeyFields::learn(const TraceEvent& delivery) {
-  const std::string json = json_of(delivery), type(delivery.payload.name());
+void KeyFields::learn(const TraceEvent& event) {
+  const std::string json = json_of(event), type = type_of_event(event);
   for (const JsonField& field : unwrapped_fields(json)) {
-    std::set<std::string>& seen = values_[{type, std::string(field.key)}];
-    if (seen.size() < 2) seen.emplace(field.value);
+    std::vector<JsonLeaf> leaves{{std::string(field.key), field}};
+    add_json_leaves(field, "", leaves);
+    for (const JsonLeaf& leaf : leaves) {
+      std::set<std::string>& seen = values_[{type, leaf.path}];
+      if (seen.size() < 2) seen.emplace(leaf.field.value);
+    }
   }
 }
 
+bool KeyFields::varies(const std::string& type, const std::string& path) const {
+  const auto seen = values_.find({type, path});
+  return seen != values_.end() && seen->second.size() > 1;
+}
+
+// A record that is too long keeps the members that distinguish it from the others in the run.
+std::string KeyFields::value_text(const std::string& type, const JsonField& field,
+                                  size_t room) const {
+  if (!field.value.starts_with('{')) return leaf_text(field.value, room);
+  std::string whole = brief_value(field.value, room);
+  if (whole.size() <= room && whole != "{}") return whole;
+  std::vector<JsonLeaf> leaves;
+  add_json_leaves(field, "", leaves);
+  std::vector<ScoredText> parts;
+  for (const auto& [path, leaf] : leaves) {
+    const bool differs = varies(type, path), is_blank = is_blank_value(leaf.value);
+    if ((is_blank && !differs) || leaf.value == "{}" || names_a_hash(leaf.key)) continue;
+    parts.push_back(
+        {std::string(leaf.key) + "=" + leaf_text(leaf.value, kShortValue), differs ? 1 : 0});
+  }
+  if (parts.empty()) return whole;
+  const auto best = std::max_element(
+      parts.begin(), parts.end(), [](const auto& a, const auto& b) { return a.score < b.score; });
+  const std::string shown = join_best(parts, " ", std::max(best->text.size(), room - 6));
+  return "{" + shown + (shown == join_best(parts, " ", ~uint32_t{0}) ? "}" : " ...}");
+}
+
+std::string KeyFields::summary_of(const TraceEvent& event) const {
+  const std::string json = json_of(event);
+  const std::vector<JsonField> fields = json_fields(json);
+  const bool wraps =
+      fields.size() == 1 && event.kind != EventKind::fact && fields[0].value.find(' ') != json.npos;
+  const std::string_view value = wraps ? fields[0].value : std::string_view(json);
+  return is_label(value) ? single_line(brief(value, std::string::npos)) : "";
+}
+
 std::string KeyFields::of(const TraceEvent& event, size_t room) const {
-  const std::string json = json_of(event), type(event.payload ? event.payload.name() : "");
+  const std::string json = json_of(event), type = type_of_event(event);
   const std::string sender = event.peer.valid() ? to_json(names_.node(event.peer)) : "";
   std::vector<ScoredText> parts;
   std::string_view previous;
   const bool is_wrapped = json_fields(json).size() == 1;
   for (const JsonField& field : unwrapped_fields(json)) {
-    const auto seen = values_.find({type, std::string(field.key)});
-    const bool varies = seen != values_.end() && seen->second.size() > 1;
+    const std::string key(field.key);
+    const bool differs = varies(type, key);
     const bool repeats = std::exchange(previous, field.value) == field.value;
-    const bool is_blank = is_blank_value(field.value);
+    const bool is_blank =
+        is_blank_value(field.value) || brief_value(field.value, kShortValue) == "{}";
     const bool is_number = field.value.find_first_of("-0123456789") == 0;
     const bool is_data = field.key == "key" || field.key == "value";
     if (is_wrapped && repeats && !is_data) continue;
-    std::string text = field_text(field, std::max(kShortValue, room / 2));
-    if (!verbatim_) {
-      const bool is_absent = is_blank && !is_number && field.value != "false" && !varies;
-      if (names_a_hash(field.key) || field.value == sender || is_absent) continue;
-      text = with_short_hashes(with_readable_numbers(text));
-    }
+    const bool is_absent =
+        field.value == "\"none\"" || (is_blank && !is_number && field.value != "false" && !differs);
+    if (!verbatim_ && (names_a_hash(key) || field.value == sender || is_absent)) continue;
+    const auto text_in = [&](size_t longest) {
+      const std::string text =
+          single_line(key + "=" + value_text(type, field, std::max(kShortValue, longest)));
+      return verbatim_ ? text : with_short_hashes(with_readable_numbers(text));
+    };
     // The first field usually identifies the message, and a flag or a list gives its outcome.
-    const bool is_outcome = !is_number && (varies || !is_blank) && field.value[0] != '{';
-    const int score = (parts.empty() ? 4 : 0) + (varies ? 2 : 0) + (is_blank ? 0 : 2) +
+    const bool is_time = is_label(field.value) && parse_duration(brief(field.value, kShortValue));
+    const bool is_outcome =
+        !is_number && !is_time && (differs || !is_blank) && field.value[0] != '{';
+    const int score = (parts.empty() ? 4 : 0) + (differs ? 2 : 0) + (is_blank ? 0 : 2) +
                       (is_outcome || is_data ? 3 : 0) - (repeats ? 1 : 0);
-    parts.push_back({std::move(text), score});
+    parts.push_back({text_in(room / 2), score, text_in(room)});
   }
   return join_best(parts, " ", room);
 }
@@ -147,6 +219,10 @@ std::string key_changes(const std::vector<FieldChange>& changes, size_t room) {
   std::vector<ScoredText> parts;
   for (FieldChange change : changes) {
     if (names_a_hash(change.path)) continue;
+    if (std::string entry = entry_change_text(change); !entry.empty()) {
+      parts.push_back({std::move(entry), 0});
+      continue;
+    }
     const int score = score_of_change(change);
     for (std::string* value : {&change.before, &change.after}) {
       *value = shortened(with_short_hashes(*value), kShortValue);

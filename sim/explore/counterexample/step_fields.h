@@ -20,17 +20,21 @@ class KeyFields {
   // `verbatim`: none is taken for a hash or a time.
   KeyFields(const Names& names, bool verbatim) : names_(names), verbatim_(verbatim) {}
 
-  // Notes the fields of a delivered message, to find those that differ between messages of a type.
-  void learn(const TraceEvent& delivery);
+  // Notes the fields of a delivery or a fact, to find those that differ within its type.
+  void learn(const TraceEvent& event);
+  // Returns the protocol's own summary of a delivery or a fact, or "".
+  std::string summary_of(const TraceEvent& event) const;
   // Returns the most informative fields of a delivery or a fact that fit into `room` bytes.
   std::string of(const TraceEvent& event, size_t room) const;
 
  private:
   std::string json_of(const TraceEvent& event) const;
+  bool varies(const std::string& type, const std::string& path) const;
+  std::string value_text(const std::string& type, const JsonField& field, size_t room) const;
 
   const Names& names_;
   bool verbatim_;
-  std::map<std::pair<std::string, std::string>, std::set<std::string>> values_;  // by type and key
+  std::map<std::pair<std::string, std::string>, std::set<std::string>> values_;  // by type and path
 };
 
 // Returns whether the change is that of a number, of a nested field or of a long value.

@@ -29,6 +29,7 @@ class StepSummariser {
   void learn(const TracedStep& step) {
     if (step.trigger.kind == EventKind::deliver) fields_.learn(step.trigger);
     for (const TraceEvent& event : step.effects) {
+      if (event.kind == EventKind::fact) fields_.learn(event);
       has_sentences_ = has_sentences_ || (event.kind == EventKind::fact && has_sentence(event));
     }
   }
@@ -48,10 +49,12 @@ class StepSummariser {
       }
       reports.erase(reports.begin());
     }
+    const bool is_summarised =
+        kind == EventKind::deliver && !out.highlighted && !fields_.summary_of(step.trigger).empty();
     // A restart matters for the state that it loses.
     const bool restarts = kind == EventKind::start;
     if (step.numbered && names_.groups().is_server(step.trigger.node) &&
-        (!has_meaning || restarts)) {
+        ((!has_meaning && !is_summarised) || restarts)) {
       std::vector<FieldChange> shown = out.changes;
       const bool is_key_step = out.highlighted && kind != EventKind::timer && !step.in_cycle;
       if (has_sentences_ && !restarts && !is_key_step && !is_last)
@@ -73,7 +76,10 @@ class StepSummariser {
  private:
   std::string headline_of(const TracedStep& step, bool is_last, const NumberedStep& worded) const {
     if (worded.kind != EventKind::deliver) return worded.text;
-    const size_t width = is_last || programs_ ? kSummaryWidth * 7 / 4 : kSummaryWidth;
+    const std::string summary = fields_.summary_of(step.trigger);
+    if (!summary.empty()) return shortened(worded.text + ": " + summary, kSummaryWidth * 7 / 4);
+    const size_t width =
+        is_last || step.is_witness || programs_ ? kSummaryWidth * 7 / 4 : kSummaryWidth;
     const size_t room = width - std::min(width, worded.text.size() + 2);
     const std::string fields = fields_.of(step.trigger, room);
     return fields.empty() ? worded.text : worded.text + ": " + fields;
@@ -88,6 +94,8 @@ class StepSummariser {
       if (chosen.contains(event.number)) return;
       StepReport report = report_of(event);
       if (event.kind == EventKind::fact) report.fact = event.fact.type->name;
+      const auto is_same = [&](const auto& other) { return other.second.text == report.text; };
+      if (room != ~size_t{0} && std::any_of(chosen.begin(), chosen.end(), is_same)) return;
       if (used > 0 && used + report.text.size() > room) return;
       used += report.text.size() + 2;
       chosen.emplace(event.number, std::move(report));
@@ -127,8 +135,12 @@ class StepSummariser {
               shortened(single_line(text), 3 * kSummaryWidth)};
     }
     std::string text = names_.node(event.node) + " ";
+    const std::string summary = fields_.summary_of(event);
+    if (!summary.empty()) return {"fact", shortened(text + summary, 3 * kSummaryWidth)};
     text += event.fact.type->name;
-    const size_t room = kSummaryWidth - std::min(kSummaryWidth, text.size() + 1);
+    const bool is_checked = is_witness(violation_, event) || event.number == violation_.event;
+    const size_t width = is_checked ? 2 * kSummaryWidth : kSummaryWidth;
+    const size_t room = width - std::min(width, text.size() + 1);
     const std::string fields = fields_.of(event, room);
     return {"fact", fields.empty() ? text : text + " " + fields};
   }

@@ -16,7 +16,7 @@ constexpr size_t kFirstReports = 4, kLastReports = 8;
 std::string drop_remark(const TraceEvent& drop) {
   if (drop.kind == EventKind::send) return " (never delivered)";
   const auto cause = static_cast<DropCause>(drop.detail);
-  return cause == DropCause::loss ? "" : " (" + words(enum_name(cause)) + ")";
+  return cause == DropCause::loss ? "" : " (" + drop_cause_text(drop) + ")";
 }
 
 class StepWording {
@@ -143,7 +143,8 @@ std::vector<std::string> word_drops(std::vector<TraceEvent> drops, const std::st
     std::erase_if(drops, [&](const TraceEvent& drop) {
       const bool alike = drop.payload.name() == first.payload.name() && drop.kind == first.kind &&
                          drop.detail == first.detail && drop.peer == first.peer;
-      if (alike) receivers.push_back(drop.node);
+      if (alike && std::find(receivers.begin(), receivers.end(), drop.node) == receivers.end())
+        receivers.push_back(drop.node);
       return alike;
     });
     const std::string sender = names.node(first.peer);

@@ -22,7 +22,7 @@ constexpr std::string_view kLostWrite = "lost_write";  // what another fault has
 StorySize size_of(const RunResult& result, uint32_t servers) {
   StorySize out;
   out.events = result.events;
-  out.faults = result.messages.lost + result.messages.duplicated;
+  out.faults = out.message_faults = result.messages.lost + result.messages.duplicated;
   for (const auto& [kind, times] : result.faults) {
     if (kind != kLostWrite && !is_disk_effect(kind)) out.faults += times;
   }

@@ -82,7 +82,9 @@ class WitnessSearch {
         for (const TraceEvent* event : events) feed(*event, *property, report);
         if (report.violations().empty()) property->finish(report);
         for (const Violation& found : report.violations()) {
-          same = same || (found.event == violation_.event && found.reason == violation_.reason);
+          const std::string& more = violation_.diagnosis;
+          same = same || (found.event == violation_.event &&
+                          found.reason + (more.empty() ? "" : "; ") + more == violation_.reason);
         }
       });
     } catch (const std::exception&) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/json_writer.h"
 #include "sim/base/strings.h"
 
 namespace ordain {
@@ -14,6 +15,28 @@ bool is_word(std::string_view text) {
   return !text.empty() && letter(text[0]) && std::all_of(text.begin(), text.end(), [&](char c) {
     return letter(c) || (c >= '0' && c <= '9') || c == '_' || c == '.' || c == '-';
   });
+}
+
+// The values of programs may have blanks between their tokens.
+std::string without_json_blanks(std::string_view json) {
+  std::string out;
+  for (size_t at = 0; at < json.size(); ++at) {
+    const size_t last = json[at] == '"' ? closing_quote(json, at) : at;
+    if (json[at] != ' ') out += json.substr(at, last - at + 1);
+    at = last;
+  }
+  return out;
+}
+
+// Parentheses keep the words of a label together, unless it has brackets of its own.
+std::string label_text(std::string_view escaped, bool is_alone) {
+  std::string out;
+  for (size_t at = kLabelMark.size(); at < escaped.size(); ++at) {
+    if (escaped.substr(at, 2) == "\\\"" || escaped.substr(at, 2) == "\\\\") ++at;
+    out += escaped[at];
+  }
+  const bool is_one = is_alone || out.find(' ') == out.npos || out.find_first_of("([{<") == 0;
+  return is_one ? out : "(" + out + ")";
 }
 
 // The end of a list of nothing but words that starts at `from`, past its bracket; 0: it is none.
@@ -49,6 +72,7 @@ std::pair<std::string, size_t> token(std::string_view json, size_t from) {
     const size_t end = std::min(closing_quote(json, from) + 1, json.size());
     const std::string_view text = json.substr(from + 1, end - from - 2);
     if (end < json.size() && json[end] == ':') return {std::string(text) + '=', end + 1};
+    if (text.starts_with(kLabelMark)) return {label_text(text, from == 0), end};
     return {std::string(is_word(text) ? text : json.substr(from, end - from)), end};
   }
   if (const size_t end = json[from] == '[' ? set_end(json, from) : 0; end > 0) {
@@ -65,6 +89,8 @@ std::pair<std::string, size_t> token(std::string_view json, size_t from) {
 }  // namespace
 
 std::string brief(std::string_view json, size_t limit) {
+  const std::string compact = without_json_blanks(json);
+  json = compact;
   if (json.size() >= 2 && json.front() == '{') json = json.substr(1, json.size() - 2);
   std::string out;
   int inside = 0;  // so many objects
@@ -73,6 +99,7 @@ std::string brief(std::string_view json, size_t limit) {
       ++i;
     } else if (json[i] == '}' || json[i] == ']') {
       inside -= json[i] == '}';
+      if (out.ends_with(' ')) out.pop_back();
       out += json[i++];
       if (inside > 0 && out.ends_with("={}"))
         out.resize(out.find_last_of(" {[", out.size() - 4) + 1);
@@ -91,6 +118,14 @@ std::string brief(std::string_view json, size_t limit) {
   size_t cut = limit;
   while (cut > 0 && (static_cast<unsigned char>(out[cut]) & 0xC0) == 0x80) --cut;  // UTF-8
   return out.substr(0, cut) + "...";
+}
+
+std::string brief_value(std::string_view json, size_t limit) {
+  return brief("{\"\":" + std::string(json) + "}", limit + 1).substr(1);
+}
+
+bool is_label(std::string_view json) {
+  return json.starts_with('"') && json.substr(1).starts_with(kLabelMark);
 }
 
 }  // namespace ordain

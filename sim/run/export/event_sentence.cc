@@ -169,7 +169,7 @@ std::string message_sentence(const TraceEvent& event, const Names& names) {
       return to + " receives " + (event.b == 1 ? "a duplicate " : "") + type + " from " + from;
     case EventKind::drop:
       return message + " is lost" +
-             (cause == DropCause::loss ? "" : " (" + words(enum_name(cause)) + ")");
+             (cause == DropCause::loss ? "" : " (" + drop_cause_text(event) + ")");
     case EventKind::duplicate:
       return message + " is duplicated";
     case EventKind::corrupt:

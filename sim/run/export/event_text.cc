@@ -2,12 +2,14 @@
 
 #include <algorithm>
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/base/utf8.h"
 #include "sim/check/named_call.h"
 #include "sim/core/vector_clock.h"
 #include "sim/run/export/brief.h"
 #include "sim/run/export/event_sentence.h"
+#include "sim/world/liveness_stop.h"
 
 namespace ordain {
 namespace {
@@ -60,8 +62,7 @@ std::string message_text(const TraceEvent& event, const Names& names) {
       return with_payload("deliver " + message_name(event) + " from " + names.node(event.peer),
                           event, names);
     case EventKind::drop:
-      return "drop " + message_on_link(event, names) + " (" +
-             words(enum_name(static_cast<DropCause>(event.detail))) + ")";
+      return "drop " + message_on_link(event, names) + " (" + drop_cause_text(event) + ")";
     default:
       return std::string(enum_name(event.kind)) + " " + message_on_link(event, names);
   }
@@ -71,11 +72,15 @@ std::string message_text(const TraceEvent& event, const Names& names) {
 std::string fact_text(const TraceEvent& event, const Names& names) {
   const Fact& fact = event.fact;
   if (fact.type == nullptr) return "fact";
-  const GroupNames inside = names.inside(event.channel);
-  std::string fields = brief(to_json(fact, &inside), std::string::npos);
-  // A field holds one word: what is written as a list is a set, an empty one, too.
-  std::replace(fields.begin(), fields.end(), '[', '{');
-  std::replace(fields.begin(), fields.end(), ']', '}');
+  const GroupNames inside = names.inside(event.channel, JsonUse::text);
+  std::string json = to_json(fact, &inside);
+  // A native fact has no lists, so an empty one is a set.
+  for (size_t at = 0; at < json.size(); ++at) {
+    if (json[at] != '"') continue;
+    at = closing_quote(json, at);
+    if (at < json.size() && json.compare(at, 4, "\":[]") == 0) json.replace(at + 2, 2, "{}");
+  }
+  const std::string fields = brief(json, std::string::npos);
   return std::string(fact.type->name) + (fields.empty() ? "" : " ") + fields;
 }
 
@@ -114,31 +119,17 @@ std::string words(std::string_view snake_name) {
 
 std::string payload_text(const TraceEvent& event, const Names& names, size_t limit) {
   if (!event.payload) return "";
-  const GroupNames inside = names.inside(event.channel);
+  const GroupNames inside = names.inside(event.channel, JsonUse::text);
   return brief(to_json(event.payload, &inside), limit);
 }
 
 namespace {
 
-// " k1: nil, k2 = 7": what it reads, then what it writes.
 std::string call_text(const Payload& body) {
   constexpr size_t kLongest = 60;
   if (!body) return "";
   const std::string fields = brief(to_json(body), kLongest);
   return " " + std::string(body.name()) + (fields.empty() ? "" : ": " + fields);
-}
-
-std::string transaction_text(const Payload& transaction) {
-  if (!transaction.is<Transaction>()) return "";
-  std::string out;
-  for (const TransactionPart& part : transaction.as<Transaction>()) {
-    out += (out.empty() ? " k" : ", k") + std::to_string(part.key);
-    out += part.kind == PartKind::write                   ? " = "
-           : part.kind != PartKind::add || part.value < 0 ? ": "
-                                                          : ": +";
-    out += part.has_value ? std::to_string(part.value) : "nil";
-  }
-  return out;
 }
 
 }  // namespace
@@ -195,6 +186,13 @@ std::string fault_name_text(const TraceEvent& event) {
   return (event.note->ends ? " (end of \"" : " (\"") + name + "\")";
 }
 
+std::string drop_cause_text(const TraceEvent& drop) {
+  if (drop.note && drop.note->strike == kLivenessStopId) {
+    return drop.note->from.empty() ? "receiver stopped" : "sender stopped";
+  }
+  return words(enum_name(static_cast<DropCause>(drop.detail)));
+}
+
 bool is_wipe(const TraceEvent& event) {
   return event.kind == EventKind::disk_fault && event.b == 1 &&
          static_cast<DiskFault>(event.detail) == DiskFault::lost_write;
@@ -224,7 +222,8 @@ std::string operation_text(const OpEvent& op) {
     case Function::erase:
       return name + key;
     case Function::txn:
-      return name + transaction_text(op.body);
+      if (!op.body.is<Transaction>()) return "txn";
+      return name + " " + transaction_text(op.body.as<Transaction>(), op.phase == OpPhase::ok);
     case Function::call:
       return name + call_text(op.body);
     default:

@@ -89,7 +89,7 @@ class Diagram {
     const bool dropped = event.kind == EventKind::drop;
     std::string text(event.payload ? event.payload.name() : "message");
     if (dropped) {
-      text += " dropped, " + words(enum_name(static_cast<DropCause>(event.detail)));
+      text += " dropped, " + drop_cause_text(event);
     } else {
       text += " " + payload_text(event, run_.names, kLabelBytes);
     }

@@ -16,7 +16,7 @@ std::string fate_text(const RecordedRun& run, const MessageFates& fates, uint32_
   if (end == MessageFates::kNone) return " (still in flight)";
   const TraceEvent& event = run.events[end];
   if (event.kind != EventKind::drop) return "";
-  return " (dropped: " + words(enum_name(static_cast<DropCause>(event.detail))) + ")";
+  return " (dropped: " + drop_cause_text(event) + ")";
 }
 
 // The violations by the event that shows each: ShiViz knows only events of hosts, so that is the

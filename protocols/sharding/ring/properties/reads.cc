@@ -17,9 +17,13 @@ void violated(std::string_view property, std::string reason, const OpRecord& at,
 void ReadsSeeWrites::judge(const Reading& reading, const OpRecord& record, Report& report) {
   for (const int64_t due : reading.due) {
     if (causality.any_covers(reading.found, due)) continue;
+    std::string found;
+    for (const int64_t value : reading.found)
+      found += (found.empty() ? "" : ", ") + std::to_string(value);
     violated(name(),
              "a read misses " + text(due, record.op.key) +
-                 ", which was acknowledged before the read began",
+                 ", which was acknowledged before the read began; it returns " +
+                 (found.empty() ? "nothing" : found),
              record, report);
   }
 }
