@@ -152,10 +152,15 @@ bool KeyFields::varies(const std::string& type, const std::string& path) const {
 std::string KeyFields::value_text(const std::string& type, const JsonField& field,
                                   size_t room) const {
   if (!field.value.starts_with('{')) return leaf_text(field.value, room);
-  std::string whole = brief_value(field.value, room);
-  if (whole.size() <= room && whole != "{}") return whole;
   std::vector<JsonLeaf> leaves;
   add_json_leaves(field, "", leaves);
+  const auto is_hidden = [&](const JsonLeaf& leaf) {  // by brief()
+    return (leaf.field.value == "0" || leaf.field.value == "false") && varies(type, leaf.path);
+  };
+  std::string whole = brief_value(field.value, room);
+  if (whole.size() <= room && whole != "{}" &&
+      std::none_of(leaves.begin(), leaves.end(), is_hidden))
+    return whole;
   std::vector<ScoredText> parts;
   for (const auto& [path, leaf] : leaves) {
     const bool differs = varies(type, path), is_blank = is_blank_value(leaf.value);

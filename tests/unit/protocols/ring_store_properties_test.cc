@@ -73,7 +73,8 @@ TEST(RingStoreReadsSeeWrites, AReadThatMissesAnAcknowledgedWriteBreaksIt) {
   Told<ReadsSeeWrites> told;
   EXPECT_FALSE(told.write(c1, 10).read(c2, {10}).broken());
   told.write(c1, 11).read(c2, {10});
-  EXPECT_EQ(told.reason(), "a read misses k7 = 11, which was acknowledged before the read began");
+  EXPECT_EQ(told.reason(),
+            "a read misses k7 = 11, which was acknowledged before the read began; it returns 10");
 }
 
 TEST(RingStoreReadsSeeWrites, ASuccessorIsAsGoodAndSoIsOneThatNobodyHasAcknowledged) {

@@ -53,6 +53,9 @@
 //       Returns true if a delay alone can violate it. Its failures are then not shrunk by steps.
 //   void finish(Report&)
 //       Runs at the end of the run.
+//   std::string diagnose_violation(const FinalState&) const
+//       Returns a clause for the reason, from the nodes' states right after a fact or operation has
+//       violated it, or at its liveness deadline: the values behind two hashes, or who is waiting.
 //
 // STATE INVARIANTS
 //
@@ -86,6 +89,7 @@
 #include <ordain/state.h>
 
 #include "sim/check/by_node.h"
+#include "sim/check/final_state.h"
 #include "sim/check/hears.h"
 #include "sim/check/node_states.h"
 // IWYU pragma: end_exports

@@ -1,0 +1,93 @@
+#include <gtest/gtest.h>
+
+#include "sim/explore/counterexample/step_fields.h"
+#include "sim/run/export/brief.h"
+#include "sim/run/export/event_text.h"
+
+// A user's protocol, outside Ordain's namespace.
+namespace ticketing {
+
+using Ticket = ordain::Id<struct TicketTag, uint64_t>;
+inline std::string display_name(Ticket ticket) {
+  return "ticket" + std::to_string(ticket.value >> 16);
+}
+
+struct Seat {
+  uint64_t epoch = 0, department = 0, position = 0;
+  BOOST_DESCRIBE_CLASS(Seat, (), (epoch, department, position), (), ())
+};
+struct Booking {
+  Seat seat;
+  BOOST_DESCRIBE_CLASS(Booking, (), (seat), (), ())
+};
+struct Offer {
+  Ticket ticket;
+  Booking value;
+  std::vector<uint64_t> epoch;
+  BOOST_DESCRIBE_CLASS(Offer, (), (ticket, value, epoch), (), ())
+};
+inline std::string display_number(const Offer* /*owner*/, std::string_view field, uint64_t number) {
+  return field == "epoch" ? "e" + std::to_string(number) : "";
+}
+
+struct Sold {
+  Ticket ticket;
+  BOOST_DESCRIBE_CLASS(Sold, (), (ticket), (), ())
+};
+inline std::string display_summary(const Sold& sold) {
+  return "sells \"" + display_name(sold.ticket) + "\" to n3";
+}
+
+}  // namespace ticketing
+
+namespace ordain::test {
+namespace {
+
+Names ticket_office() { return {2, {}}; }
+
+TraceEvent offer_of_position(uint64_t position) {
+  TraceEvent event;
+  event.kind = EventKind::deliver;
+  event.payload =
+      Payload::make(ticketing::Offer{ticketing::Ticket(65536), {{7, 8, position}}, {9}});
+  return event;
+}
+
+TEST(DisplayNames, ApplyToTextButNotToJson) {
+  const Names names = ticket_office();
+  const TraceEvent offer = offer_of_position(0);
+  EXPECT_EQ(payload_text(offer, names),
+            "ticket=ticket1 value={seat={epoch=7 department=8}} epoch=[e9]");
+  const GroupNames inside = names.inside(0);
+  EXPECT_EQ(to_json(offer.payload, &inside),
+            R"({"ticket":65536,"value":{"seat":{"epoch":7,"department":8,"position":0}},)"
+            R"("epoch":[9]})");
+}
+
+TEST(DisplayNames, ASummaryAppliesOnlyToTheShortForm) {
+  const Names names = ticket_office();
+  TraceEvent sold;
+  sold.kind = EventKind::fact;
+  sold.fact = Fact::of(ticketing::Sold{ticketing::Ticket(131072)});
+  EXPECT_EQ(event_text(sold, names), "sold ticket=ticket2");
+  EXPECT_EQ(KeyFields(names, false).summary_of(sold), "sells \"ticket2\" to c1");
+}
+
+TEST(DisplayNames, ALongRecordKeepsTheMemberThatDiffers) {
+  const Names names = ticket_office();
+  KeyFields fields(names, false);
+  for (const uint64_t position : {0, 5}) fields.learn(offer_of_position(position));
+  for (const uint64_t position : {0, 5}) {
+    const std::string text = fields.of(offer_of_position(position), 48);
+    EXPECT_NE(text.find("position=" + std::to_string(position)), text.npos) << text;
+  }
+}
+
+TEST(DisplayNames, BlanksInAProgramsJsonGarbleNothing) {
+  const std::string json = R"({"output": [["a", 5], ["b c", 8]], "by": {"k": "[\"q\"]"}})";
+  EXPECT_EQ(brief(json, 200), R"(output=[[a 5] ["b c" 8]] by={k="[\"q\"]"})");
+  EXPECT_EQ(json_fields(json).at(1).key, "by");
+}
+
+}  // namespace
+}  // namespace ordain::test
