@@ -7,13 +7,13 @@
 #include "sim/base/text.h"
 #include "sim/core/output.h"
 #include "sim/disk/disk_effect.h"
-#include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/tally.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/run/export/event_sentence.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
 #include "tools/programs/diagrams.h"
+#include "tools/programs/node_logs.h"
 #include "tools/programs/store_files.h"
 
 namespace ordain::programs {
@@ -43,10 +43,10 @@ class TestObserver {
     if (!is_cluster_ && !results_.path().empty()) diagram_.take(event, *names_);
     if (collector_.figures().has_faults && is_notable(event)) faults_.push_back(event);
     if (event.kind == EventKind::send) count_message(event);
-    if (event.kind == EventKind::log) add_log_line(event);
-    if (is_cluster_ && event.node.valid() && is_notable(event)) {
-      append_line(event, "ordain: " + event_sentence(event, *names_));
-    }
+    if (event.kind == EventKind::log) add_remark(event);
+    if (results_.path().empty()) return;
+    const std::string line = node_log_line(event, *names_);
+    if (!line.empty()) results_.append_log(names_->node(event.node), line);
   }
 
   // Adds the likely cause to the reason of a run that has reached its limit of events.
@@ -95,14 +95,8 @@ class TestObserver {
     if (sent_.size() < kMostMessageTypes || sent_.contains(type)) ++sent_[type];
   }
 
-  void append_line(const TraceEvent& event, const std::string& line) {
-    results_.append_log(names_->node(event.node), line + "\n",
-                        is_cluster_ ? std::optional(event.time) : std::nullopt);
-  }
-
-  void add_log_line(const TraceEvent& event) {
+  void add_remark(const TraceEvent& event) {
     const auto& line = event.payload.as<LogLine>();
-    append_line(event, line.text);
     // The timeline has the remarks about files.
     const bool is_listed = line.remark == Remark::refusal || line.remark == Remark::warning;
     if (!is_listed || remarked_.size() == kMostRemarks) return;
@@ -194,6 +188,19 @@ api::RunOutcome run_keeping_history(const Registry& registry, const PreparedRun&
   }
 }
 
+void finish_test(const Registry& registry, const Scenario& scenario, TestObserver& observer,
+                 ResultsFolder& results, TestRun& out) {
+  const api::RunOutcome& run = out.run;
+  out.figures = observer.figures();
+  for (const char* harmless : {kDiskError, kStuckWrite}) {
+    out.figures.data_losses -= count_of_effect(run.result.faults, harmless);
+  }
+  out.statistics = maelstrom::statistics(run.scenario.group().plan.workload, run.result.history);
+  results.append("scenario.json", text_with_seed(scenario));
+  observer.write_history(registry, run);
+  observer.write_diagrams(run);
+}
+
 // Only the first violation gets a repro, whether or not the scenario expects it.
 CampaignOutcome tally_of(const TestRun& test) {
   RunSummary run = summarize(test.run.scenario, test.run.result);
@@ -228,34 +235,36 @@ TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOpt
   if (stack && run.result.verdict != Verdict::pass) out.stacks.push_back(*stack);
   observer.explain_limit(run, prepared.scenario.limits);
   on_result(out);
-  out.figures = observer.figures();
-  for (const char* harmless : {kDiskError, kStuckWrite}) {
-    out.figures.data_losses -= count_of_effect(run.result.faults, harmless);
-  }
-  out.statistics = maelstrom::statistics(plan.workload, run.result.history);
-  results.append("scenario.json", text_with_seed(scenario));
-  observer.write_history(registry, run);
-  observer.write_diagrams(run);
+  finish_test(registry, scenario, observer, results, out);
   return out;
 }
 
-void add_campaign_stacks(const Registry& registry, const api::FuzzOutcome& campaign,
-                         TestRun& test) {
-  constexpr size_t kMostReruns = 4;
-  std::set<uint64_t> seeds{test.run.result.seed};
-  for (const api::SavedFailure& saved : campaign.failures) {
-    if (seeds.size() > kMostReruns || !has_any_debugger()) return;
-    const RunSummary& first = saved.failure.first;
-    const bool may_have_stack =
-        saved.failure.violation.property == "no_crash" || first.verdict == Verdict::undecided;
-    if (!may_have_stack || !seeds.insert(first.seed()).second) continue;
-    const RunSpec spec =
-        api::prepare(registry, with_choices(campaign.scenarios.front().scenario, registry, first))
-            .spec;
-    if (auto stack = with_stack(first.seed(), [&] { run(spec, first.seed()); })) {
-      test.stacks.push_back(std::move(*stack));
+RunWatch watch_test(const Registry& registry, const Scenario& scenario,
+                    const api::RunOptions& options, ResultsFolder& results,
+                    const std::function<void(TestRun&)>& on_pass) {
+  const auto prepared = std::make_shared<const PreparedRun>(api::prepare(registry, scenario));
+  const auto test = std::make_shared<TestRun>(
+      TestRun{{prepared->scenario, {}, Names(make_cast(prepared->spec))}});
+  const auto observer =
+      std::make_shared<TestObserver>(prepared->scenario.group().plan, results, *test);
+  RunWatch watch;
+  watch.keep_history = true;
+  watch.on_event = [=](const TraceEvent& event, const Scenario& /*drawn*/) {
+    if (event.number == 0) {
+      options.on_start(test->run.names);
+      observer->start(test->run.names);
     }
-  }
+    observer->take(event);
+    options.on_event(event);
+  };
+  watch.on_end = [=, &registry, &results](const RunResult& result) {
+    if (result.verdict != Verdict::pass) return;
+    test->run.result = result;
+    api::set_conclusion(test->run, conclude(prepared->scenario, result));
+    finish_test(registry, scenario, *observer, results, *test);
+    on_pass(*test);
+  };
+  return watch;
 }
 
 void save_violation(const Registry& registry, TestRun& test, const api::ReproOptions& repros) {

@@ -8,6 +8,7 @@
 
 #include "protocols/maelstrom/statistics.h"
 #include "sim/base/json_writer.h"
+#include "sim/explore/campaign/watched_run.h"
 #include "tools/programs/debuggers.h"
 #include "tools/programs/results_folder.h"
 #include "tools/programs/run_figures.h"
@@ -24,7 +25,7 @@ struct TestRun {
   // The distinct remarks that Ordain has added to the nodes' logs, such as refused system calls.
   std::vector<std::string> remarks{};
   RunFigures figures{};
-  std::vector<NodeStack> stacks{};  // the run's own, and those of add_campaign_stacks()
+  std::vector<NodeStack> stacks{};  // the run's own, and those of a campaign's other failures
   api::SavedFailure saved{};        // of a single test
   report::RunPlots plots{};
 
@@ -39,8 +40,11 @@ struct TestRun {
 TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOptions options,
                  ResultsFolder& results, const std::function<void(TestRun&)>& on_result);
 
-// Adds the stacks of a few more crashes and undecided runs, by running their first seeds again.
-void add_campaign_stacks(const Registry& registry, const api::FuzzOutcome& campaign, TestRun& test);
+// Does the same for the scenario's seed while a campaign runs it, with the callbacks of `options`.
+// It completes the files, and calls `on_pass`, only if the run passes.
+RunWatch watch_test(const Registry& registry, const Scenario& scenario,
+                    const api::RunOptions& options, ResultsFolder& results,
+                    const std::function<void(TestRun&)>& on_pass);
 
 // These two do for a single test what a campaign does for its failures. The first saves a
 // violation as it was found. The second verifies and shrinks it, and throws Interrupted.
