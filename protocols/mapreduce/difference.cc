@@ -20,7 +20,7 @@ std::string first_few(std::vector<std::string> items) {
   constexpr size_t kShown = 3;
   const size_t more = items.size() - std::min(items.size(), kShown);
   items.resize(items.size() - more);
-  return join(items, ", ") + (more == 0 ? "" : " and " + std::to_string(more) + " more");
+  return ordain::join(items, ", ") + (more == 0 ? "" : " and " + std::to_string(more) + " more");
 }
 
 std::vector<std::string_view> result_lines(std::string_view text) {
@@ -50,7 +50,7 @@ std::string difference_of_lines(std::string_view actual, std::string_view expect
   if (!missing.empty()) parts.push_back("missing: " + first_few(missing));
   if (!duplicated.empty()) parts.push_back("duplicated: " + first_few(duplicated));
   if (!unexpected.empty()) parts.push_back("unexpected: " + first_few(unexpected));
-  if (!parts.empty() || found == wanted) return join(parts, "; ");
+  if (!parts.empty() || found == wanted) return ordain::join(parts, "; ");
   const auto [early, late] = std::mismatch(found.begin(), found.end(), wanted.begin());
   return "the order is wrong: " + quoted_element(*early) + " comes before " + quoted_element(*late);
 }

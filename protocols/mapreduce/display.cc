@@ -27,6 +27,9 @@ std::string task_name(Kind kind, uint32_t task) {
 }
 
 std::string display_number(const void* /*owner*/, std::string_view field, uint64_t number) {
+  for (const char* name : {"parent", "other", "reader", "action"}) {
+    if (field == name && number == ~uint32_t{0}) return "none";
+  }
   if (number >> 32 == 0) return "";
   for (const char* name : {"number", "orders", "located", "version", "directory"}) {
     if (field == name) return issued_name("v", number);

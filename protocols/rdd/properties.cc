@@ -97,11 +97,17 @@ void LineageDeterminism::on(const TaskEnded& ended, const FactEvent& at, Report&
       (takes && determinacy != Determinacy::determinate))
     return;
   const auto [first, fresh] = contents.emplace(Output{ended.stage, ended.partition}, ended.content);
+  const uint64_t bytes = inputs[{first->first, ended.executor}];
+  const uint64_t first_bytes = first_inputs.emplace(first->first, bytes).first->second;
   if (fresh || first->second == ended.content) return;
-  report.violated(
-      name(),
-      partition_name(ended.stage, ended.partition) + " has different elements after recomputation",
-      at);
+  const std::string input =
+      bytes == first_bytes
+          ? ""
+          : "; its input changed from " + number(first_bytes) + " to " + number(bytes) + " bytes";
+  report.violated(name(),
+                  partition_name(ended.stage, ended.partition) +
+                      " has different elements after recomputation" + input,
+                  at);
 }
 
 void Recoverable::on(const LineageCut& cut, const FactEvent& at, Report& report) {

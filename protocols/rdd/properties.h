@@ -127,14 +127,21 @@ struct ShuffleComplete : Hears<ShuffleComplete, ProgramStarted, TaskStarted, Tas
   std::map<Output, NodeId> holders;
 };
 
-struct LineageDeterminism : Hears<LineageDeterminism, TaskEnded> {
+struct LineageDeterminism : Hears<LineageDeterminism, InputRead, TaskEnded> {
   static constexpr PropertyText kText{"lineage_determinism",
                                       "a recomputed partition has the same elements (section 2.1)"};
   explicit LineageDeterminism(const Config& config) : program(config.plan) {}
   void on(const TaskEnded& ended, const FactEvent& at, Report& report);
+  void on(const InputRead& read, const FactEvent& at, Report&) {
+    inputs[{{read.stage, read.partition}, at.node}] = read.bytes;
+  }
 
   std::shared_ptr<const Program> program;
   std::map<Output, uint64_t> contents;
+  // These decide only what a report says: the bytes that each executor, and the first attempt,
+  // read.
+  std::map<std::pair<Output, NodeId>, uint64_t> inputs{};
+  std::map<Output, uint64_t> first_inputs{};
 };
 
 struct Recoverable : Hears<Recoverable, PartitionKept, LineageCut> {

@@ -59,8 +59,8 @@ uint64_t find_step(Walk& walk, std::optional<uint64_t> at, NodeState& out) {
   return found;
 }
 
-std::string json_of(const World& world, NodeId node) {
-  const GroupNames inside(world.groups(), world.groups().of(node));
+std::string json_of(const World& world, NodeId node, JsonUse use = JsonUse::data) {
+  const GroupNames inside(world.groups(), world.groups().of(node), use);
   std::string out;
   JsonWriter writer(out, &inside);
   world.table(node).write_json(world.slot(node), writer);
@@ -92,6 +92,7 @@ NodeState inspect(const PreparedRun& prepared, const std::string& node,
   Walk walk(prepared, control);
   while (walk.steps() + 1 < step) walk.step();
   if (step > 0) {
+    state.named_before = json_of(walk.run().world(), state.node, JsonUse::text);
     state.before = json_of(walk.run().world(), state.node);
     walk.step();
   }
@@ -102,6 +103,7 @@ NodeState inspect(const PreparedRun& prepared, const std::string& node,
   for (const TraceEvent& own : walk.events()) {
     if (own.node == state.node && own.number <= state.event) state.step.push_back(own);
   }
+  state.named_now = json_of(walk.run().world(), state.node, JsonUse::text);
   return state;
 }
 

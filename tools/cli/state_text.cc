@@ -57,7 +57,10 @@ std::string with_never(std::string text) {
 
 // "{term=1 command=7}": as messages are told, but with brackets around an object.
 std::string value_text(const ordered_json& value) {
-  if (value.is_string()) return value.get<std::string>();
+  if (value.is_string()) {
+    const auto& text = value.get_ref<const std::string&>();
+    return text.substr(text.starts_with(kLabelMark) ? kLabelMark.size() : 0);
+  }
   if (value.is_null()) return "none";
   const ordered_json kept = without_nothing(value);
   const std::string text = with_never(
@@ -153,7 +156,9 @@ std::string folder_text(const NodeState& state, const Palette& palette) {
 
 std::string state_text(const NodeState& state, const Scenario& scenario, uint64_t seed,
                        const Names& names, const Palette& palette) {
-  const ordered_json now = ordered_json::parse(state.now);
+  const bool has_names = !state.named_now.empty();  // a live recording has none
+  const std::string& json = has_names ? state.named_now : state.now;
+  const ordered_json now = ordered_json::parse(json);
   std::string out = palette.paint(Colour::bold, names.node(state.node)) + " in " + scenario.name +
                     ", seed " + std::to_string(seed) + ", at event " + std::to_string(state.event) +
                     ", " + format_seconds(state.time.ns) + "\n";
@@ -168,7 +173,8 @@ std::string state_text(const NodeState& state, const Scenario& scenario, uint64_
                  "  ");
   out += fields_text(now, palette) + folder_text(state, palette) + step_text(state, names, palette);
   if (state.before.empty()) return out;
-  const auto changes = state_changes(state.before, state.now, kMostBytes);
+  const auto changes =
+      state_changes(has_names ? state.named_before : state.before, json, kMostBytes);
   out += changes.empty() ? "\nThe step changed nothing.\n" : "\nThe step changed:\n";
   for (const FieldChange& change : changes) out += hanging(palette, "  ", change.text(), 4);
   return out;

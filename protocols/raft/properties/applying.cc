@@ -1,5 +1,7 @@
 #include "protocols/raft/properties/applying.h"
 
+#include <utility>
+
 #include "protocols/raft/server.h"
 #include "sim/base/text.h"
 #include "sim/check/final_state.h"
@@ -32,6 +34,7 @@ std::string StateMachineSafety::diagnose_violation(const FinalState& state) cons
   const uint64_t index = disputed_index;
   const bool same_entry = ledger.first[index].entry == disputed.entry;
   std::vector<std::string> parts;
+  std::string previous;
   for (const kv::SameStates::State& side : {ledger.first[index], disputed}) {
     std::string text;
     for (const auto& [id, server] : state.nodes.running<Server>()) {
@@ -43,7 +46,9 @@ std::string StateMachineSafety::diagnose_violation(const FinalState& state) cons
         text = " applied " + applied_entry_text(log, index);
       }
     }
-    if (!text.empty()) parts.push_back(name_of(side.node) + text);
+    if (text.empty()) continue;
+    if (std::exchange(previous, text) == text) return "";  // the texts hide the difference
+    parts.push_back(name_of(side.node) + text);
   }
   return join(parts, ", and ");
 }

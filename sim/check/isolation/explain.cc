@@ -145,12 +145,15 @@ std::vector<CycleLink> Words::links(const std::vector<InferredStep>& whole) cons
 }
 
 // "T0 -ww-> T1 -rw-> T0: ...; and ..."
-std::string in_words(const std::vector<CycleLink>& cycle) {
+std::string in_words(const Transactions& transactions, const std::vector<CycleLink>& cycle) {
+  const auto name = [&](uint32_t t) {
+    return transactions.custom_name ? transactions.custom_name(t) : 'T' + std::to_string(t);
+  };
   std::string names;
   for (size_t i = 0; i < cycle.size(); ++i) {
-    names += 'T' + std::to_string(cycle[i].transaction) + std::string(arrow(cycle[i].kind));
+    names += name(cycle[i].transaction) + std::string(arrow(cycle[i].kind));
   }
-  return names + 'T' + std::to_string(cycle.front().transaction) + ": " + reasons_of(cycle);
+  return names + name(cycle.front().transaction) + ": " + reasons_of(cycle);
 }
 
 std::vector<uint32_t> members(const std::vector<CycleLink>& cycle) {
@@ -166,7 +169,7 @@ Finding explain(const Transactions& transactions, const Cycle& cycle) {
   for (const CycleStep& s : cycle.steps)
     steps.push_back({s.transaction, s.key, s.kind, false, false});
   std::vector<CycleLink> links = Words(transactions).links(steps);
-  std::string text = in_words(links);
+  std::string text = in_words(transactions, links);
   if (!cycle.shortest) text += " (there may be a shorter one)";
   return {cycle.kind, cycle.order, members(links), text, {std::move(links)}};
 }
@@ -192,7 +195,8 @@ Finding explain(const Transactions& transactions, Level level, const Refutation&
     finding.summary = finding.explanation;
     for (size_t i = 0; i < finding.cycles.size(); ++i) {
       const Chain& first = i == 0 ? refutation.pair_first : refutation.pair_second;
-      finding.explanation += "; with " + name(first) + " first: " + in_words(finding.cycles[i]);
+      finding.explanation +=
+          "; with " + name(first) + " first: " + in_words(transactions, finding.cycles[i]);
     }
     return finding;
   }
@@ -202,7 +206,7 @@ Finding explain(const Transactions& transactions, Level level, const Refutation&
     return finding;
   }
   if (refutation.searched) finding.explanation += "; ";
-  finding.explanation += in_words(finding.cycles.front());
+  finding.explanation += in_words(transactions, finding.cycles.front());
   return finding;
 }
 

@@ -28,6 +28,7 @@ void add_parts(const OpEvent& op, Transactions& out) {
   const OpEvent transaction = as_transaction(op);
   for (const TransactionPart& part : transaction.body.as<ordain::Transaction>()) {
     const auto key = static_cast<int64_t>(part.key);
+    if (!part.has_value) out.initial_texts.try_emplace(key, "initial");
     if (part.kind == PartKind::write) out.add(Micro::Write, key, part.value);
     if (part.kind != PartKind::write && op.phase == OpPhase::ok)
       out.add(Micro::Read, key, part.has_value ? part.value : kInitial);

@@ -56,6 +56,9 @@ class StepSummariser {
     if (step.numbered && names_.groups().is_server(step.trigger.node) &&
         ((!has_meaning && !is_summarised) || restarts)) {
       std::vector<FieldChange> shown = out.changes;
+      std::erase_if(shown, [&](const FieldChange& change) {  // the step itself says so
+        return restarts && (change.path == "life" || change.path.ends_with("incarnation"));
+      });
       const bool is_key_step = out.highlighted && kind != EventKind::timer && !step.in_cycle;
       if (has_sentences_ && !restarts && !is_key_step && !is_last)
         std::erase_if(shown, is_bookkeeping);

@@ -42,7 +42,9 @@ std::string sentence_without_node(const TraceEvent& event, const Names& names) {
 }
 
 std::string timer_text(const TraceEvent& event, const Names& names) {
-  const std::string key = event.a == 0 ? "" : " " + std::to_string(event.a);
+  constexpr uint64_t kLeastPackedKey = 65536;  // a key has no type, and so no display name
+  const bool shows_key = event.a > 0 && event.a < kLeastPackedKey;
+  const std::string key = shows_key ? " " + std::to_string(event.a) : "";
   const Duration cost{static_cast<int64_t>(event.b)};
   return "timer " + names.timer(event.node, event.detail) + key +
          (cost.ns == 0 ? "" : ", after " + approximate_duration(cost) + " of work");
