@@ -49,4 +49,10 @@ struct Probe {
   BOOST_DESCRIBE_CLASS(Probe, (), (initiator, site, search, txn, at_site), (), ())
 };
 
+// Returns "1@2" for the first search of a site's second incarnation.
+inline std::string display_number(const Probe* /*owner*/, std::string_view field, uint64_t number) {
+  if (field != "search" || number >> 32 == 0) return "";
+  return std::to_string(number & 0xFFFF'FFFF) + "@" + std::to_string((number >> 32) + 1);
+}
+
 }  // namespace ordain::commit
