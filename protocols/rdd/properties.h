@@ -4,6 +4,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -24,6 +25,9 @@ struct ResultEqualsSerial : Hears<ResultEqualsSerial, JobEnded, OutputRead> {
   void compare(uint32_t action, const Outline& result, const FactEvent& at, Report& report);
   std::shared_ptr<const Program> program;
   std::shared_ptr<const Reference> expected;
+
+  std::string diagnose_violation(const FinalState& state) const override;
+  std::optional<uint32_t> wrong_action{};  // the first one
 };
 
 struct AccumulatorsExact : Hears<AccumulatorsExact, ProgramEnded> {
@@ -32,6 +36,8 @@ struct AccumulatorsExact : Hears<AccumulatorsExact, ProgramEnded> {
   explicit AccumulatorsExact(const Config& config) : expected(config.expected) {}
   void on(const ProgramEnded& ended, const FactEvent& at, Report& report);
   std::shared_ptr<const Reference> expected;
+
+  std::string diagnose_violation(const FinalState& state) const override;
 };
 
 // A partition's output, as the driver's facts tell of it.
@@ -121,14 +127,21 @@ struct ShuffleComplete : Hears<ShuffleComplete, ProgramStarted, TaskStarted, Tas
   std::map<Output, NodeId> holders;
 };
 
-struct LineageDeterminism : Hears<LineageDeterminism, TaskEnded> {
+struct LineageDeterminism : Hears<LineageDeterminism, InputRead, TaskEnded> {
   static constexpr PropertyText kText{"lineage_determinism",
                                       "a recomputed partition has the same elements (section 2.1)"};
   explicit LineageDeterminism(const Config& config) : program(config.plan) {}
   void on(const TaskEnded& ended, const FactEvent& at, Report& report);
+  void on(const InputRead& read, const FactEvent& at, Report&) {
+    inputs[{{read.stage, read.partition}, at.node}] = read.bytes;
+  }
 
   std::shared_ptr<const Program> program;
   std::map<Output, uint64_t> contents;
+  // These decide only what a report says: the bytes that each executor, and the first attempt,
+  // read.
+  std::map<std::pair<Output, NodeId>, uint64_t> inputs{};
+  std::map<Output, uint64_t> first_inputs{};
 };
 
 struct Recoverable : Hears<Recoverable, PartitionKept, LineageCut> {
@@ -198,6 +211,7 @@ struct ProgramEnds : Hears<ProgramEnds, JobEnded, ProgramStarted, ProgramEnded, 
   bool core_suffices(const std::vector<NodeId>& core) const override;
   bool reached() const override { return done || excused; }
   std::string pending() const override;
+  std::string diagnose_violation(const FinalState& state) const override;
   std::string pending_signature() const override;
   std::string progress(Time now) const override { return tasks.evidence(now); }
 
