@@ -28,10 +28,12 @@ class Server {
   void on(const Overdue& overdue, NodeId from, Ctx& ctx);
   void on(const StopProgram& stop, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, uint64_t key, Ctx& ctx);
+  void on_liveness_phase(Ctx& ctx) { host_.end_stalls(ctx); }
   void on_kill(Ctx& ctx);
 
   void encode(Encoder& out) const { host_.encode(out); }
   void write_json(JsonWriter& out) const { host_.write_json(out, ready_ || host_.has_restarted()); }
+  std::shared_ptr<const FileImage> program_folder() const { return host_.folder(); }
 
  private:
   void start(Ctx& ctx);

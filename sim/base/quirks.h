@@ -93,6 +93,8 @@ inline constexpr Quirk kill_resets_kernel = ended_by("0.8");
 inline constexpr Quirk restart_seeds_by_time = ended_by("0.8");
 // A crash's error line counts only if the program's last step wrote it.
 inline constexpr Quirk untimed_log_tail = ended_by("0.8");
+// Only the uncaught errors of common runtimes tell two crashes with one exit status apart.
+inline constexpr Quirk logged_errors_ignored = ended_by("0.10");
 
 // Tests of programs
 
@@ -152,6 +154,12 @@ inline constexpr Quirk only_servers_nap = ended_by("0.8");
 inline constexpr Quirk timeouts_not_updated = ended_by("0.8");
 // A program's end counts as a crash even if a refused call may have caused it.
 inline constexpr Quirk gaps_excuse_nothing = ended_by("0.8");
+// Two readings of a clock may be equal in microseconds, or as a double.
+inline constexpr Quirk short_clock_ticks = ended_by("0.10");
+// Go's monitor thread wakes even if it has nothing to do.
+inline constexpr Quirk eager_go_monitor = ended_by("0.10");
+// Some calls stop their thread although the runner has nothing to do for them.
+inline constexpr Quirk needless_stops = ended_by("0.10");
 
 }  // namespace quirk
 // NOLINTEND(readability-identifier-naming)

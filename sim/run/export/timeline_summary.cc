@@ -32,7 +32,8 @@ TimelineRow gap_row(uint64_t omitted) {
 void RoutineSummary::add(const TimelineEntry& entry) {
   if (entry.kind != EventKind::operation) {
     Repeats& repeats = repeats_[std::string(entry.topic)];
-    repeats = {repeats.times + 1, entry.event, entry.text_with_fields(kSummarisedFields)};
+    ++repeats.times;
+    repeats.last = entry;
   } else if (entry.outcome == OpPhase::failed) {
     ++(entry.sent ? failed_[entry.topic] : unsent_);
   } else {
@@ -47,7 +48,7 @@ void RoutineSummary::merge(const RoutineSummary& later) {
   for (const auto& [function, times] : later.failed_) failed_[function] += times;
   for (const auto& [topic, more] : later.repeats_) {
     Repeats& repeats = repeats_[topic];
-    repeats = {repeats.times + more.times, more.event, more.last};
+    repeats = {repeats.times + more.times, more.last};
   }
 }
 
@@ -64,7 +65,8 @@ std::vector<std::string> RoutineSummary::parts() const {
   std::multimap<uint64_t, std::string> by_event;
   for (const auto& [topic, repeats] : repeats_) {
     const std::string similar = " (last of " + std::to_string(repeats.times) + " similar)";
-    by_event.emplace(repeats.event, repeats.last + (repeats.times == 1 ? "" : similar));
+    by_event.emplace(repeats.last.event, repeats.last.text_with_fields(kSummarisedFields) +
+                                             (repeats.times == 1 ? "" : similar));
   }
   for (auto& [event, text] : by_event) out.push_back(std::move(text));
   return out;
@@ -75,8 +77,9 @@ void TimelineCondenser::add(TimelineEntry entry) {
   const bool routine = entry.importance == Importance::routine;
   const uint64_t ordinal = routine || entry.topic.empty() ? 0 : ++counts_[Topic(fact, entry.topic)];
   if (routine || (fact && ordinal > kMostFactsOfTopic)) {
-    const bool open = !rows_.empty() && rows_.back().kind == TimelineRow::Kind::summary;
-    return (open ? rows_.back() : append_row()).summary.add(entry);
+    std::deque<TimelineRow>& rows = last_rows_.empty() ? rows_ : last_rows_;
+    const bool open = !rows.empty() && rows.back().kind == TimelineRow::Kind::summary;
+    return (open ? rows.back() : append_row()).summary.add(entry);
   }
   TimelineRow& row = append_row();
   row.kind = TimelineRow::Kind::entry;
@@ -85,11 +88,12 @@ void TimelineCondenser::add(TimelineEntry entry) {
 }
 
 TimelineRow& TimelineCondenser::append_row() {
-  if (rows_.size() == 2 * kRowsAtEachEnd) {
-    rows_.erase(rows_.begin() + kRowsAtEachEnd);
+  if (rows_.size() < kRowsAtEachEnd) return rows_.emplace_back();
+  if (last_rows_.size() == kRowsAtEachEnd) {
+    last_rows_.pop_front();
     ++omitted_;
   }
-  return rows_.emplace_back();
+  return last_rows_.emplace_back();
 }
 
 std::vector<TimelineRow> TimelineCondenser::summarise(const std::set<Topic>& topics) const {
@@ -100,8 +104,8 @@ std::vector<TimelineRow> TimelineCondenser::summarise(const std::set<Topic>& top
     return topic.first || row.ordinal + kKeptOfTopic <= counts_.at(topic);
   };
   std::vector<TimelineRow> out;
-  for (size_t i = 0; i < rows_.size(); ++i) {
-    const TimelineRow& row = rows_[i];
+  for (size_t i = 0; i < rows_.size() + last_rows_.size(); ++i) {
+    const TimelineRow& row = i < rows_.size() ? rows_[i] : last_rows_[i - rows_.size()];
     if (omitted_ > 0 && i == kRowsAtEachEnd) out.push_back(gap_row(omitted_));
     if (!is_summarised(row)) {
       out.push_back(row);

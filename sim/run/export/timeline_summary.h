@@ -25,8 +25,7 @@ class RoutineSummary {
  private:
   struct Repeats {
     uint64_t times = 0;
-    uint64_t event = 0;  // of the last one
-    std::string last;
+    TimelineEntry last;
   };
   uint64_t ok_ = 0, unsent_ = 0, indeterminate_ = 0;
   std::map<std::string_view, uint64_t> failed_;  // by function
@@ -56,7 +55,8 @@ class TimelineCondenser {
   std::vector<TimelineRow> summarise_frequent_topics() const;
   TimelineRow& append_row();
 
-  std::deque<TimelineRow> rows_;  // the first and the last few hundred
+  std::deque<TimelineRow> rows_;       // the first few hundred
+  std::deque<TimelineRow> last_rows_;  // as many, once `rows_` is full
   uint64_t omitted_ = 0;
   std::map<Topic, uint64_t> counts_;
 };
