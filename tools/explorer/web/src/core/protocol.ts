@@ -89,6 +89,9 @@ export interface NumberedStep {
   changes: {path: string; before?: string; after?: string; text: string}[];
   omitted_changes?: number;
   reports: {kind: string; text: string}[];
+  // The short form that the command line prints. Recordings of earlier releases lack it.
+  summary?: string;
+  key_reports?: {kind: string; text: string}[];
 }
 
 // ---- story: what a person would tell of the run, in order ----

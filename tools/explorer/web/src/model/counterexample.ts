@@ -15,6 +15,7 @@ export interface Badge {
   node?: string;
   late: boolean;
 }
+export type Line = NumberedStep['reports'][number];
 type Placed = Pick<Run, 'opened' | 'columns'>;
 
 export function stepRows({opened, columns}: Placed): StepRow[] {
@@ -32,6 +33,15 @@ export function stepRows({opened, columns}: Placed): StepRow[] {
 function gapText(first: number, next?: number): string {
   if (next === undefined || next <= first) return 'Some entries are omitted.';
   return next === first + 1 ? `Step ${first} is omitted.` : `Steps ${first} to ${next - 1} are omitted.`;
+}
+
+// Returns what the command line prints below a step. The list marks a late message itself.
+export const shortLines = ({key_reports, reports}: NumberedStep) => (key_reports ?? reports).filter(line => line.kind !== 'late');
+
+// Returns what `--verbose` prints below a step.
+export function allLines({fields, changes, omitted_changes, reports}: NumberedStep): Line[] {
+  const states = [...changes.map(change => change.text), ...(omitted_changes ? [`and ${omitted_changes} more`] : [])];
+  return [...(fields ? [{kind: 'fields', text: fields}] : []), ...states.map(text => ({kind: 'state', text})), ...reports];
 }
 
 // Returns the index of the last row that has happened at the run's `step`, or -1.

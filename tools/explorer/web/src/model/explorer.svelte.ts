@@ -2,7 +2,7 @@
 // may hold several, each with a core of its own.
 import {type Core, kNever, type NodeAt, type Timer} from '../core/protocol';
 import {familyOf} from '../views';
-import type {Family, NodeLook} from '../views/family';
+import type {Family, NodeLook, Shown} from '../views/family';
 import type {Place} from './address';
 import {type Change, isMutants, mutants, needed} from './changes';
 import {type CutSpan, loadCuts} from './cuts';
@@ -94,8 +94,8 @@ export class Explorer {
   timerOf({timers}: NodeAt): Timer | undefined {
     return timers.find(t => t.timer === this.family.timer) ?? [...timers].sort((a, b) => a.due_ns - b.due_ns)[0];
   }
-  look(node: NodeAt): NodeLook | null {
-    return node.state === null ? null : this.family.node(node, this.focus.at!);
+  look(node: NodeAt, at = this.focus.at!): NodeLook | null {
+    return node.state === null ? null : this.family.node(node, at, this.focus as Shown);
   }
   private members(role: 'server' | 'client'): string[] | null {
     const all = this.focus.run?.opened.nodes.filter(n => n.role === role) ?? [];

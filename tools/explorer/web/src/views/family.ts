@@ -44,7 +44,11 @@ export interface Legend {
   text?: string;
   says: string;
 }
-
+// The moment in focus, which may be later than the step whose states are drawn.
+export interface Shown {
+  run: Run;
+  time: number;
+}
 
 // A picture whose one axis is the run's time; it takes the place of the messages' lines while chosen.
 export interface TimeView {
@@ -58,7 +62,7 @@ export interface Family {
   name: string;
   protocols: string[]; // whose nodes it can draw; empty: all
   fields: string[]; // of a state, from which `lane` reads
-  node(node: NodeAt, at: At): NodeLook;
+  node(node: NodeAt, at: At, shown?: Shown): NodeLook;
   message(event: TraceEvent): MessageLook;
   lane(fields: Fields): LaneLook;
   timer?: string; // drawn as an arc around its node

@@ -40,6 +40,20 @@ it('three-phase commit: a cut makes one side commit and the other abort', async 
   expect(verdictOf(txn, run.end)).toMatchObject({text: 'n3 and n1 commit, n2 aborts', broken: true});
 });
 
+it('three-phase commit: the key events have the partition, and the nodes show the failing transaction', async () => {
+  const run = await runOf('three_phase_commit/partition'), [{moments, step}] = run.opened.violations;
+  expect(moments.map(moment => moment.kind)).toContain('partition');
+  const at = await run.source.at(step), family = familyOf(run.opened.protocol);
+  const looks = () => at.nodes.slice(0, 3).map(node => family.node(node, at, {run, time: at.time_ns}));
+  await expect.poll(() => looks().map(({role, label}) => `${role} ${label}`), {timeout: 240_000})
+    .toEqual(['Committed t3.1', 'Aborted t3.1', 'Coordinator t3.1']);
+});
+
+it('two-phase commit: a site is still blocked at the last moment of a run', async () => {
+  const run = await runOf('two_phase_commit/coordinator_crash', ['/duration="500ms"', '/liveness=false']);
+  expect(verdictOf(tellingAt(await transactions(run), run.end)!, run.end).text).toMatch(/^Blocked for \d+ ms$/);
+});
+
 it('a happy run leaves no transaction open', async () => {
   const run = await runOf('two_phase_commit/happy_path'), {all} = await transactions(run);
   expect(all.length).toBeGreaterThan(10);

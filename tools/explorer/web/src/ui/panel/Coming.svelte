@@ -39,7 +39,7 @@
 <details>
   <summary>Choose the next event</summary>
   <ol>
-    {#each coming.slice(0, kMost) as {time, text, next}, i (text + time)}
+    {#each coming.slice(0, kMost) as {time, text, next}, i (i)}
       <li>
         <span>{text} <small>in {((time - focus.time) / 1e6).toFixed(1)} ms</small></span>
         {#if i === 0}<small>next</small>

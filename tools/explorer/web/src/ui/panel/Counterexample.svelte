@@ -1,6 +1,6 @@
-<!-- A shrunk repro's numbered steps, as `ordain replay` prints them. The current one shows its details. -->
+<!-- A shrunk repro's numbered steps, as `ordain replay` prints them. The current one offers all its details. -->
 <script lang="ts">
-  import {reachedRow, stepRows} from '../../model/counterexample';
+  import {allLines, type Line, reachedRow, shortLines, stepRows} from '../../model/counterexample';
   import type {Explorer} from '../../model/explorer.svelte';
 
   const {explorer}: {explorer: Explorer} = $props();
@@ -8,6 +8,7 @@
   const {count, idle_timers, liveness, ending} = $derived(focus.run!.opened.counterexample!);
   const rows = $derived(stepRows(focus.run!));
   const reached = $derived(reachedRow(rows, focus.step));
+  let verbose = $state(false);
 
   // Scrolls only the panel: on a narrow screen, the page itself would jump.
   function keepInView(row: HTMLElement) {
@@ -17,6 +18,17 @@
     panel.scrollTop += Math.min(box.top - view.top - 8, Math.max(0, box.bottom - view.bottom + 96));
   }
 </script>
+
+{#snippet lines(all: Line[])}
+  {#if all.length}
+    <dl>
+      {#each all as {kind, text}, i (i)}
+        <dt class={{again: kind === all[i - 1]?.kind}}>{kind}</dt>
+        <dd>{text.replaceAll(' -> ', ' \u2192 ')}</dd>
+      {/each}
+    </dl>
+  {/if}
+{/snippet}
 
 <p class="note">
   {count} {count === 1 ? 'step' : 'steps'}. Ordain cannot tell which is faulty; check those in bold first.
@@ -33,20 +45,16 @@
         onclick={() => player.toStep(step!)}
       >
         <span class={{num: entry.number !== undefined, late: entry.late}}>{entry.number ?? ''}</span>
-        <span>{entry.text}</span>
+        <span>{entry.summary || entry.text}</span>
       </button>
       {#if entry.late}
         <button class="mark" disabled={sentAt === undefined} title="Go to the step that sent it" onclick={() => player.toStep(sentAt!)}
           >Late: {entry.late}</button
         >
       {/if}
-      {#if i === reached}
-        <dl>
-          {#if entry.fields}<dt>fields</dt><dd>{entry.fields}</dd>{/if}
-          {#each entry.changes as change, j (j)}<dt class={{again: j > 0}}>state</dt><dd>{change.text.replace(' -> ', ' \u2192 ')}</dd>{/each}
-          {#if entry.omitted_changes}<dt class="again">state</dt><dd>and {entry.omitted_changes} more</dd>{/if}
-          {#each entry.reports as report, j (j)}<dt>{report.kind}</dt><dd>{report.text}</dd>{/each}
-        </dl>
+      {#if i === reached || entry.highlighted}{@render lines(shortLines(entry))}{/if}
+      {#if i === reached && allLines(entry).length}
+        <details bind:open={verbose}><summary>All fields and changes</summary>{@render lines(allLines(entry))}</details>
       {/if}
     </li>
   {/each}
@@ -73,6 +81,7 @@
   .mark { margin-left: 32px; min-height: 24px; font-size: 12.5px; line-height: 17px; text-align: left; color: var(--fault); }
   .mark:enabled:hover { text-decoration: underline; }
   dl { display: grid; grid-template-columns: auto 1fr; gap: 2px 8px; margin: 2px 0 6px 32px; font-size: 12.5px; line-height: 17px; }
+  summary { margin-left: 32px; font-size: 12.5px; line-height: 24px; color: var(--ink-2); cursor: pointer; }
   dt { color: var(--ink-3); }
   .again { opacity: 0; }
   dd { overflow-wrap: anywhere; }

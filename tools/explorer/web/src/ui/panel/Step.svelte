@@ -16,7 +16,7 @@
   const was = $derived(focus.before!.nodes.find(n => n.node === name));
   const look = $derived(now ? explorer.look(now) : null);
   const role = $derived(now && (now.up ? (look?.role.toLowerCase() ?? '') : focus.run!.whyDown(name, focus.step)));
-  const oldRole = $derived(was && (was.up ? (explorer.look(was)?.role.toLowerCase() ?? '') : focus.run!.whyDown(name, focus.step - 1)));
+  const oldRole = $derived(was && (was.up ? (explorer.look(was, focus.before!)?.role.toLowerCase() ?? '') : focus.run!.whyDown(name, focus.step - 1)));
   const facts = $derived(now ? explorer.family.facts(now, focus.at!) : []);
   const old = $derived(new Map(was ? explorer.family.facts(was, focus.before!) : []));
 </script>

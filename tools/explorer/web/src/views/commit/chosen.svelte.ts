@@ -1,5 +1,5 @@
 // The transactions of a run, and the one that is shown: what the moment suggests, until the reader
-// chooses. The strips and the words beside the cluster speak of the same one.
+// chooses. The cluster, the strips and the words speak of the same one.
 import type {TraceEvent} from '../../core/protocol';
 import type {Run} from '../../model/run';
 import {factsOf, isForced} from '../picture/facts';
@@ -12,7 +12,7 @@ const kOfFacts = new WeakMap<TraceEvent[], Transactions>();
 export function transactionsIn(run: Run): Transactions {
   const events = factsOf(run);
   let known = kOfFacts.get(events);
-  if (!known) kOfFacts.set(events, (known = transactionsOf(events, run.end, event => isForced(run, event))));
+  if (!known) kOfFacts.set(events, (known = transactionsOf(events, run.end, event => isForced(run, event), run.opened.violations[0]?.event)));
   return known;
 }
 export function shownAt(known: Transactions, time: number): Transaction | undefined {

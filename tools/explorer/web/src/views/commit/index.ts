@@ -1,32 +1,39 @@
 // Two-phase, three-phase and Paxos commit: colour is the outcome. One transaction is shown at all its
 // sites; which one follows from the moment, until the reader chooses.
 import {listOf} from '../../core/lists';
-import type {Json, NodeAt, TraceEvent} from '../../core/protocol';
-import type {Family, Fields, LaneLook, MessageLook, NodeLook} from '../family';
+import type {At, Json, NodeAt, TraceEvent} from '../../core/protocol';
+import type {Family, Fields, LaneLook, MessageLook, NodeLook, Shown} from '../family';
+import {shownAt, transactionsIn} from './chosen.svelte';
 import {kAbort, kCommit} from './strips';
 import Strips from './Strips.svelte';
-import {nameOf} from './transactions';
+import {nameOf, type Phase, phaseAt} from './transactions';
 import Votes from './Votes.svelte';
 
 const pairs = (value: Json) => listOf(value).items as [number, Fields][];
 const toneOf = (outcome: unknown) => (outcome === 'commit' ? kCommit : outcome === 'abort' ? kAbort : 0);
 
-// A site is in doubt once it has voted yes and waits; `told` says that it has given up patience.
+// A site is in doubt once it has voted yes and waits.
 const doubtsOf = (fields: Fields) => pairs(fields.doubts);
 
-function node({state}: NodeAt): NodeLook {
-  const doubts = doubtsOf(state as Fields), [leads] = pairs((state as Fields).leads);
-  const [prepared] = doubts.filter(([, {position}]) => (position as Fields | undefined)?.leaning === 'commit');
-  // In 3PC a coordinator has voted too, and a pre-committed site is no longer uncertain.
-  if (leads?.[1].phase && doubts.length === 1 && leads[0] === doubts[0][0])
-    return {shape: 'ring', tone: prepared ? kCommit : 0, role: 'Coordinator', label: nameOf(leads[0])};
-  if (prepared && doubts.length === 1) return {shape: 'ring', tone: kCommit, role: 'Pre-committed', label: nameOf(prepared[0])};
-  if (!doubts.length) {
-    const {coordinated, shares} = ((state as Fields).site ?? {}) as Fields;
-    const [work, role] = pairs(coordinated).length ? [coordinated, 'Coordinator'] : [shares, pairs(shares).length ? 'Participant' : 'Idle'];
-    return {shape: 'ring', tone: 0, role, label: pairs(work).length ? nameOf(pairs(work)[0][0]) : ''};
-  }
-  return {shape: 'dashed', tone: 0, role: doubts.some(([, d]) => d.told) ? 'Blocked' : 'Uncertain', label: nameOf(doubts[0][0])};
+const kNodeLooks: {[phase in Phase]?: NodeLook} = {
+  read: {shape: 'ring', tone: 0, role: 'Read-only'},
+  uncertain: {shape: 'dashed', tone: 0, role: 'Uncertain'},
+  blocked: {shape: 'dashed', tone: 0, role: 'Blocked'},
+  terminates: {shape: 'dashed', tone: 0, role: 'Backup'},
+  prepared: {shape: 'dashed', tone: kCommit, role: 'Pre-committed'},
+  'leans to abort': {shape: 'dashed', tone: kAbort, role: 'Pre-aborted'},
+  committed: {shape: 'ring', tone: kCommit, role: 'Committed'},
+  aborted: {shape: 'ring', tone: kAbort, role: 'Aborted'},
+};
+
+// A site works on many transactions at once. It is drawn with its part in the one that is shown.
+function node({node: site}: NodeAt, {time_ns}: At, shown?: Shown): NodeLook {
+  const txn = shown && shownAt(transactionsIn(shown.run), shown.time);
+  const part = txn?.parts.find(p => p.site === site), phase = part && phaseAt(part, time_ns);
+  if (!txn || time_ns < txn.begin) return {shape: 'ring', tone: 0, role: 'Site'};
+  const look = phase && kNodeLooks[phase], label = nameOf(txn.id);
+  if (site === txn.coordinator) return {shape: 'ring', tone: 0, ...look, role: 'Coordinator', note: look?.role.toLowerCase(), label};
+  return phase ? {shape: 'ring', tone: 0, role: 'Participant', ...look, label} : {shape: 'ring', tone: 0, role: 'Site'};
 }
 
 function lane(fields: Fields): LaneLook {

@@ -46,6 +46,7 @@ export interface Transactions {
   all: Transaction[]; // by their beginning
   waits: Wait[];
   downs: Down[];
+  failing?: Transaction; // one of its facts violates a property
 }
 
 const kOperation = 65536, kAttempts = 256; // see protocols/commit/transaction.h
@@ -55,11 +56,12 @@ export function nameOf(txn: number): string {
 }
 
 export function transactionsOf(
-  events: TraceEvent[], end: number, isForced: (event: number) => boolean,
+  events: TraceEvent[], end: number, isForced: (event: number) => boolean, violation?: number,
 ): Transactions {
   const reader = new Reader(end, isForced);
   for (const event of events) reader.take(event);
-  return reader.done();
+  const known = reader.done(), fields = events.findLast(e => e.event === violation)?.fields as Fields | undefined;
+  return {...known, failing: known.all.find(txn => txn.id === Number(fields?.txn))};
 }
 
 const kLost = new Set<Phase>(['works', 'asks']); // what a crash ends: nothing of it is on the disk
@@ -168,16 +170,18 @@ function unlock(part: Part, time: number): void {
   if (part.locked) part.locked.end = Math.min(part.locked.end, time);
 }
 
-// The transaction that tells most at a moment: one whose sites contradict each other, else the one that is
-// blocked longest, else one that ends right now, else the oldest under way, else the last that ended.
-export function tellingAt({all}: Transactions, time: number): Transaction | undefined {
+// The transaction that tells most at a moment: the failing one, else one whose sites contradict each other, else
+// the one that is blocked longest, else one that ends right now, else the oldest under way, else the last that ended.
+export function tellingAt({all, failing}: Transactions, time: number): Transaction | undefined {
+  if (failing && failing.begin <= time) return failing;
   const begun = all.filter(t => t.begin <= time);
   const blocked = (t: Transaction) => t.parts.some(p => ['blocked', 'terminates'].includes(phaseAt(p, time)!));
   return begun.find(t => t.torn !== undefined && t.torn <= time) ?? begun.find(blocked)
     ?? begun.find(t => t.end === time) ?? begun.find(t => t.end > time) ?? begun.reduce<Transaction | undefined>(
       (last, t) => (last && last.end > t.end ? last : t), undefined) ?? all[0];
 }
-export function phaseAt(part: Part, time: number): Phase | undefined {
-  return part.stretches.findLast(s => s.start <= time && time < s.end)?.phase
-    ?? (part.stretches.at(-1)?.end === time ? part.stretches.at(-1)!.phase : undefined);
+// The last stretch includes its end, which is the moment of a violation.
+export function stretchAt({stretches}: Part, time: number): Stretch | undefined {
+  return stretches.findLast(s => s.start <= time && time < s.end) ?? (stretches.at(-1)?.end === time ? stretches.at(-1) : undefined);
 }
+export const phaseAt = (part: Part, time: number) => stretchAt(part, time)?.phase;

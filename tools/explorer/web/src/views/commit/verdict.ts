@@ -1,6 +1,6 @@
 // What can be said of a transaction at a moment, in a line and a sentence.
 import {list} from '../../model/changes';
-import {type Part, type Phase, phaseAt, type Transaction} from './transactions';
+import {type Part, type Phase, phaseAt, stretchAt, type Transaction} from './transactions';
 
 export interface Verdict {
   text: string;
@@ -41,12 +41,12 @@ export function verdictOf(txn: Transaction, time: number): Verdict {
 }
 
 function blockedVerdict(txn: Transaction, blocked: string[], time: number): Verdict {
-  const since = Math.min(...txn.parts.flatMap(p => p.stretches)
-    .filter(s => s.phase === 'blocked' && s.start <= time && time < s.end).map(s => s.start));
+  const since = Math.min(...txn.parts.filter(p => blocked.includes(p.site)).map(p => stretchAt(p, time)!.start));
+  const from = blocked.includes(txn.coordinator) ? '' : ` from ${txn.coordinator}, which may have committed or aborted`;
   return {
-    text: `Blocked for ${span(time - since)}`,
-    why: `${have(blocked)} voted yes but received no decision from ${txn.coordinator}, which may have committed or `
-      + `aborted. ${blocked.length > 1 ? 'They must wait and keep their' : 'It must wait and keep its'} locks.`,
+    text: time > since ? `Blocked for ${span(time - since)}` : 'Blocked',
+    why: `${have(blocked)} voted yes but received no decision${from}. `
+      + `${blocked.length > 1 ? 'They must wait and keep their' : 'It must wait and keep its'} locks.`,
   };
 }
 

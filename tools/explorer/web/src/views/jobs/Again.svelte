@@ -18,7 +18,7 @@
 <table>
   <thead><tr><th scope="col">Repeated task</th><th scope="col">Reason</th><th scope="col">Node</th><th scope="col">State</th></tr></thead>
   <tbody>
-    {#each repeated.slice(0, most) as a (`${a.stage} ${a.task} ${a.worker} ${a.start}`)}
+    {#each repeated.slice(0, most) as a, i (i)}
       <tr>
         <th scope="row">{name(a)}</th>
         <td>{a.reason === 'backup' ? `${a.note} task` : withWhom(lostWith(job, a))}</td>

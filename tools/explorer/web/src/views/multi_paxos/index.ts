@@ -56,8 +56,9 @@ function message({type = '', payload}: TraceEvent): MessageLook {
 
 // What is executed is chosen; an entry behind that has been accepted here, and nobody else may know of it.
 function logOf(state: Json): Log {
-  const s = state as Fields, entries = listOf(s.log).items as Fields[];
-  const first = Number(entries[0]?.slot ?? s.slot_out), out: Log['entries'] = [];
+  const s = state as Fields, slots = listOf(s.log).items as (Fields | null)[]; // null is a gap
+  const entries = slots.filter(entry => entry !== null);
+  const first = entries.length ? Number(entries[0].slot) - slots.indexOf(entries[0]) : Number(s.slot_out), out: Log['entries'] = [];
   for (const {ballot, slot, value} of entries) {
     const {round, node} = ballotOf(ballot);
     out[Number(slot) - first] = {tone: toneOf(node), text: String(round), id: JSON.stringify(value),

@@ -35,7 +35,7 @@ export function logOf(state: Json): Log {
 }
 
 export function says(command: Fields | undefined): string {
-  if (!command) return 'configuration change';
+  if (!command?.function) return 'configuration change';
   const {function: what, key, value, new_value: next} = command;
   if (what === 'none') return 'no-op (a new leader\u2019s first entry)';
   if (what === 'get' || what === 'read') return `${what} k${key}`;

@@ -24,7 +24,7 @@
     of {parts.length} partitions computed
   </h2>
   <Again job={program.job} since={current?.start} time={focus.time} most={4} name={a => `${a.name} of stage ${a.stage}`} />
-  {#each lossesAt(program, focus.time) as text (text)}<p>{text}</p>{/each}
+  {#each lossesAt(program, focus.time) as text, i (i)}<p>{text}</p>{/each}
   {#if begun.length > 0}
     <p>{begun.filter(a => a.local).length} of {begun.length} tasks were data-local. Tasks have read {sizeOf(read.bytes)},
       {sizeOf(read.far)} of it remotely.</p>

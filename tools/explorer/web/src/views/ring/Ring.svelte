@@ -28,7 +28,7 @@
     {tokens}
     {keys}
     {choose}
-    figure={change ? [`${moved}`, `of ${keys.length} keys moved`, `after ${change}`] : [`${keys.length}`, `keys on ${members.length} servers`]}
+    figure={change ? [`${moved}`, `of ${keys.length} keys moved`, `after ${change}`] : [`${keys.length}`, `${keys.length === 1 ? 'key' : 'keys'} on ${members.length} servers`]}
     nameOf={key => given[key] ?? `k${key}`}
     strong={focus.node ? [focus.node] : joined}
   />
