@@ -370,8 +370,10 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   out.original = size_of(found, static_cast<uint32_t>(failing.nodes.servers().size()));
   StepStage stage(failing, registry, wanted, options);
   const Value first = start.tree;
+  ShrinkOptions of_passes = options;  // if they come first, they leave time for the steps
+  if (stage.applies() && stage.is_synchronous()) of_passes.time = options.time / 2;
   shrinking::Search search(guarded_judge(failing, first, registry, wanted, timing),
-                           std::move(start.tree), std::move(start.trial), options, start.replays);
+                           std::move(start.tree), std::move(start.trial), of_passes, start.replays);
   const bool has_own_budget =
       options.exact_replays || options.max_replays != ShrinkOptions{}.max_replays;
   if (has_programs(failing, registry) && !has_own_budget) {

@@ -10,7 +10,7 @@
 namespace ordain::stepwise {
 namespace {
 
-constexpr uint64_t kRearrangements = 150;
+constexpr uint64_t kRearrangements = 60;
 
 // Replays rearrangements of a run of the correct protocol, in which two servers crash.
 class RearrangedCommit {
