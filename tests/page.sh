@@ -1,5 +1,6 @@
 #!/bin/sh
 # The tests of the explorer's page (tools/explorer/web): "unit" runs under Node, "browser" in Chromium.
+# A second argument selects the browser tests whose file names start with it.
 # Ends with 77, "skipped", where something that they need is not there.
 cd "$(dirname "$0")/../tools/explorer/web" || exit 1
 skip() {
@@ -10,9 +11,9 @@ skip() {
 folder=src
 if [ "$1" != unit ]; then
   chromium --version >/dev/null 2>&1 || skip 'there is no chromium'
-  folder=tests
+  folder=tests/${2:-}
 fi
-output=$(NO_COLOR=1 npx vitest run $folder 2>&1)
+output=$(NO_COLOR=1 npx vitest run "$folder" 2>&1)
 status=$?
 printf '%s\n' "$output"
 [ $status = 0 ] || exit 1

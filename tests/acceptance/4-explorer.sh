@@ -14,10 +14,17 @@ one_file() {
   return $status
 }
 page_tests() { ORDAIN_PROGRAM=$(realpath "$ordain") tests/page.sh "$1"; }
+fresh_failures() (
+  folder=$(mktemp -d) || exit 1
+  trap 'rm -r "$folder"' EXIT
+  tests/acceptance/fresh_failures.py "$ordain" "$folder" --part "$part" &&
+    ORDAIN_FAILURES=$folder tests/page.sh browser fresh_failures
+)
 
 line '--why shows a step in which the mutant acted' \
   ./dev bench mutants --causes "$(share 1000)" --jobs "$(nproc)"
 line 'a run as one file is smaller than 2 MB' one_file
+line 'in Chromium: every view of a newly shrunk failure of each mutant' fresh_failures
 [ "$part" = 1 ] || exit # what follows is among the tests, or needs a machine at rest
 line 'the core in the page makes the runs of the program' page_tests unit
 line 'in Chromium: steps, what-ifs, sharing, lessons, accessibility' page_tests browser
