@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/env -S python3 -B
 """Saves one newly found, shrunk failure of each mutant as PROTOCOL-MUTANT.json, with its report."""
 import argparse
 import json
