@@ -29,7 +29,7 @@ struct StallRequest {
 
   uint64_t id = 0;  // increases with each request to a node
   StallSite site{};
-  uint32_t nth = 1;  // counts the arrivals at the site, in all threads
+  uint32_t nth = 1;  // counts all threads' arrivals at the site; without one, divides the rate
   Duration shortest{}, longest{};
   uint64_t seed = 0;  // of the samples
 };

@@ -23,6 +23,8 @@ void World::request_stalls(StrikeId id, const faults::Stall& stall) {
                        faults_.rule(id).for_high};
   if (stall.site.empty()) {
     request.seed = choose_between(FaultAspect::amount, 1, UINT32_MAX, id, choices_);
+    // An operation passes through several servers, and must still complete.
+    request.nth = 1 + static_cast<uint32_t>(stall.target.nodes.size() / 2);
   } else {
     request.shortest = request.longest = faults_.lasts(id, choices_);
   }

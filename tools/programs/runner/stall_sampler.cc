@@ -15,19 +15,23 @@ StallSampler::StallSampler(const StallRequest& request, uint64_t salt, int64_t n
       now_(now),
       next_pick_(now),
       next_survey_(now) {
-  constexpr unsigned kSystem = 1U << kSystemCall, kLocks = 1U << kLock, kOthers = 1U << kOtherCall;
-  constexpr unsigned kMixes[] = {kSystem,          kLocks,           kLocks,
-                                 kSystem | kLocks, kLocks | kOthers, kSystem | kLocks | kOthers};
-  constexpr int64_t kGaps[] = {50, 100, 100, 300};
-  kinds_ = kMixes[below(std::ssize(kMixes))];
-  gap_percent_ = kGaps[below(std::ssize(kGaps))];
-  // A third of the runs have only short stalls, and so many more. Another third have only long
+  constexpr unsigned kSystem = 1U << kSystemCall | 1U << kQuietCall;
+  constexpr unsigned kLocks = 1U << kLock, kOthers = 1U << kOtherCall;
+  constexpr unsigned kMixes[] = {kSystem, kLocks,           kSystem | kLocks,          kLocks,
+                                 kSystem, kLocks | kOthers, kSystem | kLocks | kOthers};
+  constexpr int64_t kGaps[] = {70, 70, 100, 100, 400};
+  // The ninths of the range's octaves that a run leaves out, below and above. Most races need about
+  // the time between two requests, and a run has room for many more of such stalls than of long
   // ones.
-  const auto octaves =
-      std::bit_width(static_cast<uint64_t>(request.longest.ns / request.shortest.ns)) - 1;
-  const int64_t band = below(3);
-  if (band == 0) request_.longest.ns >>= octaves / 2;
-  if (band == 1) request_.shortest.ns <<= octaves / 2;
+  constexpr std::pair<int, int> kBands[] = {{1, 5}, {3, 4}, {3, 4}, {4, 3}, {0, 0}, {5, 0}};
+  kinds_ = kMixes[below(std::ssize(kMixes))];
+  gap_percent_ = kGaps[below(std::ssize(kGaps))] * request.nth;
+  const auto octaves = static_cast<int>(std::bit_width(
+                           static_cast<uint64_t>(request.longest.ns / request.shortest.ns))) -
+                       1;
+  const auto [lower, upper] = kBands[below(std::ssize(kBands))];
+  request_.shortest.ns <<= octaves * lower / 9;
+  request_.longest.ns >>= octaves * upper / 9;
   random_ = SplitMix(random_.next() ^ salt);
 }
 
@@ -78,10 +82,10 @@ std::vector<SiteKey> StallSampler::begin_instant(int64_t now) {
 
 // The length is about log-uniform. Early stalls are short, so that one cannot fill a short run.
 Duration StallSampler::sample_length() {
-  constexpr int64_t kFirstLimit = 128 * kMillisecond;
+  constexpr int64_t kFirstLimit = 64 * kMillisecond;
   const int64_t shortest = request_.shortest.ns;
   const int64_t longest =
-      std::clamp(std::max((now_ - began_) / 2, kFirstLimit), shortest, request_.longest.ns);
+      std::clamp(std::max((now_ - began_) / 5, kFirstLimit), shortest, request_.longest.ns);
   const auto octaves = std::bit_width(static_cast<uint64_t>((longest - 1) / shortest) | 1U);
   const int64_t low = shortest << below(static_cast<int64_t>(octaves));
   const int64_t length = low + below(std::min(low, longest - low) + 1);
@@ -111,9 +115,11 @@ std::optional<SiteKey> StallSampler::pick() {
   return key;
 }
 
-std::optional<StallSampler::Sample> StallSampler::on_arrival(SiteKey key) {
+std::optional<StallSampler::Sample> StallSampler::on_arrival(SiteKey key, bool is_quiet) {
+  constexpr int64_t kLongestAdvance = 300 * kMillisecond;
   if (key.file != SiteKey::kSystemCalls && !watches(key)) return std::nullopt;
   Site& site = sites_[key];
+  if (is_quiet) site.kind = kQuietCall;
   if (std::exchange(site.instant, instant_) != instant_) site.arrivals = 0;
   site.most_arrivals = std::max(site.most_arrivals, ++site.arrivals);
   if (!watches(key)) return std::nullopt;
@@ -123,8 +129,11 @@ std::optional<StallSampler::Sample> StallSampler::on_arrival(SiteKey key) {
   (phase == Phase::unseen ? seen_once_ : pools_[site.kind]).push_back(key);
   if (phase == Phase::picked) return Sample{site.length, site.arrivals};
   // A burst of n new sites, as in a first election, gets about ln(n) stalls.
-  if (below(2 + ++recent_discoveries_) != 0) return std::nullopt;
-  return Sample{sample_length(), site.arrivals};
+  if (below(2 + ++recent_discoveries_) != 0 || next_pick_ > now_ + kLongestAdvance)
+    return std::nullopt;
+  const Duration length = sample_length();
+  next_pick_ += length.ns / 100 * gap_percent_;
+  return Sample{length, site.arrivals};
 }
 
 }  // namespace ordain::runner

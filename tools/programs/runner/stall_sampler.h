@@ -36,7 +36,7 @@ class StallSampler {
   StallSampler(const StallRequest& request, uint64_t salt, int64_t now);
 
   uint64_t request() const { return request_.id; }
-  bool uses_code() const { return kinds_ != 1U << kSystemCall; }
+  bool uses_code() const { return kinds_ >= 1U << kLock; }
   bool watches(SiteKey key) const;
 
   // These two return the sites that are watched from now on. A site is watched for whole instants,
@@ -44,10 +44,11 @@ class StallSampler {
   std::vector<SiteKey> add_file(size_t file, const CodeSites& sites, bool is_library);
   std::vector<SiteKey> begin_instant(int64_t now);
 
-  std::optional<Sample> on_arrival(SiteKey key);
+  std::optional<Sample> on_arrival(SiteKey key, bool is_quiet);
 
  private:
-  enum Kind : uint8_t { kSystemCall, kLock, kOtherCall, kKinds };
+  // The scheduler never switches threads at a quiet call, so these have a pool of their own.
+  enum Kind : uint8_t { kSystemCall, kQuietCall, kLock, kOtherCall, kKinds };
   enum class Phase : uint8_t { unseen, seen_once, watched_again, pooled, picked };
 
   struct Site {

@@ -140,7 +140,7 @@ void Stalls::before_resume(Machine& machine, Thread& thread, int signal) {
   blocks_trap_ = follow_trap_signal(process, thread, signal);
 }
 
-std::optional<ThreadStall> Stalls::arrive(SiteKey key) {
+std::optional<ThreadStall> Stalls::arrive(SiteKey key, bool is_quiet) {
   std::optional<ThreadStall> out;
   for (Waiting& one : waiting_) {
     if (std::count(one.keys.begin(), one.keys.end(), key) == 0) continue;
@@ -156,7 +156,7 @@ std::optional<ThreadStall> Stalls::arrive(SiteKey key) {
     std::erase_if(waiting_,
                   [id = out->request](const Waiting& one) { return one.request.id == id; });
   } else if (sampler_) {
-    if (const std::optional<StallSampler::Sample> sample = sampler_->on_arrival(key)) {
+    if (const std::optional<StallSampler::Sample> sample = sampler_->on_arrival(key, is_quiet)) {
       out = {.request = sampler_->request(), .nth = sample->nth, .length = sample->length};
     }
   }
@@ -198,7 +198,7 @@ bool Stalls::parks_at_call(Machine& machine, Thread& thread, bool is_quiet) {
   resumes_at_ = 0;
   quiet_calls_ = is_quiet ? quiet_calls_ + 1 : 0;
   if (machine.has_ended() || !is_stall_site(thread.last_call)) return false;
-  if (std::optional<ThreadStall> stall = arrive({.offset = uint64_t(thread.last_call)})) {
+  if (std::optional<ThreadStall> stall = arrive({.offset = uint64_t(thread.last_call)}, is_quiet)) {
     park(machine, thread, std::move(*stall));
   } else if (quiet_calls_ >= kQuietCallsPerNap && has_stalled_thread(machine)) {
     thread.wait = {.deadline = {machine.clock.now + kNap}};  // it may poll a stalled thread's lock

@@ -54,7 +54,7 @@ class Stalls {
   void resolve(Waiting& waiting, size_t file);
   void note_change(SiteKey key);
   bool is_watched(SiteKey key) const;
-  std::optional<ThreadStall> arrive(SiteKey key);
+  std::optional<ThreadStall> arrive(SiteKey key, bool is_quiet = false);
   void describe(SiteKey key, ThreadStall& stall) const;
   void park(Machine& machine, Thread& thread, ThreadStall stall);
 
