@@ -144,7 +144,8 @@ show(list, (int(id) - os.getpid() for id in os.listdir('/proc') if id.isdigit())
 show(sorted, os.environ))")
                 .seen.out,
             "ENOENT ENOENT [0] ['ANTITHESIS_OUTPUT_DIR', 'ANTITHESIS_SDK_LOCAL_OUTPUT', "
-            "'HOME', 'LANG', 'ORDAIN_RANDOM_SEED', 'PATH', 'PWD', "
+            "'HOME', 'LANG', 'MALLOC_MMAP_THRESHOLD_', 'MALLOC_TRIM_THRESHOLD_', "
+            "'ORDAIN_RANDOM_SEED', 'PATH', 'PWD', "
             "'PYTHONDONTWRITEBYTECODE', 'PYTHONHASHSEED', 'TMPDIR', 'TZ', 'USER'] ");
 }
 

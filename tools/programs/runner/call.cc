@@ -13,6 +13,7 @@
 #include "tools/programs/runner/quiet_calls.h"
 #include "tools/programs/runner/signals.h"
 #include "tools/programs/runner/stops.h"
+#include "tools/programs/runner/timers.h"
 
 namespace ordain::runner {
 namespace {
@@ -117,6 +118,7 @@ std::optional<Deadline> count_idle_call(const Machine& machine, Thread& thread) 
 
 Outcome handle_call(Machine& machine, Thread& thread) {
   Call call(machine, thread);
+  publish_clock(machine, thread);
   if (!call.waited) add_to_hash(machine, thread);
   report_call(call);
   const size_t piece = machine.streams.ended_pieces();

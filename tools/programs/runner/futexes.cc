@@ -45,6 +45,7 @@ Outcome wait_on_futex(Call& call, int command) {
     deadline = command == FUTEX_WAIT ? clock.after(time) : clock.when(time, on_wall);
   }
   call.thread.idle_calls = 0;
+  call.thread.futex_stack = call.tracee.registers().stack_pointer();
   return call.park({.what = Wait::For::futex,
                     .deadline = deadline,
                     .address = address,

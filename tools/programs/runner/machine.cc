@@ -12,7 +12,9 @@
 
 namespace ordain::runner {
 
-int64_t MachineClock::read_cycles() { return cycles = std::max(cycles + vdso::kTick, monotonic()); }
+int64_t MachineClock::read_cycles() {
+  return cycles = std::max(cycles + vdso::kShortTick, monotonic());
+}
 
 Deadline MachineClock::after(int64_t duration) const {
   return {now + std::max<int64_t>(duration, 0) + vdso::kLead};

@@ -54,6 +54,11 @@ struct WatchedFile {
   Descriptor file{};  // the runner's copy, fetched when needed
 };
 
+// See go_monitor.h.
+struct MonitorNap {
+  int64_t length = 0, end = 0, end_if_idle = 0;
+};
+
 struct Wait {
   enum class For : uint8_t {
     turn,  // the call has not been handled, or is already answered
@@ -84,6 +89,8 @@ struct Wait {
   bool is_stalled = false;
   bool is_at_quiet_call = false;  // it is stalled at a call that needs no handler
   uint64_t breakpoint = 0;        // the address at which it is stalled, if any
+  bool has_exhausted_clock = false;
+  std::optional<MonitorNap> monitor_nap{};
 };
 
 // The queries that a thread has made since it last waited or had an effect; see query_loops.h.
@@ -112,6 +119,8 @@ struct Thread {
   int64_t cpu_time = 0;  // virtual
   bool has_spun = false;
   long last_call = processor::kNoCall;  // at which it has stopped
+  uint64_t futex_stack = 0;             // its stack pointer when it last waited for a futex
+  std::optional<bool> runs_go{};
 };
 
 struct Timer {

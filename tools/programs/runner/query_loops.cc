@@ -31,7 +31,7 @@ void note_query(Call& call, std::string_view subject) { note_query(call, hash_of
 void note_cpu_reading(Call& call) {
   note_query(call);
   call.thread.loop.reads_cpu_time = true;
-  charge_cpu_time(call.machine, call.thread, vdso::kTick);
+  charge_cpu_time(call.machine, call.thread, clock_tick(call.machine));
 }
 
 bool nap_in_query_loop(Machine& machine, Thread& thread) {

@@ -58,6 +58,12 @@ std::vector<std::string> environment_for(const Command& command, const Machine& 
     values["ANTITHESIS_SDK_LOCAL_OUTPUT"] = kAssertionFile;
     values["ANTITHESIS_OUTPUT_DIR"] = kAssertionFolder;
   }
+  // Placing a mapping costs two stops, and asyncio would get one for each read. glibc takes these
+  // values by itself in a program that has once freed a block of 4 MiB.
+  if (!machine.has(quirk::needless_stops)) {
+    values["MALLOC_MMAP_THRESHOLD_"] = std::to_string(4 * kMebibyte);
+    values["MALLOC_TRIM_THRESHOLD_"] = std::to_string(8 * kMebibyte);
+  }
   if (machine.hides_startup()) {
     SplitMix seeds = machine.random_at_start;
     values["ORDAIN_RANDOM_SEED"] = std::to_string(seeds.next() >> 1);

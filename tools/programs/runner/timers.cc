@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <ctime>
 
+#include "tools/programs/runner/go_monitor.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/query_loops.h"
 #include "tools/programs/runner/signals.h"
@@ -176,12 +177,19 @@ void charge_cpu_time(Machine& machine, Thread& thread, int64_t time) {
   }
 }
 
+int64_t clock_tick(const Machine& machine) {
+  return machine.has(quirk::short_clock_ticks) ? vdso::kShortTick : vdso::kTick;
+}
+
 void publish_clock(Machine& machine, const Thread& thread) {
   const MachineClock& clock = machine.clock;
-  const std::pair current{clock.monotonic(), clock.wall() - clock.monotonic()};
   auto& published = machine.process_of(thread).published_clock;
-  if (published == current) return;
-  const int64_t node_start = current.first - clock.now + ProgramLauncher::kHeadStart;
+  const int64_t lag = published && thread.wait.has_exhausted_clock
+                          ? std::min(clock.monotonic() - published->first, vdso::kLongestLag)
+                          : 0;
+  const std::pair current{clock.monotonic() - lag, clock.wall() - clock.monotonic()};
+  if (published == current && lag == 0) return;
+  const int64_t node_start = clock.monotonic() - clock.now + ProgramLauncher::kHeadStart;
   const bool ends_startup =
       published && published->first < node_start && node_start <= current.first;
   if (ends_startup && machine.hides_startup()) {
@@ -189,7 +197,8 @@ void publish_clock(Machine& machine, const Thread& thread) {
   }
   published = current;
   thread.tracee.put(vdso::kClock, std::array{current.first, current.second,
-                                             machine.has(quirk::no_cpu_time) ? 0 : vdso::kJump});
+                                             machine.has(quirk::no_cpu_time) ? 0 : vdso::kJump,
+                                             vdso::kLead + lag, clock_tick(machine)});
 }
 
 void forget_closed_timers(Process& process) {
@@ -214,7 +223,8 @@ Outcome read_clock(Call& call) {
   }
   const MachineClock& clock = call.machine.clock;
   const uint64_t last = vdso::kClock + offsetof(vdso::ClockData, last_reading);
-  int64_t reading = std::max(call.tracee.get<int64_t>(last) + vdso::kTick, clock.monotonic());
+  int64_t reading =
+      std::max(call.tracee.get<int64_t>(last) + clock_tick(call.machine), clock.monotonic());
   if (reading > clock.monotonic() + vdso::kLead) return call.nap();
   call.tracee.put(last, reading);
   if (call.number != SYS_clock_gettime || is_wall_clock(call.integer(0))) {
@@ -249,7 +259,11 @@ Outcome sleep_until_due(Call& call, size_t request_argument, bool absolute) {
   }
   if (!absolute && time <= kLongestPollingSleep) {
     const std::optional<Deadline> later = end_of_polling_sleep(call, end);
-    if (later) return call.park({.what = Wait::For::time, .deadline = *later});
+    if (later) {
+      return call.park({.what = Wait::For::time,
+                        .deadline = *later,
+                        .monitor_nap = begin_monitor_nap(call, time, *later)});
+    }
   }
   call.thread.idle_calls = 0;
   return call.park({.what = Wait::For::time, .deadline = end});
@@ -321,6 +335,7 @@ Outcome answer_resolution(Call& call) {
 Outcome wait_for_clock(Call& call) {
   call.answer(0);
   call.nap();
+  call.thread.wait.has_exhausted_clock = !call.machine.has(quirk::short_clock_ticks);
   charge_cpu_time(call.machine, call.thread, call.thread.wait.deadline.at - call.machine.clock.now);
   return Outcome::suspend;
 }

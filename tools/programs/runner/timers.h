@@ -11,6 +11,9 @@ void advance_clock(Machine& machine, int64_t now, int64_t wall_offset);
 // Adds virtual time in which the thread would have been running to its CPU clocks.
 void charge_cpu_time(Machine& machine, Thread& thread, int64_t time);
 
+// Returns the least difference between two readings of a clock.
+int64_t clock_tick(const Machine& machine);
+
 // Updates the clock in the thread's vDSO, if it is out of date.
 void publish_clock(Machine& machine, const Thread& thread);
 

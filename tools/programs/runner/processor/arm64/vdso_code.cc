@@ -2,17 +2,20 @@
 #include "tools/programs/runner/processor/processor.h"
 
 // The code is only data in this process. Its constants repeat those of vdso.h and definitions.h.
+// Saved runs depend on the addresses of its system calls.
 asm(R"(
   .pushsection .rodata
   .set .Lclock, ordain_vdso_begin + 0xC00
   .set .Lmonotonic, 0x00
   .set .Lwall_minus_monotonic, 0x08
   .set .Ljump, 0x10
-  .set .Llast_reading, 0x18
-  .set .Lcountdown, 0x20
-  .set .Ldate_spread, 0x30
-  .set .Ldate_count, 0x38
-  .set .Ldates, 0x40
+  .set .Llead, 0x18
+  .set .Ltick_length, 0x20
+  .set .Llast_reading, 0x28
+  .set .Lcountdown, 0x30
+  .set .Ldate_spread, 0x40
+  .set .Ldate_count, 0x48
+  .set .Ldates, 0x50
   .balign 16
 ordain_vdso_begin:
   svc #0
@@ -58,13 +61,13 @@ ordain_vdso_clock_gettime:
   tst x0, #14
   csel x2, x2, xzr, eq
 .Ltick:
-  ldr x0, [x5, #.Llast_reading]
+  ldp x3, x0, [x5, #.Ltick_length]  // and the last reading
   add x0, x0, x2
-  add x0, x0, #100
+  add x0, x0, x3
   ldr x3, [x5, #.Lmonotonic]
   subs x0, x0, x3               // the lead over the simulation
   csel x0, x0, xzr, pl
-  mov x2, #50000
+  ldr x2, [x5, #.Llead]
   cmp x0, x2
   b.le .Lgranted
   mov x8, #185

@@ -2,16 +2,20 @@
 #include "tools/programs/runner/processor/processor.h"
 
 // The code is only data in this process. Its constants repeat those of vdso.h and definitions.h.
+// Saved runs depend on the addresses of its system calls.
 asm(R"(
   .pushsection .rodata
-  .set .Lmonotonic, 0x70001000
-  .set .Lwall_minus_monotonic, 0x70001008
-  .set .Ljump, 0x70001010
-  .set .Llast_reading, 0x70001018
-  .set .Lcountdown, 0x70001020
-  .set .Ldate_spread, 0x70001030
-  .set .Ldate_count, 0x70001038
-  .set .Ldates, 0x70001040
+  .set .Lclock, ordain_vdso_begin + 0xC00
+  .set .Lmonotonic, .Lclock + 0x00
+  .set .Lwall_minus_monotonic, .Lclock + 0x08
+  .set .Ljump, .Lclock + 0x10
+  .set .Llead, .Lclock + 0x18
+  .set .Ltick_length, .Lclock + 0x20
+  .set .Llast_reading, .Lclock + 0x28
+  .set .Lcountdown, .Lclock + 0x30
+  .set .Ldate_spread, .Lclock + 0x40
+  .set .Ldate_count, .Lclock + 0x48
+  .set .Ldates, 0x70001050
   .balign 16
 ordain_vdso_begin:
   syscall                       # the kernel steps back here to restart a call
@@ -50,44 +54,45 @@ ordain_vdso_gettimeofday:
 ordain_vdso_clock_gettime:
   movl $1, %r8d
 .Lread:
-  movq .Ljump, %rcx
+  movq .Ljump(%rip), %rcx
   jrcxz .Ltick
   leal -2(%rdi), %eax           # the CPU clocks are 2, 3 and negative
   cmpl $1, %eax
   jbe .Lask_runner
   cmpl $11, %edi
   ja .Lask_runner
-  decq .Lcountdown
-  testb $14, .Lcountdown
+  decq .Lcountdown(%rip)
+  testb $14, .Lcountdown(%rip)
   jz .Ltick
   xorl %ecx, %ecx
 .Ltick:
-  movq .Llast_reading, %rax
-  leaq 100(%rax,%rcx), %rax
-  subq .Lmonotonic, %rax        # the lead over the simulation
+  xchgq %rcx, %rax
+  addq .Ltick_length(%rip), %rax
+  addq .Llast_reading(%rip), %rax
+  subq .Lmonotonic(%rip), %rax  # the lead over the simulation
   jns .Lahead
   xorl %eax, %eax
 .Lahead:
-  cmpq $50000, %rax
+  cmpq .Llead(%rip), %rax
   jle .Lgranted
   movl $215, %eax
   syscall
   jmp .Lread
 .Lgranted:
-  addq .Lmonotonic, %rax
-  movq %rax, .Llast_reading
+  addq .Lmonotonic(%rip), %rax
+  movq %rax, .Llast_reading(%rip)
   cmpl $11, %edi
   ja .Lsplit
   movl $0x921, %edx             # REALTIME, REALTIME_COARSE, REALTIME_ALARM and TAI
   btl %edi, %edx
   jnc .Lsplit
-  addq .Lwall_minus_monotonic, %rax
-  movq .Ldate_count, %rcx
+  addq .Lwall_minus_monotonic(%rip), %rax
+  movq .Ldate_count(%rip), %rcx
   cmpq $32, %rcx
   jae .Lsplit
   movq %rax, .Ldates(,%rcx,8)
-  incq .Ldate_count
-  imulq .Ldate_spread, %rcx
+  incq .Ldate_count(%rip)
+  imulq .Ldate_spread(%rip), %rcx
   addq %rcx, %rax
 .Lsplit:
   movl $1000000000, %ecx
@@ -100,6 +105,7 @@ ordain_vdso_clock_gettime:
   movq %rax, 8(%rsi)
   xorl %eax, %eax
   ret
+  .org ordain_vdso_begin + 0x126, 0x90
 .Lask_runner:
   movl $228, %eax               # clock_gettime
   syscall

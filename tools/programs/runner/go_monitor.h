@@ -1,0 +1,18 @@
+// Lets Go's monitor thread sleep on while its program is idle.
+//
+// The monitor preempts long computations, and takes processors from threads in system calls. If it
+// wakes to find neither, it waits for a futex, and the program's next call wakes it for another
+// nap. The runner saves those three stops, and starts the next nap at the same time by itself.
+#pragma once
+
+#include "tools/programs/runner/call.h"
+
+namespace ordain::runner {
+
+// Returns the state of a nap until `end`, if the sleep of `requested` nanoseconds is a monitor's.
+std::optional<MonitorNap> begin_monitor_nap(Call& call, int64_t requested, Deadline end);
+
+// Sets the deadlines of such naps, at the end of a step.
+void adjust_monitor_naps(Machine& machine);
+
+}  // namespace ordain::runner
