@@ -230,6 +230,15 @@ class Builds(unittest.TestCase):
         self.assertEqual(self.dev("test"), ["ctest release"])
         self.assertEqual(os.listdir(self.root / "build"), ["release"])
 
+    @unittest.skipUnless(os.uname().machine == "x86_64", "only x86-64 has a decoder")
+    def test_only_programs_want_the_decoder_and_build_without_it(self):
+        with open(self.root / "tools/setup/packages.sh", "a") as script:
+            script.write('\nneed() { [[ $* != *zydis* ]] || exit 2; }')
+        self.dev("run raft --seed 7")
+        self.assertNotIn("stall", self.output)
+        self.assertEqual(self.dev("test -w echo --bin node")[-1], "first test")
+        self.assertIn("stall only at system calls", self.output)
+
     def test_the_tests_leave_out_the_explorer_and_name_its_command(self):
         self.dev("test")
         self.assertNotRegex(self.output, "need .*(npm|wasi|chromium|clang)")

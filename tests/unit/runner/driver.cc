@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "tests/support/paths.h"
 #include "tools/programs/runner/traced_program.h"
 
 namespace ordain::runner {
@@ -79,6 +80,17 @@ void RunnerTest::TearDown() {
 
 Command RunnerTest::command(std::vector<std::string> arguments) const {
   return {std::move(arguments), {"OUTSIDE=" + outside.path("")}, scratch.path("")};
+}
+
+std::string RunnerTest::built(const std::string& compiler, const std::string& source) const {
+  std::string path = outside.path(std::to_string(hash_of_text(compiler + source)));
+  const std::string cache = "GOCACHE=" + test::ordain_program() + "-go-cache";
+  const test::Finished done =
+      test::run_process({"/bin/sh", "-c", compiler + R"( -o "$0" "$1")", path,
+                         test::source_dir() + "/tests/runner/" + source},
+                        {{cache, "GOPROXY=off", "GOFLAGS=", "CGO_ENABLED=0"}, ""});
+  EXPECT_EQ(done.status, 0) << done.err;
+  return path;
 }
 
 Driver RunnerTest::start(std::vector<std::string> arguments, const ProgramStart& how) {

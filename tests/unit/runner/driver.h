@@ -51,6 +51,8 @@ class RunnerTest : public ::testing::Test {
   void TearDown() override;  // expects that no process or folder is left
 
   Command command(std::vector<std::string> arguments) const;
+  // Compiles a file of tests/runner with this shell command, and returns the new program's path.
+  std::string built(const std::string& compiler, const std::string& source) const;
   // These run the program for the first 20 ms.
   Driver start(std::vector<std::string> arguments, const ProgramStart& how = {});
   Driver shell(const std::string& script, const ProgramStart& how = {});

@@ -4,7 +4,7 @@ FROM debian:12-slim
 
 # Add the runtimes and servers that your tests need.
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends python3 \
+    && apt-get install -y --no-install-recommends python3 libdw1 \
     && rm -rf /var/lib/apt/lists/*
 
 ADD ordain-*-linux-*.tar.gz /opt/

@@ -17,6 +17,13 @@
 #include "tools/programs/runner/os.h"
 
 namespace ordain::runner {
+namespace {
+
+thread_local uint64_t call_stops = 0;
+
+}  // namespace
+
+uint64_t stops_at_calls() { return call_stops; }
 
 void control_thread(__ptrace_request request, pid_t id, uint64_t address, const void* data) {
   if (ptrace(request, id, address, data) >= 0) return;
@@ -134,7 +141,10 @@ bool Tracee::single_step() {
 std::optional<int> Tracee::try_wait() {
   if (unreported_stop_) return std::exchange(unreported_stop_, std::nullopt);
   int status = 0;
-  if (waitpid(id_, &status, __WALL) >= 0) return status;
+  if (waitpid(id_, &status, __WALL) >= 0) {
+    if (status >> 16 == PTRACE_EVENT_SECCOMP) ++call_stops;
+    return status;
+  }
   if (errno != EINTR) checked(-1, "wait for a program");
   return std::nullopt;
 }

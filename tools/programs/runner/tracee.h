@@ -49,6 +49,9 @@ bool closes_descriptors(long number);  // of a system call
 // Calls ptrace, and throws RunAborted if that fails.
 void control_thread(__ptrace_request request, pid_t id, uint64_t address, const void* data);
 
+// Returns how often the programs of the calling thread have stopped at a system call.
+uint64_t stops_at_calls();
+
 class Tracee {
  public:
   using Arguments = processor::Arguments;

@@ -18,6 +18,16 @@ else()
   target_sources(ordain_portable PRIVATE tools/setup/package/arc4random.cc)
   target_link_options(ordain_portable PRIVATE -s -static-libstdc++ -static-libgcc)
 endif()
+# Few systems have this version of Zydis, so the tarball brings it. Nearly all have libdw.
+find_library(zydis_link Zydis NO_CACHE)
+if(ordain_has_decoder AND zydis_link)
+  file(REAL_PATH ${zydis_link} zydis_file)
+  string(REGEX MATCH ".*[.]so[.]([0-9]+[.][0-9]+)" CPACK_ORDAIN_ZYDIS ${zydis_file})
+  set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libzydis${CMAKE_MATCH_1}, libdw1")
+  if(NOT ORDAIN_STATIC_GLIBC)
+    set_target_properties(ordain_portable PROPERTIES BUILD_RPATH $ORIGIN/../lib/ordain)
+  endif()
+endif()
 add_custom_target(ordain_packed DEPENDS ordain ordain_archive ordain_portable)
 
 # The maintainer is the packager, named as Debian's tools expect, or else the last committer.

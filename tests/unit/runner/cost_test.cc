@@ -1,0 +1,48 @@
+// Bounds the stops of programs, which cause most of the runner's cost, and checks what saves them.
+#include "tests/unit/runner/driver.h"
+#include "tools/programs/runner/tracee.h"
+
+namespace ordain::runner {
+namespace {
+
+using Cost = RunnerTest;
+
+TEST_F(Cost, AsyncioStopsOnlyToPollAndRead) {
+  Driver node = python(R"(
+import asyncio
+async def main():
+    lines = asyncio.StreamReader()
+    protocol = asyncio.StreamReaderProtocol(lines)
+    await asyncio.get_running_loop().connect_read_pipe(lambda: protocol, sys.stdin)
+    async for line in lines: os.write(1, b'.')
+asyncio.run(main()))");
+  const uint64_t before = stops_at_calls();
+  for (int i = 0; i < 100; ++i) node.send("request\n").run_for(kMillisecond);
+  EXPECT_EQ(node.seen.out, std::string(100, '.')) << node.seen.log;
+  EXPECT_GE(stops_at_calls() - before, 100U);
+  EXPECT_LE(stops_at_calls() - before, 310U);
+}
+
+TEST_F(Cost, TheMonitorOfGoSleepsUntilItIsNeeded) {
+  if (find_program("go").empty()) GTEST_SKIP() << "go is not installed";
+  Driver node = start({built("go build -ldflags='-s -w'", "monitor.go")});
+  const uint64_t before = stops_at_calls();
+  node.run_for(400 * kMillisecond);
+  EXPECT_LE(stops_at_calls() - before, 1U);
+  EXPECT_EQ(node.run_for(10 * kSecond).seen.out, "true\ntrue\ntrue\ntrue\n") << node.seen.log;
+}
+
+TEST_F(Cost, ClockReadingsDifferInMicrosecondsAndRarelyStop) {
+  Driver node = python(R"(
+def differ(clock, count):
+    readings = [int(clock() * 1e6) for _ in range(count)]
+    print(readings == sorted(set(readings)))
+differ(time.process_time, 20), input(), differ(time.time, 10000), differ(time.monotonic, 10000)
+input())");
+  const uint64_t before = stops_at_calls();
+  EXPECT_EQ(node.send("\n").run_for(200 * kMillisecond).seen.out, "True\nTrue\nTrue\n");
+  EXPECT_LE(stops_at_calls() - before, 110U);
+}
+
+}  // namespace
+}  // namespace ordain::runner
