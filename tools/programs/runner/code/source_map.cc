@@ -66,7 +66,8 @@ CodePlace place_of(std::string_view function, SourceLine line) {
 bool is_library_source(std::string_view path) {
   return path.starts_with("/usr/include/") || path.starts_with("/usr/lib/") ||
          path.starts_with("/rustc/") || path.starts_with("/usr/src/rustc") ||
-         path.find("/include/c++/") != path.npos || path.find("/rustlib/") != path.npos;
+         path.find("/include/c++/") != path.npos || path.find("/lib/gcc/") != path.npos ||
+         path.find("/rustlib/") != path.npos;
 }
 
 // Appends the inlined functions around the address, innermost first, and then the real one. A
@@ -130,6 +131,11 @@ SourceMap::SourceMap(int descriptor)
                                     [](const auto& s) { return s.name.ends_with("debugaltlink"); });
   if (go_.functions().empty() && !file_.sections().empty() && !has_link) {
     dwarf_.reset(libraries().dwarf_begin_elf(file_.handle(), DWARF_C_READ, nullptr));
+  }
+  // libdw has decompressed the tables of strings, and would read beyond an unterminated one.
+  for (const ElfFile::Section& section : file_.sections()) {
+    if (!dwarf_ || !section.name.ends_with("_str")) continue;
+    if (!file_.bytes(section).ends_with('\0')) dwarf_.reset();
   }
   libraries().elf_cntl(file_.handle(), ELF_C_FDDONE);
 }
