@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "sim/base/encode.h"
+#include "sim/base/hash.h"
 
 namespace ordain::cluster {
 namespace {
