@@ -16,6 +16,7 @@ async def main():
     await asyncio.get_running_loop().connect_read_pipe(lambda: protocol, sys.stdin)
     async for line in lines: os.write(1, b'.')
 asyncio.run(main()))");
+  EXPECT_EQ(node.wake_at, ProgramOutput::kNever);  // it has started within the head start
   const uint64_t before = stops_at_calls();
   for (int i = 0; i < 100; ++i) node.send("request\n").run_for(kMillisecond);
   EXPECT_EQ(node.seen.out, std::string(100, '.')) << node.seen.log;
@@ -25,11 +26,18 @@ asyncio.run(main()))");
 
 TEST_F(Cost, TheMonitorOfGoSleepsUntilItIsNeeded) {
   if (find_program("go").empty()) GTEST_SKIP() << "go is not installed";
-  Driver node = start({built("go build -ldflags='-s -w'", "monitor.go")});
-  const uint64_t before = stops_at_calls();
-  node.run_for(400 * kMillisecond);
-  EXPECT_LE(stops_at_calls() - before, 1U);
-  EXPECT_EQ(node.run_for(10 * kSecond).seen.out, "true\ntrue\ntrue\ntrue\n") << node.seen.log;
+  const std::string program = built("go build -ldflags='-s -w'", "monitor.go");
+  const auto stops_with = [&](EngineRules rules) {
+    Driver node = start({program}, {.rules = rules});
+    const uint64_t before = stops_at_calls();
+    node.run_for(400 * kMillisecond);
+    const uint64_t stops = stops_at_calls() - before;
+    EXPECT_EQ(node.run_for(10 * kSecond).seen.out, "true\ntrue\ntrue\ntrue\n") << node.seen.log;
+    return stops;
+  };
+  const uint64_t lazy = stops_with({}), eager = stops_with(EngineRules::of_engine("0.8"));
+  EXPECT_LE(lazy, 200U);  // two polls for each of 80 sleeps, and a few more
+  EXPECT_LT(lazy + 100, eager);
 }
 
 TEST_F(Cost, ClockReadingsDifferInMicrosecondsAndRarelyStop) {

@@ -119,6 +119,7 @@ std::optional<Deadline> count_idle_call(const Machine& machine, Thread& thread) 
 Outcome handle_call(Machine& machine, Thread& thread) {
   Call call(machine, thread);
   publish_clock(machine, thread);
+  if (call.number != processor::kClockExhausted) thread.only_reads_clock = false;
   if (!call.waited) add_to_hash(machine, thread);
   report_call(call);
   const size_t piece = machine.streams.ended_pieces();

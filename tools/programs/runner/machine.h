@@ -121,6 +121,7 @@ struct Thread {
   long last_call = processor::kNoCall;  // at which it has stopped
   uint64_t futex_stack = 0;             // its stack pointer when it last waited for a futex
   std::optional<bool> runs_go{};
+  bool only_reads_clock = false;  // it has made no other call since it last exhausted the clock
 };
 
 struct Timer {

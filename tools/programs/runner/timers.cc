@@ -51,6 +51,20 @@ std::optional<Deadline> end_of_polling_sleep(Call& call, Deadline requested) {
   return has_others || count_idle_call(machine, call.thread) ? nap : requested;
 }
 
+// A thread that also makes calls gets few readings from a nap, and so takes short ones. Python's
+// imports would otherwise outlast the head start.
+Outcome nap_for_clock(Call& call) {
+  constexpr int64_t kLongestNapAmongCalls = 4 * vdso::kLead;
+  call.nap();
+  if (call.machine.has(quirk::short_clock_ticks)) return Outcome::suspend;
+  Wait& wait = call.thread.wait;
+  wait.has_exhausted_clock = true;
+  if (!std::exchange(call.thread.only_reads_clock, true)) {
+    wait.deadline.at = std::min(wait.deadline.at, call.machine.clock.now + kLongestNapAmongCalls);
+  }
+  return Outcome::suspend;
+}
+
 // A negative id encodes a process or thread, with 0 for the caller.
 Outcome read_cpu_clock(Call& call, int clock) {
   constexpr int kPerThread = 4;
@@ -225,7 +239,7 @@ Outcome read_clock(Call& call) {
   const uint64_t last = vdso::kClock + offsetof(vdso::ClockData, last_reading);
   int64_t reading =
       std::max(call.tracee.get<int64_t>(last) + clock_tick(call.machine), clock.monotonic());
-  if (reading > clock.monotonic() + vdso::kLead) return call.nap();
+  if (reading > clock.monotonic() + vdso::kLead) return nap_for_clock(call);
   call.tracee.put(last, reading);
   if (call.number != SYS_clock_gettime || is_wall_clock(call.integer(0))) {
     reading += clock.wall() - clock.monotonic();
@@ -334,8 +348,7 @@ Outcome answer_resolution(Call& call) {
 
 Outcome wait_for_clock(Call& call) {
   call.answer(0);
-  call.nap();
-  call.thread.wait.has_exhausted_clock = !call.machine.has(quirk::short_clock_ticks);
+  nap_for_clock(call);
   charge_cpu_time(call.machine, call.thread, call.thread.wait.deadline.at - call.machine.clock.now);
   return Outcome::suspend;
 }

@@ -25,7 +25,7 @@ inline constexpr uint64_t kSize = 0x20000;            // a multiple of every pag
 // Each reading of a clock is kTick later than the last, and at most kLead ahead of the simulation.
 // Every timeout is kLead late, like Linux's timer slack, so that none appears to fire early.
 // Dates that are a tick apart still differ in microseconds after a conversion to double.
-inline constexpr int64_t kTick = 1'280, kShortTick = 100;
+inline constexpr int64_t kTick = 1'300, kShortTick = 100;
 inline constexpr int64_t kLead = 50'000;
 // A thread that has used up the lead naps, as if it computed. Until its next call, it may then read
 // this much of the nap's time, but none before another thread last ran. That saves it most naps.

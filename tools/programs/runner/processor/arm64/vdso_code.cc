@@ -2,7 +2,6 @@
 #include "tools/programs/runner/processor/processor.h"
 
 // The code is only data in this process. Its constants repeat those of vdso.h and definitions.h.
-// Saved runs depend on the addresses of its system calls.
 asm(R"(
   .pushsection .rodata
   .set .Lclock, ordain_vdso_begin + 0xC00

@@ -2,7 +2,6 @@
 #include "tools/programs/runner/processor/processor.h"
 
 // The code is only data in this process. Its constants repeat those of vdso.h and definitions.h.
-// Saved runs depend on the addresses of its system calls.
 asm(R"(
   .pushsection .rodata
   .set .Lclock, ordain_vdso_begin + 0xC00
@@ -66,7 +65,7 @@ ordain_vdso_clock_gettime:
   jz .Ltick
   xorl %ecx, %ecx
 .Ltick:
-  xchgq %rcx, %rax
+  movq %rcx, %rax
   addq .Ltick_length(%rip), %rax
   addq .Llast_reading(%rip), %rax
   subq .Lmonotonic(%rip), %rax  # the lead over the simulation
@@ -105,7 +104,6 @@ ordain_vdso_clock_gettime:
   movq %rax, 8(%rsi)
   xorl %eax, %eax
   ret
-  .org ordain_vdso_begin + 0x126, 0x90
 .Lask_runner:
   movl $228, %eax               # clock_gettime
   syscall
