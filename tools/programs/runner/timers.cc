@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <ctime>
 
+#include "tools/programs/runner/go_monitor.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/query_loops.h"
 #include "tools/programs/runner/signals.h"
@@ -48,6 +49,20 @@ std::optional<Deadline> end_of_polling_sleep(Call& call, Deadline requested) {
     has_others = true;
   }
   return has_others || count_idle_call(machine, call.thread) ? nap : requested;
+}
+
+// A thread that also makes calls gets few readings from a nap, and so takes short ones. Python's
+// imports would otherwise outlast the head start.
+Outcome nap_for_clock(Call& call) {
+  constexpr int64_t kLongestNapAmongCalls = 4 * vdso::kLead;
+  call.nap();
+  if (call.machine.has(quirk::short_clock_ticks)) return Outcome::suspend;
+  Wait& wait = call.thread.wait;
+  wait.has_exhausted_clock = true;
+  if (!std::exchange(call.thread.only_reads_clock, true)) {
+    wait.deadline.at = std::min(wait.deadline.at, call.machine.clock.now + kLongestNapAmongCalls);
+  }
+  return Outcome::suspend;
 }
 
 // A negative id encodes a process or thread, with 0 for the caller.
@@ -176,12 +191,19 @@ void charge_cpu_time(Machine& machine, Thread& thread, int64_t time) {
   }
 }
 
+int64_t clock_tick(const Machine& machine) {
+  return machine.has(quirk::short_clock_ticks) ? vdso::kShortTick : vdso::kTick;
+}
+
 void publish_clock(Machine& machine, const Thread& thread) {
   const MachineClock& clock = machine.clock;
-  const std::pair current{clock.monotonic(), clock.wall() - clock.monotonic()};
   auto& published = machine.process_of(thread).published_clock;
-  if (published == current) return;
-  const int64_t node_start = current.first - clock.now + ProgramLauncher::kHeadStart;
+  const int64_t lag = published && thread.wait.has_exhausted_clock
+                          ? std::min(clock.monotonic() - published->first, vdso::kLongestLag)
+                          : 0;
+  const std::pair current{clock.monotonic() - lag, clock.wall() - clock.monotonic()};
+  if (published == current && lag == 0) return;
+  const int64_t node_start = clock.monotonic() - clock.now + ProgramLauncher::kHeadStart;
   const bool ends_startup =
       published && published->first < node_start && node_start <= current.first;
   if (ends_startup && machine.hides_startup()) {
@@ -189,7 +211,8 @@ void publish_clock(Machine& machine, const Thread& thread) {
   }
   published = current;
   thread.tracee.put(vdso::kClock, std::array{current.first, current.second,
-                                             machine.has(quirk::no_cpu_time) ? 0 : vdso::kJump});
+                                             machine.has(quirk::no_cpu_time) ? 0 : vdso::kJump,
+                                             vdso::kLead + lag, clock_tick(machine)});
 }
 
 void forget_closed_timers(Process& process) {
@@ -214,8 +237,9 @@ Outcome read_clock(Call& call) {
   }
   const MachineClock& clock = call.machine.clock;
   const uint64_t last = vdso::kClock + offsetof(vdso::ClockData, last_reading);
-  int64_t reading = std::max(call.tracee.get<int64_t>(last) + vdso::kTick, clock.monotonic());
-  if (reading > clock.monotonic() + vdso::kLead) return call.nap();
+  int64_t reading =
+      std::max(call.tracee.get<int64_t>(last) + clock_tick(call.machine), clock.monotonic());
+  if (reading > clock.monotonic() + vdso::kLead) return nap_for_clock(call);
   call.tracee.put(last, reading);
   if (call.number != SYS_clock_gettime || is_wall_clock(call.integer(0))) {
     reading += clock.wall() - clock.monotonic();
@@ -249,7 +273,11 @@ Outcome sleep_until_due(Call& call, size_t request_argument, bool absolute) {
   }
   if (!absolute && time <= kLongestPollingSleep) {
     const std::optional<Deadline> later = end_of_polling_sleep(call, end);
-    if (later) return call.park({.what = Wait::For::time, .deadline = *later});
+    if (later) {
+      return call.park({.what = Wait::For::time,
+                        .deadline = *later,
+                        .monitor_nap = begin_monitor_nap(call, time, *later)});
+    }
   }
   call.thread.idle_calls = 0;
   return call.park({.what = Wait::For::time, .deadline = end});
@@ -320,7 +348,7 @@ Outcome answer_resolution(Call& call) {
 
 Outcome wait_for_clock(Call& call) {
   call.answer(0);
-  call.nap();
+  nap_for_clock(call);
   charge_cpu_time(call.machine, call.thread, call.thread.wait.deadline.at - call.machine.clock.now);
   return Outcome::suspend;
 }
