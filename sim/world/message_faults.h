@@ -41,7 +41,7 @@ struct MessageFaultState {
     Action action;
     Time from;
     uint64_t matches = 0;
-    std::map<std::pair<NodeId, NodeId>, uint32_t> matches_by_link{};
+    std::map<std::tuple<NodeId, NodeId, std::string>, uint32_t> matches_by_link_and_type{};
     std::optional<Name> selected{};
   };
   using Flow = std::tuple<NodeId, NodeId, uint16_t, uint16_t>;  // one direction of a connection

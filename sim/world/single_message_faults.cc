@@ -80,7 +80,8 @@ void MessageFaults::offer_to_waits(uint32_t slot) {
   for (Wait& wait : state_.waits) {
     if (wait.selected || !may_select(wait.action, message, world_)) continue;
     const MessageFault& fault = *message_fault(wait.action);
-    ++wait.matches_by_link[{message.from, message.node}];
+    const std::string type(message.payload.name());
+    ++wait.matches_by_link_and_type[{message.from, message.node, type}];
     if (++wait.matches < fault.nth || !happens(wait.id, wait.matches, fault.chance)) continue;
     wait.selected = Name{message.from, message.node, message.number};
     world_.schedule_strikes({{wait.id, world_.now_, kNoNode, true}});
@@ -129,7 +130,8 @@ const MessageFault& MessageFaults::record(const Wait& wait, const Pending& messa
   const auto fault = std::make_shared<MessageFault>(*message_fault(wait.action));
   fault->by = fault->longest = sampled_delay(*fault, wait.id, world_.choices_);
   fault->names_senders = fault->names_receivers = true;
-  fault->nth = wait.matches_by_link.at({message.from, message.node});
+  fault->pattern.type = message.payload.name();
+  fault->nth = wait.matches_by_link_and_type.at({message.from, message.node, fault->pattern.type});
   fault->chance = {1, 1};
   fault->waited_from = wait.from;
   FaultNote note;
@@ -141,7 +143,8 @@ const MessageFault& MessageFaults::record(const Wait& wait, const Pending& messa
   const Action action =
       faults::Link{{TargetKind::nodes, note.from}, {TargetKind::nodes, note.to}, {}, 0, fault};
   world_.struck_.push_back({world_.now_, wait.id, note.from, {}, note.name, action, {}});
-  world_.note(std::string(action.text().name));
+  // Copies are counted among the messages.
+  if (fault->effect != MessageEffect::duplicate) world_.note(std::string(action.text().name));
   auto& trace = world_.trace_;
   trace.plain(world_.now_, EventKind::link, kSingleMessageFault, message.from, note.strike,
               static_cast<uint64_t>(fault->by.ns));

@@ -51,10 +51,19 @@ static void exchange_bytes(void) {
   link = 0;
 }
 
+// A test needs a history. Returns whether the test goes on.
+static int pause_in_operation(int step) {
+  const char* function = step % 2 == 0 ? "write" : "read";
+  printf("{\"type\":\"invoke\",\"f\":\"%s\",\"value\":%d}\n", function, step / 2);
+  const int ends = is_readable(0, 50);
+  printf("{\"type\":\"ok\",\"value\":%d}\n", step / 2);
+  return !ends;
+}
+
 static void run_client(void) {
   static char seen[1 << 16];
   const int link = open_socket(SOCK_DGRAM, 0);
-  for (int next = 0, newest = 0, number; !is_readable(0, 50); ++next) {
+  for (int next = 0, newest = 0, number; pause_in_operation(next); ++next) {
     if (!is("torn")) exchange_bytes();
     send(link, &next, 4, 0);
     while (recv(link, &number, 4, MSG_DONTWAIT) > 0) {
@@ -62,8 +71,6 @@ static void run_client(void) {
       assert(seen[number]++ || number >= newest || !is("overtaken"));
       newest = number;
     }
-    printf("{\"type\":\"invoke\",\"f\":\"write\",\"value\":%d}\n{\"type\":\"ok\"}\n", next);
-    printf("{\"type\":\"invoke\",\"f\":\"read\"}\n{\"type\":\"ok\",\"value\":%d}\n", next);
   }
 }
 
