@@ -19,7 +19,7 @@ TEST(ResultPages, OnlyTheKeyOpensTheFolderAndItsPagesAreSandboxed) {
   };
   EXPECT_EQ(get("/results/key/").body, "the index");
   EXPECT_TRUE(get("/results/key/").is_sandboxed);
-  EXPECT_EQ(get("/results/key/", "example.org").status, 403);
+  EXPECT_EQ(get("/results/key/", "example.org").status, 421);
   for (const char* target :
        {"/results/", "/results/other/", "/results/key/link.log", "/results/key/../outside.log"}) {
     EXPECT_EQ(get(target).status, 404) << target;
