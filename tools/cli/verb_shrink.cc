@@ -9,6 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/shrink/program_budget.h"
 #include "sim/run/export/event_text.h"
+#include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/fuzz_report.h"
@@ -95,7 +96,9 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
       labelled_command(palette, "reproduce", command_of("replay") + shell_word(path));
   std::string text = result;
   text += labelled(palette, "violated", palette.paint(Colour::bold, violation.property));
-  text += labelled(palette, "", violation.reason);
+  text +=
+      labelled(palette, "",
+               outcome.steps.of_programs ? headline_with_details(outcome.steps) : violation.reason);
   text += labelled(palette, "",
                    palette.paint(Colour::dim, "fingerprint " + hex64(violation.fingerprint)));
   text += reproduce;
