@@ -15,10 +15,10 @@ StallSampler::StallSampler(const StallRequest& request, uint64_t salt, int64_t n
       now_(now),
       next_pick_(now),
       next_survey_(now) {
-  constexpr unsigned kSystem = 1U << kSystemCall | 1U << kQuietCall;
+  constexpr unsigned kQuiet = 1U << kQuietCall, kSystem = 1U << kSystemCall | kQuiet;
   constexpr unsigned kLocks = 1U << kLock, kOthers = 1U << kOtherCall;
   constexpr unsigned kMixes[] = {kSystem, kLocks,           kSystem | kLocks,          kLocks,
-                                 kSystem, kLocks | kOthers, kSystem | kLocks | kOthers};
+                                 kQuiet,  kLocks | kOthers, kSystem | kLocks | kOthers};
   constexpr int64_t kGaps[] = {70, 70, 100, 100, 400};
   // The ninths of the range's octaves that a run leaves out, below and above. Most races need about
   // the time between two requests, and a run has room for many more of such stalls than of long
@@ -32,6 +32,7 @@ StallSampler::StallSampler(const StallRequest& request, uint64_t salt, int64_t n
   const auto [lower, upper] = kBands[below(std::ssize(kBands))];
   request_.shortest.ns <<= octaves * lower / 9;
   request_.longest.ns >>= octaves * upper / 9;
+  has_streaks_ = below(3) != 0;
   random_ = SplitMix(random_.next() ^ salt);
 }
 
@@ -92,8 +93,15 @@ Duration StallSampler::sample_length() {
   return {std::max(length / kMillisecond * kMillisecond, shortest)};
 }
 
-std::optional<SiteKey> StallSampler::pick() {
-  constexpr int64_t kMostArrivals = 32, kGapGrowth = kMillisecond / 4, kLastGrowth = 1000;
+// A streak stays with one site. Several threads then meet there, and the rest run undisturbed.
+std::optional<SiteKey> StallSampler::take_from_pool() {
+  constexpr int64_t kLongestStreak = 32, kPatience = 100 * kMillisecond;
+  if (streak_left_ > 0 && std::erase(pools_[sites_.at(last_pick_).kind], last_pick_) > 0) {
+    --streak_left_;
+    return last_pick_;
+  }
+  if (streak_left_ > 0 && now_ < picked_at_ + kPatience) return std::nullopt;
+  streak_left_ = 0;
   std::vector<std::vector<SiteKey>*> pools;
   for (unsigned kind = 0; kind < kKinds; ++kind) {
     if ((kinds_ >> kind & 1U) != 0 && !pools_[kind].empty()) pools.push_back(&pools_[kind]);
@@ -102,9 +110,18 @@ std::optional<SiteKey> StallSampler::pick() {
       pools.empty() ? pools_[kSystemCall] : *pools[below(std::ssize(pools))];
   if (pool.empty()) return std::nullopt;
   std::swap(pool[below(std::ssize(pool))], pool.back());
-  const SiteKey key = pool.back();
+  last_pick_ = pool.back();
   pool.pop_back();
-  Site& site = sites_.at(key);
+  if (has_streaks_) streak_left_ = below(kLongestStreak);
+  return last_pick_;
+}
+
+std::optional<SiteKey> StallSampler::pick() {
+  constexpr int64_t kMostArrivals = 32, kGapGrowth = kMillisecond / 4, kLastGrowth = 1000;
+  const std::optional<SiteKey> key = take_from_pool();
+  if (!key) return key;
+  picked_at_ = now_;
+  Site& site = sites_.at(*key);
   site.phase = Phase::picked;
   site.length = sample_length();
   // Only a count beyond the known one can show that a site is reached more often.

@@ -62,6 +62,7 @@ class StallSampler {
 
   int64_t below(int64_t bound) { return static_cast<int64_t>(random_.next() >> 1) % bound; }
   Duration sample_length();
+  std::optional<SiteKey> take_from_pool();
   std::optional<SiteKey> pick();
 
   StallRequest request_;
@@ -74,6 +75,9 @@ class StallSampler {
   int64_t began_, now_, next_pick_, next_survey_;
   int64_t picks_ = 0, libraries_ = 0, recent_discoveries_ = 0;
   uint64_t instant_ = 0;
+  bool has_streaks_ = false;
+  SiteKey last_pick_;
+  int64_t picked_at_ = 0, streak_left_ = 0;
 };
 
 }  // namespace ordain::runner
