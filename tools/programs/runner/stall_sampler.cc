@@ -63,7 +63,7 @@ std::vector<SiteKey> StallSampler::add_file(size_t file, const CodeSites& sites,
 }
 
 std::vector<SiteKey> StallSampler::begin_instant(int64_t now) {
-  constexpr int64_t kSurveyInterval = 50 * kMillisecond, kLongestBacklog = 20 * kMillisecond;
+  constexpr int64_t kSurveyInterval = 50 * kMillisecond, kLongestArrears = 20 * kMillisecond;
   now_ = now;
   ++instant_;
   std::vector<SiteKey> watched;
@@ -73,7 +73,7 @@ std::vector<SiteKey> StallSampler::begin_instant(int64_t now) {
     watched = std::exchange(seen_once_, {});
     for (const SiteKey key : watched) sites_.at(key).phase = Phase::watched_again;
   }
-  for (next_pick_ = std::max(next_pick_, now - kLongestBacklog); next_pick_ <= now;) {
+  for (next_pick_ = std::max(next_pick_, now - kLongestArrears); next_pick_ <= now;) {
     const std::optional<SiteKey> key = pick();
     if (!key) break;
     watched.push_back(*key);
@@ -93,7 +93,7 @@ Duration StallSampler::sample_length() {
   return {std::max(length / kMillisecond * kMillisecond, shortest)};
 }
 
-// A streak stays with one site. Several threads then meet there, and the rest run undisturbed.
+// A streak stays with one system call, so that threads run undisturbed elsewhere.
 std::optional<SiteKey> StallSampler::take_from_pool() {
   constexpr int64_t kLongestStreak = 32, kPatience = 100 * kMillisecond;
   if (streak_left_ > 0 && std::erase(pools_[sites_.at(last_pick_).kind], last_pick_) > 0) {
@@ -112,7 +112,8 @@ std::optional<SiteKey> StallSampler::take_from_pool() {
   std::swap(pool[below(std::ssize(pool))], pool.back());
   last_pick_ = pool.back();
   pool.pop_back();
-  if (has_streaks_) streak_left_ = below(kLongestStreak);
+  if (has_streaks_ && last_pick_.file == SiteKey::kSystemCalls)
+    streak_left_ = below(kLongestStreak);
   return last_pick_;
 }
 
