@@ -32,7 +32,7 @@ StallSampler::StallSampler(const StallRequest& request, uint64_t salt, int64_t n
   const auto [lower, upper] = kBands[below(std::ssize(kBands))];
   request_.shortest.ns <<= octaves * lower / 9;
   request_.longest.ns >>= octaves * upper / 9;
-  has_streaks_ = below(3) != 0;
+  has_streaks_ = below(3) != 0 && !uses_code();  // they would crowd out the instructions
   random_ = SplitMix(random_.next() ^ salt);
 }
 
@@ -112,8 +112,7 @@ std::optional<SiteKey> StallSampler::take_from_pool() {
   std::swap(pool[below(std::ssize(pool))], pool.back());
   last_pick_ = pool.back();
   pool.pop_back();
-  if (has_streaks_ && last_pick_.file == SiteKey::kSystemCalls)
-    streak_left_ = below(kLongestStreak);
+  if (has_streaks_) streak_left_ = below(kLongestStreak);
   return last_pick_;
 }
 
