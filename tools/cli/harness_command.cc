@@ -30,6 +30,7 @@
 #include "tools/programs/aimed_search.h"
 #include "tools/programs/failure_evidence.h"
 #include "tools/programs/harness_steps.h"
+#include "tools/programs/reuse.h"
 #include "tools/programs/store_files.h"
 #include "tools/programs/untried_faults.h"
 #include "tools/report/pages/failure_page.h"
@@ -70,7 +71,7 @@ class TestCommand {
  private:
   void settle_scenario();
   int one_run();
-  api::FuzzOutcome run_campaign(FirstRun& first);
+  api::FuzzOutcome search(FirstRun& first);
   int many_runs();
   SeedReport describe_seed(const api::FuzzOutcome& campaign);
   SeedReport report_seed(const programs::TestRun& test, const std::string& again) const;
@@ -166,7 +167,9 @@ std::string TestCommand::results_line() const {
 
 // These two return the line that names the page to open, if there is a failure.
 std::string TestCommand::write_index(const programs::TestRun& test) {
-  results_->append("index.html", report::index_page(test.run, test.saved, results_->path()));
+  const auto untried = programs::untried_faults(scenario_, test.run.conclusion.evidence.faults);
+  results_->append("index.html",
+                   report::index_page(test.run, test.saved, results_->path(), untried));
   const std::string page = report::page_of_failure(test.saved), &folder = repros_.folder;
   if (!report::is_result_page(page)) return "";
   if (folder != results_->path()) {
@@ -177,7 +180,9 @@ std::string TestCommand::write_index(const programs::TestRun& test) {
 }
 
 std::string TestCommand::write_index(const api::FuzzOutcome& campaign) {
-  results_->append("index.html", report::index_page(campaign, results_->path()));
+  const auto untried =
+      programs::untried_faults(scenario_, campaign.campaign.scenarios.front().evidence.faults);
+  results_->append("index.html", report::index_page(campaign, results_->path(), untried));
   const std::string index = repros_.folder == results_->path()
                                 ? repros_.folder + "/index.html"
                                 : report::save_index_of_repros(campaign, repros_.folder);
@@ -271,6 +276,7 @@ void TestCommand::examine(programs::TestRun& test) {
 programs::TestRun TestCommand::simulate(const Scenario& seeded, const Conclusion* campaign) {
   std::optional<RepeatedRuns> repeated;
   if (!options_.is_campaign()) repeated.emplace();  // a failure is verified and shrunk next
+  std::optional<programs::DeferredCopies> deferred(std::in_place);
   api::RunOptions how;
   how.keep_trace = files_.wants_trace();
   how.keep_folders = true;
@@ -288,6 +294,7 @@ programs::TestRun TestCommand::simulate(const Scenario& seeded, const Conclusion
       programs::run_test(bound_registry(), seeded, how, *results_, [&](programs::TestRun& ended) {
         campaign != nullptr ? api::set_conclusion(ended.run, *campaign) : secure_failure(ended);
       });
+  deferred.reset();
   const api::RunOutcome& run = test.run;
   write_output([&] { files_.write_data(run.scenario, run.result, run.names); });
   write_output([&] { files_.write_folders(run.folders); });
@@ -342,6 +349,8 @@ int TestCommand::one_run() {
   RunReport report = report_of(run, saved.repro.empty() ? again : saved.failure.again,
                                variable_command(run, options_.seed, again));
   report.verified = test.verified;
+  report.shows_other_run = !saved.steps.empty();
+  if (report.shows_other_run) report.shown = &saved.steps;
   if (is_seed_token(options_.seed)) report.seed_token = options_.seed;
   // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
   const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
@@ -415,7 +424,7 @@ RunWatch TestCommand::watch_first_run(FirstRun& first) {
   return programs::watch_test(bound_registry(), scenario_, how, first.folder(), on_pass);
 }
 
-api::FuzzOutcome TestCommand::run_campaign(FirstRun& first) {
+api::FuzzOutcome TestCommand::search(FirstRun& first) {
   constexpr size_t kMostStacks = 5;
   api::TestRuns how = test_runs();
   if (!options_.time.empty()) how.time = read_duration("--time", options_.time);
@@ -441,7 +450,7 @@ api::FuzzOutcome TestCommand::run_campaign(FirstRun& first) {
 
 int TestCommand::many_runs() {
   FirstRun first(*results_);
-  api::FuzzOutcome outcome = run_campaign(first);
+  api::FuzzOutcome outcome = search(first);
   api::set_seed_commands(outcome, typed_);
   display_.finish();
   const ScenarioOutcome& tally = outcome.campaign.scenarios.front();

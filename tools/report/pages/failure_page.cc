@@ -15,6 +15,8 @@ namespace ordain::report {
 namespace {
 
 constexpr uint64_t kMostRepeatedEvents = 1'000'000;
+// Steps and messages cost several times as much as the run, and --no-shrink asks for speed.
+constexpr uint64_t kMostDetailedEvents = 5000;
 
 void add_failure_details(const api::SavedFailure& saved, RunPage& page) {
   const DistinctFailure& failure = saved.failure;
@@ -22,9 +24,7 @@ void add_failure_details(const api::SavedFailure& saved, RunPage& page) {
   page.tone = failure.is_undecided() || failure.expected ? "unsure" : "bad";
   page.command = failure.again;
   if (failure.count > 1) page.labels.push_back("in " + count(failure.count, "run"));
-  page.labels.push_back(saved.shrunk ? "shrunk from " + std::to_string(saved.original_steps) +
-                                           " to " + count(saved.shrunk_steps, "step")
-                                     : "not shrunk");
+  page.labels.push_back(saved.shrunk ? "shrunk to " + saved.steps.length() : "not shrunk");
   if (saved.shrinking_cut_short) page.labels.emplace_back("a smaller run may exist");
   page.notes.push_back(saved.trouble);
   page.links = {{"All results", "index.html"},
@@ -123,10 +123,12 @@ void save_failure_page(const Registry& registry, const api::SavedFailure& saved,
   }
   try {
     const PreparedRun prepared = api::prepare(registry, api::load(registry, saved.repro));
-    RunRecord record(registry, prepared);
+    const bool is_detailed = saved.shrunk || failure.first.counts.events <= kMostDetailedEvents;
+    RunRecord record(registry, prepared,
+                     is_detailed ? RunRecord::Messages::kept : RunRecord::Messages::omitted);
     api::RunOptions options;
     options.keep_history = false;
-    options.number_steps = saved.steps.empty();
+    options.number_steps = is_detailed && saved.steps.empty();
     options.control.stop = control.stop;
     record.watch(options);
     save_failure_page(saved, api::run(registry, prepared, options), record, {});
