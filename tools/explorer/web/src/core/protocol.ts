@@ -157,7 +157,7 @@ export const kNever = 0xffffffff;
 export const kKinds = [
   'start', 'send', 'deliver', 'drop', 'duplicate', 'corrupt', 'timer', 'write', 'durable',
   'disk_fault', 'crash', 'pause', 'resume', 'slow', 'clock', 'partition', 'heal', 'hold', 'release',
-  'link', 'fact', 'operation', 'phase', 'output', 'log', 'maintenance',
+  'link', 'fact', 'operation', 'phase', 'output', 'log', 'maintenance', 'stall',
 ] as const;
 
 // ---- at: all nodes after a step ----
