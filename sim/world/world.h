@@ -30,6 +30,7 @@
 #include "sim/net/network.h"
 #include "sim/world/pending.h"
 #include "sim/world/population.h"
+#include "sim/world/struck_fault.h"
 #include "sim/world/timers.h"
 
 namespace ordain {
@@ -91,22 +92,6 @@ struct MessageCounts {
 
 // Delivered messages that no handler took, by the receiver's kind and the message's type.
 using UnhandledMessages = std::map<std::pair<std::string, std::string>, uint64_t>;
-
-// A fault as it struck, with everything drawn: what a repro lists instead of rules.
-struct StruckFault {
-  Time time;
-  StrikeId id;
-  std::vector<NodeId> nodes;
-  Duration lasts;  // 0: for good
-  std::string name;
-  // With its targets named and its partition drawn. A clock that jumps or drifts: by these amounts,
-  // in the order of `nodes`.
-  Action action;
-  std::vector<int64_t> amounts;
-  bool changed = true;                        // false if everything was already as the fault asks
-  std::shared_ptr<const ReachedCall> call{};  // null unless it was injected at a crash point
-  uint32_t loss_seed = 0;
-};
 
 class World {
  public:

@@ -1,0 +1,29 @@
+// The world's record of an injected fault.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "sim/fault/action.h"
+#include "sim/fault/crash_points.h"
+
+namespace ordain {
+
+// A repro lists these instead of rules, so all sampled values are filled in.
+struct StruckFault {
+  Time time;
+  StrikeId id;
+  std::vector<NodeId> nodes;
+  Duration lasts;  // 0: for good
+  std::string name;
+  // With its targets named and its partition drawn. A clock that jumps or drifts: by these amounts,
+  // in the order of `nodes`.
+  Action action;
+  std::vector<int64_t> amounts;
+  bool changed = true;                        // false if everything was already as the fault asks
+  std::shared_ptr<const ReachedCall> call{};  // null unless it was injected at a crash point
+  uint32_t loss_seed = 0;
+};
+
+}  // namespace ordain
