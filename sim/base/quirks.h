@@ -158,7 +158,7 @@ inline constexpr Quirk gaps_excuse_nothing = ended_by("0.8");
 inline constexpr Quirk short_clock_ticks = ended_by("0.10");
 // Go's monitor thread wakes even if it has nothing to do.
 inline constexpr Quirk eager_go_monitor = ended_by("0.10");
-// Some calls stop their thread although the runner has nothing to do for them.
+// glibc's malloc starts with its default thresholds, and so makes more mappings.
 inline constexpr Quirk needless_stops = ended_by("0.10");
 
 }  // namespace quirk

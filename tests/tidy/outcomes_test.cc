@@ -20,7 +20,7 @@ const std::vector<std::string> kAllowedPhrases{
     "\\n```json lesson", "ordain-fact ", "ordain ", "./dev ", "--set ", "bearer ", " -p", " as ",
     // The output of other programs and libraries.
     "No such file", "Cannot find module", "Chart.js v3.", "Chart.js v4.", " (deleted)", " in ",
-    "  0x", "Thread ", "Assertion output will be sent to: ", "  what():",
+    "  0x", "Thread ", "Assertion output will be sent to: ", "  what():", " const", "operator ",
     // Released files hold these: as a mark, in a fingerprint or as their only copy of the reason.
     "assertion failed: ", " at ", " is violated: ", "ordain campaign ", "ordain shard ",
     "ordain shard 1",
