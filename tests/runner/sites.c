@@ -30,8 +30,8 @@ KEEP int cases_0_5(int which) {
 // DATA looks like a call.
 #define DATA ".byte 0xFF, 0xD0;"
 #define FUNCTION(name, code) \
-  asm(".pushsection .text;" #name ":" code "; .type " #name ", @function; .size " #name ", .-" #name \
-      "; .popsection");
+  asm(".pushsection .text;" #name ":" code "; .type " #name ", @function; .size " #name \
+      ", .-" #name "; .popsection");
 #define UNWOUND(name, code) FUNCTION(name, ".cfi_startproc;" code "; .cfi_endproc")
 
 FUNCTION(no_bounds_0_0, "call *%rax; ret")

@@ -93,8 +93,12 @@ end.send(b'be'), end.send(b'fore'), os.fsync(file), end.send(b'after'), input())
   const ProgramOutput output = wired.nodes[1].program->step({.now = kSecond, .text = "\n"});
   ASSERT_EQ(output.pieces.size(), 2U);
   EXPECT_TRUE(output.pieces[0].changes.at(0).is_sync());
-  EXPECT_EQ(output.pieces[0].packets.at(0).data, "before");
-  EXPECT_EQ(output.pieces[1].packets.at(0).data, "after");
+  std::string sent;  // the segments vary with the time at which the connection was opened
+  for (const ProgramOutput::Piece& piece : output.pieces) {
+    for (const Packet& packet : piece.packets) sent += packet.data;
+    sent += '|';
+  }
+  EXPECT_EQ(sent, "before|after|");
 }
 
 TEST_F(Sockets, ANodeKnowsNamesAndInterfacesAndReportsWhatIsMissing) {
