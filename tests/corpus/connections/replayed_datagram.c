@@ -20,6 +20,7 @@ static void* answer_datagrams(void* unused) {
     store(&in.request, in.request.line);
     sendto(link, &in, sizeof in, 0, &from, size);
   }
+  return NULL;
 }
 
 static void forward(const struct Request* request, char* response) {
