@@ -49,4 +49,7 @@ std::vector<Problem> in_vain(const Scenario& scenario);
 std::vector<Problem> in_vain(const Scenario& scenario, const RunResult& result,
                              const Heeded& heeded);
 
+// Returns why the run did not inject each single fault as it is written, by position in "faults".
+std::map<uint32_t, std::string> missed_faults(const Scenario& scenario, const RunResult& result);
+
 }  // namespace ordain

@@ -35,6 +35,24 @@ std::vector<SavedFailure> save_as_found(const std::vector<CampaignScenario>& sce
                                         const Registry& registry, const CampaignOutcome& outcome,
                                         const ReproOptions& options);
 
+// Saves failures while their campaign continues, so that a kill loses none. save_failures() then
+// uses the same files.
+class EarlyRepros {
+ public:
+  EarlyRepros(const Registry& registry, ReproOptions options)
+      : registry_(registry), options_(std::move(options)) {}
+
+  void save(const std::vector<CampaignScenario>& scenarios, size_t scenario,
+            const DistinctFailure& failure);
+  // Removes the new files whose runs the outcome does not cite, as they depend on workers' speed.
+  void remove_uncited(const CampaignOutcome& outcome) const;
+
+ private:
+  const Registry& registry_;
+  ReproOptions options_;
+  std::vector<SavedFailure> created_;
+};
+
 // Throws InputError for an unknown strategy, or for seeds beyond 64 bits.
 void require_valid(const CampaignOptions& campaign);
 

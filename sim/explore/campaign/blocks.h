@@ -16,6 +16,12 @@ struct Block {
 };
 Block block_of(uint64_t run);
 
+// Runs of programs are slow and few, so each is a block of its own unless it needs earlier runs.
+enum class BlockSize : uint8_t { many_runs, one_run };
+inline Block block_of(uint64_t run, BlockSize size) {
+  return size == BlockSize::one_run ? Block{run, run, run + 1} : block_of(run);
+}
+
 // Where the batch ends that the run belongs to.
 uint64_t batch_end(uint64_t run);
 

@@ -22,6 +22,8 @@ struct CampaignProgress {
   uint64_t failures = 0;  // distinct ones
 };
 
+struct DistinctFailure;
+
 struct CampaignOptions {
   // The default continues a resume file or report of `portfolio`, the earlier default, with that.
   std::string strategy = kDefaultStrategy;
@@ -48,6 +50,9 @@ struct CampaignOptions {
   bool verifies_programs = true;
   bool verifies_all = false;            // every run is verified at once, and not only a sample
   const RunWatch* first_run = nullptr;  // watches each scenario's first run, in its worker
+  // Called once for each distinct failure, while the campaign continues. With several workers, the
+  // outcome may have an earlier run of that failure, or end before this run.
+  std::function<void(size_t scenario, const DistinctFailure&)> on_failure{};
 };
 
 // Failing runs of one scenario with one fingerprint.
@@ -90,6 +95,7 @@ struct CampaignOutcome {
   int64_t wall_ms = 0;
   std::string strategy{};     // that it ran with; empty in a merged campaign
   uint64_t resumed_runs = 0;  // read from the resume file or report
+  BlockSize block_size = BlockSize::many_runs;
 };
 
 // If an earlier engine began the campaign's resume file or reports, gives each scenario the default

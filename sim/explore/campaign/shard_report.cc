@@ -20,6 +20,7 @@ namespace ordain {
 namespace {
 
 constexpr const char* kMark = "ordain shard 1";
+constexpr const char* kMarkOfSingleRuns = "ordain shard 2";  // the same, with BlockSize::one_run
 constexpr std::string_view kMarkOfAnyVersion = "ordain shard ";
 
 ShardHeader read_head(const std::string& file, const std::string& text) {
@@ -82,6 +83,7 @@ class Shards {
     for (const std::string& record : records.items) {
       BlockReport block = decode_block(record, head.engine);
       if (block.scenario >= scenarios) throw std::out_of_range("no such scenario");
+      if (head.block_size == BlockSize::one_run) block.outcome.span = block.block + 1;
       if (block.outcome.runs > 0) busy_.insert(head.shard.number);
       for (const DistinctFailure& failure : block.outcome.failures) {
         refuse_newer_engine(file, failure.first.engine);  // it may have continued an older file
@@ -144,7 +146,9 @@ ScenarioOutcome Shards::merge(const MergedCampaign& merged, uint64_t scenario) c
     }
     return tally.finish();
   }
-  for (Block block = block_of(0); block.first < options.runs; block = block_of(block.end)) {
+  const BlockSize size = merged.outcome.block_size;
+  for (Block block = block_of(0, size); block.first < options.runs;
+       block = block_of(block.end, size)) {
     const auto found = blocks_.find({scenario, block.number});
     if (found == blocks_.end()) {
       const auto whose = static_cast<uint32_t>((block.number + scenario) % of_);
@@ -164,6 +168,7 @@ MergedCampaign Shards::merge(const ReportedScenarioLoader& load) {
   const ReportedCampaign campaign(heads_.front().second.campaign);
   out.options = campaign.options;
   out.options.workers.memory = memory_;
+  out.outcome.block_size = heads_.front().second.block_size;
   for (uint64_t i = 0; i < campaign.texts.size(); ++i) {
     out.scenarios.push_back(load_scenario_at(i, load));
     out.outcome.scenarios.push_back(merge(out, i));
@@ -183,11 +188,12 @@ std::optional<ShardHeader> read_shard_header(const std::string& file, const std:
     WireReader in(head);
     const std::string mark = in.text();
     if (!mark.starts_with(kMarkOfAnyVersion)) return std::nullopt;
-    if (mark != kMark) {
+    if (mark != kMark && mark != kMarkOfSingleRuns) {
       throw InputError(file, Problem{"", "was saved by a newer version of Ordain (" + mark + ")",
-                                     kMark, "upgrade Ordain to open it"});
+                                     kMarkOfSingleRuns, "upgrade Ordain to open it"});
     }
     ShardHeader out;
+    if (mark == kMarkOfSingleRuns) out.block_size = BlockSize::one_run;
     out.shard.number = static_cast<uint32_t>(in.number());
     out.shard.of = static_cast<uint32_t>(in.number());
     const std::string campaign = in.text();
@@ -238,11 +244,13 @@ std::string differing_options(const ShardHeader& found, const ShardHeader& other
   if (first.first_seed != second.first_seed) out.emplace_back("--seed");
   if (first.until_failure != second.until_failure) out.emplace_back("--until-failure");
   if (first.workers.time.ns != second.workers.time.ns) out.emplace_back("--run-time");
+  if (out.empty() && found.block_size != other.block_size)
+    return "their scenarios or versions of Ordain";
   return join(out, ", ");
 }
 
 std::string shard_head(const std::vector<CampaignScenario>& scenarios,
-                       const CampaignOptions& options) {
+                       const CampaignOptions& options, BlockSize size) {
   WireWriter campaign;
   campaign.text(kEngineVersion);
   campaign.text(options.strategy);
@@ -256,7 +264,7 @@ std::string shard_head(const std::vector<CampaignScenario>& scenarios,
     campaign.text(options.saved_text(each.scenario.tree));
   });
   WireWriter out;
-  out.text(kMark);
+  out.text(size == BlockSize::one_run ? kMarkOfSingleRuns : kMark);
   out.number(options.shard.number);
   out.number(options.shard.of);
   out.text(campaign.take());

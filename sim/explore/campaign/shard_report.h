@@ -13,13 +13,14 @@ namespace ordain {
 
 // The campaign and the shard, as they stand at the head of the file.
 std::string shard_head(const std::vector<CampaignScenario>& scenarios,
-                       const CampaignOptions& options);
+                       const CampaignOptions& options, BlockSize size = BlockSize::many_runs);
 
 struct ShardHeader {
   Shard shard;
   std::string engine;    // that began the file
   std::string campaign;  // its options and scenarios
   uint64_t memory = 0;   // of a run; not in `campaign`, because its default depends on the machine
+  BlockSize block_size = BlockSize::many_runs;
 };
 // Nothing if `head` is not that of a shard's report. Throws InputError if a newer version wrote it.
 std::optional<ShardHeader> read_shard_header(const std::string& file, const std::string& head);

@@ -37,6 +37,8 @@ struct PoolTasks {
   std::function<void(uint32_t done)> progress;       // likewise
   // Asked of the results in their order: true means that those after this one are not needed.
   std::function<bool(const WorkResult&)> is_last{};
+  // Receives each result as soon as it arrives, in any order.
+  std::function<void(const WorkResult&)> on_result{};
 };
 
 // The results in the order of their numbers: all of them, or those that there were when it was

@@ -33,6 +33,9 @@ struct ReproOptions {
   // Called for each failure once its repro is final. A run of that repro inside the call reuses the
   // stored steps of programs. It may throw Interrupted.
   std::function<void(SavedFailure&)> on_final{};
+  // Called during the search, which saves each new failure at once. At the end of the search, an
+  // earlier run may replace it.
+  std::function<void(const SavedFailure&)> on_found{};
 };
 
 struct FuzzOptions {

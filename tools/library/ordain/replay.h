@@ -3,7 +3,9 @@
 
 #include <ordain/run.h>
 
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "sim/scenario/repro.h"
 
@@ -22,12 +24,22 @@ enum class ReplayMode : uint8_t {
 
 struct ReplayOptions {
   ReplayMode mode = ReplayMode::automatic;
-  RunOptions run{};  // `seed`, `stop_at_violation` and `verify` are ignored
+  RunOptions run{};                    // `seed`, `stop_at_violation` and `verify` are ignored
+  std::optional<Scenario> original{};  // the unshrunk repro, which expect_pass also tries
+};
+
+// A further run with which expect_pass checks a fix.
+struct FixTrial {
+  bool is_of_original = false;
+  std::vector<std::string> settings{};  // its differences from that repro, as for --set
+  Verdict verdict = Verdict::pass;
+  std::optional<Violation> violation{};
 };
 
 struct ReplayOutcome {
   // passed: the saved run recurs. failed: it does not. nondeterministic: it does not, and two new
-  // runs differ from each other (run.divergence). With expect_pass, it is the new run's own result.
+  // runs differ from each other (run.divergence). With expect_pass, it is the new run's own result,
+  // or failed if the last of `trials` violates the saved property.
   Status status = Status::passed;
   RunOutcome run;
   Repro repro;           // the saved property, fingerprint, digest and engine version
@@ -37,6 +49,9 @@ struct ReplayOutcome {
   // no events and no digest.
   bool in_worker = false;
   Conclusion conclusion{};  // the reasons for `status`, and the evidence
+  // With expect_pass:
+  std::vector<uint32_t> missed_faults{};  // the positions in "faults" of those that `run` lacks
+  std::vector<FixTrial> trials{};
 };
 
 // Runs a loaded repro. Throws InputError if the scenario is not a repro, and Interrupted.
