@@ -54,16 +54,20 @@ Scenarios load_campaign(const Registry& registry, const std::vector<std::string>
 // A campaign that an engine up to 0.4 began continues with the raw bytes of its inputs, which
 // `load_raw` reads.
 CampaignOutcome run_or_continue(const Registry& registry, Scenarios& scenarios,
-                                const FuzzOptions& options,
+                                const FuzzOptions& options, EarlyRepros& early,
                                 const std::function<Scenarios()>& load_raw) {
   CampaignOptions campaign = options.campaign;
   const std::string saved_in = campaign.report.empty() ? campaign.resume : campaign.report;
-  const uint64_t total = campaign.runs * scenarios.size() / campaign.shard.of;
+  const uint64_t total =
+      (campaign.runs * scenarios.size() + campaign.shard.of - 1) / campaign.shard.of;
   campaign.saved_text = [&](const Value& tree) { return portable_text(tree, saved_in); };
   campaign.peer_report = peer_report_of(campaign.report);
   campaign.stop = [&] { return options.control.stopped(); };
   campaign.progress = [&](const CampaignProgress& at) {
     options.control.report({"runs", at.runs, total, count(at.failures, "distinct failure")});
+  };
+  campaign.on_failure = [&](size_t scenario, const DistinctFailure& failure) {
+    if (campaign.report.empty()) early.save(scenarios, scenario, failure);
   };
   campaign.verifies_programs = false;  // save_failures() does
   keep_saved_swarms(scenarios, registry, campaign);
@@ -109,7 +113,11 @@ FuzzOutcome fuzz_scenarios(const Registry& registry, Scenarios scenarios,
   std::optional<ReproFolder> folder;
   if (campaign.report.empty()) folder.emplace(options.repros.folder);
   FuzzOutcome out{{}, std::move(scenarios), campaign, {}, {}};
-  out.campaign = run_or_continue(registry, out.scenarios, options, load_raw);
+  ReproOptions repros = options.repros;
+  repros.workers = campaign.workers;
+  EarlyRepros early(registry, std::move(repros));
+  out.campaign = run_or_continue(registry, out.scenarios, options, early, load_raw);
+  early.remove_uncited(out.campaign);
   out.options.strategy = out.campaign.strategy;
   out.options.first_run = nullptr;
   conclude_campaign(registry, options.repros, options.control, out);

@@ -2,6 +2,7 @@
 
 #include <ordain/run.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <set>
 
@@ -43,14 +44,16 @@ class Saver {
   Saver(const Registry& registry, const ReproOptions& options, const Control& control)
       : registry_(registry), options_(options), control_(control) {}
 
-  void save(const CampaignScenario& scenario, SavedFailure& saved) {
+  // Returns whether it saved a run that the folder did not have.
+  bool save(const CampaignScenario& scenario, SavedFailure& saved) {
     if (is_unfinished(saved.failure.first)) {
       saved.trouble = "no repro is saved, because the run did not finish";
-      return;
+      return false;
     }
     const Value found = found_tree(scenario, saved);
     const std::string taken = take_path(scenario.scenario, saved.failure.violation, found);
     const std::string path = options_.shrink ? taken : plain_name(taken);
+    const bool is_new = !path_exists(taken);
     try {
       if (path != taken || !path_exists(path)) {
         OutputFile file("--out", path);
@@ -61,7 +64,9 @@ class Saver {
       set_repro(saved, saved.original_repro = path);
     } catch (const InputError& error) {
       saved.trouble = error.what();
+      return false;
     }
+    return is_new;
   }
 
   // Replays the file, and verifies a program's run unless that has been done. If the run is
@@ -204,6 +209,27 @@ ReproFolder::ReproFolder(const std::string& path) {
 ReproFolder::~ReproFolder() {
   std::error_code none;
   for (const std::string& folder : made_) fs::remove(folder, none);  // only if it is empty
+}
+
+void EarlyRepros::save(const std::vector<CampaignScenario>& scenarios, size_t scenario,
+                       const DistinctFailure& failure) {
+  SavedFailure saved;
+  saved.scenario = scenario;
+  saved.failure = failure;
+  if (Saver(registry_, options_, {}).save(scenarios[scenario], saved)) created_.push_back(saved);
+  if (options_.on_found) options_.on_found(saved);
+}
+
+void EarlyRepros::remove_uncited(const CampaignOutcome& outcome) const {
+  for (const SavedFailure& saved : created_) {
+    const auto is_same = [&](const DistinctFailure& cited) {
+      return cited.first.index() == saved.failure.first.index() &&
+             cited.violation.fingerprint == saved.failure.violation.fingerprint;
+    };
+    const auto& failures = outcome.scenarios[saved.scenario].failures;
+    std::error_code none;
+    if (std::none_of(failures.begin(), failures.end(), is_same)) fs::remove(saved.repro, none);
+  }
 }
 
 std::vector<SavedFailure> save_as_found(const std::vector<CampaignScenario>& scenarios,

@@ -428,6 +428,10 @@ api::FuzzOutcome TestCommand::search(FirstRun& first) {
   constexpr size_t kMostStacks = 5;
   api::TestRuns how = test_runs();
   if (!options_.time.empty()) how.time = read_duration("--time", options_.time);
+  how.repros.on_found = [&](const api::SavedFailure& saved) {
+    results_->keep();
+    if (!output_.quiet && !options_.until_failure) display_.note(early_notice(saved));
+  };
   size_t failures = 0;
   how.repros.on_saved = [&](const api::SavedFailure& saved) {
     ++failures;

@@ -101,13 +101,17 @@ api::FuzzOutcome FuzzVerb::run() const {
     options.repros.on_saved = [&](const api::SavedFailure& saved) {
       display.note(found_notice(saved));
     };
+    options.repros.on_found = [&](const api::SavedFailure& saved) {
+      if (!campaign.until_failure) display.note(early_notice(saved));
+    };
   }
   return api::fuzz(bound_registry(), paths, {settings, inputs}, options);
 }
 
 // Whether none of the campaign's blocks belongs to the shard.
-bool is_empty_shard(const CampaignOptions& options, size_t scenarios) {
-  for (Block block = block_of(0); block.first < options.runs; block = block_of(block.end)) {
+bool is_empty_shard(const CampaignOptions& options, size_t scenarios, BlockSize size) {
+  for (Block block = block_of(0, size); block.first < options.runs;
+       block = block_of(block.end, size)) {
     for (size_t scenario = 0; scenario < scenarios; ++scenario) {
       if (options.shard.has(scenario, block)) return false;
     }
@@ -118,7 +122,7 @@ bool is_empty_shard(const CampaignOptions& options, size_t scenarios) {
 // Describes how much a shard ran, and where its report is. The verdict is for `merge`.
 std::string shard_text(const CampaignOutcome& outcome, const CampaignOptions& options,
                        const std::vector<std::string>& variables, bool json) {
-  const bool empty = is_empty_shard(options, outcome.scenarios.size());
+  const bool empty = is_empty_shard(options, outcome.scenarios.size(), outcome.block_size);
   uint64_t runs = 0, failures = 0;
   for (const ScenarioOutcome& each : outcome.scenarios) {
     runs += each.runs;

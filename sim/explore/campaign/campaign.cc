@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <chrono>
 #include <set>
-#include <sstream>
 
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/core/program.h"
+#include "sim/explore/campaign/campaign_header.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/record_file.h"
 #include "sim/explore/campaign/same_campaign.h"
@@ -39,6 +39,7 @@ struct Track {
   void begin_block() {
     strategy = entry.make();
     seen = {};
+    to_learn.clear();
     block = Tally(scenario);
   }
 
@@ -50,43 +51,14 @@ struct Track {
   uint64_t next = 0;  // run
   bool done = false;
   bool has_gap = false;  // the campaign was stopped, and a run before others had no time to end
-  std::set<uint64_t> reported;  // blocks, by their numbers
+  std::set<uint64_t> reported;                   // blocks, by their numbers
+  std::set<std::pair<Verdict, uint64_t>> found;  // fingerprints, also of runs not yet counted
   // Of the block under way:
   std::unique_ptr<SearchStrategy> strategy;
   KnownStates seen;  // by any run
   Tally block{scenario};
   int64_t block_ms = 0;
   std::vector<Learned> to_learn;  // of the batch under way
-};
-
-std::string identity_of(const std::vector<CampaignScenario>& scenarios,
-                        const CampaignOptions& options) {
-  std::string out = "ordain campaign 2\n" + options.strategy + "\n" +
-                    std::to_string(options.first_seed) + "\n" + std::string(kEngineVersion) + "\n";
-  for (const CampaignScenario& each : scenarios) out += options.saved_text(each.scenario.tree);
-  return out;
-}
-
-// The header of a resume file: the lines "ordain campaign FORMAT", strategy, first seed and engine,
-// then the scenarios. Formats 1 and 2 have the same layout.
-struct ResumeHeader {
-  explicit ResumeHeader(const std::string& text) {
-    std::istringstream in(text);
-    std::string mark, seed;
-    for (std::string* line : {&mark, &strategy, &seed, &engine}) std::getline(in, *line);
-    is_resume_file = mark.starts_with("ordain campaign ") && in.good();
-    campaign = strategy + "\n" + seed;
-    for (std::string line; std::getline(in, line);) {
-      if (scenarios.empty() || line.starts_with('{'))
-        scenarios.emplace_back();  // inner lines are indented
-      scenarios.back() += line + "\n";
-    }
-  }
-
-  bool is_resume_file = false;
-  std::string strategy, engine;
-  std::string campaign;  // what must be equal to resume it
-  std::vector<std::string> scenarios;
 };
 
 // A state is news once in a campaign, whichever strategy's run came to it.
@@ -96,35 +68,31 @@ void keep_new(std::vector<Covered>& coverage, const KnownStates& seen) {
                  coverage.end());
 }
 
-struct SavedCampaign {
-  std::string strategy, engine;
-  std::vector<std::string> scenarios;
-};
-
-// Reads the header of the campaign's resume file or reports; empty if there are none.
-SavedCampaign saved_campaign(const CampaignOptions& options) {
-  if (options.report.empty()) {
-    const ResumeHeader header(read_records(options.resume).head);
-    return {header.strategy, header.engine, header.scenarios};
-  }
-  const std::string& report = options.peer_report.empty() ? options.report : options.peer_report;
-  const auto header = read_shard_header(report, read_records(report).head);
-  if (!header) return {};
-  return {WireReader(header->campaign).text(), header->engine, scenario_texts(*header)};
+// Aiming guesses how often facts occur, so it does not need earlier runs either.
+BlockSize usual_block_size(const std::vector<CampaignScenario>& scenarios, const Registry& registry,
+                           const StrategyEntry& entry) {
+  const std::string_view name = entry.name;
+  const bool needs_earlier_runs =
+      entry.make()->learns() && name != kDefaultStrategy && name != "aimed";
+  const bool has_programs = std::all_of(scenarios.begin(), scenarios.end(), [&](const auto& each) {
+    return registry.find(each.scenario.protocol)->runs_programs;
+  });
+  return has_programs && !needs_earlier_runs ? BlockSize::one_run : BlockSize::many_runs;
 }
 
 class Campaign {
  public:
   Campaign(const std::vector<CampaignScenario>& scenarios, const Registry& registry,
-           const CampaignOptions& options)
+           const CampaignOptions& options, std::optional<BlockSize> saved_size)
       : registry_(registry), options_(options), start_(WallClock::now()) {
     const StrategyEntry* entry = find_strategy(options.strategy);
     SIM_ASSERT(entry != nullptr);
+    block_size_ = saved_size.value_or(usual_block_size(scenarios, registry, *entry));
     for (const CampaignScenario& each : scenarios) {
       tracks_.emplace_back(tracks_.size(), each, *entry);
     }
-    if (!options.resume.empty()) open_resume_file(identity_of(scenarios, options));
-    if (!options.report.empty()) open_report(shard_head(scenarios, options));
+    if (!options.resume.empty()) open_resume_file(resume_head(scenarios, options));
+    if (!options.report.empty()) open_report(shard_head(scenarios, options, block_size_));
     for (const Track& track : tracks_) resumed_runs_ += track.tally.outcome().runs;
     unsaved_hashes_.clear();
     if (is_saved() && options.identify_program) {
@@ -133,6 +101,7 @@ class Campaign {
   }
 
   CampaignOutcome run() {
+    for (Track& track : tracks_) announce(track, track.tally);
     if (options_.time.ns > 0) share_time();
     bool going = true;
     while (going && !stopped()) {
@@ -149,6 +118,7 @@ class Campaign {
     out.interrupted = options_.stop && options_.stop();
     out.trouble = trouble_;
     out.resumed_runs = resumed_runs_;
+    out.block_size = block_size_;
     out.strategy = options_.strategy;
     for (Track& track : tracks_) out.scenarios.push_back(track.tally.finish());
     out.wall_ms = elapsed_ms();
@@ -184,7 +154,11 @@ class Campaign {
   void open_report(const std::string& head);
   void share_time();
   void batch(Track& track, const CampaignTurn& turn = {});
-  bool is_elsewhere(const Track& track) const;
+  std::vector<uint64_t> next_runs(const Track& track) const;
+  PoolTasks tasks_of(const Track& track, const std::vector<uint64_t>& runs,
+                     const CampaignTurn& turn) const;
+  RunSummary summary_of(const Track& track, uint64_t index, const WorkResult& result) const;
+  void announce(Track& track, const Tally& tally) const;
   void count(Track& track, RunSummary summary, bool record);
   void know(const BlockReport& block);
   void end_block(Track& track);
@@ -195,6 +169,7 @@ class Campaign {
   const Registry& registry_;
   const CampaignOptions& options_;
   WallClock::time_point start_;
+  BlockSize block_size_ = BlockSize::many_runs;
   int64_t batch_began_ms_ = 0;
   std::vector<Track> tracks_;
   std::unique_ptr<RecordFile> resume_, report_;  // where asked for
@@ -257,15 +232,36 @@ void Campaign::tell(uint64_t of_batch) const {
   CampaignProgress progress{of_batch, options_.runs * tracks_.size() / options_.shard.of, 0};
   for (const Track& track : tracks_) {
     progress.runs += track.tally.outcome().runs;
-    progress.failures += track.tally.outcome().failures.size();
+    progress.failures += track.found.size();
   }
   options_.progress(progress);
 }
 
-// Whether the next run lies in a block that another shard runs, or that was run before.
-bool Campaign::is_elsewhere(const Track& track) const {
-  const Block block = block_of(track.next);
-  return !options_.shard.has(track.number, block) || track.reported.count(block.number) > 0;
+void Campaign::announce(Track& track, const Tally& tally) const {
+  for (const DistinctFailure& failure : tally.outcome().failures) {
+    if (!track.found.emplace(failure.first.verdict, failure.violation.fingerprint).second) continue;
+    if (options_.on_failure) options_.on_failure(track.number, failure);
+  }
+}
+
+// Returns the next runs that do not depend on each other. It skips the blocks of other shards, and
+// those that were run before.
+std::vector<uint64_t> Campaign::next_runs(const Track& track) const {
+  constexpr size_t kMostSingleRuns = 128;  // many, because new workers restart their programs
+  const uint64_t last = options_.runs != 0 ? options_.runs : UINT64_MAX;
+  std::vector<uint64_t> out;
+  for (uint64_t run = track.next; run < last;) {
+    const Block block = block_of(run, block_size_);
+    if (!options_.shard.has(track.number, block) || track.reported.contains(block.number)) {
+      run = block.end;
+      continue;
+    }
+    out.push_back(run++);
+    if (block_size_ == BlockSize::one_run ? out.size() == kMostSingleRuns
+                                          : run == batch_end(out.front()))
+      break;
+  }
+  return out;
 }
 
 void Campaign::share_time() {
@@ -282,25 +278,12 @@ void Campaign::share_time() {
   }
 }
 
-// Runs the rest of the current batch, or as much of it as the turn allows.
-void Campaign::batch(Track& track, const CampaignTurn& turn) {
-  const uint64_t last = options_.runs != 0 ? options_.runs : UINT64_MAX;
-  while (track.next < last && is_elsewhere(track)) track.next = block_of(track.next).end;
-  // New workers restart their programs. If the strategy learns nothing at the end of a batch, its
-  // workers can run the whole block.
-  const bool whole_block =
-      !track.strategy->learns() && !options_.until_failure && protocol(track).runs_programs;
-  const uint64_t first = track.next;
-  const uint64_t end = std::min(whole_block ? block_of(first).end : batch_end(first), last);
-  if (first >= end) {
-    track.done = true;
-    return;
-  }
-  batch_began_ms_ = elapsed_ms();
+PoolTasks Campaign::tasks_of(const Track& track, const std::vector<uint64_t>& runs,
+                             const CampaignTurn& turn) const {
   PoolTasks tasks;
-  tasks.count = static_cast<uint32_t>(std::min(end - first, turn.runs));
+  tasks.count = static_cast<uint32_t>(std::min<uint64_t>(runs.size(), turn.runs));
   tasks.work = [&](uint32_t i) {
-    RunSummary summary = run_one(order(track, first + i));
+    RunSummary summary = run_one(order(track, runs[i]));
     keep_new(summary.learned.coverage, track.seen);
     if (is_saved() && protocol(track).launcher) {
       for (const auto& file : protocol(track).launcher->files_read()) summary.program.insert(file);
@@ -314,23 +297,52 @@ void Campaign::batch(Track& track, const CampaignTurn& turn) {
              track.tally.is_failure(decode_summary(result.answer));
     };
   }
-  tasks.progress = [&](uint32_t done) { tell(done); };
+  return tasks;
+}
+
+RunSummary Campaign::summary_of(const Track& track, uint64_t index,
+                                const WorkResult& result) const {
+  RunSummary summary = result.end == WorkResult::End::answered ? decode_summary(result.answer)
+                                                               : lost(track, index, result);
+  if (summary.verdict == Verdict::pass || !track.given.is_as_given) {
+    summary.token.clear();
+  } else if (summary.token.empty()) {
+    summary.token = std::to_string(summary.seed());
+  }
+  return summary;
+}
+
+// Runs the rest of the current batch, or as much of it as the turn allows.
+void Campaign::batch(Track& track, const CampaignTurn& turn) {
+  const std::vector<uint64_t> runs = next_runs(track);
+  track.done = runs.empty();
+  if (track.done) return;
+  batch_began_ms_ = elapsed_ms();
+  PoolTasks tasks = tasks_of(track, runs, turn);
+  uint32_t counted = 0;
+  tasks.progress = [&](uint32_t done) { tell(done - counted); };
+  std::map<uint32_t, RunSummary> waiting;  // for an earlier run
+  if (protocol(track).runs_programs) {     // a batch takes minutes, so each run is recorded at once
+    tasks.on_result = [&](const WorkResult& result) {
+      if (track.done) return;
+      Tally alone(track.scenario);
+      alone.add(waiting[result.number] = summary_of(track, runs[result.number], result));
+      while (!track.done && waiting.contains(counted)) {
+        count(track, std::move(waiting.extract(counted++).mapped()), true);
+      }
+      remember(resume_, "");
+      announce(track, alone);
+    };
+  }
   for (const WorkResult& result : run_forked(tasks, options_.workers)) {
+    if (track.done || result.number < counted) continue;
     // Once stopped, what lies beyond a run that had no time to end counts, but is not remembered:
     // a resumed campaign goes on from there.
-    const uint64_t index = first + result.number;
-    if (index != track.next && !stopped()) break;  // a cancelled turn: the next one repeats it
-    track.has_gap |= index != track.next;
-    RunSummary summary = result.end == WorkResult::End::answered ? decode_summary(result.answer)
-                                                                 : lost(track, index, result);
-    if (summary.verdict == Verdict::pass || !track.given.is_as_given) {
-      summary.token.clear();
-    } else if (summary.token.empty()) {
-      summary.token = std::to_string(summary.seed());
-    }
-    count(track, std::move(summary), !track.has_gap);
-    if (track.done) break;
+    if (result.number != counted && !stopped()) break;  // a cancelled turn: the next one repeats it
+    track.has_gap |= result.number != counted++;
+    count(track, summary_of(track, runs[result.number], result), !track.has_gap);
   }
+  announce(track, track.tally);
   remember(resume_, "");
   track.block_ms += elapsed_ms() - batch_began_ms_;
   tell(0);
@@ -360,7 +372,7 @@ void Campaign::know(const BlockReport& block) {
 // knows how many runs there are to be.
 void Campaign::end_block(Track& track) {
   if (report_ && (!track.has_gap || options_.runs == 0)) {
-    const uint64_t number = block_of(track.next - 1).number;
+    const uint64_t number = block_of(track.next - 1, block_size_).number;
     const int64_t wall_ms = track.block_ms + elapsed_ms() - batch_began_ms_;
     remember(report_, encode_block({track.number, number, wall_ms, track.block.finish(),
                                     std::exchange(unsaved_hashes_, {})}));
@@ -396,7 +408,7 @@ void Campaign::count(Track& track, RunSummary summary, bool record) {
   }
   track.done = (options_.runs != 0 && track.next >= options_.runs) ||
                (options_.until_failure && !track.tally.outcome().failures.empty());
-  if (track.done || track.next == block_of(index).end) end_block(track);
+  if (track.done || track.next == block_of(index, block_size_).end) end_block(track);
 }
 
 RunSummary Campaign::lost(const Track& track, uint64_t index, const WorkResult& result) const {
@@ -443,10 +455,11 @@ void keep_saved_swarms(std::vector<CampaignScenario>& scenarios, const Registry&
 CampaignOutcome run_campaign(const std::vector<CampaignScenario>& scenarios,
                              const Registry& registry, const CampaignOptions& options) {
   CampaignOptions continued = options;
-  if (options.strategy == kDefaultStrategy && saved_campaign(options).strategy == "portfolio") {
+  const SavedCampaign saved = saved_campaign(options);
+  if (options.strategy == kDefaultStrategy && saved.strategy == "portfolio") {
     continued.strategy = "portfolio";
   }
-  return Campaign(scenarios, registry, continued).run();
+  return Campaign(scenarios, registry, continued, saved.block_size).run();
 }
 
 }  // namespace ordain

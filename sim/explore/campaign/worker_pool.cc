@@ -14,6 +14,7 @@
 #include <cstring>
 #include <map>
 #include <new>
+#include <set>
 #include <stdexcept>
 
 #include "sim/base/text.h"
@@ -87,6 +88,7 @@ class Pool {
     while (done_.size() < tasks_.count && !has_last() && !(tasks_.stop && tasks_.stop())) {
       listen();
       watch();
+      pass_on_results();
       if (tasks_.progress) tasks_.progress(static_cast<uint32_t>(done_.size()));
     }
     std::vector<WorkResult> out;
@@ -112,6 +114,7 @@ class Pool {
   void start(Worker& worker, uint32_t slot, uint32_t retry = kNone);
   [[noreturn]] void serve(const Worker& worker, int pipe) noexcept;  // what escapes is a crash
   bool has_last();
+  void pass_on_results();
   void listen();
   void receive(Worker& worker);
   void take_answers(Worker& worker);
@@ -126,6 +129,7 @@ class Pool {
   Shared* shared_ = nullptr;
   std::vector<Worker> workers_;
   std::map<uint32_t, WorkResult> done_;
+  std::set<uint32_t> passed_on_;
   std::map<uint32_t, int> kills_;  // by number
   uint32_t asked_ = 0;             // how many results are known not to be the last
 };
@@ -135,6 +139,14 @@ bool Pool::has_last() {
     if (tasks_.is_last(done_[asked_])) return true;
   }
   return false;
+}
+
+void Pool::pass_on_results() {
+  if (!tasks_.on_result) return;
+  for (auto& [number, result] : done_) {
+    result.number = number;
+    if (passed_on_.insert(number).second) tasks_.on_result(result);
+  }
 }
 
 void Pool::start(Worker& worker, uint32_t slot, uint32_t retry) {

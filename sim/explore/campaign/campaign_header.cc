@@ -1,0 +1,44 @@
+#include "sim/explore/campaign/campaign_header.h"
+
+#include <sstream>
+
+#include "sim/explore/campaign/record_file.h"
+#include "sim/explore/campaign/shard_report.h"
+#include "sim/run/engine_version.h"
+
+namespace ordain {
+
+ResumeHeader::ResumeHeader(const std::string& text) {
+  std::istringstream in(text);
+  std::string mark, seed;
+  for (std::string* line : {&mark, &strategy, &seed, &engine}) std::getline(in, *line);
+  is_resume_file = mark.starts_with("ordain campaign ") && in.good();
+  campaign = strategy + "\n" + seed;
+  for (std::string line; std::getline(in, line);) {
+    if (scenarios.empty() || line.starts_with('{'))
+      scenarios.emplace_back();  // inner lines are indented
+    scenarios.back() += line + "\n";
+  }
+}
+
+std::string resume_head(const std::vector<CampaignScenario>& scenarios,
+                        const CampaignOptions& options) {
+  std::string out = "ordain campaign 2\n" + options.strategy + "\n" +
+                    std::to_string(options.first_seed) + "\n" + std::string(kEngineVersion) + "\n";
+  for (const CampaignScenario& each : scenarios) out += options.saved_text(each.scenario.tree);
+  return out;
+}
+
+SavedCampaign saved_campaign(const CampaignOptions& options) {
+  if (options.report.empty()) {
+    const ResumeHeader header(read_records(options.resume).head);
+    return {header.strategy, header.engine, header.scenarios};
+  }
+  const std::string& report = options.peer_report.empty() ? options.report : options.peer_report;
+  const auto header = read_shard_header(report, read_records(report).head);
+  if (!header) return {};
+  return {WireReader(header->campaign).text(), header->engine, scenario_texts(*header),
+          header->block_size};
+}
+
+}  // namespace ordain
