@@ -49,7 +49,7 @@ set(ordain_beyond_run
   "/tools/files/(history_files|launchers|report_folder|repro_folder|shard_of_job)\\.cc$"
   "/tools/(api/system_catalogue|cli/list_overview)\\.cc$"
   "/tools/report/(check_.*|lanes|pages/.*)\\.cc$"
-  "/tools/cli/verb_(check|complete|explore|fuzz|list|manual|merge|new|replay|shrink|validate)\\.cc$"
+  "/tools/cli/verb_(check|complete|explore|fuzz|list|manual|merge|new|replay.*|shrink|validate)\\.cc$"
   "/tools/cli/((check|fuzz|explore)_.*|campaign_end|in_process)\\.cc$")
 # The files that need processes or a file system, which the WebAssembly module does not have.
 set(ordain_beyond_page "/sim/explore/campaign/(blocks|campaign|junit|lost_|r|same_|shard_|time_|worker_)|\

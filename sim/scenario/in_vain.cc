@@ -9,7 +9,6 @@
 #include "sim/scenario/independent_groups.h"
 #include "sim/scenario/reading.h"
 #include "sim/scenario/site_name.h"
-#include "sim/scenario/unreached_stall.h"
 
 namespace ordain {
 namespace {
@@ -28,6 +27,14 @@ bool too_late(const FaultRule& rule, const Scenario& scenario) {
 
 bool names_a_call(const FaultRule& rule) {
   return rule.crash_point && (rule.crash_point->call || !rule.crash_point->file.empty());
+}
+
+std::string unreached_stall_text(const StallSite& site) {
+  if (!site.offset) return "no thread made the system call " + site.call;
+  return "no thread reached offset " + std::to_string(*site.offset) + " of " +
+         (site.function.empty() ? "" : site.function + " in ") +
+         (site.library.empty() ? "the executable" : site.library) +
+         ". A rebuilt program may lack that site; search again with --nemesis stall";
 }
 
 // Why the rule changed nothing in this run, or "".
@@ -333,6 +340,28 @@ std::vector<Problem> in_vain(const Scenario& scenario, const RunResult& result,
   if (ended) check_steps(scenario, heeded, reading);
   if (ended) check_overrides(scenario, heeded, reading);
   for (Problem& problem : reading.problems()) out.push_back(std::move(problem));
+  return out;
+}
+
+std::map<uint32_t, std::string> missed_faults(const Scenario& scenario, const RunResult& result) {
+  std::map<uint32_t, const StruckFault*> struck;
+  for (const StruckFault& fault : result.struck) struck.emplace(fault.id.rule, &fault);
+  std::map<uint32_t, std::string> out;
+  for (uint32_t i = 0; i < scenario.faults.size(); ++i) {
+    const FaultRule& rule = scenario.faults[i];
+    if (rule.trigger.times != 1 || !is_in_every_run(rule) || too_late(rule, scenario)) continue;
+    const uint32_t id = rule.id == kByPlace ? i : rule.id;
+    const StruckFault* fault = struck.contains(id) ? struck[id] : nullptr;
+    std::string reason;
+    if (fault == nullptr && earliest(rule) > result.virtual_time) {
+      reason = "the run ended earlier";
+    } else if (fault == nullptr || message_fault(rule.action) != nullptr) {
+      reason = idle_reason(rule, id, result, {}, true);
+    } else if (names_a_call(rule) && !fault->call) {
+      reason = "no target made the call of its \"crash_point\" in time";
+    }
+    if (!reason.empty()) out[i] = reason;
+  }
   return out;
 }
 

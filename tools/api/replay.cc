@@ -66,8 +66,7 @@ ReplayOutcome replay(const Registry& registry, const Scenario& repro,
   const std::string processor = other_processor(registry, prepared.scenario);
   if (!processor.empty()) warn_of_processor(processor, options.mode);
   const bool has_other_digest = saved.engine != kEngineVersion || !processor.empty();
-  if (options.mode == ReplayMode::expect_pass)
-    return judge_fix(registry, prepared, saved, options.run);
+  if (options.mode == ReplayMode::expect_pass) return judge_fix(registry, prepared, saved, options);
   const bool lenient = options.mode == ReplayMode::automatic ? has_other_digest
                                                              : options.mode == ReplayMode::lenient;
   const bool in_worker = is_lost(saved);

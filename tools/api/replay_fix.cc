@@ -1,8 +1,11 @@
-#include <set>
+// Checks a fix with the saved schedule, the unshrunk repro and nearby schedules.
+#include <algorithm>
 
 #include "sim/check/conclusion/rules.h"
 #include "sim/explore/campaign/lost_run.h"
-#include "sim/scenario/unreached_stall.h"
+#include "sim/scenario/in_vain.h"
+#include "sim/scenario/inputs.h"
+#include "tools/api/replay_nearby.h"
 #include "tools/api/replay_steps.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/warnings.h"
@@ -24,24 +27,71 @@ void excuse_shrunk_run(RunOutcome& run) {
   set_conclusion(run, run.conclusion);
 }
 
+// Adds a run to the outcome, which fails if the saved property is violated. Returns its events.
+uint64_t try_schedule(const Registry& registry, const Scenario& repro, FixTrial trial,
+                      const Control& control, ReplayOutcome& out) {
+  begin_stage(control, "trying other schedules");
+  KnownInputs inputs(repro.tree);
+  Scenario changed = load_scenario(write_scenario(with_known_inputs(repro.tree)), repro.source,
+                                   registry, trial.settings, &inputs);
+  changed.expect = {};
+  RunOptions options;
+  options.control.stop = control.stop;
+  RunOutcome tried = run(registry, changed, options);
+  excuse_shrunk_run(tried);
+  trial.verdict = tried.conclusion.passed() ? Verdict::pass : Verdict::undecided;
+  for (const Violation& violation : tried.result.violations) {
+    trial.verdict = Verdict::violation;
+    trial.violation = violation;
+    if (violation.property != out.repro.property) continue;
+    for (const VerdictReason& reason : tried.conclusion.reasons) add_reason(out, reason);
+    out.same_verdict = has_same_verdict(out.repro, tried.result);
+    break;
+  }
+  out.trials.push_back(std::move(trial));
+  return tried.result.events;
+}
+
+// A change may hide the bug from the saved schedule even if all of its faults occur.
+void try_other_schedules(const Registry& registry, const ReplayOptions& how, bool of_programs,
+                         ReplayOutcome& out) {
+  constexpr size_t kOfShrunk = 8, kOfOriginal = 3;
+  constexpr uint64_t kNativeEvents = 20'000, kMostNativeFactor = 10;
+  const Control& control = how.run.control;
+  const auto try_nearby = [&](const Scenario& repro, bool is_original, size_t runs,
+                              uint64_t events) {
+    if (!of_programs)
+      runs *= std::clamp<uint64_t>(kNativeEvents / (events + 1), 1, kMostNativeFactor);
+    for (auto& settings :
+         nearby_schedules(repro, of_programs && !is_original, out.missed_faults, runs)) {
+      if (!out.conclusion.passed()) return;
+      try_schedule(registry, repro, {is_original, std::move(settings)}, control, out);
+    }
+  };
+  const uint64_t events =
+      how.original ? try_schedule(registry, *how.original, {true}, control, out) : 0;
+  try_nearby(out.run.scenario, false, kOfShrunk, out.run.result.events);
+  if (how.original) try_nearby(*how.original, true, kOfOriginal, events);
+}
+
 }  // namespace
 
-// A run without its stall may pass although the race remains.
-void warn_of_missed_faults(const RunOutcome& run) {
-  std::set<uint32_t> injected;
-  for (const StruckFault& fault : run.result.struck) injected.insert(fault.id.rule);
-  for (uint32_t i = 0; i < run.scenario.faults.size() && run.violation() == nullptr; ++i) {
-    const FaultRule& rule = run.scenario.faults[i];
-    const faults::Stall* stall = rule.action.stall();
-    if (stall == nullptr || stall->site.empty() ||
-        injected.contains(rule.id == kByPlace ? i : rule.id))
-      continue;
-    return report_warning("a stall did not occur: " + unreached_stall_text(stall->site));
+std::vector<uint32_t> warn_of_missed_faults(const RunOutcome& run) {
+  std::vector<uint32_t> out;
+  if (run.violation() != nullptr || run.result.events == 0) return out;
+  for (const auto& [position, reason] : missed_faults(run.scenario, run.result)) {
+    const Value* fault = run.scenario.tree.at_pointer("/faults/" + std::to_string(position));
+    if (fault == nullptr) continue;
+    report_warning("a fault was not injected as saved: " + reason + "\n" +
+                   write_value_inline(*fault));
+    out.push_back(position);
   }
+  return out;
 }
 
 ReplayOutcome judge_fix(const Registry& registry, PreparedRun prepared, const Repro& saved,
-                        RunOptions options) {
+                        const ReplayOptions& how) {
+  RunOptions options = how.run;
   prepared.scenario.expect = {};
   options.verify = false;
   options.stop_at_violation = true;
@@ -51,8 +101,12 @@ ReplayOutcome judge_fix(const Registry& registry, PreparedRun prepared, const Re
   if (!out.in_worker) out.run = run(registry, prepared, options);
   out.same_verdict = has_same_verdict(saved, out.run.result);
   excuse_shrunk_run(out.run);
-  warn_of_missed_faults(out.run);
+  out.missed_faults = warn_of_missed_faults(out.run);
   set_conclusion(out, out.run.conclusion);
+  // Another schedule of a run that crashed or hung its process could end this one.
+  if (out.conclusion.passed() && saved.fingerprint && !is_lost(saved)) {
+    try_other_schedules(registry, how, prepared.spec.group().runs_programs(), out);
+  }
   return out;
 }
 

@@ -20,6 +20,7 @@
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/told_run.h"
+#include "tools/cli/verb_replay_fix.h"
 #include "tools/files/program_files.h"
 #include "tools/files/repro_folder.h"
 #include "tools/files/scenario_names.h"
@@ -132,18 +133,6 @@ std::string lenient_outcome(const api::ReplayOutcome& outcome) {
   return what + " in engine " + repro.engine + ", " + hex64(now->fingerprint) + " in this one";
 }
 
-std::string fix_outcome(const api::ReplayOutcome& outcome) {
-  const RunResult& result = outcome.run.result;
-  if (const Violation* violation = outcome.run.violation()) {
-    const bool is_same = violation->property == outcome.repro.property;
-    return violation->property + (is_same ? " is still violated" : " is violated");
-  }
-  if (outcome.status == api::Status::undecided) return outcome.conclusion.reasons[0].text;
-  return std::string("no property is violated in the saved schedule") +
-         (result.undecided.empty() ? "" : ", which is too short to show progress") +
-         "; try other seeds too";
-}
-
 // Warns of the program's files that differ from those of the saved run, and returns them.
 std::vector<std::string> report_changed_files(const api::ReplayOutcome& outcome, bool expected) {
   const Scenario& repro = outcome.run.scenario;
@@ -173,6 +162,7 @@ ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
   if (lenient) options.mode = api::ReplayMode::lenient;
   if (strict) options.mode = api::ReplayMode::strict;
   if (expect_pass) options.mode = api::ReplayMode::expect_pass;
+  if (expect_pass) options.original = load_original(scenario, loaded);
   options.run.control.stop = interrupted;
   if (api::needs_worker(loaded)) return {api::replay(bound_registry(), loaded, options)};
   RunPrinter printer(loaded, loaded.seed, printing);
@@ -199,6 +189,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   RunReport report = report_of(run, scenario.command("replay", run.scenario, mode),
                                run.cause ? scenario.command("run", run.scenario) : "");
   report.conclusion = outcome.conclusion;
+  if (auto again = report_trials(outcome, scenario); !again.empty()) report.replay = again;
   report.timeline = replayed.timeline;
   const std::vector<std::string> changed_files = report_changed_files(outcome, expect_pass);
   const bool recurs = expect_pass ? outcome.same_verdict : outcome.status == api::Status::passed;
@@ -226,6 +217,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
     write_members(out, report);
     out.field("recurs", recurs);
     out.field("mode", expect_pass ? "expect_pass" : outcome.lenient ? "lenient" : "strict");
+    if (expect_pass) write_trial_members(out, outcome);
     out.field("saved_by_engine", outcome.repro.engine);
     if (!run.steps.empty()) {
       out.key("counterexample");
@@ -394,8 +386,9 @@ void add_replay_verb(CLI::App& app, int& status) {
   add_program_options(*verb, options->program);
   add_state_options(*verb, options->state);
   add_debug_options(*verb, options->debug);
-  verb->add_flag("--expect-pass", options->expect_pass,
-                 "check a fix: pass only if the saved schedule violates no property")
+  verb->add_flag(
+          "--expect-pass", options->expect_pass,
+          "check a fix: the saved schedule must pass, and the violation must not recur nearby")
       ->excludes("--lenient", "--strict", "--state");
   add_run_output_options(*verb, options->told.files);
   add_output_options(*verb, options->told.output);

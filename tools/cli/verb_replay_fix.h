@@ -1,0 +1,25 @@
+// What `replay --expect-pass` loads and prints.
+#pragma once
+
+#include <ordain/replay.h>
+
+#include <optional>
+#include <string>
+
+#include "sim/base/json_writer.h"
+#include "tools/cli/options.h"
+
+namespace ordain::cli {
+
+// Returns the unshrunk repro beside a shrunk one, with the same settings. Warns if it is unusable.
+std::optional<Scenario> load_original(const ScenarioOptions& given, const Scenario& shrunk);
+
+std::string fix_outcome(const api::ReplayOutcome& outcome);
+
+// Returns the command for the further run in which the violation recurs, or "". Warns of other
+// violations in those runs.
+std::string report_trials(const api::ReplayOutcome& outcome, const ScenarioOptions& given);
+
+void write_trial_members(JsonWriter& out, const api::ReplayOutcome& outcome);
+
+}  // namespace ordain::cli
