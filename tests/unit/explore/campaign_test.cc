@@ -142,6 +142,32 @@ TEST(Campaign, StopsAScenarioAtItsFirstFailureWhenAsked) {
   EXPECT_EQ(outcome.scenarios[1].runs, 200u);
 }
 
+// The second run never ends, and neither does its batch.
+TEST(Campaign, AnnouncesAProgramsFailureBeforeItsBatchEnds) {
+  Protocol protocol = *rogue_registry().find(rogue_scenario("hang").protocol);
+  protocol.runs_programs = true;
+  Registry registry;
+  registry.add(protocol);
+  CampaignOptions few = options("random", 4);
+  few.workers.time = seconds(1000);
+  while (rogue_seeds("hang", few.first_seed, 2) != std::vector{few.first_seed + 1})
+    ++few.first_seed;
+  const RunWatch crash{.on_end = [](const RunResult&) { std::_Exit(1); }};
+  few.first_run = &crash;
+  CampaignProgress progress;
+  std::vector<uint64_t> seeds;
+  few.progress = [&](const CampaignProgress& at) {
+    if (progress.runs == 0) progress = at;
+  };
+  few.on_failure = [&](size_t, const DistinctFailure& failure) {
+    if (progress.runs == 0) seeds.push_back(failure.first.seed());
+  };
+  few.stop = [&] { return progress.runs > 0; };
+  run_campaign({{rogue_scenario("hang"), "rogue.json"}}, registry, few);
+  EXPECT_EQ(progress.failures, 1u);
+  EXPECT_EQ(seeds, std::vector{few.first_seed});
+}
+
 struct Deed {
   const char* does;
   const char* property;
