@@ -9,6 +9,7 @@
 #include "sim/explore/campaign/junit.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/shard_report.h"
+#include "sim/explore/campaign/watched_run.h"
 #include "sim/scenario/repro.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
