@@ -9,6 +9,7 @@
 #include "sim/explore/campaign/junit.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/shard_report.h"
+#include "sim/explore/campaign/watched_run.h"
 #include "sim/scenario/repro.h"
 #include "tests/support/paths.h"
 #include "tests/support/process.h"
@@ -140,6 +141,32 @@ TEST(Campaign, StopsAScenarioAtItsFirstFailureWhenAsked) {
                                     builtin_registry(), until);
   EXPECT_EQ(outcome.scenarios[0].failures[0].first.index() + 1, outcome.scenarios[0].runs);
   EXPECT_EQ(outcome.scenarios[1].runs, 200u);
+}
+
+// The second run never ends, and neither does its batch.
+TEST(Campaign, AnnouncesAProgramsFailureBeforeItsBatchEnds) {
+  Protocol protocol = *rogue_registry().find(rogue_scenario("hang").protocol);
+  protocol.runs_programs = true;
+  Registry registry;
+  registry.add(protocol);
+  CampaignOptions few = options("random", 4);
+  few.workers.time = seconds(1000);
+  while (rogue_seeds("hang", few.first_seed, 2) != std::vector{few.first_seed + 1})
+    ++few.first_seed;
+  const RunWatch crash{.on_end = [](const RunResult&) { std::_Exit(1); }};
+  few.first_run = &crash;
+  CampaignProgress progress;
+  std::vector<uint64_t> seeds;
+  few.progress = [&](const CampaignProgress& at) {
+    if (progress.runs == 0) progress = at;
+  };
+  few.on_failure = [&](size_t, const DistinctFailure& failure) {
+    if (progress.runs == 0) seeds.push_back(failure.first.seed());
+  };
+  few.stop = [&] { return progress.runs > 0; };
+  run_campaign({{rogue_scenario("hang"), "rogue.json"}}, registry, few);
+  EXPECT_EQ(progress.failures, 1u);
+  EXPECT_EQ(seeds, std::vector{few.first_seed});
 }
 
 struct Deed {
