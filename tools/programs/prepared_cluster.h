@@ -28,6 +28,12 @@ struct ClusterDefaults {
   };
   std::vector<AdminTask> admin_tasks{};
   Value declarations{};  // null, or the "facts" and "invariants" of the scenario's "config"
+  // For reports, once the file is bound. A version is empty if it is unknown.
+  struct Software {
+    std::string name, path, version;
+  };
+  std::vector<Software> server_programs{};  // named by role
+  std::vector<Software> fetched_packages{};
 };
 
 struct BoundCluster {

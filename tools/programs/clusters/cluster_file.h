@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -64,6 +65,8 @@ struct Package {
   std::string name{};
   std::string alias{};  // in {{package.ALIAS}}
   std::string prefix = "/usr";
+  std::string root{};     // the unpacked tree, which packages may share; empty: there is none
+  std::string version{};  // as resolved; empty: unknown
 };
 
 struct AdminTask {
@@ -95,6 +98,7 @@ struct ClusterFile {
   programs::ClusterDefaults defaults{};
   // Of the file, its variables and its templates, as in ProgramLauncher::files_read().
   std::map<std::string, std::string> hashes{};
+  std::vector<std::shared_ptr<const void>> cache_leases{};  // keep its cache entries unchanged
 };
 
 // `assignments` are the values of --var. Throws InputError with every mistake, except those in
