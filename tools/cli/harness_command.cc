@@ -16,6 +16,7 @@
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/harness_first_run.h"
 #include "tools/cli/harness_report.h"
+#include "tools/cli/harness_software.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
@@ -366,11 +367,12 @@ int TestCommand::one_run() {
   const std::string json = json_line([&](JsonWriter& out) {
     write_members(out, report);
     write_repro_members(out, saved);
+    write_software_members(out, plan_.cluster);
     write_test_members(out, test, results_->path());
     if (passed) out.field("untried_faults", untried);
     out.field("wall_ms", stopwatch_.ms());
   });
-  std::string text = report_text(report, palette_);
+  std::string text = report_text(report, palette_) + software_lines(plan_.cluster, palette_);
   if (!saved.evidence.empty()) text += labelled_command(palette_, "evidence", saved.evidence);
   text += write_index(test) + results_line();
   text.erase(0, text.find_first_not_of('\n'));
@@ -474,11 +476,12 @@ int TestCommand::many_runs() {
   const auto untried = programs::untried_faults(scenario_, tally.evidence.faults);
   std::string json = json_line([&](JsonWriter& out) {
     write_members(out, report);
+    write_software_members(out, plan_.cluster);
     if (passed) out.field("untried_faults", untried);
   });
   if (!seed.json.empty()) json = json.substr(0, json.rfind('}')) + ',' + seed.json.substr(1);
-  const std::string places =
-      write_index(outcome) + results_line() + (passed ? untried_line(untried, palette_) : "");
+  const std::string places = software_lines(plan_.cluster, palette_) + write_index(outcome) +
+                             results_line() + (passed ? untried_line(untried, palette_) : "");
   finish(json, output_.quiet ? fuzz_quiet_text(report, palette_)
                              : fuzz_text(report, palette_) + seed.text + places);
   write_output([&] { junit_.write_xml(junit_xml(outcome.scenarios, outcome.campaign)); });

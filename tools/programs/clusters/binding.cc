@@ -10,12 +10,14 @@
 #include "tools/files/program_files.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/binding.h"
+#include "tools/programs/clusters/cache_entry.h"
 #include "tools/programs/clusters/commands.h"
 #include "tools/programs/clusters/init_command.h"
 #include "tools/programs/clusters/log_patterns.h"
 #include "tools/programs/clusters/maintenance_reader.h"
 #include "tools/programs/clusters/native_build.h"
 #include "tools/programs/clusters/packages.h"
+#include "tools/programs/clusters/tested_software.h"
 
 namespace ordain::clusters {
 namespace {
@@ -226,7 +228,9 @@ programs::BoundCluster bind_cluster(const std::string& path,
   check_placeholders(*file);
   fetch_packages(*file);
   if (!file->build_command.empty()) file->build_folder = build_natively(*file);
+  if (!file->cache_leases.empty()) prune_cache();
   check_programs(*file);
+  identify_software(*file);
   return {cluster::protocol(layout_of(file)), file->defaults};
 }
 

@@ -1,14 +1,16 @@
 #!/bin/sh
 # Unpacks packages below the working folder, without root and without starting a service.
-# Usage: fetch_packages.sh conda-forge|debian|debian/SUITE PACKAGE...
+# Usage: fetch_packages.sh fetch|check conda-forge|debian|debian/SUITE PACKAGE...
 #
-# It writes the file `folders`, whose lines are "VARIABLE FOLDER" for a search path, and
-# "PACKAGE PREFIX" for each package that it has unpacked. The build embeds this script.
+# `fetch` writes the file `folders`, whose lines are "VARIABLE FOLDER" for a search path, and
+# "PACKAGE PREFIX" for each package that it has unpacked. `check` prints them for the folder's
+# present place, with "ROOT FOLDER" and "PACKAGE= VERSION", or fails with the reason for another
+# fetch. The build embeds this script.
 set -eu
 export LC_ALL=C
-source=$1 here=$(pwd -P) lists=system
+verb=$1 source=$2 here=$(pwd -P) lists=system
 root=$here/root
-shift
+shift 2
 
 fail() {
   printf '%s\n' "$@"
@@ -28,12 +30,16 @@ record() {
   done
 }
 
-apt_get() {
+run_apt() {
+  tool=$1
+  shift
   [ $lists = system ] || set -- -o Dir::State::lists="$here/apt/lists" -o Dir::Cache="$here/apt" "$@"
   [ ! -e apt/suite/suite.list ] ||
     set -- -o Dir::Etc::sourcelist=/dev/null -o Dir::Etc::sourceparts="$here/apt/suite" "$@"
-  apt-get -q -o APT::Sandbox::User=root "$@"
+  "$tool" -q -o APT::Sandbox::User=root "$@"
 }
+
+apt_get() { run_apt apt-get "$@"; }
 
 # The system's lists may be missing or outdated, and only root can update them.
 use_own_lists() {
@@ -42,9 +48,47 @@ use_own_lists() {
   apt_get -q update
 }
 
+# Prints "NAME=VERSION" for each of these packages that the system has.
+installed() {
+  dpkg-query -W -f '${db:Status-Status} ${Package}=${Version}\n' "$@" 2>/dev/null |
+    sed -n 's/^installed //p'
+}
+
+# has_line LINES NAME[=VERSION]
+has_line() {
+  for line in $1; do
+    case $line in "$2" | "$2"=*) return 0 ;; esac
+  done
+  return 1
+}
+
+# Turns control fields into one dependency on each line: "NAME=VERSION" if it is exact, else "NAME".
+dependencies() {
+  sed -nE 's/^(Pre-)?Depends: //p' | sed -E "$1"'; s/ \(= ([^)]*)\)/=\1/g; s/ \([^)]*\)|:any//g
+    s/ *[,|] */\n/g'
+}
+
+# Adds the exact dependencies of pinned packages, for which apt would take the newest version.
+with_exact_dependencies() {
+  all=
+  while [ $# -gt 0 ]; do
+    next=$1
+    shift
+    ! has_line "$all" "$next" || continue
+    all="$all $next"
+    [ "$next" != "${next%%=*}" ] || continue
+    for exact in $(run_apt apt-cache show "$next" | dependencies 's/[^,]*\|[^,]*//g'); do
+      case $exact in *=*) set -- "$@" "$exact" ;; esac
+    done
+  done
+  echo "$all"
+}
+
 # Downloads what apt would install. The C library must match the system's loader, so it stays.
 download_missing() {
-  plan=$(apt_get -q install --simulate --no-install-recommends "$@") || { echo "$plan" && return 1; }
+  # shellcheck disable=SC2046
+  plan=$(apt_get install --simulate --no-install-recommends $(with_exact_dependencies "$@")) ||
+    { echo "$plan" && return 1; }
   echo "$plan" | sed -nE '/^Inst libc(6|-bin)[ :]/d; s/^Inst ([^ ]+) [^(]*\(([^ ]+).*/\1=\2/p' >plan
   # shellcheck disable=SC2046
   [ ! -s plan ] || apt_get download $(cat plan)
@@ -62,12 +106,25 @@ repair_links() {
         target=$(realpath -ms "${folder#"$root"}/$target")
         ;;
     esac
-    if [ -e "$target" ] || [ -L "$target" ]; then ln -sfn "$target" "$link"; fi
+    [ -e "$target" ] || [ -L "$target" ] || continue
+    case $target in "$root"/*) target=$(realpath -ms --relative-to="$folder" "$target") ;; esac
+    ln -sfn "$target" "$link"
   done
+}
+
+# Lists the dependencies that were left out because the system has them.
+record_system_needs() {
+  needs=$(for file in *.deb; do dpkg-deb -f "$file"; done | dependencies '' | sort -u)
+  # shellcheck disable=SC2046
+  present=$(installed $(echo "$needs" | sed 's/=.*//')) unpacked=$(cat plan)
+  for need in $needs; do
+    if has_line "$present" "$need" && ! has_line "$unpacked" "${need%%=*}"; then echo "$need"; fi
+  done >needs
 }
 
 unpack_debian() {
   mkdir "$root"
+  [ ! -s plan ] || record_system_needs
   for file in *.deb; do
     [ -e "$file" ] || continue
     dpkg -x "$file" "$root"
@@ -83,18 +140,22 @@ unpack_debian() {
 }
 
 from_debian() {
-  command -v apt-get >/dev/null || return 0 # the system must then have the programs
   for package; do
     shift
-    state=$(dpkg-query -W -f '${db:Status-Status} ' "$package" 2>/dev/null) || true
-    [ "${state%% *}" = installed ] || set -- "$@" "$package"
+    has_line "$(installed "${package%%=*}")" "$package" || set -- "$@" "$package"
   done
   [ $# -gt 0 ] || return 0
+  if ! command -v apt-get >/dev/null; then
+    case $* in *=*) fail "A pinned version needs Debian's apt-get; try conda-forge." ;; esac
+    return 0 # the system must then have the programs
+  fi
   require_permission
-  download_missing "$@" >first-attempt.log 2>&1 && return
-  rm -f ./*.deb
-  use_own_lists
-  download_missing "$@"
+  if ! download_missing "$@" >first-attempt.log 2>&1; then
+    rm -f ./*.deb
+    use_own_lists
+    download_missing "$@"
+  fi
+  for package; do has_line "$(cat plan)" "$package" || echo "$package"; done >virtual
 }
 
 # Another release's libraries would not fit this system, so dependencies are left out.
@@ -109,6 +170,7 @@ from_suite() {
   for address in $mirror; do echo "deb $address ${source#*/} main"; done >apt/suite/suite.list
   use_own_lists || echo "Not all of this system's mirrors have Debian's suite ${source#*/}."
   apt_get download -t "${source#*/}" "$@"
+  for file in *.deb; do dpkg-deb -W "$file"; done | sed 's/\t/=/' >plan
 }
 
 from_conda_forge() {
@@ -121,7 +183,72 @@ from_conda_forge() {
   record PATH "$root/bin" "$root/sbin"
 }
 
+# Fails if the packages refer to the folder in which they were unpacked, as many of conda's do.
+require_relocatable() {
+  if find root -type l -exec readlink {} + | grep -qF "$1" ||
+    grep -rqF --exclude-dir=conda-meta --exclude='*.pyc' "$1" root; then
+    fail "the cache has moved, and the files contain their old path"
+  fi
+}
+
+# A request that was not unpacked relies on the system. It may be for a virtual package.
+check_debian() {
+  needs=$(cat needs 2>/dev/null || true) unpacked=$(cat plan 2>/dev/null || true)
+  # shellcheck disable=SC2046,SC2086
+  present=$(installed $(printf '%s\n' "$@" $needs | sed 's/=.*//'))
+  for package; do
+    if grep -q "^${package%%=*} " folders; then
+      versions="$versions $(echo "$unpacked" | grep "^${package%%=*}=" || true)"
+    elif has_line "$present" "$package"; then
+      versions="$versions $(echo "$present" | grep "^${package%%=*}=")"
+    elif [ "$package" != "${package%%=*}" ] || is_real_package "$package"; then
+      fail "$package is neither installed nor in the cache"
+    fi
+  done
+  for need in $needs; do
+    has_line "$present" "$need" || fail "the dependency $need is no longer installed"
+  done
+}
+
+is_real_package() {
+  command -v apt-get >/dev/null && ! grep -qsxF "$1" virtual
+}
+
+check_entry() {
+  [ -f folders ] || fail "the cache's list of folders is missing"
+  [ ! -e machine ] || [ "$(cat machine)" = "$(uname -m)" ] ||
+    fail "the cache is from another kind of processor"
+  versions='' origin=$here description=''
+  while read -r key folder; do
+    case $folder in */"${here##*/}"/root*)
+      origin=${folder%/root*}
+      folder=$here${folder#"$origin"}
+      ;;
+    esac
+    [ -d "$folder" ] || fail "the folder $folder is missing"
+    description="$description$key $folder
+"
+  done <folders
+  [ "$origin" = "$here" ] || require_relocatable "$origin"
+  if [ "$source" = conda-forge ]; then
+    for file in root/conda-meta/*.json; do # NAME-VERSION-BUILD.json
+      file=${file##*/} && file=${file%-*}
+      [ "${file%-*}" != "${1%%=*}" ] || versions=${file%-*}=${file##*-}
+    done
+  else
+    check_debian "$@"
+  fi
+  printf '%s' "$description"
+  [ ! -d root ] || printf 'ROOT %s\n' "$root"
+  for version in $versions; do echo "${version%%=*}= ${version#*=}"; done
+}
+
+if [ "$verb" = check ]; then
+  check_entry "$@"
+  exit
+fi
 : >folders
+uname -m >machine
 case $source in
   conda-forge) from_conda_forge "$@" ;;
   debian) from_debian "$@" ;;

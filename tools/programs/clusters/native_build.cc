@@ -1,16 +1,6 @@
 #include "tools/programs/clusters/native_build.h"
 
-#include <fcntl.h>
-#include <sys/file.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
-#include <cerrno>
-#include <csignal>
 #include <cstdio>
-#include <cstdlib>
-#include <cstring>
-#include <deque>
 #include <filesystem>
 #include <fstream>
 #include <map>
@@ -18,9 +8,9 @@
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
 #include "tools/files/write_repro.h"
-#include "tools/process/interrupt.h"
-#include "tools/process/spawn.h"
 #include "tools/programs/clusters/commands.h"
+#include "tools/programs/clusters/folder_mirror.h"
+#include "tools/programs/clusters/native_command.h"
 #include "tools/programs/clusters/packages.h"
 #include "tools/programs/launcher.h"
 
@@ -29,12 +19,11 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr useconds_t kBuildPollMicroseconds = 20'000;
-
-[[noreturn]] void refuse_step(const ClusterFile& file, const NativeStep& step,
-                              const std::string& message, const std::string& suggestion) {
-  throw mistake_in(step.place, file, {"", message, "", suggestion});
-}
+// It is saved beside the build's folder, and absent while the command runs or after it was killed.
+struct BuildState {
+  uint64_t hash = 0;            // of the command and its inputs
+  bool is_incremental = false;  // the command has worked on top of its own results
+};
 
 // The files among the command's words count as inputs too.
 uint64_t hash_of_build(const ClusterFile& file) {
@@ -59,103 +48,93 @@ uint64_t hash_of_build(const ClusterFile& file) {
   return mix64(hash_of(words)) ^ hash_of(hashes);
 }
 
-fs::path cache_folder(const ClusterFile& file, const NativeStep& step) {
-  for (const auto& [variable, below] : {std::pair{"XDG_CACHE_HOME", ""}, {"HOME", ".cache"}}) {
-    const char* value = std::getenv(variable);
-    if (value != nullptr && *value == '/') return fs::path(value) / below / "ordain";
-  }
-  refuse_step(file, step, "there is no folder for the cache", "set HOME or XDG_CACHE_HOME");
-}
-
-// Lets one process at a time use a build folder.
-class BuildLock {
- public:
-  BuildLock(const ClusterFile& file, const NativeStep& step, const std::string& folder)
-      : descriptor_(open((folder + ".lock").c_str(), O_CREAT | O_RDWR | O_CLOEXEC, 0666)) {
-    if (descriptor_ < 0) {
-      refuse_step(file, step, folder + " cannot be written: " + std::strerror(errno),
-                  "set XDG_CACHE_HOME to another folder");
-    }
-    while (flock(descriptor_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK && !interrupted()) {
-      usleep(kBuildPollMicroseconds);
-    }
-  }
-  ~BuildLock() { close(descriptor_); }
-  BuildLock(const BuildLock&) = delete;
-  BuildLock& operator=(const BuildLock&) = delete;
-
- private:
-  int descriptor_;
-};
-
-std::string end_of_file(const std::string& path) {
-  constexpr size_t kLines = 20, kLineBytes = 300;
-  std::deque<std::string> lines;
+std::optional<BuildState> take_build_state(const CacheEntry& entry) {
+  const std::string path = entry.folder() + ".state";
+  BuildState state;
   std::ifstream in(path);
-  for (std::string line; std::getline(in, line);) {
-    lines.push_back("\n  " + shortened(line, kLineBytes));
-    if (lines.size() > kLines) lines.pop_front();
-  }
-  return join({lines.begin(), lines.end()}, "");
+  in >> state.hash >> state.is_incremental;
+  fs::remove(path);
+  return in && fs::exists(entry.folder()) ? std::optional(state) : std::nullopt;
 }
 
-void run_step(const ClusterFile& file, const NativeStep& step, const std::string& folder) {
-  const std::vector<std::string> words = step.command(folder);
-  const std::string log = folder + ".log";
-  std::fputs((step.notice + "\n").c_str(), stderr);
-  const int output = open(log.c_str(), O_CREAT | O_WRONLY | O_TRUNC | O_CLOEXEC, 0666);
-  pid_t child = 0;
-  try {
-    child = spawn({words.front(), words, folder, {}, {{1, output, ""}, {2, output, ""}}});
-  } catch (const std::system_error& error) {
-    close(output);
-    refuse_step(file, step, std::string("the command cannot start: ") + error.what(), "");
+void save_build_state(const CacheEntry& entry, BuildState state) {
+  std::ofstream(entry.folder() + ".state") << state.hash << ' ' << state.is_incremental << '\n';
+}
+
+size_t count_subfolders(const std::string& folder) {
+  size_t out = 0;
+  for (const fs::directory_entry& each : fs::recursive_directory_iterator(folder)) {
+    out += fs::is_directory(each.symlink_status()) ? 1 : 0;
   }
-  close(output);
-  int status = -1;
-  while (waitpid(child, &status, WNOHANG) == 0) {
-    if (interrupted()) kill(-child, SIGKILL);
-    usleep(kBuildPollMicroseconds);
+  return out;
+}
+
+void run_build(ClusterFile file, const CacheEntry& entry, uint64_t hash,
+               const std::optional<BuildState>& last) {
+  file.build_folder = entry.folder();
+  std::vector<std::string> words = absolute_command(file.build_command, file, {}), env{"env"};
+  add_search_paths(file, env);
+  if (env.size() > 1) words.insert(words.begin(), env.begin(), env.end());
+  const std::string packages = packages_to_install(file);
+  const std::string failure =
+      "the build failed" + (packages.empty() ? "" : " (it may need the packages " + packages + ")");
+  std::fputs(("building the programs of " + file.path + "\n").c_str(), stderr);
+  if (last && last->hash == hash && last->is_incremental) {
+    const CommandEnd end = run_in_entry(entry, words);
+    if (end != CommandEnd::killed) save_build_state(entry, *last);
+    if (end == CommandEnd::succeeded) return;
+    refuse_with_output(entry, failure, "for a clean build, remove " + entry.folder());
   }
-  if (interrupted()) throw Interrupted{};
-  if (status == 0) return;
-  refuse_step(file, step,
-              step.failure + "; its output, in " + log + ", ends with:" + end_of_file(log), "");
+  if (last && last->hash == hash) {
+    // A command that needs an empty folder fails, as `mkdir out` does, or nests its new results in
+    // the old ones, as `cp -r` does.
+    const size_t before = count_subfolders(entry.folder());
+    if (run_in_entry(entry, words) == CommandEnd::succeeded &&
+        count_subfolders(entry.folder()) <= before) {
+      return save_build_state(entry, {hash, true});
+    }
+  }
+  entry.clear();
+  if (run_in_entry(entry, words) != CommandEnd::succeeded) refuse_with_output(entry, failure);
+  save_build_state(entry, {hash, false});
 }
 
 }  // namespace
 
-std::string run_once(const ClusterFile& file, const NativeStep& step) {
-  std::string folder = (cache_folder(file, step) / step.name).string() + '-' + hex64(step.hash);
-  const std::string done = folder + "/.ordain-built";
-  std::error_code ignored;  // the lock and the command report a folder that is missing
-  if (fs::exists(done, ignored)) return folder;
-  fs::create_directories(fs::path(folder).parent_path(), ignored);
-  const BuildLock lock(file, step, folder);
-  if (interrupted()) throw Interrupted{};
-  if (fs::exists(done, ignored)) return folder;
-  fs::remove_all(folder, ignored);
-  fs::create_directories(folder, ignored);
-  run_step(file, step, folder);
-  std::ofstream(done).flush();
-  return folder;
-}
-
-std::string build_natively(ClusterFile file) {
-  file.build_folder = ".";  // the hash cannot depend on the folder that it names
-  const std::string packages = packages_to_install(file);
-  const std::string hint = packages.empty() ? "" : " (it may need the packages " + packages + ")";
-  const auto command = [&](const std::string& folder) {
-    file.build_folder = folder;
-    std::vector<std::string> words = absolute_command(file.build_command, file, {}), env{"env"};
-    add_search_paths(file, env);
-    if (env.size() > 1) words.insert(words.begin(), env.begin(), env.end());
-    return words;
-  };
-  return run_once(file,
-                  {file.build_command.front(), "clusters/" + safe_file_name(file.defaults.name),
-                   hash_of_build(file), "building the programs of " + file.path,
-                   "the build failed" + hint, command});
+std::string build_natively(ClusterFile& file) {
+  file.build_folder = ".";  // a hash cannot depend on the folder that it names
+  const Template& place = file.build_command.front();
+  const std::string name = safe_file_name(file.defaults.name);
+  std::vector<std::string> identity = absolute_command(file.build_command, file, {});
+  identity.push_back(file.folder);
+  for (const auto& entry : file.search_paths) identity.push_back(join(entry.second, ":"));
+  identity.push_back(cache_folder());  // build tools save absolute paths
+  const CacheEntry work(file, place, "builds/" + name, hash_of(identity));
+  work.require_lock();
+  file.cache_leases.push_back(work.lease());
+  const uint64_t hash = hash_of_build(file);
+  try {
+    const std::optional<BuildState> last = take_build_state(work);
+    if (last && last->hash != hash) {
+      CacheEntry(file, place, "clusters/" + name, last->hash).remove_unless_leased();
+    }
+    run_build(file, work, hash, last);
+    // The first copy has the path on which the repros of engines up to 0.9 depend.
+    for (uint64_t slot = hash;; ++slot) {
+      const CacheEntry copy(file, place, "clusters/" + name, slot);
+      if (!copy.is_leased()) {
+        update_mirror(work.folder(), copy.folder());
+      } else if (!is_mirror_current(work.folder(), copy.folder())) {
+        continue;
+      }
+      file.cache_leases.push_back(copy.lease());
+      return copy.folder();
+    }
+  } catch (const fs::filesystem_error& error) {
+    work.refuse("the build's file " + error.path1().string() +
+                    " cannot be copied: " + error.code().message(),
+                "correct that, or set XDG_CACHE_HOME to another folder");
+  }
 }
 
 }  // namespace ordain::clusters

@@ -2,19 +2,13 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <fstream>
 
-#include "sim/base/hash.h"
 #include "sim/base/text.h"
-#include "tools/files/write_repro.h"
-#include "tools/process/file_hash.h"
 #include "tools/programs/clusters/codecs.h"
-#include "tools/programs/clusters/native_build.h"
+#include "tools/programs/clusters/package_cache.h"
 #include "tools/programs/clusters/placeholders.h"
 
 namespace ordain::clusters {
-
-const char* fetch_script();  // the build generates it from fetch_packages.sh
 
 namespace {
 
@@ -56,29 +50,6 @@ Package parse_package(const Template& entry, std::string text, const ClusterFile
 // Debian's packages share a folder, because they share dependencies.
 bool shares_folder(const Package& a, const Package& b) {
   return a.source == b.source && a.source != kCondaForge && a.alias == a.name && b.alias == b.name;
-}
-
-void fetch_together(ClusterFile& file, const std::vector<Package*>& group) {
-  const Package& first = *group.front();
-  std::vector<std::string> requests;
-  requests.reserve(group.size());
-  for (const Package* each : group) requests.push_back(each->request);
-  const std::string action = "fetching " + join(requests, ", ") + " from " + first.source;
-  const std::string key = first.source + join(requests, " ") + hash_of_file("/etc/os-release");
-  const auto command = [&](const std::string& /*folder*/) {
-    std::vector<std::string> words{"/bin/sh", "-c", fetch_script(), "fetch", first.source};
-    words.insert(words.end(), requests.begin(), requests.end());
-    return words;
-  };
-  const std::string folder = run_once(file, {first.entry, "packages/" + safe_file_name(first.name),
-                                             hash_of(key), action, action + " failed", command});
-  std::ifstream lines(folder + "/folders");
-  for (std::string name, path; lines >> name >> std::ws && std::getline(lines, path);) {
-    if (name.ends_with("PATH")) file.search_paths[name].push_back(path);
-    for (Package* each : group) {
-      if (each->name == name) each->prefix = path;
-    }
-  }
 }
 
 }  // namespace

@@ -1,0 +1,14 @@
+// Fetches packages into the cache, and checks an entry before each use.
+#pragma once
+
+#include <vector>
+
+#include "tools/programs/clusters/cluster_file.h"
+
+namespace ordain::clusters {
+
+// Provides packages of one source in one folder. Sets their roots, prefixes and versions, and adds
+// to the file's search paths. Throws InputError and Interrupted.
+void fetch_together(ClusterFile& file, const std::vector<Package*>& group);
+
+}  // namespace ordain::clusters
