@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Tests a cluster file's "packages" with a fake apt and conda. Usage: packages_test.py ORDAIN"""
 import json
+import os
 import shutil
 import subprocess
 import sys
@@ -12,8 +13,12 @@ ORDAIN = str(Path(sys.argv.pop(1)).resolve())
 # `init` fails on purpose, so that Ordain prints its output and starts no run.
 PROGRAM = r"""printf '#!/bin/sh\necho "ran %s $*"; exit 1\n' "$v" >"$b/mydb"; chmod +x "$b/mydb" """
 FAKES = {
-    "conda": 'b=$4/bin v=$8; mkdir -p "$b"; [ -z "$BROKEN" ] || exit 1\n' + PROGRAM,
-    "dpkg-query": '[ "$4" = present ] && echo installed',
+    "conda": 'b=$4/bin v=$8; mkdir -p "$b"; [ -z "$BROKEN" ] || exit 1\n'
+             'mkdir "$4/conda-meta"; echo "$4" >"$4/conda-meta/mydb-1.0.7-h0.json"\n'
+             '[ -z "$EMBED" ] || echo "$4" >"$4/prefix"\n' + PROGRAM,
+    "dpkg-query": 'for p; do [ "$p" != present ] || echo "installed ${SYSTEM:-present=1}"; done',
+    "dpkg-deb": '[ "$1" = -W ] && echo mydb=3 || echo "Depends: libdb (= 2), present (>= 1)"',
+    "apt-cache": 'echo "Depends: libdb (= 2), a (= 1) | b, present (>= 1)"',
     "apt-get": """case "$*" in
         *indextargets*) echo file:/mirror ;;
         *update) cat apt/suite/suite.list >>"$HOME/log" 2>&1 || true ;;
@@ -32,7 +37,7 @@ class Packages(unittest.TestCase):
         self.addCleanup(shutil.rmtree, self.home)
         self.bin = self.home / "bin"
         self.bin.mkdir()
-        for name in "sh cat sed mkdir chmod ln rm find readlink realpath sort".split():
+        for name in "sh cat sed mkdir chmod ln rm find readlink realpath sort grep uname".split():
             (self.bin / name).symlink_to(shutil.which(name))
         for name, text in FAKES.items():
             (self.bin / name).write_text(f'#!/bin/sh\necho "{name} $*" >>"$HOME/log"\n{text}\n')
@@ -95,6 +100,58 @@ class Packages(unittest.TestCase):
                                ("conda-forge:mydb", {"ORDAIN_NO_INSTALL": "1"}),
                                ("conda-forge:mydb", {"verb": ["validate"]})):
             self.assertNotRegex(self.run_with([entry], **options)[1], "apt-get|conda")
+
+    def test_a_moved_cache_is_fetched_again_only_if_it_contains_its_path(self):
+        for number, (entry, program, embeds) in enumerate((
+                ("debian:mydb", "absolute", ""), ("conda-forge:mydb", "mydb", ""),
+                ("conda-forge:mydb", "mydb", "1"))):
+            self.run_with([entry], EMBED=embeds)
+            moved = (self.home / ".cache").rename(self.home / f"moved{number}")
+            output, _ = self.run_with([entry], [program], XDG_CACHE_HOME=moved)
+            self.assertRegex(output, "ran (debian|mydb)")
+            self.assertEqual("fetching" in output, bool(embeds), output)
+
+    def test_an_entry_is_checked_before_use(self):
+        self.run_with(["debian:mydb"])
+        for name, text, reason in (("root/usr/sbin/mydb", "", "mydb is missing or has changed"),
+                                   ("machine", "x" * len(os.uname().machine) + "\n", "processor")):
+            next(self.home.glob(".cache/ordain/packages/*/" + name)).write_text(text)
+            self.assertRegex(self.run_with(["debian:mydb"])[0], reason + ".*ran debian")
+        output, _ = self.run_with(["debian:mydb"], SYSTEM="other=1", ORDAIN_NO_INSTALL="1")
+        self.assertRegex(output, "present is no longer installed.*forbids")
+        self.assertNotIn("fetching", self.run_with(["debian:mydb"])[0])
+
+    def test_a_pinned_package_never_falls_back_to_the_system(self):
+        self.assertNotIn("failed", self.run_with(["debian:present=1"])[0])
+        self.assertIn("debian failed", self.run_with(["debian:present=1"], SYSTEM="present=2")[0])
+        self.assertIn("not from the package sh=1", self.run_with(["conda-forge:sh=1"])[0])
+        (self.bin / "apt-get").unlink()
+        self.assertIn("needs Debian's apt-get", self.run_with(["debian:mydb=1"])[0])
+
+    def test_pins_exact_dependencies(self):
+        self.assertIn("recommends mydb=1:3 libdb=2\n", self.run_with(["debian:mydb=1:3"])[1])
+
+    def test_prunes_packages_only_on_request(self):
+        self.run_with(["conda-forge:mydb=1"])
+        os.utime(next(self.home.glob(".cache/ordain/packages/*.used")), (0, 0))
+        for days, left in ("", 2), ("90", 1):
+            self.run_with(["conda-forge:mydb=2"], ORDAIN_CACHE_DAYS=days)
+            self.assertEqual(len(list(self.home.glob(".cache/ordain/packages/*/root"))), left)
+
+    def test_reports_resolved_versions_and_warns_of_a_shim(self):
+        packages = ["conda-forge:mydb=1.0", "debian:mydb as old", "debian:present"]
+        self.run_with(packages)
+        (self.home / "c.json").write_text(json.dumps({
+            "packages": packages, "servers": {"db": {"command": ["mydb"]}},
+            "clients": {"command": ["sh"]}}))
+        run = subprocess.run([ORDAIN, *"test --cluster c.json --no-shrink --format json".split()],
+                             env={"PATH": self.bin.rename(self.home / "shims"), "HOME": self.home},
+                             cwd=self.home, text=True, capture_output=True)
+        self.assertRegex(run.stderr, r"shims/sh\s+is\s+a\s+version")
+        report = json.loads(run.stdout)
+        self.assertEqual([each["version"] for each in report["packages"]], ["1.0.7", "1:3", "1"])
+        self.assertEqual(report["server_programs"], [{
+            "name": "db", "path": report["packages"][0]["path"] + "/bin/mydb", "version": "1.0.7"}])
 
     def test_refuses_bad_entries_before_any_fetch(self):
         for entry in ("conda:x", "conda-forge:other::x", "conda-forge:--help", "debian:", "", "x=1",

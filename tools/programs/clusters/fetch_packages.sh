@@ -114,10 +114,10 @@ repair_links() {
 
 # Lists the dependencies that were left out because the system has them.
 record_system_needs() {
-  needs=$(for file in *.deb; do dpkg-deb -f "$file"; done | dependencies '' | sort -u)
+  wanted=$(for file in *.deb; do dpkg-deb -f "$file"; done | dependencies '' | sort -u)
   # shellcheck disable=SC2046
-  present=$(installed $(echo "$needs" | sed 's/=.*//')) unpacked=$(cat plan)
-  for need in $needs; do
+  present=$(installed $(echo "$wanted" | sed 's/=.*//')) unpacked=$(cat plan)
+  for need in $wanted; do
     if has_line "$present" "$need" && ! has_line "$unpacked" "${need%%=*}"; then echo "$need"; fi
   done >needs
 }

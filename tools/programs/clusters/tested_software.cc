@@ -37,14 +37,16 @@ std::string installed_version(const fs::path& program) {
   return version.succeeded ? version.output : "";
 }
 
-// Packages that share a folder may have different versions, so the program's name must decide.
+// A folder also has the programs of dependencies, so the names must begin alike, as "mariadbd" and
+// "mariadb-server-core" do.
 std::string version_of_program(const ClusterFile& file, const fs::path& program) {
   if (is_from_debian(program)) return installed_version(program);
+  const std::string stem = program.filename().string().substr(0, 4);
   std::set<std::string> versions;
   for (const Package& package : file.packages) {
     if (!is_in_package(package, program)) continue;
     if (package.name == program.filename()) return package.version;
-    if (package.prefix != "/usr") versions.insert(package.version);
+    if (package.name.starts_with(stem)) versions.insert(package.version);
   }
   return versions.size() == 1 ? *versions.begin() : "";
 }
