@@ -19,6 +19,9 @@ struct ClusterPlan;
 
 namespace ordain::cluster {
 
+// Returns whether the line contains the text, with or without its colour codes.
+bool line_contains(const std::string& line, const std::string& text, const HostConfig& config);
+
 // Reads the log of one start of a server.
 class LogReader {
  public:

@@ -29,6 +29,7 @@ struct LogPattern {
   LineSearch search;
   const hosting::DeclaredFact* fact = nullptr;     // null: the line is forbidden
   std::map<std::string, std::string> constants{};  // the fields that no group gives
+  bool sees_colours = false;                       // it spells out a colour code
 };
 
 }  // namespace ordain::cluster

@@ -154,6 +154,13 @@ inline constexpr Quirk only_servers_nap = ended_by("0.8");
 inline constexpr Quirk timeouts_not_updated = ended_by("0.8");
 // A program's end counts as a crash even if a refused call may have caused it.
 inline constexpr Quirk gaps_excuse_nothing = ended_by("0.8");
+// Bypassing the cache makes the data of a failed sync durable, holes and removed files need no
+// space, and a full disk cuts a direct write at any byte.
+inline constexpr Quirk forgiving_disk = ended_by("0.10");
+// Logs are searched with their colour codes, and C's library buffers a server's standard output.
+inline constexpr Quirk raw_logs = ended_by("0.10");
+// Touching the assertion file, and probing sendmmsg or recvmmsg without a socket, are refused.
+inline constexpr Quirk harmless_probes_refused = ended_by("0.10");
 // Two readings of a clock may be equal in microseconds, or as a double.
 inline constexpr Quirk short_clock_ticks = ended_by("0.10");
 // Go's monitor thread wakes even if it has nothing to do.

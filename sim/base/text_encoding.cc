@@ -231,6 +231,16 @@ void remove_colours(std::string& text) {
   text.resize(size);
 }
 
+std::string without_colours(std::string_view text) {
+  std::string out;
+  for (size_t at = 0; (at = text.find('\x1b')) != text.npos;) {
+    const size_t length = control_sequence_length(text.substr(at));
+    out += text.substr(0, length == 0 ? at + 1 : at);
+    text.remove_prefix(at + std::max<size_t>(length, 1));
+  }
+  return out.append(text);
+}
+
 std::string_view trim_white_space(std::string_view text) {
   size_t begin = text.size();
   size_t end = text.size();

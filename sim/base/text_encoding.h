@@ -21,6 +21,8 @@ void normalize_lines(std::string& text);
 
 // Removes a terminal's colour codes, except within double quotes, where they are data.
 void remove_colours(std::string& text);
+// Removes them everywhere.
+std::string without_colours(std::string_view text);
 
 // Removes Unicode white space from both ends.
 std::string_view trim_white_space(std::string_view text);

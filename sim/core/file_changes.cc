@@ -80,7 +80,7 @@ void FileChangeRecord::write_json(JsonWriter& out) const {
 }
 
 void FileContents::apply(const FileChange& change) {
-  if (change.kind == FileChangeKind::write) {
+  if (change.kind == FileChangeKind::write || change.kind == FileChangeKind::evict) {
     write(change.offset, change.data);
   } else if (change.kind == FileChangeKind::zero) {
     zero_file_range(*this, change.offset, change.offset + change.size);
@@ -132,6 +132,7 @@ void FileImage::apply(const FileChange& change) {
   } else if (change.kind == Kind::chmod) {
     inode.mode = change.mode;
   } else {
+    inode.occupied.apply(change, inode.contents.size);
     inode.contents.apply(change);
   }
 }

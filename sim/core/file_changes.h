@@ -12,6 +12,7 @@
 
 #include "sim/base/bytes.h"
 #include "sim/base/describe.h"
+#include "sim/core/page_sets.h"
 
 namespace ordain {
 
@@ -29,9 +30,11 @@ namespace ordain {
 //   sync      inode, of a file or directory; `size` counts the latest changes that it leaves out
 //   sync_all  size, likewise
 //   failed_sync  as sync, but the file's data stays only in the page cache
-//   uncached     inode; the program is about to read the file past the page cache
+//   uncached     inode; the data of failed syncs counts as written (quirk::forgiving_disk)
+//   evict        inode, offset, data; a page of a failed sync gets the disk's contents again
+//   allocate     inode, offset, size; reserves space, and the file keeps its size
 BOOST_DEFINE_ENUM_CLASS(FileChangeKind, create, link, remove, rename, exchange, chmod, resize, zero,
-                        write, sync, sync_all, failed_sync, uncached)
+                        write, sync, sync_all, failed_sync, uncached, evict, allocate)
 
 struct FileChange {
   bool is_sync() const {
@@ -65,8 +68,10 @@ BOOST_DESCRIBE_STRUCT(PageCacheFlush, (), ())
 // The bytes of a regular file. Copies share their pages.
 struct FileContents {
   static constexpr uint64_t kPage = 4096;
+  static constexpr uint64_t round_down(uint64_t offset) { return offset / kPage * kPage; }
+  static constexpr uint64_t round_up(uint64_t offset) { return round_down(offset + kPage - 1); }
 
-  // Carries out a resize, zero or write.
+  // Carries out a resize, zero, write or evict.
   void apply(const FileChange& change);
   void write(uint64_t offset, std::string_view data);
   // Returns the page without its trailing zeros.
@@ -86,6 +91,7 @@ struct FileImage {
     uint32_t links = 1;
     std::string target{};  // of a symbolic link
     FileContents contents{};
+    OccupiedPages occupied{};  // those of `contents` are occupied too
     friend bool operator==(const Inode&, const Inode&) = default;
   };
 

@@ -43,6 +43,7 @@ struct ProgramInput {
   DiskErrors disk_errors{};
   int signal = 0;  // for its first process; 0: none
   StallInput stalls{};
+  StalePages stale_pages{};  // of the syncs that have failed since the last step
 };
 
 // Why a program has stopped. The last four are limits of the runner, and prove no bug.
@@ -119,6 +120,7 @@ struct ProgramStart {
   bool has_unwritten_pages = false;  // a failed sync has left data only in the page cache
   std::string variant{};             // which of the node's commands; empty: the usual one
   bool stalls = false;  // threads can stall, and the machine reports several processors
+  StalePages stale_pages{};
 };
 
 // Starts the program that the user has named. A scenario never names one.

@@ -71,6 +71,7 @@ ProgramStart Host::prepare(HostOptions options, Ctx& ctx) {
   how.disk = files_.start(ctx, options_.given_files);
   how.disk_errors = disk_errors(ctx);
   how.has_unwritten_pages = files_.has_unwritten_pages();
+  how.stale_pages = files_.take_stale_pages(UnwrittenPages::Which::all);
   how.rules = settings_.rules;
   how.sync_blocks = !settings_.rules.has(quirk::sync_returns_at_once);
   how.crash_points = settings_.crash_points;
@@ -136,6 +137,7 @@ ProgramOutput Host::step(ProgramInput input, Ctx& ctx) {
   for (const Packet& packet : input.packets) kept_bytes_ += packet.data.size();
   input.wall_offset = wall_offset_;
   input.syncs_done = files_.syncs_done();
+  input.stale_pages = files_.take_stale_pages(UnwrittenPages::Which::recent);
   input.disk_errors = disk_errors(ctx);
   // A fault is injected at the instant of its crash point, but other events may come first.
   input.passes_crash_point = last_crash_point_ != ctx.monotonic().ns;

@@ -188,6 +188,11 @@ void NodeFiles::complete_syncs(uint64_t up_to, Ctx& ctx) {
   }
 }
 
+StalePages NodeFiles::take_stale_pages(UnwrittenPages::Which which) {
+  if (settings_.rules.has(quirk::forgiving_disk)) return {};
+  return state_.cache.take_stale_pages(which);
+}
+
 void NodeFiles::outlive_program(Ctx& ctx) {
   for (PendingSync& sync : syncs_) {
     if (sync.change.kind == FileChangeKind::failed_sync) sync.change.kind = FileChangeKind::sync;

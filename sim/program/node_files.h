@@ -35,6 +35,7 @@ class NodeFiles {
   // Returns whether a fault has ever changed stored data, or the data of a failed sync was lost.
   bool is_damaged() const { return state_.is_damaged; }
   bool has_unwritten_pages() const { return state_.cache.has_unwritten_pages(); }
+  StalePages take_stale_pages(UnwrittenPages::Which which);
   // Returns whether no sync has ever completed: at the first start, after a wipe, or after a power
   // loss during the first sync. The program then needs its initial files, ProgramStart::files.
   bool is_blank() const { return !state_.has_synced; }

@@ -100,7 +100,9 @@ void PageCache::apply(const FileChangeRecord& record) {
   }
   for (const FileChange& change : record.changes) {
     const bool fails = change.kind == FileChangeKind::failed_sync;
-    const bool sizes = change.kind == FileChangeKind::resize || change.kind == FileChangeKind::zero;
+    const bool sizes = change.kind == FileChangeKind::resize ||
+                       change.kind == FileChangeKind::zero ||
+                       change.kind == FileChangeKind::allocate;
     if (change.kind == FileChangeKind::write || (rules_ == FileSystem::only_synced && sizes)) {
       dirty_[change.inode].push_back({next_++, record.at, change});
       dirty_bytes_ += change.data.size();
@@ -109,6 +111,8 @@ void PageCache::apply(const FileChangeRecord& record) {
       write_back(change.inode, next_ - change.size, fails);
     } else if (change.kind == FileChangeKind::uncached) {
       unwritten_.write(change.inode, 0, UINT64_MAX, disk_);
+    } else if (change.kind == FileChangeKind::evict) {
+      unwritten_.evict(change, disk_);
     } else if (change.kind == FileChangeKind::sync_all) {
       flush_before(next_ - change.size);
     } else {
@@ -145,6 +149,16 @@ FileImage PageCache::visible() const {
   MACHINE_ASSERT(synced.is_clean() && synced.dirty_bytes_ == 0);
   synced.unwritten_.overlay(synced.disk_);
   return std::move(synced.disk_);
+}
+
+StalePages PageCache::take_stale_pages(UnwrittenPages::Which which) {
+  StalePages out = unwritten_.take_stale(which, disk_);
+  if (out.files.empty()) return out;
+  for (const Entry& entry : journal_) out.apply(entry.change);
+  for (const auto& [inode, writes] : dirty_) {
+    for (const Entry& entry : writes) out.apply(entry.change);
+  }
+  return out;
 }
 
 // A page that is dirty again may be on its way to the disk, so it keeps its older data.
@@ -195,6 +209,11 @@ PageCache::Loss PageCache::tear_unsynced(uint64_t seed, Tears tears) {
     if (tears == Tears::aimed && draws.next(4) != 0) tearer.aim(in_flight);
     for (const FileChange* change : in_flight) {
       if (const uint64_t lost = tearer.write(change->offset, change->data)) torn[inode] += lost;
+    }
+    for (size_t i = 0; i < count; ++i) {
+      const FileChange& change = writes[i].change;
+      on_disk->second.occupied.add(change.offset,
+                                   std::min(change.offset + change.data.size(), file.size));
     }
     writes.erase(writes.begin(), writes.begin() + static_cast<int64_t>(count));
   }

@@ -12,7 +12,7 @@
 //   replaces another file. The data of a file that was truncated to zero goes with the next commit.
 //   The last two rules do not hold with FileSystem::noauto_da_alloc, as with that option of ext4.
 // - A failed sync commits the journal, but leaves the file's data in unwritten_pages.h. If the
-//   program then bypasses the cache, that data counts as written, because it still reads it.
+//   program then drops or bypasses the cache, the runner evicts those pages.
 //
 // With FileSystem::only_synced, a file's data and size reach the disk only through a sync of that
 // file, and a power loss drops everything else.
@@ -54,6 +54,7 @@ class PageCache {
   FileImage visible() const;  // with the unsynced changes
 
   bool has_unwritten_pages() const { return !unwritten_.empty(); }
+  StalePages take_stale_pages(UnwrittenPages::Which which);  // without those that are dirty again
   // Forgets the data of failed syncs, before the two functions below. Returns the files' paths.
   std::vector<std::string> drop_unwritten();
   // Changes the disk and the cache alike. Requires is_clean().

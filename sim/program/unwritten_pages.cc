@@ -13,6 +13,7 @@ void UnwrittenPages::add(const FileChange& change, const FileImage& disk) {
   const uint64_t end = change.offset + change.data.size();
   for (uint64_t i = change.offset / FileContents::kPage; i * FileContents::kPage < end; ++i) {
     file.pages.insert(i);
+    file.recent.insert(i);
   }
 }
 
@@ -31,7 +32,7 @@ void UnwrittenPages::apply(const FileChange& change, FileImage& disk) {
 void UnwrittenPages::write(uint64_t inode, uint64_t begin, uint64_t end, FileImage& disk) {
   constexpr uint64_t kPage = FileContents::kPage;
   if (!has(inode)) return;
-  auto& [cached, pages] = files_.at(inode);
+  auto& [cached, pages, recent] = files_.at(inode);
   for (auto page = pages.lower_bound(begin / kPage); page != pages.end() && *page * kPage < end;
        page = pages.erase(page)) {
     if (*page * kPage >= cached.size) continue;
@@ -40,6 +41,28 @@ void UnwrittenPages::write(uint64_t inode, uint64_t begin, uint64_t end, FileIma
     disk.inodes.at(inode).contents.write(*page * kPage, data);
   }
   if (pages.empty()) files_.erase(inode);
+}
+
+// The file keeps the size that the failed writes gave it.
+void UnwrittenPages::evict(const FileChange& change, FileImage& disk) {
+  if (!has(change.inode)) return;
+  FileContents& cached = files_.at(change.inode).cached;
+  if (change.offset < cached.size)
+    cached.write(change.offset, change.data.substr(0, cached.size - change.offset));
+  write(change.inode, change.offset, change.offset + change.data.size(), disk);
+}
+
+StalePages UnwrittenPages::take_stale(Which which, const FileImage& disk) {
+  StalePages out;
+  for (auto& [inode, file] : files_) {
+    const std::map<uint64_t, Bytes>& stored = disk.inodes.at(inode).contents.pages;
+    for (const uint64_t index : which == Which::all ? file.pages : file.recent) {
+      if (file.pages.contains(index))
+        out.files[inode][index] = stored.contains(index) ? stored.at(index) : Bytes();
+    }
+    file.recent.clear();
+  }
+  return out;
 }
 
 void UnwrittenPages::overlay(FileImage& image) const {

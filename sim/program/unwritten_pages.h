@@ -21,6 +21,10 @@ class UnwrittenPages {
   void apply(const FileChange& change, FileImage& disk);
   // Writes the file's pages that overlap the bytes from `begin` to `end`.
   void write(uint64_t inode, uint64_t begin, uint64_t end, FileImage& disk);
+  void evict(const FileChange& change, FileImage& disk);
+  // Returns the disk's contents of all pages, or of those that were added since the last call.
+  enum class Which : uint8_t { all, recent };
+  StalePages take_stale(Which which, const FileImage& disk);
   // Gives the files the contents that a program reads.
   void overlay(FileImage& image) const;
 
@@ -28,6 +32,7 @@ class UnwrittenPages {
   struct File {
     FileContents cached;
     std::set<uint64_t> pages{};  // those that differ from the disk
+    std::set<uint64_t> recent{};
   };
 
   std::map<uint64_t, File> files_;  // by inode

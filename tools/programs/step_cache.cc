@@ -22,16 +22,17 @@ using hosting::ProgramDriver;
 // These two functions name every field, so that a new field cannot be forgotten.
 bool is_same_input(const ProgramInput& a, const ProgramInput& b) {
   const auto& [now, wall_offset, text, schedule, packets, kill, syncs_done, passes_crash_point,
-               disk_errors, signal, stalls] = a;
+               disk_errors, signal, stalls, stale_pages] = a;
   return now == b.now && wall_offset == b.wall_offset && text == b.text && schedule == b.schedule &&
          packets == b.packets && kill == b.kill && syncs_done == b.syncs_done &&
          passes_crash_point == b.passes_crash_point && disk_errors == b.disk_errors &&
-         signal == b.signal && stalls == b.stalls;
+         signal == b.signal && stale_pages == b.stale_pages && stalls == b.stalls;
 }
 
 bool is_same_start(const ProgramStart& a, const ProgramStart& b) {
   const auto& [seed, wall_offset, files, cold, network, disk, node, environment, rules, sync_blocks,
-               crash_points, uptime, kernel, disk_errors, has_unwritten_pages, variant, stalls] = a;
+               crash_points, uptime, kernel, disk_errors, has_unwritten_pages, variant, stalls,
+               stale_pages] = a;
   const auto hosts = [](const std::shared_ptr<const ProgramNetwork>& place) {
     std::vector<std::pair<std::string, uint32_t>> out;
     if (!place) return out;
@@ -42,8 +43,9 @@ bool is_same_start(const ProgramStart& a, const ProgramStart& b) {
   return seed == b.seed && wall_offset == b.wall_offset && cold == b.cold && node == b.node &&
          rules == b.rules && sync_blocks == b.sync_blocks && crash_points == b.crash_points &&
          uptime == b.uptime && environment == b.environment && files == b.files &&
-         variant == b.variant && stalls == b.stalls && disk_errors == b.disk_errors &&
-         has_unwritten_pages == b.has_unwritten_pages && hosts(network) == hosts(b.network) &&
+         variant == b.variant && stale_pages == b.stale_pages && stalls == b.stalls &&
+         disk_errors == b.disk_errors && has_unwritten_pages == b.has_unwritten_pages &&
+         hosts(network) == hosts(b.network) &&
          (kernel && b.kernel ? hash_of(*kernel) == hash_of(*b.kernel) : kernel == b.kernel) &&
          (disk && b.disk ? *disk == *b.disk : disk == b.disk);
 }

@@ -36,8 +36,9 @@ class Expansion {
  public:
   enum class Use : uint8_t { text, argument };
 
-  Expansion(const Template& source, const ClusterFile& file, Node self, Use use)
-      : source_(source), text_(source.text), file_(file), self_(self), use_(use) {}
+  Expansion(const Template& source, const ClusterFile& file, Node self, Use use,
+            Quoting quote = nullptr)
+      : source_(source), text_(source.text), file_(file), self_(self), use_(use), quote_(quote) {}
 
   std::string result() { return until_end(self_, 0); }
   bool had_block() const { return had_block_; }
@@ -92,7 +93,7 @@ class Expansion {
     if (!repeats && keyword != "if" && keyword != "unless") {
       std::string value = value_of(std::string(without_blanks(tag, " ")), node);
       charge(value.size());
-      return value;
+      return quote_ != nullptr ? quote_(value, text_.substr(0, at_)) : value;
     }
     if (depth == kMostNesting) refuse("the blocks are nested too deeply", "at most 8 levels");
     had_block_ = true;
@@ -194,6 +195,7 @@ class Expansion {
   const ClusterFile& file_;
   Node self_;
   Use use_;
+  Quoting quote_;
   size_t at_ = 0;
   size_t work_ = 0;
   bool had_block_ = false;
@@ -233,6 +235,10 @@ std::vector<std::string> expand(const CommandTemplate& command, const ClusterFil
     throw mistake_in(command.front(), file, {"", "the command names no program", "", ""});
   }
   return out;
+}
+
+std::string expand_quoted(const Template& text, const ClusterFile& file, Node node, Quoting quote) {
+  return Expansion(text, file, node, Expansion::Use::text, quote).result();
 }
 
 InputError mistake_in(const Template& text, const ClusterFile& file, const Problem& problem) {

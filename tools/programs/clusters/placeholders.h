@@ -28,6 +28,10 @@ std::optional<Node> find_node(const ClusterFile& file, const std::string& name);
 std::string expand(const Template& text, const ClusterFile& file, Node node);
 std::vector<std::string> expand(const CommandTemplate& command, const ClusterFile& file, Node node);
 
+// Passes each value through `quote`, with the part of the template that precedes it.
+using Quoting = std::string (*)(const std::string& value, std::string_view before);
+std::string expand_quoted(const Template& text, const ClusterFile& file, Node node, Quoting quote);
+
 // Returns the error for a mistake in this template.
 InputError mistake_in(const Template& text, const ClusterFile& file, const Problem& problem);
 

@@ -53,6 +53,14 @@ Outcome on_socket(Call& call) {
 Outcome answer_zero(Call& call) { return call.answer(0); }
 Outcome refuse_call(Call& call) { return call.refuse_unsupported(); }
 
+// Netty and libuv pass an invalid descriptor to learn whether the kernel has a call.
+Outcome refuse_on_socket(Call& call) {
+  const Place place = place_of_descriptor(call, call.integer(0));
+  if (S_ISSOCK(place.status.st_mode) || call.machine.has(quirk::harmless_probes_refused))
+    return refuse_call(call);
+  return call.answer(place.error != 0 ? -EBADF : -ENOTSOCK);
+}
+
 constexpr SystemCall with_effect(SystemCall call) {
   call.may_have_effect = true;
   return call;
@@ -189,8 +197,8 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(accept4, kTrace, accept_local_connection, on_socket<accept_connection>),
     EFFECT(sendto, kTrace, send_on_real_socket, on_socket<send_bytes>),
     EFFECT(sendmsg, kTrace, send_on_real_socket, on_socket<send_bytes>),
-    EFFECT(sendmmsg, kTrace, refuse_call, on_socket<transfer_messages>),
-    CALL(recvmmsg, kTrace, refuse_call, on_socket<transfer_messages>),
+    EFFECT(sendmmsg, kTrace, refuse_on_socket, on_socket<transfer_messages>),
+    CALL(recvmmsg, kTrace, refuse_on_socket, on_socket<transfer_messages>),
     CALL(shutdown, kAllow, nullptr, on_socket<shut_down>),
     CALL(getsockname, kAllow, report_local_name, on_socket<report_name>),
     CALL(getpeername, kAllow, report_local_name, on_socket<report_name>),

@@ -41,6 +41,7 @@ CallKind call_of(FileChangeKind kind) {
 
 void ChangeLog::add(FileChange change) {
   ++count_;
+  stale_.apply(change);
   syncs_ += change.is_sync() ? 1 : 0;
   if (change.kind == FileChangeKind::write) dirty_.insert(change.inode);
   if (change.is_sync()) dirty_.erase(change.inode);

@@ -21,6 +21,7 @@ class ChangeLog {
   std::vector<FileChange> take() { return std::exchange(changes_, {}); }
   void name_file(uint64_t inode, const std::string& path) { names_[inode] = path; }
   bool is_dirty(uint64_t inode) const { return dirty_.contains(inode); }
+  StalePages& stale_pages() { return stale_; }
 
   uint64_t count() const { return count_; }  // of all changes so far
   uint64_t syncs() const { return syncs_; }
@@ -50,6 +51,7 @@ class ChangeLog {
   std::set<uint64_t> dirty_;  // the files with a write since their last sync
   uint64_t count_ = 0, syncs_ = 0;
   CrashPoint last_call_;
+  StalePages stale_;
 };
 
 }  // namespace ordain::runner

@@ -44,6 +44,7 @@ Outcome answer_written(Call& call, const ContentsFile& target, uint64_t offset, 
   if (size <= 0) return call.answer(size);
   Machine& machine = call.machine;
   target.inode->modified = machine.clock.wall();
+  target.inode->occupied.add(offset, offset + size);
   machine.note_written(*target.inode, offset, size, size_of(target.file));
   if (target.before.st_nlink > 0 && !machine.has_ended()) {
     if (std::ssize(data) != size) data = read_at(open_to_read(target.file.link()), offset, size);
@@ -218,11 +219,18 @@ Outcome allocate_own_file(Call& call) {
 
   Folder& folder = call.machine.folder;
   const uint64_t size = target.before.st_size;
+  const auto report = [&](FileChangeKind kind, uint64_t length) {
+    const FileChange change{kind, 0, target.inode->number, offset, length};
+    target.inode->occupied.apply(change, size);
+    folder.report(change);
+  };
   if (zeroes && offset < size) {
     const uint64_t length = std::min(end, size) - offset;
     punch_hole(target.file, offset, length);
-    folder.report({FileChangeKind::zero, 0, target.inode->number, offset, length});
+    report(FileChangeKind::zero, length);
   }
+  if (action != FALLOC_FL_PUNCH_HOLE && !call.machine.has(quirk::forgiving_disk))
+    report(FileChangeKind::allocate, end - offset);
   if (!keeps_size && end > size) {
     checked(TEMP_FAILURE_RETRY(ftruncate(target.file.get(), end)), "resize a node's file");
     folder.note_resized(target.before, end);
@@ -255,6 +263,7 @@ Outcome set_status_flags(Call& call) {
   const ContentsFile target(call, 0);
   if (call.machine.streams.is_output(target.file)) return call.answer(0);
   if (target.inode == nullptr || call.number != SYS_fcntl) return call.pass();
+  if ((call.arguments[2] & O_DIRECT) != 0) note_direct_use(call.machine, target.file.link());
   call.arguments[2] &= ~uint64_t{O_DIRECT};
   return call.answer(call.tracee.call(call.number, call.arguments));
 }

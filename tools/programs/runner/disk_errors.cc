@@ -4,7 +4,9 @@
 #include <sys/syscall.h>
 
 #include <algorithm>
+#include <bit>
 #include <csignal>
+#include <set>
 
 #include "tools/programs/runner/durability.h"
 #include "tools/programs/runner/filter.h"
@@ -34,17 +36,56 @@ void report_failure(Machine& machine, const char* call, const std::string& real,
   report_failure(machine, call + path_in_folder(machine, real).erase(0, 1) + result);
 }
 
-// Returns the bytes at the range's end for which there is no room. Only growth needs room.
+// A removed file keeps its space while it is open.
+uint64_t measure_used_space(Machine& machine) {
+  uint64_t bytes = machine.folder.used_space(machine.rules);
+  if (machine.has(quirk::forgiving_disk)) return bytes;
+  std::set<ino_t> removed;
+  for (const auto& [id, process] : machine.processes) {
+    if (process.status) continue;
+    for (const int number : open_descriptors(process)) {
+      const std::string link = proc_entry(process.real, "fd/" + std::to_string(number));
+      struct stat file {};
+      if (stat(link.c_str(), &file) == 0 && file.st_nlink == 0 &&
+          !path_in_folder(machine, link).empty() && !is_in_shared_memory(machine, link) &&
+          removed.insert(file.st_ino).second)
+        bytes += machine.folder.space_of(file);
+    }
+  }
+  return bytes;
+}
+
+// Returns the space that the first `size` bytes of the range add to their file.
+uint64_t space_needed(Machine& machine, const FileRange& range, uint64_t size) {
+  const Folder::Inode& inode = range.inode;
+  const uint64_t end = range.offset + size, file_size = size_of(range.file);
+  if (machine.has(quirk::forgiving_disk))
+    return end - std::min(end, std::max({range.offset, inode.allocated, file_size}));
+  const uint64_t counted = inode.counted_end(file_size);
+  const uint64_t to = std::min(FileContents::round_up(end), std::max(end, counted));
+  uint64_t from = FileContents::round_down(range.offset);
+  // An unseen store may have filled any hole of a mapped file.
+  if (machine.folder.change_log().is_mapped_writable(inode.number))
+    from = std::clamp(file_size, from, to);
+  return to - from - inode.occupied.bytes_between(from, std::min(to, counted));
+}
+
+// Returns the bytes at the range's end for which there is no room.
 uint64_t reserve_space(Machine& machine, const FileRange& range) {
   FailingDisk& disk = machine.disk;
-  const uint64_t end = range.offset + range.size;
-  const uint64_t from =
-      std::max({range.offset, range.inode.allocated, uint64_t{size_of(range.file)}});
-  if (!disk.size || end <= from) return 0;
-  if (end - from > disk.room) disk.room = measure_free_space(machine).value_or(0);
-  const uint64_t taken = std::min(end - from, disk.room);
-  disk.room -= taken;
-  return end - from - taken;
+  if (!disk.size) return 0;
+  const auto fits = [&](uint64_t size) { return space_needed(machine, range, size) <= disk.room; };
+  if (!fits(range.size)) disk.room = measure_free_space(machine).value_or(0);
+  uint64_t taken = range.size;
+  if (!fits(taken)) {
+    taken = 0;
+    for (uint64_t step = std::bit_floor(range.size); step > 0; step /= 2) {
+      if (fits(taken + step)) taken += step;
+    }
+    if (range.inode.is_direct) taken = FileContents::round_down(taken);
+  }
+  if (taken > 0) disk.room -= space_needed(machine, range, taken);
+  return range.size - taken;
 }
 
 // Other runs need no stop at this call.
@@ -54,7 +95,8 @@ void trace_advice(Call& call) {
 
 void report_uncached(Machine& machine, const struct stat& file) {
   const uint64_t inode = machine.folder.number_of(file);
-  if (inode == 0 || !machine.disk.has_unwritten_pages) return;
+  if (inode == 0 || !machine.disk.has_unwritten_pages || !machine.has(quirk::forgiving_disk))
+    return;
   machine.folder.report({.kind = FileChangeKind::uncached, .inode = inode});
 }
 
@@ -66,14 +108,14 @@ void set_disk_errors(Machine& machine, const DiskErrors& errors) {
   if (errors.capacity == before.capacity && errors.free_bytes == before.free_bytes) return;
   disk.size.reset();
   disk.room = 0;
-  if (errors.free_bytes) disk.size = machine.folder.used_space() + *errors.free_bytes;
+  if (errors.free_bytes) disk.size = measure_used_space(machine) + *errors.free_bytes;
   if (errors.capacity != 0) disk.size = std::min(errors.capacity, disk.size.value_or(UINT64_MAX));
 }
 
 std::optional<uint64_t> measure_free_space(Machine& machine) {
   const std::optional<uint64_t> size = machine.disk.size;
   if (!size) return std::nullopt;
-  return *size - std::min(*size, machine.folder.used_space());
+  return *size - std::min(*size, measure_used_space(machine));
 }
 
 void note_shown_space(Machine& machine, uint64_t free) {
@@ -106,6 +148,8 @@ bool fails_sync(Call& call, const std::string& real, const struct stat& file) {
   Machine& machine = call.machine;
   FailingDisk& disk = machine.disk;
   const uint64_t inode = machine.folder.number_of(file);
+  // This process may get the error of another's sync.
+  if (disk.has_unwritten_pages && !machine.has(quirk::forgiving_disk)) trace_advice(call);
   if (!machine.folder.change_log().is_dirty(inode)) return false;
   if (!samples_error(disk, disk.errors.sync_error) &&
       !samples_error(disk, disk.errors.write_error)) {
@@ -149,10 +193,20 @@ void note_cache_use(Call& call, const struct stat& opened, int flags) {
   if ((flags & O_DIRECT) != 0) report_uncached(call.machine, opened);
 }
 
-Outcome advise_on_file(Call& call) {
+void note_direct_use(Machine& machine, const std::string& real) {
   struct stat file {};
-  fstat(call.process.file(call.integer(0)).get(), &file);
-  if (call.integer(3) == POSIX_FADV_DONTNEED) report_uncached(call.machine, file);
+  if (machine.has(quirk::forgiving_disk) || stat(real.c_str(), &file) != 0) return;
+  if (Folder::Inode* inode = machine.folder.find(file)) inode->is_direct = true;
+  machine.folder.evict(real);
+}
+
+Outcome advise_on_file(Call& call) {
+  const Descriptor file = call.process.file(call.integer(0));
+  struct stat status {};
+  if (call.integer(3) != POSIX_FADV_DONTNEED || fstat(file.get(), &status) != 0) return call.pass();
+  report_uncached(call.machine, status);
+  const uint64_t begin = call.arguments[1], size = call.arguments[2];
+  call.machine.folder.evict(file.link(), begin, size == 0 ? UINT64_MAX : begin + size);
   return call.pass();
 }
 

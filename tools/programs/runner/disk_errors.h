@@ -34,8 +34,9 @@ void copy_sync_error(const Descriptor& from, const Descriptor& to);
 // Answers with an injected error, which Call::answer() would take for one of the host's own disk.
 Outcome answer_disk_error(Call& call, int error);
 
-// These two notice that a program reads past the page cache, with O_DIRECT or POSIX_FADV_DONTNEED.
+// These notice that a program reads past the page cache, with O_DIRECT or POSIX_FADV_DONTNEED.
 void note_cache_use(Call& call, const struct stat& opened, int flags);
+void note_direct_use(Machine& machine, const std::string& real);
 Outcome advise_on_file(Call& call);
 
 }  // namespace ordain::runner

@@ -79,6 +79,7 @@ Folder::~Folder() {
 
 void Folder::restore(const ProgramStart& start, int64_t now) {
   if (start.disk) restore_image(*start.disk, now);
+  log_.stale_pages() = start.stale_pages;
   if (!start.kernel) clear_shared_memory();
   for (auto& [real, inode] : inodes_) {
     if (!start.kernel || !start.kernel->modified.contains(inode.number)) continue;
@@ -122,7 +123,10 @@ void Folder::restore_image(const FileImage& image, int64_t now) {
     lstat(real.c_str(), &status);
     log_.name_file(number, name);
     const size_t stored = inode.contents.pages.size() * FileContents::kPage;
-    inodes_[status.st_ino] = {.number = number, .modified = now, .stored = stored};
+    Inode& own = inodes_[status.st_ino];
+    own = {.number = number, .modified = now, .stored = stored, .occupied = inode.occupied};
+    for (const auto& [index, page] : inode.contents.pages)
+      own.occupied.add(index * FileContents::kPage, (index + 1) * FileContents::kPage);
     bound_ = {bound_.bytes + stored, bound_.entries + 1};
   }
 }
@@ -143,6 +147,7 @@ void Folder::add_initial_file(const std::string& inner, const std::string& conte
   write_at(create_file(real, 0644), 0, contents);
   Inode& inode = note_created(real, now);
   inode.stored = contents.size();
+  inode.occupied.add(0, contents.size());
   log_.add({.inode = inode.number, .data = contents});
 }
 
@@ -200,7 +205,9 @@ void Folder::note_resized(const struct stat& before, uint64_t size) {
   inode->stored = std::min(inode->stored, size);
   if (size < static_cast<uint64_t>(before.st_size))
     inode->allocated = std::min(inode->allocated, size);
-  report({.kind = FileChangeKind::resize, .inode = inode->number, .size = size});
+  const FileChange change{.kind = FileChangeKind::resize, .inode = inode->number, .size = size};
+  inode->occupied.apply(change, before.st_size);
+  report(change);
 }
 
 void Folder::note_modified(const std::string& real, int64_t now) {
@@ -240,15 +247,62 @@ Folder::Usage Folder::grow(Usage by, Usage limit) {
   return bound_;
 }
 
-uint64_t Folder::used_space() {
+uint64_t Folder::used_space(EngineRules rules) {
   uint64_t bytes = 0;
   walk([&](const std::string& inner, const struct stat& status) {
     const Inode* inode = find(status);
     if (inode == nullptr || !S_ISREG(status.st_mode) || is_within(inner, kInnerShm)) return;
     const uint64_t written = std::min<uint64_t>(inode->stored, status.st_size);
-    bytes += std::max(written, inode->allocated) / status.st_nlink;
+    const uint64_t space =
+        rules.has(quirk::forgiving_disk) ? std::max(written, inode->allocated) : space_of(status);
+    bytes += space / status.st_nlink;
   });
   return bytes;
+}
+
+// The last page counts only up to the file's end, so that any append can meet a full disk.
+uint64_t Folder::space_of(const struct stat& file) {
+  const Inode* inode = find(file);
+  if (inode == nullptr) return 0;
+  const uint64_t size = file.st_size;
+  return std::max(inode->occupied.bytes_between(0, inode->counted_end(size)),
+                  std::min(log_.watched_bytes(inode->number), size));
+}
+
+uint64_t Folder::Inode::counted_end(uint64_t size) const {
+  const uint64_t end = std::max(size, allocated);
+  return occupied.last_end() > FileContents::round_up(end) ? occupied.last_end() : end;
+}
+
+void Folder::add_stale_pages(const StalePages& added) {
+  if (added.files.empty()) return;
+  for (const auto& [number, pages] : added.files)
+    log_.stale_pages().files[number].insert(pages.begin(), pages.end());
+  walk([&](const std::string& inner, const struct stat& status) {
+    if (const Inode* inode = find(status); inode != nullptr && inode->is_direct)
+      evict(root_ + inner);
+  });
+}
+
+void Folder::evict(const std::string& real, uint64_t begin, uint64_t end) {
+  struct stat status {};
+  stat(real.c_str(), &status);
+  const uint64_t number = number_of(status), size = status.st_size;
+  const auto& stale = log_.stale_pages().files;
+  if (stale.contains(number)) log_.find_stores(number, SIZE_MAX);  // they make pages dirty again
+  if (!stale.contains(number)) return;
+  const Descriptor file(checked(open(real.c_str(), O_WRONLY | O_CLOEXEC), "open a node's file"));
+  const std::map<uint64_t, Bytes> pages = stale.at(number);  // each report removes one
+  for (const auto& [index, page] : pages) {
+    const uint64_t from = index * FileContents::kPage,
+                   to = std::min(from + FileContents::kPage, size);
+    if (from < begin || to > end || from >= to) continue;
+    std::string data(page.view());
+    data.resize(to - from);
+    write_at(file, from, data);
+    report(
+        {.kind = FileChangeKind::evict, .inode = number, .offset = from, .data = std::move(data)});
+  }
 }
 
 // The real number of blocks would depend on the host's file system.

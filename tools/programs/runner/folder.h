@@ -32,6 +32,9 @@ class Folder {
  public:
   // What the program sees in place of the real inode's details.
   struct Inode {
+    // Returns the offset up to which the occupied pages of a file of this size count.
+    uint64_t counted_end(uint64_t size) const;
+
     uint64_t number = 1;
     int64_t modified = 0;            // on the wall clock
     size_t stored = 0;               // an upper bound of its bytes outside holes
@@ -39,6 +42,8 @@ class Folder {
     std::optional<uint32_t> user{};  // by default, the one who asks
     uint32_t group = 0;
     uint64_t allocated = 0;  // the end of the space that fallocate() has reserved
+    OccupiedPages occupied{};
+    bool is_direct = false;  // the program has used it with O_DIRECT
   };
   struct Usage {
     size_t bytes = 0, entries = 0;
@@ -70,7 +75,14 @@ class Folder {
 
   // Adds to an upper bound of the usage, and measures it only if the bound is above `limit`.
   Usage grow(Usage by, Usage limit);
-  uint64_t used_space();  // in bytes, on the simulated disk
+  // In bytes, on the simulated disk: of the files that have a name, and of one file.
+  uint64_t used_space(EngineRules rules);
+  uint64_t space_of(const struct stat& file);
+
+  // Notes the pages of failed syncs. Evicts them at once if their file bypasses the cache.
+  void add_stale_pages(const StalePages& added);
+  // Gives the file's stale pages that lie wholly within the range the disk's contents.
+  void evict(const std::string& real, uint64_t begin = 0, uint64_t end = UINT64_MAX);
 
  private:
   void restore_image(const FileImage& image, int64_t now);

@@ -14,6 +14,7 @@
 #include <cstring>
 #include <sstream>
 
+#include "tools/programs/runner/assertion_file.h"
 #include "tools/programs/runner/disk_errors.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/hidden_paths.h"
@@ -160,6 +161,8 @@ Outcome answer_statfs(Call& call, const Place& place) {
 
 Outcome answer_access(Call& call, const Place& place, int mode) {
   if (const int error = place.error_if_missing()) return call.answer(-error);
+  if (place.path == kAssertionFolder && !call.machine.has(quirk::harmless_probes_refused))
+    return call.answer(0);
   if ((mode & W_OK) != 0 && place.area == Place::Area::outside) return call.answer(-EROFS);
   if (place.text) return call.answer((mode & X_OK & ~place.status.st_mode) != 0 ? -EACCES : 0);
   return call.answer(S_ISLNK(place.status.st_mode) ? 0

@@ -135,7 +135,11 @@ Outcome open_to_change(Call& call, Place place, int flags, mode_t mode) {
   }
   trace_writes(call);
   const long result = open_in_program(call, place, flags | O_NOFOLLOW, mode);
-  if (!place.exists) return answer_created(call, place, result);
+  if (!place.exists) {
+    const Outcome outcome = answer_created(call, place, result);
+    if (result >= 0 && (flags & O_DIRECT) != 0) note_direct_use(call.machine, place.real);
+    return outcome;
+  }
   if (result >= 0 && (flags & O_TRUNC) != 0) {
     call.machine.folder.note_modified(place.real, call.machine.clock.wall());
     if ((flags & O_PATH) == 0) call.machine.folder.note_resized(place.status, 0);
@@ -193,6 +197,8 @@ Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mo
     return open_fifo(call, place, flags);
   }
   if (place.area == Place::Area::own && place.exists) note_cache_use(call, place.status, flags);
+  if (place.area == Place::Area::own && place.exists && (flags & O_DIRECT) != 0)
+    note_direct_use(call.machine, place.real);
   if (place.path == kAssertionFile && place.error_if_missing() == 0) {
     trace_writes(call);
     return call.answer(open_in_program(call, place, assertion_file_flags(flags), mode));
@@ -312,6 +318,8 @@ Outcome change_owner(Call& call, const Place& place) {
 
 // Only utimensat() can set a time other than the present.
 Outcome change_times(Call& call, const Place& place, uint64_t times) {
+  if (place.path == kAssertionFile && !call.machine.has(quirk::harmless_probes_refused))
+    return call.answer(0);
   if (const auto settled = check_change(call, place)) return *settled;
   if (call.machine.uses_inotify && !S_ISLNK(place.status.st_mode))
     utimensat(AT_FDCWD, place.real.c_str(), nullptr, 0);

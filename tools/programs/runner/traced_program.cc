@@ -108,6 +108,7 @@ ProgramOutput TracedProgram::advance(const ProgramInput& input) {
     return output;
   }
   machine_.pacing.syncs_done = input.syncs_done;
+  machine_.folder.add_stale_pages(input.stale_pages);
   set_disk_errors(machine_, input.disk_errors);
   if (input.passes_crash_point) machine_.pacing.is_at_crash_point = false;
   machine_.vary_random_bytes(input.schedule);
