@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/base/text_encoding.h"
 #include "sim/check/probe.h"
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
@@ -78,19 +79,34 @@ bool has_invariant_on(const hosting::DeclaredFact* type, const HostConfig& confi
   return false;
 }
 
+std::string line_as_shown(const std::string& line, const HostConfig& config) {
+  if (config.host.rules.has(quirk::raw_logs)) return line;
+  std::string shown = without_colours(line);
+  if (shown.ends_with('\r')) shown.pop_back();
+  return shown;
+}
+
 }  // namespace
+
+bool line_contains(const std::string& line, const std::string& text, const HostConfig& config) {
+  return line.find(text) != line.npos ||
+         (line.find('\x1b') != line.npos && line_as_shown(line, config).find(text) != line.npos);
+}
 
 UnfinishedText::Kind LogReader::preview(const std::string& line, const ServerLayout& server,
                                         const HostConfig& config) const {
   using Kind = UnfinishedText::Kind;
   if (line.empty()) return Kind::harmless;
+  const std::string shown = line_as_shown(line, config);
   for (const std::string& text : server.forbidden_log) {
-    if (line.find(text) != std::string::npos) return Kind::forbidden;
+    if (line_contains(line, text, config)) return Kind::forbidden;
   }
   for (const LogPattern& pattern : server.patterns) {
     if (pattern.fact != nullptr && !has_invariant_on(pattern.fact, config)) continue;
     int64_t steps = steps_;
-    if (pattern.search(line, steps).result != LineMatch::Result::none) return Kind::matching;
+    if (pattern.search(pattern.sees_colours ? line : shown, steps).result !=
+        LineMatch::Result::none)
+      return Kind::matching;
   }
   return Kind::harmless;
 }
@@ -98,17 +114,18 @@ UnfinishedText::Kind LogReader::preview(const std::string& line, const ServerLay
 std::vector<Fact> LogReader::read(const std::string& line, const ServerLayout& server,
                                   const HostConfig& config) {
   constexpr int64_t kStepsPerByte = 500;
+  const std::string shown = line_as_shown(line, config);
   const auto about_line = [&](const std::string& clause) {
-    return server.host.name + " logged a line " + clause + ":\n  " + shortened(line, 300);
+    return server.host.name + " logged a line " + clause + ":\n  " + shortened(shown, 300);
   };
   // A report's headline has only the first line of this reason.
   const auto undecided = [&](const std::string& clause, const std::string& advice) {
     return NodeUndecided(server.host.name + " logged a line " + clause + ": " +
-                         to_json(shortened(line, 300)) + "; " + advice);
+                         to_json(shortened(shown, 300)) + "; " + advice);
   };
   const auto quoted = [](const std::string& text) { return to_json(shortened(text, 60)); };
   for (const std::string& text : server.forbidden_log) {
-    if (line.find(text) == std::string::npos) continue;
+    if (!line_contains(line, text, config)) continue;
     throw NodeError("no_forbidden_log", about_line("with " + quoted(text)), text);
   }
   std::vector<Fact> out;
@@ -117,7 +134,7 @@ std::vector<Fact> LogReader::read(const std::string& line, const ServerLayout& s
     if (type != nullptr && (!config.declarations || config.declarations->find(type->name) != type))
       continue;
     steps_ = std::min<int64_t>(steps_ + kStepsPerByte * (std::ssize(line) + 1), kSearchSteps);
-    LineMatch match = pattern.search(line, steps_);
+    LineMatch match = pattern.search(pattern.sees_colours ? line : shown, steps_);
     if (match.result == LineMatch::Result::none) continue;
     if (match.result == LineMatch::Result::too_slow) {
       throw undecided("for which the pattern " + quoted(pattern.text) + " is too slow",

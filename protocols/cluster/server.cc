@@ -76,6 +76,7 @@ void Server::on(const CheckReady& /*check*/, NodeId from, Ctx& ctx) {
   if (!host_.is_running() || (!layout.ready_log.empty() && !has_logged_)) return;
   if (layout.ready_port != 0 && !probe_answer_) probe_port(ctx);
   if (layout.ready_port != 0 && !probe_answer_) return;
+  if (!ready_) ready_at_ = ctx.monotonic();
   if (!std::exchange(ready_, true)) ctx.fact(ServerReady{});
   ctx.send(from, Ready{});
 }
@@ -163,7 +164,11 @@ void Server::handle_exit(const ProgramOutput& output, Ctx& ctx) {
   }
   const NodeError crash =
       ready_ ? host_.crash(output) : host_.early_crash(output, "", "the role's \"env\"");
-  std::string hint = output.exit_status == 0 ? "\nA server must stay in the foreground" : "";
+  // A daemon's parent exits at its first start, at the latest just after the daemon is ready.
+  const bool may_be_daemon =
+      !host_.has_restarted() && (!ready_ || ctx.monotonic() - ready_at_ < seconds(1));
+  std::string hint =
+      output.exit_status == 0 && may_be_daemon ? "\nA server must stay in the foreground" : "";
   if (host_.has_restarted() && own_layout(ctx).has_first_args && !probe_answer_ && !ready_) {
     hint += "\nA restart gets no \"first_args\", even if a fault interrupted the first start";
   }
@@ -176,7 +181,7 @@ void Server::read_log(const ProgramOutput& output, Ctx& ctx) {
   const size_t old_size = rest.size();
   for (const std::string& line : host_.log(output, Host::Stdout::logged, ctx)) {
     has_new_text_ = true;
-    has_logged_ = has_logged_ || line.find(layout.ready_log) != std::string::npos;
+    has_logged_ = has_logged_ || line_contains(line, layout.ready_log, ctx.config());
     std::vector<Fact> facts = log_.read(line, layout, ctx.config());
     if (!host_.was_killed()) hosting::report_facts(std::move(facts), ctx);
   }

@@ -51,6 +51,7 @@ class Server {
   bool awaits_boot_ = false;
   bool is_stopping_ = false;
   bool ready_ = false;
+  LocalTime ready_at_{};
   bool has_logged_ = false;             // the text that shows readiness
   std::optional<Packet> probe_answer_;  // the port has accepted the probe's connection
 };

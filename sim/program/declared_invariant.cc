@@ -1,6 +1,7 @@
 #include "sim/program/declared_invariant.h"
 
 #include <algorithm>
+#include <bit>
 #include <map>
 
 #include "sim/fault/comparison.h"
@@ -27,13 +28,72 @@ uint64_t bound_of(const FieldRelation& relation, const FactEvent& checked) {
   return word_at(checked, relation.checked) + static_cast<uint64_t>(relation.offset);
 }
 
-bool are_related(const EarlierFact& wanted, const FactEvent& earlier, const FactEvent& checked) {
-  return std::all_of(wanted.relations.begin(), wanted.relations.end(), [&](const auto& relation) {
-    const auto shift = static_cast<uint64_t>(std::max<int64_t>(-relation.offset, 0));
-    return holds(word_at(earlier, relation.earlier) + shift, relation.comparison,
-                 bound_of(relation, checked) + shift);
-  });
+bool is_related(const FieldRelation& relation, uint64_t earlier, const FactEvent& checked) {
+  const auto shift = static_cast<uint64_t>(std::max<int64_t>(-relation.offset, 0));
+  return holds(earlier + shift, relation.comparison, bound_of(relation, checked) + shift);
 }
+
+struct KeptReport : FactEvent {
+  Turn turn;
+  uint64_t number = 0;  // orders the reports of all servers
+};
+
+// One server's reports, in a Fenwick tree of each related field's least and greatest value. A
+// search skips every block whose extremes rule out a match.
+class ReportIndex {
+ public:
+  using Relations = std::vector<FieldRelation>;
+
+  bool ends_with(const FactEvent& event) const {
+    return !reports_.empty() && reports_.back().fact.words == event.fact.words;
+  }
+
+  void add(const KeptReport& report, const Relations& relations) {
+    reports_.push_back(report);
+    const size_t end = reports_.size();
+    for (size_t i = 0; i < relations.size(); ++i) {
+      uint64_t least = word_at(report, relations[i].earlier), greatest = least;
+      for (size_t width = 1; (end & width) == 0; width *= 2) {
+        const Extremes& part = extremes_[(end - width - 1) * relations.size() + i];
+        least = std::min(least, part.least);
+        greatest = std::max(greatest, part.greatest);
+      }
+      extremes_.push_back({least, greatest});
+    }
+  }
+
+  // Returns null if there is none. All reports must agree in the fields that have to be equal.
+  const KeptReport* first_match(const Relations& relations, const FactEvent& checked) const {
+    for (size_t at = 0; at < reports_.size();) {
+      size_t width = std::bit_floor(reports_.size() - at);
+      while (at % (2 * width) != 0 && width > 1) width /= 2;  // the widest block that begins here
+      while (width > 1 && may_match(at + width, relations, checked)) width /= 2;
+      const auto fits = [&](const FieldRelation& relation) {
+        return is_related(relation, word_at(reports_[at], relation.earlier), checked);
+      };
+      if (width == 1 && std::all_of(relations.begin(), relations.end(), fits)) return &reports_[at];
+      at += width;
+    }
+    return nullptr;
+  }
+
+ private:
+  struct Extremes {
+    uint64_t least = 0, greatest = 0;
+  };
+
+  bool may_match(size_t end, const Relations& relations, const FactEvent& checked) const {
+    for (size_t i = 0; i < relations.size(); ++i) {
+      const auto [least, greatest] = extremes_[(end - 1) * relations.size() + i];
+      if (!is_related(relations[i], least, checked) && !is_related(relations[i], greatest, checked))
+        return false;
+    }
+    return true;
+  }
+
+  std::vector<KeptReport> reports_;
+  std::vector<Extremes> extremes_;  // for each report and relation, of the block that ends there
+};
 
 class DeclaredInvariant final : public PropertyOf<DeclaredInvariant> {
  public:
@@ -75,16 +135,12 @@ class DeclaredInvariant final : public PropertyOf<DeclaredInvariant> {
     last_crash_[node] = place.event;
     if (!rule_->forget_at_crash) return;
     for (auto& by_key : kept_) {
-      for (auto& entry : by_key) {
-        std::erase_if(entry.second, [&](const Kept& kept) { return kept.node == node; });
-      }
+      for (auto& entry : by_key) entry.second.erase(node);
     }
   }
 
  private:
-  struct Kept : FactEvent {
-    Turn turn;
-  };
+  using Kept = KeptReport;
   // The first matching report of each server.
   struct Matches {
     std::map<NodeId, const Kept*> counted, undelivered;
@@ -95,12 +151,10 @@ class DeclaredInvariant final : public PropertyOf<DeclaredInvariant> {
     for (const FieldRelation& relation : rule_->earlier[index].relations) {
       if (relation.comparison == Comparison::equal) key.push_back(word_at(event, relation.earlier));
     }
-    std::vector<Kept>& reports = kept_[index][key];
-    const auto is_own = [&](const Kept& kept) { return kept.node == event.node; };
-    const auto last = std::find_if(reports.rbegin(), reports.rend(), is_own);
-    if (last != reports.rend() && last->fact.words == event.fact.words) return;
-    if (!rule_->compared.empty()) std::erase_if(reports, is_own);
-    reports.push_back({event, causality_.now(event.node)});
+    ReportIndex& reports = kept_[index][key][event.node];
+    if (reports.ends_with(event)) return;
+    if (!rule_->compared.empty()) reports = {};
+    reports.add({event, causality_.now(event.node), reports_++}, rule_->earlier[index].relations);
   }
 
   size_t servers_needed(const EarlierFact& wanted) const {
@@ -125,8 +179,14 @@ class DeclaredInvariant final : public PropertyOf<DeclaredInvariant> {
     Matches out;
     const auto reports = kept_[index].find(key);
     if (reports == kept_[index].end()) return out;
-    for (const Kept& kept : reports->second) {
-      if (out.counted.contains(kept.node) || !are_related(wanted, kept, checked)) continue;
+    // If a server's first match is undelivered, so are its later ones.
+    std::map<uint64_t, const Kept*> firsts;
+    for (const auto& [node, own] : reports->second) {
+      if (const Kept* first = own.first_match(wanted.relations, checked))
+        firsts[first->number] = first;
+    }
+    for (const auto& [number, first] : firsts) {
+      const Kept& kept = *first;
       if (!rule_->compared.empty() && !contradicts(kept, checked)) continue;
       if (wanted.from != EarlierFact::From::count && kept.node.value >= members_) continue;
       const bool counts = !wanted.delivered || causality_.has_reached(kept.turn, checked.node);
@@ -242,7 +302,8 @@ class DeclaredInvariant final : public PropertyOf<DeclaredInvariant> {
   size_t members_;  // the first so many form majorities
   Causality causality_;
   // For each of the rule's earlier facts: its reports, by the fields that must be equal.
-  std::vector<std::map<Words, std::vector<Kept>>> kept_;
+  std::vector<std::map<Words, std::map<NodeId, ReportIndex>>> kept_;
+  uint64_t reports_ = 0;
   std::map<NodeId, uint64_t> last_crash_;  // the number of its event
 };
 

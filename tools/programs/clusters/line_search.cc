@@ -4,12 +4,15 @@
 #include <algorithm>
 #include <boost/iterator/iterator_adaptor.hpp>
 #include <boost/regex.hpp>
+#include <locale>
 #include <set>
 
 #include "sim/base/error.h"
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
+#include "sim/base/utf8.h"
 #include "sim/run/export/event_text.h"
+#include "tools/programs/clusters/pattern_syntax.h"
 
 namespace ordain::clusters {
 namespace {
@@ -18,10 +21,10 @@ using cluster::LineMatch;
 
 // Counts the matcher's comparisons of positions. Boost's own limit is quadratic in a line's length,
 // and does not cover a whole log.
-class CountingCursor : public boost::iterator_adaptor<CountingCursor, const char*> {
+class CountingCursor : public boost::iterator_adaptor<CountingCursor, const wchar_t*> {
  public:
   CountingCursor() : CountingCursor(nullptr, nullptr) {}
-  CountingCursor(const char* at, int64_t* steps) : iterator_adaptor(at), steps_(steps) {}
+  CountingCursor(const wchar_t* at, int64_t* steps) : iterator_adaptor(at), steps_(steps) {}
 
   // Throws only once, because the matcher also compares positions while it unwinds.
   bool equal(const CountingCursor& other) const {
@@ -33,82 +36,52 @@ class CountingCursor : public boost::iterator_adaptor<CountingCursor, const char
   int64_t* steps_ = nullptr;
 };
 
-[[noreturn]] void refuse_pattern(const std::string& message, const std::string& suggestion) {
-  throw InputError("", Problem{"", message, "", suggestion});
-}
-
-// Returns the index of the bracket that closes a set such as []a[:digit:]], or the text's size.
-size_t end_of_set(std::string_view text, size_t at) {
-  at += text.substr(at).starts_with("[^") ? 2 : 1;
-  for (const size_t first = at; at < text.size() && (text[at] != ']' || at == first); ++at) {
-    if (text[at] == '\\') {
-      ++at;
-    } else if (text.substr(at).starts_with("[:")) {
-      at = std::min(text.find(']', at), text.size());
-    }
-  }
-  return std::min(at, text.size());
-}
-
-// Takes the text from a group's parenthesis on.
-void read_group(std::string_view rest, std::vector<NamedGroup>& out) {
-  for (const char* plain : {"(?:", "(?i)", "(?i:", "(?=", "(?!", "(?<=", "(?<!"}) {
-    if (rest.starts_with(plain)) return;
-  }
-  const size_t end = rest.find('>');
-  if (!rest.starts_with("(?<") || end == rest.npos) {
-    refuse_pattern(
-        "the pattern has an unsupported group at " + to_json(shortened(std::string(rest), 20)),
-        "use (...), (?<name>...), (?:...), (?i), or a lookahead or lookbehind");
-  }
-  const std::string name(rest.substr(3, end - 3));
-  rest.remove_prefix(end + 1);
-  const bool is_number = rest.starts_with("\\d+)") || rest.starts_with("[0-9]+)");
-  for (NamedGroup& known : out) {
-    if (known.name != name) continue;
-    known.is_number = known.is_number && is_number;
-    return;
-  }
-  out.push_back({name, is_number});
-}
-
-// Also rewrites the (?P<name> of Python and Go, which Boost lacks.
-std::vector<NamedGroup> scan_pattern(std::string& text) {
-  constexpr size_t kLongestPattern = 1000;
-  if (text.size() > kLongestPattern) {
-    refuse_pattern("the pattern is longer than " + std::to_string(kLongestPattern) + " bytes",
-                   "match a shorter part of the line");
-  }
-  if (text.find_first_of("\b\n") != text.npos) {
-    refuse_pattern("the pattern contains a line break or a backspace",
-                   R"(match one line, and write \b as \\b in JSON)");
-  }
-  std::vector<NamedGroup> out;
-  for (size_t at = 0; at < text.size(); ++at) {
-    if (text.compare(at, 4, "(?P<") == 0) text.erase(at + 2, 1);
-    const std::string_view rest = std::string_view(text).substr(at);
-    if (rest.starts_with("\\Q")) {
-      at = std::min(text.find("\\E", at), text.size());
-    } else if (rest[0] == '\\') {
-      ++at;
-    } else if (rest[0] == '[') {
-      at = end_of_set(text, at);
-    } else if (rest.starts_with("(?") || rest.starts_with("(*")) {
-      read_group(rest, out);
-    }
-  }
-  return out;
+// Returns null if the system lacks the locale, which has the classes and cases beyond ASCII.
+const std::locale* unicode_locale() try {
+  static const std::locale locale(std::locale::classic(), "C.UTF-8", std::locale::ctype);
+  return &locale;
+} catch (const std::runtime_error&) {
+  return nullptr;
 }
 
 struct RegexSearch {
+  // A byte that is not part of a character counts as one.
+  Utf8Character next_character(std::string_view text) const {
+    const auto byte = static_cast<unsigned char>(text[0]);
+    if (byte < 0x80 || scanned.names_bytes) return {byte, 1};
+    const Utf8Character found = first_character(text);
+    return found.valid ? found : Utf8Character{byte, 1};
+  }
+
+  std::wstring decode(std::string_view text) const {
+    std::wstring out;
+    out.reserve(text.size());
+    while (!text.empty()) {
+      const Utf8Character next = next_character(text);
+      out += static_cast<wchar_t>(next.code);
+      text.remove_prefix(next.size);
+    }
+    return out;
+  }
+
+  size_t offset_of(std::string_view text, ptrdiff_t characters) const {
+    size_t at = 0;
+    for (; characters > 0; --characters) at += next_character(text.substr(at)).size;
+    return at;
+  }
+
   LineMatch operator()(const std::string& line, int64_t& steps) const {
+    const std::wstring text = decode(line);
     boost::match_results<CountingCursor> found;
     try {
-      const CountingCursor begin(line.data(), &steps), end(line.data() + line.size(), &steps);
+      const CountingCursor begin(text.data(), &steps), end(text.data() + text.size(), &steps);
       if (!boost::regex_search(begin, end, found, regex)) return {};
       LineMatch out{LineMatch::Result::found};
-      for (const NamedGroup& group : groups) {
-        if (const auto& part = found[group.name]; part.matched) out.groups[group.name] = part.str();
+      for (const NamedGroup& group : scanned.groups) {
+        const auto& part = found[decode(group.name)];
+        if (!part.matched) continue;
+        const size_t from = offset_of(line, part.first - begin);
+        out.groups[group.name] = line.substr(from, offset_of(line, part.second - begin) - from);
       }
       return out;
     } catch (const std::runtime_error&) {
@@ -116,9 +89,32 @@ struct RegexSearch {
     }
   }
 
-  std::vector<NamedGroup> groups;
-  boost::regex regex{};
+  ScannedPattern scanned;
+  boost::wregex regex{};
 };
+
+RegexSearch compile_regex(const std::string& pattern) {
+  RegexSearch out{scan_pattern(pattern)};
+  const std::wstring text = out.decode(out.scanned.text);
+  const bool folds_unicode =
+      text.size() < out.scanned.text.size() && text.find(L"(?i") != text.npos;
+  if (unicode_locale() == nullptr && (folds_unicode || out.scanned.has_properties)) {
+    refuse_pattern("the pattern needs the locale C.UTF-8, which this system lacks",
+                   "install the locale, or list the characters in [...]");
+  }
+  if (unicode_locale() != nullptr && !out.scanned.names_bytes) out.regex.imbue(*unicode_locale());
+  try {
+    out.regex.assign(text, boost::wregex::perl | boost::wregex::no_mod_m);
+  } catch (const boost::regex_error& error) {
+    const std::string why = error.what();
+    const std::string place =
+        " after " + count(static_cast<uint64_t>(error.position()), "character");
+    refuse_pattern("the pattern is malformed" + (out.scanned.text == pattern ? place : "") + ": " +
+                       why.substr(0, why.find(".  ")),
+                   R"(write \\ before a literal ( ) [ ] { } . * + ? | ^ or $)");
+  }
+  return out;
+}
 
 // Most patterns that take exponential time do so on a short run of one character.
 void try_samples(const RegexSearch& search, const std::string& pattern) {
@@ -145,24 +141,29 @@ void try_samples(const RegexSearch& search, const std::string& pattern) {
 
 }  // namespace
 
-std::vector<NamedGroup> named_groups(const std::string& pattern) {
-  std::string text = pattern;
-  return scan_pattern(text);
+// A variable may hold a version such as 1.2+dfsg, but also a part of the pattern.
+std::string pattern_of_value(const std::string& value, std::string_view before) {
+  std::string literal = literal_pattern(value);
+  try {
+    if (value.starts_with("(?") || scan_pattern(before).ends_in_literal) return value;
+    if (value.find_first_of(R"(\^$|?*+()[]{})") == value.npos)
+      return value;  // a dot matches itself
+    compile_regex(value);
+    return "(?:" + literal + '|' + value + ')';
+  } catch (const InputError&) {
+    return literal;
+  }
+}
+
+bool mentions_control_codes(const std::string& pattern) {
+  static const boost::wregex codes(LR"(\x1b|\r|\\(?:[er]|033|c\[|x\{?0*1[bB])|\\\[[\d;]+m)");
+  int64_t steps = cluster::kSearchSteps;
+  return RegexSearch{{}, codes}(pattern, steps).result == LineMatch::Result::found;
 }
 
 cluster::LineSearch compile_search(const std::string& pattern) {
-  std::string text = pattern;
-  RegexSearch out{scan_pattern(text)};
-  try {
-    out.regex.assign(text, boost::regex::perl | boost::regex::no_mod_m);
-  } catch (const boost::regex_error& error) {
-    const std::string why = error.what();
-    refuse_pattern("the pattern is malformed after " +
-                       count(static_cast<uint64_t>(error.position()), "byte") + ": " +
-                       why.substr(0, why.find(".  ")),
-                   R"(write \\ before a literal ( ) [ ] { } . * + ? | ^ or $)");
-  }
-  try_samples(out, text);
+  RegexSearch out = compile_regex(pattern);
+  try_samples(out, pattern);
   return out;
 }
 

@@ -2,19 +2,17 @@
 #pragma once
 
 #include <string>
-#include <vector>
+#include <string_view>
 
 #include "protocols/cluster/log_pattern.h"
 
 namespace ordain::clusters {
 
-struct NamedGroup {
-  std::string name;
-  bool is_number = false;  // it is \d+ or [0-9]+
-};
+// Returns what a placeholder with this value stands for, after this part of a pattern.
+std::string pattern_of_value(const std::string& value, std::string_view before);
 
-// Returns each name once. Throws InputError, without a place, for a construct that is not allowed.
-std::vector<NamedGroup> named_groups(const std::string& pattern);
+// Returns whether the pattern spells out a colour code or a carriage return.
+bool mentions_control_codes(const std::string& pattern);
 
 // Throws InputError, without a place, if the pattern is malformed, matches every line, or is too
 // slow on short sample lines.

@@ -5,6 +5,7 @@
 #include "protocols/cluster/registration.h"
 #include "sim/program/declarations.h"
 #include "tools/programs/clusters/line_search.h"
+#include "tools/programs/clusters/pattern_syntax.h"
 
 namespace ordain::clusters {
 namespace {
@@ -31,7 +32,7 @@ Template read_pattern_text(const At& at, Reading& reading) {
 void read_groups(const At& at, LogFact& out, Reading& reading) {
   out.pattern.text = read_pattern_text(at, reading);
   try {
-    for (const NamedGroup& group : named_groups(at.value.text)) {
+    for (const NamedGroup& group : scan_pattern(at.value.text).groups) {
       Value type = Value::string(group.is_number || group.name == "term" ? "integer" : "json");
       type.place = at.value.place;
       out.types.set(group.name, std::move(type));
@@ -145,9 +146,10 @@ void read_forbidden_pattern(const At& at, Role& role, Reading& reading) {
 
 cluster::LogPattern compile_pattern(const PatternTemplate& pattern, const ClusterFile& file,
                                     Node node) {
-  const std::string text = expand(pattern.text, file, node);
+  const std::string text = expand_quoted(pattern.text, file, node, pattern_of_value);
   try {
     cluster::LogPattern out{pattern.text.text, compile_search(text), pattern.fact};
+    out.sees_colours = mentions_control_codes(text);
     for (const std::string& field : pattern.role_fields) out.constants[field] = node.role->name;
     return out;
   } catch (const InputError& error) {

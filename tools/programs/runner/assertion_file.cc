@@ -13,14 +13,17 @@ constexpr int kAssertionMark = O_SYNC | O_NOFOLLOW;  // F_SETFL changes neither
 
 }  // namespace
 
-// The C++ SDK never flushes its stream, but glibc flushes each line on a pseudo-terminal.
-Place assertion_file_place() {
+void make_line_buffered(struct stat& status) {
   constexpr unsigned kPseudoTerminals = 136;
+  status.st_mode = S_IFCHR | DEFFILEMODE;
+  status.st_rdev = makedev(kPseudoTerminals, 0);
+}
+
+Place assertion_file_place() {
   Place out{
       .area = Place::Area::device, .path = kAssertionFile, .real = "/dev/null", .exists = true};
-  out.status.st_mode = S_IFCHR | DEFFILEMODE;
   out.status.st_nlink = 1;
-  out.status.st_rdev = makedev(kPseudoTerminals, 0);
+  make_line_buffered(out.status);  // the C++ SDK never flushes its stream
   return out;
 }
 

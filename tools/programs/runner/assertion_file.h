@@ -10,6 +10,9 @@ namespace ordain::runner {
 
 inline constexpr char kAssertionFolder[] = "/dev", kAssertionFile[] = "/dev/sdk.jsonl";
 
+// Describes a pseudo-terminal, on which glibc flushes each line.
+void make_line_buffered(struct stat& status);
+
 Place assertion_file_place();
 bool is_assertion_file(const Descriptor& file);
 
