@@ -279,7 +279,8 @@ std::string counts_text(const std::map<std::string, uint64_t>& counts) {
   for (const auto& [name, times] : counts) {
     if (times > 0) parts.push_back(name + " " + std::to_string(times));
   }
-  return join(parts, ", ");
+  constexpr size_t kMostCounts = 100;  // a program's assertions can have thousands of messages
+  return parts.size() > kMostCounts ? some_of(parts) : join(parts, ", ");
 }
 
 std::string some_of(const std::vector<std::string>& names) {

@@ -143,6 +143,8 @@ void try_samples(const RegexSearch& search, const std::string& pattern) {
 
 // A variable may hold a version such as 1.2+dfsg, but also a part of the pattern.
 std::string pattern_of_value(const std::string& value, std::string_view before) {
+  constexpr size_t kLongestText = 200;  // so that both forms fit into a pattern
+  if (value.size() > kLongestText) return value;
   std::string literal = literal_pattern(value);
   try {
     if (value.starts_with("(?") || scan_pattern(before).ends_in_literal) return value;
