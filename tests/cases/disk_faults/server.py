@@ -1,10 +1,12 @@
 """Listens on port 7000, and runs the function that its argument names. Faults begin at 1 s."""
 import _socket
-import errno
 import mmap
 import os
 import sys
 import time
+
+import like_ext4
+from like_ext4 import attempt
 
 restarted = os.path.exists("data")
 data = os.open("data", os.O_RDWR | os.O_CREAT)
@@ -15,13 +17,6 @@ if not restarted:
 
 def show(*results):
     print("result:", *results, flush=True)
-
-
-def attempt(call, *arguments):
-    try:
-        return call(*arguments)
-    except OSError as error:
-        return errno.errorcode[error.errno]
 
 
 def sync_errors():
@@ -73,6 +68,16 @@ def full_disk():
     while attempt(os.write, data, b"x") != 1:
         time.sleep(0.2)
     show("recovered")
+
+
+def space():
+    if restarted:
+        return show(*like_ext4.space(lambda: time.sleep(1)))
+    like_ext4.prepare_space()
+
+
+def eviction():
+    show(*like_ext4.eviction(lambda: time.sleep(1.5)))
 
 
 def timed_sync():

@@ -45,23 +45,26 @@ std::string class_of_property(std::string_view name) {
   return std::string(name);
 }
 
+enum class EscapePlace : uint8_t { plain, set, lookbehind };
+
 // Takes the text from a backslash on, and returns the escape's length.
-size_t read_escape(std::string_view rest, bool in_set, ScannedPattern& out) {
+size_t read_escape(std::string_view rest, EscapePlace place, ScannedPattern& out) {
   const char letter = rest[1];
   if (letter == 'p' || letter == 'P') {
     const size_t close = rest.substr(2).starts_with('{') ? rest.find('}') : rest.npos;
     const std::string_view name =
         close == rest.npos ? rest.substr(2, 1) : rest.substr(3, close - 3);
     const std::string set = (letter == 'P' ? "[:^" : "[:") + class_of_property(name) + ":]";
-    out.text += in_set ? set : '[' + set + ']';
+    out.text += place == EscapePlace::set ? set : '[' + set + ']';
     out.has_properties = true;
     return close == rest.npos ? 3 : close + 1;
   }
   if (letter == 'x' && rest.size() > 3 && rest.substr(2, 1).find_first_of("89abcdefABCDEF") == 0)
     out.names_bytes = true;
-  if (letter == '\'' || letter == '`') {
+  const bool is_angle = letter == '<' || letter == '>';
+  if (letter == '\'' || letter == '`' || (is_angle && place != EscapePlace::plain)) {
     out.text += letter;
-  } else if ((letter == '<' || letter == '>') && !in_set) {
+  } else if (is_angle) {
     // Perl means the character, and grep and older releases a word's edge. Neither may be missed.
     out.text += letter == '<' ? R"((?:<|\<))" : R"((?:>|\>))";
   } else {
@@ -76,7 +79,7 @@ size_t read_set(std::string_view rest, ScannedPattern& out) {
   out.text += rest.substr(0, first);
   for (size_t at = first; at < rest.size();) {
     if (rest[at] == '\\' && at + 1 < rest.size()) {
-      at += read_escape(rest.substr(at), true, out);
+      at += read_escape(rest.substr(at), EscapePlace::set, out);
       continue;
     }
     const size_t last =
@@ -87,6 +90,12 @@ size_t read_set(std::string_view rest, ScannedPattern& out) {
   }
   out.ends_in_literal = true;
   return rest.size();
+}
+
+// Returns whether the text begins with a count such as {,2}.
+bool omits_minimum(std::string_view rest) {
+  const size_t end = rest.find_first_not_of("0123456789", 2);
+  return rest.starts_with("{,") && end > 2 && end != rest.npos && rest[end] == '}';
 }
 
 }  // namespace
@@ -103,6 +112,7 @@ ScannedPattern scan_pattern(std::string_view pattern) {
                    R"(match one line, and write \b as \\b in JSON)");
   }
   ScannedPattern out;
+  size_t behind = 0;  // the depth of groups within a lookbehind, whose length must be fixed
   for (size_t at = 0; at < text.size();) {
     if (text.compare(at, 4, "(?P<") == 0) text.erase(at + 2, 1);  // as in Python and Go
     const std::string_view rest = std::string_view(text).substr(at);
@@ -112,12 +122,16 @@ ScannedPattern scan_pattern(std::string_view pattern) {
       out.ends_in_literal = end == rest.size();
       at += end + 2;
     } else if (rest[0] == '\\' && rest.size() > 1) {
-      at += read_escape(rest, false, out);
+      at += read_escape(rest, behind > 0 ? EscapePlace::lookbehind : EscapePlace::plain, out);
     } else if (rest[0] == '[') {
       at += read_set(rest, out);
     } else {
       if (rest.starts_with("(?") || rest.starts_with("(*")) read_group(rest, out.groups);
+      if (rest.starts_with("(?<=") || rest.starts_with("(?<!") || (behind > 0 && rest[0] == '('))
+        ++behind;
+      if (behind > 0 && rest[0] == ')') --behind;
       out.text += text[at++];
+      if (omits_minimum(rest)) out.text += '0';
     }
   }
   return out;
