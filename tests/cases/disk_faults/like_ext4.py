@@ -1,5 +1,5 @@
-"""Calls whose results were compared with ext4 on a loop device. Each generator takes a
-function that begins the fault."""
+"""Calls whose results are those of ext4 on a loop device, mounted with dioread_lock. (Without it,
+reading a lost page can fail.) Each generator takes a function that begins the fault."""
 import errno
 import mmap
 import os
