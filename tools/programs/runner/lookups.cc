@@ -14,6 +14,7 @@
 #include <cstring>
 #include <sstream>
 
+#include "tools/programs/runner/assertion_file.h"
 #include "tools/programs/runner/disk_errors.h"
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/hidden_paths.h"
@@ -118,6 +119,10 @@ Outcome answer_stat(Call& call, const Place& place, uint64_t address) {
     status.st_uid = own->user.value_or(call.process.user);
     status.st_gid = own->group;
   }
+  // A server never ends, so its last lines would stay in C's buffer. isatty() remains false.
+  if (S_ISFIFO(status.st_mode) && call.machine.network && !call.machine.has(quirk::raw_logs) &&
+      call.machine.streams.end(1).identity() == std::pair(place.status.st_dev, place.status.st_ino))
+    make_line_buffered(status);
   if (call.number != SYS_statx) return call.answer_with(address, status);
   struct statx extended {};
   extended.stx_mask = STATX_BASIC_STATS;
@@ -160,6 +165,8 @@ Outcome answer_statfs(Call& call, const Place& place) {
 
 Outcome answer_access(Call& call, const Place& place, int mode) {
   if (const int error = place.error_if_missing()) return call.answer(-error);
+  if (place.path == kAssertionFolder && !call.machine.has(quirk::harmless_probes_refused))
+    return call.answer(0);
   if ((mode & W_OK) != 0 && place.area == Place::Area::outside) return call.answer(-EROFS);
   if (place.text) return call.answer((mode & X_OK & ~place.status.st_mode) != 0 ? -EACCES : 0);
   return call.answer(S_ISLNK(place.status.st_mode) ? 0
