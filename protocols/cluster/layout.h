@@ -57,6 +57,8 @@ struct Layout {
   std::function<ProgramFiles(const std::string& node)> files{};
   std::shared_ptr<ProgramLauncher> launcher{};
   std::vector<Procedure> procedures{};
+  // Returns the layout for an engine with quirk::host_paths. Null: this one serves.
+  std::function<const Layout&(EngineRules rules)> for_older_engine{};
 };
 
 }  // namespace ordain::cluster

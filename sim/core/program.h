@@ -123,6 +123,13 @@ struct ProgramStart {
   StalePages stale_pages{};
 };
 
+// What another user needs to run the same programs. It holds no value that may be a secret.
+struct ProgramSelection {
+  std::map<std::string, std::string> versions{};   // by package
+  std::map<std::string, std::string> variables{};  // of a cluster file
+  std::vector<std::string> package_folders{};      // on this host
+};
+
 // Starts the program that the user has named. A scenario never names one.
 class ProgramLauncher {
  public:
@@ -141,6 +148,7 @@ class ProgramLauncher {
   // Returns a hash of the executable and of each file that this process's programs have read
   // outside their folders, by path.
   virtual std::map<std::string, std::string> files_read() = 0;
+  virtual ProgramSelection selection() { return {}; }
 };
 
 }  // namespace ordain

@@ -26,8 +26,8 @@ void record_processor(Value& tree);
 // Returns the processor that ran a repro's program, or "" if it is this one or there is no program.
 std::string other_processor(const Registry& registry, const Scenario& repro);
 
-// Sets "processor" and "files" in the tree's `repro` object. The files are complete once the
-// program has run in this process.
+// Sets "processor", "versions", "variables" and "files" in the tree's `repro` object. The files are
+// complete once the program has run in this process.
 void record_program_files(Value& tree, ProgramLauncher& launcher);
 
 struct ChangedFiles {
@@ -37,5 +37,12 @@ struct ChangedFiles {
 
 // Compares a repro with what its replay has read. A file that has only moved is unchanged.
 ChangedFiles changed_program_files(const Scenario& repro, ProgramLauncher& launcher);
+
+// Returns whether files have changed, and all belong to the system or to fetched packages of the
+// saved versions.
+bool only_system_files_changed(const Scenario& repro, ProgramLauncher& launcher);
+
+// Warns of each package and variable that differs from the saved one. A repro selects neither.
+void warn_of_other_selection(const Scenario& repro, ProgramLauncher& launcher);
 
 }  // namespace ordain

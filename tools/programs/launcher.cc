@@ -143,10 +143,12 @@ std::map<std::string, std::string> hashes_of_settings(const std::vector<std::str
 class ProcessLauncher final : public ProgramLauncher {
  public:
   ProcessLauncher(std::shared_ptr<const NodeFolders> folders, runner::Command command,
-                  std::map<std::string, std::string> hashes, CommandOfNode command_of_node = {})
+                  std::map<std::string, std::string> hashes, CommandOfNode command_of_node = {},
+                  ProgramSelection selection = {})
       : folders_(std::move(folders)),
         command_(std::move(command)),
         command_of_node_(std::move(command_of_node)),
+        selection_(std::move(selection)),
         hashes_(std::move(hashes)) {}
   ProcessLauncher(const ProcessLauncher&) = delete;
   ProcessLauncher& operator=(const ProcessLauncher&) = delete;
@@ -193,6 +195,8 @@ class ProcessLauncher final : public ProgramLauncher {
     return hashes_;
   }
 
+  ProgramSelection selection() override { return selection_; }
+
  private:
   runner::Command command_for(const ProgramStart& how) const {
     runner::Command out = command_;
@@ -201,6 +205,7 @@ class ProcessLauncher final : public ProgramLauncher {
     out.arguments = std::move(own.arguments);
     out.arguments.insert(out.arguments.begin(), own.bin);
     out.configuration = std::move(own.configuration);
+    out.mounts = std::move(own.mounts);
     out.user_name = std::move(own.user_name);
     out.environment = std::move(own.environment);
     out.environment.insert(out.environment.end(), how.environment.begin(), how.environment.end());
@@ -224,6 +229,7 @@ class ProcessLauncher final : public ProgramLauncher {
   std::shared_ptr<const NodeFolders> folders_;
   runner::Command command_;
   CommandOfNode command_of_node_;  // null: all nodes run command_
+  ProgramSelection selection_;
   std::filesystem::file_time_type created_ = std::filesystem::file_time_type::clock::now();
   std::mutex mutex_;
   std::map<std::string, std::string> hashes_;
@@ -244,12 +250,13 @@ std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command) {
 }
 
 std::shared_ptr<ProgramLauncher> make_cluster_launcher(CommandOfNode command_of_node,
-                                                       std::map<std::string, std::string> hashes) {
+                                                       std::map<std::string, std::string> hashes,
+                                                       ProgramSelection selection) {
   require_runner("--cluster");
   const auto folders = std::make_shared<const NodeFolders>();
-  return with_step_cache(
-      std::make_shared<ProcessLauncher>(folders, runner::Command{{}, {}, folders->path()},
-                                        std::move(hashes), std::move(command_of_node)));
+  return with_step_cache(std::make_shared<ProcessLauncher>(
+      folders, runner::Command{{}, {}, folders->path()}, std::move(hashes),
+      std::move(command_of_node), std::move(selection)));
 }
 
 }  // namespace ordain::programs

@@ -31,6 +31,7 @@ struct ProgramCommand {
   std::vector<std::string> visible_paths{};
   std::string configuration{};  // of a cluster's node; the paths in /tmp that it names are visible
   std::string user_name{};      // of a cluster's node; see runner::Command
+  runner::Mounts mounts{};      // of a cluster's node
 };
 
 // Throws InputError if the program is hidden or cannot be executed by its user, or if the runner
@@ -42,7 +43,8 @@ std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command);
 // and it has no user or hidden paths. `hashes` are added to files_read().
 using CommandOfNode = std::function<ProgramCommand(const ProgramStart& how)>;
 std::shared_ptr<ProgramLauncher> make_cluster_launcher(CommandOfNode command_of_node,
-                                                       std::map<std::string, std::string> hashes);
+                                                       std::map<std::string, std::string> hashes,
+                                                       ProgramSelection selection);
 
 using ordain::hash_of_file;
 

@@ -289,6 +289,7 @@ class CachingLauncher final : public ProgramLauncher, public hosting::BootLaunch
   }
   std::string likely_nondeterminism() override { return launcher_->likely_nondeterminism(); }
   std::map<std::string, std::string> files_read() override { return launcher_->files_read(); }
+  ProgramSelection selection() override { return launcher_->selection(); }
 
  private:
   Started start_cold_in(const std::shared_ptr<StepCache>& cache, ProgramStart how) {

@@ -206,7 +206,7 @@ cluster::Layout layout_of(const std::shared_ptr<const ClusterFile>& file) {
   out.check = file->check;
   out.files = [file](const std::string& node) { return files_of_node(*file, node); };
   out.launcher = programs::make_cluster_launcher(
-      [file](const ProgramStart& how) { return command_of_node(*file, how); }, file->hashes);
+      [file](const ProgramStart& how) { return command_of_node(*file, how); }, file->hashes, {});
   for (cluster::ServerLayout& server : out.servers) {
     const Node node = find_node(*file, server.host.name).value();
     for (const PatternTemplate& pattern : node.role->patterns) {

@@ -11,6 +11,7 @@
 #include "protocols/cluster/layout.h"
 #include "sim/scenario/value.h"
 #include "tools/programs/prepared_cluster.h"
+#include "tools/programs/runner/mounts.h"
 
 namespace ordain::clusters {
 
@@ -98,7 +99,9 @@ struct ClusterFile {
   programs::ClusterDefaults defaults{};
   // Of the file, its variables and its templates, as in ProgramLauncher::files_read().
   std::map<std::string, std::string> hashes{};
-  std::vector<std::shared_ptr<const void>> cache_leases{};  // keep its cache entries unchanged
+  std::vector<std::shared_ptr<const void>> cache_leases{};    // keep its cache entries unchanged
+  std::map<std::string, std::vector<std::string>> choices{};  // by variable; empty: any value
+  runner::Mounts mounts{};  // if there are any, the folders above are those that a node sees
 };
 
 // `assignments` are the values of --var. Throws InputError with every mistake, except those in

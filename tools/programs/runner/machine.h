@@ -293,6 +293,7 @@ struct Machine {
   bool uses_inotify = false;
   std::map<uint32_t, uint32_t> rename_cookies;  // of inotify, by the kernel's
   HostTmp host_tmp;
+  Mounts mounts;
   std::map<int, uint64_t> segments;  // the sizes of System V segments that are not yet attached
   std::set<std::string> borrowed_directories;  // in the real /tmp, with a file that was opened
   std::set<std::string> host_directories;      // which path walks need not look up again

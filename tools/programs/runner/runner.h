@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/core/program.h"
+#include "tools/programs/runner/mounts.h"
 
 namespace ordain::runner {
 
@@ -34,6 +35,7 @@ struct Command {
   Isolation isolation{};                 // its user must be able to write to `scratch`
   std::string configuration{};           // further text that names paths in /tmp; see host_tmp.h
   std::string user_name{};               // the simulated user as which it starts; empty: root
+  Mounts mounts{};
 };
 
 // The program starts with the first step. Throws RunAborted if the runner fails.
