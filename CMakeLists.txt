@@ -125,6 +125,7 @@ if(NOT ORDAIN_WASM)
     ordain_layer(tools_runner tools/programs/runner sim_core sim_platform)
   else()  # it only says why it is unavailable
     ordain_library(tools_runner SOURCES ${PROJECT_SOURCE_DIR}/tools/programs/runner/runner.cc
+      ${PROJECT_SOURCE_DIR}/tools/programs/runner/mounts.cc
       ${PROJECT_SOURCE_DIR}/tools/programs/runner/code/unavailable.cc ON sim_core)
   endif()
 else()

@@ -73,7 +73,10 @@ std::vector<Problem> check_plan(const ClusterPlan& plan, const Layout& layout) {
 }
 
 std::vector<std::unique_ptr<NodeTable>> build_hosts(const ClusterPlan& plan,
-                                                    const std::shared_ptr<const Layout>& layout) {
+                                                    std::shared_ptr<const Layout> layout) {
+  if (plan.rules().has(quirk::host_paths) && layout->for_older_engine) {
+    layout = {layout, &layout->for_older_engine(plan.rules())};
+  }
   const auto config = std::make_shared<HostConfig>(HostConfig{plan.config_as<ScenarioConfig>()});
   config->layout = layout;
   config->first_client = plan.servers;

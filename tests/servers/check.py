@@ -4,6 +4,7 @@ import argparse
 import json
 import os
 import resource
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -13,6 +14,7 @@ ROOT = Path(__file__).resolve().parents[2]
 MOST_SEEDS = 20
 MOST_FAULTS = 2
 LEAST_SPEED = 5
+NOBODY = 65534
 ALL_FAULTS = "--nemesis partition,kill,power-loss"
 options = argparse.Namespace()
 scratch = tempfile.TemporaryDirectory(prefix="ordain-servers-")
@@ -89,6 +91,22 @@ def etcd_speed():
     assert virtual / used >= LEAST_SPEED
 
 
+def travels(name):
+    """Only root can become another user; anyone else changes only the folders."""
+    with tempfile.TemporaryDirectory(prefix="colleague-") as home:
+        ordain(f"test --no-store --no-shrink --seed 1 --time-limit 2 --nemesis-interval 1 "
+               f"--save-repro {home}/repro.json", example(name), (0, 1))
+        shutil.copytree(ROOT / "tools/examples", f"{home}/a longer name", copy_function=shutil.copy)
+        user = {"user": NOBODY, "group": NOBODY, "extra_groups": []} if os.getuid() == 0 else {}
+        if user:
+            subprocess.run(["chown", "-R", str(NOBODY), home], check=True)
+        variables = {"HOME": home, "XDG_CACHE_HOME": f"{home}/cache",
+                     "PATH": f"{home}/bin:{os.environ['PATH']}"}
+        subprocess.run([shutil.copy(options.program, home), "replay", "repro.json", "--strict",
+                        "--quiet", "--cluster", f"a longer name/{name}"],
+                       cwd=home, env=os.environ | variables, check=True, **user)
+
+
 def ci():
     first_failure(example("asio"))
     passes(example("asio", "version=fixed"), 5)
@@ -108,6 +126,9 @@ PARTS = {
     "redis_without_faults": lambda: passes(example("redis"), share(5), "--nemesis none"),
     "asio_bug": lambda: finds_and_shrinks(example("asio")),
     "asio_fixed": lambda: passes(example("asio", "version=fixed"), share(50), ALL_FAULTS),
+    "etcd_travels": lambda: travels("etcd"),
+    "redis_travels": lambda: travels("redis"),
+    "sqlite_travels": lambda: travels("sqlite"),
     "nats_passes": lambda: passes(example("nats"), share(5)),
 }
 

@@ -65,6 +65,8 @@ ReplayOutcome replay(const Registry& registry, const Scenario& repro,
   const Repro saved = read_repro(prepared.scenario);
   const std::string processor = other_processor(registry, prepared.scenario);
   if (!processor.empty()) warn_of_processor(processor, options.mode);
+  ProgramLauncher* launcher = launcher_of(registry, prepared.scenario.protocol);
+  if (launcher != nullptr) warn_of_other_selection(prepared.scenario, *launcher);
   const bool has_other_digest = saved.engine != kEngineVersion || !processor.empty();
   if (options.mode == ReplayMode::expect_pass) return judge_fix(registry, prepared, saved, options);
   const bool lenient = options.mode == ReplayMode::automatic ? has_other_digest
@@ -80,6 +82,11 @@ ReplayOutcome replay(const Registry& registry, const Scenario& repro,
       in_worker};
   out.same_verdict = has_same_verdict(saved, out.run.result);
   if (lenient || in_worker ? out.same_verdict : saved.digest == out.run.digest()) return out;
+  if (options.mode == ReplayMode::automatic && out.same_verdict && launcher != nullptr &&
+      only_system_files_changed(prepared.scenario, *launcher)) {
+    out.lenient = true;
+    return out;
+  }
   warn_of_missed_faults(out.run);
   // Distinguishes a digest that changes by itself from one that a change of the code has moved.
   if (!in_worker) set_divergence(out.run, verify(prepared.spec, prepared.scenario.seed));

@@ -33,8 +33,8 @@ namespace {
 
 constexpr const char* kReplayExamples =
     R"(By default the digest must match. For a repro from an older engine version, or
-of a program on another processor, only the violation must recur. To check a
-fix, add --expect-pass.
+of a program on another processor or with other system files, only the violation
+must recur. To check a fix, add --expect-pass.
 
 For a repro of --bin or --cluster, --debug n1 opens that node in a debugger at
 the failure, or --at an event. --verbose prints the events with their numbers,
@@ -83,10 +83,14 @@ void warn_of_unwritten(const RunOutputOptions& files, const std::string& reason)
   warn_of("--save-repro", files.repro);
 }
 
-std::string version_text(const api::ReplayOutcome& outcome) {
+std::string version_text(const api::ReplayOutcome& outcome, bool asked_for_lenient) {
   const Repro& repro = outcome.repro;
   const std::string processor = other_processor(bound_registry(), outcome.run.scenario);
-  if (repro.engine == kEngineVersion && processor.empty()) return "";
+  if (repro.engine == kEngineVersion && processor.empty()) {
+    return outcome.lenient && !asked_for_lenient
+               ? "; the digest differs, but only system files have changed"
+               : "";
+  }
   const std::string versions =
       repro.engine == kEngineVersion
           ? "; saved on " + processor + " and replayed on " + own_processor()
@@ -202,7 +206,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
       expect_pass ? fix_outcome(outcome)
                   : (outcome.lenient || outcome.in_worker ? lenient_outcome(outcome)
                                                           : strict_outcome(outcome)) +
-                        passes_now(outcome) + version_text(outcome);
+                        passes_now(outcome) + version_text(outcome, lenient);
   const bool reproduced = recurs && !expect_pass;
   const std::string line = reproduced
                                ? palette.paint(Colour::yellow, kReproduced) + ": " + summary + "\n"

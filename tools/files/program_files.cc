@@ -4,10 +4,12 @@
 #include <set>
 
 #include "sim/base/error.h"
+#include "sim/base/text.h"
 #include "sim/core/program.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/repro.h"
 #include "tools/files/path_claims.h"
+#include "tools/files/warnings.h"
 
 namespace ordain {
 namespace {
@@ -18,6 +20,28 @@ constexpr const char* kArm64Name = "arm64";
 bool only_bundled_protocols = false;
 
 std::string_view last_component(std::string_view path) { return path.substr(path.rfind('/') + 1); }
+
+using TextsByName = std::map<std::string, std::string>;
+
+void record_texts(Value& tree, const char* key, const TextsByName& texts) {
+  Value object = Value::object();
+  for (const auto& [name, text] : texts) object.set(name, Value::string(text));
+  tree.find("repro")->set(key, std::move(object));
+}
+
+// Returns "NAME=SAVED (now VALUE)" for each saved entry that differs.
+std::vector<std::string> changed_texts(const Scenario& repro, const char* pointer,
+                                       const TextsByName& now) {
+  std::vector<std::string> out;
+  const Value* saved = repro.tree.at_pointer(pointer);
+  for (size_t i = 0; saved != nullptr && i < saved->keys.size(); ++i) {
+    const std::string &name = saved->keys[i].name, &text = saved->items[i].text;
+    if (now.contains(name) && now.at(name) == text) continue;
+    out.push_back(shortened(name + '=' + text, 200) +
+                  (now.contains(name) ? " (now " + now.at(name) + ")" : ""));
+  }
+  return out;
+}
 
 }  // namespace
 
@@ -63,9 +87,10 @@ std::string other_processor(const Registry& registry, const Scenario& repro) {
 
 void record_program_files(Value& tree, ProgramLauncher& launcher) {
   record_processor(tree);
-  Value files = Value::object();
-  for (const auto& [path, hash] : launcher.files_read()) files.set(path, Value::string(hash));
-  tree.find("repro")->set("files", std::move(files));
+  const ProgramSelection selection = launcher.selection();
+  if (!selection.versions.empty()) record_texts(tree, "versions", selection.versions);
+  if (!selection.variables.empty()) record_texts(tree, "variables", selection.variables);
+  record_texts(tree, "files", launcher.files_read());
 }
 
 ChangedFiles changed_program_files(const Scenario& repro, ProgramLauncher& launcher) {
@@ -93,6 +118,33 @@ ChangedFiles changed_program_files(const Scenario& repro, ProgramLauncher& launc
     }
   }
   return out;
+}
+
+bool only_system_files_changed(const Scenario& repro, ProgramLauncher& launcher) {
+  std::vector<std::string> folders{"/bin",         "/etc",      "/lib",      "/lib64",
+                                   "/sbin",        "/usr/bin",  "/usr/lib",  "/usr/lib64",
+                                   "/usr/libexec", "/usr/sbin", "/usr/share"};
+  const auto is_of_system = [&](const std::string& path) {
+    return std::any_of(folders.begin(), folders.end(),
+                       [&](const std::string& folder) { return path.starts_with(folder + '/'); });
+  };
+  // Conda writes the cache's path into the files, and a package's dependencies get updates.
+  const ProgramSelection now = launcher.selection();
+  if (changed_texts(repro, "/repro/versions", now.versions).empty()) {
+    folders.insert(folders.end(), now.package_folders.begin(), now.package_folders.end());
+  }
+  const std::vector<std::string> changed = changed_program_files(repro, launcher).changed;
+  return !changed.empty() && std::all_of(changed.begin(), changed.end(), is_of_system);
+}
+
+void warn_of_other_selection(const Scenario& repro, ProgramLauncher& launcher) {
+  const ProgramSelection now = launcher.selection();
+  for (const std::string& text : changed_texts(repro, "/repro/variables", now.variables)) {
+    report_warning("this run was saved with --var " + text);
+  }
+  for (const std::string& text : changed_texts(repro, "/repro/versions", now.versions)) {
+    report_warning("this run was saved with the package " + text);
+  }
 }
 
 }  // namespace ordain

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <set>
 #include <sstream>
 
 #include "sim/base/error.h"
@@ -91,11 +92,13 @@ struct Debugger {
 constexpr Debugger kGdb{
     "gdb",
     "apt install gdb",
-    {"-q -iex 'set print thread-events off' -iex 'set pagination off' -p {pid} "
+    {"-q -iex 'set print thread-events off' -iex 'set pagination off' -iex 'set sysroot /' -iex "
+     "{libraries} -p {pid} "
      "-ex 'handle SIGSTOP noprint nopass' -ex 'set scheduler-locking on' "  // for `print f()`
      "-ex 'thread {number}' -ex 'backtrace 20'"},
     {"-nx -batch -iex 'set auto-load off' -iex 'set debuginfod enabled off' "
-     "-iex 'set print address off' -iex 'set print frame-arguments presence' -p {pid} "
+     "-iex 'set print address off' -iex 'set print frame-arguments presence' -iex 'set sysroot /' "
+     "-iex {libraries} -p {pid} "
      "-ex 'thread {number}' -ex 'backtrace 21'"},
     gdb_frames};
 constexpr const char* kDelveArguments =
@@ -146,13 +149,26 @@ std::string with_ids(const std::string& text, const ReleasedProcess& process) {
                      std::to_string(process.thread));
 }
 
+// The loader's list has the paths that the node sees, which may not exist on the host.
+std::string gdb_library_setting(const ReleasedProcess& process) {
+  std::set<std::string> folders;
+  std::ifstream maps("/proc/" + std::to_string(process.id) + "/maps");
+  for (std::string line; std::getline(maps, line);) {
+    const size_t path = line.find('/');
+    if (line.find(".so", path) != line.npos)
+      folders.insert(line.substr(path, line.rfind('/') - path));
+  }
+  return "set solib-search-path " + join({folders.begin(), folders.end()}, ":");
+}
+
 std::string arguments_for(const DebuggerUse& use, const ReleasedProcess& process,
                           const TemporaryFolder& folder) {
   const std::filesystem::path script = absolute(folder.path()) / "script";
   std::ofstream(script) << with_ids(use.script, process);
   const std::string text = replace_all(with_ids(use.arguments, process), "{number}",
                                        std::to_string(process.thread_number));
-  return " " + replace_all(text, "{script}", shell_quoted(script.string()));
+  return " " + replace_all(replace_all(text, "{script}", shell_quoted(script.string())),
+                           "{libraries}", shell_quoted(gdb_library_setting(process)));
 }
 
 std::string default_debugger(const ReleasedProcess& process) {

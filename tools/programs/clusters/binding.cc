@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <functional>
 #include <memory>
+#include <mutex>
+#include <set>
 #include <utility>
 
 #include "protocols/cluster/messages.h"
@@ -12,6 +14,7 @@
 #include "tools/programs/binding.h"
 #include "tools/programs/clusters/cache_entry.h"
 #include "tools/programs/clusters/commands.h"
+#include "tools/programs/clusters/fixed_paths.h"
 #include "tools/programs/clusters/init_command.h"
 #include "tools/programs/clusters/log_patterns.h"
 #include "tools/programs/clusters/maintenance_reader.h"
@@ -27,13 +30,16 @@ constexpr std::string_view kInitPrefix = "init/";  // before the node's name, in
 // Collects the mistakes of several checks, each once.
 class Mistakes {
  public:
-  void check(const std::function<void()>& action) {
+  // Returns whether the action has succeeded.
+  bool check(const std::function<void()>& action) {
     try {
       action();
+      return true;
     } catch (const InputError& error) {
       const Problem& found = error.problems().front();
       const auto is_same = [&](const Problem& known) { return known.place == found.place; };
       if (std::none_of(problems_.begin(), problems_.end(), is_same)) problems_.push_back(found);
+      return false;
     }
   }
   void throw_if_any(const ClusterFile& file) const {
@@ -108,10 +114,12 @@ std::vector<NodeCommand> all_commands(const ClusterFile& file) {
 }
 
 void check_placeholders(const ClusterFile& file) {
+  std::set<const Template*> refused;  // finding that a text is too large takes long
   Mistakes mistakes;
   for (const NodeCommand& each : all_commands(file)) {
     const auto check = [&](const Template& text) {
-      mistakes.check([&] { expand(text, file, each.node); });
+      if (refused.contains(&text)) return;
+      if (!mistakes.check([&] { expand(text, file, each.node); })) refused.insert(&text);
     };
     std::for_each(each.command->begin(), each.command->end(), check);
     for (const auto& entry : each.environment) check(entry.second);
@@ -172,6 +180,7 @@ programs::ProgramCommand command_of_node(const ClusterFile& file, const ProgramS
   }
   out.bin = out.arguments.at(0);
   out.arguments.erase(out.arguments.begin());
+  out.mounts = mounts_for(file, out.bin);
   add_search_paths(file, out.environment);
   return out;
 }
@@ -189,7 +198,8 @@ ProgramFiles files_of_node(const ClusterFile& file, const std::string& name) {
   return out;
 }
 
-cluster::Layout layout_of(const std::shared_ptr<const ClusterFile>& file) {
+cluster::Layout layout_of(const std::shared_ptr<const ClusterFile>& file,
+                          std::shared_ptr<ProgramLauncher> launcher, EngineRules rules) {
   cluster::Layout out;
   for (const Role& role : file->servers) {
     for (Node node{&role, 1}; node.index <= role.count; ++node.index) {
@@ -207,16 +217,34 @@ cluster::Layout layout_of(const std::shared_ptr<const ClusterFile>& file) {
   out.procedures = procedures_of(*file);
   out.check = file->check;
   out.files = [file](const std::string& node) { return files_of_node(*file, node); };
-  out.launcher = programs::make_cluster_launcher(
-      [file](const ProgramStart& how) { return command_of_node(*file, how); }, file->hashes, {});
+  out.launcher = std::move(launcher);
   for (cluster::ServerLayout& server : out.servers) {
     const Node node = find_node(*file, server.host.name).value();
     for (const PatternTemplate& pattern : node.role->patterns) {
       server.patterns.push_back(compile_pattern(pattern, *file, node));
     }
     if (node.role->init.empty()) continue;
-    server.folder = run_init(*file, node, std::string(kInitPrefix) + node.name(), out);
+    server.folder = run_init(*file, node, std::string(kInitPrefix) + node.name(), out, rules);
   }
+  return out;
+}
+
+cluster::Layout layout_for_all_engines(const std::shared_ptr<const ClusterFile>& on_host) {
+  const auto fixed = std::make_shared<const ClusterFile>(with_fixed_paths(*on_host));
+  const auto command = [=](const ProgramStart& how) {
+    return command_of_node(how.rules.has(quirk::host_paths) ? *on_host : *fixed, how);
+  };
+  const auto launcher =
+      programs::make_cluster_launcher(command, on_host->hashes, selection_of(*on_host));
+  cluster::Layout out = layout_of(fixed, launcher, {});
+  const auto older = std::make_shared<std::map<std::string_view, cluster::Layout>>();
+  const auto mutex = std::make_shared<std::mutex>();
+  out.for_older_engine = [=](EngineRules rules) -> const cluster::Layout& {
+    const std::lock_guard lock(*mutex);
+    cluster::Layout& layout = (*older)[rules.name()];
+    if (!layout.launcher) layout = layout_of(on_host, launcher, rules);
+    return layout;
+  };
   return out;
 }
 
@@ -231,7 +259,7 @@ programs::BoundCluster bind_cluster(const std::string& path,
   if (!file->cache_leases.empty()) prune_cache();
   check_programs(*file);
   identify_software(*file);
-  return {cluster::protocol(layout_of(file)), file->defaults};
+  return {cluster::protocol(layout_for_all_engines(file)), file->defaults};
 }
 
 void check_cluster(const std::string& path, const std::vector<std::string>& variables) {

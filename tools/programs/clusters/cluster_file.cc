@@ -132,7 +132,7 @@ class FileReader {
       refuse(out_.path + " has no variable " + to_json(name), name, keys_of(out_.variables));
     }
     const std::string value = assignment.substr(equals + 1);
-    const std::vector<std::string>& allowed = choices_[name];
+    const std::vector<std::string>& allowed = out_.choices[name];
     if (!allowed.empty() && std::count(allowed.begin(), allowed.end(), value) == 0) {
       refuse(to_json(value) + " is not allowed", value, allowed);
     }
@@ -214,9 +214,9 @@ class FileReader {
       }
       if (member.value.items.empty()) return reading_.expected(member, "at least one value");
       for_each_element(raw(member), reading_, [&](const At& choice) {
-        choices_[name].push_back(read_template(choice, reading_).text);
+        out_.choices[name].push_back(read_template(choice, reading_).text);
       });
-      out_.variables[name] = choices_[name].front();
+      out_.variables[name] = out_.choices[name].front();
     });
   }
 
@@ -241,7 +241,6 @@ class FileReader {
 
   ClusterFile& out_;
   Reading reading_;
-  std::map<std::string, std::vector<std::string>> choices_;  // by variable; empty: any value
 };
 
 }  // namespace

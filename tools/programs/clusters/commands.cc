@@ -9,23 +9,24 @@
 namespace ordain::clusters {
 namespace {
 
-bool is_plain_file(const std::filesystem::path& path) {
+bool is_plain_file(const std::filesystem::path& path, const ClusterFile& file) {
   std::error_code ignored;
-  return std::filesystem::is_regular_file(path, ignored);
+  return std::filesystem::is_regular_file(runner::path_on_host(file.mounts, path.string()),
+                                          ignored);
 }
 
 // Returns "" if a name without "/" is found nowhere. Debian puts servers into /usr/sbin, which is
 // not in a user's PATH.
 std::string program_path(const std::string& name, const ClusterFile& file) {
   const std::filesystem::path beside = std::filesystem::path(file.folder) / name;
-  if (name.find('/') != std::string::npos || is_plain_file(beside)) return beside.string();
+  if (name.find('/') != std::string::npos || is_plain_file(beside, file)) return beside.string();
   if (const auto folders = file.search_paths.find("PATH"); folders != file.search_paths.end()) {
     for (const std::string& folder : folders->second) {
-      if (is_plain_file(folder + '/' + name)) return folder + '/' + name;
+      if (is_plain_file(folder + '/' + name, file)) return folder + '/' + name;
     }
   }
   if (std::string found = programs::find_in_path(name).string(); !found.empty()) return found;
-  return is_plain_file("/usr/sbin/" + name) ? "/usr/sbin/" + name : "";
+  return is_plain_file("/usr/sbin/" + name, file) ? "/usr/sbin/" + name : "";
 }
 
 std::string advice_for_missing(const std::string& name, const ClusterFile& file) {
@@ -41,14 +42,15 @@ std::string advice_for_missing(const std::string& name, const ClusterFile& file)
 std::vector<std::string> absolute_command(const CommandTemplate& command, const ClusterFile& file,
                                           Node node) {
   std::vector<std::string> words = expand(command, file, node);
-  const std::string name = words.front(), path = program_path(name, file);
-  if (path.empty() || (name.starts_with("/usr/") && !is_plain_file(path))) {
+  const std::string name = words.front(),
+                    path = runner::path_on_host(file.mounts, program_path(name, file));
+  if (path.empty() || (name.starts_with("/usr/") && !is_plain_file(path, file))) {
     throw mistake_in(command.front(), file,
                      {"", "the program " + to_json(shortened(name, 200)) + " was not found", "",
                       advice_for_missing(name, file)});
   }
   try {
-    words.front() = programs::absolute_arguments({path}).front();
+    words.front() = runner::path_in_node(file.mounts, programs::absolute_arguments({path}).front());
   } catch (const InputError& error) {
     Problem problem = error.problems().front();
     problem.message = path + ": " + problem.message;
@@ -60,7 +62,7 @@ std::vector<std::string> absolute_command(const CommandTemplate& command, const 
   for (size_t i = 1; i < words.size(); ++i) {
     const bool is_own = node.role != nullptr && node.role->files.contains(words[i]);
     const std::filesystem::path beside = std::filesystem::path(file.folder) / words[i];
-    if (!is_own && is_plain_file(beside)) words[i] = beside.string();
+    if (!is_own && is_plain_file(beside, file)) words[i] = beside.string();
   }
   return words;
 }

@@ -27,9 +27,10 @@ ProgramStart start_of_init(Node node, const cluster::Layout& layout) {
 }  // namespace
 
 std::shared_ptr<const FileImage> run_init(const ClusterFile& file, Node node, const std::string& id,
-                                          const cluster::Layout& layout) {
+                                          const cluster::Layout& layout, EngineRules rules) {
   ProgramStart how = start_of_init(node, layout);
   how.node = id;
+  how.rules = rules;
   auto [program, output] = layout.launcher->start(how);
   const auto folder = std::make_shared<FileImage>();
   hosting::StderrTail log("log");

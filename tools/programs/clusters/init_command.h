@@ -11,6 +11,6 @@ namespace ordain::clusters {
 // Runs the launcher's command `id` alone on the node's machine, with a fixed seed and date, so that
 // a replay gets the same folder. Throws InputError unless the command exits with 0.
 std::shared_ptr<const FileImage> run_init(const ClusterFile& file, Node node, const std::string& id,
-                                          const cluster::Layout& layout);
+                                          const cluster::Layout& layout, EngineRules rules);
 
 }  // namespace ordain::clusters

@@ -12,7 +12,7 @@ namespace ordain::clusters {
 namespace {
 
 constexpr char kArgumentEnd = '\0';  // in the expansion of a command's word
-constexpr size_t kMostNesting = 8, kMostExpansionWork = 20'000'000;
+constexpr size_t kMostNesting = 8, kMostExpansionWork = 20'000'000, kWorkOfPiece = 20;
 
 std::string dotted_address(Node node) {
   const uint32_t address =
@@ -81,7 +81,7 @@ class Expansion {
   }
 
   void charge(size_t bytes) {
-    work_ += bytes + 20;
+    work_ += bytes + kWorkOfPiece;
     if (work_ > kMostExpansionWork) refuse("the text grows too large", "at most 20 MB");
   }
 
@@ -117,7 +117,12 @@ class Expansion {
 
   std::string for_each_node(const Role& role, bool skips_self, const std::string& separator,
                             size_t depth) {
-    const size_t body = at_;
+    const size_t body = at_, outer = repetitions_;
+    repetitions_ *= role.count;
+    if (repetitions_ * kWorkOfPiece >= kMostExpansionWork) {
+      refuse("the nested blocks repeat their text a million times or more", "",
+             "remove a level of {{each}}");
+    }
     std::vector<std::string> parts;
     for (Node node{&role, 1}; node.index <= role.count; ++node.index) {
       at_ = body;
@@ -125,6 +130,7 @@ class Expansion {
       charge(separator.size());
       if (!part.empty() && !(skips_self && node == self_)) parts.push_back(std::move(part));
     }
+    repetitions_ = outer;
     return join(parts, separator);
   }
 
@@ -198,6 +204,7 @@ class Expansion {
   Quoting quote_;
   size_t at_ = 0;
   size_t work_ = 0;
+  size_t repetitions_ = 1;  // of the text at at_, by the blocks around it
   bool had_block_ = false;
 };
 

@@ -35,7 +35,8 @@ struct stat visible_status(Machine& machine, const Place& place) {
   const bool is_stable =
       is_host && !is_within(place.path, "/proc") && !is_within(place.path, "/sys");
   const Folder::Inode* own = place.area == Place::Area::own ? machine.folder.find(status) : nullptr;
-  if (!is_stable || !S_ISREG(status.st_mode)) {
+  if (!is_stable || !S_ISREG(status.st_mode) ||
+      is_copied_file(machine.mounts, path_in_node(machine.mounts, place.path))) {
     const int64_t time = own != nullptr && own->modified != 0 ? own->modified : MachineClock::kDate;
     status.st_mtim = {time / kSecond, time % kSecond};
   }
@@ -60,6 +61,7 @@ struct stat visible_status(Machine& machine, const Place& place) {
 }
 
 bool is_withheld(Machine& machine, const std::string& path) {
+  if (path.ends_with("/__pycache__") && is_copied_file(machine.mounts, path)) return true;
   if (machine.has(quirk::tmp_is_home) || !path.starts_with("/tmp/")) return false;
   machine.host_tmp.show_if_code(path);
   return !machine.host_tmp.shows(path);

@@ -41,6 +41,7 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
       folder(command.scratch),
       first_id(5'000'000 + static_cast<int>(random.next() % 4'000'000)),
       next_id(first_id),
+      mounts(command.mounts),
       rules(start.rules),
       node(start.node),
       user_name(command.user_name) {
@@ -61,7 +62,11 @@ Machine::Machine(const Command& command, const ProgramStart& start, const Limits
   for (const std::string& text : command.arguments) host_tmp.show_paths_in(text);
   for (const std::string& text : command.environment) host_tmp.show_paths_in(text);
   host_tmp.show_paths_in(command.configuration);
-  if (!command.arguments.empty()) host_tmp.show_paths_in(interpreter_of(command.arguments[0]));
+  for (const Mount& mount : mounts) {
+    if (!mount.is_shared) host_tmp.show_paths_in(mount.real);
+  }
+  if (!command.arguments.empty())
+    host_tmp.show_paths_in(interpreter_of(path_on_host(mounts, command.arguments[0])));
   folder.restore(start, clock.wall());
   // The initial files are a piece of their own.
   streams.add_changes(folder.change_log().take());

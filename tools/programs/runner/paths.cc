@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <mutex>
+#include <sstream>
 
 #include "sim/base/strings.h"
 #include "tools/programs/runner/assertion_file.h"
@@ -88,11 +89,33 @@ Place simulated_place(const std::string& path, const HostFile& file) {
           .text = file.text};
 }
 
+Place locate_mounted(const Mounts& mounts, const std::string& path) {
+  Place place{.path = path};
+  const std::string real = path_on_host(mounts, path);
+  const bool is_kernel =
+      is_listed(real, {"/proc", "/sys", "/dev"}) && mount_of(mounts, path)->seen != path;
+  const bool is_cache = path.ends_with("/__pycache__") && is_copied_file(mounts, path);
+  if (!is_kernel && !is_cache) look_up(place, real);
+  return place;
+}
+
+std::string maps_as_seen(const Mounts& mounts, const Process& process) {
+  std::istringstream lines(contents_of(proc_entry(process.real, "maps")));
+  std::string out;
+  for (std::string line; std::getline(lines, line);) {
+    const size_t name = std::min(line.find('/'), line.size());
+    out += line.substr(0, name) + path_in_node(mounts, line.substr(name)) + '\n';
+  }
+  return out;
+}
+
 Place locate_in_process(const Call& call, const std::string& path, const ProcessPath& in) {
   Place place{.path = path};
   if (in.process == nullptr) return place;
   if (const auto file = process_file(call.machine, in)) return simulated_place(path, *file);
   if (in.process->status) return place;
+  if (in.rest == "/maps" && !call.machine.mounts.empty())
+    return simulated_place(path, {maps_as_seen(call.machine.mounts, *in.process)});
   if (in.rest == "/exe" || in.rest == "/maps" || in.descriptor() >= 0) {
     look_up(place, proc_entry(in.process->real, in.rest.substr(1)));
     place.socket_inode = socket_inode(call.machine, *in.process, in.descriptor());
@@ -106,7 +129,7 @@ std::string as_seen(const Machine& machine, const std::string& real) {
   if (const auto directory = simulated_directory(real)) return *directory;
   if (is_within(real, "/proc") && real.ends_with("/maps")) return "/proc/self/maps";
   const std::optional<std::string> inner = machine.folder.inner_path(real);
-  if (!inner) return real;
+  if (!inner) return path_in_node(machine.mounts, real);
   if (is_within(*inner, kInnerTmp)) return std::string(kTmp) + inner->substr(sizeof kInnerTmp - 1);
   if (is_within(*inner, kInnerShm)) return std::string(kShm) + inner->substr(sizeof kInnerShm - 1);
   return kHome + *inner;
@@ -123,7 +146,12 @@ void push_names(std::string_view path, std::vector<std::string>& stack) {
 
 std::string descend(const Call& call, const std::string& directory, const std::string& name) {
   if (name == ".") return directory;
-  if (name == "..") return directory.substr(0, directory.rfind('/'));
+  if (name == "..") {
+    // Above the outermost mounts, the host's own folders continue.
+    const std::string from =
+        directory.rfind('/') == 0 ? path_on_host(call.machine.mounts, directory) : directory;
+    return from.substr(0, from.rfind('/'));
+  }
   const bool is_self =
       directory == "/proc" && (name == "thread-self" || name == std::to_string(call.process.id));
   return is_self && call.machine.has(quirk::few_host_files) ? std::string(kSelf)
@@ -152,7 +180,7 @@ Place walk_path(Call& call, const std::string& path, Links links, bool is_direct
     at = descend(call, at, names.back());
     names.pop_back();
     const bool is_last = names.empty();
-    is_direct &= at != kHome;
+    is_direct &= at != kHome && mount_of(call.machine.mounts, at) == nullptr;
     if (!is_last && (at == kHome || at == kTmp)) continue;  // without creating the folder
     if (!is_last && call.machine.host_directories.contains(at)) continue;
     if (parent == kTmp && at.size() > parent.size())
@@ -187,6 +215,7 @@ Place walk_path(Call& call, const std::string& path, Links links, bool is_direct
 Place locate(Call& call, const std::string& path) {
   Machine& machine = call.machine;
   if (const auto inner = inner_path_of(machine, path)) return locate_own(machine, path, *inner);
+  if (mount_of(machine.mounts, path) != nullptr) return locate_mounted(machine.mounts, path);
   if (path == kAssertionFile && !machine.has(quirk::no_assertion_file))
     return assertion_file_place();
   if (!machine.has(quirk::few_host_files)) {
@@ -271,6 +300,8 @@ std::string read_link(const Call& call, const Place& place) {
   if (place.text) return *place.text;
   if (place.path == "/proc/self/cwd") return call.process.directory;
   std::string target = link_target(place.real);
+  const Mounts& mounts = call.machine.mounts;
+  if (mount_of(mounts, place.path) != nullptr) return path_in_node(mounts, target);
   if (!is_within(place.path, "/proc")) return target;
   if (target.starts_with('/')) return as_seen(call.machine, target);
   const uint64_t inode = std::max<uint64_t>(place.socket_inode, 1);  // never the real one

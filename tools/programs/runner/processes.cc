@@ -16,6 +16,7 @@
 #include "tools/programs/runner/handlers.h"
 #include "tools/programs/runner/paths.h"
 #include "tools/programs/runner/process_handles.h"
+#include "tools/programs/runner/scripts.h"
 #include "tools/programs/runner/signals.h"
 #include "tools/programs/runner/spawn.h"
 #include "tools/programs/runner/stops.h"
@@ -100,30 +101,29 @@ void end_if_child_crashed(Machine& machine, const Process& child, int status) {
 // Lies behind the paths that handlers stage.
 constexpr uint64_t kScriptLine = vdso::kScratch + 0x4000, kScriptArguments = kScriptLine + 512;
 
-bool is_own_script(const Call& call, const Place& place) {
+bool is_moved_script(const Call& call, const Place& place) {
   const bool sees_real_path = call.machine.has(quirk::tmp_is_home) && is_within(place.real, "/tmp");
-  return place.area == Place::Area::own && !sees_real_path && call.arguments[0] != kScriptLine &&
+  const bool is_moved =
+      place.area == Place::Area::own || (!call.machine.mounts.empty() && !place.is_direct);
+  return is_moved && !sees_real_path && call.arguments[0] != kScriptLine &&
          S_ISREG(place.status.st_mode) && (place.status.st_mode & S_IXUSR) != 0 &&
          !interpreter_of(place.real).empty();
 }
 
-// The kernel would give the interpreter the script's real path, which the node cannot see.
-Outcome execute_own_script(Call& call, const Place& place) {
-  constexpr size_t kLongestLine = 255, kMostArguments = 8'000;
-  std::string line = contents_of(place.real, 1).substr(0, kLongestLine);
-  line = line.substr(0, line.find('\n'));
-  line.erase(line.find_last_not_of(" \t") + 1).erase(0, line.find_first_not_of(" \t", 2));
-  std::vector<uint64_t> words{kScriptLine};
-  if (const size_t space = line.find_first_of(" \t"); space != line.npos) {
-    words.push_back(kScriptLine + line.find_first_not_of(" \t", space));
-    line[space] = '\0';
+Outcome execute_interpreter(Call& call, const Place& place) {
+  constexpr size_t kMostArguments = 8'000;
+  std::string line;
+  std::vector<uint64_t> words;
+  for (const std::string& word : interpreter_words(place.real)) {
+    words.push_back(kScriptLine + line.size());
+    line += word + '\0';
   }
   words.push_back(call.arguments[0]);
   for (uint64_t at = call.arguments[1]; words.back() != 0;) {
     if (words.size() > kMostArguments) return call.answer(-E2BIG);
     words.push_back(call.tracee.get<uint64_t>(at += sizeof at));
   }
-  call.tracee.write(kScriptLine, line + '\0');
+  call.tracee.write(kScriptLine, line);
   call.tracee.write(kScriptArguments,
                     {reinterpret_cast<const char*>(words.data()), words.size() * sizeof(uint64_t)});
   call.arguments[0] = kScriptLine;
@@ -259,13 +259,15 @@ Outcome execute(Call& call) {
   Machine& machine = call.machine;
   const Place place = resolve(call, AT_FDCWD, call.arguments[0], Links::follow);
   if (const int error = place.error_if_missing()) return call.answer(-error);
-  if (is_own_script(call, place)) return execute_own_script(call, place);
+  if (is_moved_script(call, place)) return execute_interpreter(call, place);
   // The runner could not trace a program that it cannot read.
   if (!S_ISREG(place.status.st_mode) || access(place.real.c_str(), R_OK | X_OK) != 0) {
     return call.answer(-EACCES);
   }
   if (has_hidden_interpreter(machine.isolation, place.real)) return call.answer(-ENOENT);
   note_opened(machine, place);
+  const std::string name =
+      call.tracee.read_path(call.tracee.registers().arguments()[0]).value_or("");
   Thread& first = machine.threads.at(call.process.id);
   if (&first != &call.thread) {
     first.tracee.copy_processor_state(call.tracee);
@@ -277,6 +279,8 @@ Outcome execute(Call& call) {
   const uint64_t path = place.is_direct ? call.arguments[0] : first.tracee.stage(place.real);
   const long result = first.tracee.call(SYS_execve, {path, call.arguments[1], call.arguments[2]});
   result == Tracee::kExecuted ? prepare_image(machine, first) : first.tracee.skip_call(result);
+  if (result == Tracee::kExecuted && !machine.mounts.empty() && !machine.has_ended())
+    name_process(first.tracee, name);
   return Outcome::suspend;
 }
 

@@ -26,6 +26,7 @@
 #include "tools/programs/runner/paths.h"
 #include "tools/programs/runner/processes.h"
 #include "tools/programs/runner/random_code.h"
+#include "tools/programs/runner/scripts.h"
 #include "tools/programs/runner/stored_dates.h"
 #include "tools/programs/runner/user_scope.h"
 
@@ -96,6 +97,7 @@ void fix_limit(int resource, rlim_t value) {
 // All that the child needs, computed beforehand: after fork() it must not allocate.
 struct ChildSetup {
   std::array<int, 3> streams;
+  const char* executable;
   std::vector<const char*> arguments, environment;
   sock_fprog filter;
   rlim_t file_size, descriptors;
@@ -137,7 +139,7 @@ struct ChildSetup {
       processor::set_inherited_traps() == 0 &&
       syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW,
               &setup.filter) == 0) {
-    syscall(SYS_execve, setup.arguments[0], setup.arguments.data(), setup.environment.data());
+    syscall(SYS_execve, setup.executable, setup.arguments.data(), setup.environment.data());
   }
   for (;;) syscall(SYS_exit_group, errno);
 }
@@ -215,8 +217,15 @@ void spawn(Machine& machine, const Command& command) {
   Lender lender = Lender::open();
   const std::vector<sock_filter>& filter =
       main_filter(machine.network.has_value(), machine.may_stall);
+  const std::string program = path_on_host(machine.mounts, command.arguments[0]);
+  const bool is_mounted = program != command.arguments[0];
+  std::vector<std::string> arguments;
+  if (is_mounted) arguments = interpreter_words(program);
+  arguments.insert(arguments.end(), command.arguments.begin(), command.arguments.end());
+  const std::string executable = path_on_host(machine.mounts, arguments[0]);
   ChildSetup setup{{pipes[0].reader.get(), pipes[1].writer.get(), pipes[2].writer.get()},
-                   c_strings(command.arguments),
+                   executable.c_str(),
+                   c_strings(arguments),
                    c_strings(environment),
                    {static_cast<uint16_t>(filter.size()), const_cast<sock_filter*>(filter.data())},
                    machine.limits.disk_file_size,
@@ -244,13 +253,13 @@ void spawn(Machine& machine, const Command& command) {
     thread.tracee.load_registers();
     const Registers& registers = thread.tracee.registers();
     if (event == PTRACE_EVENT_SECCOMP && registers.call() == SYS_exit_group) {
-      const std::string why =
-          why_not_started(command.arguments[0], static_cast<int>(registers.arguments()[0]));
+      const std::string why = why_not_started(program, static_cast<int>(registers.arguments()[0]));
       return machine.finish(ProgramEnd::exited, "could not be started: " + why);
     }
   }
-  note_opened_outside(command.arguments[0]);
+  note_opened_outside(program);
   prepare_image(machine, thread);
+  if (is_mounted && !machine.has_ended()) name_process(thread.tracee, program);
 }
 
 void prepare_image(Machine& machine, Thread& thread) {

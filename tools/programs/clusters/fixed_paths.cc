@@ -1,0 +1,89 @@
+#include "tools/programs/clusters/fixed_paths.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/base/strings.h"
+
+namespace ordain::clusters {
+namespace {
+
+// Each "_" is a folder above the project, because runtimes resolve ".." by removing a name.
+constexpr char kProjectInNode[] = "/_/_/_/_/ordain-project";
+
+std::string canonical_folder(const std::string& path) {
+  std::error_code error;
+  const std::string out = std::filesystem::canonical(path, error).string();
+  return error ? path : out == "/" ? "" : out;
+}
+
+std::string folder_above(const std::string& path) { return path.substr(0, path.rfind('/')); }
+
+runner::Mount mount_of_checkout(const std::string& seen, const std::string& real) {
+  const bool is_shared = is_listed(real, {"", "/tmp", "/usr"});
+  return {seen, real, is_shared, !is_shared};
+}
+
+// A package's name is public, so a value that is part of one is no secret.
+bool selects_package(const ClusterFile& file, const std::string& name, const std::string& value) {
+  const auto uses_name = [&](Template entry) {
+    std::erase(entry.text, ' ');
+    return entry.text.find("{{" + name + "}}") != std::string::npos;
+  };
+  return std::any_of(file.packages.begin(), file.packages.end(), [&](const Package& package) {
+    const std::string text = package.source + ':' + package.request + " as " + package.alias;
+    return uses_name(package.entry) && text.find(value) != text.npos;
+  });
+}
+
+}  // namespace
+
+ClusterFile with_fixed_paths(ClusterFile file) {
+  runner::Mounts& mounts = file.mounts;
+  mounts = {mount_of_checkout(kProjectInNode, canonical_folder(file.folder))};
+  file.folder = kProjectInNode;
+  while (!folder_above(mounts.back().seen).empty()) {
+    mounts.push_back({folder_above(mounts.back().seen), folder_above(mounts.back().real), true});
+  }
+  if (!file.build_folder.empty()) {
+    mounts.push_back(mount_of_checkout("/ordain-build", canonical_folder(file.build_folder)));
+    file.build_folder = mounts.back().seen;
+  }
+  const auto relocate = [&](std::string& folder) {
+    folder = runner::path_in_node(mounts, canonical_folder(folder));
+  };
+  for (Package& package : file.packages) {
+    if (package.root.empty()) continue;
+    mounts.push_back({"/ordain-package-" + package.alias, canonical_folder(package.root)});
+    relocate(package.prefix);
+  }
+  for (auto& [name, folders] : file.search_paths) {
+    std::for_each(folders.begin(), folders.end(), relocate);
+  }
+  return file;
+}
+
+runner::Mounts mounts_for(const ClusterFile& file, const std::string& program) {
+  runner::Mounts out = file.mounts;
+  const std::string path = std::filesystem::path(program).lexically_normal().string();
+  const runner::Mount* above = runner::mount_of(out, path);
+  if (above == nullptr || !above->is_shared) return out;
+  const std::string entry = path.substr(0, path.find('/', above->seen.size() + 1));
+  out.push_back(mount_of_checkout(entry, runner::path_on_host(out, entry)));
+  return out;
+}
+
+ProgramSelection selection_of(const ClusterFile& file) {
+  ProgramSelection out;
+  for (const Package& package : file.packages) {
+    if (!package.version.empty()) out.versions[package.alias] = package.version;
+    if (!package.root.empty()) out.package_folders.push_back(canonical_folder(package.root));
+  }
+  for (const auto& [name, value] : file.variables) {
+    const bool is_choice = file.choices.contains(name) && !file.choices.at(name).empty();
+    if (is_choice || selects_package(file, name, value)) out.variables[name] = value;
+  }
+  return out;
+}
+
+}  // namespace ordain::clusters
