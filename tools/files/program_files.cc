@@ -43,6 +43,30 @@ std::vector<std::string> changed_texts(const Scenario& repro, const char* pointe
   return out;
 }
 
+bool lies_in(const std::string& path, const std::vector<std::string>& folders) {
+  return std::any_of(folders.begin(), folders.end(),
+                     [&](const std::string& folder) { return path.starts_with(folder + '/'); });
+}
+
+bool is_system_file(const std::string& path) {
+  return lies_in(path, {"/bin", "/etc", "/lib", "/lib64", "/sbin", "/usr/bin", "/usr/lib",
+                        "/usr/lib64", "/usr/libexec", "/usr/sbin", "/usr/share"});
+}
+
+// One user may have installed a package that the other has fetched.
+bool has_moved_system_file(const Scenario& repro, const TextsByName& now) {
+  const Value* saved = repro.tree.at_pointer("/repro/files");
+  for (size_t i = 0; saved != nullptr && i < saved->keys.size(); ++i) {
+    const std::string& old = saved->keys[i].name;
+    if (now.contains(old)) continue;
+    for (const auto& [path, hash] : now) {
+      if (old.ends_with(path) && is_system_file(path)) return true;
+      if (path.ends_with(old) && is_system_file(old)) return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 ProgramLauncher* launcher_of(const Registry& registry, const std::string& protocol) {
@@ -121,20 +145,18 @@ ChangedFiles changed_program_files(const Scenario& repro, ProgramLauncher& launc
 }
 
 bool only_system_files_changed(const Scenario& repro, ProgramLauncher& launcher) {
-  std::vector<std::string> folders{"/bin",         "/etc",      "/lib",      "/lib64",
-                                   "/sbin",        "/usr/bin",  "/usr/lib",  "/usr/lib64",
-                                   "/usr/libexec", "/usr/sbin", "/usr/share"};
-  const auto is_of_system = [&](const std::string& path) {
-    return std::any_of(folders.begin(), folders.end(),
-                       [&](const std::string& folder) { return path.starts_with(folder + '/'); });
-  };
-  // Conda writes the cache's path into the files, and a package's dependencies get updates.
   const ProgramSelection now = launcher.selection();
-  if (changed_texts(repro, "/repro/versions", now.versions).empty()) {
-    folders.insert(folders.end(), now.package_folders.begin(), now.package_folders.end());
-  }
-  const std::vector<std::string> changed = changed_program_files(repro, launcher).changed;
-  return !changed.empty() && std::all_of(changed.begin(), changed.end(), is_of_system);
+  const bool same_versions = changed_texts(repro, "/repro/versions", now.versions).empty();
+  // Conda writes the cache's path into the files, and a package's dependencies get updates.
+  const auto is_provided = [&](const std::string& path) {
+    const bool is_fetched =
+        lies_in(path, now.package_folders) || path.find("/ordain/packages/") != path.npos;
+    return is_system_file(path) || (same_versions && is_fetched);
+  };
+  const auto [changed, unread] = changed_program_files(repro, launcher);
+  return (!changed.empty() || has_moved_system_file(repro, launcher.files_read())) &&
+         std::all_of(changed.begin(), changed.end(), is_provided) &&
+         std::all_of(unread.begin(), unread.end(), is_provided);
 }
 
 void warn_of_other_selection(const Scenario& repro, ProgramLauncher& launcher) {
