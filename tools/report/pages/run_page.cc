@@ -72,7 +72,7 @@ void write_span(JsonWriter& out, const std::string& kind, const std::vector<std:
   out.field("kind", kind);
   out.field("nodes", nodes);
   out.field("from", std::pair(from.event, from.time));
-  if (to.event != kNever.event) out.field("to", std::pair(to.event, to.time));
+  if (to.event != report::kNever.event) out.field("to", std::pair(to.event, to.time));
   out.field("text", text);
   out.end_object();
 }
@@ -186,10 +186,10 @@ class RunPageWriter {
     }
     const FaultSpans::Span* span = span_of(fault);
     if (span == nullptr || span->to.event == span->from.event) return card_line(fault.text);
-    return card_line(
-        fault.text,
-        (span->kind == FaultSpans::crash ? "down until " : "until ") +
-            (span->to.event == kNever.event ? "the end" : format_seconds(span->to.time.ns)));
+    return card_line(fault.text, (span->kind == FaultSpans::crash ? "down until " : "until ") +
+                                     (span->to.event == report::kNever.event
+                                          ? "the end"
+                                          : format_seconds(span->to.time.ns)));
   }
 
   std::string faults_card() const {

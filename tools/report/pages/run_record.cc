@@ -164,13 +164,14 @@ void RunRecord::track_leader(const TraceEvent& event, const Groups& groups) {
   const uint64_t shard = word == kNoFactWord ? 0 : event.fact.words[word];
   const TracePoint now{event.number, event.time};
   for (Leadership& other : leaders_) {
-    if (other.to.event != kNever.event || (word != kNoFactWord && other.shard != shard)) continue;
+    if (other.to.event != report::kNever.event || (word != kNoFactWord && other.shard != shard))
+      continue;
     const bool is_deposed = is_elected && rules.ends == nullptr && groups.of(other.node) == group;
     if (other.node == event.node || is_deposed) other.to = now;
   }
   if (!is_elected) return;
   if (leaders_.size() == kMostLeaderships) leaders_.erase(leaders_.begin());
-  leaders_.push_back({event.node, now, kNever, shard});
+  leaders_.push_back({event.node, now, report::kNever, shard});
 }
 
 std::vector<RecordEntry> RunRecord::select(const std::vector<uint64_t>& key_events,
