@@ -189,6 +189,10 @@ void claim_output(const std::string& option, const std::string& path,
   add_output_claim(output, real);
   if (id && !replaces_input) {
     require_no_standard_stream(output, *id);
+    // The path's next version may get the inode of a version that is already replaced.
+    std::erase_if(path_claims().existing, [&](const auto& entry) {
+      return entry.second.option == option && entry.second.path == path;
+    });
     path_claims().existing[*id] = output;
   }
   warn_inside_inputs(output, real);

@@ -6,6 +6,7 @@
 
 #include "sim/base/error.h"
 #include "tests/support/process.h"
+#include "tools/files/path_claims.h"
 
 namespace ordain::cli {
 namespace {
@@ -38,6 +39,17 @@ TEST(OutputFile, LeavesTheOldContentsWhereItIsNotClosed) {
   { OutputFile("--out", path).write("half of it"); }
   EXPECT_EQ(read_text(path), "old");
   EXPECT_EQ(files_in(folder), 1u);
+}
+
+TEST(OutputFile, CanBeReadAfterItsInodeIsReused) {
+  const TemporaryFolder folder;
+  const PathClaimScope claims;
+  const std::string path = folder.file("a.json", "first");
+  claim_output("--out", path);
+  fs::rename(path, folder.path("reused"));
+  claim_output("--out", folder.file("a.json", "second"));
+  fs::rename(folder.path("reused"), path);
+  EXPECT_NO_THROW(note_input(path));
 }
 
 TEST(OutputFile, ChangesWhatALinkPointsTo) {
