@@ -52,6 +52,8 @@ TEST(LineSearch, RefusesUnknownProperties) {
 TEST(LineSearch, AValueMatchesAsTextOrAsAPattern) {
   for (const char* value : {"1.2+dfsg", "[::1]:80", "f(", "c++"})
     EXPECT_EQ(searched("^" + pattern_of_value(value, "^") + "$", value), "") << value;
+  for (const char* value : {R"(\p{Han})", "ERROR|(x"})
+    EXPECT_ANY_THROW(compile_search(pattern_of_value(value, ""))) << value;
   EXPECT_EQ(searched(pattern_of_value("PANIC|FATAL", ""), "FATAL"), "");
   EXPECT_EQ(pattern_of_value("1+2", R"(a\Q)"), "1+2");
 }

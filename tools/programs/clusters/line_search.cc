@@ -153,6 +153,8 @@ std::string pattern_of_value(const std::string& value, std::string_view before) 
     compile_regex(value);
     return "(?:" + literal + '|' + value + ')';
   } catch (const InputError&) {
+    // With an escape or an alternative it is meant as a pattern, whose error the caller reports.
+    if (value.find_first_of("\\|") != value.npos) return value;
     return literal;
   }
 }
