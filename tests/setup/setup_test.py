@@ -247,7 +247,8 @@ class Builds(unittest.TestCase):
 
     def test_an_area_builds_and_runs_only_its_own_tests(self):
         both = "tests_net tests_cli ordain"
-        (self.root / "sim/net/link").mkdir(parents=True)
+        (self.root / "sim/net/link").mkdir(parents=True, exist_ok=True)
+        self.addCleanup((self.root / "sim/net/link").resolve().rmdir)  # sim links to the source
         for words, targets, selection in (
                 ("sim/net/link", "tests_net", " -L ^(unit_)?(net)$\n"),
                 ("tests/unit/net/ -R cli", "tests_net", " -R cli -L ^(unit_)?(net)$\n"),

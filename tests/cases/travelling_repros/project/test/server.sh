@@ -7,6 +7,7 @@ mydb
 "$1/readlink" /proc/self/exe
 "$1/grep" -o -m1 '/.*grep' /proc/self/maps
 cd -P "${0%/*}"
+# shellcheck disable=SC2094  # it only reads
 realpath server.sh /proc/self/fd/3 3<server.sh
 stat -c %Y server.sh
 ls
