@@ -128,13 +128,26 @@ ProgramOutput TracedProgram::advance(const ProgramInput& input) {
   if (machine_.end > ProgramEnd::killed) report_stop(machine_, {Stop::Kind::limit});
   if (!machine_.has_ended()) report_stop(machine_, {Stop::Kind::idle});
   ProgramOutput output = collect_output(calls_before);
+  extend_recent_log(output);
   if (output.end == ProgramEnd::exited || output.end == ProgramEnd::killed) {
     output.kernel = kernel_state(machine_);
-    const std::string log = whole_log(machine_, output);
+    const std::string& log = recent_log_;
     if (output.exit_status != 0) check_failed_program(machine_, log);
     if (!machine_.has(quirk::gaps_excuse_nothing)) output.gaps = machine_.gaps.suspects(log);
   }
   return output;
+}
+
+// A runtime that reads clocks while it exits takes several steps after its error message.
+void TracedProgram::extend_recent_log(const ProgramOutput& output) {
+  constexpr int64_t kLongestExit = 10 * kMillisecond;
+  constexpr size_t kMostEarlierBytes = 4096;
+  const bool is_recent =
+      machine_.clock.now - logged_at_ <= kLongestExit && !machine_.has(quirk::short_clock_ticks);
+  const size_t kept = is_recent ? std::min(recent_log_.size(), kMostEarlierBytes) : 0;
+  recent_log_.erase(0, recent_log_.size() - kept);
+  recent_log_ += whole_log(machine_, output);
+  if (recent_log_.size() > kept) logged_at_ = machine_.clock.now;
 }
 
 // Most acknowledgements and TCP timers wake no thread. Such a step makes no system call.
@@ -212,6 +225,8 @@ std::unique_ptr<Program> TracedProgram::copy() try {
   auto other = std::make_unique<TracedProgram>(machine_);
   other->unstarted_ = unstarted_;
   other->stalls_ = stalls_;
+  other->recent_log_ = recent_log_;
+  other->logged_at_ = logged_at_;
   if (!unstarted_ && !fork_machine(machine_, other->machine_)) return nullptr;
   return other;
 } catch (const std::logic_error& error) {

@@ -37,11 +37,14 @@ class TracedProgram final : public Program, public HasFootprint, public RestartM
  private:
   ProgramOutput advance(const ProgramInput& input);
   bool find_stored_dates();
+  void extend_recent_log(const ProgramOutput& output);
   bool concerns_only_network(const ProgramInput& input) const;
   ProgramOutput collect_output(uint64_t calls_before);
 
   Machine machine_;
   Stalls stalls_;
+  std::string recent_log_;
+  int64_t logged_at_ = 0;
   std::optional<Command> unstarted_;
   std::optional<StoredDates> stored_dates_;  // of a model
   pid_t owning_process_, owning_thread_;
