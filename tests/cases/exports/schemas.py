@@ -94,6 +94,10 @@ def check_traces():
     Path("stop.json").write_text(json.dumps({"name": "stop", "protocol": "cluster", "nodes": 1,
                                              "faults": [{"at": "1s", "terminate": "all"}]}))
     runs += [("stop.json", "--cluster", "idle.json")]
+    waking = {"command": ["sh", "-c", "while sleep 0.5; do :; done"]}
+    Path("waking.json").write_text(json.dumps({"servers": {"db": waking}, "clients": idle}))
+    stall = [{"at": "100ms", "stall": {"target": "all", "call": "wait4"}}]
+    runs += [("stop.json", "--cluster", "waking.json", "--set", "/faults=" + json.dumps(stall))]
     samples = {shape_of(event): (run[0], event) for run in runs for event in trace_of(*run)}
     for path, event in samples.values():
         expect_valid(schema, event, path)
