@@ -112,7 +112,7 @@ function(ordain_protocol protocol)
   endif()
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS protocols/${protocol}/*.cc)
   set(registration "")
-  if(protocol STREQUAL maelstrom)
+  if(protocol STREQUAL maelstrom OR protocol STREQUAL cluster)
     list(APPEND below sim_program)
   endif()
   if(protocol STREQUAL adapter)  # it guards against a library's crashes
