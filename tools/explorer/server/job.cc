@@ -111,6 +111,7 @@ std::string Job::found() const {
   std::vector<std::string> files;
   std::error_code error;
   for (const auto& entry : fs::directory_iterator(folder_.path() / kFound, error)) {
+    if (entry.path().extension() != ".json") continue;  // a page, or a folder of evidence
     if (!is_original_of_shrunk(entry.path())) files.push_back(entry.path().filename().string());
   }
   std::sort(files.begin(), files.end());
