@@ -99,7 +99,7 @@ void MessageFaults::queue_behind_delayed(uint32_t slot) {
 void MessageFaults::end_wait(StrikeId id) {
   const auto found = std::find_if(state_.waits.begin(), state_.waits.end(),
                                   [&](const Wait& one) { return one.id.packed() == id.packed(); });
-  const Wait wait = *found;
+  const Wait wait = std::move(*found);
   state_.waits.erase(found);
   const std::vector<uint32_t> slots = world_.messages_where([&](const Pending& one) {
     return (one.flags & (kArrived | kCopy)) == 0 &&

@@ -60,7 +60,7 @@ std::error_code remove_cache_tree(const std::string& folder) {
 void remove_cache_entry(const std::string& folder) {
   if (has_lease(folder)) return;
   for (const char* suffix : {".state", "", ".old", ".log", ".used"}) {
-    remove_cache_tree(folder + suffix);
+    if (remove_cache_tree(folder + suffix)) return;  // a later command tries again
   }
 }
 
