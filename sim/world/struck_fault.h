@@ -15,7 +15,7 @@ struct StruckFault {
   Time time;
   StrikeId id;
   std::vector<NodeId> nodes;
-  Duration lasts;  // 0: for good
+  Duration lasts;  // 0: permanent
   std::string name;
   // With its targets named and its partition drawn. A clock that jumps or drifts: by these amounts,
   // in the order of `nodes`.

@@ -1,4 +1,4 @@
-// The passes for real servers, on a model of clients that make 30 operations a second.
+// The passes for real servers, on a model of clients that make 30 operations per second.
 #include <gtest/gtest.h>
 
 #include "sim/explore/shrink/passes.h"

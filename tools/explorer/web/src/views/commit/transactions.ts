@@ -171,7 +171,7 @@ function unlock(part: Part, time: number): void {
 }
 
 // The transaction that tells most at a moment: the failing one, else one whose sites contradict each other, else
-// the one that is blocked longest, else one that ends right now, else the oldest under way, else the last that ended.
+// the one that is blocked longest, else one that ends right now, else the oldest in flight, else the last that ended.
 export function tellingAt({all, failing}: Transactions, time: number): Transaction | undefined {
   if (failing && failing.begin <= time) return failing;
   const begun = all.filter(t => t.begin <= time);
