@@ -124,11 +124,11 @@ std::string reason_in_brief(const Violation& violation) {
 }  // namespace
 
 void Headline::take(const TraceEvent& event) {
-  constexpr size_t kMostEvents = 100'000;
+  constexpr size_t kMostRecorded = 100'000;
   const bool changes_leader = event.kind == EventKind::fact &&
                               (event.fact.type == leader_.type || event.fact.type == leader_.ends);
   if (!changes_leader && !is_notable(event)) return;
-  is_complete_ = events_.size() < kMostEvents;
+  is_complete_ = events_.size() < kMostRecorded;
   if (is_complete_) events_.push_back(event);
 }
 
