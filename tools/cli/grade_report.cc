@@ -137,6 +137,23 @@ std::string marks_line(const grader::Lab& lab, const Marks& marks, const Palette
 }
 
 std::string marks_text(const grader::Lab& lab, const Marks& marks, const Palette& palette) {
+  return marks_line(lab, marks, palette) + marks_details(lab, marks, palette);
+}
+
+std::string shrinking_note(const Marks& marks, const Palette& palette) {
+  std::vector<std::string> tests;
+  for (const GradedTest& graded : marks.tests) {
+    if (!graded.finding.worth_shrinking) continue;
+    tests.push_back(std::to_string(graded.test->number) + " (" + graded.finding.rule + ")");
+  }
+  if (tests.empty()) return "";
+  return wrapped(palette, std::string("Shrinking the ") +
+                              (tests.size() == 1 ? "run of test " : "runs of tests ") +
+                              join(tests, ", ") +
+                              ". For feedback at once, press Ctrl-C or use --no-shrink.");
+}
+
+std::string marks_details(const grader::Lab& lab, const Marks& marks, const Palette& palette) {
   std::string feedback, table, notes;
   for (const std::string& note : marks.notes) notes += hanging(palette, "note: ", note, 6);
   std::set<std::string> shown;  // a failed build is the same for every test
@@ -153,7 +170,7 @@ std::string marks_text(const grader::Lab& lab, const Marks& marks, const Palette
   }
   if (marks.practice) table += "\n" + wrapped(palette, practice_note(marks));
   const std::string result = marks_line(lab, marks, palette);
-  return result + notes + feedback + table + (feedback.empty() ? "" : "\n" + result);
+  return notes + feedback + table + (feedback.empty() ? "" : "\n" + result);
 }
 
 std::string marks_json(const grader::Lab& lab, const Marks& marks) {
@@ -164,6 +181,7 @@ std::string marks_json(const grader::Lab& lab, const Marks& marks) {
     write_points(out, "max_score", marks.max_score());
     write_points(out, "not_graded", marks.not_graded());
     out.field("practice", marks.practice);
+    if (lab.budget_factor > 1) out.field("budget_factor", lab.budget_factor);
     out.field("notes", marks.notes);
     out.key("tests");
     out.begin_array();

@@ -31,6 +31,7 @@ struct GradeArguments {
   OutputOptions output;
   grader::GradeOptions grading;
   std::vector<std::string> hidden;
+  uint32_t budget_factor = 1;
   std::string time_limit;
   std::string class_folder;
 };
@@ -61,6 +62,12 @@ void add_grade_options(CLI::App& verb, GradeArguments& arguments) {
   add("--secret-file", grading.secret_file, "FILE",
       "the course secret for hidden seeds; default: $ORDAIN_COURSE_SECRET, or a practice secret");
   verb.add_flag("--reveal", grading.reveal, "give full feedback on hidden seeds and tests too");
+  verb.add_flag("--no-shrink", grading.examples.no_shrink,
+                "give feedback sooner, on longer runs; the marks are the same");
+  verb.add_option("--budget-factor", arguments.budget_factor,
+                  "multiply the searches and hidden seeds, for a final grading")
+      ->check(CLI::Range(1U, grader::kLargestBudgetFactor))
+      ->option_text("N");
   add("--user", grading.user, "NAME", "as root, run the program as this user; default: nobody");
   add("--hide", arguments.hidden, "PATH", "hide this file or folder from the program; repeatable");
   add("--time-limit", arguments.time_limit, "DURATION",
@@ -109,7 +116,8 @@ int grade_class_and_print(const grader::Lab& lab, const GradeArguments& argument
 int grade_and_print(GradeArguments& arguments) {
   const OutputOptions& output = arguments.output;
   grader::GradeOptions& options = arguments.grading;
-  const grader::Lab lab = grader::read_lab(arguments.lab, builtin_registry());
+  grader::Lab lab = grader::read_lab(arguments.lab, builtin_registry());
+  grader::multiply_budget(lab, arguments.budget_factor);
   const ProgramOptions& program = arguments.program;
   options.program = programs::program_command(program.bin, program.arguments, program.environment);
   options.program.hidden_paths = arguments.hidden;
@@ -125,14 +133,22 @@ int grade_and_print(GradeArguments& arguments) {
   if (!options.examples.folder.empty()) tried.emplace(options.examples.folder);
   if (!tried && output.format != "gradescope") options.examples.folder = "feedback";
   options.for_student = options.examples.folder.empty();
+  const Palette palette = output.palette();
+  options.on_verdict = [&](const grader::Marks& scores) {
+    if (output.format != "text") return;
+    display.finish();
+    write_to(stdout, marks_line(lab, scores, palette));
+    std::fflush(stdout);
+    if (output.quiet || options.examples.no_shrink || interrupted()) return;
+    display.note(shrinking_note(scores, palette));
+  };
   const grader::Marks marks = grader::grade(builtin_registry(), lab, options);
   display.finish();
-  const Palette palette = output.palette();
   write_to(stdout, output.format == "json"         ? marks_json(lab, marks)
                    : output.format == "junit"      ? marks_junit(lab, marks)
                    : output.format == "gradescope" ? marks_gradescope(marks)
-                   : output.quiet                  ? marks_line(lab, marks, palette)
-                                                   : marks_text(lab, marks, palette));
+                   : output.quiet                  ? ""
+                                                   : marks_details(lab, marks, palette));
   return interrupted() ? kInterruptedStatus : static_cast<int>(marks.status());
 }
 

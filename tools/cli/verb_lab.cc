@@ -25,6 +25,7 @@ struct LabArguments {
   std::string out;
   std::string secret_file;
   std::string time_limit;
+  uint32_t budget_factor = 1;
   OutputOptions output;
 };
 
@@ -70,8 +71,11 @@ void create_lab(const LabArguments& arguments) {
 }
 
 void package_lab(const LabArguments& arguments) {
-  const grader::Lab lab = grader::read_lab(arguments.name, builtin_registry());
+  constexpr Duration kLongestGrading = seconds(2'340);  // Gradescope allows 40 minutes
+  grader::Lab lab = grader::read_lab(arguments.name, builtin_registry());
+  grader::multiply_budget(lab, arguments.budget_factor);
   grader::AutograderOptions options;
+  options.time_limit = std::min(options.time_limit * lab.budget_factor, kLongestGrading);
   if (!arguments.out.empty()) options.archive = arguments.out;
   options.secret_file = arguments.secret_file;
   options.language = arguments.language;
@@ -107,8 +111,9 @@ void check_lab_arguments(const CLI::App& verb, const std::string& action) {
     refuse("`lab " + action + "` needs a name",
            action == "new" ? "`ordain lab list` prints the names" : "name the lab.json");
   }
-  for (const std::string option : {"NAME", "--lang", "--out", "--secret-file", "--time-limit"}) {
-    const bool is_for_package = option == "--secret-file" || option == "--time-limit";
+  for (const std::string option :
+       {"NAME", "--lang", "--out", "--secret-file", "--time-limit", "--budget-factor"}) {
+    const bool is_for_package = option != "NAME" && option != "--lang" && option != "--out";
     if (verb.count(option) > 0 && (action == "list" || (action == "new" && is_for_package))) {
       refuse("`lab " + action + "` takes no " + option, "leave it out");
     }
@@ -135,6 +140,10 @@ void add_lab_verb(CLI::App& app, int& status) {
   verb->add_option("--time-limit", arguments->time_limit,
                    "package: when grading stops; keep it below Gradescope's timeout; default: 9m")
       ->option_text("DURATION");
+  verb->add_option("--budget-factor", arguments->budget_factor,
+                   "package: as for `grade`; multiplies the default time limit too, up to 39m")
+      ->check(CLI::Range(1U, grader::kLargestBudgetFactor))
+      ->option_text("N");
   add_output_options(*verb, arguments->output);
   verb->callback([verb, arguments, &status] {
     check_lab_arguments(*verb, arguments->action);

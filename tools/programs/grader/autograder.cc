@@ -83,7 +83,8 @@ void write_autograder(const Lab& lab, const AutograderOptions& options) {
   }
   const int64_t limit = std::max<int64_t>(options.time_limit.ns / seconds(1).ns, 1);
   const std::string language = packaged_language(lab, options);
-  entries["settings"] = {"language=" + language + "\ntime_limit=" + std::to_string(limit) + "\n"};
+  entries["settings"] = {"language=" + language + "\ntime_limit=" + std::to_string(limit) +
+                         "\nbudget_factor=" + std::to_string(lab.budget_factor) + "\n"};
   entries["secret"] = {secret + "\n", kPrivateFile};
   add_lab(lab, language, entries);
   add_own_program(entries);

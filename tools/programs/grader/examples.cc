@@ -99,6 +99,18 @@ std::string unused_name(const std::string& folder, const std::string& stem, cons
   }
 }
 
+void until_stopped(const Grading& grading, const std::function<void()>& runs) {
+  if (grading.control.stopped()) return;
+  try {
+    const RepeatedRuns repeated;
+    runs();
+  } catch (const Interrupted&) {
+    return;
+  } catch (const RunAborted& error) {
+    if (!grading.control.stopped()) report_warning(error.what());
+  }
+}
+
 }  // namespace
 
 Example Examples::make(const LabTest& test, const Finding& finding) {
@@ -106,29 +118,31 @@ Example Examples::make(const LabTest& test, const Finding& finding) {
   Example out{scenario.seed};
   if (finding.status == TestStatus::not_graded) return out;
   if (finding.only_grader_checks()) describe_lost_points(grading_, test, finding, scenario);
-  try {
-    const RepeatedRuns repeated;
-    if (finding.worth_shrinking) {
-      out.may_shrink_further = true;
-      const bool is_first = shrunk_rules_.insert(finding.rule).second;
-      if (shrink_work_ < (is_first ? kAllShrinkWork : kShrinkWork)) shrink_into(scenario, out);
-    }
-    replay_and_save(test, scenario, finding, out);
-  } catch (const Interrupted&) {
-    return out;
-  } catch (const RunAborted& error) {
-    if (!grading_.control.stopped()) report_warning(error.what());
-  }
+  out.may_shrink_further = finding.worth_shrinking;
+  until_stopped(grading_, [&] { replay(test, scenario, finding, out); });
   return out;
 }
 
-void Examples::shrink_into(Scenario& scenario, Example& example) {
+void Examples::shrink(const LabTest& test, const Finding& finding, Example& example) {
+  if (options_.no_shrink || !finding.worth_shrinking) return;
+  const bool is_first = shrunk_rules_.insert(finding.rule).second;
+  if (shrink_work_ >= (is_first ? kAllShrinkWork : kShrinkWork)) return;
+  until_stopped(grading_, [&] {
+    Scenario scenario = load_scenario(finding.example, test.scenario_file, grading_.registry);
+    Example shorter{scenario.seed};
+    if (!shrink_into(scenario, shorter)) return;
+    replay(test, scenario, finding, shorter);
+    if (!grading_.control.stopped()) example = std::move(shorter);
+  });
+}
+
+bool Examples::shrink_into(Scenario& scenario, Example& example) {
   const uint64_t work_before = grading_.meter.work;
   api::ShrinkOptions options;
   options.time = shrinking::kNoTimeLimit;  // the result must not depend on the machine's speed
   options.control.stop = [&, last = work_before +
                                     std::min(kShrinkWork, kAllShrinkWork - shrink_work_)] {
-    return grading_.meter.work > last;
+    return grading_.meter.work > last || grading_.control.stopped();
   };
   ShrinkOutcome outcome;
   try {
@@ -138,16 +152,17 @@ void Examples::shrink_into(Scenario& scenario, Example& example) {
   }
   example.may_shrink_further = !outcome.in_budget && outcome.shrunk.steps > kShortExample;
   shrink_work_ += grading_.meter.work - work_before;
-  if (!outcome.recurs) return;
+  if (!outcome.recurs) return false;
   scenario = read_scenario(outcome.scenario, scenario.source, grading_.registry);
   example.reason = reason_for_students(outcome.violation);
   example.size = count(outcome.shrunk.faults, "fault") + ", " +
                  count(outcome.shrunk.operations, "operation") + ", " +
                  count(outcome.shrunk.nodes, "node");
+  return true;
 }
 
-void Examples::replay_and_save(const LabTest& test, const Scenario& scenario,
-                               const Finding& finding, Example& example) {
+void Examples::replay(const LabTest& test, const Scenario& scenario, const Finding& finding,
+                      Example& example) {
   const Registry& registry = grading_.registry;
   api::RunOptions options;
   options.control.stop = grading_.control.stop;
@@ -193,18 +208,25 @@ void Examples::replay_and_save(const LabTest& test, const Scenario& scenario,
   if (launcher != nullptr && options_.lists_files) record_program_files(repro, *launcher);
   const std::string name = unused_name(
       options_.folder, std::to_string(test.number) + "-" + safe_file_name(finding.rule), repro);
-  example.repro = save(name + ".json", write_scenario(repro));
-  if (example.repro.empty()) return;
+  const std::string path = std::filesystem::path(options_.folder) / name;
+  example.repro = path + ".json";
+  example.repro_text = write_scenario(repro);
   report::RunPage page = report::describe_run(run, violation, std::move(steps), record);
   word_for_students(grading_, test, finding, page);
   page.command = command_of("replay") + shell_word(context_.shown_path(example.repro)) +
                  (test.runs_program() ? context_.program_words : "");
-  example.page = save(name + ".html", report::run_page_html(page, record, run));
+  example.page_text = report::run_page_html(page, record, run);
+  example.page = path + ".html";
+}
+
+void Examples::save(Example& example) const {
+  if (!write(example.repro, example.repro_text)) example.repro.clear();
+  if (example.repro.empty() || !write(example.page, example.page_text)) example.page.clear();
 }
 
 // The score does not depend on these files, so an error is only a warning.
-std::string Examples::save(const std::string& name, const std::string& text) const {
-  std::string path = (std::filesystem::path(options_.folder) / name).string();
+bool Examples::write(const std::string& path, const std::string& text) const {
+  if (path.empty()) return false;
   try {
     std::error_code ignored;
     std::filesystem::create_directories(options_.folder, ignored);
@@ -213,10 +235,10 @@ std::string Examples::save(const std::string& name, const std::string& text) con
     OutputFile file("--out", path);
     file.write(text);
     file.close();
-    return path;
+    return true;
   } catch (const InputError& error) {
     report_warning(error.what());
-    return "";
+    return false;
   }
 }
 

@@ -19,14 +19,16 @@ struct Example {
   std::string size{};        // "2 faults, 1 operation, 3 nodes", if it was shrunk
   bool lacks_crash = false;  // the test crashes a node, but this run fails without a crash
   std::vector<ExcerptLine> lines{};
-  std::string repro{}, page{};      // paths; empty if they were not saved
-  bool may_shrink_further = false;  // the budget has left the run long
+  std::string repro{}, page{};      // paths; empty if they are not saved
+  bool may_shrink_further = false;  // the run is still long
+  std::string repro_text{}, page_text{};
 };
 
 struct ExampleOptions {
   std::string folder;  // empty: nothing is saved
   // Whether a repro lists the files that the program has read, which hidden runs influence too.
   bool lists_files = false;
+  bool no_shrink = false;
 };
 
 struct FeedbackContext;
@@ -38,12 +40,15 @@ class Examples {
 
   // Requires a finding with an example. The result is incomplete if the time limit is reached.
   Example make(const LabTest& test, const Finding& finding);
+  // Replaces the example with a shorter one. An interrupt or the time limit leaves it as it is.
+  void shrink(const LabTest& test, const Finding& finding, Example& example);
+  void save(Example& example) const;
 
  private:
-  void shrink_into(Scenario& scenario, Example& example);
-  void replay_and_save(const LabTest& test, const Scenario& scenario, const Finding& finding,
-                       Example& example);
-  std::string save(const std::string& name, const std::string& text) const;
+  bool shrink_into(Scenario& scenario, Example& example);
+  void replay(const LabTest& test, const Scenario& scenario, const Finding& finding,
+              Example& example);
+  bool write(const std::string& path, const std::string& text) const;
 
   const Grading& grading_;
   const FeedbackContext& context_;

@@ -101,26 +101,33 @@ api::Control with_time_limit(const GradeOptions& options) {
   return out;
 }
 
-void add_feedback(const Grading& grading, const FeedbackContext& context, ExampleOptions options,
-                  Marks& marks) {
-  options.lists_files = !context.has_course_secret;
-  Examples examples(grading, context, std::move(options));
-  uint64_t explained = 0, failures = 0;
-  for (const GradedTest& graded : marks.tests) {
-    if (graded.finding.status != TestStatus::passed) ++failures;
-  }
+// Every failure gets its trace before any is shrunk, so that an interrupt loses no feedback.
+void add_feedback(const Grading& grading, const FeedbackContext& context,
+                  const GradeOptions& options, Marks& marks) {
+  ExampleOptions how = options.examples;
+  how.lists_files = !context.has_course_secret;
+  Examples examples(grading, context, std::move(how));
+  std::vector<std::pair<GradedTest*, std::optional<Example>>> failures;
   for (GradedTest& graded : marks.tests) {
-    const Finding& finding = graded.finding;
-    if (finding.status == TestStatus::passed) continue;
-    grading.control.report({"tests explained", explained++, failures});
-    std::optional<Example> example;
-    if (!finding.example.empty()) {
-      example = examples.make(*graded.test, finding);
-      graded.repro = example->repro;
-      graded.page = example->page;
+    if (graded.finding.status != TestStatus::passed) failures.emplace_back(&graded, std::nullopt);
+  }
+  uint64_t done = 0;
+  for (auto& [graded, example] : failures) {
+    grading.control.report({"tests explained", done++, failures.size()});
+    if (!graded->finding.example.empty()) example = examples.make(*graded->test, graded->finding);
+  }
+  if (options.on_verdict) options.on_verdict(marks);
+  done = 0;
+  for (auto& [graded, example] : failures) {
+    grading.control.report({"failures shrunk", done++, failures.size()});
+    if (example) {
+      examples.shrink(*graded->test, graded->finding, *example);
+      examples.save(*example);
+      graded->repro = example->repro;
+      graded->page = example->page;
     }
-    graded.feedback =
-        feedback_text(grading, context, *graded.test, finding, example ? &*example : nullptr);
+    graded->feedback = feedback_text(grading, context, *graded->test, graded->finding,
+                                     example ? &*example : nullptr);
   }
 }
 
@@ -182,8 +189,11 @@ Marks grade_prepared(const Registry& registry, const Lab& lab, const GradeOption
                         control};
   run_tests(grading, {options.jobs, prepared.instead_of_run, options.control.stop}, marks.tests);
   FeedbackContext context = feedback_context(options, prepared, program);
+  if (options.reveal && lab.budget_factor > 1) {
+    context.grade_words += " --budget-factor " + std::to_string(lab.budget_factor);
+  }
   context.has_course_secret = !secret.empty();
-  add_feedback(grading, context, options.examples, marks);
+  add_feedback(grading, context, options, marks);
   if (options.examples.folder.empty() || options.for_student) return marks;
   std::string owner = options.submission;
   if (owner.empty()) owner = program ? program->file() : prepared.answers;

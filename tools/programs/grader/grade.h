@@ -15,6 +15,8 @@
 
 namespace ordain::grader {
 
+struct Marks;
+
 struct GradeOptions {
   programs::ProgramCommand program{};  // the lab's files and the secret join its hidden paths
   std::string user{};                  // as for prepare_student_program()
@@ -28,6 +30,7 @@ struct GradeOptions {
   std::optional<Duration> time_limit{};  // of the wall clock
   api::Control control{};
   bool for_student = false;  // the feedback's commands run in the student's own lab folder
+  std::function<void(const Marks&)> on_verdict{};  // gets the scores before any run is shrunk
 };
 
 struct GradedTest {

@@ -302,6 +302,15 @@ bool Lab::runs_program() const {
                      [](const LabTest& test) { return test.runs_program(); });
 }
 
+void multiply_budget(Lab& lab, uint32_t factor) {
+  lab.budget_factor = factor;
+  for (LabTest& test : lab.tests) {
+    if (test.runs_program()) test.hidden_seeds *= factor;
+    if (!test.search) continue;
+    test.search->further_events = (test.search->events + test.search->hidden_events) * (factor - 1);
+  }
+}
+
 Lab read_lab(const std::string& path, const Registry& registry) {
   Lab out;
   std::error_code ignored;

@@ -49,7 +49,8 @@ struct SearchTask {
   uint64_t events = 0;         // for the seeds 1, 2, ...
   uint64_t hidden_events = 0;  // for seeds from the secret
   std::string strategy = "default";
-  FactCounts each_run{};  // minimums; those of LabTest::progress apply to the sum of the runs
+  FactCounts each_run{};        // minimums; those of LabTest::progress apply to the sum of the runs
+  uint64_t further_events = 0;  // for more seeds from the secret; see multiply_budget()
 };
 
 // The limits on scenarios that a student writes.
@@ -95,7 +96,9 @@ struct LabTest {
   std::optional<SearchTask> search{};
 
   bool runs_program() const { return !expose && !catches; }
-  bool has_hidden_runs() const { return hidden_seeds > 0 || (search && search->hidden_events > 0); }
+  bool has_hidden_runs() const {
+    return hidden_seeds > 0 || (search && search->hidden_events + search->further_events > 0);
+  }
   bool uses_secret() const { return has_hidden_runs() || (catches && catches->hidden > 0); }
 };
 
@@ -109,6 +112,7 @@ struct Lab {
   std::map<std::string, RuleText> rules;
   std::vector<LabTest> tests;
   std::vector<std::string> student_files{}, given_files{};  // languages.h adds the defaults
+  uint32_t budget_factor = 1;
 
   // Returns the path of a file that the lab names.
   std::string file(const std::string& relative) const;
@@ -118,5 +122,10 @@ struct Lab {
 // Reads lab.json, or the one in the folder `path`, and its scenarios. Throws InputError with every
 // error. Warns if the lab was made for another engine version.
 Lab read_lab(const std::string& path, const Registry& registry);
+
+// Multiplies the hidden seeds and the searches of a program's tests. The added runs are hidden and
+// follow the usual ones, so they can only lower a mark.
+inline constexpr uint32_t kLargestBudgetFactor = 100;
+void multiply_budget(Lab& lab, uint32_t factor);
 
 }  // namespace ordain::grader

@@ -27,7 +27,9 @@ class TestSearch {
   Finding grade() {
     SeedTally visible, hidden;
     Finding out = spend(task_.events, false, visible);
-    if (out.status == TestStatus::passed) out = spend(task_.hidden_events, true, hidden);
+    for (const uint64_t budget : {task_.hidden_events, task_.further_events}) {
+      if (out.status == TestStatus::passed) out = spend(budget, true, hidden);
+    }
     out.visible = visible;
     out.hidden = hidden;
     if (out.status == TestStatus::passed) out.score = test_.points;
