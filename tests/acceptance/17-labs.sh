@@ -16,3 +16,5 @@ line 'grading the Raft lab takes at most 3 CPU minutes' labs cpu --share "$part"
 line 'no solution is in the program or in an archive' labs no_solutions
 line "Gradescope's scripts run in a plain Debian (needs root)" \
   labs gradescope --lab at-most-once --lab break-it
+line 'a lab in Java is graded alone, for a class and by its package (needs root)' \
+  tests/acceptance/java_lab/check.sh "$ordain"

@@ -99,6 +99,6 @@ class Submission:
         marks = json.loads(self.output("--format", "json", *flags))
         for test in marks["tests"]:
             lines = test["feedback"].splitlines()
-            assert sum(-(-(len(line) + 2) // 80) for line in lines) < 15, test["feedback"]
+            assert sum(-(-(len(line) + 2) // 80) for line in lines) < 30, test["feedback"]
             assert test["status"] != "not_graded", test
         return marks

@@ -57,7 +57,7 @@ const std::map<std::string, std::vector<std::string>>& arrows() {
       {"tools/programs",
        {"tools/report", "tools/programs/runner", "sim/program", "protocols/maelstrom"}},
       {"tools/programs/clusters", {"tools/programs", "protocols/cluster"}},
-      {"tools/programs/grader", {"tools/programs", "tools/library/new"}},
+      {"tools/programs/grader", {"tools/programs/clusters", "tools/library/new"}},
       {"tools/cli",
        {"tools/explorer", "tools/live", "tools/programs/grader", "tools/programs/clusters",
         "protocols"}},

@@ -21,7 +21,7 @@ std::vector<ordain::ProjectFile> ordain::grader::embedded_files() {
 @embedded_entries@  };
 }
 ]])
-ordain_layer(tools_grader tools/programs/grader tools_programs tools_new)
+ordain_layer(tools_grader tools/programs/grader tools_clusters tools_new)
 target_sources(tools_grader PRIVATE ${embedded_source})
 set_source_files_properties(${embedded_source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_link_libraries(ordain_lib PUBLIC tools_grader)

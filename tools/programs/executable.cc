@@ -107,19 +107,20 @@ fs::path find_program(const std::string& bin) {
 }
 
 // A plain word that happens to name a folder, such as "data", stays as it is.
-bool names_a_path(const std::string& argument) {
-  const fs::file_type type = type_of_file(argument);
+bool names_a_path(const std::string& argument, const fs::path& folder) {
+  const fs::file_type type = type_of_file(folder / argument);
   return type == fs::file_type::regular ||
          (type == fs::file_type::directory && argument.find_first_of("./") != std::string::npos);
 }
 
 // Makes each existing entry of Java's class path absolute. An entry may end with a wildcard.
-std::string absolute_class_path(const std::string& list) {
+std::string absolute_class_path(const std::string& list, const fs::path& folder) {
   std::vector<std::string> out;
   std::istringstream entries(list);
   for (std::string entry; std::getline(entries, entry, ':');) {
-    const bool exists = type_of_file(entry) != fs::file_type::not_found || entry.ends_with('*');
-    out.push_back(exists ? absolute_path(entry) : entry);
+    const bool exists =
+        type_of_file(folder / entry) != fs::file_type::not_found || entry.ends_with('*');
+    out.push_back(exists ? absolute_path(folder / entry) : entry);
   }
   return join(out, ":");
 }
@@ -147,13 +148,20 @@ fs::path find_in_path(const std::string& name) {
 std::vector<std::string> absolute_arguments(const ProgramCommand& command) {
   const fs::path path = find_program(command.bin);
   check_contents(command.bin, path);
-  std::vector<std::string> out{absolute_path(without_link_to_script(path))};
-  for (const std::string& argument : command.arguments) {
-    const std::string& option = out.back();
+  std::vector<std::string> out = with_absolute_paths(command.arguments, "");
+  out.insert(out.begin(), absolute_path(without_link_to_script(path)));
+  return out;
+}
+
+std::vector<std::string> with_absolute_paths(const std::vector<std::string>& words,
+                                             const fs::path& folder) {
+  std::vector<std::string> out;
+  for (const std::string& word : words) {
+    const std::string option = out.empty() ? "" : out.back();
     if (option == "-cp" || option == "-classpath" || option == "--class-path") {
-      out.push_back(absolute_class_path(argument));
+      out.push_back(absolute_class_path(word, folder));
     } else {
-      out.push_back(names_a_path(argument) ? absolute_path(argument) : argument);
+      out.push_back(names_a_path(word, folder) ? absolute_path(folder / word) : word);
     }
   }
   return out;

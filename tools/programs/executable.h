@@ -13,6 +13,10 @@ namespace ordain::programs {
 // become absolute. Throws InputError if the program cannot be executed.
 std::vector<std::string> absolute_arguments(const ProgramCommand& command);
 
+// Makes those words absolute that are paths in the folder.
+std::vector<std::string> with_absolute_paths(const std::vector<std::string>& words,
+                                             const std::filesystem::path& folder);
+
 // Returns an empty path if PATH has no such program.
 std::filesystem::path find_in_path(const std::string& name);
 

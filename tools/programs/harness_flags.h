@@ -32,6 +32,13 @@ struct TestFlags {
   Duration ready{};  // not a flag: the result of measure_startup()
 };
 
+// Returns flags that override nothing in a cluster file.
+inline TestFlags flags_of_cluster_file() {
+  TestFlags out;
+  out.time_limit = out.concurrency = out.latency = out.latency_dist = out.nemesis_interval = "";
+  return out;
+}
+
 // Returns the scenario, with `settings` applied as by --set. Throws InputError, which names the
 // flag.
 Scenario load_test_scenario(const Registry& registry, const TestFlags& flags,

@@ -251,12 +251,14 @@ std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command) {
 
 std::shared_ptr<ProgramLauncher> make_cluster_launcher(CommandOfNode command_of_node,
                                                        std::map<std::string, std::string> hashes,
-                                                       ProgramSelection selection) {
+                                                       ProgramSelection selection,
+                                                       const ProgramCommand& confinement) {
   require_runner("--cluster");
   const auto folders = std::make_shared<const NodeFolders>();
   return with_step_cache(std::make_shared<ProcessLauncher>(
-      folders, runner::Command{{}, {}, folders->path()}, std::move(hashes),
-      std::move(command_of_node), std::move(selection)));
+      folders,
+      runner::Command{{}, {}, folders->path(), prepare_isolation(confinement, folders->path())},
+      std::move(hashes), std::move(command_of_node), std::move(selection)));
 }
 
 }  // namespace ordain::programs

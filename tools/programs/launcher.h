@@ -17,7 +17,7 @@ namespace ordain::programs {
 using runner::Account;            // {uid, gid}
 using runner::why_cannot_run_as;  // returns "" if ProgramCommand::user may be this account
 
-// Only the command line supplies this, and never a file.
+// A scenario never supplies this.
 struct ProgramCommand {
   std::string bin;  // a path, or a name to look up in the working directory and then in PATH
   std::vector<std::string> arguments{};
@@ -40,11 +40,12 @@ struct ProgramCommand {
 std::shared_ptr<ProgramLauncher> make_launcher(const ProgramCommand& command);
 
 // Like make_launcher(), with a command for each node and variant. Its `bin` is an absolute path,
-// and it has no user or hidden paths. `hashes` are added to files_read().
+// and the user and hidden paths are those of `confinement`. `hashes` are added to files_read().
 using CommandOfNode = std::function<ProgramCommand(const ProgramStart& how)>;
 std::shared_ptr<ProgramLauncher> make_cluster_launcher(CommandOfNode command_of_node,
                                                        std::map<std::string, std::string> hashes,
-                                                       ProgramSelection selection);
+                                                       ProgramSelection selection,
+                                                       const ProgramCommand& confinement);
 
 using ordain::hash_of_file;
 

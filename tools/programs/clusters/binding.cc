@@ -223,19 +223,21 @@ cluster::Layout layout_of(const std::shared_ptr<const ClusterFile>& file,
     for (const PatternTemplate& pattern : node.role->patterns) {
       server.patterns.push_back(compile_pattern(pattern, *file, node));
     }
-    if (node.role->init.empty()) continue;
+    if (node.role->init.empty() || !out.launcher) continue;
     server.folder = run_init(*file, node, std::string(kInitPrefix) + node.name(), out, rules);
   }
   return out;
 }
 
-cluster::Layout layout_for_all_engines(const std::shared_ptr<const ClusterFile>& on_host) {
-  const auto fixed = std::make_shared<const ClusterFile>(with_fixed_paths(*on_host));
-  const auto command = [=](const ProgramStart& how) {
-    return command_of_node(how.rules.has(quirk::host_paths) ? *on_host : *fixed, how);
+programs::CommandOfNode commands_of(const ClusterFile& file) {
+  return [on_host = file, fixed = with_fixed_paths(file)](const ProgramStart& how) {
+    return command_of_node(how.rules.has(quirk::host_paths) ? on_host : fixed, how);
   };
-  const auto launcher =
-      programs::make_cluster_launcher(command, on_host->hashes, selection_of(*on_host));
+}
+
+cluster::Layout layout_for_all_engines(const std::shared_ptr<const ClusterFile>& on_host,
+                                       const std::shared_ptr<ProgramLauncher>& launcher) {
+  const auto fixed = std::make_shared<const ClusterFile>(with_fixed_paths(*on_host));
   cluster::Layout out = layout_of(fixed, launcher, {});
   const auto older = std::make_shared<std::map<std::string_view, cluster::Layout>>();
   const auto mutex = std::make_shared<std::mutex>();
@@ -259,7 +261,49 @@ programs::BoundCluster bind_cluster(const std::string& path,
   if (!file->cache_leases.empty()) prune_cache();
   check_programs(*file);
   identify_software(*file);
-  return {cluster::protocol(layout_for_all_engines(file)), file->defaults};
+  const auto launcher =
+      programs::make_cluster_launcher(commands_of(*file), file->hashes, selection_of(*file), {});
+  return {cluster::protocol(layout_for_all_engines(file, launcher)), file->defaults};
+}
+
+programs::BoundCluster describe_lab_cluster(const std::string& path) {
+  const auto file = std::make_shared<const ClusterFile>(read_cluster_file(path, {}));
+  if (!file->build_command.empty()) {
+    throw mistake_in(file->build_command.front(), *file,
+                     {"", "a lab's cluster file has no build", "", R"(use "build" in lab.json)"});
+  }
+  if (!file->package_entries.empty()) {
+    throw mistake_in(
+        file->package_entries.front(), *file,
+        {"", "a lab's cluster file has no packages", "", R"(use "packages" in lab.json)"});
+  }
+  check_placeholders(*file);
+  return {cluster::protocol(layout_of(file, nullptr, {})), file->defaults};
+}
+
+Protocol bind_lab_cluster(const std::string& path, const LabBinding& how) {
+  const auto file = std::make_shared<ClusterFile>(read_cluster_file(path, {}));
+  ClusterFile others = *file;
+  file->folder = how.servers_folder;
+  others.folder = how.others_folder;
+  // The user's PATH may lead to other programs than root's.
+  const std::optional<programs::Account> user = how.confinement.user;
+  for (const NodeCommand& each : all_commands(*file)) {
+    const bool is_server = each.step.id.empty() && each.node.role != &file->clients;
+    runner::run_as(user,
+                   [&] { absolute_command(*each.command, is_server ? *file : others, each.node); });
+  }
+  const auto command = [file, user, of_servers = commands_of(*file),
+                        of_others = commands_of(others)](const ProgramStart& start) {
+    const std::optional<Node> node = find_node(*file, start.node);
+    const bool is_server =
+        node ? node->role != &file->clients : start.node.starts_with(kInitPrefix);
+    programs::ProgramCommand out;
+    runner::run_as(user, [&] { out = (is_server ? of_servers : of_others)(start); });
+    return out;
+  };
+  const auto launcher = programs::make_cluster_launcher(command, file->hashes, {}, how.confinement);
+  return cluster::protocol(layout_for_all_engines(file, how.wrap(launcher)));
 }
 
 void check_cluster(const std::string& path, const std::vector<std::string>& variables) {

@@ -1,9 +1,12 @@
 // Binds the cluster file that the command line names to the protocol that runs it.
 #pragma once
 
+#include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
+#include "tools/programs/launcher.h"
 #include "tools/programs/prepared_cluster.h"
 
 namespace ordain::clusters {
@@ -12,6 +15,17 @@ namespace ordain::clusters {
 // InputError.
 programs::BoundCluster bind_cluster(const std::string& path,
                                     const std::vector<std::string>& variables);
+
+// Returns a protocol whose scenarios can be read but not run. A lab's cluster file may neither
+// build nor fetch anything, since that would happen as the grader's own user. Throws InputError.
+programs::BoundCluster describe_lab_cluster(const std::string& path);
+
+struct LabBinding {
+  std::string servers_folder{}, others_folder{};  // these replace the file's own folder
+  programs::ProgramCommand confinement{};         // the user and the hidden paths of all commands
+  std::function<std::shared_ptr<ProgramLauncher>(std::shared_ptr<ProgramLauncher>)> wrap{};
+};
+Protocol bind_lab_cluster(const std::string& path, const LabBinding& how);  // throws InputError
 
 // Checks the file and its programs, but runs nothing, so it skips the programs that the build step
 // makes. A missing program that one of the file's packages may provide is a warning.

@@ -1,4 +1,4 @@
-// A cluster file, read and checked (tools/docs/cluster-files.md). Only the command line names one.
+// A cluster file, read and checked (tools/docs/cluster-files.md). A scenario never names one.
 #pragma once
 
 #include <cstdint>

@@ -11,11 +11,7 @@ namespace ordain::api {
 PreparedTest prepare_cluster_test(const ClusterTest& cluster, const TestSetup& setup) {
   const PathClaimScope claims;
   programs::BoundCluster bound = clusters::bind_cluster(cluster.file, cluster.variables);
-  programs::TestFlags flags;
-  for (std::string* from_file : {&flags.time_limit, &flags.concurrency, &flags.latency,
-                                 &flags.latency_dist, &flags.nemesis_interval}) {
-    from_file->clear();
-  }
+  const programs::TestFlags flags = programs::flags_of_cluster_file();
   return programs::prepare_test(std::move(bound.protocol), {flags, {}, bound.defaults}, setup);
 }
 

@@ -1,13 +1,16 @@
 #include "tools/programs/grader/autograder.h"
 
 #include <filesystem>
+#include <set>
 
 #include "sim/platform/libraries.h"
 #include "sim/platform/platform.h"
 #include "tools/files/file_kinds.h"
 #include "tools/files/output_file.h"
 #include "tools/files/read_file.h"
+#include "tools/files/warnings.h"
 #include "tools/programs/grader/bundled_labs.h"
+#include "tools/programs/grader/cluster_tests.h"
 #include "tools/programs/grader/languages.h"
 #include "tools/programs/grader/secret.h"
 #include "tools/programs/grader/zip.h"
@@ -22,13 +25,31 @@ constexpr uint32_t kPrivateFile = 0600, kExecutableFile = 0755;
 
 std::string packaged_language(const Lab& lab, const AutograderOptions& options) {
   if (!lab.runs_program()) return "none";
+  if (lab.own_language) {
+    const std::string& own = lab.own_language->name;
+    if (options.language.empty() || options.language == own) return own;
+    throw InputError("--lang", Problem{"", "the lab has its own commands", "", "leave it out"});
+  }
   const std::string& language = options.language.empty() ? lab.language : options.language;
   if (language.empty()) return "any";
   if (language == "any" || find_language(language) != nullptr) return language;
   throw InputError(options.language.empty() ? lab.path : "--lang",
                    Problem{"", "the autograder cannot build the language " + to_json(language),
                            "one of: " + join(language_names(), ", ") + ", any",
-                           "use --lang python, and edit the two scripts"});
+                           R"(add "student_files", "build", "run" and "packages" to the lab)"});
+}
+
+std::string packages_for_apt(const Lab& lab, const std::string& name) {
+  std::set<std::string> out(lab.packages.begin(), lab.packages.end());
+  for (const Language& each : languages()) {
+    const bool is_needed =
+        each.name == name || name == "any" || each.name == "python";  // for archives
+    if (is_needed) out.insert(each.packages.begin(), each.packages.end());
+  }
+  if (lab.own_language && lab.own_language->packages.empty() && lab.packages.empty()) {
+    report_warning(R"(the lab has no "packages", so Gradescope's image must have its programs)");
+  }
+  return join(std::vector(out.begin(), out.end()), " ");
 }
 
 // The libraries and their loader make the program independent of the autograder's distribution.
@@ -55,7 +76,11 @@ void add_lab(Lab lab, const std::string& language, ZipEntries& entries) {
     tree.set("language", Value::string(lab.language = language));
   if (lab.runs_program()) tree.set("student_files", Value::strings(student_files(lab)));
   std::vector<std::string> paths = lab.given_files;
-  for (const LabTest& test : lab.tests) paths.push_back(test.scenario_file);
+  for (const LabTest& test : lab.tests) {
+    paths.push_back(test.scenario_file);
+    if (test.cluster.empty()) continue;
+    for (const auto& [path, text] : cluster_files(lab, test)) paths.push_back(path);
+  }
   for (const LabFiles& files : lab_files(lab)) {
     for (const auto& [path, text] : files.given) paths.push_back(path);
   }
@@ -83,7 +108,8 @@ void write_autograder(const Lab& lab, const AutograderOptions& options) {
   }
   const int64_t limit = std::max<int64_t>(options.time_limit.ns / seconds(1).ns, 1);
   const std::string language = packaged_language(lab, options);
-  entries["settings"] = {"language=" + language + "\ntime_limit=" + std::to_string(limit) +
+  entries["settings"] = {"packages=" + packages_for_apt(lab, language) +
+                         "\ntime_limit=" + std::to_string(limit) +
                          "\nbudget_factor=" + std::to_string(lab.budget_factor) + "\n"};
   entries["secret"] = {secret + "\n", kPrivateFile};
   add_lab(lab, language, entries);

@@ -27,7 +27,7 @@ namespace {
 constexpr uint64_t kShrinkWork = 100'000;  // for one run (meter.h)
 constexpr uint64_t kAllShrinkWork = 160'000;
 constexpr uint64_t kShortExample = 30;  // steps
-constexpr size_t kExcerptLines = 10;
+constexpr size_t kExcerptLines = 16;
 
 bool has_crash_rule(const Scenario& scenario) {
   const Value* faults = scenario.tree.find("faults");
@@ -114,7 +114,8 @@ void until_stopped(const Grading& grading, const std::function<void()>& runs) {
 }  // namespace
 
 Example Examples::make(const LabTest& test, const Finding& finding) {
-  Scenario scenario = load_scenario(finding.example, test.scenario_file, grading_.registry);
+  Scenario scenario =
+      load_scenario(finding.example, test.scenario_file, grading_.registry_of(test));
   Example out{scenario.seed};
   if (finding.status == TestStatus::not_graded) return out;
   if (finding.only_grader_checks()) describe_lost_points(grading_, test, finding, scenario);
@@ -128,15 +129,16 @@ void Examples::shrink(const LabTest& test, const Finding& finding, Example& exam
   const bool is_first = shrunk_rules_.insert(finding.rule).second;
   if (shrink_work_ >= (is_first ? kAllShrinkWork : kShrinkWork)) return;
   until_stopped(grading_, [&] {
-    Scenario scenario = load_scenario(finding.example, test.scenario_file, grading_.registry);
+    Scenario scenario =
+        load_scenario(finding.example, test.scenario_file, grading_.registry_of(test));
     Example shorter{scenario.seed};
-    if (!shrink_into(scenario, shorter)) return;
+    if (!shrink_into(test, scenario, shorter)) return;
     replay(test, scenario, finding, shorter);
     if (!grading_.control.stopped()) example = std::move(shorter);
   });
 }
 
-bool Examples::shrink_into(Scenario& scenario, Example& example) {
+bool Examples::shrink_into(const LabTest& test, Scenario& scenario, Example& example) {
   const uint64_t work_before = grading_.meter.work;
   api::ShrinkOptions options;
   options.time = shrinking::kNoTimeLimit;  // the result must not depend on the machine's speed
@@ -146,14 +148,14 @@ bool Examples::shrink_into(Scenario& scenario, Example& example) {
   };
   ShrinkOutcome outcome;
   try {
-    outcome = api::shrink(grading_.registry, scenario, options);
+    outcome = api::shrink(grading_.registry_of(test), scenario, options);
   } catch (const NondeterminismError& error) {
     report_warning(error.what());
   }
   example.may_shrink_further = !outcome.in_budget && outcome.shrunk.steps > kShortExample;
   shrink_work_ += grading_.meter.work - work_before;
   if (!outcome.recurs) return false;
-  scenario = read_scenario(outcome.scenario, scenario.source, grading_.registry);
+  scenario = read_scenario(outcome.scenario, scenario.source, grading_.registry_of(test));
   example.reason = reason_for_students(outcome.violation);
   example.size = count(outcome.shrunk.faults, "fault") + ", " +
                  count(outcome.shrunk.operations, "operation") + ", " +
@@ -163,7 +165,7 @@ bool Examples::shrink_into(Scenario& scenario, Example& example) {
 
 void Examples::replay(const LabTest& test, const Scenario& scenario, const Finding& finding,
                       Example& example) {
-  const Registry& registry = grading_.registry;
+  const Registry& registry = grading_.registry_of(test);
   api::RunOptions options;
   options.control.stop = grading_.control.stop;
   std::optional<uint64_t> first_crash;
@@ -214,7 +216,7 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   report::RunPage page = report::describe_run(run, violation, std::move(steps), record);
   word_for_students(grading_, test, finding, page);
   page.command = command_of("replay") + shell_word(context_.shown_path(example.repro)) +
-                 (test.runs_program() ? context_.program_words : "");
+                 context_.replay_words(test);
   example.page_text = report::run_page_html(page, record, run);
   example.page = path + ".html";
 }

@@ -45,7 +45,7 @@ class Examples {
   void save(Example& example) const;
 
  private:
-  bool shrink_into(Scenario& scenario, Example& example);
+  bool shrink_into(const LabTest& test, Scenario& scenario, Example& example);
   void replay(const LabTest& test, const Scenario& scenario, const Finding& finding,
               Example& example);
   bool write(const std::string& path, const std::string& text) const;

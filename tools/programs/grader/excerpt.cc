@@ -19,7 +19,7 @@ const NumberedStep* key_crash(const NumberedSteps& steps) {
   return own != nullptr ? own : latest;
 }
 
-// Feedback may have only three lines. After the last step come the key crash and two witnesses;
+// Feedback may have few lines. After the last step come the key crash and two witnesses;
 // further witnesses must not displace the faults and late messages.
 std::vector<size_t> feedback_order(const NumberedSteps& steps) {
   constexpr int kFirstWitnesses = 2;
@@ -67,36 +67,31 @@ std::vector<std::string> report_lines(const NumberedStep& step,
 
 }  // namespace
 
-// A step is reduced to its facts, unless its trigger is late, a fault, or the last one. If the last
-// step's node has crashed before, that crash and a witness take precedence over the last trigger.
+// A step is reduced to its facts, unless its trigger is late, a fault, or the last one.
 std::vector<ExcerptLine> excerpt_of(const NumberedSteps& steps,
                                     const std::vector<std::string>& key_facts, size_t most) {
-  constexpr ptrdiff_t kKeyLines = 3;
-  const NumberedStep* crash = key_crash(steps);
-  bool defers_trigger = false;
+  constexpr size_t kKeySteps = 4;
   std::vector<ExcerptLine> out;
+  size_t rank = 0;
   for (const size_t i : feedback_order(steps)) {
     const NumberedStep& step = steps.steps[i];
     std::vector<std::string> lines = report_lines(step, key_facts);
-    const bool is_last = i + 1 == steps.steps.size();
+    const size_t key_lines = ++rank <= kKeySteps ? std::max<size_t>(lines.size(), 1) : 0;
     const bool is_late =
         std::any_of(step.key_reports.begin(), step.key_reports.end(),
                     [](const StepReport& report) { return report.kind == "late"; });
-    if (is_last)
-      defers_trigger = !lines.empty() && !is_late && crash != nullptr && crash != &step &&
-                       crash->node == step.node;
     const bool restarts = step.kind == EventKind::start && step.numbered;
-    if (lines.empty() || is_late || restarts || is_last) {
+    if (lines.empty() || is_late || restarts || i + 1 == steps.steps.size()) {
       lines.insert(lines.begin(), (is_late ? "(late) " : "") + trigger_text(steps, i));
     }
-    for (size_t line = 0; line < lines.size() && out.size() < most; ++line) {
-      out.push_back({step.event + line, format_seconds(step.time.ns, 8) + "  " + lines[line]});
+    for (size_t line = 0; line < lines.size(); ++line) {
+      out.push_back({step.event + line, format_seconds(step.time.ns, 8) + "  " + lines[line],
+                     line + key_lines >= lines.size()});
     }
   }
-  if (defers_trigger && !out.empty()) {
-    std::rotate(out.begin(), out.begin() + 1,
-                out.begin() + std::min(std::ssize(out), kKeyLines + 1));
-  }
+  std::stable_partition(out.begin(), out.end(),
+                        [](const ExcerptLine& line) { return line.is_key; });
+  out.resize(std::min(out.size(), most));
   return out;
 }
 

@@ -11,7 +11,8 @@ namespace ordain::grader {
 
 struct ExcerptLine {
   uint64_t event = 0;
-  std::string text;  // "  1.204s  n1 crashes"
+  std::string text;     // "  1.204s  n1 crashes"
+  bool is_key = false;  // the violation, a fact that it contradicts, or the crash between them
 };
 
 // Returns at most `most` lines, the most relevant first. `key_facts` has the names of the facts

@@ -14,9 +14,10 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-constexpr size_t kFeedbackLines = 14, kFeedbackWidth = 78, kLabelWidth = 8;
+constexpr size_t kFeedbackLines = 22, kFeedbackWidth = 78, kLabelWidth = 8;
 constexpr size_t kTextWidth = kFeedbackWidth - kLabelWidth;
-constexpr size_t kLeastTraceLines = 3;
+constexpr size_t kLeastReasonLines = 3;
+constexpr size_t kLeastTraceLines = 6;
 
 // Returns the bytes in the first `columns` characters.
 size_t bytes_of_columns(std::string_view text, size_t columns) {
@@ -119,57 +120,43 @@ std::string concealed_reason(const Grading& grading, const FeedbackContext& cont
 // progress and limits, and a changed program may take another course in the shrunk run.
 Lines command_lines(const Grading& grading, const FeedbackContext& context, const LabTest& test,
                     const Finding& finding, const Example& example) {
-  const std::string program = test.runs_program() ? context.program_words : "";
   // A teacher's copy of the lab may have more tests than a student's, and so other numbers.
   const std::string which =
       context.for_student ? "lab.json --test " + shell_quoted(test.name)
                           : shell_word(grading.lab.path) + " --test " + std::to_string(test.number);
   Lines out;
-  append_labelled(out, "replay", {command_of("grade") + which + context.grade_words + program});
+  append_labelled(out, "regrade", {command_of("grade") + which + context.grade_words});
   if (finding.status == TestStatus::failed && example.lines.empty() && grading.control.stopped()) {
     append_labelled(out, "note",
                     {"no trace or page: grading reached --time-limit or was interrupted"});
   }
   if (example.repro.empty()) return out;
+  const std::string repro = shell_word(context.shown_path(example.repro));
+  if (test.runs_program() && !context.build_command.empty()) {
+    append_labelled(out, "build", {context.build_command});
+  }
+  const bool shows_fix = test.runs_program() && !finding.only_grader_checks();
+  append_labelled(out, "replay",
+                  {command_of("replay") + repro + (shows_fix ? " --expect-pass" : "") +
+                   context.replay_words(test)});
   if (finding.only_grader_checks()) {
-    append_labelled(out, "note",
-                    {"only `grade` checks this rule; the run is in " +
-                     shell_word(context.shown_path(example.repro))});
+    append_labelled(out, "note", {"only `grade` checks this rule; a replay just shows the run"});
+  } else if (test.runs_program() && example.may_shrink_further) {
+    append_labelled(out, "shorten", {command_of("shrink") + repro + context.replay_words(test)});
   }
   if (example.page.empty()) return out;
   append_labelled(out, "page", {shell_word(context.shown_path(example.page))});
   return out;
 }
 
-// Returns those lines about the saved run that leave enough of the room to the trace.
-Lines repro_lines(const FeedbackContext& context, const LabTest& test, const Finding& finding,
-                  const Example& example, size_t room) {
-  constexpr size_t kUsefulTraceLines = 6;
-  Lines out;
-  if (example.repro.empty() || finding.only_grader_checks()) return out;
-  const auto add = [&](const char* label, const std::string& text, size_t for_trace) {
-    append_labelled(out, label, {text});
-    if (screen_lines(out) + std::min(for_trace, example.lines.size() + 1) > room) out.pop_back();
-  };
-  const std::string repro = shell_word(context.shown_path(example.repro));
-  const std::string& program = context.program_words;
-  if (test.runs_program() && !program.empty()) {
-    if (example.may_shrink_further)
-      add("shorten", command_of("shrink") + repro + program, kLeastTraceLines);
-    add("debug", command_of("replay") + repro + " --expect-pass" + program, kUsefulTraceLines);
-  }
-  if (out.empty() && example.page.empty()) add("repro", repro, kLeastTraceLines);
-  return out;
-}
-
 void append_trace(Lines& out, const Example& example, size_t room) {
-  if (example.lines.empty() || room < 2) return;
+  if (example.lines.empty()) return;
   std::string source = "seed " + std::to_string(example.seed);
   const char* shrunk = example.may_shrink_further ? ", partly shrunk to " : ", shrunk to ";
   source += example.size.empty() ? ", key events:" : shrunk + example.size + ":";
   append_labelled(out, "trace", {clipped(source, kTextWidth)});
   std::vector<ExcerptLine> lines = example.lines;
-  lines.resize(std::min(lines.size(), room - 1));
+  while (lines.size() >= room && !lines.back().is_key) lines.pop_back();
   std::sort(lines.begin(), lines.end(), [](auto& a, auto& b) { return a.event < b.event; });
   for (const ExcerptLine& line : lines) {
     out.push_back(clipped(single_line(line.text), kFeedbackWidth));
@@ -189,13 +176,19 @@ std::string FeedbackContext::shown_path(const std::string& saved) const {
   return for_student ? (kFeedbackFolder / std::filesystem::path(saved).filename()).string() : saved;
 }
 
+std::string FeedbackContext::replay_words(const LabTest& test) const {
+  if (!test.cluster.empty()) return " --cluster " + shell_word(replay_folder + test.cluster);
+  return test.runs_program() ? program_words : "";
+}
+
 RuleText text_of_rule(const Grading& grading, const LabTest& test, const std::string& rule) {
   RuleText out, fallback;
   if (grading.lab.rules.contains(rule)) out = grading.lab.rules.at(rule);
   if (grader_rules().contains(rule)) fallback = grader_rules().at(rule);
-  const Protocol& protocol = *grading.registry.find(test.scenario.protocol);
-  for (const PropertyEntry& property : all_properties(protocol, test.scenario.group().plan)) {
-    if (property.name == rule) fallback.title = property.about;
+  if (const Protocol* protocol = grading.registry_of(test).find(test.scenario.protocol)) {
+    for (const PropertyEntry& property : all_properties(*protocol, test.scenario.group().plan)) {
+      if (property.name == rule) fallback.title = property.about;
+    }
   }
   if (out.title.empty()) out.title = fallback.title;
   if (out.hint.empty()) out.hint = fallback.hint;
@@ -232,15 +225,11 @@ std::string feedback_text(const Grading& grading, const FeedbackContext& context
     return kFeedbackLines - std::min(kFeedbackLines, out.size() + seeds.size() + screen_lines(end));
   };
   const size_t for_trace = example == nullptr || example->lines.empty() ? 0 : kLeastTraceLines;
-  const size_t for_reason = std::max(room(), for_trace + 1) - for_trace;
+  const size_t for_reason = std::max(room(), for_trace + kLeastReasonLines) - for_trace;
   append_labelled(out, "what",
                   reason_lines(without_folder(reason, context.program_folder),
                                for_trace == 0 ? for_reason : std::min<size_t>(for_reason, 5)));
-  if (example != nullptr) {
-    for (std::string& line : repro_lines(context, test, finding, *example, room()))
-      end.push_back(std::move(line));
-  }
-  const size_t left = room();
+  const size_t left = std::max(room(), kLeastTraceLines);
   out.insert(out.end(), seeds.begin(), seeds.end());
   if (example != nullptr) {
     Example shown = *example;

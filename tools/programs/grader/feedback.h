@@ -1,5 +1,5 @@
-// Puts a lost or ungraded test into words. With a heading and an indent of two, the text has at
-// most 15 lines of 80 columns. A command stays on one line, and counts for the lines that it fills.
+// Puts a lost or ungraded test into words. With a heading and an indent of two, the text fits on a
+// screen of 24 lines and 80 columns, unless its commands and key events need more.
 #pragma once
 
 #include <string>
@@ -10,12 +10,15 @@
 namespace ordain::grader {
 
 struct FeedbackContext {
-  std::string program_words;   // " --bin node.py", or ""
+  std::string program_words;   // for `replay`: " --bin node.py", or ""
   std::string program_folder;  // absolute, with its slash; it is removed from stack traces
   bool has_course_secret = false;
-  std::string grade_words{};  // the further options that repeat this grading
-  bool for_student = false;   // as in GradeOptions
+  std::string grade_words{};    // the further options that repeat this grading
+  bool for_student = false;     // as in GradeOptions
+  std::string replay_folder{};  // with its slash: the cluster files and the program are there
+  std::string build_command{};  // that must precede a replay
 
+  std::string replay_words(const LabTest& test) const;
   std::string shown_path(const std::string& saved) const;
 };
 

@@ -56,10 +56,14 @@ struct Grading {
   const Registry& registry;  // with the student's program, if there is one
   SecretChoices secret;
   ProgramMeter& meter;
-  std::string submission;  // the folder with the answers
-  bool reveal = false;     // for teachers: nothing is hidden
-  api::Control control{};  // stops at the time limit
+  std::string submission;                                     // the folder with the answers
+  bool reveal = false;                                        // for teachers: nothing is hidden
+  api::Control control{};                                     // stops at the time limit
+  const std::map<std::string, Registry>* clusters = nullptr;  // by cluster file
 
+  const Registry& registry_of(const LabTest& test) const {
+    return test.cluster.empty() || clusters == nullptr ? registry : clusters->at(test.cluster);
+  }
   bool shows(const LabTest& test) const { return reveal || test.visibility == Visibility::visible; }
 };
 

@@ -7,10 +7,13 @@
 #include <filesystem>
 
 #include "protocols/maelstrom/registration.h"
+#include "sim/core/node_error.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
 #include "tools/files/typed_command.h"
 #include "tools/files/warnings.h"
+#include "tools/programs/executable.h"
+#include "tools/programs/grader/cluster_tests.h"
 #include "tools/programs/grader/feedback.h"
 #include "tools/programs/grader/grading_order.h"
 #include "tools/programs/grader/saved_feedback.h"
@@ -51,6 +54,17 @@ std::vector<GradedTest> selected_tests(const Lab& lab, const GradeOptions& optio
   return out;
 }
 
+std::vector<std::string> paths_to_hide(const Lab& lab, const GradeOptions& options) {
+  std::error_code ignored;
+  std::vector<std::string> hidden = options.program.hidden_paths;
+  for (const LabTest& test : lab.tests) hidden.push_back(lab.file(test.scenario_file));
+  if (!options.examples.folder.empty()) hidden.push_back(options.examples.folder);
+  for (const std::string& path : {lab.path, options.secret_file, std::string("/dev/stdout")}) {
+    if (std::filesystem::is_regular_file(path, ignored)) hidden.push_back(resolved_path(path));
+  }
+  return hidden;
+}
+
 StudentProgram start_program(const Lab& lab, const GradeOptions& options) {
   if (options.program.bin.empty()) {
     const Language* language = find_language(lab.language);
@@ -67,25 +81,20 @@ StudentProgram start_program(const Lab& lab, const GradeOptions& options) {
       !std::filesystem::exists(command.bin, ignored)) {  // PATH would lead to Node.js
     throw InputError("--bin node", Problem{"", "there is no such file", "", "build it first"});
   }
-  std::vector<std::string>& hidden = command.hidden_paths;
-  for (const LabTest& test : lab.tests) hidden.push_back(lab.file(test.scenario_file));
-  if (!options.examples.folder.empty()) hidden.push_back(options.examples.folder);
-  for (const std::string& path : {lab.path, options.secret_file, std::string("/dev/stdout")}) {
-    if (std::filesystem::is_regular_file(path, ignored)) hidden.push_back(resolved_path(path));
-  }
+  command.hidden_paths = paths_to_hide(lab, options);
   return prepare_student_program(std::move(command), options.user);
 }
 
-std::string isolation_warning(const StudentProgram& program, const std::string& secret_file) {
-  if (!program.why_not_isolated.empty()) {
+std::string isolation_warning(const StudentAccount& user, const std::string& secret_file) {
+  if (!user.why_not_isolated.empty()) {
     return "the program runs as your own user, so a hostile one might read the secret or the "
            "hidden tests (" +
-           program.why_not_isolated + ")";
+           user.why_not_isolated + ")";
   }
   bool is_readable = false;
   if (!secret_file.empty() && !is_stream(secret_file)) {
     const std::string path = resolved_path(secret_file);
-    runner::run_as(program.command.user, [&] { is_readable = access(path.c_str(), R_OK) == 0; });
+    runner::run_as(user.account, [&] { is_readable = access(path.c_str(), R_OK) == 0; });
   }
   return is_readable ? "the program's user has permission to read the secret file; run chmod 600"
                      : "";
@@ -134,38 +143,108 @@ void add_feedback(const Grading& grading, const FeedbackContext& context,
 struct Prepared {
   std::string answers;  // their folder
   std::optional<Finding> instead_of_run{};
-  const Language* built = nullptr;  // if the grader has built the program, in a temporary folder
+  const Submission* built = nullptr;  // if the grader has built it, in the folder `answers`
 };
 
-FeedbackContext feedback_context(const GradeOptions& options, const Prepared& prepared,
+// A lab with its own commands needs no --bin: its folder is the default submission.
+bool builds_by_default(const Lab& lab) { return lab.own_language || lab.has_clusters(); }
+
+// Returns the folder, with its slash, from which a replay can run a program that the grader has
+// built.
+std::string replay_folder(const Lab& lab, const GradeOptions& options) {
+  if (options.for_student || options.examples.folder.empty()) return "";
+  std::error_code ignored;
+  if (std::filesystem::equivalent(options.submission, lab.file("."), ignored)) return lab.file("");
+  return program_copy(options.examples.folder, lab.name, resolved_path(options.submission)) + "/";
+}
+
+FeedbackContext feedback_context(const Lab& lab, const GradeOptions& options,
+                                 const Prepared& prepared,
                                  const std::optional<StudentProgram>& program) {
   FeedbackContext out;
   out.for_student = options.for_student;
-  if (program) out.program_folder = program->folder();
-  if (const Language* built = prepared.built; built != nullptr && options.for_student) {
-    out.program_words =
-        " --bin " + (built->is_compiled() ? "" : built->build.front() + " ") + built->program();
-  } else if (built == nullptr && program) {
+  if (program) {
+    out.program_folder = program->folder();
     out.program_words = program->words();
   }
-  if (options.for_student) return out;
+  if (prepared.built != nullptr) {
+    const Language& language = *prepared.built->language;
+    out.program_folder = prepared.answers + "/";
+    const std::string& folder = out.replay_folder = replay_folder(lab, options);
+    if (program) out.program_words = program->words_in(prepared.answers, folder, language.run);
+    out.build_command = folder.empty() || folder == "./" || !language.is_compiled()
+                            ? language.typed_build
+                            : "(cd " + shell_word(folder) + " && " + language.typed_build + ")";
+  }
+  const bool needs_bin =
+      prepared.built == nullptr || (options.for_student && !builds_by_default(lab));
+  const std::string bin = needs_bin ? out.program_words : "";
+  if (options.for_student) {
+    out.grade_words = bin;
+    return out;
+  }
   if (!options.submission.empty())
     out.grade_words = " --submission " + shell_word(options.submission);
   if (options.reveal) out.grade_words += " --reveal";
   if (options.reveal && !options.secret_file.empty()) {
     out.grade_words += " --secret-file " + shell_word(options.secret_file);
   }
+  if (options.reveal && lab.budget_factor > 1) {
+    out.grade_words += " --budget-factor " + std::to_string(lab.budget_factor);
+  }
+  if (options.examples.no_shrink) out.grade_words += " --no-shrink";
+  out.grade_words += bin;
   return out;
 }
 
+// Returns null, and leaves the tests without a score, if a cluster cannot start.
+std::unique_ptr<LabClusters> bind_clusters(const Lab& lab, const GradeOptions& options,
+                                           const std::shared_ptr<ProgramMeter>& meter,
+                                           Prepared& prepared) {
+  if (prepared.built == nullptr) {
+    throw InputError("--bin", Problem{"", "this lab's cluster files name the program", "",
+                                      "leave it out, or use --submission"});
+  }
+  auto out = std::make_unique<LabClusters>(lab, options.user, prepared.answers,
+                                           paths_to_hide(lab, options));
+  try {
+    for (const GradedTest& graded : selected_tests(lab, options)) {
+      if (!graded.test->cluster.empty()) out->bind(*graded.test, meter);
+    }
+    return out;
+  } catch (const InputError& error) {
+    prepared.instead_of_run =
+        ungraded("the cluster cannot start: " + error.problems().front().message);
+  } catch (const RunAborted& error) {
+    prepared.instead_of_run = ungraded(error.what());
+  }
+  return nullptr;
+}
+
+// The workspace is temporary, so the feedback's commands need a copy of the program.
+void save_for_replay(const Lab& lab, const std::string& folder, const Submission& submission,
+                     const Marks& marks) {
+  if (folder == lab.file("")) return;
+  Files files;
+  bool is_needed = false;
+  for (const GradedTest& graded : marks.tests) {
+    if (graded.repro.empty()) continue;
+    is_needed = true;
+    if (!graded.test->cluster.empty()) files.merge(cluster_files(lab, *graded.test));
+  }
+  if (is_needed) files.insert(submission.files.begin(), submission.files.end());
+  replace_program_copy(std::filesystem::path(folder).parent_path(), files);
+}
+
 Marks grade_prepared(const Registry& registry, const Lab& lab, const GradeOptions& options,
-                     const Prepared& prepared) {
+                     Prepared prepared) {
   const api::Control control = with_time_limit(options);
   const std::string secret = read_course_secret(options.secret_file);
   Marks marks = blank_marks(lab, options);
-  bool runs_program = false, has_hidden = !secret.empty();
+  bool runs_program = false, runs_cluster = false, has_hidden = !secret.empty();
   for (const GradedTest& graded : marks.tests) {
-    runs_program |= graded.test->runs_program();
+    runs_program |= graded.test->runs_program() && graded.test->cluster.empty();
+    runs_cluster |= !graded.test->cluster.empty();
     has_hidden |= graded.test->visibility != Visibility::visible;
   }
   const auto meter = std::make_shared<ProgramMeter>();
@@ -175,26 +254,34 @@ Marks grade_prepared(const Registry& registry, const Lab& lab, const GradeOption
   if (runs_program && !prepared.instead_of_run) {
     program = start_program(lab, options);
     with_program.emplace(registry).replace(maelstrom::protocol(metered(program->launcher, meter)));
-    if (has_hidden) marks.isolation_warning = isolation_warning(*program, options.secret_file);
-    if (!marks.isolation_warning.empty()) report_warning(marks.isolation_warning);
   } else if (!lab.runs_program() && !options.program.bin.empty()) {
     report_warning("--bin is ignored: this lab grades scenario files");
   }
+  std::unique_ptr<LabClusters> bound;
+  if (runs_cluster && !prepared.instead_of_run)
+    bound = bind_clusters(lab, options, meter, prepared);
+  if (has_hidden && (program || bound)) {
+    marks.isolation_warning =
+        isolation_warning(program ? StudentAccount{program->command.user, program->why_not_isolated}
+                                  : bound->account(),
+                          options.secret_file);
+  }
+  if (!marks.isolation_warning.empty()) report_warning(marks.isolation_warning);
   const Grading grading{lab,
                         with_program ? *with_program : registry,
                         SecretChoices(secret, lab),
                         *meter,
                         prepared.answers,
                         options.reveal,
-                        control};
+                        control,
+                        bound ? &bound->registries() : nullptr};
   run_tests(grading, {options.jobs, prepared.instead_of_run, options.control.stop}, marks.tests);
-  FeedbackContext context = feedback_context(options, prepared, program);
-  if (options.reveal && lab.budget_factor > 1) {
-    context.grade_words += " --budget-factor " + std::to_string(lab.budget_factor);
-  }
+  FeedbackContext context = feedback_context(lab, options, prepared, program);
   context.has_course_secret = !secret.empty();
   add_feedback(grading, context, options, marks);
   if (options.examples.folder.empty() || options.for_student) return marks;
+  if (prepared.built != nullptr)
+    save_for_replay(lab, context.replay_folder, *prepared.built, marks);
   std::string owner = options.submission;
   if (owner.empty()) owner = program ? program->file() : prepared.answers;
   remove_stale_feedback(options.examples.folder, lab.name, resolved_path(owner).string(),
@@ -242,14 +329,17 @@ Marks blank_marks(const Lab& lab, const GradeOptions& options) {
 }
 
 Marks grade(const Registry& registry, const Lab& lab, const GradeOptions& options) {
-  const std::string& path = options.submission;
   const bool is_built = !options.program.bin.empty() || !options.build_log.empty();
+  std::string path = options.submission;
+  if (path.empty() && !is_built && builds_by_default(lab))
+    path = std::filesystem::path(lab.file(".")).lexically_normal();
   std::error_code ignored;
   if (!path.empty() && !is_built && std::filesystem::exists(path, ignored)) {
     GradeOptions timed = options;
+    timed.submission = path;
     timed.control = with_time_limit(options);  // the limit includes the build
     const Workspace workspace(options.user, timed.control.stop);
-    const Submission submission = arrange_submission(lab, read_upload(path, workspace));
+    const Submission submission = arrange_submission(lab, read_upload(lab, path, workspace));
     return grade_submission(registry, lab, timed, submission, workspace);
   }
   if (!path.empty() && !std::filesystem::is_directory(path, ignored)) {
@@ -268,15 +358,18 @@ Marks grade(const Registry& registry, const Lab& lab, const GradeOptions& option
 Marks grade_submission(const Registry& registry, const Lab& lab, GradeOptions options,
                        const Submission& submission, const Workspace& workspace) {
   workspace.write(submission.files);
-  Prepared prepared{workspace.folder(), submission.instead_of_run, submission.language};
+  Prepared prepared{workspace.folder(), submission.instead_of_run};
   if (const Language* language = submission.language;
       language != nullptr && !prepared.instead_of_run) {
     prepared.instead_of_run = build_submission(submission, workspace);
     programs::ProgramCommand& command = options.program;
-    command.bin = workspace.folder() + "/" + language->program();
-    if (!language->is_compiled()) {
-      command.arguments = {
-          std::exchange(command.bin, workspace.find_tool(language->build.front()))};
+    prepared.built = &submission;
+    if (const std::vector<std::string>& run = language->run; !run.empty()) {
+      const std::filesystem::path folder = workspace.folder();
+      command.bin = run[0].find('/') == std::string::npos
+                        ? workspace.find_tool(run[0])
+                        : (folder / run[0]).lexically_normal().string();
+      command.arguments = programs::with_absolute_paths({run.begin() + 1, run.end()}, folder);
     }
     // The lab's folder may have the teacher's solution.
     for (const std::string& name : student_files(lab))

@@ -16,6 +16,7 @@
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
 #include "tools/process/lies_in.h"
+#include "tools/programs/grader/cluster_tests.h"
 
 namespace ordain::grader {
 namespace {
@@ -111,9 +112,12 @@ class ClassGrader {
                 hash_of_file(platform::own_executable()),
                 options.each.reveal ? "reveal" : "",
                 options.each.user,
+                std::to_string(lab.budget_factor),
                 to_json(options.each.program.hidden_paths)} {
     for (const GradedTest& each : table_.blank.tests) {
       inputs_.push_back(each.test->name + write_value_inline(each.test->scenario.tree));
+      if (!each.test->cluster.empty())
+        inputs_.push_back(hex64(hash_of(cluster_files(lab, *each.test))));
     }
     if (lab_files(lab).empty()) return;
     if (const std::string why = runner::why_unavailable(); !why.empty()) {
@@ -198,7 +202,9 @@ class ClassGrader {
     for (const auto& [path, text] : submission.files) all.insert(all.end(), {path, text});
     if (submission.instead_of_run) all.push_back(submission.instead_of_run->reason);
     if (submission.language != nullptr) {
-      all.push_back(hash_of_file(shared_.find_tool(submission.language->build.front())));
+      for (const std::string& tool : submission.language->tools()) {
+        all.push_back(hash_of_file(shared_.find_tool(tool)));
+      }
     }
     return hex64(hash_of(all));
   }
@@ -207,7 +213,8 @@ class ClassGrader {
     GradeOptions each = options_.each;
     const Workspace workspace(each.user, {}, shared_.folder());
     each.submission = fs::path(options_.folder) / row.submission;
-    const Submission submission = arrange_submission(lab_, read_upload(each.submission, workspace));
+    const Submission submission =
+        arrange_submission(lab_, read_upload(lab_, each.submission, workspace));
     const std::string hash = hash_of_inputs(submission);
     const fs::path folder = folder_of(row);
     const Value state = peek_json(state_of(row));
@@ -225,7 +232,7 @@ class ClassGrader {
     each.for_student = true;
     each.jobs = 1;
     each.control = {};
-    each.time_limit = each.time_limit.value_or(kSubmissionTime);
+    each.time_limit = each.time_limit.value_or(kSubmissionTime * lab_.budget_factor);
     const Marks marks = grade_submission(registry_, lab_, each, submission, workspace);
     replace_file(folder / kMarksFile, options_.marks_json(marks));
     replace_file(folder / kFeedbackFile, options_.feedback_text(marks));

@@ -18,7 +18,7 @@ struct SeedResult {
 };
 
 SeedResult grade_seed(const Grading& grading, const LabTest& test, const Scenario& scenario) {
-  const PreparedRun prepared = api::prepare(grading.registry, scenario);
+  const PreparedRun prepared = api::prepare(grading.registry_of(test), scenario);
   const ClusterPlan& plan = prepared.scenario.group().plan;
   RunCounts counts;
   api::RunOptions options;
@@ -26,7 +26,7 @@ SeedResult grade_seed(const Grading& grading, const LabTest& test, const Scenari
   options.control.stop = grading.control.stop;
   options.on_event = [&](const TraceEvent& event) { counts.take(event, plan); };
   grading.meter.begin_run();
-  const RunResult result = api::run(grading.registry, prepared, options).result;
+  const RunResult result = api::run(grading.registry_of(test), prepared, options).result;
   return {judge_run(grading, test, {prepared.scenario, result, counts}), fails_at_start(result)};
 }
 

@@ -14,6 +14,8 @@
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
 #include "tools/process/lies_in.h"
+#include "tools/programs/clusters/codecs.h"
+#include "tools/programs/grader/cluster_tests.h"
 #include "tools/programs/grader/lab_tables.h"
 #include "tools/programs/grader/languages.h"
 
@@ -27,6 +29,8 @@ class LabChecker {
       : tree_(tree), lab_(lab), registry_(registry), reading_(reading) {}
 
   void check() {
+    lab_.own_language = define_language(lab_);
+    check_commands();
     check_source_files();
     const Value* tests = tree_.find("tests");
     if (tests != nullptr && tests->is(Value::Kind::array) && lab_.tests.empty()) {
@@ -95,6 +99,33 @@ class LabChecker {
     return inside;
   }
 
+  void check_commands() {
+    for (const auto& [at, words] : {std::pair("/build", &lab_.build), {"/run", &lab_.run}}) {
+      if (!has(at, Value::Kind::array)) continue;
+      if (words->empty() || words->front().empty() ||
+          words->front().find(' ') != std::string::npos) {
+        problem(at, "expected a program and its arguments, each as an element of the list");
+      }
+    }
+    if (!lab_.build.empty() && lab_.build.front().find('/') != std::string::npos) {
+      problem("/build/0", "expected a program in PATH", "",
+              R"(for a script, write ["sh", "build.sh"])");
+    }
+    for (size_t i = 0; i < lab_.packages.size(); ++i) {
+      if (clusters::is_word(lab_.packages[i], "+.-")) continue;
+      problem("/packages/" + std::to_string(i), R"(expected a name for apt, such as "rustc")");
+    }
+    const Language* own = lab_.own_language.get();
+    if (lab_.student_files.empty() &&
+        (lab_.has_clusters() || (own != nullptr && own->sources.empty()))) {
+      problem("", "the lab does not name the students' files", "", R"(add "student_files")");
+    } else if (own != nullptr && own->run.empty() && lab_.needs_run_command()) {
+      problem("", "the lab does not say how the program starts", "", R"(add "run")");
+    } else if (!lab_.run.empty() && !lab_.needs_run_command()) {
+      problem("/run", R"(only a test with a "scenario" uses this command)", "", "remove this key");
+    }
+  }
+
   void check_source_files() {
     const std::vector<std::string>& students = lab_.student_files;
     for (size_t i = 0; i < students.size(); ++i) {
@@ -102,9 +133,14 @@ class LabChecker {
       const auto has_it = [&](const Language& each) {
         return each.is_source_or_header(students[i]);
       };
-      if (check_path(at) && (students[i].find('/') != std::string::npos ||
-                             std::none_of(languages().begin(), languages().end(), has_it))) {
-        problem(at, R"(expected a Python, Go or C++ file without a folder, such as "node.py")");
+      if (!check_path(at)) continue;
+      const std::filesystem::path path = students[i];
+      if (path.has_parent_path() || !path.has_extension() ||
+          !clusters::is_word(path.extension().string().substr(1), "+")) {
+        problem(at, R"(expected a file without a folder, with a lower-case extension: "node.py")");
+      } else if (!lab_.own_language && std::ranges::none_of(languages(), has_it)) {
+        problem(at, "expected a Python, Go or C++ file", "",
+                R"(for another language, add "run" and perhaps "build" to the lab)");
       }
     }
     for (size_t i = 0; i < lab_.given_files.size(); ++i) {
@@ -134,10 +170,15 @@ class LabChecker {
     names_.push_back(test.name);
     const auto given = [&](const char* key) { return tree_.at_pointer(at + key) != nullptr; };
     std::string task;
-    if (int{given("/scenario")} + int{given("/expose")} + int{given("/catch")} != 1) {
+    if (int{given("/scenario")} + int{given("/cluster")} + int{given("/expose")} +
+            int{given("/catch")} !=
+        1) {
       all_loaded_ = false;
-      return problem(at, R"(a test needs exactly one of "scenario", "expose" and "catch")");
+      return problem(at,
+                     R"(a test needs exactly one of "scenario", "cluster", "expose" and "catch")");
     }
+    if (given("/cluster")) return check_cluster_test(test, at);
+    if (given("/nemesis")) problem(at + "/nemesis", R"(this applies only with "cluster")");
     if (test.expose) {
       task = "/expose";
       test.scenario_file = test.expose->scenario;
@@ -152,10 +193,42 @@ class LabChecker {
       return;
     }
     const Protocol& protocol = *registry_.find(test.scenario.protocol);
-    for (const PropertyEntry& property : all_properties(protocol, test.scenario.group().plan))
-      rules_.insert(property.name);
+    add_rules(test, protocol);
     test.runs_program() ? check_program_test(test, at, protocol)
                         : check_answer_test(test, at, task, protocol);
+  }
+
+  void add_rules(const LabTest& test, const Protocol& protocol) {
+    for (const PropertyEntry& property : all_properties(protocol, test.scenario.group().plan))
+      rules_.insert(property.name);
+  }
+
+  void check_cluster_test(LabTest& test, const std::string& at) {
+    const std::string pointer = at + "/cluster";
+    const bool others_loaded = std::exchange(all_loaded_, false);
+    if (!check_path(pointer)) return;
+    test.scenario_file = test.cluster = std::filesystem::path(test.cluster).lexically_normal();
+    const std::filesystem::path path = resolved_path(lab_.file(test.cluster));
+    std::error_code ignored;
+    if (!is_regular_file(path, ignored) ||
+        !equivalent(path.parent_path(), lab_.file("."), ignored)) {
+      return problem(pointer, "expected a cluster file beside lab.json");
+    }
+    if (test.limits.stable_latency) {
+      problem(at + "/limits/stable_latency", R"(this applies only with "scenario")");
+    }
+    if (has(at + "/nemesis", Value::Kind::array)) test.nemesis.emplace_back("none");  // if empty
+    test.progress.ok = std::max<uint64_t>(test.progress.ok, 1);  // Ordain's facts are no progress
+    try {
+      const Registry registry = load_cluster_test(lab_, test);
+      keep_engine_rules(test, registry);
+      const Protocol& protocol = *registry.find(test.scenario.protocol);
+      add_rules(test, protocol);
+      check_program_test(test, at, protocol);
+      all_loaded_ = others_loaded;
+    } catch (const InputError& error) {
+      report_once(pointer, error);
+    }
   }
 
   // Without the reference, `ordain run` would not check the scenario as the grader does.
@@ -181,22 +254,30 @@ class LabChecker {
       copy_lab_facts(tree_, scenario);
       test.scenario = read_scenario(std::move(scenario), path, registry_, test.settings);
       require_one_group(test.scenario, "a lab");
-      // The thresholds of an older lab depend on how its engine ran programs, and the answers on
-      // its seeds, which only exact rules preserve.
-      const EngineRules rules = EngineRules::of_engine(lab_.engine);
-      const bool keeps_rules =
-          !rules.has(quirk::inexact_rules) || registry_.find(test.scenario.protocol)->runs_programs;
-      if (rules.are_old() && keeps_rules && test.scenario.tree.find("fault_semantics") == nullptr) {
-        test.scenario = read_scenario(test.scenario.tree, path, registry_,
-                                      {"/fault_semantics=\"" + std::string(rules.name()) + "\""});
-      }
+      keep_engine_rules(test, registry_);
       return true;
     } catch (const InputError& error) {
-      for (const Problem& each : error.problems()) {
-        std::string text = InputError(error.source(), each).what();
-        if (reported_.insert(text).second) problem(pointer, std::move(text));
-      }
+      report_once(pointer, error);
       return false;
+    }
+  }
+
+  // The thresholds of an older lab depend on how its engine ran programs, and the answers on its
+  // seeds, which only exact rules preserve.
+  void keep_engine_rules(LabTest& test, const Registry& registry) const {
+    const EngineRules rules = EngineRules::of_engine(lab_.engine);
+    const bool keeps_rules =
+        !rules.has(quirk::inexact_rules) || registry.find(test.scenario.protocol)->runs_programs;
+    if (rules.are_old() && keeps_rules && test.scenario.tree.find("fault_semantics") == nullptr) {
+      test.scenario = read_scenario(test.scenario.tree, lab_.file(test.scenario_file), registry,
+                                    {"/fault_semantics=\"" + std::string(rules.name()) + "\""});
+    }
+  }
+
+  void report_once(const std::string& pointer, const InputError& error) {
+    for (const Problem& each : error.problems()) {
+      std::string text = InputError(error.source(), each).what();
+      if (reported_.insert(text).second) problem(pointer, std::move(text));
     }
   }
 
@@ -300,6 +381,15 @@ std::string Lab::file(const std::string& relative) const {
 bool Lab::runs_program() const {
   return std::any_of(tests.begin(), tests.end(),
                      [](const LabTest& test) { return test.runs_program(); });
+}
+
+bool Lab::has_clusters() const {
+  return std::ranges::any_of(tests, [](const LabTest& test) { return !test.cluster.empty(); });
+}
+
+bool Lab::needs_run_command() const {
+  return std::ranges::any_of(
+      tests, [](const LabTest& test) { return test.runs_program() && test.cluster.empty(); });
 }
 
 void multiply_budget(Lab& lab, uint32_t factor) {

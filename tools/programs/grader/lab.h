@@ -1,9 +1,10 @@
 // A lab: its tests, their points, and the wording of its rules. tools/docs/teaching.md describes
-// the file. A lab never names a command, and its paths stay within its folder.
+// the file. Its paths stay within its folder.
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -94,6 +95,8 @@ struct LabTest {
   size_t number = 0;  // from 1
   Scenario scenario;  // with the settings
   std::optional<SearchTask> search{};
+  std::string cluster{};  // a cluster file, which `scenario_file` then names too
+  std::vector<std::string> nemesis{};
 
   bool runs_program() const { return !expose && !catches; }
   bool has_hidden_runs() const {
@@ -101,6 +104,8 @@ struct LabTest {
   }
   bool uses_secret() const { return has_hidden_runs() || (catches && catches->hidden > 0); }
 };
+
+struct Language;
 
 struct Lab {
   std::string path;
@@ -113,10 +118,14 @@ struct Lab {
   std::vector<LabTest> tests;
   std::vector<std::string> student_files{}, given_files{};  // languages.h adds the defaults
   uint32_t budget_factor = 1;
+  std::vector<std::string> build{}, run{}, packages{};
+  std::shared_ptr<const Language> own_language{};  // null: the lab takes the built-in ones
 
   // Returns the path of a file that the lab names.
   std::string file(const std::string& relative) const;
   bool runs_program() const;
+  bool has_clusters() const;
+  bool needs_run_command() const;  // a cluster file has its own commands
 };
 
 // Reads lab.json, or the one in the folder `path`, and its scenarios. Throws InputError with every

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <map>
+#include <memory>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -15,14 +17,17 @@ struct Language {
   std::string name;
   std::vector<std::string> sources, headers;  // extensions, with their dots
   std::string main_file;
-  std::vector<std::string> build;  // a command, which the source files follow if `lists_sources`
-  bool lists_sources = true;
-  std::vector<std::string> probe;  // a command that fails if this machine cannot build any lab
-  std::string requirement;         // "Go 1.19 or later"
-  std::string typed_build;         // the handouts' command; empty for an interpreted language
+  std::vector<std::string> build;  // a command, in which "*.EXT" stands for those source files
+  std::vector<std::string> run;
+  std::vector<std::string> probe;     // a command that fails if this machine cannot build any lab
+  std::string requirement;            // "Go 1.19 or later"
+  std::string typed_build;            // the handouts' command; empty for an interpreted language
+  std::vector<std::string> packages;  // for apt: "NAME:FILE", where FILE shows that it is there
 
   bool is_compiled() const { return !typed_build.empty(); }
   std::string program() const { return is_compiled() ? "node" : main_file; }
+  std::vector<std::string> build_command(const std::vector<std::string>& files) const;
+  std::vector<std::string> tools() const;  // the programs in PATH that `build` and `run` start
   bool is_source(const std::string& path) const;
   bool is_source_or_header(const std::string& path) const;
 };
@@ -30,6 +35,10 @@ struct Language {
 const std::vector<Language>& languages();
 std::vector<std::string> language_names();
 const Language* find_language(const std::string& name);  // null if there is none
+
+// Returns the language of the lab's own commands, or null if the built-in ones serve.
+std::shared_ptr<const Language> define_language(const Lab& lab);
+std::span<const Language> languages_of(const Lab& lab);
 
 // Returns the lab's `student_files`. Without that key, a copy of a bundled lab has the bundled
 // lab's, and any other lab has a `node` file in each language.

@@ -134,17 +134,18 @@ std::string RunCounts::commonest_message() const {
 Scenario with_event_limit(const Grading& grading, const LabTest& test) {
   const Scenario& scenario = test.scenario;
   const uint64_t events = std::min(scenario.limits.events, test.limits.events);
-  return read_scenario(scenario.tree, scenario.source, grading.registry,
+  return read_scenario(scenario.tree, scenario.source, grading.registry_of(test),
                        {"/limits/events=" + std::to_string(events)});
 }
 
 std::string missing_progress(const Minimums& least, uint64_t ok, uint64_t invoked,
                              const RunCounts& counts, const Scenario* scenario) {
   const std::string succeeded =
-      std::to_string(ok) + " of " + count(invoked, "operation") + " succeeded, and at least ";
-  if (ok < least.ok) return succeeded + std::to_string(least.ok) + " must";
+      std::to_string(ok) + " of " + count(invoked, "operation") + " succeeded, and ";
+  if (ok < least.ok) return succeeded + "at least " + std::to_string(least.ok) + " must";
   if (ok * least.ok_share.den < invoked * least.ok_share.num) {
-    return succeeded + format_ratio(least.ok_share) + " must";
+    if (least.ok_share.num == least.ok_share.den) return succeeded + "all must";
+    return succeeded + "at least " + format_ratio(least.ok_share) + " must";
   }
   for (const auto& [fact, fewest] : least.facts) {
     if (counts.facts(fact) >= fewest) continue;

@@ -19,7 +19,31 @@ bool is_example_name(const std::string& name) {
          (name.ends_with(".json") || name.ends_with(".html"));
 }
 
+// A relative path stays valid if the student moves or copies the lab's folder.
+std::string owner_of(const std::string& folder, const std::string& lab,
+                     const std::string& submission) {
+  std::error_code ignored;
+  return lab + std::filesystem::proximate(submission, std::filesystem::absolute(folder), ignored)
+                   .string();
+}
+
 }  // namespace
+
+std::string program_copy(const std::string& folder, const std::string& lab,
+                         const std::string& submission) {
+  return std::filesystem::path(folder) /
+         ("." + hex64(hash_of(owner_of(folder, lab, submission))).substr(0, 8));
+}
+
+void replace_program_copy(const std::string& path, const Files& files) {
+  std::error_code ignored;
+  std::filesystem::remove_all(path, ignored);
+  try {
+    if (!files.empty()) write_files(path, files);
+  } catch (const InputError& error) {
+    report_warning(error.what());
+  }
+}
 
 void remove_stale_feedback(const std::string& folder, const std::string& lab,
                            const std::string& submission, const std::vector<GradedTest>& tests) {
@@ -30,9 +54,8 @@ void remove_stale_feedback(const std::string& folder, const std::string& lab,
     if (!is_example_name(before.keys[i].name)) continue;
     for (const Value& user : before.items[i].items) users[before.keys[i].name].insert(user.text);
   }
-  // A relative path stays valid if the student moves or copies the lab's folder.
   std::error_code ignored;
-  const std::string owner = lab + std::filesystem::proximate(submission, folder, ignored).string();
+  const std::string owner = owner_of(folder, lab, submission);
   for (const GradedTest& graded : tests) {
     const std::string user = hex64(hash_of(std::vector{owner, graded.test->name}));
     for (const std::filesystem::path path : {graded.repro, graded.page}) {

@@ -13,4 +13,11 @@ namespace ordain::grader {
 void remove_stale_feedback(const std::string& folder, const std::string& lab,
                            const std::string& submission, const std::vector<GradedTest>& tests);
 
+// Returns the path for a copy of a submission's files. The name begins with a dot, so that the copy
+// never counts as a part of a submission.
+std::string program_copy(const std::string& folder, const std::string& lab,
+                         const std::string& submission);
+// Without files, this only removes the copy. An error is only a warning.
+void replace_program_copy(const std::string& path, const Files& files);
+
 }  // namespace ordain::grader

@@ -65,8 +65,8 @@ class TestSearch {
       all_counts_.take(event, drawn.group().plan);
     };
     grading_.meter.begin_run();
-    WatchedRun out =
-        run_watched({scenario_, grading_.registry, *strategy_, evidence_.runs, seed}, watch);
+    WatchedRun out = run_watched(
+        {scenario_, grading_.registry_of(test_), *strategy_, evidence_.runs, seed}, watch);
     strategy_->learn(out.summary.learned);
     evidence_.add(out.summary.evidence);
     return out;
@@ -83,7 +83,7 @@ class TestSearch {
 
   // Returns a scenario that gives the same run without the strategy.
   std::string scenario_text(const WatchedRun& run) const {
-    Value tree = make_campaign_repro(scenario_, grading_.registry, run.summary);
+    Value tree = make_campaign_repro(scenario_, grading_.registry_of(test_), run.summary);
     tree.erase("repro");
     tree.erase("expect");
     return write_scenario(tree);

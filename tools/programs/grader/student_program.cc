@@ -102,6 +102,23 @@ std::string StudentProgram::words() const {
   return out;
 }
 
+std::string StudentProgram::words_in(const std::string& from, const std::string& to,
+                                     const std::vector<std::string>& typed) const {
+  StudentProgram moved = *this;
+  std::vector<std::string>& all = moved.command.arguments;
+  all.insert(all.begin(), command.bin);
+  for (std::string& word : all) {
+    for (size_t at = 0; (at = word.find(from, at)) != std::string::npos; at += to.size()) {
+      word.replace(at, from.size() + (word[at + from.size()] == '/' ? 1 : 0), to);
+    }
+  }
+  if (to.empty()) all = typed;
+  if (all.front() == first_in_path(typed.front())) all.front() = typed.front();
+  moved.command.bin = all.front();
+  all.erase(all.begin());
+  return moved.words();
+}
+
 std::string StudentProgram::file() const {
   return std::filesystem::absolute(students_file(command)).lexically_normal();
 }

@@ -17,6 +17,10 @@ struct StudentProgram {
   std::string words() const;   // " --bin python3 node.py", to repeat it in a command
   std::string file() const;    // the student's own, as an absolute path
   std::string folder() const;  // of that file, with its slash
+  // Like words(), for the `typed` command, after the files have moved to the folder `to`, which is
+  // empty or ends with a slash.
+  std::string words_in(const std::string& from, const std::string& to,
+                       const std::vector<std::string>& typed) const;
 };
 
 struct StudentAccount {

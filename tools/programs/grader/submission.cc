@@ -253,6 +253,10 @@ class Arranger {
   bool lacks_file_ = false;
 };
 
+Finding missing_requirement(const std::string& name) {
+  return ungraded("the grader needs " + name + ", installed for all users");
+}
+
 }  // namespace
 
 Submission arrange_submission(const Lab& lab, const Upload& upload) {
@@ -261,15 +265,17 @@ Submission arrange_submission(const Lab& lab, const Upload& upload) {
 
 std::optional<Finding> build_submission(const Submission& submission, const Workspace& workspace) {
   const Language& language = *submission.language;
-  std::vector<std::string> command = language.build;
-  for (const std::string& name : submission.sources) {
-    if (language.lists_sources) command.push_back("./" + name);  // never an option
+  for (const std::string& tool : language.tools()) {
+    if (!workspace.find_tool(tool).empty()) continue;
+    const bool is_usual = !language.probe.empty() && tool == language.probe.front();
+    return missing_requirement(is_usual ? language.requirement : tool);
   }
-  const ToolResult result = workspace.run(command);
+  if (language.build.empty()) return std::nullopt;
+  const ToolResult result = workspace.run(language.build_command(submission.sources));
   if (result.end == ToolResult::End::succeeded) return std::nullopt;
   if (result.end == ToolResult::End::stopped) return ungraded("the build did not finish");
-  if (workspace.run(language.probe).end != ToolResult::End::succeeded) {
-    return ungraded("the grader needs " + language.requirement + ", installed for all users");
+  if (!language.probe.empty() && workspace.run(language.probe).end != ToolResult::End::succeeded) {
+    return missing_requirement(language.requirement);
   }
   return build_failure(result.output);
 }

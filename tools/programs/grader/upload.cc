@@ -25,11 +25,12 @@ constexpr const char* kClutter =
     "__MACOSX __pycache__ site-packages node_modules CMakeFiles Thumbs.db desktop.ini "
     "submission_metadata.yml";
 
-std::string source_extensions() {
+std::string source_extensions(const Lab& lab) {
   std::string out = ".json .txt .csv .toml .yaml .yml .ini .cfg .sql .inc";
   for (const Language& each : languages()) {
     out += " " + join(each.sources, " ") + " " + join(each.headers, " ");
   }
+  for (const fs::path path : lab.student_files) out += " " + path.extension().string();
   return out;
 }
 
@@ -50,7 +51,8 @@ fs::path confined_path(const std::string& path) {
 
 class UploadReader {
  public:
-  explicit UploadReader(const Workspace& workspace) : workspace_(workspace) {}
+  UploadReader(const Lab& lab, const Workspace& workspace)
+      : workspace_(workspace), sources_(source_extensions(lab)) {}
 
   Upload read(const fs::path& path) {
     std::error_code ignored;
@@ -136,15 +138,15 @@ class UploadReader {
   }
 
   const Workspace& workspace_;
-  std::string sources_ = source_extensions();
+  std::string sources_;
   Upload out_;
   uint64_t bytes_ = 0, entries_ = 0, archives_ = 0;
 };
 
 }  // namespace
 
-Upload read_upload(const std::string& path, const Workspace& workspace) {
-  return UploadReader(workspace).read(path);
+Upload read_upload(const Lab& lab, const std::string& path, const Workspace& workspace) {
+  return UploadReader(lab, workspace).read(path);
 }
 
 bool is_clutter(const std::string& name) {

@@ -17,7 +17,7 @@ struct Upload {
   std::vector<std::string> skipped;  // a sentence for each source file or archive that was not read
 };
 
-Upload read_upload(const std::string& path, const Workspace& workspace);
+Upload read_upload(const Lab& lab, const std::string& path, const Workspace& workspace);
 
 // Returns true for a file or folder that a tool has left, such as .git and __MACOSX.
 bool is_clutter(const std::string& name);

@@ -1,0 +1,100 @@
+#include "tools/programs/grader/cluster_tests.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/scenario/json_reader.h"
+#include "tools/files/path_claims.h"
+#include "tools/files/read_file.h"
+#include "tools/process/lies_in.h"
+#include "tools/programs/clusters/binding.h"
+#include "tools/programs/harness_flags.h"
+
+namespace ordain::grader {
+namespace {
+
+// A server's command may name the teacher's solution, so only its templates count.
+void add_named_paths(const Value& value, bool counts, std::vector<std::string>& out) {
+  constexpr std::string_view kOwnFolder = "{{dir}}/";
+  if (counts && value.is(Value::Kind::string)) {
+    const size_t at = value.text.find(kOwnFolder);
+    out.push_back(at == std::string::npos ? value.text : value.text.substr(at + kOwnFolder.size()));
+  }
+  for (size_t i = 0; i < value.items.size(); ++i) {
+    const std::string key = i < value.keys.size() ? value.keys[i].name : "";
+    const bool is_teachers = key == "clients" || key == "setup" || key == "admin" || key == "ready";
+    add_named_paths(value.items[i], counts || is_teachers || key == "from", out);
+  }
+}
+
+}  // namespace
+
+Registry load_cluster_test(const Lab& lab, LabTest& test) {
+  programs::BoundCluster cluster = clusters::describe_lab_cluster(lab.file(test.cluster));
+  Registry out;
+  out.add(std::move(cluster.protocol));
+  programs::TestFlags flags = programs::flags_of_cluster_file();
+  flags.nemesis = test.nemesis;
+  test.scenario = programs::load_cluster_scenario(out, cluster.defaults, flags, test.settings);
+  return out;
+}
+
+Files cluster_files(const Lab& lab, const LabTest& test) {
+  const std::string file = lab.file(test.cluster);
+  std::vector<std::string> paths = lab.given_files;
+  paths.insert(paths.end(), {test.cluster, "ordain_client.py"});
+  add_named_paths(read_json(read_text_file(file, kMaxFileBytes), file), false, paths);
+  Files out;
+  for (const std::string& each : paths) {
+    const std::string path = std::filesystem::path(each).lexically_normal();
+    std::error_code ignored;
+    if (path.starts_with('/') || path.starts_with("..") ||
+        !std::filesystem::is_regular_file(lab.file(path), ignored) ||
+        !lies_in(resolved_path(lab.file(".")), resolved_path(lab.file(path))) ||
+        std::ranges::count(lab.student_files, path) > 0) {
+      continue;
+    }
+    out[path] = read_file(lab.file(path), kMaxFileBytes);
+  }
+  return out;
+}
+
+LabClusters::LabClusters(const Lab& lab, const std::string& user, std::string submission_folder,
+                         std::vector<std::string> hidden_paths)
+    : lab_(lab),
+      account_(student_account(user)),
+      submission_folder_(std::move(submission_folder)),
+      hidden_paths_(std::move(hidden_paths)),
+      teachers_(user) {
+  Files files;
+  for (const LabTest& test : lab.tests) {
+    if (!test.cluster.empty()) files.merge(cluster_files(lab, test));
+  }
+  for (const LabTest& test : lab.tests) files.erase(test.cluster);  // the test may be hidden
+  teachers_.write(files);
+  for (const auto& [path, text] : files) {  // a client may be a compiled program
+    std::filesystem::permissions(teachers_.folder() + "/" + path,
+                                 std::filesystem::perms::owner_all);
+  }
+  bool is_reachable = false;
+  runner::run_as(account_.account,
+                 [&] { is_reachable = access(teachers_.folder().c_str(), X_OK) == 0; });
+  if (!is_reachable) account_ = {std::nullopt, "no other user can enter the temporary folder"};
+  std::erase_if(hidden_paths_, [&](const std::string& path) {  // such as `--out /tmp`
+    return lies_in(resolved_path(path), submission_folder_);
+  });
+}
+
+void LabClusters::bind(const LabTest& test, const std::shared_ptr<ProgramMeter>& meter) {
+  if (registries_.contains(test.cluster)) return;
+  clusters::LabBinding how{submission_folder_, teachers_.folder()};
+  how.confinement.user = account_.account;
+  how.confinement.hidden_paths = hidden_paths_;
+  how.wrap = [&](std::shared_ptr<ProgramLauncher> each) { return metered(std::move(each), meter); };
+  Protocol protocol = clusters::bind_lab_cluster(lab_.file(test.cluster), how);
+  registries_[test.cluster].add(std::move(protocol));
+}
+
+}  // namespace ordain::grader
