@@ -129,6 +129,26 @@ void write_gradescope_test(JsonWriter& out, const GradedTest& graded) {
   out.end_object();
 }
 
+std::string gradebook_text(const grader::ClassTable& table, const Palette& palette) {
+  if (!table.gradebook) return "";
+  const Value& report = table.gradebook->report;
+  std::string out;
+  for (const Value& each : report.find("review")->items) {
+    out += labelled(palette, "review", single_line(each.text));
+  }
+  for (const Value& each : report.find("missing")->items) {
+    out += labelled(palette, "missing", single_line(each.text) + " has no submission");
+  }
+  const std::string own = hundredths_text(table.blank.max_score());
+  const std::string& most = report.find("max_score")->text;
+  return out +
+         labelled(palette, "filled",
+                  count(parse_u64(report.find("filled")->text).value_or(0), "mark") + " in " +
+                      to_json(report.find("column")->text) +
+                      (most == own ? "" : ", scaled from " + own + " to " + most + " points")) +
+         labelled_command(palette, "import", table.gradebook->path);
+}
+
 }  // namespace
 
 std::string marks_line(const grader::Lab& lab, const Marks& marks, const Palette& palette) {
@@ -225,6 +245,7 @@ std::string class_row_line(const grader::ClassTable& table, size_t number) {
   if (!row.score.empty())
     parts.push_back(row.score + " of " + hundredths_text(table.blank.max_score()));
   if (row.status != grader::RowStatus::graded) parts.push_back(words(enum_name(row.status)));
+  if (row.is_late) parts.emplace_back("late");
   if (row.is_reused) parts.emplace_back("unchanged");
   return "[" + std::to_string(number + 1) + "/" + std::to_string(table.rows.size()) + "] " +
          shortened(single_line(row.name), 36) + ": " + join(parts, ", ") + "\n";
@@ -237,15 +258,21 @@ std::string class_text(const grader::ClassTable& table, const Palette& palette) 
     marked += row.is_final() ? 1 : 0;
     reused += row.is_reused ? 1 : 0;
     pending += row.status == grader::RowStatus::pending ? 1 : 0;
-    if (row.is_final() || row.status == grader::RowStatus::pending) continue;
-    review += labelled(palette, "review", single_line(row.name + ": " + row.notes));
+    if (row.status == grader::RowStatus::graded || row.status == grader::RowStatus::pending)
+      continue;
+    review += labelled(palette, row.is_final() ? "build" : "review",
+                       single_line(row.name + ": " + row.notes));
   }
   std::string summary =
       "Graded " + std::to_string(marked) + " of " + count(table.rows.size(), "submission");
+  if (!table.system.empty()) summary += " from " + table.system;
+  summary += " in " + single_line(table.place);
   if (reused > 0) summary += " (" + std::to_string(reused) + " unchanged)";
   summary += pending > 0 ? ". Run the same command to continue." : ".";
   const std::string folder = table.path.substr(0, table.path.rfind('/'));
-  return wrapped(palette, summary) + review + labelled_command(palette, "table", table.path) +
+  return wrapped(palette, summary) + review + gradebook_text(table, palette) +
+         labelled_command(palette, "table", table.path) +
+         (table.earlier.empty() ? "" : labelled_command(palette, "earlier", table.earlier)) +
          labelled_command(palette, "feedback", folder + "/NAME/" + grader::kFeedbackFile) +
          (table.blank.practice ? wrapped(palette, practice_note(table.blank)) : "");
 }
@@ -253,12 +280,18 @@ std::string class_text(const grader::ClassTable& table, const Palette& palette) 
 std::string class_json(const grader::Lab& lab, const grader::ClassTable& table) {
   Value rows = Value::array();
   for (const grader::ClassRow& row : table.rows) rows.items.push_back(row.to_value());
+  Value gradebook;
+  if (const auto& filled = table.gradebook) {
+    gradebook = Value(filled->report).with("path", Value::string(filled->path));
+  }
   return write_value(Value::object()
                          .with("lab", Value::string(lab.name))
                          .with("max_score", Value::number(hundredths_text(table.blank.max_score())))
                          .with("practice", Value::boolean(table.blank.practice))
                          .with("table", Value::string(table.path))
-                         .with("submissions", std::move(rows)));
+                         .with("submissions", std::move(rows))
+                         .with("system", Value::string(table.system))
+                         .with("gradebook", std::move(gradebook)));
 }
 
 }  // namespace ordain::cli

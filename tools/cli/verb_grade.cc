@@ -32,7 +32,7 @@ struct GradeArguments {
   grader::GradeOptions grading;
   std::vector<std::string> hidden;
   std::string time_limit;
-  std::string class_folder;
+  std::string class_folder, gradebook, gradebook_column;
 };
 
 std::string no_empty_value(const std::string& text) {
@@ -51,8 +51,15 @@ void add_grade_options(CLI::App& verb, GradeArguments& arguments) {
   add_bin_options(verb, arguments.program);
   add("--submission", grading.submission, "PATH",
       "one student's folder, archive or file, which Ordain completes and builds");
-  add("--class", arguments.class_folder, "FOLDER", "grade all the submissions in this folder")
+  add("--class", arguments.class_folder, "PATH",
+      "grade a folder or archive of submissions, as from Canvas, Moodle or GitHub Classroom")
       ->excludes("--bin", "--submission");
+  add("--gradebook", arguments.gradebook, "FILE",
+      "fill the class's marks into a copy of this CSV export of the course system")
+      ->needs("--class");
+  add("--gradebook-column", arguments.gradebook_column, "NAME",
+      "the column for the marks; default: the one that names the lab")
+      ->needs("--gradebook");
   add("--part", grading.parts, "NAME", "grade only this part; repeatable");
   add("--test", grading.tests, "NAME", "grade only this test, by name or number; repeatable");
   add("--out", grading.examples.folder, "FOLDER",
@@ -88,6 +95,8 @@ int grade_class_and_print(const grader::Lab& lab, const GradeArguments& argument
   const std::string& out = arguments.grading.examples.folder;
   grader::ClassOptions options{arguments.class_folder, out.empty() ? "grades" : out,
                                arguments.grading};
+  options.gradebook = arguments.gradebook;
+  options.column = arguments.gradebook_column;
   options.feedback_text = [&](const grader::Marks& marks) {
     return marks_text(lab, marks, Palette());
   };
@@ -99,10 +108,8 @@ int grade_class_and_print(const grader::Lab& lab, const GradeArguments& argument
   display.finish();
   write_to(stdout, output.json() ? class_json(lab, table) : class_text(table, output.palette()));
   if (interrupted()) return kInterruptedStatus;
-  const bool is_final = std::all_of(table.rows.begin(), table.rows.end(),
-                                    [](const grader::ClassRow& row) { return row.is_final(); });
   Conclusion graded;  // lost points are no failure of a class
-  if (!is_final) graded.add({VerdictRule::limits});
+  if (table.needs_review()) graded.add({VerdictRule::limits});
   return static_cast<int>(graded.status());
 }
 

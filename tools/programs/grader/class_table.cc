@@ -30,7 +30,7 @@ std::string spreadsheet_line(std::vector<std::string> cells) {
 }  // namespace
 
 void ClassRow::set_marks(const Marks& marks) {
-  constexpr size_t kLongestNote = 200;
+  constexpr size_t kLongestNote = 400;
   std::vector<std::string> all = marks.notes;
   std::string cause;
   size_t open = 0;
@@ -65,7 +65,10 @@ Value ClassRow::to_value() const {
       .with("language", Value::string(language))
       .with("notes", Value::string(to_valid_utf8(notes)))
       .with("warning", Value::string(warning))
-      .with("reused", Value::boolean(is_reused));
+      .with("reused", Value::boolean(is_reused))
+      .with("student", Value::string(to_valid_utf8(student)))
+      .with("id", Value::string(to_valid_utf8(id)))
+      .with("late", Value::boolean(is_late));
 }
 
 bool ClassRow::read(const Value& value) {
@@ -85,12 +88,19 @@ bool ClassRow::read(const Value& value) {
   return true;
 }
 
+bool ClassTable::needs_review() const {
+  return (gradebook && !gradebook->report.find("review")->items.empty()) ||
+         !std::all_of(rows.begin(), rows.end(), [](const ClassRow& row) { return row.is_final(); });
+}
+
 std::string ClassTable::csv() const {
   std::vector<std::string> heading{"name",       "status",   "score",      "max_score",
                                    "not_graded", "language", "submission", "notes"};
   for (const GradedTest& each : blank.tests) {
     heading.push_back(std::to_string(each.test->number) + ". " + each.test->name);
   }
+  const size_t end_of_tests = heading.size();
+  if (!system.empty()) heading.insert(heading.end(), {"id", "late"});
   std::string out = spreadsheet_line(heading);
   const std::string most = hundredths_text(blank.max_score());
   for (const ClassRow& row : rows) {
@@ -102,8 +112,10 @@ std::string ClassTable::csv() const {
                                    row.language,
                                    row.submission,
                                    row.notes};
+    if (blank.practice) cells.back() += row.notes.empty() ? "practice secret" : "; practice secret";
     cells.insert(cells.end(), row.test_scores.begin(), row.test_scores.end());
-    cells.resize(heading.size());
+    cells.resize(end_of_tests);
+    if (!system.empty()) cells.insert(cells.end(), {row.id, row.is_late ? "yes" : ""});
     out += spreadsheet_line(std::move(cells));
   }
   return out;

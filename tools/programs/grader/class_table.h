@@ -13,25 +13,36 @@ BOOST_DEFINE_ENUM_CLASS(RowStatus, graded, build_failed, incomplete, not_graded,
 // Points are decimal text, which is empty where nothing was graded.
 struct ClassRow {
   std::string name;        // also of its feedback folder
-  std::string submission;  // the entry of the class's folder
+  std::string submission;  // the first entry of the class's folder
   RowStatus status = RowStatus::pending;
   std::string score{}, not_graded{};
   std::vector<std::string> test_scores{};
   std::string language{}, notes{}, warning{};
-  bool is_reused = false;  // from an earlier grading
+  bool is_reused = false;       // from an earlier grading
+  std::string student{}, id{};  // in the course system
+  bool is_late = false;
 
   bool is_final() const { return status <= RowStatus::build_failed; }
   void set_marks(const Marks& marks);
   Value to_value() const;
-  // Reads all but the two names. Returns false, and changes nothing, if the value is not a row.
+  // Reads the marks and notes. Returns false, and changes nothing, if the value is not a row.
   bool read(const Value& value);
+};
+
+struct FilledGradebook {
+  std::string path, bytes;
+  Value report;  // column, max_score, filled, and the lists missing and review
 };
 
 struct ClassTable {
   Marks blank;  // the selected tests, without findings
   std::vector<ClassRow> rows{};
   std::string path{};
+  std::string system{}, place{};  // as in ClassDownload
+  std::string earlier{};          // the path of the previous table, if it had other marks
+  std::optional<FilledGradebook> gradebook{};
 
+  bool needs_review() const;
   std::string csv() const;
 };
 

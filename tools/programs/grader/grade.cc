@@ -13,6 +13,7 @@
 #include "tools/files/warnings.h"
 #include "tools/programs/grader/feedback.h"
 #include "tools/programs/grader/grading_order.h"
+#include "tools/programs/grader/review.h"
 #include "tools/programs/grader/saved_feedback.h"
 #include "tools/programs/grader/student_program.h"
 
@@ -239,7 +240,7 @@ Marks grade(const Registry& registry, const Lab& lab, const GradeOptions& option
     GradeOptions timed = options;
     timed.control = with_time_limit(options);  // the limit includes the build
     const Workspace workspace(options.user, timed.control.stop);
-    const Submission submission = arrange_submission(lab, read_upload(path, workspace));
+    const Submission submission = arrange_submission(lab, read_upload({{path}}, workspace));
     return grade_submission(registry, lab, timed, submission, workspace);
   }
   if (!path.empty() && !std::filesystem::is_directory(path, ignored)) {
@@ -273,7 +274,7 @@ Marks grade_submission(const Registry& registry, const Lab& lab, GradeOptions op
       command.hidden_paths.push_back(lab.file(name));
   }
   Marks marks = grade_prepared(registry, lab, options, prepared);
-  marks.notes = submission.notes;
+  explain_losses(submission, workspace, marks);
   return marks;
 }
 

@@ -5,7 +5,6 @@
 #include <cerrno>
 #include <cstdio>
 #include <filesystem>
-#include <set>
 
 #include "sim/base/hash.h"
 #include "sim/explore/campaign/worker_pool.h"
@@ -16,6 +15,10 @@
 #include "tools/files/read_file.h"
 #include "tools/files/warnings.h"
 #include "tools/process/lies_in.h"
+#include "tools/programs/grader/class_download.h"
+#include "tools/programs/grader/earlier_marks.h"
+#include "tools/programs/grader/gradebook.h"
+#include "tools/programs/grader/review.h"
 
 namespace ordain::grader {
 namespace {
@@ -32,43 +35,6 @@ void replace_file(const fs::path& path, const std::string& text) {
   file.close();
 }
 
-// Returns "alice" for the folder alice, and for the files alice.py and alice.tar.gz.
-std::string student_name(const fs::path& entry) {
-  std::error_code ignored;
-  if (fs::is_directory(entry, ignored)) return entry.filename();
-  return entry.stem().extension() == ".tar" ? entry.stem().stem() : entry.stem();
-}
-
-std::vector<ClassRow> list_class(const Lab& lab, const ClassOptions& options) {
-  std::set<fs::path> entries;
-  std::multiset<std::string> names{kTableFile};
-  std::error_code error;
-  for (fs::directory_iterator each(options.folder, error), end; !error && each != end;
-       each.increment(error)) {
-    bool is_submission = !is_clutter(each->path().filename());
-    for (const std::string& own : {lab.path, options.out, options.each.secret_file}) {
-      is_submission &= own.empty() || !lies_in(resolved_path(each->path()), resolved_path(own));
-    }
-    if (!is_submission || each->path().filename() == kTableFile) continue;
-    entries.insert(each->path());
-    for (const std::string& name :
-         std::set<std::string>{student_name(*each), each->path().filename()}) {
-      names.insert(name);
-    }
-  }
-  if (error || entries.empty()) {
-    throw InputError("--class " + options.folder,
-                     Problem{"", error ? error.message() : "the folder has no submissions", "",
-                             "name a folder with one folder, archive or file for each student"});
-  }
-  std::vector<ClassRow> rows;
-  for (const fs::path& entry : entries) {
-    const std::string name = student_name(entry), whole = entry.filename();
-    rows.push_back({names.count(name) == 1 ? name : whole, whole});
-  }
-  return rows;
-}
-
 // Grading replaces subfolders, so it takes only an empty folder or one with this lab's grades.
 // Returns the lock that keeps a second grading out.
 std::shared_ptr<std::FILE> claim_grades_folder(const Lab& lab, const ClassOptions& options) {
@@ -76,8 +42,9 @@ std::shared_ptr<std::FILE> claim_grades_folder(const Lab& lab, const ClassOption
     throw InputError("--out " + options.out, Problem{"", message, "", "choose another folder"});
   };
   const fs::path out = resolved_path(options.out), marker = out / kStateFolder / ".lab";
-  for (const std::string& input : {options.folder, lab.path}) {
-    if (lies_in(out, resolved_path(input))) refuse("the folder contains " + input);
+  for (const std::string& input : {options.folder, lab.path, options.gradebook}) {
+    if (!input.empty() && lies_in(out, resolved_path(input)))
+      refuse("the folder contains " + input);
   }
   std::error_code error;
   if (!fs::exists(marker, error)) {
@@ -103,8 +70,7 @@ class ClassGrader {
       : registry_(registry),
         lab_(lab),
         options_(options),
-        table_{blank_marks(lab, options.each), list_class(lab, options),
-               fs::path(options.out) / kTableFile},
+        table_{blank_marks(lab, options.each), {}, fs::path(options.out) / kTableFile},
         shared_(options.each.user),
         inputs_{read_file(lab.path, kMaxFileBytes),
                 read_course_secret(options.each.secret_file),
@@ -122,11 +88,39 @@ class ClassGrader {
   }
 
   ClassTable grade_all() {
+    if (!shared_.has_room()) {
+      throw InputError("--class", Problem{"", kWorkspaceIsFull, "", "free space, or set TMPDIR"});
+    }
+    list_class();
+    const bool has_gradebook = !options_.gradebook.empty();
+    if (has_gradebook) fill_gradebook(lab_, options_, table_);  // reports its errors early
     const auto lock = claim_grades_folder(lab_, options_);
+    require_no_lesser_grading(lab_, table_.blank, options_.out);
+    table_.earlier = set_table_aside(table_.path);
     replace_file(table_.path, table_.csv());
+    grade_rows();
+    drop_redundant_table(table_);
+    if (has_gradebook && !options_.each.control.stopped()) {
+      const FilledGradebook& filled =
+          table_.gradebook.emplace(fill_gradebook(lab_, options_, table_));
+      replace_file(filled.path, filled.bytes);
+    }
+    return table_;
+  }
+
+ private:
+  void list_class() {
+    download_ = read_class_download(
+        lab_, options_.folder, {lab_.path, options_.out, options_.each.secret_file}, options_.each);
+    for (const ClassMember& member : download_.members) table_.rows.push_back(member.row);
+    table_.system = download_.system;
+    table_.place = download_.place;
+  }
+
+  void grade_rows() {
     PoolTasks tasks;
     tasks.count = static_cast<uint32_t>(table_.rows.size());
-    tasks.work = [&](uint32_t i) { return grade_in_new_process(table_.rows[i]); };
+    tasks.work = [&](uint32_t i) { return grade_in_new_process(download_.members[i]); };
     tasks.stop = options_.each.control.stop;
     tasks.progress = [&](uint32_t done) {
       options_.each.control.report({"submissions", done, table_.rows.size()});
@@ -138,10 +132,8 @@ class ClassGrader {
     for (const WorkResult& result : run_forked(tasks, {options_.each.jobs, kWorkerTime})) {
       if (table_.rows[result.number].status == RowStatus::pending) enter(result.number, result);
     }
-    return table_;
   }
 
- private:
   fs::path folder_of(const ClassRow& row) const { return fs::path(options_.out) / row.name; }
   fs::path state_of(const ClassRow& row) const {
     return fs::path(options_.out) / kStateFolder / hex64(hash_of(row.name));
@@ -179,12 +171,14 @@ class ClassGrader {
   }
 
   // A worker takes many submissions, but the runner remembers the files of all its programs.
-  std::string grade_in_new_process(const ClassRow& row) const {
+  std::string grade_in_new_process(const ClassMember& member) const {
+    const ClassRow& row = member.row;
+    if (!member.problem.empty()) return give_up(row, member.problem);
     PoolTasks one;
     one.count = 1;
     one.work = [&](uint32_t) {
       try {
-        return write_value(reuse_or_grade(row).to_value());
+        return write_value(reuse_or_grade(row, member.parts).to_value());
       } catch (const std::exception& error) {
         return give_up(row, error.what());
       }
@@ -195,6 +189,7 @@ class ClassGrader {
   std::string hash_of_inputs(const Submission& submission) const {
     std::vector<std::string> all = inputs_;
     all.insert(all.end(), submission.notes.begin(), submission.notes.end());
+    all.insert(all.end(), {submission.doubt, listed_files(submission.unread)});
     for (const auto& [path, text] : submission.files) all.insert(all.end(), {path, text});
     if (submission.instead_of_run) all.push_back(submission.instead_of_run->reason);
     if (submission.language != nullptr) {
@@ -203,11 +198,11 @@ class ClassGrader {
     return hex64(hash_of(all));
   }
 
-  ClassRow reuse_or_grade(ClassRow row) const {
+  ClassRow reuse_or_grade(ClassRow row, const std::vector<UploadPart>& parts) const {
     GradeOptions each = options_.each;
     const Workspace workspace(each.user, {}, shared_.folder());
-    each.submission = fs::path(options_.folder) / row.submission;
-    const Submission submission = arrange_submission(lab_, read_upload(each.submission, workspace));
+    each.submission = parts.front().path;
+    const Submission submission = arrange_submission(lab_, read_upload(parts, workspace));
     const std::string hash = hash_of_inputs(submission);
     const fs::path folder = folder_of(row);
     const Value state = peek_json(state_of(row));
@@ -222,16 +217,19 @@ class ClassGrader {
     each.examples.folder = folder / kFeedbackFolder;
     std::vector<std::string>& hidden = each.program.hidden_paths;
     hidden.insert(hidden.end(), {options_.folder, options_.out});
+    if (download_.unpacked) hidden.push_back(download_.unpacked->folder());
+    if (!options_.gradebook.empty()) hidden.push_back(options_.gradebook);
     each.for_student = true;
     each.jobs = 1;
     each.control = {};
     each.time_limit = each.time_limit.value_or(kSubmissionTime);
-    const Marks marks = grade_submission(registry_, lab_, each, submission, workspace);
+    Marks marks = grade_submission(registry_, lab_, each, submission, workspace);
+    hold_unearned_zero(lab_, submission, marks);
     replace_file(folder / kMarksFile, options_.marks_json(marks));
     replace_file(folder / kFeedbackFile, options_.feedback_text(marks));
     row.set_marks(marks);
     if (submission.language != nullptr) row.language = submission.language->name;
-    // A failed build is tried again, since a full disk looks like a compiler's error.
+    // A failed build is tried again, since the teacher may have installed a library.
     if (row.status != RowStatus::graded) return row;
     replace_file(state_of(row), write_value(Value::object().with(hash, row.to_value())));
     return row;
@@ -241,6 +239,7 @@ class ClassGrader {
   const Lab& lab_;
   const ClassOptions& options_;
   ClassTable table_;
+  ClassDownload download_;
   Workspace shared_;
   std::vector<std::string> inputs_;  // of every submission's mark
   bool has_warned_ = false;

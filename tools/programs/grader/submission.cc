@@ -2,12 +2,18 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
+#include <cstring>
 #include <filesystem>
 #include <set>
 
 #include "sim/base/strings.h"
 #include "sim/base/utf8.h"
 #include "sim/run/export/event_text.h"
+#include "sim/scenario/json_reader.h"
+#include "tools/process/file_text.h"
+#include "tools/programs/grader/bundled_labs.h"
+#include "tools/programs/grader/course_names.h"
 
 namespace ordain::grader {
 namespace {
@@ -35,17 +41,57 @@ std::string lowercase_stem(const std::string& path) {
 
 // Recognises the names that browsers and file managers give to a second file: "raft (1).py".
 bool is_copy_of(const std::string& path, const std::string& name) {
+  if (name_part(path) != name && without_upload_count(name_part(path)) == name) return true;
   const std::string stem = lowercase_stem(path), wanted = lowercase_stem(name);
   return std::filesystem::path(path).extension() == std::filesystem::path(name).extension() &&
          stem.starts_with(wanted) && stem.find_first_of(" (", wanted.size()) == wanted.size();
 }
 
+// Returns the lab for which a folder is meant, by its lab.json or else by its name, or "".
+std::string lab_of_folder(const Files& files, const std::string& folder,
+                          const std::vector<std::string>& labs) {
+  if (const auto file = files.find(folder + "lab.json"); file != files.end()) {
+    try {
+      const Value tree = read_json(file->second, file->first);
+      if (const Value* name = tree.find("name")) return name->text;
+    } catch (const InputError&) {
+      return "";
+    }
+  }
+  const auto dashed = [](const std::string& name) {
+    return "-" + replace_all(replace_all(lower_case(name), "_", "-"), " ", "-") + "-";
+  };
+  const std::string name = dashed(name_part(folder.substr(0, folder.size() - 1)));
+  std::string out;
+  for (const std::string& lab : labs) {
+    if (lab.size() > out.size() && name.find(dashed(lab)) != name.npos) out = lab;
+  }
+  return out;
+}
+
+// Returns the error of this machine that a compiler has reported, or "". A compiler removes its
+// files when it fails, so the disk may have room again.
+std::string machine_error(const std::string& output) {
+  if (without_blanks(output).empty()) return "the compiler failed without a message";
+  const std::string log = lower_case(output);
+  std::vector<std::string> signs{"out of memory", "killed signal", "signal: killed"};
+  for (const int code : {ENOSPC, EDQUOT, ENOMEM, EIO, EMFILE, EAGAIN, EROFS, EFBIG}) {
+    signs.push_back(lower_case(std::strerror(code)));
+  }
+  for (const std::string& sign : signs) {
+    if (log.find(sign) != log.npos) return "the build failed on the grader's machine: " + sign;
+  }
+  return "";
+}
+
 // One place in the upload that may have the student's work.
 struct Version {
   std::map<std::string, std::string> paths{};  // in the upload, by the lab's path
-  std::array<int64_t, 4> rank{};               // the highest wins; a lower [0] is not worth a note
+  std::array<int64_t, 5> rank{};               // the highest wins; a lower [0] is not worth a note
   std::string folder{};
   const LabFiles* lab_files = nullptr;
+  bool is_of_other_lab = false;
+  bool is_of_this_lab = false;  // by its folder or by the names of its files
 
   const std::string& label() const { return paths.begin()->second; }
 };
@@ -54,6 +100,7 @@ class Arranger {
  public:
   Arranger(const Lab& lab, const Upload& upload) : lab_(lab), upload_(upload) {
     for (const auto& [path, text] : upload.files) folders_[folder_part(path)].push_back(path);
+    for (const BundledLab& each : bundled_labs()) labs_.push_back(each.name);
   }
 
   Submission arrange() {
@@ -74,13 +121,64 @@ class Arranger {
       }
       return false;
     });
-    out_.notes.insert(out_.notes.end(), upload_.skipped.begin(), upload_.skipped.end());
+    note_unused_files();
     out_.notes.resize(std::min(out_.notes.size(), kMostNotes));
     for (std::string& note : out_.notes) note = single_line(note);
     return std::move(out_);
   }
 
  private:
+  void note_doubt(const std::string& note) {
+    out_.notes.push_back(note);
+    if (out_.doubt.empty()) out_.doubt = single_line(note);
+  }
+
+  void note_unused_files() {
+    for (const std::string& note : upload_.skipped) note_doubt(note);
+    for (const std::string& path : upload_.replaced) {
+      note_doubt("the latest of several uploads of " + path + " was graded");
+    }
+    std::set<std::string> known{"lab.json"};
+    for (const LabTest& test : lab_.tests) known.insert(name_part(test.scenario_file));
+    for (const LabFiles& lab : lab_files(lab_)) {
+      for (const auto& [path, text] : lab.given) known.insert(name_part(path));
+    }
+    if (!lacks_file_) known.insert({"README.md", "node"});
+    const auto is_own = [&](const std::string& path) {
+      return !known.contains(name_part(path)) && !chosen_.contains(path) &&
+             !ends_with_path(folder_part(path), std::string(kFeedbackFolder) + "/");
+    };
+    for (const std::string& path : upload_.unread) {
+      if (is_own(path)) out_.unread.push_back(path);
+    }
+    if (!lacks_file_) return;
+    std::vector<std::string> others = std::exchange(out_.unread, {});
+    for (const auto& [path, text] : upload_.files) {
+      if (is_own(path)) others.push_back(path);
+    }
+    if (others.empty()) return;
+    note_doubt((missing_.empty() ? "an answer" : missing_) + " was not found among " +
+               listed_files(others));
+  }
+
+  // The lab's folder has the skeleton, or else a solution, which does not score 0.
+  bool equals_teachers_file(const std::string& name, const std::string& text) const {
+    try {
+      return decode_text(read_bytes(lab_.file(name), kMaxFileBytes), name) == text;
+    } catch (const InputError&) {
+      return false;
+    }
+  }
+
+  const std::string& owning_lab(const std::string& folder) {
+    if (owners_.contains(folder)) return owners_.at(folder);
+    std::string lab = lab_of_folder(upload_.files, folder, labs_);
+    if (lab.empty() && !folder.empty()) {
+      lab = owning_lab(folder_part(folder.substr(0, folder.size() - 1)));
+    }
+    return owners_[folder] = lab;
+  }
+
   bool have_same_files(const Version& a, const Version& b) const {
     return std::equal(a.paths.begin(), a.paths.end(), b.paths.begin(), b.paths.end(),
                       [&](const auto& x, const auto& y) {
@@ -102,9 +200,19 @@ class Arranger {
                                        " and " + other.label() + "; remove one");
         return nullptr;
       }
-      out_.notes.push_back(best.label() + " was graded, and not " + other.label());
+      note_doubt(best.label() + " was graded, and not " + other.label());
     }
-    for (const auto& [path, source] : best.paths) out_.files[path] = upload_.files.at(source);
+    if (best.is_of_other_lab) note_doubt(best.label() + " seems to belong to another lab");
+    for (const auto& [path, source] : best.paths) {
+      out_.files[path] = upload_.files.at(source);
+      chosen_.insert(source);
+      const std::string untouched = source + " is the unchanged skeleton";
+      if (best.lab_files != nullptr && is_skeleton(*best.lab_files, path, source)) {
+        note_doubt(untouched);
+      } else if (out_.doubt.empty() && equals_teachers_file(path, out_.files[path])) {
+        out_.doubt = single_line(untouched);
+      }
+    }
     return &best;
   }
 
@@ -126,7 +234,7 @@ class Arranger {
     return lab.skeleton.contains(name) && lab.skeleton.at(name) == upload_.files.at(path);
   }
 
-  Version program_version(const LabFiles& lab, const std::string& folder) const {
+  Version program_version(const LabFiles& lab, const std::string& folder) {
     Version out{.folder = folder, .lab_files = &lab};
     std::vector<std::string> others;
     for (const std::string& path : folders_.at(folder)) {
@@ -153,12 +261,16 @@ class Arranger {
     const bool is_edited = std::any_of(out.paths.begin(), out.paths.end(), [&](const auto& file) {
       return !is_skeleton(lab, file.first, file.second);
     });
-    // Prefers own work under the lab's names, then a complete set of files, then an outer folder.
-    // If the skeleton is unknown, the outer version may be that skeleton.
+    const std::string& owner = owning_lab(folder);
+    out.is_of_other_lab = !owner.empty() && owner != lab_.name;
+    out.is_of_this_lab = owner.empty() ? has_exact_name : owner == lab_.name && named > 0;
+    // Prefers own work under the lab's names, then a complete set of files, then the lab's folder,
+    // then an outer folder. If the skeleton is unknown, the outer version may be that skeleton.
     const bool ranks_by_depth = !lab.skeleton.empty() || ends_with_path(folder, "old/") ||
                                 ends_with_path(folder, "backup/");
     out.rank = {is_edited ? 1 + int{has_exact_name} : 0, named - std::ssize(lab.students),
-                ranks_by_depth ? -path_depth(folder) : 0, int{lab.language->name == lab_.language}};
+                int{owner == lab_.name}, ranks_by_depth ? -path_depth(folder) : 0,
+                int{lab.language->name == lab_.language}};
     return out;
   }
 
@@ -170,12 +282,16 @@ class Arranger {
       if (lab.language->name == lab_.language) usual = &lab;
       for (const auto& [folder, paths] : folders_) versions.push_back(program_version(lab, folder));
     }
+    if (std::any_of(versions.begin(), versions.end(), [](auto& v) { return v.is_of_this_lab; })) {
+      std::erase_if(versions, [](const Version& each) { return each.is_of_other_lab; });
+    }
     if (const Version* version = choose(versions)) return complete_program(*version);
     if (versions.empty()) report_missing(usual->students.front());
   }
 
   void report_missing(const std::string& name) {
     lacks_file_ = true;
+    missing_ = name;
     out_.instead_of_run = failure("build", name + " is missing from the submission");
   }
 
@@ -192,13 +308,13 @@ class Arranger {
       if (is_grader_name(top) || top == "lab.json" || top == "scenarios" || top == "node") continue;
       if (version.paths.contains(path)) continue;  // a skeleton that its copy has replaced
       for (const std::string& name : lab.students) {
-        if (is_copy_of(path, name)) out_.notes.push_back(name + " was graded, and not " + path);
+        if (is_copy_of(path, name)) note_doubt(name + " was graded, and not " + path);
       }
       out_.files[path] = std::move(text);
     }
     for (const auto& [path, text] : lab.given) {
       if (out_.files.contains(path) && out_.files.at(path) != text) {
-        out_.notes.push_back(path + " is a given file, so the lab's own version was used");
+        note_doubt(path + " is a given file, so the lab's own version was used");
       }
       out_.files[path] = text;
     }
@@ -207,7 +323,7 @@ class Arranger {
       if (!language.is_compiled()) report_missing(name);
       if (!language.is_source(name) && lab.skeleton.contains(name)) {
         out_.files[name] = lab.skeleton.at(name);
-        out_.notes.push_back(name + " is missing, so the skeleton's was used");
+        note_doubt(name + " is missing, so the skeleton's was used");
       }
     }
     for (const auto& [path, text] : out_.files) {
@@ -224,9 +340,14 @@ class Arranger {
     const std::string wanted = std::filesystem::path(answer).lexically_normal();
     std::vector<Version> versions;
     for (const auto& [path, text] : upload_.files) {
-      if (!ends_with_path(path, name_part(wanted))) continue;
+      const bool is_exact = ends_with_path(path, name_part(wanted));
+      const bool is_other_answer = std::any_of(lab_.tests.begin(), lab_.tests.end(), [&](auto& t) {
+        return t.expose && name_part(t.expose->answer) == name_part(path);
+      });
+      if (!is_exact && (is_other_answer || !is_copy_of(path, name_part(wanted)))) continue;
       versions.push_back(
-          {{{wanted, path}}, {0, int{ends_with_path(path, wanted)}, -path_depth(path)}});
+          {{{wanted, path}},
+           {0, int{is_exact}, int{ends_with_path(path, wanted)}, -path_depth(path)}});
     }
     choose(versions);
   }
@@ -249,6 +370,10 @@ class Arranger {
   const Lab& lab_;
   const Upload& upload_;
   std::map<std::string, std::vector<std::string>> folders_;  // the paths of each one's own files
+  std::vector<std::string> labs_{lab_.name};
+  std::map<std::string, std::string> owners_;  // the lab of each folder
+  std::set<std::string> chosen_;               // paths in the upload
+  std::string missing_;                        // a file of the program
   Submission out_;
   bool lacks_file_ = false;
 };
@@ -271,7 +396,8 @@ std::optional<Finding> build_submission(const Submission& submission, const Work
   if (workspace.run(language.probe).end != ToolResult::End::succeeded) {
     return ungraded("the grader needs " + language.requirement + ", installed for all users");
   }
-  return build_failure(result.output);
+  const std::string error = machine_error(result.output);
+  return error.empty() ? build_failure(result.output) : ungraded(error);
 }
 
 // Compilers report the first error first.

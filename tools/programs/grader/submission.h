@@ -24,6 +24,8 @@ struct Submission {
   std::vector<std::string> sources{};       // for the compiler
   std::vector<std::string> notes{};         // on the files that were chosen, renamed or replaced
   std::optional<Finding> instead_of_run{};  // the result of every test that needs the files
+  std::vector<std::string> unread{};        // the student's own files of other kinds
+  std::string doubt{};                      // why a 0 may be due to the choice of files
 };
 
 Submission arrange_submission(const Lab& lab, const Upload& upload);

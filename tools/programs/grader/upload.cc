@@ -8,8 +8,8 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/utf8.h"
+#include "sim/run/export/event_text.h"
 #include "tools/process/file_text.h"
-#include "tools/programs/grader/bundled_labs.h"
 
 namespace ordain::grader {
 namespace {
@@ -19,14 +19,16 @@ namespace fs = std::filesystem;
 constexpr uint64_t kLargestSource = 4 << 20, kLargestUpload = 64 << 20;
 constexpr size_t kMostSources = 5'000, kMostEntries = 200'000, kMostArchives = 20;
 constexpr size_t kLongestPath = 1'000, kLongestName = 255;
-// The unpacker refuses the last two, but the teacher then learns why.
-constexpr const char* kArchiveExtensions = ".zip .tar .tgz .gz .bz2 .tbz2 .xz .txz .rar .7z";
+// The unpacker refuses the last three, but the teacher then learns why.
+constexpr const char* kArchiveExtensions =
+    ".zip .tar .tgz .gz .bz2 .tbz .tbz2 .xz .txz .zst .rar .7z";
 constexpr const char* kClutter =
     "__MACOSX __pycache__ site-packages node_modules CMakeFiles Thumbs.db desktop.ini "
-    "submission_metadata.yml";
+    "submission_metadata.yml .DS_Store .idea .vscode .venv .mypy_cache .pytest_cache";
+constexpr const char* kDataExtensions = ".json .txt .csv .toml .yaml .yml .ini .cfg .sql .inc";
 
 std::string source_extensions() {
-  std::string out = ".json .txt .csv .toml .yaml .yml .ini .cfg .sql .inc";
+  std::string out = kDataExtensions;
   for (const Language& each : languages()) {
     out += " " + join(each.sources, " ") + " " + join(each.headers, " ");
   }
@@ -48,14 +50,27 @@ fs::path confined_path(const std::string& path) {
   return out;
 }
 
+std::vector<std::string> unpacker_arguments(const std::string& sources) {
+  return {sources, kArchiveExtensions, kClutter, std::to_string(kLargestSource),
+          std::to_string(kLargestUpload)};
+}
+
 class UploadReader {
  public:
   explicit UploadReader(const Workspace& workspace) : workspace_(workspace) {}
 
-  Upload read(const fs::path& path) {
-    std::error_code ignored;
-    fs::is_directory(path, ignored) ? add_folder(path, "")
-                                    : add_file(path, path.filename(), fs::status(path, ignored));
+  Upload read(const std::vector<UploadPart>& parts) {
+    for (const auto& [path, name] : parts) {
+      std::error_code ignored;
+      const fs::file_status status = fs::status(path, ignored);
+      if (!name.empty()) {
+        add_entry(path, name, status);
+      } else if (fs::is_directory(status)) {
+        add_folder(path, "");
+      } else {
+        add_file(path, fs::path(path).filename(), status);
+      }
+    }
     if (is_too_large()) return {{}, {"the submission has too many files, or too large ones"}};
     return std::move(out_);
   }
@@ -80,20 +95,25 @@ class UploadReader {
     if (error) skip(prefix.empty() ? "the folder" : prefix, error.message());
     for (const std::string& name : names) {
       if (is_clutter(name) || is_too_large() || prefix.size() > kLongestPath) continue;
-      const fs::file_status status = fs::symlink_status(folder / name, error);
-      if (fs::is_directory(status)) {
-        add_folder(folder / name, prefix + name + "/");
-      } else if (is_word_of(sources_ + " " + kArchiveExtensions,
-                            lower_case(fs::path(name).extension()))) {
-        add_file(folder / name, prefix + name, status);
-      }
+      add_entry(folder / name, prefix + name, fs::symlink_status(folder / name, error));
     }
+  }
+
+  bool is_source(const std::string& name) const {
+    return is_word_of(sources_, lower_case(fs::path(name).extension()));
+  }
+
+  void add_entry(const fs::path& path, const std::string& name, const fs::file_status& status) {
+    if (!fs::path(name).filename().string().starts_with('.')) {
+      if (fs::is_directory(status)) return add_folder(path, name + "/");
+      if (is_source(name) || is_archive_name(name)) return add_file(path, name, status);
+    }
+    out_.unread.push_back(name);
   }
 
   void add_file(const fs::path& path, const std::string& name, const fs::file_status& status) {
     if (!fs::is_regular_file(status)) return skip(name, "it is not a regular file");
-    if (!is_word_of(sources_, lower_case(fs::path(name).extension())))
-      return add_archive(path, name);
+    if (!is_source(name)) return add_archive(path, name);
     try {
       add_text(name, read_bytes(path, kLargestSource));
     } catch (const InputError& error) {
@@ -103,15 +123,10 @@ class UploadReader {
 
   void add_archive(const fs::path& path, const std::string& name) {
     ++archives_;
-    const std::string script = embedded_folder("programs/grader/scripts").at(0).text;
     const ToolResult result =
-        workspace_.run({"python3", "-I", "-Wignore", "-c", script, sources_, kArchiveExtensions,
-                        kClutter, std::to_string(kLargestSource), std::to_string(kLargestUpload)},
-                       path);
-    if (result.end == ToolResult::End::missing) return skip(name, "archives need python3");
-    if (result.end == ToolResult::End::stopped) return skip(name, "unpacking did not finish");
-    if (result.end == ToolResult::End::failed) {
-      return skip(name, shortened(std::string(trim_white_space(result.output)), 200));
+        workspace_.run_script("unpack.py", unpacker_arguments(sources_), path);
+    if (result.end != ToolResult::End::succeeded) {
+      return skip(name, shortened(script_error(result), 200));
     }
     std::istringstream records(result.output);
     for (std::string inner, size, why; std::getline(records, inner, '\0') &&
@@ -119,7 +134,13 @@ class UploadReader {
                                        std::getline(records, why, '\0');) {
       std::string text(std::min(parse_u64(size).value_or(0), kLargestSource), '\0');
       records.read(text.data(), static_cast<std::streamsize>(text.size()));
-      why.empty() ? add_text(name + inner, text) : skip(name + inner, why);
+      if (!why.empty()) {
+        skip(name + inner, why);
+      } else if (is_source(inner) && inner.find("/.") == inner.npos) {
+        add_text(name + inner, text);
+      } else {
+        out_.unread.push_back(name + inner);
+      }
     }
   }
 
@@ -127,12 +148,18 @@ class UploadReader {
     fs::path path = confined_path(to_valid_utf8(name));
     if (path.empty()) return skip(name, "its path is too long");
     bytes_ += bytes.size();
-    std::string& text = out_.files[path.replace_extension(lower_case(path.extension()))];
+    std::string text;
     try {
       text = decode_text(bytes, name);
     } catch (const InputError&) {  // the compiler decides, since a file may declare its encoding
       text = bytes;
     }
+    // The grader looks for sources and answers in lower case, but a program opens its own data.
+    const std::string own = path, extension = lower_case(path.extension());
+    const std::string usual = path.replace_extension(extension);
+    if (out_.files.contains(usual) && out_.files[usual] != text) out_.replaced.push_back(usual);
+    if (is_word_of(kDataExtensions, extension)) out_.files[own] = text;
+    out_.files[usual] = std::move(text);
   }
 
   const Workspace& workspace_;
@@ -143,12 +170,34 @@ class UploadReader {
 
 }  // namespace
 
-Upload read_upload(const std::string& path, const Workspace& workspace) {
-  return UploadReader(workspace).read(path);
+Upload read_upload(const std::vector<UploadPart>& parts, const Workspace& workspace) {
+  return UploadReader(workspace).read(parts);
+}
+
+std::string unpack_archive(const std::string& path, const Workspace& workspace) {
+  std::vector<std::string> arguments = unpacker_arguments("");
+  arguments.emplace_back("extract");
+  const ToolResult result = workspace.run_script("unpack.py", std::move(arguments), path);
+  workspace.lock_out_user();
+  if (result.end == ToolResult::End::succeeded) return "";
+  return "the archive was not read: " + single_line(script_error(result));
+}
+
+bool is_archive_name(const std::string& name) {
+  return is_word_of(kArchiveExtensions, lower_case(fs::path(name).extension()));
+}
+
+std::string listed_files(std::vector<std::string> paths) {
+  constexpr size_t kMostListed = 10;
+  const size_t more = paths.size() - std::min(paths.size(), kMostListed);
+  std::sort(paths.begin(), paths.end());
+  paths.resize(paths.size() - more);
+  for (std::string& path : paths) path = shortened(single_line(to_valid_utf8(path)), 80);
+  return join(paths, ", ") + (more == 0 ? "" : " and " + std::to_string(more) + " more");
 }
 
 bool is_clutter(const std::string& name) {
-  return name.starts_with('.') || is_word_of(kClutter, name);
+  return name.starts_with("._") || name.starts_with(".git") || is_word_of(kClutter, name);
 }
 
 }  // namespace ordain::grader

@@ -15,9 +15,25 @@ namespace ordain::grader {
 struct Upload {
   Files files;
   std::vector<std::string> skipped;  // a sentence for each source file or archive that was not read
+  std::vector<std::string> unread{};    // the paths of hidden files, and of those of other kinds
+  std::vector<std::string> replaced{};  // the paths for which a later part had other contents
 };
 
-Upload read_upload(const std::string& path, const Workspace& workspace);
+struct UploadPart {
+  std::string path;
+  std::string name{};  // within the upload; empty if the part is a whole upload
+};
+
+Upload read_upload(const std::vector<UploadPart>& parts, const Workspace& workspace);
+
+// Extracts a class's archive into the workspace, which the programs' user then cannot enter.
+// Returns the reason for a failure, or "".
+std::string unpack_archive(const std::string& path, const Workspace& workspace);
+
+bool is_archive_name(const std::string& name);
+
+// Returns the first few paths as one line, and the number of the others.
+std::string listed_files(std::vector<std::string> paths);
 
 // Returns true for a file or folder that a tool has left, such as .git and __MACOSX.
 bool is_clutter(const std::string& name);

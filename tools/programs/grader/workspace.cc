@@ -11,11 +11,13 @@
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
 
 #include "sim/platform/platform.h"
 #include "tools/files/path_claims.h"
 #include "tools/library/new/project.h"
 #include "tools/process/file_text.h"
+#include "tools/programs/grader/bundled_labs.h"
 #include "tools/programs/grader/student_program.h"
 
 namespace ordain::grader {
@@ -113,6 +115,37 @@ ToolResult Workspace::run(std::vector<std::string> command, const std::string& i
   const ToolResult::End end = wait_for(child);
   return {end, end == ToolResult::End::stopped ? "" : read_bytes(log, kToolFileBytes)};
 }
+
+ToolResult Workspace::run_script(const std::string& name, std::vector<std::string> arguments,
+                                 const std::string& input) const {
+  std::string script;
+  for (ProjectFile& file : embedded_folder("programs/grader/scripts")) {
+    if (file.path == name) script = std::move(file.text);
+  }
+  arguments.insert(arguments.begin(), {"python3", "-I", "-Xutf8", "-Wignore", "-c", script});
+  ToolResult result = run(std::move(arguments), input);
+  if (result.end == ToolResult::End::failed && !has_room()) result.output = kWorkspaceIsFull;
+  return result;
+}
+
+std::string script_error(const ToolResult& result) {
+  if (result.end == ToolResult::End::missing) return "reading it needs python3";
+  if (result.end == ToolResult::End::stopped) return "reading it did not finish";
+  return shortened(std::string(trim_white_space(result.output)), 2'000);
+}
+
+// Only a write also notices quotas and a lack of inodes.
+bool Workspace::has_room() const {
+  constexpr size_t kSpareBytes = 1 << 20;
+  const std::string path = root_.path() / "spare";
+  std::ofstream file(path);
+  file << std::string(kSpareBytes, ' ');
+  file.close();
+  unlink(path.c_str());
+  return file.good();
+}
+
+void Workspace::lock_out_user() const { chmod(root_.path().c_str(), S_IRWXU); }
 
 ToolResult::End Workspace::wait_for(int child) const {
   constexpr useconds_t kPollInterval = 10'000;

@@ -21,6 +21,11 @@ struct ToolResult {
   std::string output{};  // of both streams
 };
 
+// Returns why one of the grader's scripts has not succeeded.
+std::string script_error(const ToolResult& result);
+
+inline constexpr const char* kWorkspaceIsFull = "the grader's temporary folder is full";
+
 class Workspace {
  public:
   // `user` is as for prepare_student_program(). `cache` is the folder of another workspace, in
@@ -33,6 +38,11 @@ class Workspace {
   std::string find_tool(const std::string& name) const;  // "" if the user has none
   // Runs the command in the folder. The user need not have permission to open `input`.
   ToolResult run(std::vector<std::string> command, const std::string& input = "/dev/null") const;
+  // Runs a Python file of the folder `scripts`.
+  ToolResult run_script(const std::string& name, std::vector<std::string> arguments,
+                        const std::string& input = "/dev/null") const;
+  bool has_room() const;  // for a few more files
+  void lock_out_user() const;
 
  private:
   void give_to_user(const std::string& path) const;

@@ -1,30 +1,60 @@
 """Copies the source files of the zip or tar archive on standard input to standard output.
 
-Usage: unpack.py EXTENSIONS ARCHIVE_EXTENSIONS IGNORED_FOLDERS MOST_FILE_BYTES MOST_BYTES
+Usage: unpack.py EXTENSIONS ARCHIVE_EXTENSIONS IGNORED_FOLDERS MOST_FILE_BYTES MOST_BYTES [extract]
 
 Each record is a path, a size and a reason for skipping the file, each ended by a zero byte, and
-then the contents. This script creates no file, so no path or link in an archive has any effect.
+then the contents. Files of other kinds have no contents. No path or link in an archive has any
+effect. With `extract`, the script instead creates all files, and no links, in the current folder.
 """
 from __future__ import annotations
 
+import contextlib
 import io
+import os
 import stat
 import sys
 import tarfile
 import zipfile
+from pathlib import Path
 from typing import IO, Iterator
 
 MOST_ENTRIES = 200_000
 MOST_SCANNED_BYTES = 2 << 30  # even the skipped files of a tar archive are decompressed
+MOST_EXTRACTED_BYTES = 250 << 20  # of one file
 MOST_DEPTH = 3
+DAMAGED = "it is damaged, encrypted, or neither a zip nor a tar archive"
 EXTENSIONS, ARCHIVES, IGNORED = (tuple(word.split()) for word in sys.argv[1:4])
 MOST_FILE_BYTES, MOST_BYTES = map(int, sys.argv[4:6])
 
 
+def parts_of(name: str) -> list[str]:
+    return [part for part in name.replace("\\", "/").split("/") if part not in ("", ".", "..")]
+
+
 def is_wanted(name: str) -> bool:
-    parts = [part for part in name.replace("\\", "/").split("/") if part not in (".", "..")]
-    return (name.lower().endswith(EXTENSIONS + ARCHIVES) and "\0" not in name
-            and not any(part.startswith(".") or part in IGNORED for part in parts))
+    return bool(parts_of(name)) and "\0" not in name and not any(
+        part.startswith(("._", ".git")) or part in IGNORED for part in parts_of(name))
+
+
+def zip_name(entry: zipfile.ZipInfo) -> str:
+    """Many programs write UTF-8 names without the flag that says so."""
+    with contextlib.suppress(UnicodeError):
+        if not entry.flag_bits & 0x800:
+            return entry.filename.encode("cp437").decode()
+    return entry.filename
+
+
+class WholeTarInfo(tarfile.TarInfo):
+    """Refuses a cut or damaged header, which tarfile would take for the archive's end."""
+
+    @classmethod
+    def fromtarfile(cls, archive: tarfile.TarFile) -> WholeTarInfo:
+        try:
+            return super().fromtarfile(archive)
+        except tarfile.HeaderError as error:
+            if type(error).__name__ != "EOFHeaderError":
+                raise tarfile.ReadError(DAMAGED) from error
+            raise
 
 
 class Unpacker:
@@ -40,7 +70,7 @@ class Unpacker:
             sys.exit("it is too large when unpacked")
 
     def members(self, file: IO[bytes]) -> Iterator[tuple[str, IO[bytes] | None]]:
-        """Yields the wanted entries. Those that are not regular files have no contents."""
+        """Yields the wanted entries. Only regular files have contents. Folders end with "/"."""
         is_zip = file.read(4) in (b"PK\3\4", b"PK\5\6")
         file.seek(0)
         if is_zip:
@@ -49,13 +79,15 @@ class Unpacker:
                 self.count(0)
                 if is_wanted(entry.filename):
                     is_link = stat.S_ISLNK(entry.external_attr >> 16)
-                    yield entry.filename, None if is_link else archive.open(entry)
+                    name = zip_name(entry).replace("\\", "/")
+                    yield name, None if is_link else archive.open(entry)
             return
-        tar = tarfile.open(fileobj=file)
+        tar = tarfile.open(fileobj=file, tarinfo=WholeTarInfo)
         for member in tar:
             self.count(member.size)
-            if is_wanted(member.name) and not member.isdir():
-                yield member.name, tar.extractfile(member) if member.isfile() else None
+            if is_wanted(member.name):
+                name = member.name + ("/" if member.isdir() else "")
+                yield name, tar.extractfile(member) if member.isfile() else None
 
     def add(self, path: str, contents: bytes = b"", why: str = "") -> None:
         self.records += f"{path}\0{len(contents)}\0{why}\0".encode(errors="replace") + contents
@@ -64,12 +96,16 @@ class Unpacker:
         start = len(self.records)
         try:
             for name, member in self.members(file):
-                self.take(folder + "/" + name.replace("\\", "/"), member, depth)
+                if not name.endswith("/"):
+                    self.take("/".join([folder, *parts_of(name)]), member, depth)
         except Exception:  # each decompressor has its own kinds
             del self.records[start:]
-            self.add(folder, why="it is damaged, encrypted, or neither a zip nor a tar archive")
+            self.add(folder, why=DAMAGED)
 
     def take(self, path: str, member: IO[bytes] | None, depth: int) -> None:
+        if "/." in path or not path.lower().endswith(EXTENSIONS + ARCHIVES):
+            self.add(path)
+            return
         is_archive = path.lower().endswith(ARCHIVES)
         most = MOST_BYTES if is_archive else MOST_FILE_BYTES
         contents = member.read(most + 1) if member else b""
@@ -85,7 +121,30 @@ class Unpacker:
         else:
             self.add(path, why="it is inside too many archives")
 
+    def extract(self, file: IO[bytes]) -> None:
+        """A link becomes a pipe and a huge file a sparse one, which the grader then reports."""
+        for name, member in self.members(file):
+            path = Path(*parts_of(name))
+            (path if name.endswith("/") else path.parent).mkdir(parents=True, exist_ok=True)
+            if name.endswith("/"):
+                continue
+            path.unlink(missing_ok=True)
+            if not member:
+                os.mkfifo(path)
+                continue
+            contents = member.read(MOST_EXTRACTED_BYTES + 1)
+            self.count(len(contents))
+            path.write_bytes(contents if len(contents) <= MOST_EXTRACTED_BYTES else b"")
+            os.truncate(path, len(contents))
+
 
 unpacker = Unpacker()
-unpacker.unpack(sys.stdin.buffer, "", 1)
-sys.stdout.buffer.write(unpacker.records)
+if sys.argv[6:]:
+    try:
+        unpacker.extract(sys.stdin.buffer)
+    except Exception as failure:  # each decompressor has its own kinds
+        is_ours = isinstance(failure, OSError) and failure.errno
+        sys.exit(f"it cannot be unpacked: {failure}" if is_ours else DAMAGED)
+else:
+    unpacker.unpack(sys.stdin.buffer, "", 1)
+    sys.stdout.buffer.write(unpacker.records)
