@@ -148,17 +148,27 @@ def packaged(submission):
 
 
 def no_solutions():
-    """Neither the program nor an archive has a passage that only a solution has."""
+    """No program, archive, new lab or feedback folder has a passage that only a solution has."""
     handed_out = b"".join(path.read_bytes() for path in (HERE.parents[1] / "tools/labs").rglob("*")
                           if path.is_file())
     texts = [path.read_bytes() for path in HERE.glob("*/*/*.*")]
     passages = [text[at:at + 300] for text in texts for at in (len(text) // 2, len(text) - 300)]
     passages = [each for each in passages if each not in handed_out]
     assert len(passages) >= len(texts) > 0
-    archive = packaged(Submission(options.ordain, "raft", "python").solve()).read_bytes()
+    teachers = Submission(options.ordain, "kv-raft", "python").solve()
+    archive = packaged(teachers).read_bytes()
     assert Path(options.ordain).read_bytes() in archive
     assert not [each for each in passages if each in archive]
-    print(f"the program and an archive have none of {len(passages)} passages of the solutions")
+    Path(scratch.name, "class/half").mkdir(parents=True)
+    Path(scratch.name, "class/half/raft.py").touch()
+    run([options.ordain, "grade", teachers.folder, "--class", "class"])
+    for lab in [None, *submissions()]:
+        folder = lab.folder if lab else Path(scratch.name, "grades/half")
+        given = b"".join(path.read_bytes() for path in folder.rglob("*") if path.is_file())
+        # This also finds a solution that was copied into a skeleton.
+        own = list(HERE.glob(f"{lab.lab if lab else '*'}/*/*.*"))
+        assert given and not [path for path in own if path.read_bytes() in given], str(lab)
+    print(f"nothing for students has any of {len(passages)} passages of the solutions")
 
 
 def gradescope():

@@ -1,4 +1,5 @@
-"""Writes a class's submissions of ids.py into the folder `class`: the `usual` or the `broken`."""
+"""Writes a class's submissions of ids.py into the folder `class`. Usage: uploads.py KIND."""
+import gzip
 import io
 import os
 import sys
@@ -67,6 +68,52 @@ def broken():
     }
 
 
-for path, contents in {"usual": usual, "broken": broken}[sys.argv[1]]().items():
+def canvas():
+    return {"submissions.zip": zipped({
+        "__MACOSX/all/._a_1_2_node.py": b"\0",
+        "all/de_élève_LATE_101_999_node.py": FAULTY,
+        "all/de_élève_LATE_101_1000_node-1.py": b"import my_ids",
+        "all/de_élève_LATE_101_1001_my_ids-2.py": GOOD,
+        "all/de_élève_LATE_101_1002_report.pdf": b"%PDF",
+        "all/link_102_link.html": b"",
+        "all/team_1_103_1003_1_2_hw.zip": zipped({"hw/node.py": FAULTY}),
+        "all/LATE_anon_a1B2c_text.html": b"",
+    })}
+
+
+def moodle():
+    return {
+        "all/.._assignsubmission_onlinetext/onlinetext.html": b"",
+        "all/Flat One_1_assignsubmission_file_node.py": b"import my_ids",
+        "all/Flat One_1_assignsubmission_file_my_ids.py": GOOD,
+        "all/Old Two_2_assignsubmission_file_/hw.zip": zipped({"node.py": GOOD}),
+        "all/Team 3_3_assignsubmission_file/node.py": GOOD,
+        "all/Team 3_3_assignsubmission_onlinetext/onlinetext.html": b"",
+    }
+
+
+def github():
+    return {
+        "classroom_roster.csv": b"identifier,github_username\ns1,a-b\ns2,b\n",
+        "hw-submissions/hw-a-b/1-broadcast/node.py": FAULTY,
+        "hw-submissions/hw-a-b/other/lab.json": b'{"name": "other"}',
+        "hw-submissions/hw-a-b/other/node.py": FAULTY,
+        "hw-submissions/hw-a-b/second/node.py": GOOD,
+    }
+
+
+def unearned():
+    return {
+        "all/crash.py": GOOD.replace(b"{self.id}-", b"{1 / 0}"),
+        "all/cut.tar": gzip.decompress(tarred({"a.md": b"", "node.py": GOOD}))[:700],
+        "all/data/mode.TXT": b"",
+        "all/data/node.py": b"open(__file__[:-7] + 'mode.TXT')\n" + GOOD,
+        "all/hw_1_2025_a.py": b"import absent_package",
+        "all/hw_1_2025_b.zip": zipped({"node.py.txt": GOOD, ".node.py": GOOD}),
+        "all/plain/lab1": zipped({"node.py": GOOD}),
+    }
+
+
+for path, contents in globals()[sys.argv[1]]().items():
     Path("class", path).parent.mkdir(parents=True, exist_ok=True)
     Path("class", path).write_bytes(contents)

@@ -25,6 +25,10 @@ std::string marks_at_risk(const Lab& lab, const Marks& blank, const Value& saved
                      [&](const GradedTest& each) { return each.test == &test; })) {
       return "marks for the test " + to_json(test.name) + ", which this grading leaves out";
     }
+    const Value* factor = saved.find("budget_factor");
+    if (factor != nullptr && parse_u64(factor->text).value_or(1) > lab.budget_factor) {
+      return "marks from --budget-factor " + factor->text + ", and this grading has a smaller one";
+    }
     if (blank.practice && !practice->flag && test.uses_secret()) {
       return "marks from a course secret, and this grading has no --secret-file";
     }

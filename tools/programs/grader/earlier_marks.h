@@ -7,8 +7,8 @@
 
 namespace ordain::grader {
 
-// Throws InputError if the folder has marks for a test that `blank` leaves out, or marks from a
-// course secret while `blank` has the practice secret.
+// Throws InputError if the folder has marks for a test that `blank` leaves out, marks from a
+// larger budget, or marks from a course secret while `blank` has the practice secret.
 void require_no_lesser_grading(const Lab& lab, const Marks& blank, const std::string& folder);
 
 // Moves the table to a new file beside it, and returns that path, or "" if there is no table.

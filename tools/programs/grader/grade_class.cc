@@ -77,6 +77,7 @@ class ClassGrader {
                 hash_of_file(platform::own_executable()),
                 options.each.reveal ? "reveal" : "",
                 options.each.user,
+                std::to_string(lab.budget_factor),
                 to_json(options.each.program.hidden_paths)} {
     for (const GradedTest& each : table_.blank.tests) {
       inputs_.push_back(each.test->name + write_value_inline(each.test->scenario.tree));
@@ -222,7 +223,8 @@ class ClassGrader {
     each.for_student = true;
     each.jobs = 1;
     each.control = {};
-    each.time_limit = each.time_limit.value_or(kSubmissionTime);
+    each.time_limit =
+        each.time_limit.value_or(std::min(kSubmissionTime * lab_.budget_factor, kWorkerTime));
     Marks marks = grade_submission(registry_, lab_, each, submission, workspace);
     hold_unearned_zero(lab_, submission, marks);
     replace_file(folder / kMarksFile, options_.marks_json(marks));
