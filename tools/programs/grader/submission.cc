@@ -339,7 +339,8 @@ class Arranger {
   void add_answer(const std::string& answer) {
     const std::string wanted = std::filesystem::path(answer).lexically_normal();
     std::vector<Version> versions;
-    for (const auto& [path, text] : upload_.files) {
+    for (const auto& file : upload_.files) {
+      const std::string& path = file.first;
       const bool is_exact = ends_with_path(path, name_part(wanted));
       const bool is_other_answer = std::any_of(lab_.tests.begin(), lab_.tests.end(), [&](auto& t) {
         return t.expose && name_part(t.expose->answer) == name_part(path);
