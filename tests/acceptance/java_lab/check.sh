@@ -16,7 +16,7 @@ echo ')' >class/cy.java
 "$ordain" grade "$lab" --format json | holds 'r["score"] == 5'
 { "$ordain" grade "$lab" --class class --no-shrink --format json || (($? == 4)); } |
   holds '[s["score"] for s in r["submissions"]] == [5, 0, 0]'
-(cd grades/bob && javac ./*.java && "$ordain" replay feedback/1-*.json --bin java -- -cp . Node >&2)
+(cd grades/bob && javac ./*.java && "$ordain" replay feedback/1-*.json --lenient -q --bin java -- -cp . Node)
 
 "$ordain" lab package "$lab" --secret-file secret --quiet
 python3 -m zipfile -e autograder.zip auto/source

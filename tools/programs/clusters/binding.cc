@@ -278,7 +278,9 @@ programs::BoundCluster describe_lab_cluster(const std::string& path) {
         {"", "a lab's cluster file has no packages", "", R"(use "packages" in lab.json)"});
   }
   check_placeholders(*file);
-  return {cluster::protocol(layout_of(file, nullptr, {})), file->defaults};
+  Protocol protocol = cluster::protocol(layout_of(file, nullptr, {}));
+  protocol.prepare = nullptr;  // it would refuse every scenario for lack of a launcher
+  return {std::move(protocol), file->defaults};
 }
 
 Protocol bind_lab_cluster(const std::string& path, const LabBinding& how) {
