@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/strings.h"
+#include "sim/base/text.h"
 #include "sim/scenario/codec.h"
 
 namespace ordain::hosting {
@@ -29,19 +30,22 @@ std::string field_list(const DeclaredFact& fact, const std::vector<uint32_t>& fi
 // Describes an invariant that has no "about".
 std::string summary_of(const Invariant& rule) {
   NameList facts;
-  std::vector<uint32_t> per;
-  for (const EarlierFact& earlier : rule.earlier) {
-    facts.push_back(to_json(earlier.type->name));
-    for (const FieldRelation& relation : earlier.relations) per.push_back(relation.checked);
-  }
+  facts.reserve(rule.earlier.size());
+  for (const EarlierFact& earlier : rule.earlier) facts.push_back(to_json(earlier.type->name));
+  const std::string per = rule.per.empty() ? "" : " for each " + field_list(*rule.type, rule.per);
   const std::string fact = "the fact " + to_json(rule.type->name);
+  if (rule.is_count()) {
+    return fact + (rule.is_goal() ? " must have at least " : " must have at most ") +
+           rule.amount_text(rule.limit) + per;
+  }
+  if (rule.is_goal()) return fact + " must lead to a matching " + join(facts, " or ");
   if (rule.compared.empty()) {
     return fact + (rule.kind == Invariant::Kind::needs ? " must" : " must not") +
            " follow a matching " + join(facts, " or ");
   }
   return "the " + field_list(*rule.type, rule.compared) + " of " + fact + " must " +
          std::array{"stay the same", "not decrease", "increase"}[static_cast<size_t>(rule.kind)] +
-         (per.empty() ? "" : " for each " + field_list(*rule.type, per));
+         per;
 }
 
 class DeclarationReader {
@@ -54,6 +58,8 @@ class DeclarationReader {
       for (size_t i = 0; i < facts->value.keys.size(); ++i)
         read_fact(facts->key(i), facts->value.keys[i].name);
     }
+    const auto driver = member_of(object, "driver");
+    if (driver && !driver->value.is(Value::Kind::null) && is_object(*driver)) read_driver(*driver);
     if (const auto rules = member_of(object, "invariants"); rules && is_object(*rules)) {
       for (size_t i = 0; i < rules->value.keys.size(); ++i)
         read_invariant(rules->key(i), rules->value.keys[i].name);
@@ -118,6 +124,34 @@ class DeclarationReader {
       read_type(at.key(i), fields.back());
     }
     out_.facts.push_back(declare_fact(name, fields));
+  }
+
+  void check_rule_name(const At& at, const std::string& name) {
+    check_name(at, name, {"all", "progress", "limits", "needs", "build"});
+  }
+
+  void check_keys(const At& at, const NameList& keys) {
+    for (size_t i = 0; i < at.value.keys.size(); ++i)
+      index_in(keys, at.value.keys[i].name, at.key(i), "unknown key");
+  }
+
+  // The lab reads "program" and "files".
+  void read_driver(const At& at) {
+    check_keys(at, {"program", "files", "facts", "rules"});
+    DeclaredDriver& driver = out_.driver.emplace();
+    read_optional(at, "facts", driver.facts);
+    read_optional(at, "rules", driver.rules);
+    for (const std::string& fact : driver.facts) {
+      index_in(out_.fact_names(), fact, member_of(at, "facts").value_or(at),
+               "\"facts\" does not declare");
+    }
+    for (const std::string& rule : driver.rules) {
+      check_rule_name(member_of(at, "rules").value_or(at), rule);
+    }
+    for (const std::string& fact : out_.fact_names()) {
+      if (!fact.starts_with("driver_")) continue;
+      reading_.problem(at, "facts that begin with \"driver_\" are reserved", "", "rename " + fact);
+    }
   }
 
   void read_type(const At& at, DeclaredField& field) {
@@ -206,8 +240,7 @@ class DeclarationReader {
   bool read_filter(const At& at, NameList keys, FactFilter& out) {
     if (!is_object(at)) return false;
     keys.insert(keys.begin(), {"fact", "where"});
-    for (size_t i = 0; i < at.value.keys.size(); ++i)
-      index_in(keys, at.value.keys[i].name, at.key(i), "unknown key");
+    check_keys(at, keys);
     const auto fact = member_of(at, "fact");
     if (!fact || !fact->value.is(Value::Kind::string)) {
       reading_.problem(fact.value_or(at), "\"fact\" must be the name of a declared fact");
@@ -217,6 +250,7 @@ class DeclarationReader {
       return false;
     }
     out.type = out_.find(fact->value.text);
+    out.is_from_driver = out_.is_from_driver(fact->value.text);
     const auto where = member_of(at, "where");
     if (!where || !is_object(*where)) return true;
     for (size_t i = 0; i < where->value.keys.size(); ++i) {
@@ -260,6 +294,8 @@ class DeclarationReader {
       reading_.expected(at, R"(a number of servers, "majority" or "all")");
     }
     if (out.from == EarlierFact::From::count && out.count == 1) return;
+    if (out.is_from_driver)
+      reading_.problem(at, "only the driver reports this fact", "", "remove \"from\"");
     for (const FieldRelation& relation : out.relations) {
       if (relation.earlier != kReporterField || relation.comparison != Comparison::equal) continue;
       reading_.problem(at, "only one server can match, because \"node\" is fixed", "",
@@ -267,9 +303,25 @@ class DeclarationReader {
     }
   }
 
+  void read_deadline(const At& at, Invariant& rule) {
+    read_optional(at, "during_faults", rule.during_faults);
+    if (const auto within = member_of(at, "within")) {
+      Codec<Duration>::read(*within, rule.within.emplace(), {0, std::nullopt}, reading_);
+    } else if (rule.during_faults) {
+      reading_.problem(at, "\"during_faults\" needs a deadline", "", R"(add "within": "2s")");
+    }
+  }
+
   void read_earlier(const At& at, Invariant& rule) {
     EarlierFact out;
-    if (!read_filter(at, {"same", "match", "from", "delivered"}, out)) return;
+    NameList keys{"same", "match", "from"};
+    if (!rule.is_goal()) {
+      keys.emplace_back("delivered");
+    } else if (rule.earlier.empty()) {
+      keys.insert(keys.end(), {"within", "during_faults"});
+      read_deadline(at, rule);
+    }
+    if (!read_filter(at, keys, out)) return;
     const auto same = member_of(at, "same");
     for (const uint32_t field : read_fields(same, *rule.type)) {
       const std::string& name = field_at(*rule.type, field).name;
@@ -285,30 +337,39 @@ class DeclarationReader {
     read_optional(at, "delivered", out.delivered);
     if (out.delivered && messages_ == Messages::unknown) {
       reading_.problem(at, "\"delivered\" is not available for log lines", "", "remove it");
+    } else if (out.delivered && (out.is_from_driver || rule.is_from_driver)) {
+      reading_.problem(at, "\"delivered\" is not available for a driver's facts", "", "remove it");
     }
     rule.earlier.push_back(std::move(out));
   }
 
-  void read_comparison(const At& at, const std::optional<At>& per, Invariant& rule) {
-    rule.compared = read_fields(at, *rule.type);
-    const std::vector<uint32_t> keys = read_fields(per, *rule.type);
+  std::vector<uint32_t> read_ungrouped_fields(const At& at, const Invariant& rule) {
+    std::vector<uint32_t> out = read_fields(at, *rule.type);
+    for (const uint32_t index : out) {
+      if (std::find(rule.per.begin(), rule.per.end(), index) == rule.per.end()) continue;
+      reading_.problem(
+          at, "the field " + to_json(field_at(*rule.type, index).name) + " is also in \"per\"", "",
+          "remove it there");
+    }
+    return out;
+  }
+
+  void read_comparison(const At& at, Invariant& rule) {
+    rule.compared = read_ungrouped_fields(at, rule);
     for (const uint32_t index : rule.compared) {
-      const DeclaredField& field = field_at(*rule.type, index);
-      if (rule.kind != Invariant::Kind::one) require_integer(at, field);
-      if (std::find(keys.begin(), keys.end(), index) == keys.end()) continue;
-      reading_.problem(at, "the field " + to_json(field.name) + " is also in \"per\"", "",
-                       "remove it there");
+      if (rule.kind != Invariant::Kind::one) require_integer(at, field_at(*rule.type, index));
     }
     EarlierFact previous{{rule.type, rule.where}};
-    for (const uint32_t key : keys) previous.relations.push_back({key, Comparison::equal, key});
+    for (const uint32_t key : rule.per) previous.relations.push_back({key, Comparison::equal, key});
     rule.earlier.push_back(std::move(previous));
   }
 
   void read_invariant(const At& at, const std::string& name) {
-    check_name(at, name, {"all", "progress", "limits", "needs", "build"});
-    const NameList kinds{"one", "never_decreases", "increases", "needs", "forbids"};
+    check_rule_name(at, name);
+    const NameList kinds{"one",     "never_decreases", "increases", "needs",
+                         "forbids", "eventually",      "at_most",   "at_least"};
     NameList keys = kinds;
-    keys.insert(keys.end(), {"per", "forget_at_crash", "about"});
+    keys.insert(keys.end(), {"per", "distinct", "forget_at_crash", "about"});
     Invariant rule;
     rule.name = name;
     if (!read_filter(at, keys, rule)) return;
@@ -321,8 +382,16 @@ class DeclarationReader {
     rule.kind = static_cast<Invariant::Kind>(kind - kinds.begin());
     const At body{*at.value.find(*kind), &at, pointer_step(*kind)};
     const auto per = member_of(at, "per");
-    if (rule.kind < Invariant::Kind::needs) {
-      read_comparison(body, per, rule);
+    const auto distinct = member_of(at, "distinct");
+    rule.per = read_fields(per, *rule.type);
+    if (rule.is_count()) {
+      Codec<uint32_t>::read(body, rule.limit, {rule.is_goal() ? 1 : 0, std::nullopt}, reading_);
+      if (distinct) rule.distinct = read_ungrouped_fields(*distinct, rule);
+    } else if (distinct) {
+      reading_.problem(*distinct, R"("distinct" applies only to "at_most" and "at_least")", "",
+                       "remove it");
+    } else if (rule.kind < Invariant::Kind::needs) {
+      read_comparison(body, rule);
     } else if (per) {
       reading_.problem(*per, "\"per\" does not apply here", "",
                        "use \"same\" in " + to_json(*kind));
@@ -347,6 +416,11 @@ const DeclaredField& field_at(const DeclaredFact& fact, uint32_t index) {
   return index == kReporterField ? reporter : fact.declared[index];
 }
 
+std::string Invariant::amount_text(size_t amount) const {
+  if (distinct.empty()) return count(amount, "report");
+  return count(amount, "value") + " of " + field_list(*type, distinct);
+}
+
 const DeclaredFact* Declarations::find(std::string_view name) const {
   for (const DeclaredFact* fact : facts) {
     if (fact->name == name) return fact;
@@ -359,6 +433,10 @@ std::vector<std::string> Declarations::fact_names() const {
   out.reserve(facts.size());
   for (const DeclaredFact* fact : facts) out.push_back(fact->own_name);
   return out;
+}
+
+bool Declarations::is_from_driver(const std::string& fact) const {
+  return driver && is_listed(fact, driver->facts);
 }
 
 bool Declarations::needs_messages() const {

@@ -13,7 +13,6 @@ namespace ordain::hosting {
 namespace {
 
 constexpr uint64_t kHashedBit = uint64_t{1} << 63;
-constexpr size_t kShownValueBytes = 80;
 constexpr size_t kTextsPerGeneration = 250'000;
 
 struct Interned {
@@ -68,15 +67,15 @@ const DeclaredFact* declare_fact(const std::string& name,
   return &out;
 }
 
-uint64_t json_word(const Value& value) {
+uint64_t json_word(const Value& value, size_t shown_bytes) {
   std::string text = write_value_inline(value);
   if (const auto number = parse_u64(text); number && *number < kHashedBit) return *number;
   const uint64_t word = hash_bytes(text.data(), text.size()) | kHashedBit;
-  if (text.size() > kShownValueBytes) {
+  if (text.size() > shown_bytes) {
     if (value.is(Value::Kind::string)) text = value.text;
     std::replace(text.begin(), text.end(), '"', '\'');  // which needs no escape
     for (size_t at = 0; (at = text.find("\\'", at)) != text.npos;) text.erase(at, 1);
-    text = to_json(shortened(text, kShownValueBytes) + ' ' + hash_label(word));
+    text = to_json(shortened(text, shown_bytes) + ' ' + hash_label(word));
   }
   Interned& all = interned();
   const std::lock_guard guard(all.lock);
