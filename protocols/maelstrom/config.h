@@ -68,6 +68,11 @@ struct Config {
   bool test_and_set = false;                                    // lin-kv
   std::shared_ptr<const hosting::Declarations> declarations{};  // null: there are none
   Duration final_timeout{};
+  Value parameters = Value::object();  // for the driver
+
+  const hosting::DeclaredDriver* driver() const {
+    return declarations && declarations->driver ? &*declarations->driver : nullptr;
+  }
 };
 
 // All that clients, services and checkers know about a test.

@@ -69,7 +69,8 @@ class FactReader::Fields {
     if (value == nullptr) refuse("it lacks the field " + to_json(key));
     if (field.type == Type::integer) return number(key);
     if (field.type == Type::server) return server(key, *value).value;
-    if (field.type == Type::json) return hosting::json_word(json_of(datum_of(*value)));
+    if (field.type == Type::json)
+      return hosting::json_word(json_of(datum_of(*value)), field.shown_bytes);
     if (field.type == Type::boolean) {
       if (!value->is(Value::Kind::boolean)) refuse(to_json(key) + " must be true or false");
       return value->flag ? 1 : 0;
@@ -102,7 +103,13 @@ void FactReader::read(const std::string& line) {
 
 bool FactReader::read_declared(const Fields& fields) {
   const hosting::DeclaredFact* type = declarations_ ? declarations_->find(fields.name()) : nullptr;
-  if (type == nullptr) return false;
+  if (self_.valid() && self_ == roster_.driver()) {
+    if (type == nullptr) fields.refuse("/driver/facts does not list it");
+  } else if (type == nullptr) {
+    return false;
+  } else if (declarations_->is_from_driver(type->own_name)) {
+    fields.refuse("only the lab's driver may report it");
+  }
   Fact fact{type};
   for (uint32_t i = 0; i < type->fields; ++i) fact.words[i] = fields.word(type->declared[i]);
   held_.push_back(fact);

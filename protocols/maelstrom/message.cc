@@ -6,6 +6,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/world/driver_node.h"
 
 namespace ordain::maelstrom {
 namespace {
@@ -53,7 +54,19 @@ std::string Roster::name(NodeId node) const {
   if (node.value < servers && node.value < names.size()) return names[node.value];
   if (node.value < servers) return "n" + std::to_string(node.value);
   if (is_client(node)) return "c" + std::to_string(node.value - servers + 1);
+  if (node == driver()) return std::string(kDriverName);
   return std::string(kServices.at(node.value - servers - clients));
+}
+
+std::vector<std::string> Roster::server_names() const {
+  std::vector<std::string> out;
+  out.reserve(servers);
+  for (uint32_t i = 0; i < servers; ++i) out.push_back(name(NodeId(i)));
+  return out;
+}
+
+NodeId Roster::driver() const {
+  return has_driver ? NodeId(servers + clients + uint32_t{kServices.size()}) : kNoNode;
 }
 
 std::string Roster::server_range() const {
@@ -61,6 +74,7 @@ std::string Roster::server_range() const {
 }
 
 std::optional<NodeId> Roster::find(std::string_view wanted) const {
+  if (has_driver && wanted == kDriverName) return driver();
   for (uint32_t i = 0; i < servers && i < names.size(); ++i) {
     if (names[i] == wanted) return NodeId(i);
   }

@@ -16,15 +16,20 @@ namespace ordain::maelstrom {
 
 // In the order of their nodes, which follow the clients.
 inline constexpr std::array<std::string_view, 4> kServices{"lin-kv", "seq-kv", "lww-kv", "lin-tso"};
+inline constexpr std::string_view kIntroducer =
+    "c0";  // the client that sends `init`; it is no node
 
-// Names the nodes: servers n0, n1, ..., clients c1, c2, ..., and then the services.
+// Names the nodes: servers n0, n1, ..., clients c1, c2, ..., the services, and then the driver.
 struct Roster {
   uint32_t servers = 0;
   uint32_t clients = 0;
   std::vector<std::string> names{};  // if not empty, they replace n0, n1, ...
+  bool has_driver = false;
 
   std::string name(NodeId node) const;
   std::optional<NodeId> find(std::string_view name) const;
+  std::vector<std::string> server_names() const;
+  NodeId driver() const;             // kNoNode if there is none
   std::string server_range() const;  // "n0 to n4"
   bool is_client(NodeId node) const { return node.value - servers < clients; }
 };

@@ -36,7 +36,7 @@ constexpr HistoryCheck kHistoryChecks[] = {
       "every message is JSON with a known destination, and every reply matches its schema"}},
     {{"operations_succeed", "operations end and some succeed; otherwise the run is undecided",
       PropertyKind::eventually},
-     [](const Settings&) { return true; },
+     [](const Settings& settings) { return settings.roster.clients > 0 || !settings.driver(); },
      TestRule::progress},
     {{"available", "the share of operations that succeed is at least `availability`"},
      [](const Settings& settings) { return !settings.availability.zero(); },

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "protocols/maelstrom/client.h"
+#include "protocols/maelstrom/driver.h"
+#include "protocols/maelstrom/driver_rules.h"
 #include "protocols/maelstrom/properties.h"
 #include "protocols/maelstrom/server.h"
 #include "protocols/maelstrom/service.h"
@@ -91,7 +93,7 @@ constexpr std::array<const char*, kWorkloadNames.size()> kWorkloadTexts{
     "transactions that read and write registers",
     "append-only logs with offsets, polls and commits"};
 
-// Both keys are read together, when the first of them is met.
+// The three keys are read together, when the first of them is met.
 Field declaration_field(const char* key, const char* about) {
   Field out;
   out.key = key;
@@ -111,6 +113,39 @@ Field declaration_field(const char* key, const char* about) {
                       R"(an object; or, in a file without "invariants", lab.json in its )"
                       R"(folder or above, as in "../lab.json")");
     }
+  };
+  return out;
+}
+
+Field driver_field() {
+  Field out = declaration_field("driver", "the facts and rules of a lab's driver; null: no driver");
+  out.schema = [](const Limits&) {
+    return Value::object().with("type", Value::strings({"object", "null"}));
+  };
+  out.read = [read = out.read](const At& at, void* config, const Limits& limits, Reading& reading) {
+    read(at, config, limits, reading);
+    if (at.value.find("program") == nullptr && at.value.find("files") == nullptr) return;
+    reading.problem(at, "a scenario never names a program or its files", "", "use --driver FILE");
+  };
+  out.write = [](const void* config) {
+    const hosting::DeclaredDriver* driver = static_cast<const Config*>(config)->driver();
+    if (driver == nullptr) return Value{};
+    return Value::object()
+        .with("facts", Value::strings(driver->facts))
+        .with("rules", Value::strings(driver->rules));
+  };
+  return out;
+}
+
+Field parameters_field() {
+  Field out;
+  out.key = "parameters";
+  out.about = "any settings for a lab's driver";
+  out.words = "object";
+  out.schema = [](const Limits&) { return Value::object().with("type", Value::string("object")); };
+  out.read = [](const At& at, void* config, const Limits&, Reading& reading) {
+    if (!at.value.is(Value::Kind::object)) return reading.expected(at, "an object");
+    static_cast<Config*>(config)->parameters = at.value;
   };
   return out;
 }
@@ -159,6 +194,8 @@ std::shared_ptr<const AnyTable> config_table() {
                                "the fields of the programs' own facts, or \"../lab.json\" for a "
                                "lab's facts and invariants"))
       .field(declaration_field("invariants", "the invariants on those facts, by name"))
+      .field(driver_field())
+      .field(parameters_field())
       .inlined(&Config::host, hosting::host_settings_table())
       .share();
 }
@@ -195,7 +232,7 @@ Settings settings_of(const ClusterPlan& plan) {
     if (kWorkloadNames[i] == plan.workload) out.workload = static_cast<Workload>(i);
   }
   out.node_names = continued_names(out.node_names, plan.servers);
-  out.roster = {plan.servers, plan.clients, out.node_names};
+  out.roster = {plan.servers, plan.clients, out.node_names, out.driver() != nullptr};
   out.operations = plan.operations;
   out.host.rules = plan.rules();
   if (const auto* options = static_cast<const ClientOptions*>(plan.workload_config.get())) {
@@ -211,7 +248,14 @@ std::vector<Problem> check_config(const ClusterPlan& plan) {
   const std::string allowed = "one of: " + join(known, ", ");
   std::vector<Problem> out;
   const std::vector<std::string> names = settings_of(plan).node_names;
-  const std::string problem = problem_with_names(names, {kServices.begin(), kServices.end()});
+  std::vector<std::string> reserved(kServices.begin(), kServices.end());
+  if (plan.config_as<Config>().driver() != nullptr) {
+    reserved.emplace_back(kDriverName);
+  } else if (!plan.config_as<Config>().parameters.keys.empty()) {
+    out.push_back({"/parameters", "there is no driver to take these parameters", "",
+                   R"(add "driver" to lab.json, and "facts": "../lab.json" to "config")"});
+  }
+  const std::string problem = problem_with_names(names, reserved);
   if (!problem.empty()) out.push_back({"/node_names", problem, "", "choose another name"});
   if (!names.empty() && names.size() < plan.servers) {
     out.push_back({"/node_names", "there are fewer names than nodes", "", "name every node"});
@@ -245,15 +289,23 @@ std::vector<PropertyEntry> property_entries() {
 Additions additions_of(const ClusterPlan& plan) {
   if (!plan.config_as<Config>().declarations) return {};
   const Settings settings = settings_of(plan);
-  std::vector<std::string> servers = settings.node_names;
-  for (size_t i = servers.size(); i < plan.servers; ++i) servers.push_back('n' + std::to_string(i));
-  servers.resize(plan.servers);
-  return hosting::declared_additions(settings.declarations, servers);
+  const Roster& roster = settings.roster;
+  std::vector<std::string> others;
+  for (uint32_t i = roster.servers; roster.has_driver && i <= roster.driver().value; ++i) {
+    others.push_back(roster.name(NodeId(i)));
+  }
+  Additions out = hosting::declared_additions(settings.declarations, roster.server_names(), others);
+  if (const hosting::DeclaredDriver* driver = settings.driver()) {
+    for (PropertyEntry& each : driver_properties(*driver))
+      out.properties.push_back(std::move(each));
+  }
+  return out;
 }
 
 // Does not use add_nodes(), which needs a wire format for live mode.
 std::vector<std::unique_ptr<NodeTable>> build_cluster(
-    const ClusterPlan& plan, const std::shared_ptr<ProgramLauncher>& launcher) {
+    const ClusterPlan& plan, const std::shared_ptr<ProgramLauncher>& launcher,
+    const std::shared_ptr<ProgramLauncher>& driver) {
   const auto settings = std::make_shared<const Settings>(settings_of(plan));
   ServerConfig server;
   server.start_seeds = settings->start_seeds;
@@ -276,11 +328,15 @@ std::vector<std::unique_ptr<NodeTable>> build_cluster(
         typed_body("topology").with("topology", topology_map(settings->topology, server.roster)));
   }
   std::vector<std::unique_ptr<NodeTable>> out;
-  out.push_back(std::make_unique<TypedNodes<Server>>(
-      std::make_shared<const ServerConfig>(std::move(server)), plan.servers));
+  out.push_back(std::make_unique<TypedNodes<Server>>(std::make_shared<const ServerConfig>(server),
+                                                     plan.servers));
   if (plan.clients > 0) out.push_back(std::make_unique<TypedNodes<Client>>(settings, plan.clients));
   out.push_back(
       std::make_unique<TypedNodes<Service>>(settings, static_cast<uint32_t>(kServices.size())));
+  if (!server.roster.has_driver) return out;
+  server.launcher = driver;
+  out.push_back(std::make_unique<TypedNodes<Driver>>(
+      std::make_shared<const DriverConfig>(DriverConfig{server, settings->parameters}), 1));
   return out;
 }
 
@@ -306,6 +362,11 @@ std::string tell(const FactEvent& event) {
 }  // namespace
 
 Protocol protocol(std::shared_ptr<ProgramLauncher> launcher) {
+  return protocol(std::move(launcher), nullptr);
+}
+
+Protocol protocol(std::shared_ptr<ProgramLauncher> launcher,
+                  const std::shared_ptr<ProgramLauncher>& driver) {
   Protocol out;
   out.name = "maelstrom";
   out.about = "Maelstrom's workloads: each server is an unmodified program, named with --bin.";
@@ -318,7 +379,9 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher) {
   out.declare_leader(&Elected::term);
   out.declare_milestones<Elected>();
   out.core = [](const ClusterPlan& plan) { return plan.servers; };
-  out.build = [launcher](const ClusterPlan& plan) { return build_cluster(plan, launcher); };
+  out.build = [launcher, driver](const ClusterPlan& plan) {
+    return build_cluster(plan, launcher, driver);
+  };
   out.check_config = check_config;
   out.tell = tell;
   out.cluster_settings = {"rate",
@@ -339,9 +402,16 @@ Protocol protocol(std::shared_ptr<ProgramLauncher> launcher) {
                           "test_and_set",
                           "facts",
                           "invariants",
+                          "driver",
+                          "parameters",
                           "final_timeout"};
   out.shrinkable = {{"/rate", true}, {"/key_count"}, {"/max_txn_length", true}};
-  out.prepare = [bound = launcher != nullptr](const ClusterPlan&) -> std::vector<Problem> {
+  out.prepare = [bound = launcher != nullptr,
+                 driver](const ClusterPlan& plan) -> std::vector<Problem> {
+    if (bound && !driver && plan.config_as<Config>().driver() != nullptr) {
+      return {{"/driver", "this scenario needs its lab's driver, and a file never names a program",
+               "", "add --driver FILE"}};
+    }
     if (bound) return {};
     return {{"", "this scenario's servers are programs, and no program is named", "",
              "name the program with --bin PATH"}};

@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/core/causal_step.h"
 #include "sim/core/node_undecided.h"
+#include "sim/world/driver_node.h"
 
 namespace ordain::maelstrom {
 namespace {
@@ -15,7 +16,6 @@ constexpr Duration kInitTimeout = seconds(10);
 constexpr Duration kPeerHold = seconds(1);
 // Servers get `init` at different times, since a program may seed a generator from the clock then.
 constexpr Duration kLongestInitDelay = milliseconds(20);
-constexpr std::string_view kIntroducer = "c0";  // the client that sends `init`; it is no node
 // A run keeps its programs' inputs and outputs, so each server gets a share of this budget.
 constexpr uint64_t kClusterMegabytes = 600;
 constexpr uint64_t kLeastServerMegabytes = 50;
@@ -40,10 +40,21 @@ void note_step(CausalStep step, Server::Ctx& ctx) {
   ctx.config().host.rules.has(quirk::sync_returns_at_once) ? ctx.fact(step) : ctx.fact_urgent(step);
 }
 
-// A service may pass on all that it was sent, so the messages to and from it share one stamp.
+// The driver and the servers can rely on the sender's name in their messages to each other.
+void check_driver_message(const Message& message, NodeId to, const Server::Ctx& ctx) {
+  const Roster& roster = ctx.config().roster;
+  if (!roster.has_driver || (to != roster.driver() && message.src() != kDriverName)) return;
+  if (message.src() != own_name(ctx)) {
+    throw malformed("sent a message to " + message.dest() + " in the name of " + message.src(),
+                    "forged_src");
+  }
+  if (message.type().empty()) throw malformed("sent the driver a message without a type", "type");
+}
+
+// A service or the driver may pass on all that it was sent, so its messages share one stamp.
 uint64_t service_stamp(const std::string& name) {
   const bool is_service = std::find(kServices.begin(), kServices.end(), name) != kServices.end();
-  return is_service ? name_tag(name) : 0;
+  return is_service || name == kDriverName ? name_tag(name) : 0;
 }
 
 }  // namespace
@@ -72,15 +83,12 @@ void Server::on_start(Ctx& ctx) {
 
 void Server::send_init(Ctx& ctx) {
   const Config& config = ctx.config();
-  std::vector<std::string> names;
-  names.reserve(ctx.servers());
-  for (uint32_t i = 0; i < ctx.servers(); ++i) names.push_back(config.roster.name(NodeId(i)));
   ctx.set_timer(Timer::init_timeout, kInitTimeout);
   ctx.set_timer(Timer::release_peers, kPeerHold);
   introduce(Value::object()
                 .with("type", Value::string("init"))
                 .with("node_id", Value::string(own_name(ctx)))
-                .with("node_ids", Value::strings(names)),
+                .with("node_ids", Value::strings(config.roster.server_names())),
             ctx);
   advance(ctx);
 }
@@ -89,7 +97,9 @@ void Server::on(const Message& message, NodeId from, Ctx& ctx) {
   if (host_.was_killed()) return;
   // Maelstrom initializes all servers before the workload, so programs rely on that. An init
   // handler may wait for a service, though, and in the end also for a peer.
-  if (!initialized_ && ctx.config().roster.is_client(from)) return held_.push_back(message);
+  const Roster& roster = ctx.config().roster;
+  if (!initialized_ && (roster.is_client(from) || from == roster.driver()))
+    return held_.push_back(message);
   if (holds_peers_ && from.value < ctx.servers()) return held_from_peers_.push_back(message);
   feed(message, ctx);
   advance(ctx);
@@ -243,6 +253,7 @@ void Server::route(std::string line, Ctx& ctx) {
   if (!to) throw unknown_node(message, "dest", roster);
   // A proxy may forward a request under the client's name.
   if (!roster.find(message.src())) throw unknown_node(message, "src", roster);
+  check_driver_message(message, *to, ctx);
   if (to->value >= roster.servers) message.body();  // blames the sender if it cannot be read
   has_sent_to_peer_ |= to->value < roster.servers;
   count_message(message, *to, ctx);

@@ -5,12 +5,14 @@
 #include "sim/base/over_budget.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/rules.h"
+#include "sim/check/timed_property.h"
 #include "sim/core/node_error.h"
 #include "sim/core/shared_boot.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/fault/sampled_rules.h"
 #include "sim/run/grace_period.h"
 #include "sim/run/signature.h"
+#include "sim/world/driver_node.h"
 
 namespace ordain {
 namespace {
@@ -68,6 +70,22 @@ bool has_only_requests(const RunResult& result, const Report& report) {
     if (!event.fact.is<SharedBootBegan>()) continue;
     world.choices().reseed(~event.fact.as<SharedBootBegan>().boot_seed(seed));
   }
+}
+
+// Tells the time to the properties that follow it. Returns whether they want the faults to end.
+[[gnu::noinline]] bool advance_timed_properties(Monitor& monitor, const World& world) {
+  auto healing = TimedProperty::Healing::as_planned;
+  for (uint16_t group = 0; group < world.groups().size(); ++group) {
+    monitor.report().speak_for(world.groups(), group);
+    for (const auto& property : monitor.of(group).properties()) {
+      if (property->kind() != PropertyKind::eventually) continue;
+      auto* timed = dynamic_cast<TimedProperty*>(property.get());
+      if (timed == nullptr) continue;
+      timed->on_time(world.now(), world.trace().count() - 1, monitor.report());
+      healing = std::max(healing, timed->healing());
+    }
+  }
+  return healing == TimedProperty::Healing::now;
 }
 
 }  // namespace
@@ -150,6 +168,7 @@ World Run::make_world(const RunSpec& spec, uint64_t seed) {
     choices.set_overrides(spec.overrides);
     keep_sampled_rules(world.faults, choices);
   }
+  spare_driver_links(world.groups, world.network);
   return World(std::move(cast.tables), std::move(world), seed);
 }
 
@@ -178,6 +197,10 @@ bool Run::step() {
     if (phase_ == Phase::liveness && monitor_.goals_reached()) reach_goals();
   }
   if (monitor_.reads_states()) monitor_.check_states(world_);
+  if (runs_programs_ && advance_timed_properties(monitor_, world_) && phase_ == Phase::safety) {
+    deadline_ = world_.now();
+    end_phase();
+  }
   if (options_.stop_at_violation && !monitor_.report().violations().empty()) end();
   // A step may leave no trace: a fault that finds nobody to strike.
   const bool endless = std::max(++steps_, world_.trace().count()) >= limits_.events;
@@ -190,6 +213,10 @@ bool Run::step() {
 
 // These two end a phase or the run. Apart, they cost a step no registers.
 [[gnu::noinline]] void Run::end_phase() {
+  if (runs_programs_) {
+    advance_timed_properties(monitor_, world_);
+    if (options_.stop_at_violation && !report().violations().empty()) return end();
+  }
   if (phase_ == Phase::safety && liveness_.on) return begin_liveness();
   if (phase_ == Phase::liveness) return reach_deadline();
   end();

@@ -6,14 +6,19 @@
 #include "sim/base/text.h"
 #include "sim/fault/action.h"
 #include "sim/scenario/protocol.h"
+#include "sim/world/driver_node.h"
 
 namespace ordain {
 
 NodeNaming naming_of(const Protocol& protocol, const ClusterPlan& plan) {
   NodeNaming out = protocol.naming;
   if (!protocol.runs_programs || !protocol.config || !plan.config) return out;
-  const Field* field = protocol.config->find("node_names");
-  const Value names = field != nullptr ? field->write(plan.config.get()) : Value{};
+  const auto setting = [&](std::string_view key) {
+    const Field* field = protocol.config->find(key);
+    return field != nullptr ? field->write(plan.config.get()) : Value{};
+  };
+  if (setting("driver").is(Value::Kind::object)) out.services.emplace_back(kDriverName);
+  const Value names = setting("node_names");
   if (names.items.empty()) return out;
   out.from_zero = false;
   bool are_numbered = true;

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/core/causal_step.h"
+#include "sim/world/driver_node.h"
 #include "sim/world/message_faults.h"
 #include "sim/world/stopped_drop.h"
 #include "sim/world/world.h"
@@ -129,6 +130,8 @@ void World::Leader::take(NodeId reporter, const Fact& reported) {
   if (!faults_.watches_facts() || faults_.stopped()) return;
   strikes_.clear();
   faults_.on_fact(observations_.facts.back(), node, choices_, strikes_);
+  for (Strike& due : strikes_)
+    due.reporter = targeted_reporter(*groups_, observations_.facts.back());
   schedule_strikes(strikes_);
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/fault/maintenance.h"
+#include "sim/world/driver_node.h"
 #include "sim/world/message_faults.h"
 #include "sim/world/world.h"
 
@@ -157,6 +158,8 @@ bool World::reaches_a_link(const Action& drawn) const {
 Action World::drawn(const Action& action, StrikeId id, NodeId reporter) const {
   Action out = action;
   if (Target* target = out.target()) *target = {TargetKind::nodes, resolve(*target, id, reporter)};
+  const bool hits_nodes = out.other() == nullptr || out.as<faults::Partition>() != nullptr;
+  if (out.target() && hits_nodes) std::erase(out.target()->nodes, driver_node(*groups_));
   if (out.maintenance() && !out.lasts() && out.target()->nodes.empty() &&
       action.target()->kind == TargetKind::any) {
     // An upgrade or a task must not be lost while all of its servers are down.

@@ -3,6 +3,7 @@
 
 #include "sim/base/text.h"
 #include "sim/fault/maintenance.h"
+#include "sim/world/driver_node.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -98,7 +99,7 @@ void World::request_maintenance(uint32_t strike) {
 }
 
 // An order is an event of its own, because it may run another node's handler. Any other payload is
-// a message for the administrator.
+// a message for the last node: the administrator, or a lab's driver.
 void World::queue_order(const Payload& order, Duration delay) {
   Pending& pending = pool_[schedule(now_ + delay, PendingKind::undo, kNoNode)];
   pending.flags = kMaintenanceOrder;
@@ -118,6 +119,9 @@ void World::follow_order(uint32_t slot) {
 }
 
 void World::announce_stop(NodeId node) {
+  if (driver_node(*groups_).valid() && groups_->is_server(node)) {
+    queue_order(Payload::make(ServerCrashed{node}));
+  }
   if (!is_in_maintenance(node)) return;
   for (const uint32_t strike : program_machines_[node.value].stopped_by) {
     queue_order(Payload::make(ProgramStopped{strike, node}));

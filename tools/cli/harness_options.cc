@@ -111,6 +111,7 @@ void add_result_options(CLI::App& verb, TestOptions& options) {
 
 void add_test_options(CLI::App& verb, TestOptions& options) {
   add_program_options(verb, options.program);
+  verb.remove_option(verb.get_option("--driver"));
   add_maelstrom_options(verb, options.flags);
   verb.add_option("--set", options.settings,
                   "override a key of the scenario, such as /network/loss=5%; repeatable")

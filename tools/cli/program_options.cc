@@ -50,6 +50,7 @@ Problem mismatch_of(const Protocol& protocol, const ProgramOptions& options) {
 std::string typed_options(const ProgramOptions& options) {
   std::string out = options.bin.empty() ? "--cluster " + shell_word(options.cluster) + " "
                                         : "--bin " + shell_word(options.bin) + " ";
+  if (!options.driver.empty()) out += "--driver " + shell_word(options.driver) + " ";
   for (const std::string& each : options.variables) out += "--var " + shell_quoted(each) + " ";
   for (const std::string& each : options.arguments) out += "--arg " + shell_quoted(each) + " ";
   for (const std::string& each : options.environment) out += env_option(each) + " ";
@@ -104,6 +105,9 @@ void add_program_options(CLI::App& verb, ProgramOptions& options) {
   add_bin_options(verb, options);
   add_cluster_options(verb, options);
   verb.get_option("--cluster")->excludes("--bin");
+  verb.add_option("--driver", options.driver, "the lab's driver, for a scenario that has one")
+      ->needs("--bin")
+      ->option_text("FILE");
 }
 
 void refuse_program_option(CLI::App& verb, const std::string& reason) {
@@ -157,7 +161,12 @@ std::optional<programs::ClusterDefaults> bind_programs(const ProgramOptions& opt
   }
   if (options.bin.empty()) return std::nullopt;
   if (program_binder() == nullptr) refuse_in_this_build("--bin");
-  registry.replace(program_binder()(options.bin, options.arguments, options.environment));
+  Protocol bound = program_binder()(options.bin, options.arguments, options.environment);
+  if (!options.driver.empty()) {
+    if (driver_binder() == nullptr) refuse_in_this_build("--driver");
+    bound = driver_binder()(bound, options.driver);
+  }
+  registry.replace(std::move(bound));
   return std::nullopt;
 }
 

@@ -1,4 +1,4 @@
-// --bin and --cluster: the only ways to name programs that Ordain runs. No scenario does.
+// --bin, --driver and --cluster, which name the programs that Ordain runs. No scenario does.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -17,13 +17,14 @@ struct ProgramOptions {
   std::vector<std::string> environment;
   std::string cluster;
   std::vector<std::string> variables;
+  std::string driver{};
 
   bool names_programs() const { return !bin.empty() || !cluster.empty(); }
 };
 
 void add_bin_options(CLI::App& verb, ProgramOptions& options);      // --bin, --arg and --env
 void add_cluster_options(CLI::App& verb, ProgramOptions& options);  // --cluster and --var
-void add_program_options(CLI::App& verb, ProgramOptions& options);  // both
+void add_program_options(CLI::App& verb, ProgramOptions& options);  // both, and --driver
 // Makes --bin and --cluster an error that gives the reason.
 void refuse_program_option(CLI::App& verb, const std::string& reason);
 
@@ -65,5 +66,8 @@ ProgramBinder program_binder();
 using ClusterBinder = programs::BoundCluster (*)(const std::string&,
                                                  const std::vector<std::string>&);
 ClusterBinder cluster_binder();
+// Likewise grader::bind_driver.
+using DriverBinder = Protocol (*)(const Protocol&, const std::string&);
+DriverBinder driver_binder();
 
 }  // namespace ordain::cli

@@ -39,6 +39,7 @@
 #include "protocols/builtin.h"
 #include "tools/cli/verb_grade.h"
 #include "tools/cli/verb_lab.h"
+#include "tools/programs/grader/driver_program.h"
 #include "tools/programs/grader/languages.h"
 #endif
 
@@ -78,6 +79,14 @@ void add_subcommands(CLI::App& app, int& status) {
 ProgramBinder program_binder() {
 #ifdef ORDAIN_PROGRAMS
   return programs::bind_program;
+#else
+  return nullptr;
+#endif
+}
+
+DriverBinder driver_binder() {
+#ifdef ORDAIN_LABS
+  return grader::bind_driver;
 #else
   return nullptr;
 #endif

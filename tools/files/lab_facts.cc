@@ -22,6 +22,10 @@ void copy_declarations(const Value& lab, Value& config) {
   for (const char* key : {"facts", "invariants"}) {
     if (const Value* value = lab.find(key)) config.set(key, *value);
   }
+  if (lab.find("driver") == nullptr || config.find("driver") != nullptr) return;
+  Value driver = *lab.find("driver");
+  for (const char* key : {"program", "files"}) driver.erase(key);
+  config.set("driver", std::move(driver));
 }
 
 }  // namespace

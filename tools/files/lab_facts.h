@@ -1,5 +1,5 @@
-// Resolves `"config": {"facts": "../lab.json"}`, with which a scenario uses the facts and
-// invariants of its lab. A scenario can name no other file outside its folder.
+// Resolves `"config": {"facts": "../lab.json"}`, with which a scenario uses the facts,
+// invariants and driver of its lab. A scenario can name no other file outside its folder.
 #pragma once
 
 #include <string>

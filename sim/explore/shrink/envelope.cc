@@ -6,6 +6,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/explore/shrink/tree.h"
+#include "sim/world/driver_node.h"
 
 namespace ordain::shrinking {
 namespace {
@@ -176,7 +177,9 @@ Envelope::Envelope(const Scenario& original, Scenario start, const RunResult& re
     }
   }
   if (interchangeable) permitted_.on_first_server = {"crash", "kill", "pause"};
-  fixed_nodes_ = fixed_nodes_ || timing == Timing::deadline;
+  const bool has_driver = driver_node(start_.nodes).valid();  // it may rely on every server
+  job_ = job_ || has_driver;
+  fixed_nodes_ = fixed_nodes_ || has_driver || timing == Timing::deadline;
 }
 
 bool Envelope::allows(const Scenario& candidate) const {

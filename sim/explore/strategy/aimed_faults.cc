@@ -7,6 +7,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/fault_writer.h"
+#include "sim/world/driver_node.h"
 
 namespace ordain {
 namespace {
@@ -158,13 +159,15 @@ void AimedFaults::hear(const FactEvent& event) {
   const uint64_t nth = ++reports_[kind];
   for (std::vector<size_t>& waiting = waiting_[kind];
        !waiting.empty() && plan_.aims[waiting.back()].nth == nth; waiting.pop_back()) {
-    due_.push_back({waiting.back(), event.speaker, event.time + plan_.aims[waiting.back()].after});
+    due_.push_back({waiting.back(), targeted_reporter(scenario_.nodes, event),
+                    event.time + plan_.aims[waiting.back()].after});
   }
 }
 
 bool AimedFaults::admit(const Due& due, const Groups& nodes) {
   const Aim& aim = plan_.aims[due.aim];
   const FaultSource& source = plan_.sources[aim.source];
+  if (aim.at_reporter && !due.reporter.valid()) return false;
   if (aim.at_reporter && !may_choose(source.rule->action, due.reporter, nodes)) return false;
   std::vector<Time> firings = firings_[aim.source];
   firings.insert(std::upper_bound(firings.begin(), firings.end(), due.time), due.time);

@@ -217,8 +217,8 @@ def gofmt(files: list[str]) -> str:
 
 
 def lab_of(file: str) -> str:
-    """Returns the lab to whose skeleton or reference solution the file belongs, or ""."""
-    match = re.match(r"(?:tools|tests)/labs/(?!common/)([^/]+)/(?:go|python)/", file)
+    """Returns the lab to whose skeleton, driver or solution the file belongs, or ""."""
+    match = re.match(r"(?:tools|tests)/labs/(?!common/)([^/]+)/(?:go/|python/|\w+\.py$)", file)
     return match[1] if match else ""
 
 
@@ -226,10 +226,11 @@ def mypy(files: list[str]) -> str:
     """Checks the labs one by one, since their modules have the same names."""
     command = ["mypy", "--strict", "--scripts-are-modules", "--follow-imports=silent",
                "--cache-dir=build/mypy"]
+    libraries = {"tools/labs/common/python/ordain_lab.py", "tools/labs/common/ordain_driver.py"}
     findings = ""
     for lab in sorted(set(map(lab_of, files))):
-        helper = ["tools/labs/common/python/ordain_lab.py"] if lab else []
-        findings += findings_of([*command, *helper, *(f for f in files if lab_of(f) == lab)])
+        own = {file for file in files if lab_of(file) == lab}
+        findings += findings_of([*command, *sorted(own | libraries)])
     return findings
 
 

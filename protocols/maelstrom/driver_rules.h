@@ -1,0 +1,18 @@
+// The facts with which a lab's driver steers and judges a run, and the properties that follow them.
+#pragma once
+
+#include "sim/program/declarations.h"
+#include "sim/scenario/protocol.h"
+
+namespace ordain::maelstrom {
+
+struct DriverSignals {
+  explicit DriverSignals(const hosting::DeclaredDriver& driver);
+
+  const hosting::DeclaredFact *rejects, *waits, *heals, *finished;
+};
+
+// Returns `driver_finishes`, and a property for each rule that the driver may fail.
+std::vector<PropertyEntry> driver_properties(const hosting::DeclaredDriver& driver);
+
+}  // namespace ordain::maelstrom

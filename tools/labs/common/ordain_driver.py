@@ -1,0 +1,105 @@
+"""The helper library for a lab's driver: the teacher's program, which tests the servers.
+
+Ordain supplies this module and ordain_lab to the driver. Runs share one started process, so use
+`random` only from `start` on.
+"""
+from __future__ import annotations
+
+import random
+
+from ordain_lab import Message, Node
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from typing import Any
+
+_ORDAIN = "c0"
+
+
+class Malformed(Exception):
+    """Ends a handler, and fails the rule `well_formed` with this sentence."""
+
+
+class ServerMessage(Message):
+    """A message from a student's server. Reading a missing field raises Malformed."""
+
+    def __getitem__(self, field: str) -> Any:
+        if field not in self.body:
+            raise Malformed(f'{self.src} sent {self.type} without the field "{field}"')
+        return self.body[field]
+
+    def field(self, name: str, kind: type | tuple[type, ...]) -> Any:
+        """Returns a field, which must have this type."""
+        if not isinstance(self[name], kind):
+            kinds = kind if isinstance(kind, tuple) else (kind,)
+            raise Malformed(f'{self.src} sent {self.type}, whose "{name}" is not of the type '
+                            + " or ".join(each.__name__ for each in kinds))
+        return self[name]
+
+
+class Driver(Node):
+    """The node "driver". Its `node_ids` are the servers."""
+
+    seed: int  # differs from run to run, and has seeded `random`
+    parameters: dict[str, Any]  # from the scenario's "config"
+
+    def crashed(self, server: str) -> None:
+        """Runs at the instant of each crash. The server's last messages may still arrive."""
+
+    def healed(self) -> None:
+        """Runs once, when the faults have ended."""
+
+    def fail(self, rule: str, text: str) -> None:
+        """Violates one of the driver's rules. The run ends after the handler has returned."""
+        self.report("driver_rejects", {"rule": rule, "text": text})
+
+    def waiting_for(self, text: str) -> None:
+        """Names what is missing, in case the driver never finishes."""
+        self.report("driver_waits", {"text": text})
+
+    def heal(self) -> None:
+        """Ends the faults before the scenario's duration has passed."""
+        self.report("driver_heals", {})
+
+    def finish(self) -> None:
+        """Ends the faults, and then the run as soon as no other property is pending."""
+        self.report("driver_finished", {})
+
+    def request(self, dest: str, kind: str, body: dict[str, Any] | None,
+                callback: Callable[[ServerMessage], None], timeout: float = 1.0) -> None:
+        """Like `rpc`, but sends the request again after each timeout."""
+        def take(reply: Message) -> None:
+            if isinstance(reply, ServerMessage):
+                callback(reply)
+            else:
+                self.request(dest, kind, body, callback, timeout)
+
+        self.rpc(dest, kind, body, take, timeout)
+
+    def run(self) -> None:
+        while True:
+            try:
+                return super().run()
+            except Malformed as error:
+                self.fail("well_formed", str(error))
+
+    def _dispatch(self, message: Message) -> None:
+        if message.src != _ORDAIN:
+            self._dispatch_from_server(ServerMessage(message.src, message.body))
+        elif message.type == "crashed":
+            self.crashed(message["server"])
+        elif message.type == "healed":
+            self.healed()
+        else:
+            self.seed, self.parameters = message["seed"], message["parameters"]
+            random.seed(self.seed)
+            super()._dispatch(message)
+
+    def _dispatch_from_server(self, message: ServerMessage) -> None:
+        if "in_reply_to" in message.body:
+            self._finish_rpc(message.field("in_reply_to", int), message)
+        elif handler := getattr(self, "on_" + message.type, None):
+            handler(message)
+        else:
+            raise Malformed(f"{message.src} sent {message.type}, which the driver does not expect")
