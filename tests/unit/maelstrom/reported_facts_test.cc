@@ -105,7 +105,7 @@ struct ScriptedLauncher final : ProgramLauncher {
   Script script;
 };
 
-// Returns the first violation as "property: reason", or "".
+// Returns the first violation as "property: reason", or "undecided: ..." for "rule", or "".
 std::string violation_of(Script script, const std::string& more = R"("faults": [])") {
   Registry registry;
   registry.add(protocol(std::make_shared<ScriptedLauncher>(std::move(script))));
@@ -114,6 +114,7 @@ std::string violation_of(Script script, const std::string& more = R"("faults": [
       "network": {"delay": "1ms"}, )" +
                            more + "}";
   const RunResult result = prepare_run(load_scenario(text, "facts", registry), registry).run({});
+  if (result.undecided_cause.property == "rule") return "undecided: " + result.undecided;
   if (result.violations.empty()) return "";
   return result.violations[0].property + ": " + result.violations[0].reason;
 }
@@ -331,17 +332,18 @@ std::string declaring(const std::string& rule, const std::string& faults = R"("f
 }
 
 TEST(DeclaredFacts, AKeyHasOneValue) {
-  expect_all(declaring(R"("fact": "chosen", "one": "value", "per": "ballot")"),
-             {{{"n0 chosen 1 a", "n1 chosen 2 b; chosen 1 a"}, ""},
-              {{R"(n0 chosen 1 {"a":1,"b":2})", R"(n1 chosen 1 {"b":2,"a":1.0})"}, ""},
-              {{"n0 chosen 1 7", R"(n1 chosen 1 "7")"},
-               "rule: n1 reported chosen (ballot 1, value \"7\"), but n0 had reported chosen "
-               "(ballot 1, value 7)"},
-              {{"n0 chosen 1"}, "well_formed"},
-              {{"n0 chosen a a"}, "well_formed"},
-              {{"n0 moved n3 own true"}, "well_formed"},
-              {{"n0 moved n1 lend true"}, "well_formed"},
-              {{"n0 moved n1 own 1"}, "well_formed"}});
+  expect_all(
+      declaring(R"("fact": "chosen", "one": "value", "per": "ballot")"),
+      {{{"n0 chosen 1 a", "n1 chosen 2 b; chosen 1 a"}, ""},
+       {{R"(n0 chosen 1 {"a":1,"b":2})", R"(n1 chosen 1 {"b":2,"a":1.0})"}, ""},
+       {{"n0 chosen 1 7", R"(n1 chosen 1 "7")"},
+        "rule: n1 reported chosen (ballot 1, value \"7\") at 0.020s, but n0 had reported chosen "
+        "(ballot 1, value 7) at 0.010s"},
+       {{"n0 chosen 1"}, "well_formed"},
+       {{"n0 chosen a a"}, "well_formed"},
+       {{"n0 moved n3 own true"}, "well_formed"},
+       {{"n0 moved n1 lend true"}, "well_formed"},
+       {{"n0 moved n1 own 1"}, "well_formed"}});
 }
 
 TEST(DeclaredFacts, AnOrderHoldsAcrossACrashThatAFactTriggers) {
@@ -349,10 +351,11 @@ TEST(DeclaredFacts, AnOrderHoldsAcrossACrashThatAFactTriggers) {
   const std::string crash = R"("faults": [{"when": {"fact": "promised", "where": {"ballot": 2}},
                                            "crash": "reporter", "for": "1ms"}])";
   const Script forgets{"n0 promised 2", "n0 promised 1"};
-  expect_all(declaring(rule, crash), {{forgets,
-                                       "rule: n0 reported promised (ballot 1), but it had reported "
-                                       "promised (ballot 2) before it crashed"},
-                                      {{"n0 promised 2", "n0 promised 2", "n1 promised 1"}, ""}});
+  expect_all(declaring(rule, crash),
+             {{forgets,
+               "rule: n0 reported promised (ballot 1) at 0.020s, but it had reported "
+               "promised (ballot 2) at 0.010s, before it crashed"},
+              {{"n0 promised 2", "n0 promised 2", "n1 promised 1"}, ""}});
   expect_all(declaring(rule + R"(, "forget_at_crash": true)", crash),
              {{forgets, ""}, {{"n0 promised 3; promised 1"}, "rule"}});
   expect_all(declaring(R"("fact": "promised", "increases": "ballot")"),
@@ -361,13 +364,16 @@ TEST(DeclaredFacts, AnOrderHoldsAcrossACrashThatAFactTriggers) {
 
 TEST(DeclaredFacts, AMajorityCountsEachServerOnceAndOnlyIfItsMessageArrived) {
   const std::string chosen = "n0 accepted 1 a; chosen 1 a";
-  const std::string but = R"(rule: n0 reported chosen (ballot 1, value "a"), but )";
+  const std::string but = R"(rule: n0 reported chosen (ballot 1, value "a") at 0.030s, but )";
   expect_all(
       declaring(R"("fact": "chosen", "needs": {"fact": "accepted",
       "same": ["ballot", "value"], "from": "majority", "delivered": true})"),
       {{{"n1 accepted 1 a; to n2", "n2 to n0", "n1 accepted 1 a", chosen}, ""},
        {{"n1 to n0", "n1 accepted 1 a", chosen}, but + "no message can have shown it that n1"},
-       {{"n1 accepted 1 b; to n0", "n0 accepted 1 a", chosen}, but + "only n0 had"}});
+       {{"n1 accepted 1 b; to n0", "n0 accepted 1 a", chosen},
+        but +
+            R"(only n0 had reported accepted (ballot 1, value "a"); 2 servers are needed; )"
+            R"(the closest match is that n1 reported accepted (ballot 1, value "b") at 0.010s)"}});
 }
 
 TEST(DeclaredFacts, RelationsSelectTheEarlierFact) {
@@ -375,13 +381,76 @@ TEST(DeclaredFacts, RelationsSelectTheEarlierFact) {
       "forbids": {"fact": "promised", "same": "node", "match": {"ballot": "> ballot - 1"}})"),
              {{{"n0 promised 0; accepted 0 a"}, "rule"},
               {{"n1 promised 3", "n0 promised 1; accepted 2 a"}, ""}});
-  expect_all(declaring(R"("fact": "promised", "where": {"ballot": {">": 1}}, "needs": [
+  expect_all(
+      declaring(R"("fact": "promised", "where": {"ballot": {">": 1}}, "needs": [
       {"fact": "promised", "same": "node", "match": {"ballot": "ballot - 1"}},
       {"fact": "moved", "match": {"to": "node"}, "where": {"kind": "own", "last": true}}])"),
-             {{{"n0 promised 1; promised 2; moved n1 own true", "n1 promised 5"}, ""},
-              {{"n0 promised 1; moved n1 copy true", "n1 promised 2"},
-               "rule: n1 reported promised (ballot 2), but it had not reported promised (ballot "
-               "1), and no server had reported moved (kind \"own\", last true, to n1)"}});
+      {{{"n0 promised 1; promised 2; moved n1 own true", "n1 promised 5"}, ""},
+       {{"n0 promised 1; moved n1 copy true", "n1 promised 2"},
+        "rule: n1 reported promised (ballot 2) at 0.020s, but it had not reported promised (ballot "
+        "1), and no server had reported moved (kind \"own\", last true, to n1)"}});
+}
+
+std::string eventually(const std::string& keys) {
+  return R"("fact": "accepted", "eventually": {"fact": "chosen", "same": "ballot")" + keys + "}";
+}
+
+// The faults end at the 100th line.
+Script with_late_line(Script script, size_t number, const std::string& line) {
+  script.resize(number);
+  script.back() = line;
+  return script;
+}
+
+TEST(DeclaredFacts, ADeadlineCountsFromHealing) {
+  const Script open{"n0 accepted 1 a"};
+  const std::string fact = R"(n0 reported accepted (ballot 1, value "a") at 0.010s, but )";
+  expect_all(
+      declaring(eventually(R"(, "within": "55ms")")),
+      {{with_late_line(open, 105, "n1 chosen 1 a"), ""},
+       {with_late_line(open, 106, "n1 chosen 1 a"),
+        "rule: " + fact + "55ms after healing no server had"},
+       {{"n1 chosen 1 a", "n0 accepted 1 a"}, ""},
+       {{"n0 accepted 1 a; accepted 2 a; chosen 1 a"}, "rule: n0 reported accepted (ballot 2"}});
+  expect_all(declaring(eventually(R"(, "from": "majority")")),
+             {{{"n0 accepted 1 a; chosen 1 a"}, "rule: still pending: " + fact + "only n0"},
+              {{"n0 accepted 1 a; chosen 1 a", "n2 chosen 1 a"}, ""}});
+  expect_all(declaring(eventually(""), R"("liveness": false)"), {{open, "undecided"}});
+  expect_all(declaring(eventually(R"(, "within": "1s")"),
+                       R"("liveness": {"bound": "1ms", "grace": "0s"})"),
+             {{with_late_line(open, 150, "n1 chosen 1 a"), ""}, {open, "rule"}});
+}
+
+TEST(DeclaredFacts, ADeadlineMayApplyDuringFaults) {
+  const std::string rule = eventually(R"(, "within": "25ms", "during_faults": true)");
+  const std::string crash = R"("faults": [{"at": "15ms", "crash": "n0"}])";
+  const Script open{"n0 accepted 1 a"}, late = with_late_line({}, 99, open[0]);
+  expect_all(declaring(rule, crash), {{with_late_line(open, 3, "n1 chosen 1 a"), ""},
+                                      {with_late_line(open, 4, "n1 chosen 1 a"), "rule"}});
+  expect_all(declaring(rule), {{with_late_line(late, 101, "n1 chosen 1 a"), "undecided"}});
+  expect_all(declaring(rule + R"(, "forget_at_crash": true)", crash),
+             {{open, ""}, {{"n1 accepted 1 a"}, "rule"}});
+}
+
+TEST(DeclaredFacts, CountsApplyToEachGroup) {
+  expect_all(
+      declaring(R"("fact": "promised", "at_most": 2, "distinct": "ballot", "per": "node")"),
+      {{{"n0 promised 1; promised 2; promised 1", "n1 promised 3"}, ""},
+       {{"n0 promised 1; promised 2", "n0 promised 3"},
+        "rule: n0 reported promised (ballot 3) at 0.020s, which makes 3 values of ballot for node "
+        "n0, and the limit is 2; before that, n0 reported promised (ballot 2) at 0.010s"}});
+  expect_all(declaring(R"("fact": "promised", "at_most": 1)"),
+             {{{"n0 promised 1; promised 1"}, "rule"}});
+  expect_all(declaring(R"("fact": "promised", "at_least": 1, "per": "node")"),
+             {{{"n0 promised 1", "n2 promised 1"},
+               "rule: still pending: the fact promised has 0 reports for node n1"}});
+  const std::string copies =
+      R"("fact": "promised", "at_least": 2, "distinct": "node", "per": "ballot")";
+  const std::string crash = R"("faults": [{"at": "15ms", "crash": "n0"}])";
+  const Script twice{"n0 promised 1", "n1 promised 1"};
+  expect_all(declaring(copies, crash),
+             {{twice, ""}, {{}, "rule"}, {{"n0 promised 1; promised 1"}, "rule"}});
+  expect_all(declaring(copies + R"(, "forget_at_crash": true)", crash), {{twice, "rule"}});
 }
 
 }  // namespace
