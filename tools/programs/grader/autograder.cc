@@ -21,7 +21,7 @@ namespace {
 using ZipEntries = std::map<std::string, ZipEntry>;
 
 constexpr uint64_t kLargestPackedFile = 2'000'000'000;
-constexpr uint32_t kPrivateFile = 0600, kExecutableFile = 0755;
+constexpr uint32_t kPrivateFile = 0600, kPrivateProgram = 0700, kExecutableFile = 0755;
 
 std::string packaged_language(const Lab& lab, const AutograderOptions& options) {
   if (!lab.runs_program()) return "none";
@@ -89,6 +89,9 @@ void add_lab(Lab lab, const std::string& language, ZipEntries& entries) {
     std::error_code ignored;
     if (!std::filesystem::exists(lab.file(path), ignored)) continue;  // the program has its own
     entries["lab/" + path] = {read_file(lab.file(path), kLargestPackedFile), kPrivateFile};
+  }
+  for (const std::string& path : lab.driver_files()) {
+    entries["lab/" + path] = {read_file(lab.file(path), kLargestPackedFile), kPrivateProgram};
   }
   entries["lab/lab.json"] = {write_value(tree), kPrivateFile};
 }

@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "protocols/maelstrom/registration.h"
+#include "sim/base/strings.h"
 #include "sim/core/node_error.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
@@ -14,6 +15,7 @@
 #include "tools/files/warnings.h"
 #include "tools/programs/executable.h"
 #include "tools/programs/grader/cluster_tests.h"
+#include "tools/programs/grader/driver_program.h"
 #include "tools/programs/grader/feedback.h"
 #include "tools/programs/grader/grading_order.h"
 #include "tools/programs/grader/review.h"
@@ -59,6 +61,9 @@ std::vector<std::string> paths_to_hide(const Lab& lab, const GradeOptions& optio
   std::error_code ignored;
   std::vector<std::string> hidden = options.program.hidden_paths;
   for (const LabTest& test : lab.tests) hidden.push_back(lab.file(test.scenario_file));
+  for (const std::string& path : lab.driver_files()) {
+    if (!is_listed(path, lab.given_files)) hidden.push_back(lab.file(path));
+  }
   if (!options.examples.folder.empty()) hidden.push_back(options.examples.folder);
   for (const std::string& path : {lab.path, options.secret_file, std::string("/dev/stdout")}) {
     if (std::filesystem::is_regular_file(path, ignored)) hidden.push_back(resolved_path(path));
@@ -180,6 +185,11 @@ FeedbackContext feedback_context(const Lab& lab, const GradeOptions& options,
   const bool needs_bin =
       prepared.built == nullptr || (options.for_student && !builds_by_default(lab));
   const std::string bin = needs_bin ? out.program_words : "";
+  if (lab.driver) {
+    const std::string& driver = lab.driver->program;
+    out.program_words.insert(
+        0, " --driver " + shell_word(options.for_student ? driver : lab.file(driver)));
+  }
   if (options.for_student) {
     out.grade_words = bin;
     return out;
@@ -254,7 +264,10 @@ Marks grade_prepared(const Registry& registry, const Lab& lab, const GradeOption
   std::optional<Registry> with_program;
   if (runs_program && !prepared.instead_of_run) {
     program = start_program(lab, options);
-    with_program.emplace(registry).replace(maelstrom::protocol(metered(program->launcher, meter)));
+    const auto driver =
+        lab.driver ? metered(driver_launcher(lab.file(lab.driver->program)), meter) : nullptr;
+    with_program.emplace(registry).replace(
+        maelstrom::protocol(metered(program->launcher, meter), driver));
   } else if (!lab.runs_program() && !options.program.bin.empty()) {
     report_warning("--bin is ignored: this lab grades scenario files");
   }

@@ -85,6 +85,8 @@ class ClassGrader {
       if (!each.test->cluster.empty())
         inputs_.push_back(hex64(hash_of(cluster_files(lab, *each.test))));
     }
+    for (const std::string& path : lab.driver_files())
+      inputs_.push_back(hash_of_file(lab.file(path)));
     if (lab_files(lab).empty()) return;
     if (const std::string why = runner::why_unavailable(); !why.empty()) {
       throw InputError("--class", Problem{"", "programs cannot run here: " + why, "", ""});

@@ -4,11 +4,13 @@
 #include <filesystem>
 #include <set>
 
+#include "sim/base/strings.h"
 #include "sim/explore/strategy/strategy.h"
 #include "sim/program/declarations.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/world/driver_node.h"
 #include "tools/files/lab_facts.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
@@ -144,17 +146,26 @@ class LabChecker {
       }
     }
     for (size_t i = 0; i < lab_.given_files.size(); ++i) {
-      const std::string at = "/given_files/" + std::to_string(i);
-      if (!check_path(at)) continue;
-      std::string& name = lab_.given_files[i];
-      name = std::filesystem::path(name).lexically_normal();
-      const std::filesystem::path path = resolved_path(lab_.file(name));
-      std::error_code ignored;
-      if (std::count(students.begin(), students.end(), name) > 0) {
-        problem(at, R"(the file is also in "student_files")");
-      } else if (!is_regular_file(path, ignored) || !lies_in(resolved_path(lab_.file(".")), path)) {
-        problem(at, "the lab's folder has no such file", "", "copy the file into it");
-      }
+      check_teachers_file("/given_files/" + std::to_string(i), lab_.given_files[i]);
+    }
+    if (!lab_.driver) return;
+    LabDriver& driver = *lab_.driver;
+    check_teachers_file("/driver/program", driver.program);
+    for (size_t i = 0; i < driver.files.size(); ++i) {
+      check_teachers_file("/driver/files/" + std::to_string(i), driver.files[i]);
+    }
+  }
+
+  void check_teachers_file(const std::string& at, std::string& name) {
+    if (!check_path(at)) return;
+    std::string& name = lab_.given_files[i];
+    name = std::filesystem::path(name).lexically_normal();
+    const std::filesystem::path path = resolved_path(lab_.file(name));
+    std::error_code ignored;
+    if (is_listed(name, lab_.student_files)) {
+      problem(at, R"(the file is also in "student_files")");
+    } else if (!is_regular_file(path, ignored) || !lies_in(resolved_path(lab_.file(".")), path)) {
+      problem(at, "the lab's folder has no such file", "", "copy the file into it");
     }
   }
 
@@ -234,7 +245,8 @@ class LabChecker {
   // Without the reference, `ordain run` would not check the scenario as the grader does.
   void require_lab_facts(const Value& scenario, const std::filesystem::path& file,
                          const std::string& path) const {
-    if (tree_.find("facts") == nullptr || scenario.at_pointer("/config/facts") != nullptr) return;
+    const bool declares = tree_.find("facts") != nullptr || lab_.driver;
+    if (!declares || scenario.at_pointer("/config/facts") != nullptr) return;
     const std::string lab =
         std::filesystem::path("lab.json").lexically_relative(file.lexically_normal().parent_path());
     throw InputError(path, Problem{"/config", "the scenario does not use the lab's facts", "",
@@ -292,6 +304,9 @@ class LabChecker {
     check_keys(at + "/progress/facts", "fact", facts);
     check_keys(at + "/limits/facts", "fact", facts);
     check_keys(at + "/search/each_run", "fact", facts);
+    if (!lab_.driver && driver_node(test.scenario.nodes).valid()) {
+      problem(at + "/scenario", "the scenario needs a driver", "", R"(add "driver" to the lab)");
+    }
     if (test.search) check_search(*test.search, at);
     if (test.progress.ok > 0 && test.scenario.group().plan.clients == 0) {
       problem(at + "/progress/ok", "the scenario has no clients, so no operation can succeed");
@@ -381,6 +396,13 @@ std::string Lab::file(const std::string& relative) const {
 bool Lab::runs_program() const {
   return std::any_of(tests.begin(), tests.end(),
                      [](const LabTest& test) { return test.runs_program(); });
+}
+
+std::vector<std::string> Lab::driver_files() const {
+  if (!driver) return {};
+  std::vector<std::string> out = driver->files;
+  out.push_back(driver->program);
+  return out;
 }
 
 bool Lab::has_clusters() const {

@@ -105,6 +105,11 @@ struct LabTest {
   bool uses_secret() const { return has_hidden_runs() || (catches && catches->hidden > 0); }
 };
 
+struct LabDriver {
+  std::string program{};
+  std::vector<std::string> files{};
+};
+
 struct Language;
 
 struct Lab {
@@ -120,10 +125,12 @@ struct Lab {
   uint32_t budget_factor = 1;
   std::vector<std::string> build{}, run{}, packages{};
   std::shared_ptr<const Language> own_language{};  // null: the lab takes the built-in ones
+  std::optional<LabDriver> driver{};
 
   // Returns the path of a file that the lab names.
   std::string file(const std::string& relative) const;
   bool runs_program() const;
+  std::vector<std::string> driver_files() const;  // with its program
   bool has_clusters() const;
   bool needs_run_command() const;  // a cluster file has its own commands
 };

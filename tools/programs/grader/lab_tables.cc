@@ -140,6 +140,16 @@ auto catch_table() {
       .share();
 }
 
+auto lab_driver_table() {
+  return Table<LabDriver>("driver")
+      .field("program", &LabDriver::program, "a Python file or an executable")
+      .required()
+      .field("files", &LabDriver::files, "its further modules and data")
+      .field(declaration_field("facts"))
+      .field(declaration_field("rules"))
+      .share();
+}
+
 auto lab_test_table() {
   return Table<LabTest>("test")
       .field("name", &LabTest::name, "a name that no other test has")
@@ -187,6 +197,7 @@ void read_lab_keys(const At& root, Lab& lab, Reading& reading) {
       .field(decoded_field("rules", &Lab::rules, read_by_name<RuleText>, "the rules' wording"))
       .field(declaration_field("facts"))
       .field(declaration_field("invariants"))
+      .maybe_object("driver", &Lab::driver, lab_driver_table(), "the teacher's own workload")
       .objects("tests", &Lab::tests, lab_test_table(), "the list of tests")
       .required()
       .read(root, &lab, reading);

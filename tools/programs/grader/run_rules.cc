@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/maelstrom/driver.h"
 #include "protocols/maelstrom/statistics.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/rules.h"
@@ -99,6 +100,7 @@ void RunCounts::take(const TraceEvent& event, const ClusterPlan& plan) {
     ++node_facts_[{name, event.node.value}];
   }
   if (event.kind != EventKind::send || is_client(event.node) || is_client(event.peer)) return;
+  if (maelstrom::is_driver_traffic(event.payload)) return;
   ++messages_;
   ++types_[shortened(std::string(event.payload.name()), 40)];
 }
@@ -174,6 +176,7 @@ Finding judge_run(const Grading& grading, const LabTest& test, const CountedRun&
     out.worth_shrinking = !fails_at_start(result);
     return out;
   }
+  if (counts.facts(kFactType<maelstrom::DriverBroken>.name) > 0) return ungraded(result.undecided);
   if (meter.stopped > ProgramEnd::killed) return ungraded(runaway_text(meter.stopped));
   if (meter.stopped != ProgramEnd::running) return ungraded(result.undecided);  // after a gap
   if (result.undecided_cause.gave_up()) {

@@ -242,7 +242,7 @@ class Arranger {
       if (std::count(lab.students.begin(), lab.students.end(), name) > 0) {
         out.paths[name] = path;
       } else if (lab.language->is_source_or_header(name) && !lab.given.contains(name) &&
-                 !name.ends_with("_test.go")) {
+                 !name.ends_with("_test.go") && !is_listed(name, lab_.driver_files())) {
         others.push_back(path);
       }
     }
