@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/strings.h"
-#include "sim/base/text.h"
+#include "sim/run/export/event_text.h"
 #include "sim/scenario/codec.h"
 
 namespace ordain::hosting {
