@@ -158,7 +158,6 @@ class LabChecker {
 
   void check_teachers_file(const std::string& at, std::string& name) {
     if (!check_path(at)) return;
-    std::string& name = lab_.given_files[i];
     name = std::filesystem::path(name).lexically_normal();
     const std::filesystem::path path = resolved_path(lab_.file(name));
     std::error_code ignored;
