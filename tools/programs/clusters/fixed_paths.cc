@@ -8,9 +8,6 @@
 namespace ordain::clusters {
 namespace {
 
-// Each "_" is a folder above the project, because runtimes resolve ".." by removing a name.
-constexpr char kProjectInNode[] = "/_/_/_/_/ordain-project";
-
 std::string canonical_folder(const std::string& path) {
   std::error_code error;
   const std::string out = std::filesystem::canonical(path, error).string();

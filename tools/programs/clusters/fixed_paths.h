@@ -7,6 +7,9 @@
 
 namespace ordain::clusters {
 
+// Each "_" is a folder above the project, because runtimes resolve ".." by removing a name.
+inline constexpr char kProjectInNode[] = "/_/_/_/_/ordain-project";
+
 // Returns the file with the folders that its nodes see. Requires its packages and its build.
 ClusterFile with_fixed_paths(ClusterFile file);
 

@@ -7,6 +7,7 @@
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/additions.h"
 #include "tools/files/typed_command.h"
+#include "tools/programs/clusters/fixed_paths.h"
 #include "tools/programs/grader/submission.h"
 
 namespace ordain::grader {
@@ -135,10 +136,12 @@ Lines command_lines(const Grading& grading, const FeedbackContext& context, cons
   if (test.runs_program() && !context.build_command.empty()) {
     append_labelled(out, "build", {context.build_command});
   }
-  const bool shows_fix = test.runs_program() && !finding.only_grader_checks();
+  // The digest of a program's run depends on its path.
+  const char* mode = !test.runs_program()           ? ""
+                     : finding.only_grader_checks() ? " --lenient"
+                                                    : " --expect-pass";
   append_labelled(out, "replay",
-                  {command_of("replay") + repro + (shows_fix ? " --expect-pass" : "") +
-                   context.replay_words(test)});
+                  {command_of("replay") + repro + mode + context.replay_words(test)});
   if (finding.only_grader_checks()) {
     append_labelled(out, "note", {"only `grade` checks this rule; a replay just shows the run"});
   } else if (test.runs_program() && example.may_shrink_further) {
@@ -221,20 +224,22 @@ std::string feedback_text(const Grading& grading, const FeedbackContext& context
     if (!example->reason.empty()) reason = example->reason;
   }
   if (reason.empty()) reason = concealed_reason(grading, context, test, finding);
+  const std::string folder =
+      test.cluster.empty() ? context.program_folder : std::string(clusters::kProjectInNode) + "/";
   const auto room = [&] {
     return kFeedbackLines - std::min(kFeedbackLines, out.size() + seeds.size() + screen_lines(end));
   };
   const size_t for_trace = example == nullptr || example->lines.empty() ? 0 : kLeastTraceLines;
   const size_t for_reason = std::max(room(), for_trace + kLeastReasonLines) - for_trace;
   append_labelled(out, "what",
-                  reason_lines(without_folder(reason, context.program_folder),
+                  reason_lines(without_folder(reason, folder),
                                for_trace == 0 ? for_reason : std::min<size_t>(for_reason, 5)));
   const size_t left = std::max(room(), kLeastTraceLines);
   out.insert(out.end(), seeds.begin(), seeds.end());
   if (example != nullptr) {
     Example shown = *example;
     for (ExcerptLine& line : shown.lines) {
-      line.text = without_folder(line.text, context.program_folder);
+      line.text = without_folder(line.text, folder);
     }
     append_trace(out, shown, left);
   }

@@ -4,6 +4,7 @@
 
 #include "protocols/maelstrom/driver.h"
 #include "protocols/maelstrom/statistics.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/rules.h"
 #include "sim/run/export/event_text.h"
@@ -191,7 +192,14 @@ Finding judge_run(const Grading& grading, const LabTest& test, const CountedRun&
   if (!reason.empty()) return failure("limits", reason);
   for (const VerdictReason& objection : result.objections) {
     const bool is_stuck = row_of(objection.rule).lack == RunLack::recovery;
-    if (test.search && is_stuck) return failure("progress", objection.text);
+    if (is_stuck && (test.search || !test.cluster.empty()))
+      return failure("progress", objection.text);
+  }
+  // The clients and the admin tasks are the teacher's, so a server has kept them waiting.
+  if (!test.cluster.empty() &&
+      is_listed(result.undecided_cause.property,
+                {"becomes_ready", "clients_finish", "maintenance_finishes"})) {
+    return failure("progress", result.undecided_cause.reason);
   }
   const bool lacks_results = result.undecided_cause.kind == UndecidedKind::too_few_results;
   if (result.undecided.empty() || (test.search && lacks_results)) return {};
