@@ -165,6 +165,7 @@ def no_solutions():
     for lab in [None, *submissions()]:
         folder = lab.folder if lab else Path(scratch.name, "grades/half")
         given = b"".join(path.read_bytes() for path in folder.rglob("*") if path.is_file())
+        assert not [each for each in passages if each in given], str(lab)
         # This also finds a solution that was copied into a skeleton.
         own = list(HERE.glob(f"{lab.lab if lab else '*'}/*/*.*"))
         assert given and not [path for path in own if path.read_bytes() in given], str(lab)

@@ -111,6 +111,7 @@ def unearned():
         "all/hw_1_2025_a.py": b"import absent_package",
         "all/hw_1_2025_b.zip": zipped({"node.py.txt": GOOD, ".node.py": GOOD}),
         "all/plain/lab1": zipped({"node.py": GOOD}),
+        "all/third_party/node.go": b'package main\nimport _ "example.org/absent"\n',
     }
 
 

@@ -30,22 +30,13 @@ class NameParts {
   std::vector<std::string> parts_;
 };
 
-// Each of these three takes the part at `i` for the system's marker, or for Canvas's user.
+// These two take the part at `i` for Moodle's marker, or for Canvas's user.
 std::optional<CourseName> moodle_name(const NameParts& parts, size_t i) {
   if (parts.at(i) != "assignsubmission" || parts.at(i + 1).empty()) return std::nullopt;
   const size_t id = i > 1 && parts.number(i - 1) ? i - 1 : i;
   const std::string plugin = parts.at(i + 1), file = parts.range(i + 2);
   return CourseName{"Moodle", parts.range(0, id), parts.range(id, i),
                     file.empty() && plugin != "file" ? plugin : file};
-}
-
-std::optional<CourseName> blackboard_name(const NameParts& parts, size_t i) {
-  constexpr size_t kTimeSize = sizeof "2025-01-31-23-59-59" - 1;
-  const std::string time = parts.at(i + 1).substr(0, kTimeSize), file = parts.range(i + 2);
-  const std::optional<uint64_t> upload = parse_u64(replace_all(time, "-", ""));
-  if (i < 2 || parts.at(i) != "attempt" || time.size() != kTimeSize || !upload) return std::nullopt;
-  return CourseName{"Blackboard", parts.range(0, i - 1), parts.at(i - 1),
-                    file.empty() ? "receipt-" + parts.at(i + 1) : file, *upload};
 }
 
 std::optional<CourseName> canvas_name(const NameParts& parts, size_t i) {
@@ -73,10 +64,8 @@ std::optional<CourseName> parse_course_name(const std::string& entry) {
   const NameParts parts(entry);
   // The first match counts, because a student's own file name may contain anything.
   for (size_t i = 1; i < parts.size(); ++i) {
-    for (const auto parse : {moodle_name, blackboard_name}) {
-      if (std::optional<CourseName> name = parse(parts, i)) return name;
-    }
-    if (moodle_name(parts, i + 2) || blackboard_name(parts, i + 2)) continue;
+    if (std::optional<CourseName> name = moodle_name(parts, i)) return name;
+    if (moodle_name(parts, i + 2)) continue;
     if (std::optional<CourseName> name = canvas_name(parts, i)) return name;
   }
   return std::nullopt;

@@ -4,7 +4,6 @@
 //               text.html and link.html have no FILEID
 //   Moodle      NAME_ID_assignsubmission_PLUGIN, as a folder (with or without a final "_"), or with
 //               _FILE; NAME and ID may be a group's, and the default group has no ID
-//   Blackboard  ASSIGNMENT_USER_attempt_TIME_FILE; the receipt has .txt in place of _FILE
 #pragma once
 
 #include <cstdint>

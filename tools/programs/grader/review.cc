@@ -1,5 +1,7 @@
 #include "tools/programs/grader/review.h"
 
+#include <sstream>
+
 #include "sim/base/strings.h"
 #include "sim/run/export/event_text.h"
 
@@ -13,12 +15,25 @@ void withhold_scores(const std::vector<GradedTest*>& tests, const std::string& w
   marks.notes.insert(marks.notes.begin(), why);
 }
 
+// Returns the compiler's line about a package or header that this machine lacks, or "".
+std::string missing_library(const std::string& compiler_output) {
+  std::istringstream lines(compiler_output);
+  for (std::string line; std::getline(lines, line);) {
+    for (const char* sign : {"No such file", "file not found", "no required module",
+                             "cannot find package", " is not in ", " does not exist"}) {
+      if (line.find(sign) != line.npos) return "the build lacks a library: " + single_line(line);
+    }
+  }
+  return "";
+}
+
 // Returns "" if any test shows that the program ran. A failure at the start is not worth shrinking.
 std::string start_failure(const std::vector<GradedTest*>& failed) {
   std::string reason;
   for (const GradedTest* graded : failed) {
     const Finding& finding = graded->finding;
     if (finding.rule == "needs") continue;
+    if (finding.rule == "build") return missing_library(finding.reason);
     if (!is_listed(finding.rule, {"no_crash", "initializes"}) || finding.worth_shrinking) return "";
     if (reason.empty()) reason = finding.reason.substr(0, finding.reason.find('\n'));
   }

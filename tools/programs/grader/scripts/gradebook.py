@@ -140,7 +140,7 @@ def moodle(heading: Row, rows: list[Row]) -> Sheet | None:
     column, most = heading.find("Grade"), heading.find("Maximum grade", "Scale")
     if most is None and len(heading.cells) > 5 and not re.search(r"\d", heading.get(user)):
         most = max((at for at in range(3, len(heading.cells))
-                    if len({row.get(at) for row in rows}) == 1 and heading.get(at)
+                    if len({row.get(at) for row in rows}) == 1 and all(heading.texts()[:at + 1])
                     and re.fullmatch(r"\d+[.,]\d+", rows[0].get(at))), default=None)
     if most is None or not rows:
         return None
