@@ -7,11 +7,6 @@
 
 namespace ordain::maelstrom {
 
-bool is_driver_traffic(const Payload& message) {
-  if (!message.is<Message>()) return message.is<ServerCrashed>();
-  return message.as<Message>().src() == kDriverName || message.as<Message>().dest() == kDriverName;
-}
-
 Driver::Driver(const Config& config, NodeId self) {
   auto own = std::make_shared<hosting::Declarations>(*config.declarations);
   std::erase_if(own->facts, [&](const auto* fact) { return !own->is_from_driver(fact->own_name); });

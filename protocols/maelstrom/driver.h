@@ -20,8 +20,6 @@ struct DriverConfig : ServerConfig {
 struct DriverBroken {};
 BOOST_DESCRIBE_STRUCT(DriverBroken, (), ())
 
-bool is_driver_traffic(const Payload& message);
-
 class Driver {
  public:
   using Config = DriverConfig;

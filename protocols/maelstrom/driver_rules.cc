@@ -51,10 +51,6 @@ class DriverFinishes final : public PropertyOf<DriverFinishes, TimedProperty> {
   }
   Healing healing() const override { return healing_; }
   std::string pending() const override { return has_finished_ ? "" : state_; }
-  void finish(Report& report) override {
-    if (has_finished_) return;
-    report.undecided(kName, "the run ended early: " + state_ + "; set /liveness/bound");
-  }
 
  private:
   DriverSignals signals_;
@@ -75,6 +71,14 @@ DriverSignals::DriverSignals(const hosting::DeclaredDriver& driver) {
   waits = declare_fact("driver_waits", {text});
   heals = declare_fact("driver_heals", {});
   finished = declare_fact("driver_finished", {});
+}
+
+std::string tell_signal(const Fact& fact) {
+  const std::string_view name = fact.type->name;
+  if (name == "driver_rejects") return "finds that " + signal_field(fact, "text");
+  if (name == "driver_waits") return "waits for " + signal_field(fact, "text");
+  if (name == "driver_heals") return "asks for the faults to end";
+  return name == "driver_finished" ? "has finished" : "";
 }
 
 std::vector<PropertyEntry> driver_properties(const hosting::DeclaredDriver& driver) {

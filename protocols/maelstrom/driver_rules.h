@@ -12,6 +12,9 @@ struct DriverSignals {
   const hosting::DeclaredFact *rejects, *waits, *heals, *finished;
 };
 
+// Returns the predicate of a sentence about a signal, or "" for another fact.
+std::string tell_signal(const Fact& fact);
+
 // Returns `driver_finishes`, and a property for each rule that the driver may fail.
 std::vector<PropertyEntry> driver_properties(const hosting::DeclaredDriver& driver);
 

@@ -355,6 +355,7 @@ void adjust_tolerance(const ClusterPlan& plan, Tolerance& tolerance) {
 }
 
 std::string tell(const FactEvent& event) {
+  if (std::string signal = tell_signal(event.fact); !signal.empty()) return signal;
   const bool restarted = event.fact.is<Initialized>() && event.fact.as<Initialized>().after_restart;
   return restarted ? "has initialized again" : tell_reported(event.fact);
 }

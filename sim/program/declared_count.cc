@@ -68,11 +68,6 @@ class DeclaredCount final : public PropertyOf<DeclaredCount> {
     return is_one_server(rule_->distinct) && rule_->members < rule_->limit ? "few_servers" : "few";
   }
 
-  void finish(Report& report) override {
-    if (reached()) return;
-    report.undecided(name(), "the run ended early: " + pending() + "; set /liveness/bound");
-  }
-
  private:
   // Each node's first report of each value.
   using Counted = std::map<FactWords, std::map<NodeId, FactEvent>>;

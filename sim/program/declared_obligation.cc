@@ -74,13 +74,9 @@ class DeclaredObligations final : public PropertyOf<DeclaredObligations, TimedPr
   std::string progress(Time /*now*/) const override { return rule_->within ? pending() : ""; }
 
   void finish(Report& report) override {
-    if (!open_at_healing_.empty()) {
-      report.undecided(name(), "the faults ended before the deadline: " + open_at_healing_ +
-                                   "; raise /duration");
-    } else if (!open_.empty()) {
-      report.undecided(name(), "the run ended before the deadline: " + pending() +
-                                   "; set a longer /liveness/bound");
-    }
+    const std::string open = healed_at_ == Time::max() ? pending() : open_at_healing_;
+    if (!rule_->during_faults || open.empty()) return;
+    report.undecided(name(), "the faults ended before the deadline: " + open + "; raise /duration");
   }
 
  private:

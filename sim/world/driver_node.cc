@@ -15,10 +15,11 @@ struct FirstWrittenNode final : NodeNames {
 }  // namespace
 
 NodeId driver_node(const Groups& groups) {
+  if (groups.size() != 1) return kNoNode;
   const Group& group = groups[0];
   const std::vector<std::string>& services = group.naming.services;
-  const bool has_one = group.subject == TestSubject::workload && groups.size() == 1 &&
-                       !services.empty() && services.back() == kDriverName;
+  const bool has_one =
+      group.subject == TestSubject::workload && !services.empty() && services.back() == kDriverName;
   return has_one ? NodeId(group.size - 1) : kNoNode;
 }
 

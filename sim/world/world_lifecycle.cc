@@ -5,6 +5,7 @@
 #include "sim/core/file_changes.h"
 #include "sim/core/node_error.h"
 #include "sim/core/node_undecided.h"
+#include "sim/world/driver_node.h"
 #include "sim/world/killed_node.h"
 #include "sim/world/liveness_stop.h"
 #include "sim/world/message_faults.h"
@@ -67,6 +68,7 @@ void World::start() {
         skew = setting.skew;
         drift = setting.drift_ppm;
       }
+      if (NodeId(i) == driver_node(*groups_)) skew.ns = drift = 0;
       clocks_.emplace_back(skew, drift);
       trace_.plain(now_, EventKind::clock, 0, NodeId(i), static_cast<uint64_t>(skew.ns),
                    static_cast<uint64_t>(drift));

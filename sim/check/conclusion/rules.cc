@@ -63,7 +63,9 @@ std::string activity(const RuleInput& in) {
   const Evidence& sum = *in.evidence;
   if (sum.ok > 0 || !progress(in).empty()) return "";
   if (sum.invoked > 0) return in.may_be_blocked ? "" : "no operation succeeded";
-  if (in.subject != TestSubject::protocol) return "no client ran an operation";
+  if (in.subject != TestSubject::protocol) {
+    return in.may_be_blocked ? "" : "no client ran an operation";
+  }
   if (!sum.properties_had_no_input()) return "";
   return "nothing was checked, because no client ran an operation and no property received a fact";
 }

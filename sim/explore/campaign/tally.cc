@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/export/event_text.h"
+#include "sim/world/driver_node.h"
 
 namespace ordain {
 namespace {
@@ -41,7 +42,8 @@ Tally::Tally(const Scenario& scenario, Kind kind)
   input_.has_uncounted_faults = has_uncounted_faults(scenario);
   input_.has_disk_budget = scenario.disk.budget != 0;
   const Value* blocked = scenario.tree.at_pointer("/expect/blocked");
-  input_.may_be_blocked = blocked != nullptr && blocked->flag;
+  const bool only_driver = driver_node(scenario.nodes).valid() && scenario.nodes[0].clients == 0;
+  input_.may_be_blocked = only_driver || (blocked != nullptr && blocked->flag);
   if (kind == Kind::search) reach_ = scenario.reach;
 }
 

@@ -6,6 +6,7 @@
 #include "sim/fault/fault_spec.h"
 #include "sim/fault/maintenance.h"
 #include "sim/run/export/event_text.h"
+#include "sim/world/driver_node.h"
 #include "sim/world/liveness_stop.h"
 
 namespace ordain {
@@ -166,6 +167,7 @@ std::string message_sentence(const TraceEvent& event, const Names& names) {
     case EventKind::send:
       return from + " sends " + type + " to " + to;
     case EventKind::deliver:
+      if (event.payload.is<ServerCrashed>()) return to + " is told of a crash";
       return to + " receives " + (event.b == 1 ? "a duplicate " : "") + type + " from " + from;
     case EventKind::drop:
       return message + " is lost" +

@@ -415,7 +415,6 @@ TEST(DeclaredFacts, ADeadlineCountsFromHealing) {
   expect_all(declaring(eventually(R"(, "from": "majority")")),
              {{{"n0 accepted 1 a; chosen 1 a"}, "rule: still pending: " + fact + "only n0"},
               {{"n0 accepted 1 a; chosen 1 a", "n2 chosen 1 a"}, ""}});
-  expect_all(declaring(eventually(""), R"("liveness": false)"), {{open, "undecided"}});
   expect_all(declaring(eventually(R"(, "within": "1s")"),
                        R"("liveness": {"bound": "1ms", "grace": "0s"})"),
              {{with_late_line(open, 150, "n1 chosen 1 a"), ""}, {open, "rule"}});
@@ -427,6 +426,7 @@ TEST(DeclaredFacts, ADeadlineMayApplyDuringFaults) {
   const Script open{"n0 accepted 1 a"}, late = with_late_line({}, 99, open[0]);
   expect_all(declaring(rule, crash), {{with_late_line(open, 3, "n1 chosen 1 a"), ""},
                                       {with_late_line(open, 4, "n1 chosen 1 a"), "rule"}});
+  expect_all(declaring(rule, R"("liveness": false)"), {{late, "undecided"}});
   expect_all(declaring(rule), {{with_late_line(late, 101, "n1 chosen 1 a"), "undecided"}});
   expect_all(declaring(rule + R"(, "forget_at_crash": true)", crash),
              {{open, ""}, {{"n1 accepted 1 a"}, "rule"}});

@@ -78,6 +78,7 @@ class Driver(Node):
         self.rpc(dest, kind, body, take, timeout)
 
     def run(self) -> None:
+        # A timer may raise it too. No input is lost, because Ordain writes one line at a time.
         while True:
             try:
                 return super().run()

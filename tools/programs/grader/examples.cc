@@ -13,6 +13,7 @@
 #include "sim/program/host_resources.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/repro.h"
+#include "sim/world/driver_node.h"
 #include "tools/files/output_file.h"
 #include "tools/files/program_files.h"
 #include "tools/files/typed_command.h"
@@ -172,7 +173,8 @@ void Examples::replay(const LabTest& test, const Scenario& scenario, const Findi
   std::map<uint64_t, std::string> facts;  // their names, by event
   std::map<uint64_t, hosting::HostTimer> timers;
   options.on_event = [&](const TraceEvent& event) {
-    if (event.kind == EventKind::timer && scenario.nodes.is_server(event.node)) {
+    if (event.kind == EventKind::timer &&
+        (scenario.nodes.is_server(event.node) || event.node == driver_node(scenario.nodes))) {
       timers.emplace(event.number, static_cast<hosting::HostTimer>(event.detail));
     }
     if (event.kind == EventKind::fact) facts.emplace(event.number, event.fact.type->name);

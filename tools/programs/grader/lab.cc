@@ -306,6 +306,13 @@ class LabChecker {
     if (!lab_.driver && driver_node(test.scenario.nodes).valid()) {
       problem(at + "/scenario", "the scenario needs a driver", "", R"(add "driver" to the lab)");
     }
+    const ScenarioGroup& group = test.scenario.group();
+    for (const PropertyEntry& each : additions_to(protocol, group.plan).properties) {
+      const bool is_skipped = each.kind == PropertyKind::eventually && !test.scenario.liveness.on;
+      if (!is_skipped || !is_listed(each.name, group.properties)) continue;
+      problem(at, "the rule " + each.name + " needs the liveness phase", "",
+              R"(remove "liveness": false)");
+    }
     if (test.search) check_search(*test.search, at);
     if (test.progress.ok > 0 && test.scenario.group().plan.clients == 0) {
       problem(at + "/progress/ok", "the scenario has no clients, so no operation can succeed");

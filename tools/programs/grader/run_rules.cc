@@ -100,7 +100,10 @@ void RunCounts::take(const TraceEvent& event, const ClusterPlan& plan) {
     ++node_facts_[{name, event.node.value}];
   }
   if (event.kind != EventKind::send || is_client(event.node) || is_client(event.peer)) return;
-  if (maelstrom::is_driver_traffic(event.payload)) return;
+  const NodeId driver = maelstrom::Roster{plan.servers, plan.clients, {}, true}.driver();
+  const bool is_maelstrom =
+      event.payload.is<maelstrom::Message>() || event.payload.is<ServerCrashed>();
+  if (is_maelstrom && (event.node == driver || event.peer == driver)) return;
   ++messages_;
   ++types_[shortened(std::string(event.payload.name()), 40)];
 }
