@@ -1,5 +1,6 @@
 #include "protocols/maelstrom/properties.h"
 
+#include <algorithm>
 #include <set>
 
 #include "protocols/maelstrom/client.h"
@@ -29,6 +30,13 @@ bool runs_workload(const Settings& settings) {
   return settings.workload == kWorkload;
 }
 
+// Without clients, a driver or a declared deadline decides whether a run has shown enough.
+bool needs_operations(const Settings& settings) {
+  if (settings.roster.clients > 0 || !settings.declarations) return true;
+  return !settings.driver() && std::ranges::none_of(settings.declarations->invariants,
+                                                    &hosting::Invariant::during_faults);
+}
+
 // Nodes report the first two by throwing NodeError.
 constexpr HistoryCheck kHistoryChecks[] = {
     {{"no_crash", "no program exits or is killed by a signal, unless a disk fault allows it"}},
@@ -36,7 +44,7 @@ constexpr HistoryCheck kHistoryChecks[] = {
       "every message is JSON with a known destination, and every reply matches its schema"}},
     {{"operations_succeed", "operations end and some succeed; otherwise the run is undecided",
       PropertyKind::eventually},
-     [](const Settings& settings) { return settings.roster.clients > 0 || !settings.driver(); },
+     needs_operations,
      TestRule::progress},
     {{"available", "the share of operations that succeed is at least `availability`"},
      [](const Settings& settings) { return !settings.availability.zero(); },

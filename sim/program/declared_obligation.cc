@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/text.h"
 #include "sim/check/timed_property.h"
 #include "sim/program/declared_matches.h"
 
