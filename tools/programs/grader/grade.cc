@@ -11,15 +11,13 @@
 #include "sim/core/node_error.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
-#include "tools/files/typed_command.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/executable.h"
 #include "tools/programs/grader/cluster_tests.h"
 #include "tools/programs/grader/driver_program.h"
-#include "tools/programs/grader/feedback.h"
+#include "tools/programs/grader/give_feedback.h"
 #include "tools/programs/grader/grading_order.h"
 #include "tools/programs/grader/review.h"
-#include "tools/programs/grader/saved_feedback.h"
 #include "tools/programs/grader/student_program.h"
 
 namespace ordain::grader {
@@ -116,98 +114,6 @@ api::Control with_time_limit(const GradeOptions& options) {
   return out;
 }
 
-// Every failure gets its trace before any is shrunk, so that an interrupt loses no feedback.
-void add_feedback(const Grading& grading, const FeedbackContext& context,
-                  const GradeOptions& options, Marks& marks) {
-  ExampleOptions how = options.examples;
-  how.lists_files = !context.has_course_secret;
-  Examples examples(grading, context, std::move(how));
-  std::vector<std::pair<GradedTest*, std::optional<Example>>> failures;
-  for (GradedTest& graded : marks.tests) {
-    if (graded.finding.status != TestStatus::passed) failures.emplace_back(&graded, std::nullopt);
-  }
-  uint64_t done = 0;
-  for (auto& [graded, example] : failures) {
-    grading.control.report({"tests explained", done++, failures.size()});
-    if (!graded->finding.example.empty()) example = examples.make(*graded->test, graded->finding);
-  }
-  if (options.on_verdict) options.on_verdict(marks);
-  done = 0;
-  for (auto& [graded, example] : failures) {
-    grading.control.report({"failures shrunk", done++, failures.size()});
-    if (example) {
-      examples.shrink(*graded->test, graded->finding, *example);
-      examples.save(*example);
-      graded->repro = example->repro;
-      graded->page = example->page;
-    }
-    graded->feedback = feedback_text(grading, context, *graded->test, graded->finding,
-                                     example ? &*example : nullptr);
-  }
-}
-
-struct Prepared {
-  std::string answers;  // their folder
-  std::optional<Finding> instead_of_run{};
-  const Submission* built = nullptr;  // if the grader has built it, in the folder `answers`
-};
-
-// A lab with its own commands needs no --bin: its folder is the default submission.
-bool builds_by_default(const Lab& lab) { return lab.own_language || lab.has_clusters(); }
-
-// Returns the folder, with its slash, from which a replay can run a program that the grader has
-// built.
-std::string replay_folder(const Lab& lab, const GradeOptions& options) {
-  if (options.for_student || options.examples.folder.empty()) return "";
-  std::error_code ignored;
-  if (std::filesystem::equivalent(options.submission, lab.file("."), ignored)) return lab.file("");
-  return program_copy(options.examples.folder, lab.name, resolved_path(options.submission)) + "/";
-}
-
-FeedbackContext feedback_context(const Lab& lab, const GradeOptions& options,
-                                 const Prepared& prepared,
-                                 const std::optional<StudentProgram>& program) {
-  FeedbackContext out;
-  out.for_student = options.for_student;
-  if (program) {
-    out.program_folder = program->folder();
-    out.program_words = program->words();
-  }
-  if (prepared.built != nullptr) {
-    const Language& language = *prepared.built->language;
-    out.program_folder = prepared.answers + "/";
-    const std::string& folder = out.replay_folder = replay_folder(lab, options);
-    if (program) out.program_words = program->words_in(prepared.answers, folder, language.run);
-    out.build_command = folder.empty() || folder == "./" || !language.is_compiled()
-                            ? language.typed_build
-                            : "(cd " + shell_word(folder) + " && " + language.typed_build + ")";
-  }
-  const bool needs_bin =
-      prepared.built == nullptr || (options.for_student && !builds_by_default(lab));
-  const std::string bin = needs_bin ? out.program_words : "";
-  if (lab.driver) {
-    const std::string& driver = lab.driver->program;
-    out.program_words.insert(
-        0, " --driver " + shell_word(options.for_student ? driver : lab.file(driver)));
-  }
-  if (options.for_student) {
-    out.grade_words = bin;
-    return out;
-  }
-  if (!options.submission.empty())
-    out.grade_words = " --submission " + shell_word(options.submission);
-  if (options.reveal) out.grade_words += " --reveal";
-  if (options.reveal && !options.secret_file.empty()) {
-    out.grade_words += " --secret-file " + shell_word(options.secret_file);
-  }
-  if (options.reveal && lab.budget_factor > 1) {
-    out.grade_words += " --budget-factor " + std::to_string(lab.budget_factor);
-  }
-  if (options.examples.no_shrink) out.grade_words += " --no-shrink";
-  out.grade_words += bin;
-  return out;
-}
-
 // Returns null, and leaves the tests without a score, if a cluster cannot start.
 std::unique_ptr<LabClusters> bind_clusters(const Lab& lab, const GradeOptions& options,
                                            const std::shared_ptr<ProgramMeter>& meter,
@@ -230,21 +136,6 @@ std::unique_ptr<LabClusters> bind_clusters(const Lab& lab, const GradeOptions& o
     prepared.instead_of_run = ungraded(error.what());
   }
   return nullptr;
-}
-
-// The workspace is temporary, so the feedback's commands need a copy of the program.
-void save_for_replay(const Lab& lab, const std::string& folder, const Submission& submission,
-                     const Marks& marks) {
-  if (folder == lab.file("")) return;
-  Files files;
-  bool is_needed = false;
-  for (const GradedTest& graded : marks.tests) {
-    if (graded.repro.empty()) continue;
-    is_needed = true;
-    if (!graded.test->cluster.empty()) files.merge(cluster_files(lab, *graded.test));
-  }
-  if (is_needed) files.insert(submission.files.begin(), submission.files.end());
-  replace_program_copy(std::filesystem::path(folder).parent_path(), files);
 }
 
 Marks grade_prepared(const Registry& registry, const Lab& lab, const GradeOptions& options,
@@ -290,16 +181,7 @@ Marks grade_prepared(const Registry& registry, const Lab& lab, const GradeOption
                         control,
                         bound ? &bound->registries() : nullptr};
   run_tests(grading, {options.jobs, prepared.instead_of_run, options.control.stop}, marks.tests);
-  FeedbackContext context = feedback_context(lab, options, prepared, program);
-  context.has_course_secret = !secret.empty();
-  add_feedback(grading, context, options, marks);
-  if (options.examples.folder.empty() || options.for_student) return marks;
-  if (prepared.built != nullptr)
-    save_for_replay(lab, context.replay_folder, *prepared.built, marks);
-  std::string owner = options.submission;
-  if (owner.empty()) owner = program ? program->file() : prepared.answers;
-  remove_stale_feedback(options.examples.folder, lab.name, resolved_path(owner).string(),
-                        marks.tests);
+  give_feedback(grading, options, prepared, program, !secret.empty(), marks);
   return marks;
 }
 
