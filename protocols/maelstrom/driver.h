@@ -1,4 +1,4 @@
-// The node that runs a lab's driver: the teacher's program, which sends requests and judges
+// The node that runs a lab's driver: the teacher's program, which sends requests and checks
 // replies.
 #pragma once
 

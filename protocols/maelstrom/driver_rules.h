@@ -1,4 +1,5 @@
-// The facts with which a lab's driver steers and judges a run, and the properties that follow them.
+// The facts with which a lab's driver controls and checks a run, and the properties that follow
+// them.
 #pragma once
 
 #include "sim/program/declarations.h"

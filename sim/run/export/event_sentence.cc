@@ -165,9 +165,10 @@ std::string message_sentence(const TraceEvent& event, const Names& names) {
   const auto cause = static_cast<DropCause>(event.detail);
   switch (event.kind) {
     case EventKind::send:
+      if (event.payload.is<ServerCrashed>()) return "Ordain notifies the driver of a crash";
       return from + " sends " + type + " to " + to;
     case EventKind::deliver:
-      if (event.payload.is<ServerCrashed>()) return to + " is told of a crash";
+      if (event.payload.is<ServerCrashed>()) return to + " is notified of a crash";
       return to + " receives " + (event.b == 1 ? "a duplicate " : "") + type + " from " + from;
     case EventKind::drop:
       return message + " is lost" +
