@@ -16,8 +16,8 @@ namespace ordain::maelstrom {
 
 // In the order of their nodes, which follow the clients.
 inline constexpr std::array<std::string_view, 4> kServices{"lin-kv", "seq-kv", "lww-kv", "lin-tso"};
-inline constexpr std::string_view kIntroducer =
-    "c0";  // the client that sends `init`; it is no node
+// The client that sends `init`. It is no node.
+inline constexpr std::string_view kIntroducer = "c0";
 
 // Names the nodes: servers n0, n1, ..., clients c1, c2, ..., the services, and then the driver.
 struct Roster {

@@ -13,14 +13,14 @@ class Ctx;
 
 namespace ordain::hosting {
 
-inline constexpr size_t kShownValueBytes = 80;
+inline constexpr size_t kShownFieldBytes = 80;
 
 struct DeclaredField {
   enum class Type : uint8_t { integer, boolean, server, json, choice };
   std::string name;
   Type type = Type::integer;
   std::vector<std::string> choices{};
-  size_t shown_bytes = kShownValueBytes;  // of a JSON value
+  size_t shown_bytes = kShownFieldBytes;  // of a JSON value
   bool operator==(const DeclaredField&) const = default;
 };
 
@@ -36,7 +36,7 @@ const DeclaredFact* declare_fact(const std::string& name, const std::vector<Decl
 
 // Returns the word for a value of the type `json`, which must be in a canonical spelling. A
 // non-negative integer is its own word. Other values are hashed, and their text is kept for output.
-uint64_t json_word(const Value& value, size_t shown_bytes = kShownValueBytes);
+uint64_t json_word(const Value& value, size_t shown_bytes = kShownFieldBytes);
 
 // Reports facts of any type.
 void report_facts(std::vector<Fact> facts, Ctx& ctx, bool behind_writes = false);
