@@ -54,7 +54,7 @@ set(ordain_beyond_run
 # The files that need processes or a file system, which the WebAssembly module does not have.
 set(ordain_beyond_page "/sim/explore/campaign/(blocks|campaign|junit|lost_|r|same_|shard_|time_|worker_)|\
 /sim/(explore/(exhaustive|shrink|steps)|platform)/|/(lesson_file|repeated_runs|system_catalogue)\\.cc$|\
-/tools/api/(catalogue|explain|explore|fuzz|load|load_history|replay.*|save|save_failures|seed_runs|shrink|tested_program|with_seed)\\.cc$")
+/tools/api/(catalogue|check|explain|explore|fuzz|load|load_history|replay.*|save|save_failures|seed_runs|shrink|tested_program|with_seed)\\.cc$")
 set(ordain_with_sockets "/tools/cli/(verb_serve|serve_target|verb_live|live_.*)\\.cc$")
 # The files of `ordain test`, which are built only with the family maelstrom.
 set(ordain_with_programs "/tools/cli/(verb_harness|harness_.*|debug_node)\\.cc$")

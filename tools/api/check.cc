@@ -1,14 +1,11 @@
 #include <ordain/check.h>
 
-#ifndef __wasi__
 #include <atomic>
 #include <exception>
 #include <thread>
-#endif
 
 namespace ordain::api {
 
-#ifndef __wasi__
 namespace {
 
 // Threads take tasks in turn; which does which changes nothing in the outcome.
@@ -40,7 +37,6 @@ Judgement check(const CheckRequest& request) {
   parallel.run_tasks = run_on_threads;
   return check::verdict::judge(parallel);
 }
-#endif
 
 Judgement check(const CheckRequest& options, check::History history) {
   return check::verdict::judge_as_read(options, std::move(history));

@@ -1,5 +1,3 @@
-#include <ordain/check.h>
-
 #include <algorithm>
 #include <map>
 
@@ -113,12 +111,10 @@ Judged HistoryWriter::judge(uint16_t group) {
   options.model = check::guess_model(history);
   if (run_.protocol(group).initial) options.initial = check::Value(*run_.protocol(group).initial);
   options.limits.max_steps = kMostSearched;
-  api::CheckRequest request;
-  request.property = "linearizable";
-  request.initial = options.initial;
-  request.max_steps = kMostSearched;
-  const api::Judgement checked = api::check(request, history);
-  const bool refuted = checked.answer == api::Answer::Violated;
+  // api::check() would link every other checker into the page.
+  using check::lin::Verdict;
+  const check::lin::Report checked = check::lin::check(history, options);
+  const bool refuted = checked.verdict == Verdict::NotLinearizable;
   if (refuted != violated(group)) {
     out.reason = "the run's property uses more information than the recorded history contains";
     return out;
@@ -129,9 +125,11 @@ Judged HistoryWriter::judge(uint16_t group) {
   for (const std::vector<uint32_t>& order : check::lin::linearizations(history, options)) {
     for (size_t i = 0; i < order.size(); ++i) place(order[i], i);
   }
-  out.verdict = checked.verdict;
+  out.verdict = refuted                               ? "not_linearizable"
+                : checked.verdict == Verdict::Unknown ? "unknown"
+                                                      : "linearizable";
   if (!refuted) return out;
-  const check::lin::Explanation& why = *checked.explanation;
+  const check::lin::Explanation why = check::lin::explain(history, options, checked);
   for (size_t i = 0; i < why.placed.size(); ++i) place(why.placed[i].operation, i);
   out.reason = why.proof ? why.proof->claim : why.words.front();
   out.failing = static_cast<uint32_t>(numbers[why.failing]);
