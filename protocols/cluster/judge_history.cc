@@ -29,7 +29,7 @@ void report_refusal(const std::vector<OpRecord>& history, const Problem& problem
 }  // namespace
 
 void judge_history(const std::vector<OpRecord>& history, const HistoryCheck& how, uint32_t servers,
-                   Report& report, check::verdict::TestRule rule) {
+                   Report& report, check::verdict::TestRule rule, EngineRules rules) {
   check::verdict::Recording recording;
   for (const OpRecord& record : history) {
     if (call_of(record).key.is_nil() != call_of(history.front()).key.is_nil()) {
@@ -41,7 +41,7 @@ void judge_history(const std::vector<OpRecord>& history, const HistoryCheck& how
   HistoryCheck plan = how;
   plan.servers = servers;
   try {
-    recording.report(judge_test(rule, recording.history(plan)), kConsistent, report);
+    recording.report(judge_test(rule, recording.history(plan)), kConsistent, report, rules);
   } catch (const InputError& error) {
     report_refusal(history, error.problems().front(), report);
   }

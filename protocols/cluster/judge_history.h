@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "protocols/cluster/layout.h"
+#include "sim/base/quirks.h"
 #include "sim/check/property.h"
 #include "sim/check/verdict/history_verdict.h"
 
@@ -15,6 +16,7 @@ inline constexpr std::string_view kConsistent = "consistent";
 // Reports a violation of `consistent` or `well_formed`, or why the history decides nothing.
 void judge_history(const std::vector<OpRecord>& history, const HistoryCheck& how, uint32_t servers,
                    Report& report,
-                   check::verdict::TestRule rule = check::verdict::TestRule::consistency);
+                   check::verdict::TestRule rule = check::verdict::TestRule::consistency,
+                   EngineRules rules = {});
 
 }  // namespace ordain::cluster

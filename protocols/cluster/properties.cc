@@ -31,27 +31,27 @@ class ReportedByNodes final : public PropertyOf<ReportedByNodes> {
 class Consistent final : public PropertyOf<Consistent> {
  public:
   Consistent(HistoryCheck how, const ClusterPlan& plan)
-      : how_(std::move(how)),
-        servers_(plan.servers),
-        checks_prefixes_(!plan.rules().has(quirk::no_prefix_checks)) {}
+      : how_(std::move(how)), servers_(plan.servers), rules_(plan.rules()) {}
   std::string_view name() const override { return kConsistent; }
   std::vector<const FactType*> facts() const override { return {}; }
   void on_fact(const FactEvent& /*event*/, Report& /*report*/) override {}
   bool wants_operations() const override { return true; }
   void on_operation(const OpRecord& record, Report& report) override {
     history_.push_back(record);
-    if (checks_prefixes_ && prefixes_.is_due_after(record.op) && report.violations().empty()) {
-      judge_history(history_, how_, servers_, report, check::verdict::TestRule::prefix);
+    if (!rules_.has(quirk::no_prefix_checks) && prefixes_.is_due_after(record.op) &&
+        report.violations().empty()) {
+      judge_history(history_, how_, servers_, report, check::verdict::TestRule::prefix, rules_);
     }
   }
   void finish(Report& report) override {
-    if (report.violations().empty()) judge_history(history_, how_, servers_, report);
+    if (!report.violations().empty()) return;
+    judge_history(history_, how_, servers_, report, check::verdict::TestRule::consistency, rules_);
   }
 
  private:
   HistoryCheck how_;
   uint32_t servers_;
-  bool checks_prefixes_;
+  EngineRules rules_;
   check::verdict::PrefixSchedule prefixes_;
   std::vector<OpRecord> history_;
 };

@@ -99,7 +99,8 @@ class HistoryProperty final : public PropertyOf<HistoryProperty> {
   }
   void apply(TestRule rule, Report& report) const {
     try {
-      recording_.report(judge_test(rule, recording_.history(test_plan(settings_))), name(), report);
+      recording_.report(judge_test(rule, recording_.history(test_plan(settings_))), name(), report,
+                        settings_.host.rules);
     } catch (const InputError& error) {
       report.undecided(name(), error.problems().front().message);
     }

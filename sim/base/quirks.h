@@ -95,9 +95,13 @@ inline constexpr Quirk restart_seeds_by_time = ended_by("0.8");
 inline constexpr Quirk untimed_log_tail = ended_by("0.8");
 // Only the uncaught errors of common runtimes tell two crashes with one exit status apart.
 inline constexpr Quirk logged_errors_ignored = ended_by("0.10");
+// The remark on a power loss does not name the files whose metadata is lost.
+inline constexpr Quirk unnamed_metadata_loss = ended_by("0.10");
 
 // Tests of programs
 
+// A counter that is too high has the fingerprint of one that is too low.
+inline constexpr Quirk one_counter_failure = ended_by("0.10");
 // A history is checked only at the end of the run.
 inline constexpr Quirk no_prefix_checks = ended_by("0.8");
 // A client whose operations still fail after healing gets no more time.

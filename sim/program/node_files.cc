@@ -27,6 +27,27 @@ constexpr std::array<UnsyncedFate, 6> kUnsyncedFates{UnsyncedFate::drop, Unsynce
                                                      UnsyncedFate::tear, UnsyncedFate::drop};
 constexpr uint64_t kTearSeeds = uint64_t{1} << 16;
 
+// Returns the visible effects of lost metadata: " (a is gone, b is back)", or "".
+std::string describe_metadata_loss(const FileImage& before, const FileImage& after) {
+  std::vector<std::string> names, others;
+  for (const auto& [path, inode] : before.names) {
+    const auto kept = after.names.find(path);
+    if (kept == after.names.end() || kept->second != inode) {
+      names.push_back(path + (kept == after.names.end() ? " is gone" : " is an earlier file"));
+      continue;
+    }
+    const FileImage::Inode &old = before.inodes.at(inode), &now = after.inodes.at(inode);
+    if (old.mode != now.mode) others.push_back(path + " has an earlier mode");
+    if (old.contents.size != now.contents.size)
+      others.push_back(path + " has " + count(now.contents.size, "byte"));
+  }
+  for (const auto& [path, inode] : after.names) {
+    if (!before.names.contains(path)) names.push_back(path + " is back");
+  }
+  names.insert(names.end(), others.begin(), others.end());
+  return names.empty() ? "" : " (" + shortened(join(names, ", "), 160) + ")";
+}
+
 // `before` has the names that the program last saw.
 std::string describe_file_loss(PageCache::Loss loss, const FileImage& before) {
   constexpr size_t kMostNames = 3;
@@ -148,7 +169,9 @@ void NodeFiles::lose_power(Ctx& ctx) {
   const auto how = settings_.rules.has(quirk::independent_tears) ? PageCache::Tears::independent
                                                                  : PageCache::Tears::aimed;
   PageCache::Loss loss = tears ? cache.tear_unsynced(seed, how) : cache.drop_unsynced();
-  const std::string lost = describe_file_loss(std::move(loss), before);
+  const bool names_files = loss.metadata > 0 && !settings_.rules.has(quirk::unnamed_metadata_loss);
+  const std::string lost = describe_file_loss(std::move(loss), before) +
+                           (names_files ? describe_metadata_loss(before, cache.on_disk()) : "");
   lost.empty() ? ctx.remark(Remark::note, "the unsynced writes survived the power loss")
                : ctx.remark(Remark::data_loss, "the power loss dropped unsynced data: " + lost);
   state_.hash = mix64(state_.hash + fate * kTearSeeds + (tears ? seed : 0));

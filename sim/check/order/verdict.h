@@ -15,7 +15,7 @@ struct Finding {
   std::string name;
   std::vector<uint32_t> operations;  // indices into History::operations
   std::string words;
-  Value element{};  // of a set, if the finding is about one
+  Value element{};  // of a set, or the bound that a counter has crossed
 };
 
 struct Verdict {

@@ -43,7 +43,7 @@ struct Anomaly {
   std::string name;
   std::vector<uint32_t> cycle;  // operations' indices
   std::string explanation;
-  check::Value element{};  // of a set, if the anomaly is about one
+  check::Value element{};  // of a set, or the bound that a counter has crossed
 };
 
 struct Judgement {

@@ -78,7 +78,27 @@ Claim linearization_claim(const Judgement& judged, const lin::Explanation& why,
               claimed_value(why.state)};
 }
 
+const Operation* out_of_bounds_read(const Judgement& judged) {
+  const Anomaly& found = judged.anomalies.front();
+  const bool has_bound = judged.state_model == Model::Counter && found.element.is_int();
+  return has_bound ? &judged.history.operations[found.cycle.back()] : nullptr;
+}
+
 }  // namespace
+
+bool is_counter_too_high(const Judgement& judged) {
+  const Operation* read = out_of_bounds_read(judged);
+  return read != nullptr && read->result.number() > judged.anomalies.front().element.number();
+}
+
+Claim counter_claim(const Judgement& judged) {
+  const Operation* read = out_of_bounds_read(judged);
+  if (read == nullptr) return {};
+  return {claimed_call(judged.history, *read),
+          " returned " + claimed_value(read->result) + ", but the updates sum to at " +
+              (is_counter_too_high(judged) ? "most " : "least ") +
+              claimed_value(judged.anomalies.front().element)};
+}
 
 Claim claim_of(const Judgement& judged, std::vector<uint32_t>& witnesses) {
   if (judged.explanation) return linearization_claim(judged, *judged.explanation, witnesses);

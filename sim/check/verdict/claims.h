@@ -13,4 +13,9 @@ namespace ordain::check::verdict {
 Claim claim_of(const Judgement& judged, std::vector<uint32_t>& witnesses);
 Claim claim_of(const isolation::Finding& found, const History& history);
 
+// Returns whether the first anomaly is a counter's value above its bounds. Requires an anomaly.
+bool is_counter_too_high(const Judgement& judged);
+// Returns an empty claim unless the first anomaly is a counter's value outside its bounds.
+Claim counter_claim(const Judgement& judged);
+
 }  // namespace ordain::check::verdict

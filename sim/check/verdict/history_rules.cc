@@ -78,6 +78,7 @@ Ruling workload_violation(const Judgement& judged, const TestPlan& plan) {
                         : plan.workload == "unique-ids" ? duplicate_id_reason(history, found)
                                                         : found.explanation);
   out.claim = claim_of(judged, out.related);
+  out.is_too_high = is_counter_too_high(judged);
   if (out.claim.lost > 1) {
     out.reason += "; it lacks " + std::to_string(out.claim.lost) + " acknowledged elements in all";
   }
@@ -244,12 +245,15 @@ Ruling cluster_consistency(const Judgement& judged) {
   if (judged.explanation && judged.explanation->proof)
     out.related = judged.explanation->proof->witnesses;
   out.claim = claim_of(judged, out.related);
+  if (out.claim.observation.empty()) out.claim = counter_claim(judged);
+  out.is_too_high = is_counter_too_high(judged);
   if (out.claim.lost > 0) {  // the elements that are present explain nothing
     const auto line = [&](uint32_t i) { return std::to_string(judged.history.operations[i].line); };
     out.operations = {anomaly.cycle.back()};
     const uint32_t first = out.related.front();
     out.reason = anomaly.name + ": " + out.claim.text() + "\nThe operation on line " + line(first) +
-                 " adds " + shortened(judged.history.operations[first].argument.edn(), 40) +
+                 " of history.edn adds " +
+                 shortened(judged.history.operations[first].argument.edn(), 40) +
                  ", and the one on line " + line(anomaly.cycle.back()) + " lacks it.";
     return out;
   }
@@ -264,6 +268,7 @@ Ruling cluster_consistency(const Judgement& judged) {
                     format_seconds(op.invoke_time) + " to " + format_seconds(op.complete_time));
   }
   if (!times.empty()) out.reason += "\n(" + join(times, ";\n") + ")";
+  if (!out.operations.empty()) out.reason += "\nLine numbers refer to this run's history.edn.";
   return out;
 }
 

@@ -33,6 +33,7 @@ struct Ruling {
   std::vector<uint32_t> related{};     // further witnesses, which may end after the violation
   std::vector<VerdictReason> objections{};  // of which `reason` is the first
   Claim claim{};
+  bool is_too_high = false;  // a counter's value, which then has a fingerprint of its own
 
   static Ruling violation(std::vector<uint32_t> operations, std::string signature,
                           std::string reason) {

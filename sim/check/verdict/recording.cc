@@ -75,7 +75,8 @@ History Recording::history(const TestPlan& plan) const {
   return out;
 }
 
-void Recording::report(const Ruling& ruling, std::string_view property, Report& out) const {
+void Recording::report(const Ruling& ruling, std::string_view property, Report& out,
+                       EngineRules rules) const {
   if (ruling.kind == Ruling::Kind::holds) return;
   if (ruling.kind == Ruling::Kind::undecided) {
     for (const VerdictReason& objection : ruling.objections) out.object(objection);
@@ -97,7 +98,8 @@ void Recording::report(const Ruling& ruling, std::string_view property, Report& 
   violation.claim = ruling.claim;
   const NamedCall& call = *named_call(at.op);
   if (call.is_answered && !ruling.operations.empty()) violation.claim.server = call.servers.back();
-  out.add(std::move(violation), ruling.signature);
+  const bool is_distinct = ruling.is_too_high && !rules.has(quirk::one_counter_failure);
+  out.add(std::move(violation), ruling.signature + (is_distinct ? ", too high" : ""));
 }
 
 }  // namespace ordain::check::verdict

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/quirks.h"
 #include "sim/check/property.h"
 #include "sim/check/verdict/history_verdict.h"
 
@@ -24,7 +25,8 @@ class Recording {
   const OpRecord& last_record(size_t operation) const { return records_[spans_[operation].last]; }
 
   // Reports a ruling on this history, with its operations' events as the witnesses.
-  void report(const Ruling& ruling, std::string_view property, Report& out) const;
+  void report(const Ruling& ruling, std::string_view property, Report& out,
+              EngineRules rules = {}) const;
 
  private:
   struct Span {

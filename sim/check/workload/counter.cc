@@ -95,7 +95,10 @@ bool check_range(ObjectCheck& check, uint32_t i, const Range& range) {
   const std::string possible =
       range.least == range.most ? "only " + decimal(range.least)
                                 : "between " + decimal(range.least) + " and " + decimal(range.most);
-  check.violation("out of bounds", {i}, check.describe(i) + ": " + possible + " was possible");
+  const int128 bound =
+      std::clamp<int128>(got < range.least ? range.least : range.most, INT64_MIN, INT64_MAX);
+  check.violation("out of bounds", {i}, check.describe(i) + ": " + possible + " was possible",
+                  Value(static_cast<int64_t>(bound)));
   return false;
 }
 

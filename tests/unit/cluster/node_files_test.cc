@@ -178,7 +178,7 @@ TEST(NodeFiles, AKillKeepsWhatALaterPowerLossDrops) {
   EXPECT_EQ(listing(host.restart(false)), "f=a");
   EXPECT_EQ(host.log,
             "ordain: the power loss dropped unsynced data: 2 bytes of f, 1 change of names, modes "
-            "or sizes");
+            "or sizes (g is gone, f has 1 byte)");
 }
 
 TEST(NodeFiles, TheOutcomeOfAPowerLossIsFinal) {

@@ -44,7 +44,8 @@ TEST(AnsweringServers, FollowFromThePackets) {
 }
 
 // Each operation is "F ARGUMENT RESULT" and takes one second. The result "?" is a timeout.
-std::string claim_about(const char* model, const char* property, const char* operations) {
+Violation violation_in(const char* model, const char* property, const char* operations,
+                       EngineRules rules = {}) {
   OperationReader reader;
   std::vector<OpRecord> history;
   const auto print = [&](const char* type, const std::string& f, const std::string& value) {
@@ -59,8 +60,23 @@ std::string claim_about(const char* model, const char* property, const char* ope
     result == "?" ? print("info", f, "null") : print("ok", f, result);
   }
   Report report;
-  judge_history(history, {.model = model, .property = property}, 1, report);
-  return report.violations().empty() ? report.undecided() : report.violations()[0].claim.text();
+  judge_history(history, {.model = model, .property = property}, 1, report,
+                check::verdict::TestRule::consistency, rules);
+  return report.violations().at(0);
+}
+
+TEST(Claims, ACounterThatIsTooHighIsAFailureOfItsOwn) {
+  const Violation low = violation_in("counter", "workload", "add 2 2 read null 1");
+  const char* too_high = "add 2 2 add 1 ? read null 4";
+  const Violation high = violation_in("counter", "workload", too_high);
+  EXPECT_EQ(low.claim.text(), "c1's read returned 1, but the updates sum to at least 2");
+  EXPECT_EQ(high.claim.text(), "c1's read returned 4, but the updates sum to at most 3");
+  EXPECT_NE(low.reason.find("history.edn"), std::string::npos) << low.reason;
+  EXPECT_NE(low.fingerprint, high.fingerprint);
+  EXPECT_EQ(low.fingerprint, 0xbd88e024394932f7U) << "as earlier releases have saved it";
+  EXPECT_EQ(
+      violation_in("counter", "workload", too_high, EngineRules::of_engine("0.9")).fingerprint,
+      low.fingerprint);
 }
 
 TEST(Claims, StateEachKindOfAnomalyInOneSentence) {
@@ -79,7 +95,7 @@ TEST(Claims, StateEachKindOfAnomalyInOneSentence) {
        "c1's dequeue got 2, although a valid order of the earlier operations leaves the state [1 "
        "2]"}};
   for (const auto& [model, property, operations, wanted] : rows) {
-    EXPECT_EQ(claim_about(model, property, operations), wanted);
+    EXPECT_EQ(violation_in(model, property, operations).claim.text(), wanted);
   }
 }
 
