@@ -96,12 +96,31 @@ void CountersExact::on(const CountersRead& read, const FactEvent& at, Report& re
     report.violated(name(), "the user-defined counters are wrong", at, "named");
 }
 
+void EndsInTime::on(const WorkerLost& lost, const FactEvent&, Report&) {
+  if (within.ns == 0) return;
+  ++failures;
+  lost_outputs += lost.outputs;
+}
+
+void EndsInTime::on(const CopyReplaced&, const FactEvent&, Report&) {
+  if (within.ns > 0) ++copies;
+}
+
 void EndsInTime::on(const RoundEnded& ended, const FactEvent& at, Report& report) {
   if (within.ns == 0 || ended.round + 1 < ended.of || at.time.ns <= within.ns) return;
-  report.violated(
-      name(),
-      "the job took " + format_seconds(at.time.ns) + "; the limit is " + format_duration(within),
-      at);
+  const auto counted = [](uint64_t n, const char* unit) {
+    return number(n) + " " + unit + (n == 1 ? "" : "s");
+  };
+  std::string extra;
+  if (copies > 0) extra = "; re-replication sent " + counted(copies, "block") + " over the network";
+  if (failures > 0) {
+    extra += "; the master marked a worker as failed " + counted(failures, "time") +
+             ", and so lost " + counted(lost_outputs, "completed map task");
+  }
+  report.violated(name(),
+                  "the job took " + format_seconds(at.time.ns) + "; the limit is " +
+                      format_duration(within) + extra,
+                  at);
 }
 
 void JobEnds::on(const OutputCommitted& committed, const FactEvent& at, Report&) {

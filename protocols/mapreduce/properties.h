@@ -72,16 +72,20 @@ struct CountersExact : Hears<CountersExact, CountersRead> {
   std::string diagnose_violation(const FinalState& state) const override;
 };
 
-struct EndsInTime : Hears<EndsInTime, RoundEnded> {
+struct EndsInTime : Hears<EndsInTime, RoundEnded, WorkerLost, CopyReplaced> {
   static constexpr PropertyText kText{
       "ends_in_time", "the job finishes within the time that `within` sets, despite stragglers"};
   explicit EndsInTime(const Config& config) : within(config.within) {}
   bool asks_for_progress() const override { return within > Duration{}; }
   bool measures_time() const override { return asks_for_progress(); }
   void on(const RoundEnded& ended, const FactEvent& at, Report& report);
+  void on(const WorkerLost& lost, const FactEvent& at, Report& report);
+  void on(const CopyReplaced& replaced, const FactEvent& at, Report& report);
 
   Duration within;
-  BOOST_DESCRIBE_CLASS(EndsInTime, (), (within), (), ())
+  // The extra work, which explains a delay. It is counted only if there is a limit.
+  uint64_t failures = 0, lost_outputs = 0, copies = 0;
+  BOOST_DESCRIBE_CLASS(EndsInTime, (), (within, failures, lost_outputs, copies), (), ())
 };
 
 // While the master and a worker are left, and every block on somebody's disk. A node that has

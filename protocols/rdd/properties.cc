@@ -41,9 +41,19 @@ void AccumulatorsExact::on(const ProgramEnded& ended, const FactEvent& at, Repor
 
 void OnlyLostMadeAgain::on(const TaskStarted& started, const FactEvent& at, Report& report) {
   if (there.count({started.stage, started.partition}) == 0) return;
+  std::vector<std::string> lost;
+  for (const auto& [stage, partition] : missing) {
+    if (stage == started.stage) lost.push_back(number(partition));
+  }
+  const std::string others =
+      lost.empty()
+          ? ""
+          : std::string(": of that stage, the driver had marked only partition") +
+                (lost.size() == 1 ? " " : "s ") + shortened(join(lost, ", "), 60) + " as lost";
   report.violated(name(),
                   name_of(started.executor) + " recomputes " +
-                      partition_name(started.stage, started.partition) + ", which was not lost",
+                      partition_name(started.stage, started.partition) + ", which was not lost" +
+                      others,
                   at);
 }
 

@@ -47,20 +47,26 @@ struct OnlyLostMadeAgain : Hears<OnlyLostMadeAgain, ProgramStarted, TaskStarted,
                                  OutputLost, StageRolledBack> {
   static constexpr PropertyText kText{"only_lost_made_again",
                                       "a partition is recomputed only if it is lost (section 2.1)"};
-  void on(const ProgramStarted&, const FactEvent&, Report&) { there.clear(); }
+  void on(const ProgramStarted&, const FactEvent&, Report&) {
+    there.clear();
+    missing.clear();
+  }
   void on(const TaskStarted& started, const FactEvent& at, Report& report);
   void on(const TaskEnded& ended, const FactEvent&, Report&) {
     there.insert({ended.stage, ended.partition});
+    missing.erase({ended.stage, ended.partition});
   }
   void on(const OutputLost& lost, const FactEvent&, Report&) {
     there.erase({lost.stage, lost.partition});
+    missing.insert({lost.stage, lost.partition});
   }
   void on(const StageRolledBack& rolled_back, const FactEvent&, Report&) {
     std::erase_if(there, [&](const Output& output) { return output.first == rolled_back.stage; });
   }
 
   std::set<Output> there;
-  BOOST_DESCRIBE_CLASS(OnlyLostMadeAgain, (), (there), (), ())
+  std::set<Output> missing{};  // lost, and not yet recomputed
+  BOOST_DESCRIBE_CLASS(OnlyLostMadeAgain, (), (there, missing), (), ())
 };
 
 struct OneCommitAPartition : Hears<OneCommitAPartition, ProgramStarted, TaskStarted, TaskGivenUp,

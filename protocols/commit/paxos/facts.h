@@ -46,4 +46,7 @@ struct Chosen {
   BOOST_DESCRIBE_CLASS(Chosen, (), (txn, round, leader, outcome, silent), (), ())
 };
 
+std::string display_summary(const Promised& promised);
+std::string display_summary(const Accepted& accepted);
+
 }  // namespace ordain::paxos_commit

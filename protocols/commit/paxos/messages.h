@@ -24,6 +24,7 @@ struct Ballot {
   friend auto operator<=>(const Ballot&, const Ballot&) = default;
   BOOST_DESCRIBE_CLASS(Ballot, (), (round, leader, life), (), ())
 };
+std::string display_name(const Ballot& ballot);
 
 // A value for each instance, by participant: "aborted" is a no, "prepared" any other vote.
 using Votes = std::map<NodeId, Vote>;

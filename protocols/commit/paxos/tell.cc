@@ -30,6 +30,26 @@ std::string tell_chosen(const Chosen& chosen) {
 
 }  // namespace
 
+std::string display_name(const Ballot& ballot) {
+  if (!ballot.leader.valid()) return std::to_string(ballot.round);
+  return std::to_string(ballot.round) + "." + name_of(ballot.leader) +
+         (ballot.life == 0 ? "" : "/restart" + std::to_string(ballot.life));
+}
+
+std::string display_summary(const Promised& promised) {
+  return "promises ballot " + display_name(Ballot{promised.round, promised.leader, promised.life}) +
+         " for " + name_of(promised.txn);
+}
+
+std::string display_summary(const Accepted& accepted) {
+  std::string votes = accepted.prepared.empty() ? "" : names_of(accepted.prepared) + " prepared";
+  if (!accepted.aborted.empty())
+    votes += (votes.empty() ? "" : " and ") + names_of(accepted.aborted) + " aborted";
+  return "accepts in ballot " +
+         display_name(Ballot{accepted.round, accepted.leader, accepted.life}) + " that " + votes +
+         " " + name_of(accepted.txn);
+}
+
 std::string tell(const FactEvent& event) {
   const Fact& fact = event.fact;
   if (fact.is<BallotBegun>()) return tell_begun(fact.as<BallotBegun>());

@@ -44,9 +44,17 @@ void Agreement::judge(const Chosen& chosen, const FactEvent& at, Report& report)
 
 void LearnedImpliesChosen::on(const Learned& learned, const FactEvent& at, Report& report) {
   if (ledger.is_chosen(learned.value)) return;
+  const auto votes = ledger.votes().find({learned.ballot, learned.value});
+  const Voters durable = votes == ledger.votes().end() ? Voters{} : votes->second;
+  std::string miscount;
+  if ((learned.voters & durable) != learned.voters) {
+    miscount = ": it counted " + names_of(learned.voters) + " in ballot " +
+               name_of(learned.ballot) + ", and that vote is durable " +
+               (durable.empty() ? "nowhere" : "only on " + names_of(durable));
+  }
   report.violated(name(),
                   name_of(at.node) + " learns that " + text(learned.value) +
-                      " is chosen, but no quorum has accepted it in a single ballot",
+                      " is chosen, but no quorum has accepted it in a single ballot" + miscount,
                   at);
 }
 

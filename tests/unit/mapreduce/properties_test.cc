@@ -90,7 +90,10 @@ TEST(MapReduceProperties, AJobThatTakesTooLongBreaksItsDeadline) {
   Told<EndsInTime> told{EndsInTime(job()), {}};
   told.fact(n1, RoundEnded{0, 2}, Time{seconds(9).ns}).fact(n1, RoundEnded{1, 2}, Time{1});
   EXPECT_EQ(told.reason(), "") << "only the last round counts";
-  EXPECT_NE(told.fact(n1, RoundEnded{1, 2}, Time{seconds(6).ns}).reason(), "");
+  told.fact(n1, WorkerLost{n2, 3}).fact(n1, CopyReplaced{0, 0, n3});
+  EXPECT_EQ(told.fact(n1, RoundEnded{1, 2}, Time{seconds(6).ns}).reason(),
+            "the job took 6.000s; the limit is 5s; re-replication sent 1 block over the network; "
+            "the master marked a worker as failed 1 time, and so lost 3 completed map tasks");
 }
 
 TEST(MapReduceProperties, AJobMustEndWhileTheMasterAWorkerAndACopyOfEachBlockAreLeft) {

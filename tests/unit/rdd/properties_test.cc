@@ -61,6 +61,9 @@ TEST(RddProperties, MakingAgainWhatIsThereBreaksItWhatIsLostDoesNot) {
   EXPECT_EQ(all.fact(TaskEnded{0, 1, n3}).reason(), "");
   EXPECT_EQ(all.fact(TaskStarted{0, 1, n2}).reason(),
             "n2 recomputes partition 1 of stage 0, which was not lost");
+  auto stage = told<OnlyLostMadeAgain>();
+  stage.fact(TaskEnded{0, 1, n2}).fact(OutputLost{0, 2, n3}).fact(OutputLost{1, 0, n3});
+  EXPECT_TRUE(stage.fact(TaskStarted{0, 1, n2}).reason().ends_with("only partition 2 as lost"));
 }
 
 TEST(RddProperties, ASecondOutputBreaksItAndSoDoesOneThatWasGivenUp) {
