@@ -119,8 +119,11 @@ void end_with_faults(Search& search) {
   for (const Value& fault : faults_of(search.best())) {
     end = std::max(end, time_at(fault, "at") + time_at(fault, "for"));
   }
-  if (end + seconds(1) >= duration) return;
-  search.attempt(healing_at(search.best(), Duration{end.ns / ms * ms + ms}));
+  // A stall or a crash point takes effect only when the program reaches it, which is after "at".
+  for (const Duration wait : {Duration{}, milliseconds(250), seconds(1)}) {
+    if (end + wait + seconds(1) >= duration) return;
+    if (search.attempt(healing_at(search.best(), Duration{end.ns / ms * ms + ms} + wait))) return;
+  }
 }
 
 // A fault may have to hit a short window, which also occurs early in the run.
