@@ -10,6 +10,7 @@
 #include "sim/scenario/repro.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/warnings.h"
+#include "tools/process/lies_in.h"
 
 namespace ordain {
 namespace {
@@ -43,14 +44,14 @@ std::vector<std::string> changed_texts(const Scenario& repro, const char* pointe
   return out;
 }
 
-bool lies_in(const std::string& path, const std::vector<std::string>& folders) {
+bool lies_in_any(const std::string& path, const std::vector<std::string>& folders) {
   return std::any_of(folders.begin(), folders.end(),
-                     [&](const std::string& folder) { return path.starts_with(folder + '/'); });
+                     [&](const std::string& folder) { return lies_in(folder, path); });
 }
 
 bool is_system_file(const std::string& path) {
-  return lies_in(path, {"/bin", "/etc", "/lib", "/lib64", "/sbin", "/usr/bin", "/usr/lib",
-                        "/usr/lib64", "/usr/libexec", "/usr/sbin", "/usr/share"});
+  return lies_in_any(path, {"/bin", "/etc", "/lib", "/lib64", "/sbin", "/usr/bin", "/usr/lib",
+                            "/usr/lib64", "/usr/libexec", "/usr/sbin", "/usr/share"});
 }
 
 // One user may have installed a package that the other has fetched.
@@ -150,7 +151,7 @@ bool only_system_files_changed(const Scenario& repro, ProgramLauncher& launcher)
   // Conda writes the cache's path into the files, and a package's dependencies get updates.
   const auto is_provided = [&](const std::string& path) {
     const bool is_fetched =
-        lies_in(path, now.package_folders) || path.find("/ordain/packages/") != path.npos;
+        lies_in_any(path, now.package_folders) || path.find("/ordain/packages/") != path.npos;
     return is_system_file(path) || (same_versions && is_fetched);
   };
   const auto [changed, unread] = changed_program_files(repro, launcher);

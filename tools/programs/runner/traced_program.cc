@@ -146,7 +146,15 @@ void TracedProgram::extend_recent_log(const ProgramOutput& output) {
       machine_.clock.now - logged_at_ <= kLongestExit && !machine_.has(quirk::short_clock_ticks);
   const size_t kept = is_recent ? std::min(recent_log_.size(), kMostEarlierBytes) : 0;
   recent_log_.erase(0, recent_log_.size() - kept);
-  recent_log_ += whole_log(machine_, output);
+  // Only the last step's text is searched whole.
+  const size_t most = machine_.has_ended() ? std::string::npos : kMostEarlierBytes;
+  const auto append = [&](const std::string& text) {
+    recent_log_.append(text, text.size() - std::min(text.size(), most));
+  };
+  if (machine_.network) {
+    for (const ProgramOutput::Piece& piece : output.pieces) append(piece.text);
+  }
+  append(output.log);
   if (recent_log_.size() > kept) logged_at_ = machine_.clock.now;
 }
 
