@@ -137,11 +137,11 @@ std::vector<Fact> LogReader::read(const std::string& line, const ServerLayout& s
     LineMatch match = pattern.search(pattern.sees_colours ? line : shown, steps_);
     if (match.result == LineMatch::Result::none) continue;
     if (match.result == LineMatch::Result::too_slow) {
-      throw undecided("for which the pattern " + quoted(pattern.text) + " is too slow",
+      throw undecided("for which the pattern " + quoted(pattern.expanded) + " is too slow",
                       std::string("in a pattern, ") + kSlowPatternAdvice);
     }
     if (type == nullptr) {
-      throw NodeError("no_forbidden_log", about_line("that matches " + quoted(pattern.text)),
+      throw NodeError("no_forbidden_log", about_line("that matches " + quoted(pattern.expanded)),
                       pattern.text);
     }
     match.groups.insert(pattern.constants.begin(), pattern.constants.end());

@@ -25,11 +25,12 @@ inline constexpr const char* kSlowPatternAdvice =
     "avoid nested repetitions such as (a+)+, and use .* only between distinctive words";
 
 struct LogPattern {
-  std::string text;
+  std::string text;  // with its placeholders, so that all servers share a fingerprint
   LineSearch search;
   const hosting::DeclaredFact* fact = nullptr;     // null: the line is forbidden
   std::map<std::string, std::string> constants{};  // the fields that no group gives
   bool sees_colours = false;                       // it spells out a colour code
+  std::string expanded{};
 };
 
 }  // namespace ordain::cluster

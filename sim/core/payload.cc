@@ -4,6 +4,8 @@
 #include <cstdlib>
 #include <vector>
 
+#include "sim/core/nested_payloads.h"
+
 namespace ordain {
 namespace detail {
 namespace {
@@ -55,8 +57,27 @@ uint64_t Payload::renamed_hash(const Encoder& out) const {
   return hash_bytes(encoded.data(), encoded.size()) ^ header_->type->tag;
 }
 
+namespace {
+
+// Writing JSON is the only traversal that reaches all nested payloads of any message.
+thread_local std::map<uint64_t, Payload>* written_payloads = nullptr;
+
+}  // namespace
+
+void add_nested_payloads(const Payload& outer, std::map<uint64_t, Payload>& out) {
+  written_payloads = &out;
+  try {
+    to_json(outer);
+  } catch (...) {
+    written_payloads = nullptr;
+    throw;
+  }
+  written_payloads = nullptr;
+}
+
 void Payload::write_json(JsonWriter& out) const {
   if (header_ == nullptr) return out.null();
+  if (written_payloads != nullptr) written_payloads->emplace(hash(), *this);
   header_->type->write_json(out, body());
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/base/text_encoding.h"
 #include "sim/run/signature.h"
 
 namespace ordain::hosting {
@@ -134,7 +135,7 @@ NodeError StderrTail::crash(const std::string& what, const std::string& signatur
         "\nCheck the file's name. A node runs in a folder of its own, so the path may have to be "
         "absolute";
   }
-  return {"no_crash", reason, signature + ": " + cause};
+  return {"no_crash", without_colours(reason), signature + ": " + cause};
 }
 
 }  // namespace ordain::hosting

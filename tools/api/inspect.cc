@@ -81,7 +81,8 @@ NodeState inspect(const PreparedRun& prepared, const std::string& node,
 }
 
 NodeState inspect(const PreparedRun& prepared, const std::string& node,
-                  std::optional<uint64_t> event, const Control& control, Conclusion* whole) {
+                  std::optional<uint64_t> event, const Control& control, Conclusion* whole,
+                  std::shared_ptr<const FileImage>* folder_before) {
   NodeState state;
   Walk search(prepared, control);
   const Names names(search.run().world());
@@ -91,15 +92,19 @@ NodeState inspect(const PreparedRun& prepared, const std::string& node,
 
   Walk walk(prepared, control);
   while (walk.steps() + 1 < step) walk.step();
+  const World& world = walk.run().world();
+  const auto folder = [&] {
+    return world.table(state.node).program_folder(world.slot(state.node));
+  };
   if (step > 0) {
+    if (folder_before != nullptr) *folder_before = folder();
     state.named_before = json_of(walk.run().world(), state.node, JsonUse::text);
     state.before = json_of(walk.run().world(), state.node);
     walk.step();
   }
-  const World& world = walk.run().world();
   state.now = json_of(world, state.node);
   state.up = world.is_up(state.node);
-  state.folder = world.table(state.node).program_folder(world.slot(state.node));
+  state.folder = folder();
   for (const TraceEvent& own : walk.events()) {
     if (own.node == state.node && own.number <= state.event) state.step.push_back(own);
   }

@@ -30,27 +30,7 @@ int campaign_status(const FuzzReport& report) {
   return status == 0 ? 2 : status;
 }
 
-std::string violation_and_file(const api::SavedFailure& saved) {
-  const DistinctFailure& failure = saved.failure;
-  if (failure.expected || failure.first.violations.empty()) return "";
-  return failure.violation.property + " is violated with seed " +
-         (failure.first.token.empty() ? std::to_string(failure.first.seed())
-                                      : failure.first.token) +
-         "\n" + (saved.repro.empty() ? "" : "  saved as " + saved.repro + "\n");
-}
-
 }  // namespace
-
-std::string found_notice(const api::SavedFailure& saved) {
-  const std::string text = violation_and_file(saved);
-  if (text.empty()) return "";
-  return "FAILED: " + text + "  Ordain now reruns it for the full report; Ctrl-C skips that.\n";
-}
-
-std::string early_notice(const api::SavedFailure& saved) {
-  const std::string text = violation_and_file(saved);
-  return text.empty() ? "" : "found: " + text;
-}
 
 Duration shrink_time_of(const EndOptions& options) {
   if (options.tests_programs && !options.has_shrink_time) return shrinking::kNoTimeLimit;

@@ -26,11 +26,6 @@ struct EndOptions {
 // Programs have no time limit by default. Throws InputError.
 Duration shrink_time_of(const EndOptions& options);
 
-// Returns the lines that announce a violation before it is verified and shrunk.
-std::string found_notice(const api::SavedFailure& saved);
-// Returns the shorter notice for a violation whose campaign continues.
-std::string early_notice(const api::SavedFailure& saved);
-
 void add_end_options(CLI::App& verb, EndOptions& options);
 
 // Made before the first run: what cannot be written is told then. Throws InputError.

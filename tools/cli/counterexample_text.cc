@@ -37,16 +37,18 @@ class StepPrinter {
         print_states();
         healing = nullptr;
       }
-      const uint64_t before = step.number - (step.numbered ? 1 : 0);
-      if (step.follows_gap && (!brief_ || (!in_cycle && before >= last + kLongGap))) {
+      const uint64_t before = end_of_gap(step);
+      const bool skips_step = step.number > last + (step.numbered ? 1 : 0);
+      if (step.follows_gap && (!brief_ || (skips_step && !in_cycle && before >= last + kLongGap))) {
         print_gap(last + 1, before);
+        last = before;
       }
       if (step.in_cycle && !std::exchange(in_cycle, true)) {
         row("", "cycle", "steps like these repeat until the end:", Colour::yellow);
       }
       print_step(step);
       if (step.kind == EventKind::phase) healing = &step;
-      last = step.number;
+      if (step.numbered || !brief_) last = step.number;
     }
     if (healing != nullptr) print_states();
     row("", "failure", steps_.ending, Colour::red);
@@ -55,6 +57,13 @@ class StepPrinter {
   }
 
  private:
+  // In brief, one row stands for all steps up to the next number that is printed.
+  uint64_t end_of_gap(const NumberedStep& from) const {
+    const NumberedStep* next = &from;
+    while (brief_ && !next->numbered && next != &steps_.steps.back()) ++next;
+    return next->number - (next->numbered ? 1 : 0);
+  }
+
   std::string legend() const {
     uint64_t omitted = steps_.count;
     bool has_witness = false;

@@ -220,7 +220,14 @@ std::string cited_history_line(const SavedFailure& saved, const Scenario& scenar
 }
 
 std::string continue_lines(const SavedFailure& saved, const Scenario& of, const Palette& palette) {
-  if (!saved.shrinking_cut_short) return "";
+  if (!saved.shrinking_cut_short) {
+    const bool has_grown =
+        saved.shrunk && saved.original && saved.shrunk->faults < saved.original->faults &&
+        saved.shrunk->operations > saved.original->operations && of.nodes.is_cluster_file();
+    return has_grown
+               ? labelled(palette, "", "with fewer faults, the clients complete more operations")
+               : "";
+  }
   const char* budget = of.nodes.subject() == TestSubject::protocol ? "" : shrinking::kMoreReplays;
   return labelled(palette, "", "shrinking stopped early; a smaller run may exist") +
          labelled_command(palette, "continue",

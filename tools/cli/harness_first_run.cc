@@ -3,8 +3,16 @@
 #include <filesystem>
 
 #include "sim/explore/campaign/wire.h"
+#include "sim/explore/counterexample/state_changes.h"
 
 namespace ordain::cli {
+
+void SeedReport::write_members(JsonWriter& out) const {
+  for (const JsonField& member : json_fields(json)) {
+    out.key(member.key);
+    out.number(member.value);  // writes any JSON value as it is spelled
+  }
+}
 
 FirstRun::FirstRun(programs::ResultsFolder& results)
     : results_(results), staging_(results.path().empty() ? "" : results.path() + "/.first-run") {}

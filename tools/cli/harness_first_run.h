@@ -7,12 +7,15 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/json_writer.h"
 #include "tools/programs/results_folder.h"
 
 namespace ordain::cli {
 
 // The part of a campaign's report that describes one of its seeds.
 struct SeedReport {
+  void write_members(JsonWriter& out) const;  // those of `json`, into an open object
+
   std::string text{};
   std::string json{};  // an object with further members of the report, or ""
   std::vector<std::string> warnings{};

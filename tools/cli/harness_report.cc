@@ -157,13 +157,6 @@ std::string next_step_line(const programs::TestRun& test, const Palette& palette
                       (test.figures.has_faults ? " to try others" : ", and --nemesis auto"));
 }
 
-std::string without_colours(std::string text) {
-  for (size_t at = 0; (at = text.find("\x1b[", at)) != std::string::npos;) {
-    text.erase(at, text.find('m', at) - at + 1);
-  }
-  return text;
-}
-
 std::string shrunk_lines(const programs::TestRun& test, const Palette& palette) {
   const api::SavedFailure& saved = test.saved;
   if (!saved.shrunk || !saved.original) return "";

@@ -21,8 +21,6 @@ std::string untried_line(const std::vector<std::string>& faults, const Palette& 
 // Returns the advice that follows a single passing run.
 std::string next_step_line(const programs::TestRun& test, const Palette& palette);
 
-std::string without_colours(std::string text);
-
 // Returns the sizes before and after shrinking, and the counterexample; "" if it was not shrunk.
 std::string shrunk_lines(const programs::TestRun& test, const Palette& palette);
 

@@ -8,19 +8,38 @@ namespace ordain::cli {
 
 using Software = programs::ClusterDefaults::Software;
 
+namespace {
+
+std::string with_version(const std::string& name, const Software& software) {
+  return software.version.empty() ? name : name + " " + software.version;
+}
+
+}  // namespace
+
+std::string software_summary(const std::optional<programs::ClusterDefaults>& cluster) {
+  if (!cluster) return "";
+  std::vector<std::string> parts;
+  for (const Software& each : cluster->server_programs) {
+    parts.push_back(with_version(each.path.substr(each.path.rfind('/') + 1), each) + " (" +
+                    each.name + ")");
+  }
+  for (const Software& each : cluster->fetched_packages) {
+    parts.push_back("package " + with_version(each.name, each));
+  }
+  return join(parts, ", ");
+}
+
 std::string software_lines(const std::optional<programs::ClusterDefaults>& cluster,
                            const Palette& palette) {
   if (!cluster) return "";
-  const auto title = [](const Software& each) {
-    return each.name + (each.version.empty() ? "" : " " + each.version);
-  };
   std::string out;
   for (const Software& each : cluster->server_programs) {
-    out += labelled_command(palette, out.empty() ? "programs" : "", title(each) + ": " + each.path);
+    out += labelled_command(palette, out.empty() ? "programs" : "",
+                            with_version(each.name, each) + ": " + each.path);
   }
   std::string packages;
   for (const Software& each : cluster->fetched_packages) {
-    packages += (packages.empty() ? "" : ", ") + title(each);
+    packages += (packages.empty() ? "" : ", ") + with_version(each.name, each);
   }
   return packages.empty() ? out : out + labelled(palette, "packages", packages);
 }

@@ -10,7 +10,8 @@
 
 namespace ordain::cli {
 
-// Without a cluster, both produce nothing.
+// Without a cluster, these produce nothing. The first has no paths of this host, and is for pages.
+std::string software_summary(const std::optional<programs::ClusterDefaults>& cluster);
 std::string software_lines(const std::optional<programs::ClusterDefaults>& cluster,
                            const Palette& palette);
 void write_software_members(JsonWriter& out,

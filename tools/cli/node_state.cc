@@ -39,7 +39,9 @@ void tell_state(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
                 const StateOptions& options, const OutputOptions& output, Conclusion* whole) {
   PreparedRun prepared{scenario, spec};
   prepared.scenario.seed = seed;
-  const NodeState state = api::inspect(prepared, options.node, options.at, {interrupted}, whole);
+  std::shared_ptr<const FileImage> before;
+  const NodeState state =
+      api::inspect(prepared, options.node, options.at, {interrupted}, whole, &before);
   const Names names(make_cast(spec));
   if (!options.folder.empty()) {
     if (!state.folder) {
@@ -47,8 +49,9 @@ void tell_state(const Scenario& scenario, const RunSpec& spec, uint64_t seed,
     }
     export_program_folders({{names.node(state.node), state.folder}}, options.folder);
   }
-  write_to(stdout, output.json() ? state_json(state, scenario, seed, names)
-                                 : state_text(state, scenario, seed, names, output.palette()));
+  write_to(stdout, output.json()
+                       ? state_json(state, scenario, seed, names)
+                       : state_text(state, scenario, seed, names, output.palette(), before.get()));
 }
 
 }  // namespace ordain::cli

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/base/text.h"
+#include "sim/core/file_changes.h"
 #include "sim/explore/counterexample/state_changes.h"
 #include "sim/run/export/brief.h"
 #include "sim/run/export/event_text.h"
@@ -152,10 +153,33 @@ std::string folder_text(const NodeState& state, const Palette& palette) {
   return out;
 }
 
+std::vector<std::string> folder_changes(const FileImage& before, const FileImage& now) {
+  std::vector<std::string> out;
+  const auto add = [&](const std::string& path, const std::string& change) {
+    out.push_back("file " + single_line(path) + ": " + change);
+  };
+  for (const auto& [path, inode] : now.names) {
+    const FileImage::Inode& file = now.inodes.at(inode);
+    const std::string size = count(file.contents.size, "byte");
+    const auto earlier = before.names.find(path);
+    if (earlier == before.names.end()) {
+      add(path, "new, " + size);
+    } else if (const FileImage::Inode& old = before.inodes.at(earlier->second); old != file) {
+      add(path, old.contents.size == file.contents.size
+                    ? "modified"
+                    : std::to_string(old.contents.size) + " -> " + size);
+    }
+  }
+  for (const auto& [path, inode] : before.names) {
+    if (!now.names.contains(path)) add(path, "removed");
+  }
+  return out;
+}
+
 }  // namespace
 
 std::string state_text(const NodeState& state, const Scenario& scenario, uint64_t seed,
-                       const Names& names, const Palette& palette) {
+                       const Names& names, const Palette& palette, const FileImage* folder_before) {
   const bool has_names = !state.named_now.empty();  // a live recording has none
   const std::string& json = has_names ? state.named_now : state.now;
   const ordered_json now = ordered_json::parse(json);
@@ -173,10 +197,19 @@ std::string state_text(const NodeState& state, const Scenario& scenario, uint64_
                  "  ");
   out += fields_text(now, palette) + folder_text(state, palette) + step_text(state, names, palette);
   if (state.before.empty()) return out;
-  const auto changes =
-      state_changes(has_names ? state.named_before : state.before, json, kMostBytes);
-  out += changes.empty() ? "\nThe step changed nothing.\n" : "\nThe step changed:\n";
-  for (const FieldChange& change : changes) out += hanging(palette, "  ", change.text(), 4);
+  std::vector<std::string> changes;
+  if (folder_before != nullptr && state.folder)
+    changes = folder_changes(*folder_before, *state.folder);
+  for (const FieldChange& change :
+       state_changes(has_names ? state.named_before : state.before, json, kMostBytes)) {
+    changes.push_back(change.text());
+  }
+  out += changes.empty()
+             ? "\nThe step changed " +
+                   std::string(state.folder ? "no file. Ordain does not see a program's memory.\n"
+                                            : "nothing.\n")
+             : "\nThe step changed:\n";
+  for (const std::string& change : changes) out += hanging(palette, "  ", change, 4);
   return out;
 }
 

@@ -17,7 +17,8 @@ namespace ordain::cli {
 using api::NodeState;
 
 std::string state_text(const NodeState& state, const Scenario& scenario, uint64_t seed,
-                       const Names& names, const Palette& palette);
+                       const Names& names, const Palette& palette,
+                       const FileImage* folder_before = nullptr);
 std::string state_json(const NodeState& state, const Scenario& scenario, uint64_t seed,
                        const Names& names);
 

@@ -33,6 +33,7 @@ Colour colour_of(EventKind kind, bool liveness_stop) {
 
 void Story::take(const TraceEvent& event) {
   if (has_real_servers_ || shows_messages_) headline_.take(event);
+  if (has_real_servers_ && idle_step_downs_.take(event)) return;
   const bool is_own_line = event.kind == EventKind::log && !is_notable_remark(event);
   if (has_real_servers_ && (is_own_line || is_completion(event))) {
     if (recent_.size() == kRecentEvents) recent_.pop_front();

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "sim/explore/counterexample/headline.h"
+#include "sim/explore/counterexample/idle_step_downs.h"
 #include "sim/run/export/timeline_summary.h"
 #include "tools/cli/terminal.h"
 
@@ -33,6 +34,7 @@ class Story {
  private:
   const Names& names_;
   Headline headline_;
+  IdleStepDowns idle_step_downs_;
   Narrator narrator_;
   TimelineCondenser condenser_;
   Palette palette_;

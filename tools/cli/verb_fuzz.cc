@@ -12,6 +12,7 @@
 #include "sim/platform/platform.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/campaign_end.h"
+#include "tools/cli/fuzz_notices.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/ignored_options.h"
 #include "tools/cli/program_options.h"
@@ -97,12 +98,13 @@ api::FuzzOutcome FuzzVerb::run() const {
   ProgressDisplay display(end.output.quiet);
   catch_interrupts();
   api::FuzzOptions options{campaign, end.repros, display.control()};
+  FailureNotices notices;
   if (program.names_programs() && !end.output.quiet) {
     options.repros.on_saved = [&](const api::SavedFailure& saved) {
-      display.note(found_notice(saved));
+      display.note(notices.before_reruns(saved));
     };
     options.repros.on_found = [&](const api::SavedFailure& saved) {
-      if (!campaign.until_failure) display.note(early_notice(saved));
+      if (!campaign.until_failure) display.note(notices.while_searching(saved));
     };
   }
   return api::fuzz(bound_registry(), paths, {settings, inputs}, options);

@@ -83,7 +83,7 @@ std::optional<NodeStack> keep_evidence(const Registry& registry, api::SavedFailu
     saved.evidence = path;
     std::vector<report::PageStack> stacks;
     if (stack) stacks.push_back({stack->node, stack->frames});
-    report::save_failure_page(saved, run, record, std::move(stacks));
+    report::save_failure_page(saved, run, record, std::move(stacks), options.software);
   } catch (const InputError& error) {
     if (saved.trouble.empty()) {
       saved.trouble = "the evidence is incomplete: " + error.problems().front().message;

@@ -152,7 +152,8 @@ bool takes_part(NodeId node, const std::vector<TracedStep>& traced) {
 // The reason of a program's failure goes on with its last output, which the steps have too.
 std::string ending_of(const Violation& violation, const FactPhrases& phrases) {
   const std::string sentence = violation_sentence(violation);
-  return phrases.shows_messages ? sentence.substr(0, sentence.find('\n')) : sentence;
+  const size_t end = std::min(sentence.find('\n'), sentence.find(":\n"));
+  return phrases.shows_messages ? sentence.substr(0, end) : sentence;
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "sim/base/strings.h"
 #include "sim/check/named_call.h"
 #include "sim/core/output.h"
+#include "sim/explore/counterexample/idle_step_downs.h"
 #include "sim/run/export/event_sentence.h"
 
 namespace ordain {
@@ -36,20 +37,48 @@ std::string without_clock_times(std::string line) {
 // server. Of the start-up only the leader counts, and only a leader can step down.
 std::set<uint64_t> informative_facts(const std::vector<TracedStep>& steps) {
   std::map<std::pair<NodeId, std::string_view>, uint64_t> latest;
-  std::set<NodeId> leaders;
+  IdleStepDowns idle;
   for (const TracedStep& step : steps) {
     const TraceEvent& event = step.trigger;
-    if (event.kind == EventKind::crash) leaders.erase(event.node);
-    if (event.kind != EventKind::fact) continue;
+    if (idle.take(event) || event.kind != EventKind::fact) continue;
     const std::string_view name = event.fact.type->name;
-    if (name == "elected") leaders.insert(event.node);
-    if (name == "stepped_down" && leaders.erase(event.node) == 0) continue;
     const bool at_startup = step.number == 0 && steps.back().number > 0;
     if (!at_startup || name == "elected") latest[{event.node, name}] = event.number;
   }
   std::set<uint64_t> out;
   for (const auto& [kind, event] : latest) out.insert(event);
   return out;
+}
+
+bool has_other_key(const TraceEvent& operation, const check::NamedCall* failing) {
+  const check::NamedCall* call = check::named_call(operation.op);
+  return call != nullptr && failing != nullptr && call->key != failing->key;
+}
+
+// Marks both sides of a race: the operations that a stall may have interrupted, and the first ones
+// that began during it. Of many stalls, most are irrelevant. Returns whether it marks any.
+bool mark_racing_operations(const check::NamedCall* failing, std::vector<TracedStep>& steps) {
+  constexpr size_t kFewStalls = 4, kOnEachSide = 3;
+  std::vector<const TraceEvent*> stalls;
+  for (TracedStep& step : steps) {
+    step.overlaps_stall = false;
+    if (step.trigger.kind == EventKind::stall) stalls.push_back(&step.trigger);
+  }
+  if (stalls.size() > kFewStalls) return false;
+  bool has_any = false;
+  for (const TraceEvent* stall : stalls) {
+    const Time end = stall->time + Duration{static_cast<int64_t>(stall->a)};
+    size_t interrupted = 0, others = 0;
+    for (TracedStep& step : steps) {
+      const TraceEvent& event = step.trigger;
+      if (!is_completion(event) || event.time < stall->time || step.invoked > end ||
+          has_other_key(event, failing))
+        continue;
+      size_t& side = step.invoked <= stall->time && event.time >= end ? interrupted : others;
+      if (++side <= kOnEachSide) has_any = step.overlaps_stall = true;
+    }
+  }
+  return has_any;
 }
 
 // Real servers have no steps of their own, so each entry is one event. The last few different log
@@ -62,7 +91,12 @@ void rate_single_events(const Violation& violation, std::vector<TracedStep>& ste
   const bool has_proof = std::any_of(steps.begin(), steps.end() - 1, [](const TracedStep& step) {
     return step.is_witness && is_completion(step.trigger);
   });
-  const size_t most_operations = has_proof ? 0 : failing != nullptr ? kContext : kShortContext;
+  // A final read shows the damage of a race much later.
+  const bool has_earlier_race =
+      mark_racing_operations(failing, steps) && failing != nullptr && failing->is_final;
+  const size_t most_operations = has_proof || has_earlier_race ? 0
+                                 : failing != nullptr          ? kContext
+                                                               : kShortContext;
   const size_t most_lines = failing != nullptr ? kShortContext : kContext;
   const std::set<uint64_t> facts = informative_facts(steps);
   size_t operations = 0, faults = 0, shown = 0;
@@ -71,9 +105,7 @@ void rate_single_events(const Violation& violation, std::vector<TracedStep>& ste
     const TraceEvent& event = step->trigger;
     bool matters = event.kind != EventKind::fact || facts.contains(event.number);
     if (event.kind == EventKind::operation) {
-      const check::NamedCall* call = check::named_call(event.op);
-      const bool other_key = call != nullptr && failing != nullptr && call->key != failing->key;
-      matters = !other_key && ++operations <= most_operations;
+      matters = !has_other_key(event, failing) && ++operations <= most_operations;
     } else if (event.kind == EventKind::log && !is_notable_remark(event)) {
       const bool at_startup = failing != nullptr && step->number == 0;
       const std::string& line = event.payload.as<LogLine>().text;
@@ -88,6 +120,7 @@ void rate_single_events(const Violation& violation, std::vector<TracedStep>& ste
     if (loses_data || (is_notable(event) && event.kind != EventKind::phase)) {
       raise_to(++faults <= kSuspectFaults ? Relevance::suspect : Relevance::notable, *step);
     }
+    if (step->overlaps_stall) raise_to(Relevance::suspect, *step);
     if (step->is_witness || event.number == violation.event) raise_to(Relevance::witness, *step);
   }
 }

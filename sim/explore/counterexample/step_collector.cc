@@ -127,10 +127,15 @@ void StepCollector::take_single(const TraceEvent& event) {
   } else if (event.kind == EventKind::fact) {
     if (!phrases_.predicate || phrases_.predicate(fact_of(event, names_.groups())).empty()) return;
   } else if (!is_completion(event) && !is_notable(event)) {
+    if (event.kind == EventKind::operation) invoked_[{event.node, event.op.number}] = event.time;
     return;
   }
   const bool is_fault = is_notable(event) && event.kind != EventKind::phase;
-  begin_step(event, is_fault || is_completion(event)).is_witness = is_witness(violation_, event);
+  TracedStep& step = begin_step(event, is_fault || is_completion(event));
+  step.is_witness = is_witness(violation_, event);
+  if (!is_completion(event)) return;
+  const auto open = invoked_.extract({event.node, event.op.number});
+  step.invoked = open ? open.mapped() : event.time;
 }
 
 void StepCollector::take_arrival(const TraceEvent& event) {

@@ -63,6 +63,7 @@ class StepCollector {
   std::map<MessageId, Undelivered> undelivered_;
   std::map<NodeId, uint64_t> self_sent_;  // the last step that sent a message to its own node
   std::set<std::string> refusals_;
+  std::map<std::pair<NodeId, uint64_t>, Time> invoked_;  // the open operations on real servers
   uint64_t entries_ = 0, count_ = 0, before_healing_ = 0, idle_timers_ = 0;
 
   bool healed_ = false;

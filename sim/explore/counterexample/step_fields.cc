@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/core/nested_payloads.h"
+#include "sim/core/vector_clock.h"
 #include "sim/run/export/brief.h"
 #include "sim/run/export/event_text.h"
 
@@ -127,8 +130,19 @@ int score_of_change(const FieldChange& change) {
 
 std::string KeyFields::json_of(const TraceEvent& event) const {
   const GroupNames inside = names_.inside(event.channel, JsonUse::short_text);
-  return event.kind == EventKind::fact ? to_json(event.fact, &inside)
-                                       : to_json(event.payload, &inside);
+  if (event.kind != EventKind::fact) return to_json(event.payload, &inside);
+  std::string json = to_json(event.fact, &inside);
+  for (uint32_t i = 0; i < event.fact.type->fields && !is_label(json); ++i) {
+    const auto value = by_hash_.find(event.fact.words[i]);
+    if (value == by_hash_.end()) continue;
+    json = replace_all(json, ":" + std::to_string(value->first),
+                       ":" + to_json(value->second, &inside));
+  }
+  return json;
+}
+
+void KeyFields::learn_values(const TraceEvent& message) {
+  if (!verbatim_ && is_message_event(message.kind)) add_nested_payloads(message.payload, by_hash_);
 }
 
 void KeyFields::learn(const TraceEvent& event) {

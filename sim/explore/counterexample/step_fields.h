@@ -22,6 +22,8 @@ class KeyFields {
 
   // Notes the fields of a delivery or a fact, to find those that differ within its type.
   void learn(const TraceEvent& event);
+  // Notes the values in a message, which then replace their hashes in facts.
+  void learn_values(const TraceEvent& message);
   // Returns the protocol's own summary of a delivery or a fact, or "".
   std::string summary_of(const TraceEvent& event) const;
   // Returns the most informative fields of a delivery or a fact that fit into `room` bytes.
@@ -34,6 +36,7 @@ class KeyFields {
 
   const Names& names_;
   bool verbatim_;
+  std::map<uint64_t, Payload> by_hash_;
   std::map<std::pair<std::string, std::string>, std::set<std::string>> values_;  // by type and path
 };
 

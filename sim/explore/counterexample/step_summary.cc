@@ -26,6 +26,12 @@ class StepSummariser {
         programs_(phrases.shows_messages),
         fields_(names, programs_) {}
 
+  void learn_values(const TracedStep& step) {
+    fields_.learn_values(step.trigger);
+    for (const TraceEvent& event : step.effects) fields_.learn_values(event);
+    for (const TraceEvent& event : step.drops) fields_.learn_values(event);
+  }
+
   void learn(const TracedStep& step) {
     if (step.trigger.kind == EventKind::deliver) fields_.learn(step.trigger);
     for (const TraceEvent& event : step.effects) {
@@ -175,6 +181,7 @@ void summarise_steps(const std::vector<TracedStep>& traced, const Violation& vio
                      const Names& names, const FactPhrases& phrases,
                      std::vector<NumberedStep>& worded) {
   StepSummariser summariser(violation, names, phrases);
+  for (const TracedStep& step : traced) summariser.learn_values(step);
   for (const TracedStep& step : traced) summariser.learn(step);
   for (size_t i = 0; i < traced.size(); ++i) {
     summariser.summarise(traced[i], i + 1 == traced.size(), worded[i]);

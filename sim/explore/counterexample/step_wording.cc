@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/base/text_encoding.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
 
@@ -45,6 +46,7 @@ class StepWording {
     if (event.node.valid() && !is_start_) out_.node = names_.node(event.node);
     out_.text = is_start_ ? "the nodes start"
                           : single_line(narrator_.entry(event).value_or(TimelineEntry{}).text);
+    if (step_.overlaps_stall) out_.text += ", invoked at " + format_seconds(step_.invoked.ns);
     if (step_.overdue.ns > 0) out_.text += ", " + approximate_duration(step_.overdue) + " overdue";
     if (event.kind == EventKind::deliver) {
       out_.message = single_line(event.payload.name());
@@ -80,7 +82,7 @@ class StepWording {
     const std::string node = event.node.valid() ? names_.node(event.node) : "";
     const std::string subject = node == out_.node ? "" : node + ": ";
     if (event.kind == EventKind::log) {
-      report("log", subject + event.payload.as<LogLine>().text);
+      report("log", subject + without_colours(event.payload.as<LogLine>().text));
     } else if (event.kind == EventKind::operation) {
       report("op", event_sentence(event, names_));
     } else if (event.kind == EventKind::deliver) {

@@ -28,9 +28,11 @@ struct TracedStep {
   bool after_healing = false;        // in the liveness phase of a liveness violation
   bool repeats = false;              // that phase already has a step with this node and trigger
   bool in_cycle = false;
+  Time invoked;  // of an operation on real servers
 
   // The selector sets these.
   Relevance relevance = Relevance::routine;
+  bool overlaps_stall = false;
   std::vector<TraceEvent> missed;  // the drops that probably matter
 };
 

@@ -1,6 +1,7 @@
 #include "sim/run/export/event_sentence.h"
 
 #include "sim/base/text.h"
+#include "sim/base/text_encoding.h"
 #include "sim/check/named_call.h"
 #include "sim/core/vector_clock.h"
 #include "sim/fault/fault_spec.h"
@@ -181,7 +182,7 @@ std::string message_sentence(const TraceEvent& event, const Names& names) {
 
 std::string log_text(const TraceEvent& event) {
   constexpr size_t kLongestLogLine = 300;
-  return single_line(shortened(event.payload.as<LogLine>().text, kLongestLogLine));
+  return single_line(shortened(without_colours(event.payload.as<LogLine>().text), kLongestLogLine));
 }
 
 std::string servers_phrase(const OpEvent& op) {

@@ -4,6 +4,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/base/text_encoding.h"
 #include "sim/base/utf8.h"
 #include "sim/check/named_call.h"
 #include "sim/core/vector_clock.h"
@@ -250,7 +251,7 @@ std::string unnamed_event_text(const TraceEvent& event, const Names& names) {
     case EventKind::output:
       return output_text(event);
     case EventKind::log:
-      return "log: " + single_line(event.payload.as<LogLine>().text);
+      return "log: " + single_line(without_colours(event.payload.as<LogLine>().text));
     case EventKind::fact:
       return fact_text(event, names);
     case EventKind::operation:

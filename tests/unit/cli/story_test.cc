@@ -4,6 +4,8 @@
 
 #include <sstream>
 
+#include "tools/cli/counterexample_text.h"
+
 namespace ordain::cli {
 namespace {
 
@@ -26,6 +28,21 @@ std::string tell(const FactEvent& event) {
   }
   if (event.fact.is<Moved>()) return "moves to " + std::to_string(event.fact.as<Moved>().to);
   return "";
+}
+
+TEST(StepsText, AGapReachesTheNextNumber) {
+  NumberedSteps steps;
+  steps.count = 99;
+  for (const uint64_t number : {17, 91, 99}) {
+    NumberedStep& step = steps.steps.emplace_back();
+    step.number = number;
+    step.numbered = number != 91;
+    step.kind = step.numbered ? EventKind::operation : EventKind::phase;
+    step.follows_gap = true;
+    step.relevance = Relevance::witness;
+  }
+  const std::string text = steps_text(steps, Palette(), StepDetail::brief);
+  EXPECT_NE(text.find("steps 18 to 98 are omitted"), std::string::npos) << text;
 }
 
 class StoryTest : public testing::Test {

@@ -31,6 +31,15 @@ void add_failure_details(const api::SavedFailure& saved, RunPage& page) {
                 {"Repro", std::filesystem::path(saved.repro).filename()}};
 }
 
+std::string saved_packages(const Scenario& repro) {
+  const Value* versions = repro.tree.at_pointer("/repro/versions");
+  std::vector<std::string> out;
+  for (size_t i = 0; versions != nullptr && i < versions->keys.size(); ++i) {
+    out.push_back(versions->keys[i].name + " " + versions->items[i].text);
+  }
+  return join(out, ", ");
+}
+
 }  // namespace
 
 std::string page_of_failure(const api::SavedFailure& saved) {
@@ -82,7 +91,8 @@ RunPage describe_run(const api::RunOutcome& run, const Violation* violation, Num
 }
 
 void save_failure_page(const api::SavedFailure& saved, const api::RunOutcome& run,
-                       const RunRecord& record, std::vector<PageStack> stacks) {
+                       const RunRecord& record, std::vector<PageStack> stacks,
+                       std::string software) {
   const Violation* violation = api::saved_violation(run.scenario, run.result);
   RunPage page = describe_run(run, violation != nullptr ? violation : run.violation(),
                               saved.steps.empty() ? run.steps : saved.steps, record);
@@ -94,6 +104,8 @@ void save_failure_page(const api::SavedFailure& saved, const api::RunOutcome& ru
     page.notes.emplace_back("The saved violation did not recur in the run that this page shows.");
   }
   add_failure_details(saved, page);
+  if (software.empty()) software = saved_packages(run.scenario);
+  if (!software.empty()) page.notes.push_back("Programs: " + software);
   page.stacks = std::move(stacks);
   if (!saved.evidence.empty()) {
     const std::string folder = std::filesystem::path(saved.evidence).filename();

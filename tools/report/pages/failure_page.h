@@ -22,9 +22,11 @@ bool save_result_page(const std::string& path, const std::string& text);
 RunPage describe_run(const api::RunOutcome& run, const Violation* violation, NumberedSteps steps,
                      const RunRecord& record);
 
-// Requires the record of the repro's run.
+// Requires the record of the repro's run. `software` names the tested programs; by default, the
+// page names the repro's packages.
 void save_failure_page(const api::SavedFailure& saved, const api::RunOutcome& run,
-                       const RunRecord& record, std::vector<PageStack> stacks);
+                       const RunRecord& record, std::vector<PageStack> stacks,
+                       std::string software = "");
 // Runs the repro for the page. If that run would crash the process or take long, the page has no
 // timeline and no log. Throws Interrupted.
 void save_failure_page(const Registry& registry, const api::SavedFailure& saved,

@@ -87,8 +87,7 @@ std::string counted_rows(const NamedCounts& counts, const char* unit) {
 
 // `unit` is the unit of the probes and the faults.
 std::string coverage_cards(const Scenario& scenario, const ScenarioOutcome& outcome,
-                           const NamedCounts& faults, const char* unit,
-                           const std::vector<std::string>& untried) {
+                           const NamedCounts& faults, const char* unit, const TestScope& scope) {
   const Evidence& evidence = outcome.evidence;
   NamedCounts violated;
   for (const DistinctFailure& failure : outcome.failures) {
@@ -109,7 +108,8 @@ std::string coverage_cards(const Scenario& scenario, const ScenarioOutcome& outc
     missed += index_row(name, "never took effect");
   }
   for (const std::string& name : never_counted(outcome.probes)) missed += index_row(name, "probe");
-  for (const std::string& name : untried) missed += index_row("--nemesis " + name, "not tried");
+  for (const std::string& name : scope.untried)
+    missed += index_row("--nemesis " + name, "not tried");
   std::string totals = count(outcome.runs, "run") + " and " + count(outcome.events, "event") + ".";
   if (evidence.invoked > 0) {
     totals += " " + std::to_string(evidence.ok) + " of " + count(evidence.invoked, "operation") +
@@ -117,6 +117,7 @@ std::string coverage_cards(const Scenario& scenario, const ScenarioOutcome& outc
   }
   const std::string injected = counted_rows(faults, unit);
   if (injected.empty()) totals += " No fault took effect.";
+  if (!scope.software.empty()) totals += " Programs: " + html(scope.software);
   return element("h2", html(scenario.name)) + element("p class=why", totals) +
          element("div class=\"cards coverage\"",
                  index_card("Properties", properties) + index_card("Faults injected", injected) +
@@ -127,7 +128,7 @@ std::string coverage_cards(const Scenario& scenario, const ScenarioOutcome& outc
 }  // namespace
 
 std::string index_page(const api::FuzzOutcome& campaign, const std::string& folder,
-                       const std::vector<std::string>& untried) {
+                       const TestScope& scope) {
   const std::vector<CampaignScenario>& scenarios = campaign.scenarios;
   const std::vector<ScenarioOutcome>& outcomes = campaign.campaign.scenarios;
   std::string body = index_heading(conclude(campaign.campaign), folder);
@@ -140,7 +141,7 @@ std::string index_page(const api::FuzzOutcome& campaign, const std::string& fold
   }
   for (size_t i = 0; i < scenarios.size(); ++i) {
     body += coverage_cards(scenarios[i].scenario, outcomes[i], outcomes[i].evidence.faults, "run",
-                           untried);
+                           scope);
   }
   return result_page(
       scenarios.size() == 1 ? scenarios[0].scenario.name : count(scenarios.size(), "scenario"),
@@ -148,7 +149,7 @@ std::string index_page(const api::FuzzOutcome& campaign, const std::string& fold
 }
 
 std::string index_page(const api::RunOutcome& run, const api::SavedFailure& saved,
-                       const std::string& folder, const std::vector<std::string>& untried) {
+                       const std::string& folder, const TestScope& scope) {
   std::string body = index_heading(run.conclusion, folder);
   if (run.violation() != nullptr) body += failure_card(saved, run.scenario, 1, folder);
   ScenarioOutcome outcome;
@@ -162,14 +163,15 @@ std::string index_page(const api::RunOutcome& run, const api::SavedFailure& save
     failure.count = 1;
   }
   return result_page(run.scenario.name, body + coverage_cards(run.scenario, outcome,
-                                                              run.result.faults, "time", untried));
+                                                              run.result.faults, "time", scope));
 }
 
-std::string save_index_of_repros(const api::FuzzOutcome& campaign, const std::string& folder) {
+std::string save_index_of_repros(const api::FuzzOutcome& campaign, const std::string& folder,
+                                 const TestScope& scope) {
   const std::string path = std::filesystem::path(folder) / "index.html";
   bool is_due = is_result_page(path);
   for (const api::SavedFailure& saved : campaign.failures) is_due |= !saved.repro.empty();
-  return is_due && save_result_page(path, index_page(campaign, folder)) ? path : "";
+  return is_due && save_result_page(path, index_page(campaign, folder, scope)) ? path : "";
 }
 
 }  // namespace ordain::report

@@ -13,10 +13,11 @@
 
 /** @type {(id: string) => HTMLElement} */
 const byId = id => document.getElementById(id);
-/** @type {{servers: string[], end: Moment, failure?: Moment, spans: Span[]}} */
+/** @type {{servers: string[], end: Moment, failure?: Moment, spans: Span[], roles: Span[]}} */
 const run = JSON.parse(byId('ordain-run')?.textContent ?? 'null');
 const LANE = 44, ROW = 26, TOP = 26, MARGIN = 24, MOST_ROWS = 6;
-const LEGEND = {leader: 'leader', down: 'down', network: 'network fault', fault: 'other fault',
+const LEGEND = {leader: 'leader', role: 'other role',
+                down: 'down', network: 'network fault', fault: 'other fault',
                 ok: 'operation ok', failed: 'failed', indeterminate: 'outcome unknown',
                 witness: 'shows the violation'};
 /** @type {(ns: number) => string} */
@@ -176,6 +177,14 @@ function bar(item, y, height, style, title) {
   return {x, y, width};
 }
 
+/** @type {(role: Span) => void} */
+function drawRole(role) {
+  const y = chart.lanes.get(role.nodes[0]);
+  if (!y) return;
+  const {x, width} = bar(role, y, 3, 'role', `${seconds(role.from[1])} to ${seconds(role.to[1])}: ${role.text}`);
+  if (widthOf(role.text) < width) label(role.text, x + 6, y - 9, 'small');
+}
+
 /** @type {(span: Span) => void} */
 function drawSpan(span) {
   const {kind, nodes, text} = span;
@@ -262,6 +271,7 @@ function drawChart(box, view) {
     label('violation', axis.x(run.failure) - 28, height - 6, 'witness');
   }
   run.spans.forEach(drawSpan);
+  run.roles.forEach(drawRole);
   [...operations].sort((a, b) => Number(b.witness) - Number(a.witness)).forEach(drawOperation);
   axis.arrows.forEach(drawMessage);
   for (const step of axis.steps) drawPin(step, step.row.querySelector('b').textContent, 'arrow');
@@ -391,7 +401,7 @@ for (const command of document.querySelectorAll('.command')) {
   };
 }
 if (run) {
-  for (const span of run.spans) span.to ??= run.end;
+  for (const span of [...run.spans, ...run.roles]) span.to ??= run.end;
   selected = run.failure ?? [0, 0];
   setUpLists();
   setUpSearch();

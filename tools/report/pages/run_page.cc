@@ -122,8 +122,9 @@ class RunPageWriter {
     const std::string peer = name(entry.peer);
     const bool is_open = entry.outcome == OpPhase::invoke;
     if (entry.kind == EntryKind::message) {
+      if (is_open && entry.is_withheld) return "from " + peer + ", lost (never delivered)";
       return "from " + peer +
-             (is_open                        ? ", in flight at the end"
+             (is_open                        ? ", not delivered before the end"
               : entry.outcome == OpPhase::ok ? ""
                                              : ", lost");
     }
@@ -290,6 +291,12 @@ class RunPageWriter {
     out.field("servers", names_of(run_.names.groups().servers()));
     out.field("end", std::pair(run_.result.events, run_.result.virtual_time));
     if (page_.violation) out.field("failure", std::pair(end_.event, end_.time));
+    out.key("roles");
+    out.begin_array();
+    for (const RolePeriod& role : record_.roles()) {
+      write_span(out, "role", {name(role.node)}, role.from, role.to, role.name);
+    }
+    out.end_array();
     out.key("spans");
     out.begin_array();
     for (const Leadership& leader : record_.leaders()) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/base/text_encoding.h"
 #include "sim/check/named_call.h"
 #include "sim/run/export/event_sentence.h"
 #include "sim/run/export/event_text.h"
@@ -79,6 +80,8 @@ void RunRecord::take(const TraceEvent& event, const Names& names) {
   const TracePoint now{event.number, event.time};
   headline_.take(event);
   faults_.take(event, names);
+  if (event.kind == EventKind::fact || event.kind == EventKind::crash)
+    track_role(event, names.groups());
   if (event.kind == EventKind::timer) delivered_ = {};
   if (event.kind == EventKind::deliver && !phrases_.hides_packets) delivered_ = message_of(event);
   if (event.kind == EventKind::operation) {
@@ -95,7 +98,7 @@ void RunRecord::take(const TraceEvent& event, const Names& names) {
     const auto& line = event.payload.as<LogLine>();
     const bool is_effect = line.remark == Remark::data_loss || line.remark == Remark::buggify;
     add({is_effect ? EntryKind::effect : EntryKind::log, event.node, now, now,
-         head_of_line(line.text)});
+         without_colours(head_of_line(line.text))});
   } else if (keeps_messages_ && is_message_event(event.kind)) {
     take_message(event, names);
   }
@@ -136,6 +139,7 @@ void RunRecord::take_message(const TraceEvent& event, const Names& names) {
                                                  payload_text(event, names, kLongestEntry)
                                            : "";
     entry = {EntryKind::message, id.to, now, now, head_of_line(text), id.from};
+    entry.is_withheld = !ends && event.b >= static_cast<uint64_t>(kMaxDuration.ns);
   }
   if (!ends) return;
   entry.to = now;
@@ -150,6 +154,33 @@ void RunRecord::take_fact(const TraceEvent& event, const Names& names) {
   const std::string text = phrases_.predicate(fact_of(event, names.groups()));
   const TracePoint now{event.number, event.time};
   if (!text.empty()) add({EntryKind::fact, event.node, now, now, head_of_line(text)});
+}
+
+// The fact `became_ROLE` begins that role, and `stepped_down` that of a follower.
+void RunRecord::track_role(const TraceEvent& event, const Groups& groups) {
+  constexpr std::string_view kRolePrefix = "became_";
+  const LeaderFact& rules = leader_facts_[groups.of(event.node)];
+  if (rules.shard != kNoFactWord) return;  // a server then has several roles at once
+  std::string_view role;
+  if (event.kind == EventKind::fact && event.fact.type->tag != rules.tag) {
+    const std::string_view name = event.fact.type->name;
+    if (name == "stepped_down") role = "follower";
+    if (name.starts_with(kRolePrefix)) role = name.substr(kRolePrefix.size());
+    if (role.empty()) return;
+  }
+  const TracePoint now{event.number, event.time};
+  for (RolePeriod& open : roles_) {
+    if (open.node != event.node || open.to.event != report::kNever.event) continue;
+    if (open.name == role) return;
+    open.to = now;
+  }
+  if (role.empty()) return;
+  for (Leadership& own : leaders_) {
+    if (role == "follower" && own.node == event.node && own.to.event == report::kNever.event)
+      own.to = now;
+  }
+  if (roles_.size() == kMostLeaderships) roles_.erase(roles_.begin());
+  roles_.push_back({event.node, now, report::kNever, std::string(role)});
 }
 
 // A server leads until it crashes or steps down. If no fact says the latter, the next election

@@ -27,12 +27,20 @@ struct RecordEntry {
   NodeId peer{};  // the server of an operation, if it is known, or the sender of a message
   // Of an operation. A message is `ok` if it was delivered, and `failed` if it was dropped.
   OpPhase outcome = OpPhase::invoke;
+  bool is_withheld = false;  // an override delays the message for ever
 };
 
 struct Leadership {
   NodeId node;
   TracePoint from, to;
   uint64_t shard = 0;
+};
+
+// A role other than the leader's.
+struct RolePeriod {
+  NodeId node;
+  TracePoint from, to;
+  std::string name;
 };
 
 class RunRecord {
@@ -53,6 +61,7 @@ class RunRecord {
   const Headline& headline() const { return headline_; }
   const FaultSpans& faults() const { return faults_; }
   const std::vector<Leadership>& leaders() const { return leaders_; }
+  const std::vector<RolePeriod>& roles() const { return roles_; }
   std::string about(const std::string& property) const;  // "" if the protocols lack it
 
  private:
@@ -65,6 +74,7 @@ class RunRecord {
   void take_operation(const TraceEvent& event, const Groups& groups);
   void take_message(const TraceEvent& event, const Names& names);
   void take_fact(const TraceEvent& event, const Names& names);
+  void track_role(const TraceEvent& event, const Groups& groups);
   void track_leader(const TraceEvent& event, const Groups& groups);
 
   Names watched_{Groups(), {}};
@@ -79,6 +89,7 @@ class RunRecord {
   Headline headline_;
   FaultSpans faults_;
   std::vector<Leadership> leaders_;
+  std::vector<RolePeriod> roles_;
   uint64_t size_ = 0;
 };
 

@@ -1,0 +1,26 @@
+// Real servers log a line such as "became follower" at each start and in each term. Such a
+// `stepped_down` says nothing unless the server was a leader.
+#pragma once
+
+#include <set>
+
+#include "sim/core/trace.h"
+
+namespace ordain {
+
+class IdleStepDowns {
+ public:
+  // Returns whether the event is one. Requires the crashes and facts in their order.
+  bool take(const TraceEvent& event) {
+    if (event.kind == EventKind::crash) leaders_.erase(event.node);
+    if (event.kind != EventKind::fact) return false;
+    const std::string_view name = event.fact.type->name;
+    if (name == "elected") leaders_.insert(event.node);
+    return name == "stepped_down" && leaders_.extract(event.node).empty();
+  }
+
+ private:
+  std::multiset<NodeId> leaders_;  // a server may lead several shards
+};
+
+}  // namespace ordain

@@ -1,0 +1,22 @@
+// Announces violations before they are verified and shrunk, and names each repro once.
+#pragma once
+
+#include <ordain/fuzz.h>
+
+#include <set>
+#include <string>
+
+namespace ordain::cli {
+
+class FailureNotices {
+ public:
+  std::string while_searching(const api::SavedFailure& saved);
+  std::string before_reruns(const api::SavedFailure& saved);
+
+ private:
+  std::string violation_and_file(const api::SavedFailure& saved);
+
+  std::set<std::string> named_;
+};
+
+}  // namespace ordain::cli

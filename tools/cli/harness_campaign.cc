@@ -1,0 +1,135 @@
+// Runs and reports a campaign of `ordain test`.
+#include "sim/base/text_encoding.h"
+#include "sim/explore/campaign/guided_run.h"
+#include "sim/explore/campaign/lost_run.h"
+#include "sim/scenario/teller.h"
+#include "tools/api/save_failures.h"
+#include "tools/api/with_seed.h"
+#include "tools/cli/fuzz_report.h"
+#include "tools/cli/harness_execution.h"
+#include "tools/cli/harness_report.h"
+#include "tools/cli/harness_software.h"
+#include "tools/cli/paragraph.h"
+#include "tools/cli/result_line.h"
+#include "tools/programs/failure_evidence.h"
+#include "tools/programs/store_files.h"
+
+namespace ordain::cli {
+
+std::string TestCommand::write_index(const api::FuzzOutcome& campaign,
+                                     const report::TestScope& scope) {
+  results_->append("index.html", report::index_page(campaign, results_->path(), scope));
+  const std::string index = repros_.folder == results_->path()
+                                ? repros_.folder + "/index.html"
+                                : report::save_index_of_repros(campaign, repros_.folder, scope);
+  return campaign.failures.empty() || index.empty() ? ""
+                                                    : labelled_command(palette_, "report", index);
+}
+
+// Runs one seed of a campaign again for the store.
+SeedReport TestCommand::describe_seed(const api::FuzzOutcome& campaign) {
+  const api::SavedFailure* saved = nullptr;  // the first violation, or else the first undecided run
+  for (const api::SavedFailure& each : campaign.failures) {
+    if (is_unfinished(each.failure.first)) return {};  // a rerun could exhaust this process
+    if (saved == nullptr || saved->failure.is_undecided()) saved = &each;
+  }
+  Scenario seeded = scenario_;
+  if (saved) seeded = with_choices(scenario_, bound_registry(), saved->failure.first);
+  programs::TestRun test = simulate(seeded, &campaign.conclusion);
+  for (programs::NodeStack& stack : stacks_) {
+    if (stack.seed != test.run.result.seed) test.stacks.push_back(std::move(stack));
+  }
+  return report_seed(test, saved != nullptr ? saved->failure.seed_command : seed_command());
+}
+
+SeedReport TestCommand::report_seed(const programs::TestRun& test, const std::string& again) const {
+  const RunResult& result = test.run.result;
+  std::string text = "\n" + stack_paragraphs(test, results_->path(), palette_) +
+                     labelled_command(palette_, "seed " + std::to_string(result.seed), again);
+  if (!result.undecided.empty()) text += labelled(palette_, "undecided", result.undecided);
+  text += workload_lines(test, palette_);
+  if (test.run.cause) text += labelled(palette_, "why", test.run.cause->text());
+  const auto members = [&](JsonWriter& out) { write_test_members(out, test, results_->path()); };
+  return {text, json_line(members), warnings_of(test)};
+}
+
+// The callbacks run in a worker. Each strategy of `test` leaves the first run to its seed.
+RunWatch TestCommand::watch_first_run(FirstRun& first) {
+  api::RunOptions how;
+  how.on_start = [&](const Names& names) {
+    first.clear();  // a worker that is killed from outside has a successor
+    story_.emplace(names_.emplace(names), teller(scenario_, bound_registry()), palette_, true);
+  };
+  how.on_event = [&](const TraceEvent& event) { story_->take(event); };
+  const auto on_pass = [&](programs::TestRun& test) {
+    first.folder().append("timeline.txt", without_colours(story_->text()));
+    programs::write_verdict(test, first.folder());
+    first.send(report_seed(test, seed_command()));
+  };
+  return programs::watch_test(bound_registry(), scenario_, how, first.folder(), on_pass);
+}
+
+api::FuzzOutcome TestCommand::search(FirstRun& first) {
+  constexpr size_t kMostStacks = 5;
+  api::TestRuns how = test_runs();
+  if (!options_.time.empty()) how.time = read_duration("--time", options_.time);
+  how.repros.on_found = [&](const api::SavedFailure& saved) {
+    results_->keep();
+    if (!output_.quiet && !options_.until_failure) display_.note(notices_.while_searching(saved));
+  };
+  size_t failures = 0;
+  how.repros.on_saved = [&](const api::SavedFailure& saved) {
+    ++failures;
+    if (!output_.quiet && !interrupted()) display_.note(notices_.before_reruns(saved));
+  };
+  how.repros.on_final = [&](api::SavedFailure& saved) {
+    // describe_seed() stores this run anyway, and the step cache cannot repeat a runner's limit.
+    if (failures == 1 && saved.failure.is_undecided()) return;
+    const programs::EvidenceOptions evidence{
+        how.control, {}, stacks_.size() < kMostStacks, software_summary(plan_.cluster)};
+    if (auto stack = programs::keep_evidence(bound_registry(), saved, evidence)) {
+      stacks_.push_back(std::move(*stack));
+    }
+  };
+  const RunWatch watch = watch_first_run(first);
+  // These options need the run in this process.
+  const bool is_logging = options_.log_stderr || options_.log_net_send || options_.log_net_recv;
+  if (!is_logging && !options_.files.any() && options_.settings.empty()) how.first_run = &watch;
+  return api::run_tests(bound_registry(), scenario_, how);
+}
+
+int TestCommand::many_runs() {
+  FirstRun first(*results_);
+  api::FuzzOutcome outcome = search(first);
+  api::set_seed_commands(outcome, typed_);
+  display_.finish();
+  const ScenarioOutcome& tally = outcome.campaign.scenarios.front();
+  if (outcome.failures.empty()) warn_of_patterns(tally.probes, tally.runs);
+  std::optional<SeedReport> shown;
+  if (outcome.failures.empty() && outcome.conclusion.passed()) shown = first.adopt();
+  first.clear();
+  try {
+    if (!shown && !interrupted()) shown = describe_seed(outcome);
+  } catch (const Interrupted&) {
+    outcome.campaign.interrupted = true;
+  }
+  const FuzzReport report{outcome.scenarios, outcome.campaign, outcome.failures, outcome.options};
+  const SeedReport seed = shown.value_or(SeedReport{});
+  for (const std::string& text : seed.warnings) write_lines(stderr, "warning", text);
+  const bool passed = outcome.conclusion.passed();
+  const report::TestScope scope = scope_of(tally.evidence);
+  const std::string json = json_line([&](JsonWriter& out) {
+    write_members(out, report);
+    write_software_members(out, plan_.cluster);
+    if (passed) out.field("untried_faults", scope.untried);
+    seed.write_members(out);
+  });
+  const std::string places = software_lines(plan_.cluster, palette_) + write_index(outcome, scope) +
+                             results_line() + (passed ? untried_line(scope.untried, palette_) : "");
+  finish(json, output_.quiet ? fuzz_quiet_text(report, palette_)
+                             : fuzz_text(report, palette_) + seed.text + places);
+  write_output([&] { junit_.write_xml(junit_xml(outcome.scenarios, outcome.campaign)); });
+  return exit_status(report.conclusion.status());
+}
+
+}  // namespace ordain::cli

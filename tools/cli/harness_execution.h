@@ -1,0 +1,78 @@
+// The state that a single run and a campaign of `ordain test` share.
+#pragma once
+
+#include <memory>
+
+#include "tools/cli/fuzz_notices.h"
+#include "tools/cli/harness_command.h"
+#include "tools/cli/harness_first_run.h"
+#include "tools/cli/progress.h"
+#include "tools/cli/run_many.h"
+#include "tools/cli/story.h"
+#include "tools/process/interrupt.h"
+#include "tools/programs/harness_run.h"
+#include "tools/programs/harness_steps.h"
+#include "tools/report/pages/index_page.h"
+
+namespace ordain::cli {
+
+// One execution of the command. Its constructor opens every output.
+class TestCommand {
+ public:
+  TestCommand(const TestOptions& options, const BoundProgram& bound, std::string typed);
+  int execute();
+
+ private:
+  // harness_one_run.cc. Each write_index() returns the line that names a failure's page, if any.
+  int one_run();
+  programs::TestRun simulate(const Scenario& seeded, const Conclusion* campaign = nullptr);
+  void secure_failure(programs::TestRun& test);
+  void examine(programs::TestRun& test);
+  std::string write_index(const programs::TestRun& test, const report::TestScope& scope);
+
+  // harness_campaign.cc
+  int many_runs();
+  api::FuzzOutcome search(FirstRun& first);
+  SeedReport describe_seed(const api::FuzzOutcome& campaign);
+  SeedReport report_seed(const programs::TestRun& test, const std::string& again) const;
+  RunWatch watch_first_run(FirstRun& first);
+  std::string write_index(const api::FuzzOutcome& campaign, const report::TestScope& scope);
+
+  // harness_command.cc
+  report::TestScope scope_of(const Evidence& evidence) const;
+  void settle_scenario();
+  std::vector<std::string> warnings_of(const programs::TestRun& test) const;
+  api::TestRuns test_runs();
+  void warn_of_patterns(const std::map<std::string, uint64_t>& probes, uint64_t runs) const;
+  void set_deadline(const std::string& verdict);
+  void write_output(const std::function<void()>& write);
+  int exit_status(api::Status status);
+  bool is_logged(EventKind kind) const;
+  std::string own_seed() const;
+  std::string seed_command() const { return typed_ + " --seed " + own_seed(); }
+  std::string results_line() const;
+  void finish(const std::string& json, const std::string& text);
+
+  const Stopwatch stopwatch_;
+  const TestOptions& options_;
+  const OutputOptions& output_;
+  const Palette palette_;
+  const std::string typed_;  // the command, without its seed
+  const programs::TestPlan plan_;
+  Scenario scenario_;
+  RunOutputs files_;
+  SummaryFiles junit_;
+  std::unique_ptr<programs::ResultsFolder> results_;
+  api::ReproOptions repros_;
+  std::optional<api::ReproFolder> repro_folder_;
+  ProgressDisplay display_;
+  FailureNotices notices_;
+  std::optional<Names> names_;
+  std::optional<Story> story_;
+  std::optional<OutputFile> scenario_file_;
+  std::optional<InterruptDeadline> deadline_;
+  std::vector<std::string> output_errors_;
+  std::vector<programs::NodeStack> stacks_;  // of a campaign's failures
+};
+
+}  // namespace ordain::cli

@@ -1,0 +1,170 @@
+// Makes, examines and reports one run of `ordain test`.
+#include <ordain/load.h>
+
+#include "sim/base/text_encoding.h"
+#include "sim/explore/campaign/seed_token.h"
+#include "sim/explore/repeated_runs.h"
+#include "sim/scenario/teller.h"
+#include "tools/api/run_steps.h"
+#include "tools/api/save_failures.h"
+#include "tools/cli/harness_execution.h"
+#include "tools/cli/harness_report.h"
+#include "tools/cli/harness_software.h"
+#include "tools/cli/run_report.h"
+#include "tools/cli/scenario_files.h"
+#include "tools/cli/token_report.h"
+#include "tools/files/path_claims.h"
+#include "tools/files/read_file.h"
+#include "tools/files/write_repro.h"
+#include "tools/programs/failure_evidence.h"
+#include "tools/programs/reuse.h"
+#include "tools/programs/store_files.h"
+#include "tools/report/pages/failure_page.h"
+
+namespace ordain::cli {
+
+// Saves and announces a single run's violation. The reruns that follow take much longer.
+void TestCommand::secure_failure(programs::TestRun& test) {
+  const api::RunOutcome& run = test.run;
+  if (run.violation() == nullptr) return;
+  programs::save_violation(bound_registry(), test, repros_);
+  test.saved.failure.first.token = own_seed();
+  const std::string& named = options_.files.repro;
+  if (!named.empty() && named_descriptor(named) < 0 && !is_stream(named)) {
+    write_output([&] {
+      OutputFile file("--save-repro", named);
+      save_repro_as_found(file, api::repro_tree(run.scenario, run.result, {}), "",
+                          bound_registry());
+    });
+  }
+  if (!output_.quiet && run.status == api::Status::failed)
+    display_.note(notices_.before_reruns(test.saved));
+  set_deadline(" after a violation of " + run.violation()->property);
+}
+
+// Verifies, shrinks and explains the run, as far as an interrupt allows.
+void TestCommand::examine(programs::TestRun& test) {
+  const Registry& registry = bound_registry();
+  api::RunOutcome& run = test.run;
+  try {
+    api::TestRuns how = test_runs();
+    how.repros.on_final = [&](api::SavedFailure& saved) {
+      programs::EvidenceOptions evidence{how.control, {}, false, software_summary(plan_.cluster)};
+      if (!test.stacks.empty()) evidence.stack = test.stacks.front();
+      programs::keep_evidence(registry, saved, evidence);
+    };
+    if (!options_.is_campaign()) programs::examine_test(registry, test, how);
+    if (run.divergence) return;
+    if (options_.why && run.violation() != nullptr) {  // explains the run that the report shows
+      api::begin_stage(display_.control(), "explaining");
+      const Scenario shown =
+          test.saved.shrunk ? api::load(registry, test.saved.repro) : run.scenario;
+      run.cause = api::explain(registry, api::prepare(registry, shown), display_.control());
+      if (run.cause && test.saved.shrunk) run.cause->shrunk = true;
+    }
+  } catch (const Interrupted&) {
+    if (run.conclusion.passed()) api::add_reason(run, api::interruption());
+    display_.note("interrupted; the report has the results so far\n");
+  }
+  if (!files_.wants_repro()) return;
+  write_output([&] {
+    files_.write_repro(run.scenario, run.result, test.saved.shrunk ? std::nullopt : run.cause);
+  });
+}
+
+// The files of one seed of a campaign get the conclusion of the whole `campaign`.
+programs::TestRun TestCommand::simulate(const Scenario& seeded, const Conclusion* campaign) {
+  std::optional<RepeatedRuns> repeated;
+  if (!options_.is_campaign()) repeated.emplace();  // a failure is verified and shrunk next
+  std::optional<programs::DeferredCopies> deferred(std::in_place);
+  api::RunOptions how;
+  how.keep_trace = files_.wants_trace();
+  how.keep_folders = true;
+  how.control = display_.control();
+  how.on_start = [&](const Names& names) {
+    results_->keep();
+    story_.emplace(names_.emplace(names), teller(seeded, bound_registry()), palette_, true);
+  };
+  how.on_event = [&](const TraceEvent& event) {
+    files_.take(event, *names_);
+    story_->take(event);
+    if (is_logged(event.kind)) write_to(stderr, logged_line(event, *names_));
+  };
+  programs::TestRun test =
+      programs::run_test(bound_registry(), seeded, how, *results_, [&](programs::TestRun& ended) {
+        campaign != nullptr ? api::set_conclusion(ended.run, *campaign) : secure_failure(ended);
+      });
+  deferred.reset();
+  const api::RunOutcome& run = test.run;
+  write_output([&] { files_.write_data(run.scenario, run.result, run.names); });
+  write_output([&] { files_.write_folders(run.folders); });
+  results_->append("timeline.txt", without_colours(story_->text(run.violation())));
+  examine(test);
+  const bool has_evidence =
+      campaign != nullptr ? run.violation() != nullptr : !test.saved.evidence.empty();
+  if (run.result.verdict != Verdict::pass && !has_evidence) {
+    write_output([&] { programs::keep_node_files(run, *results_); });
+  }
+  programs::write_verdict(test, *results_);
+  write_output([&] { files_.write_report(run.scenario, run.result, run.conclusion); });
+  display_.finish();
+  if (!options_.settings.empty()) warn(scenario_, run.warnings);
+  return test;
+}
+
+std::string TestCommand::write_index(const programs::TestRun& test,
+                                     const report::TestScope& scope) {
+  results_->append("index.html", report::index_page(test.run, test.saved, results_->path(), scope));
+  const std::string page = report::page_of_failure(test.saved), &folder = repros_.folder;
+  if (!report::is_result_page(page)) return "";
+  if (folder != results_->path()) {
+    report::save_result_page(folder + "/index.html",
+                             report::index_page(test.run, test.saved, folder, scope));
+  }
+  return labelled_command(palette_, "report", page);
+}
+
+int TestCommand::one_run() {
+  const programs::TestRun test = simulate(scenario_);
+  for (const std::string& text : warnings_of(test)) write_lines(stderr, "warning", text);
+  const api::RunOutcome& run = test.run;
+  const api::SavedFailure& saved = test.saved;
+  if (!saved.trouble.empty()) write_lines(stderr, "warning", saved.trouble);
+  const std::string again = seed_command();
+  RunReport report = report_of(run, saved.repro.empty() ? again : saved.failure.again,
+                               variable_command(run, options_.seed, again));
+  report.verified = test.verified;
+  report.shows_other_run = !saved.steps.empty();
+  if (report.shows_other_run) report.shown = &saved.steps;
+  if (is_seed_token(options_.seed)) report.seed_token = options_.seed;
+  // A cluster's timeline has little but its faults. Other timelines are too long for a pass.
+  const bool passed = run.status == api::Status::passed && run.result.verdict == Verdict::pass;
+  if (passed) warn_of_patterns(run.result.probes, 1);
+  if (saved.steps.empty() && (!passed || run.names.groups().is_cluster_file())) {
+    report.timeline = story_->text(run.violation());
+  }
+  report.timeline.insert(0, stack_paragraphs(test, results_->path(), palette_));
+  report.timeline += shrunk_lines(test, palette_);
+  report.workload_statistics =
+      workload_lines(test, palette_) + labelled(palette_, "seed", own_seed());
+  const report::TestScope scope = scope_of(run.conclusion.evidence);
+  const std::string json = json_line([&](JsonWriter& out) {
+    write_members(out, report);
+    write_repro_members(out, saved);
+    write_software_members(out, plan_.cluster);
+    write_test_members(out, test, results_->path());
+    if (passed) out.field("untried_faults", scope.untried);
+    out.field("wall_ms", stopwatch_.ms());
+  });
+  std::string text = report_text(report, palette_) + software_lines(plan_.cluster, palette_);
+  if (!saved.evidence.empty()) text += labelled_command(palette_, "evidence", saved.evidence);
+  text += write_index(test, scope) + results_line();
+  text.erase(0, text.find_first_not_of('\n'));
+  if (passed) text += untried_line(scope.untried, palette_) + next_step_line(test, palette_);
+  finish(json, output_.quiet ? quiet_text(report, palette_) : text);
+  if (run.divergence) write_to(stderr, divergence_text(*run.divergence, run.names));
+  write_output([&] { junit_.write_junit(run, report.replay); });
+  return exit_status(run.status);
+}
+
+}  // namespace ordain::cli
