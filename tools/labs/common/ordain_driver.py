@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import random
 
-from ordain_lab import Message, Node
+from ordain_lab import NOT_SUPPORTED, Message, Node
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -68,12 +68,15 @@ class Driver(Node):
 
     def request(self, dest: str, kind: str, body: dict[str, Any] | None,
                 callback: Callable[[ServerMessage], None], timeout: float = 1.0) -> None:
-        """Like `rpc`, but sends the request again after each timeout."""
+        """Like `rpc`, but sends the request again after each timeout. The callback gets the
+        server's errors too, except NOT_SUPPORTED, which fails the rule `well_formed`."""
         def take(reply: Message) -> None:
-            if isinstance(reply, ServerMessage):
-                callback(reply)
-            else:
+            if not isinstance(reply, ServerMessage):
                 self.request(dest, kind, body, callback, timeout)
+            elif reply.type == "error" and reply.body.get("code") == NOT_SUPPORTED:
+                raise Malformed(f"{dest} has no handler for {kind}")
+            else:
+                callback(reply)
 
         self.rpc(dest, kind, body, take, timeout)
 

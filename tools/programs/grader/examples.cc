@@ -158,8 +158,9 @@ bool Examples::shrink_into(const LabTest& test, Scenario& scenario, Example& exa
   if (!outcome.recurs) return false;
   scenario = read_scenario(outcome.scenario, scenario.source, grading_.registry_of(test));
   example.reason = reason_for_students(outcome.violation);
+  const uint64_t operations = outcome.shrunk.operations;
   example.size = count(outcome.shrunk.faults, "fault") + ", " +
-                 count(outcome.shrunk.operations, "operation") + ", " +
+                 (operations == 0 ? "" : count(operations, "operation") + ", ") +
                  count(outcome.shrunk.nodes, "node");
   return true;
 }

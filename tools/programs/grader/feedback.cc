@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <sstream>
 
 #include "sim/base/utf8.h"
 #include "sim/run/export/event_text.h"
@@ -17,7 +18,7 @@ using Lines = std::vector<std::string>;
 
 constexpr size_t kFeedbackLines = 22, kFeedbackWidth = 78, kLabelWidth = 8;
 constexpr size_t kTextWidth = kFeedbackWidth - kLabelWidth;
-constexpr size_t kLeastReasonLines = 3;
+constexpr size_t kLeastReasonLines = 3, kReasonLinesBesideTrace = 6;
 constexpr size_t kLeastTraceLines = 6;
 
 // Returns the bytes in the first `columns` characters.
@@ -51,7 +52,18 @@ Lines broken_into_lines(const std::string& text, size_t most) {
   return out;
 }
 
-// Keeps the first paragraph, and the last lines of what follows it, such as a stack trace.
+// Keeps the first paragraph, and each later one that fits entirely.
+Lines prose_lines(const std::string& text, size_t most) {
+  Lines out;
+  std::istringstream paragraphs(text);
+  for (std::string paragraph; std::getline(paragraphs, paragraph);) {
+    const Lines lines = broken_into_lines(paragraph, most);
+    if (out.size() + lines.size() <= most) out.insert(out.end(), lines.begin(), lines.end());
+  }
+  return out;
+}
+
+// Of quoted output after the first paragraph, such as a stack trace, it keeps the last lines.
 Lines reason_lines(const std::string& reason, size_t most) {
   constexpr size_t kLeastQuoted = 3;
   Lines rest;
@@ -68,10 +80,10 @@ Lines reason_lines(const std::string& reason, size_t most) {
     }
     at = end;
   }
-  Lines out = broken_into_lines(reason.substr(0, reason.find('\n')),
-                                rest.empty() ? most : std::max<size_t>(most / 2, 1));
+  if (quoted_end == 0) return prose_lines(reason, most);
+  Lines out = broken_into_lines(reason.substr(0, reason.find('\n')), std::max<size_t>(most / 2, 1));
   const size_t room = most - out.size(), advice = rest.size() - quoted_end;
-  if (quoted_end > 0 && advice + std::min(quoted_end, kLeastQuoted) > room) rest.resize(quoted_end);
+  if (advice + std::min(quoted_end, kLeastQuoted) > room) rest.resize(quoted_end);
   const size_t kept = std::min(rest.size(), room);
   out.insert(out.end(), rest.end() - static_cast<ptrdiff_t>(kept), rest.end());
   return out;
@@ -231,9 +243,10 @@ std::string feedback_text(const Grading& grading, const FeedbackContext& context
   };
   const size_t for_trace = example == nullptr || example->lines.empty() ? 0 : kLeastTraceLines;
   const size_t for_reason = std::max(room(), for_trace + kLeastReasonLines) - for_trace;
-  append_labelled(out, "what",
-                  reason_lines(without_folder(reason, folder),
-                               for_trace == 0 ? for_reason : std::min<size_t>(for_reason, 5)));
+  append_labelled(
+      out, "what",
+      reason_lines(without_folder(reason, folder),
+                   for_trace == 0 ? for_reason : std::min(for_reason, kReasonLinesBesideTrace)));
   const size_t left = std::max(room(), kLeastTraceLines);
   out.insert(out.end(), seeds.begin(), seeds.end());
   if (example != nullptr) {

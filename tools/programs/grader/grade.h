@@ -44,7 +44,7 @@ struct Marks {
   std::vector<GradedTest> tests;     // the selected ones, which point into the lab
   bool practice = false;             // a test used the practice secret
   std::string isolation_warning;     // the program could have read something that is hidden
-  std::vector<std::string> notes{};  // the submission's
+  std::vector<std::string> notes{};  // about the submission's files and runs
 
   Hundredths score() const;
   Hundredths max_score() const;

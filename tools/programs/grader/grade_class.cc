@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "sim/base/hash.h"
+#include "sim/base/strings.h"
 #include "sim/explore/campaign/worker_pool.h"
 #include "sim/platform/platform.h"
 #include "tools/files/file_kinds.h"
@@ -65,6 +66,20 @@ std::shared_ptr<std::FILE> claim_grades_folder(const Lab& lab, const ClassOption
   return lock;
 }
 
+// A student copies the feedback folder into the lab, where it must not replace what tests use.
+Files without_test_files(const Lab& lab, Files files) {
+  std::vector<std::string> paths = lab.driver_files();
+  for (const LabTest& test : lab.tests) {
+    if (test.runs_program()) paths.push_back(fs::path(test.scenario_file).lexically_normal());
+    if (test.cluster.empty()) continue;
+    for (const auto& [path, text] : cluster_files(lab, test)) paths.push_back(path);
+  }
+  for (const std::string& path : paths) {
+    if (!is_listed(path, lab.given_files)) files.erase(path);
+  }
+  return files;
+}
+
 class ClassGrader {
  public:
   ClassGrader(const Registry& registry, const Lab& lab, const ClassOptions& options)
@@ -110,6 +125,11 @@ class ClassGrader {
       const FilledGradebook& filled =
           table_.gradebook.emplace(fill_gradebook(lab_, options_, table_));
       replace_file(filled.path, filled.bytes);
+      if (const size_t selected = table_.blank.tests.size(); selected < lab_.tests.size()) {
+        report_warning("the gradebook's marks count only " + std::to_string(selected) +
+                       " of the lab's " + std::to_string(lab_.tests.size()) +
+                       " tests; for the whole lab, leave out --test and --part");
+      }
     }
     return table_;
   }
@@ -220,7 +240,7 @@ class ClassGrader {
       return row;
     }
     forget(row);
-    write_files(folder, submission.files);
+    write_files(folder, without_test_files(lab_, submission.files));
     fs::create_directories(folder);
     each.examples.folder = folder / kFeedbackFolder;
     std::vector<std::string>& hidden = each.program.hidden_paths;

@@ -2,6 +2,8 @@
 
 #include <ordain/run.h>
 
+#include <algorithm>
+
 #include "tools/programs/grader/run_rules.h"
 #include "tools/programs/harness_run.h"
 
@@ -15,7 +17,10 @@ constexpr uint64_t kWorkOfFailingRuns = 12'000;
 struct SeedResult {
   Finding finding;
   bool fails_at_start = false;
+  bool has_fault = false;
 };
+
+bool is_scripted_fault(const StruckFault& fault) { return fault.id.rule < kFirstSwarmRule; }
 
 SeedResult grade_seed(const Grading& grading, const LabTest& test, const Scenario& scenario) {
   const PreparedRun prepared = api::prepare(grading.registry_of(test), scenario);
@@ -27,7 +32,8 @@ SeedResult grade_seed(const Grading& grading, const LabTest& test, const Scenari
   options.on_event = [&](const TraceEvent& event) { counts.take(event, plan); };
   grading.meter.begin_run();
   const RunResult result = api::run(grading.registry_of(test), prepared, options).result;
-  return {judge_run(grading, test, {prepared.scenario, result, counts}), fails_at_start(result)};
+  return {judge_run(grading, test, {prepared.scenario, result, counts}), fails_at_start(result),
+          std::ranges::any_of(result.struck, is_scripted_fault)};
 }
 
 }  // namespace
@@ -40,12 +46,14 @@ Finding grade_program(const Grading& grading, const LabTest& test) {
   for (const uint64_t seed : grading.secret.hidden_seeds(test)) seeds.push_back(seed);
   Finding out;
   uint64_t failing_work = 0;
+  bool lacks_faults = !scenario.faults.empty();
   for (size_t i = 0; i < seeds.size() && failing_work < kWorkOfFailingRuns; ++i) {
     const bool is_hidden = i >= visible.planned;
     const uint64_t work_before = grading.meter.work;
     scenario.seed = seeds[i];
     const SeedResult result = grade_seed(grading, test, scenario);
     const TestStatus status = result.finding.status;
+    if (result.has_fault) lacks_faults = false;
     if (status != TestStatus::passed && out.status == TestStatus::passed) {
       out = with_example(grading, test, result.finding, is_hidden,
                          programs::text_with_seed(scenario));
@@ -60,7 +68,9 @@ Finding grade_program(const Grading& grading, const LabTest& test) {
   }
   out.visible = visible;
   out.hidden = hidden;
-  if (out.status == TestStatus::passed) out.score = test.points;
+  if (out.status != TestStatus::passed) return out;
+  out.score = test.points;
+  out.lacks_faults = lacks_faults;
   return out;
 }
 

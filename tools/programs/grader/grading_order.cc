@@ -44,6 +44,7 @@ std::string encode_finding(const Finding& finding) {
   out.number(static_cast<uint64_t>(finding.score));
   out.number(finding.fingerprint);
   out.number(finding.worth_shrinking ? 1 : 0);
+  out.number(finding.lacks_faults ? 1 : 0);
   for (const SeedTally* tally : {&finding.visible, &finding.hidden}) {
     for (const uint64_t number : {tally->planned, tally->run, tally->failed}) out.number(number);
   }
@@ -58,6 +59,7 @@ Finding decode_finding(const std::string& bytes) {
   out.score = static_cast<Hundredths>(in.number());
   out.fingerprint = in.number();
   out.worth_shrinking = in.number() != 0;
+  out.lacks_faults = in.number() != 0;
   for (SeedTally* tally : {&out.visible, &out.hidden}) {
     for (uint64_t* number : {&tally->planned, &tally->run, &tally->failed}) *number = in.number();
   }

@@ -34,6 +34,7 @@ class LabChecker {
     lab_.own_language = define_language(lab_);
     check_commands();
     check_source_files();
+    check_started_files();
     const Value* tests = tree_.find("tests");
     if (tests != nullptr && tests->is(Value::Kind::array) && lab_.tests.empty()) {
       problem("/tests", "the lab has no tests");
@@ -140,7 +141,8 @@ class LabChecker {
       if (path.has_parent_path() || !path.has_extension() ||
           !clusters::is_word(path.extension().string().substr(1), "+")) {
         problem(at, R"(expected a file without a folder, with a lower-case extension: "node.py")");
-      } else if (!lab_.own_language && std::ranges::none_of(languages(), has_it)) {
+      } else if (!lab_.own_language && tree_.find("run") == nullptr &&
+                 std::ranges::none_of(languages(), has_it)) {
         problem(at, "expected a Python, Go or C++ file", "",
                 R"(for another language, add "run" and perhaps "build" to the lab)");
       }
@@ -153,6 +155,22 @@ class LabChecker {
     check_teachers_file("/driver/program", driver.program);
     for (size_t i = 0; i < driver.files.size(); ++i) {
       check_teachers_file("/driver/files/" + std::to_string(i), driver.files[i]);
+    }
+  }
+
+  // Only a build can create a source file that neither the students nor the lab supply.
+  void check_started_files() {
+    if (lab_.run.empty() || !lab_.build.empty() || lab_.student_files.empty()) return;
+    const Language& language = *lab_.own_language;
+    for (size_t i = 0; i < lab_.run.size(); ++i) {
+      const std::string name = std::filesystem::path(lab_.run[i]).lexically_normal();
+      if (!language.is_source(name) || name.find_first_of("/= ") != std::string::npos ||
+          name == language.main_file || is_listed(name, lab_.student_files) ||
+          is_listed(name, lab_.given_files)) {
+        continue;
+      }
+      problem("/run/" + std::to_string(i), "a submission has no file " + to_json(name), "",
+              R"(name one of "student_files", or add it to "given_files")");
     }
   }
 
@@ -316,6 +334,10 @@ class LabChecker {
     if (test.search) check_search(*test.search, at);
     if (test.progress.ok > 0 && test.scenario.group().plan.clients == 0) {
       problem(at + "/progress/ok", "the scenario has no clients, so no operation can succeed");
+    }
+    if (lab_.driver && test.limits.messages_per_operation && group.plan.clients == 0) {
+      problem(at + "/limits/messages_per_operation", "a driver's requests are not operations", "",
+              R"(use "messages")");
     }
   }
 

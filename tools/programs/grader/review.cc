@@ -44,7 +44,7 @@ std::string start_failure(const std::vector<GradedTest*>& failed) {
 }  // namespace
 
 void explain_losses(const Submission& submission, const Workspace& workspace, Marks& marks) {
-  marks.notes = submission.notes;
+  marks.notes.insert(marks.notes.begin(), submission.notes.begin(), submission.notes.end());
   std::vector<GradedTest*> failed;
   for (GradedTest& graded : marks.tests) {
     if (graded.finding.status == TestStatus::failed) failed.push_back(&graded);

@@ -213,8 +213,8 @@ def check(sheet: Sheet, rows: list[Row]) -> None:
             sys.exit(f'the marks cannot be scaled from {REQUEST["most"]} to "{student.most[:40]}" '
                      "points; give the assignment a maximum such as 100, and export it again")
     if not any(student.submissions for student in sheet.students):
-        sys.exit("none of its students has a submission; download both for the same assignment, "
-                 "and in Canvas without anonymous grading")
+        sys.exit("none of its students has a submission; download both for the same assignment. "
+                 "Canvas's names must not be anonymous, and Moodle's must agree in both")
 
 
 def fill(sheet: Sheet, separator: str) -> dict[str, Any]:

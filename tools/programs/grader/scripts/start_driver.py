@@ -17,3 +17,4 @@ run_module("ordain_driver", "<ordain_driver>", driver_library)
 with open(driver, "rb") as stream:
     text = stream.read()
 run_module("__main__", driver, text)
+sys.exit("The driver has ended. Its last statement must call run(), as in Store().run().")
