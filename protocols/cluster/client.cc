@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/check/verdict/no_model.h"
+
 namespace ordain::cluster {
 namespace {
 
@@ -42,6 +44,7 @@ void Client::on(const StartClient& /*start*/, NodeId from, Ctx& ctx) {
   if (healed_) on_liveness_phase(ctx);
   ProgramStart how = host_.prepare(ctx.config(), ctx);
   how.files = ctx.config().layout->files(how.node);
+  operations_.has_model = ctx.config().layout->check.model != check::verdict::kNoModel;
   how.environment = client_variables(how.seed, ctx);
   carry_out(host_.start(std::move(how), ctx), ctx);
 }
@@ -77,6 +80,7 @@ void Client::watch_recovery(const OpEvent& op, Ctx& ctx) {
   const Config& config = ctx.config();
   if (!healed_ || !is_failing_ || config.host.rules.has(quirk::fixed_recovery_time)) return;
   if (!was_failing && op.phase == OpPhase::failed) return;  // one refusal is no outage
+  if (config.layout->recovery_deadline.ns > 0) return;      // it has passed by the final reads
   const Duration left = recovery_ - (ctx.monotonic() - healed_at_);
   if (left < kLeastNotice || left > kExtension || recovery_ >= config.recovery + kMostAdded) return;
   for (uint32_t i = 0; i < config.clients; ++i) {

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <memory>
 
+#include "protocols/cluster/known_failures.h"
+#include "sim/check/verdict/no_model.h"
+
 namespace ordain::cluster {
 namespace {
 
@@ -19,6 +22,10 @@ ProgramStart Host::prepare(const HostConfig& config, Ctx& ctx) {
   ProgramFiles given;
   if (!ctx.program_machine().damage.empty()) given = config.layout->files(config.name(ctx.self()));
   if (!config.host.checks_assertions) only_log_assertions();
+  layout_ = config.layout;
+  const std::string& model = layout_->check.model;
+  awaits_assertion_ = model == check::verdict::kNoModel ||
+                      (model.empty() && !config.host.rules.has(quirk::model_required));
   set_diskless_rules(config.host.rules);
   ProgramStart how = hosting::Host::prepare(
       {config.name(ctx.self()), config.layout->launcher, kStartSeeds, config.shuffle_threads,
@@ -44,7 +51,10 @@ std::vector<std::string> Host::log(const ProgramOutput& output, Stdout use, Ctx&
   std::vector<std::string> lines =
       tail().take(text.append(output.log, taken), output.end != ProgramEnd::running);
   for (const std::string& line : lines) ctx.log(line);
-  for (std::string& event : check_assertions(output, ctx)) lines.push_back(std::move(event));
+  hosting::AssertionReader::Records records = check_assertions(
+      output, ctx, [&](const std::string& message) { return excuses(message, ctx); });
+  if (records.has_held && std::exchange(awaits_assertion_, false)) ctx.fact_urgent(AssertionHeld{});
+  for (std::string& event : records.events) lines.push_back(std::move(event));
   const std::string& rest = unfinished_record();
   if (rest.find("\"antithesis_assert\"") == std::string::npos) {
     assertion_.update(UnfinishedText::Kind::harmless, "", ctx);
@@ -52,6 +62,15 @@ std::vector<std::string> Host::log(const ProgramOutput& output, Stdout use, Ctx&
     assertion_.update(UnfinishedText::Kind::assertion, rest, ctx);
   }
   return lines;
+}
+
+bool Host::excuses(std::string_view message, Ctx& ctx) const {
+  const std::optional<KnownFailure> known = find_known_failure(*layout_, message);
+  if (!known) return false;
+  ctx.fact_urgent(*known);
+  ctx.remark(Remark::warning,
+             "the known failure " + to_json(layout_->known_failures[known->entry]) + " occurs");
+  return true;
 }
 
 void Host::route(const Packet& packet, const HostConfig& config, Ctx& ctx) const {

@@ -1,6 +1,7 @@
 // A host on the cluster's network, for servers, clients and the set-up.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,8 @@ class Host : public hosting::Host {
   // Also checks the assertions.
   enum class Stdout : uint8_t { logged, kept };
   std::vector<std::string> log(const ProgramOutput& output, Stdout use, Ctx& ctx);
+  // Returns whether the message is that of a known failure, which it then reports.
+  bool excuses(std::string_view message, Ctx& ctx) const;
   void route(const Packet& packet, const HostConfig& config, Ctx& ctx) const;
   // Returns whether the frame is for the program. Without one, the kernel refuses the packet.
   bool accepts(const Frame& frame, const HostConfig& config, Ctx& ctx) const;
@@ -29,6 +32,8 @@ class Host : public hosting::Host {
 
  private:
   UnfinishedText assertion_;
+  std::shared_ptr<const Layout> layout_;
+  bool awaits_assertion_ = false;  // for AssertionHeld
 };
 
 }  // namespace ordain::cluster

@@ -5,7 +5,8 @@
 
 namespace ordain::cluster {
 
-BOOST_DEFINE_ENUM_CLASS(HostTimer, wake, synced, poll, overdue, final_reads, boot, maintenance)
+BOOST_DEFINE_ENUM_CLASS(HostTimer, wake, synced, poll, overdue, final_reads, boot, maintenance,
+                        recovery_deadline)
 using hosting::HostArea;
 using hosting::HostPick;
 

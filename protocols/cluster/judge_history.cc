@@ -1,7 +1,12 @@
 #include "protocols/cluster/judge_history.h"
 
+#include <algorithm>
+
 #include "sim/base/error.h"
+#include "sim/check/model/model.h"
 #include "sim/check/named_call.h"
+#include "sim/check/verdict/check_isolation.h"
+#include "sim/check/verdict/no_model.h"
 #include "sim/check/verdict/recording.h"
 
 namespace ordain::cluster {
@@ -26,25 +31,64 @@ void report_refusal(const std::vector<OpRecord>& history, const Problem& problem
                    "model", report);
 }
 
+// Enough operations must have succeeded, whatever checks them.
+Judged judge_successes(const check::verdict::Recording& recording, const HistoryCheck& plan,
+                       Report& report) {
+  const check::History history = recording.history(plan);
+  const auto input = rule_on_successes(history, plan, RuleScope::input, RuleScope::input);
+  recording.report(input, kConsistent, report);
+  if (input.lacks_results) return Judged::unusable;
+  recording.report(rule_on_successes(history, plan, RuleScope::history, RuleScope::history),
+                   kConsistent, report);
+  return Judged::without_model;
+}
+
+bool has_own_name(const OpRecord& record) {
+  return check::verb_of(call_of(record).f) == check::Verb::Unknown;
+}
+
 }  // namespace
 
-void judge_history(const std::vector<OpRecord>& history, const HistoryCheck& how, uint32_t servers,
-                   Report& report, check::verdict::TestRule rule) {
+Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& how,
+                     uint32_t servers, Report& report, check::verdict::TestRule rule,
+                     EngineRules rules) {
+  const bool is_prefix = rule == check::verdict::TestRule::prefix;
   check::verdict::Recording recording;
-  for (const OpRecord& record : history) {
-    if (call_of(record).key.is_nil() != call_of(history.front()).key.is_nil()) {
-      return report_malformed(record, "either all operations have a \"key\", or none", "keys",
-                              report);
-    }
-    recording.add(record);
-  }
+  for (const OpRecord& record : history) recording.add(record);
   HistoryCheck plan = how;
   plan.servers = servers;
+  if (how.model == check::verdict::kNoModel)
+    return is_prefix ? Judged::without_model : judge_successes(recording, plan, report);
+
+  const bool is_guessed = how.model.empty() &&
+                          !check::verdict::is_isolation_property(how.property) &&
+                          !rules.has(quirk::model_required);
+  Report misfit;
+  Report& refusals = is_guessed ? misfit : report;
+  const auto other_keys = std::find_if(history.begin(), history.end(), [&](const OpRecord& record) {
+    return call_of(record).key.is_nil() != call_of(history.front()).key.is_nil();
+  });
   try {
-    recording.report(judge_test(rule, recording.history(plan)), kConsistent, report);
+    if (other_keys == history.end()) {
+      recording.report(judge_test(rule, recording.history(plan)), kConsistent, report);
+      return Judged::by_model;
+    }
+    report_malformed(*other_keys, "either all operations have a \"key\", or none", "keys",
+                     refusals);
   } catch (const InputError& error) {
-    report_refusal(history, error.problems().front(), report);
+    report_refusal(history, error.problems().front(), refusals);
   }
+  if (!is_guessed || is_prefix) return Judged::by_model;
+  // With standard names only, a faulty server's garbage must not turn the model off.
+  if (how.as_map().items().empty() && std::any_of(history.begin(), history.end(), has_own_name))
+    return judge_successes(recording, plan, report);
+  report.undecided(kConsistent,
+                   misfit.violations().empty()
+                       ? misfit.undecided_cause().reason
+                       : "the operations do not fit the inferred model, so give the cluster file's "
+                         R"("check" a "model", which may be "none": )" +
+                             misfit.violations().front().reason);
+  return Judged::by_model;
 }
 
 }  // namespace ordain::cluster

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "protocols/cluster/layout.h"
+#include "sim/base/quirks.h"
 #include "sim/check/property.h"
 #include "sim/check/verdict/history_verdict.h"
 
@@ -12,9 +13,16 @@ namespace ordain::cluster {
 
 inline constexpr std::string_view kConsistent = "consistent";
 
+enum class Judged : uint8_t {
+  by_model,
+  without_model,  // the operations are the application's own, so something else must check them
+  unusable,       // likewise, but none has succeeded, or their times are wrong
+};
+
 // Reports a violation of `consistent` or `well_formed`, or why the history decides nothing.
-void judge_history(const std::vector<OpRecord>& history, const HistoryCheck& how, uint32_t servers,
-                   Report& report,
-                   check::verdict::TestRule rule = check::verdict::TestRule::consistency);
+Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& how,
+                     uint32_t servers, Report& report,
+                     check::verdict::TestRule rule = check::verdict::TestRule::consistency,
+                     EngineRules rules = {});
 
 }  // namespace ordain::cluster

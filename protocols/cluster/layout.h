@@ -19,6 +19,7 @@ namespace ordain::cluster {
 
 inline constexpr uint32_t kMostHosts = 100;  // servers, and also clients
 inline constexpr std::string_view kSetupHost = "setup";
+inline constexpr std::string_view kCheckCommandId = "check command";  // for ProgramStart::node
 // The servers are 10.0.0.1, ... in the order of the file, and the clients 10.0.2.1, ...
 inline constexpr uint32_t kFirstServerAddress = 0x0A00'0001, kSetupAddress = 0x0A00'0101,
                           kFirstClientAddress = 0x0A00'0201;
@@ -59,6 +60,9 @@ struct Layout {
   std::vector<Procedure> procedures{};
   // Returns the layout for an engine with quirk::host_paths. Null: this one serves.
   std::function<const Layout&(EngineRules rules)> for_older_engine{};
+  bool has_check_command = false;
+  Duration recovery_deadline{};  // 0: none
+  std::vector<std::string> known_failures{};
 };
 
 }  // namespace ordain::cluster

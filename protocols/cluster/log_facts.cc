@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/cluster/known_failures.h"
 #include "sim/base/text.h"
 #include "sim/base/text_encoding.h"
 #include "sim/check/probe.h"
@@ -98,6 +99,7 @@ UnfinishedText::Kind LogReader::preview(const std::string& line, const ServerLay
   using Kind = UnfinishedText::Kind;
   if (line.empty()) return Kind::harmless;
   const std::string shown = line_as_shown(line, config);
+  if (config.layout && find_known_failure(*config.layout, shown)) return Kind::harmless;
   for (const std::string& text : server.forbidden_log) {
     if (line_contains(line, text, config)) return Kind::forbidden;
   }
@@ -112,7 +114,8 @@ UnfinishedText::Kind LogReader::preview(const std::string& line, const ServerLay
 }
 
 std::vector<Fact> LogReader::read(const std::string& line, const ServerLayout& server,
-                                  const HostConfig& config) {
+                                  const HostConfig& config,
+                                  const std::function<bool(const std::string&)>& excuse) {
   constexpr int64_t kStepsPerByte = 500;
   const std::string shown = line_as_shown(line, config);
   const auto about_line = [&](const std::string& clause) {
@@ -124,9 +127,13 @@ std::vector<Fact> LogReader::read(const std::string& line, const ServerLayout& s
                          to_json(shortened(shown, 300)) + "; " + advice);
   };
   const auto quoted = [](const std::string& text) { return to_json(shortened(text, 60)); };
+  bool is_excused = false;
+  const auto forbid = [&](const char* relation, const std::string& text) {
+    is_excused = is_excused || (excuse && excuse(shown));
+    if (!is_excused) throw NodeError("no_forbidden_log", about_line(relation + quoted(text)), text);
+  };
   for (const std::string& text : server.forbidden_log) {
-    if (!line_contains(line, text, config)) continue;
-    throw NodeError("no_forbidden_log", about_line("with " + quoted(text)), text);
+    if (line_contains(line, text, config)) forbid("with ", text);
   }
   std::vector<Fact> out;
   for (const LogPattern& pattern : server.patterns) {
@@ -141,8 +148,8 @@ std::vector<Fact> LogReader::read(const std::string& line, const ServerLayout& s
                       std::string("in a pattern, ") + kSlowPatternAdvice);
     }
     if (type == nullptr) {
-      throw NodeError("no_forbidden_log", about_line("that matches " + quoted(pattern.text)),
-                      pattern.text);
+      forbid("that matches ", pattern.text);
+      continue;
     }
     match.groups.insert(pattern.constants.begin(), pattern.constants.end());
     Fact& fact = out.emplace_back(Fact{type});

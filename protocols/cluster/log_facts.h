@@ -4,6 +4,7 @@
 // without the cluster file, and keeps its digest if that file gets further facts.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -27,8 +28,10 @@ class LogReader {
  public:
   // Returns the line's facts. Throws NodeError for a forbidden line, and NodeUndecided if a pattern
   // is too slow or a field does not fit its type.
+  // `excuse` is given a forbidden line, and returns whether the run goes on.
   std::vector<Fact> read(const std::string& line, const ServerLayout& server,
-                         const HostConfig& config);
+                         const HostConfig& config,
+                         const std::function<bool(const std::string&)>& excuse = {});
   // Returns how the verdict depends on a line that has no newline yet.
   UnfinishedText::Kind preview(const std::string& line, const ServerLayout& server,
                                const HostConfig& config) const;

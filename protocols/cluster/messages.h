@@ -32,6 +32,7 @@ BOOST_DESCRIBE_STRUCT(ExtendRecovery, (), (recovery))
 // The facts.
 struct ServerReady {};
 BOOST_DESCRIBE_STRUCT(ServerReady, (), ())
+inline constexpr Duration kRestartProbeInterval = milliseconds(500);
 struct RestartProgress {
   uint16_t closed_port = 0;  // 0 once the restarted server's port accepts connections
 };
@@ -47,5 +48,12 @@ struct ClientsStarted {};
 BOOST_DESCRIBE_STRUCT(ClientsStarted, (), ())
 struct ClientExited {};
 BOOST_DESCRIBE_STRUCT(ClientExited, (), ())
+struct AssertionHeld {};  // a program's first `always`, unless the cluster file names a model
+BOOST_DESCRIBE_STRUCT(AssertionHeld, (), ())
+// These two occur only with a recovery deadline.
+struct FaultsEnded {};
+BOOST_DESCRIBE_STRUCT(FaultsEnded, (), ())
+struct DeadlinePassed {};  // one probe of the ports later
+BOOST_DESCRIBE_STRUCT(DeadlinePassed, (), ())
 
 }  // namespace ordain::cluster

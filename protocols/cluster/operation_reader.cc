@@ -190,7 +190,7 @@ OpEvent OperationReader::complete(const Datum& event, OpPhase phase) {
   if ((!function.is_nil() && function.text() != call.f) || (!key.is_nil() && key != call.key)) {
     refuse_line("its \"f\" or \"key\" is not that of the invocation, " + call.text, "mismatch");
   }
-  const bool has_result = phase == OpPhase::ok && take_result(event, call);
+  const bool has_result = phase == OpPhase::ok && has_model && take_result(event, call);
   // A drain that timed out may list the elements that it had taken by then.
   if (phase == OpPhase::indeterminate && check::verb_of(call.f) == check::Verb::Drain) {
     call.value = member_of(event, "value", call.value);
@@ -199,6 +199,10 @@ OpEvent OperationReader::complete(const Datum& event, OpPhase phase) {
   call.error = member_of(event, "error");
   call.is_final = call.is_final || is_marked_final(event);
   call.text = call_text(call, has_result);
+  if (phase == OpPhase::ok && !has_model) {
+    call.value = member_of(event, "value");
+    if (!call.value.is_nil()) call.text += " = " + shortened(call.value.edn(), 80);
+  }
   servers_.complete(open.mapped().number, phase, call);
   return own_operation(phase, open.mapped().number, std::move(call));
 }

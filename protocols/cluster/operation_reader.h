@@ -12,6 +12,8 @@ namespace ordain::cluster {
 
 class OperationReader {
  public:
+  bool has_model = true;  // without one, any operation may have any result, or none
+
   // Throws NodeError for `well_formed`, whose reason lacks the client's name.
   OpEvent read(const std::string& line);
   AnsweringServers& servers() { return servers_; }  // needs the packets between the lines

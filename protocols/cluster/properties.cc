@@ -7,11 +7,13 @@
 #include <utility>
 
 #include "protocols/cluster/config.h"
+#include "protocols/cluster/consistent.h"
 #include "protocols/cluster/judge_history.h"
+#include "protocols/cluster/known_failures.h"
 #include "protocols/cluster/messages.h"
+#include "protocols/cluster/recovery_deadline.h"
 #include "protocols/cluster/unfinished_text.h"
 #include "sim/check/named_call.h"
-#include "sim/check/verdict/prefix_checks.h"
 #include "sim/check/verdict/recording.h"
 
 namespace ordain::cluster {
@@ -26,34 +28,6 @@ class ReportedByNodes final : public PropertyOf<ReportedByNodes> {
 
  private:
   std::string_view name_;
-};
-
-class Consistent final : public PropertyOf<Consistent> {
- public:
-  Consistent(HistoryCheck how, const ClusterPlan& plan)
-      : how_(std::move(how)),
-        servers_(plan.servers),
-        checks_prefixes_(!plan.rules().has(quirk::no_prefix_checks)) {}
-  std::string_view name() const override { return kConsistent; }
-  std::vector<const FactType*> facts() const override { return {}; }
-  void on_fact(const FactEvent& /*event*/, Report& /*report*/) override {}
-  bool wants_operations() const override { return true; }
-  void on_operation(const OpRecord& record, Report& report) override {
-    history_.push_back(record);
-    if (checks_prefixes_ && prefixes_.is_due_after(record.op) && report.violations().empty()) {
-      judge_history(history_, how_, servers_, report, check::verdict::TestRule::prefix);
-    }
-  }
-  void finish(Report& report) override {
-    if (report.violations().empty()) judge_history(history_, how_, servers_, report);
-  }
-
- private:
-  HistoryCheck how_;
-  uint32_t servers_;
-  bool checks_prefixes_;
-  check::verdict::PrefixSchedule prefixes_;
-  std::vector<OpRecord> history_;
 };
 
 // Tracks the servers that the restart policy has left down, which explain failing operations.
@@ -85,37 +59,48 @@ class Available final : public PropertyOf<Available> {
  public:
   static constexpr std::string_view kName = "available";
 
-  Available(const ClusterPlan& plan, const std::vector<std::string>& servers)
+  Available(const ClusterPlan& plan, const std::vector<std::string>& servers, Duration deadline)
       : how_{.availability = plan.config_as<ScenarioConfig>().availability,
              .servers = plan.servers},
-        down_(servers) {}
+        down_(servers),
+        deadline_(deadline, servers) {}
   std::string_view name() const override { return kName; }
   std::vector<const FactType*> facts() const override {
-    return fact_types<ServerExited, ServerStable>();
+    return fact_types<ServerExited, ServerStable, FaultsEnded, DeadlinePassed, RestartProgress>();
   }
-  void on_fact(const FactEvent& event, Report& /*report*/) override { down_.take(event); }
+  void on_fact(const FactEvent& event, Report& /*report*/) override {
+    down_.take(event);
+    deadline_.take(event);
+  }
   bool wants_operations() const override { return true; }
   bool measures_time() const override { return !how_.availability.zero(); }
   void on_operation(const OpRecord& record, Report& /*report*/) override {
     recording_.add(record);
     if (!healed_ && record.op.phase == OpPhase::invoke) ++before_healing_;
   }
-  void on_heal(const std::vector<NodeId>& /*core*/) override { healed_ = true; }
+  void on_heal(const std::vector<NodeId>& core) override {
+    healed_ = true;
+    deadline_.require_only(core);
+  }
   void finish(Report& report) override {
     if (!report.violations().empty()) return;
     check::History history = recording_.history(how_);
     history.before_healing = before_healing_;
     recording_.report(judge_test(check::verdict::TestRule::availability, history), kName, report);
-    if (!healed_ || !report.undecided().empty()) return;
+    if (down_.empty()) recording_.report(deadline_.judge(history), kName, report);
+    if (!healed_ || !report.undecided().empty() || !report.violations().empty()) return;
     auto ruling = rule_on_successes(history, how_, RuleScope::recovery, RuleScope::recovery);
-    ruling.reason = down_.explain(
-        ruling.reason, "if the servers are only slow, raise the cluster file's \"recovery\"");
+    ruling.reason =
+        down_.explain(ruling.reason,
+                      "if the servers are only slow, raise the cluster file's \"recovery\""
+                      "; a \"recovery_deadline\" makes this a violation");
     recording_.report(ruling, kName, report);
   }
 
  private:
   HistoryCheck how_;
   DownServers down_;
+  RecoveryDeadline deadline_;
   check::verdict::Recording recording_;
   size_t before_healing_ = 0;
   bool healed_ = false;
@@ -272,14 +257,13 @@ PropertyEntry reported_by_nodes(const char* name, const char* about) {
 
 }  // namespace
 
-std::vector<PropertyEntry> cluster_properties(const HistoryCheck& how,
+std::vector<PropertyEntry> cluster_properties(const std::shared_ptr<const Layout>& layout,
                                               const std::vector<std::string>& servers) {
   return {
-      {std::string(kConsistent), "the clients' history must pass the cluster file's check",
+      consistent_property(layout),
+      {"no_crash", "a server exits only as its role allows, and a client only with 0",
        PropertyKind::always,
-       [how](const ClusterPlan& plan) { return std::make_unique<Consistent>(how, plan); }},
-      reported_by_nodes("no_crash",
-                        "a server exits only as its role allows, and a client only with 0"),
+       [layout](const ClusterPlan&) { return known_failure_counter("no_crash", layout); }},
       reported_by_nodes("becomes_ready",
                         "every server must become ready, and the set-up must succeed"),
       reported_by_nodes("well_formed", "clients must print only operations that fit the model"),
@@ -293,8 +277,9 @@ std::vector<PropertyEntry> cluster_properties(const HistoryCheck& how,
       {std::string(Available::kName),
        "the share `availability` of the operations must succeed; if they still fail after healing, "
        "the run is undecided",
-       PropertyKind::always,
-       [servers](const ClusterPlan& plan) { return std::make_unique<Available>(plan, servers); }}};
+       PropertyKind::always, [servers, layout](const ClusterPlan& plan) {
+         return std::make_unique<Available>(plan, servers, layout->recovery_deadline);
+       }}};
 }
 
 }  // namespace ordain::cluster

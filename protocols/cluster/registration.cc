@@ -124,7 +124,7 @@ Protocol protocol(Layout layout) {
   out.config = std::make_shared<TableWithAdditions>(
       *config_table(), [shared](const ClusterPlan& plan) { return log_additions(plan, *shared); });
   out.workloads = {{"programs", "the cluster file's clients choose their own operations", nullptr}};
-  out.properties = cluster_properties(shared->check, names_of_servers(*shared, true));
+  out.properties = cluster_properties(shared, names_of_servers(*shared, true));
   out.properties.push_back(hosting::assertion_property());
   out.facts = fact_types<ServerReady, ClientsStarted, ClientExited, RestartProgress,
                          SharedBootBegan, SharedBootEnded, ServerExited, ServerStable>();

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/text.h"
+#include "sim/core/node_undecided.h"
 #include "sim/program/declared_fact.h"
 
 namespace ordain::cluster {
@@ -11,7 +12,6 @@ namespace {
 
 // The readiness probe seems to come from this port of the set-up host, but uses no link.
 constexpr uint16_t kProbePort = 1;
-constexpr Duration kRestartProbeInterval = milliseconds(500);
 constexpr uint64_t kStableKey = 1, kReadyLogKey = 2;  // of the timer `poll`
 
 const ServerLayout& own_layout(const Server::Ctx& ctx) {
@@ -148,6 +148,25 @@ void Server::step(ProgramInput input, Ctx& ctx) {
   carry_out(host_.step(std::move(input), ctx), ctx);
 }
 
+// Earlier lines of the log do not count, or a known error would hide every later crash.
+bool Server::survives_known_crash(const ProgramOutput& output, Ctx& ctx) {
+  if (ctx.config().layout->known_failures.empty()) return false;
+  const std::string reason = host_.crash(output).what();
+  const std::string headline = reason.substr(0, reason.find('\n'));
+  const std::vector<std::string>& log = host_.tail().lines();
+  const bool is_explained = output.exit_status && !log.empty();
+  if (!host_.excuses(headline + '\n' + (is_explained ? log.back() : ""), ctx)) return false;
+  const hosting::RestartPolicy& policy = own_layout(ctx).restart;
+  if (!is_stopping_ && ctx.program_machine().exits >= policy.limit) {
+    throw NodeUndecided("a known failure recurs beyond the restart limit of " +
+                        std::to_string(policy.limit) + ": " + headline);
+  }
+  const ProgramExit restart{true, policy.delay, true, Duration{host_.program().now()}};
+  host_.report_exit(is_stopping_ ? ProgramExit{.restarts = false} : restart, ctx);
+  if (!is_stopping_) ctx.fact_urgent(ServerExited{});
+  return true;
+}
+
 void Server::handle_exit(const ProgramOutput& output, Ctx& ctx) {
   const StopPolicy& stop = own_layout(ctx).stop;
   if (is_stopping_ && stop.allows(output)) return host_.report_exit({.restarts = false}, ctx);
@@ -155,6 +174,7 @@ void Server::handle_exit(const ProgramOutput& output, Ctx& ctx) {
     if (exit->is_counted) ctx.fact_urgent(ServerExited{exit->restarts});
     return;
   }
+  if (survives_known_crash(output, ctx)) return;
   if (is_stopping_) {
     const NodeError crash = host_.crash(output, " while it was stopping after " + stop.signal_name);
     const std::string hint = output.exit_status ? "\nIf that is a clean stop, add the status to "
@@ -182,7 +202,9 @@ void Server::read_log(const ProgramOutput& output, Ctx& ctx) {
   for (const std::string& line : host_.log(output, Host::Stdout::logged, ctx)) {
     has_new_text_ = true;
     has_logged_ = has_logged_ || line_contains(line, layout.ready_log, ctx.config());
-    std::vector<Fact> facts = log_.read(line, layout, ctx.config());
+    std::vector<Fact> facts = log_.read(line, layout, ctx.config(), [&](const std::string& shown) {
+      return host_.excuses(shown, ctx);
+    });
     if (!host_.was_killed()) hosting::report_facts(std::move(facts), ctx);
   }
   has_new_text_ = has_new_text_ || rest.size() != old_size;

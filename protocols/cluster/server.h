@@ -42,6 +42,7 @@ class Server {
   void read_log(const ProgramOutput& output, Ctx& ctx);
   void warn_if_not_ready(Ctx& ctx) const;
   void handle_exit(const ProgramOutput& output, Ctx& ctx);
+  bool survives_known_crash(const ProgramOutput& output, Ctx& ctx);
   void probe_port(Ctx& ctx);
 
   Host host_;

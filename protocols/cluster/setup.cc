@@ -39,6 +39,7 @@ void Setup::on(const Ready& /*ready*/, NodeId from, Ctx& ctx) {
 void Setup::on_timer(Timer timer, Ctx& ctx) {
   if (timer == Timer::poll) return advance(ctx);
   if (timer == Timer::overdue) return give_up(ctx);
+  if (timer == Timer::recovery_deadline) return ctx.fact(DeadlinePassed{});
   if (timer == Timer::wake && !has_started_clients_) return carry_out(host_.step({}, ctx), ctx);
   administrator_.on_timer(timer, ctx);
 }
@@ -46,6 +47,10 @@ void Setup::on_timer(Timer timer, Ctx& ctx) {
 void Setup::on_liveness_phase(Ctx& ctx) {
   if (!has_started_clients_) ctx.set_timer(Timer::overdue, kReadyTimeout);
   administrator_.on_liveness_phase(ctx);
+  if (const Duration deadline = ctx.config().layout->recovery_deadline; deadline.ns > 0) {
+    ctx.fact(FaultsEnded{});
+    ctx.set_timer(Timer::recovery_deadline, deadline + kRestartProbeInterval);
+  }
 }
 
 void Setup::advance(Ctx& ctx) {

@@ -100,6 +100,8 @@ inline constexpr Quirk logged_errors_ignored = ended_by("0.10");
 
 // A history is checked only at the end of the run.
 inline constexpr Quirk no_prefix_checks = ended_by("0.8");
+// Operations that do not fit the inferred model violate `well_formed`.
+inline constexpr Quirk model_required = ended_by("0.10");
 // A client whose operations still fail after healing gets no more time.
 inline constexpr Quirk fixed_recovery_time = ended_by("0.8");
 // A restarted server need not log its ready line again.

@@ -96,19 +96,21 @@ void JsonNesting::take(char c) {
 
 // A record ends with its last brace: some SDKs write the line break separately, so another thread's
 // record or a kill may come first.
-AssertionReader::Records AssertionReader::take(std::string_view text, const std::string& node) {
+AssertionReader::Records AssertionReader::take(std::string_view text, const std::string& node,
+                                               const Excuse& excuse) {
   Records out;
   for (const char c : text) {
     nesting_.take(c);
     partial_ += c;
     if (c != '\n' && (c != '}' || nesting_.depth != 0 || nesting_.in_string)) continue;
     nesting_ = {};
-    read_record(std::string(without_blanks(std::exchange(partial_, {}))), node, out);
+    read_record(std::string(without_blanks(std::exchange(partial_, {}))), node, excuse, out);
   }
   return out;
 }
 
-void AssertionReader::read_record(const std::string& text, const std::string& node, Records& out) {
+void AssertionReader::read_record(const std::string& text, const std::string& node,
+                                  const Excuse& excuse, Records& out) {
   const std::string_view assertion = raw_member(text, "antithesis_assert");
   if (assertion.empty()) {
     if (text.find("\"antithesis_assert\"") != std::string::npos) {
@@ -135,12 +137,13 @@ void AssertionReader::read_record(const std::string& text, const std::string& no
   const bool holds = hit && (has_condition ? flag("condition") : must_hit);
   if (hit && !holds && type != "sometimes") {
     const char* verb = has_condition ? " failed its assertion " : " reached the unreachable ";
-    if (only_logs_failures)
+    if (only_logs_failures || (excuse && excuse(message)))
       return out.events.push_back(node + verb + to_json(quoted_part(message)));
     throw NodeError(kAssertions,
                     node + verb + to_json(quoted_part(message)) + circumstances(assertion),
                     message);
   }
+  if (holds && type == "always" && !only_logs_failures) out.has_held = true;
   if ((!must_hit && type != "sometimes") || reported_.size() == kMostAssertionProbes) return;
   const uint64_t word = json_word(Value::string(message));
   if (reported_.emplace(word, holds).second)

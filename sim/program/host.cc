@@ -224,11 +224,12 @@ ProgramOutput Host::finish_step(ProgramOutput output, Ctx& ctx) {
   return output;
 }
 
-std::vector<std::string> Host::check_assertions(const ProgramOutput& output, Ctx& ctx) {
-  AssertionReader::Records records = assertions_.take(output.assertions, options_.name);
+AssertionReader::Records Host::check_assertions(const ProgramOutput& output, Ctx& ctx,
+                                                const AssertionReader::Excuse& excuse) {
+  AssertionReader::Records records = assertions_.take(output.assertions, options_.name, excuse);
   for (const std::string& line : records.events) ctx.log(line);
-  report_facts(std::move(records.probes), ctx);
-  return std::move(records.events);
+  report_facts(records.probes, ctx);
+  return records;
 }
 
 void Host::count_bytes(const ProgramOutput& output) {

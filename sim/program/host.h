@@ -83,8 +83,9 @@ class Host {
   }
 
   // Checks the program's own assertions (AssertionReader::take). Call it after logging the output.
-  // Logs the SDK's other events, and returns their lines.
-  std::vector<std::string> check_assertions(const ProgramOutput& output, Ctx& ctx);
+  // Logs the SDK's other events, and reports the probes.
+  AssertionReader::Records check_assertions(const ProgramOutput& output, Ctx& ctx,
+                                            const AssertionReader::Excuse& excuse = {});
   const std::string& unfinished_record() const { return assertions_.unfinished_record(); }
   void only_log_assertions() { assertions_.only_logs_failures = true; }
   bool is_announcement(std::string_view line) { return assertions_.is_announcement(line); }

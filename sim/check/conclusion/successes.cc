@@ -41,16 +41,6 @@ bool seems_timed_out(const Operation& op) {
                                        op.complete_time - op.invoke_time >= milliseconds(200).ns);
 }
 
-// Returns whether a working system may refuse the operation permanently, as an empty queue does.
-bool is_ordinary_refusal(const Operation& op) {
-  const Verb verb = verb_of(op.f);
-  const bool is_conditional = verb == Verb::Cas || verb == Verb::Dequeue || verb == Verb::Pop ||
-                              verb == Verb::Acquire || verb == Verb::Release ||
-                              verb == Verb::Transfer;
-  return is_conditional && !has_succeeded(op) && op.outcome != Outcome::Indeterminate &&
-         !seems_timed_out(op);
-}
-
 bool only_reads(const Operation& op) {
   const std::vector<Value>& parts = op.argument.items();
   if (op.f != "txn" || parts.empty())
@@ -94,12 +84,6 @@ std::string unread_updates(const RuleInput& in) {
   return "no read could see an update; the clients must read the data that they have changed";
 }
 
-// Returns the operation's function. Transactions that write and those that do not count as two.
-std::string tested_function(const Operation& op) {
-  if (op.f != "txn" || op.argument.items().empty()) return op.f;
-  return only_reads(op) ? "read-only txn" : "writing txn";
-}
-
 // Returns the unsuccessful attempts at the end, unless the earlier failure rate explains them, or
 // those from the operation `first` on take less than `span`.
 Attempts lasting_failures(const History& history, const Attempts& attempts, size_t first,
@@ -135,6 +119,20 @@ size_t telling_attempts(const RuleInput& in, const Operation& last) {
 }
 
 }  // namespace
+
+bool is_ordinary_refusal(const Operation& op) {
+  const Verb verb = verb_of(op.f);
+  const bool is_conditional = verb == Verb::Cas || verb == Verb::Dequeue || verb == Verb::Pop ||
+                              verb == Verb::Acquire || verb == Verb::Release ||
+                              verb == Verb::Transfer;
+  return is_conditional && !has_succeeded(op) && op.outcome != Outcome::Indeterminate &&
+         !seems_timed_out(op);
+}
+
+std::string tested_function(const Operation& op) {
+  if (op.f != "txn" || op.argument.items().empty()) return op.f;
+  return only_reads(op) ? "read-only txn" : "writing txn";
+}
 
 bool is_closing(const Operation& op, const verdict::TestPlan& plan) {
   return op.is_final &&

@@ -11,6 +11,11 @@ using Objection = std::string(const RuleInput&);
 Objection operations, some_success, timely_lines, silence, updates, every_function, changing_cas,
     closing, old_keys, final_reads, recovery, read_only;
 
+// Returns whether a working system may refuse the operation permanently, as an empty queue does.
+bool is_ordinary_refusal(const Operation& op);
+// Returns the operation's function. Transactions that write and those that do not count as two.
+std::string tested_function(const Operation& op);
+
 // Returns whether a workload's client made the operation after healing, and not as a final read.
 bool is_closing(const Operation& op, const verdict::TestPlan& plan);
 bool has_final_read(const History& history, const verdict::TestPlan& plan);

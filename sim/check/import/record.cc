@@ -304,12 +304,19 @@ void settle_nil(Operation& op, bool exact, Reading::Nil nil) {
 }
 
 // The record of a test leaves nothing open.
-Reading settled_by(const Value& test, Reading reading) {
+Reading settled_by(const Record& record, Reading reading) {
+  const Value& test = record.test;
   if (!test.is_map()) return reading;
   if (reading.order == Reading::Order::Recognised) reading.order = Reading::Order::File;
   if (reading.nil == Reading::Nil::Recognised) reading.nil = Reading::Nil::Observed;
-  if (reading.keys == Reading::Keys::Recognised)
-    reading.keys = test.field("keys") != nullptr ? Reading::Keys::Pairs : Reading::Keys::None;
+  if (reading.keys != Reading::Keys::Recognised) return reading;
+  // Some of an application's own operations may have a key, and others none.
+  const auto lacks_key = [](const Event& event) {
+    return event.type == Event::Type::Invoke && !is_pair(event.value);
+  };
+  const bool has_keys = test.field("keys") != nullptr &&
+                        std::none_of(record.events.begin(), record.events.end(), lacks_key);
+  reading.keys = has_keys ? Reading::Keys::Pairs : Reading::Keys::None;
   return reading;
 }
 
@@ -336,7 +343,7 @@ bool name_client(Record& record, const Value& process, Event& event) {
 }
 
 History assemble(Record record, const Reading& wanted) {
-  const Reading reading = settled_by(record.test, wanted);
+  const Reading reading = settled_by(record, wanted);
   History history;
   history.test = record.test;
   history.source = record.source;

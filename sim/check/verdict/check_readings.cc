@@ -10,6 +10,7 @@
 #include "sim/check/verdict/check_judgement.h"
 #include "sim/check/verdict/check_recording.h"
 #include "sim/check/verdict/history_verdict.h"
+#include "sim/check/verdict/no_model.h"
 #include "sim/check/verdict/odd_values.h"
 #include "sim/check/verdict/unwritten_value.h"
 
@@ -164,22 +165,38 @@ Judgement with_test_result(Judgement out, const Value& result) {
   return out;
 }
 
+// Only the test could run the assertions or the command that decide such a history.
+Judgement without_model(History history, const Value& result) {
+  Judgement out;
+  out.verdict = "unknown";
+  out.operations = history.operations.size();
+  out.history = std::move(history);
+  undecided(out, "no model fits these operations, so only `ordain test` can check them");
+  return with_test_result(std::move(out), result);
+}
+
 Judgement judge_saved_test(const CheckRequest& request, History history) {
   const Value* saved = history.test.field("result");
   const Value result = saved != nullptr ? *saved : Value();
+  const TestPlan plan = plan_of(history);
+  if (plan.model == kNoModel) return without_model(std::move(history), result);
+  const bool is_guessed = plan.model.empty() && plan.workload.empty();
+  if (saved == nullptr && !is_guessed) return judge_test(request, std::move(history));
   try {
-    if (saved == nullptr) return judge_test(request, std::move(history));
     Judgement out = judge_test(request, history);
+    if (saved == nullptr) return out;
     // The request's options may overturn a result that came from the test's own checker.
     const bool has_failed = result.field("violated") != nullptr;
     const bool is_overturned = out.answer == Answer::Holds &&
                                judge_test(TestRule::consistency, history).kind ==
                                    (has_failed ? Ruling::Kind::violated : Ruling::Kind::undecided);
     return is_overturned ? out : with_test_result(std::move(out), result);
-  } catch (const InputError&) {  // a malformed operation may have failed the test
+  } catch (const InputError& error) {  // a malformed operation may have failed the test
     const Value* property = result.field("violated");
-    if (property == nullptr || property->text() != "well_formed") throw;
-    return with_test_result({}, result);
+    if (property != nullptr && property->text() == "well_formed")
+      return with_test_result({}, result);
+    if (!is_guessed || error.problems().front().line == 0) throw;
+    return without_model(std::move(history), result);
   }
 }
 

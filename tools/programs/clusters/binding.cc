@@ -79,8 +79,11 @@ std::vector<NodeCommand> setup_commands(const ClusterFile& file) {
   return out;
 }
 
-std::vector<NodeCommand> setup_and_admin_commands(const ClusterFile& file) {
+std::vector<NodeCommand> commands_without_role(const ClusterFile& file) {
   std::vector<NodeCommand> out = setup_commands(file);
+  if (!file.check_command.empty()) {
+    out.push_back({&file.check_command, {}, {std::string(cluster::kCheckCommandId), ""}});
+  }
   for (const AdminTask& task : file.admin) {
     for (const Role& role : file.servers) {
       for (Node node{&role, 1}; task.applies_to(role) && node.index <= role.count; ++node.index) {
@@ -109,7 +112,7 @@ std::vector<NodeCommand> all_commands(const ClusterFile& file) {
   };
   for (const Role& role : file.servers) add(role);
   add(file.clients);
-  for (NodeCommand& each : setup_and_admin_commands(file)) out.push_back(std::move(each));
+  for (NodeCommand& each : commands_without_role(file)) out.push_back(std::move(each));
   return out;
 }
 
@@ -175,7 +178,7 @@ programs::ProgramCommand command_of_node(const ClusterFile& file, const ProgramS
       out.configuration += expand(contents, file, *node) + '\n';
     }
   }
-  for (const NodeCommand& each : setup_and_admin_commands(file)) {
+  for (const NodeCommand& each : commands_without_role(file)) {
     if (each.step.id == id) use({*each.command, each.environment}, each.node);
   }
   out.bin = out.arguments.at(0);
@@ -216,6 +219,9 @@ cluster::Layout layout_of(const std::shared_ptr<const ClusterFile>& file,
   for (NodeCommand& each : setup_commands(*file)) out.setup.push_back(std::move(each.step));
   out.procedures = procedures_of(*file);
   out.check = file->check;
+  out.has_check_command = !file->check_command.empty();
+  out.recovery_deadline = file->recovery_deadline;
+  out.known_failures = file->known_failures;
   out.files = [file](const std::string& node) { return files_of_node(*file, node); };
   out.launcher = std::move(launcher);
   for (cluster::ServerLayout& server : out.servers) {

@@ -10,6 +10,7 @@
 #include "sim/check/import/edn.h"
 #include "sim/check/model/model.h"
 #include "sim/check/verdict/check_judgement.h"
+#include "sim/check/verdict/no_model.h"
 #include "sim/check/workload/workload.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/scenario.h"
@@ -27,6 +28,7 @@ namespace {
 struct CheckFields {
   Raw model, property, initial, initial_by_key, responses;
   bool negative_balances = false;
+  CommandTemplate command;
 };
 
 struct BuildFields {
@@ -40,6 +42,8 @@ struct TopFields : programs::ClusterDefaults {
   CheckFields check;
   BuildFields build;
   Raw facts, invariants;
+  Duration recovery_deadline{};
+  Raw known_failures;
 };
 
 std::shared_ptr<const Table<CheckFields>> check_table() {
@@ -51,6 +55,7 @@ std::shared_ptr<const Table<CheckFields>> check_table() {
       .field("responses", &CheckFields::responses, "the meaning of the results of updates")
       .field("negative_balances", &CheckFields::negative_balances,
              "whether a bank allows overdrafts")
+      .field("command", &CheckFields::command, "a command that checks history.json")
       .share();
 }
 
@@ -77,6 +82,8 @@ Table<TopFields> cluster_table() {
       .field("facts", &TopFields::facts,
              R"(patterns for log lines, such as {"elected": "is leader"})")
       .field("invariants", &TopFields::invariants, "the invariants on those facts, by name")
+      .field("known_failures", &TopFields::known_failures,
+             "parts of the messages of failures that are only counted")
       .field("variables", &TopFields::variables, "placeholders that --var overrides")
       .object("build", &TopFields::build, build, "how the programs are built")
       .field("packages", &TopFields::packages, "the packages that provide the commands")
@@ -88,6 +95,8 @@ Table<TopFields> cluster_table() {
   duration("startup", &TopFields::startup, {}, "the earliest time at which the faults begin");
   duration("time_limit", &TopFields::time_limit, milliseconds(1), "how long the faults go on");
   duration("recovery", &TopFields::recovery, {}, "the time from healing to the final reads");
+  duration("recovery_deadline", &TopFields::recovery_deadline, milliseconds(1),
+           "the time from healing within which operations must succeed again");
   duration("nemesis_interval", &TopFields::nemesis_interval, milliseconds(1),
            "the time scale of the faults");
   duration("latency", &TopFields::latency, {}, "the mean delay of a packet");
@@ -113,6 +122,7 @@ class FileReader {
     read_log_facts(top.facts, top.invariants, out_, reading_);
     read_admin_tasks(top.admin, out_, reading_);
     read_check(top.check);
+    set_recovery_deadline(top.recovery_deadline);
     read_variables(top.variables);
     read_lists(top);
     if (!reading_.clean()) throw InputError(out_.path, reading_.problems());
@@ -171,11 +181,19 @@ class FileReader {
                      R"(add a role without "faults": false)");
   }
 
+  // The clients must go on beyond the deadline to show that it is missed.
+  void set_recovery_deadline(Duration deadline) {
+    out_.recovery_deadline = deadline;
+    if (deadline.ns == 0) return;
+    out_.defaults.recovery = std::max(out_.defaults.recovery, deadline + seconds(1));
+  }
+
   void read_check(const CheckFields& fields) {
     std::vector<std::string> models = check::model_names();
     for (const std::string& name : check::workload::workload_names()) {
       if (std::count(models.begin(), models.end(), name) == 0) models.push_back(name);
     }
+    models.emplace_back(check::verdict::kNoModel);
     cluster::HistoryCheck& how = out_.check;
     const std::string model = fields.model.value != nullptr ? fields.model.value->text : "";
     if (model == "list-append" || model == "rw-register" || model == "txn") {
@@ -185,6 +203,13 @@ class FileReader {
       how.model = read_one_of(fields.model, models, reading_);
     }
     how.property = read_one_of(fields.property, check::verdict::property_names(), reading_);
+    if (how.model == check::verdict::kNoModel && !how.property.empty()) {
+      reading_.problem(fields.property.at(), "a property needs a model", "",
+                       R"(remove this key, or "model": "none")");
+    }
+    out_.check_command = fields.command;
+    if (!fields.command.empty() && how.model.empty() && how.property.empty())
+      how.model = check::verdict::kNoModel;
     how.responses = read_one_of(fields.responses, {"ignored", "after", "before"}, reading_);
     how.negative_balances = fields.negative_balances;
     if (fields.initial.value != nullptr) how.initial = state_of(*fields.initial.value);
@@ -223,6 +248,12 @@ class FileReader {
   void read_lists(const TopFields& top) {
     for_each_element(top.build.inputs, reading_, [&](const At& input) {
       out_.build_inputs.push_back(read_template(input, reading_));
+    });
+    for_each_element(top.known_failures, reading_, [&](const At& entry) {
+      const std::string& text = out_.known_failures.emplace_back(entry.value.text);
+      if (!entry.value.is(Value::Kind::string) || text.empty() || text.find('\n') != text.npos) {
+        reading_.expected(entry, R"(a part of a failure's message, such as "write failed")");
+      }
     });
     for_each_element(top.packages, reading_, [&](const At& name) {
       out_.package_entries.push_back(read_template(name, reading_));

@@ -102,6 +102,9 @@ struct ClusterFile {
   std::vector<std::shared_ptr<const void>> cache_leases{};    // keep its cache entries unchanged
   std::map<std::string, std::vector<std::string>> choices{};  // by variable; empty: any value
   runner::Mounts mounts{};  // if there are any, the folders above are those that a node sees
+  CommandTemplate check_command{};
+  Duration recovery_deadline{};  // 0: none
+  std::vector<std::string> known_failures{};
 };
 
 // `assignments` are the values of --var. Throws InputError with every mistake, except those in

@@ -1,0 +1,25 @@
+"""Has operations of its own. The arguments name its habits."""
+import sys
+
+from ordain_client import Lines, Workload, always, sometimes
+
+UPDATE, READ = ("add", "get") if "standard" in sys.argv else ("order", "audit")
+
+
+class Client(Workload):
+    def ask(self, request):
+        return None if Lines("db1", 7000).call(request) == "ok" else False
+
+    def step(self):
+        key = {} if "standard" in sys.argv else {"key": "cart"}
+        self.perform(UPDATE, lambda: self.ask("order"), value={"price": 9.5}, **key)
+
+    def final(self):
+        self.perform(READ, lambda: self.ask("audit") or 7, read_only=True)
+        sometimes(True, "an audit ends")
+        if "silent" not in sys.argv:
+            always("unpaid" not in sys.argv, "orders are paid", {3})
+            always("oversold" not in sys.argv, "the stock suffices")
+
+
+Client(["db1"], pause=0.2).run()
