@@ -14,6 +14,8 @@ line 'Redis loses nothing without faults' servers redis_without_faults
 line "the Asio example's bug is found in 20 seeds, and shrinks to 2 faults" servers asio_bug
 line 'the fixed Asio example passes 50 seeds' servers asio_fixed
 line 'NATS JetStream keeps its messages in partitions' servers nats_passes
+line "each of the shop's four bugs is found in 20 runs" servers shop_bugs
+line 'the correct shop passes 100 seeds' servers shop_passes
 for name in etcd redis sqlite; do
   line "a repro of $name has the same digest for another user" servers "${name}_travels"
 done

@@ -107,6 +107,15 @@ def travels(name):
                        cwd=home, env=os.environ | variables, check=True, **user)
 
 
+def shop_bugs():
+    for bug, rule in {"dual_write": "each order is charged", "early_ack": "each order is charged",
+                      "no_idempotency_key": "charged twice", "race": "the stock matches"}.items():
+        _, report = ordain(f"test --no-store --no-shrink --seed 1 --test-count {MOST_SEEDS}",
+                           example("shop", f"bug={bug}"), (1,))
+        assert rule in json.dumps(report["failures"]), report["failures"]
+        print(f"{bug} is found in {report['runs']} runs")
+
+
 def ci():
     first_failure(example("asio"))
     passes(example("asio", "version=fixed"), 5)
@@ -129,6 +138,8 @@ PARTS = {
     "etcd_travels": lambda: travels("etcd"),
     "redis_travels": lambda: travels("redis"),
     "sqlite_travels": lambda: travels("sqlite"),
+    "shop_bugs": shop_bugs,
+    "shop_passes": lambda: passes(example("shop"), share(100)),
     "nats_passes": lambda: passes(example("nats"), share(5)),
 }
 
