@@ -116,6 +116,7 @@ std::optional<Ruling> read_check_verdict(const std::string& line, size_t operati
 
 // Returns at least one ruling.
 std::vector<Ruling> rulings_of_check(const CheckOutput& output, size_t operations) {
+  constexpr size_t kMostVerdicts = 1000;
   const auto unusable = [&](const std::string& predicate) {
     const std::vector<std::string>& log = output.log.lines();
     return Ruling::undecided("the check command " + predicate +
@@ -129,7 +130,7 @@ std::vector<Ruling> rulings_of_check(const CheckOutput& output, size_t operation
     if (line.empty()) continue;
     out.push_back(read_check_verdict(line, operations)
                       .value_or(unusable("printed " + to_json(shortened(line, 60)) + form)));
-    if (out.size() == 1000) {
+    if (out.size() == kMostVerdicts) {
       out.push_back(unusable("printed too many lines"));
       break;
     }
@@ -158,7 +159,7 @@ void run_check_command(const std::vector<OpRecord>& history, const Layout& layou
     if (const auto known = find_known_failure(layout, ruling.signature)) {
       count_known_failure(layout, *known, report);
     } else {
-      recording.report(ruling, kConsistent, report);
+      recording.report(ruling, kConsistent, report, rules);
     }
   }
 }

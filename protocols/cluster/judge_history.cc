@@ -70,7 +70,7 @@ Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& h
   });
   try {
     if (other_keys == history.end()) {
-      recording.report(judge_test(rule, recording.history(plan)), kConsistent, report);
+      recording.report(judge_test(rule, recording.history(plan)), kConsistent, report, rules);
       return Judged::by_model;
     }
     report_malformed(*other_keys, "either all operations have a \"key\", or none", "keys",

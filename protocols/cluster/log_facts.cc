@@ -128,12 +128,12 @@ std::vector<Fact> LogReader::read(const std::string& line, const ServerLayout& s
   };
   const auto quoted = [](const std::string& text) { return to_json(shortened(text, 60)); };
   bool is_excused = false;
-  const auto forbid = [&](const char* relation, const std::string& text) {
+  const auto forbid = [&](const std::string& clause, const std::string& signature) {
     is_excused = is_excused || (excuse && excuse(shown));
-    if (!is_excused) throw NodeError("no_forbidden_log", about_line(relation + quoted(text)), text);
+    if (!is_excused) throw NodeError("no_forbidden_log", about_line(clause), signature);
   };
   for (const std::string& text : server.forbidden_log) {
-    if (line_contains(line, text, config)) forbid("with ", text);
+    if (line_contains(line, text, config)) forbid("with " + quoted(text), text);
   }
   std::vector<Fact> out;
   for (const LogPattern& pattern : server.patterns) {
@@ -144,11 +144,11 @@ std::vector<Fact> LogReader::read(const std::string& line, const ServerLayout& s
     LineMatch match = pattern.search(pattern.sees_colours ? line : shown, steps_);
     if (match.result == LineMatch::Result::none) continue;
     if (match.result == LineMatch::Result::too_slow) {
-      throw undecided("for which the pattern " + quoted(pattern.text) + " is too slow",
+      throw undecided("for which the pattern " + quoted(pattern.expanded) + " is too slow",
                       std::string("in a pattern, ") + kSlowPatternAdvice);
     }
     if (type == nullptr) {
-      forbid("that matches ", pattern.text);
+      forbid("that matches " + quoted(pattern.expanded), pattern.text);
       continue;
     }
     match.groups.insert(pattern.constants.begin(), pattern.constants.end());
