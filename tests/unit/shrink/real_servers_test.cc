@@ -41,5 +41,26 @@ TEST(ServerPasses, FindASeedWithAnEarlierRace) {
   EXPECT_EQ(operations_after_shrinking(fails_at), 30U);
 }
 
+TEST(ServerPasses, ReplaceAChainOfShortStallsByLongOnes) {
+  const auto try_out = [](const Value& tree, uint64_t) {
+    Duration total{};
+    for (const Value& fault : faults_of(tree)) {
+      total = total + duration_of(fault.find("for")).value_or(Duration{});
+    }
+    Trial out;
+    out.ending = total >= milliseconds(240) ? Ending::same : Ending::none;
+    out.violation.time = Time{seconds(2).ns};
+    out.struck = faults_of(tree).size();
+    return out;
+  };
+  const Value stall = read_json(R"({"at": "1s", "stall": {"call": "read"}, "for": "40ms"})", "toy");
+  const Value start = with_faults(read_json(R"({"duration": "4s"})", "toy"), std::vector(6, stall));
+  const ShrinkOptions options;
+  Search search({try_out, [](const Value&, const RunOptions&) { return RunResult{}; }}, start,
+                try_out(start, 0), options);
+  fewer_stalls(search);
+  EXPECT_EQ(search.trial().struck, 1U);
+}
+
 }  // namespace
 }  // namespace ordain::shrinking

@@ -2,9 +2,10 @@
 //
 // Delta debugging does not work here, because removing a stall moves all later requests. Removing
 // the last stalls leaves the earlier run unchanged, so this pass first finds the last one that the
-// failure needs. It then tries that stall alone, and a series of its copies in place of all others.
-// Whenever such a series fails, it is cut in the same way.
+// failure needs. It then tries that stall alone, and in place of all stalls a series of copies of
+// one of the last. Whenever such a series fails, it is cut in the same way.
 #include <algorithm>
+#include <set>
 
 #include "sim/explore/shrink/passes.h"
 #include "sim/explore/shrink/tree.h"
@@ -57,6 +58,17 @@ void drop_last_stalls(Search& search) {
   try_stalls(search, {all.begin(), all.begin() + enough});
 }
 
+// The last stall may only have let a client see the damage of an earlier one.
+std::vector<Value> last_stalls_by_site(const std::vector<Value>& stalls) {
+  constexpr size_t kSuspects = 7;
+  std::vector<Value> out;
+  std::set<std::string> sites;
+  for (auto stall = stalls.rbegin(); stall != stalls.rend() && out.size() < kSuspects; ++stall) {
+    if (sites.insert(write_value_inline(*stall->find("stall"))).second) out.push_back(*stall);
+  }
+  return out;
+}
+
 // Returns at most `count` copies, with gaps in which the other threads run undisturbed.
 std::vector<Value> stall_series(Value stall, Duration length, Duration from, Duration until,
                                 size_t count) {
@@ -73,7 +85,7 @@ std::vector<Value> stall_series(Value stall, Duration length, Duration from, Dur
 }  // namespace
 
 void fewer_stalls(Search& search) {
-  constexpr int64_t kSuspects = 4, kMostMisses = 24;
+  constexpr int64_t kMostMisses = 32;
   constexpr size_t kFew = 3;
   std::vector<Value> stalls = listed_stalls(search);
   if (stalls.size() <= kFew || try_stalls(search, {})) return;
@@ -81,6 +93,9 @@ void fewer_stalls(Search& search) {
   Duration longest{};
   for (const Value& stall : stalls) longest = std::max(longest, stall_time(stall, "for"));
   drop_last_stalls(search);
+  const std::vector<Value> suspects = last_stalls_by_site(listed_stalls(search));
+  size_t tried = 0;
+  bool has_series = false;
   for (int64_t misses = 0, round = 0; misses < kMostMisses && !search.over(); ++round) {
     stalls = listed_stalls(search);
     if (stalls.size() <= kFew) return;
@@ -88,12 +103,14 @@ void fewer_stalls(Search& search) {
                         try_stalls(search, {stalls.end() - kFew, stalls.end()}))) {
       return;
     }
-    // The last stall may only have let a client see the damage of an earlier one.
-    const int64_t rank = misses % 2 == 0 ? 0 : 1 + misses / 2 % (kSuspects - 1);
-    const Value& suspect = stalls.rbegin()[rank];
-    const Duration own = stall_time(suspect, "for");
+    // The site of a series that has failed gets every other attempt.
+    const bool keeps_site = has_series && misses % 2 == 0;
+    const size_t turn = keeps_site ? static_cast<size_t>(misses) / 2 : tried / suspects.size();
+    const Value& suspect = keeps_site ? stalls.back() : suspects[tried++ % suspects.size()];
+    // More requests pass a long stall. The judge refuses one that the scenario does not allow.
+    const Duration lengths[] = {milliseconds(300), std::min(milliseconds(100), longest), {}};
     const Duration length =
-        misses / 2 % 2 == 1 ? own : std::min(std::max(own, milliseconds(100)), longest);
+        std::max(stall_time(suspect, "for"), lengths[turn % std::size(lengths)]);
     // The series begins early, or shortly before the stall: the failure may need another fault.
     const Duration near = std::max(stall_time(suspect, "at") - length * int64_t{kFew}, start);
     const Duration from = (misses % 3 == 2 ? near : start) + milliseconds(11 * round);
@@ -102,6 +119,7 @@ void fewer_stalls(Search& search) {
                                 stalls.size() - 1))) {
       drop_last_stalls(search);
       misses = 0;
+      has_series = true;
     } else {
       ++misses;
     }
