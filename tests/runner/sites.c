@@ -7,10 +7,10 @@ pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 volatile int count;
 
 KEEP int work(int amount) { return count += amount; }
-KEEP void wrapper_1_1(void) { pthread_mutex_lock(&mutex); }
+KEEP void wrapper_0_1(void) { pthread_mutex_lock(&mutex); }
 
 KEEP void locks_3_4(void) {
-  wrapper_1_1();
+  wrapper_0_1();
   work(1);
   pthread_mutex_unlock(&mutex);
   __atomic_fetch_add(&count, 1, __ATOMIC_SEQ_CST);
@@ -18,18 +18,23 @@ KEEP void locks_3_4(void) {
 
 KEEP int cases_0_5(int which) {
   switch (which) {
-    case 0: return work(3) + 1;
-    case 1: return work(5) * 3;
-    case 2: return work(7) ^ 5;
-    case 3: return work(9) / 7;
-    case 4: return work(2) | 9;
+    case 0:
+      return work(3) + 1;
+    case 1:
+      return work(5) * 3;
+    case 2:
+      return work(7) ^ 5;
+    case 3:
+      return work(9) / 7;
+    case 4:
+      return work(2) | 9;
   }
   return 0;
 }
 
 // DATA looks like a call.
 #define DATA ".byte 0xFF, 0xD0;"
-#define FUNCTION(name, code) \
+#define FUNCTION(name, code)                                                            \
   asm(".pushsection .text;" #name ":" code "; .type " #name ", @function; .size " #name \
       ", .-" #name "; .popsection");
 #define UNWOUND(name, code) FUNCTION(name, ".cfi_startproc;" code "; .cfi_endproc")

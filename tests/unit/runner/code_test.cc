@@ -47,7 +47,7 @@ TEST_F(Code, AStrippedFileHasSitesInItsInstructionsButNotInItsData) {
       const std::string& name = entry.first;
       return name.size() < 4 || name.end()[-2] != '_' || name.end()[-4] != '_';
     });
-    const decltype(counts) expected{{"wrapper_1_1", {1, 1}},
+    const decltype(counts) expected{{"wrapper_0_1", {0, 1}},
                                     {"locks_3_4", {3, 4}},
                                     {"cases_0_5", {0, 5}},
                                     {"skipped_0_1", {0, 1}},
@@ -62,6 +62,11 @@ TEST_F(Code, DebugInformationGivesLines) {
             "locks_3_4 (sites.c:13)\nlocks_3_4 (sites.c:15)\nlocks_3_4 (sites.c:16)\n");
   EXPECT_EQ(code_symbol(path, "absent"), std::nullopt);
   EXPECT_EQ(code_place(path, UINT64_MAX).text(), "");
+}
+
+TEST_F(Code, TheMutexesOfPythonAreNotTheLocksOfItsScripts) {
+  const std::string path = compile("-O2 -g -Dwork=PyEval_SaveThread");
+  EXPECT_EQ(synchronising_places(path, "locks_3_4"), "locks_3_4 (sites.c:16)\n");
 }
 
 TEST_F(Code, AStrippedGoProgramHasLinesAndNoSiteInItsRuntime) {

@@ -8,7 +8,8 @@ namespace {
 
 // Without a telling name, a function counts as a lock if it is short and has an atomic instruction,
 // or if it is a mere wrapper of a lock. The sizes are in bytes.
-constexpr uint64_t kLargestLock = 1024, kLargestWrapper = 96, kLargestFunction = 1 << 20;
+constexpr uint64_t kLargestLock = 1024, kLargestWrapper = 192, kLargestFunction = 1 << 20;
+constexpr uint64_t kLargestGoWrapper = 96;  // Go, unlike Rust and C++, is optimised by default
 constexpr int kDeepestWrapper = 5;
 
 bool starts_with_any(std::string_view name, std::initializer_list<std::string_view> prefixes) {
@@ -18,9 +19,8 @@ bool starts_with_any(std::string_view name, std::initializer_list<std::string_vi
 
 bool is_synchronising_name(std::string_view name) {
   constexpr std::string_view kInputAndOutput[] = {
-      "read",    "readv", "pread",     "write",   "writev", "pwrite",
-      "pwritev", "send",  "sendto",    "sendmsg", "recv",   "recvfrom",
-      "recvmsg", "fsync", "fdatasync", "rename",  "flock",  "fcntl"};
+      "read",   "readv",   "pread", "write",     "writev", "pwrite", "pwritev", "send",
+      "sendto", "sendmsg", "fsync", "fdatasync", "rename", "flock",  "fcntl"};
   name = bytes_from(name, name.find_first_not_of('_'));
   if (name.ends_with("64")) name.remove_suffix(2);
   return std::count(std::begin(kInputAndOutput), std::end(kInputAndOutput), name) != 0 ||
@@ -56,9 +56,12 @@ class SiteSearch {
   }
 
   CodeSites run() {
-    for (const Function& symbol : file_.named_functions()) {
+    const Functions symbols = file_.named_functions();
+    is_python_ = std::any_of(symbols.begin(), symbols.end(),
+                             [](const Function& each) { return each.name == "PyEval_SaveThread"; });
+    for (const Function& symbol : symbols) {
       if (symbol.name == "BORINGSSL_integrity_test") return {};  // it hashes the file's code
-      if (is_synchronising_name(symbol.name)) notes_[index_at(symbol.begin)].is_lock = true;
+      if (names_lock(symbol.name)) notes_[index_at(symbol.begin)].is_lock = true;
     }
     uint64_t end = 0;
     for (size_t i = 0; i < functions_.size(); ++i) {
@@ -81,13 +84,19 @@ class SiteSearch {
  private:
   using Kind = Instruction::Kind;
   struct Notes {
-    bool is_lock = false, is_bookkeeping = false, has_data = false;
+    bool is_lock = false, is_bookkeeping = false, has_data = false, has_marked_caller = false;
+    size_t candidates = 0;
   };
   struct Candidate {
     CodeSite site;
     size_t function, callee;
     Kind kind;
   };
+
+  // CPython's mutexes belong to its global lock, and a script's locks are semaphores or atomic.
+  bool names_lock(std::string_view name) const {
+    return is_python_ ? name.starts_with("sem_") : is_synchronising_name(name);
+  }
 
   size_t index_at(uint64_t address) const {
     const Function* found = function_at(functions_, address);
@@ -111,7 +120,8 @@ class SiteSearch {
       if (!each.is_reached || (!calls && each.kind != Kind::atomic)) continue;
       const uint64_t at = each.address - function.begin;
       const ElfFile::Pointer callee = calls ? callee_of(each) : ElfFile::Pointer{};
-      const bool locks = !calls || (!callee.symbol.empty() && is_synchronising_name(callee.symbol));
+      const bool locks = !calls || (!callee.symbol.empty() && names_lock(callee.symbol));
+      ++notes_[index].candidates;
       candidates_.push_back({{uint32_t(offset + at), uint8_t(bytes[at]), locks},
                              index,
                              index_at(callee.value),
@@ -142,14 +152,23 @@ class SiteSearch {
 
   void mark_callers_of_locks() {
     for (Candidate& each : candidates_) {
-      if (notes_[each.callee].is_lock) each.site.synchronises = true;
+      if (notes_[each.callee].is_lock) {
+        each.site.synchronises = notes_[each.callee].has_marked_caller = true;
+      }
       const Function& function = functions_[each.function];
-      const bool may_be_lock = each.kind == Kind::atomic && function.go_record == 0;
-      if (each.site.synchronises &&
-          function.end - function.begin <= (may_be_lock ? kLargestLock : kLargestWrapper)) {
+      const uint64_t largest = function.go_record != 0     ? kLargestGoWrapper
+                               : each.kind == Kind::atomic ? kLargestLock
+                                                           : kLargestWrapper;
+      if (each.site.synchronises && function.end - function.begin <= largest) {
         notes_[each.function].is_lock = true;
       }
     }
+  }
+
+  // Unoptimised code reaches a lock through a chain of wrappers, of which the outermost suffices.
+  bool repeats_callers(const Candidate& call) const {
+    const Notes& function = notes_[call.function];
+    return call.kind == Kind::call && function.candidates == 1 && function.has_marked_caller;
   }
 
   // A jump counts only as the tail call of a lock or of an imported function.
@@ -158,7 +177,9 @@ class SiteSearch {
     for (const Candidate& each : candidates_) {
       if (notes_[each.function].has_data || notes_[each.callee].is_bookkeeping) continue;
       if (each.kind == Kind::jump && !each.site.synchronises) continue;
-      if (sites.empty() || sites.back().offset < each.site.offset) sites.push_back(each.site);
+      if (!sites.empty() && sites.back().offset >= each.site.offset) continue;
+      sites.push_back(each.site);
+      if (repeats_callers(each)) sites.back().synchronises = false;
     }
     return sites;
   }
@@ -167,6 +188,7 @@ class SiteSearch {
   Functions functions_;
   std::vector<Notes> notes_;  // by function; the last is for addresses outside them all
   std::vector<Candidate> candidates_;
+  bool is_python_ = false;
 };
 
 }  // namespace
