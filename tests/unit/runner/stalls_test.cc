@@ -76,6 +76,11 @@ TEST_F(ThreadStalls, BreakpointsAreInvisibleAndAListRepeatsTheSamples) {
   }
 }
 
+TEST_F(ThreadStalls, ASpinningThreadLetsOthersTakeItsLock) {
+  if (find_program("cc").empty()) GTEST_SKIP() << "no C compiler";
+  EXPECT_EQ(start({built("cc -pthread", "polled_flag.c")}, {.stalls = true}).seen.out, "ok\n");
+}
+
 TEST_F(ThreadStalls, HealingEndsAStall) {
   const auto program = launch(command({find_program("nproc")}), {.stalls = true});
   const StallRequest request{1, {"write"}, 1, seconds(9), seconds(9)};

@@ -18,7 +18,7 @@ constexpr uint64_t kDefaultHandler = 0, kIgnoringHandler = 1;
 
 // The calls of these libraries are sites in their callers, where a report can name them.
 bool is_system_library(std::string_view path) {
-  const std::string_view name = path.substr(path.rfind('/') + 1);
+  const std::string_view name = after_last_slash(path);
   const std::string_view stem = name.substr(0, name.find_first_of(".-"));
   constexpr std::string_view kStems[] = {"ld",       "libc",       "libdl", "libm",
                                          "libgcc_s", "libpthread", "librt", "libstdc++"};

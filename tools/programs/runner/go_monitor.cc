@@ -9,6 +9,8 @@ namespace {
 
 constexpr int64_t kMonitorSleep = 20'000;
 constexpr int64_t kLongestMonitorNap = 250 * kMillisecond;  // it also starts periodic collections
+constexpr int64_t kMonitorPatience =
+    10 * kMillisecond;  // then it polls in a blocked thread's place
 
 // Go's linker puts the note with the build id near the start of the file.
 bool is_go_program(const Process& process) {
@@ -41,23 +43,41 @@ std::optional<MonitorNap> begin_monitor_nap(Call& call, int64_t requested, Deadl
   std::optional<bool>& runs_go = call.thread.runs_go;
   if (!runs_go) runs_go = is_go_program(call.process);
   if (!*runs_go) return std::nullopt;
-  return MonitorNap{end.at - call.machine.clock.now, end.at, end.at + kLongestMonitorNap};
+  return MonitorNap{end.at - call.machine.clock.now, end.at, call.machine.clock.now};
 }
 
-void adjust_monitor_naps(Machine& machine) {
-  for (auto& entry : machine.threads) {
-    Thread& monitor = entry.second;
+void count_monitor_round(Machine& machine, const Thread& thread) {
+  if (!thread.runs_go.value_or(false) || !machine.may_stall) return;
+  if (thread.wait.what != Wait::For::time && thread.wait.what != Wait::For::futex) return;
+  for (auto& [id, other] : machine.threads) {
+    if (other.process == thread.process) ++other.wait.monitor_rounds;
+  }
+}
+
+bool adjust_monitor_naps(Machine& machine) {
+  const int64_t now = machine.clock.now;
+  bool has_ended_nap = false;
+  for (auto& [id, monitor] : machine.threads) {
     if (monitor.gone || !monitor.wait.monitor_nap) continue;
     MonitorNap& nap = *monitor.wait.monitor_nap;
-    if (nap.end <= machine.clock.now) nap.end = machine.clock.now + nap.length;
-    const bool is_idle =
-        std::all_of(machine.threads.begin(), machine.threads.end(), [&](const auto& each) {
-          const Thread& other = each.second;
-          return other.gone || other.process != monitor.process || other.id == monitor.id ||
-                 waits_in_go_scheduler(other, monitor);
-        });
-    monitor.wait.deadline.at = is_idle ? nap.end_if_idle : nap.end;
+    const bool is_extended = nap.end <= now;
+    if (is_extended) nap.end = now + nap.length;
+    int64_t end = nap.began + nap.length + kLongestMonitorNap;
+    bool is_needed = false, is_woken = false;
+    for (const auto& [other_id, other] : machine.threads) {
+      if (other.gone || other.process != monitor.process || other_id == id ||
+          waits_in_go_scheduler(other, monitor)) {
+        continue;
+      }
+      end = nap.began + kMonitorPatience;
+      if (other.wait.monitor_rounds >= 2 && !other.spinning_since) continue;
+      is_needed = true;
+      is_woken |= is_extended && other.wait.what == Wait::For::files && machine.may_stall;
+    }
+    monitor.wait.deadline.at = is_woken ? now : is_needed ? nap.end : end;
+    has_ended_nap |= is_woken;
   }
+  return has_ended_nap;
 }
 
 }  // namespace ordain::runner

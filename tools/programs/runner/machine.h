@@ -56,7 +56,7 @@ struct WatchedFile {
 
 // See go_monitor.h.
 struct MonitorNap {
-  int64_t length = 0, end = 0, end_if_idle = 0;
+  int64_t length = 0, end = 0, began = 0;
 };
 
 struct Wait {
@@ -91,6 +91,7 @@ struct Wait {
   uint64_t breakpoint = 0;        // the address at which it is stalled, if any
   bool has_exhausted_clock = false;
   std::optional<MonitorNap> monitor_nap{};
+  uint64_t monitor_rounds = 0;  // that have begun during this wait; see go_monitor.h
 };
 
 // The queries that a thread has made since it last waited or had an effect; see query_loops.h.

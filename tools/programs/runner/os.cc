@@ -128,6 +128,10 @@ bool is_within(std::string_view path, std::string_view directory) {
          (path.size() == directory.size() || path[directory.size()] == '/');
 }
 
+std::string_view after_last_slash(std::string_view path) {
+  return path.substr(path.rfind('/') + 1);
+}
+
 uint64_t hash_of_text(std::string_view text) {
   uint64_t hash = 0;
   for (const char letter : text) hash = SplitMix(hash ^ static_cast<uint8_t>(letter)).next();

@@ -61,6 +61,7 @@ uint64_t number_after(std::string_view text, std::string_view label, int base);
 
 // Returns whether `path` is `directory` or lies below it.
 bool is_within(std::string_view path, std::string_view directory);
+std::string_view after_last_slash(std::string_view path);
 
 uint64_t hash_of_text(std::string_view text);
 

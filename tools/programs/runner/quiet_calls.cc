@@ -57,6 +57,12 @@ StopKind take_trapped_call(Machine& machine, Thread& thread) {
   return StopKind::call;
 }
 
+bool may_be_quiet(const Machine& machine, long number) {
+  if (!machine.may_stall) return needs_quiet_stop(number);
+  const SystemCall* call = find_system_call(number);
+  return call == nullptr || call->action != kTrace || !call->rules.empty();
+}
+
 }  // namespace
 
 bool needs_quiet_stop(long number) {
@@ -107,7 +113,7 @@ StopKind take_stop(Machine& machine, Thread& thread, int status) {
     thread.tracee.skip_call(-ENOSYS);
     return StopKind::quiet_call;
   }
-  if (!machine.may_stall && !needs_quiet_stop(thread.last_call)) return StopKind::call;
+  if (!may_be_quiet(machine, thread.last_call)) return StopKind::call;
   unsigned long data = 0;
   ptrace(PTRACE_GETEVENTMSG, thread.tracee.id(), 0, &data);
   if (data != kQuietly) return StopKind::call;

@@ -1,5 +1,6 @@
 #include "tools/programs/runner/scheduler.h"
 
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -10,6 +11,7 @@
 
 #include "sim/core/machine_assert.h"
 #include "tools/programs/runner/async_io.h"
+#include "tools/programs/runner/go_monitor.h"
 #include "tools/programs/runner/network/readiness.h"
 #include "tools/programs/runner/pacing.h"
 #include "tools/programs/runner/processes.h"
@@ -24,6 +26,15 @@ namespace {
 constexpr int64_t kLongestPreemption = 3 * kMillisecond;
 constexpr size_t kLongestTurn = 1000;         // calls
 constexpr uint64_t kStepsBetweenChecks = 64;  // short steps escape the watchdog's timer
+
+// A spinning thread is always parked at the same instruction, where it may hold a lock. After it
+// has woken a waiter, it therefore naps before it can take that lock again.
+bool yields_lock(const Machine& machine, Thread& thread) {
+  if (!thread.has_spun || thread.last_call != SYS_futex || !machine.may_stall) return false;
+  if (thread.tracee.registers().result() <= 0) return false;
+  thread.wait = {.deadline = {machine.clock.now + vdso::kLead}};
+  return true;
+}
 
 }  // namespace
 
@@ -48,10 +59,12 @@ void Scheduler::run_until_idle() {
       run(*thread);
       continue;
     }
-    if (!may_have_output) break;
-    const bool was_maybe_full = machine_.streams.drain() >= PIPE_BUF / 2;
-    watchdog_.check_output();
-    if (!was_maybe_full) break;  // otherwise a thread may now be able to write
+    if (may_have_output) {
+      const bool was_maybe_full = machine_.streams.drain() >= PIPE_BUF / 2;
+      watchdog_.check_output();
+      if (was_maybe_full) continue;  // a thread may now be able to write
+    }
+    if (!adjust_monitor_naps(machine_)) break;
   }
   if (++machine_.steps % kStepsBetweenChecks != 0) return;
   watchdog_.check_memory();
@@ -112,6 +125,7 @@ void Scheduler::run(Thread& thread) {
   thread.tracee.move_to_cpu(cpu_);
   publish_clock(machine_, thread);
   if (machine_.may_stall) stalls_.begin_turn(thread);
+  count_monitor_round(machine_, thread);
   bool needs_handler = !thread.wait.is_at_quiet_call;
   if (thread.wait.what != Wait::For::turn) thread.loop = {};
   if (thread.wait.what == Wait::For::turn || !thread.tracee.is_in_call()) thread.wait = {};
@@ -122,7 +136,7 @@ void Scheduler::run(Thread& thread) {
   for (size_t calls = 1;; ++calls) {
     claim_unblocked_signals(machine_, thread);
     if (std::exchange(needs_handler, true) && thread.tracee.is_in_call() &&
-        handle_paced_call(machine_, thread) == Outcome::suspend)
+        (handle_paced_call(machine_, thread) == Outcome::suspend || yields_lock(machine_, thread)))
       return;
     if (thread.gone || machine_.has_ended() || machine_.process_of(thread).stopped) return;
     if (!run_to_next_call(thread) || preempts(thread, calls)) return;

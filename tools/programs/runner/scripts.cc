@@ -19,7 +19,7 @@ std::vector<std::string> interpreter_words(const std::string& real_path) {
 }
 
 void name_process(Tracee& tracee, const std::string& path) {
-  tracee.call(SYS_prctl, {PR_SET_NAME, tracee.stage(path.substr(path.rfind('/') + 1))});
+  tracee.call(SYS_prctl, {PR_SET_NAME, tracee.stage(std::string(after_last_slash(path)))});
 }
 
 }  // namespace ordain::runner

@@ -38,8 +38,7 @@ StallSampler::StallSampler(const StallRequest& request, uint64_t salt, int64_t n
 
 bool StallSampler::watches(SiteKey key) const {
   const auto found = sites_.find(key);
-  return found != sites_.end() && found->second.phase != Phase::seen_once &&
-         found->second.phase != Phase::pooled;
+  return found != sites_.end() && found->second.is_watched();
 }
 
 // A run has too few stalls for all the sites of a large file, so it takes a sample. That consists
@@ -139,7 +138,7 @@ std::optional<StallSampler::Sample> StallSampler::on_arrival(SiteKey key, bool i
   if (is_quiet) site.kind = kQuietCall;
   if (std::exchange(site.instant, instant_) != instant_) site.arrivals = 0;
   site.most_arrivals = std::max(site.most_arrivals, ++site.arrivals);
-  if (!watches(key)) return std::nullopt;
+  if (!site.is_watched()) return std::nullopt;
   const Phase phase = site.phase;
   if (phase == Phase::picked && --site.arrivals_left > 0) return std::nullopt;
   site.phase = phase == Phase::unseen ? Phase::seen_once : Phase::pooled;

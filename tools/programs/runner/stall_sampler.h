@@ -52,6 +52,8 @@ class StallSampler {
   enum class Phase : uint8_t { unseen, seen_once, watched_again, pooled, picked };
 
   struct Site {
+    bool is_watched() const { return phase != Phase::seen_once && phase != Phase::pooled; }
+
     Kind kind = kSystemCall;
     Phase phase = Phase::unseen;
     uint32_t arrivals = 0, most_arrivals = 1;  // in one instant

@@ -11,11 +11,9 @@
 namespace ordain::runner {
 namespace {
 
-std::string last_part_of(const std::string& path) { return path.substr(path.rfind('/') + 1); }
-
 // Returns "libz.so" for "/lib/libz.so.1.2.13", so that a repro also fits another version.
 std::string library_name(const std::string& path) {
-  const std::string name = last_part_of(path);
+  const std::string name(after_last_slash(path));
   const size_t version = name.find(".so.");
   return version == name.npos ? name : name.substr(0, version) + ".so";
 }
@@ -179,8 +177,9 @@ void Stalls::describe(SiteKey key, ThreadStall& stall) const {
     stall.site.function = place.symbol;
     stall.site.offset = key.offset - *base;
   }
-  stall.place = place.text().empty() ? "at " + last_part_of(file.path) + offset_text(key.offset)
-                                     : "in " + place.text();
+  stall.place = place.text().empty()
+                    ? "at " + std::string(after_last_slash(file.path)) + offset_text(key.offset)
+                    : "in " + place.text();
 }
 
 void Stalls::park(Machine& machine, Thread& thread, ThreadStall stall) {

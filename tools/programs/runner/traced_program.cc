@@ -11,7 +11,6 @@
 #include "tools/programs/runner/copying.h"
 #include "tools/programs/runner/disk_errors.h"
 #include "tools/programs/runner/durability.h"
-#include "tools/programs/runner/go_monitor.h"
 #include "tools/programs/runner/host_limits.h"
 #include "tools/programs/runner/invariants.h"
 #include "tools/programs/runner/network/readiness.h"
@@ -119,7 +118,6 @@ ProgramOutput TracedProgram::advance(const ProgramInput& input) {
     send_signal(machine_, machine_.processes.at(machine_.first_id), 0, input.signal, {SI_USER, 1});
   }
   Scheduler(machine_, stalls_, input.schedule, supervision.cpu()).run_until_idle();
-  adjust_monitor_naps(machine_);
   if (machine_.streams.unread_input() > machine_.limits.unread_input) {
     machine_.finish(ProgramEnd::too_much_memory, "left more than " +
                                                      in_mebibytes(machine_.limits.unread_input) +

@@ -73,7 +73,7 @@ CodePlace code_place(const std::string& path, uint64_t offset) {
 }
 
 std::optional<uint64_t> code_symbol(const std::string& path, const std::string& symbol) {
-  const code::SourceMap* source = source_map_of(path);
+  code::SourceMap* source = source_map_of(path);
   return source != nullptr ? source->offset_of(symbol) : std::nullopt;
 }
 

@@ -4,14 +4,12 @@
 
 #include <boost/core/demangle.hpp>
 
+#include "tools/programs/runner/os.h"
+
 namespace ordain::runner::code {
 namespace {
 
 std::string_view text_or_empty(const char* text) { return text != nullptr ? text : ""; }
-
-std::string_view after_last_slash(std::string_view path) {
-  return path.substr(path.rfind('/') + 1);
-}
 
 // Names end up in JSON and on terminals.
 bool is_unprintable(char c) { return c < ' ' || c > '~'; }
@@ -155,14 +153,17 @@ const CodePlace& SourceMap::place_at(uint64_t offset) {
   return place;
 }
 
-std::optional<uint64_t> SourceMap::offset_of(std::string_view symbol) const {
+std::optional<uint64_t> SourceMap::offset_of(const std::string& symbol) {
+  const auto [entry, is_new] = known_symbols_.try_emplace(symbol);
+  if (!is_new) return entry->second;
   const Function* found = nullptr;
   for (const Function& function : symbols_) {
     if (function.name != symbol) continue;
     if (found != nullptr && found->begin != function.begin) return std::nullopt;
     found = &function;
   }
-  return found != nullptr ? file_.offset_at(found->begin) : std::nullopt;
+  if (found != nullptr) entry->second = file_.offset_at(found->begin);
+  return entry->second;
 }
 
 // Clang writes no index of addresses, so each unit is asked.

@@ -13,7 +13,7 @@ class SourceMap {
   explicit SourceMap(int descriptor);  // does not use it later
 
   const CodePlace& place_at(uint64_t offset);
-  std::optional<uint64_t> offset_of(std::string_view symbol) const;  // if it is unique
+  std::optional<uint64_t> offset_of(const std::string& symbol);  // if it is unique
 
  private:
   CodePlace find(uint64_t address, const Function* function) const;
@@ -23,6 +23,7 @@ class SourceMap {
   Functions symbols_;  // with Go's functions
   std::unique_ptr<Dwarf, decltype(&dwarf_end)> dwarf_;
   std::map<uint64_t, CodePlace> known_;
+  std::map<std::string, std::optional<uint64_t>> known_symbols_;
 };
 
 }  // namespace ordain::runner::code
