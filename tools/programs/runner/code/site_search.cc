@@ -168,7 +168,7 @@ class SiteSearch {
   // Unoptimised code reaches a lock through a chain of wrappers, of which the outermost suffices.
   bool repeats_callers(const Candidate& call) const {
     const Notes& function = notes_[call.function];
-    return call.kind == Kind::call && function.candidates == 1 && function.has_marked_caller;
+    return call.kind != Kind::atomic && function.candidates == 1 && function.has_marked_caller;
   }
 
   // A jump counts only as the tail call of a lock or of an imported function.
