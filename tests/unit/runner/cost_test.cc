@@ -27,16 +27,18 @@ asyncio.run(main()))");
 TEST_F(Cost, TheMonitorOfGoSleepsUntilItIsNeeded) {
   if (find_program("go").empty()) GTEST_SKIP() << "go is not installed";
   const std::string program = built("go build -ldflags='-s -w'", "monitor.go");
-  const auto stops_with = [&](EngineRules rules) {
-    Driver node = start({program}, {.rules = rules});
+  const auto stops_with = [&](const ProgramStart& how) {
+    Driver node = start({program}, how);
     const uint64_t before = stops_at_calls();
     node.run_for(400 * kMillisecond);
     const uint64_t stops = stops_at_calls() - before;
     EXPECT_EQ(node.run_for(10 * kSecond).seen.out, "true\ntrue\ntrue\ntrue\n") << node.seen.log;
     return stops;
   };
-  const uint64_t lazy = stops_with({}), eager = stops_with(EngineRules::of_engine("0.8"));
-  EXPECT_LE(lazy, 200U);  // two polls for each of 80 sleeps, and a few more
+  const uint64_t lazy = stops_with({}),
+                 eager = stops_with({.rules = EngineRules::of_engine("0.8")});
+  stops_with({.stalls = true});  // with several processors
+  EXPECT_LE(lazy, 200U);         // two polls for each of 80 sleeps, and a few more
   EXPECT_LT(lazy + 100, eager);
 }
 

@@ -33,6 +33,20 @@ bool waits_in_go_scheduler(const Thread& thread, const Thread& monitor) {
          thread.futex_stack - registers.stack_pointer() < kNear;
 }
 
+bool has_woken_worker(const Machine& machine, const Thread& monitor) {
+  return std::any_of(machine.threads.begin(), machine.threads.end(), [&](const auto& entry) {
+    const Thread& other = entry.second;
+    return other.process == monitor.process && other.wait.woken &&
+           waits_in_go_scheduler(other, monitor);
+  });
+}
+
+void add_round(Machine& machine, const Thread& monitor) {
+  for (auto& [id, other] : machine.threads) {
+    if (other.process == monitor.process) ++other.wait.monitor_rounds;
+  }
+}
+
 }  // namespace
 
 std::optional<MonitorNap> begin_monitor_nap(Call& call, int64_t requested, Deadline end) {
@@ -43,15 +57,17 @@ std::optional<MonitorNap> begin_monitor_nap(Call& call, int64_t requested, Deadl
   std::optional<bool>& runs_go = call.thread.runs_go;
   if (!runs_go) runs_go = is_go_program(call.process);
   if (!*runs_go) return std::nullopt;
+  // A round that has handed a processor on counts twice.
+  if (call.machine.may_stall && has_woken_worker(call.machine, call.thread)) {
+    add_round(call.machine, call.thread);
+  }
   return MonitorNap{end.at - call.machine.clock.now, end.at, call.machine.clock.now};
 }
 
 void count_monitor_round(Machine& machine, const Thread& thread) {
   if (!thread.runs_go.value_or(false) || !machine.may_stall) return;
   if (thread.wait.what != Wait::For::time && thread.wait.what != Wait::For::futex) return;
-  for (auto& [id, other] : machine.threads) {
-    if (other.process == thread.process) ++other.wait.monitor_rounds;
-  }
+  add_round(machine, thread);
 }
 
 bool adjust_monitor_naps(Machine& machine) {
