@@ -1,4 +1,4 @@
-"""Adds numbers to a table, and reads it at the end. Usage: sqlite_client.py HOST"""
+"""Adds numbers to a table, and reads it at the end. Usage: sqlite_client.py HOST [PAUSE]"""
 import json
 import sys
 
@@ -16,4 +16,4 @@ class Client(ordain_client.Set):
         return [row[0] for row in json.loads(self.connection.call("select value from numbers"))]
 
 
-Client(sys.argv[1:]).run()
+Client(sys.argv[1:2], pause=float(sys.argv[2]) if sys.argv[2:] else 0.1).run()
