@@ -67,7 +67,7 @@ class Paxos : public Node {
   // The proposer
 
   void propose_pending() {
-    if (pending_.empty() || proposing_ == next_) return;
+    if ((pending_.empty() && next_ > overdue_) || proposing_ == next_) return;
     propose(next_, Value(pending_.begin(), pending_.end()));
   }
 
@@ -136,7 +136,13 @@ class Paxos : public Node {
     propose_pending();
   }
 
+  // A slot that was in use at the previous check, and is still undecided, has been abandoned.
   void send_status() {
+    overdue_ = known_;
+    if (!votes_.empty()) known_ = std::max(known_, votes_.rbegin()->first.first);
+    if (!chosen_.empty()) known_ = std::max(known_, chosen_.rbegin()->first);
+    while (acceptor(known_ + 1).at("accepted") > 0) ++known_;
+    propose_pending();
     for (const std::string& peer : peers()) send(peer, "status", {{"slot", next_}});
     set_timer("status", milliseconds(500), [this] { send_status(); });
   }
@@ -153,6 +159,8 @@ class Paxos : public Node {
   std::map<std::pair<int, int>, std::set<std::string>> votes_;  // by slot and ballot
   std::map<int, Value> chosen_;
   int next_ = 1;  // the first slot that is not applied
+  // The highest slot in use at each of the last two checks.
+  int known_ = 0, overdue_ = 0;
 };
 
 }  // namespace lab

@@ -28,6 +28,7 @@ class Paxos(Node):
         self.chosen = {}
         self.next_slot = 1  # the first one that is not applied
         self.pending = []
+        self.known = self.overdue = 0  # the highest slot in use at each of the last two checks
 
     def start(self):
         self.round = self.load("round", 0)
@@ -143,10 +144,13 @@ class Paxos(Node):
         self.propose_pending()
 
     def propose_pending(self):
-        if self.pending and self.next_slot not in self.attempts:
+        is_abandoned = self.next_slot <= self.overdue
+        if (self.pending or is_abandoned) and self.next_slot not in self.attempts:
             self.propose(self.next_slot, list(self.pending))
 
     def send_status(self):
+        self.overdue, self.known = self.known, max([0, *self.accepted, *self.chosen])
+        self.propose_pending()
         for peer in self.peers:
             self.send(peer, "status", {"next": self.next_slot})
         self.set_timer("status", STATUS_INTERVAL, self.send_status)
