@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/maelstrom/driver.h"
 #include "protocols/maelstrom/statistics.h"
 #include "sim/base/text.h"
 #include "sim/check/conclusion/rules.h"
@@ -99,6 +100,7 @@ void RunCounts::take(const TraceEvent& event, const ClusterPlan& plan) {
     ++node_facts_[{name, event.node.value}];
   }
   if (event.kind != EventKind::send || is_client(event.node) || is_client(event.peer)) return;
+  if (maelstrom::is_driver_traffic(event.payload)) return;
   ++messages_;
   ++types_[shortened(std::string(event.payload.name()), 40)];
 }
@@ -134,17 +136,18 @@ std::string RunCounts::commonest_message() const {
 Scenario with_event_limit(const Grading& grading, const LabTest& test) {
   const Scenario& scenario = test.scenario;
   const uint64_t events = std::min(scenario.limits.events, test.limits.events);
-  return read_scenario(scenario.tree, scenario.source, grading.registry,
+  return read_scenario(scenario.tree, scenario.source, grading.registry_of(test),
                        {"/limits/events=" + std::to_string(events)});
 }
 
 std::string missing_progress(const Minimums& least, uint64_t ok, uint64_t invoked,
                              const RunCounts& counts, const Scenario* scenario) {
   const std::string succeeded =
-      std::to_string(ok) + " of " + count(invoked, "operation") + " succeeded, and at least ";
-  if (ok < least.ok) return succeeded + std::to_string(least.ok) + " must";
+      std::to_string(ok) + " of " + count(invoked, "operation") + " succeeded, and ";
+  if (ok < least.ok) return succeeded + "at least " + std::to_string(least.ok) + " must";
   if (ok * least.ok_share.den < invoked * least.ok_share.num) {
-    return succeeded + format_ratio(least.ok_share) + " must";
+    if (least.ok_share.num == least.ok_share.den) return succeeded + "all must";
+    return succeeded + "at least " + format_ratio(least.ok_share) + " must";
   }
   for (const auto& [fact, fewest] : least.facts) {
     if (counts.facts(fact) >= fewest) continue;
@@ -173,6 +176,7 @@ Finding judge_run(const Grading& grading, const LabTest& test, const CountedRun&
     out.worth_shrinking = !fails_at_start(result);
     return out;
   }
+  if (counts.facts(kFactType<maelstrom::DriverBroken>.name) > 0) return ungraded(result.undecided);
   if (meter.stopped > ProgramEnd::killed) return ungraded(runaway_text(meter.stopped));
   if (meter.stopped != ProgramEnd::running) return ungraded(result.undecided);  // after a gap
   if (result.undecided_cause.gave_up()) {
