@@ -6,7 +6,7 @@
 labs() { tests/labs/check.py "$ordain" "$@"; }
 
 line 'each reference solution gets full marks' labs references --secrets "$(share 3)"
-line 'a Raft of another design gets full marks' labs second_raft
+line 'each solution of another design gets full marks' labs designs
 line 'each skeleton scores 0' labs skeletons
 line 'each typical bug loses points, and its hint names the rule' labs bugs --share "$part"
 line 'at least 95% of the faulty mutants lose points' \

@@ -22,6 +22,7 @@ SAMPLES = {
     "break-it": "votedFor is not persistent",
     "broadcast": "broadcast with partitions",
     "kv-raft": "restarts",
+    "mapreduce": "workers stay down",
     "paxos": "power loss",
     "raft": "power loss",
     "sharded-kv": "one replica down",
@@ -54,12 +55,15 @@ def references():
               f" {submission.cpu_seconds:.0f} CPU s each", flush=True)
 
 
-def second_raft():
-    for lab in ("raft", "kv-raft"):
-        submission = Submission(options.ordain, lab, "python").solve().use_second_raft()
-        marks = submission.grade("--secret-file", secret_file(0))
-        assert marks["score"] == marks["max_score"], (lab, marks)
-        print(f"{lab}: full marks with the second Raft; {submission.cpu_seconds:.0f} CPU s")
+def designs():
+    """Grades the solutions of other designs."""
+    for each in submissions():
+        for design in each.designs():
+            submission = Submission(options.ordain, each.lab, each.language).solve(design)
+            marks = submission.grade("--secret-file", secret_file(0))
+            assert marks["score"] == marks["max_score"], (str(submission), design, marks)
+            print(f"{submission}: full marks with the design \"{design}\";"
+                  f" {submission.cpu_seconds:.0f} CPU s", flush=True)
 
 
 def samples():
@@ -82,7 +86,7 @@ def skeletons():
 
 
 def with_bug(lab, bug):
-    return Submission(options.ordain, lab, bug["language"]).solve().plant(bug)
+    return Submission(options.ordain, lab, bug["language"]).solve(bug.get("design")).plant(bug)
 
 
 def bugs():
@@ -100,7 +104,8 @@ def bugs():
         assert bug.get("shows", "") in feedback, (bug["name"], feedback)
         if named[0]["repro"]:
             report = json.loads(run([options.ordain, "replay", named[0]["repro"], "--format",
-                                     "json", *submission.program()], submission.folder))
+                                     "json", *submission.driver(), *submission.program()],
+                                    submission.folder))
             if report["violations"]:  # a run that only lacks progress has no counterexample
                 steps.append((report.get("counterexample") or {}).get("count", report["events"]))
         print(f"{submission}: {bug['name']}: {named[0]['rule']};"
@@ -188,7 +193,7 @@ def gradescope():
 
 if __name__ == "__main__":
     checks = {each.__name__: each for each in (references, samples, skeletons, bugs, repeats, cpu,
-                                               no_solutions, gradescope, second_raft)}
+                                               no_solutions, gradescope, designs)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("ordain", type=os.path.abspath)
     parser.add_argument("checks", nargs="+", choices=checks)

@@ -10,6 +10,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 SKIPPED = 77
+SUFFIXES = {"python": ".py", "go": ".go", "cpp": ".h"}
 scratch = tempfile.TemporaryDirectory(prefix="labs-")
 os.chmod(scratch.name, 0o755)  # as root, the grader runs the programs as another user
 
@@ -54,7 +55,16 @@ class Submission:
     def __str__(self):
         return f"{self.lab} in {self.language}" if self.language else self.lab
 
-    def solve(self):
+    def designs(self):
+        """Returns the folders of further solutions in this language, by name."""
+        if not self.language:
+            return {}
+        lab = HERE / ("raft" if self.lab == "kv-raft" else self.lab)
+        return {file.parent.name: file.parent
+                for file in sorted(lab.glob("*/*" + SUFFIXES[self.language]))
+                if file.parent.name != self.language}
+
+    def solve(self, design=None):
         target = self.folder
         if not self.language:
             test = json.loads((self.folder / "lab.json").read_text())["tests"][0]
@@ -66,10 +76,8 @@ class Submission:
         if self.lab == "kv-raft":  # a student brings the Raft of the previous lab
             for file in (HERE / "raft" / self.language).glob("raft.*"):
                 shutil.copyfile(file, target / file.name)
-        return self
-
-    def use_second_raft(self):
-        shutil.copy(HERE / "raft/second/raft.py", self.folder)
+        if design:
+            shutil.copytree(self.designs()[design], target, dirs_exist_ok=True)
         return self
 
     def plant(self, bug):
@@ -78,6 +86,10 @@ class Submission:
         assert text.count(bug["old"]) == 1, f"{bug['name']}: \"old\" must occur once"
         path.write_text(text.replace(bug["old"], bug["new"]))
         return self
+
+    def driver(self):
+        driver = json.loads((self.folder / "lab.json").read_text()).get("driver")
+        return ["--driver", driver["program"]] if driver else []
 
     def program(self):
         if self.language == "go":
