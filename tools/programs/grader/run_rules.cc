@@ -84,6 +84,11 @@ Finding abandoned_run(const RunResult& result, const RunCounts& counts, uint64_t
 Finding undecided_run(const RunResult& result, const ClusterPlan& plan) {
   const Undecided& cause = result.undecided_cause;
   if (cause.property == "operations_succeed" && plan.clients == 0) return {};
+  if (cause.property == "operations_succeed" && cause.kind == UndecidedKind::still_progressing) {
+    return failure("progress", "at " + format_seconds(result.virtual_time.ns) +
+                                   ", after the faults had ended, a client's request was still "
+                                   "unanswered or kept failing");
+  }
   const bool lacks_results = cause.kind == UndecidedKind::too_few_results ||
                              cause.kind == UndecidedKind::still_progressing;
   return lacks_results ? failure("progress", cause.reason)
