@@ -1,0 +1,19 @@
+// Runs the coordinator on n0, and a worker on each other node.
+//
+// This file is complete. Your work goes into mapreduce.go.
+package main
+
+func main() {
+	node := NewNode()
+	node.Run(func() {
+		machine := newMachine(node)
+		if node.ID != CoordinatorID {
+			NewWorker(machine)
+			return
+		}
+		coordinator := NewCoordinator(machine)
+		On(node, "lab_submit", func(_ Message, body struct{ Job Job }) {
+			coordinator.Submit(body.Job)
+		})
+	})
+}
