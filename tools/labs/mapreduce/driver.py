@@ -16,8 +16,7 @@ import random
 
 from attempts import NORMAL_SECONDS, Attempt, has_known_result, may_repeat
 from jobs import Jobs, partitions_of
-from ordain_driver import Driver
-from ordain_lab import Message
+from ordain_driver import Driver, ServerMessage
 
 TYPE_CHECKING = False  # importing `typing` would slow down every run
 if TYPE_CHECKING:
@@ -39,7 +38,7 @@ class Cluster(Driver):
         self.finished_jobs = 0
         self.plans: list[dict[str, Any]] = self.parameters["jobs"]
         self.has_faults = True
-        self.up: dict[str, Message] = {}  # the boot message of each node that is up
+        self.up: dict[str, ServerMessage] = {}  # the boot message of each node that is up
         self.attempts: dict[str, list[Attempt]] = {}  # by task
         self.running: dict[str, Attempt] = {}  # by worker
         self.files: dict[str, Attempt] = {}  # the writer of each file
@@ -63,7 +62,7 @@ class Cluster(Driver):
             for worker in self.workers:
                 self.report("offered", {"worker": worker, "dataset": dataset["name"]})
 
-    def on_lab_finish(self, message: Message) -> None:
+    def on_lab_finish(self, message: ServerMessage) -> None:
         job = message.field("job", int)
         if job > self.jobs.count:
             return self.fail("well_formed", f"{message.src} finishes the unknown job {job}")
@@ -99,7 +98,7 @@ class Cluster(Driver):
 
     # Crashes
 
-    def on_lab_boot(self, message: Message) -> None:
+    def on_lab_boot(self, message: ServerMessage) -> None:
         self.up[message.src] = message
         self.report("booted", {"server": message.src})
         self.await_rest()
@@ -115,7 +114,7 @@ class Cluster(Driver):
 
     # Attempts
 
-    def on_lab_execute(self, message: Message) -> None:
+    def on_lab_execute(self, message: ServerMessage) -> None:
         worker, task = message.src, message.field("task", str)
         sources, file = message.field("sources", dict), message.field("file", str)
         if worker not in self.up:  # it has crashed since it sent this
@@ -202,7 +201,7 @@ class Cluster(Driver):
                 missing.append(name)
         return missing
 
-    def end(self, attempt: Attempt, missing: list[str], request: Message) -> None:
+    def end(self, attempt: Attempt, missing: list[str], request: ServerMessage) -> None:
         del self.running[attempt.worker]
         attempt.succeeded, attempt.failed = not missing, bool(missing)
         if attempt is self.attempts[attempt.task][-1] or attempt.succeeded:
@@ -222,7 +221,7 @@ class Cluster(Driver):
 
     # The shared file system
 
-    def on_lab_rename(self, message: Message) -> None:
+    def on_lab_rename(self, message: ServerMessage) -> None:
         node, old, new = message.src, message.field("old", str), message.field("new", str)
         boot = self.up.get(node)
 
