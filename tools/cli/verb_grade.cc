@@ -31,8 +31,9 @@ struct GradeArguments {
   OutputOptions output;
   grader::GradeOptions grading;
   std::vector<std::string> hidden;
+  uint32_t budget_factor = 1;
   std::string time_limit;
-  std::string class_folder;
+  std::string class_folder, gradebook, gradebook_column;
 };
 
 std::string no_empty_value(const std::string& text) {
@@ -51,8 +52,15 @@ void add_grade_options(CLI::App& verb, GradeArguments& arguments) {
   add_bin_options(verb, arguments.program);
   add("--submission", grading.submission, "PATH",
       "one student's folder, archive or file, which Ordain completes and builds");
-  add("--class", arguments.class_folder, "FOLDER", "grade all the submissions in this folder")
+  add("--class", arguments.class_folder, "PATH",
+      "grade a folder or archive of submissions, as from Canvas, Moodle or GitHub Classroom")
       ->excludes("--bin", "--submission");
+  add("--gradebook", arguments.gradebook, "FILE",
+      "fill the class's marks into a copy of this CSV export of the course system")
+      ->needs("--class");
+  add("--gradebook-column", arguments.gradebook_column, "NAME",
+      "the column for the marks; default: the one that names the lab")
+      ->needs("--gradebook");
   add("--part", grading.parts, "NAME", "grade only this part; repeatable");
   add("--test", grading.tests, "NAME", "grade only this test, by name or number; repeatable");
   add("--out", grading.examples.folder, "FOLDER",
@@ -61,6 +69,12 @@ void add_grade_options(CLI::App& verb, GradeArguments& arguments) {
   add("--secret-file", grading.secret_file, "FILE",
       "the course secret for hidden seeds; default: $ORDAIN_COURSE_SECRET, or a practice secret");
   verb.add_flag("--reveal", grading.reveal, "give full feedback on hidden seeds and tests too");
+  verb.add_flag("--no-shrink", grading.examples.no_shrink,
+                "give feedback sooner, on longer runs; the marks are the same");
+  verb.add_option("--budget-factor", arguments.budget_factor,
+                  "multiply the searches and hidden seeds, for a final grading")
+      ->check(CLI::Range(1U, grader::kLargestBudgetFactor))
+      ->option_text("N");
   add("--user", grading.user, "NAME", "as root, run the program as this user; default: nobody");
   add("--hide", arguments.hidden, "PATH", "hide this file or folder from the program; repeatable");
   add("--time-limit", arguments.time_limit, "DURATION",
@@ -88,6 +102,8 @@ int grade_class_and_print(const grader::Lab& lab, const GradeArguments& argument
   const std::string& out = arguments.grading.examples.folder;
   grader::ClassOptions options{arguments.class_folder, out.empty() ? "grades" : out,
                                arguments.grading};
+  options.gradebook = arguments.gradebook;
+  options.column = arguments.gradebook_column;
   options.feedback_text = [&](const grader::Marks& marks) {
     return marks_text(lab, marks, Palette());
   };
@@ -99,17 +115,16 @@ int grade_class_and_print(const grader::Lab& lab, const GradeArguments& argument
   display.finish();
   write_to(stdout, output.json() ? class_json(lab, table) : class_text(table, output.palette()));
   if (interrupted()) return kInterruptedStatus;
-  const bool is_final = std::all_of(table.rows.begin(), table.rows.end(),
-                                    [](const grader::ClassRow& row) { return row.is_final(); });
   Conclusion graded;  // lost points are no failure of a class
-  if (!is_final) graded.add({VerdictRule::limits});
+  if (table.needs_review()) graded.add({VerdictRule::limits});
   return static_cast<int>(graded.status());
 }
 
 int grade_and_print(GradeArguments& arguments) {
   const OutputOptions& output = arguments.output;
   grader::GradeOptions& options = arguments.grading;
-  const grader::Lab lab = grader::read_lab(arguments.lab, builtin_registry());
+  grader::Lab lab = grader::read_lab(arguments.lab, builtin_registry());
+  grader::multiply_budget(lab, arguments.budget_factor);
   const ProgramOptions& program = arguments.program;
   options.program = programs::program_command(program.bin, program.arguments, program.environment);
   options.program.hidden_paths = arguments.hidden;
@@ -125,14 +140,22 @@ int grade_and_print(GradeArguments& arguments) {
   if (!options.examples.folder.empty()) tried.emplace(options.examples.folder);
   if (!tried && output.format != "gradescope") options.examples.folder = "feedback";
   options.for_student = options.examples.folder.empty();
+  const Palette palette = output.palette();
+  options.on_verdict = [&](const grader::Marks& scores) {
+    if (output.format != "text") return;
+    display.finish();
+    write_to(stdout, marks_line(lab, scores, palette));
+    std::fflush(stdout);
+    if (output.quiet || options.examples.no_shrink || interrupted()) return;
+    display.note(shrinking_note(scores, palette));
+  };
   const grader::Marks marks = grader::grade(builtin_registry(), lab, options);
   display.finish();
-  const Palette palette = output.palette();
   write_to(stdout, output.format == "json"         ? marks_json(lab, marks)
                    : output.format == "junit"      ? marks_junit(lab, marks)
                    : output.format == "gradescope" ? marks_gradescope(marks)
-                   : output.quiet                  ? marks_line(lab, marks, palette)
-                                                   : marks_text(lab, marks, palette));
+                   : output.quiet                  ? ""
+                                                   : marks_details(lab, marks, palette));
   return interrupted() ? kInterruptedStatus : static_cast<int>(marks.status());
 }
 

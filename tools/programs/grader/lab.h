@@ -1,9 +1,10 @@
 // A lab: its tests, their points, and the wording of its rules. tools/docs/teaching.md describes
-// the file. A lab never names a command, and its paths stay within its folder.
+// the file. Its paths stay within its folder.
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -49,7 +50,8 @@ struct SearchTask {
   uint64_t events = 0;         // for the seeds 1, 2, ...
   uint64_t hidden_events = 0;  // for seeds from the secret
   std::string strategy = "default";
-  FactCounts each_run{};  // minimums; those of LabTest::progress apply to the sum of the runs
+  FactCounts each_run{};        // minimums; those of LabTest::progress apply to the sum of the runs
+  uint64_t further_events = 0;  // for more seeds from the secret; see multiply_budget()
 };
 
 // The limits on scenarios that a student writes.
@@ -93,11 +95,22 @@ struct LabTest {
   size_t number = 0;  // from 1
   Scenario scenario;  // with the settings
   std::optional<SearchTask> search{};
+  std::string cluster{};  // a cluster file, which `scenario_file` then names too
+  std::vector<std::string> nemesis{};
 
   bool runs_program() const { return !expose && !catches; }
-  bool has_hidden_runs() const { return hidden_seeds > 0 || (search && search->hidden_events > 0); }
+  bool has_hidden_runs() const {
+    return hidden_seeds > 0 || (search && search->hidden_events + search->further_events > 0);
+  }
   bool uses_secret() const { return has_hidden_runs() || (catches && catches->hidden > 0); }
 };
+
+struct LabDriver {
+  std::string program{};
+  std::vector<std::string> files{};
+};
+
+struct Language;
 
 struct Lab {
   std::string path;
@@ -109,14 +122,26 @@ struct Lab {
   std::map<std::string, RuleText> rules;
   std::vector<LabTest> tests;
   std::vector<std::string> student_files{}, given_files{};  // languages.h adds the defaults
+  uint32_t budget_factor = 1;
+  std::vector<std::string> build{}, run{}, packages{};
+  std::shared_ptr<const Language> own_language{};  // null: the lab takes the built-in ones
+  std::optional<LabDriver> driver{};
 
   // Returns the path of a file that the lab names.
   std::string file(const std::string& relative) const;
   bool runs_program() const;
+  std::vector<std::string> driver_files() const;  // with its program
+  bool has_clusters() const;
+  bool needs_run_command() const;  // a cluster file has its own commands
 };
 
 // Reads lab.json, or the one in the folder `path`, and its scenarios. Throws InputError with every
 // error. Warns if the lab was made for another engine version.
 Lab read_lab(const std::string& path, const Registry& registry);
+
+// Multiplies the hidden seeds and the searches of a program's tests. The added runs are hidden and
+// follow the usual ones, so they can only lower a mark.
+inline constexpr uint32_t kLargestBudgetFactor = 100;
+void multiply_budget(Lab& lab, uint32_t factor);
 
 }  // namespace ordain::grader

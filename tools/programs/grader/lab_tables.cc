@@ -140,6 +140,16 @@ auto catch_table() {
       .share();
 }
 
+auto lab_driver_table() {
+  return Table<LabDriver>("driver")
+      .field("program", &LabDriver::program, "a Python file or an executable")
+      .required()
+      .field("files", &LabDriver::files, "its further modules and data")
+      .field(declaration_field("facts"))
+      .field(declaration_field("rules"))
+      .share();
+}
+
 auto lab_test_table() {
   return Table<LabTest>("test")
       .field("name", &LabTest::name, "a name that no other test has")
@@ -148,6 +158,8 @@ auto lab_test_table() {
       .field(decoded_field("points", &LabTest::points, read_hundredths, "the test's points"))
       .required()
       .field("scenario", &LabTest::scenario_file, "the scenario in which the program runs")
+      .field("cluster", &LabTest::cluster, "the cluster file in which the program runs")
+      .field("nemesis", &LabTest::nemesis, "the faults, instead of the cluster file's")
       .field("set", &LabTest::settings, "changes to the scenario, as for --set")
       .field(decoded_field("seeds", &LabTest::seeds, read_seeds, "N for seeds 1 to N, or a list"))
       .field("hidden_seeds", &LabTest::hidden_seeds, "the number of seeds from the secret")
@@ -179,9 +191,13 @@ void read_lab_keys(const At& root, Lab& lab, Reading& reading) {
       .field("given_files", &Lab::given_files, "further files that the grader supplies")
       .field("engine", &Lab::engine, "the engine version for which the lab was made")
       .field("language", &Lab::language, "the students' language")
+      .field("build", &Lab::build, R"(a command, such as ["javac", "*.java"])")
+      .field("run", &Lab::run, R"(a command, such as ["java", "-cp", ".", "Node"])")
+      .field("packages", &Lab::packages, "the packages that Gradescope installs with apt")
       .field(decoded_field("rules", &Lab::rules, read_by_name<RuleText>, "the rules' wording"))
       .field(declaration_field("facts"))
       .field(declaration_field("invariants"))
+      .maybe_object("driver", &Lab::driver, lab_driver_table(), "the teacher's own workload")
       .objects("tests", &Lab::tests, lab_test_table(), "the list of tests")
       .required()
       .read(root, &lab, reading);
