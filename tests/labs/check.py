@@ -25,7 +25,9 @@ SAMPLES = {
     "mapreduce": "workers stay down",
     "paxos": "power loss",
     "raft": "power loss",
+    "ring": "crashes during a handoff",
     "sharded-kv": "one replica down",
+    "three-phase-commit": "total failure",
     "two-phase-commit": "a coordinator crashes",
     "write-tests": "known mutants",
 }

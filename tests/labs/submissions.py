@@ -76,6 +76,8 @@ class Submission:
         if self.lab == "kv-raft":  # a student brings the Raft of the previous lab
             for file in (HERE / "raft" / self.language).glob("raft.*"):
                 shutil.copyfile(file, target / file.name)
+        if self.language and (HERE / self.lab / "answers").is_dir():
+            shutil.copytree(HERE / self.lab / "answers", target / "answers", dirs_exist_ok=True)
         if design:
             shutil.copytree(self.designs()[design], target, dirs_exist_ok=True)
         return self
