@@ -158,7 +158,6 @@ class LabChecker {
 
   void check_teachers_file(const std::string& at, std::string& name) {
     if (!check_path(at)) return;
-    std::string& name = lab_.given_files[i];
     name = std::filesystem::path(name).lexically_normal();
     const std::filesystem::path path = resolved_path(lab_.file(name));
     std::error_code ignored;
@@ -306,6 +305,13 @@ class LabChecker {
     check_keys(at + "/search/each_run", "fact", facts);
     if (!lab_.driver && driver_node(test.scenario.nodes).valid()) {
       problem(at + "/scenario", "the scenario needs a driver", "", R"(add "driver" to the lab)");
+    }
+    const ScenarioGroup& group = test.scenario.group();
+    for (const PropertyEntry& each : additions_to(protocol, group.plan).properties) {
+      const bool is_skipped = each.kind == PropertyKind::eventually && !test.scenario.liveness.on;
+      if (!is_skipped || !is_listed(each.name, group.properties)) continue;
+      problem(at, "the rule " + each.name + " needs the liveness phase", "",
+              R"(remove "liveness": false)");
     }
     if (test.search) check_search(*test.search, at);
     if (test.progress.ok > 0 && test.scenario.group().plan.clients == 0) {
