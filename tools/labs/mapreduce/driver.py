@@ -59,8 +59,10 @@ class Cluster(Driver):
     def offer(self, dataset: dict[str, Any]) -> None:
         """Starts the deadline of rule 8, for a dataset whose inputs exist."""
         if self.plan.get("parallel") and dataset["partitions"] >= len(self.workers):
+            earlier = min(len(self.attempts.get(task, [])) for task in partitions_of(dataset))
             for worker in self.workers:
-                self.report("offered", {"worker": worker, "dataset": dataset["name"]})
+                self.report("offered", {"worker": worker, "dataset": dataset["name"],
+                                        "attempt": earlier + 1})
 
     def on_lab_finish(self, message: ServerMessage) -> None:
         job = message.field("job", int)
