@@ -1,0 +1,287 @@
+"""Announces views, sends requests, and checks the rules of README.md.
+
+A scenario's parameters name a `placement` rule to check, or have `copies`, the number of `keys`,
+and `rounds`. A round is a list of steps, or "random views" or "random crashes". Its steps and the
+scenario's faults end within BUSY seconds. The driver then waits until the cluster has settled, and
+audits the stores. A step happens `at` so many milliseconds into its round, and has one of these:
+
+view      the members; the servers in `late` get the view `by` so many milliseconds later
+put, get  the number of requests, `every` so many milliseconds, `via` some servers, `on` a few keys
+crash     the servers to crash, through the fact `crash_due` and the scenario's fault for it
+restart   the servers to restart, likewise
+"""
+from __future__ import annotations
+
+import random
+import time
+from functools import partial
+
+from ordain_driver import Driver, ServerMessage
+from placement import Placement, differences, imbalances, invalid_lists
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Callable, Generator, Iterator
+    from typing import Any, TypeVar
+
+    T = TypeVar("T")
+    # A task yields a request, or seconds to wait, and is resumed with the reply.
+    Task = Generator[tuple[str, str, dict[str, Any]] | float, Any, T]
+
+BUSY, SETTLING, NEVER = 2.0, 3.0, 3600.0  # seconds
+BALANCE_KEYS = 3000
+
+
+class Cluster(Driver):
+    def start(self) -> None:
+        self.down: set[str] = set()
+        self.stores: dict[str, dict[str, int]] = {server: {} for server in self.node_ids}
+        self.lost_stores: list[dict[str, int]] = []  # of crashed servers; they count for rule 2
+        self.versions: dict[tuple[str, str], int] = {}  # of each key and value that was put
+        self.acknowledged: dict[str, int] = {}  # the highest version of each key
+        self.epoch = 0
+        self.views: list[list[str]] = []  # the last settled view, and all later ones
+        self.unsent_views: dict[str, list[dict[str, Any]]] = {each: [] for each in self.node_ids}
+        self.have_view: set[str] = set()
+        self.request_count = 0
+        self.unanswered: dict[int, tuple[str, str, dict[str, Any]]] = {}
+        self.asked: dict[str, set[str]] = {}  # the servers that got requests this round, by key
+        rule = self.parameters.get("placement")
+        self.resume(self.check_placement(rule) if rule else self.run_rounds())
+
+    def resume(self, task: Task[None], reply: ServerMessage | None = None) -> None:
+        try:
+            wanted = task.send(reply)
+        except StopIteration:
+            return self.finish()
+        if isinstance(wanted, tuple):
+            self.request(*wanted, partial(self.resume, task))
+        else:
+            self.set_timer("task", wanted, partial(self.resume, task))
+
+    def check(self, rule: str, violations: Iterator[str]) -> None:
+        if violation := next(violations, None):
+            self.fail(rule, violation)
+
+    def running(self) -> list[str]:
+        return [server for server in self.node_ids if server not in self.down]
+
+    # Placement.
+
+    def locate(self, members: list[str], keys: list[str], count: int) -> Task[Placement]:
+        """Asks the next server for the keys' replicas, with the members in a random order."""
+        self.request_count += 1
+        server = self.running()[self.request_count % len(self.running())]
+        members = random.sample(members, len(members))
+        reply = yield server, "locate", {"members": members, "keys": " ".join(keys), "count": count}
+        lists = dict(zip(keys, reply.field("lists", str).split(",")))
+        placement = Placement(server, members, count,
+                              {key: lists.get(key, "").split() for key in keys})
+        self.check("valid_replicas", invalid_lists(placement))
+        return placement
+
+    def check_placement(self, rule: str) -> Task[None]:
+        for size in self.parameters["sizes"]:
+            prefix = random.choice(("n", "db-", "10.0.0."))
+            members = [f"{prefix}{number}" for number in random.sample(range(300), size)]
+            members = self.parameters.get("named", {}).get(str(size), members)
+            keys = new_keys(BALANCE_KEYS if rule == "balance" else self.parameters["keys"])
+            first = yield from self.locate(members, keys, 3)
+            if rule == "balance":
+                self.check(rule, imbalances(first))
+            elif rule == "determinism":
+                for count in (1, 2, size + 1):
+                    second = yield from self.locate(members, keys[::-1], count)
+                    self.check(rule, differences(first, second))
+            else:
+                for leaver in (min(members), max(members)):
+                    rest = [member for member in members if member != leaver]
+                    second = yield from self.locate(rest, keys, 3)
+                    self.check(rule, differences(first, second))
+        self.report("checked", {})
+
+    # Rounds.
+
+    def run_rounds(self) -> Task[None]:
+        self.copies: int = self.parameters["copies"]
+        self.keys = new_keys(self.parameters["keys"])
+        yield 0.1
+        for number, steps in enumerate([*self.parameters["rounds"], []], 1):
+            if isinstance(steps, str):
+                steps = self.random_steps(with_crashes=steps == "random crashes")
+            self.report("round", {"number": number})
+            began, down = time.monotonic(), set(self.down)
+            for index, step in enumerate(steps):
+                for repeat, action in enumerate(self.actions(step)):
+                    delay = step.get("at", 0) + repeat * step.get("every", 0)
+                    self.set_timer(f"step {index} {repeat}", delay / 1000, action)
+            for step in steps:  # a shrunk scenario may lack a fault that later steps rely on
+                if "crash" in step or "restart" in step:
+                    yield max(began + step.get("at", 0) / 1000 + 0.001 - time.monotonic(), 0)
+                    down = down.union(step.get("crash", [])).difference(step.get("restart", []))
+                    if down != self.down:
+                        return
+            yield began + BUSY + SETTLING - time.monotonic()
+            yield from self.audit()
+        self.report("checked", {})
+
+    def random_steps(self, with_crashes: bool) -> list[dict[str, Any]]:
+        steps: list[dict[str, Any]] = [{"restart": sorted(self.down)},
+                                       {"at": 20, "put": 8, "every": 120}]
+        victims = random.sample(self.views[-1], self.copies - 1) if with_crashes else []
+        times = sorted(random.sample(range(20, 1000, 10), 3))
+        steps.append({"at": random.choice(times[:2]) + random.randrange(9), "crash": victims})
+        for at in times:
+            servers = [each for each in self.node_ids if at < times[-1] or each not in victims]
+            steps.append({"at": at, "view": random.sample(servers, random.randint(3, 4)),
+                          "late": random.sample(servers, 2), "by": random.choice((5, 200, 900))})
+        return steps
+
+    def actions(self, step: dict[str, Any]) -> list[Callable[[], None]]:
+        if "view" in step:
+            return [partial(self.announce, step["view"], step.get("late", []), step.get("by", 0))]
+        for kind in ("crash", "restart"):
+            if kind in step:
+                return [partial(self.report, kind + "_due", {"server": s}) for s in step[kind]]
+        kind = "put" if "put" in step else "get"
+        keys = self.keys[:step.get("on")]
+        return [partial(self.new_request, kind, keys[i % len(keys)], step.get("via", []))
+                for i in range(step[kind])]
+
+    def announce(self, members: list[str], late: list[str], by: int) -> None:
+        self.epoch += 1
+        self.views.append(members)
+        for server in self.running():
+            self.unsent_views[server].append({"epoch": self.epoch, "copies": self.copies,
+                                              "members": random.sample(members, len(members))})
+            self.set_timer(f"view {self.epoch} {server}", by / 1000 if server in late else 0,
+                           partial(self.send_views, server, self.epoch))
+
+    def send_views(self, server: str, last_epoch: int) -> None:
+        views = self.unsent_views[server]
+        while views and views[0]["epoch"] <= last_epoch:
+            self.send(server, "view", views.pop(0))
+            self.have_view.add(server)
+
+    def crashed(self, server: str) -> None:
+        self.down.add(server)
+        self.have_view.discard(server)
+        self.unsent_views[server].clear()
+        self.lost_stores.append(self.stores[server])
+        for number, (asked, kind, body) in list(self.unanswered.items()):
+            if asked == server:
+                del self.unanswered[number]
+                self.submit(kind, body, [])
+
+    def on_started(self, message: ServerMessage) -> None:
+        self.down.discard(message.src)
+        self.stores[message.src] = {}
+
+    # Requests.
+
+    def new_request(self, kind: str, key: str, via: list[str]) -> None:
+        if kind == "get":
+            return self.submit(kind, {"key": key}, via)
+        # Versions mostly rise, but some requests carry a lower one than their predecessor.
+        number = len(self.versions) + 1
+        value, version = f"val-{random.getrandbits(16):04x}{number:04x}", 2 * number + 4
+        self.versions[key, value] = version - 5 if number % 4 == 0 else version
+        self.submit(kind, {"key": key, "value": value, "version": self.versions[key, value]}, via)
+
+    def submit(self, kind: str, body: dict[str, Any], via: list[str]) -> None:
+        server = random.choice(sorted(self.have_view.intersection(via) or self.have_view))
+        self.request_count += 1
+        self.unanswered[self.request_count] = (server, kind, body)
+        self.asked.setdefault(body["key"], set()).add(server)
+        least = self.acknowledged.get(body["key"], 0)
+        self.request(server, kind, body, partial(self.answered, self.request_count, least), NEVER)
+
+    def answered(self, number: int, least: int, reply: ServerMessage) -> None:
+        if number not in self.unanswered:
+            return
+        server, kind, body = self.unanswered.pop(number)
+        key = body["key"]
+        if reply.type != kind + "_ok":
+            self.fail("requests_answered", f"{server} answers a {kind} of {key} with {reply.type}")
+        elif kind == "put":
+            self.acknowledged[key] = max(self.acknowledged.get(key, 0), body["version"])
+            self.check_copies(key, body["version"], f"{server} replies put_ok for {key}")
+        elif (value := reply["value"]) is not None and (key, str(value)) not in self.versions:
+            self.fail("fresh_reads", f"{server} returns {value!r} for {key}, which no put wrote")
+        elif (version := self.versions.get((key, value), 0)) < least:
+            self.fail("fresh_reads", f"{server} returns {version_text(version)} of {key}, but"
+                      f" version {least} was acknowledged before the get began")
+
+    # Stores.
+
+    def on_store_put(self, message: ServerMessage) -> None:
+        key, version = message.field("key", str), message.field("version", int)
+        store, event = self.stores[message.src], f"{message.src} stores version {version} of {key}"
+        if self.versions.get((key, message.field("value", str))) != version:
+            self.fail("no_rollback", f"{event} as {message['value']!r}, which no put wrote")
+        elif version < store.get(key, 0):
+            self.fail("no_rollback", f"{event} over version {store[key]}")
+        store[key] = version
+
+    def on_store_delete(self, message: ServerMessage) -> None:
+        key = message.field("key", str)
+        self.stores[message.src].pop(key, None)
+        if key in self.acknowledged:
+            self.check_copies(key, self.acknowledged[key], f"{message.src} deletes {key}")
+
+    def check_copies(self, key: str, version: int, event: str) -> None:
+        holders = [each for each in self.running() if self.stores[each].get(key, 0) >= version]
+        holders += ["a crashed server" for each in self.lost_stores if each.get(key, 0) >= version]
+        if len(holders) < self.copies:
+            self.fail("enough_copies", f"{event}, and version {version} or higher then has"
+                      f" {len(holders)} of {self.copies} copies ({', '.join(holders) or 'none'})")
+
+    def audit(self) -> Task[None]:
+        self.check("requests_answered", (f"{server} has not answered a {kind} of {body['key']}"
+                                         for server, kind, body in self.unanswered.values()))
+        placements = []
+        for members in self.views:
+            placements.append((yield from self.locate(members, self.keys, self.copies)))
+        self.check("keys_on_replicas", self.misplaced_keys(placements[-1]))
+        for server in self.running():
+            reply = yield server, "inspect", {}
+            self.check("no_needless_transfers", self.needless_transfers(reply, placements))
+        self.views, self.asked = self.views[-1:], {}
+        if self.down.isdisjoint(self.views[-1]):
+            self.lost_stores.clear()
+
+    def misplaced_keys(self, placement: Placement) -> Iterator[str]:
+        for key, replicas in placement.lists.items():
+            for server in self.running():
+                expected = self.acknowledged.get(key, 0) if server in replicas else 0
+                if (stored := self.stores[server].get(key, 0)) != expected:
+                    yield (f"the replicas of {key} in epoch {self.epoch} are {', '.join(replicas)},"
+                           f" so {server} must store {version_text(expected)}, but it stores"
+                           f" {version_text(stored)}")
+
+    def needless_transfers(self, reply: ServerMessage,
+                           placements: list[Placement]) -> Iterator[str]:
+        keys = {value: key for key, value in self.versions}
+        for transfer in reply.field("transfers", list):
+            receiver, _, value = str(transfer).partition(" ")
+            if key := keys.get(value):
+                replica_sets = {frozenset(placement.lists[key]) for placement in placements}
+                event = f"{reply.src} has sent a value of {key} to {receiver}"
+                if key not in self.asked and len(replica_sets) == 1:
+                    yield f"{event}, but the key had no request, and its replicas did not change"
+                elif receiver not in self.asked.get(key, set()).union(*replica_sets):
+                    yield f"{event}, which was no replica of the key, and got no request for it"
+
+
+def new_keys(count: int) -> list[str]:
+    prefix = random.choice(("k", "user:", "cart/"))
+    first = random.randrange(100_000)
+    return [f"{prefix}{number}" for number in range(first, first + count)]
+
+
+def version_text(version: int) -> str:
+    return f"version {version}" if version else "no version"
+
+
+if __name__ == "__main__":
+    Cluster().run()
