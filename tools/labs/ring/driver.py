@@ -8,12 +8,11 @@ audits the stores. A step happens `at` so many milliseconds into its round, and 
 view      the members; the servers in `late` get the view `by` so many milliseconds later
 put, get  the number of requests, `every` so many milliseconds, `via` some servers, `on` a few keys
 crash     the servers to crash, through the fact `crash_due` and the scenario's fault for it
-restart   the servers to restart, likewise
+restart   if true, the crashed servers restart before the round, through `restart_due`
 """
 from __future__ import annotations
 
 import random
-import time
 from functools import partial
 
 from ordain_driver import Driver, ServerMessage
@@ -105,29 +104,31 @@ class Cluster(Driver):
     def run_rounds(self) -> Task[None]:
         self.copies: int = self.parameters["copies"]
         self.keys = new_keys(self.parameters["keys"])
-        yield 0.1
+        for server in self.node_ids:
+            yield from self.await_start(server)
         for number, steps in enumerate([*self.parameters["rounds"], []], 1):
             if isinstance(steps, str):
                 steps = self.random_steps(with_crashes=steps == "random crashes")
+            if any(step.get("restart") for step in steps):
+                for server in sorted(self.down):
+                    self.report("restart_due", {"server": server})
+                    yield from self.await_start(server)
             self.report("round", {"number": number})
-            began, down = time.monotonic(), set(self.down)
             for index, step in enumerate(steps):
                 for repeat, action in enumerate(self.actions(step)):
                     delay = step.get("at", 0) + repeat * step.get("every", 0)
                     self.set_timer(f"step {index} {repeat}", delay / 1000, action)
-            for step in steps:  # a shrunk scenario may lack a fault that later steps rely on
-                if "crash" in step or "restart" in step:
-                    yield max(began + step.get("at", 0) / 1000 + 0.001 - time.monotonic(), 0)
-                    down = down.union(step.get("crash", [])).difference(step.get("restart", []))
-                    if down != self.down:
-                        return
-            yield began + BUSY + SETTLING - time.monotonic()
+            yield BUSY + SETTLING
             yield from self.audit()
         self.report("checked", {})
 
+    def await_start(self, server: str) -> Task[None]:
+        yield server, "inspect", {}
+        self.down.discard(server)
+        self.stores[server] = {}
+
     def random_steps(self, with_crashes: bool) -> list[dict[str, Any]]:
-        steps: list[dict[str, Any]] = [{"restart": sorted(self.down)},
-                                       {"at": 20, "put": 8, "every": 120}]
+        steps: list[dict[str, Any]] = [{"restart": True, "at": 20, "put": 8, "every": 120}]
         victims = random.sample(self.views[-1], self.copies - 1) if with_crashes else []
         times = sorted(random.sample(range(20, 1000, 10), 3))
         steps.append({"at": random.choice(times[:2]) + random.randrange(9), "crash": victims})
@@ -140,13 +141,12 @@ class Cluster(Driver):
     def actions(self, step: dict[str, Any]) -> list[Callable[[], None]]:
         if "view" in step:
             return [partial(self.announce, step["view"], step.get("late", []), step.get("by", 0))]
-        for kind in ("crash", "restart"):
-            if kind in step:
-                return [partial(self.report, kind + "_due", {"server": s}) for s in step[kind]]
+        if "crash" in step:
+            return [partial(self.report, "crash_due", {"server": each}) for each in step["crash"]]
         kind = "put" if "put" in step else "get"
         keys = self.keys[:step.get("on")]
         return [partial(self.new_request, kind, keys[i % len(keys)], step.get("via", []))
-                for i in range(step[kind])]
+                for i in range(step.get(kind, 0))]
 
     def announce(self, members: list[str], late: list[str], by: int) -> None:
         self.epoch += 1
@@ -172,10 +172,6 @@ class Cluster(Driver):
             if asked == server:
                 del self.unanswered[number]
                 self.submit(kind, body, [])
-
-    def on_started(self, message: ServerMessage) -> None:
-        self.down.discard(message.src)
-        self.stores[message.src] = {}
 
     # Requests.
 

@@ -78,14 +78,6 @@ func NewHost() *Host {
 	return h
 }
 
-// Run calls Node.Run, and tells the driver when the server has started.
-func (h *Host) Run(start func()) {
-	h.Node.Run(func() {
-		start()
-		h.Send("driver", "started", nil)
-	})
-}
-
 // Send records the values in body, and calls Node.Send.
 func (h *Host) Send(dest, kind string, body any) {
 	h.recordTransfers(dest, body)

@@ -61,8 +61,3 @@ class Host(Node):
         transfers = [f"{dest} {value}" for dest, value in sorted(self._transfers)]
         self._transfers.clear()
         self.reply(message, "inspect_ok", {"transfers": transfers})
-
-    def _dispatch(self, message: Message) -> None:
-        super()._dispatch(message)
-        if message.type == "init":
-            self.send("driver", "started")
