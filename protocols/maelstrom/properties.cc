@@ -33,8 +33,9 @@ bool runs_workload(const Settings& settings) {
 // Without clients, a driver or a declared deadline decides whether a run has shown enough.
 bool needs_operations(const Settings& settings) {
   if (settings.roster.clients > 0 || !settings.declarations) return true;
-  return !settings.driver() && std::ranges::none_of(settings.declarations->invariants,
-                                                    &hosting::Invariant::during_faults);
+  const auto& rules = settings.declarations->invariants;
+  const auto has_deadline = [](const hosting::Invariant& rule) { return rule.during_faults; };
+  return !settings.driver() && std::none_of(rules.begin(), rules.end(), has_deadline);
 }
 
 // Nodes report the first two by throwing NodeError.
