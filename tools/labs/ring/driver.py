@@ -1,9 +1,9 @@
 """Announces views, sends requests, and checks the rules of README.md.
 
 A scenario's parameters name a `placement` rule to check, or have `copies`, the number of `keys`,
-and `rounds`. A round is a list of steps, or "random views" or "random crashes". Its steps and the
-scenario's faults end within BUSY seconds. The driver then waits until the cluster has settled, and
-audits the stores. A step happens `at` so many milliseconds into its round, and has one of these:
+and `rounds`. A round is a list of steps, or "random views" or "random crashes". Its requests, views
+and faults end within BUSY seconds, or by its last step. The driver then lets the cluster settle,
+and audits the stores. A step happens `at` so many milliseconds into its round, and may have:
 
 view      the members; the servers in `late` get the view `by` so many milliseconds later
 put, get  the number of requests, `every` so many milliseconds, `via` some servers, `on` a few keys
@@ -118,7 +118,7 @@ class Cluster(Driver):
                 for repeat, action in enumerate(self.actions(step)):
                     delay = step.get("at", 0) + repeat * step.get("every", 0)
                     self.set_timer(f"step {index} {repeat}", delay / 1000, action)
-            yield BUSY + SETTLING
+            yield max([BUSY, *(step.get("at", 0) / 1000 for step in steps)]) + SETTLING
             yield from self.audit()
         self.report("checked", {})
 
