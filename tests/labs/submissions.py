@@ -59,9 +59,9 @@ class Submission:
         """Returns the folders of further solutions in this language, by name."""
         if not self.language:
             return {}
-        lab = HERE / ("raft" if self.lab == "kv-raft" else self.lab)
-        return {file.parent.name: file.parent
-                for file in sorted(lab.glob("*/*" + SUFFIXES[self.language]))
+        labs = [self.lab, "raft"] if self.lab == "kv-raft" else [self.lab]
+        return {file.parent.name: file.parent for lab in labs
+                for file in sorted((HERE / lab).glob("*/*" + SUFFIXES[self.language]))
                 if file.parent.name != self.language}
 
     def solve(self, design=None):
