@@ -58,14 +58,12 @@ std::optional<MonitorNap> begin_monitor_nap(Call& call, int64_t requested, Deadl
   if (!runs_go) runs_go = is_go_program(call.process);
   if (!*runs_go) return std::nullopt;
   // A round that has handed a processor on counts twice.
-  if (call.machine.may_stall && has_woken_worker(call.machine, call.thread)) {
-    add_round(call.machine, call.thread);
-  }
+  if (has_woken_worker(call.machine, call.thread)) add_round(call.machine, call.thread);
   return MonitorNap{end.at - call.machine.clock.now, end.at, call.machine.clock.now};
 }
 
 void count_monitor_round(Machine& machine, const Thread& thread) {
-  if (!thread.runs_go.value_or(false) || !machine.may_stall) return;
+  if (!thread.runs_go.value_or(false)) return;
   if (thread.wait.what != Wait::For::time && thread.wait.what != Wait::For::futex) return;
   add_round(machine, thread);
 }
@@ -85,10 +83,12 @@ bool adjust_monitor_naps(Machine& machine) {
           waits_in_go_scheduler(other, monitor)) {
         continue;
       }
-      end = nap.began + kMonitorPatience;
+      const bool awaits_file = other.wait.what == Wait::For::files;
+      // Such a thread cannot keep the only processor.
+      if (!awaits_file || machine.processors > 1) end = nap.began + kMonitorPatience;
       if (other.wait.monitor_rounds >= 2 && !other.spinning_since) continue;
       is_needed = true;
-      is_woken |= is_extended && other.wait.what == Wait::For::files && machine.may_stall;
+      is_woken |= is_extended && awaits_file;
     }
     monitor.wait.deadline.at = is_woken ? now : is_needed ? nap.end : end;
     has_ended_nap |= is_woken;

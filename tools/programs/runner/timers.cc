@@ -280,10 +280,9 @@ Outcome sleep_until_due(Call& call, size_t request_argument, bool absolute) {
     }
   }
   call.thread.idle_calls = 0;
-  return call.park(
-      {.what = Wait::For::time,
-       .deadline = end,
-       .monitor_nap = call.machine.may_stall ? begin_monitor_nap(call, time, end) : std::nullopt});
+  return call.park({.what = Wait::For::time,
+                    .deadline = end,
+                    .monitor_nap = begin_monitor_nap(call, time, end)});
 }
 
 Outcome create_timer(Call& call) {
