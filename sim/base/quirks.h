@@ -173,6 +173,8 @@ inline constexpr Quirk host_paths = ended_by("0.10");
 inline constexpr Quirk short_clock_ticks = ended_by("0.10");
 // Go's monitor thread wakes even if it has nothing to do.
 inline constexpr Quirk eager_go_monitor = ended_by("0.10");
+// A spinning thread takes its lock again before the waiter that it has woken can run.
+inline constexpr Quirk spinner_keeps_lock = ended_by("0.10");
 // glibc's malloc starts with its default thresholds, and so makes more mappings.
 inline constexpr Quirk needless_stops = ended_by("0.10");
 

@@ -78,7 +78,10 @@ TEST_F(ThreadStalls, BreakpointsAreInvisibleAndAListRepeatsTheSamples) {
 
 TEST_F(ThreadStalls, ASpinningThreadLetsOthersTakeItsLock) {
   if (find_program("cc").empty()) GTEST_SKIP() << "no C compiler";
-  EXPECT_EQ(start({built("cc -pthread", "polled_flag.c")}, {.stalls = true}).seen.out, "ok\n");
+  const std::string program = built("cc -pthread", "polled_flag.c");
+  for (const bool stalls : {false, true}) {
+    EXPECT_EQ(start({program}, {.stalls = stalls}).seen.out, "ok\n") << stalls;
+  }
 }
 
 TEST_F(ThreadStalls, HealingEndsAStall) {

@@ -30,8 +30,9 @@ constexpr uint64_t kStepsBetweenChecks = 64;  // short steps escape the watchdog
 // A spinning thread is always parked at the same instruction, where it may hold a lock. After it
 // has woken a waiter, it therefore naps before it can take that lock again.
 bool yields_lock(const Machine& machine, Thread& thread) {
-  if (!thread.has_spun || thread.last_call != SYS_futex || !machine.may_stall) return false;
-  if (thread.tracee.registers().result() <= 0) return false;
+  if (!thread.has_spun || thread.last_call != SYS_futex) return false;
+  if (machine.has(quirk::spinner_keeps_lock) || thread.tracee.registers().result() <= 0)
+    return false;
   thread.wait = {.deadline = {machine.clock.now + vdso::kLead}};
   return true;
 }
