@@ -46,10 +46,10 @@ void OnlyLostMadeAgain::on(const TaskStarted& started, const FactEvent& at, Repo
     if (stage == started.stage) lost.push_back(number(partition));
   }
   const std::string others =
-      lost.empty()
-          ? ""
-          : std::string(": of that stage, the driver had marked only partition") +
-                (lost.size() == 1 ? " " : "s ") + shortened(join(lost, ", "), 60) + " as lost";
+      lost.empty() ? ""
+                   : std::string(": of that stage, the driver had marked only partition") +
+                         (lost.size() == 1 ? " " : "s ") + shortened(ordain::join(lost, ", "), 60) +
+                         " as lost";
   report.violated(name(),
                   name_of(started.executor) + " recomputes " +
                       partition_name(started.stage, started.partition) + ", which was not lost" +
