@@ -26,8 +26,8 @@ void FaultSpans::begin(Kind kind, NodeId node, uint64_t id, const TraceEvent& ev
   const bool lasts = id != kMomentId;
   if (lasts) open_.push_back(spans_.size());
   const TracePoint now{event.number, event.time};
-  spans_.push_back(
-      {kind, node, id, now, lasts ? kNever : now, shortened(event_sentence(event, names), 200)});
+  spans_.push_back({kind, node, id, now, lasts ? report::kNever : now,
+                    shortened(event_sentence(event, names), 200)});
   if (kind != partition || !event.note) return;
   std::vector<NodeId>& isolated = spans_.back().isolated;
   for (const std::vector<NodeId>& side : event.note->sides) {
@@ -39,7 +39,7 @@ void FaultSpans::begin_timed(Kind kind, NodeId node, uint64_t ns, const TraceEve
                              const Names& names) {
   begin(kind, node, kMomentId, event, names);
   if (ns == 0) return;
-  spans_.back().to = {kNever.event, event.time + Duration{static_cast<int64_t>(ns)}};
+  spans_.back().to = {report::kNever.event, event.time + Duration{static_cast<int64_t>(ns)}};
   timed_.emplace(spans_.back().to.time, spans_.size() - 1);
 }
 
