@@ -1,6 +1,7 @@
 """Publishes numbers to a JetStream stream, and reads the whole stream at the end.
 
-Usage: nats_client.py create|publish HOST...
+Usage: nats_client.py create|update|publish HOST...
+The stream has one replica for each host. `update` changes only its description.
 """
 import base64
 import itertools
@@ -48,7 +49,11 @@ class JetStream(ordain_client.Set):
         return None
 
     def setup(self) -> None:
-        self.request("$JS.API.STREAM.CREATE.numbers", {"name": "numbers", "num_replicas": 3})
+        config = {"name": "numbers", "num_replicas": len(self.servers)}
+        if sys.argv[1] == "update":
+            self.request("$JS.API.STREAM.UPDATE.numbers", {**config, "description": time.ctime()})
+        else:
+            self.request("$JS.API.STREAM.CREATE.numbers", config)
 
     def add(self, value: int) -> None:
         self.request("numbers", value)
