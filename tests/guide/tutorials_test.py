@@ -3,7 +3,8 @@
 
 Each command must exit with the status that its comment states, or else with 0, and the commands
 must print the quoted output. A run of programs depends on their runtime, so the abridged output of
-such a tutorial is compared line by line, without its numbers.
+such a tutorial is compared line by line, without its numbers. Each saved file that the output
+names must exist.
 
 The name first_screens stands for the opening example of every other page.
 """
@@ -32,13 +33,15 @@ def missing_lines(quoted, output):
 
 TUTORIALS = {
     "first_pages": ([ROOT / "README.md", DOCS / "getting-started.md"], missing_blocks),
+    "systems": ([DOCS / "systems.md"], missing_lines),
+    "protocol": ([DOCS / "writing-a-protocol.md"], missing_blocks),
     "libraries": ([DOCS / "cpp-api.md"], missing_blocks),
     "programs": ([DOCS / "testing-programs.md"], missing_lines),
     "servers": ([DOCS / "testing-servers.md"], missing_lines),
     "teaching": ([DOCS / "teaching.md"], missing_lines),
     "writing_labs": ([DOCS / "writing-labs.md"], missing_lines),
 }
-WITHOUT_EXAMPLE = {"README", "flags", "results", "architecture", "architecture-programs"}
+WITHOUT_EXAMPLE = {"README", "flags", "results", "bugs-found", "architecture"}
 SCREEN_LINES = 40
 
 
@@ -66,9 +69,24 @@ def save_files(pages, folder):
             path.write_text(text)
 
 
+def table_commands(pages):
+    """Returns the commands in the last column of a table. One with a mutant must find it."""
+    return [command + (" # exits with 1" if "--mutant" in command else "") for page in pages
+            for command in re.findall(r"(?m)\| `(ordain [^`]*)` \|$", page)]
+
+
+def missing_files(output, folder):
+    """Returns the printed paths that lead into a folder that the commands made, but to no file."""
+    made = {path.name for path in Path(folder).iterdir() if not path.is_symlink()}
+    printed = re.findall(r"(?<=\s)([\w-]+)/([\w./-]+\.(?:json|html|csv|edn))\b", output)
+    return [f"{top}/{rest}" for top, rest in printed
+            if top in made and not Path(folder, top, rest).exists()]
+
+
 def script(pages):
     lines = ['ordain() { "$0" "$@"; }']
-    for line in "".join(blocks(pages, "sh")).replace("\\\n", "").splitlines():
+    shown = "".join(blocks(pages, "sh")).replace("\\\n", "").splitlines()
+    for line in shown + table_commands(pages):
         command = line.split(" # ")[0].strip()
         if command.startswith(("./dev test", "./dev serve", "ordain serve")):
             continue
@@ -88,6 +106,7 @@ def check(program, pages, find_missing):
             ["bash", "-xc", script(pages), Path(program).resolve()], cwd=folder, text=True,
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False,
             env={**os.environ, "COLUMNS": "80", "PATH": "/usr/bin:" + os.environ["PATH"]})
+        dead = missing_files(done.stdout, folder)
     if re.search("programs cannot run here|built without libraft", done.stdout):
         return SKIPPED
     quoted = blocks(pages, "text")
@@ -97,7 +116,9 @@ def check(program, pages, find_missing):
         print(done.stdout, "The last command has the wrong exit status.", sep="\n")
     elif missing:
         print(done.stdout, "These quotations are not in that output:", *missing, sep="\n")
-    return 1 if missing or done.returncode != 0 else 0
+    elif dead:
+        print(done.stdout, "These files do not exist:", *dead, sep="\n")
+    return 1 if missing or dead or done.returncode != 0 else 0
 
 
 def main():
