@@ -193,7 +193,7 @@ class Trial:
 
 def compare_manual() -> None:
     page = (HERE.parents[1] / "tools/docs/concepts.md").read_text()
-    documented = re.findall(r"^\| `\w+`[^|]*\| \d+ \|[^|]*\|[^|]*\|", page, re.MULTILINE)
+    documented = re.findall(r"^\| `\w+`[^|]*\| \d+ \|[^|]*\|", page, re.MULTILINE)
     rules = subprocess.check_output([LIBRARY], text=True).splitlines()
     if documented != rules:
         problems.extend(["the rows of concepts.md must begin with:", *rules])

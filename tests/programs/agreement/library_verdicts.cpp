@@ -11,16 +11,14 @@ namespace ordain {
 namespace {
 
 void print_rules() {
-  constexpr const char* kScopes[] = {"reported", "history", "history", "run", "run", "campaign"};
   constexpr const char* kSubjects[] = {"", "protocols", "`--bin`", "", "`--cluster`",
                                        "", "programs",  "all"};
-  constexpr const char* kSince[] = {"", " (v2)", " (0.8)", " (0.10)"};
   for (int i = 0; i <= static_cast<int>(VerdictRule::faults); ++i) {
     const RuleRow& row = row_of(static_cast<VerdictRule>(i));
     SIM_ASSERT(static_cast<int>(row.rule) == i);
-    std::printf("| `%s`%s | %d | %s | %s%s |\n", std::string(enum_name(row.rule)).c_str(),
+    std::printf("| `%s`%s | %d | %s |\n", std::string(enum_name(row.rule)).c_str(),
                 row.lack == RunLack::recovery ? " †" : "", static_cast<int>(row.status),
-                kScopes[static_cast<int>(row.scope)], kSubjects[row.subjects], kSince[row.since]);
+                kSubjects[row.subjects]);
   }
 }
 
