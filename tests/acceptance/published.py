@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Repeats the entries of tools/docs/results.md, and prints their figures.
+"""Repeats the entries of tools/docs/bugs-found.md, and prints their figures.
 
-An entry is a "###" section with two commands. The one after "# fails: PATTERN" must find a
-violation whose "property: reason" matches that pattern, and the one after "# passes" must pass.
+An entry is a "###" section. Its command after "# fails: PATTERN (VERSION, run N, N CPU s)" must find
+a violation whose "property: reason" matches the pattern. A command after "# passes" must pass.
 """
 import argparse
 import json
@@ -16,9 +16,11 @@ from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGE = ROOT / "tools/docs/results.md"
+PAGE = ROOT / "tools/docs/bugs-found.md"
 MOST_CPU_SECONDS = 600
 SHRINK_REPLAYS = 20
+COMMANDS = re.compile(r"# fails: (.+) \(.+, run \d+, \d+ CPU s\)\nordain (test .+)\n"
+                      r"(?:# passes\nordain (test .+ --runs .+)\n)?```")
 
 
 class Unexpected(Exception):
@@ -36,12 +38,12 @@ class Entry:
 def read_entries():
     for section in PAGE.read_text().replace("\\\n", "").split("\n### ")[1:]:
         title = section.splitlines()[0]
-        found = re.search(r"# fails: (.+)\nordain (test .+)\n# passes\nordain (test .+)\n", section)
+        found = COMMANDS.search(section)
         if not found:
-            sys.exit(f'{PAGE.name}: "{title}" needs a failing and a passing command')
+            sys.exit(f'{PAGE.name}: "{title}" needs commands in the form that --help describes')
         if "/faults" in found[0]:
             sys.exit(f'{PAGE.name}: "{title}" must leave its faults to --nemesis')
-        yield Entry(title, found[1], shlex.split(found[2]), shlex.split(found[3]))
+        yield Entry(title, found[1], shlex.split(found[2]), shlex.split(found[3] or ""))
 
 
 def cpu_seconds():
@@ -64,18 +66,20 @@ def campaign(options, words, status):
     return ordain(options, words + flags, status)
 
 
-def require_anomaly(entry, violation):
-    text = " ".join(f"{violation['property']}: {violation['reason']}".split())
-    if not re.search(entry.anomaly, text):
-        raise Unexpected(f'the violation does not match "{entry.anomaly}": {text[:2000]}')
+def require_anomaly(entry, violations):
+    """Returns the first violation that matches the entry's pattern."""
+    texts = [" ".join(f"{each['property']}: {each['reason']}".split()) for each in violations]
+    for violation, text in zip(violations, texts):
+        if re.search(entry.anomaly, text):
+            return violation
+    raise Unexpected(f'no violation matches "{entry.anomaly}": {"; ".join(texts)[:2000]}')
 
 
 def find(options, entry):
     """Returns the failure's repro."""
     before = cpu_seconds()
-    failure = campaign(options, entry.failing, 1)["failures"][0]
+    failure = require_anomaly(entry, campaign(options, entry.failing, 1)["failures"])
     used = cpu_seconds() - before
-    require_anomaly(entry, failure)
     print(f"  found in run {failure['runs_to_first']}, after {used:.0f} CPU s")
     if used > MOST_CPU_SECONDS:
         raise Unexpected(f"the limit is {MOST_CPU_SECONDS} CPU s")
@@ -88,7 +92,7 @@ def shrink(options, entry, repro):
     shrunk = Path(repro).with_suffix(".shrunk.json")
     ordain(options, ["shrink", repro, "--out", str(shrunk), "--replays", str(SHRINK_REPLAYS),
                      "--jobs", "1", *cluster], 0)
-    require_anomaly(entry, ordain(options, ["replay", str(shrunk), *cluster], 0)["violations"][0])
+    require_anomaly(entry, ordain(options, ["replay", str(shrunk), *cluster], 0)["violations"])
     print("  shrunk faults:", json.dumps(json.loads(shrunk.read_text()).get("faults", [])))
 
 
@@ -105,7 +109,7 @@ def check(options, entry):
             repro = find(options, entry)
             if "shrink" not in options.skip:
                 shrink(options, entry, repro)
-        if "pass" not in options.skip:
+        if entry.passing and "pass" not in options.skip:
             check_counterpart(options, entry)
     except Unexpected as error:
         print(f"  FAILED: {error}")

@@ -140,7 +140,7 @@ PARTS = {
     "sqlite_travels": lambda: travels("sqlite"),
     "shop_bugs": shop_bugs,
     "shop_passes": lambda: passes(example("shop"), share(100)),
-    "nats_passes": lambda: passes(example("nats"), share(5)),
+    "nats_passes": lambda: passes(example("nats", "server=debian/trixie:nats-server"), share(5)),
 }
 
 if __name__ == "__main__":
