@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Repeats the entries of tools/docs/bugs-found.md, and prints their figures.
 
-An entry is a "###" section. Its command after "# fails: PATTERN (VERSION, run N, N CPU s)" must find
-a violation whose "property: reason" matches the pattern. A command after "# passes" must pass.
+An entry is a "###" section. Its command after "# fails: PATTERN (VERSION, run N, N CPU s)" must
+find a violation whose "property: reason" matches the pattern. A command after "# passes" must pass.
 """
 import argparse
 import json
