@@ -13,7 +13,7 @@ one_file() {
   rm "$file"
   return $status
 }
-page_tests() { ORDAIN_PROGRAM=$(realpath "$ordain") tests/page.sh "$1"; }
+page_tests() { ORDAIN_THOROUGH=1 ORDAIN_PROGRAM=$(realpath "$ordain") tests/page.sh "$1"; }
 fresh_failures() (
   folder=$(mktemp -d) || exit 1
   trap 'rm -r "$folder"' EXIT

@@ -85,11 +85,12 @@ export async function digests(page: Page): Promise<{page: string; command: strin
 }
 
 // What axe finds fault with, each with its first place: wide and on a phone, in light colours and in dark.
+// Without $ORDAIN_THOROUGH, each size gets one of the themes.
 export async function barriers(page: Page): Promise<string[]> {
   const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js'), found: string[] = [];
   await page.evaluate(readFileSync(axe, 'utf8'));
-  for (const viewport of [{width: 390, height: 844}, {width: 1440, height: 900}])
-    for (const colours of ['dark', 'light']) {
+  for (const {theme, ...viewport} of [{width: 390, height: 844, theme: 'dark'}, {width: 1440, height: 900, theme: 'light'}])
+    for (const colours of process.env.ORDAIN_THOROUGH ? ['dark', 'light'] : [theme]) {
       await page.setViewportSize(viewport);
       await page.evaluate(to => void (document.documentElement.dataset.theme = to), colours);
       found.push(...await page.evaluate(async () => {
