@@ -73,6 +73,8 @@ run_tests() {
   # shellcheck disable=SC2086
   build $targets
   export ORDAIN_HISTORIES=${ORDAIN_HISTORIES:-$root/../shared/histories}
+  # A wrapper such as pyenv's costs more than a small test. The PATH that it sets leads past it.
+  PATH=$(python3 -c 'import os; print(os.environ["PATH"])')
   ctest --test-dir "$build" "${how[@]}" || status=$?
   [ $# -gt 0 ] || say 'CI also runs "./dev test slow" and, for the explorer, "./dev test page".'
   exit $status
