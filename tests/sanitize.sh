@@ -3,7 +3,8 @@
 # tests/sanitize.sh unit_base cli takes these executables; without arguments it takes all.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-export ORDAIN_PRESET=asan UBSAN_OPTIONS=print_stacktrace=1
+[ "${ORDAIN_PRESET:-}" = asan-ci ] || ORDAIN_PRESET=asan
+export ORDAIN_PRESET UBSAN_OPTIONS=print_stacktrace=1
 
 # One process for each executable: with the sanitizers, starting one takes longer than most tests.
 run_executable() {
@@ -20,7 +21,8 @@ export -f run_executable
 ./dev setup everything
 ./dev build "${@/#/tests_}"
 if [ $# -gt 0 ]; then
-  printf 'build/asan/tests/tests_%s\n' "$@"
+  printf '%s\n' "${@/#/build/$ORDAIN_PRESET/tests/tests_}"
 else
-  find build/asan/tests -maxdepth 1 -name 'tests_*' -type f -perm -u+x -not -name tests_slow
+  find "build/$ORDAIN_PRESET/tests" -maxdepth 1 -name 'tests_*' -type f -perm -u+x \
+    -not -name tests_slow
 fi | xargs -P "$(tools/setup/jobs)" -I{} bash -c 'run_executable {}'

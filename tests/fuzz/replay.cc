@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -24,8 +25,11 @@ int main(int argc, char** argv) {
     std::printf("%s\n", file.filename().c_str());
     std::fflush(stdout);
     std::ifstream in(file, std::ios::binary);
-    const std::string bytes{std::istreambuf_iterator<char>(in), {}};
-    LLVMFuzzerTestOneInput(reinterpret_cast<const uint8_t*>(bytes.data()), bytes.size());
+    const std::string text{std::istreambuf_iterator<char>(in), {}};
+    // The block has no spare capacity, so the sanitizer reports a read beyond the input.
+    const auto bytes = std::make_unique<uint8_t[]>(text.size());
+    std::copy(text.begin(), text.end(), bytes.get());
+    LLVMFuzzerTestOneInput(bytes.get(), text.size());
   }
   if (files.empty()) std::printf("an empty corpus tests nothing\n");
   return files.empty() ? 1 : 0;

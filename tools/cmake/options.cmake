@@ -42,7 +42,7 @@ if(ordain_skipped_passes)  # without marks at the ends of lifetimes, there are f
 endif()
 list(JOIN ordain_quick " " CMAKE_CXX_FLAGS_FIRST)
 set(CMAKE_CXX_FLAGS_PAGE "-O2")
-set(CMAKE_CXX_FLAGS_SANITIZE "-O0 -g1 -fno-omit-frame-pointer")
+set(CMAKE_CXX_FLAGS_SANITIZE "-O0 -fno-omit-frame-pointer")
 # For what takes long to optimise and no time to run: reading scenarios, the verbs' command lines.
 set(ordain_cold "")
 if(ordain_release)
