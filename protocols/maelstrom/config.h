@@ -11,6 +11,7 @@
 
 #include "protocols/maelstrom/message.h"
 #include "sim/base/ratio.h"
+#include "sim/core/program_limits.h"
 #include "sim/program/declarations.h"
 #include "sim/program/host_settings.h"
 
@@ -69,6 +70,7 @@ struct Config {
   std::shared_ptr<const hosting::Declarations> declarations{};  // null: there are none
   Duration final_timeout{};
   Value parameters = Value::object();  // for the driver
+  ProgramLimits limits{};
 
   const hosting::DeclaredDriver* driver() const {
     return declarations && declarations->driver ? &*declarations->driver : nullptr;

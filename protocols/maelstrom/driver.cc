@@ -23,9 +23,10 @@ void Driver::on_start(Ctx& ctx) {
   constexpr int kInexactBits = 11;  // of a JSON number
   const Config& config = ctx.config();
   if (!config.launcher) throw RunAborted("no program was named for the driver; use --driver");
-  const ProgramStart how = host_.prepare({std::string(kDriverName), config.launcher, 1, false,
-                                          config.cold_start, kDriverMegabytes, 0, "standard error"},
-                                         ctx);
+  ProgramStart how = host_.prepare({std::string(kDriverName), config.launcher, 1, false,
+                                    config.cold_start, kDriverMegabytes, 0, "standard error"},
+                                   ctx);
+  add_limits(config.limits, how.environment);
   run([&] { return host_.start(how, ctx); }, ctx);
   const uint64_t seed = ctx.source().choices->bits(Stream::node, 0, 0, kSeedAspect) >> kInexactBits;
   notify(typed_body("init")

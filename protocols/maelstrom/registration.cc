@@ -12,6 +12,7 @@
 #include "sim/base/decimal.h"
 #include "sim/check/verdict/check_isolation.h"
 #include "sim/program/declared_invariant.h"
+#include "sim/program/limits_table.h"
 #include "sim/scenario/server_names.h"
 
 namespace ordain {
@@ -196,6 +197,8 @@ std::shared_ptr<const AnyTable> config_table() {
       .field(declaration_field("invariants", "the invariants on those facts, by name"))
       .field(driver_field())
       .field(parameters_field())
+      .object("limits", &Config::limits, hosting::program_limits_table(),
+              "how much a program may use")
       .inlined(&Config::host, hosting::host_settings_table())
       .share();
 }
@@ -310,6 +313,7 @@ std::vector<std::unique_ptr<NodeTable>> build_cluster(
   ServerConfig server;
   server.start_seeds = settings->start_seeds;
   server.shuffle_threads = settings->shuffle_threads;
+  server.limits = settings->limits;
   server.roster = settings->roster;
   server.launcher = launcher;
   server.declarations = settings->declarations;

@@ -5,6 +5,7 @@
 
 #include "protocols/maelstrom/message.h"
 #include "sim/core/program.h"
+#include "sim/core/program_limits.h"
 #include "sim/program/declarations.h"
 #include "sim/program/host_settings.h"
 
@@ -24,6 +25,7 @@ struct ServerConfig {
   bool is_thorough = false;  // Settings::is_thorough()
   std::shared_ptr<const hosting::Declarations> declarations{};
   bool tracks_messages = false;  // a property needs the facts of type CausalStep
+  ProgramLimits limits{};
 };
 
 }  // namespace ordain::maelstrom

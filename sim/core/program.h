@@ -110,7 +110,7 @@ struct ProgramStart {
   // The folder starts as this image, if there is one, plus `files`.
   std::shared_ptr<const FileImage> disk{};
   std::string node{};  // its name, by which a cluster's launcher chooses the command
-  std::vector<std::string> environment{};  // "NAME=VALUE", which a cluster's launcher adds
+  std::vector<std::string> environment{};  // "NAME=VALUE", which the launcher adds
   EngineRules rules{};
   bool sync_blocks = false;   // a sync parks its thread until ProgramInput::syncs_done includes it
   bool crash_points = false;  // a step has at most one file change, sync or send

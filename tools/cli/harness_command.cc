@@ -2,6 +2,8 @@
 
 #include <ordain/load.h>
 
+#include <algorithm>
+
 #include "sim/base/error.h"
 #include "sim/explore/campaign/seed_token.h"
 #include "tools/api/run_steps.h"
@@ -61,6 +63,10 @@ TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, 
   repros_.shrink_time = shrink_time_of(options.end);
   repros_.workers.jobs = options.jobs;
   repros_.workers.time = programs::kProgramRunTime;
+  if (!options.run_time.empty()) {
+    repros_.workers.time = std::clamp(read_duration("--run-time", options.run_time),
+                                      programs::kProgramRunTime, kMaxDuration * 24);
+  }
   repros_.workers.memory = options.run_memory_mb << 20;
   if (repros_.folder.empty()) repros_.folder = results_->path();
   if (repros_.folder.empty() && options.is_campaign()) repros_.folder = api::ReproOptions{}.folder;

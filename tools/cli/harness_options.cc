@@ -82,6 +82,9 @@ void add_repetition_options(CLI::App& verb, TestOptions& options) {
                   "the simulator's memory limit for each of --runs; default: 2048")
       ->check(CLI::Range(uint64_t{64}, uint64_t{1} << 20))
       ->option_text("MB");
+  verb.add_option("--run-time", options.run_time,
+                  "the simulator's CPU time for each of --runs; at least 10m")
+      ->option_text("TIME");
   verb.add_flag("--verify", options.verify, "check determinism even if the run passes");
 }
 

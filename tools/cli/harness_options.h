@@ -37,6 +37,7 @@ struct TestOptions {
   uint64_t run_memory_mb = WorkerLimits{}.memory >> 20;
   std::string seeds{};
   std::string time{};
+  std::string run_time{};
 
   // If not, there is one run, which is reported as by `run`.
   bool is_campaign() const { return runs > 0 || !time.empty(); }

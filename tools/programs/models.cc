@@ -37,8 +37,8 @@ struct Model {
   runner::Footprint size{};
 };
 
-using ModelKey =
-    std::tuple<ModelOwner, uint64_t, std::string_view, bool, bool, bool, int64_t, int64_t>;
+using ModelKey = std::tuple<ModelOwner, uint64_t, std::string_view, bool, bool, bool, int64_t,
+                            int64_t, std::vector<std::string>>;
 
 struct Models {
   std::map<ModelKey, Model> kept, trials;
@@ -88,8 +88,8 @@ class ModelStarter {
 
  private:
   ModelKey key_of(const ProgramStart& how) const {
-    return {owner_,           how.seed,   how.rules.name(), how.sync_blocks,
-            how.crash_points, how.stalls, how.uptime,       how.wall_offset};
+    return {owner_,     how.seed,   how.rules.name(), how.sync_blocks, how.crash_points,
+            how.stalls, how.uptime, how.wall_offset,  how.environment};
   }
 
   bool has_room() const {

@@ -420,6 +420,8 @@ RunSummary Campaign::lost(const Track& track, uint64_t index, const WorkResult& 
     out.undecided = "the simulator itself could not finish the run: " + result.answer;
     if (result.end == WorkResult::End::exhausted) {
       out.undecided += "; shorten the test, or raise --run-memory";
+    } else if (result.end == WorkResult::End::hung) {
+      out.undecided += "; shorten the test, or raise --run-time";
     }
     return out;
   }

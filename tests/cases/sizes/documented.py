@@ -3,7 +3,7 @@ import re
 import sys
 from pathlib import Path
 
-RUNNER = "tools/programs/runner/limits.h"
+RUNNER = "sim/core/program_limits.h"
 # The beginning of a row's text, and the name and folder of its constant.
 ROWS = [
     ("bytes of a scenario", "kMaxFileBytes", "sim/scenario"),

@@ -141,7 +141,8 @@ TEST_F(DiskChanges, RunawayWritersAreStopped) {
   limits.disk_bytes_per_step = 4 * kMebibyte;
   const auto why_ended = [&](const std::string& script) {
     const std::string open = "f = os.open('f', os.O_RDWR | os.O_CREAT)\n";
-    return python(open + script, on_disk()).why_ended;
+    const std::string why = python(open + script, on_disk()).why_ended;
+    return why.substr(0, why.find(';'));
   };
   EXPECT_EQ(why_ended("for i in range(9999): os.pwrite(f, b'x', i << 20)"),
             "stored more than 2 MiB in files");

@@ -11,6 +11,8 @@
 
 #include "sim/core/node_error.h"
 #include "tests/unit/runner/driver.h"
+#include "tests/unit/runner/wired.h"
+#include "tools/programs/runner/traced_program.h"
 
 namespace ordain::runner {
 namespace {
@@ -112,6 +114,40 @@ TEST_F(BadPrograms, ThatNeverRead) {
   expect_end(node.send(std::string(kMebibyte, 'x')), ProgramEnd::running, "");
   expect_end(node.send(std::string(kMebibyte, 'x')), ProgramEnd::too_much_memory,
              "left more than 1 MiB of its standard input unread");
+}
+
+using SlowPrograms = RunnerTest;
+
+// The debt is set, and is so large that the speed of this computer does not matter.
+TEST_F(SlowPrograms, PayTheirCpuDebtOnlyByProgress) {
+  constexpr int64_t kDebt = 1000 * kSecond;
+  limits.cpu_debt = 2 * kDebt;
+  const std::string send = "s.socket(type=s.SOCK_DGRAM).sendto(b'x', ('10.0.0.2', 1))";
+  const struct {
+    std::string script;
+    bool is_server, is_progress;
+  } rows[] = {{"os.write(1, b'reply')", false, true},
+              {"os.write(1, b'reply')\nwhile True: time.sleep(.001)", false, true},
+              {"os.write(1, b'reply')\nwhile True: time.time()", false, false},
+              {"os.write(2, b'log')", false, false},
+              {"os.write(1, b'log')", true, false},
+              {send, true, true},
+              {"while True: os.sched_yield(); " + send, true, false},
+              {"os.write(f, b'log')", true, false},
+              {"os.write(f, b'row'); os.fsync(f)", true, true},
+              {"os.open('/bin/cat', 0)", true, true},
+              {"os.open('/bin/sh', 0)", true, false}};
+  for (const auto& row : rows) {
+    Driver node = python(
+        "import _socket as s; os.open('/bin/sh', 0); f = os.open('f', os.O_RDWR | os.O_CREAT)\n"
+        "os.read(0, 1)\n" +
+            row.script + "\nos.read(0, 1)",
+        row.is_server ? Wired(2).start_of(0) : ProgramStart{});
+    int64_t& debt = dynamic_cast<TracedProgram&>(*node.program).machine_for_tests().cpu_debt;
+    debt = kDebt;
+    ASSERT_EQ(node.send("x").run_for(10 * kMillisecond).end, ProgramEnd::running) << node.seen.log;
+    EXPECT_EQ(debt < kDebt / 2, row.is_progress) << row.script;
+  }
 }
 
 using Owners = RunnerTest;

@@ -159,6 +159,15 @@ Invocation invocation_of(const Role& role, const ProgramStart& how) {
   return out;
 }
 
+// A check command only computes, so it cannot show progress.
+ProgramLimits limits_of_check(ProgramLimits limits) {
+  constexpr uint64_t kCpuOfCheck = 60 * ProgramLimits::kSecond;
+  for (const ProgramLimit limit : {&ProgramLimits::cpu_between_calls, &ProgramLimits::cpu_debt}) {
+    limits.*limit = std::max(limits.*limit, kCpuOfCheck);
+  }
+  return limits;
+}
+
 programs::ProgramCommand command_of_node(const ClusterFile& file, const ProgramStart& how) {
   const std::string& id = how.node;
   // Python would otherwise hold back log lines and operations.
@@ -170,9 +179,12 @@ programs::ProgramCommand command_of_node(const ClusterFile& file, const ProgramS
       out.environment.push_back(name + '=' + expand(value, file, node));
     }
   };
+  ProgramLimits limits =
+      id == cluster::kCheckCommandId ? limits_of_check(file.limits) : file.limits;
   const bool is_init = id.starts_with(kInitPrefix);
   if (const auto node = find_node(file, id.substr(is_init ? kInitPrefix.size() : 0))) {
     use(invocation_of(*node->role, how), *node);
+    limits = node->role->limits;
     out.user_name = node->role->user;
     for (const auto& [path, contents] : node->role->files) {
       out.configuration += expand(contents, file, *node) + '\n';
@@ -185,6 +197,7 @@ programs::ProgramCommand command_of_node(const ClusterFile& file, const ProgramS
   out.arguments.erase(out.arguments.begin());
   out.mounts = mounts_for(file, out.bin);
   add_search_paths(file, out.environment);
+  add_limits(limits, out.environment);
   return out;
 }
 

@@ -12,6 +12,7 @@
 #include "sim/check/verdict/check_judgement.h"
 #include "sim/check/verdict/no_model.h"
 #include "sim/check/workload/workload.h"
+#include "sim/program/limits_table.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/scenario.h"
 #include "tools/files/read_file.h"
@@ -44,6 +45,7 @@ struct TopFields : programs::ClusterDefaults {
   Raw facts, invariants;
   Duration recovery_deadline{};
   Raw known_failures;
+  ProgramLimits limits;
 };
 
 std::shared_ptr<const Table<CheckFields>> check_table() {
@@ -87,6 +89,8 @@ Table<TopFields> cluster_table() {
       .field("variables", &TopFields::variables, "placeholders that --var overrides")
       .object("build", &TopFields::build, build, "how the programs are built")
       .field("packages", &TopFields::packages, "the packages that provide the commands")
+      .object("limits", &TopFields::limits, hosting::program_limits_table(),
+              "how much each command may use")
       .field("nemesis", &TopFields::faults, "the kinds of faults");
   const auto duration = [&](const char* key, Duration TopFields::*member, Duration least,
                             const char* about) {
@@ -114,6 +118,7 @@ class FileReader {
     out_.defaults = static_cast<const programs::ClusterDefaults&>(top);
     for_each_element(top.setup, reading_,
                      [&](const At& at) { out_.setup.push_back(read_invocation(at, reading_)); });
+    out_.limits = top.limits;
     out_.build_command = top.build.command;
     if (top.title.value != nullptr) read_name(top.title.at());
     if (top.roles.value != nullptr) read_servers(top.roles.at());

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "protocols/cluster/layout.h"
+#include "sim/core/program_limits.h"
 #include "sim/scenario/value.h"
 #include "tools/programs/prepared_cluster.h"
 #include "tools/programs/runner/mounts.h"
@@ -55,6 +56,7 @@ struct Role {
   cluster::StopPolicy stop{};
   std::map<std::string, Invocation> versions{};
   std::vector<PatternTemplate> patterns{};
+  ProgramLimits limits{};
 
   std::string node_name(uint32_t index) const { return name + std::to_string(index); }
 };
@@ -105,6 +107,7 @@ struct ClusterFile {
   CommandTemplate check_command{};
   Duration recovery_deadline{};  // 0: none
   std::vector<std::string> known_failures{};
+  ProgramLimits limits{};  // of commands without a role, and the default of the roles
 };
 
 // `assignments` are the values of --var. Throws InputError with every mistake, except those in

@@ -5,6 +5,7 @@
 
 #include "sim/base/hash.h"
 #include "sim/base/text.h"
+#include "sim/program/limits_table.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/read_file.h"
 #include "tools/programs/clusters/codecs.h"
@@ -29,6 +30,7 @@ struct RoleFields {
   std::optional<ReadyFields> ready;
   bool faults = true;
   Raw restart;
+  ProgramLimits limits;
 };
 
 struct FileFields {
@@ -44,6 +46,8 @@ Table<RoleFields> clients_table() {
       .required()
       .field("user", &RoleFields::user, "the name of the user who runs the program")
       .field("env", &RoleFields::env, "environment variables by name")
+      .object("limits", &RoleFields::limits, hosting::program_limits_table(),
+              "how much a node may use")
       .field("files", &RoleFields::files, "the first contents of the node's folder, by path");
 }
 
@@ -161,6 +165,7 @@ void read_readiness(const ReadyFields& ready, Role& role, Reading& reading) {
 void read_program(const Table<RoleFields>& table, const At& at, Role& role, ClusterFile& file,
                   Reading& reading) {
   RoleFields fields;
+  fields.limits = file.limits;
   table.read(at, &fields, reading);
   if (at.value.find("args") != nullptr || at.value.find("arguments") != nullptr) {
     reading.problem(at, "arguments have no key of their own", "",
@@ -168,6 +173,7 @@ void read_program(const Table<RoleFields>& table, const At& at, Role& role, Clus
   }
   role.count = fields.count;
   role.command = fields.command;
+  role.limits = fields.limits;
   role.init = fields.init;
   role.has_faults = fields.faults;
   role.environment = read_environment(fields.env, reading);

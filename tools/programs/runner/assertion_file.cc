@@ -49,7 +49,7 @@ Outcome write_assertion_file(Call& call) {
       return call.answer(-EFAULT);
   }
   if (machine.streams.add_assertions(text) > most) {
-    machine.finish(ProgramEnd::too_much_output,
+    machine.exceed(&Limits::output_per_step, ProgramEnd::too_much_output,
                    "wrote more than " + in_mebibytes(most) + " of assertions without waiting");
   }
   return call.answer(std::ssize(text));

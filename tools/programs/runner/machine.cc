@@ -78,6 +78,21 @@ void Machine::finish(ProgramEnd how, const std::string& why) {
   why_ended = why;
 }
 
+void Machine::exceed(ProgramLimit limit, ProgramEnd how, const std::string& why) {
+  const bool has_cluster_file = network || !mounts.empty();
+  std::string text = why;
+  for (const ProgramLimitKey& key : program_limit_keys()) {
+    if (key.limit != limit || key.value_in(limits) == key.most()) continue;
+    const std::string name = key.name;
+    const std::string more = std::to_string(std::min(4 * key.value_in(limits), key.most()));
+    text += "; to allow more, ";
+    text += has_cluster_file
+                ? R"(set "limits": {")" + name + "\": " + more + "} in the cluster file"
+                : "add --set /config/limits/" + name + '=' + more;
+  }
+  finish(how, text);
+}
+
 // A server's shared boot may end at any step.
 void Machine::vary_random_bytes(uint64_t schedule) {
   if (schedule == 0 || has(quirk::shared_random_bytes)) return;
@@ -99,14 +114,15 @@ void Machine::note_growth(Folder::Usage by) {
   const Folder::Usage used = folder.grow(by, {most, limits.folder_entries});
   disk_bytes_in_step += by.bytes;
   if (used.bytes > most) {
-    finish(ProgramEnd::too_much_output, "stored more than " + in_mebibytes(most) + " in files");
+    exceed(&Limits::disk_bytes, ProgramEnd::too_much_output,
+           "stored more than " + in_mebibytes(most) + " in files");
   } else if (used.entries > limits.folder_entries) {
-    finish(ProgramEnd::too_much_output,
+    exceed(&Limits::folder_entries, ProgramEnd::too_much_output,
            "created more than " + std::to_string(limits.folder_entries) + " files");
   } else if (disk_bytes_in_step > limits.disk_bytes_per_step) {
-    finish(ProgramEnd::too_much_output, "wrote more than " +
-                                            in_mebibytes(limits.disk_bytes_per_step) +
-                                            " of files without waiting");
+    exceed(&Limits::disk_bytes_per_step, ProgramEnd::too_much_output,
+           "wrote more than " + in_mebibytes(limits.disk_bytes_per_step) +
+               " of files without waiting");
   }
 }
 
@@ -118,7 +134,7 @@ void Machine::note_written(Folder::Inode& inode, uint64_t offset, uint64_t size,
   folder.grow({.bytes = in_pages - size}, {SIZE_MAX, SIZE_MAX});
   note_growth({.bytes = size});
   if (inode.stored > limits.disk_bytes) {  // the folder does not count a file without a name
-    finish(ProgramEnd::too_much_output,
+    exceed(&Limits::disk_bytes, ProgramEnd::too_much_output,
            "stored more than " + in_mebibytes(limits.disk_bytes) + " in a removed file");
   }
 }

@@ -250,6 +250,8 @@ struct Machine {
   Process& process_of(const Thread& thread) { return processes.at(thread.process); }
   // Records why the program ends, unless it has already ended.
   void finish(ProgramEnd how, const std::string& why);
+  // Does the same at a limit, and adds how to raise it.
+  void exceed(ProgramLimit limit, ProgramEnd how, const std::string& why);
   // Returns whether a run must not depend on the random bytes and clock readings that `env`, a
   // shell or an interpreter takes first. Students and graders start one node in different ways.
   bool hides_startup() const { return !network && !has(quirk::startup_is_visible); }
@@ -286,6 +288,8 @@ struct Machine {
   size_t disk_bytes_in_step = 0;
   int64_t stores_reported_at = 0;              // to mapped files
   int64_t cpu_debt = 0, cpu_debt_paid_at = 0;  // see Limits
+  bool has_new_result = false;                 // see note_progress()
+  std::set<uint64_t> opened_host_files;        // the hashes of their paths
   std::map<ino_t, ino_t> socket_peers;
   LocalNames local_names;
   std::map<std::pair<int, uint64_t>, AsyncContext> async_contexts;  // by process and id

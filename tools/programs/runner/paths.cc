@@ -313,6 +313,8 @@ void note_opened(Machine& machine, const Place& place) {
   if (!is_host_file || !S_ISREG(place.status.st_mode) || is_within(place.path, "/proc")) return;
   if (access(place.real.c_str(), R_OK) != 0) return;
   note_opened_outside(place.real);
+  // A start-up that loads more code makes progress. No loop can do that for ever.
+  if (machine.opened_host_files.insert(hash_of_text(place.real)).second) machine.cpu_debt = 0;
   if (place.area == Area::borrowed) {
     machine.borrowed_directories.insert(place.real.substr(0, place.real.rfind('/')));
   }

@@ -36,10 +36,10 @@ bool has_room_for_child(Machine& machine, bool is_thread) {
   const size_t live = std::count_if(machine.processes.begin(), machine.processes.end(),
                                     [](const auto& entry) { return !entry.second.status; });
   if (!is_thread && live >= limits.processes) {
-    machine.finish(ProgramEnd::too_many_threads,
+    machine.exceed(&Limits::processes, ProgramEnd::too_many_threads,
                    "ran more than " + std::to_string(limits.processes) + " processes at once");
   } else if (machine.threads.size() + machine.processes.size() - live >= limits.threads) {
-    machine.finish(ProgramEnd::too_many_threads,
+    machine.exceed(&Limits::threads, ProgramEnd::too_many_threads,
                    "ran more than " + std::to_string(limits.threads) + " threads at once");
   }
   return !machine.has_ended();

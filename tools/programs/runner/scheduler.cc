@@ -193,7 +193,8 @@ bool Scheduler::preempts(Thread& thread, size_t calls_in_turn) {
 
 void Scheduler::count_stop() {
   if (++stops_ <= machine_.limits.calls_per_step) return;
-  watchdog_.end_as_busy("made " + std::to_string(machine_.limits.calls_per_step) + " system calls");
+  watchdog_.end_as_busy(&Limits::calls_per_step,
+                        "made " + std::to_string(machine_.limits.calls_per_step) + " system calls");
 }
 
 void Scheduler::forget_the_dead() {

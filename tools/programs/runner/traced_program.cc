@@ -119,9 +119,9 @@ ProgramOutput TracedProgram::advance(const ProgramInput& input) {
   }
   Scheduler(machine_, stalls_, input.schedule, supervision.cpu()).run_until_idle();
   if (machine_.streams.unread_input() > machine_.limits.unread_input) {
-    machine_.finish(ProgramEnd::too_much_memory, "left more than " +
-                                                     in_mebibytes(machine_.limits.unread_input) +
-                                                     " of its standard input unread");
+    machine_.exceed(&Limits::unread_input, ProgramEnd::too_much_memory,
+                    "left more than " + in_mebibytes(machine_.limits.unread_input) +
+                        " of its standard input unread");
   }
   if (machine_.end > ProgramEnd::killed) report_stop(machine_, {Stop::Kind::limit});
   if (!machine_.has_ended()) report_stop(machine_, {Stop::Kind::idle});
@@ -199,6 +199,7 @@ ProgramOutput TracedProgram::collect_output(uint64_t calls_before) {
   output.crash_point = std::exchange(machine_.pacing.unreported, std::nullopt);
   output.stalls = stalls_.take_begun();
   output.is_busy = has_paced_thread(machine_);
+  note_progress(machine_, output);
   // How far a program gets before it hits a limit depends on real time. The start of its log does
   // not, and helps to find the cause.
   if (output.end > ProgramEnd::killed) {

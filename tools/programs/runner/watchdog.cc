@@ -33,7 +33,7 @@ int64_t cpu_time_of(pid_t process) {
   return used.tv_sec * kSecond + used.tv_nsec;
 }
 
-std::string computed_for(int64_t time) {
+std::string computed_for(uint64_t time) {
   return "computed for " + (time % kSecond == 0 ? std::to_string(time / kSecond) + " s"
                                                 : std::to_string(time / kMillisecond) + " ms");
 }
@@ -50,7 +50,34 @@ bool is_write_call(long number) {
          number == SYS_sendmsg;
 }
 
+bool has_result(const Machine& machine, const ProgramOutput::Piece& piece) {
+  if (!piece.changes.empty() && piece.changes.back().is_sync()) return true;
+  if (!machine.network) return !piece.text.empty();
+  return std::any_of(piece.packets.begin(), piece.packets.end(),
+                     [](const Packet& packet) { return !packet.data.empty(); });
+}
+
+// A thread that waits for its turn was interrupted by the runner. A runtime takes very short sleeps
+// while it passes work between its threads.
+bool is_at_rest(const Machine& machine) {
+  constexpr int64_t kShortestRest = 4 * vdso::kLead;
+  return std::all_of(machine.threads.begin(), machine.threads.end(), [&](const auto& entry) {
+    const Wait& wait = entry.second.wait;
+    return entry.second.gone ||
+           (wait.what != Wait::For::turn && wait.deadline.at > machine.clock.now + kShortestRest);
+  });
+}
+
 }  // namespace
+
+void note_progress(Machine& machine, const ProgramOutput& output) {
+  for (const ProgramOutput::Piece& piece : output.pieces) {
+    if (has_result(machine, piece)) machine.has_new_result = true;
+  }
+  if (!machine.has_new_result || !is_at_rest(machine)) return;
+  machine.has_new_result = false;
+  machine.cpu_debt = 0;
+}
 
 void Watchdog::restart(const Thread& thread) {
   cpu_since_stop_ = asleep_ = 0;
@@ -74,8 +101,8 @@ std::optional<int> Watchdog::await_stop(Thread& thread) {
     if (finding == Finding::blocked ? park_if_blocked(thread)
                                     : !has_pending_trap(tracee) && park_if_spinning(thread))
       break;
-    if (cpu_since_stop_ > machine_.limits.cpu_between_calls) {
-      end_as_busy(computed_for(machine_.limits.cpu_between_calls));
+    if (std::cmp_greater(cpu_since_stop_, machine_.limits.cpu_between_calls)) {
+      end_as_busy(&Limits::cpu_between_calls, computed_for(machine_.limits.cpu_between_calls));
     }
     tracee.resume();
     has_sample_ = false;  // single steps are not the program's work
@@ -107,7 +134,7 @@ Watchdog::Finding Watchdog::examine(Thread& thread) {
   }
   if (state != 'R' || cpu_since_stop_ < next_spin_search_) return Finding::none;
   next_spin_search_ = std::min(std::max(4 * cpu_since_stop_, kFirstSpinSearch),
-                               machine_.limits.cpu_between_calls + 1);
+                               static_cast<int64_t>(machine_.limits.cpu_between_calls) + 1);
   return Finding::busy;
 }
 
@@ -183,7 +210,7 @@ size_t Watchdog::check_memory() {
   size_t bytes = 0;
   for (const auto& [id, process] : machine_.processes) bytes += memory_of(process);
   if (bytes > machine_.limits.memory) {
-    machine_.finish(ProgramEnd::too_much_memory,
+    machine_.exceed(&Limits::memory, ProgramEnd::too_much_memory,
                     "used more than " + in_mebibytes(machine_.limits.memory) + " of memory");
   }
   return bytes;
@@ -199,29 +226,29 @@ int64_t Watchdog::check_cpu() {
   const int64_t now = machine_.clock.now;
   const int64_t elapsed = now - std::exchange(machine_.cpu_debt_paid_at, now);
   machine_.cpu_debt = std::max<int64_t>(machine_.cpu_debt + used - elapsed, 0);
-  if (machine_.cpu_debt > machine_.limits.cpu_debt) {
-    end_as_busy(computed_for(machine_.limits.cpu_debt));
+  if (std::cmp_greater(machine_.cpu_debt, machine_.limits.cpu_debt)) {
+    end_as_busy(&Limits::cpu_debt, computed_for(machine_.limits.cpu_debt));
   }
   return used;
 }
 
 void Watchdog::check_output() {
-  if (machine_.streams.drained_in_step() > machine_.limits.output_per_step) end_as_flooding();
+  if (machine_.streams.drained_in_step() > machine_.limits.output_per_step)
+    end_as_flooding(&Limits::output_per_step);
 }
 
 // Whether a loop that prints first reaches the limit of time or of output depends on the computer's
-// speed, so both end alike.
-void Watchdog::end_as_busy(const std::string& activity) {
+// speed, so both end alike, except for the advice.
+void Watchdog::end_as_busy(ProgramLimit limit, const std::string& activity) {
   constexpr size_t kFlood = kMebibyte / 4;
-  if (machine_.streams.drained_in_step() > kFlood) end_as_flooding();
-  machine_.finish(ProgramEnd::busy_loop,
+  if (machine_.streams.drained_in_step() > kFlood) end_as_flooding(limit);
+  machine_.exceed(limit, ProgramEnd::busy_loop,
                   activity + " without waiting; it may be in an endless loop");
 }
 
-void Watchdog::end_as_flooding() {
-  machine_.finish(ProgramEnd::too_much_output,
-                  "kept writing to stdout or stderr without waiting (the limit is " +
-                      in_mebibytes(machine_.limits.output_per_step) + " at a time)");
+void Watchdog::end_as_flooding(ProgramLimit limit) {
+  machine_.exceed(limit, ProgramEnd::too_much_output,
+                  "kept writing to stdout or stderr without waiting");
 }
 
 }  // namespace ordain::runner

@@ -12,6 +12,11 @@ namespace ordain::runner {
 // Returns the bytes that the process really uses.
 size_t memory_of(const Process& process);
 
+// Cancels the CPU debt if the program has a result, which is a message or a sync, and all its
+// threads then wait of their own accord. Neither suffices: a loop may sleep, and other threads may
+// send beside it. Call it after each step.
+void note_progress(Machine& machine, const ProgramOutput& output);
+
 class Watchdog {
  public:
   explicit Watchdog(Machine& machine) : machine_(machine) {}
@@ -29,13 +34,13 @@ class Watchdog {
   int64_t check_cpu();    // returns the CPU time since the last check
   void check_output();
   // Ends the program because it does not wait. `activity` says what it has done instead.
-  void end_as_busy(const std::string& activity);
+  void end_as_busy(ProgramLimit limit, const std::string& activity);
 
  private:
   enum class Finding : uint8_t { none, blocked, busy };
   Finding examine(Thread& thread);
   bool relieve_output(const Thread& thread);
-  void end_as_flooding();
+  void end_as_flooding(ProgramLimit limit);
   bool park_if_blocked(Thread& thread);
   bool park_if_spinning(Thread& thread);
 

@@ -50,7 +50,7 @@ void note_buffered(Machine& machine, size_t bytes) {
   if ((network.unmeasured_bytes += bytes) < most / 16) return;
   network.unmeasured_bytes = 0;
   if (network.stack.buffered() + machine.streams.packet_bytes_in_step() <= most) return;
-  machine.finish(ProgramEnd::too_much_memory,
+  machine.exceed(&Limits::memory, ProgramEnd::too_much_memory,
                  "had more than " + in_mebibytes(most) + " in the buffers of its sockets");
 }
 
