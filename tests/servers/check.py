@@ -3,6 +3,7 @@
 import argparse
 import json
 import os
+import re
 import resource
 import shutil
 import subprocess
@@ -116,6 +117,34 @@ def shop_bugs():
         print(f"{bug} is found in {report['runs']} runs")
 
 
+def check_spark_recovery(results):
+    """Reads Spark's own log. The second job has the map stage 2 and the reduce stage 3."""
+    timeline, log = ((results / name).read_text() for name in ("timeline.txt", "node-logs/c1.log"))
+    kill = float(re.search(r"([\d.]+)s +spot1 is killed", timeline)[1])
+
+    def times(text):
+        return [float(time) for time in re.findall(rf"^ *([\d.]+)s +{text}", log, re.M)]
+
+    maps = times(r"Finished task \S+ in stage 2\.0 ")
+    reads = times(r"Starting task \S+ in stage 3\.0 ")
+    assert len(maps) == 4 and max(maps) <= min(reads) < kill < max(reads), (maps, reads, kill)
+    lost = re.findall(r"Finished task (\d)\.0 in stage 2\.0 .* on 10\.0\.0\.3 ", log)  # spot1
+    again = re.findall(r"Starting task \S+ in stage 2\.[1-9].* partition (\d)", log)
+    assert lost and sorted(lost) == sorted(again), (lost, again)
+    print(f"the kill at {kill} s is in the shuffle; lost and recomputed: {', '.join(lost)}")
+
+
+def spark():
+    _, report = ordain("test --seed 2", example("spark"))
+    check_spark_recovery(Path(scratch.name, report["results"]))
+    assert report["operations"]["invoked"] == report["operations"]["ok"] == 3, report["operations"]
+    for probe in ("each number is counted once", "a lost partition is recomputed"):
+        assert report["probes"][f'"{probe}"'] > 0, probe
+    _, rerun = ordain("test --no-store --seed 2", example("spark"))
+    assert rerun["digest"] == report["digest"], (rerun["digest"], report["digest"])
+    print(f"the sums are right, and both runs have the digest {report['digest']}")
+
+
 def ci():
     first_failure(example("asio"))
     passes(example("asio", "version=fixed"), 5)
@@ -138,6 +167,7 @@ PARTS = {
     "etcd_travels": lambda: travels("etcd"),
     "redis_travels": lambda: travels("redis"),
     "sqlite_travels": lambda: travels("sqlite"),
+    "spark": spark,
     "shop_bugs": shop_bugs,
     "shop_passes": lambda: passes(example("shop"), share(100)),
     "nats_passes": lambda: passes(example("nats"), share(5)),
