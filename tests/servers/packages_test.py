@@ -27,7 +27,10 @@ FAKES = {
         *download*) : >mydb_3.deb ;;
         esac""",
     "dpkg": """b=$3/usr/sbin v=debian; mkdir -p "$b" "$3/usr/lib/python3/dist-packages"
-        ln -s /usr/sbin/mydb "$b/absolute"; ln -s ../../bin/sh "$b/relative"\n""" + PROGRAM,
+        ln -s /usr/sbin/mydb "$b/absolute"; ln -s ../../bin/sh "$b/relative"
+        if [ -n "$LIBC" ]; then
+          l=$3/usr/lib/x-linux-gnu; mkdir "$l"; ln -s ../../sbin/mydb "$l/ld-linux.so.2"
+        fi\n""" + PROGRAM,
 }
 
 
@@ -93,6 +96,11 @@ class Packages(unittest.TestCase):
         output, log = self.run_with(["debian/sid:mydb"])
         self.assertIn("ran debian", output)
         self.assertIn("deb file:/mirror sid main", log)
+
+    def test_only_the_launcher_uses_the_c_library_of_another_suite(self):
+        output, _ = self.run_with(["debian/sid:mydb"],
+                                  ["sh", "-c", 'with-sid mydb "[$LD_LIBRARY_PATH]"'], LIBC="1")
+        self.assertRegex(output, r"ran debian --library-path \S+x-linux-gnu:\S+ /\S+/mydb \[\]")
 
     def test_downloads_nothing_unless_it_must_and_may(self):
         for entry, options in (("mydb", {}), ("debian:present", {}),

@@ -122,6 +122,31 @@ record_system_needs() {
   done >needs
 }
 
+# Another release's C library works only with its own loader, and would crash the system's programs.
+# The command with-SUITE therefore runs one program with both. The argument is the loader.
+write_launcher() {
+  loader=${1#"$root"/} launcher=$root/usr/bin/with-${source#*/}
+  mkdir -p "${launcher%/*}"
+  cat >"$launcher" <<END
+#!/bin/sh
+root=\${0%/usr/bin/*} program=\$(command -v "\$1" || echo "\$1")
+shift
+exec "\$root/$loader" \\
+  --library-path "\$root/${loader%/*}:\$root/usr/lib\${LD_LIBRARY_PATH:+:\$LD_LIBRARY_PATH}" \\
+  "\$program" "\$@"
+END
+  chmod +x "$launcher"
+}
+
+record_libraries() {
+  set -- "$root"/usr/lib/*-linux-gnu/ld-linux*.so.*
+  if [ -e "$1" ]; then
+    write_launcher "$1"
+  else
+    record LD_LIBRARY_PATH "$root"/usr/lib/*-linux-gnu "$root"/lib/*-linux-gnu "$root/usr/lib"
+  fi
+}
+
 unpack_debian() {
   mkdir "$root"
   [ ! -s plan ] || record_system_needs
@@ -132,10 +157,10 @@ unpack_debian() {
   done
   rm -rf ./*.deb apt
   repair_links
+  record_libraries
   record PATH "$root/usr/bin" "$root/usr/sbin" "$root/bin" "$root/sbin" \
     "$root"/usr/lib/postgresql/*/bin "$root"/usr/lib/jvm/*/bin
   case " $*" in *" postgresql"*) record PATH /usr/lib/postgresql/*/bin ;; esac
-  record LD_LIBRARY_PATH "$root"/usr/lib/*-linux-gnu "$root"/lib/*-linux-gnu "$root/usr/lib"
   record PYTHONPATH "$root/usr/lib/python3/dist-packages"
 }
 
