@@ -2,6 +2,7 @@
 import ctypes
 import errno
 import fcntl
+import mmap
 import os
 import select
 import signal
@@ -213,6 +214,34 @@ def lock_on_own_source():
     assert error_of(fcntl.flock, second, fcntl.LOCK_SH | fcntl.LOCK_NB) == "EAGAIN"
     later(first.close)
     fcntl.flock(second, fcntl.LOCK_EX)
+
+
+@check
+def memory_files():
+    first, second = os.memfd_create("x"), os.memfd_create("x", 0)
+    assert (os.get_inheritable(first), os.get_inheritable(second)) == (False, True)
+    os.ftruncate(first, 4096)
+    with mmap.mmap(first, 0) as memory:
+        memory[:2] = b"ab"
+    assert (os.read(first, 2), os.read(second, 2), os.fstat(first).st_nlink) == (b"ab", b"", 0)
+
+
+@check
+def temporary_files():
+    def link(file, name):
+        return error_of(lambda: os.link(f"/proc/self/fd/{file}", name, src_dir_fd=file))
+
+    flags = os.O_TMPFILE | os.O_WRONLY
+    if os.getcwd() != "/ordain-node" and error_of(os.open, ".", flags):
+        return  # the host's file system lacks them
+    kept, other, private = (os.open(".", flags | more) for more in (0, 0, os.O_EXCL))
+    assert not any("ordain-unnamed" in name for name in os.listdir("/tmp"))
+    os.write(kept, b"a")
+    assert [link(kept, "kept"), link(other, "kept"), link(private, "no")] == [
+        None, "EEXIST", "ENOENT"]
+    os.write(kept, b"b")
+    assert (open("kept").read(), os.fstat(kept).st_nlink) == ("ab", 1)
+    assert [error_of(os.open, path, flags) for path in ("kept", "no")] == ["ENOTDIR", "ENOENT"]
 
 
 for chosen in sys.argv[1:] or CHECKS:

@@ -78,6 +78,24 @@ TEST_F(OrdinaryLinux, SharedMemorySurvivesAKillButNoPowerLoss) {
   EXPECT_EQ(shell(look, how).seen.out, "1\n2\n");
 }
 
+TEST_F(OrdinaryLinux, AnUnnamedFileLastsOnlyIfItIsLinked) {
+  const Driver first = python(R"(
+create = lambda: os.open('.', os.O_TMPFILE | os.O_WRONLY)
+kept = create()
+os.write(kept, b'data')
+for _ in range(5): os.close(create())
+import ctypes
+ctypes.CDLL(None).linkat(kept, b'', -100, b'kept', 0x1000)  # AT_FDCWD, AT_EMPTY_PATH
+)");
+  const auto image = std::make_shared<FileImage>();
+  for (const FileChange& change : first.changes) image->apply(change);
+  EXPECT_EQ(image->names.size(), 2U) << first.seen.log;
+  const Driver second = shell("cat kept", {.disk = image});
+  EXPECT_EQ(second.seen.out, "data");
+  for (const FileChange& change : second.changes) image->apply(change);
+  EXPECT_EQ(image->names.size(), 1U);
+}
+
 TEST_F(OrdinaryLinux, ACopyKeepsTheTimeoutOfASocketPair) {
   const Driver node = python(R"(
 from socket import *

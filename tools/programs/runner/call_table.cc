@@ -23,6 +23,7 @@
 #include "tools/programs/runner/paths.h"
 #include "tools/programs/runner/process_handles.h"
 #include "tools/programs/runner/query_loops.h"
+#include "tools/programs/runner/unnamed_files.h"
 
 namespace ordain::runner {
 namespace {
@@ -40,6 +41,11 @@ Place by_name(Call& call, size_t path) {
   return resolve(call, AT_FDCWD, call.arguments[path], Links::keep_last);
 }
 Place by_name_at(Call& call, size_t directory, int flags = 0) {
+  if ((flags & AT_EMPTY_PATH) != 0 &&
+      call.tracee.get<char>(call.arguments[directory + 1]) == '\0') {
+    const Place file = place_of_descriptor(call, call.integer(directory));
+    if (is_unnamed(file.inner)) return locate(call, file.path);
+  }
   const Links links = (flags & AT_SYMLINK_FOLLOW) != 0 ? Links::follow : Links::keep_last;
   return resolve(call, call.integer(directory), call.arguments[directory + 1], links);
 }
@@ -152,7 +158,7 @@ constexpr SystemCall kSystemCalls[] = {
     CALL(eventfd2, kAllow),
     CALL(pipe, kAllow),
     CALL(pipe2, kAllow),
-    CALL(memfd_create, kTrace, DO(call.refuse_quietly(ENOSYS))),  // the runner itself makes it
+    EFFECT(memfd_create, kTrace, create_memory_file),
 
     // Waiting
     CALL(futex, kTrace, use_futex),

@@ -8,6 +8,7 @@
 
 #include "sim/core/node_error.h"
 #include "tools/programs/runner/sparse_files.h"
+#include "tools/programs/runner/unnamed_files.h"
 
 namespace ordain::runner {
 namespace {
@@ -104,6 +105,10 @@ void Folder::restore_image(const FileImage& image, int64_t now) {
   last_number_ = image.last_inode;
   std::map<uint64_t, std::string> first_names;
   for (const auto& [name, number] : image.names) {  // a directory precedes its entries
+    if (is_unnamed(name)) {
+      report({.kind = FileChangeKind::remove, .path = name});
+      continue;
+    }
     check_inner_path(real_path(""), "/" + name);
     const std::string real = real_path("/" + name);
     const FileImage::Inode& inode = image.inodes.at(number);

@@ -21,6 +21,7 @@
 #include "tools/programs/runner/host_files.h"
 #include "tools/programs/runner/paths.h"
 #include "tools/programs/runner/query_loops.h"
+#include "tools/programs/runner/unnamed_files.h"
 
 namespace ordain::runner {
 namespace {
@@ -51,6 +52,7 @@ struct stat visible_status(Machine& machine, const Place& place) {
     status.st_size = kBlockSize;
     status.st_nlink = 1;
   }
+  if (is_unnamed(place.inner)) status.st_nlink = 0;
   status.st_uid = status.st_gid = 0;
   status.st_atim = status.st_ctim = status.st_mtim;
   if (own != nullptr && own->accessed >= 0)
@@ -77,7 +79,7 @@ std::vector<DirectoryEntry> list_directory(Call& call, int number) {
     const bool lists_processes = link_target(place.real) == "/proc";
     for (const std::string& name : names_in(place.real)) {
       if (is_within(place.path, "/proc") && name == std::to_string(descriptor_limit())) continue;
-      if (is_own && is_reserved(place.inner + "/" + name)) continue;
+      if (is_own && (is_reserved(place.inner + "/" + name) || is_unnamed("/" + name))) continue;
       if (!is_own && is_withheld(call.machine, place.path + "/" + name)) continue;
       // Scratch folders and the host's processes come and go.
       if (place.area == Place::Area::borrowed && name.starts_with("ordain-")) continue;

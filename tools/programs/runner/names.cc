@@ -4,6 +4,7 @@
 // every file, and a program behaves the same for root as for other users.
 #include <fcntl.h>
 #include <linux/seccomp.h>
+#include <sys/mman.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -18,6 +19,7 @@
 #include "tools/programs/runner/host_files.h"
 #include "tools/programs/runner/paths.h"
 #include "tools/programs/runner/process_files.h"
+#include "tools/programs/runner/unnamed_files.h"
 
 namespace ordain::runner {
 namespace {
@@ -147,6 +149,45 @@ Outcome open_to_change(Call& call, Place place, int flags, mode_t mode) {
   return call.answer(result);
 }
 
+long remove_own_name(Folder& folder, const std::string& inner, int flags = 0) {
+  const long result = or_errno(unlinkat(AT_FDCWD, folder.real_path(inner).c_str(), flags));
+  if (result == 0) folder.report({.kind = FileChangeKind::remove, .path = inner.substr(1)});
+  return result;
+}
+
+void remove_closed_unnamed_files(Machine& machine, const Place& directory) {
+  std::set<std::string> in_use;
+  for (const auto& [id, process] : machine.processes) {
+    if (process.status) continue;
+    for (const int number : open_descriptors(process))
+      in_use.insert(link_target(proc_entry(process.real, "fd/" + std::to_string(number))));
+  }
+  for (const std::string& name : names_in(directory.real)) {
+    if (is_unnamed("/" + name) && !in_use.contains(directory.real + "/" + name))
+      remove_own_name(machine.folder, directory.inner + "/" + name);
+  }
+}
+
+Outcome create_unnamed_file(Call& call, const std::string& directory, int flags, mode_t mode) {
+  remove_closed_unnamed_files(call.machine, locate(call, directory));
+  Place place{.exists = true};
+  for (int number = 1; place.exists; ++number)
+    place = locate(call, directory + kUnnamedPrefix + std::to_string(number));
+  const Outcome outcome = open_to_change(call, place, flags | O_CREAT, mode);
+  if ((flags & O_EXCL) != 0) remove_own_name(call.machine.folder, place.inner);  // never linked
+  return outcome;
+}
+
+Outcome open_temporary_file(Call& call, const Place& directory, int flags, mode_t mode) {
+  if ((flags & O_ACCMODE) == O_RDONLY || (flags & O_CREAT) != 0) return call.answer(-EINVAL);
+  if (directory.area != Place::Area::borrowed) {
+    if (const auto settled = check_change(call, directory)) return *settled;
+  }
+  if (!S_ISDIR(directory.status.st_mode)) return call.answer(-ENOTDIR);
+  return create_unnamed_file(call, is_within(directory.inner, kInnerShm) ? "/dev/shm" : "/tmp",
+                             flags & ~O_TMPFILE, mode);
+}
+
 void note_linked(Machine& machine, const Place& from, const Place& to) {
   Folder& folder = machine.folder;
   folder.report({.kind = FileChangeKind::link,
@@ -188,10 +229,13 @@ void trace_writes(Call& call) {
 Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mode) {
   if (call.waited && (call.waited->fifo_reader >= 0 || !call.waited->woken))
     return finish_fifo_open(call);
-  if ((flags & O_TMPFILE) == O_TMPFILE) return call.refuse_quietly(EOPNOTSUPP, "O_TMPFILE");
+  const bool is_temporary = (flags & O_TMPFILE) == O_TMPFILE;
+  if (is_temporary && call.machine.has(quirk::harmless_probes_refused))
+    return call.refuse_quietly(EOPNOTSUPP, "O_TMPFILE");
   const bool is_exclusive = (flags & O_CREAT) != 0 && (flags & O_EXCL) != 0;
   const bool keeps_link = is_exclusive || (flags & O_NOFOLLOW) != 0;
   const Place place = resolve(call, directory, path, keeps_link ? Links::keep_last : Links::follow);
+  if (is_temporary) return open_temporary_file(call, place, flags, mode);
   if (place.area == Place::Area::own && place.error_if_missing() == 0 && (flags & O_PATH) == 0 &&
       S_ISFIFO(place.status.st_mode)) {
     return open_fifo(call, place, flags);
@@ -221,6 +265,16 @@ Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mo
     call.process.overlays[result] = place.path;
   }
   return call.answer(result);
+}
+
+// Seals and huge pages are missing. .NET would size its file at terabytes, and does without it.
+Outcome create_memory_file(Call& call) {
+  if (call.machine.has(quirk::harmless_probes_refused) || (call.integer(1) & ~MFD_CLOEXEC) != 0 ||
+      call.tracee.read_path(call.arguments[0]) == "doublemapper") {
+    return call.refuse_quietly(ENOSYS);
+  }
+  return create_unnamed_file(call, "/dev/shm", O_RDWR | (call.integer(1) != 0 ? O_CLOEXEC : 0),
+                             ACCESSPERMS);
 }
 
 Outcome make_directory(Call& call, Place place, mode_t mode) {
@@ -261,15 +315,15 @@ Outcome remove_name(Call& call, const Place& place, int flags) {
   }
   if (const auto settled = check_change(call, place)) return *settled;
   if (is_mount_point(place)) return call.answer(-EBUSY);
-  const long result = or_errno(unlinkat(AT_FDCWD, place.real.c_str(), flags));
-  if (result != 0) return call.answer(result);
-  note_name_removed(call, place);
-  call.machine.folder.report({.kind = FileChangeKind::remove, .path = place.inner.substr(1)});
-  return call.answer(0);
+  const long result = remove_own_name(call.machine.folder, place.inner, flags);
+  if (result == 0) note_name_removed(call, place);
+  return call.answer(result);
 }
 
 Outcome rename_or_link(Call& call, const Place& from, Place to, unsigned flags) {
-  const bool links = call.number == SYS_link || call.number == SYS_linkat;
+  const bool is_first_name = is_unnamed(from.inner);
+  const bool links = !is_first_name && (call.number == SYS_link || call.number == SYS_linkat);
+  if (is_first_name) flags = RENAME_NOREPLACE;
   // For a rename, the kernel looks up both directories before the file.
   if (!links && from.error == 0 && (to.error == ENOTDIR || to.error == ELOOP)) {
     return call.answer(-to.error);
