@@ -35,20 +35,22 @@ void print_lab_result(const LabArguments& arguments, const Value& json, const st
 }
 
 void list_labs(const LabArguments& arguments) {
-  constexpr size_t kTitleColumn = 18;
+  const auto labs = grader::bundled_labs();
+  size_t title_column = 0;
+  for (const auto& lab : labs) title_column = std::max(title_column, lab.name.size() + 2);
   Value json = Value::array();
   std::string text;
-  for (const grader::BundledLab& lab : grader::bundled_labs()) {
+  for (const grader::BundledLab& lab : labs) {
     json.items.push_back(Value::object()
                              .with("name", Value::string(lab.name))
                              .with("about", Value::string(lab.title))
                              .with("languages", Value::strings(lab.languages)));
     std::string name = lab.name;
-    name.resize(std::max(kTitleColumn, name.size() + 1), ' ');
+    name.resize(title_column, ' ');
     const std::string answers =
         lab.languages.empty() ? "scenario files" : join(lab.languages, ", ");
     text +=
-        hanging(arguments.output.palette(), name, lab.title + " (" + answers + ")", kTitleColumn);
+        hanging(arguments.output.palette(), name, lab.title + " (" + answers + ")", title_column);
   }
   print_lab_result(arguments, json, text);
 }
