@@ -6,6 +6,7 @@ Ordain supplies this module and ordain_lab to the driver. Runs share one started
 from __future__ import annotations
 
 import random
+import sys
 
 from ordain_lab import NOT_SUPPORTED, Message, Node
 
@@ -38,11 +39,30 @@ class ServerMessage(Message):
         return self[name]
 
 
+def _check_names(value: object, known: list[str], place: str) -> None:
+    """Exits if an object, or one in a list, has a key that `known` lacks."""
+    if isinstance(value, list):
+        for index, item in enumerate(value):
+            _check_names(item, known, f"{place}/{index}")
+    elif isinstance(value, dict):
+        names = sorted({path.partition(".")[0] for path in known})
+        for name, item in value.items():
+            if name not in names:
+                from difflib import get_close_matches  # too slow to import in every run
+                close = get_close_matches(name, names, 1)
+                sys.exit(f"{place}/{name} is not among the driver's parameter_names"
+                         + (f'; did you mean "{close[0]}"?' if close else f": {names}"))
+            if inner := [path.partition(".")[2] for path in known if path.startswith(name + ".")]:
+                _check_names(item, inner, f"{place}/{name}")
+
+
 class Driver(Node):
     """The node "driver". Its `node_ids` are the servers."""
 
     seed: int  # differs from run to run, and has seeded `random`
     parameters: dict[str, Any]  # from the scenario's "config"
+    # The allowed parameters, with spaces between them. "jobs.maps" is a key of the objects in jobs.
+    parameter_names = ""
 
     def crashed(self, server: str) -> None:
         """Runs at the instant of each crash. The server's last messages may still arrive."""
@@ -97,6 +117,7 @@ class Driver(Node):
             self.healed()
         else:
             self.seed, self.parameters = message["seed"], message["parameters"]
+            _check_names(self.parameters, self.parameter_names.split(), "/config/parameters")
             random.seed(self.seed)
             super()._dispatch(message)
 

@@ -32,6 +32,10 @@ SECONDS_BETWEEN_JOBS = 0.6
 
 
 class Cluster(Driver):
+    parameter_names = """straggler_chance eviction_chance rest jobs.maps jobs.reduces jobs.seconds
+        jobs.evict jobs.parallel jobs.random_datasets jobs.datasets.name jobs.datasets.partitions
+        jobs.datasets.narrow jobs.datasets.wide"""
+
     def start(self) -> None:
         self.workers = [node for node in self.node_ids if node != COORDINATOR]
         self.jobs = Jobs()

@@ -32,6 +32,10 @@ BALANCE_KEYS = 3000
 
 
 class Cluster(Driver):
+    parameter_names = """placement sizes named copies keys rounds.at rounds.view rounds.late
+        rounds.by rounds.put rounds.get rounds.every rounds.via rounds.on rounds.crash
+        rounds.restart"""
+
     def start(self) -> None:
         self.down: set[str] = set()
         self.stores: dict[str, dict[str, int]] = {server: {} for server in self.node_ids}

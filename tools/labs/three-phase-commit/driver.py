@@ -33,6 +33,9 @@ class Transaction:
 
 
 class Commit(Driver):
+    parameter_names = """recovery transactions.coordinator transactions.no transactions.with_next
+        transactions.down"""
+
     def start(self) -> None:
         self.running: set[str] = set()
         self.transactions: dict[int, Transaction] = {}

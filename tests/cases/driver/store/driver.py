@@ -2,6 +2,8 @@ from ordain_driver import Driver
 
 
 class Store(Driver):
+    parameter_names = "server"
+
     def start(self):
         self.request(self.parameters["server"], "put", {"value": self.seed}, self.stored)
 
