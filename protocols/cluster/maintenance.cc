@@ -38,13 +38,13 @@ class MaintenanceFinishes final : public PropertyOf<MaintenanceFinishes> {
     if (status_.problem == MaintenanceProblem::no_change) {
       return " changed nothing, because its targets already had that version; upgrade them first";
     }
-    const std::string log = "; read node-logs/setup.log";
+    const std::string log = "; read the log of the host setup";
     if (status_.problem == MaintenanceProblem::never_succeeded) return " never succeeded" + log;
     const std::string& server = servers_[status_.server.value];
     if (status_.problem == MaintenanceProblem::unfinished)
       return " never finished for " + server + log;
     return " never finished: " + server +
-           R"( did not meet its role's "ready" after the restart; read its log in node-logs)";
+           R"( did not meet its role's "ready" after the restart; read its log)";
   }
 
   std::vector<Procedure> procedures_;

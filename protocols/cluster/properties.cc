@@ -169,7 +169,7 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
     name_late_server(report);
     if (!healed_ || pending().empty()) return;
     if (const std::string server = pending_restart(); !server.empty()) {
-      return report.undecided("becomes_ready", server + "; read its log in node-logs");
+      return report.undecided("becomes_ready", server + "; read its log");
     }
     report.undecided(kName, why_running(first_running_client()));
   }
@@ -205,7 +205,7 @@ class ClientsFinish final : public PropertyOf<ClientsFinish> {
     if (call.is_final) {
       return down_.explain(
           "the final reads of c" + std::to_string(client + 1) + " keep failing" + error,
-          "read the servers' logs in node-logs");
+          "read the servers' logs");
     }
     return down_.explain(pending() + ", and its last " + std::to_string(found->second.attempts) +
                              " operations did not succeed" + error,
