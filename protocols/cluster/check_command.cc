@@ -114,6 +114,20 @@ std::optional<Ruling> read_check_verdict(const std::string& line, size_t operati
   return out;
 }
 
+// Returns the lines that are not empty. An indented object, as jq prints it, counts as one.
+std::vector<std::string> verdict_lines(const std::string& printed) {
+  std::vector<std::string> out;
+  std::string rest;
+  bool is_open = false;
+  for (const std::string& line : hosting::complete_lines(rest, printed + '\n')) {
+    if (line.empty()) continue;
+    if (!is_open) out.emplace_back();
+    out.back() += line;
+    is_open = is_open ? line != "}" : line == "{";
+  }
+  return out;
+}
+
 // Returns at least one ruling.
 std::vector<Ruling> rulings_of_check(const CheckOutput& output, size_t operations) {
   constexpr size_t kMostVerdicts = 1000;
@@ -125,9 +139,7 @@ std::vector<Ruling> rulings_of_check(const CheckOutput& output, size_t operation
   const std::string form = R"(; it must print {"valid": true} or {"valid": false, "rule": "..."})";
   std::vector<Ruling> out;
   if (!output.problem.empty()) out.push_back(unusable(output.problem));
-  std::string rest;
-  for (const std::string& line : hosting::complete_lines(rest, output.printed + '\n')) {
-    if (line.empty()) continue;
+  for (const std::string& line : verdict_lines(output.printed)) {
     out.push_back(read_check_verdict(line, operations)
                       .value_or(unusable("printed " + to_json(shortened(line, 60)) + form)));
     if (out.size() == kMostVerdicts) {

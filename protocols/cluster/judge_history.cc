@@ -63,6 +63,9 @@ Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& h
   const bool is_guessed = how.model.empty() &&
                           !check::verdict::is_isolation_property(how.property) &&
                           !rules.has(quirk::model_required);
+  const bool may_lack_model = is_guessed && how.as_map().items().empty();
+  // A later operation may show that "read" and "write" are the application's own.
+  if (may_lack_model && is_prefix) return Judged::without_model;
   Report misfit;
   Report& refusals = is_guessed ? misfit : report;
   const auto other_keys = std::find_if(history.begin(), history.end(), [&](const OpRecord& record) {
@@ -70,7 +73,13 @@ Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& h
   });
   try {
     if (other_keys == history.end()) {
-      recording.report(judge_test(rule, recording.history(plan)), kConsistent, report, rules);
+      auto ruling = judge_test(rule, recording.history(plan));
+      if (may_lack_model && ruling.kind == check::verdict::Ruling::Kind::violated) {
+        ruling.reason +=
+            "\nOrdain inferred the model from the operations' names. If they mean "
+            R"(something else, set "check": {"model": "none"}.)";
+      }
+      recording.report(ruling, kConsistent, report, rules);
       return Judged::by_model;
     }
     report_malformed(*other_keys, "either all operations have a \"key\", or none", "keys",
@@ -80,7 +89,7 @@ Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& h
   }
   if (!is_guessed || is_prefix) return Judged::by_model;
   // With standard names only, a faulty server's garbage must not turn the model off.
-  if (how.as_map().items().empty() && std::any_of(history.begin(), history.end(), has_own_name))
+  if (may_lack_model && std::any_of(history.begin(), history.end(), has_own_name))
     return judge_successes(recording, plan, report);
   report.undecided(kConsistent,
                    misfit.violations().empty()

@@ -179,8 +179,12 @@ Judgement judge_saved_test(const CheckRequest& request, History history) {
   const Value* saved = history.test.field("result");
   const Value result = saved != nullptr ? *saved : Value();
   const TestPlan plan = plan_of(history);
-  if (plan.model == kNoModel) return without_model(std::move(history), result);
   const bool is_guessed = plan.model.empty() && plan.workload.empty();
+  const bool has_mixed_keys = history.test.field("keys") != nullptr &&
+                              request.reading.keys == Reading::Keys::Recognised &&
+                              !history.operations.empty() && history.operations[0].key.is_nil();
+  if (plan.model == kNoModel || (is_guessed && has_mixed_keys))
+    return without_model(std::move(history), result);
   if (saved == nullptr && !is_guessed) return judge_test(request, std::move(history));
   try {
     Judgement out = judge_test(request, history);

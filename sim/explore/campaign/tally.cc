@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/check/verdict/no_model.h"
 #include "sim/run/export/event_text.h"
 #include "sim/world/driver_node.h"
 
@@ -141,6 +142,10 @@ ScenarioOutcome Tally::finish() {
              outcome_.evidence.runs == runs) {
     input_.evidence = &outcome_.evidence;
     objections = apply_rules(input_, RuleScope::campaign, RuleScope::campaign);
+    if (outcome_.probes.contains(check::verdict::kNoModelProbe)) {
+      objections.push_back({VerdictRule::activity,
+                            "no model checked the operations, only assertions or invariants"});
+    }
   }
   outcome_.as_expected =
       runs > 0 && !is_missed && std::all_of(failures.begin(), failures.end(), is_expected);
