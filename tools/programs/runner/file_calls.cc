@@ -15,6 +15,7 @@
 #include "sim/base/text.h"
 #include "tools/programs/runner/call_table.h"
 #include "tools/programs/runner/file_call_watch.h"
+#include "tools/programs/runner/paths.h"
 
 namespace ordain::runner {
 namespace {
@@ -123,10 +124,7 @@ class FileCallText {
   // Returns the path by which the program knows one of the node's own open files, or "".
   std::string own_path(int descriptor) const {
     const auto inner = call_.machine.folder.inner_path(link_target(proc_file("fd/", descriptor)));
-    if (!inner) return "";
-    if (is_within(*inner, kInnerTmp)) return "/tmp" + inner->substr(sizeof kInnerTmp - 1);
-    if (is_within(*inner, kInnerShm)) return "/dev/shm" + inner->substr(sizeof kInnerShm - 1);
-    return kHome + *inner;
+    return inner ? own_path_as_seen(call_.machine, *inner) : "";
   }
 
   static std::string quoted(const std::string& path) {

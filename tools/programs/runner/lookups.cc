@@ -62,8 +62,9 @@ struct stat visible_status(Machine& machine, const Place& place) {
   return status;
 }
 
-bool is_withheld(Machine& machine, const std::string& path) {
-  if (path.ends_with("/__pycache__") && is_copied_file(machine.mounts, path)) return true;
+bool is_withheld(Machine& machine, const std::string& seen) {
+  if (seen.ends_with("/__pycache__") && is_copied_file(machine.mounts, seen)) return true;
+  const std::string path = path_on_host(machine.mounts, seen);
   if (machine.has(quirk::tmp_is_home) || !path.starts_with("/tmp/")) return false;
   machine.host_tmp.show_if_code(path);
   return !machine.host_tmp.shows(path);
@@ -102,7 +103,9 @@ std::vector<DirectoryEntry> list_directory(Call& call, int number) {
   }
   if (const auto overlay = call.process.overlays.find(number);
       overlay != call.process.overlays.end() && directory.area == Place::Area::own) {
-    add_all({.area = Place::Area::borrowed, .path = overlay->second, .real = overlay->second});
+    add_all({.area = Place::Area::borrowed,
+             .path = overlay->second,
+             .real = path_on_host(call.machine.mounts, overlay->second)});
   }
   std::vector<DirectoryEntry> listing;
   for (auto next = entries.rbegin(); next != entries.rend(); ++next)

@@ -1,4 +1,4 @@
-// Folders of the host that a program also sees, read-only, at paths that are the same on any host.
+// Folders of the host that a program also sees at paths that are the same on any host.
 // Their real paths keep working, because programs embed them.
 #pragma once
 

@@ -53,7 +53,8 @@ std::optional<Outcome> check_creation(Call& call, Place& place) {
   Folder& folder = call.machine.folder;
   place.area = Place::Area::own;
   place.real = folder.real_path(place.inner);
-  if (is_within(place.path, "/tmp")) folder.make_parents(place.inner, call.machine.clock.wall());
+  if (is_within(path_on_host(call.machine.mounts, place.path), "/tmp"))
+    folder.make_parents(place.inner, call.machine.clock.wall());
   return std::nullopt;
 }
 
@@ -74,11 +75,13 @@ void note_parent_modified(Call& call, const Place& place) {
 void note_name_removed(Call& call, const Place& place) {
   note_parent_modified(call, place);
   HostTmp& host = call.machine.host_tmp;
-  if (is_within(place.path, "/tmp") && host.shows(place.path)) host.hide(place.path);
+  const std::string path = path_on_host(call.machine.mounts, place.path);
+  if (is_within(path, "/tmp") && host.shows(path)) host.hide(path);
 }
 
 bool shadows_directory(const Machine& machine, const std::string& path) {
-  if (machine.borrowed_directories.contains(path)) return true;
+  if (machine.borrowed_directories.contains(path) || mount_of(machine.mounts, path) != nullptr)
+    return true;
   return !machine.has(quirk::tmp_is_home) && path.starts_with("/tmp/") &&
          machine.host_tmp.shows(path);
 }
@@ -91,7 +94,7 @@ Outcome remove_borrowed_name(Call& call, const Place& place, int flags) {
   for (const std::string& name : names_in(is_directory ? place.real : "")) {
     if (locate(call, place.path + "/" + name).exists) return call.answer(-ENOTEMPTY);
   }
-  call.machine.host_tmp.hide(place.path);
+  call.machine.host_tmp.hide(place.real);
   return call.answer(0);
 }
 
@@ -180,7 +183,7 @@ Outcome create_unnamed_file(Call& call, const std::string& directory, int flags,
 
 Outcome open_temporary_file(Call& call, const Place& directory, int flags, mode_t mode) {
   if ((flags & O_ACCMODE) == O_RDONLY || (flags & O_CREAT) != 0) return call.answer(-EINVAL);
-  if (directory.area != Place::Area::borrowed) {
+  if (directory.area != Place::Area::borrowed || !directory.exists) {
     if (const auto settled = check_change(call, directory)) return *settled;
   }
   if (!S_ISDIR(directory.status.st_mode)) return call.answer(-ENOTDIR);
@@ -309,7 +312,7 @@ Outcome make_symlink(Call& call, Place place) {
 }
 
 Outcome remove_name(Call& call, const Place& place, int flags) {
-  if (place.area == Place::Area::borrowed && place.error == 0 &&
+  if (place.area == Place::Area::borrowed && place.error_if_missing() == 0 &&
       !call.machine.has(quirk::tmp_is_home)) {
     return remove_borrowed_name(call, place, flags);
   }

@@ -89,14 +89,28 @@ Place simulated_place(const std::string& path, const HostFile& file) {
           .text = file.text};
 }
 
-Place locate_mounted(const Mounts& mounts, const std::string& path) {
+// A project in the host's /tmp is borrowed, like any other folder there.
+Place borrow_mounted(Machine& machine, Place place) {
+  place.inner = kInnerTmp + place.path;
+  Place own = locate_own(machine, place.path, place.inner);
+  if (own.exists) return own;
+  place.area = Area::borrowed;
+  if (!place.exists || machine.host_tmp.shows(place.real)) return place;
+  machine.host_tmp.show_paths_in(place.real + "/");
+  return machine.host_tmp.shows(place.real) ? place : own;  // unless the node has removed it
+}
+
+Place locate_mounted(Machine& machine, const std::string& path) {
+  const Mounts& mounts = machine.mounts;
   Place place{.path = path};
   const std::string real = path_on_host(mounts, path);
   const bool is_kernel =
       is_listed(real, {"/proc", "/sys", "/dev"}) && mount_of(mounts, path)->seen != path;
   const bool is_cache = path.ends_with("/__pycache__") && is_copied_file(mounts, path);
   if (!is_kernel && !is_cache) look_up(place, real);
-  return place;
+  // A run must not depend on whether Python can write its caches.
+  const bool is_writable = is_within(real, kTmp) && path.find("/__pycache__") == path.npos;
+  return is_writable ? borrow_mounted(machine, std::move(place)) : place;
 }
 
 std::string maps_as_seen(const Mounts& mounts, const Process& process) {
@@ -130,9 +144,7 @@ std::string as_seen(const Machine& machine, const std::string& real) {
   if (is_within(real, "/proc") && real.ends_with("/maps")) return "/proc/self/maps";
   const std::optional<std::string> inner = machine.folder.inner_path(real);
   if (!inner) return path_in_node(machine.mounts, real);
-  if (is_within(*inner, kInnerTmp)) return std::string(kTmp) + inner->substr(sizeof kInnerTmp - 1);
-  if (is_within(*inner, kInnerShm)) return std::string(kShm) + inner->substr(sizeof kInnerShm - 1);
-  return kHome + *inner;
+  return own_path_as_seen(machine, *inner);
 }
 
 // Pushes the names of a path on a stack, so that the first one is on top.
@@ -212,10 +224,18 @@ Place walk_path(Call& call, const std::string& path, Links links, bool is_direct
 
 }  // namespace
 
+std::string own_path_as_seen(const Machine& machine, const std::string& inner) {
+  if (is_within(inner, kInnerShm)) return std::string(kShm) + inner.substr(sizeof kInnerShm - 1);
+  if (!is_within(inner, kInnerTmp)) return kHome + inner;
+  const std::string rest = inner.substr(sizeof kInnerTmp - 1),
+                    real = path_on_host(machine.mounts, rest);
+  return real != rest && is_within(real, kTmp) ? rest : std::string(kTmp) + rest;
+}
+
 Place locate(Call& call, const std::string& path) {
   Machine& machine = call.machine;
   if (const auto inner = inner_path_of(machine, path)) return locate_own(machine, path, *inner);
-  if (mount_of(machine.mounts, path) != nullptr) return locate_mounted(machine.mounts, path);
+  if (mount_of(machine.mounts, path) != nullptr) return locate_mounted(machine, path);
   if (path == kAssertionFile && !machine.has(quirk::no_assertion_file))
     return assertion_file_place();
   if (!machine.has(quirk::few_host_files)) {

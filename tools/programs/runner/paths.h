@@ -51,6 +51,8 @@ Place locate(Call& call, const std::string& path);
 Place place_of_descriptor(Call& call, int number);
 // Like resolve(), but honours AT_EMPTY_PATH and AT_SYMLINK_NOFOLLOW.
 Place resolve_at(Call& call, int directory, uint64_t address, int at_flags);
+// Returns the path by which the program knows a file in its folder.
+std::string own_path_as_seen(const Machine& machine, const std::string& inner);
 // Returns the target of the link at `place`, as the program sees it.
 std::string read_link(const Call& call, const Place& place);
 
