@@ -37,6 +37,14 @@ std::string advice_for_missing(const std::string& name, const ClusterFile& file)
   return "correct the name or the packages; without apt-get, install Debian's packages yourself";
 }
 
+// Throws InputError if the program cannot be executed. An installed command keeps its name, since
+// a package may link many commands to one script.
+std::string path_to_execute(const std::filesystem::path& path, bool is_installed) {
+  const std::filesystem::path target = programs::absolute_arguments({path.string()}).front();
+  const bool is_renamed = target.filename() != path.filename();
+  return (is_installed && is_renamed ? std::filesystem::absolute(path) : target).string();
+}
+
 }  // namespace
 
 std::vector<std::string> absolute_command(const CommandTemplate& command, const ClusterFile& file,
@@ -49,8 +57,9 @@ std::vector<std::string> absolute_command(const CommandTemplate& command, const 
                      {"", "the program " + to_json(shortened(name, 200)) + " was not found", "",
                       advice_for_missing(name, file)});
   }
+  const bool is_installed = !path.starts_with(runner::path_on_host(file.mounts, file.folder) + '/');
   try {
-    words.front() = runner::path_in_node(file.mounts, programs::absolute_arguments({path}).front());
+    words.front() = runner::path_in_node(file.mounts, path_to_execute(path, is_installed));
   } catch (const InputError& error) {
     Problem problem = error.problems().front();
     problem.message = path + ": " + problem.message;
