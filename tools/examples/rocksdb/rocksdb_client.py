@@ -1,0 +1,18 @@
+"""Adds numbers as keys, and lists them at the end. Usage: rocksdb_client.py HOST"""
+import sys
+
+import ordain_client
+
+
+class Client(ordain_client.Set):
+    def connect(self, server: str) -> ordain_client.Lines:
+        return ordain_client.Lines(server, 7000)
+
+    def add(self, value: int) -> None:
+        self.connection.call(str(value))
+
+    def read(self) -> list[int]:
+        return [int(key) for key in self.connection.call("list").split()]
+
+
+Client(sys.argv[1:]).run()
