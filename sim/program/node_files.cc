@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -80,6 +81,21 @@ std::string list_data_files(const FileImage& files) {
     if (pages > 0 && !path.starts_with(".ordain-shm/")) paths.push_back(path);
   }
   return paths.empty() ? "" : "; these have data: " + shortened(join(paths, ", "), 400);
+}
+
+// Returns the paths of the files in which the changes evict the data of a failed sync.
+std::vector<std::string> evicted_files(const std::vector<FileChange>& changes,
+                                       const FileImage& files) {
+  std::set<uint64_t> inodes;
+  for (const FileChange& change : changes) {
+    if (change.kind == FileChangeKind::evict) inodes.insert(change.inode);
+  }
+  if (inodes.empty()) return {};
+  std::vector<std::string> paths;
+  for (const auto& [path, inode] : files.names) {
+    if (inodes.contains(inode)) paths.push_back(path);
+  }
+  return paths;
 }
 
 }  // namespace
@@ -180,6 +196,11 @@ void NodeFiles::lose_power(Ctx& ctx) {
 void NodeFiles::record(const std::vector<FileChange>& changes, Ctx& ctx) {
   const int64_t now = ctx.monotonic().ns;
   if (changes.empty() && state_.cache.is_writeback_due(now)) append({now}, ctx);
+  if (const auto paths = evicted_files(changes, state_.cache.on_disk()); !paths.empty()) {
+    ctx.remark(Remark::data_loss,
+               "the program drops or bypasses the cache, and loses the data of a failed sync: " +
+                   shortened(join(paths, ", "), 160));
+  }
   for (auto first = changes.begin(); first != changes.end();) {
     const auto sync = std::find_if(first, changes.end(),
                                    [](const FileChange& change) { return change.is_sync(); });
