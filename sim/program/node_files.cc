@@ -182,8 +182,9 @@ void NodeFiles::lose_power(Ctx& ctx) {
   }
   if (kUnsyncedFates.at(fate) == UnsyncedFate::keep) cache.sync_all();
   const bool tears = kUnsyncedFates.at(fate) == UnsyncedFate::tear;
-  const auto how = settings_.rules.has(quirk::independent_tears) ? PageCache::Tears::independent
-                                                                 : PageCache::Tears::aimed;
+  auto how = PageCache::Tears::aimed;
+  if (settings_.rules.has(quirk::forgiving_disk)) how = PageCache::Tears::at_any_sector;
+  if (settings_.rules.has(quirk::independent_tears)) how = PageCache::Tears::independent;
   PageCache::Loss loss = tears ? cache.tear_unsynced(seed, how) : cache.drop_unsynced();
   const bool names_files = loss.metadata > 0 && !settings_.rules.has(quirk::unnamed_metadata_loss);
   const std::string lost = describe_file_loss(std::move(loss), before) +

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <limits>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -36,28 +37,33 @@ class FileTearer {
   }
 
   // Chooses a boundary inside one of the writes, if there is one. Then either all parts after it
-  // are lost, or only the part before it.
-  void aim(const std::vector<const FileChange*>& writes) {
+  // are lost, or only the part before it. A large block is often rewritten with few changes, and
+  // only a boundary between those can tear it.
+  void aim(const std::vector<const FileChange*>& writes, bool skips_unchanged) {
     FileContents copy = file_;
     FileTearer trial(copy, draws_);
     trial.lost_in_eight_ = 0;
+    trial.skips_unchanged_ = skips_unchanged;
     for (const FileChange* change : writes) trial.write(change->offset, change->data);
-    if (trial.inner_parts_.empty()) return;
-    const uint64_t cut = trial.inner_parts_[draws_.next(trial.inner_parts_.size())];
+    if (trial.boundaries_.empty()) return;
+    const auto [before, after] = trial.boundaries_[draws_.next(trial.boundaries_.size())];
     const bool leaves_hole = draws_.next(3) == 0;
-    first_lost_ = leaves_hole ? cut - 1 : cut;
-    end_of_lost_ = leaves_hole ? cut : UINT64_MAX;
+    first_lost_ = leaves_hole ? before : after;
+    end_of_lost_ = leaves_hole ? before + 1 : UINT64_MAX;
     lost_in_eight_ = 0;
   }
 
   // Returns the number of bytes that are lost.
   uint64_t write(uint64_t offset, std::string_view data) {
     uint64_t lost = 0;
-    for (const uint64_t start = offset; !data.empty(); ++parts_) {
-      if (offset != start) inner_parts_.push_back(parts_);
+    for (std::optional<uint64_t> previous; !data.empty(); ++parts_) {
       const bool grows = offset + part_of(data, offset, kPage).size() > file_.size;
       const uint64_t unit = grows || file_.page(offset / kPage).empty() ? kPage : kSector;
       const std::string_view part = part_of(data, offset, unit);
+      if (!skips_unchanged_ || grows || differs(offset, part)) {
+        if (previous) boundaries_.emplace_back(*previous, parts_);
+        previous = parts_;
+      }
       const uint64_t first = offset / unit * unit / kSector, end = first + unit / kSector;
       const auto stale = stale_sectors_.lower_bound(first);
       if ((grows && !may_grow_) || (stale != stale_sectors_.end() && *stale < end) ||
@@ -81,13 +87,19 @@ class FileTearer {
     return data.substr(0, unit - offset % unit);
   }
 
+  bool differs(uint64_t offset, std::string_view part) const {
+    std::string_view old = file_.page(offset / kPage);
+    old = old.substr(std::min<uint64_t>(offset % kPage, old.size()), part.size());
+    return FileContents::without_trailing_zeros(old) != FileContents::without_trailing_zeros(part);
+  }
+
   FileContents& file_;
   TearDraws& draws_;
   uint64_t lost_in_eight_ = 0;
   uint64_t parts_ = 0, first_lost_ = 0, end_of_lost_ = 0;  // parts are numbered across writes
-  std::vector<uint64_t> inner_parts_;                      // those that do not begin a write
+  std::vector<std::pair<uint64_t, uint64_t>> boundaries_;  // each between two parts of one write
   std::set<uint64_t> stale_sectors_;
-  bool may_grow_ = true;
+  bool may_grow_ = true, skips_unchanged_ = false;
 };
 
 }  // namespace
@@ -206,7 +218,8 @@ PageCache::Loss PageCache::tear_unsynced(uint64_t seed, Tears tears) {
       const FileChange& change = writes[count].change;
       count < written_back ? file.apply(change) : in_flight.push_back(&change);
     }
-    if (tears == Tears::aimed && draws.next(4) != 0) tearer.aim(in_flight);
+    if (tears != Tears::independent && draws.next(4) != 0)
+      tearer.aim(in_flight, tears == Tears::aimed);
     for (const FileChange* change : in_flight) {
       if (const uint64_t lost = tearer.write(change->offset, change->data)) torn[inode] += lost;
     }

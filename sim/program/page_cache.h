@@ -67,8 +67,9 @@ class PageCache {
   Loss drop_unsynced();
   // Brings some unsynced changes to the disk, as chosen by `seed`, and forgets the others.
   // Requires FileSystem::ext4. Independent losses of sectors seldom leave just the start of a
-  // write, so `aimed` usually cuts one write of each file. Repros of engine 0.7 need `independent`.
-  enum class Tears : uint8_t { aimed, independent };
+  // write, so `aimed` usually cuts one write of each file, between two sectors that it changes.
+  // Repros of older engines need a cut `at_any_sector`, or only `independent` losses.
+  enum class Tears : uint8_t { aimed, independent, at_any_sector };
   Loss tear_unsynced(uint64_t seed, Tears tears = Tears::aimed);
   // Flips one bit on the disk, unless the files have no data.
   void flip_bit(uint64_t random);

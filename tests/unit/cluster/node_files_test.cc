@@ -76,6 +76,26 @@ TEST(PowerLoss, OftenKeepsOnlyTheStartOfAWrite) {
   EXPECT_GT(halves, 50);
 }
 
+TEST(PowerLoss, OftenTearsALargeBlockInWhichFewSectorsChange) {
+  std::string block(65536, 'a');
+  PageCache cache;
+  cache.apply({0, {create("f", 2), write(2, 0, block), sync(2)}});
+  block[0] = block[1024] = 'b';
+  cache.apply({0, {write(2, 0, block)}});
+  const auto count_torn = [&](PageCache::Tears tears) {
+    int count = 0;
+    for (uint64_t seed = 0; seed < 100; ++seed) {
+      PageCache torn = cache;
+      torn.tear_unsynced(seed, tears);
+      const std::string_view page = torn.on_disk().inodes.at(2).contents.page(0);
+      count += page[0] != page[1024] ? 1 : 0;
+    }
+    return count;
+  };
+  EXPECT_GT(count_torn(PageCache::Tears::aimed), 45);
+  EXPECT_LT(count_torn(PageCache::Tears::at_any_sector), 15);
+}
+
 TEST(PowerLoss, TearsOverwritesBySectorsEachAsOfSomeMoment) {
   const Changes changes{create("f", 2), write(2, 0, std::string(1024, 'a')), sync(2),
                         write(2, 0, std::string(1024, 'b')), write(2, 0, "c")};
