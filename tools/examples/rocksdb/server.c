@@ -1,4 +1,4 @@
-// Stores each line as a key, but responds to "list" with all keys. Usage: server OPTIONS
+// Stores each line as a key, except for the commands "list" and "flush". Usage: server OPTIONS
 #include <netinet/in.h>
 #include <pthread.h>
 #include <rocksdb/c.h>
@@ -30,12 +30,21 @@ static void open_database(const char* text) {
 }
 
 static void add(const char* key) {
+  static const char value[6000];  // more than a page, so that a power loss can tear it
   char* error = NULL;
   rocksdb_writeoptions_t* options = rocksdb_writeoptions_create();
   rocksdb_writeoptions_set_sync(options, 1);
-  rocksdb_put_cf(db, options, numbers, key, strlen(key), "", 0, &error);
+  rocksdb_put_cf(db, options, numbers, key, strlen(key), value, sizeof value, &error);
   exit_on(error);
   rocksdb_writeoptions_destroy(options);
+}
+
+static void flush(void) {
+  char* error = NULL;
+  rocksdb_flushoptions_t* options = rocksdb_flushoptions_create();
+  rocksdb_flush_cf(db, options, numbers, &error);
+  exit_on(error);
+  rocksdb_flushoptions_destroy(options);
 }
 
 static void list(int client) {
@@ -58,6 +67,8 @@ static void* serve(void* client) {
     line[strlen(line) - 1] = '\0';
     if (strcmp(line, "list") == 0) {
       list(fileno(client));
+    } else if (strcmp(line, "flush") == 0) {
+      flush();
     } else {
       add(line);
     }
