@@ -1,5 +1,6 @@
 // Bounds the stops of programs, which cause most of the runner's cost, and checks what saves them.
 #include "tests/unit/runner/driver.h"
+#include "tools/programs/runner/host_limits.h"
 #include "tools/programs/runner/tracee.h"
 
 namespace ordain::runner {
@@ -40,6 +41,22 @@ TEST_F(Cost, TheMonitorOfGoSleepsUntilItIsNeeded) {
   stops_with({.stalls = true});  // with several processors
   EXPECT_LE(lazy, 200U);         // two polls for each of 80 sleeps, and a few more
   EXPECT_LT(lazy + 100, eager);
+}
+
+TEST_F(Cost, PrivateDataAtAFixedAddressIsMappedWithoutAStop) {
+  if (host_limits_memory()) GTEST_SKIP() << "the runner must see each failed allocation";
+  Driver node = python(R"(
+import ctypes
+mmap = ctypes.CDLL(None).mmap
+mmap.restype, mmap.argtypes = ctypes.c_long, [ctypes.c_long] * 6
+read_write, private_anonymous, fixed = 3, 0x22, 0x10
+at = mmap(0, 4096, read_write, private_anonymous, -1, 0)
+input()
+print(all(mmap(at, 4096, read_write, private_anonymous | fixed, -1, 0) == at for _ in range(100)))
+input())");
+  const uint64_t before = stops_at_calls();
+  EXPECT_EQ(node.send("\n").run_for(kMillisecond).seen.out, "True\n") << node.seen.log;
+  EXPECT_LE(stops_at_calls() - before, 20U);
 }
 
 TEST_F(Cost, ClockReadingsDifferInMicrosecondsAndRarelyStop) {

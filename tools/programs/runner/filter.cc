@@ -1,6 +1,7 @@
 #include "tools/programs/runner/filter.h"
 
 #include <sched.h>
+#include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 
@@ -11,6 +12,7 @@
 #include <span>
 
 #include "tools/programs/runner/call_table.h"
+#include "tools/programs/runner/host_limits.h"
 #include "tools/programs/runner/probe.h"
 #include "tools/programs/runner/quiet_calls.h"
 
@@ -41,6 +43,7 @@ class FilterBuilder {
     code_.push_back({BPF_JMP | BPF_JEQ | BPF_K, 0, 0, static_cast<uint32_t>(call.number)});
     add_container_rules(call.number);
     if (call.number == SYS_prctl) trace_calls_of_stubs();  // for PR_SET_PTRACER and PR_SET_TSC
+    if (call.number == SYS_mmap && !may_stall_ && !host_limits_memory()) allow_fixed_data();
     for (const ArgumentRule& rule : call.rules) {
       if (rule.action == kTraceSockets && !has_network) continue;
       load_argument(rule.index, rule.mask);
@@ -91,6 +94,16 @@ class FilterBuilder {
   FilterAction with_quiet_stop(long number, FilterAction action) const {
     return action == kAllow && (may_stall_ || needs_quiet_stop(number)) ? kTrace | kQuietly
                                                                         : action;
+  }
+
+  // The runner need not place or patch a private mapping that has a fixed address and no code.
+  void allow_fixed_data() {
+    load_argument(2, PROT_EXEC);
+    const size_t jump = code_.size();
+    code_.push_back({BPF_JMP | BPF_JEQ | BPF_K, 0, 0, 0});
+    load_argument(3, MAP_FIXED | MAP_SHARED);
+    on({MAP_FIXED}, kAllow);
+    code_[jump].jf = static_cast<uint8_t>(code_.size() - jump - 1);
   }
 
   // Traps the arguments that containers refuse, and hides the socket of lending.h.
