@@ -38,7 +38,8 @@ struct HostConfig : ScenarioConfig {
   std::vector<HostEntry> hosts{};              // by node
   std::vector<const ServerLayout*> servers{};  // by node; null for other hosts
   uint32_t first_client = 0, clients = 0;
-  bool verify = false;  // ClusterPlan::cold_start
+  bool verify = false;       // ClusterPlan::cold_start
+  Duration clients_start{};  // at the earliest
 
   const std::string& name(NodeId node) const { return hosts[node.value].name; }
   bool is_client(NodeId node) const { return node.value - first_client < clients; }

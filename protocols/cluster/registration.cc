@@ -52,6 +52,17 @@ std::shared_ptr<const AnyTable> config_table() {
       .share();
 }
 
+struct ProgramClients {
+  Duration start{};
+};
+
+std::shared_ptr<const AnyTable> clients_table() {
+  return Table<ProgramClients>("cluster clients")
+      .field("start", &ProgramClients::start, "the earliest time at which the clients start")
+      .at_least(0)
+      .share();
+}
+
 std::vector<std::string> names_of_servers(const Layout& layout, bool with_faults) {
   std::vector<std::string> out;
   for (const ServerLayout& server : layout.servers) {
@@ -81,6 +92,9 @@ std::vector<std::unique_ptr<NodeTable>> build_hosts(const ClusterPlan& plan,
   config->layout = layout;
   config->first_client = plan.servers;
   config->clients = plan.clients;
+  if (const auto* clients = static_cast<const ProgramClients*>(plan.workload_config.get())) {
+    config->clients_start = clients->start;
+  }
   config->verify = plan.cold_start;
   config->host.rules = plan.rules();
   config->host.checks_assertions = plan.checks_assertions;
@@ -123,7 +137,8 @@ Protocol protocol(Layout layout) {
   out.about = "Real servers and their clients over TCP and UDP, named with --cluster.";
   out.config = std::make_shared<TableWithAdditions>(
       *config_table(), [shared](const ClusterPlan& plan) { return log_additions(plan, *shared); });
-  out.workloads = {{"programs", "the cluster file's clients choose their own operations", nullptr}};
+  out.workloads = {
+      {"programs", "the cluster file's clients choose their own operations", clients_table()}};
   out.properties = cluster_properties(shared, names_of_servers(*shared, true));
   out.properties.push_back(hosting::assertion_property());
   out.facts = fact_types<ServerReady, ClientsStarted, ClientExited, RestartProgress,

@@ -62,6 +62,10 @@ void Setup::advance(Ctx& ctx) {
     if (config.shares_boot()) host_.join_boot(ctx);
     return carry_out(host_.start(std::move(how), ctx), ctx);
   }
+  if (awaited_.empty() && config.clients_start.ns > 0) {
+    const Duration left{config.clients_start.ns - ctx.monotonic().ns};
+    if (left.ns > 0) return ctx.set_timer(Timer::poll, left);
+  }
   if (awaited_.empty() && !std::exchange(has_started_clients_, true)) {
     ctx.cancel_timer(Timer::overdue);
     if (config.shares_boot()) ctx.fact(SharedBootEnded{});

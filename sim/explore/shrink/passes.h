@@ -9,9 +9,8 @@
 
 namespace ordain::shrinking {
 
-void fewer_groups(Search& search);  // groups go, all but the one that is broken
-void truncate(Search& search);      // the run ends with its violation
-void fewer_stalls(Search& search);
+void fewer_groups(Search& search);      // groups go, all but the one that is broken
+void truncate(Search& search);          // the run ends with its violation
 void drop_faults(Search& search);       // whole faults go
 void quiet_network(Search& search);     // noise goes
 void shorter_story(Search& search);     // another seed gets there sooner
@@ -36,6 +35,11 @@ void plainer(Search& search);                 // values that are easier to read
 // The shrinker no longer runs these two. For existing callers they are the most similar pass.
 inline void late_start(Search& search) { fewer_operations(search); }
 inline void rare_seeds(Search& search) { fresh_draws(search); }
+
+// Samples the stalls of the original scenario with its nth next seed. Returns a tree that lists
+// them up to the same violation, or has no faults if there is no such violation.
+using OtherFailure = std::function<Value(uint64_t nth)>;
+void fewer_stalls(Search& search, const OtherFailure& other_failure = nullptr);
 
 // A counterexample of this length is not worth another attempt.
 inline constexpr uint64_t kReadableSteps = 20;
@@ -64,7 +68,7 @@ bool run_halving_passes(Search& search);
 // The same, and then tries other seeds for what is left.
 bool run_removing_passes(Search& search);
 // For real servers: a few dozen replays. Returns whether no single fault can be removed.
-bool run_server_passes(Search& search);
+bool run_server_passes(Search& search, const OtherFailure& other_failure = nullptr);
 // Briefly runs the passes that shrinking by steps cannot replace: they change the cluster.
 void run_cluster_passes(Search& search);
 

@@ -221,6 +221,30 @@ std::optional<StepStage::Result> remove_steps_of_programs(StepStage& stage,
   return stepped;
 }
 
+OtherFailure other_failures(const Scenario& failing, const Registry& registry, const Wanted& wanted,
+                            shrinking::Search& search) {
+  std::vector<Value> rules = faults_of(failing.tree);
+  std::erase_if(rules, [](const Value& rule) {
+    return rule.find("stall") == nullptr || rule.find("stall")->is(Value::Kind::object);
+  });
+  if (rules.empty()) return nullptr;
+  for (Value& rule : rules) rule.erase("share_of_runs");
+  return [&, rules](uint64_t nth) {
+    Value tree = with_faults(failing.tree, rules);
+    for (const char* key : {"overrides", "expect", "repro"}) tree.erase(key);
+    set_seed(tree, failing.seed + nth);
+    const Scenario other = read_scenario(tree, failing.source, registry);
+    RunResult result = prepare_run(other, registry).run();
+    search.charge(1);
+    for (const Violation& violation : result.violations) {
+      if (!is_wanted(wanted, violation)) continue;
+      std::erase_if(result.struck, [&](const auto& fault) { return fault.time > violation.time; });
+      return concretise(other, result, Reactions::just_after);
+    }
+    return Value::object();
+  };
+}
+
 // Returns whether no pass can remove anything more.
 bool run_program_passes(const Scenario& failing, const Registry& registry, const Wanted& wanted,
                         const StepStage& stage, shrinking::Search& search) {
@@ -230,7 +254,7 @@ bool run_program_passes(const Scenario& failing, const Registry& registry, const
   };
   search.begin_pass("fewer stalls", 1);
   search.allow_longer_runs();  // a program with fewer stalls gets more done
-  fewer_stalls(search);
+  fewer_stalls(search, other_failures(failing, registry, wanted, search));
   search.allow_longer_runs(false);
   list_waiting_faults(failing, registry, wanted, search);
   run_halving_passes(search);
@@ -324,7 +348,7 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
   const Value first = search.best();
   std::optional<StepStage::Result> stepped;
   if (has_program_clients(failing, registry)) {
-    out.minimal = run_server_passes(search);
+    out.minimal = run_server_passes(search, other_failures(failing, registry, wanted, search));
     out.shrunk = search.trial().size;
     out.in_budget = !search.cut_short();
   } else {

@@ -62,5 +62,73 @@ TEST(ServerPasses, ReplaceAChainOfShortStallsByLongOnes) {
   EXPECT_EQ(search.trial().struck, 1U);
 }
 
+Duration time_in(const Value& tree, const char* pointer) {
+  return duration_of(tree.at_pointer(pointer)).value_or(Duration{});
+}
+
+Value stall_at(int64_t millisecond, const char* call, int64_t length) {
+  return Value::object()
+      .with("at", duration_value(milliseconds(millisecond)))
+      .with("stall", Value::object().with("call", Value::string(call)))
+      .with("for", duration_value(milliseconds(length)));
+}
+
+// The original run needs all of its stalls. In any other run, one in seven of the stalls that
+// `races` accepts causes the failure.
+Trial shrunk_race(bool (*races)(const Value& previous, const Value& stall)) {
+  std::vector<Value> original;
+  for (int64_t at = 3000; at < 7000; at += 100) original.push_back(stall_at(at, "read", 50));
+  original.insert(original.end(), {stall_at(7000, "munmap", 8), stall_at(7040, "munmap", 27),
+                                   stall_at(7050, "futex", 20)});
+  const auto try_out = [&](const Value& tree, uint64_t) {
+    const std::vector<Value>& stalls = faults_of(tree);
+    Trial out;
+    out.ending = Ending::none;
+    for (size_t i = 0; i < stalls.size() && out.ending == Ending::none; ++i) {
+      const bool hits = seed_of(tree) == 1 ? i + 1 == original.size()
+                                           : (seed_of(tree) + i) % 7 == 0 &&
+                                                 races(stalls[i == 0 ? 0 : i - 1], stalls[i]);
+      const Duration end = time_in(stalls[i], "/at") + time_in(stalls[i], "/for");
+      if (hits && end < time_in(tree, "/duration")) out.ending = Ending::same;
+      out.violation.time = Time{end.ns};
+      out.struck = i + 1;
+      out.size.operations = 30 * (end - time_in(tree, "/clients/start")).ns / seconds(1).ns;
+    }
+    return out;
+  };
+  const Value start = with_faults(
+      read_json(R"({"seed": 1, "duration": "20s", "config": {"faults_end": "20s"}})", "toy"),
+      original);
+  const ShrinkOptions options;
+  Search search({try_out, nullptr}, start, try_out(start, 0), options);
+  run_server_passes(search, [](uint64_t nth) {
+    return nth == 3 ? with_faults(Value::object(), {stall_at(5000, "fcntl", 9)}) : Value::object();
+  });
+  return search.trial();
+}
+
+TEST(ServerPasses, FindAShortRunWithTheStallsThatARaceNeeds) {
+  using test::names;
+  const struct {
+    const char* needs;
+    uint64_t stalls;
+    bool (*races)(const Value&, const Value&);
+  } cases[] = {
+      {"a short stall", 1,
+       [](const Value&, const Value& b) {
+         return time_in(b, "/for") < milliseconds(10) && names(b, "munmap");
+       }},
+      {"two sites", 2,
+       [](const Value& a, const Value& b) { return names(a, "munmap") && names(b, "futex"); }},
+      {"a site of another failure", 1,
+       [](const Value&, const Value& b) { return names(b, "fcntl"); }}};
+  for (const auto& [needs, stalls, races] : cases) {
+    const Trial shrunk = shrunk_race(races);
+    EXPECT_GE(shrunk.struck, stalls) << needs;
+    EXPECT_LE(shrunk.struck, 3U) << needs;
+    EXPECT_LE(shrunk.size.operations, kReadableSteps) << needs;
+  }
+}
+
 }  // namespace
 }  // namespace ordain::shrinking

@@ -2,9 +2,11 @@
 //
 // Delta debugging does not work here, because removing a stall moves all later requests. Removing
 // the last stalls leaves the earlier run unchanged, so this pass first finds the last one that the
-// failure needs. It then tries that stall alone, and in place of all stalls a series of copies of
-// one of the last. Whenever such a series fails, it is cut in the same way.
+// failure needs. It then looks for a pattern: one or a few of the last stalls that cause the
+// failure again when they are repeated. Ever shorter series of that pattern are tried with other
+// seeds.
 #include <algorithm>
+#include <bit>
 #include <set>
 
 #include "sim/explore/shrink/passes.h"
@@ -13,8 +15,14 @@
 namespace ordain::shrinking {
 namespace {
 
+constexpr size_t kFewListedStalls = 3;
+
 Duration stall_time(const Value& fault, const char* key) {
   return duration_of(fault.find(key)).value_or(Duration{});
+}
+
+Duration end_of_stall(const Value& stall) {
+  return stall_time(stall, "at") + stall_time(stall, "for");
 }
 
 bool is_listed_stall(const Value& fault) {
@@ -23,9 +31,12 @@ bool is_listed_stall(const Value& fault) {
           fault.at_pointer("/stall/offset") != nullptr);
 }
 
-std::vector<Value> listed_stalls(const Search& search) {
-  std::vector<Value> out = faults_of(search.best());
+std::vector<Value> listed_stalls(const Value& tree) {
+  std::vector<Value> out = faults_of(tree);
   std::erase_if(out, [](const Value& fault) { return !is_listed_stall(fault); });
+  std::stable_sort(out.begin(), out.end(), [](const Value& a, const Value& b) {
+    return stall_time(a, "at") < stall_time(b, "at");
+  });
   return out;
 }
 
@@ -46,7 +57,7 @@ bool try_stalls(Search& search, const std::vector<Value>& stalls) {
 
 // A violation before healing mostly follows its stall closely. Final reads tell nothing about it.
 void drop_last_stalls(Search& search) {
-  const std::vector<Value> all = listed_stalls(search);
+  const std::vector<Value> all = listed_stalls(search.best());
   ptrdiff_t too_few = 0, enough = std::count_if(all.begin(), all.end(), [&](const Value&stall) {
                            return stall_time(stall, "at").ns <= search.trial().violation.time.ns;
                          });
@@ -58,72 +69,184 @@ void drop_last_stalls(Search& search) {
   try_stalls(search, {all.begin(), all.begin() + enough});
 }
 
-// The last stall may only have let a client see the damage of an earlier one.
-std::vector<Value> last_stalls_by_site(const std::vector<Value>& stalls) {
-  constexpr size_t kSuspects = 7;
-  std::vector<Value> out;
-  std::set<std::string> sites;
-  for (auto stall = stalls.rbegin(); stall != stalls.rend() && out.size() < kSuspects; ++stall) {
-    if (sites.insert(write_value_inline(*stall->find("stall"))).second) out.push_back(*stall);
+bool has_few_stalls(const Search& search) {
+  return listed_stalls(search.best()).size() <= kFewListedStalls;
+}
+
+void keep_needed_stalls(Search& search) {
+  drop_last_stalls(search);
+  const std::vector<Value> stalls = listed_stalls(search.best());
+  for (const ptrdiff_t count : {size_t{1}, kFewListedStalls}) {
+    if (count >= std::ssize(stalls) || try_stalls(search, {stalls.end() - count, stalls.end()}))
+      return;
+  }
+}
+
+struct StallPattern {
+  std::vector<Value> stalls;
+  bool is_in_place = false;  // it keeps the seed and the other faults, and ends at the last stall
+};
+
+// More requests pass a long stall. The judge refuses one that the scenario does not allow.
+Value lengthened_stall(Value stall) {
+  stall.set("for", duration_value(std::max(stall_time(stall, "for"), milliseconds(300))));
+  return stall;
+}
+
+// Returns in turn the pattern, and a long stall at its last site at the same or the next arrival.
+// One request may pass a site several times, as when it takes a lock twice.
+StallPattern varied_pattern(StallPattern pattern, int turn) {
+  if (turn % 3 == 0) return pattern;
+  Value stall = lengthened_stall(pattern.stalls.back());
+  const uint64_t nth = number_at(stall, "/stall/nth", 1);
+  if (turn % 3 == 2) stall.find("stall")->set("nth", count_value(nth + 1));
+  pattern.stalls = {stall};
+  return pattern;
+}
+
+// The last stall may only have let a client see the damage of an earlier one. Some races need a
+// short stall, because further requests repair the damage.
+std::vector<StallPattern> suspect_patterns(const std::vector<Value>& stalls) {
+  constexpr size_t kSingleSuspects = 14;
+  std::vector<StallPattern> out;
+  std::set<std::pair<std::string, uint64_t>> seen;
+  for (size_t i = stalls.size(); i-- > 0 && out.size() < kSingleSuspects;) {
+    for (const Value& stall : {lengthened_stall(stalls[i]), stalls[i]}) {
+      const auto octave = std::bit_floor(static_cast<uint64_t>(stall_time(stall, "for").ns / ms));
+      if (seen.emplace(write_value_inline(*stall.find("stall")), octave).second) {
+        out.push_back({{stall}});
+      }
+    }
+  }
+  for (ptrdiff_t count = 2; count <= std::min<ptrdiff_t>(kFewListedStalls, std::ssize(stalls));
+       ++count) {
+    out.push_back({{stalls.end() - count, stalls.end()}});
   }
   return out;
 }
 
-// Returns at most `count` copies, with gaps in which the other threads run undisturbed.
-std::vector<Value> stall_series(Value stall, Duration length, Duration from, Duration until,
-                                size_t count) {
-  constexpr Duration kLeastGap = milliseconds(20);
-  stall.set("for", duration_value(length));
-  std::vector<Value> out;
-  for (Duration at = from; at < until && out.size() < count;
-       at = at + length + length / 2 + kLeastGap) {
-    out.emplace_back(stall).set("at", duration_value(at));
+class StallSeries {
+ public:
+  explicit StallSeries(Search& search)
+      : search_(search),
+        seed_(seed_of(search.best())),
+        start_(stall_time(listed_stalls(search.best()).front(), "at")),
+        faults_end_(duration_of(search.best().at_pointer("/config/faults_end"))),
+        end_(std::max(stall_time(search.best(), "duration"), faults_end_.value_or(Duration{}))) {}
+
+  // Gives each pattern one long series. One that fails gets many attempts with half as many stalls.
+  void reduce(const std::vector<StallPattern>& patterns) {
+    constexpr int kMostMisses = 60;
+    for (StallPattern pattern : patterns) {
+      if (has_few_stalls(search_)) return;
+      if (!attempt(pattern, stalls().size() - 1)) continue;
+      for (int misses = 0; misses < kMostMisses && !has_few_stalls(search_);) {
+        StallPattern varied = varied_pattern(pattern, misses++);
+        if (!attempt(varied, std::max(stalls().size() / 2, kFewListedStalls))) continue;
+        pattern = std::move(varied);
+        misses = 0;
+      }
+    }
   }
-  return out;
-}
+
+  // Looks for a run in which the few stalls hit a cluster's first operations.
+  void shorten() {
+    constexpr int kEarlyRuns = 32;
+    if (!faults_end_ || search_.trial().in_liveness) return;
+    for (int i = 0; i < kEarlyRuns && search_.trial().size.operations > kReadableSteps; ++i) {
+      const std::vector<Value> few = stalls();
+      if (few.empty()) return;
+      attempt(varied_pattern({few}, i), few.size());
+    }
+  }
+
+ private:
+  std::vector<Value> stalls() const { return listed_stalls(search_.best()); }
+
+  // Tries a series of at most `count` stalls in place of the present ones.
+  bool attempt(const StallPattern& pattern, size_t count) {
+    if (search_.over()) return false;
+    ++attempts_;
+    const std::vector<Value> series = repeated(pattern, count);
+    if (series.empty()) return false;
+    const auto is_better = [&](const Trial& trial) {
+      return !has_few_stalls(search_) || trial.size.operations < search_.trial().size.operations;
+    };
+    if (!(pattern.is_in_place ? try_stalls(search_, series)
+                              : search_.attempt_if(new_run(series), is_better))) {
+      return false;
+    }
+    keep_needed_stalls(search_);
+    return true;
+  }
+
+  // The copies have gaps, in which the other threads run undisturbed.
+  std::vector<Value> repeated(const StallPattern& pattern, size_t count) const {
+    constexpr Duration kLeastGap = milliseconds(20), kLongestSeries = seconds(6);
+    const Duration first = stall_time(pattern.stalls.front(), "at");
+    const Duration period = (end_of_stall(pattern.stalls.back()) - first) * 3 / 2 + kLeastGap;
+    const int64_t copies = std::min(static_cast<int64_t>(count / pattern.stalls.size()),
+                                    kLongestSeries.ns / period.ns + 1);
+    const Duration lead = period * (copies - 1) + Duration{11 * ms * attempts_ % period.ns};
+    const Duration from =
+        pattern.is_in_place ? std::max(stall_time(stalls().back(), "at") - lead, start_) : start_;
+    std::vector<Value> out;
+    for (int64_t i = 0; i < copies; ++i) {
+      for (const Value& stall : pattern.stalls) {
+        const Duration at = from + period * i + stall_time(stall, "at") - first;
+        if (at < end_) out.emplace_back(stall).set("at", duration_value(at));
+      }
+    }
+    return out;
+  }
+
+  // Returns a run with another seed and no other faults, which ends soon after the series. No fault
+  // may precede a cluster's start-up, so its clients start later instead.
+  Value new_run(const std::vector<Value>& series) const {
+    constexpr Duration kWarmUp = milliseconds(100), kTimeToNotice = milliseconds(400);
+    const Trial& best = search_.trial();
+    const Duration lag = Duration{best.violation.time.ns} - end_of_stall(stalls().back());
+    const Duration wait = best.in_liveness ? Duration{} : std::max(lag, Duration{});
+    const Value end =
+        duration_value(std::min(end_of_stall(series.back()) + wait + kTimeToNotice, end_));
+    Value tree = with_faults(search_.best(), series);
+    set_seed(tree, seed_ + attempts_);
+    tree.set("duration", end);
+    if (!faults_end_) return tree;
+    if (best.in_liveness) tree = with_member(std::move(tree), "config", "faults_end", end);
+    const Duration clients = milliseconds((start_ - kWarmUp).ns / ms);
+    if (clients.ns <= 0) return tree;
+    return with_member(std::move(tree), "clients", "start", duration_value(clients));
+  }
+
+  Search& search_;
+  uint64_t seed_;
+  Duration start_;
+  std::optional<Duration> faults_end_;  // only a cluster has it
+  Duration end_;
+  int64_t attempts_ = 0;
+};
 
 }  // namespace
 
-void fewer_stalls(Search& search) {
-  constexpr int64_t kMostMisses = 32;
-  constexpr size_t kFew = 3;
-  std::vector<Value> stalls = listed_stalls(search);
-  if (stalls.size() <= kFew || try_stalls(search, {})) return;
-  const Duration start = stall_time(stalls.front(), "at");
-  Duration longest{};
-  for (const Value& stall : stalls) longest = std::max(longest, stall_time(stall, "for"));
-  drop_last_stalls(search);
-  const std::vector<Value> suspects = last_stalls_by_site(listed_stalls(search));
-  size_t tried = 0;
-  bool has_series = false;
-  for (int64_t misses = 0, round = 0; misses < kMostMisses && !search.over(); ++round) {
-    stalls = listed_stalls(search);
-    if (stalls.size() <= kFew) return;
-    if (misses == 0 && (try_stalls(search, {stalls.back()}) ||
-                        try_stalls(search, {stalls.end() - kFew, stalls.end()}))) {
-      return;
-    }
-    // The site of a series that has failed gets every other attempt.
-    const bool keeps_site = has_series && misses % 2 == 0;
-    const size_t turn = keeps_site ? static_cast<size_t>(misses) / 2 : tried / suspects.size();
-    const Value& suspect = keeps_site ? stalls.back() : suspects[tried++ % suspects.size()];
-    // More requests pass a long stall. The judge refuses one that the scenario does not allow.
-    const Duration lengths[] = {milliseconds(300), std::min(milliseconds(100), longest), {}};
-    const Duration length =
-        std::max(stall_time(suspect, "for"), lengths[turn % std::size(lengths)]);
-    // The series begins early, or shortly before the stall: the failure may need another fault.
-    const Duration near = std::max(stall_time(suspect, "at") - length * int64_t{kFew}, start);
-    const Duration from = (misses % 3 == 2 ? near : start) + milliseconds(11 * round);
-    if (try_stalls(search,
-                   stall_series(suspect, length, from, stall_time(search.best(), "duration"),
-                                stalls.size() - 1))) {
-      drop_last_stalls(search);
-      misses = 0;
-      has_series = true;
-    } else {
-      ++misses;
-    }
+void fewer_stalls(Search& search, const OtherFailure& other_failure) {
+  constexpr size_t kSuspectsInPlace = 6;
+  constexpr uint64_t kOtherSamples = 16;
+  if (listed_stalls(search.best()).empty() || try_stalls(search, {})) return;
+  StallSeries series(search);
+  keep_needed_stalls(search);
+  std::vector<StallPattern> patterns = suspect_patterns(listed_stalls(search.best()));
+  series.reduce(patterns);
+  // The failure may need another fault, or the data of a long run.
+  patterns.resize(std::min(patterns.size(), kSuspectsInPlace));
+  for (StallPattern& pattern : patterns) pattern.is_in_place = true;
+  series.reduce(patterns);
+  // This run may have needed a coincidence of many stalls, where one at another site is enough.
+  for (uint64_t i = 1; other_failure && i <= kOtherSamples; ++i) {
+    if (has_few_stalls(search) || search.over()) break;
+    series.reduce(suspect_patterns(listed_stalls(other_failure(i))));
   }
+  if (has_few_stalls(search)) series.shorten();
 }
 
 }  // namespace ordain::shrinking

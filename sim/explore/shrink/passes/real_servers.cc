@@ -138,15 +138,15 @@ void try_other_moments(Search& search, Duration start) {
 
 }  // namespace
 
-bool run_server_passes(Search& search) {
-  search.keep_seed(true);
+bool run_server_passes(Search& search, const OtherFailure& other_failure) {
   search.allow_longer_runs();
   const std::vector<Value>& faults = faults_of(search.best());
   const Duration first_fault = faults.empty() ? Duration{} : time_at(faults.front(), "at");
   search.begin_pass("truncate", 1);
   end_after_violation(search, seconds(2));  // with other faults, it may come a little later
   search.begin_pass("fewer stalls", 1);
-  fewer_stalls(search);
+  fewer_stalls(search, other_failure);
+  search.keep_seed(true);
   search.begin_pass("quiet network", 1);
   if (const auto quiet = without_noise(search.best(), noise_kinds())) search.attempt(*quiet);
   search.begin_pass("drop faults", 1);
