@@ -82,6 +82,15 @@ void keep_needed_stalls(Search& search) {
   }
 }
 
+// The stalls may only have shifted a request into another fault, as some other seed also does.
+bool fails_without_stalls(Search& search) {
+  constexpr uint64_t kSeedsWithoutStalls = 8;
+  std::vector<Value> others = faults_of(search.best());
+  std::erase_if(others, is_listed_stall);
+  return !others.empty() &&
+         search.first_of(with_seeds(with_faults(search.best(), others), kSeedsWithoutStalls));
+}
+
 struct StallPattern {
   std::vector<Value> stalls;
   bool is_in_place = false;  // it keeps the seed and the other faults, and ends at the last stall
@@ -136,11 +145,11 @@ class StallSeries {
 
   // Gives each pattern one long series. One that fails gets many attempts with half as many stalls.
   void reduce(const std::vector<StallPattern>& patterns) {
-    constexpr int kMostMisses = 60;
     for (StallPattern pattern : patterns) {
       if (has_few_stalls(search_)) return;
       if (!attempt(pattern, stalls().size() - 1)) continue;
-      for (int misses = 0; misses < kMostMisses && !has_few_stalls(search_);) {
+      const int most_misses = pattern.is_in_place ? 12 : 60;  // a run in place is long
+      for (int misses = 0; misses < most_misses && !has_few_stalls(search_);) {
         StallPattern varied = varied_pattern(pattern, misses++);
         if (!attempt(varied, std::max(stalls().size() / 2, kFewListedStalls))) continue;
         pattern = std::move(varied);
@@ -237,10 +246,13 @@ void fewer_stalls(Search& search, const OtherFailure& other_failure) {
   keep_needed_stalls(search);
   std::vector<StallPattern> patterns = suspect_patterns(listed_stalls(search.best()));
   series.reduce(patterns);
+  if (!has_few_stalls(search) && fails_without_stalls(search)) return;
   // The failure may need another fault, or the data of a long run.
   patterns.resize(std::min(patterns.size(), kSuspectsInPlace));
   for (StallPattern& pattern : patterns) pattern.is_in_place = true;
   series.reduce(patterns);
+  // Other faults remain for the later passes, which need the rest of the budget.
+  if (search.trial().struck > listed_stalls(search.best()).size()) return;
   // This run may have needed a coincidence of many stalls, where one at another site is enough.
   for (uint64_t i = 1; other_failure && i <= kOtherSamples; ++i) {
     if (has_few_stalls(search) || search.over()) break;
