@@ -26,7 +26,7 @@ void Driver::on_start(Ctx& ctx) {
   ProgramStart how = host_.prepare({std::string(kDriverName), config.launcher, 1, false,
                                     config.cold_start, kDriverMegabytes, 0, "standard error"},
                                    ctx);
-  add_limits(config.limits, how.environment);
+  how.limits = config.limits;
   run([&] { return host_.start(how, ctx); }, ctx);
   const uint64_t seed = ctx.source().choices->bits(Stream::node, 0, 0, kSeedAspect) >> kInexactBits;
   notify(typed_body("init")

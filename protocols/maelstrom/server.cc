@@ -75,7 +75,7 @@ void Server::on_start(Ctx& ctx) {
       host_.prepare({own_name(ctx), config.launcher, config.start_seeds, config.shuffle_threads,
                      config.cold_start, megabytes, 0, "standard error"},
                     ctx);
-  add_limits(config.limits, how.environment);
+  how.limits = config.limits;
   const Duration delay{static_cast<int64_t>((how.seed >> 24) % kLongestInitDelay.ns)};
   carry_out(host_.start(std::move(how), ctx), ctx);
   if (config.is_thorough && !host_.has_restarted()) return ctx.set_timer(Timer::init, delay);

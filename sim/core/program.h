@@ -16,6 +16,7 @@
 #include "sim/core/crash_point.h"
 #include "sim/core/file_changes.h"
 #include "sim/core/packet.h"
+#include "sim/core/program_limits.h"
 #include "sim/core/program_machine.h"
 
 namespace ordain {
@@ -110,7 +111,7 @@ struct ProgramStart {
   // The folder starts as this image, if there is one, plus `files`.
   std::shared_ptr<const FileImage> disk{};
   std::string node{};  // its name, by which a cluster's launcher chooses the command
-  std::vector<std::string> environment{};  // "NAME=VALUE", which the launcher adds
+  std::vector<std::string> environment{};  // "NAME=VALUE", which a cluster's launcher adds
   EngineRules rules{};
   bool sync_blocks = false;   // a sync parks its thread until ProgramInput::syncs_done includes it
   bool crash_points = false;  // a step has at most one file change, sync or send
@@ -121,6 +122,7 @@ struct ProgramStart {
   std::string variant{};             // which of the node's commands; empty: the usual one
   bool stalls = false;  // threads can stall, and the machine reports several processors
   StalePages stale_pages{};
+  ProgramLimits limits{};  // a cluster's launcher uses those of the node's role instead
 };
 
 // What another user needs to run the same programs. It holds no value that may be a secret.

@@ -1,17 +1,6 @@
 #include "sim/core/program_limits.h"
 
-#include <algorithm>
-
-#include "sim/base/text.h"
-
 namespace ordain {
-namespace {
-
-std::string start_of_entry(const ProgramLimitKey& key) {
-  return std::string("ordain limit ") + key.name + '=';
-}
-
-}  // namespace
 
 std::span<const ProgramLimitKey> program_limit_keys() {
   using L = ProgramLimits;
@@ -31,27 +20,6 @@ std::span<const ProgramLimitKey> program_limit_keys() {
       {"step_writes_mib", &L::disk_bytes_per_step, L::kMebibyte,
        "writes to files until all threads wait"}};
   return kLimitKeys;
-}
-
-void add_limits(const ProgramLimits& limits, std::vector<std::string>& environment) {
-  for (const ProgramLimitKey& key : program_limit_keys()) {
-    if (key.value_in(limits) == key.value_in({})) continue;
-    environment.push_back(start_of_entry(key) + std::to_string(key.value_in(limits)));
-  }
-}
-
-ProgramLimits take_limits(std::vector<std::string>& environment) {
-  ProgramLimits out;
-  for (const ProgramLimitKey& key : program_limit_keys()) {
-    const std::string start = start_of_entry(key);
-    std::erase_if(environment, [&](const std::string& entry) {
-      if (!entry.starts_with(start)) return false;
-      const uint64_t value = parse_u64(entry.substr(start.size())).value_or(key.value_in({}));
-      out.*key.limit = std::min(value, key.most()) * key.unit;
-      return true;
-    });
-  }
-  return out;
 }
 
 }  // namespace ordain

@@ -1,10 +1,9 @@
 // How much a program may use before the runner ends it, and the keys that change these limits.
 #pragma once
 
+#include <compare>
 #include <cstdint>
 #include <span>
-#include <string>
-#include <vector>
 
 namespace ordain {
 
@@ -27,6 +26,8 @@ struct ProgramLimits {
   uint64_t disk_bytes_per_step = 256 * kMebibyte;  // written
   uint64_t threads = 2'000;
   uint64_t processes = 64;
+
+  auto operator<=>(const ProgramLimits&) const = default;
 };
 
 using ProgramLimit = uint64_t ProgramLimits::*;
@@ -42,10 +43,5 @@ struct ProgramLimitKey {
 };
 
 std::span<const ProgramLimitKey> program_limit_keys();
-
-// Changed limits reach the runner as entries of a start's environment. The runner takes them out,
-// so a program within its limits runs alike with any of them.
-void add_limits(const ProgramLimits& limits, std::vector<std::string>& environment);
-ProgramLimits take_limits(std::vector<std::string>& environment);
 
 }  // namespace ordain

@@ -200,15 +200,16 @@ class ProcessLauncher final : public ProgramLauncher {
  private:
   runner::Command command_for(const ProgramStart& how) const {
     runner::Command out = command_;
-    if (command_of_node_) {
-      ProgramCommand own = command_of_node_(how);
-      out.arguments = std::move(own.arguments);
-      out.arguments.insert(out.arguments.begin(), own.bin);
-      out.configuration = std::move(own.configuration);
-      out.mounts = std::move(own.mounts);
-      out.user_name = std::move(own.user_name);
-      out.environment = std::move(own.environment);
-    }
+    out.limits = how.limits;
+    if (!command_of_node_) return out;
+    ProgramCommand own = command_of_node_(how);
+    out.arguments = std::move(own.arguments);
+    out.arguments.insert(out.arguments.begin(), own.bin);
+    out.configuration = std::move(own.configuration);
+    out.mounts = std::move(own.mounts);
+    out.limits = own.limits;
+    out.user_name = std::move(own.user_name);
+    out.environment = std::move(own.environment);
     out.environment.insert(out.environment.end(), how.environment.begin(), how.environment.end());
     return out;
   }

@@ -32,6 +32,7 @@ struct ProgramCommand {
   std::string configuration{};  // of a cluster's node; the paths in /tmp that it names are visible
   std::string user_name{};      // of a cluster's node; see runner::Command
   runner::Mounts mounts{};      // of a cluster's node
+  ProgramLimits limits{};       // of a cluster's node
 };
 
 // Throws InputError if the program is hidden or cannot be executed by its user, or if the runner

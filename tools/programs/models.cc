@@ -38,7 +38,7 @@ struct Model {
 };
 
 using ModelKey = std::tuple<ModelOwner, uint64_t, std::string_view, bool, bool, bool, int64_t,
-                            int64_t, std::vector<std::string>>;
+                            int64_t, ProgramLimits>;
 
 struct Models {
   std::map<ModelKey, Model> kept, trials;
@@ -89,7 +89,7 @@ class ModelStarter {
  private:
   ModelKey key_of(const ProgramStart& how) const {
     return {owner_,     how.seed,   how.rules.name(), how.sync_blocks, how.crash_points,
-            how.stalls, how.uptime, how.wall_offset,  how.environment};
+            how.stalls, how.uptime, how.wall_offset,  how.limits};
   }
 
   bool has_room() const {

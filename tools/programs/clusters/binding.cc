@@ -179,12 +179,11 @@ programs::ProgramCommand command_of_node(const ClusterFile& file, const ProgramS
       out.environment.push_back(name + '=' + expand(value, file, node));
     }
   };
-  ProgramLimits limits =
-      id == cluster::kCheckCommandId ? limits_of_check(file.limits) : file.limits;
+  out.limits = id == cluster::kCheckCommandId ? limits_of_check(file.limits) : file.limits;
   const bool is_init = id.starts_with(kInitPrefix);
   if (const auto node = find_node(file, id.substr(is_init ? kInitPrefix.size() : 0))) {
     use(invocation_of(*node->role, how), *node);
-    limits = node->role->limits;
+    out.limits = node->role->limits;
     out.user_name = node->role->user;
     for (const auto& [path, contents] : node->role->files) {
       out.configuration += expand(contents, file, *node) + '\n';
@@ -197,7 +196,6 @@ programs::ProgramCommand command_of_node(const ClusterFile& file, const ProgramS
   out.arguments.erase(out.arguments.begin());
   out.mounts = mounts_for(file, out.bin);
   add_search_paths(file, out.environment);
-  add_limits(limits, out.environment);
   return out;
 }
 

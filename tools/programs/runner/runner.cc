@@ -22,9 +22,7 @@ std::unique_ptr<Program> launch(const Command& command, const ProgramStart& star
   if (const std::string reason = why_unavailable(); !reason.empty()) throw RunAborted(reason);
   if (command.arguments.empty()) throw RunAborted("the runner has no command to start");
   allow_many_descriptors();
-  Command visible = command;
-  const Limits limits = take_limits(visible.environment);
-  return std::make_unique<TracedProgram>(visible, start, limits);
+  return std::make_unique<TracedProgram>(command, start, command.limits);
 }
 
 std::string why_unavailable() {

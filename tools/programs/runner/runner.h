@@ -36,6 +36,7 @@ struct Command {
   std::string configuration{};           // further text that names paths in /tmp; see host_tmp.h
   std::string user_name{};               // the simulated user as which it starts; empty: root
   Mounts mounts{};
+  ProgramLimits limits{};
 };
 
 // The program starts with the first step. Throws RunAborted if the runner fails.
