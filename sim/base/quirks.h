@@ -104,7 +104,8 @@ inline constexpr Quirk unnamed_metadata_loss = ended_by("0.10");
 inline constexpr Quirk one_counter_failure = ended_by("0.10");
 // A history is checked only at the end of the run.
 inline constexpr Quirk no_prefix_checks = ended_by("0.8");
-// Operations that do not fit the inferred model violate `well_formed`.
+// Operations that do not fit the inferred model violate `well_formed`, and that model also checks
+// the prefixes of a history.
 inline constexpr Quirk model_required = ended_by("0.10");
 // A client whose operations still fail after healing gets no more time.
 inline constexpr Quirk fixed_recovery_time = ended_by("0.8");
@@ -163,6 +164,10 @@ inline constexpr Quirk gaps_excuse_nothing = ended_by("0.8");
 // Bypassing the cache makes the data of a failed sync durable, holes and removed files need no
 // space, and a full disk cuts a direct write at any byte.
 inline constexpr Quirk forgiving_disk = ended_by("0.10");
+// A power loss may tear a write between sectors that it does not change.
+inline constexpr Quirk tears_at_any_sector = ended_by("0.10");
+// memfd_create and O_TMPFILE are refused.
+inline constexpr Quirk no_unnamed_files = ended_by("0.10");
 // Logs are searched with their colour codes, and C's library buffers a server's standard output.
 inline constexpr Quirk raw_logs = ended_by("0.10");
 // Touching the assertion file, and probing sendmmsg or recvmmsg without a socket, are refused.

@@ -183,7 +183,7 @@ void NodeFiles::lose_power(Ctx& ctx) {
   if (kUnsyncedFates.at(fate) == UnsyncedFate::keep) cache.sync_all();
   const bool tears = kUnsyncedFates.at(fate) == UnsyncedFate::tear;
   auto how = PageCache::Tears::aimed;
-  if (settings_.rules.has(quirk::forgiving_disk)) how = PageCache::Tears::at_any_sector;
+  if (settings_.rules.has(quirk::tears_at_any_sector)) how = PageCache::Tears::at_any_sector;
   if (settings_.rules.has(quirk::independent_tears)) how = PageCache::Tears::independent;
   PageCache::Loss loss = tears ? cache.tear_unsynced(seed, how) : cache.drop_unsynced();
   const bool names_files = loss.metadata > 0 && !settings_.rules.has(quirk::unnamed_metadata_loss);

@@ -233,7 +233,7 @@ Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mo
   if (call.waited && (call.waited->fifo_reader >= 0 || !call.waited->woken))
     return finish_fifo_open(call);
   const bool is_temporary = (flags & O_TMPFILE) == O_TMPFILE;
-  if (is_temporary && call.machine.has(quirk::harmless_probes_refused))
+  if (is_temporary && call.machine.has(quirk::no_unnamed_files))
     return call.refuse_quietly(EOPNOTSUPP, "O_TMPFILE");
   const bool is_exclusive = (flags & O_CREAT) != 0 && (flags & O_EXCL) != 0;
   const bool keeps_link = is_exclusive || (flags & O_NOFOLLOW) != 0;
@@ -272,7 +272,7 @@ Outcome open_file(Call& call, int directory, uint64_t path, int flags, mode_t mo
 
 // Seals and huge pages are missing. .NET would size its file at terabytes, and does without it.
 Outcome create_memory_file(Call& call) {
-  if (call.machine.has(quirk::harmless_probes_refused) || (call.integer(1) & ~MFD_CLOEXEC) != 0 ||
+  if (call.machine.has(quirk::no_unnamed_files) || (call.integer(1) & ~MFD_CLOEXEC) != 0 ||
       call.tracee.read_path(call.arguments[0]) == "doublemapper") {
     return call.refuse_quietly(ENOSYS);
   }
