@@ -132,7 +132,7 @@ TEST_F(SlowPrograms, PayTheirCpuDebtOnlyByProgress) {
               {"os.write(2, b'log')", false, false},
               {"os.write(1, b'log')", true, false},
               {send, true, true},
-              {"while True: os.sched_yield(); " + send, true, false},
+              {send + "\nwhile True: os.sched_yield()", true, false},
               {"os.write(f, b'log')", true, false},
               {"os.write(f, b'row'); os.fsync(f)", true, true},
               {"os.open('/bin/cat', 0)", true, true},

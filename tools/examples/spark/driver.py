@@ -1,15 +1,17 @@
 """Runs Spark jobs with a shuffle, and asserts their results."""
+import importlib
 import operator
 import time
 from collections.abc import Iterable, Iterator
 
 from ordain_client import Workload, always, sometimes
-from pyspark import SparkConf, SparkContext
+
+pyspark = importlib.import_module("pyspark")  # only the nodes have it
 
 NUMBERS, KEYS, PARTITIONS = 1000, 8, 4
 EXPECTED = [(key, sum(range(key, NUMBERS, KEYS))) for key in range(KEYS)]
 
-spark = SparkContext("spark://master1:7077", "sums", conf=SparkConf().setAll([
+spark = pyspark.SparkContext("spark://master1:7077", "sums", conf=pyspark.SparkConf().setAll([
     ("spark.ui.enabled", "false"),
     ("spark.ui.showConsoleProgress", "false"),
     ("spark.executor.memory", "512m"),
