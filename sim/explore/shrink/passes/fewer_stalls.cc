@@ -252,9 +252,9 @@ void fewer_stalls(Search& search, const OtherFailure& other_failure) {
   for (StallPattern& pattern : patterns) pattern.is_in_place = true;
   series.reduce(patterns);
   // Other faults remain for the later passes, which need the rest of the budget.
-  if (search.trial().struck > listed_stalls(search.best()).size()) return;
+  const bool has_only_stalls = search.trial().struck <= listed_stalls(search.best()).size();
   // This run may have needed a coincidence of many stalls, where one at another site is enough.
-  for (uint64_t i = 1; other_failure && i <= kOtherSamples; ++i) {
+  for (uint64_t i = 1; other_failure && has_only_stalls && i <= kOtherSamples; ++i) {
     if (has_few_stalls(search) || search.over()) break;
     series.reduce(suspect_patterns(listed_stalls(other_failure(i))));
   }
