@@ -223,7 +223,7 @@ std::optional<StepStage::Result> remove_steps_of_programs(StepStage& stage,
 
 OtherFailure other_failures(const Scenario& failing, const Registry& registry, const Wanted& wanted,
                             shrinking::Search& search) {
-  std::vector<Value> rules = faults_of(failing.tree);
+  std::vector<Value> rules = shrinking::faults_of(failing.tree);
   std::erase_if(rules, [](const Value& rule) {
     return rule.find("stall") == nullptr || rule.find("stall")->is(Value::Kind::object);
   });
