@@ -16,6 +16,7 @@
 #include "sim/core/crash_point.h"
 #include "sim/core/file_changes.h"
 #include "sim/core/packet.h"
+#include "sim/core/program_limits.h"
 #include "sim/core/program_machine.h"
 
 namespace ordain {
@@ -121,6 +122,7 @@ struct ProgramStart {
   std::string variant{};             // which of the node's commands; empty: the usual one
   bool stalls = false;  // threads can stall, and the machine reports several processors
   StalePages stale_pages{};
+  ProgramLimits limits{};  // a cluster's launcher uses those of the node's role instead
 };
 
 // What another user needs to run the same programs. It holds no value that may be a secret.

@@ -21,6 +21,7 @@
 #include "tools/programs/runner/host_files.h"
 #include "tools/programs/runner/paths.h"
 #include "tools/programs/runner/query_loops.h"
+#include "tools/programs/runner/unnamed_files.h"
 
 namespace ordain::runner {
 namespace {
@@ -51,6 +52,7 @@ struct stat visible_status(Machine& machine, const Place& place) {
     status.st_size = kBlockSize;
     status.st_nlink = 1;
   }
+  if (is_unnamed(place.inner)) status.st_nlink = 0;
   status.st_uid = status.st_gid = 0;
   status.st_atim = status.st_ctim = status.st_mtim;
   if (own != nullptr && own->accessed >= 0)
@@ -60,8 +62,9 @@ struct stat visible_status(Machine& machine, const Place& place) {
   return status;
 }
 
-bool is_withheld(Machine& machine, const std::string& path) {
-  if (path.ends_with("/__pycache__") && is_copied_file(machine.mounts, path)) return true;
+bool is_withheld(Machine& machine, const std::string& seen) {
+  if (seen.ends_with("/__pycache__") && is_copied_file(machine.mounts, seen)) return true;
+  const std::string path = path_on_host(machine.mounts, seen);
   if (machine.has(quirk::tmp_is_home) || !path.starts_with("/tmp/")) return false;
   machine.host_tmp.show_if_code(path);
   return !machine.host_tmp.shows(path);
@@ -77,7 +80,7 @@ std::vector<DirectoryEntry> list_directory(Call& call, int number) {
     const bool lists_processes = link_target(place.real) == "/proc";
     for (const std::string& name : names_in(place.real)) {
       if (is_within(place.path, "/proc") && name == std::to_string(descriptor_limit())) continue;
-      if (is_own && is_reserved(place.inner + "/" + name)) continue;
+      if (is_own && (is_reserved(place.inner + "/" + name) || is_unnamed("/" + name))) continue;
       if (!is_own && is_withheld(call.machine, place.path + "/" + name)) continue;
       // Scratch folders and the host's processes come and go.
       if (place.area == Place::Area::borrowed && name.starts_with("ordain-")) continue;
@@ -100,7 +103,9 @@ std::vector<DirectoryEntry> list_directory(Call& call, int number) {
   }
   if (const auto overlay = call.process.overlays.find(number);
       overlay != call.process.overlays.end() && directory.area == Place::Area::own) {
-    add_all({.area = Place::Area::borrowed, .path = overlay->second, .real = overlay->second});
+    add_all({.area = Place::Area::borrowed,
+             .path = overlay->second,
+             .real = path_on_host(call.machine.mounts, overlay->second)});
   }
   std::vector<DirectoryEntry> listing;
   for (auto next = entries.rbegin(); next != entries.rend(); ++next)
