@@ -1,12 +1,11 @@
-// Runs a dqlite node until SIGTERM. Usage: node ID ADDRESS:PORT ENTRIES_PER_SNAPSHOT
-// With 0 entries, it keeps the default of 1,024.
+// Runs a dqlite node until SIGTERM. Usage: node ID ADDRESS:PORT
 #include <dqlite.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 int main(int argc, char** argv) {
-  if (argc != 4) return 2;
+  if (argc != 3) return 2;
   sigset_t stop;
   sigemptyset(&stop);
   sigaddset(&stop, SIGTERM);
@@ -14,10 +13,8 @@ int main(int argc, char** argv) {
   signal(SIGPIPE, SIG_IGN);
 
   dqlite_node* node = NULL;
-  const unsigned entries = atoi(argv[3]);
   if (dqlite_node_create(atoi(argv[1]), argv[2], ".", &node) ||
       dqlite_node_set_bind_address(node, argv[2]) || dqlite_node_set_network_latency_ms(node, 20) ||
-      (entries > 0 && dqlite_node_set_snapshot_params(node, entries, entries)) ||
       dqlite_node_start(node)) {
     fprintf(stderr, "error: %s\n", dqlite_node_errmsg(node));
     return 1;
