@@ -23,7 +23,6 @@ option(ORDAIN_INSTALL "install the program, and the library for other projects" 
 option(ORDAIN_FUZZ "build the fuzz targets with libFuzzer, instead of a driver that replays their corpus" OFF)
 option(ORDAIN_POSIX_ONLY "use the POSIX fallbacks of sim/platform, even on Linux" OFF)
 set(ORDAIN_SANITIZE "" CACHE STRING "the value of -fsanitize=, such as address,undefined")
-set(ORDAIN_PREBUILT "" CACHE STRING "layers to link from the build folder ORDAIN_PREBUILT_IN; needs lld")
 
 include(tools/cmake/options.cmake)
 if(NOT PROJECT_IS_TOP_LEVEL)
