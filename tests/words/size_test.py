@@ -7,7 +7,7 @@ sys.dont_write_bytecode = True
 from words_test import HERE, files  # noqa: E402
 
 MAX_BYTES = 20 * 1024
-MAX_MANUAL_BYTES = 270 * 1024
+MAX_MANUAL_BYTES = 256 * 1024
 # The changelog, the generated references, the lessons and the labs' handouts. Capital letters mark
 # the lesson folder's own documents.
 EXEMPT = ['CHANGELOG.md', 'scenarios/REFERENCE.md', 'scenarios/lessons/[a-z]*.md',
