@@ -44,7 +44,7 @@ class Consistent final : public PropertyOf<Consistent> {
   void on_operation(const OpRecord& record, Report& report) override {
     history_.push_back(record);
     if (!rules_.has(quirk::no_prefix_checks) && prefixes_.is_due_after(record.op) &&
-        report.violations().empty()) {
+        report.violations().empty() && !may_be_application()) {
       judge(check::verdict::TestRule::prefix, report);
     }
   }
@@ -66,6 +66,12 @@ class Consistent final : public PropertyOf<Consistent> {
   }
 
  private:
+  // A later operation may then show that "read" and "write" are the application's own.
+  bool may_be_application() const {
+    return (has_other_check_ || layout_->has_check_command) &&
+           layout_->check.as_map().items().empty() && !rules_.has(quirk::model_required);
+  }
+
   Judged judge(check::verdict::TestRule rule, Report& report) const {
     return judge_history(history_, layout_->check, servers_, report, rule, rules_);
   }

@@ -64,8 +64,6 @@ Judged judge_history(const std::vector<OpRecord>& history, const HistoryCheck& h
                           !check::verdict::is_isolation_property(how.property) &&
                           !rules.has(quirk::model_required);
   const bool may_lack_model = is_guessed && how.as_map().items().empty();
-  // A later operation may show that "read" and "write" are the application's own.
-  if (may_lack_model && is_prefix) return Judged::without_model;
   Report misfit;
   Report& refusals = is_guessed ? misfit : report;
   const auto other_keys = std::find_if(history.begin(), history.end(), [&](const OpRecord& record) {

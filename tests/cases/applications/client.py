@@ -13,6 +13,7 @@ class Client(Workload):
 
     def step(self):
         if "mail" in sys.argv:  # no register, despite the names
+            always(True, "the inbox exists")
             self.perform("write", lambda: self.ask("order"), key="inbox", value=1)
             return self.perform("read", lambda: self.ask("order") or 9, key="inbox")
         key = {} if "standard" in sys.argv else {"key": "cart"}
