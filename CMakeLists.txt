@@ -55,9 +55,9 @@ set(ordain_beyond_run
 set(ordain_beyond_page "/sim/explore/campaign/(blocks|campaign|junit|lost_|r|same_|shard_|time_|worker_)|\
 /sim/(explore/(exhaustive|shrink|steps)|platform)/|/(lesson_file|repeated_runs|system_catalogue)\\.cc$|\
 /tools/api/(catalogue|check|explain|explore|fuzz|load|load_history|replay.*|save|save_failures|seed_runs|shrink|tested_program|with_seed)\\.cc$")
-set(ordain_with_sockets "/tools/cli/(verb_serve|serve_target|verb_live|live_.*)\\.cc$")
+set(ordain_with_sockets "/tools/cli/whole/(verb_serve|serve_target|verb_live|live_.*)\\.cc$")
 # The files of `ordain test`, which are built only with the family maelstrom.
-set(ordain_with_programs "/tools/cli/(verb_harness|harness_.*|debug_node)\\.cc$")
+set(ordain_with_programs "/tools/cli/whole/(verb_harness|harness_.*|debug_node)\\.cc$")
 set(ordain_programs OFF)
 set(ordain_clusters OFF)  # --cluster, which needs the family cluster
 if(ORDAIN_PROTOCOLS MATCHES cluster OR (ORDAIN_WHOLE AND ORDAIN_PROTOCOLS STREQUAL default))
@@ -70,7 +70,7 @@ if(ordain_clusters OR ORDAIN_PROTOCOLS MATCHES maelstrom)
   set(ordain_programs ON)
 endif()
 # The files of `ordain grade` and `lab`. A partial build has them if its protocols include "labs".
-set(ordain_with_labs "/tools/cli/(verb_grade|verb_lab|grade_.*)\\.cc$")
+set(ordain_with_labs "/tools/cli/whole/(verb_grade|verb_lab|grade_.*)\\.cc$")
 set(ordain_labs OFF)
 if(ordain_programs AND (ORDAIN_WHOLE OR ORDAIN_PROTOCOLS MATCHES labs))
   set(ordain_labs ON)

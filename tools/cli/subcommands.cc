@@ -8,26 +8,26 @@
 #include "tools/api/without_explain.h"
 #else
 #include "sim/base/error.h"
-#include "tools/cli/debug_node.h"
-#include "tools/cli/live_replay.h"
 #include "tools/cli/verb_check.h"
 #include "tools/cli/verb_complete.h"
 #include "tools/cli/verb_explore.h"
 #include "tools/cli/verb_fuzz.h"
 #include "tools/cli/verb_list.h"
-#include "tools/cli/verb_live.h"
 #include "tools/cli/verb_manual.h"
 #include "tools/cli/verb_merge.h"
 #include "tools/cli/verb_new.h"
 #include "tools/cli/verb_replay.h"
-#include "tools/cli/verb_serve.h"
 #include "tools/cli/verb_shrink.h"
 #include "tools/cli/verb_validate.h"
+#include "tools/cli/whole/debug_node.h"
+#include "tools/cli/whole/live_replay.h"
+#include "tools/cli/whole/verb_live.h"
+#include "tools/cli/whole/verb_serve.h"
 #include "tools/explorer/recorder.h"
 #endif
 
 #ifdef ORDAIN_PROGRAMS
-#include "tools/cli/verb_harness.h"
+#include "tools/cli/whole/verb_harness.h"
 #include "tools/programs/binding.h"
 #endif
 
@@ -37,8 +37,8 @@
 
 #ifdef ORDAIN_LABS
 #include "protocols/builtin.h"
-#include "tools/cli/verb_grade.h"
-#include "tools/cli/verb_lab.h"
+#include "tools/cli/whole/verb_grade.h"
+#include "tools/cli/whole/verb_lab.h"
 #include "tools/programs/grader/driver_program.h"
 #include "tools/programs/grader/languages.h"
 #endif

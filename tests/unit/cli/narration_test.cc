@@ -8,7 +8,7 @@
 #include "sim/run/run.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/scenario.h"
-#include "tools/cli/live_story.h"
+#include "tools/cli/whole/live_story.h"
 #include "tools/explorer/moment.h"
 
 namespace ordain {

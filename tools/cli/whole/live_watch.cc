@@ -1,4 +1,4 @@
-#include "tools/cli/live_watch.h"
+#include "tools/cli/whole/live_watch.h"
 
 #include "protocols/builtin.h"
 #include "sim/run/export/event_text.h"

@@ -1,4 +1,4 @@
-#include "tools/cli/harness_report.h"
+#include "tools/cli/whole/harness_report.h"
 
 #include "protocols/maelstrom/message.h"
 #include "sim/base/text.h"
@@ -6,10 +6,10 @@
 #include "sim/disk/disk_effect.h"
 #include "sim/run/export/event_text.h"
 #include "tools/cli/counterexample_text.h"
-#include "tools/cli/debug_node.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
+#include "tools/cli/whole/debug_node.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::cli {

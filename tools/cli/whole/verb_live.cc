@@ -1,4 +1,4 @@
-#include "tools/cli/verb_live.h"
+#include "tools/cli/whole/verb_live.h"
 
 #include <unistd.h>
 
@@ -11,13 +11,13 @@
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/platform/platform.h"
-#include "tools/cli/live_replay.h"
-#include "tools/cli/live_watch.h"
 #include "tools/cli/options.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/run_outputs.h"
 #include "tools/cli/run_report.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/whole/live_replay.h"
+#include "tools/cli/whole/live_watch.h"
 #include "tools/explorer/by_hand.h"
 #include "tools/files/path_claims.h"
 #include "tools/live/be_node.h"

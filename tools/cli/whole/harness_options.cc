@@ -1,4 +1,4 @@
-#include "tools/cli/harness_options.h"
+#include "tools/cli/whole/harness_options.h"
 
 #include <array>
 

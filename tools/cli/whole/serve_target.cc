@@ -1,4 +1,4 @@
-#include "tools/cli/serve_target.h"
+#include "tools/cli/whole/serve_target.h"
 
 #include <ordain/load.h>
 

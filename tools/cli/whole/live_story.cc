@@ -1,4 +1,4 @@
-#include "tools/cli/live_story.h"
+#include "tools/cli/whole/live_story.h"
 
 #include <algorithm>
 #include <utility>

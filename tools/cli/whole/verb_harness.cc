@@ -1,10 +1,10 @@
-#include "tools/cli/verb_harness.h"
+#include "tools/cli/whole/verb_harness.h"
 
 #include <memory>
 #include <set>
 
-#include "tools/cli/harness_command.h"
 #include "tools/cli/terminal.h"
+#include "tools/cli/whole/harness_command.h"
 #include "tools/files/typed_command.h"
 #include "tools/files/warnings.h"
 

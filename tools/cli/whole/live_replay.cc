@@ -1,4 +1,4 @@
-#include "tools/cli/live_replay.h"
+#include "tools/cli/whole/live_replay.h"
 
 #include "protocols/builtin.h"
 #include "sim/base/text.h"

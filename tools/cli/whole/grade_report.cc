@@ -1,4 +1,4 @@
-#include "tools/cli/grade_report.h"
+#include "tools/cli/whole/grade_report.h"
 
 #include <algorithm>
 #include <set>

@@ -1,4 +1,4 @@
-#include "tools/cli/verb_serve.h"
+#include "tools/cli/whole/verb_serve.h"
 
 #include <unistd.h>
 
@@ -18,8 +18,8 @@
 #include "tools/cli/fuzz_repros.h"
 #include "tools/cli/page_file.h"
 #include "tools/cli/program_options.h"
-#include "tools/cli/serve_target.h"
 #include "tools/cli/terminal.h"
+#include "tools/cli/whole/serve_target.h"
 #include "tools/explorer/server/http.h"
 #include "tools/explorer/server/machine_access.h"
 #include "tools/explorer/server/publish.h"

@@ -1,4 +1,4 @@
-#include "tools/cli/debug_node.h"
+#include "tools/cli/whole/debug_node.h"
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"

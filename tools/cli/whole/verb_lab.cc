@@ -1,4 +1,4 @@
-#include "tools/cli/verb_lab.h"
+#include "tools/cli/whole/verb_lab.h"
 
 #include <algorithm>
 #include <memory>

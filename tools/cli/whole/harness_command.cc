@@ -1,4 +1,4 @@
-#include "tools/cli/harness_command.h"
+#include "tools/cli/whole/harness_command.h"
 
 #include <ordain/load.h>
 
@@ -8,11 +8,11 @@
 #include "sim/explore/campaign/seed_token.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/with_seed.h"
-#include "tools/cli/harness_execution.h"
-#include "tools/cli/harness_software.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/whole/harness_execution.h"
+#include "tools/cli/whole/harness_software.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/aimed_search.h"
 #include "tools/programs/store_files.h"

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tools/cli/harness_options.h"
+#include "tools/cli/whole/harness_options.h"
 
 namespace ordain::cli {
 

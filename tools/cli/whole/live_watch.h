@@ -6,9 +6,9 @@
 #include <optional>
 #include <string>
 
-#include "tools/cli/live_story.h"
 #include "tools/cli/options.h"
 #include "tools/cli/prediction.h"
+#include "tools/cli/whole/live_story.h"
 #include "tools/explorer/feed.h"
 #include "tools/files/output_file.h"
 #include "tools/live/live.h"

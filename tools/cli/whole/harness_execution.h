@@ -4,11 +4,11 @@
 #include <memory>
 
 #include "tools/cli/fuzz_notices.h"
-#include "tools/cli/harness_command.h"
-#include "tools/cli/harness_first_run.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/story.h"
+#include "tools/cli/whole/harness_command.h"
+#include "tools/cli/whole/harness_first_run.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/harness_run.h"
 #include "tools/programs/harness_steps.h"

@@ -1,4 +1,4 @@
-#include "tools/cli/harness_first_run.h"
+#include "tools/cli/whole/harness_first_run.h"
 
 #include <filesystem>
 

@@ -1,14 +1,14 @@
-#include "tools/cli/verb_grade.h"
+#include "tools/cli/whole/verb_grade.h"
 
 #include <algorithm>
 #include <memory>
 
 #include "protocols/builtin.h"
 #include "tools/api/save_failures.h"
-#include "tools/cli/grade_report.h"
 #include "tools/cli/options.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/whole/grade_report.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/binding.h"
 #include "tools/programs/grader/grade_class.h"

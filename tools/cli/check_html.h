@@ -1,8 +1,0 @@
-// Forwarding header.
-#pragma once
-
-#include "tools/report/check_html.h"
-
-namespace ordain::cli {
-using namespace ordain::report;
-}

@@ -1,8 +1,0 @@
-// Forwarding header.
-#pragma once
-
-#include "sim/check/verdict/check_isolation.h"
-
-namespace ordain::cli {
-using namespace ordain::check::verdict;
-}

@@ -1,8 +1,0 @@
-// Forwarding header.
-#pragma once
-
-#include "tools/files/write_repro.h"
-
-namespace ordain::cli {
-using namespace ordain;
-}
