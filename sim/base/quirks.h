@@ -10,7 +10,7 @@ namespace ordain {
 
 // The values of a scenario's "fault_semantics". The first also stands for all earlier engines.
 inline constexpr auto kRuleVersions =
-    std::to_array<std::string_view>({"0.3", "0.4", "0.8", "0.10"});
+    std::to_array<std::string_view>({"0.3", "0.4", "0.8", "0.10", "0.11"});
 using EngineRules = RulesAmong<kRuleVersions>;
 
 // The names are spelled like enumerators.
@@ -54,6 +54,21 @@ inline constexpr Quirk liveness_of_writes_and_reads = ended_by("0.10");
 inline constexpr Quirk atomic_broadcasts = ended_by("0.10");
 // A crash discards the facts that wait for a write, even if the write survives.
 inline constexpr Quirk surviving_writes_unreported = ended_by("0.10");
+// A run or a search may pass although it sent no message and checked nothing.
+inline constexpr Quirk passes_without_input = ended_by("0.11");
+
+// Scenarios
+
+// The default swarm adds no clients to a scenario with groups.
+inline constexpr Quirk groups_without_clients = ended_by("0.11");
+// Any override turns off aimed faults, and the default swarm's ranges and time scales. A sample
+// that lacks an override's node is sampled again.
+inline constexpr Quirk overrides_limit_sampling = ended_by("0.11");
+// `--nemesis process-kill` gives a C++ protocol power losses.
+inline constexpr Quirk process_kills_lose_writes = ended_by("0.11");
+// A key that both a fault's trigger and its action accept belongs to the action, and "drop": 1
+// means every message.
+inline constexpr Quirk ambiguous_faults_accepted = ended_by("0.11");
 
 // Bundled protocols
 

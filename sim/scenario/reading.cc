@@ -53,7 +53,7 @@ void Reading::problem(Place place, std::string pointer, std::string message, std
   if (place.line > 0) {
     where = std::to_string(place.line) + ':' + std::to_string(place.column) + ": " + where;
   } else if (place.column > 0 && place.column <= options_.size()) {
-    option = "--set";
+    option = place.column <= option_names_.size() ? option_names_[place.column - 1] : "--set";
     where = option + " " + options_[place.column - 1] + ": " + where;
   }
   problems_.push_back({place,

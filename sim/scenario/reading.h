@@ -31,6 +31,9 @@ class Reading {
  public:
   // The options whose values were patched in, for the places of their errors.
   explicit Reading(std::vector<std::string> options = {}) : options_(std::move(options)) {}
+  // The same for options other than --set. `names` has the name of each.
+  Reading(std::vector<std::string> options, std::vector<std::string> names)
+      : options_(std::move(options)), option_names_(std::move(names)) {}
 
   // Which nodes there are, once that is known; names of nodes are checked against it.
   void set_nodes(Groups nodes) { nodes_ = std::move(nodes); }
@@ -59,7 +62,7 @@ class Reading {
     Problem problem;
   };
 
-  std::vector<std::string> options_;
+  std::vector<std::string> options_, option_names_;
   std::vector<Located> problems_;
   size_t unlisted_ = 0;
   Groups nodes_;

@@ -81,6 +81,8 @@ struct Scenario {
   // The tree before the default swarm was expanded; null if it does not ask for that swarm.
   std::shared_ptr<const Value> unexpanded{};
   Ratio buggify{};  // how often an enabled BUGGIFY point fires
+  // The overrides that sampling has removed, because this run lacks their nodes.
+  std::vector<Key> absent_overrides{};
 
   // The `repro` object of a saved failure, or null.
   const Value* repro() const { return tree.find("repro"); }

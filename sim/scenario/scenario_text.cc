@@ -195,9 +195,9 @@ void add_world(Table<Top>& table) {
                    "`recovering_until` (a fact) or `recovering_for` (a duration)")
       .field("fault_semantics", &Top::fault_semantics,
              "\"0.3\": runs behave as in engines before 0.4; \"0.4\": as in engines 0.4 to 0.7; "
-             "\"0.8\": as in engine 0.8; each is the default for runs that those engines saved")
+             "later values: as in that engine; a saved run defaults to its engine's value")
       .with_schema(codec::choice_schema({kRuleVersions.begin(), kRuleVersions.end()}),
-                   "`\"0.3\"`, `\"0.4\"`, `\"0.8\"` or `\"0.10\"`");
+                   "`\"0.3\"`, `\"0.4\"`, `\"0.8\"`, `\"0.10\"` or `\"0.11\"`");
 }
 
 void add_run(Table<Top>& table) {
