@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Each case starts with this file, and works in a copy of the release's files.
 root=$SCENARIOS/..
-released=$root/tests/released/0.8
+released=$root/tests/released/${engine:-0.8}
 cp -r "$released/." .
 chmod 755 "$TMPDIR"      # as root, the grader runs the program as another user
 PATH=/usr/bin:/bin:$PATH # the system's Python starts fastest
