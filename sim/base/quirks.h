@@ -140,6 +140,14 @@ inline constexpr Quirk reports_without_messages = ended_by("0.8");
 inline constexpr Quirk strict_raft_reports = ended_by("0.8");
 // The trace has no remark on a stale reply of seq-kv.
 inline constexpr Quirk silent_stale_reads = ended_by("0.8");
+// A fault during a shared boot takes its choices from the boot's seed.
+inline constexpr Quirk faults_share_boot_seed = ended_by("0.11");
+// --until-failure also stops at a run in which too few operations succeeded.
+inline constexpr Quirk idle_run_ends_search = ended_by("0.11");
+// A lab does not measure a cluster's start-up before it plans the faults.
+inline constexpr Quirk labs_assume_startup = ended_by("0.11");
+// A lab's test keeps its points although its runs together are undecided.
+inline constexpr Quirk labs_ignore_campaign_rules = ended_by("0.11");
 
 // The runner
 

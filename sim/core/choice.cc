@@ -3,7 +3,12 @@
 namespace ordain {
 
 void Choices::reseed(uint64_t seed) {
-  for (size_t i = 0; i < keys_.size(); ++i) keys_[i] = derive_key(mix64(seed), i + 1);
+  for (size_t i = 0; i < keys_.size(); ++i) reseed_stream(static_cast<Stream>(i), seed);
+}
+
+void Choices::reseed_stream(Stream stream, uint64_t seed) {
+  const auto index = static_cast<size_t>(stream);
+  keys_[index] = derive_key(mix64(seed), index + 1);
 }
 
 void Choices::set_overrides(std::shared_ptr<const Overrides> overrides) {

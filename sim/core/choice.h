@@ -76,6 +76,7 @@ class Choices {
   explicit Choices(uint64_t seed = 0) { reseed(seed); }
 
   void reseed(uint64_t seed);
+  void reseed_stream(Stream stream, uint64_t seed);
   void set_overrides(std::shared_ptr<const Overrides> overrides);
   void set_strategy(Strategy* strategy) {
     strategy_ = strategy;

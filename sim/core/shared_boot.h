@@ -2,6 +2,7 @@
 //
 // Between the two facts, the run's choices come from a seed that a block of consecutive seeds has
 // in common. A campaign can therefore copy the ready cluster, and a single run needs no copy.
+// Faults keep the run's own seed, because a choice such as a stall's plan outlasts the boot.
 #pragma once
 
 #include <cstdint>

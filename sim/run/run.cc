@@ -64,11 +64,13 @@ bool has_only_requests(const RunResult& result, const Report& report) {
 
 // The boot's seed is inverted, so that its end changes the generator for the block's first seed
 // too.
-[[gnu::noinline]] void follow_shared_boot(World& world, uint64_t seed) {
+[[gnu::noinline]] void follow_shared_boot(World& world, uint64_t seed, EngineRules engine) {
   for (const FactEvent& event : world.observations().facts) {
     if (event.fact.is<SharedBootEnded>()) world.choices().reseed(seed);
     if (!event.fact.is<SharedBootBegan>()) continue;
     world.choices().reseed(~event.fact.as<SharedBootBegan>().boot_seed(seed));
+    if (engine.has(quirk::faults_share_boot_seed)) continue;
+    world.choices().reseed_stream(Stream::fault, seed);
   }
 }
 
@@ -341,7 +343,7 @@ inline void Run::observe() {
     if (options_.record_history) result_.history.push_back(record);
   }
   if (runs_programs_) {
-    follow_shared_boot(world_, result_.seed);
+    follow_shared_boot(world_, result_.seed, engine_);
     const bool is_calm = !seen.operations.empty() && is_between_faults(world_);
     for (OpRecord& record : seen.operations) record.is_between_faults = is_calm;
   }
