@@ -25,13 +25,9 @@ Registration further = nullptr;
 size_t shipped = 0;  // of the registry's protocols, the first
 
 // Returns whether the protocols of this folder are linked. CMake defines ORDAIN_PROTOCOLS, as
-// "raft,paxos", only if the user has chosen families.
+// "raft,paxos".
 constexpr bool links_family(std::string_view folder) {
-#ifdef ORDAIN_PROTOCOLS
   return std::string_view(ORDAIN_PROTOCOLS).find(folder) != std::string_view::npos;
-#else
-  return kWholeProgram || folder == "ping" || folder == "raft";
-#endif
 }
 
 }  // namespace
@@ -59,11 +55,9 @@ const Registry& builtin_registry() {
     }
     if constexpr (links_family("mapreduce")) mapreduce::register_protocol(out);
     if constexpr (links_family("rdd")) rdd::register_protocol(out);
-#ifndef __wasm__  // a page cannot run programs
     if constexpr (links_family("libraft")) libraft::register_protocol(out);
     if constexpr (links_family("maelstrom")) maelstrom::register_protocol(out);
     if constexpr (links_family("cluster")) cluster::register_protocol(out);
-#endif
     shipped = out.protocols().size();
     if (further != nullptr) further(out);
     return out;

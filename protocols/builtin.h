@@ -6,8 +6,7 @@
 
 namespace ordain {
 
-// What is built first after a clone is not the whole (CMake's ORDAIN_WHOLE): it knows ping and
-// Raft, and has no verb that needs sockets. What stands behind `if constexpr` is then not linked.
+// Whether the project has left CMake's ORDAIN_WHOLE on.
 #ifdef ORDAIN_NOT_WHOLE
 inline constexpr bool kWholeProgram = false;
 #else

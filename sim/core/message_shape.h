@@ -57,7 +57,7 @@ concept NamesItself = requires(const M& message) {
 }  // namespace detail
 
 template <class Messages>
-inline constexpr std::array<MessageShape, 1> kMessageShapes{};
+inline constexpr std::array<MessageShape, 1> kMessageShapes{MessageShape{}};  // GCC 16 fails on {}
 template <class... M>
 inline constexpr std::array<MessageShape, sizeof...(M)> kMessageShapes<std::variant<M...>>{
     detail::message_shape<M>(detail::NamesItself<M> ? std::string_view() : type_name<M>())...};

@@ -18,7 +18,6 @@ struct BundledSystem {
   const char* title;    // of the eight main systems; "" for a variant
 };
 
-// tools/setup/families reads the first two strings of each row.
 inline constexpr BundledSystem kBundledSystems[] = {
     {"raft", "raft", "raft/swarm", "explore/raft_election",
      "election figure_8 majorities linearizability for_real", "Raft consensus"},

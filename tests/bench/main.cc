@@ -10,7 +10,7 @@
 
 #include "sim/base/json_writer.h"
 #include "tests/bench/figures.h"
-#include "tools/cli/freed_memory.h"
+#include "tools/process/freed_memory.h"
 
 namespace ordain::bench {
 namespace {
@@ -73,7 +73,7 @@ int measure(const std::string& filter, bool json, bool gate) {
 }  // namespace ordain::bench
 
 int main(int argc, char** argv) {
-  ordain::cli::keep_freed_memory();
+  ordain::keep_freed_memory();
   if (argc == 4 && std::strcmp(argv[1], "--work") == 0) {
     return ordain::bench::run_work(argv[2], std::strtoull(argv[3], nullptr, 10)) ? 0 : 2;
   }

@@ -6,24 +6,24 @@
 #include <cstdlib>
 
 #include "sim/base/text.h"
+#include "sim/check/verdict/check_judgement.h"
 #include "sim/check/workload/workload.h"
 #include "tests/property/reference_stores.h"
-#include "tools/cli/check_judgement.h"
 
 namespace ordain::check::testing {
 namespace {
 
-using cli::Answer;
+using verdict::Answer;
 
 uint64_t histories_per_store() {
   const char* wanted = std::getenv("ORDAIN_GENERATED_HISTORIES");
   return std::max<uint64_t>(parse_u64(wanted == nullptr ? "" : wanted).value_or(0), 12);
 }
 
-cli::CheckRequest request_for(const ReferenceStore& store, StoreDefect defect, uint64_t seed) {
+verdict::CheckRequest request_for(const ReferenceStore& store, StoreDefect defect, uint64_t seed) {
   Draws draws(seed);
   StoreRecord record = record_history(store, defect, draws);
-  cli::CheckRequest request;
+  verdict::CheckRequest request;
   request.path = std::string(store.property) + " " + store.model + ", seed " + std::to_string(seed);
   request.format = detect_format("", record.text);
   request.text = std::move(record.text);
@@ -33,9 +33,9 @@ cli::CheckRequest request_for(const ReferenceStore& store, StoreDefect defect, u
   return request;
 }
 
-std::string account_of(const cli::CheckRequest& request, const cli::Judgement& judgement) {
+std::string account_of(const verdict::CheckRequest& request, const verdict::Judgement& judgement) {
   std::string out = request.path + ", --initial " + request.initial.value_or(Value()).edn() + "\n";
-  for (const cli::Anomaly& anomaly : judgement.anomalies) out += anomaly.explanation + "\n";
+  for (const verdict::Anomaly& anomaly : judgement.anomalies) out += anomaly.explanation + "\n";
   return out + request.text;
 }
 
@@ -58,8 +58,8 @@ TEST(ReferenceStoresTest, ACorrectStoreIsNeverAccused) {
   for (const ReferenceStore& store : reference_stores()) {
     uint64_t passed = 0;
     for (uint64_t seed = 1; seed <= histories_per_store(); ++seed) {
-      const cli::CheckRequest request = request_for(store, StoreDefect::None, seed);
-      const cli::Judgement judgement = cli::judge(request);
+      const verdict::CheckRequest request = request_for(store, StoreDefect::None, seed);
+      const verdict::Judgement judgement = verdict::judge(request);
       passed += judgement.answer == Answer::Holds ? 1 : 0;
       // Only an indeterminate dequeue, which may have taken a missing element, leaves a doubt.
       const bool doubt = judgement.answer == Answer::Unknown &&
@@ -79,10 +79,10 @@ TEST(ReferenceStoresTest, ARegisterOrBankIsNotAccusedWhenItsInitialStateIsNotGiv
     const bool linearizable = std::string_view(store.property) == "linearizable";
     if (model != "bank" && !(linearizable && model.ends_with("register"))) continue;
     for (uint64_t seed = 1; seed <= 2 * histories_per_store(); ++seed) {
-      cli::CheckRequest request = request_for(store, StoreDefect::None, seed);
+      verdict::CheckRequest request = request_for(store, StoreDefect::None, seed);
       if (!request.initial) continue;
       request.initial.reset();
-      const cli::Judgement judgement = cli::judge(request);
+      const verdict::Judgement judgement = verdict::judge(request);
       ASSERT_NE(judgement.answer, Answer::Violated) << account_of(request, judgement);
       if (judgement.answer == Answer::Holds) continue;
       ++undecided;
@@ -97,8 +97,8 @@ TEST(ReferenceStoresTest, EveryDefectIsFound) {
   for (const ReferenceStore& store : reference_stores()) {
     for (uint64_t seed = 1; seed <= histories_per_store(); ++seed) {
       const StoreDefect defect = store.defects[seed % store.defects.size()];
-      const cli::CheckRequest request = request_for(store, defect, seed);
-      const cli::Judgement judgement = cli::judge(request);
+      const verdict::CheckRequest request = request_for(store, defect, seed);
+      const verdict::Judgement judgement = verdict::judge(request);
       if (judgement.answer == Answer::Violated) continue;
       ADD_FAILURE() << "defect " << static_cast<int>(defect) << ": "
                     << account_of(request, judgement);

@@ -3,15 +3,15 @@
 #include <gtest/gtest.h>
 
 #include "sim/base/error.h"
+#include "sim/check/verdict/check_judgement.h"
 #include "tests/property/history_shapes.h"
-#include "tools/cli/check_judgement.h"
 
 namespace ordain::check {
 namespace {
 
-using cli::Answer;
 using testing::Draws;
 using testing::Telling;
+using verdict::Answer;
 
 History small_history(Draws& draws) {
   testing::Shape shape;
@@ -92,8 +92,8 @@ Case random_case(const Value& initial, Draws& draws) {
   return out;
 }
 
-cli::CheckRequest request_of(const std::string& text) {
-  cli::CheckRequest request;
+verdict::CheckRequest request_of(const std::string& text) {
+  verdict::CheckRequest request;
   request.text = text;
   request.format = detect_format("", text);
   return request;
@@ -143,7 +143,7 @@ Count judge_all(int cases, uint64_t key, Next next) {
     const std::string text = testing::tell(one.history, one.telling, draws);
     Answer answer = Answer::Unknown;
     try {
-      answer = cli::judge(request_of(text)).answer;
+      answer = verdict::judge(request_of(text)).answer;
     } catch (const InputError& error) {
       ADD_FAILURE() << testing::name_of(one.telling) << " is refused: " << error.what() << "\n"
                     << text;

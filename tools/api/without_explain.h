@@ -1,5 +1,5 @@
-// Defines the functions of explain.cc for builds that leave out that file and the shrinker: the
-// build with only `run`, and the WebAssembly module. One source file of such a build includes it.
+// Defines the functions of explain.cc for the WebAssembly module, which has no shrinker. One source
+// file of the module includes it.
 #pragma once
 
 #include <ordain/run.h>
@@ -8,8 +8,8 @@ namespace ordain::api {
 
 // NOLINTBEGIN(misc-definitions-in-headers)
 ToldWhy explain(const PreparedRun& /*failing*/, const Control& /*control*/) {
-  throw InputError(
-      "--why", Problem{"", "this build has no shrinker", "", "build with -DORDAIN_RUN_ONLY=OFF"});
+  throw InputError("--why",
+                   Problem{"", "the browser has no shrinker", "", "use `ordain run --why`"});
 }
 
 ToldWhy explain(const Registry& /*registry*/, const PreparedRun& failing, const Control& control) {

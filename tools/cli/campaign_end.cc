@@ -10,7 +10,7 @@
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/result_line.h"
-#include "tools/cli/whole/debug_node.h"
+#include "tools/cli/subcommands.h"
 #include "tools/process/interrupt.h"
 #include "tools/report/pages/failure_page.h"
 #include "tools/report/pages/index_page.h"
@@ -64,7 +64,7 @@ CampaignEnd::CampaignEnd(EndOptions& options, const WorkerLimits& workers) : opt
   options.repros.on_final = [of_programs = options.tests_programs](SavedFailure& saved) {
     // An undecided run of programs may take minutes to reach its limit again.
     if (of_programs && !saved.failure.is_undecided()) {
-      debugging().keep_evidence(bound_registry(), saved, {{interrupted}, {}, true});
+      whole_program().keep_evidence(bound_registry(), saved, {{interrupted}, {}, true});
     } else {
       report::save_failure_page(bound_registry(), saved, {interrupted});
     }
@@ -77,7 +77,7 @@ CampaignEnd::CampaignEnd(EndOptions& options, const WorkerLimits& workers) : opt
 int CampaignEnd::tell(const std::vector<CampaignScenario>& scenarios,
                       const CampaignOptions& campaign, CampaignOutcome& outcome) {
   std::vector<SavedFailure> failures =
-      save_failures(scenarios, bound_registry(), outcome, options_.repros);
+      api::save_failures(scenarios, bound_registry(), outcome, options_.repros, {interrupted});
   outcome.interrupted |= interrupted();
   return tell({conclude(outcome).status(), scenarios, campaign, outcome, std::move(failures)});
 }

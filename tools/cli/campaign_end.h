@@ -6,7 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "tools/cli/fuzz_repros.h"
+#include "tools/api/save_failures.h"
+#include "tools/cli/fuzz_report.h"
 #include "tools/cli/options.h"
 #include "tools/files/output_file.h"
 
@@ -16,7 +17,7 @@ struct EndOptions {
   bool no_shrink = false;
   std::string shrink_time = "20s";
   std::string junit;
-  ReproOptions repros;
+  api::ReproOptions repros;
   OutputOptions output;
   bool has_shrink_time = false;  // the user has given one
   bool tests_programs = false;
@@ -41,7 +42,7 @@ class CampaignEnd {
 
  private:
   const EndOptions& options_;
-  std::optional<ReproFolder> folder_;
+  std::optional<api::ReproFolder> folder_;
   std::optional<OutputFile> junit_, page_;
 };
 

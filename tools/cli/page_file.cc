@@ -10,6 +10,7 @@
 #include "sim/base/json_writer.h"
 #include "sim/platform/platform.h"
 #include "tools/cli/program_options.h"
+#include "tools/explorer/recorder.h"
 #include "tools/files/data_folder.h"
 #include "tools/files/portable_scenario.h"
 #include "tools/files/read_file.h"
@@ -92,9 +93,6 @@ std::string page_template(const std::string& option, const Scenario& scenario,
                           PageContent content) {
   if (content == PageContent::simulator) {
     self_contained_text(scenario.tree, option);  // refuses before the run starts
-  } else if (run_recorder() == nullptr) {
-    throw InputError(option, Problem{"", "this build cannot record a run for the explorer", "",
-                                     "build with -DORDAIN_RUN_ONLY=OFF"});
   }
   return read_file(page_folder(option) + "/run.html", kMostPageBytes);
 }
@@ -122,7 +120,7 @@ std::string page_of_run(std::string page, const Scenario& scenario, uint64_t see
   std::string elements = json_element("ordain-inside", run);
   if (content == PageContent::recording) {
     remove_simulator(page);
-    std::string recording = run_recorder()(scenario, seed, registry);
+    std::string recording = explorer::record_run(scenario, seed, registry);
     if (!has_only_bundled(scenario, registry)) recording.insert(1, "\"custom\":true,");
     elements += json_element("ordain-recording", recording);
   }

@@ -29,8 +29,4 @@ std::string page_of_run(std::string page, const Scenario& scenario, uint64_t see
 std::string page_template(const std::string& option, const Scenario& scenario);
 std::string page_of_run(std::string page, const Scenario& scenario, uint64_t seed);
 
-// Returns explorer::record_run, or null in a build without it. Defined in subcommands.cc.
-using RunRecorder = std::string (*)(const Scenario&, uint64_t seed, const Registry&);
-RunRecorder run_recorder();
-
 }  // namespace ordain::cli

@@ -4,6 +4,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "tools/cli/subcommands.h"
 #include "tools/files/typed_command.h"
 
 namespace ordain::cli {
@@ -57,8 +58,7 @@ std::string option_advice(const CLI::App& app, const CLI::App& verb, const std::
 Problem unknown_verb(const CLI::App& app, const std::string& word) {
   const std::vector<std::string> verbs = verbs_of(app);
   if (word == "test" || word == "serve" || word == "live" || word == "lab" || word == "grade") {
-    return {"", "this build has no subcommand \"" + word + "\"", "",
-            "build with -DORDAIN_WHOLE=ON"};
+    return {"", "this build has no subcommand \"" + word + "\"", "", kHowToGetWholeProgram};
   }
   const std::string owners = word == "report" ? owners_of_option(app, "--report") : "";
   return {"", "unknown subcommand \"" + word + "\"", "one of: " + join(verbs, ", "),

@@ -82,7 +82,7 @@ std::vector<std::string> with_help_as_option(const CLI::App& app, std::vector<st
   return {words[1], "--help"};
 }
 
-int run_verb(int argc, char** argv, std::string_view built_from) {
+int run_verb(int argc, char** argv, std::string_view built_from, const WholeProgram* whole) {
   CLI::App app("Deterministic simulation testing for distributed systems", "ordain");
   int status = 0;
   app.formatter(help_format());  // verbs take it over
@@ -92,7 +92,7 @@ int run_verb(int argc, char** argv, std::string_view built_from) {
       "ordain " + std::string(kLibraryVersion) + ", engine " + std::string(kEngineVersion);
   if (!built_from.empty()) version += ", built from " + std::string(built_from);
   app.set_version_flag("--version", version);
-  add_subcommands(app, status);
+  add_subcommands(app, status, whole);
   use_decimal_numbers(app);
   if (argc < 2) {  // not a success, because a script may have lost its arguments
     write_to(stderr, short_help(app));
@@ -111,10 +111,9 @@ int run_verb(int argc, char** argv, std::string_view built_from) {
 }
 
 }  // namespace
-}  // namespace ordain::cli
 
-int ordain::program(int argc, char** argv, Registration more, std::string_view built_from) {
-  using namespace ordain::cli;
+int run_program(int argc, char** argv, Registration more, std::string_view built_from,
+                const WholeProgram* whole) {
   platform::remember_program_name(argv[0]);
   occupy_standard_descriptors();
   keep_memory_reserve();
@@ -128,7 +127,7 @@ int ordain::program(int argc, char** argv, Registration more, std::string_view b
     set_program_name(argv[0]);
   }
   try {
-    return delivered(run_verb(argc, argv, built_from));
+    return delivered(run_verb(argc, argv, built_from, whole));
   } catch (const Interrupted&) {
     write_to(stderr, "interrupted\n");
     return kInterruptedStatus;
@@ -146,3 +145,5 @@ int ordain::program(int argc, char** argv, Registration more, std::string_view b
     return complain(std::string("internal error: ") + error.what(), kInternalError);
   }
 }
+
+}  // namespace ordain::cli

@@ -5,6 +5,7 @@
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "tools/cli/shipped_paths.h"
+#include "tools/cli/subcommands.h"
 #include "tools/files/typed_command.h"
 #include "tools/process/interrupt.h"
 
@@ -40,11 +41,6 @@ Problem mismatch_of(const Protocol& protocol, const ProgramOptions& options) {
             verb + "--cluster FILE"};
   }
   return {"", servers + "a program, and a file never names one", "", verb + "--bin PROGRAM"};
-}
-
-[[noreturn]] void refuse_in_this_build(const char* option) {
-  throw InputError(
-      option, Problem{"", "this build cannot run programs", "", "build with -DORDAIN_WHOLE=ON"});
 }
 
 std::string typed_options(const ProgramOptions& options) {
@@ -151,8 +147,7 @@ std::vector<std::string> with_program_arguments(const CLI::App& app,
 std::optional<programs::ClusterDefaults> bind_programs(const ProgramOptions& options,
                                                        Registry& registry) {
   if (!options.cluster.empty()) {
-    if (cluster_binder() == nullptr) refuse_in_this_build("--cluster");
-    programs::BoundCluster bound = cluster_binder()(options.cluster, options.variables);
+    programs::BoundCluster bound = whole_program().bind_cluster(options.cluster, options.variables);
     registry.replace(std::move(bound.protocol));
     return std::move(bound.defaults);
   }
@@ -160,11 +155,10 @@ std::optional<programs::ClusterDefaults> bind_programs(const ProgramOptions& opt
     make_unusable(registry, *cluster, mismatch_of(*cluster, options));
   }
   if (options.bin.empty()) return std::nullopt;
-  if (program_binder() == nullptr) refuse_in_this_build("--bin");
-  Protocol bound = program_binder()(options.bin, options.arguments, options.environment);
+  Protocol bound =
+      whole_program().bind_program(options.bin, options.arguments, options.environment);
   if (!options.driver.empty()) {
-    if (driver_binder() == nullptr) refuse_in_this_build("--driver");
-    bound = driver_binder()(bound, options.driver);
+    bound = whole_program().bind_driver(bound, options.driver);
   }
   registry.replace(std::move(bound));
   return std::nullopt;

@@ -58,16 +58,4 @@ class BoundProgram {
 // Returns the registry of the BoundProgram, or the built-in one if there is none.
 const Registry& bound_registry();
 
-// Returns programs::bind_program, or null in a build without it. Defined in subcommands.cc.
-using ProgramBinder = Protocol (*)(const std::string&, const std::vector<std::string>&,
-                                   const std::vector<std::string>&);
-ProgramBinder program_binder();
-// Likewise clusters::bind_cluster.
-using ClusterBinder = programs::BoundCluster (*)(const std::string&,
-                                                 const std::vector<std::string>&);
-ClusterBinder cluster_binder();
-// Likewise grader::bind_driver.
-using DriverBinder = Protocol (*)(const Protocol&, const std::string&);
-DriverBinder driver_binder();
-
 }  // namespace ordain::cli

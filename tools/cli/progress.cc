@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <utility>
 
 #include "sim/base/text.h"
 #include "tools/cli/terminal.h"
@@ -19,6 +20,12 @@ std::chrono::milliseconds pace(bool moving) {
 }
 
 void erase_line() { std::fputs("\r\x1b[K", stderr); }
+
+// ./dev sets the variable if it runs the quick build. The advice is printed once.
+void advise_on_speed() {
+  static const char* advice = std::getenv("ORDAIN_SPEED_ADVICE");
+  if (advice != nullptr) write_lines(stderr, "note", std::exchange(advice, nullptr));
+}
 
 }  // namespace
 
@@ -53,6 +60,7 @@ void Progress::advance(uint64_t done, const std::string& note) {
   if (now < next_) return;
   next_ = now + pace_;
   if (moving_) erase_line();
+  if (now - start_ >= std::chrono::seconds(10)) advise_on_speed();
   write_to(stderr, line(done, note) + (moving_ ? "" : "\n"));
   shown_ = true;
 }

@@ -81,7 +81,7 @@ void write_members(JsonWriter& out, const RunReport& report) {
   if (!report.planted.empty()) {
     out.key("planted");
     out.begin_array();
-    for (const Planted& planted : report.planted) planted.write(out, report.names);
+    for (const api::MutantActivity& planted : report.planted) planted.write(out, report.names);
     out.end_array();
   }
   out.field("virtual_time_ns", result.virtual_time);

@@ -177,7 +177,7 @@ std::string findings_text(const RunReport& report, const Palette& palette) {
                             report.replay + " --quiet --history why.edn; " + command_of("check") +
                                 "why.edn --html why.html");
   }
-  for (const Planted& planted : report.planted) {
+  for (const api::MutantActivity& planted : report.planted) {
     out += labelled(palette, "mutant", planted.text(report.names));
   }
   return out;

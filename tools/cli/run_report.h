@@ -13,9 +13,9 @@
 #include "sim/run/export/names.h"
 #include "sim/run/run.h"
 #include "sim/scenario/scenario.h"
+#include "tools/api/run_steps.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
-#include "tools/cli/planted.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {
@@ -29,9 +29,9 @@ struct RunReport {
   bool verified = false;  // run again twice, and compared event by event
   std::string replay;     // the command that runs it again
   uint64_t unasked = 0;   // of the operations that failed: nobody was asked. Others were refused
-  const ToldWhy* why = nullptr;            // of the first violation, if that was asked
-  std::string without = {};                // the command that runs it without its cause
-  std::vector<Planted> planted = {};       // where planted bugs acted
+  const ToldWhy* why = nullptr;                   // of the first violation, if that was asked
+  std::string without = {};                       // the command that runs it without its cause
+  std::vector<api::MutantActivity> planted = {};  // where planted bugs acted
   bool live = false;                       // by the system's clock, and so never the same again
   uint64_t fdatasyncs = 0;                 // of a live run's nodes
   const Prediction* prediction = nullptr;  // of a live run, if that was asked

@@ -7,9 +7,9 @@
 #include "sim/run/run.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/scenario.h"
+#include "tools/api/run_steps.h"
 #include "tools/cli/ask_why.h"
 #include "tools/cli/options.h"
-#include "tools/cli/planted.h"
 #include "tools/cli/progress.h"
 #include "tools/cli/run_outputs.h"
 #include "tools/cli/story.h"
@@ -35,7 +35,7 @@ struct ToldRun {
   Heeded heeded = {};
   uint64_t unasked = 0;  // operations that failed before anybody was asked
   std::optional<ToldWhy> why = {};
-  std::vector<Planted> planted = {};
+  std::vector<api::MutantActivity> planted = {};
   std::string timeline = {};  // for RunReport::timeline
 };
 

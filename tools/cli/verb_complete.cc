@@ -11,8 +11,8 @@
 #include "sim/explore/strategy/strategy.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/systems.h"
+#include "tools/api/catalogue.h"
 #include "tools/api/system_catalogue.h"
-#include "tools/cli/catalogue.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shipped_paths.h"
 #include "tools/cli/terminal.h"
@@ -170,7 +170,7 @@ std::vector<Candidate> complete(const CLI::App& app, const std::vector<std::stri
   if (words.back().starts_with('-')) return options_offered(*verb);
   Candidates out;
   if (words.front() == "list" && words.size() == 2) {
-    for (const std::string& name : catalogue_names()) out.push_back({name, ""});
+    for (const std::string& name : api::catalogue_names()) out.push_back({name, ""});
     for (const std::string& name : system_names(builtin_registry())) out.push_back({name, ""});
   } else if (words.front() == "list" && words.size() == 3 &&
              !protocol_called(builtin_registry(), words[1]).empty()) {

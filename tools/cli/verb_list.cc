@@ -13,8 +13,8 @@
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
 #include "sim/scenario/systems.h"
+#include "tools/api/catalogue.h"
 #include "tools/api/system_catalogue.h"
-#include "tools/cli/catalogue.h"
 #include "tools/cli/list_overview.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
@@ -218,9 +218,9 @@ int list(ListOptions options) {
     options.what = "protocols";
   }
   if (options.what == "bugs") options.what = "mutants";
-  std::vector<std::string> known = catalogue_names();
+  std::vector<std::string> known = api::catalogue_names();
   if (is_listed(options.what, known)) {
-    Value rows = catalogue(options.what);
+    Value rows = api::catalogue(builtin_registry(), options.what);
     if (options.what == "protocols" && !options.output.json()) {
       std::erase_if(rows.items, [&](const Value& row) {
         return registry.find(text_of(row, "name"))->role_only;
@@ -249,7 +249,7 @@ void add_list_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<ListOptions>();
   CLI::App* verb = app.add_subcommand("list", "List systems, scenarios, mutants and more");
   verb->add_option("WHAT", options->what,
-                   "a system such as raft, or one of: " + join(catalogue_names(), ", "));
+                   "a system such as raft, or one of: " + join(api::catalogue_names(), ", "));
   verb->add_option("WORD", options->words, "list only entries that match all these words");
   verb->add_flag("--long,-l", options->whole,
                  "print full paths, and descriptions below long names");

@@ -17,10 +17,9 @@
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_many.h"
 #include "tools/cli/run_report.h"
+#include "tools/cli/subcommands.h"
 #include "tools/cli/told_run.h"
 #include "tools/cli/verb_replay_fix.h"
-#include "tools/cli/whole/debug_node.h"
-#include "tools/cli/whole/live_replay.h"
 #include "tools/files/program_files.h"
 #include "tools/files/repro_folder.h"
 #include "tools/files/scenario_names.h"
@@ -174,7 +173,7 @@ ReplayVerb::Replayed ReplayVerb::replay(const Scenario& loaded,
   Replayed out{{{}, {loaded, {}, Names(Groups(), {})}, {}}};
   const auto run = [&] { out.outcome = api::replay(bound_registry(), loaded, options); };
   if (program.names_programs() && (printing.output.json() || !printing.output.quiet)) {
-    out.stack = debugging().with_stack(loaded.seed, run);
+    out.stack = whole_program().with_stack(loaded.seed, run);
   } else {
     run();
   }
@@ -200,7 +199,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
   const Palette palette = told.output.palette();
   if (replayed.stack) {
     const std::string again = scenario.command("replay", run.scenario);
-    report.timeline.insert(0, debugging().stack_lines(*replayed.stack, again, palette) + "\n");
+    report.timeline.insert(0, whole_program().stack_lines(*replayed.stack, again, palette) + "\n");
   }
   const std::string summary =
       expect_pass ? fix_outcome(outcome)
@@ -232,7 +231,7 @@ void ReplayVerb::print(const Replayed& replayed, int64_t wall_ms) const {
       out.field("saved_on_processor", processor.empty() ? own_processor() : processor);
       out.field("changed_files", changed_files);
     }
-    if (replayed.stack) debugging().write_stacks(out, {*replayed.stack});
+    if (replayed.stack) whole_program().write_stacks(out, {*replayed.stack});
     out.field("wall_ms", wall_ms);
   });
   write_to(stdout, json);
@@ -255,7 +254,8 @@ void ReplayVerb::open_debugger() const {
                                         "save a shorter test with --save-scenario, and name that"});
   }
   warn_of_unwritten(told.files, "the run ends in the debugger");
-  debugging().debug_node(prepared, {debug.node, debug.command, state.at}, told.output.palette());
+  whole_program().debug_node(prepared, {debug.node, debug.command, state.at},
+                             told.output.palette());
 }
 
 void ReplayVerb::replay_recording(const CLI::App& verb) const {
@@ -268,7 +268,8 @@ void ReplayVerb::replay_recording(const CLI::App& verb) const {
                 "for a live recording");
   if (told.output.json() && state.node.empty())
     warn_if_given(verb, "--format", "for a live recording without --state");
-  replay_live(scenario.path, state, told.output, {strict, told.verbose, scenario.inputs});
+  whole_program().replay_live(scenario.path, state, told.output,
+                              {strict, told.verbose, scenario.inputs});
 }
 
 // Prints each repro's path and result, and its steps only on request.

@@ -9,13 +9,14 @@
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/scenario/json_reader.h"
-#include "tools/cli/lesson_file.h"
 #include "tools/cli/options.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shared_options.h"
+#include "tools/cli/subcommands.h"
 #include "tools/cli/terminal.h"
+#include "tools/explorer/lesson/lesson_file.h"
 #include "tools/files/given_inputs.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_names.h"
@@ -64,12 +65,13 @@ ValidatedKind validated_kind(const std::string& path) {
 std::string validate_file(const std::string& file, const ValidateOptions& options,
                           GivenInputs& inputs) {
   if (const ValidatedKind kind = validated_kind(file); kind != ValidatedKind::scenario) {
-    kind == ValidatedKind::lab ? validate_lab(file)
-                               : validate_cluster(file, options.program.variables);
+    kind == ValidatedKind::lab ? whole_program().validate_lab(file)
+                               : whole_program().validate_cluster(file, options.program.variables);
     return "";
   }
-  if (!may_be_scenario_name(file) && is_lesson(file)) {
-    const std::vector<Problem> problems = check_lesson(read_text_file(file, kMaxFileBytes), file);
+  if (!may_be_scenario_name(file) && explorer::is_lesson(file)) {
+    const std::vector<Problem> problems =
+        explorer::check_lesson_file(builtin_registry(), read_text_file(file, kMaxFileBytes), file);
     if (!problems.empty()) throw InputError(file, problems);
     return "";
   }

@@ -1,13 +1,10 @@
-# The target `ordain::ordain` for add_subdirectory and FetchContent, and the program's version text.
-if(NOT ORDAIN_RUN_ONLY)
-  include(${CMAKE_CURRENT_LIST_DIR}/project_template.cmake)
-  ordain_library(tools_new SOURCES tools/library/new/project.cc ${template_source} ON tools_api)
-  target_link_libraries(ordain_lib PUBLIC tools_new)
-endif()
+# The target `ordain::ordain`: for add_subdirectory and FetchContent, and as one archive for
+# find_package, from an installation or from this build folder.
+include(CMakePackageConfigHelpers)
 
 # The code of the public headers that the program itself does not need.
-ordain_library(library_support SOURCES tools/library/authoring.cc tools/library/script.cc ON ordain_lib)
-set_target_properties(library_support PROPERTIES UNITY_BUILD OFF EXCLUDE_FROM_ALL ON)
+ordain_layer(library_support tools/library ordain_lib sim_scenario)
+set_target_properties(library_support PROPERTIES UNITY_BUILD OFF)
 
 add_library(ordain_library INTERFACE)
 add_library(ordain::ordain ALIAS ordain_library)
@@ -23,12 +20,22 @@ if(NOT ORDAIN_WHOLE)
   target_compile_definitions(ordain_library INTERFACE ORDAIN_NOT_WHOLE)
 endif()
 
-# The program says which commit it was built from. Asked anew in each build, but written where it has
-# changed, and part of the program alone: no test is linked again for it.
-set(built_from ${PROJECT_BINARY_DIR}/built_from.cc)
-add_custom_target(ordain_built_from BYPRODUCTS ${built_from}
-  COMMAND ${CMAKE_COMMAND} -D SOURCE=${PROJECT_SOURCE_DIR} -D OUT=${built_from}
-    -D "COMPILER=${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" -D TYPE=${CMAKE_BUILD_TYPE}
-    -P ${PROJECT_SOURCE_DIR}/tools/cmake/built_from.cmake)
-target_sources(ordain PRIVATE ${built_from})
-add_dependencies(ordain ordain_built_from)
+ordain_layers_below(objects library_support ${ordain_cli} protocols)
+list(TRANSFORM objects REPLACE "(.+)" "$<TARGET_OBJECTS:\\1>")
+add_library(ordain_archive STATIC EXCLUDE_FROM_ALL ${objects})
+set_target_properties(ordain_archive PROPERTIES OUTPUT_NAME ordain EXPORT_NAME ordain LINKER_LANGUAGE CXX)
+target_compile_features(ordain_archive INTERFACE cxx_std_20)
+target_link_libraries(ordain_archive INTERFACE Boost::headers Threads::Threads ${CMAKE_DL_LIBS})
+write_basic_package_version_file(${PROJECT_BINARY_DIR}/ordain-config-version.cmake
+  VERSION ${ordain_version} COMPATIBILITY AnyNewerVersion)
+
+# A project of `ordain new` links the build folder whose program wrote it.
+if(PROJECT_IS_TOP_LEVEL AND NOT ORDAIN_SANITIZE AND NOT CMAKE_CROSSCOMPILING)
+  target_include_directories(ordain_archive INTERFACE
+    "$<BUILD_INTERFACE:${PROJECT_SOURCE_DIR};${PROJECT_SOURCE_DIR}/tools/library>")
+  target_compile_definitions(ordain_archive INTERFACE
+    "$<BUILD_INTERFACE:ORDAIN_DATA_FOLDER=\"${PROJECT_SOURCE_DIR}/build\">")
+  export(TARGETS ordain_archive NAMESPACE ordain:: FILE ordain-targets.cmake)
+  configure_file(tools/cmake/build_folder_config.cmake.in ordain-config.cmake @ONLY)
+  configure_file(tools/cmake/build_folder_location.cmake.in ordain-location.cmake @ONLY)
+endif()

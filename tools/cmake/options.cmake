@@ -1,139 +1,24 @@
-# What every target is compiled with.
-set(CMAKE_CXX_STANDARD 20)
-set(CMAKE_CXX_STANDARD_REQUIRED ON)
-set(CMAKE_CXX_EXTENSIONS OFF)
-if(PROJECT_IS_TOP_LEVEL)
-  set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
-endif()
+# The options of a build, and their defaults.
+option(ORDAIN_WHOLE "`ordain` and the library have programs, labs and sockets; OFF: only the simulator" ON)
+set(ORDAIN_PROTOCOLS default CACHE STRING "protocol families to link, such as raft;paxos, or none")
+option(ORDAIN_TESTS "build the tests" ${PROJECT_IS_TOP_LEVEL})
+option(ORDAIN_BENCH "build the benchmarks" ${PROJECT_IS_TOP_LEVEL})
+option(ORDAIN_INSTALL "install the program, and the library for other projects" ${PROJECT_IS_TOP_LEVEL})
+option(ORDAIN_FUZZ "build the fuzz targets with libFuzzer, instead of a driver that replays their corpus" OFF)
+option(ORDAIN_POSIX_ONLY "use the POSIX fallbacks of sim/platform, even on Linux" OFF)
+set(ORDAIN_SANITIZE "" CACHE STRING "the value of -fsanitize=, such as address,undefined")
+option(ORDAIN_RUN_ONLY "has no effect; the simulator is the smallest build" OFF)
 
-# A unity build is several times cheaper, and it is the one that CI tests.
-if(NOT DEFINED CMAKE_UNITY_BUILD)
-  set(CMAKE_UNITY_BUILD ON)
-  set(CMAKE_UNITY_BUILD_BATCH_SIZE 72)
-endif()
-
-# An enclosing project that names no build type gets an optimised library, too.
-set(ordain_release OFF)
-if(CMAKE_BUILD_TYPE STREQUAL Release)
-  set(ordain_release ON)
-elseif(NOT PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
-  set(ordain_release ON)
-  add_compile_options(-O3)
-endif()
-
-# No build type defines NDEBUG: assertions cost little here and stay on in every build.
-set(CMAKE_CXX_FLAGS_RELEASE "-O3")
-set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g")
-if(PROJECT_IS_TOP_LEVEL)  # an enclosing project keeps its debug information
-  set(CMAKE_CXX_FLAGS_DEBUG "-O0")
-endif()
-# The options that compile fastest. -Og is cheaper than -O0, and GCC saves more without these passes.
-# Only the version that CI uses skips them, because system headers can depend on a pass: with
-# _FORTIFY_SOURCE, open() does not compile without tree-copy-prop.
-set(ordain_skipped_passes "")
-if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^GNU 12\\.")
-  set(ordain_skipped_passes tree-fre tree-ter forward-propagate dce cprop-registers
-    ipa-pure-const guess-branch-probability shrink-wrap reorder-blocks)
-endif()
-list(TRANSFORM ordain_skipped_passes PREPEND -fno- OUTPUT_VARIABLE ordain_quick)
-list(PREPEND ordain_quick -Og)
-if(ordain_skipped_passes)  # without marks at the ends of lifetimes, there are fewer cleanups to compile
-  list(APPEND ordain_quick -fno-lifetime-dse -fstack-reuse=none)
-endif()
-list(JOIN ordain_quick " " CMAKE_CXX_FLAGS_FIRST)
-set(CMAKE_CXX_FLAGS_PAGE "-O2")
-set(CMAKE_CXX_FLAGS_SANITIZE "-O0 -fno-omit-frame-pointer")
-# For what takes long to optimise and no time to run: reading scenarios, the verbs' command lines.
-set(ordain_cold "")
-if(ordain_release)
-  set(ordain_cold -O1)  # it compiles in about half the time of -O3
-endif()
-
-# "auto": the level v3 of x86-64 (AVX2, BMI2, popcnt), if this machine has it: a twentieth fewer
-# instructions a run. What runs do is the same: the sanitizer build keeps to the base level, and the
-# tests hold it to the same digests.
-set(cpu none)  # an enclosing project decides which machines it runs on
-if(PROJECT_IS_TOP_LEVEL)
-  set(cpu auto)
-endif()
-set(ORDAIN_CPU ${cpu} CACHE STRING "the value of -march=; auto: the best for this machine; none: portable")
-if(ORDAIN_CPU STREQUAL auto AND ordain_release AND NOT CMAKE_CROSSCOMPILING)
-  include(CheckCXXSourceRuns)
-  check_cxx_source_runs(
-    "int main() { return __builtin_cpu_supports(\"x86-64-v3\") ? 0 : 1; }" ordain_has_x86_64_v3)
-  if(ordain_has_x86_64_v3)
-    add_compile_options(-march=x86-64-v3)
-  endif()
-elseif(NOT ORDAIN_CPU MATCHES "^(auto|none)$")
-  add_compile_options(-march=${ORDAIN_CPU})
-endif()
-add_compile_options(-ffp-contract=off)  # or a report's fractions would depend on it
-if(CMAKE_SYSTEM_PROCESSOR STREQUAL aarch64)
-  # char is signed on x86-64 and in WebAssembly, and runs must be the same everywhere.
-  add_compile_options(-fsigned-char -Wno-psabi)
-endif()
-
-include_directories(${PROJECT_SOURCE_DIR})
-if(ORDAIN_WASM)  # the other builds judge the code; this one alone has 32 bits to a size
-  add_compile_options(-w -Wno-c++11-narrowing)
-else()
-  add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor)
-  # A newer compiler than CI's may have new warnings, which must not stop a user's build.
-  set(tested OFF)
-  if(PROJECT_IS_TOP_LEVEL AND CMAKE_HOST_SYSTEM_PROCESSOR STREQUAL x86_64
-      AND "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 12|Clang 14)\\.")
-    set(tested ON)
-  endif()
-  option(ORDAIN_WERROR "warnings are errors; default: with the compilers that CI uses" ${tested})
-  if(ORDAIN_WERROR)
-    add_compile_options(-Werror)
-  elseif(NOT PROJECT_IS_TOP_LEVEL)  # the enclosing project's warnings and -Werror are for its own code
-    add_compile_options(-w)
+if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
+  if(PROJECT_IS_TOP_LEVEL)
+    set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, Quick, RelWithDebInfo or Debug" FORCE)
+  else()
+    message(STATUS "Ordain: no build type, so only Ordain is optimised; "
+      "-DCMAKE_BUILD_TYPE=Release optimises your protocol, too")
   endif()
 endif()
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-  # Guesses of GCC 12's optimiser that are wrong about std::optional, std::variant and std::string
-  # (its bugs 105562, 105651, 105329); the sanitizer build looks for the same mistakes in earnest.
-  add_compile_options(
-    -Wno-maybe-uninitialized -Wno-restrict -Wno-array-bounds -Wno-stringop-overflow
-    -Wno-stringop-overread)
-  add_compile_options(--param=ggc-min-heapsize=524288)  # kB: a fifth of its time was garbage collection
-endif()
-if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
-  add_compile_options("SHELL:-Xclang -fno-pch-timestamp")  # or ccache would miss
-endif()
-# Messages must not depend on where the clone lies (ccache makes the paths relative).
-cmake_path(RELATIVE_PATH PROJECT_SOURCE_DIR BASE_DIRECTORY ${PROJECT_BINARY_DIR} OUTPUT_VARIABLE up)
-add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/= -ffile-prefix-map=${up}/=)
 
-if(ORDAIN_SANITIZE)
-  add_compile_options(-fsanitize=${ORDAIN_SANITIZE} -fno-sanitize-recover=all)
-  if(ORDAIN_SANITIZE MATCHES address)  # it sees the access itself: without a check before each, a third is compiled faster
-    add_compile_options(-fno-sanitize=null,alignment,object-size,pointer-overflow,vptr)
-    # A call for each check compiles faster still.
-    add_compile_options("$<$<CXX_COMPILER_ID:Clang>:-fsanitize-address-outline-instrumentation>")
-  endif()
-  add_link_options(-fsanitize=${ORDAIN_SANITIZE})
-endif()
-
-if(NOT PROJECT_IS_TOP_LEVEL)  # the enclosing project chooses the linker and the compiler's launcher
-  return()
-endif()
-
-find_program(ORDAIN_LINKER NAMES ld.lld ld.gold)
-if(ORDAIN_TESTS AND ORDAIN_LINKER MATCHES "(lld|gold)$")  # each of their fifty programs holds nearly everything
-  add_link_options(-fuse-ld=${CMAKE_MATCH_1})
-endif()
-
-# Only a new build folder looks for ccache: adding it later would compile everything again.
-if(NOT DEFINED CCACHE)
-  find_program(CCACHE ccache)
-endif()
-if(CCACHE)
-  # Precompiled headers need the sloppiness. They also need the depend mode: GCC's #pragma once knows
-  # a header by its bytes, so ccache must notice a changed comment. That mode skips the preprocessor.
-  set(CMAKE_CXX_COMPILER_LAUNCHER
-    ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
-    CCACHE_DEPEND=1 CCACHE_NAMESPACE=depend
-    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
+# An enclosing project builds only what it links or asks for by name.
+if(NOT PROJECT_IS_TOP_LEVEL AND NOT ORDAIN_INSTALL AND NOT ORDAIN_TESTS AND NOT ORDAIN_BENCH)
+  set_property(DIRECTORY PROPERTY EXCLUDE_FROM_ALL ON)
 endif()

@@ -1,16 +1,9 @@
 # Installs the program, the library for find_package(ordain), and the files that the documents name.
 include(GNUInstallDirs)
-include(CMakePackageConfigHelpers)
 
-# One archive of all layers and protocols: whoever links it need not know them.
-get_property(layers GLOBAL PROPERTY ordain_archived)
-list(TRANSFORM layers REPLACE "(.+)" "$<TARGET_OBJECTS:\\1>")
-add_library(ordain_archive STATIC ${layers})
-set_target_properties(ordain_archive PROPERTIES OUTPUT_NAME ordain EXPORT_NAME ordain LINKER_LANGUAGE CXX)
-target_compile_features(ordain_archive INTERFACE cxx_std_20)
+set_target_properties(ordain_archive PROPERTIES EXCLUDE_FROM_ALL OFF)
 target_compile_definitions(ordain_archive INTERFACE
   "$<INSTALL_INTERFACE:ORDAIN_DATA_FOLDER=\"$<INSTALL_PREFIX>/${CMAKE_INSTALL_DATADIR}/ordain\">")
-target_link_libraries(ordain_archive INTERFACE Boost::headers Threads::Threads ${CMAKE_DL_LIBS})
 
 set(headers ${CMAKE_INSTALL_INCLUDEDIR}/ordain)  # as in the source tree, below one folder
 install(TARGETS ordain RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
@@ -24,8 +17,6 @@ install(FILES tools/cli/in_process.h tools/cli/program.h tools/cli/typed_command
 
 set(config ${CMAKE_INSTALL_LIBDIR}/cmake/ordain)
 install(EXPORT ordain NAMESPACE ordain:: FILE ordain-targets.cmake DESTINATION ${config})
-write_basic_package_version_file(${PROJECT_BINARY_DIR}/ordain-config-version.cmake
-  VERSION ${PROJECT_VERSION} COMPATIBILITY AnyNewerVersion)
 install(FILES tools/cmake/ordain-config.cmake ${PROJECT_BINARY_DIR}/ordain-config-version.cmake
   DESTINATION ${config})
 

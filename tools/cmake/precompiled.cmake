@@ -16,16 +16,13 @@ endif()
 set(ordain_cli_headers ${ordain_engine_headers} <CLI/CLI.hpp>)
 
 function(ordain_precompile_layers)
-  get_property(layers GLOBAL PROPERTY ordain_archived)
-  if(TARGET ordain AND CMAKE_UNITY_BUILD)
-    list(APPEND layers ordain)
-  endif()
   set(groups "")
-  foreach(layer ${layers})
+  foreach(layer ${ordain_layers})
     set(headers standard)
-    if(layer STREQUAL ordain_lib AND NOT CMAKE_UNITY_BUILD)  # only then do many units read CLI11
+    ordain_layers_below(below ${layer})
+    if(tools_cli IN_LIST below AND NOT CMAKE_UNITY_BUILD)  # only then do many units read CLI11
       set(headers cli)
-    elseif(layer MATCHES "^sim_(scenario|program|explore)$" OR NOT layer MATCHES "^(sim_|tools_(process|runner)$)")
+    elseif(sim_scenario IN_LIST below)
       set(headers engine)
     endif()
     get_target_property(options ${layer} COMPILE_OPTIONS)
@@ -48,5 +45,3 @@ function(ordain_precompile_layers)
     endif()
   endforeach()
 endfunction()
-
-cmake_language(DEFER CALL ordain_precompile_layers)  # until all layers have their options

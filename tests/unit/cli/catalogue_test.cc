@@ -1,4 +1,4 @@
-#include "tools/cli/catalogue.h"
+#include "tools/api/catalogue.h"
 
 #include <gtest/gtest.h>
 
@@ -7,6 +7,7 @@
 #include <iterator>
 #include <set>
 
+#include "protocols/builtin.h"
 #include "tests/support/paths.h"
 #include "tools/cli/scenario_files.h"
 
@@ -14,20 +15,20 @@ namespace ordain::cli {
 namespace {
 
 TEST(Catalogue, EveryEntryOfEveryListHasANameAndAText) {
-  for (const std::string& what : catalogue_names()) {
-    for (const Value& row : catalogue(what).items) {
+  for (const std::string& what : api::catalogue_names()) {
+    for (const Value& row : api::catalogue(builtin_registry(), what).items) {
       EXPECT_FALSE(row.find("name")->text.empty()) << what;
       EXPECT_FALSE(row.find("about")->text.empty()) << what << ' ' << row.find("name")->text;
     }
   }
-  EXPECT_FALSE(catalogue("protocols").items.empty());
-  EXPECT_FALSE(catalogue("properties").items.empty());
-  EXPECT_FALSE(catalogue("faults").items.empty());
-  EXPECT_FALSE(catalogue("strategies").items.empty());
+  EXPECT_FALSE(api::catalogue(builtin_registry(), "protocols").items.empty());
+  EXPECT_FALSE(api::catalogue(builtin_registry(), "properties").items.empty());
+  EXPECT_FALSE(api::catalogue(builtin_registry(), "faults").items.empty());
+  EXPECT_FALSE(api::catalogue(builtin_registry(), "strategies").items.empty());
 }
 
 TEST(Catalogue, EveryScenarioLoadsAndTellsItsLesson) {
-  const Value rows = catalogue("scenarios");
+  const Value rows = api::catalogue(builtin_registry(), "scenarios");
   EXPECT_GE(rows.items.size(), 5u);
   std::set<std::string> paths;
   for (const Value& row : rows.items) {

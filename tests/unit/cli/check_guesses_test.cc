@@ -4,9 +4,9 @@
 #include "sim/base/error.h"
 #include "sim/check/import/edn.h"
 #include "sim/check/model/initial.h"
-#include "tools/cli/check_judgement.h"
+#include "sim/check/verdict/check_judgement.h"
 
-namespace ordain::cli {
+namespace ordain::check::verdict {
 namespace {
 
 using check::Reading;
@@ -337,4 +337,4 @@ TEST(CheckWorkloads, WhatIsNotSupportedIsRefusedAsSuch) {
 }
 
 }  // namespace
-}  // namespace ordain::cli
+}  // namespace ordain::check::verdict

@@ -1,11 +1,11 @@
 // The page of `ordain check --html`: what it must say, and that nothing of a history is markup.
-#include "tools/cli/check_html.h"
+#include "tools/report/check_html.h"
 
 #include <gtest/gtest.h>
 
 #include "sim/check/import/format.h"
 
-namespace ordain::cli {
+namespace ordain::report {
 namespace {
 
 std::string page_of(const std::string& edn) {
@@ -79,4 +79,4 @@ TEST(CheckHtml, TextOfAHistoryIsNeverMarkup) {
 }
 
 }  // namespace
-}  // namespace ordain::cli
+}  // namespace ordain::report

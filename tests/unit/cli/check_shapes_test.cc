@@ -5,11 +5,11 @@
 #include <filesystem>
 
 #include "sim/base/error.h"
+#include "sim/check/verdict/check_judgement.h"
 #include "tests/support/paths.h"
-#include "tools/cli/check_judgement.h"
-#include "tools/cli/read_file.h"
+#include "tools/files/read_file.h"
 
-namespace ordain::cli {
+namespace ordain::check::verdict {
 namespace {
 
 namespace fs = std::filesystem;
@@ -137,4 +137,4 @@ TEST(CheckShapes, WhatTheUserSaysOfTheRecordIsBelieved) {
 }
 
 }  // namespace
-}  // namespace ordain::cli
+}  // namespace ordain::check::verdict

@@ -7,7 +7,7 @@
 
 #include "sim/scenario/systems.h"
 #include "tools/cli/program_options.h"
-#include "tools/cli/subcommands.h"
+#include "tools/cli/whole/entry.h"
 
 namespace ordain::cli {
 namespace {
@@ -16,7 +16,7 @@ namespace {
 void parse_example(const std::string& command) {
   CLI::App app;
   int status = 0;
-  add_subcommands(app, status);
+  add_subcommands(app, status, &kWholeProgramFunctions);
   app.parse_complete_callback([] { throw CLI::Success(); });
   const std::vector<std::string> words = with_program_arguments(app, listed_words(command.c_str()));
   app.parse(std::vector<std::string>(words.rbegin(), words.rend()));
@@ -25,7 +25,7 @@ void parse_example(const std::string& command) {
 TEST(HelpExamples, EachSubcommandHasAFewThatParse) {
   CLI::App app("", "ordain");
   int status = 0;
-  add_subcommands(app, status);
+  add_subcommands(app, status, &kWholeProgramFunctions);
   std::vector<CLI::App*> subjects = app.get_subcommands({});
   subjects.push_back(&app);
   for (const CLI::App* subject : subjects) {

@@ -1,10 +1,10 @@
-#include "tools/cli/input_files.h"
+#include "tools/files/input_files.h"
 
 #include <gtest/gtest.h>
 
 #include "sim/base/error.h"
 #include "tests/support/process.h"
-#include "tools/cli/output_folder.h"
+#include "tools/files/output_folder.h"
 
 namespace ordain::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "tools/cli/output_file.h"
+#include "tools/files/output_file.h"
 
 #include <gtest/gtest.h>
 

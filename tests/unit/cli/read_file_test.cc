@@ -1,4 +1,4 @@
-#include "tools/cli/read_file.h"
+#include "tools/files/read_file.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

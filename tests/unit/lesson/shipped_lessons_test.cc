@@ -4,10 +4,11 @@
 #include <filesystem>
 #include <set>
 
+#include "protocols/builtin.h"
 #include "tests/support/paths.h"
-#include "tools/cli/lesson_file.h"
-#include "tools/cli/read_file.h"
 #include "tools/explorer/lesson/lesson.h"
+#include "tools/explorer/lesson/lesson_file.h"
+#include "tools/files/read_file.h"
 
 namespace ordain {
 namespace {
@@ -29,17 +30,17 @@ std::set<std::string> lessons() {
 TEST(ShippedLessons, KeepWhatTheySay) {
   for (const std::string& name : lessons()) {
     SCOPED_TRACE(name);
-    for (const Problem& problem :
-         cli::check_lesson(cli::read_file(folder() + name, kMostBytes), folder() + name))
+    for (const Problem& problem : explorer::check_lesson_file(
+             builtin_registry(), read_file(folder() + name, kMostBytes), folder() + name))
       ADD_FAILURE() << problem.text();
   }
 }
 
 TEST(ShippedLessons, StandInTheIndexWithTheirTitlesIdeasAndMinutes) {
-  const std::string index = cli::read_file(folder() + "README.md", kMostBytes);
+  const std::string index = read_file(folder() + "README.md", kMostBytes);
   for (const std::string& name : lessons()) {
     const explorer::Lesson lesson =
-        explorer::read_lesson(cli::read_file(folder() + name, kMostBytes), name);
+        explorer::read_lesson(read_file(folder() + name, kMostBytes), name);
     const std::string line = ". [" + lesson.title + "](" + name + "): " + lesson.idea + " " +
                              std::to_string(lesson.minutes) + " minutes\n";
     EXPECT_NE(index.find(line), std::string::npos) << "missing: " << line;
@@ -47,11 +48,12 @@ TEST(ShippedLessons, StandInTheIndexWithTheirTitlesIdeasAndMinutes) {
 }
 
 TEST(ShippedLessons, TheOneThatTheGuideShowsIsWhole) {
-  const std::string guide = cli::read_file(folder() + "README.md", kMostBytes);
+  const std::string guide = read_file(folder() + "README.md", kMostBytes);
   const std::string fence = "````markdown\n";
   const size_t begin = guide.find(fence) + fence.size();
   const std::string text = guide.substr(begin, guide.find("\n````\n", begin) - begin);
-  for (const Problem& problem : cli::check_lesson(text, folder() + "shown.md")) {
+  for (const Problem& problem :
+       explorer::check_lesson_file(builtin_registry(), text, folder() + "shown.md")) {
     ADD_FAILURE() << problem.text();
   }
 }

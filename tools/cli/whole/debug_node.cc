@@ -5,6 +5,7 @@
 #include "tools/cli/paragraph.h"
 #include "tools/cli/result_line.h"
 #include "tools/files/typed_command.h"
+#include "tools/programs/clusters/binding.h"
 
 namespace ordain::cli {
 namespace {
@@ -51,7 +52,7 @@ std::string moment_lines(const programs::DebugMoment& moment, const Palette& pal
 void debug_node(const PreparedRun& prepared, const DebugOptions& options, const Palette& palette) {
   programs::require_debugger(options.command);
   const programs::DebugMoment moment =
-      programs::find_moment(prepared, options.node, options.event, debugging().packet_data);
+      programs::find_moment(prepared, options.node, options.event, clusters::packet_data);
   programs::visit_moment(prepared, moment, [&](const runner::ReleasedProcess& process) {
     write_to(stdout, moment_lines(moment, palette));
     const int status = programs::run_debugger(options.command, process);

@@ -26,15 +26,4 @@ std::string stack_lines(const programs::NodeStack& stack, const std::string& rep
                         const Palette& palette);
 void write_stacks(JsonWriter& out, const std::vector<programs::NodeStack>& stacks);  // one member
 
-// These functions for `replay`, which is also in builds without programs. There they are null.
-struct Debugging {
-  decltype(&cli::debug_node) debug_node = nullptr;
-  decltype(&programs::with_stack) with_stack = nullptr;
-  decltype(&cli::stack_lines) stack_lines = nullptr;
-  decltype(&cli::write_stacks) write_stacks = nullptr;
-  programs::PacketReader packet_data = nullptr;
-  decltype(&programs::keep_evidence) keep_evidence = nullptr;
-};
-Debugging debugging();  // defined in subcommands.cc
-
 }  // namespace ordain::cli

@@ -15,7 +15,7 @@
 #include "sim/base/text.h"
 #include "sim/platform/platform.h"
 #include "sim/run/export/event_text.h"
-#include "tools/cli/fuzz_repros.h"
+#include "tools/api/save_failures.h"
 #include "tools/cli/page_file.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/terminal.h"
@@ -72,7 +72,7 @@ bool has_library_scenario(const std::string& folder) {
 
 bool simulates_on_server(const std::string& scenarios) {
   return knows_more_than_the_page() || has_library_scenario(scenarios) ||
-         has_library_scenario(ReproOptions().folder);
+         has_library_scenario(api::ReproOptions().folder);
 }
 
 // Jobs run in folders of their own, so they get absolute paths.
@@ -103,10 +103,11 @@ void ServeVerb::serve(const std::string& page, const ServeTarget& served) const 
   }
   std::optional<explorer::Site> site;
   if (!page.empty()) {
-    site.emplace(explorer::Site::Options{page, scenarios, platform::own_executable(), "",
-                                         runs_program || simulates_on_server(scenarios),
-                                         ReproOptions().folder, options_for_jobs(program), access},
-                 registry);
+    site.emplace(
+        explorer::Site::Options{page, scenarios, platform::own_executable(), "",
+                                runs_program || simulates_on_server(scenarios),
+                                api::ReproOptions().folder, options_for_jobs(program), access},
+        registry);
   }
   const auto answer = [&](const explorer::Request& request) {
     if (auto reply = results ? results->answer(request) : std::nullopt) return *reply;

@@ -52,7 +52,7 @@ std::string with_project_name(std::string text, const std::string& name) {
   return text;
 }
 
-// Returns the CMake lines that lead to the source tree or the package of the running program.
+// Returns the CMake lines that lead to the running program's package, build folder or source tree.
 std::string location_hints() {
   const auto line = [](const std::string& variable, const fs::path& folder) {
     return "set(" + variable + " [==[" + folder.string() + "]==])\n";
@@ -61,6 +61,9 @@ std::string location_hints() {
   const fs::path folder = fs::path(platform::own_executable()).parent_path();
   if (folder.filename() == "bin") out += line("ordain_prefix_hint", folder.parent_path());
   std::error_code ignored;
+  if (const fs::path hints = folder / "ordain-location.cmake"; fs::exists(hints, ignored)) {
+    out += "include([==[" + hints.string() + "]==] OPTIONAL)\n";
+  }
   for (fs::path above = folder; above.has_relative_path(); above = above.parent_path()) {
     if (fs::exists(above / "tools/library/ordain/version.h", ignored)) {
       return out + line("ordain_source_hint", above);

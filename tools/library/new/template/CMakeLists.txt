@@ -1,4 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
+include(ordain-location.cmake OPTIONAL)  # where Ordain is on this machine; not committed
 project(my_protocol LANGUAGES CXX)
 
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)  # fuzzing needs an optimised build
@@ -6,9 +7,8 @@ if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)  # fuzzing needs an o
 endif()
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
-# Ordain comes from -DORDAIN_SOURCE=FOLDER, an installed package, or the source tree whose program
-# wrote this project. ordain-location.cmake says where that program was, and is not committed.
-include(${PROJECT_SOURCE_DIR}/ordain-location.cmake OPTIONAL)
+# Ordain comes from -DORDAIN_SOURCE=FOLDER, or from the package, build folder or source tree whose
+# program wrote this project.
 if(NOT ORDAIN_SOURCE)
   find_package(ordain 0.10 CONFIG QUIET HINTS "${ordain_prefix_hint}")
   set(ORDAIN_SOURCE "${ordain_source_hint}")
@@ -36,7 +36,7 @@ endif()
 add_executable(my_protocol src/main.cc)
 target_link_libraries(my_protocol PRIVATE my_protocol_lib)
 
-# These settings shorten the time from an edit to a run. Ordain itself stays fully optimised.
+# These settings shorten the time from an edit to a run.
 target_precompile_headers(my_protocol_lib PRIVATE <ordain/kv.h>)
 target_precompile_headers(my_protocol REUSE_FROM my_protocol_lib)
 target_compile_options(my_protocol_lib PUBLIC $<$<CONFIG:Release>:-O1>)

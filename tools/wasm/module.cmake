@@ -1,0 +1,19 @@
+# ordain_core.wasm: the layers up to tools/explorer. A browser has no processes and no files, so two
+# layers have only what a single run needs, and three are not linked.
+set(sim_explore_paths cause counterexample strategy campaign/activity.cc campaign/conclude.cc
+  campaign/guided_run.cc campaign/seed_token.cc campaign/summarize.cc campaign/tally.cc)
+list(TRANSFORM sim_explore_paths PREPEND sim/explore/)
+set(tools_api_paths drive.cc history.cc inspect.cc run.cc)
+list(TRANSFORM tools_api_paths PREPEND tools/api/)
+list(APPEND ordain_set_apart tools/explorer/lesson/lesson_file.cc)
+set_target_properties(sim_scenario PROPERTIES LINK_LIBRARIES sim_run INTERFACE_LINK_LIBRARIES sim_run)
+set_target_properties(tools_api PROPERTIES LINK_LIBRARIES sim_explore INTERFACE_LINK_LIBRARIES sim_explore)
+
+# -Oz compiles in two thirds of the time. The layers that every event passes keep -O2.
+ordain_own_options(-Oz sim_scenario sim_explore tools_api protocols_paxos protocols_commit
+  protocols_sharding protocols_mapreduce protocols_rdd)
+
+ordain_sources_of(tools/wasm sources)
+add_executable(ordain_core ${sources})
+target_link_libraries(ordain_core PRIVATE tools_explorer protocols_simulator)
+set_target_properties(ordain_core PROPERTIES UNITY_BUILD OFF)
