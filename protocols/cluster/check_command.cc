@@ -169,7 +169,7 @@ void run_check_command(const std::vector<OpRecord>& history, const Layout& layou
                          .rules = rules});
   for (const Ruling& ruling : rulings_of_check(output, operations.size())) {
     if (const auto known = find_known_failure(layout, ruling.signature)) {
-      count_known_failure(layout, *known, report);
+      report.count_known_failure(layout.known_failures[known->entry]);
     } else {
       recording.report(ruling, kConsistent, report, rules);
     }

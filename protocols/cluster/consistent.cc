@@ -8,7 +8,6 @@
 #include "protocols/cluster/config.h"
 #include "protocols/cluster/judge_history.h"
 #include "protocols/cluster/messages.h"
-#include "sim/check/verdict/no_model.h"
 #include "sim/check/verdict/prefix_checks.h"
 #include "sim/program/declared_rule.h"
 
@@ -59,7 +58,7 @@ class Consistent final : public PropertyOf<Consistent> {
         return run_check_command(history_, *layout_, servers_, rules_, report);
       report.undecided(kConsistent, "the check command runs only after all clients have exited");
     } else if (judged == Judged::without_model) {
-      if (has_other_check_) return report.probe(check::verdict::kNoModelProbe);
+      if (has_other_check_) return report.note_no_model();
       report.undecided(kConsistent,
                        "nothing was checked: the operations have no model, and no assertion or "
                        "invariant was evaluated; call always() in a client, or give the cluster "

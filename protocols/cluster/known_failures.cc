@@ -2,14 +2,8 @@
 
 #include <utility>
 
-#include "sim/base/json_writer.h"
-
 namespace ordain::cluster {
 namespace {
-
-std::string probe_of_known_failure(const std::string& text) {
-  return "known failure " + to_json(text);
-}
 
 class KnownFailureCounter final : public PropertyOf<KnownFailureCounter> {
  public:
@@ -21,13 +15,11 @@ class KnownFailureCounter final : public PropertyOf<KnownFailureCounter> {
     return fact_types<KnownFailure>();
   }
   void on_fact(const FactEvent& event, Report& report) override {
-    count_known_failure(*layout_, event.fact.as<KnownFailure>(), report);
+    report.count_known_failure(layout_->known_failures[event.fact.as<KnownFailure>().entry]);
   }
   // Reports then show the entries that no longer occur.
   void finish(Report& report) override {
-    for (const std::string& text : layout_->known_failures) {
-      report.declare_probe(probe_of_known_failure(text));
-    }
+    for (const std::string& text : layout_->known_failures) report.count_known_failure(text, 0);
   }
 
  private:
@@ -42,10 +34,6 @@ std::optional<KnownFailure> find_known_failure(const Layout& layout, std::string
     if (message.find(layout.known_failures[i]) != message.npos) return KnownFailure{i};
   }
   return std::nullopt;
-}
-
-void count_known_failure(const Layout& layout, KnownFailure failure, Report& report) {
-  report.probe(probe_of_known_failure(layout.known_failures[failure.entry]));
 }
 
 std::unique_ptr<Property> known_failure_counter(std::string_view name,

@@ -18,9 +18,7 @@ BOOST_DESCRIBE_STRUCT(KnownFailure, (), (entry))
 // Returns the first entry that is a part of the message.
 std::optional<KnownFailure> find_known_failure(const Layout& layout, std::string_view message);
 
-void count_known_failure(const Layout& layout, KnownFailure failure, Report& report);
-
-// Returns a property that counts the facts as probes, and checks nothing.
+// Returns a property that counts the facts, and checks nothing.
 std::unique_ptr<Property> known_failure_counter(std::string_view name,
                                                 std::shared_ptr<const Layout> layout);
 

@@ -118,6 +118,14 @@ class Report {
   // clients sent requests is undecided.
   void note_response() { has_response_ = true; }
   bool has_response() const { return has_response_; }
+  // Records that no model has checked the operations, only assertions or invariants.
+  void note_no_model() { lacks_model_ = true; }
+  bool lacks_model() const { return lacks_model_; }
+  // Counts a failure that the user has listed as known, and which is therefore no violation.
+  void count_known_failure(const std::string& text, uint64_t times = 1) {
+    known_failures_[text] += times;
+  }
+  const std::map<std::string, uint64_t>& known_failures() const { return known_failures_; }
 
   const std::vector<Violation>& violations() const { return violations_; }
   const std::map<std::string, uint64_t>& probes() const { return probes_; }
@@ -131,7 +139,9 @@ class Report {
   std::map<std::string, uint64_t> probes_;
   std::map<std::string, Undecided, std::less<>> undecided_;  // by property
   std::vector<VerdictReason> objections_;
+  std::map<std::string, uint64_t> known_failures_;
   bool has_response_ = false;
+  bool lacks_model_ = false;
 };
 
 enum class Lifecycle : uint8_t { started, crashed, restarted };

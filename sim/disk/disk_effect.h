@@ -12,7 +12,6 @@ namespace ordain {
 // Each of these two comes with a log line of the kind Remark::data_loss, although it loses nothing.
 inline constexpr const char* kDiskError = "disk_error";
 inline constexpr const char* kStuckWrite = "stuck_write";
-inline constexpr const char* kDamagePrefix = "damage:";  // the fault's pattern follows
 
 // A host passes this to Ctx::order(). It is not part of the trace.
 struct DiskEffect {
@@ -23,7 +22,7 @@ BOOST_DESCRIBE_STRUCT(DiskEffect, (), (name, is_damage))
 
 // Returns whether the entry counts such an effect, and not an injected fault.
 inline bool is_disk_effect(const std::string& name) {
-  return name == kDiskError || name == kStuckWrite || name.starts_with(kDamagePrefix);
+  return name == kDiskError || name == kStuckWrite;
 }
 
 inline uint64_t count_of_effect(const std::map<std::string, uint64_t>& faults,

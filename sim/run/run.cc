@@ -112,6 +112,8 @@ void RunResult::conclude(const Monitor& monitor) {
                                  : Verdict::pass;
   operations.indeterminate = operations.invoked - operations.ok - operations.failed;
   probes = monitor.probes();
+  known_failures = monitor.report().known_failures();
+  lacks_model = monitor.report().lacks_model();
 }
 
 Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
@@ -393,7 +395,6 @@ RunResult Run::finish() {
   out.unhandled = world_.unhandled();
   out.faults = world_.fault_counts();
   out.damage = world_.damage_counts();
-  for (const auto& [pattern, times] : out.damage) out.faults[kDamagePrefix + pattern] = times;
   out.swarm = swarm_;
   out.struck = world_.struck();
   out.limited_rules = world_.limited_rules();

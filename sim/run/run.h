@@ -70,6 +70,9 @@ struct RunResult {
   LivenessResult liveness{};
   std::vector<VerdictReason> objections{};   // of all rules that found too few successes
   std::map<std::string, uint64_t> damage{};  // how often a fault damaged each file pattern
+  // The next two are those of the Report.
+  std::map<std::string, uint64_t> known_failures{};
+  bool lacks_model = false;
 
   void set_undecided(Undecided cause);  // sets both fields
   void count(const OpEvent& op);

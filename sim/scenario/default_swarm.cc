@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/quirks.h"
 #include "sim/base/text.h"
 #include "sim/scenario/codec.h"
 #include "sim/scenario/default_faults.h"
@@ -316,13 +317,37 @@ void overlay(const Value& request, Value& swarm) {
   }
 }
 
+// Independent groups have their own clients. If one has some, the others lack them on purpose.
+void add_clients_to_groups(std::vector<Value>& groups, const std::string& protocol,
+                           const Value& clients) {
+  const auto has_clients = [](const Value& group) { return group.find("clients") != nullptr; };
+  if (std::any_of(groups.begin(), groups.end(), has_clients)) return;
+  for (Value& group : groups) {
+    const Value* own = group.find("protocol");
+    if (group.is(Value::Kind::object) && (own == nullptr || own->text == protocol)) {
+      group.set("clients", clients);
+    }
+  }
+}
+
 // Without clients, most protocols would do nothing, and so pass whatever the faults are.
 void add_clients(Value& tree, const Registry& registry) {
   const Value* name = tree.find("protocol");
   const Protocol* protocol = name == nullptr ? nullptr : registry.find(name->text);
-  if (protocol == nullptr || protocol->workloads.empty()) return;
-  if (tree.find("clients") != nullptr || tree.find("groups") != nullptr) return;
-  tree.set("clients", Value::object().with("count", Value::number(3)));
+  if (protocol == nullptr || protocol->workloads.empty() || tree.find("clients") != nullptr) return;
+  const Value clients = Value::object().with("count", Value::number(3));
+  if (Value* groups = tree.find("groups")) {
+    const Value* engine = tree.find("fault_semantics");
+    const auto rules = EngineRules::of_engine(engine != nullptr ? engine->text : "");
+    if (groups->keys.empty() || rules.has(quirk::groups_without_clients)) return;
+    const auto is_played = [&](const RoleEntry& role) {
+      return role.played_by(groups->keys[0].name);
+    };
+    if (std::none_of(protocol->roles.begin(), protocol->roles.end(), is_played)) {
+      return add_clients_to_groups(groups->items, protocol->name, clients);
+    }
+  }
+  tree.set("clients", clients);
 }
 
 }  // namespace

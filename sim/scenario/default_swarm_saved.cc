@@ -60,7 +60,8 @@ std::optional<Value> with_saved_expansion(const Scenario& scenario, const Value&
     return std::nullopt;
   }
   tree.set("swarm", *swarm);
-  if (const Value* clients = scenario.tree.find("clients")) {
+  const Value* clients = scenario.tree.find("clients");
+  if (clients != nullptr && (saved.find("clients") != nullptr || tree.find("groups") == nullptr)) {
     if (tree.find("clients") == nullptr && clients->find("count") != nullptr)
       tree.set("clients", Value::object().with("count", *clients->find("count")));
     for (const Key& key : clients->keys)

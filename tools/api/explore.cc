@@ -69,6 +69,17 @@ std::string refuted_paths_text(const std::vector<std::string>& properties) {
          properties.front() + "\" in /properties";
 }
 
+Evidence activity_of_search(const Scenario& scenario, const ExploredInput& input) {
+  const bool has_input =
+      input.has_fact || input.checks_states || (input.checks_operations && !input.invoked.empty());
+  Evidence out{.watched_runs = 1, .runs_with_input = has_input ? 1U : 0U};
+  out.runs_with_facts = input.has_fact ? 1 : 0;
+  out.runs_with_elections = input.has_election ? 1 : 0;
+  out.explored_operations =
+      !input.invoked.empty() || (input.checks_operations && scenario.group().plan.operations > 0);
+  return out;
+}
+
 }  // namespace
 
 std::string why_undecided(const Scenario& scenario, const ExploreResult& result) {
@@ -86,12 +97,21 @@ Conclusion conclude_search(const Scenario& scenario, const ExploreResult& result
   all.undecided = why_undecided(scenario, result);
   if (!all.undecided.empty()) all.verdict = Verdict::undecided;
   if (!found.empty()) all.verdict = Verdict::violation;
-  Conclusion out = conclude(scenario, all);
+  all.messages.sent = result.message_kinds;
+  Evidence activity;
+  if (result.input) {
+    all.operations.invoked = result.input->invoked.size();
+    all.operations.ok = result.input->ok.size();
+    activity = activity_of_search(scenario, *result.input);
+  }
+  Conclusion out = conclude(scenario, all, activity);
+  if (!out.passed() && !out.remarks().empty()) return out;  // a rule about its input objects
   if (result.cut == CutBy::interrupted) out.add(interruption());
   const char* clean = result.cut == CutBy::depth ? "no violation up to the depth bound"
                                                  : "no violation within the bounds";
   out.summary = verdict_text(scenario.expect, all.verdict, all.violations,
-                             all.undecided.empty() ? clean : all.undecided);
+                             all.undecided.empty() ? clean : all.undecided) +
+                out.remarks();
   return out;
 }
 

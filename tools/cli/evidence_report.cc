@@ -4,6 +4,7 @@
 
 #include "sim/base/json_writer.h"
 #include "sim/base/text.h"
+#include "sim/check/conclusion/listed_names.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/run_report.h"
 
@@ -56,6 +57,9 @@ std::string evidence_text(const Evidence& evidence, uint64_t runs,
         palette, "",
         "these figures cover " + std::to_string(evidence.runs) + " of " + count(runs, "run"));
   }
+  if (!evidence.known_failures.empty()) {
+    out += labelled(palette, "known", known_failures_text(evidence.known_failures, "run"));
+  }
   const std::string hit = counts_text(probes), missed = missed_probes(probes);
   if (!hit.empty()) out += labelled(palette, "probes", "runs that reached each: " + hit);
   if (!missed.empty()) out += labelled(palette, "coverage", missed);
@@ -83,12 +87,26 @@ void write_evidence_members(JsonWriter& out, const Evidence& evidence) {
   }
   out.end_object();
   if (evidence.properties_had_no_input()) out.field("properties_had_no_input", true);
+  if (!evidence.known_failures.empty()) out.field("known_failures", evidence.known_failures);
   out.key("liveness");
   out.begin_object();
   out.field("recovered_runs", evidence.recovered_runs);
   out.field("late_runs", evidence.late_runs);
   out.field("longest_recovery_ns", evidence.longest_recovery.ns);
   out.end_object();
+}
+
+void write_probes(JsonWriter& out, const std::map<std::string, uint64_t>& probes,
+                  const Evidence& evidence) {
+  out.field("probes", listed_probes(probes, evidence.known_failures, evidence.runs_without_model));
+}
+
+std::string known_failures_text(const std::map<std::string, uint64_t>& counts, const char* unit) {
+  std::string out;
+  for (const auto& [text, times] : counts) {
+    out += (out.empty() ? "" : ", ") + to_json(text) + " (" + count(times, unit) + ")";
+  }
+  return out;
 }
 
 }  // namespace ordain::cli

@@ -12,5 +12,10 @@ std::string evidence_text(const Evidence& evidence, uint64_t runs,
 
 // Writes the members "operations" and "liveness".
 void write_evidence_members(JsonWriter& out, const Evidence& evidence);
+void write_probes(JsonWriter& out, const std::map<std::string, uint64_t>& probes,
+                  const Evidence& evidence);
+
+// Returns each known failure with its count of `unit`, even if that is 0.
+std::string known_failures_text(const std::map<std::string, uint64_t>& counts, const char* unit);
 
 }  // namespace ordain::cli

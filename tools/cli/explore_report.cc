@@ -109,7 +109,12 @@ void write_violations(JsonWriter& out, const ExploreReport& report, const Names&
 
 }  // namespace
 
-std::string ExploreReport::undecided() const { return api::why_undecided(scenario, result); }
+std::string ExploreReport::undecided() const {
+  for (const VerdictReason& reason : conclusion_of(*this).reasons) {
+    if (reason.rule == VerdictRule::input) return reason.text;
+  }
+  return api::why_undecided(scenario, result);
+}
 
 bool ExploreReport::expected() const { return conclusion_of(*this).passed(); }
 
@@ -137,6 +142,9 @@ std::string explore_json(const ExploreReport& report, const Names& names) {
     conclusion.write_members(out);
     if (!report.undecided().empty()) out.field("undecided", report.undecided());
     write_violations(out, report, names);
+    if (const Evidence& sum = conclusion.evidence; sum.invoked > 0) {
+      out.counts("operations", {{"invoked", sum.invoked}, {"ok", sum.ok}});
+    }
     out.field("probes", result.probes);
     out.key("by_history");
     out.begin_array();
@@ -168,6 +176,11 @@ std::string explore_text(const ExploreReport& report, const Palette& palette) {
                       std::to_string(result.depth));
   out += labelled(palette, "", completeness(result));
   out += labelled(palette, "bounds", bounds_text(report.scenario));
+  if (result.input && !result.input->invoked.empty() && report.violations.empty()) {
+    out += labelled(palette, "operations",
+                    std::to_string(result.input->invoked.size()) + " invoked, of which " +
+                        std::to_string(result.input->ok.size()) + " succeeded on some path");
+  }
   out += labelled(palette, "stored",
                   count(result.local_states, "local state") + ", " +
                       count(result.message_kinds, "distinct message") + ", " +

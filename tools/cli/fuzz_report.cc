@@ -315,7 +315,7 @@ void write_members(JsonWriter& out, const FuzzReport& report) {
   out.end_array();
   out.field("runs_per_second", per_second(totals.runs - outcome.resumed_runs, outcome.wall_ms));
   out.field("events", totals.events);
-  out.field("probes", totals.probes);
+  write_probes(out, totals.probes, report.conclusion.evidence);
   out.key("nondeterministic");
   out.begin_array();
   for (const auto& [seed, what] : totals.nondeterministic) out.string(std::to_string(seed));

@@ -1,5 +1,6 @@
 // The report of one run as JSON.
 #include "sim/base/text.h"
+#include "sim/check/conclusion/listed_names.h"
 #include "tools/cli/job_results.h"
 #include "tools/cli/prediction.h"
 #include "tools/cli/run_report.h"
@@ -98,8 +99,10 @@ void write_members(JsonWriter& out, const RunReport& report) {
     for (const auto& [name, contents] : files) sizes[name] = contents.size();
     out.field("outputs", sizes);
   }
-  out.field("faults", result.faults);
-  out.field("probes", result.probes);
+  out.field("faults", listed_faults(result.faults, result.damage));
+  out.field("probes",
+            listed_probes(result.probes, result.known_failures, result.lacks_model ? 1 : 0));
+  if (!result.known_failures.empty()) out.field("known_failures", result.known_failures);
   if (!report.live) write_liveness(out, result.liveness);
   out.field("swarm", drawn_of(report));
   if (!report.by_hand.empty()) out.field("by_hand", report.by_hand);

@@ -82,7 +82,7 @@ std::string seeds_json(const Scenario& scenario, const api::SeedsOutcome& outcom
     outcome.conclusion.write_members(out);
     write_evidence_members(out, outcome.conclusion.evidence);
     out.field("faults_without_effect", outcome.conclusion.evidence.faults_without_effect());
-    out.field("probes", outcome.probes);
+    write_probes(out, outcome.probes, outcome.conclusion.evidence);
     out.field("interrupted", outcome.interrupted);
     out.field("wall_ms", wall_ms);
   });

@@ -8,6 +8,7 @@
 #include "sim/disk/disk_effect.h"
 #include "tools/cli/ask_why.h"
 #include "tools/cli/counterexample_text.h"
+#include "tools/cli/evidence_report.h"
 #include "tools/cli/job_results.h"
 #include "tools/cli/prediction.h"
 #include "tools/cli/result_line.h"
@@ -237,6 +238,7 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
                         ? "not checked: this run has no liveness property"
                         : core_text(report) + lateness_text(report));
   }
+  add("known", known_failures_text(result.known_failures, "time"));
   add("probes", counts_text(result.probes));
   add("coverage", missed_probes(result.probes));
   if (!report.live) add("digest", result.digest.hex());

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/base/json_writer.h"
+#include "sim/check/conclusion/listed_names.h"
 #include "sim/check/conclusion/rules.h"
 
 namespace ordain {
@@ -30,6 +31,12 @@ void Evidence::add(const Evidence& more) {
   watched_runs += more.watched_runs;
   runs_with_input += more.runs_with_input;
   passing_runs += more.passing_runs;
+  runs_with_messages += more.runs_with_messages;
+  runs_with_facts += more.runs_with_facts;
+  runs_with_elections += more.runs_with_elections;
+  runs_without_model += more.runs_without_model;
+  explored_operations = explored_operations || more.explored_operations;
+  for (const auto& [text, times] : more.known_failures) known_failures[text] += times;
   for (const auto& [name, times] : more.faults) faults[name] += times;
   for (const auto& [name, times] : more.operations) operations[name] += times;
   for (const auto& [name, times] : more.damage) damage[name] += times;
@@ -37,7 +44,9 @@ void Evidence::add(const Evidence& more) {
   for (const auto& [servers, times] : more.cluster_sizes) cluster_sizes[servers] += times;
 }
 
-std::vector<std::string> Evidence::faults_without_effect() const { return never_counted(faults); }
+std::vector<std::string> Evidence::faults_without_effect() const {
+  return never_counted(listed_faults(faults, damage));
+}
 
 api::Status Conclusion::status() const {
   return reasons.empty() ? api::Status::passed : row_of(reasons.front().rule).status;

@@ -55,6 +55,13 @@ struct Evidence {
   // The runs in which a type of node had no handler for a type of message.
   std::map<std::pair<std::string, std::string>, uint64_t> unhandled{};
   std::map<uint64_t, uint64_t> cluster_sizes{};  // the runs with each number of servers
+  // Replica groups elect leaders and send messages even if they are idle, so they do not count.
+  uint64_t runs_with_messages = 0;
+  // The next two count only facts that a property received, and only if none checks a history.
+  uint64_t runs_with_facts = 0, runs_with_elections = 0;
+  uint64_t runs_without_model = 0;                   // see Report::note_no_model
+  std::map<std::string, uint64_t> known_failures{};  // the runs in which each occurred
+  bool explored_operations = false;  // the run is an exhaustive search of clients' operations
 
   void add(const Evidence& more);
   std::vector<std::string> faults_without_effect() const;

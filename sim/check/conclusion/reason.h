@@ -14,7 +14,7 @@ BOOST_DEFINE_ENUM_CLASS(VerdictRule, determinism, completion, properties, expect
                         limits, checkers, liveness, results, operations, some_success, timely_lines,
                         servers_answer, updates, every_function, changing_cas, closing_operations,
                         old_keys, final_reads, recovery, updates_recover, responses, disk_faults,
-                        after_healing, before_healing, reach, damage, progress, every_kind,
+                        after_healing, before_healing, reach, damage, progress, every_kind, input,
                         activity, faults)
 
 struct VerdictReason {

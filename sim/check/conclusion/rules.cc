@@ -41,7 +41,7 @@ std::string damage(const RuleInput& in) {
 std::string progress(const RuleInput& in) {
   const Evidence& sum = *in.evidence;
   const bool is_lesson = in.subject == TestSubject::protocol && !in.is_search && sum.runs == 1;
-  const bool needs_healing = in.has_uncounted_faults || !sum.faults.empty();
+  const bool needs_healing = in.has_uncounted_faults || !sum.faults.empty() || !sum.damage.empty();
   if (in.may_be_blocked || is_lesson || (sum.ok > 0 && !needs_healing)) return "";
   const uint64_t blocked = sum.runs_without_ok + sum.runs_ok_only_after_healing;
   if (sum.invoked == 0 || blocked < sum.runs) return "";
@@ -59,22 +59,58 @@ std::string every_kind(const RuleInput& in) {
          " succeeded in any run; if that is intended, set /expect/blocked=true";
 }
 
+bool had_only_one_server(const Evidence& sum) {
+  return sum.cluster_sizes.size() == 1 && sum.cluster_sizes.contains(1);
+}
+
+// A protocol without a workload may need no message: it computes a placement, or has one node. The
+// servers of other protocols also report facts while they are idle, such as their recovery.
+std::string missing_input(const RuleInput& in) {
+  const Evidence& sum = *in.evidence;
+  if (in.may_be_blocked || sum.ok > 0 || sum.watched_runs == 0) return "";
+  if (sum.explored_operations) {
+    return "no operation succeeded on any path; raise the bounds, such as --timeouts, or set "
+           "/expect/blocked=true";
+  }
+  if (sum.invoked > 0) return "";  // `progress` decides
+  const bool is_silent = sum.runs_with_messages == 0 && sum.runs_with_elections == 0;
+  const bool has_facts = sum.runs_with_facts > 0;
+  const bool is_checked = has_facts || !sum.properties_had_no_input();
+  if (!in.takes_clients) {
+    if (!is_silent || has_facts || (is_checked && had_only_one_server(sum))) return "";
+    return "no message was sent, and no property received a fact; if that is intended, set "
+           "/expect/blocked=true";
+  }
+  if (!is_silent && is_checked) return "";
+  return std::string("no client ran an operation, and ") +
+         (is_silent ? "the protocol itself sent no message" : "no property received a fact") +
+         (sum.runs_without_ok == 0 ? "; add \"clients\", or" : "; if that is intended,") +
+         " set /expect/blocked=true";
+}
+
 std::string activity(const RuleInput& in) {
   const Evidence& sum = *in.evidence;
-  if (in.lacks_model) return "no model checked the operations, only assertions or invariants";
+  if (sum.runs_without_model > 0) {
+    return "no model checked the operations, only assertions or invariants";
+  }
+  if (!in.engine.has(quirk::passes_without_input) && !missing_input(in).empty()) return "";
   if (sum.ok > 0 || !progress(in).empty()) return "";
   if (sum.invoked > 0) return in.may_be_blocked ? "" : "no operation succeeded";
   if (in.subject != TestSubject::protocol) {
     return in.may_be_blocked ? "" : "no client ran an operation";
   }
-  if (!sum.properties_had_no_input()) return "";
-  return "nothing was checked, because no client ran an operation and no property received a fact";
+  if (sum.properties_had_no_input()) {
+    return "nothing was checked, because no client ran an operation and no property received a "
+           "fact";
+  }
+  const bool is_silent = sum.runs_with_messages == 0 && !had_only_one_server(sum);
+  return is_silent && in.is_search && !in.may_be_blocked ? "no message was sent" : "";
 }
 
 std::string faults(const RuleInput& in) {
   const Evidence& sum = *in.evidence;
   const bool injected =
-      in.has_uncounted_faults || sum.faults_without_effect().size() < sum.faults.size();
+      in.has_uncounted_faults || never_counted(sum.faults).size() < sum.faults.size();
   if (!in.is_search || injected || !progress(in).empty()) return "";
   return std::string("this campaign injected no fault") +
          (in.subject == TestSubject::protocol ? " (try --nemesis auto)" : "");
@@ -117,6 +153,7 @@ constexpr RuleRow kRules[] = {
     {Id::damage, undecided, At::campaign, programs, Lack::nothing, damage},
     {Id::progress, undecided, At::campaign, all, Lack::results, progress, engine_0_8},
     {Id::every_kind, undecided, At::campaign, protocol, Lack::results, every_kind, engine_0_10},
+    {Id::input, undecided, At::campaign, protocol, Lack::results, missing_input, engine_0_11},
     {Id::activity, passed, At::campaign, all, Lack::nothing, activity},
     {Id::faults, passed, At::campaign, all, Lack::nothing, faults},
 };
@@ -125,6 +162,7 @@ bool applies(const RuleRow& row, const RuleInput& in) {
   if ((row.subjects >> static_cast<int>(in.subject) & 1) == 0) return false;
   if (row.since == workload_2) return in.plan->version >= 2;
   if (row.since == engine_0_10) return !in.engine.has(quirk::liveness_of_writes_and_reads);
+  if (row.since == engine_0_11) return !in.engine.has(quirk::passes_without_input);
   return row.since == always || !in.engine.has(quirk::idle_tests_pass);
 }
 

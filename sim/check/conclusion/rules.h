@@ -34,12 +34,12 @@ struct RuleInput {
   const Evidence* evidence = nullptr;
   bool has_disk_budget = true, may_be_blocked = false, is_search = false;
   bool has_uncounted_faults = false;  // beyond those of Evidence::faults
-  bool lacks_model = false;           // only assertions or invariants have checked some run
+  bool takes_clients = false;         // the protocol has a workload
 };
 
 struct RuleRow {
   enum Subjects : uint8_t { protocol = 1, workload = 2, cluster = 4, programs = 6, all = 7 };
-  enum Since : uint8_t { always, workload_2, engine_0_8, engine_0_10 };
+  enum Since : uint8_t { always, workload_2, engine_0_8, engine_0_10, engine_0_11 };
 
   VerdictRule rule;
   api::Status status;

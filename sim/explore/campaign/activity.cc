@@ -8,7 +8,8 @@ namespace ordain {
 
 class Activity::Observer final : public PropertyOf<Observer> {
  public:
-  Observer(const GroupSpec& group, Activity& activity) : activity_(&activity) {
+  Observer(const GroupSpec& group, bool is_replica_group, Activity& activity)
+      : activity_(&activity), leader_tag_(is_replica_group ? 0 : group.leader.tag) {
     // History checks tend to come last.
     for (auto make = group.properties.rbegin(); make != group.properties.rend(); ++make) {
       const std::unique_ptr<Property> property = (*make)();
@@ -29,8 +30,9 @@ class Activity::Observer final : public PropertyOf<Observer> {
 
   std::string_view name() const override { return "activity"; }
   std::vector<const FactType*> facts() const override { return facts_; }
-  void on_fact(const FactEvent& /*event*/, Report& /*report*/) override {
-    activity_->has_input_ = true;
+  void on_fact(const FactEvent& event, Report& /*report*/) override {
+    activity_->has_input_ = activity_->has_fact_ = true;
+    activity_->has_election_ |= event.fact.type->tag == leader_tag_;
   }
   bool wants_operations() const override { return true; }
   void on_operation(const OpRecord& record, Report& /*report*/) override {
@@ -48,6 +50,7 @@ class Activity::Observer final : public PropertyOf<Observer> {
 
  private:
   Activity* activity_;
+  uint64_t leader_tag_;
   bool checks_operations_ = false;
   std::vector<const FactType*> facts_;
   std::map<std::pair<NodeId, uint64_t>, bool*> open_calls_;  // their entries in Activity::calls_
@@ -57,12 +60,15 @@ void Activity::watch(RunSpec& spec) {
   for (GroupSpec& group : spec.groups) {
     if (group.runs_programs()) continue;
     watched_ = true;
-    group.properties.emplace_back([observer = Observer(group, *this)] { return observer.clone(); });
+    const Observer observer(group, spec.groups.back().of_groups && !group.of_groups, *this);
+    group.properties.emplace_back([observer] { return observer.clone(); });
   }
 }
 
 Evidence Activity::evidence() const {
   Evidence evidence{.watched_runs = watched_ ? 1U : 0U, .runs_with_input = has_input_ ? 1U : 0U};
+  evidence.runs_with_facts = has_fact_ ? 1 : 0;
+  evidence.runs_with_elections = has_election_ ? 1 : 0;
   for (const auto& [function, ok] : functions_)
     evidence.operations[std::string(enum_name(function))] += ok ? 1 : 0;
   for (const auto& [name, ok] : calls_) evidence.operations[name] += ok ? 1 : 0;

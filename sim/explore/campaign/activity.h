@@ -21,6 +21,7 @@ class Activity {
 
   bool watched_ = false;
   bool has_input_ = false;  // a property received a fact or an operation
+  bool has_fact_ = false, has_election_ = false;
   // Whether each invoked kind of operation succeeded. Calls go by the type of their argument.
   std::map<Function, bool> functions_;
   std::map<std::string, bool> calls_;

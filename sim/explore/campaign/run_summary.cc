@@ -4,6 +4,7 @@
 
 #include "sim/explore/campaign/wire.h"
 #include "sim/run/engine_version.h"
+#include "sim/scenario/json_reader.h"
 
 namespace ordain {
 namespace {
@@ -31,20 +32,39 @@ void read_learned(WireReader& in, Learned& learned) {
   });
 }
 
-// Up to release 0.9, an unhandled message was the probe "\tNODE\tMESSAGE", and damage was only the
-// fault "damage:PATTERN".
-void translate_old_names(std::map<std::string, uint64_t>& probes, Evidence& out) {
-  std::erase_if(probes, [&](const auto& probe) {
-    const auto& [name, runs] = probe;
-    if (!name.starts_with('\t')) return false;
-    const size_t tab = name.rfind('\t');
-    out.unhandled[{name.substr(1, tab - 1), name.substr(tab + 1)}] = runs;
-    return true;
+// Removes the entries whose names start with the prefix, and returns them without it.
+std::map<std::string, uint64_t> extract_prefixed(std::map<std::string, uint64_t>& counts,
+                                                 std::string_view prefix) {
+  std::map<std::string, uint64_t> out;
+  std::erase_if(counts, [&](const auto& entry) {
+    return entry.first.starts_with(prefix) &&
+           out.emplace(entry.first.substr(prefix.size()), entry.second).second;
   });
-  for (const auto& [name, runs] : out.faults) {
-    if (name.starts_with("damage:")) out.damage[name.substr(name.find(':') + 1)] = runs;
-  }
+  return out;
 }
+
+// Older records store these outcomes among the probes and the faults. A run's probe counts
+// occurrences, and a block's counts runs.
+void translate_old_names(std::map<std::string, uint64_t>& probes, Evidence& out) {
+  for (const auto& [names, runs] : extract_prefixed(probes, "\t")) {  // "\tNODE\tMESSAGE"
+    const size_t tab = names.rfind('\t');
+    out.unhandled[{names.substr(0, tab), names.substr(tab + 1)}] = runs;
+  }
+  for (const auto& [rest, times] : extract_prefixed(probes, "known failure \"")) {
+    try {
+      out.known_failures[read_json('"' + rest, "").text] = std::min(times, out.runs);
+    } catch (const InputError&) {  // a program's own probe
+      probes["known failure \"" + rest] = times;
+    }
+  }
+  if (const auto probe = probes.extract("checked without a model")) {
+    out.runs_without_model = probe.mapped();
+  }
+  out.damage.merge(extract_prefixed(out.faults, "damage:"));
+}
+
+constexpr std::array kLaterCounts{&Evidence::runs_with_messages, &Evidence::runs_with_facts,
+                                  &Evidence::runs_with_elections, &Evidence::runs_without_model};
 
 }  // namespace
 
@@ -90,6 +110,20 @@ Evidence read_evidence(WireReader& in, ProgramHashes& program,
     out.unhandled[{node, message}] = in.number();
   });
   return out;
+}
+
+void write_later_evidence(WireWriter& out, const Evidence& evidence) {
+  for (const auto member : kLaterCounts) out.number(evidence.*member);
+  out.counts(evidence.known_failures);
+}
+
+void read_later_evidence(WireReader& in, std::map<std::string, uint64_t>& probes, Evidence& out) {
+  if (in.at_end()) {
+    out.runs_with_messages = out.runs_with_facts = out.runs;  // the runs keep their verdict
+    return translate_old_names(probes, out);
+  }
+  for (const auto member : kLaterCounts) out.*member = in.number();
+  out.known_failures = in.counts();
 }
 
 void write_hashes(WireWriter& out, const ProgramHashes& hashes) {
@@ -169,6 +203,7 @@ std::string encode_summary(const RunSummary& summary) {
   out.text(enum_name(summary.undecided_by));
   out.text(summary.token);
   out.text(summary.arguments);
+  write_later_evidence(out, summary.evidence);
   return out.take();
 }
 
@@ -200,6 +235,7 @@ RunSummary decode_summary(std::string_view bytes, std::string_view file_engine) 
     out.token = in.text();
     out.arguments = in.text();
   }
+  read_later_evidence(in, out.probes, out.evidence);
   if (!out.engine.empty()) out.token.clear();
   return out;
 }

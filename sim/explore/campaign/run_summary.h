@@ -71,6 +71,9 @@ ProgramHashes read_hashes(WireReader& in);  // empty at the end of a record of a
 void write_evidence(WireWriter& out, const Evidence& evidence, const ProgramHashes& program);
 Evidence read_evidence(WireReader& in, ProgramHashes& program,
                        std::map<std::string, uint64_t>& probes);
+// The part that engine 0.11 appended to both kinds of record.
+void write_later_evidence(WireWriter& out, const Evidence& evidence);
+void read_later_evidence(WireReader& in, std::map<std::string, uint64_t>& probes, Evidence& out);
 
 void write_violation(WireWriter& out, const Violation& violation);
 Violation read_violation(WireReader& in);

@@ -293,6 +293,7 @@ std::string encode_block(const BlockReport& block) {
     out.number(size.first);
     out.number(size.second);
   });
+  write_later_evidence(out, outcome.evidence);
   return out.take();
 }
 
@@ -317,11 +318,13 @@ BlockReport decode_block(std::string_view bytes, std::string_view file_engine) {
     outcome.nondeterministic.emplace_back(seed, in.text());
   });
   outcome.evidence = read_evidence(in, out.program, outcome.probes);
-  if (in.at_end()) return out;
-  in.list([&] {
-    const uint64_t servers = in.number();
-    outcome.evidence.cluster_sizes[servers] = in.number();
-  });
+  if (!in.at_end()) {
+    in.list([&] {
+      const uint64_t servers = in.number();
+      outcome.evidence.cluster_sizes[servers] = in.number();
+    });
+  }
+  read_later_evidence(in, outcome.probes, outcome.evidence);
   return out;
 }
 

@@ -1,5 +1,4 @@
 // Reduces a run's result to the verdict and the evidence that a campaign keeps.
-#include "sim/disk/disk_effect.h"
 #include "sim/explore/campaign/fault_rule_label.h"
 #include "sim/explore/campaign/run_summary.h"
 #include "sim/fault/message_fault.h"
@@ -18,7 +17,7 @@ void count_fault_rules(const Scenario& scenario, const RunResult& result, bool a
   const auto note = [&](bool of_swarm, uint32_t place, const FaultRule& rule, uint32_t id) {
     if (const auto* stop = rule.action.as<faults::Crash>(); stop != nullptr && stop->damage) {
       const std::string& pattern = stop->damage->file;
-      out.faults[kDamagePrefix + pattern] = out.damage[pattern] = result.damage.count(pattern);
+      out.damage[pattern] = result.damage.count(pattern);
     }
     // A fault that waits for a recovery, a rare call or a datagram may have nothing to do.
     const bool is_optional =
@@ -70,6 +69,11 @@ Evidence evidence_of(const Scenario& scenario, const RunResult& result, bool aim
   }
   out.passing_runs = result.verdict == Verdict::pass ? 1 : 0;
   for (const auto& [names, times] : result.unhandled) out.unhandled[names] = 1;
+  out.runs_with_messages = result.messages.sent > 0 && !scenario.groups.back().of_groups ? 1 : 0;
+  out.runs_without_model = result.lacks_model ? 1 : 0;
+  for (const auto& [text, times] : result.known_failures) {
+    out.known_failures[text] = times > 0 ? 1 : 0;
+  }
   count_fault_rules(scenario, result, aimed, out);
   count_fault_rates(scenario, result, out);
   return out;

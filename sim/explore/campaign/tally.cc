@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "sim/check/verdict/no_model.h"
 #include "sim/run/export/event_text.h"
 #include "sim/world/driver_node.h"
 
@@ -41,6 +40,7 @@ Tally::Tally(const Scenario& scenario, Kind kind)
       draws_settings_(scenario.tree.at_pointer("/swarm/config") != nullptr) {
   input_.is_search = kind == Kind::search;
   input_.has_uncounted_faults = has_uncounted_faults(scenario);
+  input_.takes_clients = !scenario.groups.back().plan.workload.empty();
   input_.has_disk_budget = scenario.disk.budget != 0;
   const Value* blocked = scenario.tree.at_pointer("/expect/blocked");
   const bool only_driver = driver_node(scenario.nodes).valid() && scenario.nodes[0].clients == 0;
@@ -141,7 +141,6 @@ ScenarioOutcome Tally::finish() {
   } else if (expect_.verdict == Verdict::pass && failures.empty() && runs > 0 &&
              outcome_.evidence.runs == runs) {
     input_.evidence = &outcome_.evidence;
-    input_.lacks_model = outcome_.probes.contains(check::verdict::kNoModelProbe);
     objections = apply_rules(input_, RuleScope::campaign, RuleScope::campaign);
   }
   outcome_.as_expected =

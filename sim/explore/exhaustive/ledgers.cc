@@ -36,18 +36,21 @@ void tell(Property& property, const LocalEffects::Seen& seen, Report& report) {
 
 }  // namespace
 
-Ledgers::Ledgers(const RunSpec& spec, Groups groups) : groups_(std::move(groups)) {
+Ledgers::Ledgers(const RunSpec& spec, Groups groups)
+    : groups_(std::move(groups)), leader_tag_(spec.group().leader.tag) {
   Ledger first;
   for (const auto& make : spec.group().properties) {
     std::unique_ptr<Property> property = make();
     if (property->kind() == PropertyKind::eventually) continue;
     if (property->as_state_invariant() != nullptr) {
+      input_.checks_states |= property->kind() == PropertyKind::always;
       invariants_.push_back(std::move(property));
       continue;
     }
     Kind& kind = kinds_.emplace_back();
     kind.facts = property->facts();
     kind.operations = property->wants_operations();
+    input_.checks_operations |= kind.operations && property->kind() == PropertyKind::always;
     Encoder unused;
     kind.encodes = property->encode(unused);
     kind.fresh = std::move(property);
@@ -69,10 +72,25 @@ bool Ledgers::wants(const Kind& kind, const LocalEffects::Seen& seen) const {
   return false;
 }
 
+void Ledgers::note_input(const LocalEffects::Seen& seen) {
+  if (seen.kind == LocalEffects::Seen::Kind::operation) {
+    const OpEvent& op = seen.operation;
+    (op.phase == OpPhase::ok ? input_.ok : input_.invoked).emplace(seen.node, op.number);
+  }
+  if (seen.kind != LocalEffects::Seen::Kind::fact) return;
+  for (const Kind& kind : kinds_) {
+    if (kind.fresh->kind() != PropertyKind::always || !wants(kind, seen)) continue;
+    input_.has_fact = true;
+    input_.has_election |= seen.fact.type->tag == leader_tag_;
+    return;
+  }
+}
+
 uint32_t Ledgers::batch(const std::vector<LocalEffects::Seen>& seen) {
   std::vector<LocalEffects::Seen> wanted;
   Encoder out;
   for (const LocalEffects::Seen& one : seen) {
+    note_input(one);
     const bool any = std::any_of(kinds_.begin(), kinds_.end(),
                                  [&](const Kind& kind) { return wants(kind, one); });
     if (!any) continue;

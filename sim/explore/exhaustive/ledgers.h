@@ -23,6 +23,13 @@ namespace ordain {
 
 struct InspectedNode;
 
+// The input of the safety properties, on all paths of a search together.
+struct ExploredInput {
+  std::set<std::pair<NodeId, uint64_t>> invoked, ok;  // operations, by client and number
+  bool has_fact = false, has_election = false;
+  bool checks_operations = false, checks_states = false;
+};
+
 class Ledgers {
  public:
   Ledgers(const RunSpec& spec, Groups groups);
@@ -57,6 +64,7 @@ class Ledgers {
   std::vector<Violation> check(const std::vector<LocalEffects::Seen>& events) const;
   // The first word of a property that could no longer tell (Report::undecided); empty: none.
   const std::string& undecided() const { return undecided_; }
+  const ExploredInput& input() const { return input_; }
   uint64_t count() const { return ledgers_.size(); }
   // Names of those that have no encoding.
   std::vector<std::string> without_encoding() const;
@@ -86,11 +94,14 @@ class Ledgers {
   using Ledger = std::vector<uint32_t>;  // a page of each kind
 
   bool wants(const Kind& kind, const LocalEffects::Seen& seen) const;
+  void note_input(const LocalEffects::Seen& seen);
   After hear_alone(Kind& kind, uint32_t page, uint32_t batch);
   uint32_t number(Kind& kind, Page page);
   uint32_t number(const Ledger& ledger);
 
   Groups groups_;
+  uint64_t leader_tag_;
+  ExploredInput input_;
   std::vector<Kind> kinds_;
   std::vector<std::unique_ptr<Property>> invariants_;
 

@@ -38,6 +38,7 @@ ExploreResult Search::run() {
   result_.states = store_.size();
   result_.probes = graph.ledgers().probes();
   if (result_.undecided.empty()) result_.undecided = graph.ledgers().undecided();
+  if (result_.cut != CutBy::depth) result_.input = graph.ledgers().input();
   result_.by_history = graph.ledgers().by_history();
   result_.local_states = graph.state_count();
   result_.message_kinds = graph.message_count();
@@ -208,6 +209,8 @@ void Search::found(const Violation& violation, uint32_t parent, const ExploreSte
 
 // Whether anything follows from the state that the search has not met.
 bool Search::has_unknown(uint32_t state) {
+  // These steps lie beyond the depth bound, and their violations are not reported.
+  if (!result_.input) result_.input = model_.graph().ledgers().input();
   found_.clear();
   model_.successors(store_.words(state), found_);
   return std::any_of(found_.list.begin(), found_.list.end(), [&](const auto& one) {

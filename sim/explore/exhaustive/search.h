@@ -51,7 +51,8 @@ struct ExploreResult {
   uint64_t local_states = 0;               // of single nodes
   uint64_t message_kinds = 0;
   uint64_t ledgers = 0;
-  uint64_t bytes = 0;  // of the stored states, with their index
+  uint64_t bytes = 0;                    // of the stored states, with their index
+  std::optional<ExploredInput> input{};  // set by a search
 };
 
 struct ExploreOptions {

@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "sim/base/text.h"
+#include "sim/check/conclusion/listed_names.h"
 #include "sim/explore/campaign/junit.h"
 #include "sim/run/export/event_text.h"
 #include "tools/report/html_page.h"
@@ -101,6 +102,9 @@ std::string coverage_cards(const Scenario& scenario, const ScenarioOutcome& outc
     if (violated.contains(each.name) || outcome.probes.contains(each.name)) continue;
     properties += index_row(each.name, each.skipped.empty() ? "no violation found" : each.skipped);
   }
+  for (const auto& [text, runs] : evidence.known_failures) {
+    properties += index_row(text, "known failure, in " + count(runs, "run"));
+  }
   for (const std::string& name : evidence.operations_without_success()) {
     missed += index_row(name, "never succeeded");
   }
@@ -140,8 +144,9 @@ std::string index_page(const api::FuzzOutcome& campaign, const std::string& fold
     }
   }
   for (size_t i = 0; i < scenarios.size(); ++i) {
-    body += coverage_cards(scenarios[i].scenario, outcomes[i], outcomes[i].evidence.faults, "run",
-                           scope);
+    const Evidence& evidence = outcomes[i].evidence;
+    body += coverage_cards(scenarios[i].scenario, outcomes[i],
+                           listed_faults(evidence.faults, evidence.damage), "run", scope);
   }
   return result_page(
       scenarios.size() == 1 ? scenarios[0].scenario.name : count(scenarios.size(), "scenario"),
@@ -162,8 +167,9 @@ std::string index_page(const api::RunOutcome& run, const api::SavedFailure& save
     failure.violation = violation;
     failure.count = 1;
   }
-  return result_page(run.scenario.name, body + coverage_cards(run.scenario, outcome,
-                                                              run.result.faults, "time", scope));
+  const NamedCounts faults = listed_faults(run.result.faults, run.result.damage);
+  return result_page(run.scenario.name,
+                     body + coverage_cards(run.scenario, outcome, faults, "time", scope));
 }
 
 std::string save_index_of_repros(const api::FuzzOutcome& campaign, const std::string& folder,
