@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "sim/base/text.h"
 #include "sim/check/named_call.h"
 #include "sim/check/packed_list.h"
+#include "sim/check/verdict/odd_values.h"
 #include "sim/check/verdict/recording.h"
 
 namespace ordain::maelstrom {
@@ -87,12 +89,18 @@ SetStatistics set_statistics(const std::vector<check::Operation>& operations) {
 Statistics statistics(std::string_view workload, const std::vector<OpRecord>& history) {
   Statistics out;
   for (const OpRecord& record : history) {
+    const check::NamedCall& call = *check::named_call(record.op);
     const OpPhase phase = record.op.phase;
-    for (OutcomeCounts* counts : {&out.total, &out.by_function[check::named_call(record.op)->f]}) {
+    for (OutcomeCounts* counts : {&out.total, &out.by_function[call.f]}) {
       counts->invoked += phase == OpPhase::invoke ? 1 : 0;
       counts->ok += phase == OpPhase::ok ? 1 : 0;
       counts->failed += phase == OpPhase::failed ? 1 : 0;
       counts->indeterminate = counts->invoked - counts->ok - counts->failed;
+    }
+    if (phase != OpPhase::ok || !call.is_final) continue;
+    if (!out.by_function.contains("add") && !out.by_function.contains("broadcast")) continue;
+    if (const auto element = check::verdict::repeated_element(call.value)) {
+      out.repeated_element = shortened(element->edn(), 60);
     }
   }
   if (workload != "broadcast" && workload != "g-set") return out;

@@ -39,6 +39,7 @@ struct Statistics {
   OutcomeCounts total{};
   std::map<std::string, OutcomeCounts> by_function{};  // by Maelstrom's :f, such as "read"
   std::optional<SetStatistics> set{};                  // of broadcast and g-set
+  std::string repeated_element{};                      // of a set's final read; empty: none
 };
 
 // `history` is RunResult::history of a run with RunOptions::record_history.

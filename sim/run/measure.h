@@ -4,14 +4,57 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
+#include <optional>
+#include <string>
 #include <vector>
 
 #include "sim/base/time.h"
+#include "sim/core/group.h"
 #include "sim/core/trace.h"
 #include "sim/fault/declared_facts.h"
 
 namespace ordain {
+
+struct RunResult;
+
+// The messages that a test of programs has sent.
+struct MessageTraffic {
+  struct Part {
+    uint64_t total = 0;
+    std::map<std::string, uint64_t>
+        by_type{};  // a program can invent types, so only the first ones
+    std::pair<std::string, uint64_t> most_frequent() const;  // the count is 0 if there is none
+  };
+  Part clients{};  // by or to a client, or a lab's driver
+  Part servers{};  // all others, including those of services
+
+  uint64_t total() const { return clients.total + servers.total; }
+  void take(const TraceEvent& event, const Groups& groups);
+};
+
+// How much a test of programs has exercised.
+struct TestMeasures {
+  struct Share {
+    uint64_t ok = 0, ended = 0;
+    BOOST_DESCRIBE_CLASS(Share, (), (ok, ended), (), ())
+  };
+  // An operation belongs to the phase in which it ends.
+  struct Phases {
+    Share before_faults, during_faults, after_healing;
+    BOOST_DESCRIBE_CLASS(Phases, (), (before_faults, during_faults, after_healing), (), ())
+  };
+  Phases operations{};
+  std::map<std::string, Phases> by_client{};
+  MessageTraffic traffic{};
+  bool has_faults = false;
+  uint64_t partitions = 0;
+  uint64_t effective_partitions = 0;  // a partition dropped a message while these were in force
+  uint64_t restarts = 0, data_losses = 0, pauses = 0, clock_changes = 0, version_changes = 0;
+  Share stops{};  // ok: the server exited within its grace period
+  Share admin_commands{};
+};
 
 struct RunMeasures {
   // Of the operations that were answered (ok or failed), in the order of their answers.
@@ -25,7 +68,8 @@ struct RunMeasures {
 
   uint64_t bytes_sent = 0;  // in the canonical encoding, which spends 8 bytes on each integer
 
-  // Stretches in which some operation was waiting and none was answered.
+  // Outages: periods in which clients tried and none was served. A timeout or a program's error
+  // does not end one; a C++ protocol's negative answer, such as an abort, does.
   Duration longest_silence;
   Duration unavailable;  // all that lasted longer than the threshold, together
   uint64_t outages = 0;  // how many those were
@@ -38,6 +82,10 @@ struct RunMeasures {
   Duration longest_doubt;
   Duration in_doubt;  // all of them together
 
+  // add() does not pool the next two.
+  Time longest_outage_start{};
+  TestMeasures test{};  // see MeasureOptions::test
+
   void add(const RunMeasures& other);  // pooled: lists joined, the longest silence kept
 };
 
@@ -46,6 +94,10 @@ struct MeasureOptions {
   Duration outage = milliseconds(250);
   LeaderFact leader{};
   BlockedFacts blocked{};
+  // By group; they replace `leader`. With several groups, message delays are left out.
+  std::vector<LeaderFact> leaders{};
+  // The nodes of a test of programs. If set, RunMeasures::test replaces message delays and bytes.
+  std::optional<Groups> test{};
 };
 
 // Takes a trace event by event, so that nobody has to keep it.
@@ -54,7 +106,12 @@ class Meter {
   explicit Meter(const MeasureOptions& options);
   ~Meter();
   void take(const TraceEvent& event);
-  RunMeasures finish();  // once
+  // With MeasureOptions::test: the messages so far, and the faults with their ends.
+  const MessageTraffic& traffic() const;
+  const std::vector<TraceEvent>& fault_events() const;
+  // Call one of these, once. TestMeasures::data_losses needs the result.
+  RunMeasures finish();
+  RunMeasures finish(const RunResult& result);
 
  private:
   struct Parts;

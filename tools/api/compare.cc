@@ -85,9 +85,9 @@ void Measurements::add(const RunResult& result, const Expectation& expect,
 
 RunResult Measurements::run(const RunSpec& spec, const Expectation& expect, uint64_t seed,
                             Duration outage, const Control& control) {
-  Meter meter({spec.group().servers, outage, spec.group().leader, spec.group().blocked});
-  std::vector<NodeId> leaders(spec.groups.size(), kNoNode);  // the meter knows of one group only
-  uint64_t elections = 0, leader_changes = 0;
+  MeasureOptions measuring{spec.group().servers, outage, {}, spec.group().blocked};
+  for (const GroupSpec& group : spec.groups) measuring.leaders.push_back(group.leader);
+  Meter meter(measuring);
   Time last_response;
   FreshOperationFilter filter;
   DriveOptions options;
@@ -97,20 +97,10 @@ RunResult Measurements::run(const RunSpec& spec, const Expectation& expect, uint
     meter.take(event);
     const bool responds = event.op.phase == OpPhase::ok || event.op.phase == OpPhase::failed;
     if (event.kind == EventKind::operation && responds) last_response = event.time;
-    if (event.kind != EventKind::fact) return;
-    if (event.fact.type->tag != spec.groups[event.channel].leader.tag) return;
-    NodeId& leader = leaders[event.channel];
-    ++elections;
-    if (leader.valid() && leader != event.node) ++leader_changes;
-    leader = event.node;
   };
   RunResult result = drive(spec, seed, options);
   filter.correct_counts(result);
-  RunMeasures measured = meter.finish();
-  measured.elections = elections;
-  measured.leader_changes = leader_changes;
-  if (spec.groups.size() > 1) measured.message_delays.clear();
-  add(result, expect, measured);
+  add(result, expect, meter.finish());
   active_ns += last_response.ns;
   return result;
 }

@@ -6,7 +6,7 @@
 #include "sim/base/error.h"
 #include "sim/base/text.h"
 #include "sim/explore/campaign/lost_run.h"
-#include "sim/run/export/event_sentence.h"
+#include "sim/run/measure.h"
 #include "tools/files/program_folder.h"
 #include "tools/programs/node_logs.h"
 #include "tools/programs/store_files.h"
@@ -29,9 +29,10 @@ void clear_evidence_folder(const std::filesystem::path& folder) {
 // Collects the evidence from the events of one run.
 class EvidenceRecorder {
  public:
+  explicit EvidenceRecorder(const Groups& groups) : meter_({.test = groups}) {}
+
   void take(const TraceEvent& event, const Names& names) {
-    figures_.take(event, names);
-    if (figures_.figures().has_faults && is_notable(event)) faults_.push_back(event);
+    meter_.take(event);
     if (std::string line = node_log_line(event, names); !line.empty()) {
       logs_.add(names.node(event.node), std::move(line));
     }
@@ -40,15 +41,14 @@ class EvidenceRecorder {
   void write(const Registry& registry, const api::RunOutcome& run, const std::string& path) const {
     clear_evidence_folder(path);
     ResultsFolder folder(path);
-    write_history_file(registry, run, faults_, folder);
+    write_history_file(registry, run, meter_.fault_events(), folder);
     for (const auto& [node, text] : logs_.texts()) folder.append_log(node, text);
     keep_node_files(run, folder);
     folder.require_complete();
   }
 
  private:
-  FigureCollector figures_;
-  std::vector<TraceEvent> faults_;
+  Meter meter_;
   LogEnds logs_{kEvidenceBytes};
 };
 
@@ -65,7 +65,7 @@ std::optional<NodeStack> keep_evidence(const Registry& registry, api::SavedFailu
       prepared.spec.group().build = prepared.spec.group().build_cold;
     }
     api::RunOutcome run{prepared.scenario, {}, Names(make_cast(prepared.spec))};
-    EvidenceRecorder recorder;
+    EvidenceRecorder recorder(run.names.groups());
     api::RunOptions how;
     how.control.stop = options.control.stop;
     how.keep_folders = true;

@@ -6,10 +6,9 @@
 
 #include "sim/base/text.h"
 #include "sim/core/output.h"
-#include "sim/disk/disk_effect.h"
 #include "sim/explore/campaign/tally.h"
 #include "sim/explore/repeated_runs.h"
-#include "sim/run/export/event_sentence.h"
+#include "sim/run/export/event_text.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
 #include "tools/programs/diagrams.h"
@@ -20,19 +19,18 @@ namespace ordain::programs {
 namespace {
 
 constexpr size_t kMostRemarks = 20;
-constexpr size_t kMostMessageTypes = 1000;
 // A message makes a few events: its sending, its delivery, log lines and timers.
 constexpr uint64_t kEventsPerStormMessage = 10;
 
-// Counts a run's messages, and writes its logs and diagrams.
+// Measures a run, and writes its logs and diagrams.
 class TestObserver {
  public:
   TestObserver(const Registry& registry, const PreparedRun& prepared, ResultsFolder& results,
                TestRun& out)
       : servers_(prepared.scenario.group().plan.servers),
-        clients_(prepared.scenario.group().plan.clients),
         results_(results),
-        out_(out) {
+        out_(out),
+        meter_({.test = prepared.scenario.nodes}) {
     if (results.path().empty()) return;
     out.record.emplace(registry, prepared, report::RunRecord::Messages::omitted);
   }
@@ -47,10 +45,8 @@ class TestObserver {
   void take(const TraceEvent& event) {
     out_.plots.take(event, *names_);
     if (out_.record) out_.record->take(event, *names_);
-    collector_.take(event, *names_);
+    meter_.take(event);
     if (!is_cluster_ && !results_.path().empty()) diagram_.take(event, *names_);
-    if (collector_.figures().has_faults && is_notable(event)) faults_.push_back(event);
-    if (event.kind == EventKind::send) count_message(event);
     if (event.kind == EventKind::log) add_remark(event);
     if (results_.path().empty()) return;
     const std::string line = node_log_line(event, *names_);
@@ -63,15 +59,15 @@ class TestObserver {
     const UndecidedKind kind = result.undecided_cause.kind;
     const bool of_events = kind == UndecidedKind::event_limit;
     if (!of_events && kind != UndecidedKind::waiting_limit) return;
-    const auto most =
-        std::max_element(sent_.begin(), sent_.end(),
-                         [](const auto& a, const auto& b) { return a.second < b.second; });
+    const MessageTraffic& traffic = meter_.traffic();
+    const auto& part =
+        traffic.clients.total > traffic.servers.total ? traffic.clients : traffic.servers;
+    const auto [type, times] = part.most_frequent();
     const bool storm =
-        most != sent_.end() &&
-        (!of_events || result.messages.sent * kEventsPerStormMessage > result.events);
+        times > 0 && (!of_events || result.messages.sent * kEventsPerStormMessage > result.events);
     const std::string reason =
-        (storm ? "message storm: " + std::to_string(most->second) + " of the " +
-                     std::to_string(result.messages.sent) + " messages were \"" + most->first + "\""
+        (storm ? "message storm: " + std::to_string(times) + " of the " +
+                     std::to_string(result.messages.sent) + " messages were \"" + type + "\""
                : "the nodes woke up or logged too often") +
         ", and the run reached its limit of " + (of_events ? "events" : "pending messages") +
         " at " + format_seconds(result.virtual_time.ns) + "; to allow more, add --set /limits/" +
@@ -81,10 +77,10 @@ class TestObserver {
     api::set_conclusion(run, conclude(run.scenario, result));
   }
 
-  const RunFigures& figures() const { return collector_.figures(); }
+  Meter& meter() { return meter_; }
 
   void write_history(const Registry& registry, const api::RunOutcome& run) const {
-    write_history_file(registry, run, faults_, results_);
+    write_history_file(registry, run, meter_.fault_events(), results_);
   }
 
   void write_diagrams(const api::RunOutcome& run) {
@@ -93,15 +89,6 @@ class TestObserver {
   }
 
  private:
-  bool is_client(NodeId node) const { return node.value - servers_ < clients_; }
-
-  void count_message(const TraceEvent& event) {
-    ++(is_client(event.node) || is_client(event.peer) ? out_.client_messages
-                                                      : out_.server_messages);
-    const std::string type = shortened(std::string(event.payload.name()), 60);
-    if (sent_.size() < kMostMessageTypes || sent_.contains(type)) ++sent_[type];
-  }
-
   void add_remark(const TraceEvent& event) {
     const auto& line = event.payload.as<LogLine>();
     // The timeline has the remarks about files.
@@ -114,16 +101,13 @@ class TestObserver {
   }
 
   uint32_t servers_;
-  uint32_t clients_;
   ResultsFolder& results_;
   TestRun& out_;
   std::optional<Names> names_;
   bool is_cluster_ = false;
   std::set<std::string> remarked_;
-  FigureCollector collector_;
+  Meter meter_;
   MessageDiagram diagram_;
-  std::vector<TraceEvent> faults_;        // with their ends
-  std::map<std::string, uint64_t> sent_;  // by type
 };
 
 void write_set_statistics(JsonWriter& out, const maelstrom::SetStatistics& set) {
@@ -154,11 +138,12 @@ void TestRun::write_statistics(JsonWriter& out) const {
   out.field("seed", std::to_string(run.result.seed));
   out.field("operations", statistics.total);
   out.field("by_function", statistics.by_function);
+  const MessageTraffic& traffic = measures.test.traffic;
   out.key("messages_per_operation");
   out.begin_object();
-  for (const auto& [key, messages] : {std::pair{"all", client_messages + server_messages},
-                                      {"clients", client_messages},
-                                      {"servers", server_messages}}) {
+  for (const auto& [key, messages] : {std::pair{"all", traffic.total()},
+                                      {"clients", traffic.clients.total},
+                                      {"servers", traffic.servers.total}}) {
     out.key(key);
     out.number(per_operation(messages));
   }
@@ -198,10 +183,7 @@ api::RunOutcome run_keeping_history(const Registry& registry, const PreparedRun&
 void finish_test(const Registry& registry, const Scenario& scenario, TestObserver& observer,
                  ResultsFolder& results, TestRun& out) {
   const api::RunOutcome& run = out.run;
-  out.figures = observer.figures();
-  for (const char* harmless : {kDiskError, kStuckWrite}) {
-    out.figures.data_losses -= count_of_effect(run.result.faults, harmless);
-  }
+  out.measures = observer.meter().finish(run.result);
   out.statistics = maelstrom::statistics(run.scenario.group().plan.workload, run.result.history);
   results.append("scenario.json", text_with_seed(scenario));
   observer.write_history(registry, run);

@@ -9,9 +9,9 @@
 #include "protocols/maelstrom/statistics.h"
 #include "sim/base/json_writer.h"
 #include "sim/explore/campaign/watched_run.h"
+#include "sim/run/measure.h"
 #include "tools/programs/debuggers.h"
 #include "tools/programs/results_folder.h"
-#include "tools/programs/run_figures.h"
 #include "tools/report/pages/run_record.h"
 #include "tools/report/run_plots.h"
 
@@ -21,11 +21,9 @@ struct TestRun {
   api::RunOutcome run;
   bool verified = false;
   maelstrom::Statistics statistics{};
-  uint64_t client_messages = 0;  // sent by or to a client
-  uint64_t server_messages = 0;  // all others, including those of services
   // The distinct remarks that Ordain has added to the nodes' logs, such as refused system calls.
   std::vector<std::string> remarks{};
-  RunFigures figures{};
+  RunMeasures measures{};
   std::vector<NodeStack> stacks{};  // the run's own, and those of a campaign's other failures
   api::SavedFailure saved{};        // of a single test
   report::RunPlots plots{};

@@ -170,9 +170,10 @@ void write_verdict(TestRun& test, ResultsFolder& results) {
       edn_block(":stats", {edn_outcomes(statistics.total), edn_block(":by-f", functions, 9)}),
       ":availability {:ok-fraction " + std::to_string(share / 10'000) + "." +
           std::to_string(share + 10'000).substr(1) + "}",
-      edn_block(":net", {":all " + edn_messages(test, test.client_messages + test.server_messages),
-                         ":clients " + edn_messages(test, test.client_messages),
-                         ":servers " + edn_messages(test, test.server_messages)}),
+      edn_block(":net",
+                {":all " + edn_messages(test, test.measures.test.traffic.total()),
+                 ":clients " + edn_messages(test, test.measures.test.traffic.clients.total),
+                 ":servers " + edn_messages(test, test.measures.test.traffic.servers.total)}),
       edn_block(":workload", workload), valid};
   results.append("results.edn", "{" + join(parts, ",\n ") + "}\n");
 }

@@ -128,6 +128,32 @@ TEST(Measure, GivingUpIsNoAnswerAndTheEndOfTheRunEndsASilence) {
   EXPECT_EQ(t.measured().longest_silence, milliseconds(700));
 }
 
+TEST(Measure, ATimeoutDoesNotEndAnOutage) {
+  Told t;
+  for (uint32_t i = 1; i <= 3; ++i) {
+    t.at(i * 1000L).operation(kClient, OpPhase::invoke, i);
+    t.at(i * 1000L + 50).operation(kClient, i < 3 ? OpPhase::indeterminate : OpPhase::ok, i);
+  }
+  t.at(4000).operation(kClient, OpPhase::invoke, 4);
+  t.at(4200).operation(kClient, OpPhase::indeterminate, 4);
+  t.at(9000).timer(kLeader);  // no client has tried since
+  const RunMeasures m = t.measured();
+  EXPECT_EQ(m.longest_silence, milliseconds(2050));
+  EXPECT_EQ(m.longest_outage_start.ns, seconds(1).ns);
+  EXPECT_EQ(m.unavailable, milliseconds(2250));
+}
+
+TEST(Measure, EachGroupHasItsOwnLeader) {
+  Told t;
+  for (int term = 0; term < 2; ++term) {
+    t.elected(kLeader);
+    t.trace.fact(t.now, kFollower, 1, Fact::of(Elected{1}));
+  }
+  const RunMeasures m = measure(t.trace.events(), {.leaders = std::vector<LeaderFact>(2)});
+  EXPECT_EQ(m.elections, 4u);
+  EXPECT_EQ(m.leader_changes, 0u);
+}
+
 TEST(Measure, NobodyWaitsForWhatACrashedClientHadAsked) {
   Told t;
   t.at(0).operation(kClient, OpPhase::invoke, 1);

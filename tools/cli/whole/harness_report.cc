@@ -34,9 +34,9 @@ std::string set_lines(const maelstrom::SetStatistics& set, const Palette& palett
   return elements + labelled(palette, "", "stable latencies in ms: " + join(parts, ", "));
 }
 
-std::string successes_text(const programs::RunFigures& figures) {
+std::string successes_text(const TestMeasures& figures) {
   const auto& [before, during, after] = figures.operations;
-  const auto share = [](programs::Share counts) {
+  const auto share = [](TestMeasures::Share counts) {
     return std::to_string(counts.ok) + "/" + std::to_string(counts.ended);
   };
   return share(before) + " before faults, " + share(during) + " during, " + share(after) +
@@ -44,7 +44,7 @@ std::string successes_text(const programs::RunFigures& figures) {
 }
 
 // Names the clients whose attempts all failed, in the whole run or after healing.
-std::string unserved_clients_text(const programs::RunFigures& figures) {
+std::string unserved_clients_text(const TestMeasures& figures) {
   std::vector<std::string> never, not_again, parts;
   for (const auto& [client, phases] : figures.by_client) {
     const auto& [before, during, after] = phases;
@@ -59,7 +59,7 @@ std::string unserved_clients_text(const programs::RunFigures& figures) {
   return join(parts, "; ");
 }
 
-std::string fault_effects_text(const programs::RunFigures& figures, const RunResult& result) {
+std::string fault_effects_text(const TestMeasures& figures, const RunResult& result) {
   if (!figures.has_faults) return "no fault was injected";
   std::vector<std::string> parts;
   if (figures.partitions > 0) {
@@ -78,7 +78,7 @@ std::string fault_effects_text(const programs::RunFigures& figures, const RunRes
                                     {figures.clock_changes, "clock change"}}) {
     if (times > 0) parts.push_back(count(times, noun));
   }
-  const auto add_share = [&](programs::Share share, const char* noun, const char* predicate) {
+  const auto add_share = [&](TestMeasures::Share share, const char* noun, const char* predicate) {
     if (share.ended == 0) return;
     parts.push_back(std::to_string(share.ok) + " of " + count(share.ended, noun) + predicate);
   };
@@ -89,7 +89,7 @@ std::string fault_effects_text(const programs::RunFigures& figures, const RunRes
 }
 
 std::string evidence_lines(const programs::TestRun& test, const Palette& palette) {
-  const programs::RunFigures& figures = test.figures;
+  const TestMeasures& figures = test.measures.test;
   if (test.statistics.total.invoked == 0) return "";
   std::string out;
   const auto add = [&](const char* label, const std::string& text) {
@@ -97,16 +97,39 @@ std::string evidence_lines(const programs::TestRun& test, const Palette& palette
   };
   if (figures.has_faults) add("succeeded", successes_text(figures));
   add("clients", unserved_clients_text(figures));
-  add("outage", figures.outage.ns == 0
+  const Duration outage = test.measures.longest_silence;
+  add("outage", outage.ns == 0
                     ? "none"
-                    : "longest " + approximate_duration(figures.outage) +
-                          " without a success, from " + format_seconds(figures.outage_start.ns));
+                    : "longest " + approximate_duration(outage) + " without a success, from " +
+                          format_seconds(test.measures.longest_outage_start.ns));
   add("effects", fault_effects_text(figures, test.run.result));
-  if (!figures.repeated_element.empty() && test.run.result.verdict == Verdict::pass) {
-    add("note", "a final read contains " + figures.repeated_element +
+  if (!test.statistics.repeated_element.empty() && test.run.result.verdict == Verdict::pass) {
+    add("note", "a final read contains " + test.statistics.repeated_element +
                     " twice; this workload tolerates the duplicate");
   }
   return out;
+}
+
+void write_test_measures(JsonWriter& out, const RunMeasures& measures) {
+  const TestMeasures& test = measures.test;
+  out.begin_object();
+  for_each_field(test.operations,
+                 [&](std::string_view name, auto share) { out.field(name, share); });
+  out.field("by_client", test.by_client);
+  out.field("longest_outage_ns", measures.longest_silence.ns);
+  out.field("outage_start_ns", measures.longest_outage_start.ns);
+  out.field("partitions", test.partitions);
+  out.field("effective_partitions", test.effective_partitions);
+  out.field("restarts", test.restarts);
+  out.field("data_losses", test.data_losses);
+  out.field("pauses", test.pauses);
+  out.field("clock_changes", test.clock_changes);
+  out.field("stops", test.stops.ended);
+  out.field("stops_in_time", test.stops.ok);
+  out.field("version_changes", test.version_changes);
+  out.field("admin_commands", test.admin_commands.ended);
+  out.field("admin_commands_ok", test.admin_commands.ok);
+  out.end_object();
 }
 
 }  // namespace
@@ -127,11 +150,11 @@ std::string workload_lines(const programs::TestRun& test, const Palette& palette
   out += evidence_lines(test, palette);
   if (is_cluster) return out + warnings;
   if (test.statistics.total.invoked == 0) return "";
-  out +=
-      labelled(palette, "network",
-               test.per_operation(test.client_messages + test.server_messages) +
-                   " messages per operation: clients " + test.per_operation(test.client_messages) +
-                   ", servers " + test.per_operation(test.server_messages));
+  const MessageTraffic& traffic = test.measures.test.traffic;
+  out += labelled(palette, "network",
+                  test.per_operation(traffic.total()) + " messages per operation: clients " +
+                      test.per_operation(traffic.clients.total) + ", servers " +
+                      test.per_operation(traffic.servers.total));
   return test.statistics.set ? out + set_lines(*test.statistics.set, palette) : out;
 }
 
@@ -154,7 +177,7 @@ std::string untried_line(const std::vector<std::string>& faults, const Palette& 
 std::string next_step_line(const programs::TestRun& test, const Palette& palette) {
   return labelled(palette, "next",
                   std::string("this was one schedule; add --runs 20") +
-                      (test.figures.has_faults ? " to try others" : ", and --nemesis auto"));
+                      (test.measures.test.has_faults ? " to try others" : ", and --nemesis auto"));
 }
 
 std::string shrunk_lines(const programs::TestRun& test, const Palette& palette) {
@@ -173,7 +196,8 @@ void write_test_members(JsonWriter& out, const programs::TestRun& test,
                         const std::string& results) {
   out.key("statistics");
   test.write_statistics(out);
-  out.field("evidence", test.figures);
+  out.key("evidence");
+  write_test_measures(out, test.measures);
   out.field("remarks", test.remarks);
   write_stacks(out, test.stacks);
   out.key("results");

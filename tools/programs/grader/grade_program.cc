@@ -24,12 +24,11 @@ bool is_scripted_fault(const StruckFault& fault) { return fault.id.rule < kFirst
 
 SeedResult grade_seed(const Grading& grading, const LabTest& test, const Scenario& scenario) {
   const PreparedRun prepared = api::prepare(grading.registry_of(test), scenario);
-  const ClusterPlan& plan = prepared.scenario.group().plan;
   RunCounts counts;
   api::RunOptions options;
   options.keep_history = test.limits.stable_latency.has_value();
   options.control.stop = grading.control.stop;
-  options.on_event = [&](const TraceEvent& event) { counts.take(event, plan); };
+  options.on_event = [&](const TraceEvent& event) { counts.take(event, prepared.scenario.nodes); };
   grading.meter.begin_run();
   const RunResult result = api::run(grading.registry_of(test), prepared, options).result;
   return {judge_run(grading, test, {prepared.scenario, result, counts}), fails_at_start(result),

@@ -98,20 +98,12 @@ Finding undecided_run(const RunResult& result, const ClusterPlan& plan) {
 
 }  // namespace
 
-void RunCounts::take(const TraceEvent& event, const ClusterPlan& plan) {
-  const auto is_client = [&](NodeId node) { return node.value - plan.servers < plan.clients; };
-  if (event.kind == EventKind::fact) {
-    const std::string name(event.fact.type->name);
-    ++facts_[name];
-    ++node_facts_[{name, event.node.value}];
-  }
-  if (event.kind != EventKind::send || is_client(event.node) || is_client(event.peer)) return;
-  const NodeId driver = maelstrom::Roster{plan.servers, plan.clients, {}, true}.driver();
-  const bool is_maelstrom =
-      event.payload.is<maelstrom::Message>() || event.payload.is<ServerCrashed>();
-  if (is_maelstrom && (event.node == driver || event.peer == driver)) return;
-  ++messages_;
-  ++types_[shortened(std::string(event.payload.name()), 40)];
+void RunCounts::take(const TraceEvent& event, const Groups& groups) {
+  traffic_.take(event, groups);
+  if (event.kind != EventKind::fact) return;
+  const std::string name(event.fact.type->name);
+  ++facts_[name];
+  ++node_facts_[{name, event.node.value}];
 }
 
 uint64_t RunCounts::facts(std::string_view name) const {
@@ -135,11 +127,9 @@ bool RunCounts::program_reported() const {
 }
 
 std::string RunCounts::commonest_message() const {
-  const auto most = std::max_element(types_.begin(), types_.end(),
-                                     [](auto& a, auto& b) { return a.second < b.second; });
-  if (most == types_.end()) return "";
-  return "; the most frequent message is " + to_json(most->first) + " (" +
-         count(most->second, "time") + ")";
+  const auto [type, times] = traffic_.servers.most_frequent();
+  if (times == 0) return "";
+  return "; the most frequent message is " + to_json(type) + " (" + count(times, "time") + ")";
 }
 
 Scenario with_event_limit(const Grading& grading, const LabTest& test) {

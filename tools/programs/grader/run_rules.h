@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "sim/run/measure.h"
 #include "sim/run/run.h"
 #include "tools/programs/grader/finding.h"
 
@@ -14,20 +15,19 @@ namespace ordain::grader {
 // Counts the facts and the messages between servers.
 class RunCounts {
  public:
-  void take(const TraceEvent& event, const ClusterPlan& plan);
+  void take(const TraceEvent& event, const Groups& groups);
 
   uint64_t facts(std::string_view name) const;
   // Returns " (n0: 4, n1: 0)", or "" if that would add nothing to the total.
   std::string facts_by_server(const std::string& name, const Scenario& scenario) const;
   bool program_reported() const;
-  uint64_t messages() const { return messages_; }
+  uint64_t messages() const { return traffic_.servers.total; }
   std::string commonest_message() const;
 
  private:
   std::map<std::string, uint64_t, std::less<>> facts_;
   std::map<std::pair<std::string, uint32_t>, uint64_t> node_facts_;
-  std::map<std::string, uint64_t> types_;
-  uint64_t messages_ = 0;
+  MessageTraffic traffic_;
 };
 
 struct CountedRun {

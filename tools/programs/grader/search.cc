@@ -61,8 +61,8 @@ class TestSearch {
     watch.keep_history = test_.limits.stable_latency.has_value();
     watch.on_event = [&](const TraceEvent& event, const Scenario& drawn) {
       if (grading_.control.stopped()) throw Interrupted{};
-      counts.take(event, drawn.group().plan);
-      all_counts_.take(event, drawn.group().plan);
+      counts.take(event, drawn.nodes);
+      all_counts_.take(event, drawn.nodes);
     };
     grading_.meter.begin_run();
     WatchedRun out = run_watched(
