@@ -160,7 +160,8 @@ Envelope::Envelope(const Scenario& original, Scenario start, const RunResult& re
   const Cast cast = make_cast(make_run_spec(start_, registry));
   const bool diskless = std::none_of(cast.tables.begin(), cast.tables.end(),
                                      [](const auto& table) { return table->uses_disk(); });
-  fragile_ = diskless || result.faults.count("wipe") > 0 || has_chained_faults(start_, result);
+  fragile_ =
+      diskless || result.faults.count("wipe") > 0 || has_chained_faults(start_, registry, result);
   job_ = true;
   bool interchangeable = true;
   for (const ScenarioGroup& group : start_.groups) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "sim/base/strings.h"
 #include "sim/fault/message_fault.h"
 
 namespace ordain::shrinking {
@@ -21,14 +22,13 @@ std::string_view crash_for_kill(std::string_view action) {
                                                                      : action;
 }
 
-// Returns the name of the fact that each rule waits for, by the rule's id.
-std::map<uint32_t, std::string_view> awaited_facts(const Scenario& scenario) {
-  std::map<uint32_t, std::string_view> out;
+// Returns the triggers that wait for a fact or a message, by the rule's id.
+std::map<uint32_t, const Trigger*> waiting_triggers(const Scenario& scenario) {
+  std::map<uint32_t, const Trigger*> out;
   const auto add = [&](const FaultRule& rule, uint32_t id) {
-    if (const MessageTrigger* message = rule.trigger.message.get()) {
-      if (!message->sampled) out[id] = message->pattern.type;
-    } else if (rule.trigger.kind == TriggerKind::fact) {
-      out[id] = rule.trigger.fact.type->name;
+    const Trigger& trigger = rule.trigger;
+    if (trigger.message ? !trigger.message->sampled : trigger.kind == TriggerKind::fact) {
+      out[id] = &trigger;
     }
   };
   for (uint32_t i = 0; i < scenario.faults.size(); ++i) {
@@ -85,7 +85,7 @@ class ExposureMeter {
  public:
   explicit ExposureMeter(const Scenario& scenario)
       : nodes_(scenario.nodes),
-        waiting_(awaited_facts(scenario)),
+        waiting_(waiting_triggers(scenario)),
         restarts_(std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const auto& rule) {
           return rule.action.template as<faults::Restart>() != nullptr;
         })) {}
@@ -175,7 +175,7 @@ class ExposureMeter {
   }
 
   const Groups& nodes_;
-  std::map<uint32_t, std::string_view> waiting_;
+  std::map<uint32_t, const Trigger*> waiting_;
   bool restarts_;  // some rule restarts nodes, so no crash is known to be final
   std::vector<Span> open_;
   std::map<NodeId, Time> restarted_;
@@ -214,19 +214,29 @@ void add_permitted(const Scenario& scenario, Exposure& exposure) {
   for (const std::string& action : exposure.never_undone) exposure.longest[action] = kForever;
 }
 
-bool has_chained_faults(const Scenario& scenario, const RunResult& result) {
-  const std::map<uint32_t, std::string_view> waiting = awaited_facts(scenario);
-  Time first_restart = kNoEnd;
+bool has_chained_faults(const Scenario& scenario, const Registry& registry,
+                        const RunResult& result) {
+  const std::map<uint32_t, const Trigger*> waiting = waiting_triggers(scenario);
+  std::vector<const FactType*> recovered = scenario.max_down.recovering_until;
+  for (const ScenarioGroup& group : scenario.groups) {
+    recovered.push_back(registry.find(group.protocol)->recovered);
+  }
+  std::erase(recovered, nullptr);
+  std::set<Time> restarts{kNoEnd};
   std::set<uint32_t> seen;
   for (const StruckFault& fault : result.struck) {
-    if (const auto fact = waiting.find(fault.id.rule); fact != waiting.end()) {
+    if (const auto rule = waiting.find(fault.id.rule); rule != waiting.end()) {
+      const Trigger& trigger = *rule->second;
       const bool first_stop = seen.insert(fault.id.rule).second && stops_a_node(fault.action);
-      const bool recovery = fact->second.find("recover") != std::string_view::npos;
-      if ((first_stop || recovery) && fault.time >= first_restart) return true;
+      const bool at_restart = trigger.after_low == trigger.after_high &&
+                              restarts.contains(Time{fault.time.ns - trigger.after_low.ns});
+      const bool recovery = at_restart || is_listed(trigger.fact.type, recovered);
+      if ((first_stop || recovery) && fault.time >= *restarts.begin()) return true;
     }
-    const bool restarts = fault.action.as<faults::Restart>() != nullptr ||
-                          (fault.action.as<faults::Crash>() != nullptr && fault.lasts.ns > 0);
-    if (restarts) first_restart = std::min(first_restart, fault.time + fault.lasts);
+    if (fault.action.as<faults::Restart>() != nullptr ||
+        (fault.action.as<faults::Crash>() != nullptr && fault.lasts.ns > 0)) {
+      restarts.insert(fault.time + fault.lasts);
+    }
   }
   return false;
 }

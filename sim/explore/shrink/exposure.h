@@ -27,7 +27,9 @@ Exposure exposure_of(const Scenario& scenario, const RunResult& result);
 void add_permitted(const Scenario& scenario, Exposure& exposure);
 
 // Whether a fault struck after a restart and may have waited for the end of that recovery: it waits
-// for a fact such as "recovered", or it stops a node and its fact had never set it off before.
-bool has_chained_faults(const Scenario& scenario, const RunResult& result);
+// for the fact that ends a recovery, the restart itself triggered it, or it stops a node and had
+// never been triggered before.
+bool has_chained_faults(const Scenario& scenario, const Registry& registry,
+                        const RunResult& result);
 
 }  // namespace ordain::shrinking

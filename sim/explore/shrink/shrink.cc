@@ -70,12 +70,13 @@ struct Start {
   uint64_t replays = 0;
 };
 
-Start explicit_story(const Scenario& failing, const Judge& judge, const RunResult& found,
-                     bool keep_rules) {
+Start explicit_story(const Scenario& failing, const Registry& registry, const Wanted& wanted,
+                     const RunResult& found, bool keep_rules) {
+  const Judge judge = judge_of(registry, wanted);
   // A listed fault can be moved, and under another seed it hits a node in another state.
-  const Reactions first = keep_rules                           ? Reactions::all_kept
-                          : has_chained_faults(failing, found) ? Reactions::kept
-                                                               : Reactions::just_after;
+  const Reactions first = keep_rules                                     ? Reactions::all_kept
+                          : has_chained_faults(failing, registry, found) ? Reactions::kept
+                                                                         : Reactions::just_after;
   Start out;
   for (const Reactions reactions :
        {Reactions::just_after, Reactions::at_once, Reactions::kept, Reactions::all_kept}) {
@@ -192,7 +193,7 @@ void list_waiting_faults(const Scenario& failing, const Registry& registry, cons
     const RunResult found = search.replay({});
     const Timing timing = timing_of(prepare_run(best, registry).spec, found);
     if (timing == Timing::deadline) return;
-    const Start listed = explicit_story(best, judge_of(registry, wanted), found, false);
+    const Start listed = explicit_story(best, registry, wanted, found, false);
     if (listed.trial.ending != Ending::same || listed.trial.struck > search.trial().struck)
       continue;
     search.restart(guarded_judge(failing, listed.tree, registry, wanted, timing), listed.tree,
@@ -364,7 +365,7 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
   if (violation == nullptr) return out;
   const Wanted wanted = wanted_from(failing, registry, found, *violation);
   const Timing timing = timing_of(spec, found);
-  Start start = explicit_story(failing, judge_of(registry, wanted), found,
+  Start start = explicit_story(failing, registry, wanted, found,
                                timing == Timing::deadline || wanted.is_late);
   if (start.trial.ending != Ending::same) {
     out.found = "the run differs when it is saved as a scenario of this engine version";

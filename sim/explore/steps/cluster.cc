@@ -16,6 +16,7 @@ SteppedCluster::SteppedCluster(const RunSpec& spec) : SteppedCluster(spec, make_
 SteppedCluster::SteppedCluster(const RunSpec& spec, Cast cast)
     : groups_(std::move(cast.groups)),
       population_(std::move(cast.tables), groups_),
+      rules_(spec.rules()),
       first_clocks_(size()),
       nodes_(size()),
       links_(size_t{size()} * size()) {
@@ -269,9 +270,11 @@ void SteppedCluster::stop(NodeId id) {
     const Disk::CrashLoss loss =
         node.barrier->disk.crash(id, now_, disk_, choices_, may_damage(id));
     node.damaged = node.damaged || loss.lost_acknowledged > 0;
-    node.barrier->release_facts_up_to(
-        queued - loss.lost_unsynced,
-        [&](Effect& fact, const EffectList& list) { release(id, fact, list); });
+    if (!rules_.has(quirk::surviving_writes_unreported)) {
+      node.barrier->release_facts_up_to(
+          queued - loss.lost_unsynced,
+          [&](Effect& fact, const EffectList& list) { release(id, fact, list); });
+    }
     node.barrier->forget();
   }
   seen_.lifecycle.push_back({id, false, now_, events_++, node.starts});

@@ -149,6 +149,7 @@ class SteppedCluster : private Strategy {
 
   Groups groups_;
   Population population_;
+  EngineRules rules_;
   DiskConfig disk_;
   std::vector<Clock> first_clocks_;
   Choices choices_;

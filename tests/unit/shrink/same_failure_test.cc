@@ -8,8 +8,10 @@
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/core/context.h"
+#include "sim/explore/shrink/exposure.h"
 #include "sim/explore/shrink/shrink.h"
 #include "sim/run/signature.h"
+#include "sim/scenario/prepared_run.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "tests/support/hidden_mutant.h"
 #include "tests/support/scenarios.h"
@@ -181,6 +183,21 @@ TEST(SameFailure, ACrashThatWaitsForARecoveryKeepsWaitingForIt) {
   const ShrinkOutcome outcome = shrink(failing, builtin_registry(), options);
   ASSERT_TRUE(outcome.recurs) << outcome.found;
   EXPECT_NE(write_scenario(*outcome.scenario.find("faults")).find("recovered"), std::string::npos);
+}
+
+TEST(SameFailure, TheFactThatEndsARecoveryMayHaveAnyName) {
+  for (const std::string until : {"elected", "halted"}) {
+    const Scenario scenario = load_scenario(
+        R"({"protocol": "raft", "nodes": 3, "duration": "1s", "faults": [
+            {"at": "1ms", "crash": "n1", "for": "5ms"},
+            {"when": {"fact": "elected"}, "partition": "random", "for": "5ms"}],
+            "max_down": {"nodes": 3, "recovering_until": ")" +
+            until + "\"}}",
+        "x", builtin_registry());
+    const RunResult result = prepare_run(scenario, builtin_registry()).run();
+    EXPECT_EQ(shrinking::has_chained_faults(scenario, builtin_registry(), result),
+              until == "elected");
+  }
 }
 
 TEST(SameFailure, ShrinkingStartsFromTheSettingsThatTheSeedDraws) {

@@ -52,6 +52,22 @@ auto count_kind(const StepList& steps, Step::Kind kind) {
   return std::count_if(steps.begin(), steps.end(), [&](const Step& s) { return s.kind == kind; });
 }
 
+TEST(SteppedCluster, ReportsTheFactsOfSurvivingWritesOnlyUnderNewerRules) {
+  for (const std::string engine : {"0.8", "0.10"}) {
+    const Scenario scenario = load_scenario(
+        R"({"protocol": "raft", "nodes": 3, "disk": {"latency": "5ms"}, "fault_semantics": ")" +
+            engine + "\"}",
+        "x", builtin_registry());
+    SteppedCluster cluster(prepare_run(scenario, builtin_registry()).spec);
+    const Step start, timeout{Step::Kind::timer}, crash{Step::Kind::crash};
+    cluster.start(start, nullptr);
+    cluster.fire(timeout, Time{} + seconds(1), 0);
+    cluster.observations().facts.clear();
+    cluster.inject(crash, Time{} + seconds(1));
+    EXPECT_EQ(cluster.observations().facts.empty(), engine == "0.8");
+  }
+}
+
 TEST(StepRules, NoMoreServersAreDownThanInTheOriginal) {
   RecordedRun run(R"("faults": [{"at": "300ms", "crash": "n1", "for": "100ms"},
                                 {"at": "600ms", "crash": "n2", "for": "100ms"}])");
