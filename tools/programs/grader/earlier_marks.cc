@@ -36,6 +36,24 @@ std::string marks_at_risk(const Lab& lab, const Marks& blank, const Value& saved
   return "";
 }
 
+// Returns whether a line of ClassTable::csv() has a cell in the column "score". A cell has no line
+// break. A line of another form counts as a score, so that its table is kept.
+bool has_score(std::string_view line) {
+  constexpr size_t kScoreColumn = 2;
+  std::vector<std::string> cells(1);
+  bool is_quoted = false;
+  for (const char c : line) {
+    if (c == '"') {
+      is_quoted = !is_quoted;
+    } else if (c == ',' && !is_quoted) {
+      cells.emplace_back();
+    } else {
+      cells.back() += c;
+    }
+  }
+  return cells.size() <= kScoreColumn || !cells[kScoreColumn].empty();
+}
+
 }  // namespace
 
 void require_no_lesser_grading(const Lab& lab, const Marks& blank, const std::string& folder) {
@@ -66,9 +84,7 @@ void drop_redundant_table(ClassTable& table) {
   std::ifstream earlier(table.earlier);
   if (!earlier) return;
   for (std::string line; std::getline(earlier, line);) {
-    const bool has_score =
-        line.find(",pending,,") == line.npos && line.find(",not_graded,,") == line.npos;
-    if (has_score && now.find("\n" + line + "\n") == now.npos) return;
+    if (has_score(line) && now.find("\n" + line + "\n") == now.npos) return;
   }
   std::error_code ignored;
   fs::remove(std::exchange(table.earlier, ""), ignored);
