@@ -114,8 +114,9 @@ TEST(OwnProgram, ACampaignNamesWhatItDidNotCheck) {
     const std::vector<std::string> text{verb, "--runs", "2"};
     const std::vector<std::string> json{verb, "--runs", "2", "--format", "json"};
     flaw = Flaw::idle;
-    expect_output("ticker", text, 0, "properties none received a fact or an operation");
-    expect_output("ticker", json, 0, R"("properties_had_no_input":true)");
+    expect_output("ticker", text, 4,
+                  "no message was sent.*properties none received a fact or an operation");
+    expect_output("ticker", json, 4, R"("properties_had_no_input":true)");
     expect_output("caller", text, 0, "never succeeded: Ticked, cas\n");
     expect_output("caller", json, 0, R"("never_succeeded":."Ticked","cas".*without_effect":\[])");
     expect_output("caller", {verb, "--runs", "10"}, 4, "no Ticked or cas succeeded");

@@ -319,11 +319,26 @@ TEST(Campaign, TranslatesTheNamesInOlderRecords) {
     const RunSummary read = decode_summary(bytes);
     using Counts = std::map<std::string, uint64_t>;
     EXPECT_EQ(read.probes, (Counts{{"acted", 2}}));
-    EXPECT_EQ(read.evidence.faults, old.evidence.faults);
+    EXPECT_EQ(read.evidence.faults, (Counts{{"loss", 1}}));
+    EXPECT_EQ(read.evidence.faults_without_effect(), std::vector<std::string>{"damage:*.wal"});
     EXPECT_EQ(read.evidence.damage, (Counts{{"*.wal", 0}}));
     EXPECT_EQ(read.evidence.unhandled, (UnhandledMessages{{{"Server", "Ping"}, 1}}));
     bytes = encode_summary(read);
   }
+}
+
+TEST(Campaign, TranslatesKnownFailuresAndAMissingModel) {
+  RunSummary old;
+  old.evidence.runs = 1;
+  old.probes = {{R"(known failure "a\"b")", 3}, {"checked without a model", 1}};
+  std::string bytes = encode_summary(old);
+  EXPECT_EQ(decode_summary(bytes).probes, old.probes);  // in a new record, they are a program's own
+  bytes.resize(bytes.size() - 5 * sizeof(uint64_t));    // release 0.10 wrote no more
+  const RunSummary read = decode_summary(encode_summary(decode_summary(bytes)));
+  EXPECT_TRUE(read.probes.empty());
+  EXPECT_EQ(read.evidence.known_failures, (std::map<std::string, uint64_t>{{"a\"b", 1}}));
+  EXPECT_EQ(read.evidence.runs_without_model, 1u);
+  EXPECT_EQ(read.evidence.runs_with_messages, 1u);
 }
 
 TEST(Junit, EscapesWhatXmlWouldRead) {
