@@ -15,10 +15,12 @@
 #include <map>
 #include <sstream>
 #include <system_error>
+#include <vector>
 
 #if defined(__linux__) && !defined(ORDAIN_POSIX_ONLY)
 #define ORDAIN_LINUX
 #include <linux/magic.h>
+#include <sched.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/vfs.h>
@@ -71,24 +73,52 @@ bool is_in_memory(const std::string& path) {
   return type == TMPFS_MAGIC || type == RAMFS_MAGIC;
 }
 
-std::optional<uint64_t> memory_limit(const std::string& root) {
-  constexpr uint64_t kUnlimited = uint64_t{1} << 62;  // version 1 shows a huge number instead
-  uint64_t lowest = kUnlimited;
+namespace {
+
+// Returns the folders of this process's control groups and of those above them, in both versions.
+std::vector<std::string> cgroup_folders(const std::string& root, const std::string& controller) {
+  std::vector<std::string> out;
   std::ifstream groups(root + "/proc/self/cgroup");
-  for (std::string line; std::getline(groups, line);) {  // "0::/a/b" or "4:memory:/a/b"
+  for (std::string line; std::getline(groups, line);) {  // "0::/a/b" or "4:cpu,cpuacct:/a/b"
     const size_t first = line.find(':') + 1, second = line.find(':', first);
     if (second == std::string::npos) continue;
-    const std::string controller = line.substr(first, second - first);
-    if (!controller.empty() && controller != "memory") continue;
-    const std::string mount = root + "/sys/fs/cgroup/" + controller;
-    const char* file = controller.empty() ? "/memory.max" : "/memory.limit_in_bytes";
+    const std::string names = line.substr(first, second - first);
+    if (!names.empty() && ("," + names + ",").find("," + controller + ",") == std::string::npos)
+      continue;
+    const std::string mount = root + "/sys/fs/cgroup/" + names;
     for (fs::path group = line.substr(second + 1);; group = group.parent_path()) {
-      uint64_t bytes = 0;
-      if (std::ifstream(mount + group.string() + file) >> bytes) lowest = std::min(lowest, bytes);
+      out.push_back(mount + group.string());
       if (!group.has_relative_path()) break;
     }
   }
+  return out;
+}
+
+}  // namespace
+
+std::optional<uint64_t> memory_limit(const std::string& root) {
+  constexpr uint64_t kUnlimited = uint64_t{1} << 62;  // version 1 shows a huge number instead
+  uint64_t lowest = kUnlimited;
+  for (const std::string& folder : cgroup_folders(root, "memory")) {
+    for (const char* file : {"/memory.max", "/memory.limit_in_bytes"}) {
+      uint64_t bytes = 0;
+      if (std::ifstream(folder + file) >> bytes) lowest = std::min(lowest, bytes);
+    }
+  }
   return lowest < kUnlimited ? std::optional(lowest) : std::nullopt;
+}
+
+unsigned usable_processors(const std::string& root) {
+  cpu_set_t allowed{};
+  int64_t out = ::sched_getaffinity(0, sizeof allowed, &allowed) == 0 ? CPU_COUNT(&allowed) : 1;
+  for (const std::string& folder : cgroup_folders(root, "cpu")) {
+    int64_t quota = 0, period = 0;  // no quota is "max" in version 2, and -1 in version 1
+    std::ifstream(folder + "/cpu.max") >> quota >> period;
+    std::ifstream(folder + "/cpu.cfs_quota_us") >> quota;
+    std::ifstream(folder + "/cpu.cfs_period_us") >> period;
+    if (quota > 0 && period > 0) out = std::min(out, (quota - 1) / period + 1);
+  }
+  return static_cast<unsigned>(out);
 }
 
 void exit_with_parent() { ::prctl(PR_SET_PDEATHSIG, SIGKILL); }
@@ -171,6 +201,10 @@ bool sync_data(int file) { return ::fsync(file) == 0; }
 bool is_in_memory(const std::string&) { return false; }
 
 std::optional<uint64_t> memory_limit(const std::string&) { return std::nullopt; }
+
+unsigned usable_processors(const std::string&) {
+  return static_cast<unsigned>(std::max<int64_t>(::sysconf(_SC_NPROCESSORS_ONLN), 1));
+}
 
 void exit_with_parent() {
   parent = ::getppid();

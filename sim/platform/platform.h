@@ -30,6 +30,10 @@ bool is_in_memory(const std::string& path);
 // it; nothing if there is none, and in the fallback. Tests give another `root` for /proc and /sys.
 std::optional<uint64_t> memory_limit(const std::string& root = "");
 
+// Returns the number of processors that this process may use, within its affinity mask and the
+// quotas of its control groups. The fallback counts those that are online.
+unsigned usable_processors(const std::string& root = "");
+
 // Ends this process soon after its parent has ended. The fallback uses SIGALRM.
 void exit_with_parent();
 

@@ -101,7 +101,7 @@ class Saver {
     how.time = options_.shrink_time;
     how.max_replays = options_.shrink_replays;
     how.exact_replays = options_.exact_replays;
-    how.jobs = options_.workers.jobs;
+    how.jobs = options_.shrinks_on_threads ? options_.workers.jobs : 1;
     how.stop = control_.stop;
     const ShrinkOutcome outcome =
         ordain::shrink(read_scenario(found, scenario.path, registry_), registry_, how);

@@ -5,6 +5,8 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "sim/explore/campaign/worker_pool.h"
+#include "sim/platform/usable_memory.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/run_outputs.h"
 #include "tools/files/named_settings.h"
@@ -44,9 +46,16 @@ void add_nemesis_option(CLI::App& verb, std::vector<std::string>& settings) {
 }
 
 void add_jobs_option(CLI::App& verb, unsigned& jobs) {
-  verb.add_option("--jobs,-j", jobs, "worker processes; does not change the result")
+  jobs = 0;
+  verb.add_option("--jobs,-j", jobs,
+                  "worker processes; does not change the result; default: the usable cores")
       ->check(CLI::Range(1U, 256U))
       ->option_text("N");
+}
+
+unsigned jobs_or_default(unsigned jobs, uint64_t run_memory_mb) {
+  if (jobs != 0) return jobs;
+  return platform::usable_jobs(run_memory_mb != 0 ? run_memory_mb << 20 : WorkerLimits{}.memory);
 }
 
 void add_seeds_and_time_options(CLI::App& verb, std::string& seeds, std::string& time) {

@@ -13,7 +13,10 @@ namespace ordain::cli {
 void add_setting_options(CLI::App& verb, std::vector<std::string>& settings);
 void add_nemesis_option(CLI::App& verb, std::vector<std::string>& settings);
 
+// Leaves `jobs` at 0 unless the user gives a number.
 void add_jobs_option(CLI::App& verb, unsigned& jobs);
+// Returns that number, or else the usable cores. `run_memory_mb` is a job's limit; 0: the default.
+unsigned jobs_or_default(unsigned jobs, uint64_t run_memory_mb = 0);
 // Adds --seeds, which excludes the subcommand's --seed and --runs, and --time.
 void add_seeds_and_time_options(CLI::App& verb, std::string& seeds, std::string& time);
 // Rewrites a value of --seeds, if there is one, as those of --seed and --runs. Throws InputError.

@@ -85,8 +85,11 @@ void FuzzVerb::read_options() {
   if (campaign.verifies_all)
     campaign.workers.time.ns =
         std::min(campaign.workers.time.ns, INT64_MAX / 3) * 3;  // for two reruns
-  campaign.workers.memory =
-      memory_mb != 0 ? memory_mb << 20 : default_run_memory(campaign.workers.jobs);
+  unsigned& jobs = campaign.workers.jobs;
+  end.repros.shrinks_on_threads = jobs != 0;
+  // A launcher starts a shard for each core.
+  jobs = campaign.report.empty() ? jobs_or_default(jobs, memory_mb) : std::max(jobs, 1U);
+  campaign.workers.memory = memory_mb != 0 ? memory_mb << 20 : default_run_memory(jobs);
   api::require_valid(campaign);
   if (!campaign.report.empty() || shard == "0/1") return;
   if (shard.empty()) return warn_if_launched_in_parallel();

@@ -38,7 +38,7 @@ struct RunVerb {
   std::string seeds;
   uint64_t runs = 0;
   std::string time;
-  unsigned jobs = 1;
+  unsigned jobs = 0;
   bool until_failure = false;
   bool verify = false;
   std::vector<std::string> contenders;
@@ -165,7 +165,7 @@ int RunVerb::many(const Scenario& loaded, uint64_t first) const {
                       files});
   }
   const auto again = [&](uint64_t failing) { return run_command(loaded, failing); };
-  return run_many({loaded, from, to, verify, again, told.output, &files, jobs,
+  return run_many({loaded, from, to, verify, again, told.output, &files, jobs_or_default(jobs),
                    time.empty() ? Duration{} : read_duration("--time", time), until_failure});
 }
 

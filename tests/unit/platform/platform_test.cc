@@ -3,6 +3,7 @@
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
+#include <sched.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -10,6 +11,8 @@
 #include <csignal>
 #include <filesystem>
 #include <fstream>
+
+#include "sim/platform/usable_memory.h"
 
 namespace ordain::platform {
 namespace {
@@ -36,6 +39,33 @@ TEST(Platform, TheMemoryLimitIsTheLowestOfTheEnclosingControlGroups) {
   put("/sys/fs/cgroup/memory/memory.limit_in_bytes", "3000\n");  // a container's own root
   EXPECT_EQ(memory_limit(root), 3000U);
   std::filesystem::remove_all(root);
+}
+
+TEST(Platform, JobsStayWithinTheQuotaTheAffinityMaskAndTheMemory) {
+  const std::string root = testing::TempDir() + "/ordain-quota-" + std::to_string(getpid());
+  const auto processors_with = [&](const std::string& path, const char* text) {
+    std::filesystem::create_directories(std::filesystem::path(root + path).parent_path());
+    std::ofstream(root + path) << text;
+    return usable_processors(root);
+  };
+  cpu_set_t allowed{}, one{};
+  ASSERT_EQ(sched_getaffinity(0, sizeof allowed, &allowed), 0);
+  const auto all = static_cast<unsigned>(CPU_COUNT(&allowed));
+  EXPECT_EQ(processors_with("/proc/self/cgroup", "4:cpu,cpuacct:/job\n0::/job/step\n"), all);
+  EXPECT_EQ(processors_with("/sys/fs/cgroup/job/cpu.max", "50000 100000\n"), 1U);
+  EXPECT_EQ(processors_with("/sys/fs/cgroup/job/cpu.max", "150000 100000\n"), std::min(all, 2U));
+  EXPECT_EQ(processors_with("/sys/fs/cgroup/job/cpu.max", "max 100000\n"), all);
+  EXPECT_EQ(processors_with("/sys/fs/cgroup/cpu,cpuacct/cpu.cfs_period_us", "1000\n"), all);
+  EXPECT_EQ(processors_with("/sys/fs/cgroup/cpu,cpuacct/cpu.cfs_quota_us", "-1\n"), all);
+  EXPECT_EQ(processors_with("/sys/fs/cgroup/cpu,cpuacct/cpu.cfs_quota_us", "1000\n"), 1U);
+  std::filesystem::remove_all(root);
+
+  EXPECT_EQ(usable_jobs(1), usable_processors());
+  EXPECT_EQ(usable_jobs(UINT64_MAX), 1U);
+  CPU_SET(sched_getcpu(), &one);
+  ASSERT_EQ(sched_setaffinity(0, sizeof one, &one), 0);
+  EXPECT_EQ(usable_jobs(1), 1U);
+  sched_setaffinity(0, sizeof allowed, &allowed);
 }
 #endif
 

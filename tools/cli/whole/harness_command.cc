@@ -11,6 +11,7 @@
 #include "tools/cli/paragraph.h"
 #include "tools/cli/result_line.h"
 #include "tools/cli/scenario_files.h"
+#include "tools/cli/shared_options.h"
 #include "tools/cli/whole/harness_execution.h"
 #include "tools/cli/whole/harness_software.h"
 #include "tools/files/warnings.h"
@@ -69,7 +70,7 @@ TestCommand::TestCommand(const TestOptions& options, const BoundProgram& bound, 
                options.log_net_recv) {
   repros_.shrink = !options.end.no_shrink;
   repros_.shrink_time = shrink_time_of(options.end);
-  repros_.workers.jobs = options.jobs;
+  repros_.workers.jobs = jobs_or_default(options.jobs, options.run_memory_mb);
   repros_.workers.time = run_time_of_test(options.run_time);
   repros_.workers.memory = options.run_memory_mb << 20;
   if (repros_.folder.empty()) repros_.folder = results_->path();

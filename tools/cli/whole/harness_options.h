@@ -22,7 +22,7 @@ struct TestOptions {
   std::string seed;
   uint64_t runs = 0;
   uint64_t test_count = 1;
-  unsigned jobs = 1;
+  unsigned jobs = 0;
   bool until_failure = false;
   bool verify = false;
   bool why = false;

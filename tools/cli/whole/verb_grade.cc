@@ -8,6 +8,7 @@
 #include "tools/cli/options.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/progress.h"
+#include "tools/cli/shared_options.h"
 #include "tools/cli/whole/grade_report.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/binding.h"
@@ -82,9 +83,7 @@ void add_grade_options(CLI::App& verb, GradeArguments& arguments) {
   add("--build-log", grading.build_log, "FILE",
       "instead of --bin: the build failed, and this file has the errors")
       ->excludes("--bin", "--class");
-  verb.add_option("--jobs,-j", grading.jobs, "worker processes; does not change the result")
-      ->check(CLI::Range(1U, 256U))
-      ->option_text("N");
+  add_jobs_option(verb, grading.jobs);
   add_output_options(verb, arguments.output);
   verb.remove_option(verb.get_option("--format"));
   verb.add_option("--format", arguments.output.format, "text, json, junit or gradescope")
@@ -127,6 +126,7 @@ int grade_and_print(GradeArguments& arguments) {
   grader::multiply_budget(lab, arguments.budget_factor);
   const ProgramOptions& program = arguments.program;
   options.program = programs::program_command(program.bin, program.arguments, program.environment);
+  options.jobs = jobs_or_default(options.jobs);
   options.program.hidden_paths = arguments.hidden;
   if (!arguments.time_limit.empty()) {
     options.time_limit = read_duration("--time-limit", arguments.time_limit);

@@ -36,6 +36,8 @@ struct ReproOptions {
   // Called during the search, which saves each new failure at once. At the end of the search, an
   // earlier run may replace it.
   std::function<void(const SavedFailure&)> on_found{};
+  // Whether shrinking uses a thread for each worker, which requires thread-safe handlers.
+  bool shrinks_on_threads = true;
 };
 
 struct FuzzOptions {
