@@ -4,7 +4,6 @@
 
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/explore/repeated_runs.h"
-#include "sim/explore/shrink/program_budget.h"
 #include "sim/explore/shrink/shrink.h"
 #include "sim/explore/shrink/witnesses.h"
 #include "sim/run/export/event_text.h"
@@ -16,7 +15,6 @@ namespace ordain::api {
 namespace {
 
 constexpr uint64_t kShortRepro = 40;  // steps; a shrunk repro up to this length is not shrunk again
-constexpr Duration kWhyTime = seconds(30);
 
 bool has_programs(const RunSpec& spec) {
   return std::any_of(spec.groups.begin(), spec.groups.end(),
@@ -74,7 +72,6 @@ ShrinkOutcome shrink_for_why(const Registry& registry, const PreparedRun& failin
   Scenario scenario = failing.scenario;
   if (!subject.is_saved) scenario.tree.erase("repro");
   ordain::ShrinkOptions limits;
-  limits.time = has_programs(failing.spec) ? shrinking::kNoTimeLimit : kWhyTime;
   limits.stop = control.stop;
   limits.progress = [&](const ShrinkProgress& now) {
     control.report({"replays", now.replays, 0, "shrinking"});

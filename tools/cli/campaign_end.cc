@@ -6,7 +6,6 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/junit.h"
 #include "sim/explore/campaign/lost_run.h"
-#include "sim/explore/shrink/program_budget.h"
 #include "tools/cli/fuzz_report.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/result_line.h"
@@ -33,23 +32,19 @@ int campaign_status(const FuzzReport& report) {
 }  // namespace
 
 Duration shrink_time_of(const EndOptions& options) {
-  if (options.tests_programs && !options.has_shrink_time) return shrinking::kNoTimeLimit;
-  return read_duration("--shrink-time", options.shrink_time);
+  return options.shrink_time ? read_duration("--shrink-time", *options.shrink_time)
+                             : kNoShrinkTimeLimit;
 }
 
 void add_end_options(CLI::App& verb, EndOptions& options) {
   verb.add_option("--out", options.repros.folder, "save repros here; default: ordain-failures")
       ->option_text("FOLDER");
   verb.add_flag("--no-shrink", options.no_shrink, "save failures without shrinking them");
-  verb.add_option("--shrink-time", options.shrink_time,
-                  "time limit for shrinking each failure; default: " + options.shrink_time +
-                      ", none for programs")
-      ->each([&options](const std::string&) { options.has_shrink_time = true; })
+  verb.add_option("--shrink-time", options.shrink_time, "time limit for shrinking each failure")
       ->option_text("TIME");
-  verb.add_option("--shrink-replays", options.repros.shrink_replays,
-                  "the same limit in replays, which does not depend on the machine; default: " +
-                      std::to_string(ShrinkOptions{}.max_replays) +
-                      ", a budget of events for programs")
+  verb.add_option(
+          "--shrink-replays", options.repros.shrink_replays,
+          "the same limit in replays; default: a budget of events, the same on every machine")
       ->each([&options](const std::string&) { options.repros.exact_replays = true; })
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000}))
       ->option_text("N");

@@ -15,16 +15,15 @@ namespace ordain::cli {
 
 struct EndOptions {
   bool no_shrink = false;
-  std::string shrink_time = "20s";
+  std::optional<std::string> shrink_time;
   std::string junit;
   api::ReproOptions repros;
   OutputOptions output;
-  bool has_shrink_time = false;  // the user has given one
   bool tests_programs = false;
   std::string page{};  // the HTML report
 };
 
-// Programs have no time limit by default. Throws InputError.
+// There is no time limit by default. Throws InputError.
 Duration shrink_time_of(const EndOptions& options);
 
 void add_end_options(CLI::App& verb, EndOptions& options);

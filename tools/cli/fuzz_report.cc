@@ -6,7 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/tally.h"
-#include "sim/explore/shrink/program_budget.h"
+#include "sim/explore/shrink/budget.h"
 #include "tools/api/save_failures.h"
 #include "tools/cli/counterexample_text.h"
 #include "tools/cli/evidence_report.h"
@@ -228,7 +228,7 @@ std::string continue_lines(const SavedFailure& saved, const Scenario& of, const 
                ? labelled(palette, "", "with fewer faults, the clients complete more operations")
                : "";
   }
-  const char* budget = of.nodes.subject() == TestSubject::protocol ? "" : shrinking::kMoreReplays;
+  const char* budget = shrinking::more_replays(of.nodes.subject() != TestSubject::protocol);
   return labelled(palette, "", "shrinking stopped early; a smaller run may exist") +
          labelled_command(palette, "continue",
                           command_of("shrink") + shell_word(saved.repro) + budget);

@@ -51,7 +51,6 @@ void add_merge_verb(CLI::App& app, int& status) {
   CLI::App* verb = app.add_subcommand("merge", "Combine the shard reports of a fuzz campaign");
   verb->footer(kMergeNotes);
   auto options = std::make_shared<MergeVerb>();
-  options->end.shrink_time = "1h";  // the budget is in replays
   verb->add_option("FILE", options->paths,
                    "files from `fuzz --report`, or folders that contain them")
       ->required()

@@ -7,7 +7,7 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
-#include "sim/explore/shrink/program_budget.h"
+#include "sim/explore/shrink/budget.h"
 #include "sim/run/export/event_text.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
@@ -28,7 +28,7 @@ namespace ordain::cli {
 namespace {
 
 constexpr const char* kShrinkExamples =
-    R"(The result does not depend on --jobs, unless --time runs out.
+    R"(The result depends on neither --jobs nor the machine, unless --time is given.
 
 Exit status: 0 shrunk, 1 the violation does not recur, 2 bad input,
 3 nondeterministic, 130 interrupted (the smallest run so far is saved).)";
@@ -70,8 +70,7 @@ std::string ShrinkVerb::file_for(const Scenario& failing) const {
 
 ShrinkOutcome ShrinkVerb::work(const Scenario& failing) const {
   ProgressDisplay display(output.quiet);
-  const Duration usual = program.names_programs() ? shrinking::kNoTimeLimit : ShrinkOptions{}.time;
-  const Duration limit = time ? read_duration("--time", *time) : usual;
+  const Duration limit = time ? read_duration("--time", *time) : kNoShrinkTimeLimit;
   return api::shrink(bound_registry(), failing,
                      {replays.value_or(ShrinkOptions{}.max_replays), limit, jobs, file_for(failing),
                       display.control(), steps, replays.has_value()});
@@ -109,7 +108,7 @@ void ShrinkVerb::tell(const ShrinkOutcome& outcome, const std::string& path) con
   text += labelled(palette, "after", api::size_text(outcome.shrunk));
   text += labelled(palette, "search", effort);
   if (!outcome.in_budget) {
-    const char* budget = program.names_programs() ? shrinking::kMoreReplays : "";
+    const char* budget = shrinking::more_replays(program.names_programs());
     text += labelled_command(palette, "continue", command_of("shrink") + shell_word(path) + budget);
   }
   if (!outcome.slipped.empty()) {
@@ -181,12 +180,10 @@ void add_shrink_verb(CLI::App& app, int& status) {
   add_seed_option(*verb, options->seed, "the file's seed");
   verb->add_option("--out", options->file, "save the shrunk repro here; default: NAME.shrunk.json")
       ->option_text("FILE");
-  verb->add_option("--time", options->time, "time limit; default: 60s, none for programs")
-      ->option_text("TIME");
-  verb->add_option(
-          "--replays", options->replays,
-          "maximum candidates to replay; default: " + std::to_string(ShrinkOptions{}.max_replays) +
-              ", and a budget of events for programs")
+  verb->add_option("--time", options->time, "time limit; default: none")->option_text("TIME");
+  verb->add_option("--replays", options->replays,
+                   "maximum candidates to replay; default: " +
+                       std::to_string(ShrinkOptions{}.max_replays) + ", within a budget of events")
       ->option_text("N");
   verb->add_option("--steps", options->steps,
                    "maximum steps to replay; 0: do not shrink by steps; default: 1000 per replay")

@@ -44,6 +44,7 @@ void Search::begin_pass(std::string name, uint64_t share, uint64_t most) {
   pass_over_ = false;
   const uint64_t left = options_.max_replays - std::min(replays_, options_.max_replays);
   pass_replays_ = replays_ + std::min((left + share - 1) / share, most);
+  if (shares_work_) reserved_work_ = work_left_ - work_left_ / share;
   const Clock::time_point now = Clock::now();
   pass_end_ = now + (end_ - now) / static_cast<int64_t>(share);
 }
@@ -51,6 +52,11 @@ void Search::begin_pass(std::string name, uint64_t share, uint64_t most) {
 void Search::limit_work(uint64_t most, uint64_t least_replays) {
   work_left_ = most;
   least_replays_ = least_replays;
+}
+
+void Search::share_work(uint64_t most) {
+  limit_work(most, 0);
+  shares_work_ = true;
 }
 
 uint64_t Search::affordable_replays() const {
@@ -68,7 +74,8 @@ bool Search::exhausted() {
 bool Search::over() {
   if (exhausted()) return true;
   if (pass_over_) return true;
-  pass_over_ = replays_ >= pass_replays_ || Clock::now() >= pass_end_;
+  pass_over_ =
+      replays_ >= pass_replays_ || work_left_ < reserved_work_ || Clock::now() >= pass_end_;
   unfinished_ += pass_over_ ? 1 : 0;
   return pass_over_;
 }
@@ -113,9 +120,9 @@ bool Search::is_smaller(const Trial& trial) const {
 }
 
 void Search::note(const Trial& trial) {
+  work_left_ -= std::min(work_left_, trial.work);
   if (trial.ending == Ending::invalid && !trial.allowed) return;
   ++replays_;
-  work_left_ -= std::min(work_left_, trial.work);
   if (trial.ending != Ending::other) return;
   ++slips_;
   slipped_.insert(trial.violation.property + " " + hex64(trial.violation.fingerprint));
@@ -172,8 +179,8 @@ bool Search::adopt(const Value& candidate, Trial& trial) {
 std::optional<size_t> Search::first_that(const Accepts& accepts,
                                          const std::vector<Value>& candidates) {
   const size_t jobs = std::max(1u, options_.jobs);
+  if (candidates.empty() || over()) return std::nullopt;
   for (size_t next = 0; next < candidates.size();) {
-    if (over()) return std::nullopt;
     // The next few: those that are known already cost nothing.
     std::vector<size_t> few;
     std::vector<Digest128> names;
@@ -189,7 +196,6 @@ std::optional<size_t> Search::first_that(const Accepts& accepts,
     }
     std::vector<Trial> trials = try_all(fresh);
     for (size_t i = 0, tried = 0; i < few.size(); ++i) {
-      if (replays_ >= pass_replays_) return over(), std::nullopt;
       const bool is_fresh = tried < fresh.size() && fresh[tried] == &candidates[few[i]];
       if (is_fresh) {
         note(trials[tried]);
@@ -198,6 +204,8 @@ std::optional<size_t> Search::first_that(const Accepts& accepts,
       }
       Trial& trial = known_.at(names[i]);
       if (accepts(trial) && adopt(candidates[few[i]], trial)) return few[i];
+      // Any number of jobs must look at the budget between the same two candidates.
+      if (is_fresh && few[i] + 1 < candidates.size() && over()) return std::nullopt;
     }
   }
   return std::nullopt;

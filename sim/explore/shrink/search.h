@@ -77,6 +77,8 @@ class Search {
   void charge(uint64_t replays) { replays_ += replays; }
   // Also ends the search after so much work (Trial::work), but not before `least_replays`.
   void limit_work(uint64_t most, uint64_t least_replays);
+  // The same, and each pass may use only its share of the work that is left.
+  void share_work(uint64_t most);
   // Returns how often the rest of the budget could replay the best.
   uint64_t affordable_replays() const;
   // While this is on, candidates with another seed are skipped, and cost no replay.
@@ -130,6 +132,8 @@ class Search {
   bool pass_over_ = false;
   uint64_t unfinished_ = 0;
   uint64_t work_left_ = ~uint64_t{0}, least_replays_ = 0;
+  bool shares_work_ = false;
+  uint64_t reserved_work_ = 0;  // for the passes after the current one
 };
 
 }  // namespace ordain::shrinking

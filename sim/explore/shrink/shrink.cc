@@ -7,10 +7,10 @@
 #include "sim/core/node_error.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/repeated_runs.h"
+#include "sim/explore/shrink/budget.h"
 #include "sim/explore/shrink/concretise.h"
 #include "sim/explore/shrink/explain.h"
 #include "sim/explore/shrink/passes.h"
-#include "sim/explore/shrink/program_budget.h"
 #include "sim/explore/shrink/step_stage.h"
 #include "sim/explore/shrink/tree.h"
 #include "sim/scenario/prepared_run.h"
@@ -169,12 +169,6 @@ Value shrunk_repro(const Scenario& failing, Value tree, const RunResult& result,
   repro.set("reason", Value::string(reason.substr(0, reason.find('\n'))));
   repro.set("story", Value::strings(explanation.lines));
   return ordered(std::move(out));
-}
-
-bool has_programs(const Scenario& scenario, const Registry& registry) {
-  return std::any_of(scenario.groups.begin(), scenario.groups.end(), [&](const auto& group) {
-    return registry.find(group.protocol)->runs_programs;
-  });
 }
 
 // A fault that waits for the nth fact needs all the operations before it. The faults of a smaller
@@ -382,8 +376,10 @@ ShrinkOutcome shrink_drawn(const Scenario& failing, const Registry& registry,
                            std::move(start.tree), std::move(start.trial), of_passes, start.replays);
   const bool has_own_budget =
       options.exact_replays || options.max_replays != ShrinkOptions{}.max_replays;
-  if (has_programs(failing, registry) && !has_own_budget) {
+  if (wanted.of_programs && !has_own_budget) {
     search.limit_work(kProgramWork, kClusterReplays + (has_stalls(first) ? kReplaysForStalls : 0));
+  } else if (!has_own_budget && options.time == kNoShrinkTimeLimit) {
+    search.share_work(kProtocolWork);
   }
   try {
     minimise(failing, registry, wanted, options, stage, search, out);

@@ -14,8 +14,8 @@
 // No candidate may be harsher than the scenario (envelope.h), so that the result does not fail for
 // a reason that correct code has too.
 //
-// Deterministic: the outcome depends on the scenario and the replay budget, not on the number of
-// jobs; only a time budget that is short makes it depend on the machine. It never ends worse than
+// Deterministic: the outcome depends on the scenario and the budget, not on the number of jobs.
+// Only a time limit makes it depend on the machine. It never ends worse than
 // it started.
 #pragma once
 
@@ -52,18 +52,20 @@ struct ShrinkProgress {
 inline constexpr uint64_t kProgramReplays = 150;  // unused; kept for users of this header
 inline constexpr uint64_t kClusterReplays = 20;
 
+inline constexpr Duration kNoShrinkTimeLimit = seconds(100'000'000);
+
 struct ShrinkOptions {
-  // Of the passes; the explanation takes a few hundred more. With this default, a protocol that
-  // runs programs gets a budget of work (program_budget.h), unless `exact_replays` is set.
+  // Of the passes. With this default they also get a budget of events (budget.h), unless
+  // `exact_replays` is set.
   uint64_t max_replays = 5000;
-  Duration time =
-      seconds(60);  // of the wall clock; then the best so far is explained, in a quarter more
+  // Of the wall clock. A limit replaces a protocol's budget of events, but not that of programs.
+  Duration time = kNoShrinkTimeLimit;
   unsigned jobs = 1;
   std::function<bool()> stop;  // asked between replays: true ends it with the best so far
   std::function<void(const ShrinkProgress&)> progress;  // after each improvement
   // Steps to replay while shrinking by steps; 0 turns that off. Unset: 1000 for each replay.
   std::optional<uint64_t> max_steps{};
-  bool exact_replays = false;  // max_replays applies to programs even if it has its default value
+  bool exact_replays = false;  // max_replays replaces the budget even with its default value
 };
 
 struct ShrinkOutcome {

@@ -5,7 +5,7 @@
 #include "sim/base/error.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/explore/shrink/after_healing.h"
-#include "sim/explore/shrink/program_budget.h"
+#include "sim/explore/shrink/budget.h"
 #include "sim/run/signature.h"
 #include "sim/scenario/prepared_run.h"
 #include "sim/scenario/site_name.h"
@@ -19,6 +19,12 @@ constexpr std::string_view kLostWrite = "lost_write";  // what another fault has
 
 }  // namespace
 
+bool has_programs(const Scenario& scenario, const Registry& registry) {
+  return std::any_of(scenario.groups.begin(), scenario.groups.end(), [&](const auto& group) {
+    return registry.find(group.protocol)->runs_programs;
+  });
+}
+
 StorySize size_of(const RunResult& result, uint32_t servers) {
   StorySize out;
   out.events = result.events;
@@ -29,6 +35,17 @@ StorySize size_of(const RunResult& result, uint32_t servers) {
   out.operations = result.operations.invoked;
   out.nodes = servers;
   return out;
+}
+
+uint64_t work_of_inputs(const Value& tree) {
+  const Value* inputs = tree.find("inputs");
+  if (inputs == nullptr) return 0;
+  uint64_t bytes = 0;
+  for (const Value& input : inputs->items) {
+    if (!input.files) continue;
+    for (const InputFile& file : *input.files) bytes += file.contents.size();
+  }
+  return bytes / kInputBytesPerWork;
 }
 
 RunResult run_correct(const Scenario& scenario, const Registry& registry, uint64_t max_events) {
@@ -96,9 +113,23 @@ std::set<std::string> kinds_of(const RunResult& result) {
   return out;
 }
 
+uint64_t count_json_values(const Value& tree) {
+  uint64_t out = 1;
+  for (const Value& item : tree.items) out += count_json_values(item);
+  return out;
+}
+
+uint64_t work_of_programs(RunResult& result, uint64_t servers) {
+  // A program that reaches a limit of the runner has computed for seconds.
+  const bool is_unfinished = result.undecided_cause.kind >= UndecidedKind::size_limit;
+  return kWorkOfProgramStart * servers + (is_unfinished ? kWorkOfUnfinishedRun : 0) +
+         kWorkOfProgramRestart * (result.faults["crash"] + result.faults["kill"]);
+}
+
 Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
               const Envelope* envelope, uint64_t max_events) {
   Trial out;
+  if (!wanted.of_programs) out.work = kWorkOfCandidate + kWorkOfJsonValue * count_json_values(tree);
   RunResult result;
   Scenario scenario;
   try {
@@ -119,10 +150,9 @@ Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
   } catch (const InputError&) {
     return out;
   }
-  out.work = result.events + kWorkOfProgramStart * out.size.nodes;
-  out.work += kWorkOfProgramRestart * (result.faults["crash"] + result.faults["kill"]);
-  // A program that reaches a limit of the runner has computed for seconds.
-  if (result.undecided_cause.kind >= UndecidedKind::size_limit) out.work += kWorkOfUnfinishedRun;
+  const uint64_t extra_work =
+      wanted.of_programs ? work_of_programs(result, out.size.nodes) : work_of_inputs(tree);
+  out.work += result.events + extra_work;
   out.in_liveness = !result.core.empty();
   out.digest = result.digest;
   out.ending = Ending::none;
@@ -134,6 +164,7 @@ Trial try_out(const Value& tree, const Registry& registry, const Wanted& wanted,
   out.allowed = envelope == nullptr || envelope->allows(scenario, result);
   if (!wanted.by_planted_bug) return out;
   const RunResult correct = run_correct(scenario, registry, max_events);
+  if (!wanted.of_programs) out.work += correct.events + extra_work;
   if (correct.violations.empty()) return out;
   out.ending = Ending::other;
   out.violation = correct.violations.front();
@@ -170,6 +201,7 @@ Wanted wanted_from(const Scenario& scenario, const Registry& registry, const Run
   Wanted out{violation.property, violation.fingerprint};
   out.reason = violation.reason;
   out.pending = violation.pending;
+  out.of_programs = has_programs(scenario, registry);
   const auto has_mutants = [](const ScenarioGroup& group) { return !group.plan.mutants.empty(); };
   out.by_planted_bug = std::any_of(scenario.groups.begin(), scenario.groups.end(), has_mutants) &&
                        run_correct(scenario, registry, ~uint64_t{0}).violations.empty();

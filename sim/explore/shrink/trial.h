@@ -23,6 +23,7 @@ struct Wanted {
   bool is_late = false;         // that goal is reached with a much longer bound
   uint64_t faults_after_healing = 0;  // of the original run; a candidate may have no more
   std::string pending{};  // the conditions that the original liveness violation waited for
+  bool of_programs = false;
 };
 
 // Describes a violation of the scenario's run. It runs the scenario again to fill in the flags.
@@ -49,10 +50,15 @@ struct Trial {
   Digest128 digest;
   Groups nodes;         // what they are called
   bool allowed = true;  // false: outside the envelope; if also `invalid`, it was not run
-  uint64_t work = 0;    // its events, with more for starts of programs (program_budget.h)
+  uint64_t work = 0;    // its events, with more for its set-up (budget.h)
 };
 
+bool has_programs(const Scenario& scenario, const Registry& registry);
+
 StorySize size_of(const RunResult& result, uint32_t servers);
+
+// Returns the work that a run spends on the scenario's input files, which few events may carry.
+uint64_t work_of_inputs(const Value& tree);
 
 // The scenario's run without its planted bugs.
 RunResult run_correct(const Scenario& scenario, const Registry& registry, uint64_t max_events);

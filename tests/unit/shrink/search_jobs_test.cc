@@ -35,6 +35,28 @@ TEST(ShrinkJobs, TheNumberOfJobsChangesNothing) {
   }
 }
 
+TEST(ShrinkJobs, ABudgetOfEventsEndsAtTheSameCandidate) {
+  const Toy toy(R"({"nodes": 5, "seed": 40, "clients": {"count": 3, "operations": 30},
+                    "faults": [{"at": "1s", "crash": "n1"}, {"at": "2s", "crash": "n2"}]})",
+                [](const Value& tree) {
+                  return number_at(tree, "/clients/operations", 0) >= 20 &&
+                         !faults_of(tree).empty();
+                });
+  for (const uint64_t events : {100u, 400u, 900u}) {
+    std::set<std::string> ends;
+    for (const unsigned jobs : {1u, 2u, 8u}) {
+      ShrinkOptions options;
+      options.jobs = jobs;
+      Search search(toy.judge(), toy.start, toy.trial(toy.start), options);
+      search.share_work(events);
+      EXPECT_FALSE(run_passes(search));
+      EXPECT_LE(search.replays(), events / 10);
+      ends.insert(write_value_inline(search.best()) + std::to_string(search.replays()));
+    }
+    EXPECT_EQ(ends.size(), 1u) << events;
+  }
+}
+
 // Draws go on after a success, in their order.
 TEST(ShrinkJobs, DrawsEndAlikeToo) {
   const Toy toy(R"({"nodes": 5, "seed": 70, "clients": {"operations": 30},

@@ -174,6 +174,12 @@ TEST(ShrinkSearch, SharesItsBudgetAmongThePasses) {
   EXPECT_FALSE(run_passes(search));
   EXPECT_EQ(number_at(search.best(), "/clients/operations", 0), 2u);
   EXPECT_LE(search.replays(), 300u);
+
+  const ShrinkOptions usual;
+  Search by_events(toy.judge(), toy.start, toy.trial(toy.start), usual);
+  by_events.share_work(200'000);
+  EXPECT_FALSE(run_passes(by_events));
+  EXPECT_LT(number_at(by_events.best(), "/clients/operations", 0), 40u);
 }
 
 // Hundreds of replays for the explanation of a long story had made one second fifteen.

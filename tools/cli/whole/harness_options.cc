@@ -104,9 +104,6 @@ void add_result_options(CLI::App& verb, TestOptions& options) {
   options.end.repros.folder.clear();
   options.end.tests_programs = true;
   add_end_options(verb, options.end);
-  verb.get_option("--shrink-time")->description("time limit for shrinking each failure");
-  verb.get_option("--shrink-replays")
-      ->description("the same limit in replays; default: a budget of events");
   verb.get_option("--out")->description("save repros here; default: the results folder");
 }
 

@@ -15,7 +15,7 @@ namespace {
 constexpr size_t kMostRunning = 2;
 constexpr size_t kMostKept = 20;
 constexpr uint64_t kMostSeconds = 3'600;
-constexpr uint64_t kToFinish = 60;  // to shrink and save what was found
+constexpr uint64_t kToFinish = 60;  // to check a live run
 constexpr uint64_t kMostRuns = 1'000'000'000;
 constexpr size_t kMostProcesses = 60;
 
@@ -37,7 +37,8 @@ Errand live_errand(const Scenario& scenario) {
 Errand errand_of(const Question& question, const Scenario& scenario) {
   const std::string what = question.text("do");
   if (what == "live") return live_errand(scenario);
-  const uint64_t seconds = question.number("seconds", kMostSeconds);
+  const bool is_timed = what != "shrink" || question.has("seconds");
+  const uint64_t seconds = is_timed ? question.number("seconds", kMostSeconds) : 0;
   Errand out{{}, {what, Job::kScenario}, "", seconds, false};
   const auto add = [&](std::initializer_list<std::string> words) {
     out.words.insert(out.words.end(), words);
@@ -46,8 +47,8 @@ Errand errand_of(const Question& question, const Scenario& scenario) {
     add({"--save-repro", "found/violation.json"});
     return out;
   }
-  out.seconds += kToFinish;
-  add({"--time", std::to_string(seconds) + "s"});
+  out.seconds += kMostSeconds;  // the shrinker's budget counts events, and must not be cut short
+  if (is_timed) add({"--time", std::to_string(seconds) + "s"});
   if (what == "shrink") {
     add({"--out", "found/shrunk.json"});
   } else if (what == "fuzz") {

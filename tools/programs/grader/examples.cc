@@ -9,7 +9,6 @@
 
 #include "sim/core/node_error.h"
 #include "sim/explore/repeated_runs.h"
-#include "sim/explore/shrink/program_budget.h"
 #include "sim/program/host_resources.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/repro.h"
@@ -142,7 +141,6 @@ void Examples::shrink(const LabTest& test, const Finding& finding, Example& exam
 bool Examples::shrink_into(const LabTest& test, Scenario& scenario, Example& example) {
   const uint64_t work_before = grading_.meter.work;
   api::ShrinkOptions options;
-  options.time = shrinking::kNoTimeLimit;  // the result must not depend on the machine's speed
   options.control.stop = [&, last = work_before +
                                     std::min(kShrinkWork, kAllShrinkWork - shrink_work_)] {
     return grading_.meter.work > last || grading_.control.stopped();

@@ -20,7 +20,7 @@ export class Errand {
 
   async do(what: What, {scenario, changes}: Plan, seed: string, seconds: number): Promise<Done> {
     const settings = [...changes.map(c => c.setting), ...(what === 'fuzz' ? [] : [`/seed=${JSON.stringify(seed)}`])];
-    const asked = {do: what, scenario, settings, seconds, ...(what === 'fuzz' && {seed})};
+    const asked = {do: what, scenario, settings, ...(what !== 'shrink' && {seconds}), ...(what === 'fuzz' && {seed})};
     this.progress = '';
     this.number = (await ask<{work: string}>('POST', '', asked)).work;
     this.running = what;

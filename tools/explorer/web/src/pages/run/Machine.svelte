@@ -41,8 +41,8 @@
   {:else}
     <button class="act" onclick={() => start('fuzz')}>Fuzz</button>
     <button class="act" onclick={() => start('explore')}>Explore all schedules</button>
-    {#if opened.violations.length}<button class="act" onclick={() => start('shrink')}>Shrink this failure</button>{/if}
     <label>for <input type="number" min="1" max="3600" bind:value={seconds} /> s</label>
+    {#if opened.violations.length}<button class="act" onclick={() => start('shrink')}>Shrink this failure</button>{/if}
   {/if}
   <span role="status">{errand.running ? errand.progress : ended}</span>
 </div>
