@@ -69,6 +69,8 @@ inline constexpr Quirk process_kills_lose_writes = ended_by("0.11");
 // A key that both a fault's trigger and its action accept belongs to the action, and "drop": 1
 // means every message.
 inline constexpr Quirk ambiguous_faults_accepted = ended_by("0.11");
+// A seed token's hash of its scenario depends on the order of keys and the spelling of values.
+inline constexpr Quirk tokens_hash_spelling = ended_by("0.11");
 
 // Bundled protocols
 

@@ -32,13 +32,14 @@ SeededScenario resolve_seed(const Registry& registry, const Scenario& scenario,
   const std::optional<RunSummary> lost = rerun_lost(run.order(), *token.limits, control.stop);
   if (control.stopped()) throw Interrupted{};
   if (!lost) return {run.scenario(control.stop)};
-  const PreparedRun prepared = prepare(registry, scenario, lost->seed());
+  const Scenario& of_token = run.order().scenario;
+  const PreparedRun prepared = prepare(registry, of_token, lost->seed());
   RunOutcome outcome{prepared.scenario, {}, Names(make_cast(prepared.spec))};
   outcome.result.seed = lost->seed();
   outcome.result.verdict = lost->verdict;
   outcome.result.violations = lost->violations;
   set_conclusion(outcome, conclude(outcome.scenario, outcome.result));
-  return {read_scenario(make_campaign_repro(scenario, registry, *lost, 0, *token.limits),
+  return {read_scenario(make_campaign_repro(of_token, registry, *lost, 0, *token.limits),
                         scenario.source, registry),
           std::move(outcome)};
 }

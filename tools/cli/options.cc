@@ -83,6 +83,9 @@ CLI::Option* add_seed_option(CLI::App& verb, std::string& seed, const std::strin
                   std::string("the random seed, decimal or 0x hexadecimal") +
                       (takes_token ? ", or a failure's seed token" : "") +
                       "; default: " + otherwise)
+      ->transform([](const std::string& text) {
+        return is_seed_token(text) ? without_token_blanks(text) : text;
+      })
       // An empty word, of an unset variable in a script, must not mean the default.
       ->check([](const std::string& text) {
         return text.empty() ? std::string("the seed is empty; leave --seed out for the default")

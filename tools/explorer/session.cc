@@ -20,7 +20,7 @@ constexpr const char* kScenario = "scenario.json";
 
 std::string seed_token_in(const Question& question) {
   const std::string seed = question.spelling("seed");
-  return is_seed_token(seed) ? seed : "";
+  return is_seed_token(seed) ? without_token_blanks(seed) : "";
 }
 
 // The first settings may be the campaign's. The others are the user's changes to the token's run.
@@ -36,7 +36,7 @@ Scenario load_token_run(const Question& question, const Registry& registry) {
   };
   for (; !settings.empty(); settings.pop_back()) {
     try {
-      if (scenario_mark(load()) == token.scenario) break;
+      if (belongs_to(token, load())) break;
     } catch (const InputError&) {  // a change may name a node that only this run has
     }
     changes.insert(changes.begin(), settings.back());

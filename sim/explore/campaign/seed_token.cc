@@ -2,9 +2,12 @@
 
 #include <algorithm>
 
+#include "sim/base/decimal.h"
 #include "sim/base/error.h"
 #include "sim/base/hash.h"
+#include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/base/text_encoding.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/saved_inputs.h"
@@ -76,50 +79,34 @@ void subtract_startup(Value& tree) {
   }
 }
 
-}  // namespace
-
-std::string SeedToken::text() const {
-  StrategyTape head;
-  tape_engine(head);
-  tape_fields(head, *this);
-  std::string bits = head.rest() + tape, out = std::to_string(seed) + "-";
-  bits.erase(bits.rfind('1') + 1);
-  for (StrategyTape all(bits); !all.rest().empty();)
-    out += kTokenDigits[all.fixed(0, kBitsPerDigit)];
-  return out + token_checksum(out);
-}
-
-bool is_seed_token(std::string_view text) {
-  const size_t dash = text.find_first_not_of("0123456789");
-  if (dash == 0 || dash >= text.size() || text[dash] != '-') return false;
-  // A short text without letters, such as 1-1000, is more likely meant as a range.
-  return text.size() > dash + 8 || text.find_first_not_of("0123456789-") < text.size();
-}
-
-SeedToken read_seed_token(std::string_view text) {
-  const std::string_view body = text.substr(0, text.size() - kChecksumDigits);
-  const size_t dash = body.find('-');
-  const std::optional<uint64_t> seed = parse_u64(body.substr(0, dash));
-  if (!seed || text.substr(body.size()) != token_checksum(body)) refuse_damaged_token(text);
-  StrategyTape digits;
-  for (const char digit : body.substr(dash + 1))
-    digits.fixed(kTokenDigits.find(digit), kBitsPerDigit);
-  StrategyTape tape(digits.rest());
-  if (const std::string engine = tape_engine(tape); engine != kEngineVersion) {
-    throw InputError("--seed",
-                     Problem{"",
-                             "the seed token is from engine " + engine + ", but this is engine " +
-                                 std::string(kEngineVersion),
-                             "", "use the release of Ordain that printed it, or replay the repro"});
+std::string canonical_scalar(const Value& value, const std::string& pointer) {
+  if (const auto time = parse_duration(value.text)) return std::to_string(time->ns) + "ns";
+  if (const auto ratio = parse_ratio(value.text)) {
+    // The range [0, 1] has two values, unlike [0.0, 1.0].
+    if (ratio->certain() && pointer.starts_with("/swarm/config/")) return value.text;
+    return hex64((uint64_t{ratio->num} << 32) / ratio->den);
   }
-  SeedToken out = tape_fields(tape, {*seed, 0, strategies().data(), ""});
-  if (out.strategy == nullptr) refuse_damaged_token(text);
-  out.tape = tape.rest();
-  return out;
+  const auto number = parse_fixed_point(value.text, 6);
+  return number && number->exact ? std::to_string(number->value) : write_value_inline(value);
 }
 
-uint64_t scenario_mark(const Scenario& scenario) {
-  Value tree = scenario.unexpanded ? *scenario.unexpanded : scenario.tree;
+// Released tokens depend on this text.
+std::string canonical_text(const Value& value, const std::string& pointer) {
+  if (value.items.empty()) return canonical_scalar(value, pointer);
+  std::vector<std::string> members;
+  for (size_t i = 0; i < value.items.size(); ++i) {
+    const std::string step = pointer_step(value.keys.empty() ? "" : value.keys[i].name);
+    members.push_back(step + "=" + canonical_text(value.items[i], pointer + step));
+  }
+  // In these objects, a key's position numbers its nodes or its choices, or gives its precedence.
+  const bool is_ordered =
+      value.keys.empty() || pointer.ends_with("/servers") ||
+      is_listed(pointer, {"/groups", "/regions", "/swarm/config", "/config/facts"});
+  if (!is_ordered) std::sort(members.begin(), members.end());
+  return "(" + join(members, ",") + ")";
+}
+
+uint64_t mark_of_tree(Value tree, EngineRules rules) {
   for (const char* key : {"$schema", "name", "about", "seed", "expect", "reach", "repro", "explore",
                           "limits", "mutants"}) {
     tree.erase(key);
@@ -135,18 +122,101 @@ uint64_t scenario_mark(const Scenario& scenario) {
   subtract_startup(tree);
   uint64_t sum = 0;
   for (size_t i = 0; i < tree.keys.size(); ++i) {
-    sum += hash_of_text(tree.keys[i].name + write_value_inline(tree.items[i]));
+    const std::string& key = tree.keys[i].name;
+    sum += hash_of_text(key + (rules.has(quirk::tokens_hash_spelling)
+                                   ? write_value_inline(tree.items[i])
+                                   : canonical_text(tree.items[i], pointer_step(key))));
   }
   return sum >> (64 - kMarkBits);
 }
 
+const Value& tree_as_written(const Scenario& scenario) {
+  return scenario.unexpanded ? *scenario.unexpanded : scenario.tree;
+}
+
+Scenario scenario_of_token(const Scenario& scenario, const Registry& registry,
+                           const SeedToken& token) {
+  if (!belongs_to(token, scenario)) {
+    throw InputError("--seed", Problem{"", "the seed token belongs to another scenario", "",
+                                       "use the campaign's scenario, inputs and options, with the "
+                                       "keys in their order; to vary the "
+                                       "run, save it with --save-repro and change that file"});
+  }
+  Value tree = tree_as_written(scenario);
+  if (!token.rules.are_old() || tree.find("fault_semantics") != nullptr) return scenario;
+  tree.set("fault_semantics", Value::string(std::string(token.rules.name())));
+  return read_scenario(std::move(tree), scenario.source, registry);
+}
+
+}  // namespace
+
+std::string SeedToken::text() const {
+  StrategyTape head;
+  tape_engine(head);
+  tape_fields(head, *this);
+  std::string bits = head.rest() + tape, out = std::to_string(seed) + "-";
+  bits.erase(bits.rfind('1') + 1);
+  for (StrategyTape all(bits); !all.rest().empty();)
+    out += kTokenDigits[all.fixed(0, kBitsPerDigit)];
+  return out + token_checksum(out);
+}
+
+std::string without_token_blanks(std::string_view text) {
+  std::string out(trim_white_space(text));
+  std::erase_if(out, [](char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; });
+  return out;
+}
+
+bool is_seed_token(std::string_view typed) {
+  const std::string text = without_token_blanks(typed);
+  const size_t dash = text.find_first_not_of("0123456789");
+  if (dash == 0 || dash >= text.size() || text[dash] != '-') return false;
+  // A short text without letters, such as 1-1000, is more likely meant as a range.
+  return text.size() > dash + 8 || text.find_first_not_of("0123456789-") < text.size();
+}
+
+SeedToken read_seed_token(std::string_view typed) {
+  const std::string text = lower_case(without_token_blanks(typed));
+  const std::string body = text.substr(0, text.size() - kChecksumDigits);
+  const size_t dash = body.find('-');
+  const std::optional<uint64_t> seed = parse_u64(body.substr(0, dash));
+  if (!seed || text.substr(body.size()) != token_checksum(body)) refuse_damaged_token(text);
+  StrategyTape digits;
+  for (const char digit : body.substr(dash + 1))
+    digits.fixed(kTokenDigits.find(digit), kBitsPerDigit);
+  StrategyTape tape(digits.rest());
+  const std::string engine = tape_engine(tape);
+  const EngineRules rules = EngineRules::of_engine(engine);
+  if (is_newer_engine(engine) || rules.has(quirk::inexact_rules)) {
+    throw InputError("--seed",
+                     Problem{"",
+                             "the seed token is from engine " + engine + ", but this is engine " +
+                                 std::string(kEngineVersion),
+                             "", "use the release of Ordain that printed it, or replay the repro"});
+  }
+  SeedToken out = tape_fields(tape, {*seed, 0, strategies().data(), ""});
+  if (out.strategy == nullptr) refuse_damaged_token(text);
+  out.tape = tape.rest();
+  out.rules = rules;
+  return out;
+}
+
+uint64_t scenario_mark(const Scenario& scenario) {
+  return mark_of_tree(tree_as_written(scenario), {});
+}
+
+bool belongs_to(const SeedToken& token, const Scenario& scenario) {
+  Value tree = tree_as_written(scenario);
+  if (mark_of_tree(tree, token.rules) == token.scenario) return true;
+  tree.erase("fault_semantics");  // it may have been added to keep the rules of the token's engine
+  return scenario.rules() == token.rules && mark_of_tree(tree, token.rules) == token.scenario;
+}
+
 TokenRun::TokenRun(const Scenario& scenario, const Registry& registry, const SeedToken& token)
-    : strategy_(token.strategy->make()), order_{scenario, registry, *strategy_, 0, token.seed} {
+    : scenario_(scenario_of_token(scenario, registry, token)),
+      strategy_(token.strategy->make()),
+      order_{scenario_, registry, *strategy_, 0, token.seed} {
   order_.tape = StrategyTape(token.tape);
-  if (token.scenario == scenario_mark(scenario)) return;
-  throw InputError("--seed", Problem{"", "the seed token belongs to another scenario", "",
-                                     "use the campaign's scenario, inputs and options; to vary the "
-                                     "run, save it with --save-repro and change that file"});
 }
 
 Scenario TokenRun::scenario(const std::function<bool()>& stop) const {

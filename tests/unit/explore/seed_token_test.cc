@@ -64,6 +64,22 @@ TEST(SeedToken, IsRefusedWithTheReason) {
   }
 }
 
+TEST(SeedToken, IgnoresOnlyTheFormattingThatHasNoEffect) {
+  const auto mark_with = [](const std::string& setting) {
+    return scenario_mark(token_scenario({setting}));
+  };
+  const uint64_t mark = scenario_mark(token_scenario());
+  for (const char* same : {"/duration=0.8s", R"(/swarm/loss=[1e-2, "1/20"])",
+                           R"(/clients={"operations": 40.0, "workload": "kv", "count": 2})"}) {
+    EXPECT_EQ(mark_with(same), mark) << same;
+  }
+  for (const char* other : {"/duration=801ms", "/swarm/loss/0=2%", "/clients/count=1"}) {
+    EXPECT_NE(mark_with(other), mark) << other;
+  }
+  EXPECT_NE(mark_with(R"(/swarm/config={"/nodes": [3, 4], "/clients/count": [2, 3]})"),
+            mark_with(R"(/swarm/config={"/clients/count": [2, 3], "/nodes": [3, 4]})"));
+}
+
 TEST(SeedToken, RepeatsACrashInAWorker) {
   const Scenario scenario = test::rogue_scenario("crash");
   CampaignOptions options;
