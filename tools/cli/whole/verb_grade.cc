@@ -54,7 +54,7 @@ void add_grade_options(CLI::App& verb, GradeArguments& arguments) {
   add("--submission", grading.submission, "PATH",
       "one student's folder, archive or file, which Ordain completes and builds");
   add("--class", arguments.class_folder, "PATH",
-      "grade a folder or archive of submissions, as from Canvas, Moodle or GitHub Classroom")
+      "grade a folder or archive of submissions, as from Canvas or Moodle")
       ->excludes("--bin", "--submission");
   add("--gradebook", arguments.gradebook, "FILE",
       "fill the class's marks into a copy of this CSV export of the course system")

@@ -198,8 +198,8 @@ def read_sheet(text: str) -> tuple[str, list[Row], Sheet]:
             for at, heading in enumerate(rows[:MOST_TITLE_LINES]):
                 if sheet := system(heading, rows[at + 1:]):
                     return separator, rows, sheet
-    sys.exit("it is not a CSV file of Canvas's gradebook, Moodle's grading worksheet (enable "
-             '"Offline grading worksheet" in the assignment) or GitHub Classroom\'s roster')
+    sys.exit("it is not a CSV file of Canvas's gradebook or Moodle's grading worksheet (enable "
+             '"Offline grading worksheet" in the assignment)')
 
 
 def check(sheet: Sheet, rows: list[Row]) -> None:
