@@ -17,8 +17,10 @@ struct Codec<st::Seed> {
     if (read) {
       out.value = *read;
     } else {
-      reading.problem(at, "expected a seed, got " + describe(at.value),
-                      "a whole number below 2^64, or text such as \"0x1f\"");
+      reading.problem(
+          at, "expected a seed, got " + describe(at.value),
+          "a whole number below 2^64, or text such as \"0x1f\"",
+          at.value.text.find('-', 1) == std::string::npos ? "" : "give a seed token to --seed");
     }
   }
   static Value write(st::Seed value) { return Value::number(std::to_string(value.value)); }
