@@ -117,7 +117,7 @@ def grading():
         solution = Submission(work.options.program, "raft", language).solve()
         program = [solution.folder / word if word.startswith("node") else word
                    for word in solution.program()]
-        costs.append(work.measure(["grade", solution.folder, *program]).seconds)
+        costs.append(work.measure(["grade", solution.folder, "--jobs=1", *program]).seconds)
     return pair("Grade a correct Raft lab in Python", costs, "in C++")
 
 

@@ -44,7 +44,7 @@ def main():
         figure = speed(program, node, f"{cluster} --seed 1")
         line = f"{language} {cluster}: {figure:.1f} in one run"
         if runs:
-            figure = speed(program, node, f"{cluster} --runs {runs}", runs)
+            figure = speed(program, node, f"{cluster} --runs {runs} --jobs 1", runs)
             line += f", {figure:.1f} in {runs}"
         print(f"{line}; required: {least}", flush=True)
         too_slow |= figure < least
