@@ -48,7 +48,8 @@ class RangeBuilder {
         protocol_(*registry.find(scenario.groups.back().protocol)) {}
 
   Value build() {
-    if (is_set("/overrides")) return ranges_;  // they describe one particular run
+    if (is_set("/overrides") && scenario_.rules().has(quirk::overrides_limit_sampling))
+      return ranges_;
     const Tolerance kinds = common_.kinds;
     if (kinds.cluster_sizes && may_grow()) {
       add("/nodes", {Value::number(plan_.servers + 1), Value::number(plan_.servers + 2)},

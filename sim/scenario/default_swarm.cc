@@ -10,8 +10,10 @@
 #include "sim/scenario/default_ranges.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/loader.h"
+#include "sim/scenario/sampled_overrides.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "sim/scenario/time_scales.h"
+#include "sim/scenario/tree_edits.h"
 
 namespace ordain {
 namespace default_swarm {
@@ -78,6 +80,12 @@ class Expansion {
       const auto kind = codec::read_choice(list.element(i), default_swarm_kinds(), reading);
       if (kind) common_.kinds.*kKinds[*kind].tolerated = false;
     }
+  }
+
+  void choose_stops(const At& stops, Reading& reading) {
+    codec::read_choice(stops, default_swarm_stops(), reading);
+    kills_ = stops.value.text != "crash";
+    cuts_power_ = stops.value.text != "kill";
   }
 
   // Measures the protocol, and returns the scenario's tree at its main time scale.
@@ -197,6 +205,19 @@ class Expansion {
 
   // Appends the rules of a time scale to `out`.
   Value rules(TimeScale scale, Value out) const {
+    Value usual = usual_rules(scale);
+    for (Value& each : usual.items) {
+      if (kills_ && each.find("crash") != nullptr) {
+        if (cuts_power_) out.items.push_back(each);
+        tree_edits::rename_key(each, {"crash"}, "kill");
+      }
+      out.items.push_back(std::move(each));
+    }
+    return out;
+  }
+
+  Value usual_rules(TimeScale scale) const {
+    Value out = Value::array();
     for (const RuleRow& row : kRules) {
       if (applies(row.kind, row.needs)) out.items.push_back(rule(row, scale));
     }
@@ -294,13 +315,14 @@ class Expansion {
   std::optional<Scenario> scaled_;  // at the main scale, if that changes a setting
   bool leader_ = false;
   bool disks_ = false;
+  bool kills_ = false, cuts_power_ = true;
 };
 
 // The request's own faults come first, so that an error in one has the index that its author sees.
 void overlay(const Value& request, Value& swarm) {
   for (size_t i = 0; i < request.keys.size(); ++i) {
     const Key& key = request.keys[i];
-    if (key.name == "base" || key.name == "without") continue;
+    if (key.name == "base" || key.name == "without" || key.name == "stops") continue;
     Value own = request.items[i];
     if (key.name == "faults" && own.is(Value::Kind::array)) {
       const std::vector<Value>& usual = swarm.find("faults")->items;
@@ -359,14 +381,16 @@ bool names_a_swarm(const Value& tree) {
 }
 
 Value with_default_swarm(Value tree, const std::string& source, const Registry& registry,
-                         const std::vector<std::string>& settings, InputSource* files) {
+                         const SettingList& settings, InputSource* files) {
   const Value written = tree;
   const Value request = std::exchange(*tree.find("swarm"), Value::object());
   // The ranges stay, because they decide which mutants the scenario may name.
   if (const Value* ranges = request.find("config")) tree.find("swarm")->set("config", *ranges);
   default_swarm::add_clients(tree, registry);
+  const Value* overrides = samples_before_overrides(tree) ? written.find("overrides") : nullptr;
+  if (overrides != nullptr) tree.set("overrides", Value::object());
   const Scenario scenario = decode_scenario(std::move(tree), source, registry, settings, files);
-  Reading reading(settings);
+  Reading reading = reading_with(settings);
   const At at{request, nullptr, "/swarm"};
   const Value* base = request.find("base");
   codec::read_choice(base != nullptr ? At{*base, &at, "/base"} : at, {"default"}, reading);
@@ -374,12 +398,15 @@ Value with_default_swarm(Value tree, const std::string& source, const Registry& 
   if (const Value* without = request.find("without")) {
     expansion.leave_out({*without, &at, "/without"}, reading);
   }
+  if (const Value* stops = request.find("stops"))
+    expansion.choose_stops({*stops, &at, "/stops"}, reading);
   if (!reading.clean()) throw InputError(source, reading.problems());
   Value out = expansion.scale(written);
   Value swarm = default_swarm::placed(expansion.swarm(written), request.place);
   default_swarm::overlay(request, swarm);
   out.set("swarm", std::move(swarm));
   expansion.add_settings(out);
+  if (overrides != nullptr) out.set("overrides", *overrides);
   return out;
 }
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/setting.h"
 
 namespace ordain {
 
@@ -20,7 +21,7 @@ bool names_a_swarm(const Value& tree);
 // the tree has them. Throws InputError. The arguments are those of read_scenario(), which must have
 // applied `settings` already.
 Value with_default_swarm(Value tree, const std::string& source, const Registry& registry,
-                         const std::vector<std::string>& settings, InputSource* files);
+                         const SettingList& settings, InputSource* files);
 
 // Returns the scenario's tree, with the workload and the cluster's size as its author wrote them.
 Value without_default_ranges(const Scenario& scenario);
@@ -31,5 +32,8 @@ std::optional<Value> with_saved_expansion(const Scenario& scenario, const Value&
 
 // Returns the names that "without" accepts.
 std::vector<std::string> default_swarm_kinds();
+
+// Returns the values of "stops", which names the action that stops a node.
+inline std::vector<std::string> default_swarm_stops() { return {"crash", "kill", "both"}; }
 
 }  // namespace ordain

@@ -12,7 +12,7 @@ namespace {
 bool fulfils(const Value& swarm, const Value& request) {
   for (size_t i = 0; i < request.keys.size(); ++i) {
     const std::string& key = request.keys[i].name;
-    if (key == "base" || key == "without") continue;
+    if (key == "base" || key == "without" || key == "stops") continue;
     if (swarm.find(key) == nullptr) return false;
     Value found = *swarm.find(key);
     if (key == "faults" && found.is(Value::Kind::array))

@@ -9,8 +9,8 @@
 namespace ordain {
 
 // Returns the "/nodes" of the seed's first draw, which is the run's unless that draw is invalid.
-// Returns nothing if the swarm does not vary it, if the scenario has overrides, or if the range has
-// its own chance: that states each size's share, which no strategy may change.
+// Returns nothing if the swarm does not vary it, or if the range has its own chance: that states
+// each size's share, which no strategy may change.
 std::optional<uint64_t> drawn_nodes(const Scenario& scenario, uint64_t seed);
 
 }  // namespace ordain

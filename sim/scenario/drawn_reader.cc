@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/fault/message_fault.h"
+#include "sim/scenario/sampled_overrides.h"
 #include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
@@ -43,6 +44,7 @@ DrawnReader::DrawnReader(const Scenario& scenario, const Registry& registry)
     : scenario_(scenario),
       registry_(registry),
       rest_(object_without(scenario.tree, [](const std::string& key) { return key == "swarm"; })) {
+  if (samples_before_overrides(rest_)) rest_.set("overrides", Value::object());
   const Value& written = *scenario.tree.find("swarm");
   Value& swarm = *rest_.find("swarm") = object_without(
       written, [](const std::string& key) { return key == "config" || key == "faults"; });

@@ -137,6 +137,11 @@ bool was_made(const Site& site, const Scenario& scenario, const Heeded& heeded) 
 void check_overrides(const Scenario& scenario, const Heeded& heeded, Reading& reading) {
   const Value* overrides = scenario.tree.find("overrides");
   if (overrides == nullptr) return;
+  for (const Key& key : scenario.absent_overrides) {
+    reading.problem(key.place, "/overrides" + pointer_step(key.name),
+                    "this run made no choice of that name",
+                    "its nodes are " + allowed_nodes(scenario.nodes));
+  }
   const SiteNames names(scenario.nodes);
   for (const Key& key : overrides->keys) {
     Problem unused;
@@ -301,6 +306,7 @@ bool may_be_in_vain(const Scenario& scenario) {
     return group.unused_steps && !group.unused_steps(group.plan, {}).empty();
   };
   return !scenario.faults.empty() || !scenario.overrides.empty() ||
+         !scenario.absent_overrides.empty() ||
          std::any_of(scenario.groups.begin(), scenario.groups.end(), has_steps);
 }
 

@@ -14,6 +14,7 @@
 #include "sim/scenario/newer_properties.h"
 #include "sim/scenario/reach_reader.h"
 #include "sim/scenario/regions.h"
+#include "sim/scenario/sampled_overrides.h"
 #include "sim/scenario/server_names.h"
 #include "sim/scenario/server_settings.h"
 #include "sim/scenario/site_name.h"
@@ -31,9 +32,8 @@ bool is_control(char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x
 // then everything that names nodes or facts.
 class Loader {
  public:
-  Loader(Scenario& out, const Registry& registry, std::vector<std::string> settings,
-         InputSource* files)
-      : out_(out), registry_(registry), files_(files), reading_(std::move(settings)) {}
+  Loader(Scenario& out, const Registry& registry, const SettingList& settings, InputSource* files)
+      : out_(out), registry_(registry), files_(files), reading_(reading_with(settings)) {}
 
   void load() {
     const At root{out_.tree};
@@ -332,7 +332,12 @@ void Loader::read_choices() {
   const bool sound = reading_.clean() && !top_.overrides.value->keys.empty();
   const SiteNames names =
       sound ? SiteNames(make_cast(make_run_spec(out_, registry_))) : SiteNames(out_.nodes);
-  out_.overrides = read_overrides(top_.overrides.at(), names, reading_);
+  std::optional<Value> known;
+  if (has_ranges(out_.tree) && samples_before_overrides(out_.tree)) {
+    out_.absent_overrides = remove_absent_overrides(known.emplace(*top_.overrides.value), names);
+  }
+  out_.overrides = read_overrides({known ? *known : *top_.overrides.value, nullptr, "/overrides"},
+                                  names, reading_);
 }
 
 void Loader::check_symmetry(const At& explore) {
@@ -381,7 +386,7 @@ void Loader::read_explore() {
 }  // namespace
 
 Scenario decode_scenario(Value tree, const std::string& source, const Registry& registry,
-                         const std::vector<std::string>& settings, InputSource* files) {
+                         const SettingList& settings, InputSource* files) {
   Scenario out;
   out.source = source;
   out.tree = std::move(tree);

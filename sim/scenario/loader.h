@@ -5,12 +5,17 @@
 #include <vector>
 
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/setting.h"
 
 namespace ordain {
 
 // Throws InputError with every error of the tree. The tree must be an object to which `settings`
 // have been applied; they only give errors their places.
 Scenario decode_scenario(Value tree, const std::string& source, const Registry& registry,
-                         const std::vector<std::string>& settings, InputSource* files);
+                         const SettingList& settings, InputSource* files);
+
+// Does what require_armed_draw() in swarm_ranges.h does.
+void require_armed_sample(const Scenario& scenario, const Registry& registry,
+                          const SettingList& settings);
 
 }  // namespace ordain

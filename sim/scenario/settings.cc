@@ -4,6 +4,7 @@
 #include "sim/base/text.h"
 #include "sim/base/typed_number.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/setting.h"
 
 namespace ordain {
 namespace {
@@ -74,29 +75,56 @@ void use_long_swarm_form(Value& tree) {
   place_all(*swarm, place);
 }
 
-void apply(Value& tree, const std::string& setting, Place place) {
-  const std::string option = "--set " + setting.substr(0, 80);
-  const size_t equals = setting.find('=');
-  const std::vector<std::string> steps = pointer_steps(setting.substr(0, equals));
-  if (equals == setting.npos || steps.empty()) {
+void apply(Value& tree, const TreeSetting& setting, Place place) {
+  const std::string option = setting.option + " " + setting.text().substr(0, 80);
+  const std::vector<std::string> steps = pointer_steps(setting.pointer);
+  if (!setting.value || steps.empty()) {
     throw InputError(option, Problem{"", "expected /json/pointer=VALUE",
                                      "such as /nodes=3 or /network/loss=5%", ""});
   }
   if (steps.size() > kMaxNesting) {
     throw InputError(option, Problem{"", "the pointer is too long", "", ""});
   }
-  Value value = parse_value(setting.substr(equals + 1), option);
+  Value value = parse_value(*setting.value, option);
   place_all(value, place);
   Value* at = &tree;
   if (steps.size() > 1 && steps[0] == "swarm") use_long_swarm_form(tree);
   for (const std::string& step : steps) at = &step_into(*at, step, place, option);
-  if (steps.back() != "-") respell_count(value, std::string_view(setting).substr(equals + 1), *at);
+  if (steps.back() != "-") respell_count(value, *setting.value, *at);
   *at = std::move(value);
 }
 
 }  // namespace
 
+bool TreeSetting::is_within(std::string_view key) const {
+  const std::vector<std::string> steps = pointer_steps(pointer);
+  return !steps.empty() && steps.front() == key;
+}
+
+SettingList parse_settings(const std::vector<std::string>& texts, const std::string& option) {
+  SettingList out;
+  out.reserve(texts.size());
+  for (const std::string& text : texts) {
+    NameAndValue parts(text);
+    out.push_back({std::move(parts.name), std::move(parts.value), option});
+  }
+  return out;
+}
+
+Reading reading_with(const SettingList& settings) {
+  std::vector<std::string> texts, options;
+  for (const TreeSetting& setting : settings) {
+    texts.push_back(setting.text());
+    options.push_back(setting.option);
+  }
+  return {std::move(texts), std::move(options)};
+}
+
 void apply_settings(Value& tree, const std::vector<std::string>& settings) {
+  apply_setting_list(tree, parse_settings(settings));
+}
+
+void apply_setting_list(Value& tree, const SettingList& settings) {
   std::vector<Problem> problems;
   for (size_t i = 0; i < settings.size(); ++i) {
     try {
@@ -104,7 +132,7 @@ void apply_settings(Value& tree, const std::vector<std::string>& settings) {
     } catch (const InputError& error) {
       for (Problem problem : error.problems()) {
         problem.place = error.source();
-        problem.option = "--set";
+        problem.option = settings[i].option;
         problems.push_back(std::move(problem));
       }
     }

@@ -166,6 +166,7 @@ std::optional<Site> SiteNames::parse_link(std::string_view name, Problem& proble
   }
   const std::optional<uint32_t> a = node(from), b = node(to);
   const std::optional<uint64_t> ordinal = parse_u64(number);
+  if (!a || !b) problem.allowed = "the nodes are " + allowed_nodes(nodes_);
   if (!a || !b || !ordinal) return std::nullopt;
   const std::optional<uint8_t> chosen = aspect_named(Stream::link, aspect, problem);
   if (!chosen) return std::nullopt;
@@ -241,6 +242,16 @@ Value write_overrides(const Overrides& overrides, const SiteNames& names) {
   return out;
 }
 
+uint64_t read_override_value(const At& at, Reading& reading) {
+  uint64_t value = 0;
+  if (Duration time; at.value.is(Value::Kind::string)) {
+    if (codec::read_duration(at, {}, time, reading)) value = static_cast<uint64_t>(time.ns);
+  } else {
+    Codec<uint64_t>::read(at, value, {}, reading);
+  }
+  return value;
+}
+
 Overrides read_overrides(const At& at, const SiteNames& names, Reading& reading) {
   Overrides out;
   if (!at.value.is(Value::Kind::object)) {
@@ -258,13 +269,7 @@ Overrides read_overrides(const At& at, const SiteNames& names, Reading& reading)
                       problem.suggestion);
       continue;
     }
-    uint64_t value = 0;
-    const At inner = at.key(i);
-    if (Duration time; inner.value.is(Value::Kind::string)) {
-      if (codec::read_duration(inner, {}, time, reading)) value = static_cast<uint64_t>(time.ns);
-    } else {
-      Codec<uint64_t>::read(inner, value, {}, reading);
-    }
+    const uint64_t value = read_override_value(at.key(i), reading);
     if (!out.emplace(*site, value).second && (knows_picks || site->stream != Stream::node)) {
       reading.problem(key.place, at.pointer(), "the choice \"" + key.name + "\" is given twice", "",
                       "");

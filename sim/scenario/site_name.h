@@ -54,5 +54,6 @@ class SiteNames {
 // An object of names and values, and back.
 Value write_overrides(const Overrides& overrides, const SiteNames& names);
 Overrides read_overrides(const At& at, const SiteNames& names, Reading& reading);
+uint64_t read_override_value(const At& at, Reading& reading);
 
 }  // namespace ordain

@@ -139,6 +139,16 @@ void rewrite_link_fault(Value& fault) {
   }
 }
 
+// Returns the keys beside "when" that the trigger could own.
+std::vector<std::string> trigger_keys(const Value& fault) {
+  const Value* when = fault.find("when");
+  if (when == nullptr || time_at(fault, "when")) return {};
+  std::vector<std::string> keys{"times", "nth", "where"};
+  if (when->is(Kind::object) && !has(*when, "fact")) keys.insert(keys.end(), {"from", "to"});
+  std::erase_if(keys, [&](const std::string& key) { return !has(fault, key) || has(*when, key); });
+  return keys;
+}
+
 void rewrite_fault(Value& fault) {
   const auto selecting = {"drop", "delay", "duplicate", "hold"};
   const auto is_given = [&](const char* key) { return has(fault, key); };
@@ -169,9 +179,36 @@ void rewrite_fault(Value& fault) {
   }
 }
 
-void rewrite_faults(Value& owner) {
-  if (Value* list = member(owner, "faults", Kind::array)) {
-    for (Value& fault : list->items) rewrite_fault(fault);
+// Returns `"owner": {..., "key": value}`.
+std::string form(const std::string& owner, const std::string& key, const std::string& value) {
+  return '"' + owner + "\": {..., \"" + key + "\": " + value + "}";
+}
+
+void rewrite_faults(Value& owner, const std::string& pointer, std::vector<Ambiguity>& ambiguities) {
+  Value* list = member(owner, "faults", Kind::array);
+  for (size_t i = 0; list != nullptr && i < list->items.size(); ++i) {
+    Value& fault = list->items[i];
+    const auto note = [&](const std::string& message, const std::string& forms) {
+      ambiguities.push_back({pointer + std::to_string(i), fault.place, message, forms});
+    };
+    for (const char* action : {"drop", "duplicate"}) {
+      const Value* amount = member(fault, action, Kind::number);
+      if (amount == nullptr || amount->text != "1" || !has(fault, "message")) continue;
+      note('"' + std::string(action) + "\": 1 could mean one message or all",
+           form(action, "first", "1") + " or " + form(action, "chance", "\"100%\""));
+    }
+    const std::vector<std::string> shared = trigger_keys(fault);
+    rewrite_fault(fault);
+    for (const std::string& key : shared) {
+      const std::string moved = key == "times" ? "first" : key;
+      for (size_t k = 0; !has(fault, key) && k < fault.keys.size(); ++k) {
+        const Value* value = fault.items[k].find(moved);
+        if (value == nullptr) continue;
+        const std::string text = write_value_inline(*value);
+        note('"' + key + "\" could belong to the trigger or to the action",
+             form("when", key, text) + " or " + form(fault.keys[k].name, moved, text));
+      }
+    }
   }
 }
 
@@ -265,7 +302,7 @@ const Protocol* resolve_protocol(Value& tree, const Registry& registry) {
   return protocol;
 }
 
-void rewrite(Value& tree, const Registry& registry) {
+void rewrite(Value& tree, const Registry& registry, std::vector<Ambiguity>& ambiguities) {
   rename_key(tree, {"system"}, "protocol");
   if (member(tree, "servers", Kind::number) != nullptr) rename_key(tree, {"servers"}, "nodes");
   if (const Protocol* protocol = resolve_protocol(tree, registry)) {
@@ -279,16 +316,36 @@ void rewrite(Value& tree, const Registry& registry) {
   Value* expect = member(tree, "expect", Kind::string);
   if (expect != nullptr && is_listed(expect->text, {"pass", "violation"})) wrap(*expect, "verdict");
   if (Value* network = tree.find("network")) rename_link_keys(*network);
-  rewrite_faults(tree);
-  if (Value* swarm = tree.find("swarm")) rewrite_faults(*swarm);
+  rewrite_faults(tree, "/faults/", ambiguities);
+  if (Value* swarm = tree.find("swarm")) rewrite_faults(*swarm, "/swarm/faults/", ambiguities);
 }
 
 }  // namespace
 }  // namespace standard_form
 
-void to_standard_form(Value& tree, std::string_view source, const Registry& registry) {
+void to_standard_form(Value& tree, std::string_view source, const Registry& registry,
+                      std::vector<Ambiguity>& ambiguities) {
   if (tree.find("name") == nullptr) standard_form::add_name(tree, source);
-  standard_form::rewrite(tree, registry);
+  standard_form::rewrite(tree, registry, ambiguities);
+}
+
+void refuse_ambiguities(const Value& tree, const std::string& source, const SettingList& settings,
+                        const std::vector<Ambiguity>& ambiguities) {
+  if (ambiguities.empty() || rules_of_tree(tree).has(quirk::ambiguous_faults_accepted)) return;
+  Reading reading = reading_with(settings);
+  for (const auto& [pointer, place, message, forms] : ambiguities) {
+    const Value* fault = tree.at_pointer(pointer);
+    if (fault != nullptr && fault->place.line == place.line &&
+        fault->place.column == place.column) {
+      reading.problem(place, pointer, message, "", "write " + forms);
+    }
+  }
+  if (!reading.clean()) throw InputError(source, reading.problems());
+}
+
+EngineRules rules_of_tree(const Value& tree) {
+  const Value* version = tree.find("fault_semantics");
+  return version != nullptr ? EngineRules::of_engine(version->text) : EngineRules();
 }
 
 }  // namespace ordain

@@ -4,14 +4,30 @@
 
 #include <string_view>
 
-#include "sim/scenario/value.h"
+#include "sim/base/quirks.h"
+#include "sim/scenario/setting.h"
 
 namespace ordain {
 
 class Registry;
 
+// A fault whose spelling has two readings. The rewritten tree has the one of engine 0.10.
+struct Ambiguity {
+  std::string pointer;  // of the fault
+  Place place;
+  std::string message, forms;
+};
+
 // Changes only members that the loader would refuse, and discards none. A scenario without a name
 // gets that of its file, `source`. The tree must be an object.
-void to_standard_form(Value& tree, std::string_view source, const Registry& registry);
+void to_standard_form(Value& tree, std::string_view source, const Registry& registry,
+                      std::vector<Ambiguity>& ambiguities);
+
+// Throws InputError for the ambiguous faults that the tree still has, unless its rules accept them.
+void refuse_ambiguities(const Value& tree, const std::string& source, const SettingList& settings,
+                        const std::vector<Ambiguity>& ambiguities);
+
+// Returns the rules that the tree's "fault_semantics" selects.
+EngineRules rules_of_tree(const Value& tree);
 
 }  // namespace ordain

@@ -10,6 +10,7 @@
 #include "sim/scenario/drawn_reader.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/prepare_groups.h"
+#include "sim/scenario/sampled_overrides.h"
 #include "sim/scenario/settings.h"
 
 namespace ordain {
@@ -113,6 +114,7 @@ class RangeValues {
 Value without_ranges(const Scenario& scenario) {
   Value tree = scenario.tree;
   tree.find("swarm")->erase("config");
+  if (samples_before_overrides(tree)) tree.set("overrides", Value::object());
   return tree;
 }
 
@@ -252,6 +254,27 @@ std::optional<Scenario> spare_draw(const Scenario& scenario, const Registry& reg
   return valid_draw(scenario, registry, Choices(0), 0, kArmingAttempts);
 }
 
+// An override can name the choice of a range itself.
+Choices range_choices(const Scenario& scenario, uint64_t seed) {
+  Choices choices(seed);
+  if (!scenario.overrides.empty()) {
+    choices.set_overrides(std::make_shared<const Overrides>(scenario.overrides));
+  }
+  return choices;
+}
+
+std::optional<Scenario> first_valid_draw(const Scenario& scenario, const Registry& registry,
+                                         const Choices& choices) {
+  if (auto out = valid_draw(scenario, registry, choices, 0, kAttempts)) return out;
+  try {
+    return read_scenario(without_ranges(scenario), scenario.source, registry);
+  } catch (const InputError&) {  // a mutant needs a setting that only a draw provides
+    if (auto out = valid_draw(scenario, registry, choices, kAttempts, kArmingAttempts)) return out;
+    if (auto out = spare_draw(scenario, registry)) return out;
+    throw;
+  }
+}
+
 }  // namespace
 
 bool has_ranges(const Value& tree) {
@@ -272,27 +295,19 @@ std::vector<std::string> range_pointers(const std::string& key, const Value& ran
 std::optional<Scenario> draw_ranges(const Scenario& scenario, const Registry& registry,
                                     uint64_t seed) {
   if (!has_ranges(scenario.tree)) return std::nullopt;
-  Choices choices(seed);
-  if (!scenario.overrides.empty()) {
-    choices.set_overrides(std::make_shared<const Overrides>(scenario.overrides));
-  }
-  if (auto out = valid_draw(scenario, registry, choices, 0, kAttempts)) return out;
-  try {
-    return read_scenario(without_ranges(scenario), scenario.source, registry);
-  } catch (const InputError&) {  // a mutant needs a setting that only a draw provides
-    if (auto out = valid_draw(scenario, registry, choices, kAttempts, kArmingAttempts)) return out;
-    if (auto out = spare_draw(scenario, registry)) return out;
-    throw;
-  }
+  std::optional<Scenario> out = first_valid_draw(scenario, registry, range_choices(scenario, seed));
+  override_sample(*out, scenario, registry);
+  return out;
 }
 
 std::optional<uint64_t> drawn_nodes(const Scenario& scenario, uint64_t seed) {
-  if (!has_ranges(scenario.tree) || !scenario.overrides.empty()) return {};
+  if (!has_ranges(scenario.tree) || overrides_limit_sampling(scenario)) return {};
   const Value& ranges = *scenario.tree.at_pointer(kPlace);
   for (uint32_t place = 0; place < ranges.items.size(); ++place) {
     if (ranges.keys[place].name != "/nodes") continue;
     if (ranges.items[place].find("chance") != nullptr) return {};
-    const std::optional<Value> value = draw_range(scenario, ranges, place, Choices(seed), 0);
+    const std::optional<Value> value =
+        draw_range(scenario, ranges, place, range_choices(scenario, seed), 0);
     return value ? parse_u64(value->text) : scenario.groups.front().plan.servers;
   }
   return {};
@@ -300,6 +315,11 @@ std::optional<uint64_t> drawn_nodes(const Scenario& scenario, uint64_t seed) {
 
 void require_armed_draw(const Scenario& scenario, const Registry& registry,
                         const std::vector<std::string>& settings) {
+  require_armed_sample(scenario, registry, parse_settings(settings));
+}
+
+void require_armed_sample(const Scenario& scenario, const Registry& registry,
+                          const SettingList& settings) {
   const auto has_mutants = [](const ScenarioGroup& group) { return !group.plan.mutants.empty(); };
   if (!has_ranges(scenario.tree) ||
       std::none_of(scenario.groups.begin(), scenario.groups.end(), has_mutants)) {

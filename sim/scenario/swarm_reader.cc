@@ -32,7 +32,7 @@ struct SwarmText {
   Raw faults;
   Raw config;
   Raw base;
-  Raw without;
+  Raw without, stops;
 };
 
 std::shared_ptr<const Table<SwarmSpec>> range_table() {
@@ -71,6 +71,9 @@ std::shared_ptr<const Table<SwarmText>> text_table() {
                            .with("type", Value::string("array"))
                            .with("items", codec::choice_schema(default_swarm_kinds())),
                        "list of names")
+          .field("stops", &SwarmText::stops,
+                 "the action with which `base` stops nodes; default: `crash`")
+          .with_schema(codec::choice_schema(default_swarm_stops()), "`crash`, `kill` or `both`")
           .inlined(&SwarmText::spec, *range_table())
           .later("faults", &SwarmText::faults, NestedAs::list, fault_table(),
                  "recurring faults (with `every`, or `when` and `times` 0), each on or off as a "
@@ -91,8 +94,10 @@ std::shared_ptr<const AnyTable> swarm_table() { return text_table(); }
 SwarmSpec read_swarm(const At& at, const FaultContext& context, Reading& reading) {
   SwarmText text;
   text_table()->read(at, &text, reading);
-  if (text.without.value != nullptr) {  // the loader has expanded a swarm with a base
-    reading.problem(text.without.at(), "\"without\" needs a base", "", "add \"base\": \"default\"");
+  for (const auto& [key, raw] :
+       {std::pair{"\"without\"", &text.without}, {"\"stops\"", &text.stops}}) {
+    if (raw->value == nullptr) continue;  // the loader has expanded a swarm with a base
+    reading.problem(raw->at(), std::string(key) + " needs a base", "", "add \"base\": \"default\"");
   }
   if (text.faults.value == nullptr) return text.spec;
   const At list = text.faults.at();

@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/run/grace_period.h"
+#include "sim/scenario/sampled_overrides.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "sim/scenario/timing_probe.h"
 
@@ -229,7 +230,8 @@ Duration longest_usual_delay(const Distribution& delay) {
 
 TimeScales measure_time_scales(const Scenario& scenario, const Value& written,
                                const Registry& registry) {
-  if (!scenario.overrides.empty() || scenario.rules().has(quirk::fixed_time_scale)) return {};
+  if (overrides_limit_sampling(scenario) || scenario.rules().has(quirk::fixed_time_scale))
+    return {};
   for (const ScenarioGroup& group : scenario.groups) {
     if (registry.find(group.protocol)->runs_programs) return {};
   }

@@ -4,6 +4,7 @@
 #include "sim/explore/strategy/strategy.h"
 #include "sim/fault/maintenance.h"
 #include "sim/scenario/fault_reader.h"
+#include "sim/scenario/named_faults.h"
 #include "tools/files/given_inputs.h"
 #include "tools/files/scenario_files.h"
 
@@ -68,7 +69,12 @@ Value workloads(const Registry& registry) {
 Value faults(const Registry&) {
   Value out = Value::array();
   for (const ActionText& fault : action_texts_with_maintenance()) {
-    out.items.push_back(entry(std::string(fault.name), std::string(fault.about)));
+    std::vector<std::string> words;
+    for (const NamedFault& row : named_faults()) {
+      if (row.action == fault.name) words.emplace_back(row.name);
+    }
+    out.items.push_back(entry(std::string(fault.name), std::string(fault.about))
+                            .with("nemesis", Value::strings(words)));
   }
   return out;
 }

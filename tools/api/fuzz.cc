@@ -7,13 +7,13 @@
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/prepare_groups.h"
+#include "tools/api/requests.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/save_failures.h"
 #include "tools/api/tested_program.h"
 #include "tools/api/with_seed.h"
 #include "tools/files/given_inputs.h"
 #include "tools/files/input_origins.h"
-#include "tools/files/named_settings.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/portable_scenario.h"
 #include "tools/files/report_folder.h"
@@ -26,16 +26,17 @@ using Scenarios = std::vector<CampaignScenario>;
 
 // Throws one InputError with every error of every file.
 Scenarios load_campaign(const Registry& registry, const std::vector<std::string>& paths,
-                        const LoadOptions& options, Decoding decoding) {
-  GivenInputs given(registry, options.inputs, decoding);
+                        const ScenarioRequest& request, const std::vector<std::string>& inputs,
+                        Decoding decoding) {
+  GivenInputs given(registry, inputs, decoding);
   Scenarios out;
   std::vector<Problem> problems;
   for (const std::string& path : paths) {
     try {
-      out.push_back({given.load_file(path, options.settings), path});
+      out.push_back({given.load_file(path, request), path});
       if (!is_transient_path(path)) {
         out.back().arguments =
-            shell_word(path) + setting_words(options.settings) + input_option_words(options.inputs);
+            shell_word(path) + request_words(request) + input_option_words(inputs);
       }
       out.back().is_as_given = decoding == Decoding::text;
       prepare_groups(out.back().scenario, registry);
@@ -146,9 +147,16 @@ FuzzOutcome fuzz(const Registry& registry, const Scenario& scenario, const FuzzO
 
 FuzzOutcome fuzz(const Registry& registry, const std::vector<std::string>& paths,
                  const LoadOptions& load, const FuzzOptions& options) {
+  return fuzz_request(registry, paths, {parse_settings(load.settings)}, load.inputs, options);
+}
+
+FuzzOutcome fuzz_request(const Registry& registry, const std::vector<std::string>& paths,
+                         const ScenarioRequest& request, const std::vector<std::string>& inputs,
+                         const FuzzOptions& options) {
   const PathClaimScope claims;
-  return fuzz_scenarios(registry, load_campaign(registry, paths, load, Decoding::text), options,
-                        [&] { return load_campaign(registry, paths, load, Decoding::none); });
+  return fuzz_scenarios(
+      registry, load_campaign(registry, paths, request, inputs, Decoding::text), options,
+      [&] { return load_campaign(registry, paths, request, inputs, Decoding::none); });
 }
 
 FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& paths,

@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/other_protocol.h"
+#include "sim/scenario/request.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "tools/api/run_steps.h"
 
@@ -78,21 +79,6 @@ void translate_protocol(const Registry& registry, const Scenario& scenario,
   }
 }
 
-// The loader attributes a value's errors to --set.
-InputError as_sweep_error(const InputError& error, const std::vector<std::string>& swept) {
-  std::vector<Problem> problems = error.problems();
-  for (Problem& problem : problems) {
-    for (const std::string& setting : swept) {
-      const size_t at = problem.place.find("--set " + setting.substr(0, 40));
-      if (at != std::string::npos) problem.place.replace(at, 5, "--sweep");
-    }
-    if (problem.place.find("--sweep") == std::string::npos && !swept.empty()) {
-      problem.message += " (with --sweep " + join(swept, " ") + ")";
-    }
-  }
-  return {error.source(), std::move(problems)};
-}
-
 void load_point(const Registry& registry, const Scenario& scenario, const SweepOptions& options,
                 size_t index, SweepPoint& point) {
   const std::vector<SweepKey>& keys = options.keys;
@@ -109,13 +95,19 @@ void load_point(const Registry& registry, const Scenario& scenario, const SweepO
         translate_protocol(registry, scenario, point.values[k], point);
     }
     point.settings.insert(point.settings.end(), swept.begin(), swept.end());
-    point.scenario = keys.empty()   ? scenario
-                     : options.load ? options.load(point.settings)
-                                    : read_scenario(tree_to_sweep(scenario), scenario.source,
-                                                    registry, point.settings);
+    point.scenario = keys.empty() ? scenario
+                     : options.load
+                         ? options.load(point.settings)
+                         : resolve_request(tree_to_sweep(scenario), scenario.source, registry,
+                                           {parse_settings(point.settings, "--sweep")});
     prepare(registry, point.scenario, options.seeds.first);
   } catch (const InputError& error) {
-    throw as_sweep_error(error, swept);
+    std::vector<Problem> problems = error.problems();
+    for (Problem& problem : problems) {  // another key may be invalid only at this point
+      if (problem.option == "--sweep" || swept.empty()) continue;
+      problem.message += " (with --sweep " + join(swept, " ") + ")";
+    }
+    throw InputError(error.source(), std::move(problems));
   }
   point.measured.heading = join(swept, " ");
   point.measured.protocol = point.scenario.protocol;

@@ -4,11 +4,11 @@
 
 #include "sim/base/error.h"
 #include "sim/base/text.h"
+#include "tools/api/requests.h"
 #include "tools/api/with_seed.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shared_options.h"
 #include "tools/files/input_origins.h"
-#include "tools/files/named_settings.h"
 #include "tools/files/portable_scenario.h"
 
 namespace ordain::cli {
@@ -33,7 +33,7 @@ void add_output_options(CLI::App& verb, OutputOptions& options) {
 void add_scenario_options(CLI::App& verb, ScenarioOptions& options, const std::string& what,
                           const std::string& about) {
   verb.add_option(what, options.path, about)->required()->option_text("FILE");
-  add_setting_options(verb, options.settings);
+  add_setting_options(verb, options.request);
   add_input_option(verb, options.inputs);
 }
 
@@ -45,12 +45,12 @@ void add_input_option(CLI::App& verb, std::vector<std::string>& inputs) {
 }
 
 Scenario ScenarioOptions::load() const {
-  Scenario out = load_scenario_file(path, settings, inputs);
+  Scenario out = load_scenario_file(path, request, inputs);
   warn(out, api::warnings(out));
   return out;
 }
 
-std::string ScenarioOptions::words() const { return setting_words(settings) + input_words(); }
+std::string ScenarioOptions::words() const { return api::request_words(request) + input_words(); }
 
 std::string ScenarioOptions::input_words() const { return input_option_words(inputs); }
 
@@ -58,8 +58,9 @@ ScenarioOptions ScenarioOptions::repeatable(const Scenario& loaded) const {
   const auto value = [](const std::string& option) { return option.substr(option.find('=') + 1); };
   bool piped = is_transient_path(path);
   for (const std::string& input : inputs) piped |= is_transient_path(value(input));
-  for (const std::string& setting : settings) {
-    piped |= value(setting).starts_with('@') && is_transient_path(value(setting).substr(1));
+  for (const TreeSetting& setting : request.settings) {
+    const std::string text = setting.value.value_or("");
+    piped |= text.starts_with('@') && is_transient_path(text.substr(1));
   }
   return piped ? ScenarioOptions{keep_piped_scenario(loaded), {}, {}} : *this;
 }

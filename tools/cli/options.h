@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/request.h"
 #include "tools/cli/terminal.h"
 #include "tools/files/typed_command.h"
 
@@ -25,10 +25,10 @@ struct OutputOptions {
 
 void add_output_options(CLI::App& verb, OutputOptions& options);
 
-// A scenario file with the changes of --set and the files of --input.
+// A scenario file with the requested changes and the files of --input.
 struct ScenarioOptions {
   std::string path;
-  std::vector<std::string> settings;
+  ScenarioRequest request;
   std::vector<std::string> inputs;
 
   Scenario load() const;

@@ -1,15 +1,14 @@
 #include "tools/cli/scenario_files.h"
 
-#include <ordain/load.h>
-
+#include "tools/api/requests.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/terminal.h"
 
 namespace ordain::cli {
 
-Scenario load_scenario_file(const std::string& path, const std::vector<std::string>& settings,
+Scenario load_scenario_file(const std::string& path, const ScenarioRequest& request,
                             const std::vector<std::string>& inputs) {
-  return api::load(bound_registry(), path, {settings, inputs});
+  return api::load_request(bound_registry(), path, request, inputs);
 }
 
 void warn(const Scenario& scenario, const std::vector<Problem>& problems) {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/request.h"
 #include "tools/files/scenario_files.h"
 
 namespace ordain::cli {
@@ -15,7 +15,7 @@ using ordain::scenario_called, ordain::scenario_files, ordain::scenarios_folder,
 // Reads and checks one file against the built-in protocols. Settings are those of --set; beside
 // what sim/scenario/settings.h reads, "@FILE" stands for the list of a file's lines. `inputs`: of
 // --input.
-Scenario load_scenario_file(const std::string& path, const std::vector<std::string>& settings = {},
+Scenario load_scenario_file(const std::string& path, const ScenarioRequest& request = {},
                             const std::vector<std::string>& inputs = {});
 
 // Tells on stderr what a scenario asks for in vain (sim/scenario/in_vain.h).

@@ -7,18 +7,19 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/worker_pool.h"
 #include "sim/platform/usable_memory.h"
+#include "sim/scenario/named_faults.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/run_outputs.h"
-#include "tools/files/named_settings.h"
 #include "tools/files/warnings.h"
 
 namespace ordain::cli {
 namespace {
 
-CLI::Option* add_setting_option(CLI::App& verb, const char* name, std::string_view prefix,
-                                std::vector<std::string>& settings, const std::string& about) {
-  const CLI::callback_t append = [prefix, &settings](const CLI::results_t& values) {
-    for (const std::string& value : values) settings.push_back(std::string(prefix) + value);
+CLI::Option* add_list_option(CLI::App& verb, const char* name,
+                             const std::function<void(const CLI::results_t&)>& take,
+                             const std::string& about) {
+  const CLI::callback_t append = [take](const CLI::results_t& values) {
+    take(values);
     return true;
   };
   return verb.add_option(name, append, about)->take_all();
@@ -26,21 +27,24 @@ CLI::Option* add_setting_option(CLI::App& verb, const char* name, std::string_vi
 
 }  // namespace
 
-void add_setting_options(CLI::App& verb, std::vector<std::string>& settings) {
-  add_setting_option(verb, "--set", "", settings,
-                     "override a scenario key, given as a JSON pointer; =@FILE uses the file's "
-                     "lines as a list; repeatable")
+void add_setting_options(CLI::App& verb, ScenarioRequest& request) {
+  add_list_option(
+      verb, "--set", [&request](const CLI::results_t& texts) { request.add_settings(texts); },
+      "override a scenario key, given as a JSON pointer; =@FILE uses the file's "
+      "lines as a list; repeatable")
       ->option_text("/POINTER=VALUE");
-  add_setting_option(verb, "--mutant", kMutantSetting, settings,
-                     "enable a known bug (see `ordain list mutants`); repeatable")
+  add_list_option(
+      verb, "--mutant", [&request](const CLI::results_t& names) { request.mutants = names; },
+      "enable a known bug (see `ordain list mutants`); repeatable")
       ->delimiter(',')
       ->option_text("NAME");
 }
 
-void add_nemesis_option(CLI::App& verb, std::vector<std::string>& settings) {
-  add_setting_option(verb, "--nemesis", kNemesisSetting, settings,
-                     "the faults to inject, with commas: " + join(scenario_nemesis_names(), ", ") +
-                         "; auto is all that the protocol tolerates")
+void add_nemesis_option(CLI::App& verb, ScenarioRequest& request) {
+  add_list_option(
+      verb, "--nemesis", [&request](const CLI::results_t& words) { request.faults = words; },
+      "the faults to inject, with commas: " + join(fault_words(TestSubject::protocol), ", ") +
+          "; auto is all that the protocol tolerates, and kill is short for power-loss")
       ->delimiter(',')
       ->option_text("FAULTS");
 }
@@ -76,15 +80,9 @@ void apply_seed_range(const std::string& seeds, std::string& seed, uint64_t& run
   runs = last - first + 1;
 }
 
-void warn_of_undetected_mutants(const Scenario& passed, const std::vector<std::string>& settings,
+void warn_of_undetected_mutants(const Scenario& passed, const ScenarioRequest& request,
                                 const std::string& remedy) {
-  const auto names_mutant = [](const std::string& each) {
-    return each.starts_with(kMutantSetting);
-  };
-  if (passed.expect.verdict != Verdict::pass ||
-      std::none_of(settings.begin(), settings.end(), names_mutant)) {
-    return;
-  }
+  if (passed.expect.verdict != Verdict::pass || request.mutants.empty()) return;
   std::set<std::string> seen;
   for (const ScenarioGroup& group : passed.groups) {
     const std::vector<std::string>& enabled = group.plan.mutants;

@@ -5,13 +5,13 @@
 #include <string>
 #include <vector>
 
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/request.h"
 
 namespace ordain::cli {
 
-// Both append to `settings` (named_settings.h). The first adds --set and --mutant.
-void add_setting_options(CLI::App& verb, std::vector<std::string>& settings);
-void add_nemesis_option(CLI::App& verb, std::vector<std::string>& settings);
+// Adds --set and --mutant.
+void add_setting_options(CLI::App& verb, ScenarioRequest& request);
+void add_nemesis_option(CLI::App& verb, ScenarioRequest& request);
 
 // Leaves `jobs` at 0 unless the user gives a number.
 void add_jobs_option(CLI::App& verb, unsigned& jobs);
@@ -24,7 +24,7 @@ void apply_seed_range(const std::string& seeds, std::string& seed, uint64_t& run
 
 // After a pass with --mutant, warns that the scenario's mutants were not detected. The default
 // `remedy` is to fuzz.
-void warn_of_undetected_mutants(const Scenario& passed, const std::vector<std::string>& settings,
+void warn_of_undetected_mutants(const Scenario& passed, const ScenarioRequest& request,
                                 const std::string& remedy = "");
 
 }  // namespace ordain::cli

@@ -184,9 +184,9 @@ int run_sweep(const SweepCommand& command) {
   api::SweepOptions options{{}, command.seeds, command.outage, command.verify};
   for (const std::string& text : command.keys) options.keys.push_back(parse_sweep_key(text));
   options.load = [&](const std::vector<std::string>& more) {
-    std::vector<std::string> settings = command.source.settings;
-    settings.insert(settings.end(), more.begin(), more.end());
-    return load_scenario_file(command.source.path, settings, command.source.inputs);
+    ScenarioRequest request = command.source.request;
+    request.add_settings(more, "--sweep");
+    return load_scenario_file(command.source.path, request, command.source.inputs);
   };
   const bool by_seed = options.keys.empty();
   if (by_seed) {

@@ -10,13 +10,13 @@
 #include "sim/check/verdict/check_judgement.h"
 #include "sim/explore/strategy/strategy.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/named_faults.h"
 #include "sim/scenario/systems.h"
 #include "tools/api/catalogue.h"
 #include "tools/api/system_catalogue.h"
 #include "tools/cli/scenario_files.h"
 #include "tools/cli/shipped_paths.h"
 #include "tools/cli/terminal.h"
-#include "tools/files/named_settings.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_names.h"
 
@@ -128,14 +128,9 @@ Candidates values_of(const CLI::Option& option, const std::vector<std::string>& 
   if (name == "debugger") return {{"gdb", ""}, {"dlv", "for Go"}, {"py-spy", "for Python"}};
   if (name == "color") return {{"auto", ""}, {"always", ""}, {"never", ""}};
   if (name == "latency-dist") return {{"constant", ""}, {"uniform", ""}, {"exponential", ""}};
-  if (name == "nemesis" && words.front() != "test") {
-    for (const std::string& each : scenario_nemesis_names()) out.push_back({each, ""});
-  } else if (name == "nemesis") {
-    return {{"partition", ""},       {"kill", ""},    {"process-kill", ""}, {"power-loss", ""},
-            {"pause", ""},           {"clock", ""},   {"disk-error", ""},   {"disk-full", ""},
-            {"disk-stuck", ""},      {"bitflip", ""}, {"truncate", ""},     {"terminate", ""},
-            {"rolling-restart", ""}, {"upgrade", ""}, {"admin", ""},        {"auto", ""},
-            {"delay", ""},           {"reset", ""},   {"stall", ""}};
+  if (name == "nemesis") {
+    const auto subject = words.front() == "test" ? TestSubject::cluster : TestSubject::protocol;
+    for (const std::string& each : fault_words(subject)) out.push_back({each, ""});
   }
   const Protocol* maelstrom = builtin_registry().find("maelstrom");
   if (name == "workload" && maelstrom != nullptr) {

@@ -53,7 +53,7 @@ Scenario ExploreVerb::load() const {
     changed.path.insert(0, "explore/");
   }
   for (const auto& [key, value] : bounds) {
-    if (!value.empty()) changed.settings.push_back("/explore/" + key + "=" + value);
+    if (!value.empty()) changed.request.settings.push_back({"/explore/" + key, value});
   }
   return changed.load();
 }
@@ -80,7 +80,7 @@ int ExploreVerb::execute() const {
                    : output.quiet ? explore_quiet_text(report, palette)
                                   : explore_text(report, palette));
   if (outcome.status == api::Status::passed)
-    warn_of_undetected_mutants(loaded, scenario.settings,
+    warn_of_undetected_mutants(loaded, scenario.request,
                                "wider bounds, such as more --crashes, or `fuzz`");
   return static_cast<int>(outcome.status);
 }

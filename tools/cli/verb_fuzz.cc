@@ -11,6 +11,7 @@
 #include "sim/base/text.h"
 #include "sim/platform/platform.h"
 #include "sim/run/export/event_text.h"
+#include "tools/api/requests.h"
 #include "tools/cli/campaign_end.h"
 #include "tools/cli/fuzz_notices.h"
 #include "tools/cli/fuzz_report.h"
@@ -38,7 +39,7 @@ constexpr uint64_t kDefaultProgramRuns = 100;
 
 struct FuzzVerb {
   std::vector<std::string> paths;
-  std::vector<std::string> settings;
+  ScenarioRequest request;
   std::vector<std::string> inputs;
   std::string seed, seeds;
   std::string time, run_time;
@@ -110,7 +111,7 @@ api::FuzzOutcome FuzzVerb::run() const {
       if (!campaign.until_failure) display.note(notices.while_searching(saved));
     };
   }
-  return api::fuzz(bound_registry(), paths, {settings, inputs}, options);
+  return api::fuzz_request(bound_registry(), paths, request, inputs, options);
 }
 
 // Whether none of the campaign's blocks belongs to the shard.
@@ -193,7 +194,7 @@ int FuzzVerb::execute(const CLI::App& verb) {
   const int status = ending.tell(outcome);
   if (status != 0) return status;
   for (const CampaignScenario& each : outcome.scenarios)
-    warn_of_undetected_mutants(each.scenario, settings);
+    warn_of_undetected_mutants(each.scenario, request);
   return status;
 }
 
@@ -209,8 +210,8 @@ void add_fuzz_verb(CLI::App& app, int& status) {
                    "scenario files, or names such as raft or raft/leader_crash")
       ->required()
       ->option_text("FILE...");
-  add_setting_options(*verb, options->settings);
-  add_nemesis_option(*verb, options->settings);
+  add_setting_options(*verb, options->request);
+  add_nemesis_option(*verb, options->request);
   add_input_option(*verb, options->inputs);
   verb->add_option(
           "--runs", campaign.runs,

@@ -53,6 +53,12 @@ std::string remark(const Value& row) {
         std::pair{"armed_by", "requires "}}) {
     if (const std::string text = text_of(row, key); !text.empty()) parts.push_back(before + text);
   }
+  if (const Value* words = row.find("nemesis"); words != nullptr && !words->items.empty()) {
+    std::string option;
+    for (const Value& word : words->items)
+      option += (option.empty() ? "--nemesis " : ", ") + word.text;
+    parts.push_back(option);
+  }
   return join(parts, "; ");
 }
 

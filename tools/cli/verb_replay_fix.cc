@@ -31,7 +31,7 @@ std::string trials_text(const std::vector<api::FixTrial>& trials) {
 }  // namespace
 
 std::optional<Scenario> load_original(const ScenarioOptions& given, const Scenario& shrunk) {
-  const ScenarioOptions original{original_of(given.path), given.settings, given.inputs};
+  const ScenarioOptions original{original_of(given.path), given.request, given.inputs};
   std::error_code none;
   if (!is_shrunk(shrunk) || !std::filesystem::is_regular_file(original.path, none)) return {};
   try {
@@ -69,7 +69,7 @@ std::string report_trials(const api::ReplayOutcome& outcome, const ScenarioOptio
     if (!trial.violation || !properties.insert(trial.violation->property).second) continue;
     ScenarioOptions again = given.repeatable(outcome.run.scenario);
     if (trial.is_of_original) again.path = original_of(given.path);
-    again.settings.insert(again.settings.end(), trial.settings.begin(), trial.settings.end());
+    again.request.add_settings(trial.settings);
     std::string command = again.command("replay", outcome.run.scenario, " --expect-pass");
     if (trial.violation->property == outcome.repro.property) return command;
     report_warning(trial_name(trial) + " violates another property, " + trial.violation->property +

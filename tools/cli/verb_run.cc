@@ -187,7 +187,7 @@ int RunVerb::execute() const {
   const BoundProgram bound(program);
   const Scenario loaded = scenario.load();
   const int status = simulate(loaded);
-  if (status == 0 && !state.at) warn_of_undetected_mutants(loaded, scenario.settings);
+  if (status == 0 && !state.at) warn_of_undetected_mutants(loaded, scenario.request);
   return status;
 }
 
@@ -236,7 +236,7 @@ void add_run_verb(CLI::App& app, int& status) {
   auto options = std::make_shared<RunVerb>();
   add_scenario_options(*verb, options->scenario, "SCENARIO",
                        "a scenario file, or a name such as raft or raft/leader_crash");
-  add_nemesis_option(*verb, options->scenario.settings);
+  add_nemesis_option(*verb, options->scenario.request);
   add_seed_option(*verb, options->seed, "the scenario's, or a new one");
   verb->add_option("--runs", options->runs, "run N seeds, starting at --seed")
       ->check(CLI::Range(uint64_t{1}, uint64_t{1'000'000'000}))

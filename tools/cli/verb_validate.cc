@@ -26,7 +26,7 @@ namespace {
 
 struct ValidateOptions {
   std::vector<std::string> files;
-  std::vector<std::string> settings;
+  ScenarioRequest request;
   std::vector<std::string> inputs;
   OutputOptions output;
   ProgramOptions program;
@@ -75,7 +75,7 @@ std::string validate_file(const std::string& file, const ValidateOptions& option
     if (!problems.empty()) throw InputError(file, problems);
     return "";
   }
-  const Scenario scenario = inputs.load_file(file, options.settings);
+  const Scenario scenario = inputs.load_file(file, options.request);
   warn(scenario, api::warnings(scenario));
   return write_scenario(scenario.tree);
 }
@@ -121,8 +121,8 @@ void add_validate_verb(CLI::App& app, int& status) {
                    "scenarios, repros, labs, cluster files or lessons (.md); lessons are also run")
       ->option_text("FILE...")
       ->required();
-  add_setting_options(*verb, options->settings);
-  add_nemesis_option(*verb, options->settings);
+  add_setting_options(*verb, options->request);
+  add_nemesis_option(*verb, options->request);
   add_input_option(*verb, options->inputs);
   add_cluster_options(*verb, options->program);
   verb->get_option("--var")->remove_needs(verb->get_option("--cluster"));

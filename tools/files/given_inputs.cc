@@ -6,11 +6,9 @@
 #include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/saved_inputs.h"
-#include "sim/scenario/settings.h"
 #include "tools/files/input_reference.h"
 #include "tools/files/key_file.h"
 #include "tools/files/lab_facts.h"
-#include "tools/files/named_settings.h"
 #include "tools/files/read_file.h"
 #include "tools/files/scenario_files.h"
 #include "tools/files/scenario_names.h"
@@ -30,11 +28,9 @@ std::shared_ptr<const Input> with_names(Input input, const std::vector<std::stri
   return std::make_shared<const Input>(std::move(input));
 }
 
-bool selects_mutants(const std::vector<std::string>& settings) {
-  bool out = false;
-  for (const std::string& setting : settings) {
-    out |= setting.starts_with("/mutants") || setting.starts_with(kMutantSetting);
-  }
+bool selects_mutants(const ScenarioRequest& request) {
+  bool out = !request.mutants.empty();
+  for (const TreeSetting& setting : request.settings) out |= setting.is_within("mutants");
   return out;
 }
 
@@ -46,16 +42,16 @@ class GivenInputs::Source : public InputSource {
   enum class Kind : uint8_t { scenario, repro, report };
 
   Source(GivenInputs& all, const Value& tree, std::string file, Kind kind,
-         const std::vector<std::string>& settings)
+         const SettingList& settings)
       : all_(all), file_(std::move(file)), kind_(kind), folder_(file_, {}, all.decoding_) {
     if (const Value* inputs = tree.find("inputs")) top_.set("inputs", *inputs);
-    for (const std::string& setting : settings) {
-      if (setting.starts_with("/inputs")) settings_.push_back(setting);
+    for (const TreeSetting& setting : settings) {
+      if (setting.is_within("inputs")) settings_.push_back(setting);
     }
   }
 
   std::shared_ptr<const Input> given(const std::string& name) override {
-    apply_settings(top_, std::exchange(settings_, {}));
+    apply_setting_list(top_, std::exchange(settings_, {}));
     all_.names_.insert(name);
     const Value& entry = *top_.find("inputs")->find(name);
     const bool hashed = entry.find("hash") != nullptr;
@@ -104,8 +100,8 @@ class GivenInputs::Source : public InputSource {
   std::string file_;
   Kind kind_;
   InputFiles folder_;
-  Value top_ = Value::object();        // only "inputs"
-  std::vector<std::string> settings_;  // not yet applied: the loader reports their errors first
+  Value top_ = Value::object();  // only "inputs"
+  SettingList settings_;         // not yet applied: the loader reports their errors first
 };
 
 GivenInputs::GivenInputs(const Registry& registry, std::vector<std::string> typed,
@@ -156,10 +152,9 @@ std::shared_ptr<const Input> GivenInputs::read_with_hash(const std::string& name
   return nullptr;
 }
 
-Scenario GivenInputs::load_file(const std::string& path, const std::vector<std::string>& settings) {
-  std::vector<std::string> expanded;
-  expanded.reserve(settings.size());
-  for (const std::string& setting : settings) expanded.push_back(with_key_file(setting));
+Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& request) {
+  ScenarioRequest expanded = request;
+  for (TreeSetting& setting : expanded.settings) read_key_file(setting);
   const NamedScenario named = find_named_scenario(registry_, path);
   if (!named.text.empty()) return load(named.text, path, expanded);
   if (named.files.empty()) {
@@ -169,14 +164,14 @@ Scenario GivenInputs::load_file(const std::string& path, const std::vector<std::
   }
   std::exception_ptr first_error;
   for (const std::string& file : named.files) {
-    std::vector<std::string> all = expanded;
+    ScenarioRequest all = expanded;
     if (const std::string name = system_swarm_name(file); !name.empty()) {
-      all.insert(all.begin(), "/name=\"" + name + "\"");
+      all.settings.insert(all.settings.begin(), TreeSetting{"/name", '"' + name + '"'});
     }
     try {
       return load(read_text_file(file, kMaxFileBytes), file, all);
     } catch (const InputError&) {
-      if (!selects_mutants(settings)) throw;
+      if (!selects_mutants(request)) throw;
       if (!first_error) first_error = std::current_exception();
     }
   }
@@ -184,12 +179,12 @@ Scenario GivenInputs::load_file(const std::string& path, const std::vector<std::
 }
 
 Scenario GivenInputs::load(std::string_view text, const std::string& path,
-                           const std::vector<std::string>& settings) {
+                           const ScenarioRequest& request) {
   Value tree = read_json(text, path);
   read_lab_facts(tree, path, registry_);
   const auto kind = tree.find("repro") != nullptr ? Source::Kind::repro : Source::Kind::scenario;
-  Source source(*this, tree, path, kind, settings);
-  return read_with_named_settings(std::move(tree), path, registry_, settings, &source);
+  Source source(*this, tree, path, kind, request.settings);
+  return resolve_request(std::move(tree), path, registry_, request, &source);
 }
 
 Scenario GivenInputs::load_reported(std::string_view text, const std::string& path,

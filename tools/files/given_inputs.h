@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/base/error.h"
-#include "sim/scenario/scenario.h"
+#include "sim/scenario/request.h"
 #include "tools/files/input_files.h"
 
 namespace ordain {
@@ -20,10 +20,9 @@ class GivenInputs {
               Decoding decoding = Decoding::text);
 
   // Reads and loads a scenario file. In a setting, "@FILE" stands for the list of a file's lines.
-  Scenario load_file(const std::string& path, const std::vector<std::string>& settings);
+  Scenario load_file(const std::string& path, const ScenarioRequest& request);
   // Loads the scenario that was read from `path`.
-  Scenario load(std::string_view text, const std::string& path,
-                const std::vector<std::string>& settings);
+  Scenario load(std::string_view text, const std::string& path, const ScenarioRequest& request);
   // Loads the scenario `path` as a shard's report has it. Its runs are done, so --input can only
   // say where the same contents are now.
   Scenario load_reported(std::string_view text, const std::string& path, const std::string& report);

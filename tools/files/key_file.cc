@@ -11,10 +11,9 @@
 
 namespace ordain {
 
-std::string with_key_file(const std::string& setting) {
-  const size_t value = setting.find('=') + 1;
-  if (value == 0 || setting.compare(value, 1, "@") != 0) return setting;
-  const std::string path = setting.substr(value + 1);
+void read_key_file(TreeSetting& setting) {
+  if (!setting.value || !setting.value->starts_with('@')) return;
+  const std::string path = setting.value->substr(1);
   const std::string text = read_text_file(path, kMaxKeyFileBytes);
   std::string list;
   JsonWriter json(list);
@@ -38,7 +37,7 @@ std::string with_key_file(const std::string& setting) {
   if (count > kMaxValues || list.size() > kMaxFileBytes) {
     report_warning(path + ": too large to be saved in a repro, report or page");
   }
-  return setting.substr(0, value) + list;
+  setting.value = std::move(list);
 }
 
 }  // namespace ordain

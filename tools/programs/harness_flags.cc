@@ -9,6 +9,7 @@
 #include "sim/base/typed_number.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/server_names.h"
+#include "sim/scenario/settings.h"
 #include "tools/files/read_file.h"
 #include "tools/programs/nemesis.h"
 
@@ -166,12 +167,11 @@ Value config_of(const TestFlags& flags, const std::vector<std::string>& names) {
   }
   // Maelstrom's lin-kv clients wait for ten latencies, and at least one second. So do all clients
   // if servers crash, or a short test would send no request to a restarted server.
-  const std::vector<std::string> faults = list_words(flags.nemesis);
+  const FaultSelection faults(list_words(flags.nemesis), TestSubject::workload);
   const Duration timeout = flag_duration("--latency", flags.latency, "ms", Duration{}) * 10;
-  if (std::count(faults.begin(), faults.end(), "kill") > 0 ||
-      std::count(faults.begin(), faults.end(), "power-loss") > 0 ||
-      std::count(faults.begin(), faults.end(), "process-kill") > 0 ||
-      std::any_of(faults.begin(), faults.end(), is_disk_nemesis) ||
+  if (faults.has_any({NemesisKind::process_kill, NemesisKind::power_loss, NemesisKind::disk_error,
+                      NemesisKind::disk_full, NemesisKind::disk_stuck, NemesisKind::bitflip,
+                      NemesisKind::truncate}) ||
       (flags.workload == "lin-kv" && timeout > seconds(1))) {
     out.set("timeout", duration_value(std::max(timeout, seconds(1))));
   }
@@ -193,26 +193,10 @@ Nemesis nemesis_of(const TestFlags& flags, Duration time_limit, uint64_t nodes,
                    const ClusterDefaults* file = nullptr) {
   const Duration interval =
       flag_duration("--nemesis-interval", flags.nemesis_interval, "s", milliseconds(1));
-  std::vector<std::string> faults = list_words(flags.nemesis);
-  std::erase(faults, "none");
-  const std::vector<std::string> known = file != nullptr ? nemesis_names(*file) : nemesis_names();
-  const std::vector<std::string> of_clusters = nemesis_names({});
-  for (const std::string& fault : faults) {
-    const auto has = [name = NameAndValue(fault).name](const auto& names) {
-      return std::find(names.begin(), names.end(), name) != names.end();
-    };
-    if (has(of_clusters) && !has(known)) {
-      throw InputError(
-          "--nemesis " + fault,
-          Problem{"", "this fault applies only to the servers of a cluster file", "",
-                  fault == "reset" ? "use delay, or --cluster" : "use process-kill, or --cluster"});
-    }
-    if (const char* problem = nemesis_pattern_problem(fault)) {
-      throw InputError("--nemesis " + fault, Problem{"", problem, "", ""});
-    }
-    if (!nemesis_damage(fault)) require_one_of("--nemesis", fault, known);
-  }
-  return {.faults = faults,
+  const std::vector<std::string> words = list_words(flags.nemesis);
+  return {.faults = file != nullptr
+                        ? FaultSelection(words, TestSubject::cluster, defined_fault_words(*file))
+                        : FaultSelection(words, TestSubject::workload),
           .interval = interval,
           .time_limit = time_limit,
           .nodes = nodes,
@@ -221,7 +205,8 @@ Nemesis nemesis_of(const TestFlags& flags, Duration time_limit, uint64_t nodes,
 }
 
 void warn_of_capped_interval(const Nemesis& nemesis) {
-  if (nemesis.faults.empty() || nemesis.interval <= nemesis.time_limit / 2) return;
+  if (nemesis.faults.has_only({NemesisKind::none}) || nemesis.interval <= nemesis.time_limit / 2)
+    return;
   report_warning("--nemesis-interval is limited to half of the time limit, " +
                  format_duration(nemesis.time_limit / 2));
 }
@@ -317,21 +302,8 @@ Value cluster_tree(const ClusterDefaults& file, const TestFlags& given) {
   Nemesis nemesis = nemesis_of(flags, time_limit, file.servers, &file);
   if (!given.nemesis_interval.empty()) warn_of_capped_interval(nemesis);
   nemesis.start = start;
-  nemesis.kills_processes = true;
   add_nemesis(tree, nemesis);
   return tree;
-}
-
-// Faults before the clients start would be the same for all seeds of a shared boot. With skewed
-// clocks, no two boots are the same anyway.
-bool may_share_boot(const Value& tree, const TestFlags& flags,
-                    const std::vector<std::string>& settings) {
-  const auto may_hit_boot = [](const std::string& setting) {
-    const std::string key = setting.substr(setting.starts_with('/') ? 1 : 0);
-    return key.starts_with("faults") || key.starts_with("swarm") || key.starts_with("clocks");
-  };
-  return flags.faults_from == "ready" && tree.find("clocks") == nullptr &&
-         std::none_of(settings.begin(), settings.end(), may_hit_boot);
 }
 
 // Replaces a place in the generated scenario with the flag that set it.
@@ -382,12 +354,16 @@ Scenario load_cluster_scenario(const Registry& registry, const ClusterDefaults& 
                                const TestFlags& flags, const std::vector<std::string>& settings) {
   constexpr uint64_t kSeedsPerBoot = 10;
   Value tree = cluster_tree(file, flags);
+  Value changed = tree;
+  apply_settings(changed, settings);
+  const bool has_own_faults =
+      write_value_inline(*changed.find("faults")) != write_value_inline(*tree.find("faults"));
   // The user's own rules may rely on their spacing.
-  for (const std::string& setting : settings) {
-    if (setting.starts_with("/faults") || setting.starts_with("faults"))
-      tree.find("config")->erase("aim_from");
-  }
-  if (may_share_boot(tree, flags, settings)) {
+  if (has_own_faults) tree.find("config")->erase("aim_from");
+  // Faults before the clients start would be the same for all seeds of a shared boot. With skewed
+  // clocks, no two boots are the same anyway.
+  if (flags.faults_from == "ready" && !has_own_faults && changed.find("swarm") == nullptr &&
+      changed.find("clocks") == nullptr) {
     tree.find("config")->set("seeds_per_boot", whole_number(kSeedsPerBoot));
   }
   return load_generated(registry, tree, settings);

@@ -1,12 +1,10 @@
 #include "tools/programs/nemesis.h"
 
 #include <algorithm>
-#include <set>
 
 #include "sim/base/error.h"
-#include "sim/base/strings.h"
 #include "sim/base/text.h"
-#include "sim/disk/file_pattern.h"
+#include "sim/explore/campaign/fault_rule_label.h"
 #include "sim/fault/maintenance.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/prepared_cluster.h"
@@ -120,13 +118,17 @@ class NemesisRules {
     add_once(stop("kill", "all", tenths(1, 1)), end - 3, end - 2);
   }
 
-  void add_disk_fault(const std::string& word) {
-    if (word == "disk-error") add_disk_errors();
-    if (word == "disk-full") add_full_disks();
-    if (word == "disk-stuck") add(disk("any", "stuck", Value::boolean(true), tenths(3, 10)), 5, 16);
-    if (const std::optional<Value> damage = nemesis_damage(word)) {
-      add(stop("kill", "any", tenths(1, 3)).with("damage", *damage), 8, 16);
-    }
+  void add_disk_fault(const SelectedFault& fault) {
+    const NemesisKind kind = fault.row->kind;
+    if (kind == NemesisKind::disk_error) add_disk_errors();
+    if (kind == NemesisKind::disk_full) add_full_disks();
+    if (kind == NemesisKind::disk_stuck)
+      add(disk("any", "stuck", Value::boolean(true), tenths(3, 10)), 5, 16);
+    if (kind != NemesisKind::bitflip && kind != NemesisKind::truncate) return;
+    Value damage = Value::object().with(
+        "kind", Value::string(kind == NemesisKind::bitflip ? "flip" : "truncate"));
+    if (fault.argument) damage.set("file", Value::string(*fault.argument));
+    add(stop("kill", "any", tenths(1, 3)).with("damage", damage), 8, 16);
   }
 
   // Each version has an equal share of the time. One server has it long before the others.
@@ -216,14 +218,11 @@ class NemesisRules {
   Value rules_ = Value::array();
 };
 
-void add_maintenance(const std::vector<std::string>& words, const ClusterDefaults& file,
+void add_maintenance(const FaultSelection& selection, const ClusterDefaults& file,
                      NemesisRules& rules) {
-  const auto wants = [&](const std::string& word) {
-    return std::find(words.begin(), words.end(), word) != words.end();
-  };
   const auto require = [&](const std::string& word, bool is_defined, const std::string& key,
                            const char* example) {
-    if (is_defined || !wants(word)) return;
+    if (is_defined || !selection.has_word(word)) return;
     throw InputError("--nemesis " + word,
                      Problem{"", "the cluster file has no " + to_json(key), "", example});
   };
@@ -231,30 +230,28 @@ void add_maintenance(const std::vector<std::string>& words, const ClusterDefault
           R"(give a role "versions": {"new": "PROGRAM"})");
   require("admin", !file.admin_tasks.empty(), "admin",
           R"(add "admin": {"compact": ["PROGRAM", "{{name}}"]})");
-  if (wants("terminate")) rules.add_stops("terminate", "all");
-  if (wants("rolling-restart"))
+  if (selection.has(NemesisKind::terminate)) rules.add_stops("terminate", "all");
+  if (selection.has(NemesisKind::rolling_restart))
     rules.add(Value::object().with("rolling_restart", Value::string("all")), 5, 20);
   std::vector<std::string> versions;
-  for (const std::string& word : words) {
-    if (word == "upgrade")
-      versions.insert(versions.end(), file.versions.begin(), file.versions.end());
-    const auto [name, version] = NameAndValue(word);
-    if (name == "upgrade" && version) versions.push_back(*version);
+  for (const SelectedFault& fault : selection.all()) {
+    if (fault.row->kind != NemesisKind::upgrade) continue;
+    const auto named = fault.argument ? std::vector{*fault.argument} : file.versions;
+    versions.insert(versions.end(), named.begin(), named.end());
   }
   rules.add_upgrades(versions);
   for (const ClusterDefaults::AdminTask& task : file.admin_tasks) {
-    if (wants("admin") || wants("admin=" + task.name)) rules.add_task(task);
+    if (selection.has_word("admin") || selection.has_word("admin=" + task.name))
+      rules.add_task(task);
   }
 }
 
 // A rule's position names its random choices, so new rules belong at the end.
 void add_named_faults(Value& scenario, const Nemesis& nemesis, NemesisRules& rules) {
-  const auto wants = [&](const char* fault) {
-    return std::find(nemesis.faults.begin(), nemesis.faults.end(), fault) != nemesis.faults.end();
-  };
-  if (wants("partition") && nemesis.nodes < 2) {
+  const FaultSelection& selection = nemesis.faults;
+  if (selection.has(NemesisKind::partition) && nemesis.nodes < 2) {
     report_warning("--nemesis partition has no effect on a single node");
-  } else if (wants("partition")) {
+  } else if (selection.has(NemesisKind::partition)) {
     rules.add(
         Value::object().with("partition", Value::string("random")).with("for", rules.tenths(5, 15)),
         5, 20);
@@ -263,20 +260,20 @@ void add_named_faults(Value& scenario, const Nemesis& nemesis, NemesisRules& rul
         nemesis.time_limit >= nemesis.interval * 3)
       rules.add_isolations();
   }
-  const bool kills = wants("process-kill") || (wants("kill") && nemesis.kills_processes);
-  const bool cuts_power = wants("power-loss") || (wants("kill") && !nemesis.kills_processes);
+  const bool kills = selection.has(NemesisKind::process_kill);
+  const bool cuts_power = selection.has(NemesisKind::power_loss);
   if (kills) rules.add_crashes("kill");
   if (cuts_power) rules.add_crashes("crash");
-  for (const std::string& word : std::set(nemesis.faults.begin(), nemesis.faults.end())) {
-    rules.add_disk_fault(word);
-  }
-  if (kills || cuts_power || wants("disk-error")) {
+  std::map<std::string, SelectedFault> sorted;
+  for (const SelectedFault& fault : selection.all()) sorted.emplace(fault.word, fault);
+  for (const auto& [word, fault] : sorted) rules.add_disk_fault(fault);
+  if (kills || cuts_power || selection.has(NemesisKind::disk_error)) {
     // Other threads can overtake an fsync only if that takes time.
     const Value latency = range_value(milliseconds(1), milliseconds(10));
     scenario.set("disk", Value::object().with("latency", Value::object().with("uniform", latency)));
   }
-  if (wants("pause")) rules.add_stops("pause", "majority");
-  if (wants("clock")) {
+  if (selection.has(NemesisKind::pause)) rules.add_stops("pause", "majority");
+  if (selection.has(NemesisKind::clock)) {
     const Value jump =
         Value::object().with("target", Value::string("any")).with("jump", rules.tenths(-10, 10));
     rules.add(Value::object().with("clock", jump), 5, 8);
@@ -285,9 +282,9 @@ void add_named_faults(Value& scenario, const Nemesis& nemesis, NemesisRules& rul
   }
   if (nemesis.cluster != nullptr) add_maintenance(nemesis.faults, *nemesis.cluster, rules);
   if (cuts_power) rules.add_torn_writes();
-  if (wants("delay")) rules.add_delays(nemesis.cluster != nullptr);
-  if (wants("reset")) rules.add_resets();
-  if (wants("stall")) rules.add_stalls();
+  if (selection.has(NemesisKind::delay)) rules.add_delays(nemesis.cluster != nullptr);
+  if (selection.has(NemesisKind::reset)) rules.add_resets();
+  if (selection.has(NemesisKind::stall)) rules.add_stalls();
 }
 
 // These faults only delay a program or lose its messages. A correct server may keep its data in
@@ -299,44 +296,37 @@ std::vector<std::string> faults_of_auto(const Nemesis& nemesis) {
   out.insert(out.end(), {"pause", "delay", "stall"});
   if (nemesis.cluster == nullptr) return out;
   out.emplace_back("reset");
-  for (const std::string& word : nemesis.cluster->nemesis) {
-    if (is_listed(word, {"kill", "process-kill", "power-loss"})) out.push_back(word);
+  const FaultSelection of_file(nemesis.cluster->nemesis, TestSubject::cluster,
+                               defined_fault_words(*nemesis.cluster));
+  for (const SelectedFault& fault : of_file.all()) {
+    if (fault.row->kind == NemesisKind::process_kill || fault.row->kind == NemesisKind::power_loss)
+      out.push_back(fault.word);
   }
   return out;
 }
 
 }  // namespace
 
-std::vector<std::string> nemesis_names() {
-  return {"auto",  "partition",  "delay",     "kill",       "process-kill", "power-loss", "pause",
-          "clock", "disk-error", "disk-full", "disk-stuck", "bitflip",      "truncate",   "stall"};
-}
-
-std::vector<std::string> nemesis_names(const ClusterDefaults& file) {
-  std::vector<std::string> out = nemesis_names();
-  out.insert(out.end(), {"reset", "terminate", "rolling-restart", "upgrade", "admin"});
+std::vector<std::string> defined_fault_words(const ClusterDefaults& file) {
+  std::vector<std::string> out;
+  out.reserve(file.versions.size() + 1 + file.admin_tasks.size());
   for (const std::string& version : file.versions) out.push_back("upgrade=" + version);
   if (!file.versions.empty()) out.push_back("upgrade=" + std::string(kInitialVersion));
   for (const auto& task : file.admin_tasks) out.push_back("admin=" + task.name);
   return out;
 }
 
-std::optional<Value> nemesis_damage(const std::string& word) {
-  const auto [name, file] = NameAndValue(word);
-  if (name != "bitflip" && name != "truncate") return std::nullopt;
-  Value damage = Value::object().with("kind", Value::string(name == "bitflip" ? "flip" : name));
-  if (file) damage.set("file", Value::string(*file));
-  return damage;
-}
-
-const char* nemesis_pattern_problem(const std::string& word) {
-  const std::optional<Value> damage = nemesis_damage(word);
-  const Value* file = damage ? damage->find("file") : nullptr;
-  return file != nullptr ? file_pattern_problem(file->text) : nullptr;
-}
-
-bool is_disk_nemesis(const std::string& word) {
-  return word.starts_with("disk-") || nemesis_damage(word);
+std::vector<std::string> untried_faults(const Scenario& scenario,
+                                        const std::map<std::string, uint64_t>& injected) {
+  std::vector<Action> actions;
+  for (const bool of_swarm : {false, true}) {
+    const std::vector<FaultRule>& rules = of_swarm ? scenario.swarm.rules : scenario.faults;
+    for (size_t place = 0; place < rules.size(); ++place) {
+      const auto runs = injected.find(fault_rule_label(of_swarm, place, rules[place]));
+      if (runs != injected.end() && runs->second > 0) actions.push_back(rules[place].action);
+    }
+  }
+  return faults_not_among(actions, scenario.nodes);
 }
 
 Value duration_value(Duration duration) { return Value::string(format_duration(duration)); }
@@ -348,11 +338,12 @@ Value range_value(Duration lowest, Duration highest) {
 void add_nemesis(Value& scenario, const Nemesis& nemesis) {
   NemesisRules rules(nemesis);
   add_named_faults(scenario, nemesis, rules);
-  if (is_listed("auto", nemesis.faults)) {
+  if (nemesis.faults.has(NemesisKind::automatic)) {
+    std::vector<std::string> words = faults_of_auto(nemesis);
+    std::erase_if(words, [&](const std::string& word) { return nemesis.faults.has_word(word); });
     Nemesis sampled = nemesis;
-    sampled.faults = faults_of_auto(nemesis);
-    std::erase_if(sampled.faults,
-                  [&](const std::string& word) { return is_listed(word, nemesis.faults); });
+    sampled.faults = {words,
+                      nemesis.cluster != nullptr ? TestSubject::cluster : TestSubject::workload};
     rules.begin_sampled_rules();
     add_named_faults(scenario, sampled, rules);
   }

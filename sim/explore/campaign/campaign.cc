@@ -21,6 +21,7 @@
 #include "sim/scenario/default_swarm.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/repro.h"
+#include "sim/scenario/requested_faults.h"
 #include "sim/scenario/saved_inputs.h"
 
 namespace ordain {
@@ -444,7 +445,11 @@ void keep_saved_swarms(std::vector<CampaignScenario>& scenarios, const Registry&
   for (size_t i = 0; i < scenarios.size(); ++i) {
     Scenario& own = scenarios[i].scenario;
     try {
-      std::optional<Value> tree = with_saved_expansion(own, read_json(saved.scenarios[i], ""));
+      Value written = own.unexpanded ? *own.unexpanded : Value();
+      const Scenario begun = restore_old_selection(written, EngineRules::of_engine(saved.engine))
+                                 ? read_scenario(written, own.source, registry)
+                                 : own;
+      std::optional<Value> tree = with_saved_expansion(begun, read_json(saved.scenarios[i], ""));
       if (!tree || !compare_saved(saved.scenarios[i], options.saved_text(*tree)).same) continue;
       if (write_value_inline(*tree) == write_value_inline(own.tree)) continue;
       scenarios[i].is_as_given = false;

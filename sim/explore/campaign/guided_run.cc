@@ -69,7 +69,8 @@ RunResult GuidedRun::run(const Guide::Note& note, const Guide::Note& note_skip,
   setting_.started_network = &world.network();
   if (options.record_trace) guide.follow(world.trace());
   if (!order_.strategy.answers_after_start()) world.choices().set_strategy(nullptr);
-  if (aims_ != nullptr) world.choices().set_overrides(nullptr);  // the swarm has been drawn
+  // The overrides of aims serve only to sample the swarm.
+  if (aims_ != nullptr && scenario_.overrides.empty()) world.choices().set_overrides(nullptr);
   const auto show_events = [&] {
     if (!watch.on_event) return;
     for (const TraceEvent& event : world.trace().events()) watch.on_event(event, scenario_);

@@ -10,6 +10,7 @@
 #include "sim/base/text_encoding.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/run/engine_version.h"
+#include "sim/scenario/requested_faults.h"
 #include "sim/scenario/saved_inputs.h"
 
 namespace ordain {
@@ -130,8 +131,10 @@ uint64_t mark_of_tree(Value tree, EngineRules rules) {
   return sum >> (64 - kMarkBits);
 }
 
-const Value& tree_as_written(const Scenario& scenario) {
-  return scenario.unexpanded ? *scenario.unexpanded : scenario.tree;
+Value tree_as_written(const Scenario& scenario, EngineRules rules = {}) {
+  Value tree = scenario.unexpanded ? *scenario.unexpanded : scenario.tree;
+  restore_old_selection(tree, rules);
+  return tree;
 }
 
 Scenario scenario_of_token(const Scenario& scenario, const Registry& registry,
@@ -142,9 +145,10 @@ Scenario scenario_of_token(const Scenario& scenario, const Registry& registry,
                                        "keys in their order; to vary the "
                                        "run, save it with --save-repro and change that file"});
   }
-  Value tree = tree_as_written(scenario);
-  if (!token.rules.are_old() || tree.find("fault_semantics") != nullptr) return scenario;
-  tree.set("fault_semantics", Value::string(std::string(token.rules.name())));
+  if (!token.rules.are_old()) return scenario;
+  Value tree = tree_as_written(scenario, token.rules);
+  if (tree.find("fault_semantics") == nullptr)
+    tree.set("fault_semantics", Value::string(std::string(token.rules.name())));
   return read_scenario(std::move(tree), scenario.source, registry);
 }
 
@@ -206,7 +210,7 @@ uint64_t scenario_mark(const Scenario& scenario) {
 }
 
 bool belongs_to(const SeedToken& token, const Scenario& scenario) {
-  Value tree = tree_as_written(scenario);
+  Value tree = tree_as_written(scenario, token.rules);
   if (mark_of_tree(tree, token.rules) == token.scenario) return true;
   tree.erase("fault_semantics");  // it may have been added to keep the rules of the token's engine
   return scenario.rules() == token.rules && mark_of_tree(tree, token.rules) == token.scenario;

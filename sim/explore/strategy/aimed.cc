@@ -231,7 +231,7 @@ void Aimed::begin(RunStart& start) {
 AimedFaults* Aimed::aim(const Scenario& scenario, const Registry& registry) {
   const Scenario& usual = undrawn_ != nullptr ? *undrawn_ : scenario;
   is_long_ = scenario.duration > usual.duration * 3;
-  if (plain_ || !scenario.overrides.empty()) return nullptr;
+  if (plain_ || overrides_fix_faults(scenario)) return nullptr;
   const ScenarioGroup& group = scenario.group();
   if (const Additions added = additions_to(*registry.find(group.protocol), group.plan);
       added.aim_from) {

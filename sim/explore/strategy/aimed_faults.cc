@@ -116,9 +116,12 @@ void AimedFaults::change(RunSpec& spec) const {
   for (size_t aim = 0; aim < plan_.aims.size(); ++aim) spec.faults.push_back(rule_of(aim));
   spec.duration = plan_.duration;
   spec.liveness = liveness();
-  if (Overrides off = switched_off(); !off.empty()) {
-    spec.overrides = std::make_shared<const Overrides>(std::move(off));
-  }
+  spec.overrides = with_own_overrides(switched_off());
+}
+
+std::shared_ptr<const Overrides> AimedFaults::with_own_overrides(Overrides more) const {
+  more.insert(scenario_.overrides.begin(), scenario_.overrides.end());
+  return more.empty() ? nullptr : std::make_shared<const Overrides>(std::move(more));
 }
 
 std::vector<std::string> AimedFaults::settings() const {
@@ -188,10 +191,10 @@ void AimedFaults::check_due(World& world, const Note& note) {
   }
   due_.clear();
   if (skipped_.size() > before) {
-    world.choices().set_overrides(std::make_shared<const Overrides>(skipped_));
+    world.choices().set_overrides(with_own_overrides(skipped_));
   } else if (world.now() > skipped_until_) {
     skipped_.clear();
-    world.choices().set_overrides(nullptr);
+    world.choices().set_overrides(with_own_overrides({}));
   }
 }
 

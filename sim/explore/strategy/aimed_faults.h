@@ -72,6 +72,8 @@ class AimedFaults {
   FaultRule rule_of(size_t aim) const;
   bool is_replaced(uint32_t place) const;
   LivenessSpec liveness() const;
+  // Adds the scenario's overrides. Returns null if there are none at all.
+  std::shared_ptr<const Overrides> with_own_overrides(Overrides more) const;
 
   const Scenario& scenario_;
   AimPlan plan_;

@@ -64,9 +64,16 @@ bool FaultSpacing::allows(const std::vector<Time>& firings) const {
   return times == 0 || intervals <= int64_t{times};
 }
 
+bool overrides_fix_faults(const Scenario& scenario) {
+  return std::any_of(scenario.overrides.begin(), scenario.overrides.end(), [&](const auto& choice) {
+    return choice.first.stream == Stream::fault ||
+           scenario.rules().has(quirk::overrides_limit_sampling);
+  });
+}
+
 std::vector<FaultSource> fault_sources(const Scenario& scenario, const Registry& registry) {
   std::vector<FaultSource> out;
-  if (!scenario.overrides.empty() || scenario.rules().has(quirk::no_aimed_faults)) {
+  if (overrides_fix_faults(scenario) || scenario.rules().has(quirk::no_aimed_faults)) {
     return out;
   }
   const bool synchronous = default_swarm::assumes_synchrony(scenario, registry);

@@ -62,4 +62,8 @@ std::optional<Action> aimed_at_reporter(const Action& action, uint64_t variant);
 // Whether the action could have chosen this node as its random server.
 bool may_choose(const Action& action, NodeId node, const Groups& nodes);
 
+// Returns whether an override names a fault's choice. Aims would replace the rule that it refers
+// to.
+bool overrides_fix_faults(const Scenario& scenario);
+
 }  // namespace ordain

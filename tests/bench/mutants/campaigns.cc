@@ -20,7 +20,7 @@ namespace {
 Scenario load_with_mutant(const std::string& file, const Row& row) {
   std::vector<std::string> settings = row.settings;
   settings.push_back("/mutants=[\"" + row.mutant + "\"]");
-  return cli::load_scenario_file(file, settings);
+  return cli::load_scenario_file(file, {parse_settings(settings)});
 }
 
 // Returns the first of the protocol's swarms that arms the mutant, or "".

@@ -72,7 +72,8 @@ struct Failure {
 
 std::optional<Failure> nth_failure(const std::string& file, const Pick& pick, uint64_t seeds) {
   const Registry& registry = builtin_registry();
-  const Scenario given = cli::load_scenario_file(file, {"/mutants=[\"" + pick.row->mutant + "\"]"});
+  const Scenario given =
+      cli::load_scenario_file(file, {parse_settings({"/mutants=[\"" + pick.row->mutant + "\"]"})});
   for (uint64_t seed = 1, found = 0; seed <= seeds; ++seed) {
     Scenario drawn = draw_ranges(given, registry, seed).value_or(given);
     drawn.seed = seed;

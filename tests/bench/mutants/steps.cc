@@ -24,7 +24,7 @@ std::optional<Scenario> longest_failure(const std::string& file, const Row& row,
   constexpr uint64_t kCompared = 3, kSeedsAfterTheFirst = 20;
   std::vector<std::string> settings = file == row.swarm ? row.settings : std::vector<std::string>{};
   settings.push_back("/mutants=[\"" + row.mutant + "\"]");
-  const Scenario given = cli::load_scenario_file(file, settings);
+  const Scenario given = cli::load_scenario_file(file, {parse_settings(settings)});
   std::optional<Scenario> out;
   uint64_t most = 0, found = 0;
   for (uint64_t seed = 1; seed <= seeds && found < kCompared; ++seed) {

@@ -8,6 +8,7 @@
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/scenario/systems.h"
+#include "tools/api/requests.h"
 #include "tools/files/scenario_files.h"
 
 namespace ordain {
@@ -30,12 +31,12 @@ TEST(ScenarioNames, EachSystemHasASwarmAModelAndItsLessons) {
 }
 
 TEST(ScenarioNames, AMutantSelectsASwarmThatCanTriggerIt) {
-  const auto chosen = [](const std::string& setting) {
-    return api::load(builtin_registry(), "Sharding", {{setting}}).name;
+  const auto chosen = [](const ScenarioRequest& request) {
+    return api::load_request(builtin_registry(), "Sharding", request).name;
   };
-  EXPECT_EQ(chosen("--mutant=sh.two_owners"), "sharding");
-  EXPECT_EQ(chosen("--mutant=xs.no_commit_wait"), "sharding_clocks");
-  EXPECT_EQ(chosen(R"(/mutants=["xs.no_commit_wait"])"), "sharding_clocks");
+  EXPECT_EQ(chosen({.mutants = {"sh.two_owners"}}), "sharding");
+  EXPECT_EQ(chosen({.mutants = {"xs.no_commit_wait"}}), "sharding_clocks");
+  EXPECT_EQ(chosen({parse_settings({R"(/mutants=["xs.no_commit_wait"])"})}), "sharding_clocks");
 }
 
 TEST(ScenarioNames, ACustomProtocolWinsOverAnAliasAndGetsTheDefaultSwarm) {

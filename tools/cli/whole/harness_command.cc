@@ -16,8 +16,8 @@
 #include "tools/cli/whole/harness_software.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/aimed_search.h"
+#include "tools/programs/nemesis.h"
 #include "tools/programs/store_files.h"
-#include "tools/programs/untried_faults.h"
 
 namespace ordain::cli {
 namespace {

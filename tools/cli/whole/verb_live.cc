@@ -11,6 +11,7 @@
 #include "protocols/builtin.h"
 #include "sim/base/error.h"
 #include "sim/platform/platform.h"
+#include "tools/api/requests.h"
 #include "tools/cli/options.h"
 #include "tools/cli/program_options.h"
 #include "tools/cli/run_outputs.h"
@@ -77,7 +78,7 @@ struct LiveVerb {
 std::vector<std::string> node_command(const ScenarioOptions& scenario, const std::string& node,
                                       uint64_t drawn) {
   std::vector<std::string> out{"ordain", "live", "--as", node, "--seed", std::to_string(drawn)};
-  for (const std::string& setting : scenario.settings) out.insert(out.end(), {"--set", setting});
+  for (const std::string& word : api::request_arguments(scenario.request)) out.push_back(word);
   for (const std::string& input : scenario.inputs) out.push_back("--input=" + input);
   out.push_back((scenario.path.starts_with('-') ? "./" : "") + scenario.path);
   return out;
@@ -162,7 +163,7 @@ int LiveVerb::execute() const {
   const BoundProgram none(kWhyProgramsAreNotLive);
   Scenario loaded = as.empty()
                         ? scenario.load()
-                        : load_scenario_file(scenario.path, scenario.settings, scenario.inputs);
+                        : load_scenario_file(scenario.path, scenario.request, scenario.inputs);
   // The nodes cannot read this process's pipes, so all of them use a copy.
   const ScenarioOptions repeatable = scenario.repeatable(loaded);
   if (repeatable.path != scenario.path) loaded = load_scenario_file(repeatable.path);

@@ -265,14 +265,11 @@ class FileReader {
       out_.package_entries.push_back(read_template(name, reading_));
     });
     for_each_element(top.faults, reading_, [&](const At& fault) {
-      const std::string& word = fault.value.text;
-      if (const char* problem = programs::nemesis_pattern_problem(word)) {
-        reading_.problem(fault, problem);
-      }
-      out_.defaults.nemesis.push_back(
-          programs::nemesis_damage(word)
-              ? word
-              : read_one_of(raw(fault), programs::nemesis_names(out_.defaults), reading_));
+      if (!fault.value.is(Value::Kind::string)) return reading_.expected(fault, "a fault's name");
+      const std::string& word = out_.defaults.nemesis.emplace_back(fault.value.text);
+      const auto problem = fault_word_problem(word, TestSubject::cluster,
+                                              programs::defined_fault_words(out_.defaults));
+      if (problem) reading_.problem(fault, problem->message, problem->allowed, problem->suggestion);
     });
   }
 

@@ -1,0 +1,26 @@
+// A command's changes to a scenario, and the one function that applies them.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/scenario/scenario.h"
+#include "sim/scenario/setting.h"
+
+namespace ordain {
+
+struct ScenarioRequest {
+  SettingList settings{};              // those within "overrides" take effect after sampling
+  std::vector<std::string> mutants{};  // full or short names
+  std::vector<std::string> faults{};   // words of --nemesis (named_faults.h)
+
+  // Appends settings of the form "/json/pointer=VALUE".
+  void add_settings(const std::vector<std::string>& texts, const std::string& option = "--set");
+};
+
+// Rewrites the tree into its standard form, applies the faults, the settings and the mutants in
+// that order, and decodes it. Throws InputError. The other arguments are read_scenario()'s.
+Scenario resolve_request(Value tree, const std::string& source, const Registry& registry,
+                         const ScenarioRequest& request, InputSource* files = nullptr);
+
+}  // namespace ordain

@@ -1,0 +1,97 @@
+#include "sim/scenario/requested_faults.h"
+
+#include "sim/scenario/default_swarm.h"
+
+namespace ordain {
+namespace {
+
+void add_default_swarm(Value& tree) {
+  Value* swarm = tree.find("swarm");
+  if (swarm == nullptr) {
+    tree.set("swarm", Value::string("default"));
+  } else if (swarm->is(Value::Kind::object)) {
+    swarm->set("base", Value::string("default"));
+    swarm->erase("without");
+    swarm->erase("stops");
+  }
+}
+
+// The swarm keeps its ranges of other settings.
+void replace_swarm(Value& tree, const FaultSelection& selection) {
+  std::vector<std::string> without = default_swarm_kinds();
+  std::erase(without, "reordering");          // or else the links would become FIFO
+  std::erase(without, "partial_broadcasts");  // they come only with crashes
+  for (const SelectedFault& fault : selection.all()) {
+    std::erase(without, fault.row->swarm.required);
+    std::erase(without, fault.row->swarm.companion);
+  }
+  Value swarm = Value::object()
+                    .with("base", Value::string("default"))
+                    .with("without", Value::strings(without));
+  if (const Value* ranges = tree.at_pointer("/swarm/config")) {
+    Value& kept = swarm.set("config", *ranges);
+    for (const Key& range : ranges->keys) {
+      if (range.name.starts_with("/swarm/") || range.name.starts_with("/faults"))
+        kept.erase(range.name);
+    }
+  } else if (selection.has_only({NemesisKind::none, NemesisKind::loss, NemesisKind::duplicate,
+                                 NemesisKind::corrupt})) {
+    // Other faults have several rules each. All of them in one run would stop most operations.
+    swarm.set("chance", Value::string("100%"));
+  }
+  if (!selection.has_only({NemesisKind::none}) || tree.find("swarm") != nullptr)
+    tree.set("swarm", std::move(swarm));
+  tree.erase("reach");  // its probes may need the other faults
+}
+
+}  // namespace
+
+void select_swarm_faults(Value& tree, const FaultSelection& selection) {
+  if (selection.all().empty()) return;
+  if (selection.has_only({NemesisKind::none})) tree.erase("faults");
+  selection.has(NemesisKind::automatic) ? add_default_swarm(tree) : replace_swarm(tree, selection);
+  if (!selection.has(NemesisKind::process_kill)) return;
+  Value& swarm = *tree.find("swarm");
+  if (!swarm.is(Value::Kind::object)) swarm = Value::object().with("base", swarm);
+  const bool cuts_power = selection.has_any({NemesisKind::automatic, NemesisKind::power_loss});
+  swarm.set("stops", Value::string(cuts_power ? "both" : "kill"));
+}
+
+void require_fault_effect(const Scenario& scenario, const SelectedFault& fault,
+                          const Registry& registry) {
+  const std::string kind(fault.row->swarm.required), setting(fault.row->setting);
+  if (kind.empty()) return;
+  const std::string option = "--nemesis " + fault.word;
+  const Protocol* protocol = registry.find(scenario.protocol);
+  if (protocol != nullptr && protocol->runs_programs) {
+    throw InputError(option, Problem{"", "a program's scenario has the faults of its test", "",
+                                     "pass this option to `ordain test`"});
+  }
+  const auto faults_of = [](const Scenario& loaded) {
+    Value swarm = *loaded.tree.find("swarm");
+    swarm.erase("config");
+    return write_value_inline(swarm);
+  };
+  if (scenario.unexpanded &&
+      faults_of(scenario) != faults_of(read_scenario(*scenario.unexpanded, scenario.source,
+                                                     registry, {"/swarm/without/-=" + kind}))) {
+    return;
+  }
+  const std::string remedy =
+      setting.empty() ? "write it into the scenario" : "use --set '" + setting + "'";
+  throw InputError(option, Problem{"",
+                                   scenario.protocol + " does not tolerate this fault in " +
+                                       scenario.source + ", or the scenario sets it already",
+                                   "", "to inject it anyway, " + remedy});
+}
+
+bool restore_old_selection(Value& tree, EngineRules rules) {
+  if (!rules.has(quirk::process_kills_lose_writes) || tree.at_pointer("/swarm/stops") == nullptr)
+    return false;
+  Value& swarm = *tree.find("swarm");
+  swarm.erase("stops");
+  if (swarm.keys.size() == 1) swarm = Value::string("default");
+  return true;
+}
+
+}  // namespace ordain

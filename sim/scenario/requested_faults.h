@@ -1,0 +1,20 @@
+// Applies --nemesis to a C++ protocol's scenario, by selecting parts of the default swarm.
+#pragma once
+
+#include "sim/scenario/named_faults.h"
+#include "sim/scenario/scenario.h"
+
+namespace ordain {
+
+// The tree must be in its standard form. An empty selection leaves it unchanged.
+void select_swarm_faults(Value& tree, const FaultSelection& selection);
+
+// Throws InputError if the scenario's swarm would be the same without the fault.
+void require_fault_effect(const Scenario& scenario, const SelectedFault& fault,
+                          const Registry& registry);
+
+// Gives an unexpanded tree the swarm that the same --nemesis selected under these rules. Returns
+// whether that is another one.
+bool restore_old_selection(Value& tree, EngineRules rules);
+
+}  // namespace ordain

@@ -1,0 +1,79 @@
+#include "sim/scenario/requested_mutants.h"
+
+#include "sim/base/strings.h"
+#include "sim/base/text.h"
+
+namespace ordain {
+namespace {
+
+constexpr size_t kMostListedMutants = 12;
+
+std::string short_mutant_name(const std::string& mutant) {
+  return mutant.substr(mutant.find('.') + 1);
+}
+
+std::string full_mutant_name(const std::string& word, const Scenario& scenario,
+                             const Registry& registry) {
+  std::vector<std::string> known, matches;
+  for (const ScenarioGroup& group : scenario.groups) {
+    for (const MutantEntry& mutant : registry.find(group.protocol)->mutants) {
+      if (mutant.name == word) return word;
+      if (!is_listed(short_mutant_name(mutant.name), known))
+        known.push_back(short_mutant_name(mutant.name));
+      if (short_mutant_name(mutant.name) == word && !is_listed(mutant.name, matches))
+        matches.push_back(mutant.name);
+    }
+  }
+  if (matches.size() == 1) return matches.front();
+  if (matches.size() > 1) {
+    throw InputError("--mutant", Problem{"", "several mutants are named \"" + word + "\"",
+                                         "one of: " + join(matches, ", "), ""});
+  }
+  const std::string missing = scenario.protocol + " has no mutant \"" + word + "\"";
+  for (const Protocol& other : registry.protocols()) {
+    if (other.role_only || !is_listed(word, names_of(other.mutants))) continue;
+    throw InputError("--mutant",
+                     Problem{"", missing, "it belongs to " + other.name,
+                             "try `ordain fuzz " + other.name + " --mutant " + word + "`"});
+  }
+  throw InputError("--mutant", Problem{"", missing,
+                                       known.empty() ? "it has none"
+                                       : known.size() > kMostListedMutants
+                                           ? "see `ordain list mutants " + scenario.protocol + "`"
+                                           : "one of: " + join(known, ", "),
+                                       did_you_mean(short_mutant_name(word), known)});
+}
+
+// Returns the object that has the group's settings. An entry with a count numbers its groups.
+Value& entry_of_group(Value& tree, const ScenarioGroup& group) {
+  Value* groups = tree.find("groups");
+  for (std::string name = group.name; groups != nullptr && !name.empty(); name.pop_back()) {
+    if (Value* entry = groups->find(name)) return *entry;
+  }
+  return tree;
+}
+
+}  // namespace
+
+Scenario with_named_mutant(const Scenario& scenario, const std::string& word,
+                           const Registry& registry) {
+  const std::string name = full_mutant_name(word, scenario, registry);
+  Value tree = scenario.unexpanded ? *scenario.unexpanded : scenario.tree;
+  for (const ScenarioGroup& group : scenario.groups) {
+    if (!is_listed(name, names_of(registry.find(group.protocol)->mutants))) continue;
+    std::vector<std::string> enabled = group.plan.mutants;
+    if (!is_listed(name, enabled)) enabled.push_back(name);
+    entry_of_group(tree, group).set("mutants", Value::strings(enabled));
+  }
+  try {
+    return read_scenario(std::move(tree), scenario.source, registry);
+  } catch (const InputError& error) {
+    Problem problem = error.problems().front();
+    problem.place.clear();
+    if (problem.suggestion.empty())
+      problem.suggestion = "change settings with --set /config/KEY=VALUE";
+    throw InputError("--mutant " + word, problem);
+  }
+}
+
+}  // namespace ordain

@@ -1,0 +1,90 @@
+#include "sim/scenario/request.h"
+
+#include <gtest/gtest.h>
+
+#include <set>
+
+#include "protocols/builtin.h"
+#include "sim/base/strings.h"
+#include "sim/fault/maintenance.h"
+#include "sim/scenario/json_reader.h"
+#include "sim/scenario/prepared_run.h"
+#include "sim/scenario/requested_faults.h"
+
+namespace ordain {
+namespace {
+
+Scenario requested(const std::string& keys, const ScenarioRequest& request = {}) {
+  return resolve_request(read_json(R"({"protocol": "raft", "nodes": 3)" + keys + "}", "s.json"),
+                         "s.json", builtin_registry(), request);
+}
+
+TEST(Request, AnOverrideAppliesToTheSamplesThatHaveItsNodes) {
+  const std::string swarm = R"(, "swarm": {"config": {"/nodes": [1, 5]}, "chance": "100%"})";
+  const Scenario plain = requested(swarm);
+  const Scenario changed = requested(swarm + R"(, "overrides": {"n4>n1#2 drop": 1})");
+  size_t applied = 0;
+  for (uint64_t seed = 1; seed <= 12; ++seed) {
+    const Scenario sample = prepare_run(changed, builtin_registry(), seed).scenario;
+    EXPECT_EQ(sample.drawn, prepare_run(plain, builtin_registry(), seed).scenario.drawn);
+    EXPECT_EQ(sample.overrides.empty(), sample.group().plan.servers < 4);
+    EXPECT_NE(sample.overrides.empty(), sample.absent_overrides.empty());
+    EXPECT_EQ(read_scenario(sample.tree, "", builtin_registry()).overrides, sample.overrides);
+    applied += sample.overrides.size();
+  }
+  EXPECT_TRUE(applied > 0 && applied < 12);
+  for (const char* wrong :
+       {R"("n6>n1#2 drop": 1)", R"("n4>n1#2 dorp": 1)", R"("n4>n1#2 drop": [])"}) {
+    EXPECT_THROW(requested(swarm + R"(, "overrides": {)" + wrong + "}"), InputError) << wrong;
+  }
+}
+
+TEST(Request, OverridesLimitTheDefaultSwarmOnlyUnderOldRules) {
+  const std::string keys = R"(, "swarm": "default", "overrides": {"n2>n1#2 drop": 1})";
+  EXPECT_NE(requested(keys).tree.at_pointer("/swarm/config"), nullptr);
+  EXPECT_EQ(requested(keys + R"(, "fault_semantics": "0.10")").tree.at_pointer("/swarm/config"),
+            nullptr);
+}
+
+TEST(Request, KillsAndPowerLossesAreSeparateFaults) {
+  const auto actions = [](const Scenario& scenario) {
+    std::set<std::string_view> out;
+    for (const FaultRule& rule : scenario.swarm.rules) out.insert(rule.action.text().name);
+    return out;
+  };
+  using Names = std::set<std::string_view>;
+  const Scenario kills = requested("", {.faults = {"process-kill"}});
+  EXPECT_EQ(actions(kills), Names{"kill"});
+  EXPECT_EQ(actions(requested("", {.faults = {"kill"}})), Names{"crash"});
+  EXPECT_EQ(actions(requested("", {.faults = {"process-kill", "power-loss"}})),
+            (Names{"crash", "kill"}));
+  Value old = *kills.unexpanded;
+  EXPECT_TRUE(restore_old_selection(old, EngineRules::of_engine("0.10")));
+  EXPECT_EQ(actions(read_scenario(old, "", builtin_registry())), Names{"crash"});
+}
+
+TEST(Request, TheFaultTableNamesRealActionsAndSettings) {
+  std::vector<std::string_view> actions{""};
+  for (const ActionText& text : action_texts_with_maintenance()) actions.push_back(text.name);
+  for (const NamedFault& row : named_faults()) {
+    EXPECT_TRUE(is_listed(row.action, actions)) << row.name;
+    if (row.setting.empty()) continue;
+    EXPECT_NO_THROW(requested("", {parse_settings({std::string(row.setting)})})) << row.name;
+  }
+}
+
+TEST(Request, AnAmbiguousFaultIsRefusedUnlessOldRulesApply) {
+  for (const char* fault : {R"("when": "elected", "nth": 2, "drop": "AppendEntries")",
+                            R"("when": "elected", "times": 2, "hold": "AppendEntries")",
+                            R"("when": {"sent": "*"}, "from": "n1", "drop": "AppendEntries")",
+                            R"("at": "1s", "drop": 1, "message": "AppendEntries")"}) {
+    const std::string keys = std::string(R"(, "faults": [{)") + fault + "}]";
+    EXPECT_THROW(requested(keys), InputError) << fault;
+    EXPECT_NO_THROW(requested(keys, {parse_settings({R"(/fault_semantics="0.10")"})})) << fault;
+    EXPECT_TRUE(requested(keys, {.faults = {"none"}}).faults.empty());
+  }
+  EXPECT_NO_THROW(requested(R"(, "faults": [{"when": "elected", "to": "n1", "drop": "*"}])"));
+}
+
+}  // namespace
+}  // namespace ordain
