@@ -162,6 +162,7 @@ class LabTestChecker : LabChecker {
       Value scenario = read_json(read_text_file(path, kMaxFileBytes), path);
       if (test.runs_program()) require_lab_facts(scenario, test.scenario_file, path);
       copy_lab_facts(tree_, scenario);
+      keep_loading_rules(scenario);
       test.scenario = read_scenario(std::move(scenario), path, registry_, test.settings);
       require_one_group(test.scenario, "a lab");
       keep_engine_rules(test, registry_);
@@ -170,6 +171,17 @@ class LabTestChecker : LabChecker {
       report_once(pointer, error);
       return false;
     }
+  }
+
+  // Some rules decide how a scenario is read. Labs from before time scales keep the scaled swarm
+  // with which later releases graded them, unless overrides turned that off.
+  void keep_loading_rules(Value& scenario) const {
+    const EngineRules rules = EngineRules::of_engine(lab_.engine);
+    const auto has_key = [&](const char* key) { return scenario.find(key) != nullptr; };
+    if (!rules.are_old() || rules.has(quirk::inexact_rules)) return;
+    if (!scenario.is(Value::Kind::object) || has_key("fault_semantics") || has_key("repro")) return;
+    if (rules.has(quirk::fixed_time_scale) && !has_key("overrides")) return;
+    scenario.set("fault_semantics", Value::string(std::string(rules.name())));
   }
 
   // The thresholds of an older lab depend on how its engine ran programs, and the answers on its
