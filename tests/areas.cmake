@@ -1,6 +1,7 @@
 # The areas of `./dev test AREA`. An area is a label of ctest, without its prefix "unit_".
 
-# The libraries that a folder's executable links. Any other folder gets the whole program.
+# The libraries that a folder's executable links. Any other folder gets the whole program. Those
+# without programs and sockets also form the area `simulator`.
 foreach(layer core clock machine platform)
   set(unit_${layer}_links sim_${layer})
 endforeach()
@@ -29,6 +30,10 @@ endforeach()
 function(ordain_link_area name)
   if(DEFINED ${name}_links)
     target_link_libraries(tests_${name} PRIVATE ${${name}_links} tests_outside)
+    ordain_layers_below(layers ${${name}_links})
+    if(NOT layers MATCHES "sim_program|tools_live")
+      ordain_area(simulator tests_${name})
+    endif()
   else()
     target_link_libraries(tests_${name} PRIVATE ordain_lib tests_scenarios)
     add_dependencies(tests_${name} ordain)

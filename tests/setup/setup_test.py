@@ -126,55 +126,18 @@ class Jobs(unittest.TestCase):
         self.assertEqual(self.jobs({}, CMAKE_BUILD_PARALLEL_LEVEL="40"), 40)
 
 
-class Families(unittest.TestCase):
-    def families(self, *words):
-        return subprocess.check_output([SETUP / "families", *words], text=True,
-                                       cwd=SETUP.parents[1] / "scenarios").strip()
-
-    def test_names_the_family_of_each_shipped_protocol(self):
-        folders = {"ping raft groups": "", "paxos multi_paxos": "paxos", "rdd": "rdd",
-                   "two_phase_commit three_phase_commit paxos_commit": "commit",
-                   "ring_store sharded_store": "sharding", "mapreduce": "mapreduce"}
-        for names, family in folders.items():
-            for name in names.split():
-                file = "happy" if name == "ping" else "swarm"
-                self.assertEqual(self.families("fuzz", f"{name}/{file}.json"), family, name)
-
-    def test_a_name_needs_the_same_family_as_its_file(self):
-        for name, family in {"raft": "", "2PC": "commit", "3pc/partition": "commit", "spark": "rdd",
-                             "consistent-hashing": "sharding", "explore/paxos": "paxos", "rfat": "",
-                             "mutants/rdd/all_again": "rdd", "placement": "sharding"}.items():
-            self.assertEqual(self.families("run", name, "--seed", "7"), family, name)
-
-    def test_a_program_needs_only_its_own_family(self):
-        for words in (["test", "--help"], ["replay", "x.json", "--bin", "/bin/sh"]):
-            self.assertEqual(self.families(*words), "maelstrom")
-
-    def test_a_cluster_adds_its_family(self):
-        for words in (["test", "--cluster", "c.json"], ["replay", "x.json", "--cluster=c.json"]):
-            self.assertEqual(self.families(*words), "maelstrom cluster")
-
-    def test_labs_add_the_grader(self):
-        for words in (["lab", "list"], ["grade", "lab.json", "--bin", "node"]):
-            self.assertEqual(self.families(*words), "maelstrom labs")
-
-    def test_adds_up_files_and_takes_everything_in_doubt(self):
-        self.assertEqual(self.families("fuzz", "rdd/swarm.json", "paxos/swarm.json"), "paxos rdd")
-        for words in (["serve"], ["replay", "raft"], ["run", "x.json", "--set", "/protocol=paxos"]):
-            self.assertEqual(self.families(*words), "all")
-
-
 class Builds(unittest.TestCase):
     """Runs ./dev in a copy, with a cmake that only keeps its options and a ninja that only logs."""
     FAKES = {
         "cmake": 'cd "build/$2"; shift 2; touch build.ninja; echo "configure ${PWD##*/}" >>$LOG\n'
                  'printf "net tests_net\\ncli tests_cli\\ncli ordain\\n" >areas.txt\n'
-                 'echo "consumer visits" >>areas.txt\n'
+                 'echo "consumer visits" >>areas.txt; echo "simulator tests_net" >>areas.txt\n'
                  'printf "%s\\n" "$@" | sed "s/^-D//; s/=/:STRING=/" >CMakeCache.txt',
-        "ninja": 'case "$*" in *" -n "*) [ -e "$2/ordain" ] ||\n'
+        "ninja": 'case "$*" in *" -n "*) [ -e "$2/$6" ] ||\n'
                  '  seq -f "[1/9] Building CXX object %g.o" 40; exit ;; esac\n'
-                 'printf "#!/bin/sh\\necho ${2##*/} \\$1 >>$LOG" >"$2/ordain"\n'
-                 'chmod +x "$2/ordain"; shift 4; echo "$*" >targets',
+                 'printf "#!/bin/sh\\necho ${2##*/}/$5 \\$1 >>$LOG" >"$2/$5"\n'
+                 'echo "; echo \\$ORDAIN_SPEED_ADVICE" >>"$2/$5"\n'
+                 'chmod +x "$2/$5"; shift 4; echo "$*" >targets',
         "ctest": 'echo "ctest ${2##*/}" >>$LOG; echo "$*"',
     }
 
@@ -189,7 +152,8 @@ class Builds(unittest.TestCase):
         for name in ("protocols", "scenarios", "sim"):
             (self.root / name).symlink_to(SETUP.parents[1] / name)
         (self.root / "tools/setup/packages.sh").write_text(
-            'need() { echo "need $*"; }; unpack_chart_js() { :; }; need_example() { :; }')
+            'need() { echo "need $*"; }; unpack_chart_js() { :; }; need_example() { :; }\n'
+            'available() { false; }; may_install() { true; }')
         for name, text in self.FAKES.items():
             (self.root / name).write_text(f"#!/bin/sh\n{text}\n")
             (self.root / name).chmod(0o755)
@@ -209,28 +173,38 @@ class Builds(unittest.TestCase):
 
     def test_help_passes_a_subcommand_on(self):
         self.assertEqual(self.dev("help") + self.dev("help lint"), [])
-        self.assertEqual(self.dev("help fuzz")[-1], "first fuzz")
+        self.assertEqual(self.dev("help fuzz")[-1], "quick/ordain_simulator fuzz")
 
-    def test_the_first_build_grows_into_that_of_the_tests(self):
-        self.assertEqual(self.dev("run raft --seed 7"), ["configure first", "first run"])
-        self.assertRegex(self.output, r"building part of Ordain in build/first: about \d+ min")
-        self.assertEqual(self.option("first", "RUN_ONLY"), "ON")
-        self.dev("run scenarios/rdd/swarm.json")
-        self.dev("run scenarios/paxos/swarm.json")
-        self.assertEqual(self.option("first", "PROTOCOLS"), "ping,raft,paxos,rdd")
-        self.assertEqual(self.dev("test"), ["configure first", "ctest first"])
-        self.assertEqual(self.dev("list protocols"), ["first list"])
-        self.assertNotIn("building", self.output)
+    def test_one_build_serves_every_command(self):
+        self.assertEqual(self.dev("run raft"), ["configure quick", "quick/ordain_simulator run"])
+        self.assertRegex(self.output, r"building the simulator in build/quick: about \d+ min")
+        self.assertNotRegex(self.output, r"need .*(g\+\+|gtest|npm|golang)")
+        for name in ("run", "fuzz", "shrink", "replay", "explore", "check"):
+            self.assertEqual(self.dev(name + " spark"), ["quick/ordain_simulator " + name])
+            self.assertNotIn("building", self.output)
+        self.assertEqual(self.dev("replay x.json --bin node"), ["quick/ordain replay"])
+        self.assertEqual(self.dev("test"), ["configure quick", "ctest quick"])
+        self.assertEqual(self.dev("run raft") + self.dev("test"),
+                         ["quick/ordain run", "ctest quick"])
+        self.assertEqual(os.listdir(self.root / "build"), ["quick"])
 
-    def test_the_first_search_serves_later_commands_and_grows_into_the_release(self):
-        self.dev("fuzz scenarios/raft/swarm.json")
-        self.assertEqual(self.option("release", "WHOLE"), "OFF")
-        self.assertEqual(self.dev("list mutants raft"), ["release list"])
-        self.assertEqual(self.dev("run scenarios/raft/swarm.json --why"), ["release run"])
+    def test_the_optimised_build_is_made_on_request(self):
+        self.dev("fuzz raft")
+        self.assertIn("./dev build ordain", self.output)
         self.assertEqual(self.dev("build ordain"), ["configure release"])
-        self.assertEqual(self.option("release", "WHOLE"), "ON")
-        self.assertEqual(self.dev("test"), ["ctest release"])
-        self.assertEqual(os.listdir(self.root / "build"), ["release"])
+        self.assertEqual(self.dev("fuzz raft"), ["release/ordain fuzz"])
+        self.assertNotIn("./dev build ordain", self.output)
+
+    def test_gcc_serves_where_clang_cannot_be_installed(self):
+        with open(self.root / "tools/setup/packages.sh", "a") as script:
+            script.write('\nneed() { [[ $* != *clang* ]] || exit 2; echo "need $*"; }')
+        self.assertEqual(self.dev("run raft")[-1], "quick/ordain_simulator run")
+        self.assertIn("need g++", self.output)
+
+    def test_the_tests_of_the_simulator_need_no_other_tools(self):
+        self.dev("test simulator")
+        self.assertNotRegex(self.output, "need .*(golang|gdb|python|node)")
+        self.assertIn(" -L ^(unit_)?(net)$\n", self.output)
 
     @unittest.skipUnless(os.uname().machine == "x86_64", "only x86-64 has a decoder")
     def test_only_programs_want_the_decoder_and_build_without_it(self):
@@ -238,12 +212,12 @@ class Builds(unittest.TestCase):
             script.write('\nneed() { [[ $* != *zydis* ]] || exit 2; }')
         self.dev("run raft --seed 7")
         self.assertNotIn("stall", self.output)
-        self.assertEqual(self.dev("test -w echo --bin node")[-1], "first test")
+        self.assertEqual(self.dev("test -w echo --bin node")[-1], "quick/ordain test")
         self.assertIn("stall only at system calls", self.output)
 
     def test_the_tests_leave_out_the_explorer_and_name_its_command(self):
         self.dev("test")
-        self.assertNotRegex(self.output, "need .*(npm|wasi|chromium|clang)")
+        self.assertNotRegex(self.output, "need .*(npm|wasi|chromium)")
         self.assertIn("-LE ^(page|slow|compat|consumer|fuzz)$", self.output)
         self.assertEqual((self.root / "targets").read_text(), "tests_net tests_cli ordain\n")
         self.assertIn("./dev test page", self.output)
@@ -262,7 +236,7 @@ class Builds(unittest.TestCase):
             self.assertIn(selection, self.output)
 
     def test_failed_tests_run_again_by_name(self):
-        log = self.root / "build/first/Testing/Temporary/LastTestsFailed.log"
+        log = self.root / "build/quick/Testing/Temporary/LastTestsFailed.log"
         log.parent.mkdir(parents=True)
         log.write_text("20:unit_net.A.B\n7:cli.C/g++\n")
         self.dev("test --rerun-failed")
@@ -274,12 +248,12 @@ class Builds(unittest.TestCase):
         self.assertEqual(refusal.exception.returncode, 2)
         self.assertIn('"nett"; similar: net\n', refusal.exception.output)
         self.assertEqual(self.dev("test areas"), [])
-        self.assertEqual(self.output, "cli consumer net\n")
+        self.assertEqual(self.output, "cli consumer net simulator\n")
 
     def test_a_test_of_a_program_runs_ordain(self):
         for command in ("test -w echo --bin node", "test --bin=node", "test --cluster c.json"):
-            self.assertEqual(self.dev(command)[-1], "first test")
-            self.assertEqual(self.option("first", "TESTS"), "OFF")
+            self.assertEqual(self.dev(command)[-1], "quick/ordain test")
+            self.assertEqual(self.option("quick", "TESTS"), "OFF")
 
 
 class Ci(unittest.TestCase):

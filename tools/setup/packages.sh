@@ -12,7 +12,7 @@ preprocess() {
   for prefix in "${prefixes[@]}"; do
     if [ -n "$prefix" ] && [ -d "$prefix/include" ]; then flags+=(-isystem "$prefix/include"); fi
   done
-  "${CXX:-c++}" -std=c++20 ${flags[@]+"${flags[@]}"} -E -x c++ - &>/dev/null
+  "${CXX:-$(command -v c++ || echo clang++)}" -std=c++20 ${flags[@]+"${flags[@]}"} -E -x c++ - &>/dev/null
 }
 has_header() { printf '#if !__has_include(<%s>)\n#error\n#endif\n' "$1" | preprocess; }
 
@@ -21,10 +21,13 @@ at_least() { [ "$(printf '%s\n' "$1" "$2" | sort -V | head -n 1)" = "$1" ]; }
 
 has_wasm_file() { [ -f "$(clang++ --target=wasm32-wasi "$1" 2>/dev/null)" ]; }
 
+may_install() { [ -z "${ORDAIN_NO_INSTALL:-}" ] && command -v apt-get >/dev/null; }
+
 # available NAME: whether it is there in a sufficient version, wherever it came from.
 available() {
   case $1 in
-    g++)
+    g++) # where apt can install GCC, the Clang of the quick build does not stand in for it
+      [ -n "${CXX:-}" ] || command -v g++ >/dev/null || ! may_install || return
       printf '#if defined(__clang__) ? __clang_major__ < 14 : __GNUC__ < 12\n#error\n#endif\n' | preprocess
       ;;
     cmake) at_least 3.25 "$(cmake --version 2>/dev/null | sed -n '1s/^cmake version //p')" ;;
@@ -45,7 +48,7 @@ available() {
     libc++-dev-wasm32) echo '#include <version>' | clang++ --target=wasm32-wasi -E -x c++ - &>/dev/null ;;
     chromium) chromium --version &>/dev/null ;;
     ninja-build) command -v ninja >/dev/null ;;
-    clang) command -v clang++ >/dev/null ;;
+    clang) at_least 14 "$(clang++ -dumpversion 2>/dev/null)" ;;
     lld) command -v wasm-ld >/dev/null ;;
     llvm) command -v llvm-ar >/dev/null ;;
     python3-jsonschema) python3 -c 'import jsonschema' 2>/dev/null || /usr/bin/python3 -c 'import jsonschema' 2>/dev/null ;;
@@ -76,6 +79,7 @@ package_of() {
       return 1
       ;;
     g++) at_least 12 "$(candidate g++)" || return ;;
+    clang) at_least 14 "$(candidate clang)" || return ;;
     cmake) at_least 3.25 "$(candidate cmake)" || return ;;
     libzydis-dev) at_least 4 "$(candidate libzydis-dev)" || return ;;
     nodejs) at_least 18.19 "$(candidate nodejs)" || return ;;
@@ -117,7 +121,7 @@ unpack_headers() {
 # Unpacks Chart.js, which `--report` copies into its page. Unlike installing, that needs no root.
 unpack_chart_js() {
   ! available libjs-chart.js || return 0
-  [ -z "${ORDAIN_NO_INSTALL:-}" ] && command -v apt-get >/dev/null || return 1
+  may_install || return 1
   say "unpacking libjs-chart.js into ${deps#"$root"/}"
   unpack libjs-chart.js
 }
@@ -131,7 +135,7 @@ need() {
   fi
   for name in "$@"; do available "$name" || missing+=("$name"); done
   [ ${#missing[@]} -gt 0 ] || return 0
-  if [ -n "${ORDAIN_NO_INSTALL:-}" ] || ! command -v apt-get >/dev/null; then
+  if ! may_install; then
     say "missing or too old: ${missing[*]} (Debian's names)"
     say "The oldest usable versions are GCC 12 or Clang 14, CMake 3.25, Boost 1.81 and Node 18.19."
     say "Install them, or use the conda environment or the tarball: see tools/docs/installing.md"

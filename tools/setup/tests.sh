@@ -1,11 +1,14 @@
 # shellcheck shell=bash
-# Implements `./dev test`. The caller sets $root and the lists of packages, and defines build().
+# Implements `./dev test`. The caller sets $root and defines build().
 
 # The areas of `./dev test slow`. All but the first are slow to compile.
 slow_areas='slow|compat|consumer|fuzz'
 
 # tests/areas.cmake writes areas.txt, whose lines are "AREA TARGET".
 all_areas() { cut -d' ' -f1 "${build:?}/areas.txt" | sort -u; }
+
+# The area `simulator` consists of whole executables, each of which has its name as its label.
+simulator_labels() { sed -n 's/^simulator tests_//p' "$build/areas.txt" | paste -sd'|' -; }
 
 # area_of WORD: prints the area of a name, or the innermost one of a path such as sim/net/network.h.
 area_of() {
@@ -42,7 +45,7 @@ run_tests() {
   local word previous='' areas='' pattern targets=all status=0
   [ ! -t 1 ] || how+=(--progress)
   # shellcheck disable=SC2034  # build() reads it
-  preset=$(preset_for test all)
+  preset=${ORDAIN_PRESET:-quick}
   [ $# = 0 ] || build build.ninja
   for word in "$@"; do
     if [ "$word" = --rerun-failed ]; then
@@ -62,15 +65,18 @@ run_tests() {
   done
   if [ -n "$areas" ]; then
     targets=$(grep -E "^($areas) " "$build/areas.txt" | cut -d' ' -f2)
-    how+=(-L "^(unit_)?($areas)\$")
+    how+=(-L "^(unit_)?(${areas/simulator/$(simulator_labels)})\$")
   elif [ $# = 0 ]; then
     how+=(-LE "^(page|$slow_areas)\$" -E '^visits.*_NOT_BUILT$') # the consumer's placeholders
   elif [[ $* != *page* ]]; then
     how+=(-LE '^page$')
   fi
-  need "${program_needs[@]:?}" "${tests_need[@]:?}" python3 python3-jsonschema procps golang-go \
-    nodejs gdb
-  unpack_chart_js || (need libjs-chart.js) || say "the tests of --report will fail"
+  if [ "$areas" != simulator ]; then
+    need g++ python3 python3-jsonschema procps golang-go nodejs gdb
+    unpack_chart_js || (need libjs-chart.js) || say "the tests of --report will fail"
+    # A wrapper such as pyenv's costs more than a small test. The PATH that it sets leads past it.
+    PATH=$(python3 -c 'import os; print(os.environ["PATH"])')
+  fi
   if [[ "|$areas|" == *"|page|"* ]]; then
     "$root/dev" page
     # The headless shell opens a page in a fraction of the full browser's CPU time.
@@ -78,13 +84,10 @@ run_tests() {
   fi
   if [ $# = 0 ]; then
     build build.ninja
-    targets=$(grep -vE "^(page|$slow_areas) " "$build/areas.txt" | cut -d' ' -f2)
+    targets=$(grep -vE "^(simulator|page|$slow_areas) " "$build/areas.txt" | cut -d' ' -f2)
   fi
   # shellcheck disable=SC2086
   build $targets
-  export ORDAIN_HISTORIES=${ORDAIN_HISTORIES:-$root/../shared/histories}
-  # A wrapper such as pyenv's costs more than a small test. The PATH that it sets leads past it.
-  PATH=$(python3 -c 'import os; print(os.environ["PATH"])')
   ctest --test-dir "$build" "${how[@]}" || status=$?
   [ $# -gt 0 ] || say 'CI also runs "./dev test slow" and, for the explorer, "./dev test page".'
   exit $status

@@ -1,0 +1,96 @@
+# shellcheck shell=bash
+# Configures and builds the preset $preset. The caller sets $root and defines say() and need().
+
+library_needs=(cmake ninja-build boost nlohmann-json3-dev libcli11-dev libxxhash-dev)
+tests_need=(libgtest-dev libbenchmark-dev)
+decoder_needs=(libzydis-dev libdw-dev)
+# A compiler's heap is large and visited all over: it is faster on huge pages, with a larger cache
+# of free blocks, and when it grows in large steps.
+malloc=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4096:glibc.malloc.top_pad=16777216
+
+# Reads Ninja's output, keeps it in a log and shows how far it is: a line that moves on a terminal, a
+# plain line now and then elsewhere, nothing when there was nothing to do.
+progress() {
+  local line shown=0
+  while IFS= read -r line; do
+    printf '%s\n' "$line" >&3
+    [[ $line =~ ^\[([0-9]+)/([0-9]+)\]\ (Building|Linking) ]] || continue
+    if [ -t 2 ]; then
+      printf '\rbuilding %s/%s ' "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}" >&2
+      shown=1
+    elif ((shown == 0 || SECONDS - shown >= 30)); then
+      say "building (${preset:?}): ${BASH_REMATCH[1]} of ${BASH_REMATCH[2]}"
+      shown=$((SECONDS > 0 ? SECONDS : 1))
+    fi
+  done
+  if [ -t 2 ] && ((shown)); then printf '\r\033[K' >&2; fi
+}
+
+# Installs what `--nemesis stall` uses, if that is possible. conda's compiler would not find it.
+want_decoder() {
+  [[ $(uname -sm) == 'Linux x86_64' && ${CXX:-} != *conda* ]] || return 0
+  (need "${decoder_needs[@]}") || say "continuing; threads will stall only at system calls"
+}
+
+# Installs a compiler and the libraries. The quick build does without Clang if apt has none.
+need_toolchain() {
+  if [[ $preset =~ ^(quick|first)$ && -z ${CXX:-} ]] && { available clang || may_install; }; then
+    ! (need clang "${library_needs[@]}") || return 0
+    say "trying GCC instead of Clang"
+  fi
+  need g++ "${library_needs[@]}"
+}
+
+has_tests() { grep -qs '^ORDAIN_TESTS:.*=ON' "$build/CMakeCache.txt"; }
+
+# configure TARGET...: the quick build gets the tests, and their packages, when they are first built.
+configure() {
+  local options=()
+  if [ "$preset" = quick ] && ! has_tests && [[ $* =~ ^ordain(_simulator)?$ ]]; then
+    options=(-DORDAIN_TESTS=OFF)
+  elif [[ $preset =~ ^(quick|first|first-fuzz)$ && ! $* =~ ^ordain(_simulator)?$ ]]; then
+    options=(-DORDAIN_TESTS=ON)
+    has_tests || rm -f "$build/configured"
+  fi
+  [[ ! -e $build/build.ninja || ${root:?}/CMakePresets.json -nt $build/configured ]] || return 0
+  need_toolchain
+  [[ ${options[*]-} == *OFF || $preset =~ ^(wasm|package) ]] || need "${tests_need[@]}"
+  (cd "$root" && cmake --preset "$preset" ${options[@]+"${options[@]}"}) >"$log" 2>&1 || { cat "$log" >&2; exit 3; }
+  touch "$build/configured"
+}
+
+# announce TARGET...: says what a long build compiles, and roughly how long that takes.
+announce() {
+  local units what=Ordain seconds=10 jobs # a unit's mean CPU time
+  # Ninja's dry run ends at CMake's check for new files, unless it reads a copy of its manifest.
+  cp "$build/build.ninja" "$build/dry_run.ninja"
+  units=$(ninja -C "$build" -f dry_run.ninja -n "$@" 2>/dev/null | grep -c 'Building CXX') || true
+  ((units >= 6)) || return 0
+  case $* in
+    ordain_core) what='the simulator as WebAssembly' ;;
+    ordain_simulator) what='the simulator' ;;
+    ordain) what='the whole program' ;;
+    *tests_*) what='the tests' ;;
+  esac
+  [[ $preset != release && $preset != package ]] || seconds=25
+  jobs=$("$root/tools/setup/jobs")
+  say "building $what in build/$preset: about $((units * seconds / jobs / 60 + 1)) min (jobs: $jobs)"
+}
+
+# build TARGET...: builds them with $preset, and sets $build to its folder, which it locks meanwhile.
+build() {
+  build=$root/build/$preset
+  mkdir -p "$build"
+  local log=$build/build.log
+  exec 9>"$build/lock"
+  if command -v flock >/dev/null; then flock 9; fi
+  configure "$@"
+  [[ -e $build/ordain || $* =~ ^(ordain_simulator|ordain_core|build.ninja)$ ]] || want_decoder
+  announce "$@"
+  if ! GLIBC_TUNABLES=$malloc ninja -C "$build" -j "$("$root/tools/setup/jobs")" "$@" 2>&1 | progress 3>"$log"; then
+    grep -vE '^\[[0-9]+/[0-9]+\] |^ninja: Entering|^-- ' "$log" >&2 || true
+    say "the build failed; the full output is in ${log#"$root"/}"
+    exit 3
+  fi
+  exec 9>&-
+}
