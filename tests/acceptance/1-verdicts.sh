@@ -22,7 +22,6 @@ line 'scenarios of correct protocols, with any seed' \
   env ORDAIN_THOROUGH=1 ORDAIN_GENERATED_HISTORIES=1000 ./dev test -L '^property$'
 line 'saved failures replay, and are short' failures
 line 'failures shrunk with their mutant hidden pass without it' hidden
-histories=${ORDAIN_HISTORIES:-../shared/histories}/given/lin-etcd
-[ ! -d "$histories" ] || line 'one check of many histories, against one command for each' \
-  tests/acceptance/check_many.py "$ordain" "$histories"
+[ -z "${ORDAIN_HISTORIES:-}" ] || line 'one check of many histories, against one command for each' \
+  tests/acceptance/check_many.py "$ordain" "$ORDAIN_HISTORIES/given/lin-etcd"
 line 'events in flight, against the bare loop' ./dev bench k1000 --gate

@@ -5,3 +5,15 @@
 
 line "lint with Clang's static analyzer" ./dev lint --deep
 line 'each header compiles alone' ./dev build headers_alone
+
+# compiles_with COMPILER: builds the whole program, which must give the README's digest.
+compiles_with() {
+  local folder=build/compilers/${1##*/}
+  CXX=$1 cmake -G Ninja -B "$folder" -DCMAKE_BUILD_TYPE=Quick -DORDAIN_TESTS=OFF -DORDAIN_BENCH=OFF &&
+    cmake --build "$folder" --target ordain -j "$(tools/setup/jobs)" &&
+    "$folder/ordain" run raft --seed 7 --quiet | grep -F "$(grep -m1 -oE '\b[0-9a-f]{32}\b' README.md)"
+}
+for compiler in ${ORDAIN_COMPILERS:-}; do
+  line "$compiler compiles Ordain" compiles_with "$compiler"
+done
+[ -n "${ORDAIN_COMPILERS:-}" ] || echo 'not checked: newer compilers; list them in ORDAIN_COMPILERS'

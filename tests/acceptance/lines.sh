@@ -4,6 +4,7 @@ set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 part=${1:-1}
 ordain=${ORDAIN:-build/release/ordain}
+export ORDAIN_PRESET=${ORDAIN_PRESET:-release} # long checks repay the optimised build
 failed=0
 trap 'exit $failed' EXIT
 

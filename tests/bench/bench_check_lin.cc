@@ -27,7 +27,7 @@ using namespace ordain::check;
 
 std::filesystem::path given() {
   const char* folder = std::getenv("ORDAIN_HISTORIES");
-  return std::filesystem::path(folder != nullptr ? folder : "../shared/histories") / "given";
+  return std::filesystem::path(folder != nullptr ? folder : "build/histories") / "given";
 }
 
 std::vector<History> load(const std::vector<std::filesystem::path>& paths) {

@@ -300,7 +300,7 @@ void judge_registers(benchmark::State& state, const Transactions& history, const
 
 void rw_rubis(benchmark::State& state) {
   const char* folder = std::getenv("ORDAIN_HISTORIES");
-  const std::string path = std::string(folder != nullptr ? folder : "../shared/histories") +
+  const std::string path = std::string(folder != nullptr ? folder : "build/histories") +
                            "/given/iso-text/cobra-rubis-10000.txt";
   std::ifstream file(path, std::ios::binary);
   if (!file) return state.SkipWithError("no recorded histories");

@@ -35,7 +35,7 @@ struct WholeProgram {
 };
 
 inline constexpr const char* kHowToGetWholeProgram =
-    "use `./dev ordain ...`, or build with -DORDAIN_WHOLE=ON";
+    "run `./dev build ordain`, or build with -DORDAIN_WHOLE=ON";
 
 // Returns the functions that add_subcommands() was given. Throws InputError in the simulator.
 const WholeProgram& whole_program();

@@ -29,7 +29,7 @@ std::string tone_of(api::Status status);  // the CSS class of its colour
 std::string plots_html(const PlotPage& page, const std::string& chart_library);
 std::string plot_page_html(const PlotPage& page, const std::string& chart_library);
 
-// plots.js and the licence of Chart.js. tools/cmake/report.cmake generates the definitions.
+// plots.js and the licence of Chart.js. tools/cmake/embedded.cmake defines them.
 const char* plots_script();
 const char* chart_licence();
 

@@ -27,7 +27,7 @@
 #include "protocols/builtin.h"
 
 // The tests of real programs, as in `ordain test`. Call these functions while the process has only
-// one thread. A build with ORDAIN_PROTOCOLS has them if it lists "cluster".
+// one thread. Without ORDAIN_WHOLE, a build has them if ORDAIN_PROTOCOLS lists "cluster".
 namespace ordain::api {
 
 // A Maelstrom node, as for --bin.

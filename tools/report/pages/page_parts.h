@@ -31,7 +31,7 @@ std::string moment_item(TracePoint at, const std::string& attributes, const std:
 // Returns the list items of the most relevant steps that fit into about `bytes`.
 std::string steps_html(const NumberedSteps& steps, size_t bytes);
 
-// pages.css and pages.js. tools/cmake/report.cmake generates the definitions.
+// pages.css and pages.js. tools/cmake/embedded.cmake defines them.
 const char* pages_style();
 const char* pages_script();
 
