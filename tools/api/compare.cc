@@ -3,11 +3,10 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/explore/campaign/tally.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/other_protocol.h"
-#include "tools/api/drive.h"
 #include "tools/api/run_steps.h"
+#include "tools/api/seeds.h"
 
 namespace ordain::api {
 namespace {
@@ -26,18 +25,15 @@ std::vector<Measurements> empty_columns(const std::vector<Variant>& variants) {
   return out;
 }
 
-void run_variant(const Registry& registry, const Scenario& sampled, const Variant& variant,
-                 const CompareOptions& options, Measurements& column, std::optional<Tally>& tally) {
+// The swarm samples first, so that all variants get the same samples and their own settings win.
+PreparedRun prepare_variant(const Registry& registry, const Scenario& sampled,
+                            const Variant& variant, Measurements& column) {
   const OtherProtocol other = with_protocol(sampled, variant.protocol, variant.config, registry);
   for (const std::string& key : other.left_out) {
     std::vector<std::string>& known = column.left_out;
     if (std::find(known.begin(), known.end(), key) == known.end()) known.push_back(key);
   }
-  const RunResult result =
-      column.run(prepare(registry, other.scenario, sampled.seed).spec, other.scenario.expect,
-                 sampled.seed, options.outage, options.control);
-  if (!tally) tally.emplace(other.scenario, Tally::Kind::seeds);
-  tally->add(summarize(other.scenario, result));
+  return prepare(registry, other.scenario, sampled.seed);
 }
 
 // Keeps the liveness check's fresh operations out of measurements: they may come long after the
@@ -63,6 +59,40 @@ class FreshOperationFilter {
   RunResult kept_;
 };
 
+MeasureOptions measure_options(const RunSpec& spec, Duration outage) {
+  MeasureOptions out{spec.group().servers, outage, {}, spec.group().blocked};
+  for (const GroupSpec& group : spec.groups) out.leaders.push_back(group.leader);
+  return out;
+}
+
+// Observes one run for Measurements.
+class MeasuredRun {
+ public:
+  MeasuredRun(const RunSpec& spec, Duration outage) : meter_(measure_options(spec, outage)) {}
+
+  RunWatch watch(const Control& control) {
+    return {.on_event = [this](const TraceEvent& event, const Scenario&) { take(event); },
+            .stop = control.stop};
+  }
+  void add_to(Measurements& sum, RunResult& result, const Expectation& expect) {
+    filter_.correct_counts(result);
+    sum.add(result, expect, meter_.finish());
+    sum.active_ns += last_response_.ns;
+  }
+
+ private:
+  void take(const TraceEvent& event) {
+    if (filter_.removes(event)) return;
+    meter_.take(event);
+    const bool responds = event.op.phase == OpPhase::ok || event.op.phase == OpPhase::failed;
+    if (event.kind == EventKind::operation && responds) last_response_ = event.time;
+  }
+
+  Meter meter_;
+  FreshOperationFilter filter_;
+  Time last_response_;
+};
+
 }  // namespace
 
 void Measurements::add(const RunResult& result, const Expectation& expect,
@@ -85,24 +115,20 @@ void Measurements::add(const RunResult& result, const Expectation& expect,
 
 RunResult Measurements::run(const RunSpec& spec, const Expectation& expect, uint64_t seed,
                             Duration outage, const Control& control) {
-  MeasureOptions measuring{spec.group().servers, outage, {}, spec.group().blocked};
-  for (const GroupSpec& group : spec.groups) measuring.leaders.push_back(group.leader);
-  Meter meter(measuring);
-  Time last_response;
-  FreshOperationFilter filter;
-  DriveOptions options;
-  options.stop = control.stop;
-  options.see = [&](const TraceEvent& event) {
-    if (filter.removes(event)) return;
-    meter.take(event);
-    const bool responds = event.op.phase == OpPhase::ok || event.op.phase == OpPhase::failed;
-    if (event.kind == EventKind::operation && responds) last_response = event.time;
-  };
-  RunResult result = drive(spec, seed, options);
-  filter.correct_counts(result);
-  add(result, expect, meter.finish());
-  active_ns += last_response.ns;
+  MeasuredRun measured(spec, outage);
+  Scenario seeded;
+  seeded.seed = seed;
+  RunResult result = drive(seeded, spec, measured.watch(control));
+  measured.add_to(*this, result, expect);
   return result;
+}
+
+JudgedRun execute_measured(const PreparedRun& prepared, Duration outage, const Control& control,
+                           Measurements& sum) {
+  MeasuredRun measured(prepared.spec, outage);
+  JudgedRun out = execute(prepared.scenario, prepared.spec, measured.watch(control));
+  measured.add_to(sum, out.result, prepared.scenario.expect);
+  return out;
 }
 
 void Measurements::sort() {
@@ -115,23 +141,32 @@ CompareOutcome compare(const Registry& registry, const Scenario& scenario,
                        const CompareOptions& options) {
   require_one_group(scenario, "a comparison");
   CompareOutcome out{{}, empty_columns(options.variants)};
-  const uint64_t total = (options.seeds.last - options.seeds.first + 1) * out.variants.size();
-  uint64_t done = 0;
-  std::vector<std::optional<Tally>> tallies(out.variants.size());
-  // The swarm samples first, so that all variants get the same samples and their own settings win.
-  for_each_seed(registry, scenario, options.seeds, options.control, [&](const PreparedRun& run) {
-    for (size_t i = 0; i < out.variants.size(); ++i) {
-      run_variant(registry, run.scenario, options.variants[i], options, out.variants[i],
-                  tallies[i]);
-      options.control.report({"runs", ++done, total, out.variants[i].heading});
-    }
-    return true;
-  });
+  const size_t columns = out.variants.size();
+  RunSeries series{.count = count_runs(options.seeds, columns), .stop = options.control.stop};
+  Scenario sampled;
+  const auto prepare_nth = [&](uint64_t i) {
+    const size_t column = i % columns;
+    if (column == 0)
+      sampled = prepare(registry, scenario, options.seeds.first + i / columns).scenario;
+    return prepare_variant(registry, sampled, options.variants[column], out.variants[column]);
+  };
+  std::vector<Tally> tallies;
+  tallies.reserve(columns);
+  for (size_t i = 0; i < columns; ++i)
+    tallies.emplace_back(prepare_nth(i).scenario, Tally::Kind::seeds);
+  series.make = [&](uint64_t i) {
+    Measurements& column = out.variants[i % columns];
+    JudgedRun judged = execute_measured(prepare_nth(i), options.outage, options.control, column);
+    options.control.report({"runs", i + 1, series.count, column.heading});
+    return SeriesRun{std::move(judged.summary)};
+  };
+  try {
+    repeat(series, tallies);
+  } catch (const Interrupted&) {  // the unfinished run does not count
+  }
   for (Measurements& column : out.variants) column.sort();
   CampaignOutcome all;
-  for (std::optional<Tally>& tally : tallies) {
-    if (tally) all.scenarios.push_back(tally->finish());
-  }
+  for (Tally& tally : tallies) all.scenarios.push_back(tally.finish());
   all.interrupted = options.control.stopped();
   set_conclusion(out, conclude(all));
   return out;

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
+#include "sim/explore/campaign/execute.h"
 #include "sim/explore/counterexample/record_steps.h"
 #include "sim/explore/repeated_runs.h"
 #include "sim/explore/shrink/shrink.h"
 #include "sim/explore/shrink/witnesses.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/teller.h"
-#include "tools/api/drive.h"
 #include "tools/api/run_steps.h"
 
 namespace ordain::api {
@@ -29,9 +29,7 @@ struct WhySubject {
 };
 
 WhySubject subject_of_why(const PreparedRun& failing, const Control& control) {
-  DriveOptions driving;
-  driving.stop = control.stop;
-  const RunResult result = drive(failing.spec, failing.scenario.seed, driving);
+  const RunResult result = drive(failing.scenario, failing.spec, {.stop = control.stop});
   SIM_ASSERT(!result.violations.empty());
   const Violation* saved = saved_violation(failing.scenario, result);
   WhySubject out{saved != nullptr ? *saved : result.violations.front(), saved != nullptr, ""};

@@ -2,6 +2,7 @@
 
 #include "sim/base/text.h"
 #include "sim/core/group_names.h"
+#include "sim/explore/campaign/execute.h"
 #include "tools/api/run_steps.h"
 
 namespace ordain::api {
@@ -28,7 +29,6 @@ class Walk {
   }
   uint64_t steps() const { return steps_; }
   const std::vector<TraceEvent>& events() { return run_.world().trace().events(); }
-  RunResult finish() { return run_.finish(); }
   const Run& run() const { return run_; }
 
  private:
@@ -39,22 +39,34 @@ class Walk {
 };
 
 // Finds the node's last step up to the event that was asked for.
-uint64_t find_step(Walk& walk, std::optional<uint64_t> at, NodeState& out) {
-  uint64_t found = 0;
+uint64_t find_step(const PreparedRun& prepared, std::optional<uint64_t> at, const Control& control,
+                   NodeState& out, Conclusion* whole) {
+  uint64_t found = 0, steps = 0;
   const uint64_t last = at.value_or(~uint64_t{0});
-  do {
-    for (const TraceEvent& event : walk.events()) {
-      if (event.number > last) return found;
-      if (event.node == out.node && is_step(event)) found = walk.steps();
-      out.event = event.number;
-      out.time = event.time;
-    }
-  } while (walk.step());
+  bool is_beyond = false;
+  RunWatch watch;
+  watch.stop = [&] { return is_beyond || control.stopped(); };
+  watch.before_step = [&](const World& /*world*/) { ++steps; };
+  watch.on_event = [&](const TraceEvent& event, const Scenario& /*sampled*/) {
+    is_beyond = event.number > last;
+    if (is_beyond) return;
+    if (event.node == out.node && is_step(event)) found = steps;
+    out.event = event.number;
+    out.time = event.time;
+  };
+  RunSummary summary;
+  try {
+    summary = execute(prepared.scenario, prepared.spec, watch).summary;
+  } catch (const Interrupted&) {
+    if (!is_beyond) throw;
+  }
+  if (is_beyond) return found;
+  if (whole != nullptr && !at) *whole = conclude(prepared.scenario, summary);
   if (at && out.event < last) {
     throw InputError("--at", Problem{"", "the run has no event " + std::to_string(last),
                                      "its events are 0 to " + std::to_string(out.event), ""});
   }
-  const auto& violations = walk.run().report().violations();
+  const auto& violations = summary.violations;
   if (!violations.empty()) out.violation = violations.front();
   return found;
 }
@@ -84,11 +96,9 @@ NodeState inspect(const PreparedRun& prepared, const std::string& node,
                   std::optional<uint64_t> event, const Control& control, Conclusion* whole,
                   std::shared_ptr<const FileImage>* folder_before) {
   NodeState state;
-  Walk search(prepared, control);
-  const Names names(search.run().world());
+  const Names names(make_cast(prepared.spec));
   state.node = parse_node("--state", node, names.groups());
-  const uint64_t step = find_step(search, event, state);
-  if (whole != nullptr && !event) *whole = conclude(prepared.scenario, search.finish());
+  const uint64_t step = find_step(prepared, event, control, state, whole);
 
   Walk walk(prepared, control);
   while (walk.steps() + 1 < step) walk.step();

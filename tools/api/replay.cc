@@ -1,9 +1,9 @@
 #include <ordain/replay.h>
 
 #include "sim/check/conclusion/rules.h"
+#include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/run/engine_version.h"
-#include "tools/api/drive.h"
 #include "tools/api/replay_steps.h"
 #include "tools/api/run_steps.h"
 #include "tools/files/program_files.h"
@@ -20,10 +20,8 @@ RunOptions replay_options(const ReplayOptions& options, const PreparedRun& prepa
   out.verify = false;
   out.stop_at_violation = !lenient;
   if (lenient && options.mode == ReplayMode::automatic) {
-    DriveOptions trial;
-    trial.stop = out.control.stop;
-    out.stop_at_violation =
-        has_same_verdict(repro, drive(prepared.spec, prepared.scenario.seed, trial));
+    out.stop_at_violation = has_same_verdict(
+        repro, drive(prepared.scenario, prepared.spec, {.stop = out.control.stop}));
   }
   return out;
 }

@@ -1,8 +1,9 @@
 // Checks a fix with the saved schedule, the unshrunk repro and nearby schedules.
 #include <algorithm>
 
-#include "sim/check/conclusion/rules.h"
+#include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/lost_run.h"
+#include "sim/explore/campaign/series.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/inputs.h"
 #include "tools/api/replay_nearby.h"
@@ -13,43 +14,78 @@
 namespace ordain::api {
 namespace {
 
-// A shrunk run ends at its violation and keeps only the operations that led there, so correct code
-// may complete too few of them for a check. Without faults, it must complete at least one.
-void excuse_shrunk_run(RunOutcome& run) {
+// Correct code may complete too few of a shrunk run's operations for a check. Without faults, it
+// must complete at least one.
+bool may_lack_results(const RunOutcome& run) {
   const auto& operations = run.result.operations;
   const bool has_faults = !run.result.struck.empty() || !run.scenario.overrides.empty();
-  if (run.scenario.tree.at_pointer("/repro/shrunk") == nullptr) return;
-  if (!has_faults && operations.invoked > 0 && operations.ok + operations.failed == 0) return;
-  std::erase_if(run.conclusion.reasons, [](const VerdictReason& reason) {
-    return row_of(reason.rule).lack != RunLack::nothing;
-  });
-  if (run.conclusion.passed()) run.conclusion.summary = "no property is violated";
-  set_conclusion(run, run.conclusion);
+  return run.scenario.tree.at_pointer("/repro/shrunk") != nullptr &&
+         (has_faults || operations.invoked == 0 || operations.ok + operations.failed > 0);
 }
 
-// Adds a run to the outcome, which fails if the saved property is violated. Returns its events.
-uint64_t try_schedule(const Registry& registry, const Scenario& repro, FixTrial trial,
-                      const Control& control, ReplayOutcome& out) {
-  begin_stage(control, "trying other schedules");
-  KnownInputs inputs(repro.tree);
-  Scenario changed = load_scenario(write_scenario(with_known_inputs(repro.tree)), repro.source,
-                                   registry, trial.settings, &inputs);
-  changed.expect = {};
-  RunOptions options;
-  options.control.stop = control.stop;
-  RunOutcome tried = run(registry, changed, options);
-  excuse_shrunk_run(tried);
-  trial.verdict = tried.conclusion.passed() ? Verdict::pass : Verdict::undecided;
-  for (const Violation& violation : tried.result.violations) {
-    trial.verdict = Verdict::violation;
+RunOutcome run_saved_schedule(const Registry& registry, const PreparedRun& prepared,
+                              const RunOptions& options) {
+  RunSummary summary;
+  RunOutcome out = run_summarized(registry, prepared, options, summary);
+  if (out.status != Status::undecided || !may_lack_results(out)) return out;
+  Tally tally(out.scenario, Tally::Kind::shrunk);
+  tally.add(std::move(summary));
+  Conclusion excused = conclude(tally.finish());
+  excused.summary = excused.passed() ? "no property is violated" : out.conclusion.summary;
+  set_conclusion(out, std::move(excused));
+  return out;
+}
+
+bool has_recurred(const ReplayOutcome& out) {
+  if (out.trials.empty() || !out.trials.back().violation) return false;
+  return out.trials.back().violation->property == out.repro.property;
+}
+
+void note_trial(FixTrial trial, const RunResult& result, ReplayOutcome& out) {
+  for (const Violation& violation : result.violations) {
     trial.violation = violation;
     if (violation.property != out.repro.property) continue;
-    for (const VerdictReason& reason : tried.conclusion.reasons) add_reason(out, reason);
-    out.same_verdict = has_same_verdict(out.repro, tried.result);
+    out.same_verdict = has_same_verdict(out.repro, result);
     break;
   }
   out.trials.push_back(std::move(trial));
-  return tried.result.events;
+}
+
+// Adds the schedules to the outcome, until one violates the saved property. Returns their events.
+uint64_t try_schedules(const Registry& registry, Scenario repro, bool is_original,
+                       const std::vector<std::vector<std::string>>& schedules,
+                       const Control& control, ReplayOutcome& out) {
+  if (has_recurred(out)) return 0;
+  repro.expect = {};
+  const bool is_guessed = !schedules.front().empty();
+  Tally tally(repro, is_guessed ? Tally::Kind::guessed : Tally::Kind::seeds);
+  const Tally alone(repro, is_original ? Tally::Kind::seeds : Tally::Kind::shrunk);
+  RunSeries series{schedules.size()};
+  series.make = [&](uint64_t i) {
+    begin_stage(control, "trying other schedules");
+    KnownInputs inputs(repro.tree);
+    const Scenario changed = load_scenario(write_scenario(with_known_inputs(repro.tree)),
+                                           repro.source, registry, schedules[i], &inputs);
+    PreparedRun prepared = prepare(registry, changed);
+    auto [result, summary] =
+        execute(prepared.scenario, std::move(prepared.spec), {.stop = control.stop});
+    const Verdict verdict = alone.is_failure(summary) ? result.verdict : Verdict::pass;
+    note_trial(
+        {is_original, schedules[i], verdict, {}, tally.is_failure(summary) ? result.undecided : ""},
+        result, out);
+    return SeriesRun{std::move(summary)};
+  };
+  series.is_done = [&] { return has_recurred(out); };
+  repeat(series, tally);
+  const ScenarioOutcome sum = tally.finish();
+  const Conclusion found = conclude(sum);
+  if (found.passed()) return sum.events;
+  for (const VerdictReason& reason : found.reasons) add_reason(out, reason);
+  if (!is_guessed && found.status() == Status::undecided) {  // also by a campaign's rule
+    out.trials.back().verdict = Verdict::undecided;
+    out.trials.back().undecided = found.reasons.front().text;
+  }
+  return sum.events;
 }
 
 // A change may hide the bug from the saved schedule even if all of its faults occur.
@@ -62,14 +98,13 @@ void try_other_schedules(const Registry& registry, const ReplayOptions& how, boo
                               uint64_t events) {
     if (!of_programs)
       runs *= std::clamp<uint64_t>(kNativeEvents / (events + 1), 1, kMostNativeFactor);
-    for (auto& settings :
-         nearby_schedules(repro, of_programs && !is_original, out.missed_faults, runs)) {
-      if (!out.conclusion.passed()) return;
-      try_schedule(registry, repro, {is_original, std::move(settings)}, control, out);
-    }
+    try_schedules(registry, repro, is_original,
+                  nearby_schedules(repro, of_programs && !is_original, out.missed_faults, runs),
+                  control, out);
   };
+  const std::vector<std::vector<std::string>> unchanged(1);
   const uint64_t events =
-      how.original ? try_schedule(registry, *how.original, {true}, control, out) : 0;
+      how.original ? try_schedules(registry, *how.original, true, unchanged, control, out) : 0;
   try_nearby(out.run.scenario, false, kOfShrunk, out.run.result.events);
   if (how.original) try_nearby(*how.original, true, kOfOriginal, events);
 }
@@ -98,9 +133,8 @@ ReplayOutcome judge_fix(const Registry& registry, PreparedRun prepared, const Re
   ReplayOutcome out{{}, {prepared.scenario, {}, Names(Groups(), {})}, saved};
   if (is_lost(saved)) out.run = replay_in_worker(registry, prepared, saved, options.control);
   out.in_worker = out.run.violation() != nullptr;
-  if (!out.in_worker) out.run = run(registry, prepared, options);
+  if (!out.in_worker) out.run = run_saved_schedule(registry, prepared, options);
   out.same_verdict = has_same_verdict(saved, out.run.result);
-  excuse_shrunk_run(out.run);
   out.missed_faults = warn_of_missed_faults(out.run);
   set_conclusion(out, out.run.conclusion);
   // Another schedule of a run that crashed or hung its process could end this one.

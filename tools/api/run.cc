@@ -3,11 +3,10 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
-#include "sim/explore/campaign/activity.h"
+#include "sim/explore/campaign/execute.h"
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/without_mutants.h"
-#include "tools/api/drive.h"
 #include "tools/api/run_steps.h"
 
 namespace ordain::api {
@@ -23,6 +22,16 @@ ProgramFolders folders_of(const World& world) {
     if (folder) out.emplace(world.groups().name(node), std::move(folder));
   }
   return out;
+}
+
+void watch_progress(const PreparedRun& prepared, const Control& control, RunWatch& watch) {
+  const bool is_slow = prepared.spec.group().runs_programs();
+  if (is_slow) control.report({"events", 0, 0, "starting the nodes"});
+  watch.before_step = [&control, is_slow, steps = uint64_t{0}](const World& world) mutable {
+    if (++steps % 4096 != 0 && !is_slow) return;
+    control.report(
+        {"events", world.trace().count(), 0, format_seconds(world.now().ns) + " of virtual time"});
+  };
 }
 
 }  // namespace
@@ -91,40 +100,38 @@ RunOutcome run(const Registry& registry, const Scenario& scenario, const RunOpti
 }
 
 RunOutcome run(const Registry& registry, const PreparedRun& prepared, const RunOptions& options) {
+  RunSummary summary;
+  return run_summarized(registry, prepared, options, summary);
+}
+
+RunOutcome run_summarized(const Registry& registry, const PreparedRun& prepared,
+                          const RunOptions& options, RunSummary& summary) {
   const Scenario& scenario = prepared.scenario;
   RunOutcome out{scenario, {}, Names(Groups(), {})};
   Heeded heeded;
-  DriveOptions driving;
-  driving.keep_trace = options.keep_trace;
-  driving.keep_history = options.keep_history;
-  driving.stop_at_violation = options.stop_at_violation;
-  driving.stop = options.control.stop;
-  driving.begin = [&](const World& world) {
+  RunWatch watch{.keep_history = options.keep_history,
+                 .stop = options.control.stop,
+                 .keep_trace = options.keep_trace,
+                 .stop_at_violation = options.stop_at_violation};
+  watch.on_start = [&](const World& world) {
     out.names = Names(world);
     if (options.on_start) options.on_start(out.names);
   };
   if (options.on_event || may_be_in_vain(scenario)) {
-    driving.see = [&](const TraceEvent& event) {
+    watch.on_event = [&](const TraceEvent& event, const Scenario& /*sampled*/) {
       heeded.take(event);
       const bool failed = event.kind == EventKind::operation && event.op.phase == OpPhase::failed;
       if (failed && !event.op.asked) ++out.unsent_operations;
       if (options.on_event) options.on_event(event);
     };
   }
-  driving.now_and_then = [&](const World& world) {
-    options.control.report(
-        {"events", world.trace().count(), 0, format_seconds(world.now().ns) + " of virtual time"});
-  };
+  if (options.control.progress) watch_progress(prepared, options.control, watch);
   if (options.keep_folders)
-    driving.end = [&](const World& world) { out.folders = folders_of(world); };
-  driving.has_slow_steps = options.control.progress && prepared.spec.group().runs_programs();
-  if (driving.has_slow_steps) options.control.report({"events", 0, 0, "starting the nodes"});
-  Activity activity;
-  RunSpec spec = prepared.spec;
-  if (scenario.nodes.clients().empty()) activity.watch(spec);
-  out.result = drive(spec, scenario.seed, driving);
-  const RunResult& result = out.result;
-  set_conclusion(out, conclude(scenario, result, activity.evidence()));
+    watch.after_steps = [&](const World& world) { out.folders = folders_of(world); };
+  JudgedRun judged = execute(scenario, prepared.spec, watch);
+  const RunResult& result = out.result = std::move(judged.result);
+  summary = std::move(judged.summary);
+  set_conclusion(out, conclude(scenario, summary));
   out.warnings = in_vain(scenario, result, heeded);
   if (const Violation* violation = out.violation()) {
     if (options.explain) out.cause = explain(registry, prepared, options.control);

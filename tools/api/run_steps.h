@@ -44,10 +44,9 @@ inline const Violation* saved_violation(const Scenario& scenario, const RunResul
   return nullptr;
 }
 
-// Does what run_seeds() does, with `simulate` making each run.
-SeedsOutcome run_seeds_with(const Registry& registry, const Scenario& scenario, Seeds seeds,
-                            const SeedsOptions& options,
-                            const std::function<RunResult(const PreparedRun&)>& simulate);
+// Does what run() does, and also gives the summary from which the conclusion comes.
+RunOutcome run_summarized(const Registry& registry, const PreparedRun& prepared,
+                          const RunOptions& options, RunSummary& summary);
 
 // Runs the scenario twice more for each of its mutants, up to the time `until`.
 std::vector<MutantActivity> find_mutant_activity(const Registry& registry, const Scenario& scenario,

@@ -1,11 +1,10 @@
-#include <ordain/run.h>
+#include "tools/api/seeds.h"
 
-#include "sim/explore/campaign/activity.h"
+#include <utility>
+
 #include "sim/run/export/event_text.h"
 #include "sim/scenario/in_vain.h"
-#include "tools/api/drive.h"
 #include "tools/api/run_steps.h"
-#include "tools/api/seed_runs.h"
 
 namespace ordain::api {
 namespace {
@@ -21,6 +20,30 @@ void keep_failure(FailedSeed failure, bool is_unexpected, const SeedsOptions& op
   ++out.unexpected;
   out.undecided += failure.result.verdict == Verdict::undecided ? 1 : 0;
   if (out.failures.size() < kMostKeptFailures) out.failures.push_back(std::move(failure));
+}
+
+std::string encode_divergence(const Divergence& found) {
+  WireWriter out;
+  out.number(found.event);
+  out.number(found.node.value);
+  out.number(static_cast<uint64_t>(found.time.ns));
+  out.text(found.what);
+  return out.take();
+}
+
+std::optional<Divergence> decode_divergence(const std::string& bytes) {
+  if (bytes.empty()) return std::nullopt;
+  WireReader in(bytes);
+  return Divergence{in.number(), NodeId(static_cast<uint32_t>(in.number())),
+                    Time{static_cast<int64_t>(in.number())}, in.text()};
+}
+
+// The attachment is the divergence, if there is one.
+SeriesRun verified_run(const RunSpec& spec, RunSummary summary) {
+  const std::optional<Divergence> divergence = verify(spec, summary.seed());
+  summary.verified = !divergence;
+  if (divergence) summary.divergence = divergence->text();
+  return {std::move(summary), divergence ? encode_divergence(*divergence) : ""};
 }
 
 }  // namespace
@@ -52,65 +75,65 @@ uint64_t for_each_seed(const Registry& registry, const Scenario& scenario, Seeds
 
 SeedsOutcome run_seeds(const Registry& registry, const Scenario& scenario, Seeds seeds,
                        const SeedsOptions& options) {
-  return run_seeds_with(registry, scenario, seeds, options, {});
+  return run_planned_seeds(registry, scenario, seeds, options, {});
 }
 
-SeedsOutcome run_seeds_with(const Registry& registry, const Scenario& scenario, Seeds seeds,
-                            const SeedsOptions& options,
-                            const std::function<RunResult(const PreparedRun&)>& simulate) {
-  SeedRuns runs(scenario, seeds, options);
-  for_each_seed(registry, scenario, seeds, options.control,
-                [&](PreparedRun& prepared) { return runs.add(runs.run(prepared, simulate)); });
-  return runs.finish();
-}
-
-SeedRuns::SeedRuns(const Scenario& scenario, Seeds seeds, const SeedsOptions& options)
-    : options_(options),
-      total_(seeds.last == UINT64_MAX ? 0 : seeds.last - seeds.first + 1),
-      tally_(scenario, Tally::Kind::seeds) {
+uint64_t count_runs(Seeds seeds, uint64_t runs_per_seed) {
   if (seeds.first > seeds.last) {
     throw InputError("seeds", Problem{"", "the first seed is above the last", "", ""});
   }
-  out_.seeds = {seeds.first, seeds.first};
+  const uint64_t further = seeds.last - seeds.first;
+  if (runs_per_seed > 0 && further >= UINT64_MAX / runs_per_seed) return UINT64_MAX;
+  return (further + 1) * runs_per_seed;
 }
 
-SeedRun SeedRuns::run(PreparedRun& prepared,
-                      const std::function<RunResult(const PreparedRun&)>& simulate) const {
-  Activity activity;
-  activity.watch(prepared.spec);
-  DriveOptions driving;
-  driving.stop = options_.control.stop;
-  RunResult result =
-      simulate ? simulate(prepared) : drive(prepared.spec, prepared.scenario.seed, driving);
-  RunSummary summary = summarize(prepared.scenario, result);
-  summary.evidence.add(activity.evidence());
-  const auto divergence = options_.verify ? verify(prepared.spec, summary.seed()) : std::nullopt;
-  summary.verified = options_.verify && !divergence;
-  if (divergence) summary.divergence = divergence->text();
-  if (!tally_.is_failure(summary) && !divergence) return {std::move(summary)};
-  return {std::move(summary),
-          FailedSeed{std::move(result), Names(make_cast(prepared.spec)), divergence}};
-}
-
-bool SeedRuns::add(SeedRun run) {
-  const bool is_unexpected = tally_.is_failure(run.summary);
-  out_.seeds.last = run.summary.seed();
-  tally_.add(std::move(run.summary));
-  if (run.failure) keep_failure(std::move(*run.failure), is_unexpected, options_, out_);
-  options_.control.report(
-      {"runs", ++out_.runs, total_, std::to_string(out_.unexpected) + " failed"});
-  return !run.failure || !options_.until_failure;
-}
-
-SeedsOutcome SeedRuns::finish() {
-  const ScenarioOutcome sum = tally_.finish();
-  out_.verified = sum.verified;
-  out_.events = sum.events;
-  out_.probes = sum.probes;
-  out_.warnings = unhandled_in_runs(sum.evidence);
-  out_.interrupted = options_.control.stopped();
-  set_conclusion(out_, conclude(sum, out_.interrupted));
-  return std::move(out_);
+SeedsOutcome run_planned_seeds(const Registry& registry, const Scenario& scenario, Seeds seeds,
+                               const SeedsOptions& options, const SeedPlan& plan) {
+  const Control& control = options.control;
+  SeedsOutcome out;
+  out.seeds = {seeds.first, seeds.first};
+  Tally tally(scenario, Tally::Kind::seeds);
+  RunSeries series{.count = count_runs(seeds), .stop = control.stop, .place = plan.place};
+  RunResult latest;
+  series.make = [&](uint64_t i) {
+    const PreparedRun prepared = prepare(registry, scenario, seeds.first + i);
+    JudgedRun judged = plan.execution
+                           ? plan.execution(prepared)
+                           : execute(prepared.scenario, prepared.spec, {.stop = control.stop});
+    latest = std::move(judged.result);
+    if (options.verify) return verified_run(prepared.spec, std::move(judged.summary));
+    return SeriesRun{std::move(judged.summary)};
+  };
+  bool has_found = false;
+  series.on_run = [&](uint64_t /*number*/, const SeriesRun& made) {
+    const RunSummary& summary = made.summary;
+    out.seeds.last = summary.seed();
+    const bool is_unexpected = tally.is_failure(summary), differs = !summary.divergence.empty();
+    if (is_unexpected || differs) {
+      has_found = differs || ends_search(summary);
+      keep_failure({plan.place ? result_of(summary) : std::move(latest),
+                    Names(make_cast(prepare(registry, scenario, summary.seed()).spec)),
+                    decode_divergence(made.attachment)},
+                   is_unexpected, options, out);
+    }
+    control.report({"runs", ++out.runs, seeds.last == UINT64_MAX ? 0 : series.count,
+                    std::to_string(out.unexpected) + " failed"});
+  };
+  series.is_done = [&] {
+    return (options.until_failure && has_found) || (plan.is_out_of_time && plan.is_out_of_time());
+  };
+  try {
+    repeat(series, tally);
+  } catch (const Interrupted&) {  // the unfinished run does not count
+  }
+  const ScenarioOutcome sum = tally.finish();
+  out.verified = sum.verified;
+  out.events = sum.events;
+  out.probes = sum.probes;
+  out.warnings = unhandled_in_runs(sum.evidence);
+  out.interrupted = control.stopped();
+  set_conclusion(out, conclude(sum, out.interrupted));
+  return out;
 }
 
 }  // namespace ordain::api

@@ -8,6 +8,7 @@
 #include "sim/scenario/request.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "tools/api/run_steps.h"
+#include "tools/api/seeds.h"
 
 namespace ordain::api {
 namespace {
@@ -118,21 +119,21 @@ void run_point(const Registry& registry, const SweepOptions& options, uint64_t t
   SeedsOptions seeds;
   seeds.verify = options.verify;
   seeds.control.stop = options.control.stop;
-  point.runs =
-      run_seeds_with(registry, point.scenario, options.seeds, seeds, [&](const PreparedRun& run) {
-        const Scenario& sampled = run.scenario;
-        Measurements one;
-        RunResult result =
-            one.run(run.spec, sampled.expect, sampled.seed, options.outage, options.control);
-        point.measured.add(result, sampled.expect, one.measures);
-        point.measured.active_ns += one.active_ns;
-        if (options.on_run) {
-          one.sort();
-          options.on_run(sampled.seed, one);
-        }
-        options.control.report({"runs", ++done, total, point.measured.heading});
-        return result;
-      });
+  SeedPlan plan;
+  plan.execution = [&](const PreparedRun& run) {
+    const Scenario& sampled = run.scenario;
+    Measurements one;
+    JudgedRun judged = execute_measured(run, options.outage, options.control, one);
+    point.measured.add(judged.result, sampled.expect, one.measures);
+    point.measured.active_ns += one.active_ns;
+    if (options.on_run) {
+      one.sort();
+      options.on_run(sampled.seed, one);
+    }
+    options.control.report({"runs", ++done, total, point.measured.heading});
+    return judged;
+  };
+  point.runs = run_planned_seeds(registry, point.scenario, options.seeds, seeds, plan);
   point.measured.sort();
 }
 
@@ -148,7 +149,7 @@ SweepOutcome sweep(const Registry& registry, const Scenario& scenario,
   }
   std::set<std::string> warned;
   for (const Problem& problem : in_vain(scenario)) warned.insert(problem.message);
-  const uint64_t total = (options.seeds.last - options.seeds.first + 1) * out.points.size();
+  const uint64_t total = count_runs(options.seeds, out.points.size());
   uint64_t done = 0;
   Conclusion all;
   for (SweepPoint& point : out.points) {

@@ -335,8 +335,4 @@ void write_members(JsonWriter& out, const FuzzReport& report) {
   if (outcome.resumed_runs > 0) out.field("resumed_runs", outcome.resumed_runs);
 }
 
-int fuzz_status(const CampaignOutcome& outcome) {
-  return static_cast<int>(conclude(outcome).status());
-}
-
 }  // namespace ordain::cli

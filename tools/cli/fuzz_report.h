@@ -35,10 +35,6 @@ std::string fuzz_quiet_text(const FuzzReport& report, const Palette& palette);
 std::string fuzz_json(const FuzzReport& report);
 void write_members(JsonWriter& out, const FuzzReport& report);  // into an open object
 
-// 3 if a run was nondeterministic, 1 if a scenario did not come out as expected, 130 if
-// interrupted, 4 if there was no time for a single run of one.
-int fuzz_status(const CampaignOutcome& outcome);
-
 // Returns the row that names the file whose lines the violation's reason cites, if it cites any.
 std::string cited_history_line(const api::SavedFailure& saved, const Scenario& scenario,
                                const Palette& palette);

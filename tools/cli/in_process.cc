@@ -111,7 +111,8 @@ Reported<api::RunOutcome> Runner::run_token(const std::string& token,
 
 Reported<api::SeedsOutcome> Runner::run_seeds(api::Seeds seeds) const {
   api::SeedsOutcome outcome = api::run_seeds(registry_, scenario_, seeds, {.until_failure = true});
-  const uint64_t shown = outcome.failures.empty() ? seeds.first : outcome.failures[0].result.seed;
+  const VerdictReason* failure = outcome.conclusion.first_of_a_run();
+  const uint64_t shown = failure != nullptr ? failure->seed : seeds.first;
   Findings findings = run({.seed = shown}).findings;
   // The outcome does not list the violations that the scenario expects.
   if (findings.violations.empty() && shown != seeds.first) {
@@ -121,8 +122,10 @@ Reported<api::SeedsOutcome> Runner::run_seeds(api::Seeds seeds) const {
   findings.conclusive &= is_conclusive(outcome.status);
   findings.report = std::string(api::name_of(outcome.status)) + " after " +
                     count(outcome.runs, "seed") + outcome.conclusion.remarks() +
-                    (outcome.failures.empty() ? ". The first run:\n\n" : ". The last run:\n\n") +
-                    findings.report;
+                    (failure == nullptr            ? ". The first run"
+                     : shown == outcome.seeds.last ? ". The last run"
+                                                   : ". An undecided run") +
+                    ":\n\n" + findings.report;
   return {std::move(outcome), std::move(findings)};
 }
 

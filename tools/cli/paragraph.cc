@@ -99,21 +99,6 @@ std::string labelled(const Palette& palette, std::string label, std::string_view
   return hanging(palette, palette.paint(Colour::dim, label), text, label.size());
 }
 
-std::string retold(const Palette& palette, std::string_view story) {
-  constexpr size_t kTime = 10, kColumn = kTime + 2;  // as in cli::Story
-  std::string out;
-  while (!story.empty()) {
-    const std::string_view line = story.substr(0, story.find('\n'));
-    story.remove_prefix(std::min(story.size(), line.size() + 1));
-    const size_t blank = std::min(line.find("  "), line.size());
-    std::string time(line.substr(0, blank));
-    time.insert(0, kTime - std::min(kTime, time.size()), ' ');
-    out += hanging(palette, palette.paint(Colour::dim, time) + "  ",
-                   line.substr(std::min(line.size(), blank + 2)), kColumn);
-  }
-  return out;
-}
-
 std::string message_lines(std::FILE* stream, const std::string& head, std::string_view text) {
   const bool wraps = wraps_messages(stream);
   const Palette palette(ColourMode::never, stream);

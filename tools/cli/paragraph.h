@@ -20,9 +20,6 @@ std::string hanging(const Palette& palette, const std::string& head, std::string
 inline constexpr size_t kLabel = 11;
 std::string labelled(const Palette& palette, std::string label, std::string_view text);
 
-// A story that was written down, a line for each event that begins with its time.
-std::string retold(const Palette& palette, std::string_view story);
-
 // Returns each line of `text` after `head`. If wraps_messages(stream), long lines are wrapped, but
 // never inside a command, an option with its value, a quoted name or a leading path.
 std::string message_lines(std::FILE* stream, const std::string& head, std::string_view text);

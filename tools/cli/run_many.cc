@@ -1,8 +1,9 @@
 #include "tools/cli/run_many.h"
 
 #include "sim/base/text.h"
+#include "sim/explore/campaign/worker_runs.h"
 #include "sim/run/export/event_text.h"
-#include "tools/api/seed_runs.h"
+#include "tools/api/seeds.h"
 #include "tools/cli/evidence_report.h"
 #include "tools/cli/paragraph.h"
 #include "tools/cli/program_options.h"
@@ -109,8 +110,11 @@ int run_many(const ManyRuns& many) {
     write_to(many.output.people(),
              wrapped(many.output.palette(), failed_seed_text(result, many.scenario)));
   };
-  const api::SeedsOutcome outcome = api::run_seeds_within(
-      bound_registry(), many.scenario, {many.first, many.last}, options, {many.jobs, many.time});
+  api::SeedPlan plan{in_jobs(many.jobs)};
+  if (many.time.ns > 0)
+    plan.is_out_of_time = [&] { return many.time <= milliseconds(stopwatch.ms()); };
+  const api::SeedsOutcome outcome = api::run_planned_seeds(bound_registry(), many.scenario,
+                                                           {many.first, many.last}, options, plan);
   display.finish();
   write_to(stdout, many.output.json() ? seeds_json(many.scenario, outcome, stopwatch.ms())
                                       : seeds_text(many, outcome, stopwatch.ms()));

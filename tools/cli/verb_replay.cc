@@ -391,9 +391,8 @@ void add_replay_verb(CLI::App& app, int& status) {
   add_program_options(*verb, options->program);
   add_state_options(*verb, options->state);
   add_debug_options(*verb, options->debug);
-  verb->add_flag(
-          "--expect-pass", options->expect_pass,
-          "check a fix: the saved schedule must pass, and the violation must not recur nearby")
+  verb->add_flag("--expect-pass", options->expect_pass,
+                 "check a fix: the saved schedule must pass, and nothing may be violated nearby")
       ->excludes("--lenient", "--strict", "--state");
   add_run_output_options(*verb, options->told.files);
   add_output_options(*verb, options->told.output);

@@ -1,5 +1,6 @@
 #include "tools/cli/verb_replay_fix.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <set>
 
@@ -28,6 +29,31 @@ std::string trials_text(const std::vector<api::FixTrial>& trials) {
          (undecided == 0 ? "" : " (" + std::to_string(undecided) + " inconclusive)");
 }
 
+// Returns the trial that explains why the check has not passed, or null.
+const api::FixTrial* deciding_trial(const api::ReplayOutcome& outcome) {
+  if (outcome.conclusion.passed()) return nullptr;
+  const auto weight = [&](const api::FixTrial& trial) {
+    if (trial.violation) return trial.violation->property == outcome.repro.property ? 3 : 2;
+    return trial.undecided.empty() ? 0 : 1;
+  };
+  const auto found = std::ranges::max_element(outcome.trials, {}, weight);
+  return found == outcome.trials.end() ? nullptr : &*found;
+}
+
+std::string trial_failure(const api::FixTrial& trial, const api::ReplayOutcome& outcome) {
+  const std::string& property = outcome.repro.property;
+  if (!trial.violation) {
+    return "the saved schedule passes, but " + trial_name(trial) +
+           " is undecided: " + trial.undecided;
+  }
+  if (trial.violation->property != property) {
+    return "the violation of " + property + " does not recur, but " + trial_name(trial) +
+           " violates another property, " + trial.violation->property;
+  }
+  return property + " is still violated in " + trial_name(trial) +
+         ", although the saved schedule passes";
+}
+
 }  // namespace
 
 std::optional<Scenario> load_original(const ScenarioOptions& given, const Scenario& shrunk) {
@@ -49,11 +75,8 @@ std::string fix_outcome(const api::ReplayOutcome& outcome) {
     return violation->property +
            (violation->property == property ? " is still violated" : " is violated");
   }
-  if (!outcome.conclusion.passed()) {
-    if (outcome.trials.empty()) return outcome.conclusion.reasons[0].text;
-    return property + " is still violated in " + trial_name(outcome.trials.back()) +
-           ", although the saved schedule passes";
-  }
+  if (const api::FixTrial* trial = deciding_trial(outcome)) return trial_failure(*trial, outcome);
+  if (!outcome.conclusion.passed()) return outcome.conclusion.reasons[0].text;
   std::string out = "no property is violated in the saved schedule";
   if (!outcome.missed_faults.empty())
     out += " without " + std::to_string(outcome.missed_faults.size()) + " of its faults";
@@ -64,18 +87,24 @@ std::string fix_outcome(const api::ReplayOutcome& outcome) {
 }
 
 std::string report_trials(const api::ReplayOutcome& outcome, const ScenarioOptions& given) {
+  const api::FixTrial* deciding = deciding_trial(outcome);
   std::set<std::string> properties;
+  std::string out;
   for (const api::FixTrial& trial : outcome.trials) {
-    if (!trial.violation || !properties.insert(trial.violation->property).second) continue;
+    const bool is_new = trial.violation && properties.insert(trial.violation->property).second;
+    if (!is_new && &trial != deciding) continue;
     ScenarioOptions again = given.repeatable(outcome.run.scenario);
     if (trial.is_of_original) again.path = original_of(given.path);
     again.request.add_settings(trial.settings);
     std::string command = again.command("replay", outcome.run.scenario, " --expect-pass");
-    if (trial.violation->property == outcome.repro.property) return command;
+    if (&trial == deciding) {
+      out = std::move(command);
+      continue;
+    }
     report_warning(trial_name(trial) + " violates another property, " + trial.violation->property +
                    ": `" + command + "`");
   }
-  return "";
+  return out;
 }
 
 void write_trial_members(JsonWriter& out, const api::ReplayOutcome& outcome) {

@@ -22,6 +22,8 @@ constexpr size_t kMostRemarks = 20;
 // A message makes a few events: its sending, its delivery, log lines and timers.
 constexpr uint64_t kEventsPerStormMessage = 10;
 
+}  // namespace
+
 // Measures a run, and writes its logs and diagrams.
 class TestObserver {
  public:
@@ -110,6 +112,8 @@ class TestObserver {
   MessageDiagram diagram_;
 };
 
+namespace {
+
 void write_set_statistics(JsonWriter& out, const maelstrom::SetStatistics& set) {
   out.counts("elements", {{"attempted", set.attempted},
                           {"stable", set.stable},
@@ -152,113 +156,74 @@ void TestRun::write_statistics(JsonWriter& out) const {
   out.end_object();
 }
 
-namespace {
+TestRecorder::TestRecorder(const Registry& registry, const Scenario& scenario,
+                           ResultsFolder& results)
+    : registry_(registry),
+      scenario_(scenario),
+      results_(results),
+      prepared_(api::prepare(registry, scenario)),
+      out_{{prepared_.scenario, {}, Names(make_cast(prepared_.spec))}},
+      observer_(std::make_unique<TestObserver>(registry, prepared_, results, out_)) {
+  observer_->start(out_.run.names);
+}
 
-// Collects the history from the events, because an interrupted run returns no result.
-api::RunOutcome run_keeping_history(const Registry& registry, const PreparedRun& prepared,
-                                    api::RunOptions options, const TestObserver& observer,
-                                    ResultsFolder& results) {
-  std::vector<OpRecord> history;
-  options.keep_history = false;
-  options.on_event = [&, also = options.on_event](const TraceEvent& event) {
-    if (event.kind == EventKind::operation) {
-      history.push_back({event.op, event.node, event.time, event.number});
-    }
-    also(event);
-  };
-  try {
-    api::RunOutcome run = api::run(registry, prepared, options);
-    run.result.history = std::move(history);
-    return run;
-  } catch (const Interrupted&) {
-    api::RunOutcome partial{prepared.scenario, {}, Names(make_cast(prepared.spec))};
-    partial.result.history = std::move(history);
-    results.append("scenario.json", text_with_seed(prepared.scenario));
-    api::add_reason(partial, api::interruption());
-    observer.write_history(registry, partial);
-    throw;
+TestRecorder::~TestRecorder() = default;
+
+void TestRecorder::take(const TraceEvent& event) {
+  if (event.kind == EventKind::operation) {
+    history_.push_back({event.op, event.node, event.time, event.number});
   }
+  observer_->take(event);
 }
 
-void finish_test(const Registry& registry, const Scenario& scenario, TestObserver& observer,
-                 ResultsFolder& results, TestRun& out) {
-  const api::RunOutcome& run = out.run;
-  out.measures = observer.meter().finish(run.result);
-  out.statistics = maelstrom::statistics(run.scenario.group().plan.workload, run.result.history);
-  results.append("scenario.json", text_with_seed(scenario));
-  observer.write_history(registry, run);
-  observer.write_diagrams(run);
-}
-
-// Only the first violation gets a repro, whether or not the scenario expects it.
-CampaignOutcome tally_of(const TestRun& test) {
-  RunSummary run = summarize(test.run.scenario, test.run.result);
-  run.verified = test.verified;
-  Tally tally(test.run.scenario);
-  tally.add(std::move(run));
-  CampaignOutcome out;
-  out.scenarios.emplace_back(tally.finish()).failures.resize(1);
-  return out;
-}
-
-}  // namespace
-
-TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOptions options,
-                 ResultsFolder& results, const std::function<void(TestRun&)>& on_result) {
-  const PreparedRun prepared = api::prepare(registry, scenario);
-  TestRun out{{scenario, {}, Names(Groups(), {})}};
-  TestObserver observer(registry, prepared, results, out);
-  options.on_start = [&, also = options.on_start](const Names& names) {
-    observer.start(names);
-    if (also) also(names);
-  };
-  options.on_event = [&, also = options.on_event](const TraceEvent& event) {
-    observer.take(event);
+TestRun TestRecorder::run(api::RunOptions options, const std::function<void(TestRun&)>& on_result) {
+  options.keep_history = false;
+  options.on_event = [this, also = options.on_event](const TraceEvent& event) {
+    take(event);
     if (also) also(event);
   };
-  api::RunOutcome& run = out.run;
-  const std::optional<NodeStack> stack = with_stack(scenario.seed, [&] {
-    run = run_keeping_history(registry, prepared, options, observer, results);
-  });
-  if (stack && run.result.verdict != Verdict::pass) out.stacks.push_back(*stack);
-  observer.explain_limit(run, prepared.scenario.limits);
-  on_result(out);
-  finish_test(registry, scenario, observer, results, out);
-  return out;
+  api::RunOutcome& outcome = out_.run;
+  RunSummary summary;
+  try {
+    const std::optional<NodeStack> stack = with_stack(scenario_.seed, [&] {
+      outcome = api::run_summarized(registry_, prepared_, options, summary);
+    });
+    if (stack && summary.verdict != Verdict::pass) out_.stacks.push_back(*stack);
+  } catch (const Interrupted&) {
+    outcome.result.history = std::move(history_);
+    results_.append("scenario.json", text_with_seed(prepared_.scenario));
+    api::add_reason(outcome, api::interruption());
+    observer_->write_history(registry_, outcome);
+    throw;
+  }
+  outcome.result.history = std::move(history_);
+  observer_->explain_limit(outcome, prepared_.scenario.limits);
+  // Only the first violation gets a repro, whether or not the scenario expects it.
+  if (outcome.violation() != nullptr) {
+    Tally tally(outcome.scenario);
+    tally.add(std::move(summary));
+    out_.found.scenarios.emplace_back(tally.finish()).failures.resize(1);
+  }
+  on_result(out_);
+  return write_files();
 }
 
-RunWatch watch_test(const Registry& registry, const Scenario& scenario,
-                    const api::RunOptions& options, ResultsFolder& results,
-                    const std::function<void(TestRun&)>& on_pass) {
-  const auto prepared = std::make_shared<const PreparedRun>(api::prepare(registry, scenario));
-  const auto test = std::make_shared<TestRun>(
-      TestRun{{prepared->scenario, {}, Names(make_cast(prepared->spec))}});
-  const auto observer = std::make_shared<TestObserver>(registry, *prepared, results, *test);
-  RunWatch watch;
-  watch.keep_history = true;
-  watch.on_event = [=](const TraceEvent& event, const Scenario& /*drawn*/) {
-    if (event.number == 0) {
-      options.on_start(test->run.names);
-      observer->start(test->run.names);
-    }
-    observer->take(event);
-    options.on_event(event);
-  };
-  watch.on_end = [=, &registry, &results](const RunResult& result) {
-    if (result.verdict != Verdict::pass) return;
-    test->run.result = result;
-    api::set_conclusion(test->run, conclude(prepared->scenario, result));
-    finish_test(registry, scenario, *observer, results, *test);
-    on_pass(*test);
-  };
-  return watch;
+TestRun TestRecorder::finish(const RunResult& result) {
+  out_.run.result = result;
+  out_.run.result.history = std::move(history_);
+  api::set_conclusion(out_.run, conclude(prepared_.scenario, result));
+  return write_files();
 }
 
-void save_violation(const Registry& registry, TestRun& test, const api::ReproOptions& repros) {
-  const CampaignOutcome found = tally_of(test);
-  test.saved.failure = found.scenarios.front().failures.front();
-  if (repros.folder.empty()) return;
-  test.saved = api::save_as_found({{test.run.scenario, ""}}, registry, found, repros).front();
+TestRun TestRecorder::write_files() {
+  const api::RunOutcome& outcome = out_.run;
+  out_.measures = observer_->meter().finish(outcome.result);
+  out_.statistics =
+      maelstrom::statistics(outcome.scenario.group().plan.workload, outcome.result.history);
+  results_.append("scenario.json", text_with_seed(scenario_));
+  observer_->write_history(registry_, outcome);
+  observer_->write_diagrams(outcome);
+  return std::move(out_);
 }
 
 void examine_test(const Registry& registry, TestRun& test, const api::TestRuns& options) {
@@ -270,7 +235,8 @@ void examine_test(const Registry& registry, TestRun& test, const api::TestRuns& 
   test.verified = !run.divergence;
   if (run.divergence || test.saved.repro.empty()) return;
   api::begin_stage(options.control, options.repros.shrink ? "shrinking" : "replaying the repro");
-  CampaignOutcome found = tally_of(test);
+  CampaignOutcome& found = test.found;
+  found.scenarios.front().failures.front().first.verified = true;
   test.saved =
       api::save_failures({{run.scenario, ""}}, registry, found, options.repros, options.control)[0];
   for (const auto& [seed, what] : found.scenarios.front().nondeterministic) {

@@ -3,12 +3,12 @@
 
 #include <ordain/api.h>
 
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "protocols/maelstrom/statistics.h"
 #include "sim/base/json_writer.h"
-#include "sim/explore/campaign/watched_run.h"
 #include "sim/run/measure.h"
 #include "tools/programs/debuggers.h"
 #include "tools/programs/results_folder.h"
@@ -26,6 +26,7 @@ struct TestRun {
   RunMeasures measures{};
   std::vector<NodeStack> stacks{};  // the run's own, and those of a campaign's other failures
   api::SavedFailure saved{};        // of a single test
+  CampaignOutcome found{};          // a single test's violation, as a campaign of one run
   report::RunPlots plots{};
   std::optional<report::RunRecord> record{};  // if the test has a results folder
 
@@ -34,21 +35,39 @@ struct TestRun {
   void write_statistics(JsonWriter& out) const;  // as one object
 };
 
-// Runs the scenario's seed, and calls `on_result` before any slow work. Writes scenario.json,
-// history.edn, node-logs/ and the diagrams. Throws as api::run() does; after an interrupt, the
-// folder has the logs and the history so far.
-TestRun run_test(const Registry& registry, const Scenario& scenario, api::RunOptions options,
-                 ResultsFolder& results, const std::function<void(TestRun&)>& on_result);
+class TestObserver;
 
-// Does the same for the scenario's seed while a campaign runs it, with the callbacks of `options`.
-// It completes the files, and calls `on_pass`, only if the run passes.
-RunWatch watch_test(const Registry& registry, const Scenario& scenario,
-                    const api::RunOptions& options, ResultsFolder& results,
-                    const std::function<void(TestRun&)>& on_pass);
+// Records the run of the scenario's seed: its figures, scenario.json, history.edn, node-logs/ and
+// the diagrams. The arguments must outlive it.
+class TestRecorder {
+ public:
+  TestRecorder(const Registry& registry, const Scenario& scenario, ResultsFolder& results);
+  ~TestRecorder();
+  TestRecorder(const TestRecorder&) = delete;
+  TestRecorder& operator=(const TestRecorder&) = delete;
 
-// These two do for a single test what a campaign does for its failures. The first saves a
-// violation as it was found. The second verifies and shrinks it, and throws Interrupted.
-void save_violation(const Registry& registry, TestRun& test, const api::ReproOptions& repros);
+  // Makes the run, and calls `on_result` before any slow work. Throws as api::run() does; after an
+  // interrupt, the folder has the logs and the history so far.
+  TestRun run(api::RunOptions options, const std::function<void(TestRun&)>& on_result);
+
+  // These observe a campaign's run instead.
+  void take(const TraceEvent& event);
+  TestRun finish(const RunResult& result);
+
+ private:
+  TestRun write_files();
+
+  const Registry& registry_;
+  const Scenario& scenario_;
+  ResultsFolder& results_;
+  PreparedRun prepared_;
+  TestRun out_;
+  std::unique_ptr<TestObserver> observer_;
+  std::vector<OpRecord> history_;  // from the events, because an interrupted run has no result
+};
+
+// Checks a single test's determinism, and has its violation shrunk as a campaign's is. Throws
+// Interrupted.
 void examine_test(const Registry& registry, TestRun& test, const api::TestRuns& options);
 
 // Returns the scenario's text, with its seed.

@@ -9,6 +9,7 @@
 #include "sim/base/text.h"
 #include "sim/core/program.h"
 #include "sim/explore/campaign/campaign_header.h"
+#include "sim/explore/campaign/execute.h"
 #include "sim/explore/campaign/lost_run.h"
 #include "sim/explore/campaign/record_file.h"
 #include "sim/explore/campaign/same_campaign.h"
@@ -16,6 +17,7 @@
 #include "sim/explore/campaign/tally.h"
 #include "sim/explore/campaign/time_shares.h"
 #include "sim/explore/campaign/wire.h"
+#include "sim/explore/campaign/worker_runs.h"
 #include "sim/explore/strategy/coverage.h"
 #include "sim/run/engine_version.h"
 #include "sim/scenario/default_swarm.h"
@@ -67,6 +69,15 @@ void keep_new(std::vector<Covered>& coverage, const KnownStates& seen) {
   coverage.erase(std::remove_if(coverage.begin(), coverage.end(),
                                 [&](const Covered& c) { return seen.has(c.state); }),
                  coverage.end());
+}
+
+// Only a failing run of the scenario as it was given has a value for --seed.
+void settle_token(const Track& track, RunSummary& summary) {
+  if (summary.verdict == Verdict::pass || !track.given.is_as_given) {
+    summary.token.clear();
+  } else if (summary.token.empty()) {
+    summary.token = std::to_string(summary.seed());
+  }
 }
 
 // Aiming guesses how often facts occur, so it does not need earlier runs either.
@@ -156,11 +167,10 @@ class Campaign {
   void share_time();
   void batch(Track& track, const CampaignTurn& turn = {});
   std::vector<uint64_t> next_runs(const Track& track) const;
-  PoolTasks tasks_of(const Track& track, const std::vector<uint64_t>& runs,
-                     const CampaignTurn& turn) const;
-  RunSummary summary_of(const Track& track, uint64_t index, const WorkResult& result) const;
+  SeriesRun make_run(const Track& track, uint64_t index) const;
+  RunPlace workers_for(Track& track, const std::vector<uint64_t>& runs);
   void announce(Track& track, const Tally& tally) const;
-  void count(Track& track, RunSummary summary, bool record);
+  void note_run(Track& track, RunSummary& summary, bool record);
   void know(const BlockReport& block);
   void end_block(Track& track);
   void remember(std::unique_ptr<RecordFile>& file, const std::string& record);
@@ -198,7 +208,9 @@ void Campaign::open_resume_file(const std::string& head) {
     refuse_newer_engine(options_.resume, summary.engine);
     Track& track = tracks_.at(scenario);
     // Two campaigns may have written the same run, if the file was not locked.
-    if (summary.index() >= track.next) count(track, std::move(summary), false);
+    if (summary.index() < track.next) return;
+    note_run(track, summary, false);
+    track.tally.add(std::move(summary));
   };
   resume_ = std::make_unique<RecordFile>("--resume", options_.resume, head, take, accepts);
 }
@@ -279,38 +291,38 @@ void Campaign::share_time() {
   }
 }
 
-PoolTasks Campaign::tasks_of(const Track& track, const std::vector<uint64_t>& runs,
-                             const CampaignTurn& turn) const {
-  PoolTasks tasks;
-  tasks.count = static_cast<uint32_t>(std::min<uint64_t>(runs.size(), turn.runs));
-  tasks.work = [&](uint32_t i) {
-    RunSummary summary = run_one(order(track, runs[i]));
-    keep_new(summary.learned.coverage, track.seen);
-    if (is_saved() && protocol(track).launcher) {
-      for (const auto& file : protocol(track).launcher->files_read()) summary.program.insert(file);
-    }
-    return encode_summary(summary);
-  };
-  tasks.stop = [&] { return stopped() || elapsed_ms() - batch_began_ms_ >= turn.deadline_ms; };
-  if (options_.until_failure) {
-    tasks.is_last = [&](const WorkResult& result) {
-      return result.end != WorkResult::End::answered ||
-             track.tally.is_failure(decode_summary(result.answer));
-    };
+SeriesRun Campaign::make_run(const Track& track, uint64_t index) const {
+  const RunOrder ordered = order(track, index);
+  SeriesRun out{run_one(ordered)};
+  RunSummary& summary = out.summary;
+  keep_new(summary.learned.coverage, track.seen);
+  settle_token(track, summary);
+  if (is_saved() && protocol(track).launcher) {
+    for (const auto& file : protocol(track).launcher->files_read()) summary.program.insert(file);
   }
-  return tasks;
+  if (ordered.watch != nullptr && ordered.watch->send) out.attachment = ordered.watch->send();
+  return out;
 }
 
-RunSummary Campaign::summary_of(const Track& track, uint64_t index,
-                                const WorkResult& result) const {
-  RunSummary summary = result.end == WorkResult::End::answered ? decode_summary(result.answer)
-                                                               : lost(track, index, result);
-  if (summary.verdict == Verdict::pass || !track.given.is_as_given) {
-    summary.token.clear();
-  } else if (summary.token.empty()) {
-    summary.token = std::to_string(summary.seed());
+RunPlace Campaign::workers_for(Track& track, const std::vector<uint64_t>& runs) {
+  WorkerRuns how{options_.workers};
+  how.lost = [&](uint64_t i, const WorkResult& result) {
+    RunSummary summary = lost(track, runs[i], result);
+    settle_token(track, summary);
+    return summary;
+  };
+  how.ends_at_lost_run = options_.until_failure;
+  how.progress = [this](uint64_t uncounted) { tell(uncounted); };
+  how.allows_gaps = [this] { return stopped(); };  // the next turn repeats a cancelled one
+  if (protocol(track).runs_programs) {  // a batch takes minutes, so each run is recorded at once
+    how.on_arrival = [&](const RunSummary& summary) {
+      remember(resume_, "");
+      Tally alone(track.scenario);
+      alone.add(summary);
+      announce(track, alone);
+    };
   }
-  return summary;
+  return in_workers(std::move(how));
 }
 
 // Runs the rest of the current batch, or as much of it as the turn allows.
@@ -319,30 +331,20 @@ void Campaign::batch(Track& track, const CampaignTurn& turn) {
   track.done = runs.empty();
   if (track.done) return;
   batch_began_ms_ = elapsed_ms();
-  PoolTasks tasks = tasks_of(track, runs, turn);
-  uint32_t counted = 0;
-  tasks.progress = [&](uint32_t done) { tell(done - counted); };
-  std::map<uint32_t, RunSummary> waiting;  // for an earlier run
-  if (protocol(track).runs_programs) {     // a batch takes minutes, so each run is recorded at once
-    tasks.on_result = [&](const WorkResult& result) {
-      if (track.done) return;
-      Tally alone(track.scenario);
-      alone.add(waiting[result.number] = summary_of(track, runs[result.number], result));
-      while (!track.done && waiting.contains(counted)) {
-        count(track, std::move(waiting.extract(counted++).mapped()), true);
-      }
-      remember(resume_, "");
-      announce(track, alone);
-    };
-  }
-  for (const WorkResult& result : run_forked(tasks, options_.workers)) {
-    if (track.done || result.number < counted) continue;
+  RunSeries series{std::min<uint64_t>(runs.size(), turn.runs)};
+  series.make = [&](uint64_t i) { return make_run(track, runs[i]); };
+  uint64_t counted = 0;
+  series.on_run = [&](uint64_t i, SeriesRun& made) {
+    if (!made.attachment.empty()) options_.first_run->receive(made.attachment);
     // Once stopped, what lies beyond a run that had no time to end counts, but is not remembered:
     // a resumed campaign goes on from there.
-    if (result.number != counted && !stopped()) break;  // a cancelled turn: the next one repeats it
-    track.has_gap |= result.number != counted++;
-    count(track, summary_of(track, runs[result.number], result), !track.has_gap);
-  }
+    track.has_gap |= i != counted++;
+    note_run(track, made.summary, !track.has_gap);
+  };
+  series.is_done = [&] { return track.done; };
+  series.stop = [&] { return stopped() || elapsed_ms() - batch_began_ms_ >= turn.deadline_ms; };
+  series.place = workers_for(track, runs);
+  repeat(series, track.tally);
   announce(track, track.tally);
   remember(resume_, "");
   track.block_ms += elapsed_ms() - batch_began_ms_;
@@ -366,7 +368,7 @@ void Campaign::know(const BlockReport& block) {
   note_hashes(block.program);
   track.tally.add(block.outcome);
   track.reported.insert(block.block);
-  track.done |= options_.until_failure && !block.outcome.failures.empty();
+  track.done |= options_.until_failure && ends_search(block.outcome);
 }
 
 // The block is done, or as much of it as will be. One with a gap is reported only where nobody
@@ -385,7 +387,7 @@ void Campaign::end_block(Track& track) {
 
 // Strategies learn at the ends of batches: what they learn in one must not depend on whether it was
 // interrupted.
-void Campaign::count(Track& track, RunSummary summary, bool record) {
+void Campaign::note_run(Track& track, RunSummary& summary, bool record) {
   const uint64_t index = summary.index();
   keep_new(summary.learned.coverage, track.seen);
   for (const Covered& covered : summary.learned.coverage) track.seen.add(covered.state);
@@ -401,14 +403,14 @@ void Campaign::count(Track& track, RunSummary summary, bool record) {
   summary.learned = {track.to_learn.back().index, track.to_learn.back().seed, 0, {}, {}};
   if (!summary.token.empty()) summary.arguments = track.given.arguments;
   track.block.add(summary);
-  track.tally.add(std::move(summary));
   track.next = index + 1;
   if (index + 1 == batch_end(index)) {
     for (const Learned& learned : track.to_learn) track.strategy->learn(learned);
     track.to_learn.clear();
   }
   track.done = (options_.runs != 0 && track.next >= options_.runs) ||
-               (options_.until_failure && !track.tally.outcome().failures.empty());
+               (options_.until_failure &&
+                (ends_search(track.tally.outcome()) || ends_search(track.block.outcome())));
   if (track.done || track.next == block_of(index, block_size_).end) end_block(track);
 }
 

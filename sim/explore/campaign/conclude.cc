@@ -83,15 +83,19 @@ Conclusion conclude(const CampaignOutcome& outcome) {
 Conclusion conclude(const Scenario& scenario, const RunResult& result, const Evidence& activity) {
   RunSummary run = summarize(scenario, result);
   run.evidence.add(activity);
+  return conclude(scenario, run);
+}
+
+Conclusion conclude(const Scenario& scenario, const RunSummary& run) {
   Tally tally(scenario, Tally::Kind::seeds);
-  tally.add(std::move(run));
+  tally.add(run);
   Conclusion out = conclude(tally.finish());
   if (!out.passed() && !out.remarks().empty()) return out;  // a rule about the campaign objects
-  const std::string otherwise = result.verdict == Verdict::undecided
-                                    ? result.undecided.substr(0, result.undecided.find('\n'))
+  const std::string otherwise = run.verdict == Verdict::undecided
+                                    ? run.undecided.substr(0, run.undecided.find('\n'))
                                     : "no property is violated";
   out.summary =
-      verdict_text(scenario.expect, result.verdict, result.violations, otherwise) + out.remarks();
+      verdict_text(scenario.expect, run.verdict, run.violations, otherwise) + out.remarks();
   return out;
 }
 

@@ -7,11 +7,15 @@
 namespace ordain {
 
 struct CampaignOutcome;
+struct RunSummary;
 struct ScenarioOutcome;
 
 Conclusion conclude(const ScenarioOutcome& outcome, bool interrupted = false);
 Conclusion conclude(const CampaignOutcome& outcome);
-// Concludes a campaign of this one run. `activity` has the counts of activity.h, if there are any.
+// Concludes a campaign of this one run.
+Conclusion conclude(const Scenario& scenario, const RunSummary& run);
+// The same for a result that execute() has not made, such as the model checker's. `activity` has
+// the counts of activity.h, if there are any.
 Conclusion conclude(const Scenario& scenario, const RunResult& result,
                     const Evidence& activity = {});
 

@@ -1,6 +1,5 @@
 #include "sim/explore/campaign/guided_run.h"
 
-#include "sim/base/interrupted.h"
 #include "sim/base/text.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/settings.h"
@@ -36,23 +35,22 @@ GuidedRun::GuidedRun(const RunOrder& order)
   spec_ = std::move(prepared.spec);
   const TimingDemands demands(spec_);
   leaves_picks_ = demands.progress;
-  activity_.watch(spec_);
   if (!demands.progress && !demands.speed) aims_ = order.strategy.aim(scenario_, order.registry);
-  if (aims_ != nullptr) {
-    aims_->change(spec_);
-    aims_->listen(spec_);
-  }
+  if (aims_ != nullptr) aims_->change(spec_);
   setting_ = {spec_.group().servers, spec_.network};
   if (aims_ == nullptr && order.strategy.answers_after_start()) draw_network();
-  if (!order.strategy.wants_coverage()) return;
-  const Protocol* protocol = order.registry.find(order.scenario.protocol);
-  spec_.group().properties.push_back(
-      [facts = all_facts(*protocol, order.scenario.groups.back().plan),
-       servers = spec_.group().servers,
-       log = &log_] { return make_coverage(facts, servers, log); });
 }
 
-RunResult GuidedRun::run(const Guide::Note& note, const Guide::Note& note_skip,
+void GuidedRun::add_listeners(RunSpec& spec) {
+  if (aims_ != nullptr) aims_->listen(spec);
+  if (!order_.strategy.wants_coverage()) return;
+  const Protocol* protocol = order_.registry.find(order_.scenario.protocol);
+  spec.group().properties.push_back(
+      [facts = all_facts(*protocol, order_.scenario.groups.back().plan),
+       servers = spec.group().servers, log = &log_] { return make_coverage(facts, servers, log); });
+}
+
+JudgedRun GuidedRun::run(const Guide::Note& note, const Guide::Note& note_skip,
                          const RunWatch& watch) {
   Guide guide(order_.strategy, spec_.overrides, log_);
   guide.set_note(note);
@@ -60,29 +58,24 @@ RunResult GuidedRun::run(const Guide::Note& note, const Guide::Note& note_skip,
   if (aims_ != nullptr && note) {
     for (const auto& [site, value] : aims_->switched_off()) note(site, value);
   }
-  RunOptions options;
-  options.strategy = &guide;
-  options.record_trace = order_.strategy.wants_deliveries() || watch.on_event;
-  options.record_history = watch.keep_history;
-  Run run(spec_, start_.seed, options);
-  World& world = run.world();
-  setting_.started_network = &world.network();
-  if (options.record_trace) guide.follow(world.trace());
-  if (!order_.strategy.answers_after_start()) world.choices().set_strategy(nullptr);
-  // The overrides of aims serve only to sample the swarm.
-  if (aims_ != nullptr && scenario_.overrides.empty()) world.choices().set_overrides(nullptr);
-  const auto show_events = [&] {
-    if (!watch.on_event) return;
-    for (const TraceEvent& event : world.trace().events()) watch.on_event(event, scenario_);
+  Steering steering{&guide, order_.strategy.wants_deliveries(), aims_ != nullptr};
+  steering.add_listeners = [this](RunSpec& spec) { add_listeners(spec); };
+  steering.on_start = [this](World& world) {
+    setting_.started_network = &world.network();
+    if (!order_.strategy.answers_after_start()) world.choices().set_strategy(nullptr);
+    // The overrides of aims serve only to sample the swarm.
+    if (aims_ != nullptr && scenario_.overrides.empty()) world.choices().set_overrides(nullptr);
   };
-  do {
-    if (watch.stop && watch.stop()) throw Interrupted{};
-    show_events();
-    guide.forget();
-    if (aims_ != nullptr) aims_->before_step(world, note_skip);
-  } while (run.step());
-  show_events();
-  return run.finish();
+  if (aims_ != nullptr) {
+    steering.before_step = [&](World& world) { aims_->before_step(world, note_skip); };
+  }
+  JudgedRun out = execute(scenario_, std::move(spec_), watch, steering);
+  auto& [result, summary] = out;
+  summary.learned = {order_.index, seed(), result.messages.sent, order_.strategy.plan(),
+                     std::move(log_.covered)};
+  summary.swarm = scenario_.drawn;
+  summary.swarm.insert(summary.swarm.end(), result.swarm.on.begin(), result.swarm.on.end());
+  return out;
 }
 
 // How the seed's swarm leaves the network: what the strategy has to keep to.
@@ -96,21 +89,11 @@ void GuidedRun::draw_network() {
   draw_swarm(spec_.swarm, choices, setting_.network, disk, clocks, faults);
 }
 
-RunSummary GuidedRun::summary(const RunResult& result) const {
-  RunSummary out = summarize(scenario_, result, aims_ != nullptr);
-  out.learned = {order_.index, seed(), result.messages.sent, order_.strategy.plan(), log_.covered};
-  out.evidence.add(activity_.evidence());
-  out.swarm = scenario_.drawn;
-  out.swarm.insert(out.swarm.end(), result.swarm.on.begin(), result.swarm.on.end());
-  return out;
-}
-
 WatchedRun run_watched(const RunOrder& order, const RunWatch& watch) {
   Overrides answered;
   GuidedRun guided(order);
-  RunResult result =
+  auto [result, summary] =
       guided.run([&](const Site& site, uint64_t value) { answered[site] = value; }, {}, watch);
-  RunSummary summary = guided.summary(result);
   summary.answered = std::move(answered);
   if (AimedFaults* aims = guided.aims()) {
     aims->keep_fired(result);

@@ -1,7 +1,6 @@
 // A run in which a strategy answers the choices and adds faults.
 #pragma once
 
-#include "sim/explore/campaign/activity.h"
 #include "sim/explore/campaign/watched_run.h"
 #include "sim/explore/strategy/aimed_faults.h"
 #include "sim/explore/strategy/guide.h"
@@ -20,12 +19,13 @@ class GuidedRun {
   std::string tape() const { return start_.tape->rest(); }
 
   // `note` is told of the strategy's answers, and `note_skip` of the aims that must not fire.
-  RunResult run(const Guide::Note& note, const Guide::Note& note_skip = {},
+  // Call it only once.
+  JudgedRun run(const Guide::Note& note, const Guide::Note& note_skip = {},
                 const RunWatch& watch = {});
-  RunSummary summary(const RunResult& result) const;
 
  private:
   void draw_network();
+  void add_listeners(RunSpec& spec);
 
   const RunOrder& order_;
   RunSetting setting_;
@@ -33,7 +33,6 @@ class GuidedRun {
   Scenario scenario_;
   RunSpec spec_;
   CoverageLog log_;
-  Activity activity_;
   bool leaves_picks_ = false;
   AimedFaults* aims_ = nullptr;
 };

@@ -51,16 +51,15 @@ RunSummary run_one(const RunOrder& order) {
   // that aims gives few answers, and a second beginning would replace its aims.
   const bool repeats = order.strategy.answers_after_start() && guided.aims() == nullptr;
   const RunWatch watch = order.watch != nullptr ? *order.watch : RunWatch{};
-  const RunResult result = guided.run(repeats ? Guide::Note{} : note, {}, watch);
-  if (watch.on_end) watch.on_end(result);
-  RunSummary summary = guided.summary(result);
+  JudgedRun judged = guided.run(repeats ? Guide::Note{} : note, {}, watch);
+  RunSummary summary = std::move(judged.summary);
   const bool failed = summary.verdict != Verdict::pass;
   if (!failed && !order.always_verifies && order.index % kVerifyEach != kVerifyEach - 1)
     return summary;
   if (repeats) GuidedRun(order).run(note);  // the same beginning gives the same answers
   for (const auto& [site, value] : answered) summary.answered[site] = value;
   if (AimedFaults* aims = guided.aims()) {
-    aims->keep_fired(result);
+    aims->keep_fired(judged.result);
     summary.settings = aims->settings();
   }
   if (order.always_verifies || order.verifies_violation || summary.violations.empty())
@@ -97,13 +96,7 @@ Value make_campaign_repro(const Scenario& original, const Registry& registry,
                           const WorkerLimits& limits) {
   const PreparedRun prepared = prepare_run(original, registry, summary.seed());
   const Scenario& scenario = prepared.scenario;
-  RunResult result;
-  result.seed = summary.seed();
-  result.digest = summary.digest;
-  result.verdict = summary.verdict;
-  result.undecided = summary.undecided;
-  result.violations = summary.violations;
-  Value tree = make_repro(scenario, result, fingerprint);
+  Value tree = make_repro(scenario, result_of(summary), fingerprint);
   write_choices(tree, prepared, summary);
   Value& repro = *tree.find("repro");
   if (!summary.engine.empty()) repro.set("engine", Value::string(summary.engine));

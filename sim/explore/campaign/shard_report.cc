@@ -155,7 +155,7 @@ ScenarioOutcome Shards::merge(const MergedCampaign& merged, uint64_t scenario) c
       missing({whose, of_}, "has not finished");
     }
     tally.add(found->second);
-    if (options.until_failure && !found->second.failures.empty()) break;
+    if (options.until_failure && ends_search(found->second)) break;
   }
   return tally.finish();
 }

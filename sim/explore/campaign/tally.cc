@@ -31,7 +31,23 @@ bool has_uncounted_faults(const Scenario& scenario) {
          swarm.drift_ppm || !scenario.overrides.empty();
 }
 
+bool excuses(Tally::Kind kind, VerdictRule rule) {
+  if (kind == Tally::Kind::guessed) return rule != VerdictRule::limits;
+  return kind == Tally::Kind::shrunk && row_of(rule).lack != RunLack::nothing;
+}
+
 }  // namespace
+
+bool ends_search(const RunSummary& failure) {
+  return failure.verdict != Verdict::undecided ||
+         row_of(failure.undecided_by).lack != RunLack::results ||
+         EngineRules::of_engine(failure.engine).has(quirk::idle_run_ends_search);
+}
+
+bool ends_search(const ScenarioOutcome& outcome) {
+  return std::any_of(outcome.failures.begin(), outcome.failures.end(),
+                     [](const DistinctFailure& failure) { return ends_search(failure.first); });
+}
 
 Tally::Tally(const Scenario& scenario, Kind kind)
     : kind_(kind),
@@ -49,7 +65,8 @@ Tally::Tally(const Scenario& scenario, Kind kind)
 }
 
 bool Tally::is_failure(const RunSummary& summary) const {
-  if (kind_ == Kind::seeds) return !expect_.met(summary.verdict, summary.violations);
+  if (summary.verdict == Verdict::undecided && excuses(kind_, summary.undecided_by)) return false;
+  if (kind_ != Kind::search) return !expect_.met(summary.verdict, summary.violations);
   return !summary.violations.empty() ||
          (summary.verdict == Verdict::undecided && expect_.verdict != Verdict::undecided);
 }
@@ -130,7 +147,7 @@ ScenarioOutcome Tally::finish() {
   const bool wants_violation = expect_.verdict == Verdict::violation;
   const bool found_none =
       wants_violation ? failures.empty() : outcome_.evidence.passing_runs == runs;
-  const bool is_missed = kind_ == Kind::seeds
+  const bool is_missed = kind_ != Kind::search
                              ? missed_.runs > 0
                              : expect_.verdict != Verdict::pass && runs > 0 && found_none;
   if (is_missed) {
@@ -139,9 +156,11 @@ ScenarioOutcome Tally::finish() {
                    ", but the scenario expects one";
     objections.push_back(missed_);
   } else if (expect_.verdict == Verdict::pass && failures.empty() && runs > 0 &&
-             outcome_.evidence.runs == runs) {
+             outcome_.evidence.runs == runs &&
+             (kind_ != Kind::shrunk || outcome_.evidence.passing_runs > 0)) {
     input_.evidence = &outcome_.evidence;
     objections = apply_rules(input_, RuleScope::campaign, RuleScope::campaign);
+    std::erase_if(objections, [&](const auto& reason) { return excuses(kind_, reason.rule); });
   }
   outcome_.as_expected =
       runs > 0 && !is_missed && std::all_of(failures.begin(), failures.end(), is_expected);

@@ -10,7 +10,9 @@ class Tally {
  public:
   // In a search, some run must end as the scenario expects, and the probes of "reach" must be hit.
   // In a range of seeds, every run must end so.
-  enum class Kind : uint8_t { search, seeds };
+  // A shrunk run ends early and keeps few operations, so it need not show progress. A schedule that
+  // Ordain has guessed may test nothing, so only a violation or an exhausted limit counts.
+  enum class Kind : uint8_t { search, seeds, shrunk, guessed };
   explicit Tally(const Scenario& scenario, Kind kind = Kind::search);
 
   // requires that runs come in the order of their numbers
@@ -33,5 +35,10 @@ class Tally {
   bool draws_settings_;
   ScenarioOutcome outcome_;
 };
+
+// Returns whether a run that is a failure ends --until-failure. One in which too few operations
+// succeeded does not, because it only says that nothing was tested.
+bool ends_search(const RunSummary& failure);
+bool ends_search(const ScenarioOutcome& outcome);  // whether any of its failures does
 
 }  // namespace ordain

@@ -1,7 +1,10 @@
 // Runs and reports a campaign of `ordain test`.
+#include <filesystem>
+
 #include "sim/base/text_encoding.h"
 #include "sim/explore/campaign/guided_run.h"
 #include "sim/explore/campaign/lost_run.h"
+#include "sim/explore/counterexample/state_changes.h"
 #include "sim/scenario/teller.h"
 #include "tools/api/save_failures.h"
 #include "tools/api/with_seed.h"
@@ -15,6 +18,28 @@
 #include "tools/programs/store_files.h"
 
 namespace ordain::cli {
+
+// The part of a campaign's report that describes one of its seeds.
+struct SeedReport {
+  std::string text{};
+  std::string json{};  // an object with further members of the report, or ""
+  std::vector<std::string> warnings{};
+};
+
+// A worker records the first run in a hidden folder, so a campaign that passes need not repeat it.
+struct FirstRun {
+  explicit FirstRun(const std::string& results)
+      : folder(results.empty() ? "" : results + "/.first-run") {}
+  ~FirstRun() { clear(); }
+  void clear() const {
+    std::error_code ignored;
+    if (!folder.path().empty()) std::filesystem::remove_all(folder.path(), ignored);
+  }
+
+  programs::ResultsFolder folder;
+  std::optional<programs::TestRecorder> recorder;
+  std::optional<SeedReport> report;  // if the run has passed, and all its files are written
+};
 
 std::string TestCommand::write_index(const api::FuzzOutcome& campaign,
                                      const report::TestScope& scope) {
@@ -53,20 +78,39 @@ SeedReport TestCommand::report_seed(const programs::TestRun& test, const std::st
   return {text, json_line(members), warnings_of(test)};
 }
 
-// The callbacks run in a worker. Each strategy of `test` leaves the first run to its seed.
+// Each strategy of `test` leaves the first run to its seed.
 RunWatch TestCommand::watch_first_run(FirstRun& first) {
-  api::RunOptions how;
-  how.on_start = [&](const Names& names) {
+  RunWatch watch;
+  watch.on_start = [&](const World& world) {
     first.clear();  // a worker that is killed from outside has a successor
-    story_.emplace(names_.emplace(names), teller(scenario_, bound_registry()), palette_, true);
+    first.recorder.emplace(bound_registry(), scenario_, first.folder);
+    story_.emplace(names_.emplace(world), teller(scenario_, bound_registry()), palette_, true);
   };
-  how.on_event = [&](const TraceEvent& event) { story_->take(event); };
-  const auto on_pass = [&](programs::TestRun& test) {
-    first.folder().append("timeline.txt", without_colours(story_->text()));
-    programs::write_verdict(test, first.folder());
-    first.send(report_seed(test, seed_command()));
+  watch.on_event = [&](const TraceEvent& event, const Scenario& /*sampled*/) {
+    first.recorder->take(event);
+    story_->take(event);
   };
-  return programs::watch_test(bound_registry(), scenario_, how, first.folder(), on_pass);
+  watch.on_end = [&](const RunResult& result) {
+    if (result.verdict != Verdict::pass) return;
+    programs::TestRun test = first.recorder->finish(result);
+    first.folder.append("timeline.txt", without_colours(story_->text()));
+    programs::write_verdict(test, first.folder);
+    if (first.folder.is_complete()) first.report = report_seed(test, seed_command());
+  };
+  watch.send = [&] {
+    if (!first.report) return std::string();
+    WireWriter out;
+    out.text(first.report->text);
+    out.text(first.report->json);
+    out.list(first.report->warnings, [&](const std::string& each) { out.text(each); });
+    return out.take();
+  };
+  watch.receive = [&](const std::string& bytes) {
+    WireReader in(bytes);
+    first.report = SeedReport{in.text(), in.text()};
+    in.list([&] { first.report->warnings.push_back(in.text()); });
+  };
+  return watch;
 }
 
 api::FuzzOutcome TestCommand::search(FirstRun& first) {
@@ -99,14 +143,15 @@ api::FuzzOutcome TestCommand::search(FirstRun& first) {
 }
 
 int TestCommand::many_runs() {
-  FirstRun first(*results_);
+  FirstRun first(results_->path());
   api::FuzzOutcome outcome = search(first);
   api::set_seed_commands(outcome, typed_);
   display_.finish();
   const ScenarioOutcome& tally = outcome.campaign.scenarios.front();
   if (outcome.failures.empty()) warn_of_patterns(tally.probes, tally.runs);
   std::optional<SeedReport> shown;
-  if (outcome.failures.empty() && outcome.conclusion.passed()) shown = first.adopt();
+  if (outcome.failures.empty() && outcome.conclusion.passed()) shown = first.report;
+  if (shown) results_->take_files_of(first.folder);
   first.clear();
   try {
     if (!shown && !interrupted()) shown = describe_seed(outcome);
@@ -122,7 +167,10 @@ int TestCommand::many_runs() {
     write_members(out, report);
     write_software_members(out, plan_.cluster);
     if (passed) out.field("untried_faults", scope.untried);
-    seed.write_members(out);
+    for (const JsonField& member : json_fields(seed.json)) {
+      out.key(member.key);
+      out.number(member.value);  // writes any JSON value as it is spelled
+    }
   });
   const std::string places = software_lines(plan_.cluster, palette_) + write_index(outcome, scope) +
                              results_line() + (passed ? untried_line(scope.untried, palette_) : "");

@@ -8,13 +8,15 @@
 #include "tools/cli/run_many.h"
 #include "tools/cli/story.h"
 #include "tools/cli/whole/harness_command.h"
-#include "tools/cli/whole/harness_first_run.h"
 #include "tools/process/interrupt.h"
 #include "tools/programs/harness_run.h"
 #include "tools/programs/harness_steps.h"
 #include "tools/report/pages/index_page.h"
 
 namespace ordain::cli {
+
+struct FirstRun;
+struct SeedReport;
 
 // One execution of the command. Its constructor opens every output.
 class TestCommand {

@@ -27,7 +27,10 @@ namespace ordain::cli {
 void TestCommand::secure_failure(programs::TestRun& test) {
   const api::RunOutcome& run = test.run;
   if (run.violation() == nullptr) return;
-  programs::save_violation(bound_registry(), test, repros_);
+  test.saved.failure = test.found.scenarios.front().failures.front();
+  if (!repros_.folder.empty()) {
+    test.saved = api::save_as_found({{run.scenario, ""}}, bound_registry(), test.found, repros_)[0];
+  }
   test.saved.failure.first.token = own_seed();
   const std::string& named = options_.files.repro;
   if (!named.empty() && named_descriptor(named) < 0 && !is_stream(named)) {
@@ -90,10 +93,10 @@ programs::TestRun TestCommand::simulate(const Scenario& seeded, const Conclusion
     story_->take(event);
     if (is_logged(event.kind)) write_to(stderr, logged_line(event, *names_));
   };
-  programs::TestRun test =
-      programs::run_test(bound_registry(), seeded, how, *results_, [&](programs::TestRun& ended) {
-        campaign != nullptr ? api::set_conclusion(ended.run, *campaign) : secure_failure(ended);
-      });
+  programs::TestRecorder recorder(bound_registry(), seeded, *results_);
+  programs::TestRun test = recorder.run(how, [&](programs::TestRun& ended) {
+    campaign != nullptr ? api::set_conclusion(ended.run, *campaign) : secure_failure(ended);
+  });
   deferred.reset();
   const api::RunOutcome& run = test.run;
   write_output([&] { files_.write_data(run.scenario, run.result, run.names); });

@@ -34,12 +34,13 @@ struct FixTrial {
   std::vector<std::string> settings{};  // its differences from that repro, as for --set
   Verdict verdict = Verdict::pass;
   std::optional<Violation> violation{};
+  std::string undecided{};  // the reason, if this run keeps the check from passing
 };
 
 struct ReplayOutcome {
   // passed: the saved run recurs. failed: it does not. nondeterministic: it does not, and two new
-  // runs differ from each other (run.divergence). With expect_pass, it is the new run's own result,
-  // or failed if the last of `trials` violates the saved property.
+  // runs differ from each other (run.divergence). With expect_pass, it is the worst result of `run`
+  // and `trials`; an undecided nearby schedule counts only if it has reached a limit.
   Status status = Status::passed;
   RunOutcome run;
   Repro repro;           // the saved property, fingerprint, digest and engine version

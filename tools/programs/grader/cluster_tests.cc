@@ -5,12 +5,13 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/base/strings.h"
 #include "sim/scenario/json_reader.h"
 #include "tools/files/path_claims.h"
 #include "tools/files/read_file.h"
 #include "tools/process/lies_in.h"
 #include "tools/programs/clusters/binding.h"
-#include "tools/programs/harness_flags.h"
+#include "tools/programs/harness_steps.h"
 
 namespace ordain::grader {
 namespace {
@@ -24,7 +25,7 @@ void add_named_paths(const Value& value, bool counts, std::vector<std::string>& 
   }
   for (size_t i = 0; i < value.items.size(); ++i) {
     const std::string key = i < value.keys.size() ? value.keys[i].name : "";
-    const bool is_teachers = key == "clients" || key == "setup" || key == "admin" || key == "ready";
+    const bool is_teachers = is_listed(key, {"clients", "setup", "admin", "ready", "check"});
     add_named_paths(value.items[i], counts || is_teachers || key == "from", out);
   }
 }
@@ -35,10 +36,23 @@ Registry load_cluster_test(const Lab& lab, LabTest& test) {
   programs::BoundCluster cluster = clusters::describe_lab_cluster(lab.file(test.cluster));
   Registry out;
   out.add(std::move(cluster.protocol));
-  programs::TestFlags flags = programs::flags_of_cluster_file();
-  flags.nemesis = test.nemesis;
-  test.scenario = programs::load_cluster_scenario(out, cluster.defaults, flags, test.settings);
+  programs::TestPlan plan{programs::flags_of_cluster_file(), test.settings, cluster.defaults};
+  plan.flags.nemesis = test.nemesis;
+  test.scenario = plan.load(out);
+  test.cluster_plan = std::make_shared<const programs::TestPlan>(std::move(plan));
   return out;
+}
+
+Scenario with_measured_startup(const Grading& grading, const LabTest& test, Scenario loaded) {
+  if (!test.cluster_plan || loaded.rules().has(quirk::labs_assume_startup)) return loaded;
+  programs::TestPlan plan = *test.cluster_plan;
+  for (const char* kept : {"/limits/events", "/fault_semantics"}) {
+    const Value* value = loaded.tree.at_pointer(kept);
+    if (value != nullptr) plan.settings.push_back(kept + ("=" + write_value_inline(*value)));
+  }
+  programs::ResultsFolder no_results("", "");
+  return plan.settle(grading.registry_of(test), loaded, {grading.control.stop}, no_results)
+      .value_or(loaded);
 }
 
 Files cluster_files(const Lab& lab, const LabTest& test) {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/programs/grader/meter.h"
+#include "tools/programs/grader/finding.h"
 #include "tools/programs/grader/student_program.h"
 #include "tools/programs/grader/workspace.h"
 
@@ -17,6 +17,10 @@ namespace ordain::grader {
 // Sets the test's scenario, and returns a registry that can read it but not run it. Throws
 // InputError.
 Registry load_cluster_test(const Lab& lab, LabTest& test);
+
+// Moves a cluster test's faults behind the start-up of the student's servers, as `ordain test`
+// does. Returns `loaded` for other tests, and if the servers never become ready.
+Scenario with_measured_startup(const Grading& grading, const LabTest& test, Scenario loaded);
 
 // Returns the test's cluster file and the teacher's files that it needs. Throws InputError.
 Files cluster_files(const Lab& lab, const LabTest& test);

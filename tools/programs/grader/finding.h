@@ -33,7 +33,7 @@ struct Finding {
   uint64_t fingerprint = 0;  // of the example's violation; 0 if there is none
   bool worth_shrinking = false;
   SeedTally visible{}, hidden{};
-  bool lacks_faults = false;  // the test passed, but no run injected a fault of its scenario
+  std::string caveat{};  // why a pass shows less than the test intends
 
   // Returns whether the rule is a bound of the test, of which a replay knows nothing.
   bool only_grader_checks() const { return rule == "progress" || rule == "limits"; }

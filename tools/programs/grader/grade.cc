@@ -182,10 +182,9 @@ Marks grade_prepared(const Registry& registry, const Lab& lab, const GradeOption
                         bound ? &bound->registries() : nullptr};
   run_tests(grading, {options.jobs, prepared.instead_of_run, options.control.stop}, marks.tests);
   for (const GradedTest& graded : marks.tests) {
-    if (!graded.finding.lacks_faults || !grading.shows(*graded.test)) continue;
-    marks.notes.push_back("the test " + to_json(graded.test->name) +
-                          " passed, but none of its faults was injected: no trigger occurred in "
-                          "time, or no target matched");
+    if (graded.finding.caveat.empty() || !grading.shows(*graded.test)) continue;
+    marks.notes.push_back("the test " + to_json(graded.test->name) + " passed, but " +
+                          graded.finding.caveat);
   }
   give_feedback(grading, options, prepared, program, !secret.empty(), marks);
   return marks;

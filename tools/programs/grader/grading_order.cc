@@ -8,8 +8,7 @@
 #include "sim/explore/campaign/wire.h"
 #include "sim/explore/campaign/worker_pool.h"
 #include "tools/programs/grader/grade_answers.h"
-#include "tools/programs/grader/grade_program.h"
-#include "tools/programs/grader/search.h"
+#include "tools/programs/grader/test_runs.h"
 
 namespace ordain::grader {
 namespace {
@@ -21,8 +20,7 @@ Finding grade_one_test(const Grading& grading, const LabTest& test) {
   try {
     return test.expose    ? grade_expose(grading, test)
            : test.catches ? grade_catch(grading, test)
-           : test.search  ? grade_search(grading, test)
-                          : grade_program(grading, test);
+                          : grade_runs(grading, test);
   } catch (const Interrupted&) {
     return ungraded(kStoppedEarly);
   } catch (const std::bad_alloc&) {
@@ -37,14 +35,14 @@ Finding grade_one_test(const Grading& grading, const LabTest& test) {
 
 std::string encode_finding(const Finding& finding) {
   WireWriter out;
-  for (const std::string* text : {&finding.rule, &finding.reason, &finding.example}) {
+  for (const std::string* text :
+       {&finding.rule, &finding.reason, &finding.example, &finding.caveat}) {
     out.text(*text);
   }
   out.number(static_cast<uint64_t>(finding.status));
   out.number(static_cast<uint64_t>(finding.score));
   out.number(finding.fingerprint);
   out.number(finding.worth_shrinking ? 1 : 0);
-  out.number(finding.lacks_faults ? 1 : 0);
   for (const SeedTally* tally : {&finding.visible, &finding.hidden}) {
     for (const uint64_t number : {tally->planned, tally->run, tally->failed}) out.number(number);
   }
@@ -54,12 +52,11 @@ std::string encode_finding(const Finding& finding) {
 Finding decode_finding(const std::string& bytes) {
   WireReader in(bytes);
   Finding out;
-  for (std::string* text : {&out.rule, &out.reason, &out.example}) *text = in.text();
+  for (std::string* text : {&out.rule, &out.reason, &out.example, &out.caveat}) *text = in.text();
   out.status = static_cast<TestStatus>(in.number());
   out.score = static_cast<Hundredths>(in.number());
   out.fingerprint = in.number();
   out.worth_shrinking = in.number() != 0;
-  out.lacks_faults = in.number() != 0;
   for (SeedTally* tally : {&out.visible, &out.hidden}) {
     for (uint64_t* number : {&tally->planned, &tally->run, &tally->failed}) *number = in.number();
   }

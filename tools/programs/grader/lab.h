@@ -11,6 +11,10 @@
 
 #include "sim/scenario/scenario.h"
 
+namespace ordain::programs {
+struct TestPlan;
+}
+
 namespace ordain::grader {
 
 // Points and other amounts that may have two decimals.
@@ -97,6 +101,7 @@ struct LabTest {
   std::optional<SearchTask> search{};
   std::string cluster{};  // a cluster file, which `scenario_file` then names too
   std::vector<std::string> nemesis{};
+  std::shared_ptr<const programs::TestPlan> cluster_plan{};  // from which `scenario` comes
 
   bool runs_program() const { return !expose && !catches; }
   bool has_hidden_runs() const {

@@ -1,0 +1,75 @@
+#include "sim/explore/campaign/execute.h"
+
+#include "sim/base/error.h"
+#include "sim/base/interrupted.h"
+#include "sim/explore/campaign/activity.h"
+#include "sim/explore/strategy/guide.h"
+
+namespace ordain {
+namespace {
+
+// Shows the events after the first `seen`. Returns how many the trace keeps.
+size_t show_events(Trace& trace, size_t seen, const Scenario& sampled, const RunWatch& watch,
+                   Guide* guide) {
+  const std::vector<TraceEvent>& events = trace.events();
+  if (watch.on_event) {
+    for (; seen < events.size(); ++seen) watch.on_event(events[seen], sampled);
+  }
+  if (!watch.keep_trace) guide != nullptr ? guide->forget() : trace.forget_events();
+  if (events.size() <= kMostKeptEvents) return events.size();
+  throw InputError("--trace", Problem{"", "the run has too many events to keep",
+                                      "at most " + std::to_string(kMostKeptEvents) +
+                                          "; shorten its duration with --set /duration=...",
+                                      ""});
+}
+
+}  // namespace
+
+RunResult drive(const Scenario& sampled, const RunSpec& spec, const RunWatch& watch,
+                const Steering& steering) {
+  const bool is_traced = watch.keep_trace || watch.on_event || steering.needs_trace;
+  const bool is_watched = is_traced || watch.stop || watch.before_step;
+  Run run(spec, sampled.seed,
+          {is_traced, watch.keep_history, watch.stop_at_violation, steering.guide});
+  World& world = run.world();
+  if (is_traced && steering.guide != nullptr) steering.guide->follow(world.trace());
+  if (steering.on_start) steering.on_start(world);
+  if (watch.on_start) watch.on_start(world);
+  size_t seen = 0;
+  do {
+    if (is_watched) {
+      if (is_traced) seen = show_events(world.trace(), seen, sampled, watch, steering.guide);
+      if (watch.stop && watch.stop()) throw Interrupted{};  // one step may take a second
+      if (watch.before_step) watch.before_step(world);
+    }
+    if (steering.before_step) steering.before_step(world);
+  } while (run.step());
+  if (is_traced) show_events(world.trace(), seen, sampled, watch, nullptr);
+  if (watch.after_steps) watch.after_steps(world);
+  RunResult result = run.finish();
+  if (watch.on_end) watch.on_end(result);
+  return result;
+}
+
+RunResult result_of(const RunSummary& summary) {
+  RunResult out;
+  out.seed = summary.seed();
+  out.digest = summary.digest;
+  out.verdict = summary.verdict;
+  out.undecided = summary.undecided;
+  out.violations = summary.violations;
+  return out;
+}
+
+JudgedRun execute(const Scenario& sampled, RunSpec spec, const RunWatch& watch,
+                  const Steering& steering) {
+  Activity activity;
+  activity.watch(spec);
+  if (steering.add_listeners) steering.add_listeners(spec);
+  RunResult result = drive(sampled, spec, watch, steering);
+  RunSummary summary = summarize(sampled, result, steering.replaces_faults);
+  summary.evidence.add(activity.evidence());
+  return {std::move(result), std::move(summary)};
+}
+
+}  // namespace ordain

@@ -1,0 +1,115 @@
+#include "sim/explore/campaign/worker_runs.h"
+
+#include <algorithm>
+#include <map>
+
+namespace ordain {
+namespace {
+
+constexpr uint64_t kRunsPerWorker = 1024;  // in one batch, whose results are all in memory
+
+// The runs of one set of workers.
+class WorkerBatch {
+ public:
+  WorkerBatch(const WorkerRuns& options, const RunSeries& series, uint64_t first,
+              const RunSink& sink)
+      : options_(options), series_(series), first_(first), sink_(sink) {}
+
+  void run() {
+    for (const WorkResult& result : run_forked(tasks(), options_.limits)) {
+      if (result.number < counted_) continue;
+      const bool follows_gap = result.number > counted_;
+      if (!wants_more_ || (follows_gap && !(options_.allows_gaps && options_.allows_gaps()))) break;
+      counted_ = result.number;
+      count(received(result.number, result));
+    }
+  }
+
+ private:
+  static bool is_answered(const WorkResult& result) {
+    return result.end == WorkResult::End::answered && !result.answer.empty();
+  }
+
+  PoolTasks tasks() {
+    PoolTasks out;
+    out.count = static_cast<uint32_t>(
+        std::min(series_.count - first_, kRunsPerWorker * options_.limits.jobs));
+    out.work = [this](uint32_t i) { return options_.lost ? answer(i) : answer_or_nothing(i); };
+    out.stop = series_.stop;
+    if (options_.progress) {
+      out.progress = [this](uint32_t done) { options_.progress(done - counted_); };
+    }
+    if (options_.on_arrival) out.on_result = [this](const WorkResult& each) { arrive(each); };
+    out.is_last = [this](const WorkResult& result) { return is_last(result); };
+    return out;
+  }
+
+  std::string answer(uint32_t i) const {
+    const SeriesRun made = series_.make(first_ + i);
+    WireWriter out;
+    out.text(encode_summary(made.summary));
+    out.text(made.attachment);
+    return out.take();
+  }
+
+  std::string answer_or_nothing(uint32_t i) const {
+    try {
+      return answer(i);
+    } catch (...) {
+      return "";
+    }
+  }
+
+  SeriesRun received(uint32_t i, const WorkResult& result) const {
+    if (!is_answered(result)) {
+      return options_.lost ? SeriesRun{options_.lost(first_ + i, result)}
+                           : series_.make(first_ + i);
+    }
+    WireReader in(result.answer);
+    return {decode_summary(in.text()), in.text()};
+  }
+
+  void count(SeriesRun&& made) { wants_more_ = sink_(first_ + counted_++, std::move(made)); }
+
+  void arrive(const WorkResult& result) {
+    if (!wants_more_) return;
+    const RunSummary summary = (waiting_[result.number] = received(result.number, result)).summary;
+    while (wants_more_ && waiting_.contains(counted_)) {
+      count(std::move(waiting_.extract(counted_).mapped()));
+    }
+    options_.on_arrival(summary);
+  }
+
+  // Examining a lost run may take as long as the run, so it waits until the workers have ended.
+  bool is_last(const WorkResult& result) {
+    if (!options_.on_arrival) {
+      has_lost_run_ |= !is_answered(result);
+      if (!has_lost_run_) count(received(counted_, result));
+    }
+    return !wants_more_ || (has_lost_run_ && options_.ends_at_lost_run);
+  }
+
+  const WorkerRuns& options_;
+  const RunSeries& series_;
+  uint64_t first_;
+  const RunSink& sink_;
+  uint32_t counted_ = 0;
+  bool wants_more_ = true;
+  bool has_lost_run_ = false;
+  std::map<uint32_t, SeriesRun> waiting_;  // for an earlier run
+};
+
+}  // namespace
+
+RunPlace in_workers(WorkerRuns options) {
+  return [how = std::move(options)](const RunSeries& series, uint64_t first, const RunSink& sink) {
+    WorkerBatch(how, series, first, sink).run();
+  };
+}
+
+RunPlace in_jobs(unsigned jobs) {
+  if (jobs <= 1) return {};
+  return in_workers({.limits = {jobs, seconds(86'400), UINT64_MAX}, .ends_at_lost_run = true});
+}
+
+}  // namespace ordain
