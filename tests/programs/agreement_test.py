@@ -22,6 +22,8 @@ DAMAGE = ('/faults=[{"at": "1s", "kill": "all", "for": "10ms",'
 INVARIANT = ['/config/facts={"counted": {"total": "integer"}}',
              '/config/invariants={"undecided": {"fact": "counted", "one": "total"}}']
 IDS = ["/clients/workload=unique-ids", "/config/counter=true"]
+VIOLATION = ["/protocol=two_phase_commit", '/mutants=["timeout_means_yes"]', "/network/loss=30%"]
+EXPLORE = "--operations 1 --timeouts 1".split()
 RAFT = {"name": "raft", "protocol": "raft", "nodes": 3, "seed": 1, "duration": "1s",
         "clients": {"count": 1, "operations": 5}}
 
@@ -34,6 +36,7 @@ class Behaviour:
     settings: list[str] = field(default_factory=list)
     seconds: int = 2
     differs: dict[str, int | None] = field(default_factory=dict)  # by path; None: not run
+    runs: int = 2  # of a protocol's campaigns
 
 
 def programs(rule: str) -> dict[str, str]:
@@ -44,10 +47,15 @@ def everywhere(rule: str) -> dict[str, str]:
     return {**programs(rule), "protocol": rule}
 
 
+# `explore` reads neither timed faults nor the limits of runs.
+TIMED: dict[str, int | None] = {"explore": None}
+ONLY_CAMPAIGNS = {**TIMED, "run": 0, "run --state": 0, "replay": 0, "api::run": 0}
 # A file of --history has only the operations, and no faults, crashes or facts.
 BEYOND_HISTORY: dict[str, int | None] = {"check FILE": None}
-# --expect-pass replaces the scenario's expectation.
-EXPECTS = {**BEYOND_HISTORY, "replay": 0}
+# --expect-pass and `grade` replace the scenario's expectation.
+EXPECTS = {**BEYOND_HISTORY, "replay": 0, "grade": 0}
+# A lab makes progress and its limits part of the task.
+COSTS_POINTS = {**BEYOND_HISTORY, "grade": 1}
 BEHAVIOURS = {
     "correct": Behaviour(0, everywhere(""), settings=[KILL], seconds=3),
     "lost update": Behaviour(1, programs("properties"), "forgets"),
@@ -58,31 +66,38 @@ BEHAVIOURS = {
     "counted ids": Behaviour(0, {"bin": ""}, settings=IDS),
     "skipped ids": Behaviour(1, {"bin": "properties"}, "skips", IDS),
     "read-only": Behaviour(4, {"bin": "updates_recover", "cluster": "recovery"}, "read_only",
-                           [KILL], 8, BEYOND_HISTORY),
+                           [KILL], 8, COSTS_POINTS),
     "down until healing": Behaviour(0, {"bin": ""}, seconds=8, settings=[
         '/faults=[{"at": "2s", "pause": "all"}]', "/config/timeout=300ms"]),
-    "hang": Behaviour(4, {"bin": "servers_answer", "cluster": "final_reads"}, "hangs", [KILL], 3),
+    "hang": Behaviour(4, {"bin": "servers_answer", "cluster": "final_reads"}, "hangs", [KILL], 3,
+                      {"grade": 1}),
     "paused": Behaviour(4, {"bin": "progress", "cluster": "before_healing"},
                         settings=['/faults=[{"at": "40ms", "pause": "all"}]'],
                         differs=BEYOND_HISTORY),
     # A lesson may show a blocked protocol in a single run.
     "blocked": Behaviour(4, {"protocol": "progress"},
                          settings=['/faults=[{"at": "0s", "crash": "all"}]'],
-                         differs={"run": 0, "run --state": 0, "replay": 0, "api::run": 0}),
+                         differs=ONLY_CAMPAIGNS),
+    # Only ten runs or more show that a kind of operation never succeeds.
+    "no put": Behaviour(4, {"protocol": "every_kind"}, runs=10, differs=ONLY_CAMPAIGNS, settings=[
+        "/protocol=ring_store", '/config={"n": 3, "r": 1, "w": 3}', "/liveness=false",
+        '/faults=[{"at": "0s", "crash": "n3"}]']),
+    "violation": Behaviour(1, {"protocol": "properties"}, settings=VIOLATION),
     "blocked on purpose": Behaviour(0, {"protocol": ""}, settings=[
         '/faults=[{"at": "0s", "crash": "all"}]', "/expect/blocked=true"]),
     "no clients": Behaviour(0, {"protocol": "activity"},
                             settings=["/protocol=two_phase_commit", '/clients={"count": 0}']),
     "no damage": Behaviour(4, programs("damage"), settings=[DAMAGE], differs=BEYOND_HISTORY),
     "limit": Behaviour(4, everywhere("limits"), settings=["/limits/events=40"],
-                       differs=BEYOND_HISTORY),
+                       differs={**COSTS_POINTS, **TIMED}),
     "not undecided": Behaviour(1, everywhere("expectation"), differs=EXPECTS,
                                settings=['/expect={"verdict": "undecided"}']),
     "no violation": Behaviour(1, {"protocol": "expectation"}, differs=EXPECTS,
                               settings=['/expect={"verdict": "violation"}']),
     # The paths without --verify repeat no passing run, and `check` has no status 3.
     "random": Behaviour(3, programs("determinism"), "random", differs={
-        **BEYOND_HISTORY, "fuzz": None, "merge": None, "replay": None, "check": 4}),
+        **BEYOND_HISTORY, "fuzz": None, "merge": None, "replay": None, "check": 4, "grade": None,
+        "run --compare": None}),
 }
 problems: list[str] = []
 
@@ -171,10 +186,36 @@ class Trial:
         self.ordain("check FILE", "check h.edn")
         self.ordain("test --runs", test + " --runs 2", *settings, *self.verify)
 
+    def grade(self) -> None:
+        """Grades the scenario as a lab's only test."""
+        if self.status("grade") is None:
+            return
+        test: dict[str, Any] = {"name": "all", "points": 1, "seeds": 1}
+        engine = json.loads((self.folder / "r.json").read_text())["repro"]["engine"]
+        lab = {"lab": 1, "name": "counter", "engine": engine, "tests": [test]}
+        if SUBJECT == "bin":
+            test["scenario"] = "s.json"
+        else:
+            cluster = json.loads((HERE / "agreement/cluster.json").read_text())
+            cluster.update(variables={"mode": self.behaviour.mode},
+                           time_limit=f"{self.behaviour.seconds}s")
+            text = json.dumps(cluster).replace("{{dir}}", scratch.name)
+            (self.folder / "cluster.json").write_text(text)
+            (self.folder / "answer.txt").write_text("The server is already built.")
+            test.update(cluster="cluster.json", set=self.behaviour.settings)
+            lab["student_files"] = ["answer.txt"]
+        (self.folder / "lab.json").write_text(json.dumps(lab))
+        done = self.start(ORDAIN, *"grade lab.json --jobs 1 --no-shrink --format json".split(),
+                          *(self.program if SUBJECT == "bin" else ["--submission", "answer.txt"]))
+        self.expect(f"grade ({done.stderr[:200]})", done.returncode, self.status("grade"))
+        if done.returncode == 0:
+            self.expect("the presence of a note of grade", bool(json.loads(done.stdout)["notes"]),
+                        self.behaviour.status == 4)
+
     def run(self) -> None:
         self.save_scenario()
         files = " --junit j.xml --format json"
-        runs = " --runs 2" if SUBJECT == "protocol" else " --runs 1"
+        runs = f" --runs {self.behaviour.runs}" if SUBJECT == "protocol" else " --runs 1"
         self.ordain("run", "run s.json" + files, *(self.verify or ["--save-repro", "r.json"]))
         self.ordain("run --runs", "run s.json --junit j.xml" + runs, *self.verify)
         self.ordain("replay", "replay r.json --expect-pass --format json")
@@ -184,7 +225,13 @@ class Trial:
         self.ordain("merge", "merge shard --no-shrink" + files)
         if SUBJECT == "protocol":
             self.ordain("run --state", "run s.json --state n1")
-            self.ordain("run --sweep", "run s.json --runs 2 --sweep /nodes=3,5" + files)
+            self.ordain("explore", "explore s.json --format json", *EXPLORE)
+        else:
+            self.grade()
+        scenario = json.loads((self.folder / "s.json").read_text())
+        self.ordain("run --sweep", "run s.json --sweep /name=a" + runs + files, *self.verify)
+        self.ordain("run --compare", "run s.json --format json" + runs,
+                    "--compare", scenario["protocol"])
         lines = self.start(LIBRARY, "s.json", *self.program, *self.verify).stdout.splitlines()
         self.expect("the number of the library's results", len(lines), 2)
         for path, line in zip(["api::run", "api::run_seeds"], lines):
@@ -203,6 +250,7 @@ def main() -> None:
     if SUBJECT == "manual":
         compare_manual()
     elif SUBJECT != "protocol":
+        Path(scratch.name).chmod(0o755)  # `grade` may run the program as another user
         shutil.copy(HERE / "agreement/cluster.json", scratch.name)
         subprocess.run([tool("cc"), "-w", HERE / "agreement/counter.c", "-o", "counter"],
                        cwd=scratch.name, check=True)

@@ -20,7 +20,8 @@ const std::set<std::string_view> kEngineNames{
     "judge_as_read", "import_history", "play_tape",    "make_repro",    "make_campaign_repro",
     "fopen",         "ifstream",       "ofstream",     "fork",          "thread"};
 // Functions of the engine whose names also have other uses. Only calls count.
-const std::set<std::string_view> kLibraryNames{"shrink", "explore", "verify", "drive", "judge"};
+const std::set<std::string_view> kLibraryNames{"shrink", "explore", "verify",
+                                               "drive",  "judge",   "repeat"};
 
 std::vector<Finding> check_command_line(const SourceFile& file) {
   std::vector<Finding> out;

@@ -12,6 +12,11 @@ socket_lab() {
   sed -i 's/"10s"/"2s", "recovery": "500ms"/; s/"count": 3/"count": 1/' lab/cluster.json
   cp socket_lab.json lab/lab.json
 }
+tickets_lab() {
+  mkdir lab && cp tickets.json lab/cluster.json && cp tickets_lab.json lab/lab.json
+  cp "$SCENARIOS"/../tests/released/0.10/cluster/{client.py,judge.py,server.c} lab
+  cp "$SCENARIOS/../tools/examples/ordain_client.py" lab
+}
 
 graded() { exits "$1" "$ORDAIN" grade lab --format json "${@:2}"; }
 says() { cat stdout stderr | tr -s ' \n' ' ' | grep -E -- "$1" >/dev/null || fail "no /$1/ in the output"; }
