@@ -23,8 +23,7 @@ struct RunResult;
 struct MessageTraffic {
   struct Part {
     uint64_t total = 0;
-    std::map<std::string, uint64_t>
-        by_type{};  // a program can invent types, so only the first ones
+    std::map<std::string, uint64_t> by_type{};               // only the first 1,000 types
     std::pair<std::string, uint64_t> most_frequent() const;  // the count is 0 if there is none
   };
   Part clients{};  // by or to a client, or a lab's driver
