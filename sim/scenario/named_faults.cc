@@ -69,8 +69,8 @@ constexpr NamedFault kRows[] = {
     {"rolling-restart", Kind::rolling_restart, kCluster, "rolling_restart"},
     {"upgrade", Kind::upgrade, kCluster, "upgrade", {}, "", "VERSION"},
     {"admin", Kind::admin, kCluster, "admin", {}, "", "TASK"},
-    {"loss", Kind::loss, kProtocol, "", {"loss"}, "/network/loss=5%"},
-    {"duplicate", Kind::duplicate, kProtocol, "", {"duplication"}, "/network/duplicate=5%"},
+    {"loss", Kind::loss, kAll, "", {"loss"}, "/network/loss=5%"},
+    {"duplicate", Kind::duplicate, kAll, "", {"duplication"}, "/network/duplicate=5%"},
     {"corrupt", Kind::corrupt, kProtocol, "", {"corruption"}, "/network/corrupt=5%"},
     {"slow", Kind::slow, kProtocol, "slow", {"slow_nodes"}},
 };

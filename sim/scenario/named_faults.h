@@ -51,8 +51,8 @@ struct NamedFault {
   uint8_t subjects;           // a bit for each TestSubject
   std::string_view action{};  // that it injects; empty for a synonym, or if it is a setting
   SwarmKinds swarm{};
-  std::string_view setting{};   // for --set: a similar fault, where the word does not apply
-  std::string_view argument{};  // may follow an equals sign: "GLOB"
+  std::string_view setting{};                // for --set: this fault or a similar one
+  std::string_view argument{};               // may follow an equals sign: "GLOB"
   bool (*matches)(const Action&) = nullptr;  // where the action's name does not suffice
 
   bool applies_to(TestSubject subject) const;

@@ -105,6 +105,7 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
   apply_setting_list(tree, request.settings);
   if (!request.settings.empty()) to_standard_form(tree, source, registry, ambiguities);
   keep_old_semantics(tree);
+  if (request.saved_rules.has(quirk::ambiguous_faults_accepted)) ambiguities.clear();
   refuse_ambiguities(tree, source, request.settings, ambiguities);
   enable_host_setting(tree, registry, "crash_points", mentions_crash_point);
   enable_host_setting(tree, registry, "stalls", mentions_thread_stall);

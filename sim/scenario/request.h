@@ -13,6 +13,9 @@ struct ScenarioRequest {
   SettingList settings{};              // those within "overrides" take effect after sampling
   std::vector<std::string> mutants{};  // full or short names
   std::vector<std::string> faults{};   // words of --nemesis (named_faults.h)
+  // Those of the seed token or the saved campaign for which the scenario is read. The spellings
+  // that their engine accepted stay valid.
+  EngineRules saved_rules{};
 
   // Appends settings of the form "/json/pointer=VALUE".
   void add_settings(const std::vector<std::string>& texts, const std::string& option = "--set");

@@ -337,7 +337,8 @@ void refuse_ambiguities(const Value& tree, const std::string& source, const Sett
     const Value* fault = tree.at_pointer(pointer);
     if (fault != nullptr && fault->place.line == place.line &&
         fault->place.column == place.column) {
-      reading.problem(place, pointer, message, "", "write " + forms);
+      reading.problem(place, pointer, message, "",
+                      "write " + forms + " (Ordain 0.10 read the second)");
     }
   }
   if (!reading.clean()) throw InputError(source, reading.problems());

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "sim/base/text.h"
+#include "sim/explore/campaign/campaign_header.h"
 #include "sim/explore/campaign/same_campaign.h"
 #include "sim/explore/campaign/shard_report.h"
 #include "sim/run/export/event_text.h"
@@ -154,9 +155,20 @@ FuzzOutcome fuzz_request(const Registry& registry, const std::vector<std::string
                          const ScenarioRequest& request, const std::vector<std::string>& inputs,
                          const FuzzOptions& options) {
   const PathClaimScope claims;
-  return fuzz_scenarios(
-      registry, load_campaign(registry, paths, request, inputs, Decoding::text), options,
-      [&] { return load_campaign(registry, paths, request, inputs, Decoding::none); });
+  ScenarioRequest continued = request;
+  const auto read = [&](Decoding decoding) {
+    return load_campaign(registry, paths, continued, inputs, decoding);
+  };
+  Scenarios scenarios;
+  try {
+    scenarios = read(Decoding::text);
+  } catch (const InputError&) {  // the engine that began the campaign may have accepted them
+    continued.saved_rules = EngineRules::of_engine(saved_campaign(options.campaign).engine);
+    if (!continued.saved_rules.has(quirk::ambiguous_faults_accepted)) throw;
+    scenarios = read(Decoding::text);
+  }
+  return fuzz_scenarios(registry, std::move(scenarios), options,
+                        [&] { return read(Decoding::none); });
 }
 
 FuzzOutcome merge(const Registry& registry, const std::vector<std::string>& paths,

@@ -44,8 +44,10 @@ void add_input_option(CLI::App& verb, std::vector<std::string>& inputs) {
       ->option_text("NAME=PATH");
 }
 
-Scenario ScenarioOptions::load() const {
-  Scenario out = load_scenario_file(path, request, inputs);
+Scenario ScenarioOptions::load(const std::string& seed) const {
+  ScenarioRequest for_seed = request;
+  if (is_seed_token(seed)) for_seed.saved_rules = read_seed_token(seed).rules;
+  Scenario out = load_scenario_file(path, for_seed, inputs);
   warn(out, api::warnings(out));
   return out;
 }

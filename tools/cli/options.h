@@ -31,7 +31,8 @@ struct ScenarioOptions {
   ScenarioRequest request;
   std::vector<std::string> inputs;
 
-  Scenario load() const;
+  // `seed` is the value of --seed, which may be the token of an earlier release.
+  Scenario load(const std::string& seed = "") const;
   // As a shell reads them back: the last two, and the last alone.
   std::string words() const;
   std::string input_words() const;

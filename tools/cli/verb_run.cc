@@ -185,7 +185,7 @@ int RunVerb::side_by_side(const Scenario& loaded, uint64_t first) const {
 
 int RunVerb::execute() const {
   const BoundProgram bound(program);
-  const Scenario loaded = scenario.load();
+  const Scenario loaded = scenario.load(seed);
   const int status = simulate(loaded);
   if (status == 0 && !state.at) warn_of_undetected_mutants(loaded, scenario.request);
   return status;

@@ -58,7 +58,7 @@ struct ShrinkVerb {
 };
 
 Scenario ShrinkVerb::load() const {
-  Scenario loaded = scenario.load();
+  Scenario loaded = scenario.load(seed);
   if (seed.empty()) return loaded;
   catch_interrupts();
   return api::with_seed(bound_registry(), loaded, seed, {interrupted});

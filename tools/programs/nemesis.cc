@@ -6,6 +6,7 @@
 #include "sim/base/text.h"
 #include "sim/explore/campaign/fault_rule_label.h"
 #include "sim/fault/maintenance.h"
+#include "sim/scenario/settings.h"
 #include "tools/files/warnings.h"
 #include "tools/programs/prepared_cluster.h"
 #include "tools/programs/runner/code/sites.h"
@@ -285,6 +286,11 @@ void add_named_faults(Value& scenario, const Nemesis& nemesis, NemesisRules& rul
   if (selection.has(NemesisKind::delay)) rules.add_delays(nemesis.cluster != nullptr);
   if (selection.has(NemesisKind::reset)) rules.add_resets();
   if (selection.has(NemesisKind::stall)) rules.add_stalls();
+  for (const SelectedFault& fault : selection.all()) {
+    if (fault.row->kind == NemesisKind::loss || fault.row->kind == NemesisKind::duplicate) {
+      apply_settings(scenario, {std::string(fault.row->setting)});
+    }
+  }
 }
 
 // These faults only delay a program or lose its messages. A correct server may keep its data in

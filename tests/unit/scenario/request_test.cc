@@ -81,6 +81,7 @@ TEST(Request, AnAmbiguousFaultIsRefusedUnlessOldRulesApply) {
     const std::string keys = std::string(R"(, "faults": [{)") + fault + "}]";
     EXPECT_THROW(requested(keys), InputError) << fault;
     EXPECT_NO_THROW(requested(keys, {parse_settings({R"(/fault_semantics="0.10")"})})) << fault;
+    EXPECT_NO_THROW(requested(keys, {.saved_rules = EngineRules::of_engine("0.10")})) << fault;
     EXPECT_TRUE(requested(keys, {.faults = {"none"}}).faults.empty());
   }
   EXPECT_NO_THROW(requested(R"(, "faults": [{"when": "elected", "to": "n1", "drop": "*"}])"));
