@@ -64,7 +64,7 @@ bool had_only_one_server(const Evidence& sum) {
 }
 
 // A protocol without a workload may need no message: it computes a placement, or has one node. The
-// servers of other protocols also report facts while they are idle, such as their recovery.
+// servers of other protocols poll and report facts even if idle, so only their elections count.
 std::string missing_input(const RuleInput& in) {
   const Evidence& sum = *in.evidence;
   if (in.may_be_blocked || sum.ok > 0 || sum.watched_runs == 0) return "";
@@ -73,7 +73,7 @@ std::string missing_input(const RuleInput& in) {
            "/expect/blocked=true";
   }
   if (sum.invoked > 0) return "";  // `progress` decides
-  const bool is_silent = sum.runs_with_messages == 0 && sum.runs_with_elections == 0;
+  const bool is_silent = sum.runs_with_messages == 0;
   const bool has_facts = sum.runs_with_facts > 0;
   const bool is_checked = has_facts || !sum.properties_had_no_input();
   if (!in.takes_clients) {
@@ -81,10 +81,12 @@ std::string missing_input(const RuleInput& in) {
     return "no message was sent, and no property received a fact; if that is intended, set "
            "/expect/blocked=true";
   }
-  if (!is_silent && is_checked) return "";
-  return std::string("no client ran an operation, and ") +
-         (is_silent ? "the protocol itself sent no message" : "no property received a fact") +
-         (sum.runs_without_ok == 0 ? "; add \"clients\", or" : "; if that is intended,") +
+  // A custom client may report facts instead of operations.
+  const bool has_clients = sum.runs_without_ok > 0;
+  const bool elects = sum.runs_with_elections > 0 && (!is_silent || had_only_one_server(sum));
+  if (is_checked && (elects || (has_clients && !is_silent))) return "";
+  return std::string("no client ran an operation, so the properties had too little to check; ") +
+         (has_clients ? "if that is intended," : "add \"clients\", or") +
          " set /expect/blocked=true";
 }
 

@@ -10,6 +10,7 @@ class Activity::Observer final : public PropertyOf<Observer> {
  public:
   Observer(const GroupSpec& group, bool is_replica_group, Activity& activity)
       : activity_(&activity), leader_tag_(is_replica_group ? 0 : group.leader.tag) {
+    activity.has_election_ |= !is_replica_group && group.leader.type != nullptr;
     // History checks tend to come last.
     for (auto make = group.properties.rbegin(); make != group.properties.rend(); ++make) {
       const std::unique_ptr<Property> property = (*make)();

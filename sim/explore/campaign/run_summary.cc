@@ -119,7 +119,8 @@ void write_later_evidence(WireWriter& out, const Evidence& evidence) {
 
 void read_later_evidence(WireReader& in, std::map<std::string, uint64_t>& probes, Evidence& out) {
   if (in.at_end()) {
-    out.runs_with_messages = out.runs_with_facts = out.runs;  // the runs keep their verdict
+    // The runs keep their verdict.
+    out.runs_with_messages = out.runs_with_facts = out.runs_with_elections = out.runs;
     return translate_old_names(probes, out);
   }
   for (const auto member : kLaterCounts) out.*member = in.number();

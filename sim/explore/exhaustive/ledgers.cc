@@ -38,6 +38,7 @@ void tell(Property& property, const LocalEffects::Seen& seen, Report& report) {
 
 Ledgers::Ledgers(const RunSpec& spec, Groups groups)
     : groups_(std::move(groups)), leader_tag_(spec.group().leader.tag) {
+  input_.has_election = spec.group().leader.type != nullptr;
   Ledger first;
   for (const auto& make : spec.group().properties) {
     std::unique_ptr<Property> property = make();
