@@ -2,6 +2,7 @@
 """Sends each kind of result through every subject, subcommand and output, which must all agree:
 agreement_test.py ORDAIN LIBRARY_VERDICTS bin|cluster|protocol|manual [BEHAVIOUR...]"""
 import json
+import os
 import re
 import shutil
 import subprocess
@@ -22,8 +23,9 @@ DAMAGE = ('/faults=[{"at": "1s", "kill": "all", "for": "10ms",'
 INVARIANT = ['/config/facts={"counted": {"total": "integer"}}',
              '/config/invariants={"undecided": {"fact": "counted", "one": "total"}}']
 IDS = ["/clients/workload=unique-ids", "/config/counter=true"]
-VIOLATION = ["/protocol=two_phase_commit", '/mutants=["timeout_means_yes"]', "/network/loss=30%"]
-EXPLORE = "--operations 1 --timeouts 1".split()
+VIOLATION = ["/protocol=two_phase_commit", '/mutants=["tp.timeout_means_yes"]',
+             "/clients/audits=0", "/clients/operations=40", "/network/loss=30%", "/duration=20s"]
+EXPLORE = "--operations 1 --timeouts 2 --set /nodes=2".split()
 RAFT = {"name": "raft", "protocol": "raft", "nodes": 3, "seed": 1, "duration": "1s",
         "clients": {"count": 1, "operations": 5}}
 
@@ -71,9 +73,10 @@ BEHAVIOURS = {
         '/faults=[{"at": "2s", "pause": "all"}]', "/config/timeout=300ms"]),
     "hang": Behaviour(4, {"bin": "servers_answer", "cluster": "final_reads"}, "hangs", [KILL], 3,
                       {"grade": 1}),
+    # A lab of workloads leaves this to its own minimums, and adds a note.
     "paused": Behaviour(4, {"bin": "progress", "cluster": "before_healing"},
                         settings=['/faults=[{"at": "40ms", "pause": "all"}]'],
-                        differs=BEYOND_HISTORY),
+                        differs={**BEYOND_HISTORY, "grade": 0 if SUBJECT == "bin" else 1}),
     # A lesson may show a blocked protocol in a single run.
     "blocked": Behaviour(4, {"protocol": "progress"},
                          settings=['/faults=[{"at": "0s", "crash": "all"}]'],
@@ -85,7 +88,7 @@ BEHAVIOURS = {
     "violation": Behaviour(1, {"protocol": "properties"}, settings=VIOLATION),
     "blocked on purpose": Behaviour(0, {"protocol": ""}, settings=[
         '/faults=[{"at": "0s", "crash": "all"}]', "/expect/blocked=true"]),
-    "no clients": Behaviour(0, {"protocol": "activity"},
+    "no clients": Behaviour(4, {"protocol": "input"},
                             settings=["/protocol=two_phase_commit", '/clients={"count": 0}']),
     "no damage": Behaviour(4, programs("damage"), settings=[DAMAGE], differs=BEYOND_HISTORY),
     "limit": Behaviour(4, everywhere("limits"), settings=["/limits/events=40"],
@@ -99,6 +102,9 @@ BEHAVIOURS = {
         **BEYOND_HISTORY, "fuzz": None, "merge": None, "replay": None, "check": 4, "grade": None,
         "run --compare": None}),
 }
+# Programs are slow, so only these of their behaviours take every path by default. They have each
+# failing status, and a rule about a whole campaign.
+SAMPLE = ("lost update", "no damage", "random")
 problems: list[str] = []
 
 
@@ -109,6 +115,8 @@ class Trial:
         self.name, self.behaviour = name, behaviour
         self.folder = Path(scratch.name, name.replace(" ", "_"))
         self.folder.mkdir()
+        self.takes_every_path = (SUBJECT == "protocol" or name in SAMPLE
+                                 or os.environ.get("ORDAIN_THOROUGH") == "1")
         self.verify = ["--verify"] if behaviour.status == 3 else []
         self.program = {
             "bin": ["--bin", "../counter", "node", behaviour.mode], "protocol": [],
@@ -175,6 +183,7 @@ class Trial:
         if SUBJECT == "protocol":
             (self.folder / "raft.json").write_text(json.dumps(RAFT))
             printed = self.start(ORDAIN, "validate", "raft.json", "--print", *settings)
+            assert printed.returncode == 0, printed.stderr
             (self.folder / "s.json").write_text(printed.stdout)
             return
         test = (f"test --time-limit {self.behaviour.seconds} --no-shrink"
@@ -184,7 +193,8 @@ class Trial:
         self.ordain("test", test + " --save-scenario s.json --history h.edn",
                     *settings, *self.verify)
         self.ordain("check FILE", "check h.edn")
-        self.ordain("test --runs", test + " --runs 2", *settings, *self.verify)
+        if self.takes_every_path or self.name in ("correct", "hang"):
+            self.ordain("test --runs", test + " --runs 2", *settings, *self.verify)
 
     def grade(self) -> None:
         """Grades the scenario as a lab's only test."""
@@ -217,6 +227,10 @@ class Trial:
         files = " --junit j.xml --format json"
         runs = f" --runs {self.behaviour.runs}" if SUBJECT == "protocol" else " --runs 1"
         self.ordain("run", "run s.json" + files, *(self.verify or ["--save-repro", "r.json"]))
+        if SUBJECT != "protocol":
+            self.grade()
+        if not self.takes_every_path:
+            return
         self.ordain("run --runs", "run s.json --junit j.xml" + runs, *self.verify)
         self.ordain("replay", "replay r.json --expect-pass --format json")
         fuzz = "fuzz s.json --seed 1 --jobs 1 --strategy random" + runs
@@ -226,8 +240,6 @@ class Trial:
         if SUBJECT == "protocol":
             self.ordain("run --state", "run s.json --state n1")
             self.ordain("explore", "explore s.json --format json", *EXPLORE)
-        else:
-            self.grade()
         scenario = json.loads((self.folder / "s.json").read_text())
         self.ordain("run --sweep", "run s.json --sweep /name=a" + runs + files, *self.verify)
         self.ordain("run --compare", "run s.json --format json" + runs,
