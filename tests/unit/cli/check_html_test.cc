@@ -9,7 +9,7 @@ namespace ordain::report {
 namespace {
 
 std::string page_of(const std::string& edn) {
-  CheckRequest request;
+  check::verdict::CheckRequest request;
   request.path = "h.edn";
   request.text = edn;
   request.format = check::Format::Edn;
