@@ -11,6 +11,7 @@
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/loader.h"
 #include "sim/scenario/sampled_overrides.h"
+#include "sim/scenario/standard_form.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "sim/scenario/time_scales.h"
 #include "sim/scenario/tree_edits.h"
@@ -359,9 +360,7 @@ void add_clients(Value& tree, const Registry& registry) {
   if (protocol == nullptr || protocol->workloads.empty() || tree.find("clients") != nullptr) return;
   const Value clients = Value::object().with("count", Value::number(3));
   if (Value* groups = tree.find("groups")) {
-    const Value* engine = tree.find("fault_semantics");
-    const auto rules = EngineRules::of_engine(engine != nullptr ? engine->text : "");
-    if (groups->keys.empty() || rules.has(quirk::groups_without_clients)) return;
+    if (groups->keys.empty() || rules_of_tree(tree).has(quirk::groups_without_clients)) return;
     const auto is_played = [&](const RoleEntry& role) {
       return role.played_by(groups->keys[0].name);
     };

@@ -59,7 +59,10 @@ TEST(SteppedCluster, ReportsTheFactsOfSurvivingWritesOnlyUnderNewerRules) {
             engine + "\"}",
         "x", builtin_registry());
     SteppedCluster cluster(prepare_run(scenario, builtin_registry()).spec);
-    const Step start, timeout{Step::Kind::timer}, crash{Step::Kind::crash};
+    const StepPick slow_write{Stream::disk, static_cast<uint8_t>(DiskAspect::latency), 0, 0, 1};
+    const Step start, crash{Step::Kind::crash};
+    const Step timeout{.kind = Step::Kind::timer,
+                       .picks = std::make_shared<StepPicks>(1, slow_write)};
     cluster.start(start, nullptr);
     cluster.fire(timeout, Time{} + seconds(1), 0);
     cluster.observations().facts.clear();
