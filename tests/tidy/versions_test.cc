@@ -13,6 +13,8 @@ struct VersionSpelling {
   std::vector<std::string> allowed_in{};
 };
 
+constexpr const char* kTokenReader = "sim/explore/campaign/seed_token.cc";
+
 const std::vector<VersionSpelling> kVersionSpellings{
     {"FaultSemantics::"},
     {"before_0_"},
@@ -21,13 +23,16 @@ const std::vector<VersionSpelling> kVersionSpellings{
     {"semantics !="},
     {"engine == \""},
     {"engine != \""},
-    {"rules() =="},
+    {"rules() ==", {kTokenReader}},
     {"rules() !="},
     {"is_earlier_engine(", {"sim/run/engine_version.h"}},
-    // The readers of files, and the reports.
+    // The readers of files, saved runs and tokens, and the reports.
     {"::of_engine(",
-     {"sim/scenario/", "tools/programs/grader/lab.cc", "tools/programs/grader/check_lab_tests.cc"}},
-    {".are_old()", {"sim/scenario/", "tools/programs/grader/check_lab_tests.cc", "tools/cli/"}}};
+     {"sim/scenario/", kTokenReader, "sim/explore/campaign/campaign_header.h",
+      "sim/explore/campaign/tally.cc", "tools/programs/grader/lab.cc",
+      "tools/programs/grader/check_lab_tests.cc"}},
+    {".are_old()",
+     {"sim/scenario/", kTokenReader, "tools/programs/grader/check_lab_tests.cc", "tools/cli/"}}};
 
 bool declares_released_field(std::string_view line) {
   return line.ends_with("semantics = FaultSemantics::current;") ||

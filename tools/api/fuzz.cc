@@ -163,7 +163,7 @@ FuzzOutcome fuzz_request(const Registry& registry, const std::vector<std::string
   try {
     scenarios = read(Decoding::text);
   } catch (const InputError&) {  // the engine that began the campaign may have accepted them
-    continued.saved_rules = EngineRules::of_engine(saved_campaign(options.campaign).engine);
+    continued.saved_rules = saved_campaign(options.campaign).rules();
     if (!continued.saved_rules.has(quirk::ambiguous_faults_accepted)) throw;
     scenarios = read(Decoding::text);
   }

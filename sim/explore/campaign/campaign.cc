@@ -448,7 +448,7 @@ void keep_saved_swarms(std::vector<CampaignScenario>& scenarios, const Registry&
     Scenario& own = scenarios[i].scenario;
     try {
       Value written = own.unexpanded ? *own.unexpanded : Value();
-      const Scenario begun = restore_old_selection(written, EngineRules::of_engine(saved.engine))
+      const Scenario begun = restore_old_selection(written, saved.rules())
                                  ? read_scenario(written, own.source, registry)
                                  : own;
       std::optional<Value> tree = with_saved_expansion(begun, read_json(saved.scenarios[i], ""));

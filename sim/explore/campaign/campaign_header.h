@@ -27,6 +27,7 @@ struct SavedCampaign {
   std::string strategy, engine;
   std::vector<std::string> scenarios;
   std::optional<BlockSize> block_size{};  // of reports
+  EngineRules rules() const { return EngineRules::of_engine(engine); }
 };
 
 // Reads the header of the campaign's resume file or reports; empty if there are none.

@@ -52,7 +52,7 @@ ROWS = [
     ("events that wait", "waiting", "sim/run/run_spec.h"),
     ("messages in flight", "kLeastMessageLimit", "sim/run"),
     ("injected faults", "faults", "sim/run/run_spec.h"),
-    ("events kept", "kMostKeptEvents", "tools/api"),
+    ("events kept", "kMostKeptEvents", "sim/explore/campaign"),
     ("servers and clients", "kMaxExploredNodes", "sim/scenario"),
     ("each bound", "kMost", "sim/scenario/explore_spec.h"),
     ("states, by default", "max_states", "sim/scenario/explore_spec.h"),
