@@ -26,10 +26,11 @@ std::string family_of(const SourceFile& file) {
 FamilyGraph declared_dependencies(const SourceFile& cmake) {
   FamilyGraph out;
   for (const std::string_view line : lines_of(cmake.text)) {
-    if (!line.starts_with("set(protocols_")) continue;
-    std::istringstream others(text_between(line, "_on ", ")"));
-    for (std::string other; others >> other;) {
-      out[text_between(line, "set(protocols_", "_on ")].insert(other);
+    if (!line.starts_with("ordain_family(")) continue;
+    std::istringstream layers(text_between(line, " ", ")"));
+    for (std::string layer; layers >> layer;) {
+      if (!layer.starts_with("protocols_") || layer == "protocols_kv") continue;
+      out[text_between(line, "(", " ")].insert(layer.substr(layer.find('_') + 1));
     }
   }
   return out;

@@ -1,5 +1,5 @@
 // Which protocol family may use which. CMakeLists.txt declares that once, in lines of the form
-// set(protocols_NAME_on OTHER...), from which it also decides what to link.
+// ordain_family(NAME protocols_OTHER...), from which it also decides what to link.
 #pragma once
 
 #include <vector>

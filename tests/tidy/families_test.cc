@@ -17,7 +17,7 @@ std::vector<Finding> with_declarations(const std::string& lines, const std::stri
        {"protocols/d/registration.cc", "out.name = \"delta\";\n"}});
 }
 
-constexpr const char* kChain = "set(protocols_b_on a)\nset(protocols_c_on b)\n";
+constexpr const char* kChain = "ordain_family(b protocols_a)\nordain_family(c protocols_b)\n";
 
 TEST(Families, MayUseWhatTheyDependOn) {
   EXPECT_EQ(report(with_declarations(kChain, "registry.find(\"alpha\");\n")), "");
@@ -36,9 +36,9 @@ TEST(Families, MayNotUseOthers) {
 
 TEST(Families, DeclareNoUnusedDependencyAndNoCycle) {
   const std::string chain = kChain;
-  const std::string unused = report(with_declarations(chain + "set(protocols_d_on a)\n"));
+  const std::string unused = report(with_declarations(chain + "ordain_family(d protocols_a)\n"));
   EXPECT_NE(unused.find("d does not use a"), std::string::npos);
-  const std::string cycle = report(with_declarations(chain + "set(protocols_a_on c)\n"));
+  const std::string cycle = report(with_declarations(chain + "ordain_family(a protocols_c)\n"));
   EXPECT_NE(cycle.find("b is in a cycle"), std::string::npos);
 }
 
