@@ -1,6 +1,10 @@
+#include <map>
+
+#include "sim/base/strings.h"
 #include "sim/scenario/documents.h"
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/scenario_text.h"
+#include "sim/scenario/systems.h"
 
 namespace ordain {
 namespace {
@@ -32,33 +36,123 @@ std::string fallback_of(const Field& field) {
   return plain ? "`" + write_value_inline(field.fallback) + "`" : "";
 }
 
-void add_rows(std::string& out, const AnyTable& table, const std::string& prefix) {
+// A row of a table: a name, and its other cells.
+using ReferenceRows = std::vector<std::pair<std::string, std::string>>;
+
+constexpr const char* kKeyColumns = "| key | value | default | description |\n|---|---|---|---|\n";
+
+// Writes each row once. A later table names the row, and links to its first place.
+class ReferencePage {
+ public:
+  void add_text(const std::string& text) { out_ += text; }
+  const std::string& text() const { return out_; }
+
+  void begin_section(const std::string& title) {
+    out_ += "## " + title + "\n\n";
+    std::string anchor = replace_all(lower_case(title), " ", "-");
+    std::erase_if(anchor, [](char c) { return c == '`' || c == ','; });
+    section_ = "[" + replace_all(title, "Protocol ", "") + "](#" + anchor + ")";
+  }
+
+  void add_table(const std::string& caption, const std::string& columns,
+                 const ReferenceRows& rows) {
+    if (rows.empty()) return;
+    std::string own;
+    std::map<std::string, std::vector<std::string>> shared;  // the names, by their first place
+    for (const auto& [name, cells] : rows) {
+      const std::string line = "| `" + name + "` | " + cells + " |\n";
+      const auto [found, is_new] = places_.try_emplace(line, section_, caption);
+      const auto& [section, table] = found->second;
+      if (is_new) {
+        own += line;
+      } else {
+        shared[section + (table == caption || table.empty() ? "" : " (" + table + ")")].push_back(
+            name);
+      }
+    }
+    std::vector<std::string> sentences;
+    if (!caption.empty()) sentences.push_back("**" + caption + ".**");
+    for (const auto& [place, names] : shared)
+      sentences.push_back("As in " + place + ": `" + join(names, "`, `") + "`.");
+    if (!sentences.empty()) out_ += join(sentences, " ") + "\n\n";
+    if (!own.empty()) out_ += columns + own + "\n";
+  }
+
+  // Returns false if it was called with this table before.
+  bool is_first(const AnyTable& table) {
+    if (is_listed(&table, tables_)) return false;
+    tables_.push_back(&table);
+    return true;
+  }
+
+ private:
+  std::string out_, section_;
+  std::map<std::string, std::pair<std::string, std::string>>
+      places_;  // a row's section and caption
+  std::vector<const AnyTable*> tables_;
+};
+
+ReferenceRows key_rows(const AnyTable& table) {
+  ReferenceRows out;
   for (const Field& field : table.fields()) {
-    out += "| `" + prefix + field.key + "` | " + cell(field.words + limits_of(field)) + " | " +
-           cell(fallback_of(field)) + " | " + cell(field.about) +
-           (field.variation ? "; the default swarm varies it" : "") + " |\n";
+    out.emplace_back(field.key, cell(field.words + limits_of(field)) + " | " +
+                                    cell(fallback_of(field)) + " | " + cell(field.about) +
+                                    (field.variation ? "; the default swarm varies it" : ""));
+  }
+  return out;
+}
+
+// A value with several forms, such as a partition, has its keys only in its schema.
+void add_schema_rows(const Value& schema, const std::string& prefix, ReferenceRows& out) {
+  if (const Value* forms = schema.find("anyOf")) {
+    for (const Value& form : forms->items) add_schema_rows(form, prefix, out);
+  }
+  if (const Value* each = schema.find("additionalProperties"))
+    add_schema_rows(*each, prefix + "NAME.", out);
+  const Value* keys = schema.find("properties");
+  for (size_t i = 0; keys != nullptr && i < keys->keys.size(); ++i) {
+    const Value* about = keys->items[i].find("description");
+    const Field* top = scenario_text::top_table()->find(keys->keys[i].name);
+    if (about == nullptr || (top != nullptr && top->about == about->text)) continue;
+    out.emplace_back(prefix + keys->keys[i].name, cell(about->text));
+    add_schema_rows(keys->items[i], prefix + keys->keys[i].name + ".", out);
   }
 }
 
-void add_table(std::string& out, const AnyTable& table) {
-  out += "| key | value | default | description |\n|---|---|---|---|\n";
-  add_rows(out, table, "");
-  out += '\n';
+void add_entries(ReferencePage& page, const std::string& caption, const ReferenceRows& rows,
+                 const std::string& column = "description") {
+  page.add_table(caption, "| name | " + column + " |\n|---|---|\n", rows);
 }
 
-// The table, and then each table inside of it under a heading of its own, once.
-void add_tables(std::string& out, const AnyTable& table, const std::string& title,
-                std::vector<const AnyTable*>& done) {
-  for (const AnyTable* other : done) {
-    if (other == &table) return;
+void add_keys(ReferencePage& page, const AnyTable& table, const std::string& caption) {
+  page.add_table(caption, kKeyColumns, key_rows(table));
+  ReferenceRows inner;
+  for (const Field& field : table.fields()) {
+    if (!field.nested && field.schema)
+      add_schema_rows(field.schema(field.limits), field.key + ".", inner);
   }
-  done.push_back(&table);
-  out += "## " + title + "\n\n";
-  add_table(out, table);
+  add_entries(page, "Keys inside these", inner);
+}
+
+// Gives the table a section, and then each table inside it.
+void add_sections(ReferencePage& page, const AnyTable& table, const std::string& title) {
+  if (!page.is_first(table)) return;
+  page.begin_section(title);
+  add_keys(page, table, "");
   for (const Field& field : table.fields()) {
     if (!field.nested) continue;
     const std::string inner = "`" + field.key + "`";
-    add_tables(out, *field.nested, table.name() == "scenario" ? inner : title + ", " + inner, done);
+    add_sections(page, *field.nested, table.name() == "scenario" ? inner : title + ", " + inner);
+  }
+}
+
+void add_nested_keys(ReferencePage& page, const AnyTable& table, const std::string& path) {
+  for (const Field& field : table.fields()) {
+    if (!field.nested) continue;
+    const std::string inner = path + "." + field.key;
+    const char* each = field.nested_as == NestedAs::list ? "each entry of " : "";
+    add_keys(page, *field.nested, std::string("Keys of ") + each + "`" + inner + "`");
+    add_nested_keys(page, *field.nested, inner);
   }
 }
 
@@ -111,14 +205,6 @@ time or drift is given as an offset from the minimum of its range.
 
 )";
 
-void add_entries(std::string& out, const char* title,
-                 const std::vector<std::pair<std::string, std::string>>& entries) {
-  if (entries.empty()) return;
-  out += std::string("| ") + title + " | |\n|---|---|\n";
-  for (const auto& [name, about] : entries) out += "| `" + name + "` | " + cell(about) + " |\n";
-  out += '\n';
-}
-
 std::string field_list(const FactType& fact) {
   std::string out;
   for (uint32_t i = 0; i < fact.fields; ++i) {
@@ -127,49 +213,51 @@ std::string field_list(const FactType& fact) {
   return out;
 }
 
-void add_protocol(std::string& out, const Protocol& protocol) {
-  out += "## Protocol `" + protocol.name + "`\n\n" + protocol.about;
-  if (!protocol.paper.empty()) out += " Paper: " + protocol.paper + ".";
-  out += " It runs on " + std::to_string(protocol.min_servers) + " to " +
-         std::to_string(protocol.max_servers) + " servers.\n\n";
-  if (protocol.config && !protocol.config->fields().empty()) {
-    out += "Keys of `config`:\n\n";
-    add_table(out, *protocol.config);
+void add_protocol(ReferencePage& page, const Protocol& protocol) {
+  page.begin_section("Protocol `" + protocol.name + "`");
+  page.add_text(protocol.about + (protocol.paper.empty() ? "" : " Paper: " + protocol.paper + ".") +
+                " It runs on " + std::to_string(protocol.min_servers) + " to " +
+                std::to_string(protocol.max_servers) + " servers.\n\n");
+  if (protocol.config) {
+    add_keys(page, *protocol.config, "Keys of `config`");
+    add_nested_keys(page, *protocol.config, "config");
   }
-  std::vector<std::pair<std::string, std::string>> entries;
+  ReferenceRows workloads, facts, properties, mutants;
+  for (const WorkloadEntry& workload : protocol.workloads)
+    workloads.emplace_back(workload.name, cell(workload.about));
+  add_entries(page, "Workloads", workloads);
   for (const WorkloadEntry& workload : protocol.workloads) {
-    entries.emplace_back(workload.name, workload.about);
+    if (!workload.options) continue;
+    add_keys(page, *workload.options, "Keys of `clients` for `" + workload.name + "`");
+    add_nested_keys(page, *workload.options, "clients");
   }
-  add_entries(out, "workload", entries);
-  for (const WorkloadEntry& workload : protocol.workloads) {
-    if (!workload.options || workload.options->fields().empty()) continue;
-    out += "Further keys of `clients` with the workload `" + workload.name + "`:\n\n";
-    add_table(out, *workload.options);
-  }
-  entries.clear();
-  for (const FactType* fact : protocol.facts) entries.emplace_back(fact->name, field_list(*fact));
-  add_entries(out, "fact", entries);
-  entries.clear();
+  for (const FactType* fact : protocol.facts) facts.emplace_back(fact->name, field_list(*fact));
+  add_entries(page, "Facts", facts, "fields");
   for (const PropertyEntry& property : protocol.properties) {
-    entries.emplace_back(property.name,
-                         std::string(enum_name(property.kind)) + ": " + property.about);
+    properties.emplace_back(property.name,
+                            std::string(enum_name(property.kind)) + ": " + cell(property.about));
   }
-  add_entries(out, "property", entries);
-  entries.clear();
-  for (const MutantEntry& mutant : protocol.mutants) {
-    entries.emplace_back(mutant.name, mutant.about + "; violates `" + mutant.violates + "`");
-  }
-  add_entries(out, "mutant", entries);
+  add_entries(page, "Properties", properties);
+  for (const MutantEntry& mutant : protocol.mutants)
+    mutants.emplace_back(mutant.name, cell(mutant.about) + "; violates `" + mutant.violates + "`");
+  add_entries(page, "Mutants", mutants);
 }
 
 }  // namespace
 
 std::string scenario_reference(const Registry& registry) {
-  std::string out = kIntroduction;
-  std::vector<const AnyTable*> done;
-  add_tables(out, *scenario_text::top_table(), "Top level", done);
-  out += kOverrides;
-  for (const std::string& name : registry.names()) add_protocol(out, *registry.find(name));
+  ReferencePage page;
+  page.add_text(kIntroduction);
+  add_sections(page, *scenario_text::top_table(), "Top level");
+  page.add_text(kOverrides);
+  // The main systems come first, so that their variants refer to them.
+  for (const BundledSystem& system : kBundledSystems) {
+    if (const Protocol* protocol = registry.find(system.protocol)) add_protocol(page, *protocol);
+  }
+  for (const std::string& name : registry.names()) {
+    if (bundled_system(name) == nullptr) add_protocol(page, *registry.find(name));
+  }
+  std::string out = page.text();
   while (out.size() > 1 && out[out.size() - 2] == '\n') out.pop_back();
   return out;
 }

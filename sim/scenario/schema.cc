@@ -3,6 +3,7 @@
 #include "sim/scenario/documents.h"
 #include "sim/scenario/reach_reader.h"
 #include "sim/scenario/scenario_text.h"
+#include "sim/scenario/schema_sharing.h"
 
 namespace ordain {
 namespace {
@@ -99,7 +100,7 @@ Value scenario_schema(const Registry& registry) {
   }
   out.set("allOf", std::move(rules));
   out.set("definitions", shared_definitions());
-  return out;
+  return with_shared_parts(std::move(out));
 }
 
 }  // namespace ordain

@@ -64,6 +64,19 @@ NEEDS = {
 SERIAL_LOG = {"/config/max_batch": 1, "/config/pipeline": False}
 
 
+def protocol_rules():
+    """Returns the schema's rule for each protocol, with the shared keys written out."""
+    schema = json.loads(SCHEMA.read_text())
+
+    def expand(field):
+        if "$ref" in field:
+            field = schema["definitions"][field["$ref"].rsplit("/", 1)[1]]
+        if "properties" not in field:
+            return field
+        return field | {"properties": {k: expand(v) for k, v in field["properties"].items()}}
+    return [rule | {"then": expand(rule["then"])} for rule in schema["allOf"]]
+
+
 def fields(schema, pointer):
     for key, field in schema.get("properties", {}).items():
         if "properties" in field:
@@ -119,7 +132,7 @@ def scenario_of(protocol, settings):
 
 def configurations(options):
     """Yields each scenario, and whether the program may refuse it."""
-    for entry in json.loads(SCHEMA.read_text())["allOf"]:
+    for entry in protocol_rules():
         protocol = entry["if"]["properties"]["protocol"]["const"]
         if protocol in NEED_A_PROGRAM | KNOWN_BUGS:
             continue

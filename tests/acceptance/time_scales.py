@@ -17,6 +17,9 @@ from collections import defaultdict
 from fractions import Fraction
 from pathlib import Path
 
+sys.dont_write_bytecode = True
+from configurations import protocol_rules  # noqa: E402
+
 ROOT = Path(__file__).resolve().parents[2]
 FAMILIES = {
     "raft": ["raft"],
@@ -29,7 +32,7 @@ FAMILIES = {
 }
 SETTINGS = {
     entry["if"]["properties"]["protocol"]["const"]: entry["then"]["properties"]["config"]
-    for entry in json.loads((ROOT / "scenarios/scenario.schema.json").read_text())["allOf"]}
+    for entry in protocol_rules()}
 NANOSECONDS = {"ns": 1, "us": 10**3, "ms": 10**6, "s": 10**9, "m": 60 * 10**9, "h": 3600 * 10**9}
 DEMANDS = {"demand", "within", "max_outage"}  # no protocol meets them under arbitrary faults
 PACE = {"count", "operations", "think", "timeout", "attempts", "start"}

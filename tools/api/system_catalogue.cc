@@ -25,13 +25,15 @@ void add_row(Value& rows, std::string_view name, const std::string& about) {
                            .with("about", Value::string(about)));
 }
 
-void add_settings(Value& rows, const Protocol& protocol) {
-  if (!protocol.config) return;
-  for (const Field& field : protocol.config->fields()) {
+void add_settings(Value& rows, const AnyTable& table, const std::string& prefix = "") {
+  for (const Field& field : table.fields()) {
     const bool has_default = !field.fallback.is(Value::Kind::null);
-    add_row(rows, field.key,
+    add_row(rows, prefix + field.key,
             field.about +
                 (has_default ? " (default: " + write_value_inline(field.fallback) + ")" : ""));
+    if (!field.nested) continue;
+    add_settings(rows, *field.nested,
+                 prefix + field.key + (field.nested_as == NestedAs::list ? ".N." : "."));
   }
 }
 
@@ -106,7 +108,7 @@ Value system_section(const Registry& registry, const Protocol& protocol,
   const BundledSystem* system = bundled_system(protocol.name);
   Value rows = Value::array();
   if (section == "settings") {
-    add_settings(rows, protocol);
+    if (protocol.config) add_settings(rows, *protocol.config);
   } else if (section == "messages") {
     add_messages(rows, registry, protocol);
   } else if (section == "facts") {
