@@ -63,6 +63,7 @@ constexpr auto kScenarioExamples = std::to_array<ScenarioExample>({
      R"({"when": {"fact": "votes_requested"}, "crash": "reporter", "for": "1s"})",
      "two_phase_commit"},
     {"partition", "groups", "/faults/0/partition", R"({"groups": [["n1"], ["n2", "n3"]]})"},
+    {"partition", "leader", "/faults/0/partition", R"({"isolate": "leader"})"},
     {"partition", "", "/faults/0/partition", R"({"isolate": ["n1", "n2"]})"},
     {"when", "message sent received to", "/faults/0/when",
      R"({"sent": "RequestVote", "to": "n2"})"},

@@ -26,6 +26,19 @@ std::vector<std::string> plausible_keys(const std::string& word, std::vector<std
   return keys;
 }
 
+// A long list would hide the example, so it appears only if nothing else leads to the right key.
+std::string keys_advice(const AnyTable& table, const At& at, const std::vector<std::string>& keys,
+                        bool has_suggestion) {
+  constexpr size_t kShortList = 12;
+  if (keys.size() > kShortList) {
+    if (has_suggestion) return "";
+    if (table.name() == "scenario") return "scenarios/REFERENCE.md lists the keys";
+    if (table.name() == "fault") return "see `ordain list faults`";
+    if (at.pointer().ends_with("/config")) return "see `ordain list SYSTEM settings`";
+  }
+  return "keys: " + join(keys, ", ");
+}
+
 }  // namespace
 
 Field nested_field(std::string_view key, NestedAs as, std::shared_ptr<const AnyTable> table,
@@ -135,13 +148,15 @@ void AnyTable::check_keys(const At& at, const std::vector<std::string>& others,
   bool is_first = true;  // the example and the keys are shown once for each object
   for (const Key& key : at.value.keys) {
     if (holds(known, key.name)) continue;
+    const std::string similar = reading.suggest(key.name, plausible_keys(key.name, known));
     std::string allowed;
     if (std::exchange(is_first, false)) {
       allowed = known.empty() ? "it has no keys"
-                              : with_example(*this, at.value, "keys: " + join(known, ", "));
+                              : with_example(*this, at.value,
+                                             keys_advice(*this, at, known, !similar.empty()));
     }
     reading.problem(key.place, at.pointer(), "unknown key " + describe(Value::string(key.name)),
-                    std::move(allowed), reading.suggest(key.name, plausible_keys(key.name, known)));
+                    std::move(allowed), similar);
   }
 }
 

@@ -4,6 +4,7 @@
 
 #include "sim/scenario/default_swarm.h"
 #include "sim/scenario/loader.h"
+#include "sim/scenario/pinned_settings.h"
 #include "sim/scenario/repro.h"
 #include "sim/scenario/requested_faults.h"
 #include "sim/scenario/requested_mutants.h"
@@ -102,6 +103,10 @@ Scenario resolve_request(Value tree, const std::string& source, const Registry& 
   std::vector<Ambiguity> ambiguities;
   to_standard_form(tree, source, registry, ambiguities);
   select_swarm_faults(tree, faults);
+  for (const TreeSetting& setting : request.settings) {
+    Value* swarm = setting.is_named() ? tree.find("swarm") : nullptr;
+    if (swarm != nullptr) pin_setting(*swarm, setting.pointer);
+  }
   apply_setting_list(tree, request.settings);
   if (!request.settings.empty()) to_standard_form(tree, source, registry, ambiguities);
   keep_old_semantics(tree);

@@ -17,7 +17,7 @@ struct ScenarioRequest {
   // that their engine accepted stay valid.
   EngineRules saved_rules{};
 
-  // Appends settings of the form "/json/pointer=VALUE".
+  // Appends settings of the form "KEY=VALUE".
   void add_settings(const std::vector<std::string>& texts, const std::string& option = "--set");
 };
 

@@ -11,11 +11,14 @@
 namespace ordain {
 
 struct TreeSetting {
-  std::string pointer;
+  std::string pointer;               // or a name, until resolve_setting_names() has replaced it
   std::optional<std::string> value;  // as typed; applying a setting without one is an error
   std::string option = "--set";      // errors name it
+  std::string typed{};               // the option's value, if the key was given by name
 
-  std::string text() const { return value ? pointer + "=" + *value : pointer; }
+  std::string text() const { return is_named() ? typed : value ? pointer + "=" + *value : pointer; }
+  // No swarm samples a named key. A pointer only edits the file, as saved commands expect.
+  bool is_named() const { return !typed.empty(); }
   // Returns whether it sets this top-level key, or something inside it.
   bool is_within(std::string_view key) const;
 };

@@ -115,6 +115,7 @@ void rewrite_type(Value& fault, std::string_view key) {
     }
   } else if (type == "partition") {
     for (const char* shape : {"groups", "isolate", "bridge"}) move_into(fault, shape, type);
+    rename_key(fault, {"node", "target"}, type);  // the loader then asks for a shape
   } else if (type == "heal" || type == "release") {
     if (!has(fault, type)) add(fault, type, Value::string("all"), place);
   } else if (action != nullptr && action->nested && !is_link_setting(fault, type)) {

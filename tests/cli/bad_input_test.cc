@@ -86,7 +86,7 @@ INSTANTIATE_TEST_SUITE_P(
                 {"run", kHappy, "--trace", "/dev/null", "--trace-format", "ndjson", "--trace-types",
                  "sned"},
                 {"did you mean \"send\"?"}},
-        BadLine{"a_set_without_a_pointer", {"run", kHappy, "--set", "nodes=3"}, {"--set"}},
+        BadLine{"a_set_without_a_value", {"run", kHappy, "--set", "nodes"}, {"--set"}},
         BadLine{"a_set_of_an_unknown_key",
                 {"run", kHappy, "--set", "/nodse=3"},
                 {"nodse", "did you mean \"nodes\"?"}}),

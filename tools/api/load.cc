@@ -35,7 +35,7 @@ std::vector<std::string> request_arguments(const ScenarioRequest& request) {
   for (const std::string& mutant : request.mutants) out.insert(out.end(), {"--mutant", mutant});
   if (!request.faults.empty()) out.insert(out.end(), {"--nemesis", join(request.faults, ",")});
   for (const TreeSetting& setting : request.settings)
-    out.insert(out.end(), {"--set", setting.text()});
+    out.insert(out.end(), {setting.option == "--sweep" ? "--set" : setting.option, setting.text()});
   return out;
 }
 

@@ -5,8 +5,8 @@
 #include "sim/base/text.h"
 #include "sim/scenario/in_vain.h"
 #include "sim/scenario/other_protocol.h"
+#include "sim/scenario/pinned_settings.h"
 #include "sim/scenario/request.h"
-#include "sim/scenario/swarm_ranges.h"
 #include "tools/api/run_steps.h"
 #include "tools/api/seeds.h"
 
@@ -47,15 +47,9 @@ void drop_swept_ranges(const Scenario& scenario, const std::vector<SweepKey>& ke
                        SweepPoint& point) {
   const Value* ranges = tree_to_sweep(scenario).at_pointer("/swarm/config");
   if (ranges == nullptr) return;
-  Value kept = *ranges;
-  for (const Key& range : ranges->keys) {
-    for (const std::string& pointer : range_pointers(range.name, *ranges->find(range.name))) {
-      for (const SweepKey& key : keys) {
-        const std::string sampled = pointer + "/", swept = key.pointer + "/";
-        if (sampled.starts_with(swept) || swept.starts_with(sampled)) kept.erase(range.name);
-      }
-    }
-  }
+  Value swarm = Value::object().with("config", *ranges);
+  for (const SweepKey& key : keys) pin_setting(swarm, key.pointer);
+  const Value& kept = *swarm.find("config");
   if (kept.keys.size() < ranges->keys.size()) {
     point.settings.push_back("/swarm/config=" + write_value_inline(kept));
   }

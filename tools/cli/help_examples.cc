@@ -19,7 +19,7 @@ constexpr HelpExamples kHelpExamples[] = {
 )"},
     {"run", R"(
   ordain run raft --seed 7                     a system under random faults
-  ordain run raft/leader_crash --set /nodes=3  a bundled scenario, changed
+  ordain run raft/leader_crash --nodes 3       a bundled scenario, changed
   ordain run my_scenario.json --seeds 1..100   your own file, with many seeds
   ordain run mutants/raft/fig8 --why           the steps that explain a failure
   ordain run raft --state n3 --at 200          a node's state at an event
@@ -61,7 +61,7 @@ constexpr HelpExamples kHelpExamples[] = {
     {"explore", R"(
   ordain explore raft                         every schedule of two elections
   ordain explore raft --crashes 1 --depth 12  the same with a crash
-  ordain explore mutants/raft/revote --set /nodes=3
+  ordain explore mutants/raft/revote --nodes 3
 )"},
     {"list", R"(
   ordain list raft                  a system's settings, mutants and more
@@ -71,7 +71,7 @@ constexpr HelpExamples kHelpExamples[] = {
 )"},
     {"validate", R"(
   ordain validate my_scenario.json
-  ordain validate raft/leader_crash --set /nodes=3 --print
+  ordain validate raft/leader_crash --nodes 3 --print
   ordain validate scenarios/*/*.json --quiet
   ordain validate scenarios/lessons/election.md
 )"},

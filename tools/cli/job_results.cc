@@ -63,6 +63,39 @@ std::string result_lines(const JobResult& result, size_t room) {
   return out;
 }
 
+// Returns "" unless the outputs are one table in which each key has a whole number.
+std::string largest_counts(const std::map<std::string, Bytes>& outputs, const Palette& palette,
+                           size_t room) {
+  using Count = std::pair<uint64_t, std::string_view>;
+  const auto precedes = [](const Count& a, const Count& b) {
+    return a.first != b.first ? a.first > b.first : a.second < b.second;
+  };
+  std::vector<Count> largest;
+  std::optional<std::string> folder;
+  uint64_t keys = 0;
+  for (const auto& [path, contents] : outputs) {
+    const size_t name = path.rfind('/') + 1;
+    if (!path.substr(name).starts_with("part-")) continue;
+    if (folder && *folder != path.substr(0, name)) return "";
+    folder = path.substr(0, name);
+    for (std::string_view rest = contents.view(); !rest.empty(); ++keys) {
+      const std::string_view line = rest.substr(0, rest.find('\n'));
+      rest.remove_prefix(std::min(line.size() + 1, rest.size()));
+      const size_t tab = line.find('\t');
+      const auto number = tab == line.npos ? std::nullopt : parse_u64(line.substr(tab + 1));
+      if (!number) return "";
+      const Count entry{*number, line};
+      largest.insert(std::upper_bound(largest.begin(), largest.end(), entry, precedes), entry);
+      if (largest.size() > kPrintedElements) largest.pop_back();
+    }
+  }
+  if (keys == 0) return "";
+  std::string out = labelled(palette, "results", count(keys, "key") + "; the largest values:");
+  for (const Count& entry : largest)
+    out += std::string(kLabel + 2, ' ') + element_text(entry.second, room) + "\n";
+  return out;
+}
+
 }  // namespace
 
 std::map<std::string, Bytes> saved_files(const std::map<std::string, Bytes>& outputs) {
@@ -81,6 +114,7 @@ std::string job_results_text(const std::map<std::string, Bytes>& outputs, const 
                        std::to_string(results.size()) + "; --format json lists all");
   }
   const size_t room = std::max<size_t>(palette.width(), 60) - kLabel - 2;
+  if (results.empty()) return largest_counts(outputs, palette, room);
   for (size_t i = hidden; i < results.size(); ++i) {
     std::string label = out.empty() ? "results" : "";
     label.resize(kLabel, ' ');

@@ -39,9 +39,10 @@ void add_scenario_options(CLI::App& verb, ScenarioOptions& options, const std::s
 
 void add_input_option(CLI::App& verb, std::vector<std::string>& inputs) {
   verb.add_option("--input", inputs,
-                  "read the scenario's input NAME from this file or folder; repeatable")
+                  "read the scenario's input NAME (default: its only one, or text) from this file "
+                  "or folder; repeatable")
       ->allow_extra_args(false)
-      ->option_text("NAME=PATH");
+      ->option_text("[NAME=]PATH");
 }
 
 Scenario ScenarioOptions::load(const std::string& seed) const {

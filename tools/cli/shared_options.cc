@@ -30,9 +30,16 @@ CLI::Option* add_list_option(CLI::App& verb, const char* name,
 void add_setting_options(CLI::App& verb, ScenarioRequest& request) {
   add_list_option(
       verb, "--set", [&request](const CLI::results_t& texts) { request.add_settings(texts); },
-      "override a scenario key, given as a JSON pointer; =@FILE uses the file's "
+      "set a scenario key by name (heartbeat=20ms) or JSON pointer; =@FILE uses the file's "
       "lines as a list; repeatable")
-      ->option_text("/POINTER=VALUE");
+      ->option_text("KEY=VALUE");
+  for (const KeyOption& key : kKeyOptions) {
+    const auto take = [&request, key](const CLI::results_t& texts) {
+      request.settings.push_back(key.setting(texts.back()));
+    };
+    add_list_option(verb, key.option, take, key.about)->option_text(key.value);
+    if (verb.get_name() == "explore") break;  // a model has neither times nor probabilities
+  }
   add_list_option(
       verb, "--mutant", [&request](const CLI::results_t& names) { request.mutants = names; },
       "enable a known bug (see `ordain list mutants`); repeatable")

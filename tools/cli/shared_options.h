@@ -9,7 +9,23 @@
 
 namespace ordain::cli {
 
-// Adds --set and --mutant.
+// An option that sets one key of the scenario.
+struct KeyOption {
+  const char* option;
+  const char* pointer;
+  const char* value;
+  const char* about;
+
+  TreeSetting setting(const std::string& text) const { return {pointer, text, option, text}; }
+};
+
+inline constexpr KeyOption kKeyOptions[] = {
+    {"--nodes", "/nodes", "N", "the number of servers"},
+    {"--loss", "/network/loss", "RATIO", "the share of messages that are lost, such as 10%"},
+    {"--delay", "/network/delay", "TIME", "the delay of each message, such as 20ms"},
+    {"--duration", "/duration", "TIME", "the virtual time before the liveness check, such as 30s"}};
+
+// Adds --set, the options of single keys, and --mutant.
 void add_setting_options(CLI::App& verb, ScenarioRequest& request);
 void add_nemesis_option(CLI::App& verb, ScenarioRequest& request);
 

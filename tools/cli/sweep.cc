@@ -17,12 +17,11 @@ api::SweepKey parse_sweep_key(const std::string& text) {
   const size_t equals = text.find('=');
   const auto refuse = [&](const std::string& message) {
     throw InputError("--sweep " + shortened(text, 60),
-                     Problem{"", message, "such as /network/loss=1%,5%,20% or /nodes=3,5", ""});
+                     Problem{"", message, "such as loss=1%,5%,20% or nodes=3,5", ""});
   };
-  if (!text.starts_with('/') || equals == std::string::npos) {
-    refuse("expected /json/pointer=VALUE,VALUE,...");
-  }
+  if (equals == 0 || equals == std::string::npos) refuse("expected KEY=VALUE,VALUE,...");
   api::SweepKey key{text.substr(0, equals), split_at_commas(text.substr(equals + 1))};
+  if (key.pointer == "seed" || key.pointer == "protocol") key.pointer.insert(0, "/");
   for (const std::string& value : key.values) {
     if (value.empty()) refuse("a value is empty");
   }

@@ -264,8 +264,10 @@ void ReplayVerb::replay_recording(const CLI::App& verb) const {
                      Problem{"", "a live recording has no schedule to run", "", "name a repro"});
   }
   warn_of_unwritten(told.files, "a recording is replayed one node at a time");
-  warn_if_given(verb, "--set --mutant --lenient --timeline --why --bin --cluster",
-                "for a live recording");
+  warn_if_given(
+      verb,
+      "--set --nodes --loss --delay --duration --mutant --lenient --timeline --why --bin --cluster",
+      "for a live recording");
   if (told.output.json() && state.node.empty())
     warn_if_given(verb, "--format", "for a live recording without --state");
   whole_program().replay_live(scenario.path, state, told.output,

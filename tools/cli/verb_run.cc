@@ -257,7 +257,7 @@ void add_run_verb(CLI::App& app, int& status) {
           "--sweep", options->sweep,
           "measure the scenario with each of these values of a key; repeat it for all combinations")
       ->allow_extra_args(false)
-      ->option_text("/POINTER=A,B,...");
+      ->option_text("KEY=A,B,...");
   verb->add_option("--outage", options->outage_ms,
                    "a longer time without any response counts as an outage; default: 250")
       ->option_text("MS")

@@ -5,13 +5,15 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/json_reader.h"
+#include "sim/scenario/pinned_settings.h"
 #include "sim/scenario/saved_inputs.h"
+#include "sim/scenario/setting_names.h"
 #include "tools/files/input_reference.h"
 #include "tools/files/key_file.h"
 #include "tools/files/lab_facts.h"
 #include "tools/files/read_file.h"
-#include "tools/files/scenario_files.h"
-#include "tools/files/scenario_names.h"
+#include "tools/files/scenario_candidates.h"
+#include "tools/files/warnings.h"
 
 namespace ordain {
 namespace {
@@ -28,10 +30,20 @@ std::shared_ptr<const Input> with_names(Input input, const std::vector<std::stri
   return std::make_shared<const Input>(std::move(input));
 }
 
-bool selects_mutants(const ScenarioRequest& request) {
-  bool out = !request.mutants.empty();
-  for (const TreeSetting& setting : request.settings) out |= setting.is_within("mutants");
-  return out;
+bool is_sweep_point(const ScenarioRequest& request) {
+  return !request.settings.empty() && request.settings.back().option == "--sweep";
+}
+
+void warn_of_sampled_settings(const Scenario& scenario, const SettingList& settings) {
+  const Value* swarm = (scenario.unexpanded ? *scenario.unexpanded : scenario.tree).find("swarm");
+  if (swarm == nullptr) return;
+  for (const TreeSetting& setting : settings) {
+    Value pinned = *swarm;
+    if (!setting.pointer.starts_with('/') || !pin_setting(pinned, setting.pointer)) continue;
+    report_warning("the swarm replaces " + setting.pointer +
+                   " in some runs; to keep your value, write --set " +
+                   join(pointer_steps(setting.pointer), ".") + "=VALUE");
+  }
 }
 
 }  // namespace
@@ -52,6 +64,7 @@ class GivenInputs::Source : public InputSource {
 
   std::shared_ptr<const Input> given(const std::string& name) override {
     apply_setting_list(top_, std::exchange(settings_, {}));
+    if (all_.names_.empty() && top_.find("inputs")->keys.size() == 1) all_.name_inputs(name);
     all_.names_.insert(name);
     const Value& entry = *top_.find("inputs")->find(name);
     const bool hashed = entry.find("hash") != nullptr;
@@ -107,9 +120,20 @@ class GivenInputs::Source : public InputSource {
 GivenInputs::GivenInputs(const Registry& registry, std::vector<std::string> typed,
                          Decoding decoding)
     : registry_(registry),
-      typed_(std::move(typed)),
+      options_(std::move(typed)),
       decoding_(decoding),
-      files_("", typed_, decoding) {}
+      files_("", {}, decoding) {
+  name_inputs("text");
+}
+
+// Gives `name` to the paths that were typed without one. No input may have been read yet.
+void GivenInputs::name_inputs(const std::string& name) {
+  typed_ = options_;
+  for (std::string& one : typed_) {
+    if (is_unnamed_input(one)) one.insert(0, name + "=");
+  }
+  files_ = InputFiles("", typed_, decoding_);
+}
 
 std::vector<std::string> GivenInputs::typed_for(const std::string& name) const {
   std::vector<std::string> out = typed_;
@@ -155,27 +179,25 @@ std::shared_ptr<const Input> GivenInputs::read_with_hash(const std::string& name
 Scenario GivenInputs::load_file(const std::string& path, const ScenarioRequest& request) {
   ScenarioRequest expanded = request;
   for (TreeSetting& setting : expanded.settings) read_key_file(setting);
-  const NamedScenario named = find_named_scenario(registry_, path);
-  if (!named.text.empty()) return load(named.text, path, expanded);
-  if (named.files.empty()) {
-    refuse_unknown_name(registry_, path);
-    const std::string file = shipped_file(path);
-    return load(read_text_file(file, kMaxFileBytes), file, expanded);
-  }
-  std::exception_ptr first_error;
-  for (const std::string& file : named.files) {
+  std::exception_ptr error;
+  for (const auto& [file, text, first] : scenario_candidates(registry_, path, expanded, options_)) {
     ScenarioRequest all = expanded;
-    if (const std::string name = system_swarm_name(file); !name.empty()) {
-      all.settings.insert(all.settings.begin(), TreeSetting{"/name", '"' + name + '"'});
-    }
+    all.settings.insert(all.settings.begin(), first.begin(), first.end());
     try {
-      return load(read_text_file(file, kMaxFileBytes), file, all);
+      Scenario out = load(text.empty() ? read_text_file(file, kMaxFileBytes) : text, file, all);
+      if (!is_sweep_point(request)) {
+        warn_of_sampled_settings(out, request.settings);
+      } else if (error && !text.empty()) {
+        report_warning(request.settings.back().text() + " does not fit the swarm of " + path +
+                       ", and is measured under the default swarm");
+      }
+      return out;
     } catch (const InputError&) {
-      if (!selects_mutants(request)) throw;
-      if (!first_error) first_error = std::current_exception();
+      // A generated scenario has no keys of its own that could obscure the option's error.
+      if (!error || !text.empty()) error = std::current_exception();
     }
   }
-  std::rethrow_exception(first_error);
+  std::rethrow_exception(error);
 }
 
 Scenario GivenInputs::load(std::string_view text, const std::string& path,
@@ -183,8 +205,10 @@ Scenario GivenInputs::load(std::string_view text, const std::string& path,
   Value tree = read_json(text, path);
   read_lab_facts(tree, path, registry_);
   const auto kind = tree.find("repro") != nullptr ? Source::Kind::repro : Source::Kind::scenario;
-  Source source(*this, tree, path, kind, request.settings);
-  return resolve_request(std::move(tree), path, registry_, request, &source);
+  ScenarioRequest resolved = request;
+  resolved.settings = resolve_setting_names(std::move(resolved.settings), tree, registry_);
+  Source source(*this, tree, path, kind, resolved.settings);
+  return resolve_request(std::move(tree), path, registry_, resolved, &source);
 }
 
 Scenario GivenInputs::load_reported(std::string_view text, const std::string& path,

@@ -15,7 +15,7 @@ namespace ordain {
 
 class GivenInputs {
  public:
-  // `typed`: the values of --input. Throws InputError for one that is not NAME=PATH.
+  // `typed`: the values of --input. Throws InputError for one that is not [NAME=]PATH.
   GivenInputs(const Registry& registry, std::vector<std::string> typed,
               Decoding decoding = Decoding::text);
 
@@ -33,12 +33,14 @@ class GivenInputs {
  private:
   class Source;
 
+  void name_inputs(const std::string& name);
   std::vector<std::string> typed_for(const std::string& name) const;
   std::shared_ptr<const Input> read(const std::string& name);
   std::shared_ptr<const Input> read_with_hash(const std::string& name, const std::string& hash);
 
   const Registry& registry_;
-  std::vector<std::string> typed_;
+  std::vector<std::string> options_;  // as typed
+  std::vector<std::string> typed_;    // each as NAME=PATH
   Decoding decoding_;
   InputFiles files_;
   Inputs read_;

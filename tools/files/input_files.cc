@@ -261,10 +261,12 @@ void InputFiles::check_names(const Value& scenario) const {
   }
   for (const Typed& typed : typed_) {
     if (std::find(names.begin(), names.end(), typed.name) != names.end()) continue;
-    throw InputError("--input",
-                     Problem{"", "the scenario has no input \"" + typed.name + "\"",
-                             names.empty() ? "it has none" : "one of: " + join(names, ", "),
-                             did_you_mean(typed.name, names)});
+    throw InputError(
+        "--input",
+        Problem{"", "the scenario has no input \"" + typed.name + "\"",
+                names.empty() ? "it has none" : "one of: " + join(names, ", "),
+                names.empty() ? "`ordain run mapreduce --input FILE` counts a file's words"
+                              : did_you_mean(typed.name, names)});
   }
 }
 

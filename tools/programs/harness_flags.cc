@@ -9,7 +9,7 @@
 #include "sim/base/typed_number.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/server_names.h"
-#include "sim/scenario/settings.h"
+#include "sim/scenario/setting_names.h"
 #include "tools/files/read_file.h"
 #include "tools/programs/nemesis.h"
 
@@ -355,7 +355,7 @@ Scenario load_cluster_scenario(const Registry& registry, const ClusterDefaults& 
   constexpr uint64_t kSeedsPerBoot = 10;
   Value tree = cluster_tree(file, flags);
   Value changed = tree;
-  apply_settings(changed, settings);
+  apply_setting_list(changed, resolve_setting_names(parse_settings(settings), tree, registry));
   const bool has_own_faults =
       write_value_inline(*changed.find("faults")) != write_value_inline(*tree.find("faults"));
   // The user's own rules may rely on their spacing.

@@ -123,7 +123,7 @@ void add_test_options(CLI::App& verb, TestOptions& options) {
                   "override a key of the scenario, such as /network/loss=5%; repeatable")
       ->allow_extra_args(false)
       ->group(kTestFlagsGroup)
-      ->option_text("/POINTER=VALUE");
+      ->option_text("KEY=VALUE");
   verb.option_defaults()->group("Seeds and results");
   add_repetition_options(verb, options);
   add_result_options(verb, options);

@@ -1,0 +1,80 @@
+#include "tools/files/scenario_candidates.h"
+
+#include <algorithm>
+
+#include "sim/scenario/json_reader.h"
+#include "sim/scenario/setting_names.h"
+#include "sim/scenario/systems.h"
+#include "tools/files/scenario_files.h"
+#include "tools/files/scenario_names.h"
+#include "tools/files/starter_scenario.h"
+
+namespace ordain {
+namespace {
+
+// The swarms sample other jobs, and their workers are too slow for real files.
+std::string word_count_scenario(const std::string& protocol) {
+  constexpr const char* kCommon = R"({"name": "word_count",
+    "about": "Runs a job over your files while nodes crash; by default it counts their words.",
+    "nodes": 5, "inputs": {"text": {"text": ""}}, "duration": "2s", "seed": 1,
+    "faults": [{"every": ["20ms", "200ms"], "times": 2, "crash": "any", "for": "300ms"}]})";
+  constexpr const char* kMapReduce =
+      R"({"block": 100000, "map_speed": 10000000, "reduce_speed": 10000000})";
+  constexpr const char* kRdd = R"j({"block": 100000, "parse_speed": 10000000, "speed": 20000000,
+    "program": ["text(text).flat_map(words).map(one).reduce_by_key(sum).save(counts)"]})j";
+  return write_value(
+      read_json(kCommon, protocol)
+          .with("protocol", Value::string(protocol))
+          .with("config", read_json(protocol == "rdd" ? kRdd : kMapReduce, protocol)));
+}
+
+// The swarm of RDDs has its own input "text", which NAME=PATH replaces.
+bool asks_for_word_count(const std::string& protocol, const std::vector<std::string>& inputs) {
+  return std::any_of(inputs.begin(), inputs.end(), [&](const std::string& typed) {
+    return (protocol == "mapreduce" && typed.starts_with("text=")) ||
+           ((protocol == "mapreduce" || protocol == "rdd") && is_unnamed_input(typed));
+  });
+}
+
+}  // namespace
+
+std::vector<ScenarioCandidate> scenario_candidates(const Registry& registry,
+                                                   const std::string& word,
+                                                   const ScenarioRequest& request,
+                                                   const std::vector<std::string>& inputs) {
+  const NamedScenario named = find_named_scenario(registry, word);
+  if (!named.text.empty()) return {{word, named.text}};
+  if (named.files.empty()) {
+    refuse_unknown_name(registry, word);
+    return {{shipped_file(word)}};
+  }
+  const Protocol* system = registry.find(protocol_called(registry, word));
+  const Value starter = system != nullptr ? starter_scenario(*system) : Value();
+  bool has_mutants = !request.mutants.empty(), has_inputs = false, pins = false, resizes = false;
+  for (const TreeSetting& setting : system != nullptr
+                                        ? resolve_setting_names(request.settings, starter, registry)
+                                        : request.settings) {
+    has_mutants |= setting.is_within("mutants");
+    has_inputs |= setting.is_within("inputs");
+    pins |= system != nullptr && setting.is_named();
+    resizes |= setting.is_named() && setting.is_within("nodes");
+  }
+  if (system != nullptr && !has_inputs && asks_for_word_count(system->name, inputs))
+    return {{word, word_count_scenario(system->name)}};
+  std::vector<ScenarioCandidate> out;
+  for (const std::string& file : named.files) {
+    SettingList& settings = out.emplace_back(ScenarioCandidate{file}).settings;
+    if (const std::string name = system_swarm_name(file); !name.empty())
+      settings.push_back({"/name", '"' + name + '"'});
+    if (pins) settings.push_back({"/reach", "[]"});  // its probes may need the other values
+    if (!has_mutants) break;
+  }
+  if (!pins) return out;
+  // A swarm that lists the ring's members would leave further servers idle.
+  const bool lists_members = system->name == "ring_store" || system->name == "placement";
+  out.insert(resizes && lists_members ? out.begin() : out.end(),
+             ScenarioCandidate{word, write_value(starter)});
+  return out;
+}
+
+}  // namespace ordain

@@ -1,0 +1,29 @@
+// Chooses the scenario that a system's name stands for under a command's options.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/scenario/request.h"
+
+namespace ordain {
+
+struct ScenarioCandidate {
+  std::string path;
+  std::string text{};      // of a generated scenario; empty: read the path
+  SettingList settings{};  // these come before the command's
+};
+
+// Returns the scenarios to try for a path or name, in order; the first that loads is meant.
+// `inputs` has the values of --input. Throws InputError for an unknown name.
+std::vector<ScenarioCandidate> scenario_candidates(const Registry& registry,
+                                                   const std::string& word,
+                                                   const ScenarioRequest& request,
+                                                   const std::vector<std::string>& inputs);
+
+// Returns whether a value of --input is a path without an input's name.
+inline bool is_unnamed_input(const std::string& typed) {
+  return !typed.empty() && typed.find('=') == std::string::npos;
+}
+
+}  // namespace ordain
