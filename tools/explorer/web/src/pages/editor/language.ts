@@ -34,16 +34,17 @@ export function completeFrom(schema: ScenarioSchema) {
     const object = node.name === 'Object' ? node : node.name === 'PropertyName' ? node.parent!.parent! : null;
     const at = (path: string[]) => schema.at(path, protocolOf(state));
     const options = object
-      ? keysOf(at(pathTo(state, object)), object.getChildren('Property').map(p => nameOf(state, p)))
+      ? keysOf(at, pathTo(state, object), object.getChildren('Property').map(p => nameOf(state, p)))
       : valuesOf(at(pathTo(state, node.name === 'Property' ? node.firstChild! : node)));
     const to = pos + Number(state.sliceDoc(pos, pos + 1) === '"'); // the closing quote, set by itself
     return options.length ? {from: word?.from ?? pos, to, options, validFor: /^"?[\w$.-]*"?$/} : null;
   };
 }
-function keysOf(schemas: ReturnType<ScenarioSchema['at']>, present: string[]): Completion[] {
-  const all = new Map(schemas.flatMap(s => Object.entries(s.properties ?? {})));
-  return [...all].filter(([key]) => !present.includes(key))
-    .map(([key, {description}]) => ({label: `"${key}"`, apply: `"${key}": `, info: description, type: 'property'}));
+function keysOf(at: (path: string[]) => ReturnType<ScenarioSchema['at']>, path: string[], present: string[]): Completion[] {
+  const all = new Set(at(path).flatMap(s => Object.keys(s.properties ?? {})));
+  const about = (key: string) => at([...path, key]).find(s => s.description)?.description;
+  return [...all].filter(key => !present.includes(key))
+    .map(key => ({label: `"${key}"`, apply: `"${key}": `, info: about(key), type: 'property'}));
 }
 function valuesOf(schemas: ReturnType<ScenarioSchema['at']>): Completion[] {
   const values = schemas.flatMap(s => [
