@@ -32,7 +32,8 @@ bool answers_with_value(Function function) {
 void Lane::encode(Encoder& out) const {
   for_each_field(*this, [&](std::string_view name, const auto& field) {
     const bool unset = (name == "resent" && !resent) || (name == "fresh" && fresh == Fresh::none) ||
-                       (name == "checks" && checks.empty());
+                       (name == "checks" && checks.empty()) ||
+                       ((name == "action" || name == "addressee") && action == Function::none);
     if (!unset) ordain::encode(out, field);
   });
 }
@@ -134,11 +135,16 @@ void Client::invoke(uint64_t lane, Ctx& ctx) {
   ++issued;
   asking.command = draw_command(asking, ctx);
   if (!config.sticky && !checks_liveness()) server = NodeId(self.value % config.servers);
+  issue(lane, ctx);
+}
+
+void Client::issue(uint64_t lane, Ctx& ctx) {
+  Lane& asking = lanes[lane];
   asking.server = server;
   ++asking.attempts;
   asking.command.floor = floor();
   OpEvent event = event_of(asking.command, OpPhase::invoke);
-  event.fresh = fresh;
+  event.fresh = is_issued(asking.fresh);
   event.server = asking.checks.current;
   ctx.operation(event);
   if (!needs_session(ctx)) ask(server, asking, ctx);
@@ -149,13 +155,19 @@ void Client::try_again(uint64_t lane, Ctx& ctx) {
   const auto& config = ctx.config();
   Lane& waiting = lanes[lane];
   if (waiting.command.sequence == 0) return;
-  if (!persists(waiting, config) && waiting.attempts >= config.attempts) {
-    server = next_to(waiting.server, config);
-    return complete(lane, waiting.sent ? OpPhase::indeterminate : OpPhase::failed, {}, ctx);
+  if (waiting.action != Function::none && waiting.fresh == Fresh::none) {
+    if (config.attempts == 1) return wait(waiting, lane, ctx);  // it must not be sent twice
+  } else if (!persists(waiting, config) && waiting.attempts >= config.attempts) {
+    return give_up(lane, ctx);
   }
   ++waiting.attempts;
   waiting.command.floor = floor();
   ask_next(waiting, lane, ctx);
+}
+
+void Client::give_up(uint64_t lane, Ctx& ctx) {
+  server = next_to(lanes[lane].server, ctx.config());
+  complete(lane, lanes[lane].sent ? OpPhase::indeterminate : OpPhase::failed, {}, ctx);
 }
 
 // The next try goes to the next server.
@@ -163,7 +175,8 @@ void Client::ask_next(Lane& lane, uint64_t number, Ctx& ctx) {
   const auto& config = ctx.config();
   if (lane.command.sequence == 0) return;
   lane.followed = false;
-  lane.server = next_to(lane.server, config);
+  if (!lane.addressee.valid() || lane.fresh != Fresh::none)
+    lane.server = next_to(lane.server, config);
   const bool waits = number < lanes.size() && !lane.sent && needs_session(ctx);
   if (!waits) ask(lane.server, lane, ctx);
   wait(lane, number, ctx);
@@ -206,6 +219,7 @@ void Client::complete(uint64_t lane, OpPhase phase, const Result& result, Ctx& c
     if (event.function == Function::txn) event.body = result.body;
   }
   ctx.operation(event);
+  if (lanes[lane].action != Function::none) report_action(lanes[lane].action, event, ctx);
   Hold hold = lanes[lane].hold;
   learn(event, hold, ctx);
   const Lane ended = std::exchange(lanes[lane], {});

@@ -27,6 +27,10 @@
 #include "sim/core/context.h"
 #include "sim/core/durable.h"
 
+namespace ordain {
+struct ActionCall;
+}  // namespace ordain
+
 namespace ordain::kv {
 
 BOOST_DEFINE_FIXED_ENUM_CLASS(ClientTimer, uint8_t, think, retry,
@@ -70,11 +74,14 @@ struct Lane {
   bool resent = false;  // to a restarted site, which may have executed it before its crash
   Fresh fresh = Fresh::none;
   ServerChecks checks{};
+  Function action = Function::none;  // that a story asked for; the story decides when to give up
+  NodeId addressee{};                // at which each try of that action begins, if any
   BOOST_DESCRIBE_CLASS(Lane, (),
-                       (command, server, attempts, followed, sent, hold, resent, fresh, checks), (),
-                       ())
+                       (command, server, attempts, followed, sent, hold, resent, fresh, checks,
+                        action, addressee),
+                       (), ())
 
-  // Adds the last three only if they are set, so that they change no other digest.
+  // Adds the last five only if they are set, so that they change no other digest.
   void encode(Encoder& out) const;
 };
 
@@ -109,10 +116,14 @@ struct Client {
   void on(const Reply& reply, NodeId from, Ctx& ctx);
   void on_timer(Timer timer, uint64_t lane, Ctx& ctx);
   void on_liveness_phase(Ctx& ctx);
+  void on_action(const ActionCall& call, Ctx& ctx);
+  void on_action_timeout(Ctx& ctx);
 
  private:
   void think(uint64_t lane, Ctx& ctx, Duration first = {});  // and wait before that
   void invoke(uint64_t lane, Ctx& ctx);
+  void issue(uint64_t lane, Ctx& ctx);
+  void give_up(uint64_t lane, Ctx& ctx);
   void answer(uint64_t lane, const Reply& reply, NodeId from, Ctx& ctx);
   void try_again(uint64_t lane, Ctx& ctx);
   void follow_hint(const Reply& reply, NodeId from, Lane& lane, Ctx& ctx);
@@ -131,6 +142,9 @@ struct Client {
   void draw_on_accounts(Fresh fresh, Command& command, Ctx& ctx);
   int64_t unique_value(const Command& command, Ctx& ctx) const;
   void learn(const OpEvent& event, Hold& hold, Ctx& ctx);
+
+  // client_story.cc
+  void report_action(Function action, const OpEvent& event, Ctx& ctx) const;
 
   // client_liveness.cc
   bool checks_liveness() const;

@@ -59,11 +59,14 @@ struct ClientConfig {
   bool checks_whole_service = true;  // also retries and further kinds, not only a write and a read
   bool checks_every_server = false;  // each healthy server must answer each kind
   bool searches_bank_briefly = true;
-  bool sticky = true;  // an operation begins at the server that answered last
+  bool sticky = true;          // an operation begins at the server that answered last
+  uint32_t story_clients = 0;  // the last ones, which get no share
 
   // Operations are dealt out evenly; the first clients get what is left over.
   uint64_t share(uint32_t client) const {
-    return operations / clients + (client < operations % clients ? 1 : 0);
+    const uint32_t active = clients - story_clients;
+    if (story_clients > 0 && client >= active) return 0;
+    return operations / active + (client < operations % active ? 1 : 0);
   }
 };
 

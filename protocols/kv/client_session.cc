@@ -65,6 +65,9 @@ void Client::keep_alive(Ctx& ctx) {
 
 bool Client::done(Ctx& ctx) const {
   const auto& config = ctx.config();
+  if (self.value - config.servers + config.story_clients >= config.clients &&
+      config.story_clients > 0)
+    return false;
   return issued >= config.share(self.value - config.servers);
 }
 

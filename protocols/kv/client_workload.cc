@@ -45,7 +45,8 @@ Command Client::draw_command(const Lane& lane, Ctx& ctx) {
 // values a checker sees which write a read saw.
 int64_t Client::unique_value(const Command& command, Ctx& ctx) const {
   const auto& config = ctx.config();
-  return static_cast<int64_t>(command.sequence * config.clients - (self.value - config.servers));
+  return (config.story_clients > 0 ? kValuesBesideStory : 0) +
+         static_cast<int64_t>(command.sequence * config.clients - (self.value - config.servers));
 }
 
 void Client::draw_on_registers(Fresh fresh, Command& command, Ctx& ctx) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/kv/actions.h"
 #include "protocols/kv/bank.h"
 #include "protocols/kv/fencing.h"
 #include "protocols/kv/linearizable.h"
@@ -101,14 +102,15 @@ WorkloadEntry kv_workload(bool on_machine) {
   ClientTable table("kv");
   with_keys(with_registers(table), "number of keys");
   if (on_machine) with_sessions(with_transactions(table));
-  return {"kv", "get, put and compare-and-set over a few keys", table.share()};
+  return {"kv", "get, put and compare-and-set over a few keys", table.share(), register_actions()};
 }
 
 WorkloadEntry register_workload(bool on_machine) {
   ClientTable table("register");
   with_registers(table);
   if (on_machine) with_sessions(table);
-  return {"register", "read, write and compare-and-set of one register", table.share()};
+  return {"register", "read, write and compare-and-set of one register", table.share(),
+          register_actions()};
 }
 
 WorkloadEntry lock_workload() {
@@ -178,7 +180,7 @@ std::vector<WorkloadEntry> transaction_workloads() {
       .at_most(Transaction::kMaxParts / 2);
   return {bank_workload(Retries::no),
           {"kv", "transactions over a few keys, in which every written value is unique",
-           table.share()}};
+           table.share(), transaction_actions()}};
 }
 
 ClientConfig client_config(const ClusterPlan& plan) {
@@ -196,6 +198,8 @@ ClientConfig client_config(const ClusterPlan& plan) {
   config.servers = plan.servers;
   config.clients = plan.clients;
   config.operations = plan.operations;
+  config.story_clients = plan.story_clients;
+  config.keys = std::max(config.keys, static_cast<uint32_t>(story_key_count(plan)));
   config.checks_liveness &= !plan.rules().has(quirk::liveness_without_requests);
   config.checks_whole_service = !plan.rules().has(quirk::liveness_of_writes_and_reads);
   config.searches_bank_briefly = !plan.rules().has(quirk::long_bank_search);

@@ -42,6 +42,9 @@ void JsonWriter::key(std::string_view name) {
 }
 
 void JsonWriter::integer(int64_t value) {
+  if (const std::string* word = names_ != nullptr ? names_->value_word(value) : nullptr) {
+    return string(*word);
+  }
   separate();
   out_ += std::to_string(value);
 }
@@ -55,6 +58,12 @@ void JsonWriter::unsigned_integer(uint64_t value) {
   const bool may_have_name =
       use_ != JsonUse::data && numbers_.name != nullptr && numbers_.depth == 1;
   if (may_have_name && label(numbers_.name(numbers_.field, value))) return;
+  if (names_ != nullptr) {
+    const bool is_key = use_ != JsonUse::data && out_.ends_with("\"key\":");
+    const std::string* word =
+        is_key ? names_->key_word(value) : names_->value_word(static_cast<int64_t>(value));
+    if (word != nullptr) return string(*word);
+  }
   separate();
   out_ += std::to_string(value);
 }

@@ -36,6 +36,9 @@ class NodeNames {
   virtual JsonUse json_use() const { return JsonUse::data; }
   // Returns a protocol's text with these names in it.
   virtual std::string sentence(std::string_view text) const { return std::string(text); }
+  // These return a story's word for the number, or null.
+  virtual const std::string* key_word(uint64_t /*key*/) const { return nullptr; }
+  virtual const std::string* value_word(int64_t /*value*/) const { return nullptr; }
 };
 
 class JsonWriter {

@@ -18,6 +18,14 @@ void Report::violated(std::string_view property, std::string reason, uint64_t ev
   add({std::string(property), std::move(reason), event, time, node}, signature);
 }
 
+void Report::add_verbatim(Violation violation, std::string_view signature) {
+  const Groups* groups = std::exchange(groups_, nullptr);
+  const uint16_t group = std::exchange(group_, violation.group);
+  add(std::move(violation), signature);
+  groups_ = groups;
+  group_ = group;
+}
+
 void Report::add(Violation violation, std::string_view signature) {
   const bool known = std::any_of(violations_.begin(), violations_.end(), [&](const Violation& v) {
     return v.group == group_ && v.property == violation.property;
@@ -35,6 +43,10 @@ void Report::add(Violation violation, std::string_view signature) {
     if (violation.node.valid()) violation.node = (*groups_)[group_].outside(violation.node);
   }
   violations_.push_back(std::move(violation));
+}
+
+void Report::locate(const std::string& where) {
+  violations_.back().reason.insert(0, (groups_ ? with_story_words(where, *groups_) : where) + ": ");
 }
 
 // Quoted text is the user's data, in which "n4" is no node.

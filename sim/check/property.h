@@ -100,8 +100,10 @@ class Report {
                 NodeId node, std::string_view signature = "");
   // The same with all details. It sets the fingerprint and the group.
   void add(Violation violation, std::string_view signature = "");
+  // The same for one that has its group, and names nodes as the world does.
+  void add_verbatim(Violation violation, std::string_view signature);
   // Says of the violation that was just kept where it is: "k3".
-  void locate(const std::string& where) { violations_.back().reason.insert(0, where + ": "); }
+  void locate(const std::string& where);
   void add_diagnosis(size_t index, const std::string& clause);  // to violations()[index]
   void probe(std::string_view name) { ++probes_[std::string(name)]; }
   // Lists a probe that only the run itself reveals, even if it is never reached.

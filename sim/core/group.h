@@ -14,6 +14,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -23,6 +24,8 @@
 
 namespace ordain {
 
+struct StoryWords;
+
 // The names of a group's nodes, for protocols whose nodes already have names of their own.
 struct NodeNaming {
   bool from_zero = false;  // the servers are n0, n1, ...; sentences use these names as they are
@@ -31,6 +34,8 @@ struct NodeNaming {
   // The host names of real servers, such as etcd1; empty if the servers are numbered.
   std::vector<std::string> servers{};
   bool loses_power = false;  // sentences say so for a crash, since a program can crash by itself
+  std::shared_ptr<const StoryWords> words{};           // of the last group, if it has a story
+  uint32_t first_story_client = 0, story_clients = 0;  // in the group's numbers
 };
 
 // What a group tests: a native protocol, programs under a Maelstrom workload, or a cluster file.
@@ -106,6 +111,11 @@ class Groups {
   std::string name(NodeId node) const;
   std::optional<NodeId> find(std::string_view name) const;
   std::optional<uint16_t> find_group(std::string_view name) const;
+
+  // Returns null without a story.
+  const StoryWords* words() const {
+    return groups_.empty() ? nullptr : groups_.back().naming.words.get();
+  }
 
   const std::vector<Host>& hosts() const { return hosts_; }
   // The first node on the machine of this one, itself where it has a machine of its own.

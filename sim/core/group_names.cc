@@ -1,6 +1,7 @@
 #include "sim/core/group_names.h"
 
 #include "sim/base/text.h"
+#include "sim/core/story_words.h"
 
 namespace ordain {
 namespace {
@@ -31,6 +32,24 @@ std::string GroupNames::sentence(std::string_view text) const {
     out += node.valid() ? name(node) : text.substr(at, end - at);
     while (end < text.size() && !in_word(text[end])) out += text[end++];
     at = end;
+  }
+  return with_story_words(std::move(out), groups_);
+}
+
+const std::string* GroupNames::key_word(uint64_t key) const {
+  return groups_.words() != nullptr ? groups_.words()->key_word(key) : nullptr;
+}
+
+const std::string* GroupNames::value_word(int64_t value) const {
+  return groups_.words() != nullptr ? groups_.words()->value_word(value) : nullptr;
+}
+
+std::string with_story_words(std::string text, const Groups& groups) {
+  if (groups.words() == nullptr) return text;
+  std::string out;
+  for (size_t at = 0, end = 0; at < text.size(); at = end) {
+    while (end < text.size() && in_word(text[end]) == in_word(text[at])) ++end;
+    out += groups.words()->translate(std::string_view(text).substr(at, end - at));
   }
   return out;
 }

@@ -20,11 +20,16 @@ class GroupNames final : public NodeNames {
   // A sentence of the group's protocol with these names in it.
   std::string sentence(std::string_view text) const override;
   JsonUse json_use() const override { return use_; }
+  const std::string* key_word(uint64_t key) const override;
+  const std::string* value_word(int64_t value) const override;
 
  private:
   const Groups& groups_;
   const Group& group_;
   JsonUse use_;
 };
+
+// Returns the text with a story's words in place of its keys ("k0") and values.
+std::string with_story_words(std::string text, const Groups& groups);
 
 }  // namespace ordain

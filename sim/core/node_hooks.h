@@ -10,6 +10,10 @@
 #include "sim/core/durable.h"
 #include "sim/core/unlisted_handlers.h"
 
+namespace ordain {
+struct ActionCall;
+}  // namespace ordain
+
 namespace ordain::detail {
 
 template <class N>
@@ -27,6 +31,12 @@ concept HasOnLivenessPhase = requires(N& node, Context<N>& ctx) {
 template <class N>
 concept HasOnKill = requires(N& node, Context<N>& ctx) {
   node.on_kill(ctx);
+};
+// A node's own template of that name is no hook, and must not be instantiated.
+template <class N>
+concept HasOnAction = requires(N& node, const ActionCall& call, Context<N>& ctx) {
+  &N::on_action;
+  node.on_action(call, ctx);
 };
 template <class N>
 concept HasTimer = requires {

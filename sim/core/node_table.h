@@ -19,6 +19,7 @@
 //     void on_kill(Ctx&);                            // its process was killed; until its restart
 //                                                    //   it gets messages, to answer as its kernel
 //     void on_liveness_phase(Ctx&);                  // for test clients only: faults have ended
+//     void on_action(const ActionCall&, Ctx&);       // for stories (action_call.h)
 //     BOOST_DESCRIBE_CLASS(N, (), (fields...), (), ())
 //   };
 //
@@ -78,6 +79,9 @@ class NodeTable {
   virtual void begin_liveness_phase(uint32_t /*slot*/, const CtxSource& /*window*/) {}
   // Returns false if the node has no on_kill().
   virtual bool kill(uint32_t /*slot*/, const CtxSource& /*window*/) { return false; }
+  virtual bool takes_actions() const { return false; }
+  // Calls on_action(), or on_action_timeout() if `call` is null.
+  virtual void act(uint32_t /*slot*/, const ActionCall* /*call*/, const CtxSource& /*window*/) {}
 
   virtual void encode(uint32_t slot, Encoder& out) const = 0;
   virtual void write_json(uint32_t slot, JsonWriter& out) const = 0;
@@ -280,6 +284,19 @@ class TypedNodes final : public NodeTable {
       nodes_[slot].on_kill(ctx);
     }
     return detail::HasOnKill<N>;
+  }
+  bool takes_actions() const override { return detail::HasOnAction<N>; }
+  void act([[maybe_unused]] uint32_t slot, [[maybe_unused]] const ActionCall* call,
+           [[maybe_unused]] const CtxSource& window) override {
+    if constexpr (detail::HasOnAction<N>) {
+      Context<N> ctx(window, *config_);
+      if (call != nullptr) {
+        nodes_[slot].on_action(*call, ctx);
+      } else if constexpr (requires { nodes_[slot].on_action_timeout(ctx); }) {
+        nodes_[slot].on_action_timeout(ctx);
+      }
+      befall(window);
+    }
   }
 
   void encode(uint32_t slot, Encoder& out) const override { ordain::encode(out, nodes_[slot]); }

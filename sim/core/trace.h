@@ -26,7 +26,7 @@
 //   disk_fault  detail = DiskFault, a = n of the write or record; b = 1: the disk was wiped
 //   phase       a = 0 safety, 1 liveness, 2 end
 //   output      a file of the run (sim/core/output.h) as payload
-//   log         a LogLine (sim/core/output.h) as payload
+//   log         a LogLine (sim/core/output.h) as payload; detail = 1: about a story's entry a
 //   maintenance a MaintenanceOrder (sim/fault/maintenance.h) as payload; detail = its step
 //   stall       a = its length in ns, b = the thread's number; the note's `call` has the place
 #pragma once
@@ -86,6 +86,10 @@ struct TraceEvent {
   std::shared_ptr<const FaultNote> note{};  // null unless a fault rule caused the event
 };
 
+inline bool is_story_event(const TraceEvent& event) {
+  return event.kind == EventKind::log && event.detail == 1;
+}
+
 class Trace {
  public:
   // Keep events from now on (or stop keeping them); the digest is the same either way.
@@ -117,6 +121,11 @@ class Trace {
     if (recording_) keep(time, EventKind::fact, 0, channel, node, kNoNode, 0, 0, nullptr, &fact);
   }
   void operation(Time time, NodeId node, const OpEvent& op);
+  // The line is text for people, so it is not digested.
+  void story(Time time, NodeId node, uint16_t channel, uint32_t entry, const Payload& line) {
+    digest(time, EventKind::log, 1, channel, node, kNoNode, entry, 0, 0);
+    if (recording_) keep(time, EventKind::log, 1, channel, node, kNoNode, entry, 0, &line);
+  }
 
   // Attaches the note to the event with this number, if that event was kept.
   void annotate(uint64_t number, std::shared_ptr<const FaultNote> note);

@@ -42,7 +42,8 @@ uint32_t FaultEngine::place_of(uint32_t id) const {
 
 bool FaultEngine::exhausted(uint32_t place) const {
   const uint32_t times = rules_[place].trigger.times;
-  return stopped_ || (times != 0 && states_[place].strikes >= times);
+  return stopped_ || rules_[place].trigger.needs_arming ||
+         (times != 0 && states_[place].strikes >= times);
 }
 
 // The rule's next strike, counted from `from`: an interval (of a recurring rule) and a delay later.
@@ -64,10 +65,18 @@ Strike FaultEngine::schedule(uint32_t place, Time from, const Choices& choices) 
 std::vector<Strike> FaultEngine::initial(const Choices& choices) {
   std::vector<Strike> out;
   for (uint32_t i = 0; i < rules_.size(); ++i) {
-    if (rules_[i].trigger.kind == TriggerKind::fact) continue;
+    if (rules_[i].trigger.kind == TriggerKind::fact || rules_[i].trigger.needs_arming) continue;
     out.push_back(schedule(i, rules_[i].trigger.at, choices));
   }
   return out;
+}
+
+std::optional<Strike> FaultEngine::arm(uint32_t id, Time now, const Choices& choices) {
+  const uint32_t place = place_of(id);
+  Trigger& trigger = rules_[place].trigger;
+  const bool was_off = std::exchange(trigger.needs_arming, false);
+  if (!was_off || trigger.kind == TriggerKind::fact) return std::nullopt;
+  return schedule(place, now, choices);
 }
 
 void FaultEngine::on_fact(const FactEvent& event, NodeId reporter, const Choices& choices,

@@ -29,6 +29,8 @@ class FaultEngine {
 
   // The strikes known at the start.
   std::vector<Strike> initial(const Choices& choices);
+  // Switches on a rule that needs arming, once. Returns its strike unless it waits for a match.
+  std::optional<Strike> arm(uint32_t id, Time now, const Choices& choices);
   // The strikes that a fact sets off; `reporter` is the node of the world that reported it.
   void on_fact(const FactEvent& event, NodeId reporter, const Choices& choices,
                std::vector<Strike>& out);

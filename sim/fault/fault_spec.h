@@ -34,6 +34,7 @@ struct FactPattern {
 BOOST_DEFINE_ENUM_CLASS(TriggerKind, at, every, fact)
 
 struct MessageTrigger;  // message_fault.h
+struct StorySpec;       // story.h
 
 struct Trigger {
   TriggerKind kind = TriggerKind::at;
@@ -45,6 +46,7 @@ struct Trigger {
   Duration after_low, after_high;  // strikes so much later
   // fact: if set, a message takes the place of the fact, and `fact.type` is null
   std::shared_ptr<const MessageTrigger> message{};
+  bool needs_arming = false;  // it is off until FaultEngine::arm(), whose time replaces `at`
 };
 
 // The call for which a kill or crash waits once it is due.

@@ -144,6 +144,7 @@ Run::Run(const RunSpec& spec, uint64_t seed, RunOptions options)
   try {
     world_.start();
     observe();
+    if (world_.story() != nullptr) follow_story();
     if (monitor_.reads_states()) monitor_.check_states(world_);
   } catch (const std::bad_alloc& error) {
     abandon(error);
@@ -172,6 +173,7 @@ World Run::make_world(const RunSpec& spec, uint64_t seed) {
     choices.set_overrides(spec.overrides);
     keep_sampled_rules(world.faults, choices);
   }
+  world.story = spec.story;
   spare_driver_links(world.groups, world.network);
   return World(std::move(cast.tables), std::move(world), seed);
 }
@@ -201,6 +203,7 @@ bool Run::step() {
     if (phase_ == Phase::liveness && monitor_.goals_reached()) reach_goals();
   }
   if (monitor_.reads_states()) monitor_.check_states(world_);
+  if (world_.story() != nullptr) follow_story();
   if (runs_programs_ && advance_timed_properties(monitor_, world_) && phase_ == Phase::safety) {
     deadline_ = world_.now();
     end_phase();
@@ -221,6 +224,7 @@ bool Run::step() {
     advance_timed_properties(monitor_, world_);
     if (options_.stop_at_violation && !report().violations().empty()) return end();
   }
+  if (phase_ == Phase::safety && world_.story() != nullptr) end_story();
   if (phase_ == Phase::safety && liveness_.on) return begin_liveness();
   if (phase_ == Phase::liveness) return reach_deadline();
   end();

@@ -104,6 +104,8 @@ class Run {
   void observe();
   void begin_liveness();
   void heal();
+  void follow_story();
+  void end_story();
   void end_phase();
   void reach_goals();
   void reach_deadline();

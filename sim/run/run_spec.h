@@ -88,6 +88,7 @@ struct RunSpec {
   FaultSemantics fault_semantics = FaultSemantics::current;
   EngineRules rules() const { return EngineRules(fault_semantics); }
   Ratio buggify{};  // how often an enabled BUGGIFY point fires
+  std::shared_ptr<const StorySpec> story{};
 };
 
 // The nodes of a run, group after group, and who belongs together.

@@ -48,6 +48,7 @@ class RangeBuilder {
         protocol_(*registry.find(scenario.groups.back().protocol)) {}
 
   Value build() {
+    if (scenario_.story) return ranges_;  // it is written for its own cluster and clients
     if (is_set("/overrides") && scenario_.rules().has(quirk::overrides_limit_sampling))
       return ranges_;
     const Tolerance kinds = common_.kinds;

@@ -12,6 +12,7 @@
 #include "sim/scenario/loader.h"
 #include "sim/scenario/sampled_overrides.h"
 #include "sim/scenario/standard_form.h"
+#include "sim/scenario/story_reader.h"
 #include "sim/scenario/swarm_ranges.h"
 #include "sim/scenario/time_scales.h"
 #include "sim/scenario/tree_edits.h"
@@ -358,6 +359,9 @@ void add_clients(Value& tree, const Registry& registry) {
   const Value* name = tree.find("protocol");
   const Protocol* protocol = name == nullptr ? nullptr : registry.find(name->text);
   if (protocol == nullptr || protocol->workloads.empty() || tree.find("clients") != nullptr) return;
+  if (const Value* events = tree.find("events")) {
+    if (!std::all_of(events->items.begin(), events->items.end(), has_fault)) return;
+  }
   const Value clients = Value::object().with("count", Value::number(3));
   if (Value* groups = tree.find("groups")) {
     if (groups->keys.empty() || rules_of_tree(tree).has(quirk::groups_without_clients)) return;

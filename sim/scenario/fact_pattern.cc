@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/core/story_words.h"
 #include "sim/fault/comparison.h"
 #include "sim/scenario/json_reader.h"
 
@@ -37,6 +38,14 @@ std::vector<std::string> names_of_values(const FactType& type, uint32_t field) {
   return out;
 }
 
+std::optional<uint64_t> story_word(const std::string& text, std::string_view field,
+                                   const Groups& nodes) {
+  if (nodes.words() == nullptr) return std::nullopt;
+  const std::optional<int64_t> value = nodes.words()->find_value(text);
+  if (field == "key" || !value) return nodes.words()->find_key(text);
+  return static_cast<uint64_t>(*value);
+}
+
 // A fact's fields are words; what they may be spelled as: a number, true, a node, a duration, or
 // the name of a value.
 void read_word(const At& at, const FactType& type, uint32_t field, uint64_t& out,
@@ -54,6 +63,10 @@ void read_word(const At& at, const FactType& type, uint32_t field, uint64_t& out
     const std::vector<std::string> names = names_of_values(type, field);
     const auto name = std::find(names.begin(), names.end(), at.value.text);
     if (name == names.end()) {
+      if (const auto word = story_word(at.value.text, type.field_names[field], reading.nodes())) {
+        out = *word;
+        return;
+      }
       return reading.expected(at, names.empty() ? "a number, true, false, a node or a duration"
                                                 : "one of: " + join(names, ", "));
     }

@@ -43,8 +43,9 @@ void read_when(const At& at, const fault_text::When& text, const FaultContext& c
   if (!at.value.is(Value::Kind::object)) return;
   const std::vector<std::string> events = given(at, {"fact", "sent", "received"});
   if (events.size() != 1) {
-    return reading.problem(at, R"("when" needs exactly one of "fact", "sent" and "received")",
-                           with_example("when", at.value));
+    return reading.problem(
+        at, '"' + at.step.substr(1) + R"(" needs exactly one of "fact", "sent" and "received")",
+        with_example("when", at.value));
   }
   if (events.front() == "fact") {
     for (const std::string& key : given(at, {"from", "to", "sampled"})) {
@@ -279,6 +280,20 @@ void check_disk_keys(const At& at, const FaultContext& context, Reading& reading
     reading.problem(at, "\"" + key + "\" applies only to programs, with fault_semantics 0.8", "",
                     "use \"write_error\", \"capacity\" or \"stall\"");
   }
+}
+
+Trigger read_pattern(const At& at, const FaultContext& context, Reading& reading) {
+  fault_text::When text;
+  fault_table()->find("when")->nested->read(at, &text, reading);
+  Trigger out;
+  out.kind = TriggerKind::fact;
+  out.nth = text.nth;
+  read_when(at, text, context, out, reading);
+  return out;
+}
+
+FaultRule read_fault(const At& at, const FaultContext& context, Reading& reading) {
+  return read_rule(at, context, reading);
 }
 
 std::vector<FaultRule> read_faults(const At& at, const FaultContext& context, Reading& reading) {

@@ -33,6 +33,9 @@ std::shared_ptr<const AnyTable> fault_table();
 void check_disk_keys(const At& at, const FaultContext& context, Reading& reading);
 std::shared_ptr<const AnyTable> swarm_table();
 
+// Reads an object with the keys of "when".
+Trigger read_pattern(const At& at, const FaultContext& context, Reading& reading);
+FaultRule read_fault(const At& at, const FaultContext& context, Reading& reading);
 std::vector<FaultRule> read_faults(const At& at, const FaultContext& context, Reading& reading);
 SwarmSpec read_swarm(const At& at, const FaultContext& context, Reading& reading);
 

@@ -127,7 +127,9 @@ void GroupListReader::read_whole(const At& root) {
   if (players_ == 0) return;
   if (others_ == 0) check_roles();
   const auto parties = static_cast<uint32_t>(out_.groups.size());
-  out_.groups.push_back(read_group(root, top_.group, "", registry_, reading_, parties));
+  scenario_text::GroupText text = top_.group;
+  text.parties = names_of(out_.groups);
+  out_.groups.push_back(read_group(root, text, "", registry_, reading_, parties));
   sizes_.add(root, out_.groups.back());
   const auto whole = std::make_shared<const ClusterPlan>(out_.groups.back().plan);
   for (uint32_t i = 0; i < parties; ++i) {

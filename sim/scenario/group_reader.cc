@@ -4,6 +4,7 @@
 
 #include "sim/base/text.h"
 #include "sim/scenario/examples.h"
+#include "sim/scenario/story_reader.h"
 
 namespace ordain {
 namespace {
@@ -21,6 +22,10 @@ class GroupReader {
     plan().inputs = text_.inputs;
     parties_ > 0 ? take_parties() : read_nodes();
     read_clients();
+    if (text_.events.value != nullptr && protocol_ != nullptr) {
+      read_story_entries({text_.events.at(), protocol_, text_.clients.value, text_.parties}, plan(),
+                         reading_);
+    }
     reading_.set_nodes(Groups({{"", 0, plan().servers, plan().clients, Group::kEverybody}}));
     if (protocol_ != nullptr) {
       read_config();
@@ -37,6 +42,7 @@ class GroupReader {
   void read_nodes();
   void take_parties();
   void check_size(const At& at, uint32_t servers, const char* what);
+  const WorkloadEntry& default_workload() const;
   void read_clients();
   void read_workload(const At& at, const Clients& defaults);
   void read_config();
@@ -89,16 +95,27 @@ void GroupReader::check_size(const At& at, uint32_t servers, const char* what) {
                        std::to_string(protocol_->max_servers));
 }
 
+// Returns the first workload that has one of the story's actions, or else the first of all.
+const WorkloadEntry& GroupReader::default_workload() const {
+  if (text_.events.value == nullptr) return protocol_->workloads.front();
+  for (const WorkloadEntry& workload : protocol_->workloads) {
+    for (const Value& entry : text_.events.value->items) {
+      if (action_in(entry, workload.actions) != nullptr) return workload;
+    }
+  }
+  return protocol_->workloads.front();
+}
+
 void GroupReader::read_clients() {
   Clients clients;
   clients.count = 0;
   if (protocol_ != nullptr && !protocol_->workloads.empty()) {
-    clients.workload = protocol_->workloads.front().name;
+    clients.workload = default_workload().name;
   }
   if (text_.clients.value != nullptr) return read_workload(text_.clients.at(), clients);
   if (clients.workload.empty()) return;
   plan().workload = clients.workload;
-  const auto& options = protocol_->workloads.front().options;
+  const auto& options = default_workload().options;
   if (options) plan().workload_config = options->fresh();
 }
 
@@ -148,13 +165,15 @@ void GroupReader::read_config() {
   empty.place = at_.value.place;
   plan().config =
       protocol_->config->parse(given ? text_.config.at() : At{empty, &at_, "/config"}, reading_);
+  if (plan().story && protocol_->config_for_story != nullptr && reading_.clean())
+    plan().config = protocol_->config_for_story(plan());
   if (reading_.count() == before && text_.nodes + parties_ > 0) check_config();
 }
 
 void GroupReader::check_config() {
   if (!protocol_->check_config) return;
   for (const Problem& problem : protocol_->check_config(plan())) {
-    const bool whole = problem.place.rfind("/config", 0) == 0;
+    const bool whole = problem.place.starts_with("/config") || problem.place.starts_with("/events");
     const std::string pointer = whole ? problem.place : "/config" + problem.place;
     const Value* value = at_.value.at_pointer(pointer);
     if (value == nullptr) value = at_.value.find("config");

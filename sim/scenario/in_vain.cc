@@ -5,6 +5,7 @@
 #include "sim/base/text.h"
 #include "sim/fault/message_fault.h"
 #include "sim/fault/sampled_rules.h"
+#include "sim/fault/story.h"
 #include "sim/scenario/always_checked.h"
 #include "sim/scenario/independent_groups.h"
 #include "sim/scenario/reading.h"
@@ -22,6 +23,7 @@ Time earliest(const FaultRule& rule) {
 }
 
 bool too_late(const FaultRule& rule, const Scenario& scenario) {
+  if (scenario.story && scenario.story->earliest_end) return false;
   return earliest(rule) > Time{} + scenario.duration;
 }
 
@@ -118,6 +120,22 @@ void check_faults(const Scenario& scenario, const RunResult& result, const Heede
     if (reason.empty()) continue;
     reading.problem(list.element(i), "this " + std::string(rule.action.text().name) +
                                          " changed nothing in this run: " + reason);
+  }
+}
+
+// An entry that never fired makes the run undecided, and needs no warning.
+void check_story(const Scenario& scenario, const RunResult& result, const Heeded& heeded,
+                 Reading& reading) {
+  const Value* events = scenario.tree.find("events");
+  if (!scenario.story || events == nullptr) return;
+  for (const FaultRule& rule : scenario.story->rules) {
+    const auto is_own = [&](const StruckFault& fault) { return fault.id.rule == rule.id; };
+    if (std::none_of(result.struck.begin(), result.struck.end(), is_own)) continue;
+    const std::string reason = idle_reason(rule, rule.id, result, heeded, true);
+    if (reason.empty()) continue;
+    reading.problem(
+        At{*events, nullptr, "/events"}.element(entry_of_rule(rule.id)),
+        "this " + std::string(rule.action.text().name) + " changed nothing in this run: " + reason);
   }
 }
 
@@ -305,7 +323,7 @@ bool may_be_in_vain(const Scenario& scenario) {
   const auto has_steps = [](const ScenarioGroup& group) {
     return group.unused_steps && !group.unused_steps(group.plan, {}).empty();
   };
-  return !scenario.faults.empty() || !scenario.overrides.empty() ||
+  return !scenario.faults.empty() || scenario.story || !scenario.overrides.empty() ||
          !scenario.absent_overrides.empty() ||
          std::any_of(scenario.groups.begin(), scenario.groups.end(), has_steps);
 }
@@ -343,6 +361,7 @@ std::vector<Problem> in_vain(const Scenario& scenario, const RunResult& result,
   const bool ended = result.virtual_time >= Time{} + scenario.duration;
   Reading reading;
   check_faults(scenario, result, heeded, ended, reading);
+  check_story(scenario, result, heeded, reading);
   if (ended) check_steps(scenario, heeded, reading);
   if (ended) check_overrides(scenario, heeded, reading);
   for (Problem& problem : reading.problems()) out.push_back(std::move(problem));

@@ -18,6 +18,7 @@
 #include "sim/scenario/server_names.h"
 #include "sim/scenario/server_settings.h"
 #include "sim/scenario/site_name.h"
+#include "sim/scenario/story_reader.h"
 #include "sim/scenario/swarm_ranges.h"
 
 namespace ordain {
@@ -100,6 +101,7 @@ void Loader::take_plain_values() {
   out_.liveness = top_.liveness.spec;
   out_.limits = top_.limits;
   out_.seed = top_.seed;
+  top_.group.events = top_.events;
   top_.group.has_ranges = has_ranges(out_.tree);
   if (Value* inputs = out_.tree.find("inputs")) {
     top_.group.inputs = read_inputs(*inputs, files_, reading_);
@@ -221,6 +223,7 @@ void Loader::read_faults_and_swarm(bool sound_groups) {
   if (top_.faults.value != nullptr) {
     out_.faults = read_faults(top_.faults.at(), context, reading_);
   }
+  if (top_.events.value != nullptr) read_story_rules(top_.events.at(), context, out_, reading_);
   if (top_.swarm.value != nullptr) out_.swarm = read_swarm(top_.swarm.at(), context, reading_);
   out_.swarm.every_link = !out_.rules().has(quirk::swarm_spares_ruled_links);
   for (const FaultRule& rule : out_.faults) {
@@ -317,6 +320,10 @@ void Loader::read_expect() {
     return;
   }
   const At violates{*at.value.find("violates"), &at, "/violates"};
+  if (out_.story && *text.violates == kStoryProperty) {
+    out_.expect = {Verdict::violation, kStoryProperty};
+    return;
+  }
   if (!known_property(violates, *text.violates)) return;
   if (!is_always_checked(*text.violates) && !is_chosen(*text.violates)) {
     reading_.problem(violates, "\"properties\" leaves out " + *text.violates +
@@ -324,6 +331,7 @@ void Loader::read_expect() {
   }
   out_.expect = {Verdict::violation, *text.violates,
                  newer_properties(*text.violates, protocols_, top_.properties.value)};
+  if (out_.story) out_.expect.tolerated.emplace_back(kStoryProperty);
 }
 
 void Loader::read_choices() {

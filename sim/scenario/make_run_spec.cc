@@ -2,6 +2,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/error.h"
+#include "sim/fault/story.h"
 #include "sim/scenario/additions.h"
 #include "sim/scenario/prepare_groups.h"
 #include "sim/scenario/prepared_run.h"
@@ -99,10 +100,21 @@ class NothingToCheck final : public PropertyOf<NothingToCheck> {
   std::string reason_;
 };
 
+// The world checks a story's expectations. They have timeouts, of which this notifies searches.
+class StoryTimeouts final : public PropertyOf<StoryTimeouts> {
+ public:
+  std::string_view name() const override { return kStoryProperty; }
+  std::vector<const FactType*> facts() const override { return {}; }
+  void on_fact(const FactEvent&, Report&) override {}
+  bool asks_for_progress() const override { return true; }
+  bool measures_time() const override { return true; }
+};
+
 }  // namespace
 
 std::string why_nothing_is_checked(const Scenario& scenario, const Registry& registry,
                                    bool liveness) {
+  if (scenario.story && scenario.story->has_checks()) return "";
   bool registered = false;
   for (const ScenarioGroup& group : scenario.groups) {
     for (const PropertyEntry& property :
@@ -125,6 +137,12 @@ void require_one_group(const Scenario& scenario, const std::string& what) {
                                             "use \"nodes\" instead of \"groups\"", ""});
 }
 
+void refuse_story(const Scenario& scenario, const std::string& what) {
+  if (!scenario.story) return;
+  throw InputError(scenario.source, Problem{"/events", what + " does not support stories", "",
+                                            R"(use `run` or `fuzz`, or "clients" and "faults")"});
+}
+
 RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
   RunSpec out;
   out.scenario = scenario.name;
@@ -143,6 +161,8 @@ RunSpec make_run_spec(const Scenario& scenario, const Registry& registry) {
   out.machines = scenario.machines;
   out.clocks = scenario.clocks;
   out.faults = scenario.faults;
+  out.story = scenario.story;
+  if (out.story) out.group().properties.push_back([] { return std::make_unique<StoryTimeouts>(); });
   out.swarm = scenario.swarm;
   out.buggify = scenario.buggify;
   out.duration = scenario.duration;

@@ -4,6 +4,7 @@
 
 #include "sim/base/strings.h"
 #include "sim/base/text.h"
+#include "sim/core/story_words.h"
 #include "sim/fault/comparison.h"
 #include "sim/scenario/json_reader.h"
 #include "sim/scenario/scenario.h"
@@ -54,6 +55,10 @@ bool satisfies(const Value& field, const Value& condition) {
 
 void check_bound(const At& at, const MessageShape& shape, bool orders, Reading& reading) {
   using Shape = MessageShape::Kind;
+  const StoryWords* words = reading.nodes().words();
+  if (words != nullptr && !orders && shape.kind == Shape::number &&
+      words->find_value(at.value.text))
+    return;
   if (shape.kind == Shape::object) {
     reading.problem(at, std::string(shape.name) + " needs conditions on its own fields",
                     "an object with some of: " + join(field_names(shape), ", "));

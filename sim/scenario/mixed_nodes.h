@@ -80,6 +80,11 @@ class MixedNodes final : public NodeTable {
     holder(slot).begin_liveness_phase(slot, window);
     befall(window);
   }
+  bool takes_actions() const override { return common().takes_actions(); }
+  void act(uint32_t slot, const ActionCall* call, const CtxSource& window) override {
+    holder(slot).act(slot, call, window);
+    befall(window);
+  }
 
   void encode(uint32_t slot, Encoder& out) const override { holder(slot).encode(slot, out); }
   void write_json(uint32_t slot, JsonWriter& out) const override {

@@ -20,7 +20,11 @@
 
 namespace ordain {
 
+struct ActionSpec;  // actions.h
 struct MaintenanceCatalog;
+struct StorySpec;
+
+using ActionList = std::vector<std::shared_ptr<const ActionSpec>>;
 
 class ProgramLauncher;
 
@@ -47,7 +51,9 @@ struct ClusterPlan {
   bool before_0_8 = false;  // nodes behave as in engines up to 0.7, whose repros depend on it
   EngineRules stored_rules{};
   EngineRules rules() const { return stored_rules.with_flag(before_0_8); }
-  bool checks_assertions = true;  // of programs; false if "properties" leaves them out
+  bool checks_assertions = true;             // of programs; false if "properties" leaves them out
+  std::shared_ptr<const StorySpec> story{};  // null without "events"
+  uint32_t story_clients = 0;  // the last of `clients`, which issue only the story's operations
 };
 
 struct NamedEntry {
@@ -59,6 +65,7 @@ struct WorkloadEntry {
   std::string name;
   std::string about;
   std::shared_ptr<const AnyTable> options;  // its further keys in "clients"; null: none
+  ActionList actions{};
 };
 
 struct PropertyEntry {
@@ -211,6 +218,9 @@ struct Protocol {
   std::function<std::string(const ClusterPlan&)> history_check{};
   // Null unless its last node is an administrator (sim/fault/maintenance.h).
   std::shared_ptr<const MaintenanceCatalog> maintenance{};
+  ActionList actions{};  // for stories, in addition to those of its workloads
+  // Returns the plan's configuration with what its story implies, such as spare servers.
+  std::shared_ptr<const void> (*config_for_story)(const ClusterPlan&) = nullptr;
 
   // Declares that a server reports F when it becomes the leader. The report with the highest
   // `term` wins, and of equal terms the higher node's: declare_leader(&ViewStarted::view).

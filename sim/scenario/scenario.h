@@ -83,6 +83,7 @@ struct Scenario {
   Ratio buggify{};  // how often an enabled BUGGIFY point fires
   // The overrides that sampling has removed, because this run lacks their nodes.
   std::vector<Key> absent_overrides{};
+  std::shared_ptr<const StorySpec> story{};  // null without "events"
 
   // The `repro` object of a saved failure, or null.
   const Value* repro() const { return tree.find("repro"); }
@@ -108,6 +109,9 @@ Scenario read_scenario(Value tree, const std::string& source, const Registry& re
 
 // For what works on one cluster alone: throws InputError where the scenario has several groups.
 void require_one_group(const Scenario& scenario, const std::string& what);
+
+// Throws InputError if the scenario has a story, which `what` cannot carry out.
+void refuse_story(const Scenario& scenario, const std::string& what);
 
 RunSpec make_run_spec(const Scenario& scenario, const Registry& registry);
 

@@ -5,6 +5,7 @@
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/max_down.h"
 #include "sim/scenario/regions.h"
+#include "sim/scenario/story_reader.h"
 
 namespace ordain {
 namespace st = scenario_text;
@@ -123,6 +124,16 @@ Value input_schema() {
 
 Value object_schema() { return Value::object().with("type", Value::string("object")); }
 
+// Each protocol's own schema adds its actions, and rejects other keys.
+Value events_schema() {
+  Value keys = story_table()->schema_properties();
+  const Value faults = fault_table()->schema_properties();
+  for (size_t i = 0; i < faults.keys.size(); ++i) keys.set(faults.keys[i].name, faults.items[i]);
+  return Value::object()
+      .with("type", Value::string("array"))
+      .with("items", object_schema().with("properties", std::move(keys)));
+}
+
 Table<GroupText> group_table() {
   Table<GroupText> table("group");
   table.field("protocol", &GroupText::protocol, "the protocol that the nodes run")
@@ -180,6 +191,9 @@ void add_world(Table<Top>& table) {
       .later("clocks", &Top::clocks, NestedAs::object, clock_table(), "clock skew and drift")
       .later("faults", &Top::faults, NestedAs::list, fault_table(),
              "the faults to inject, and their triggers")
+      .field("events", &Top::events,
+             "a story: actions, faults and expected results, in their order")
+      .with_schema(events_schema(), "list of entries: a fault, or one of the protocol's actions")
       .later(
           "swarm", &Top::swarm, NestedAs::object, swarm_table(),
           "swarm testing: ranges from which each seed samples its faults, with each kind on or off")

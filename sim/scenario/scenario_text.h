@@ -37,6 +37,8 @@ struct GroupText {
   Inputs inputs;  // the scenario's, which all groups see
   // The swarm may draw what a mutant needs, so require_armed_draw() checks the mutants instead.
   bool has_ranges = false;
+  Raw events{};                        // only at the top level
+  std::vector<std::string> parties{};  // the names of the groups that are its servers
 };
 
 // One of "groups", or several that are alike: shard1, shard2, ...
@@ -72,6 +74,7 @@ struct Top {
   Raw expect;
   Raw repro;
   Ratio buggify{};
+  Raw events{};
 };
 
 std::shared_ptr<const Table<Top>> top_table();

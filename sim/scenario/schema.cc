@@ -4,6 +4,7 @@
 #include "sim/scenario/reach_reader.h"
 #include "sim/scenario/scenario_text.h"
 #include "sim/scenario/schema_sharing.h"
+#include "sim/scenario/story_reader.h"
 
 namespace ordain {
 namespace {
@@ -53,13 +54,15 @@ Value protocol_rules(const Protocol& protocol) {
   if (protocol.config) keys.set("config", protocol.config->schema());
   keys.set("nodes", codec::integer_schema({}, {protocol.min_servers, protocol.max_servers}));
   keys.set("clients", clients_schema(protocol));
+  keys.set("events", story_schema(protocol));
   if (!protocol.mutants.empty()) keys.set("mutants", list_of_names(names_of(protocol.mutants)));
   const bool is_open = dynamic_cast<const TableWithAdditions*>(protocol.config.get()) != nullptr;
   Value own = about_key("properties", is_open ? Codec<std::vector<std::string>>::schema({})
                                               : list_of_names(property_words(protocol)));
   if (!protocol.properties.empty() && !is_open) {
-    own.find("properties")
-        ->set("expect", about_key("violates", one_of_names(names_of(protocol.properties))));
+    std::vector<std::string> names = names_of(protocol.properties);
+    names.emplace_back(kStoryProperty);
+    own.find("properties")->set("expect", about_key("violates", one_of_names(names)));
   }
   if (const std::vector<std::string> probes = probe_names(protocol); !probes.empty()) {
     own.find("properties")->set("reach", list_of_names(probes));

@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/fault/action.h"
+#include "sim/fault/story.h"
 #include "sim/scenario/protocol.h"
 #include "sim/world/driver_node.h"
 
@@ -12,6 +13,11 @@ namespace ordain {
 
 NodeNaming naming_of(const Protocol& protocol, const ClusterPlan& plan) {
   NodeNaming out = protocol.naming;
+  if (plan.story) {
+    out.words = {plan.story, &plan.story->words};
+    out.first_story_client = plan.story->first_client;
+    out.story_clients = plan.story->clients;
+  }
   if (!protocol.runs_programs || !protocol.config || !plan.config) return out;
   const auto setting = [&](std::string_view key) {
     const Field* field = protocol.config->find(key);

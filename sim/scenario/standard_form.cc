@@ -9,6 +9,7 @@
 #include "sim/scenario/config_tables.h"
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/scenario_text.h"
+#include "sim/scenario/story_reader.h"
 #include "sim/scenario/systems.h"
 #include "sim/scenario/tree_edits.h"
 
@@ -185,10 +186,12 @@ std::string form(const std::string& owner, const std::string& key, const std::st
   return '"' + owner + "\": {..., \"" + key + "\": " + value + "}";
 }
 
-void rewrite_faults(Value& owner, const std::string& pointer, std::vector<Ambiguity>& ambiguities) {
-  Value* list = member(owner, "faults", Kind::array);
+// Entries that name one of the `actions` are left as they are.
+void rewrite_faults(Value* list, const std::string& pointer, std::vector<Ambiguity>& ambiguities,
+                    const ActionList& actions = {}) {
   for (size_t i = 0; list != nullptr && i < list->items.size(); ++i) {
     Value& fault = list->items[i];
+    if (action_in(fault, actions) != nullptr) continue;
     const auto note = [&](const std::string& message, const std::string& forms) {
       ambiguities.push_back({pointer + std::to_string(i), fault.place, message, forms});
     };
@@ -217,6 +220,35 @@ bool is_workload_key(const Protocol& protocol, std::string_view key) {
   return std::any_of(protocol.workloads.begin(), protocol.workloads.end(), [&](const auto& each) {
     return each.options && each.options->find(key) != nullptr;
   });
+}
+
+// Returns whether "faults" accepts the entry. There, a fault on messages needs no trigger.
+bool is_independent_fault(Value entry) {
+  rewrite_fault(entry);
+  if (!has_fault(entry)) return false;
+  if (has_trigger(entry)) return true;
+  if (const Value* hold = entry.find("hold")) {
+    return std::any_of(hold->keys.begin(), hold->keys.end(),
+                       [](const Key& key) { return key.name != "from" && key.name != "to"; });
+  }
+  return has(entry, "drop") || has(entry, "delay") || has(entry, "duplicate") ||
+         has(entry, "reset");
+}
+
+// Released scenarios use "events" for a protocol's own key, or as a synonym of "faults".
+void rewrite_events(Value& tree, const Protocol& protocol, std::vector<Ambiguity>& ambiguities) {
+  if (protocol.config && protocol.config->find("events") != nullptr) {
+    move_into(tree, "events", "config");
+  } else if (is_workload_key(protocol, "events")) {
+    move_into(tree, "events", "clients");
+  }
+  Value* list = member(tree, "events", Kind::array);
+  if (list == nullptr) return;
+  if (!has(tree, "faults") &&
+      std::all_of(list->items.begin(), list->items.end(), is_independent_fault)) {
+    return rename_key(tree, {"events"}, "faults");
+  }
+  rewrite_faults(list, "/events/", ambiguities, all_actions(protocol));
 }
 
 void rename_operations(Value& object, const Protocol& protocol) {
@@ -262,7 +294,7 @@ void rewrite_top_keys(Value& tree, const Protocol& protocol) {
   move_to_sections(tree, protocol);  // a protocol's own keys take precedence over synonyms
   if (protocol.name == "mapreduce" || protocol.name == "rdd") count_workers(tree);
   rename_key(tree, {"num_nodes", "node_count", "participants"}, "nodes");
-  rename_key(tree, {"events", "failures"}, "faults");
+  rename_key(tree, {"failures"}, "faults");
   rename_key(tree, {"description"}, "about");
   rename_link_keys(tree);
   rename_operations(tree, protocol);
@@ -309,6 +341,7 @@ void rewrite(Value& tree, const Registry& registry, std::vector<Ambiguity>& ambi
   if (const Protocol* protocol = resolve_protocol(tree, registry)) {
     Value* count = member(tree, "clients", Kind::number);
     if (count != nullptr && !protocol->workloads.empty()) wrap(*count, "count");
+    if (has(tree, "events")) rewrite_events(tree, *protocol, ambiguities);
     if (has_unknown_key(tree, *scenario_text::top_table())) rewrite_top_keys(tree, *protocol);
     if (Value* clients = tree.find("clients")) rename_operations(*clients, *protocol);
     Value* config = tree.find("config");
@@ -317,8 +350,9 @@ void rewrite(Value& tree, const Registry& registry, std::vector<Ambiguity>& ambi
   Value* expect = member(tree, "expect", Kind::string);
   if (expect != nullptr && is_listed(expect->text, {"pass", "violation"})) wrap(*expect, "verdict");
   if (Value* network = tree.find("network")) rename_link_keys(*network);
-  rewrite_faults(tree, "/faults/", ambiguities);
-  if (Value* swarm = tree.find("swarm")) rewrite_faults(*swarm, "/swarm/faults/", ambiguities);
+  rewrite_faults(member(tree, "faults", Kind::array), "/faults/", ambiguities);
+  if (Value* swarm = tree.find("swarm"))
+    rewrite_faults(member(*swarm, "faults", Kind::array), "/swarm/faults/", ambiguities);
 }
 
 }  // namespace

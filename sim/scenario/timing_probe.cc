@@ -30,6 +30,7 @@ RunSpec calm_spec(Scenario scenario, const Registry& registry) {
   for (GroupSpec& group : spec.groups) group.properties.clear();
   spec.faults.clear();
   spec.swarm = {};
+  spec.story = nullptr;
   spec.max_down = {};
   spec.buggify = {};
   return spec;

@@ -35,6 +35,8 @@
 
 namespace ordain {
 
+struct StoryProgress;
+
 struct WorldSpec {
   Groups groups;
   NetworkConfig network;
@@ -47,6 +49,7 @@ struct WorldSpec {
   FaultSemantics semantics = FaultSemantics::current;
   std::vector<LeaderFact> leader_facts{};  // by group; missing: not declared
   std::vector<bool> program_groups{};      // by group: its nodes use a ProgramMachine; missing: no
+  std::shared_ptr<const StorySpec> story{};
 };
 
 struct LifecycleEvent {
@@ -172,6 +175,7 @@ class World {
   const std::map<std::string, uint64_t>& fault_counts() const { return fault_counts_; }
   const std::map<std::string, uint64_t>& damage_counts() const { return damage_counts_; }
   const std::vector<StruckFault>& struck() const { return struck_; }
+  const StoryProgress* story() const { return story_.get(); }  // null without a story
   const std::map<std::string, Bytes>& outputs() const { return outputs_; }
   // How many events have waited at once so far, at most; and the messages under way, by name.
   uint64_t most_waiting() const { return pool_.size(); }
@@ -247,6 +251,8 @@ class World {
   void record(NodeId node, uint16_t channel, const OpEvent& op);
 
   friend class MessageFaults;  // message_faults.h
+  friend class StoryDirector;  // story_director.h
+  void act(NodeId node, const ActionCall* call);
 
   // world_work.cc
   void work(NodeId node, const Effect& effect);
@@ -311,6 +317,7 @@ class World {
 
   // world_injection.cc
   void strike(uint32_t slot);
+  bool apply_rule(StrikeId id, NodeId reporter);  // false if it found no target
   void end_wait(StrikeId id);
   void inject(StrikeId id, Action& action, std::shared_ptr<const ReachedCall> call);
   void reach_crash_point(NodeId node, const CrashPoint& point);
@@ -396,6 +403,7 @@ class World {
   std::vector<bool> program_groups_;
   std::vector<ProgramMachine> program_machines_;              // by node; empty without programs
   std::shared_ptr<struct MessageFaultState> message_faults_;  // null unless a rule needs it
+  std::shared_ptr<StoryProgress> story_;
 };
 
 [[gnu::always_inline]] inline uint32_t World::schedule(Time at, PendingKind kind, NodeId node) {

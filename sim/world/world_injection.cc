@@ -4,6 +4,7 @@
 #include "sim/fault/maintenance.h"
 #include "sim/world/driver_node.h"
 #include "sim/world/message_faults.h"
+#include "sim/world/story_director.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -15,6 +16,7 @@ void World::schedule_strikes(const std::vector<Strike>& strikes) {
     pool_[slot].number = strike.id.strike;
     pool_[slot].incarnation = strike.reporter.value;
     pool_[slot].flags = strike.has_waited ? 1 : 0;
+    if (story_ && is_story_rule(strike.id.rule)) StoryDirector(*this).note_scheduled(strike);
   }
 }
 
@@ -76,22 +78,37 @@ void World::strike(uint32_t slot) {
   pool_.release(slot);
   if (faults_.stopped()) return;
   if (has_waited) return end_wait(id);
-  const FaultRule& rule = faults_.rule(id);
+  if (story_ && id.rule == StoryDirector::kAlarmRule) return StoryDirector(*this).advance();
   Strike next;
   if (faults_.next(id, now_, choices_, next)) schedule_strikes({next});
+  if (story_ && is_story_rule(id.rule)) return StoryDirector(*this).fire(id, reporter);
+  apply_rule(id, reporter);
+}
+
+bool World::apply_rule(StrikeId id, NodeId reporter) {
+  const FaultRule& rule = faults_.rule(id);
   const Site skip{Stream::fault, static_cast<uint8_t>(FaultAspect::skip), id.rule, id.strike, 0};
-  if (choices_.overridden(skip, 0) != 0) return;
+  if (choices_.overridden(skip, 0) != 0) return true;
   Action action = drawn(rule.action, id, reporter);
-  if (const faults::Stall* stall = action.stall()) return request_stalls(id, *stall);
-  if (awaits_single_message(action)) return MessageFaults(*this).await(id, action);
+  if (const faults::Stall* stall = action.stall()) {
+    request_stalls(id, *stall);
+    return true;
+  }
+  if (awaits_single_message(action)) {
+    MessageFaults(*this).await(id, action);
+    return true;
+  }
   if (rule.crash_point && action.as<faults::Crash>() != nullptr) {
     const std::vector<NodeId>& targets = action.target()->nodes;
-    if (targets.empty() && rule.action.target()->kind != TargetKind::reporter) return;
+    if (targets.empty() && rule.action.target()->kind != TargetKind::reporter) return false;
     if (crash_points_.await(id, *rule.crash_point, targets, choices_)) {
-      return schedule_strikes({{id, now_ + rule.crash_point->within, kNoNode, true}});
+      schedule_strikes({{id, now_ + rule.crash_point->within, kNoNode, true}});
+      return true;
     }
   }
+  const size_t before = struck_.size();
   inject(id, action, nullptr);
+  return struck_.size() > before || action.maintenance() != nullptr;
 }
 
 // The node makes no further call at this instant, so the strikes directly follow this one.

@@ -4,6 +4,7 @@
 #include "sim/world/killed_node.h"
 #include "sim/world/message_faults.h"
 #include "sim/world/stopped_drop.h"
+#include "sim/world/story_director.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -28,6 +29,10 @@ World::World(std::vector<std::unique_ptr<NodeTable>> tables, WorldSpec spec, uin
   choices_.set_overrides(std::move(spec.overrides));
   network_.reset(nodes, std::move(spec.network));
   connect_machines();
+  if (spec.story) {
+    spec.faults.insert(spec.faults.end(), spec.story->rules.begin(), spec.story->rules.end());
+    StoryDirector::install(*this, spec.story);
+  }
   faults_.reset(std::move(spec.faults));
   MessageFaults::install(*this);
   timers_.resize(nodes);

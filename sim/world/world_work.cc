@@ -2,6 +2,7 @@
 #include "sim/core/job_result.h"
 #include "sim/disk/disk_effect.h"
 #include "sim/fault/maintenance.h"
+#include "sim/world/story_director.h"
 #include "sim/world/world.h"
 
 namespace ordain {
@@ -102,6 +103,10 @@ void World::output(NodeId node, const Effect& effect) {
     return;
   }
   if (effect.payload.is<MaintenanceOrder>()) return queue_order(effect.payload);
+  if (effect.payload.is<ActionResult>()) {
+    if (story_) StoryDirector(*this).take_result(node, effect.payload.as<ActionResult>());
+    return;
+  }
   const Output& made = effect.payload.as<Output>();
   if (!JobResultName::parse(made.name))
     trace_.message(now_, EventKind::output, 0, effect.channel, node, kNoNode, 0, 0, effect.payload);

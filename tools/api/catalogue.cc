@@ -1,8 +1,10 @@
 #include "tools/api/catalogue.h"
 
 #include "sim/base/error.h"
+#include "sim/base/text.h"
 #include "sim/explore/strategy/strategy.h"
 #include "sim/fault/maintenance.h"
+#include "sim/scenario/actions.h"
 #include "sim/scenario/fault_reader.h"
 #include "sim/scenario/named_faults.h"
 #include "tools/files/given_inputs.h"
@@ -66,6 +68,28 @@ Value workloads(const Registry& registry) {
   });
 }
 
+std::string action_description(const ActionSpec& action) {
+  std::string out = action.about + ": " + action.example + ".";
+  for (const NamedEntry& option : action.options)
+    out += " \"" + option.name + "\": " + option.about + ".";
+  out += " Results: ";
+  if (action.returns == ActionReturns::values) out += "VALUE, ";
+  if (action.returns == ActionReturns::named) out += "{KEY: VALUE}, ";
+  for (const std::string& status : action.statuses) out += '"' + status + "\", ";
+  return out + "or \"" + kNoResponse + "\" after " + format_duration(action.timeout);
+}
+
+Value action_entries(const Registry& registry) {
+  return of_protocols(registry, [](std::vector<Value>& out, const Protocol& protocol) {
+    if (protocol.role_only) return;
+    for (const auto& action : all_actions(protocol)) {
+      Value& added = out.emplace_back(entry(action->name, action_description(*action)));
+      added.set("protocol", Value::string(protocol.name));
+      added.set("example", Value::string(action->example));
+    }
+  });
+}
+
 Value faults(const Registry&) {
   Value out = Value::array();
   for (const ActionText& fault : action_texts_with_maintenance()) {
@@ -118,13 +142,10 @@ struct Section {
   Value (*list)(const Registry&);
 };
 
-constexpr Section kSections[] = {{"protocols", protocols},
-                                 {"scenarios", scenarios},
-                                 {"properties", properties},
-                                 {"mutants", mutants},
-                                 {"faults", faults},
-                                 {"workloads", workloads},
-                                 {"strategies", strategy_entries}};
+constexpr Section kSections[] = {{"protocols", protocols},    {"scenarios", scenarios},
+                                 {"properties", properties},  {"mutants", mutants},
+                                 {"faults", faults},          {"workloads", workloads},
+                                 {"actions", action_entries}, {"strategies", strategy_entries}};
 
 }  // namespace
 

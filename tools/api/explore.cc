@@ -23,6 +23,7 @@ Scenario explorable(const Registry& registry, const Scenario& scenario) {
   out.tree = without_default_ranges(scenario);
   out = prepare(registry, out).scenario;
   require_one_group(out, "exploration");
+  refuse_story(out, "exploration");
   require_explorable_size(out);
   if (out.explore.operations && out.group().plan.clients > 0) {
     out.group().plan.operations = *out.explore.operations;

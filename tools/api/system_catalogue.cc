@@ -99,7 +99,7 @@ void add_lessons(Value& rows, const BundledSystem& system) {
 }  // namespace
 
 std::vector<std::string> system_sections() {
-  return {"settings",   "workloads", "messages",  "facts",
+  return {"settings",   "workloads", "actions",   "messages", "facts",
           "properties", "mutants",   "scenarios", "lessons"};
 }
 

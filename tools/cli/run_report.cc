@@ -238,6 +238,9 @@ std::string statistics_text(const RunReport& report, const Palette& palette) {
                         ? "not checked: this run has no liveness property"
                         : core_text(report) + lateness_text(report));
   }
+  if (report.scenario.story && !report.scenario.liveness.on) {
+    add("liveness", R"(not checked: a story heals only with "liveness": true)");
+  }
   add("known", known_failures_text(result.known_failures, "time"));
   add("probes", counts_text(result.probes));
   add("coverage", missed_probes(result.probes));

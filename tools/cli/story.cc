@@ -75,7 +75,9 @@ std::string Story::text(const Violation* violation) const {
 
 std::string entry_lines(const TimelineEntry& entry, const Palette& palette) {
   const std::string time = format_seconds(entry.time.ns, kTimeWidth) + "  ";
-  const Colour colour = colour_of(entry.kind, entry.topic == kLivenessStopTopic);
+  const bool is_story = entry.kind == EventKind::log && entry.importance == Importance::major;
+  const Colour colour =
+      is_story ? Colour::bold : colour_of(entry.kind, entry.topic == kLivenessStopTopic);
   return hanging(palette, palette.paint(Colour::dim, time),
                  palette.paint(colour, entry.text_with_fields()), kColumn);
 }

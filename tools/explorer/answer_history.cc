@@ -53,7 +53,9 @@ class HistoryWriter {
         worst = std::move(judged);
       }
     }
-    JsonWriter out(text);
+    const Groups& groups = run_.names().groups();
+    const GroupNames names(groups, groups.size() - 1);
+    JsonWriter out(text, groups.words() != nullptr ? &names : nullptr);
     out.begin_object();
     out.key("operations");
     out.begin_array();
@@ -63,7 +65,7 @@ class HistoryWriter {
     }
     out.end_array();
     out.field("verdict", worst.verdict);
-    if (!worst.reason.empty()) out.field("reason", worst.reason);
+    if (!worst.reason.empty()) out.field("reason", with_story_words(worst.reason, groups));
     if (worst.failing) out.field("failing", *worst.failing);
     out.end_object();
   }
@@ -145,7 +147,7 @@ void HistoryWriter::write(size_t number, JsonWriter& out) const {
   out.field("number", number);
   out.field("client",
             GroupNames(run_.names().groups(), shown.invoked->group).name(shown.invoked->client));
-  out.field("text", operation_text(op));
+  out.field("text", with_story_words(operation_text(op), run_.names().groups()));
   out.field("function", op.function);
   out.field("key", std::to_string(op.key));
   out.key("value");

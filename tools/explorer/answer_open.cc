@@ -2,6 +2,7 @@
 
 #include "sim/base/text.h"
 #include "sim/explore/counterexample/record_steps.h"
+#include "sim/fault/story.h"
 #include "sim/scenario/additions.h"
 #include "tools/explorer/answers.h"
 #include "tools/explorer/key_moments.h"
@@ -25,6 +26,15 @@ void write_nodes(const OpenedRun& run, JsonWriter& out) {
   out.end_array();
 }
 
+void write_key_names(const OpenedRun& run, JsonWriter& out) {
+  const StoryWords* words = run.names().groups().words();
+  if (words == nullptr) return;
+  out.key("key_names");
+  out.begin_object();
+  for (const auto& [key, word] : words->keys) out.field(std::to_string(key), word);
+  out.end_object();
+}
+
 void write_mutants(const OpenedRun& run, JsonWriter& out) {
   out.key("mutants");
   out.begin_array();
@@ -44,6 +54,7 @@ void write_mutants(const OpenedRun& run, JsonWriter& out) {
 
 // What the property asks for, in the words of the group's protocol.
 std::string about_property(const OpenedRun& run, const Violation& violation) {
+  if (violation.property == kStoryProperty) return "each entry has its expected result";
   const ClusterPlan& plan = run.scenario().groups[violation.group].plan;
   std::string out;
   for (const PropertyEntry& property : all_properties(run.protocol(violation.group), plan)) {
@@ -121,6 +132,7 @@ void write_opened(OpenedRun& run, const std::string& seed_token, std::string& te
   out.field("end_ns", result.virtual_time);
   write_nodes(run, out);
   out.field("words", run.columns().words());
+  write_key_names(run, out);
   write_mutants(run, out);
   write_violations(run, out);
   write_declared_facts(run, out);

@@ -5,6 +5,7 @@
 #include "sim/base/error.h"
 #include "sim/check/checker_time.h"
 #include "sim/check/isolation/check.h"
+#include "sim/check/isolation/serial_search.h"
 #include "sim/check/recorded.h"
 
 namespace ordain::check::isolation {
@@ -102,7 +103,19 @@ void StrictSerializable::finish(Report& report) {
       violation.witnesses.push_back(heard_[t].record.event);
     report.add(std::move(violation));
   } catch (const InputError& error) {
-    report.undecided(name(), error.what());
+    std::vector<TimedTransaction> history;
+    for (const Heard& heard : heard_) {
+      if (heard.record.op.phase == OpPhase::failed) continue;
+      history.push_back(
+          {as_transaction(heard.record.op).body.as<ordain::Transaction>(), heard.invoked});
+      if (heard.completed != kOpen) history.back().completed = heard.completed;
+    }
+    const std::optional<bool> has_order = has_strict_serial_order(history);
+    if (!has_order) return report.undecided(name(), error.what());
+    if (*has_order) return;
+    const OpRecord& at = heard_.back().record;
+    report.violated(name(), "no serial order of the transactions explains what they read", at.event,
+                    at.time, at.client);
   }
 }
 

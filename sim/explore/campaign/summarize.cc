@@ -3,6 +3,7 @@
 #include "sim/explore/campaign/run_summary.h"
 #include "sim/fault/message_fault.h"
 #include "sim/fault/sampled_rules.h"
+#include "sim/fault/story.h"
 #include "sim/scenario/scenario.h"
 
 namespace ordain {
@@ -33,6 +34,13 @@ void count_fault_rules(const Scenario& scenario, const RunResult& result, bool a
   }
   for (uint32_t i = 0; i < scenario.swarm.rules.size(); ++i) {
     note(true, i, scenario.swarm.rules[i], kFirstSwarmRule + i);
+  }
+  if (!scenario.story) return;
+  for (const FaultRule& rule : scenario.story->rules) {
+    const uint32_t index = entry_of_rule(rule.id);
+    if (scenario.story->entries[index].kind != StoryEntry::Kind::fault) continue;
+    const std::string name(rule.action.text().name);
+    out.faults["/events/" + std::to_string(index) + " (" + name + ")"] = effective.count(rule.id);
   }
 }
 

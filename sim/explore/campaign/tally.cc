@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/text.h"
+#include "sim/fault/story.h"
 #include "sim/run/export/event_text.h"
 #include "sim/world/driver_node.h"
 
@@ -61,6 +62,7 @@ Tally::Tally(const Scenario& scenario, Kind kind)
   const Value* blocked = scenario.tree.at_pointer("/expect/blocked");
   const bool only_driver = driver_node(scenario.nodes).valid() && scenario.nodes[0].clients == 0;
   input_.may_be_blocked = only_driver || (blocked != nullptr && blocked->flag);
+  if (scenario.story && scenario.story->has_checks()) input_.may_be_blocked = true;
   if (kind == Kind::search) reach_ = scenario.reach;
 }
 

@@ -161,7 +161,8 @@ void rate_by_content(const Groups& groups, const FactPhrases& phrases,
     if (wakes && step.drops.empty() &&
         std::all_of(step.effects.begin(), step.effects.end(), is_internal))
       step.relevance = Relevance::idle;
-    if (is_notable(trigger) ||
+    if (is_notable(trigger) || is_story_event(trigger) ||
+        std::any_of(step.effects.begin(), step.effects.end(), is_story_event) ||
         std::any_of(step.effects.begin(), step.effects.end(), is_buggify_remark)) {
       raise_to(Relevance::fault, step);
     }

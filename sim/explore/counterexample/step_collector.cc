@@ -19,7 +19,8 @@ bool is_numbered(const TraceEvent& event) {
   const EventKind kind = event.kind;
   if (kind == EventKind::crash) return !is_liveness_stop(event);
   return kind == EventKind::deliver || kind == EventKind::timer || kind == EventKind::durable ||
-         kind == EventKind::start || kind == EventKind::clock || is_wipe(event);
+         kind == EventKind::start || kind == EventKind::clock || is_wipe(event) ||
+         is_story_event(event);
 }
 
 bool is_reported(const TraceEvent& event) {

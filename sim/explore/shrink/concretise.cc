@@ -5,6 +5,7 @@
 #include "sim/core/choice.h"
 #include "sim/explore/shrink/tree.h"
 #include "sim/fault/message_fault.h"
+#include "sim/fault/story.h"
 #include "sim/scenario/fault_writer.h"
 
 namespace ordain::shrinking {
@@ -96,6 +97,7 @@ class Lister {
       if (kept(rule)) add(rule, out);
     }
     for (const StruckFault& fault : struck) {
+      if (is_story_rule(fault.id.rule)) continue;
       const FaultRule& rule = rule_of(drawn_, fault);
       if (kept(rule) || !does_something(fault)) continue;
       const bool reaction = rule.trigger.kind == TriggerKind::fact;

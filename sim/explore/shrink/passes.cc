@@ -97,6 +97,16 @@ bool run_passes(Search& search) {
   return true;
 }
 
+bool run_story_passes(Search& search) {
+  search.keep_seed(true);
+  search.allow_longer_runs();  // without a crash, more servers send messages
+  return run_out(search, {{"drop overrides", &drop_overrides},
+                          {"drop faults", &drop_faults},
+                          {"drop entries", &drop_entries},
+                          {"quiet network", &quiet_network},
+                          {"fewer operations", &fewer_operations}});
+}
+
 // Operations go after nodes and clients, whose removal renumbers them. A named loss hits the same
 // message as the ratio did, and can then be removed alone.
 bool run_halving_passes(Search& search) {

@@ -11,6 +11,7 @@ namespace ordain::shrinking {
 
 void fewer_groups(Search& search);      // groups go, all but the one that is broken
 void truncate(Search& search);          // the run ends with its violation
+void drop_entries(Search& search);      // removes entries of "events"
 void drop_faults(Search& search);       // whole faults go
 void quiet_network(Search& search);     // noise goes
 void shorter_story(Search& search);     // another seed gets there sooner
@@ -65,6 +66,8 @@ const std::vector<Pass>& making_plain();  // of what is left
 
 // Runs them all until none finds anything more, or the budget is used up; whether the former.
 bool run_passes(Search& search);
+// The same for a scenario with "events", whose cluster and times stay as they are.
+bool run_story_passes(Search& search);
 // For costly runs: removes time, noise, faults, nodes and operations by halves, under the same
 // seed. About 40 replays make the large cuts.
 bool run_halving_passes(Search& search);

@@ -128,8 +128,8 @@ Value ordered(Value tree) {
   take({"$schema", "name", "about", "protocol", "nodes", "groups", "hosts", "config", "mutants",
         "inputs", "network", "disk", "machines", "clocks", "clients"});
   for (size_t i = 0; i < tree.keys.size(); ++i) out.set(tree.keys[i].name, tree.items[i]);
-  take({"faults", "properties", "duration", "liveness", "limits", "seed", "overrides", "expect",
-        "repro"});
+  take({"faults", "events", "properties", "duration", "liveness", "limits", "seed", "overrides",
+        "expect", "repro"});
   return out;
 }
 
@@ -269,7 +269,7 @@ std::optional<StepStage::Result> keep_smaller(std::optional<StepStage::Result> s
                                               const StepStage& stage, shrinking::Search& search,
                                               ShrinkOutcome& out) {
   // The envelope has checked the run up to its violation only. Fixed code would run on from there.
-  if (!search.trial().in_liveness) {
+  if (!search.trial().in_liveness && search.best().find("events") == nullptr) {
     search.insist(ending_after(search.best(), search.trial().violation.time));
   }
   out.shrunk = search.trial().size;
@@ -327,6 +327,8 @@ void minimise(const Scenario& failing, const Registry& registry, const Wanted& w
     if (has_programs(failing, registry)) {
       out.minimal = run_program_passes(failing, registry, wanted, stage, search);
       stepped = remove_steps_of_programs(stage, search);
+    } else if (failing.story) {
+      out.minimal = run_story_passes(search);
     } else {
       stepped = shrink_native(first, stage, search, out);
     }

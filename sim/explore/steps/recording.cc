@@ -89,7 +89,7 @@ class StepRecorder {
     const std::vector<TraceEvent>& events = run_.world().trace().events();
     for (const TraceEvent& event : events) {
       const std::optional<Step::Kind> kind = step_begun_by(event, &event == events.data());
-      out_.count += kind ? 1 : 0;
+      out_.count += kind || (&event == events.data() && is_story_event(event)) ? 1 : 0;
       if (out_.count > most_) continue;
       kind ? add_step(*kind, event) : take_effect(event);
     }

@@ -276,11 +276,11 @@ std::string unnamed_event_sentence(const TraceEvent& event, const Names& names) 
     case EventKind::durable:
       return node + "'s disk write becomes durable";
     case EventKind::operation:
-      return node + " " + operation_predicate(event.op);
+      return node + " " + with_story_words(operation_predicate(event.op), names.groups());
     case EventKind::maintenance:
       return maintenance_sentence(event.payload.as<MaintenanceOrder>(), node);
     case EventKind::log:
-      return node + " logs: " + log_text(event);
+      return is_story_event(event) ? log_text(event) : node + " logs: " + log_text(event);
     case EventKind::phase:
       if (event.a != 1) return event.a == 0 ? "the safety phase begins" : "the run ends";
       return "liveness phase: faults end and a healed quorum must make progress";

@@ -251,11 +251,13 @@ std::string unnamed_event_text(const TraceEvent& event, const Names& names) {
     case EventKind::output:
       return output_text(event);
     case EventKind::log:
-      return "log: " + single_line(without_colours(event.payload.as<LogLine>().text));
+      return (is_story_event(event) ? "story: " : "log: ") +
+             single_line(without_colours(event.payload.as<LogLine>().text));
     case EventKind::fact:
       return fact_text(event, names);
     case EventKind::operation:
-      return std::string(enum_name(event.op.phase)) + " " + operation_text(event.op);
+      return std::string(enum_name(event.op.phase)) + " " +
+             with_story_words(operation_text(event.op), names.groups());
     default:
       return sentence_without_node(event, names);
   }

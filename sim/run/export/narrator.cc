@@ -14,7 +14,8 @@ namespace {
 
 // Returns the highest importance that the event can have, without formatting it.
 Importance importance_at_most(const TraceEvent& event, bool shows_messages) {
-  if (event.kind == EventKind::fact || is_notable(event)) return Importance::major;
+  if (event.kind == EventKind::fact || is_notable(event) || is_story_event(event))
+    return Importance::major;
   if (event.kind == EventKind::log) return Importance::notable;
   if (event.kind == EventKind::deliver && shows_messages) return Importance::notable;
   const bool completes = event.kind == EventKind::operation && event.op.phase != OpPhase::invoke;
@@ -25,12 +26,21 @@ std::string_view topic_of(const TraceEvent& event) {
   if (event.kind == EventKind::fact) return event.fact.type->name;
   if (event.kind == EventKind::operation) return enum_name(event.op.function);
   if (event.kind == EventKind::deliver && event.payload) return event.payload.name();
+  if (is_story_event(event)) return "";
   if (is_liveness_stop(event)) return kLivenessStopTopic;
   const bool named = event.note && !event.note->name.empty();
   if (!named && event.kind == EventKind::maintenance) {
     return enum_name(static_cast<MaintenanceStep>(event.detail));
   }
   return named || event.kind == EventKind::phase ? "" : enum_name(event.kind);
+}
+
+// The story's own event has the result of such an operation.
+bool is_story_operation(const TraceEvent& event, const Groups& groups) {
+  if (event.kind != EventKind::operation || event.op.fresh) return false;
+  const Group& group = groups[groups.of(event.node)];
+  return group.inside(event.node).value - group.naming.first_story_client <
+         group.naming.story_clients;
 }
 
 }  // namespace
@@ -47,7 +57,9 @@ std::optional<TimelineEntry> Narrator::take(const TraceEvent& event, Importance 
 
 std::optional<TimelineEntry> Narrator::entry(const TraceEvent& event, Importance least) const {
   const bool shows_messages = phrases_.shows_messages && !phrases_.hides_packets;
-  const Importance importance = importance_at_most(event, shows_messages);
+  const Importance importance = is_story_operation(event, names_.groups())
+                                    ? Importance::detail
+                                    : importance_at_most(event, shows_messages);
   if (importance < least) return std::nullopt;
   TimelineEntry out;
   out.time = event.time;

@@ -85,6 +85,19 @@ TEST(StrictSerializableProperty, WhatHasFailedMustNotBeSeenWhatIsIndeterminateMa
   }
 }
 
+TEST(StrictSerializableProperty, DecidesAShortHistoryWithARepeatedValue) {
+  for (const int64_t seen : {0, 10, 11, 12}) {
+    Story s;
+    s.tell(c2, 1, OpPhase::invoke, {write(1, 12)});
+    s.done(c1, 1, {write(1, 10)});
+    s.done(c1, 2, {write(1, 11)});
+    s.done(c1, 3, {write(1, 10)});
+    s.done(c1, 4, {read(1, seen)});
+    EXPECT_EQ(s.violations().empty(), seen == 10 || seen == 12) << seen;
+    EXPECT_EQ(s.report.undecided(), "");
+  }
+}
+
 TEST(StrictSerializableProperty, OperationsOnOneKeyAreTransactionsToo) {
   Story s;
   s.done(c1, 1, {write(1, 10)});

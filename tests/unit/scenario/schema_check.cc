@@ -67,6 +67,11 @@ class Checker {
     }
     if (name == "minimum" || name == "maximum") return bound(name, rule, value, pointer);
     if (name == "minItems" || name == "maxItems") return length(name, rule, value, pointer);
+    if (name == "propertyNames") {
+      Value names = Value::array();
+      for (const Key& key : value.keys) names.items.push_back(Value::string(key.name));
+      return elements(rule, names, pointer);
+    }
     if (name == "items") return elements(rule, value, pointer);
     if (name == "properties" || name == "additionalProperties" || name == "required") {
       return members(name, rule, value, schema, pointer);

@@ -23,6 +23,8 @@
 // tries it records the operation as indeterminate. A server may therefore ignore any request, and
 // must expect the same command several times, at several servers and arbitrarily late.
 //
+// The same clients carry out the actions put, get and cas of a scenario's "events".
+//
 // PROPERTIES
 //
 //   linearizable          Each operation takes effect at one instant between call and response.

@@ -27,6 +27,27 @@
 // it. A switch or enumeration takes its other values, and varies_among("[1, 8]") lists the values;
 // both apply only if the scenario omits the key. Values that check_config refuses are left out.
 //
+// ACTIONS
+//
+// A story ("events") can ask for these. kv::add_clients() already adds put, get and cas.
+//
+//   add_action(protocol.actions, {.name = "step_down",
+//                                 .about = "makes a server give up its leadership",
+//                                 .example = R"({"step_down": "leader"})",
+//                                 .read = [](ActionReader& in) {
+//                                   in.subject(in.argument());
+//                                   return std::any();
+//                                 },
+//                                 .performer = Performer::subject});
+//
+//   void Server::on_action(const ActionCall&, Ctx& ctx) {
+//     become_follower(ctx);
+//     finish_action(ctx);   // or in a later handler, with a result
+//   }
+//
+// By default, a client carries out an action. The last ClusterPlan::story_clients clients belong to
+// the story, and must issue no operations of their own.
+//
 // DECLARATIONS
 //
 // These members of Protocol are optional. Functions receive a ClusterPlan, which has `servers`,
@@ -74,6 +95,7 @@
 #include "sim/check/hears.h"
 #include "sim/check/node_states.h"
 #include "sim/core/told.h"
+#include "sim/scenario/actions.h"
 #include "sim/scenario/add_nodes.h"
 #include "sim/scenario/mutants.h"
 #include "sim/scenario/probes.h"

@@ -113,7 +113,8 @@ void RunRecord::take_operation(const TraceEvent& event, const Groups& groups) {
            event.node,
            is_new ? now : entry.from,
            now,
-           shortened(head_of_line(operation_text(event.op)), kLongestOperation),
+           shortened(head_of_line(with_story_words(operation_text(event.op), groups)),
+                     kLongestOperation),
            kNoNode,
            event.op.phase};
   if (event.op.phase == OpPhase::invoke) return;

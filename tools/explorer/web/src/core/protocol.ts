@@ -33,6 +33,7 @@ export interface Opened {
   end_ns: number;
   nodes: Node[]; // in the order of the numbers that columns use
   words: string[]; // types of messages, names of facts and timers, by the numbers of `Columns.what`
+  key_names?: Record<string, string>; // a story's words, by the keys' numbers
   mutants: {name: string; about: string; violates: string}[]; // switched on
   violations: Violation[];
   declared_facts?: string[]; // the facts that the scenario declares for its programs

@@ -2,6 +2,7 @@
 // are asked of the source; the place moves only once they are there, so no two views can disagree.
 import type {At} from '../core/protocol';
 import type {Axis} from './axis';
+import {useKeyNames} from './key_names';
 import type {Run} from './run';
 
 const kKept = 400; // states remembered
@@ -27,6 +28,7 @@ export class Focus {
   }
   // Shows another run at this place, or where it would be.
   async enter(run: Run, time: number): Promise<void> {
+    useKeyNames(run.source.opened.key_names);
     this.states.clear();
     if (run.opened.name !== this.run?.opened.name) this.timers.clear();
     this.message = null;

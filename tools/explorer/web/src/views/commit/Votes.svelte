@@ -1,6 +1,7 @@
 <!-- What has become of the transaction, how each site stands to it, and who waits for whom. -->
 <script lang="ts">
   import type {Explorer} from '../../model/explorer.svelte';
+  import {keyName} from '../../model/key_names';
   import {list} from '../../model/changes';
   import Icon from '../../ui/Icon.svelte';
   import {choice, shownAt, transactionsIn} from './chosen.svelte';
@@ -27,7 +28,7 @@
     const out = new Map<string, {txn: number; holder: number; keys: string[]; start: number}>();
     for (const {txn, holder, site, key, start} of waits) {
       const id = `${txn}/${holder}`, known = out.get(id) ?? {txn, holder, keys: [], start};
-      known.keys.push(`k${key} at ${site}`);
+      known.keys.push(`${keyName(key)} at ${site}`);
       out.set(id, known);
     }
     return [...out.values()];

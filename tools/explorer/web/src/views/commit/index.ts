@@ -1,6 +1,7 @@
 // Two-phase, three-phase and Paxos commit: colour is the outcome. One transaction is shown at all its
 // sites; which one follows from the moment, until the reader chooses.
 import {listOf} from '../../core/lists';
+import {keyName} from '../../model/key_names';
 import type {At, Json, NodeAt, TraceEvent} from '../../core/protocol';
 import type {Family, Fields, LaneLook, MessageLook, NodeLook, Shown} from '../family';
 import {shownAt, transactionsIn} from './chosen.svelte';
@@ -73,7 +74,7 @@ function facts({state}: NodeAt): [string, string][] {
     ['Coordinator of', names(site.coordinated)],
     ['Participant in', names(site.shares)],
     ['In doubt about', names(s.doubts)],
-    ['Locked keys', locks.map(([key]) => `k${key}`).join(', ') || 'none'],
+    ['Locked keys', locks.map(([key]) => keyName(key)).join(', ') || 'none'],
   ];
 }
 

@@ -2,6 +2,7 @@
      operation that fits into none. -->
 <script lang="ts">
   import type {History} from '../../core/protocol';
+  import {keyName} from '../../model/key_names';
   import type {Explorer} from '../../model/explorer.svelte';
   import {Asked, oncePerRun} from '../picture/asked';
   import TimePicture from '../picture/TimePicture.svelte';
@@ -21,8 +22,8 @@
   const all = $derived(known && orderOf(known, key, focus.run!.end));
   const misfit = $derived(all?.operations.find(o => o.operation === failing));
   const shown = $derived(all ? around(all.operations, focus.time, misfit) : []);
-  const drawn = $derived({operations: shown, values: all?.values ?? [], object: `k${key}`, failing: misfit});
-  const rows = $derived([...(drawn.values.length ? [drawn.object] : []), ...new Set(shown.map(o => o.row))].sort(byName));
+  const drawn = $derived({operations: shown, values: all?.values ?? [], object: keyName(key), failing: misfit});
+  const rows = $derived([...(drawn.values.length ? [drawn.object] : []), ...[...new Set(shown.map(o => o.row))].sort(byName)]);
 
   const window_ = $derived(axisFor(shown, focus.run!.end, explorer.hidden ? focus.time : undefined));
   const refuted = $derived(known?.verdict === 'not_linearizable' && (failing?.end_ns ?? 0) <= focus.time);
@@ -41,9 +42,7 @@
 <script module lang="ts">
   const historyOf = oncePerRun<History | null>(({source}) =>
     new Asked<History | null>(null, async more => more(await source.history())));
-  // The object first, then the clients by their number.
-  const byName = (a: string, b: string) => Number(b.startsWith('k')) - Number(a.startsWith('k'))
-    || a.localeCompare(b, undefined, {numeric: true});
+  const byName = (a: string, b: string) => a.localeCompare(b, undefined, {numeric: true});
 </script>
 
 {#if shown.length}
@@ -52,7 +51,7 @@
     {...window_}
     {rows}
     row={44}
-    says="Client operations on k{key} over time. {said}"
+    says="Client operations on {keyName(key)} over time. {said}"
     draw={(pen, scene, at) => drawHistory(pen, scene, at, drawn)}
     names={(pen, scene, at) => drawClients(pen, scene, at, drawn)}
     pick={(at, x, y) => {
@@ -68,7 +67,7 @@
     {#if keys.length > 1}
       <div role="group" aria-label="Key to show">
         {#each keys as name (name)}
-          <button class="tool" aria-pressed={name === key} onclick={() => (chosen = name)}>k{name}</button>
+          <button class="tool" aria-pressed={name === key} onclick={() => (chosen = name)}>{keyName(name)}</button>
         {/each}
       </div>
     {/if}

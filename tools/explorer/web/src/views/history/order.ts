@@ -100,13 +100,13 @@ function touched(operation: Operation): string {
 }
 // What the object holds once the operation has taken effect.
 function after({function: what, value, text}: Operation, before: string): string | undefined {
-  if (what === 'cas') return /-> (-?\d+)/.exec(text)?.[1];
+  if (what === 'cas') return /-> (-?\d+\b|\w.*)/.exec(text)?.[1];
   if (what === 'erase') return kNothing;
   if (what === 'add') return String(Number(before === kNothing ? 0 : before) + Number(value));
   return value === null ? kNothing : String(value);
 }
 function says({function: what, text, outcome, value}: Operation): string[] {
-  if (what === 'cas') return [/(-?\d+ -> -?\d+)/.exec(text)?.[1].replace('->', '\u2192') ?? text, what];
+  if (what === 'cas') return [/(-?\w+ -> -?\w+)/.exec(text)?.[1].replace('->', '\u2192') ?? text, what];
   if (what === 'txn') return [what];
   const short = kReads.has(what) && outcome !== 'ok' ? '?' : String(value ?? kNothing);
   return [`${what} ${short}`, short];

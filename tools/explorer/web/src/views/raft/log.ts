@@ -1,5 +1,6 @@
 // A server's log as its state describes it, whole or behind a snapshot.
 import {listOf} from '../../core/lists';
+import {keyName} from '../../model/key_names';
 import type {Json} from '../../core/protocol';
 import type {Fields} from '../family';
 
@@ -38,8 +39,8 @@ export function says(command: Fields | undefined): string {
   if (!command?.function) return 'configuration change';
   const {function: what, key, value, new_value: next} = command;
   if (what === 'none') return 'no-op (a new leader\u2019s first entry)';
-  if (what === 'get' || what === 'read') return `${what} k${key}`;
-  return what === 'cas' ? `compare-and-set k${key} from ${value} to ${next}` : `${what} k${key} = ${next || value}`;
+  if (what === 'get' || what === 'read') return `${what} ${keyName(key)}`;
+  return what === 'cas' ? `compare-and-set ${keyName(key)} from ${value} to ${next}` : `${what} ${keyName(key)} = ${next || value}`;
 }
 
 // The entry that was committed at each index, by whoever says so first.

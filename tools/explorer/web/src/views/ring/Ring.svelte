@@ -1,6 +1,7 @@
 <!-- The ring of a run at this moment. A server is selected by its arc, its name or its button. -->
 <script lang="ts">
   import {list} from '../../model/changes';
+  import {keyName} from '../../model/key_names';
   import type {Explorer} from '../../model/explorer.svelte';
   import {toneVar} from '../../ui/theme.svelte';
   import {toneOf} from '../paxos/ballots';
@@ -29,7 +30,7 @@
     {keys}
     {choose}
     figure={change ? [`${moved}`, `of ${keys.length} keys moved`, `after ${change}`] : [`${keys.length}`, `${keys.length === 1 ? 'key' : 'keys'} on ${members.length} servers`]}
-    nameOf={key => given[key] ?? `k${key}`}
+    nameOf={key => given[key] ?? keyName(key)}
     strong={focus.node ? [focus.node] : joined}
   />
   <div class="servers" role="group" aria-label="Servers">

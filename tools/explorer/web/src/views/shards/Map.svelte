@@ -2,6 +2,7 @@
      one sees where the heat is, and that a move takes it along. -->
 <script lang="ts">
   import type {Pen} from '../../draw/pen';
+  import {keyName} from '../../model/key_names';
   import type {Layout, Scene} from '../../draw/timeline/scene';
   import type {Explorer} from '../../model/explorer.svelte';
   import {toneName, toneVar} from '../../ui/theme.svelte';
@@ -40,7 +41,7 @@
   function names(pen: Pen, {palette}: Scene, at: Layout) {
     const skip = Math.ceil(14 / at.row);
     for (const [i, name] of rows.entries())
-      if (i % skip === 0) pen.text(name, at.left - 10, at.y(name)!, {size: 12, align: 'right'}, {fill: palette['ink-2']});
+      if (i % skip === 0) pen.text(keyName(name.slice(1)), at.left - 10, at.y(name)!, {size: 12, align: 'right'}, {fill: palette['ink-2']});
   }
 </script>
 

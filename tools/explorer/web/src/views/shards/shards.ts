@@ -1,6 +1,7 @@
 // Which group served each key over time, from what the groups and their controller reported, and when the
 // keys were written.
 import type {Json, TraceEvent} from '../../core/protocol';
+import {keyName} from '../../model/key_names';
 import type {Fields} from '../family';
 
 export interface Serving {
@@ -61,7 +62,7 @@ export function shardsOf(events: TraceEvent[], first: Json, end: number): Shards
 
 export function keysIn({first, end}: Range, count: number): string {
   const last = Math.min(end, count) - 1;
-  return last > first ? `k${first}\u2013k${last}` : `k${first}`;
+  return last > first ? `${keyName(first)}\u2013${keyName(last)}` : keyName(first);
 }
 // What a group serves at a moment, as ranges.
 export function servedBy({keys}: Shards, owner: string, time: number): string {

@@ -1,0 +1,55 @@
+// The operations that a story gives the client (actions.h). They use its first lane.
+#include "protocols/kv/actions.h"
+#include "protocols/kv/client.h"
+
+namespace ordain::kv {
+
+void Client::on_action(const ActionCall& call, Ctx& ctx) {
+  const Config& config = ctx.config();
+  const auto& operation = call.as<StoryOperation>();
+  Lane& lane = lanes.front();
+  lane.action = operation.function;
+  lane.addressee = call.to;
+  Command& command = lane.command;
+  command.client = self;
+  command.sequence = incarnation * kPerIncarnation + ++issued;
+  if (lane.action == Function::txn || config.transactions.num >= config.transactions.den) {
+    command.function = Function::txn;  // the service may know nothing but transactions
+    command.body = Payload::make(operation.parts);
+  } else {
+    command.function = lane.action;
+    if (lane.action == Function::get) command.function = config.read;
+    if (lane.action == Function::put) command.function = config.write;
+    command.key = operation.key;
+    command.value = operation.value;
+    command.new_value = operation.new_value;
+  }
+  if (call.to.valid()) server = call.to;
+  issue(0, ctx);
+}
+
+void Client::on_action_timeout(Ctx& ctx) {
+  if (lanes.front().action != Function::none) give_up(0, ctx);
+}
+
+void Client::report_action(Function action, const OpEvent& event, Ctx& ctx) const {
+  if (event.phase == OpPhase::indeterminate) return finish_action(ctx, {kNoResponse});
+  const bool is_transaction = action == Function::txn;
+  if (event.phase == OpPhase::failed) {
+    return finish_action(ctx, {.status = is_transaction ? "aborted" : "failed", .server = server});
+  }
+  ActionResult result{.status = is_transaction ? "committed" : "ok", .server = server};
+  if (event.body.is<Transaction>()) {
+    for (const TransactionPart& part : event.body.as<Transaction>()) {
+      if (part.kind != PartKind::read) continue;
+      const auto value = part.has_value ? std::optional(part.value) : std::nullopt;
+      if (is_transaction) result.named.push_back({key_name(ctx, part.key), value});
+      if (!is_transaction && value) result.values.push_back(*value);
+    }
+  } else if (action == Function::get && event.has_value) {
+    result.values.push_back(event.value);
+  }
+  finish_action(ctx, std::move(result));
+}
+
+}  // namespace ordain::kv

@@ -1,0 +1,79 @@
+// A story: the entries of a scenario's "events". Each has a fault rule, which decides when it
+// fires. sim/world/story_director.h carries the entries out.
+#pragma once
+
+#include <set>
+
+#include "sim/core/action_call.h"
+#include "sim/core/story_words.h"
+#include "sim/fault/fault_spec.h"
+
+namespace ordain {
+
+inline constexpr const char* kStoryProperty = "story";
+
+// Chooses a server when the entry fires: by its role, or as the server of an earlier entry.
+struct LateServer {
+  std::optional<TargetKind> role{};
+  std::optional<uint32_t> entry{};
+};
+
+struct StoryEntry {
+  enum class Kind : uint8_t { fault, action, wait, expect, never };
+
+  Kind kind = Kind::fault;
+  std::string place{};              // "line 7"
+  std::string text{};               // "put x = 1"
+  Duration length = kStoryTimeout;  // the timeout, or how long a `wait` or `never` lasts
+  bool blocks = true;               // the next entry waits for its end
+  bool follows = false;             // it has no trigger
+  uint32_t repeats = 1;             // it has ended after so many firings
+  std::optional<uint32_t> since{};  // the entry from which its pattern counts; none: the start
+  std::vector<uint32_t> arms{};     // the ids of the rules that count matches once it begins
+  LateServer to{}, subject{};       // a fault's subject is its target "reporter"
+
+  // The rest describes an action.
+  ActionCall call{};
+  Performer performer = Performer::client;
+  std::optional<uint32_t> client{};  // among the story's clients, from 0
+  std::set<uint64_t> keys{};
+  std::string success{};  // the status
+  ActionReturns returns = ActionReturns::nothing;
+  std::optional<ActionResult> expected{};
+  bool expects_data = false;  // and not only a status
+
+  bool has_pattern() const { return kind == Kind::expect || kind == Kind::never; }
+  bool is_check() const { return has_pattern() || expected.has_value(); }
+  std::string label() const { return place + " (" + text + ")"; }
+};
+
+struct StorySpec {
+  std::vector<StoryEntry> entries{};
+  StoryWords words{};
+  uint32_t first_client = 0, clients = 0;  // the story's own, in the last group's numbers
+  // The loader adds the rest once the nodes are numbered, so a ClusterPlan lacks it.
+  std::vector<FaultRule> rules{};
+  std::optional<Time> earliest_end{};  // none: the run ends at its duration
+
+  bool has_checks() const;
+};
+
+// An entry's rule has an even id. The next id is that of the rule that watches for its pattern.
+inline constexpr uint32_t kFirstStoryRule = 2 * kFirstSwarmRule;
+inline uint32_t story_rule(uint32_t entry) { return kFirstStoryRule + 2 * entry; }
+inline uint32_t pattern_rule(uint32_t entry) { return story_rule(entry) + 1; }
+inline bool is_story_rule(uint32_t id) { return id >= kFirstStoryRule; }
+inline uint32_t entry_of_rule(uint32_t id) { return (id - kFirstStoryRule) / 2; }
+
+// Requires that the entry expects a result.
+bool meets_expectation(const StoryEntry& entry, const ActionResult& result);
+
+// Returns "ok", "red", "null", "[1, 2]" or "committed with x = 1".
+std::string result_text(const StorySpec& story, const StoryEntry& entry,
+                        const ActionResult& result);
+
+// Returns the texts of an entry and of the earlier ones that may justify its expectation. They are
+// part of a violation's fingerprint, so the shrinker cannot remove the put that a get expects.
+std::string premises_of(const StorySpec& story, uint32_t index, bool has_wrong_data);
+
+}  // namespace ordain

@@ -1,0 +1,24 @@
+// Turns a story's progress into the run's deadline and verdict.
+#include "sim/run/run.h"
+#include "sim/world/story_director.h"
+
+namespace ordain {
+
+void Run::follow_story() {
+  const StoryProgress& story = *world_.story();
+  if (phase_ == Phase::safety && story.spec->earliest_end) {
+    deadline_ = std::max({*story.spec->earliest_end, story.end(), world_.now()});
+  }
+  if (!story.mismatch) return;
+  const auto& [reason, signature, event, time, node] = *story.mismatch;
+  Violation violation{kStoryProperty, reason, event, time, node};
+  violation.group = world_.groups().size() - 1;
+  monitor_.report().add_verbatim(std::move(violation), signature);
+}
+
+void Run::end_story() {
+  const std::string reason = world_.story()->why_incomplete();
+  if (!reason.empty()) monitor_.report().undecided(kStoryProperty, reason);
+}
+
+}  // namespace ordain

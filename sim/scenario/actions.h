@@ -1,0 +1,66 @@
+// Registers the actions that the entries of a story ("events") can ask of a protocol:
+//
+//   add_action(protocol.actions,
+//              {.name = "propose",
+//               .about = "proposes a value, and returns the chosen one",
+//               .example = R"({"propose": "red", "to": "n1", "expect": "red"})",
+//               .read = [](ActionReader& in) { return in.value(in.argument()); },
+//               .returns = ActionReturns::values});
+//
+// sim/core/action_call.h describes the node's part.
+#pragma once
+
+#include "sim/core/action_call.h"
+#include "sim/scenario/protocol.h"
+
+namespace ordain {
+
+// Reads one entry. Each function reports bad input, and then returns a harmless value.
+class ActionReader {
+ public:
+  virtual ~ActionReader() = default;
+
+  virtual const At& argument() const = 0;                            // under the action's name
+  virtual std::optional<At> option(std::string_view key) const = 0;  // one of ActionSpec::options
+  virtual const ClusterPlan& plan() const = 0;                       // without `config` so far
+  virtual Reading& reading() = 0;
+  // Reports "expected WHAT, got ...", with the action's example.
+  virtual void expected(const At& at, const std::string& what) = 0;
+
+  // "k3" and 3 are key 3. Other words get the unused keys from 0, in the order of their first use.
+  virtual uint64_t key(const At& at) = 0;
+  virtual uint64_t member_key(const At& object, size_t index) = 0;
+  // A word gets a large number. Ordain prints the words for such numbers, and for "k0".
+  virtual int64_t value(const At& at) = 0;
+  // Reads a server's name, or a group's if the servers are groups.
+  virtual NodeId server(const At& at) = 0;
+  // Also accepts a role or an earlier entry's name, and sets ActionCall::subject.
+  virtual void subject(const At& at) = 0;
+  // Replaces the entry's text in timelines, which by default is made from its JSON.
+  virtual void set_text(std::string text) = 0;
+};
+
+struct ActionSpec {
+  std::string name;
+  std::string about;
+  std::string example;                            // a whole entry
+  std::function<std::any(ActionReader&)> read{};  // the result must not hold a Payload
+  ActionReturns returns = ActionReturns::nothing;
+  std::vector<std::string> statuses{"ok"};  // the first is success
+  Performer performer = Performer::client;
+  std::vector<NamedEntry> options{};  // further keys; a client's action also has "to" and "client"
+  Duration timeout = kStoryTimeout;
+};
+
+// The list is a protocol's, or a workload's if the action needs that workload.
+void add_action(ActionList& list, ActionSpec action);
+
+// Returns the protocol's actions and those of its workloads, each name once.
+ActionList all_actions(const Protocol& protocol);
+
+// Returns the actions of the plan's story, in the file's order. A node given by role is invalid.
+std::vector<ActionCall> story_calls(const ClusterPlan& plan);
+// Returns one more than the highest key of the plan's story, or 0.
+uint64_t story_key_count(const ClusterPlan& plan);
+
+}  // namespace ordain

@@ -1,0 +1,202 @@
+#include "sim/scenario/story_action.h"
+
+#include <algorithm>
+
+#include "sim/base/strings.h"
+#include "sim/base/text.h"
+#include "sim/run/export/event_text.h"
+
+namespace ordain {
+namespace {
+
+class StoryActionReader final : public ActionReader {
+ public:
+  StoryActionReader(const StorySource& source, const ClusterPlan& cluster, const ActionSpec& action,
+                    StorySpec& story, std::set<uint64_t>& numbered_keys, Reading& problems)
+      : source_(source),
+        plan_(cluster),
+        action_(action),
+        index_(story.entries.size() - 1),
+        entry_(story.entries.back()),
+        words_(story.words),
+        numbered_keys_(numbered_keys),
+        reading_(problems),
+        at_(source.events.element(index_)),
+        argument_{*at_.value.find(action.name), &at_, pointer_step(action.name)} {}
+
+  void read() {
+    entry_.text = action_.name + " " + plain_json(argument_.value);
+    for (const NamedEntry& further : action_.options) {
+      const auto given = option(further.name);
+      if (given) entry_.text += " " + further.name + " " + plain_json(given->value);
+    }
+    entry_.call.name = action_.name;
+    entry_.performer = action_.performer;
+    entry_.returns = action_.returns;
+    entry_.success = action_.statuses.front();
+    if (action_.read) entry_.call.argument = action_.read(*this);
+    if (const auto to = option("to"); to && action_.performer == Performer::client) {
+      entry_.call.to = late_server(*to, entry_.to);
+    }
+    if (const auto result = option("expect")) entry_.expected = expectation(*result);
+  }
+
+  const At& argument() const override { return argument_; }
+  std::optional<At> option(std::string_view name) const override {
+    const Value* found = at_.value.find(name);
+    if (found == nullptr) return std::nullopt;
+    return At{*found, &at_, pointer_step(name)};
+  }
+  const ClusterPlan& plan() const override { return plan_; }
+  Reading& reading() override { return reading_; }
+  void expected(const At& at, const std::string& what) override {
+    reading_.problem(at, "expected " + what + ", got " + describe(at.value),
+                     "for example " + action_.example);
+  }
+  void set_text(std::string text) override { entry_.text = std::move(text); }
+
+  uint64_t key(const At& at) override {
+    constexpr uint64_t kMostKeys = 1'000'000;
+    const std::string& text = at.value.text;
+    std::optional<uint64_t> number = parse_u64(text.substr(text.starts_with('k') ? 1 : 0));
+    if (number ? *number >= kMostKeys : !is_word(at.value)) {
+      expected(at, "a key (a word of at most 40 bytes, or a number below a million)");
+      return 0;
+    }
+    if (number) numbered_keys_.insert(*number);
+    if (!number) number = words_.find_key(text);
+    if (!number) {
+      number = words_.keys.empty() ? 0 : words_.keys.rbegin()->first + 1;
+      while (numbered_keys_.contains(*number)) ++*number;
+      words_.keys[*number] = text;
+    }
+    entry_.keys.insert(*number);
+    return *number;
+  }
+
+  uint64_t member_key(const At& object, size_t index) override {
+    Value name = Value::string(object.value.keys[index].name);
+    name.place = object.value.keys[index].place;
+    return key({name, &object, ""});
+  }
+
+  int64_t value(const At& at) override {
+    const std::string& text = at.value.text;
+    const bool is_negative = text.starts_with('-');
+    const std::optional<uint64_t> size = parse_u64(text.substr(is_negative ? 1 : 0));
+    if (size ? *size > uint64_t{StoryWords::kLargestNumber} : !is_word(at.value)) {
+      expected(at, "a value (a word of at most 40 bytes, or a whole number up to 10^12)");
+      return 1;
+    }
+    if (size) return static_cast<int64_t>(*size) * (is_negative ? -1 : 1);
+    if (!words_.find_value(text)) words_.values.push_back(text);
+    return words_.find_value(text).value_or(0);
+  }
+
+  NodeId server(const At& at) override { return named_server(at, {}); }
+  void subject(const At& at) override { entry_.call.subject = late_server(at, entry_.subject); }
+
+ private:
+  static bool is_word(const Value& word) {
+    return word.is(Value::Kind::string) && !word.text.empty() && word.text.size() <= 40 &&
+           single_line(word.text) == word.text;
+  }
+
+  NodeId find_server(const std::string& name) const {
+    for (uint32_t i = 0; i < source_.parties.size(); ++i) {
+      if (source_.parties[i] == name) return NodeId(i);
+    }
+    if (!source_.parties.empty() || !name.starts_with('n')) return kNoNode;
+    const uint64_t number = parse_u64(name.substr(1)).value_or(0) - 1;
+    return number < plan_.servers ? NodeId(static_cast<uint32_t>(number)) : kNoNode;
+  }
+
+  NodeId named_server(const At& at, std::vector<std::string> others) {
+    if (const NodeId found = find_server(at.value.text); found.valid()) return found;
+    others.insert(others.begin(), source_.parties.begin(), source_.parties.end());
+    const std::string suggestion = reading_.suggest(at.value.text, others);
+    if (source_.parties.empty()) {
+      others.insert(others.begin(), "n1 to n" + std::to_string(plan_.servers));
+    }
+    reading_.problem(at, "expected a server, got " + describe(at.value),
+                     "one of: " + join(others, ", "), suggestion);
+    return NodeId(0);
+  }
+
+  NodeId late_server(const At& at, LateServer& late) {
+    if (const NodeId found = find_server(at.value.text); found.valid()) return found;
+    std::vector<TargetKind> roles;
+    if (source_.protocol->has_leader()) roles = {TargetKind::leader, TargetKind::follower};
+    roles.insert(roles.end(), {TargetKind::any, TargetKind::crashed, TargetKind::paused});
+    if (!source_.parties.empty()) roles.clear();
+    if (option("when")) roles.push_back(TargetKind::reporter);
+    std::vector<std::string> names;
+    for (const TargetKind role : roles) {
+      if (names.emplace_back(enum_name(role)) == at.value.text) late.role = role;
+    }
+    if (!late.role) late.entry = entry_named(source_.events.value, index_, at.value.text);
+    names.emplace_back(R"(an earlier entry's "name")");
+    return late.role || late.entry ? kNoNode : named_server(at, names);
+  }
+
+  ActionResult expectation(const At& at) {
+    const Value& given = at.value;
+    std::vector<std::string> statuses = action_.statuses;
+    statuses.emplace_back(kNoResponse);
+    const bool takes_values = action_.returns == ActionReturns::values;
+    if (is_listed(given.text, statuses) && !(takes_values && words_.find_value(given.text))) {
+      return {given.text};
+    }
+    ActionResult out{entry_.success};
+    entry_.expects_data = true;
+    if (takes_values && given.is(Value::Kind::array)) {
+      for (size_t i = 0; i < given.items.size(); ++i) out.values.push_back(value(at.element(i)));
+    } else if (takes_values) {
+      if (!given.is(Value::Kind::null)) out.values.push_back(value(at));
+    } else if (action_.returns == ActionReturns::named && !given.keys.empty()) {
+      for (size_t i = 0; i < given.items.size(); ++i) {
+        out.named.push_back({given.keys[i].name});
+        if (!given.items[i].is(Value::Kind::null)) out.named.back().value = value(at.key(i));
+      }
+    } else {
+      const char* more = action_.returns == ActionReturns::named ? R"(, or {"KEY": VALUE})" : "";
+      reading_.problem(at, action_.name + " cannot end with " + describe(given),
+                       "one of: \"" + join(statuses, "\", \"") + "\"" + more,
+                       reading_.suggest(given.text, statuses));
+    }
+    return out;
+  }
+
+  const StorySource& source_;
+  const ClusterPlan& plan_;
+  const ActionSpec& action_;
+  size_t index_;
+  StoryEntry& entry_;
+  StoryWords& words_;
+  std::set<uint64_t>& numbered_keys_;
+  Reading& reading_;
+  At at_, argument_;
+};
+
+}  // namespace
+
+void read_story_action(const StorySource& source, const ClusterPlan& plan, const ActionSpec& action,
+                       StorySpec& story, std::set<uint64_t>& numbered_keys, Reading& reading) {
+  StoryActionReader(source, plan, action, story, numbered_keys, reading).read();
+}
+
+std::string plain_json(const Value& value) {
+  constexpr size_t kLongest = 80;
+  if (value.is(Value::Kind::string)) return shortened(single_line(value.text), kLongest);
+  if (value.items.empty()) return write_value_inline(value);
+  std::vector<std::string> parts;
+  parts.reserve(value.items.size());
+  for (size_t i = 0; i < value.items.size(); ++i) {
+    const std::string key = value.keys.empty() ? "" : single_line(value.keys[i].name) + " ";
+    parts.push_back(key + plain_json(value.items[i]));
+  }
+  const std::string text = shortened(join(parts, ", "), kLongest);
+  return value.keys.empty() ? "[" + text + "]" : text;
+}
+
+}  // namespace ordain

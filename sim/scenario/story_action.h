@@ -1,0 +1,16 @@
+// Reads a story's entry that names one of the protocol's actions.
+#pragma once
+
+#include "sim/scenario/story_reader.h"
+
+namespace ordain {
+
+// Fills in the story's last entry, and adds its words. No word gets one of the `numbered_keys`, to
+// which the entry adds its own.
+void read_story_action(const StorySource& source, const ClusterPlan& plan, const ActionSpec& action,
+                       StorySpec& story, std::set<uint64_t>& numbered_keys, Reading& reading);
+
+// Returns JSON without its quotes and outer braces: "isolate leader".
+std::string plain_json(const Value& value);
+
+}  // namespace ordain

@@ -1,0 +1,37 @@
+// Reads "events" in two passes: the actions decide which nodes exist, and the triggers and faults
+// name those nodes.
+#pragma once
+
+#include "sim/fault/story.h"
+#include "sim/scenario/actions.h"
+#include "sim/scenario/fault_reader.h"
+#include "sim/scenario/scenario.h"
+
+namespace ordain {
+
+// Describes the keys of an entry that faults lack.
+std::shared_ptr<const AnyTable> story_table();
+// Returns the schema of "events" for a protocol, without the types of the faults' keys.
+Value story_schema(const Protocol& protocol);
+
+// Returns the action that the entry names first, or null.
+const ActionSpec* action_in(const Value& entry, const ActionList& actions);
+bool has_trigger(const Value& entry);
+bool has_fault(const Value& entry);
+// Returns the index of the latest entry before `before` that has this "name".
+std::optional<uint32_t> entry_named(const Value& events, size_t before, const std::string& name);
+
+struct StorySource {
+  const At& events;
+  const Protocol* protocol = nullptr;  // null for independent groups, which take no actions
+  const Value* clients = nullptr;      // the scenario's key
+  std::vector<std::string> parties{};  // the names of the servers, if they are groups
+};
+
+// The first pass sets the plan's story, and adds its clients.
+void read_story_entries(const StorySource& source, ClusterPlan& plan, Reading& reading);
+// The second pass sets the scenario's story, and its defaults for the end of the run.
+void read_story_rules(const At& events, const FaultContext& context, Scenario& scenario,
+                      Reading& reading);
+
+}  // namespace ordain

@@ -1,0 +1,147 @@
+// The second pass over "events" (story_reader.h): makes a fault rule for each entry and pattern.
+#include <algorithm>
+
+#include "sim/base/strings.h"
+#include "sim/scenario/story_reader.h"
+#include "sim/scenario/tree_edits.h"
+
+namespace ordain {
+namespace {
+
+class StoryRuleReader {
+ public:
+  StoryRuleReader(const At& events, const FaultContext& context, StorySpec& story, Reading& reading)
+      : events_(events), context_(context), story_(story), reading_(reading) {}
+
+  void read() {
+    std::optional<uint32_t> last_entry, last_cause;  // of those without "when"
+    for (uint32_t i = 0; i < story_.entries.size(); ++i) {
+      const At at = events_.element(i);
+      if (!at.value.is(Value::Kind::object)) continue;
+      StoryEntry& entry = story_.entries[i];
+      const Value text = entry.kind == StoryEntry::Kind::fault ? fault_of(at, i) : trigger_of(at);
+      FaultRule rule = read_fault({text, &events_, at.step}, context_, reading_);
+      rule.id = story_rule(i);
+      rule.trigger.needs_arming = entry.follows && i > 0;
+      const bool reacts = rule.trigger.kind == TriggerKind::fact;
+      if (!reacts) entry.repeats = std::max(rule.trigger.times, 1U);
+      add(std::move(rule), reacts ? last_entry : std::nullopt);
+      if (entry.has_pattern()) add_pattern(at, i, last_cause);
+      if (reacts) continue;
+      last_entry = i;
+      if (entry.kind <= StoryEntry::Kind::action) last_cause = i;
+    }
+  }
+
+ private:
+  void add(FaultRule rule, std::optional<uint32_t> armed_by) {
+    if (armed_by) {
+      rule.trigger.needs_arming = true;
+      story_.entries[*armed_by].arms.push_back(rule.id);
+    }
+    story_.rules.push_back(std::move(rule));
+  }
+
+  void add_pattern(const At& at, uint32_t index, std::optional<uint32_t> last_cause) {
+    StoryEntry& entry = story_.entries[index];
+    entry.since = last_cause;
+    if (const Value* since = at.value.find("since")) {
+      entry.since = entry_named(events_.value, index, since->text);
+      if (!entry.since && since->text != "start") {
+        reading_.expected({*since, &at, "/since"}, R"("start" or an earlier entry's "name")");
+      }
+    }
+    const char* key = entry.kind == StoryEntry::Kind::never ? "never" : "expect";
+    const At pattern{*at.value.find(key), &at, pointer_step(key)};
+    for (const char* unused : {"times", "sampled"}) {
+      if (pattern.value.find(unused) == nullptr) continue;
+      reading_.problem(pattern, '"' + std::string(unused) + R"(" applies only to "when")", "",
+                       R"("nth" counts matches)");
+    }
+    FaultRule rule;
+    rule.id = pattern_rule(index);
+    rule.trigger = read_pattern(pattern, context_, reading_);
+    add(std::move(rule), entry.since);
+  }
+
+  static Value with_trigger(Value text) {
+    if (!has_trigger(text)) tree_edits::add(text, "at", Value::string("0s"), text.place);
+    return text;
+  }
+
+  // The rule's own action is never applied.
+  static Value trigger_of(const At& at) {
+    Value out = at.value;
+    for (const Key& key : at.value.keys) {
+      if (!is_listed(key.name, {"at", "every", "from", "times", "when", "after", "name"})) {
+        out.erase(key.name);
+      }
+    }
+    return with_trigger(std::move(out).with("heal", Value::string("all")));
+  }
+
+  Value fault_of(const At& at, uint32_t index) {
+    Value out = at.value;
+    for (const Key& key : at.value.keys) {
+      const bool is_separate = is_listed(key.name, {"expect", "never", "wait"});
+      if (is_separate || key.name == "id" || key.name == "share_of_runs") {
+        reading_.problem(key.place, at.pointer(), "a story's fault has no key \"" + key.name + '"',
+                         "",
+                         is_separate ? "a fault ends at once; make this an entry of its own"
+                                     : R"(move the fault to "faults")");
+        out.erase(key.name);
+      } else if (key.name != "name" && key.name != "when") {
+        replace_name(*out.find(key.name), index);
+      }
+    }
+    return with_trigger(std::move(out));
+  }
+
+  // Turns an earlier entry's name into the target "reporter", which then stands for its server.
+  void replace_name(Value& target, uint32_t index) {
+    for (size_t i = 0; i < target.keys.size(); ++i) {
+      if (!is_listed(target.keys[i].name, {"message", "where"}))
+        replace_name(target.items[i], index);
+    }
+    const std::optional<uint32_t> named = entry_named(events_.value, index, target.text);
+    std::optional<uint32_t>& subject = story_.entries[index].subject.entry;
+    if (!named || (subject && subject != named)) return;
+    if (reading_.nodes().find(target.text) || is_listed(target.text, target_words())) return;
+    subject = named;
+    target.text = "reporter";
+  }
+
+  const At& events_;
+  const FaultContext& context_;
+  StorySpec& story_;
+  Reading& reading_;
+};
+
+bool has_background_activity(const Scenario& scenario, const StorySpec& story) {
+  return !scenario.faults.empty() || scenario.tree.find("swarm") != nullptr ||
+         std::any_of(scenario.groups.begin(), scenario.groups.end(),
+                     [](const ScenarioGroup& group) { return group.plan.operations > 0; }) ||
+         std::any_of(story.rules.begin(), story.rules.end(),
+                     [](const FaultRule& rule) { return rule.trigger.times == 0; });
+}
+
+}  // namespace
+
+void read_story_rules(const At& events, const FaultContext& context, Scenario& scenario,
+                      Reading& reading) {
+  ClusterPlan plan = scenario.groups.back().plan;
+  if (!plan.story) read_story_entries({events}, plan, reading);
+  StorySpec story = *plan.story;
+  StoryRuleReader(events, context, story, reading).read();
+  const bool has_only_faults =
+      std::all_of(story.entries.begin(), story.entries.end(),
+                  [](const StoryEntry& entry) { return entry.kind == StoryEntry::Kind::fault; });
+  if (!has_only_faults && scenario.tree.find("liveness") == nullptr) scenario.liveness.on = false;
+  if (scenario.tree.find("duration") == nullptr) {
+    const bool lasts = has_only_faults || has_background_activity(scenario, story);
+    story.earliest_end = Time{lasts ? scenario.duration.ns : 0};
+  }
+  scenario.story = std::make_shared<const StorySpec>(std::move(story));
+}
+
+}  // namespace ordain
